@@ -1,9 +1,8 @@
 import { listOf } from '#trace/findings/wording.ts';
-import type { NodeSummary } from '#trace/topology/summaries.ts';
+import type { AddressTime, NodeSummary } from '#trace/topology/summaries.ts';
 import { hostName, normaliseAddress } from '#trace/topology/address.ts';
-import type { AddressTime } from '#trace/topology/summaries.ts';
-import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { type NetworkFinding, networkFindingId } from './networkFinding.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
+import { type NetworkFinding, networkFinding } from './networkFinding.ts';
 
 const TEXTS = defineTexts('addressShared', {
   shared: [
@@ -29,23 +28,16 @@ export function sharedAddresses(nodes: readonly NodeSummary[]): NetworkFinding[]
       return [];
     }
     const ids = together.map(({ node }) => node.id).toSorted();
-    const firstSeenAt = together.map((use) => use.firstSeenAt).toSorted()[1] as string;
-    const lastSeenAt = together
-      .map((use) => use.lastSeenAt)
-      .toSorted()
-      .at(-2) as string;
-    return {
-      id: networkFindingId('address_shared', address, ...ids),
-      code: 'address_shared' as const,
-      severity: isLocal(address) ? ('info' as const) : ('warning' as const),
-      text: paragraph(TEXTS.shared({ nodes: listOf(ids), address })),
+    const times = (name: 'firstSeenAt' | 'lastSeenAt') => together.map((use) => use[name]).toSorted();
+    return networkFinding('address_shared', [address, ...ids], {
+      severity: isLocal(address) ? 'info' : 'warning',
+      sentences: [TEXTS.shared({ nodes: listOf(ids), address })],
       subject: address,
       identities: ids,
-      organizations: [...new Set(together.flatMap(({ node }) => node.msp ?? []))].toSorted(),
-      firstSeenAt,
-      lastSeenAt,
-      search: null,
-    };
+      organizations: together.flatMap(({ node }) => node.msp ?? []),
+      firstSeenAt: times('firstSeenAt')[1]!,
+      lastSeenAt: times('lastSeenAt').at(-2)!,
+    });
   });
 }
 

@@ -4,8 +4,7 @@ import type { FromBlock } from '#trace/topology/summaries.ts';
 import { joined, SEMICOLON } from '#trace/texts/phrases.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
-import { type ChannelEvidence, configurationFinding, membersOf } from './channelEvidence.ts';
-import type { NetworkFinding } from './networkFinding.ts';
+import { type ChannelEvidence, type ChannelFinding, membersOf } from './channelEvidence.ts';
 
 const TEXTS = defineTexts('approvals', {
   approved: [
@@ -57,7 +56,7 @@ const FIELDS: readonly Field[] = [
   { name: TEXTS.plugins(), shown: ({ plugins }) => plugins.join(', '), usual: 'escc, vscc' },
 ];
 
-export function pendingApprovals(evidence: ChannelEvidence): NetworkFinding[] {
+export function pendingApprovals(evidence: ChannelEvidence): ChannelFinding[] {
   const { approvals = [], definitions } = evidence.history;
   return [...Map.groupBy(approvals, ({ value }) => value.name)].flatMap(([chaincode, all]) => {
     const sequence = Math.max(...all.map(({ value }) => value.sequence));
@@ -73,7 +72,7 @@ export function pendingApprovals(evidence: ChannelEvidence): NetworkFinding[] {
 function findingOf(
   { channel, history }: ChannelEvidence,
   latest: readonly FromBlock<ChaincodeApproval>[],
-): NetworkFinding {
+): ChannelFinding {
   const approvals = latest.map(({ value }) => value).toSorted((a, b) => (a.msp < b.msp ? -1 : 1));
   const [first] = approvals as [ChaincodeApproval];
   const { name: chaincode, sequence } = first;
@@ -84,8 +83,8 @@ function findingOf(
   const fields = FIELDS.filter(({ shown, usual }) => shown(first) !== usual).map(({ name, shown }) =>
     TEXTS.field({ field: name, value: shown(first) }),
   );
-  return configurationFinding(differences.length > 0 ? 'approvals_differ' : 'definition_pending', channel, {
-    severity: differences.length > 0 ? 'warning' : 'info',
+  return {
+    code: differences.length > 0 ? 'approvals_differ' : 'definition_pending',
     sentences: [
       TEXTS.approved({ organizations: enumerate(organizations, 20), sequence, chaincode, channel }),
       others.length === 0 ? null : TEXTS.notApproved({ organizations: enumerate(others, 20) }),
@@ -95,8 +94,8 @@ function findingOf(
     subject: chaincode,
     key: [sequence],
     organizations: [...organizations, ...others],
-    since: latest.map(({ at }) => at).toSorted()[0] as string,
-  });
+    firstSeenAt: latest.map(({ at }) => at).toSorted()[0] as string,
+  };
 }
 
 function differenceIn({ name, shown, compared = shown }: Field, approvals: readonly ChaincodeApproval[]): Text | null {

@@ -3,9 +3,9 @@ import { DAY_MS } from '#base/timeUnits.ts';
 import { identityId } from '#trace/record/identity.ts';
 import type { Severity } from '#trace/findings/rule.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
-import { defineTexts, paragraph } from '#trace/texts/templates.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { dayOf, type NetworkFinding, networkFindingId, ownerValue } from './networkFinding.ts';
+import { dayOf, type NetworkFinding, networkFinding, ownerValue } from './networkFinding.ts';
 import { RENEWAL_DAYS } from './kinds.ts';
 
 const TEXTS = defineTexts('certificateChanged', {
@@ -87,32 +87,26 @@ const validDaysAfter = (previous: Certificate, next: Certificate) =>
 function findingOf({ severity, previous, next }: Change, times: number): NetworkFinding {
   const { msp, name, use, seenAt, fingerprint, role } = next;
   const id = next.identity ?? identityId(msp, name ?? next.subject);
-  return {
-    id: networkFindingId('certificate_changed', msp, use, fingerprint),
-    code: 'certificate_changed',
+  const certificate = use === 'tls' ? TEXTS.tlsCertificate() : TEXTS.certificate();
+  return networkFinding('certificate_changed', [msp, use, fingerprint], {
     severity,
-    text: paragraph(
+    sentences: [
       TEXTS.changed({
         day: dayOf(seenAt),
-        certificate: nameOfChange(next.notBefore < previous.notBefore, use === 'tls'),
+        certificate: (next.notBefore < previous.notBefore ? TEXTS.older : TEXTS.new)({ certificate }),
         owner: role === 'ca' ? TEXTS.ca({ name: name ?? next.subject, msp }) : ownerValue(role, id),
       }),
       issuerSentence(previous, next),
       ...(validDaysAfter(previous, next) > 0 ? [TEXTS.previousValid({ day: dayOf(previous.notAfter) })] : []),
       ...(times > 1 ? [TEXTS.renewed({ times })] : []),
-    ),
+    ],
     subject: id,
     identities: role === 'ca' || name === null ? [] : [id],
     organizations: [msp],
     firstSeenAt: seenAt,
     lastSeenAt: seenAt,
     search: next.identity === null ? null : { participant: next.identity, from: seenAt },
-  };
-}
-
-function nameOfChange(isOlder: boolean, isTls: boolean): Text {
-  const certificate = isTls ? TEXTS.tlsCertificate() : TEXTS.certificate();
-  return isOlder ? TEXTS.older({ certificate }) : TEXTS.new({ certificate });
+  });
 }
 
 function issuerSentence(previous: Certificate, next: Certificate): Text {
@@ -122,10 +116,7 @@ function issuerSentence(previous: Certificate, next: Certificate): Text {
   const issuer = commonNameOf(next.issuer);
   return next.issuer === previous.issuer
     ? TEXTS.sameIssuer({ issuer })
-    : TEXTS.otherIssuer({
-        issuer,
-        former: commonNameOf(previous.issuer),
-      });
+    : TEXTS.otherIssuer({ issuer, former: commonNameOf(previous.issuer) });
 }
 
 /** Extracts the common name from a name such as `CN=ca.org1.example.com,O=org1.example.com`. Returns the whole name if it has none. */

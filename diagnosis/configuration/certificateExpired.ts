@@ -1,6 +1,6 @@
 import type { Certificate } from '#trace/topology/certificates.ts';
-import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { dayOf, type NetworkFinding, networkFindingId, ownerValue } from './networkFinding.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
+import { dayOf, type NetworkFinding, networkFinding, ownerValue } from './networkFinding.ts';
 
 const TEXTS = defineTexts('certificateExpired', {
   inUse: [
@@ -13,27 +13,21 @@ const TEXTS = defineTexts('certificateExpired', {
 export function expiredCertificatesInUse(certificates: readonly Certificate[]): NetworkFinding[] {
   return [...Map.groupBy(certificates, ({ identity }) => identity)].flatMap(([identity, own]) => {
     const [latest] = own.toSorted((a, b) => Date.parse(b.notAfter) - Date.parse(a.notAfter));
-    if (identity === null || latest === undefined || latest.lastUsedAt === null) {
+    const { fingerprint, msp, role, notAfter, lastUsedAt } = latest!;
+    if (identity === null || lastUsedAt === null || Date.parse(lastUsedAt) <= Date.parse(notAfter)) {
       return [];
     }
-    const { fingerprint, msp, role, notAfter, lastUsedAt } = latest;
-    if (Date.parse(lastUsedAt) <= Date.parse(notAfter)) {
-      return [];
-    }
-    return {
-      id: networkFindingId('certificate_expired', msp, fingerprint),
-      code: 'certificate_expired' as const,
-      severity: 'warning' as const,
-      text: paragraph(
+    return networkFinding('certificate_expired', [msp, fingerprint], {
+      sentences: [
         TEXTS.inUse({ owner: ownerValue(role, identity), expiry: dayOf(notAfter), lastUse: dayOf(lastUsedAt) }),
         TEXTS.noNewer(),
-      ),
+      ],
       subject: identity,
       identities: [identity],
       organizations: [msp],
       firstSeenAt: notAfter,
       lastSeenAt: lastUsedAt,
       search: { participant: identity, from: notAfter },
-    };
+    });
   });
 }

@@ -1,6 +1,6 @@
 import type { NodeSummary } from '#trace/topology/summaries.ts';
-import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { dayOf, type NetworkFinding, networkFindingId } from './networkFinding.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
+import { dayOf, type NetworkFinding, networkFinding } from './networkFinding.ts';
 
 const TEXTS = defineTexts('certificateReported', {
   own: ['{node} reported on {day}: “{message}”.', '{node} 于 {day} 报告：“{message}”。'],
@@ -22,18 +22,14 @@ export function reportedCertificates(nodes: readonly NodeSummary[]): NetworkFind
     return [...Map.groupBy(reports, ({ other }) => other)].map(([other, own]): NetworkFinding => {
       const latest = own.toSorted((a, b) => (a.to < b.to ? -1 : 1)).at(-1)!;
       const values = { node: { node: id }, day: dayOf(latest.to), message: { quote: latest.message, by: id } };
-      return {
-        id: networkFindingId('certificate_reported', id, other ?? ''),
-        code: 'certificate_reported',
-        severity: 'warning',
-        text: paragraph(other === null ? TEXTS.own(values) : TEXTS.withOther({ ...values, other: { node: other } })),
+      return networkFinding('certificate_reported', [id, other ?? ''], {
+        sentences: [other === null ? TEXTS.own(values) : TEXTS.withOther({ ...values, other: { node: other } })],
         subject: other ?? id,
         identities: [id],
         organizations: msp === null ? [] : [msp],
         firstSeenAt: own.map(({ from }) => from).toSorted()[0] ?? null,
         lastSeenAt: latest.to,
-        search: null,
-      };
+      });
     });
   });
 }

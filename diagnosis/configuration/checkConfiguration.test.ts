@@ -1,5 +1,7 @@
+import { hash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { chineseMessage } from '#test/kit/trace/chineseMessage.ts';
+import { stub } from '#test/kit/trace/exampleHarm.ts';
 import type {
   ChaincodeApproval,
   ChaincodeDefinition,
@@ -8,7 +10,7 @@ import type {
 } from '#trace/record/recordedNetwork.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import { messageOf } from '#trace/texts/render.ts';
-import { checkChannel } from './checkConfiguration.ts';
+import { checkChannel, checkConfiguration } from './checkConfiguration.ts';
 
 const AT = '2026-11-21T00:00:00.000000Z';
 const LATER = '2026-11-22T10:00:00.000000Z';
@@ -259,4 +261,94 @@ describe('a refused update', () => {
   test('reports no refused update once a later configuration exists', () => {
     expect(refused(COUNTED, '2026-11-20T00:00:00.000000Z')).toEqual([]);
   });
+});
+
+const NO_OUS = { organizations: [member('Mill', { node_ous: false })] };
+const collection = (members: string[], count: number) => ({
+  collections: [{ name: 'quotes', members, required_peer_count: count }],
+});
+
+test.for<[string, Case, string?]>([
+  [
+    'an Idemix organisation needs no anchor peer',
+    { config: { organizations: [member('Mill'), { ...without('Farm'), idemix: true }] } },
+  ],
+  ['an administrator needs no NodeOUs', { definition: of(1, 'Mill.admin'), config: NO_OUS }],
+  ['a reference to another policy is not judged', { definition: { reference: '/Channel/Other' }, config: NO_OUS }],
+  ['a policy that the records lack is not judged', { config: { ...NO_OUS, endorsement: undefined } }],
+  [
+    'another sub-policy is not judged',
+    { config: { ...NO_OUS, endorsement: { expression: '', implicit: 'ALL', sub_policy: 'Admins' } } },
+  ],
+  ['the signature policy of a channel is judged', { config: { endorsement: of(1, 'Farm.peer') } }, 'Farm is not'],
+  [
+    'a peer outside the channel proves no membership',
+    { definition: of(1, 'Farm.peer'), nodes: [node('Farm/p', { channels: [] }), node('Mill/p')] },
+    'Farm is not',
+  ],
+  [
+    'three obstacles are named',
+    { definition: of(1, 'A1.peer', 'A2.peer', 'A3.peer', 'A4.peer') },
+    'A3 is not the MSP ID of an organisation of the channel. Commit',
+  ],
+  ['a collection may require no peers', { definition: collection(['Mill'], 0) }],
+  ['a collection with unknown members is not judged', { definition: collection([], 1) }],
+  [
+    'an orderer does not hold private data',
+    { definition: collection(['Mill'], 1), nodes: [node('Mill/o', { kind: 'orderer' })] },
+    'FTL knows none',
+  ],
+  [
+    'an unobserved member may have more peers',
+    { definition: collection(['Mill', 'Farm'], 2), nodes: [node('Mill/p0.mill')] },
+    'info ',
+  ],
+  [
+    'one log of each member is enough for a warning',
+    { definition: collection(['Mill', 'Farm'], 2), nodes: [node('Mill/p0.mill'), node('Farm/p0.farm')] },
+    'warning ',
+  ],
+  [
+    'only the highest sequence is pending',
+    { approvals: [{ msp: 'Bakery', sequence: 1 }, {}] },
+    ': Mill approved sequence 2',
+  ],
+  [
+    'the definition of another chaincode commits nothing',
+    { approvals: [{ name: 'quotes', sequence: 1 }] },
+    'definition_pending',
+  ],
+  ['complete approvals lack nobody', { approvals: [{}, { msp: 'Bakery' }] }, 'commits it. Further'],
+  [
+    'different approvals are a warning',
+    { approvals: [{}, { msp: 'Bakery', version: '3' }] },
+    'warning approvals_differ',
+  ],
+  ['different approvals must be repeated', { approvals: [{}, { msp: 'Bakery', version: '3' }] }, 'Only identical'],
+])('%s', ([, given, words]) => {
+  expect(check(given)).toEqual(words === undefined ? [] : saying(words));
+});
+
+test('checks the newest configuration, dates each finding, keeps its ID, and lists the gravest first', async () => {
+  const history = {
+    configs: [
+      { block: 0, at: AT, value: { ...HEALTHY, consenters: consenters(2) } },
+      { block: 2, at: AT, value: { ...HEALTHY, organizations: [member('Mill'), without('Bakery')] } },
+    ],
+    definitions: ['2020', LATER].map((at) => ({ at, value: { name: at, ...of(1, 'Farm.peer', 'Farm.admin') } })),
+  };
+  const findings = await checkConfiguration(
+    stub({ channels: () => [{ channel: 'trade' }], nodes: () => [], channelHistory: () => history }),
+  );
+  expect(findings).toMatchObject([
+    { severity: 'warning', firstSeenAt: AT, organizations: ['Farm'] },
+    { severity: 'warning', firstSeenAt: LATER },
+    // Stored acknowledgements refer to this ID.
+    {
+      id: `no_anchor_peers-${hash('sha256', '["trade","trade","Bakery"]').slice(0, 16)}`,
+      firstSeenAt: AT,
+      lastSeenAt: null,
+    },
+  ]);
+  expect(messageOf(findings[2]!.text).message).toContain(BASIS);
 });

@@ -1,27 +1,44 @@
 import type { TraceReader } from '#trace/reader.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
 import { SEVERITIES } from '#trace/trace.ts';
 import { pendingApprovals } from './approvals.ts';
-import type { ChannelEvidence } from './channelEvidence.ts';
+import type { ChannelEvidence, ChannelFinding } from './channelEvidence.ts';
 import { collectionsLackingPeers } from './collectionLacksPeers.ts';
 import { consenterCertificates } from './consenterCertificates.ts';
-import type { NetworkFinding } from './networkFinding.ts';
+import { type NetworkFinding, networkFinding } from './networkFinding.ts';
 import { missingAnchorPeers } from './noAnchorPeers.ts';
 import { missingQuorumMargin } from './noQuorumMargin.ts';
 import { unsatisfiablePolicies } from './policyUnsatisfiable.ts';
 import { isRefusedUpdate, refusedUpdates } from './updateRefused.ts';
 
-const RULES = [
-  missingAnchorPeers,
-  unsatisfiablePolicies,
-  collectionsLackingPeers,
-  consenterCertificates,
-  missingQuorumMargin,
-  pendingApprovals,
-  refusedUpdates,
-];
+const TEXTS = defineTexts('configCheck', {
+  basis: [
+    'This is based on block {block}, the newest configuration that FTL has collected.',
+    '依据是区块 {block}，即 FTL 收集到的最新配置。',
+  ],
+});
+
+/** Each rule is a pure function of one configuration, which need not be in a block. */
+const CONFIG_RULES = [missingAnchorPeers, unsatisfiablePolicies, consenterCertificates, missingQuorumMargin];
+const RULES = [checkNewestConfig, collectionsLackingPeers, pendingApprovals, refusedUpdates];
+
+/** Each finding names the block that it is based on, because a later block that was not collected may have changed the configuration. */
+function checkNewestConfig(evidence: ChannelEvidence): ChannelFinding[] {
+  return evidence.history.configs.slice(-1).flatMap(({ value, block, at }) =>
+    CONFIG_RULES.flatMap((rule) => rule(value, evidence)).map(({ sentences, firstSeenAt, ...finding }) =>
+      Object.assign(finding, {
+        sentences: [...sentences, TEXTS.basis({ block })],
+        firstSeenAt: firstSeenAt != null && firstSeenAt > at ? firstSeenAt : at,
+      }),
+    ),
+  );
+}
 
 /** Finds past and future failures caused by the channel's configuration and chaincode definitions. Has no side effects. */
-export const checkChannel = (evidence: ChannelEvidence): NetworkFinding[] => RULES.flatMap((rule) => rule(evidence));
+export const checkChannel = (evidence: ChannelEvidence): NetworkFinding[] =>
+  RULES.flatMap((rule) => rule(evidence)).map(({ code, key, subject = evidence.channel, ...details }) =>
+    networkFinding(code, [evidence.channel, subject, ...key], { subject, ...details }),
+  );
 
 /**
  * Checks all channels of a store. The gravest findings come first.

@@ -1,7 +1,6 @@
 import { enumerate, listOf } from '#trace/findings/wording.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { type ChannelEvidence, configurationFinding, newestDefinitions } from './channelEvidence.ts';
-import type { NetworkFinding } from './networkFinding.ts';
+import { type ChannelEvidence, type ChannelFinding, newestDefinitions } from './channelEvidence.ts';
 
 const TEXTS = defineTexts('collectionLacksPeers', {
   needs: [
@@ -16,7 +15,7 @@ const TEXTS = defineTexts('collectionLacksPeers', {
   ],
 });
 
-export function collectionsLackingPeers({ channel, history, nodes }: ChannelEvidence): NetworkFinding[] {
+export function collectionsLackingPeers({ channel, history, nodes }: ChannelEvidence): ChannelFinding[] {
   const peers = nodes.filter(({ kind }) => kind === 'peer');
   return newestDefinitions(history).flatMap(({ at, value: { name: chaincode, collections = [] } }) =>
     collections.flatMap(({ name: collection, members, required_peer_count: required }) => {
@@ -26,7 +25,8 @@ export function collectionsLackingPeers({ channel, history, nodes }: ChannelEvid
         return [];
       }
       const isObserved = members.every((member) => possible.some(({ msp, observed }) => observed && msp === member));
-      return configurationFinding('collection_lacks_peers', channel, {
+      return {
+        code: 'collection_lacks_peers',
         severity: isObserved ? 'warning' : 'info',
         sentences: [
           TEXTS.needs({ collection, chaincode, channel, required, members: enumerate(members), needed: required + 1 }),
@@ -36,8 +36,8 @@ export function collectionsLackingPeers({ channel, history, nodes }: ChannelEvid
         subject: collection,
         key: [chaincode, required],
         organizations: members,
-        since: at,
-      });
+        firstSeenAt: at,
+      };
     }),
   );
 }

@@ -3,8 +3,8 @@ import { enumerate } from '#trace/findings/wording.ts';
 import { identityId } from '#trace/record/identity.ts';
 import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { basisOf, type ChannelEvidence, configurationFinding } from './channelEvidence.ts';
-import { dayOf, type NetworkFinding } from './networkFinding.ts';
+import type { ChannelEvidence, ChannelFinding } from './channelEvidence.ts';
+import { dayOf } from './networkFinding.ts';
 import { NOTICE_DAYS } from './kinds.ts';
 
 const TEXTS = defineTexts('consenterCertificate', {
@@ -45,42 +45,33 @@ function ownerOf({ address, msp, name }: Consenter, all: readonly Consenter[]) {
   };
 }
 
-export function consenterCertificates({ channel, history, now }: ChannelEvidence): NetworkFinding[] {
-  const config = history.configs.at(-1);
-  const consenters = config?.value.consenters;
-  if (config === undefined || consenters === undefined) {
-    return [];
-  }
-  return consenters.flatMap((consenter) => {
+export function consenterCertificates(config: ChannelConfig, { channel, now }: ChannelEvidence): ChannelFinding[] {
+  return (config.consenters ?? []).flatMap((consenter, _, consenters) => {
     const { address, tls_only_for: names, not_after: notAfter } = consenter;
-    const findings: NetworkFinding[] = [];
+    const findings: ChannelFinding[] = [];
     if (names !== undefined) {
       const what =
         names.length === 0
           ? TEXTS.lacksNames({ channel, address })
           : TEXTS.lacksHost({ channel, address, names: enumerate(names) });
-      findings.push(
-        configurationFinding('consenter_wrong_name', channel, {
-          ...ownerOf(consenter, consenters),
-          severity: consenters.length > 1 ? 'warning' : 'info',
-          sentences: [what, TEXTS.reissue(), basisOf(config)],
-          key: [address],
-          since: config.at,
-        }),
-      );
+      findings.push({
+        code: 'consenter_wrong_name',
+        ...ownerOf(consenter, consenters),
+        severity: consenters.length > 1 ? 'warning' : 'info',
+        sentences: [what, TEXTS.reissue()],
+        key: [address],
+      });
     }
-    const end = notAfter === undefined ? Infinity : Date.parse(notAfter);
+    const end = Date.parse(notAfter ?? '');
     if (notAfter !== undefined && end - now < NOTICE_DAYS * DAY_MS) {
       const what = TEXTS[end < now ? 'expired' : 'expires']({ channel, address, day: dayOf(notAfter) });
-      findings.push(
-        configurationFinding('consenter_expires', channel, {
-          ...ownerOf(consenter, consenters),
-          severity: 'warning',
-          sentences: [what, TEXTS.renew(), basisOf(config)],
-          key: [address, notAfter],
-          since: new Date(Math.max(end - NOTICE_DAYS * DAY_MS, Date.parse(config.at))).toISOString(),
-        }),
-      );
+      findings.push({
+        code: 'consenter_expires',
+        ...ownerOf(consenter, consenters),
+        sentences: [what, TEXTS.renew()],
+        key: [address, notAfter],
+        firstSeenAt: new Date(end - NOTICE_DAYS * DAY_MS).toISOString(),
+      });
     }
     return findings;
   });

@@ -195,3 +195,24 @@ describe('an address of two nodes', () => {
     expect(severities).toEqual([[], [], ['info'], ['info'], ['warning']]);
   });
 });
+
+test('does not report an address that changed hands at one moment', () => {
+  expect(
+    shared(node('a', '10.0.0.5:1', [1, 5]), node('b', '10.0.0.5:1', [5, 8]), node('c', '10.0.0.5:1', [8, 9])),
+  ).toEqual([]);
+});
+
+test('accepts the use of a certificate at the moment of its expiry', () => {
+  expect(changes(certificate('a', '2026-01-01T00:00:00Z', used('2027-01-01T00:00:00Z')))).toEqual([]);
+});
+
+test('dates a logged expiry from its first to its last report, which may coincide with the start', () => {
+  const events = ['2026-02', '2026-03', '2026-01'].map((at) =>
+    Object.assign(expiryReport(null), { kind: 'certificate_expires', from: at, to: at }),
+  );
+  expect(shared(node('a', '', [1, 1], { events, starts: ['2026-01'] }))).toMatchObject([
+    { firstSeenAt: '2026-01', lastSeenAt: '2026-03', organizations: ['Org1MSP'] },
+  ]);
+  expect(shared(node('a', '', [1, 1], { events, msp: null }))).toMatchObject([{ organizations: [] }]);
+  expect(shared(node('a', '', [1, 1], { events, starts: ['2026-01', '2026-04'] }))).toEqual([]);
+});

@@ -1,7 +1,8 @@
 import { hash } from 'node:crypto';
 import type { Severity } from '#trace/findings/rule.ts';
+import { paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import type { NetworkFindingCode } from './kinds.ts';
+import { NETWORK_FINDINGS, type NetworkFindingCode } from './kinds.ts';
 
 /** A notable fact about the network that does not concern just one transaction. */
 export interface NetworkFinding {
@@ -23,10 +24,28 @@ export interface NetworkFinding {
   readonly search: Readonly<Record<string, string>> | null;
 }
 
-/** @param parts what distinguishes the finding from others of its kind */
-export function networkFindingId(code: NetworkFindingCode, ...parts: readonly string[]): string {
-  return `${code}-${hash('sha256', JSON.stringify(parts), 'hex').slice(0, 16)}`;
+/** The severity defaults to the usual severity of the code. */
+export interface FindingDetails extends Partial<Omit<NetworkFinding, 'id' | 'code' | 'text'>> {
+  readonly sentences: readonly (Text | null)[];
 }
+
+/** @param key distinguishes the finding from others with its code. A finding with a new key must be acknowledged again */
+export const networkFinding = (
+  code: NetworkFindingCode,
+  key: readonly (string | number)[],
+  details: FindingDetails & Pick<NetworkFinding, 'subject'>,
+): NetworkFinding => ({
+  id: `${code}-${hash('sha256', JSON.stringify(key.map(String)), 'hex').slice(0, 16)}`,
+  code,
+  severity: details.severity ?? NETWORK_FINDINGS[code].severity,
+  text: paragraph(...details.sentences),
+  subject: details.subject,
+  identities: details.identities ?? [],
+  organizations: [...new Set(details.organizations)].toSorted(),
+  firstSeenAt: details.firstSeenAt ?? null,
+  lastSeenAt: details.lastSeenAt ?? null,
+  search: details.search ?? null,
+});
 
 export const dayOf = (iso: string) => iso.slice(0, 10);
 

@@ -1,7 +1,7 @@
 import { enumerate } from '#trace/findings/wording.ts';
+import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { basisOf, type ChannelEvidence, configurationFinding, membersOf } from './channelEvidence.ts';
-import type { NetworkFinding } from './networkFinding.ts';
+import { type ChannelEvidence, type ChannelFinding, membersOf } from './channelEvidence.ts';
 
 const TEXTS = defineTexts('noAnchorPeers', {
   none: [
@@ -18,11 +18,10 @@ const TEXTS = defineTexts('noAnchorPeers', {
   ],
 });
 
-export function missingAnchorPeers({ channel, history }: ChannelEvidence): NetworkFinding[] {
-  const config = history.configs.at(-1);
-  const members = config === undefined ? [] : membersOf(config.value).filter(({ idemix }) => idemix !== true);
+export function missingAnchorPeers(config: ChannelConfig, { channel }: ChannelEvidence): ChannelFinding[] {
+  const members = membersOf(config).filter(({ idemix }) => idemix !== true);
   const lacking = members.filter(({ anchor_peers: anchors = [] }) => anchors.length === 0).map(({ msp }) => msp);
-  if (config === undefined || members.length < 2 || lacking.length === 0) {
+  if (members.length < 2 || lacking.length === 0) {
     return [];
   }
   const others = members.map(({ msp }) => msp).filter((msp) => !lacking.includes(msp));
@@ -30,13 +29,7 @@ export function missingAnchorPeers({ channel, history }: ChannelEvidence): Netwo
     others.length === 0
       ? TEXTS.none({ channel })
       : TEXTS.some({ channel, lacking: enumerate(lacking), others: enumerate(others) });
-  return [
-    configurationFinding('no_anchor_peers', channel, {
-      severity: others.length === 0 ? 'warning' : 'info',
-      sentences: [what, TEXTS.remedy(), basisOf(config)],
-      key: lacking,
-      organizations: lacking,
-      since: config.at,
-    }),
-  ];
+  const severity = others.length === 0 ? 'warning' : 'info';
+  const sentences = [what, TEXTS.remedy()];
+  return [{ code: 'no_anchor_peers', severity, sentences, key: lacking, organizations: lacking }];
 }

@@ -1,6 +1,6 @@
+import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { basisOf, type ChannelEvidence, configurationFinding } from './channelEvidence.ts';
-import type { NetworkFinding } from './networkFinding.ts';
+import type { ChannelEvidence, ChannelFinding } from './channelEvidence.ts';
 
 const TEXTS = defineTexts('noQuorumMargin', {
   one: [
@@ -18,22 +18,20 @@ const TEXTS = defineTexts('noQuorumMargin', {
   remedy: ['{count} consenters tolerate one failure.', '{count} 个共识节点可容忍一个节点故障。'],
 });
 
-export function missingQuorumMargin({ channel, history }: ChannelEvidence): NetworkFinding[] {
-  const config = history.configs.at(-1);
-  const consenters = config?.value.consenters ?? [];
-  const consensus = config?.value.consensus;
+export function missingQuorumMargin(config: ChannelConfig, { channel }: ChannelEvidence): ChannelFinding[] {
+  const { consenters = [], consensus } = config;
   const count = consensus === 'BFT' ? 4 : consensus === 'kafka' ? 2 : 3;
   const what = [TEXTS.one, TEXTS.two, TEXTS.notByzantine][consenters.length - 1];
-  if (config === undefined || what === undefined || consenters.length >= count) {
+  if (what === undefined || consenters.length >= count) {
     return [];
   }
   return [
-    configurationFinding('no_quorum_margin', channel, {
+    {
+      code: 'no_quorum_margin',
       severity: consenters.length === 2 ? 'warning' : 'info',
-      sentences: [what({ channel }), TEXTS.remedy({ count }), basisOf(config)],
+      sentences: [what({ channel }), TEXTS.remedy({ count })],
       key: [consenters.length],
       organizations: consenters.flatMap(({ msp }) => msp ?? []),
-      since: config.at,
-    }),
+    },
   ];
 }

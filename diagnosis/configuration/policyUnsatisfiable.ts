@@ -1,16 +1,8 @@
-import { distinct } from '#trace/findings/wording.ts';
 import type { ChaincodeDefinition, ChannelConfig, PolicyRule } from '#trace/record/recordedNetwork.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { principalsOf, roleOf, thresholdOf } from '#trace/topology/principals.ts';
-import {
-  basisOf,
-  type ChannelEvidence,
-  configurationFinding,
-  membersOf,
-  newestDefinitions,
-} from './channelEvidence.ts';
-import type { NetworkFinding } from './networkFinding.ts';
+import { type ChannelEvidence, type ChannelFinding, membersOf, newestDefinitions } from './channelEvidence.ts';
 
 const TEXTS = defineTexts('policyUnsatisfiable', {
   unsatisfiable: [
@@ -32,15 +24,11 @@ const TEXTS = defineTexts('policyUnsatisfiable', {
 
 const MAX_REASONS = 3;
 
-export function unsatisfiablePolicies(evidence: ChannelEvidence): NetworkFinding[] {
+export function unsatisfiablePolicies(config: ChannelConfig, evidence: ChannelEvidence): ChannelFinding[] {
   const { channel, history } = evidence;
-  const config = history.configs.at(-1);
-  if (config === undefined) {
-    return [];
-  }
   return newestDefinitions(history).flatMap(({ at, value: definition }) => {
-    const policy = policyOf(definition, config.value);
-    const obstacle = (principal: string) => obstacleTo(principal, config.value, evidence);
+    const policy = policyOf(definition, config);
+    const obstacle = (principal: string) => obstacleTo(principal, config, evidence);
     if (policy === null || canSatisfy(policy.rule, (principal) => obstacle(principal) === null)) {
       return [];
     }
@@ -49,19 +37,18 @@ export function unsatisfiablePolicies(evidence: ChannelEvidence): NetworkFinding
       ...lacking.map((msp) => TEXTS.noSubPolicy({ msp })),
       ...principalsOf(rule).flatMap((principal) => obstacle(principal) ?? []),
     ].slice(0, MAX_REASONS);
-    return configurationFinding('policy_unsatisfiable', channel, {
-      severity: 'warning',
+    return {
+      code: 'policy_unsatisfiable',
       sentences: [
         TEXTS.unsatisfiable({ expression, chaincode: definition.name, channel }),
         ...(reasons.length === 0 ? [TEXTS.tooFewParts()] : reasons),
         TEXTS.remedy(),
-        basisOf(config),
       ],
       subject: definition.name,
       key: [expression],
-      organizations: distinct([...lacking, ...principalsOf(rule).flatMap((one) => roleOf(one)?.msp ?? [])]),
-      since: at > config.at ? at : config.at,
-    });
+      organizations: [...lacking, ...principalsOf(rule).flatMap((one) => roleOf(one)?.msp ?? [])],
+      firstSeenAt: at,
+    };
   });
 }
 

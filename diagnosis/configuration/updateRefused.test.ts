@@ -41,7 +41,7 @@ test.for([
   ['/Application', counted(0) + missing('B.admin'), 'counted missing'],
   ['/Application', counted(0) + missing('A.admin, B.admin'), 'counted missing'],
 ])('says what is known of the signers of /Channel%s after “%s”', ([path, reason, texts]) => {
-  expect(textNames(findingsOf(refusal(20, path, reason))[0]!.text)).toBe(`refused ${texts} remedy`);
+  expect(textNames(findingsOf(refusal(20, path, reason))[0]!.sentences)).toBe(`refused ${texts} remedy`);
 });
 
 test('reports only the last refusal of an element since the channel’s last update', () => {

@@ -1,3 +1,4 @@
+import { compareText } from '#base/compareText.ts';
 import { distinct, enumerate } from '#trace/findings/wording.ts';
 import type { NodeEvent } from '#trace/record/nodeEvents.ts';
 import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
@@ -5,8 +6,8 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { roleOf } from '#trace/topology/principals.ts';
 import { detailsIn } from '../signals/readMessage.ts';
-import { type ChannelEvidence, configurationFinding } from './channelEvidence.ts';
-import { dayOf, type NetworkFinding } from './networkFinding.ts';
+import { type ChannelEvidence, type ChannelFinding } from './channelEvidence.ts';
+import { dayOf } from './networkFinding.ts';
 
 const TEXTS = defineTexts('updateRefused', {
   refused: [
@@ -39,27 +40,25 @@ const elementOf = (message: string) => detailsIn(message, 'refusedUpdate')[0]?.[
 export const isRefusedUpdate = ({ kind, message }: NodeEvent): boolean =>
   kind === 'request_refused' && elementOf(message) !== undefined;
 
-export function refusedUpdates({ channel, history, nodes }: ChannelEvidence): NetworkFinding[] {
+export function refusedUpdates({ channel, history, nodes }: ChannelEvidence): ChannelFinding[] {
   const config = history.configs.at(-1);
   const refusals = nodes
     .flatMap(({ events }) => events.filter((event) => event.channel === channel && isRefusedUpdate(event)))
     .filter(({ to }) => config === undefined || Date.parse(to) > Date.parse(config.at))
-    .toSorted((a, b) => (a.to < b.to ? -1 : 1));
+    .toSorted((a, b) => compareText(a.to, b.to));
   const latest = new Map(refusals.map((event) => [elementOf(event.message) ?? '', event]));
-  return [...latest].map(([element, { node, from, to, message }]) => {
-    const finding = configurationFinding('update_refused', channel, {
-      severity: 'warning',
-      sentences: [
-        TEXTS.refused({ orderer: { node }, element, channel, day: dayOf(to), time: { time: to } }),
-        ...signersOf(element, message, config?.value),
-        TEXTS.remedy(),
-      ],
-      key: [element, from],
-      identities: [node],
-      since: from,
-    });
-    return Object.assign(finding, { lastSeenAt: to });
-  });
+  return [...latest].map(([element, { node, from, to, message }]) => ({
+    code: 'update_refused',
+    sentences: [
+      TEXTS.refused({ orderer: { node }, element, channel, day: dayOf(to), time: { time: to } }),
+      ...signersOf(element, message, config?.value),
+      TEXTS.remedy(),
+    ],
+    key: [element, from],
+    identities: [node],
+    firstSeenAt: from,
+    lastSeenAt: to,
+  }));
 }
 
 function signersOf(element: string, message: string, config: ChannelConfig | undefined): (Text | null)[] {

@@ -1,7 +1,7 @@
 import { excerptOf } from '#base/excerpt.ts';
-import { dayOf, type NetworkFinding, networkFindingId } from '#diagnosis/configuration/networkFinding.ts';
+import { dayOf, type NetworkFinding, networkFinding } from '#diagnosis/configuration/networkFinding.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
-import { defineTexts, paragraph } from '#trace/texts/templates.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { NetworkFindingCode } from '#diagnosis/configuration/kinds.ts';
 import type { Unregistered } from './compareRegister.ts';
@@ -40,19 +40,16 @@ export function unexpectedFindings(unregistered: readonly Unregistered[]): Netwo
     const from = removed?.wasExpected === true ? removed.at : null;
     const msp = kind === 'organization' ? name : kind === 'identity' ? mspIdOf(name) : null;
     const code = CODES[kind];
-    return {
-      // The removal time makes the ID new, because somebody may have acknowledged the finding before the item was registered.
-      id: networkFindingId(code, name, ...(removed === null ? [] : [removed.at])),
-      code,
-      severity: 'warning' as const,
-      text: paragraph(...sentencesOf({ seen, removed })),
+    // The removal time makes the ID new, because somebody may have acknowledged the finding before the item was registered.
+    return networkFinding(code, [name, ...(removed === null ? [] : [removed.at])], {
+      sentences: sentencesOf({ seen, removed }),
       subject: name,
       identities: kind === 'identity' ? [name] : [],
       organizations: msp === null ? [] : [msp],
       firstSeenAt: from ?? seen.firstSeenAt,
       lastSeenAt: seen.lastSeenAt,
       search: { ...SEARCH[kind](name), ...(from !== null && { from }) },
-    };
+    });
   });
 }
 
