@@ -11,118 +11,70 @@ export interface Panel {
   readonly id: string;
   readonly title: Template;
   readonly unit: PanelUnit;
-  readonly of: readonly ('peer' | 'orderer')[];
   readonly metric: string;
   readonly how: 'gauge' | 'rate' | 'mean';
   /** Label that splits the panel into lines; null for a single line. */
   readonly by: string | null;
 }
 
-const BOTH = ['peer', 'orderer'] as const;
-const PEER = ['peer'] as const;
-const ORDERER = ['orderer'] as const;
+type Query = Omit<Panel, 'id' | 'title'>;
+const gauge = (metric: string, unit: PanelUnit, by: Panel['by'] = null): Query => ({ unit, metric, how: 'gauge', by });
+const rate = (metric: string, by: Panel['by'] = null): Query => ({ unit: 'perSecond', metric, how: 'rate', by });
+const mean = (metric: string, by: string): Query => ({ unit: 'seconds', metric, how: 'mean', by });
 
-export const PANELS: readonly Panel[] = [
-  {
-    id: 'cpu',
-    title: ['CPU usage', 'CPU 使用量'],
-    unit: 'cores',
-    of: BOTH,
-    metric: 'process_cpu_seconds_total',
-    how: 'rate',
-    by: null,
-  },
-  {
-    id: 'memory',
-    title: ['Memory', '内存'],
-    unit: 'bytes',
-    of: BOTH,
-    metric: 'process_resident_memory_bytes',
-    how: 'gauge',
-    by: null,
-  },
-  {
-    id: 'height',
-    title: ['Block height', '区块高度'],
-    unit: 'blocks',
-    of: BOTH,
-    metric: 'ledger_blockchain_height',
-    how: 'gauge',
-    by: 'channel',
-  },
+const BOTH: readonly Panel[] = [
+  { id: 'cpu', title: ['CPU usage', 'CPU 使用量'], ...rate('process_cpu_seconds_total'), unit: 'cores' },
+  { id: 'memory', title: ['Memory', '内存'], ...gauge('process_resident_memory_bytes', 'bytes') },
+  { id: 'height', title: ['Block height', '区块高度'], ...gauge('ledger_blockchain_height', 'blocks', 'channel') },
+];
+
+const PEER: readonly Panel[] = [
   {
     id: 'commit',
     title: ['Time to commit a block', '提交一个区块的时间'],
-    unit: 'seconds',
-    of: PEER,
-    metric: 'gossip_state_commit_duration',
-    how: 'mean',
-    by: 'channel',
+    ...mean('gossip_state_commit_duration', 'channel'),
   },
   {
     id: 'endorse',
     title: ['Time to endorse a proposal', '背书一个提案的时间'],
-    unit: 'seconds',
-    of: PEER,
-    metric: 'endorser_proposal_duration',
-    how: 'mean',
-    by: 'chaincode',
+    ...mean('endorser_proposal_duration', 'chaincode'),
   },
   {
     id: 'transactions',
     title: ['Transactions committed, by code', '已提交的交易，按验证码'],
-    unit: 'perSecond',
-    of: PEER,
-    metric: 'ledger_transaction_count',
-    how: 'rate',
-    by: 'validation_code',
+    ...rate('ledger_transaction_count', 'validation_code'),
   },
   {
     id: 'gossipBuffer',
     title: ['Blocks in the gossip payload buffer', 'gossip 缓冲区中的区块'],
-    unit: 'blocks',
-    of: PEER,
-    metric: 'gossip_payload_buffer_size',
-    how: 'gauge',
-    by: 'channel',
+    ...gauge('gossip_payload_buffer_size', 'blocks', 'channel'),
   },
   {
     id: 'gossipOverflow',
     title: ['Gossip messages dropped (buffer full)', '丢弃的 gossip 消息（缓冲区已满）'],
-    unit: 'perSecond',
-    of: PEER,
-    metric: 'gossip_comm_overflow_count',
-    how: 'rate',
-    by: null,
+    ...rate('gossip_comm_overflow_count'),
   },
+];
+
+const ORDERER: readonly Panel[] = [
   {
     id: 'enqueue',
     title: ['Time to enqueue a transaction', '一笔交易的入队时间'],
-    unit: 'seconds',
-    of: ORDERER,
-    metric: 'broadcast_enqueue_duration',
-    how: 'mean',
-    by: 'channel',
+    ...mean('broadcast_enqueue_duration', 'channel'),
   },
   {
     id: 'broadcasts',
     title: ['Transactions received, by status', '收到的交易，按状态'],
-    unit: 'perSecond',
-    of: ORDERER,
-    metric: 'broadcast_processed_count',
-    how: 'rate',
-    by: 'status',
+    ...rate('broadcast_processed_count', 'status'),
   },
   {
     id: 'blockWrite',
     title: ['Time to write a block', '写入一个区块的时间'],
-    unit: 'seconds',
-    of: ORDERER,
-    metric: 'ledger_blockstorage_commit_time',
-    how: 'mean',
-    by: 'channel',
+    ...mean('ledger_blockstorage_commit_time', 'channel'),
   },
 ];
+
+export const PANELS: readonly Panel[] = [...BOTH, ...PEER, ...ORDERER];
 
 interface ContainerPanel extends Pick<Panel, 'id' | 'title' | 'unit' | 'metric'> {
   readonly used: UsageColumn;
@@ -168,5 +120,5 @@ export const WINDOW_S = 60;
 export const MAX_LINES = 12;
 
 export function panelsOf(kind: 'peer' | 'orderer'): readonly Panel[] {
-  return PANELS.filter((panel) => panel.of.includes(kind));
+  return [...BOTH, ...(kind === 'peer' ? PEER : ORDERER)];
 }

@@ -33,9 +33,7 @@ export const withContainerPanels = (source: MetricsSource, store: Store): Metric
           ...(limit === undefined ? [] : [lineOf(`${role} limit`, periods, limit, query)]),
         ])
         .filter(({ points }) => points.some(([, value]) => value !== null));
-      return lines.length === 0
-        ? []
-        : { panel: { ...panel, of: [node.kind], how: 'gauge', by: 'container' }, lines, more: 0 };
+      return lines.length === 0 ? [] : { panel: { ...panel, how: 'gauge', by: 'container' }, lines, more: 0 };
     });
     if (panels.length === 0) {
       return source.range(node, query);

@@ -10,7 +10,6 @@ const panel = (how: Panel['how'], by: string | null = null): Panel => ({
   id: 'p',
   title: ['P', 'P'],
   unit: 'count',
-  of: ['peer'],
   metric: 'm',
   how,
   by,
