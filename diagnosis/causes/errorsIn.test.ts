@@ -55,3 +55,44 @@ it('gives a reason before the general phrase that follows it', () => {
   const lines = [entry('INFO', 'a'), entry('ERRO', 'MSP Org3MSP is unknown'), 'Error: context deadline exceeded'];
   expect(idsIn(lines.join('\n'))).toEqual(['msp_unknown', 'deadline_exceeded']);
 });
+
+const [MVCC, FULL, TIMEOUT] = ['MVCC_READ_CONFLICT', 'no space left on device', 'context deadline exceeded'];
+const fillers = (length: number, level = 'INFO') => Array.from({ length }, () => entry(level, 'a'));
+const beforeTimeout = (level: string, message: string, distance: number) => [
+  entry(level, message),
+  ...fillers(distance),
+  `Error: ${TIMEOUT}`,
+];
+
+it.each<[string, string[], string | undefined]>([
+  ['an error in the last five entries is the reason', beforeTimeout('ERRO', MVCC, 3), 'mvcc_conflict'],
+  ['an earlier error is not the reason', beforeTimeout('ERRO', MVCC, 4), 'deadline_exceeded'],
+  ['a warning is not the reason', beforeTimeout('WARN', MVCC, 1), 'deadline_exceeded'],
+  ['an earlier fault is the reason', beforeTimeout('WARN', FULL, 9), 'disk_full'],
+  ['a fault at level info counts', [entry('INFO', FULL), ...fillers(1)], 'disk_full'],
+  ['a failed request at level info does not count', [entry('INFO', MVCC), ...fillers(1)], undefined],
+  ['one entry with an exit is read as one error', [entry('INFO', MVCC), 'Error: a'], 'mvcc_conflict'],
+  ['one entry with two exits is read as a log', [entry('INFO', MVCC), 'Error: a', 'Error: b'], undefined],
+  [
+    'a symptom is shown if nothing else is known',
+    [entry('WARN', 'Failed to send StepRequest to 3'), ...fillers(1)],
+    'consenter_not_reached',
+  ],
+  ['the last 300 problems are read', [entry('WARN', MVCC), ...fillers(299, 'WARN')], 'mvcc_conflict'],
+  ['earlier problems are not read', [entry('WARN', MVCC), ...fillers(300, 'WARN')], undefined],
+  ['a continuation line belongs to its entry', [...fillers(2, 'ERRO'), ` ${MVCC}`], 'mvcc_conflict'],
+  ['an entry ends at 8,000 characters', [...fillers(1), entry('ERRO', 'a').padEnd(8000), ` ${MVCC}`], undefined],
+  [
+    'two releases do not rule out a defect',
+    ['Fabric 2.5.9 or Fabric 2.5.1', 'wal: max entry size limit exceeded'],
+    'wal_entry_limit',
+  ],
+])('%s', (_, lines, first) => {
+  expect(idsIn(lines.join('\n'))[0]).toBe(first);
+});
+
+it('gives at most four causes, and leaves a known last error out of the unexplained text', () => {
+  const messages = [MVCC, FULL, 'too_many_pings', 'MSP Org3MSP is unknown', 'too many open files'];
+  const { errors, unexplained } = errorsIn(messages.map((message) => entry('ERRO', message)).join('\n'));
+  expect([errors.length, unexplained]).toEqual([4, null]);
+});

@@ -53,25 +53,16 @@ function inLog(entries: readonly LogEntry[]): FoundErrors {
   const [exits, problems] = [latestFirst('exit', 'fatal'), latestFirst('error', 'warning', 'printed')];
   const ofProblems = problems.flatMap(explained);
   // Also search the info entries, because some causes of errors are logged only at that level.
-  const ofOthers = explained({
-    text: latestFirst('info')
-      .map(({ text }) => text)
-      .join('\n'),
-  }).filter(({ cause }) => cause.incident !== null);
-  const errors = reasonFirst(
-    [
-      ...exits.flatMap(explained),
-      ...ofProblems.filter(({ cause }) => cause.incident !== null || !cause.isSymptom),
-      ...ofOthers.map(({ cause }) => ({ cause, line: null })),
-    ],
-    entries
-      .slice(-SAME_FAILURE)
-      .filter(({ severity }) => severity !== 'warning')
-      .map(({ text }) => text),
-  );
+  const infos = latestFirst('info').map(({ text }) => text);
+  const ofInfos = findCause(infos.join('\n'));
+  const found = [
+    ...exits.flatMap(explained),
+    ...ofProblems.filter(({ cause }) => cause.incident !== null || !cause.isSymptom),
+    ...(ofInfos?.incident == null ? [] : [{ cause: ofInfos, line: null }]),
+  ];
   const [last] = [...exits, ...latestFirst('error')];
   return {
-    errors: errors.length > 0 ? errors : ofProblems,
+    errors: found.length > 0 ? reasonFirst(found, entries.slice(-SAME_FAILURE)) : ofProblems,
     unexplained: last === undefined || explained(last).length > 0 ? null : last.text,
   };
 }
@@ -80,13 +71,12 @@ function inLog(entries: readonly LogEntry[]): FoundErrors {
  * Puts the latest error first. If that error only says that a call failed, an earlier error that can be the reason comes first instead: a
  * fault, a TLS error, or an error in the last lines.
  */
-function reasonFirst(errors: readonly FoundError[], lastLines: readonly (string | null)[]): readonly FoundError[] {
+function reasonFirst(errors: readonly FoundError[], last: readonly LogEntry[]): readonly FoundError[] {
+  const isLate = (line: string | null) => last.some(({ severity, text }) => severity !== 'warning' && text === line);
   const reason = errors.find(
-    ({ cause, line }) => !isVague(cause) && (cause.incident !== null || cause.id in TLS || lastLines.includes(line)),
+    ({ cause, line }) => !isVague(cause) && (cause.incident !== null || cause.id in TLS || isLate(line)),
   );
-  return errors[0] === undefined || reason === undefined || !isVague(errors[0].cause)
-    ? errors
-    : [reason, ...errors.filter((one) => one !== reason)];
+  return reason !== undefined && isVague(errors[0]!.cause) ? [...new Set([reason, ...errors])] : errors;
 }
 
 function explained({ text: line, release }: Omit<LogEntry, 'severity'>): FoundError[] {

@@ -61,16 +61,8 @@ function explained({ cause: found, line }: FoundError): ExplainedCause {
     remedy: render(texts.remedy)[language],
     releases: texts.releases === null ? null : render(texts.releases)[language],
   });
-  return {
-    id,
-    ...inLanguage('en'),
-    line: quoted(line),
-    isSymptom,
-    incident,
-    values,
-    translations: { 'zh-CN': inLanguage('zh') },
-    texts,
-  };
+  const translations = { 'zh-CN': inLanguage('zh') };
+  return { id, ...inLanguage('en'), line: quoted(line), isSymptom, incident, values, translations, texts };
 }
 
 const MAX_IDS = 10;

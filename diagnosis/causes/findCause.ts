@@ -47,18 +47,15 @@ function writerOf(id: string, name: string, template: Template): Writer {
 const valueOf = (words: string) => (/^\d+$/.test(words) ? words : { quote: words });
 
 function compile(id: string, entry: CauseEntry) {
-  const { patterns, context, unless, rank = 'specific', incident = null, details = [], releases } = entry;
+  const { patterns, context, unless, rank = 'specific', details = [], releases } = entry;
   return {
+    ...entry,
     id,
     patterns: patterns.map(bounded),
     context: context && bounded(context),
     unless: unless && bounded(unless),
     rank: RANKS.indexOf(rank),
-    isSymptom: RANKS.indexOf(rank) <= RANKS.indexOf('symptom'),
-    isOfChaincode: entry.isOfChaincode === true,
     isAmbiguous: entry.isAmbiguous ?? RANKS.indexOf(rank) <= RANKS.indexOf('connection'),
-    isRoutine: entry.isRoutine === true,
-    incident,
     title: writerOf(id, 'title', entry.title),
     cause: writerOf(id, 'cause', entry.cause),
     details: details.map(([pattern, ...words], n) => ({
@@ -67,8 +64,6 @@ function compile(id: string, entry: CauseEntry) {
     })),
     remedy: writerOf(id, 'remedy', entry.remedy),
     releases: releases && writerOf(id, 'releases', releases),
-    destroysData: entry.destroysData === true,
-    defect: entry.defect,
     possibleDefects: (entry.possibleDefects ?? []).map(({ affected, fixedIn, when, words }, n) => ({
       affected,
       fixedIn,
@@ -82,18 +77,18 @@ type Compiled = ReturnType<typeof compile>;
 
 /** The highest rank first. */
 const ENTRIES = CAUSE_ENTRIES.map(([id, entry]) => compile(id, entry)).toSorted((a, b) => b.rank - a.rank);
+const BY_ID = new Map(ENTRIES.map((entry) => [entry.id, entry]));
 
-const CHAINCODE_ERROR = ENTRIES.find(({ id }) => id === 'chaincode_error') as Compiled;
 /** An error that the peer returned to a chaincode, and that the chaincode passed on. */
 export const PEER_ERROR = /[A-Z] failed: transaction ID: /;
 
 /** The causes of errors that a peer can return to a chaincode's call. */
 const PASSED_ON: ReadonlySet<string> = new Set([
   ...[CHAINCODE, COUCHDB, ENDORSEMENT, LIFECYCLE, PRIVATE_DATA].flatMap((subject) => Object.keys(subject)),
-  ...CAUSE_ENTRIES.filter(([, { example }]) => PEER_ERROR.test(example)).map(([id]) => id),
+  ...ENTRIES.filter(({ example }) => PEER_ERROR.test(example)).map(({ id }) => id),
 ]);
 
-export const isChaincodeText = (text: string): boolean => matchOf(CHAINCODE_ERROR, text) !== null;
+export const isChaincodeText = (text: string): boolean => matchOf(BY_ID.get('chaincode_error')!, text) !== null;
 
 /** Whether a client or a chaincode chose some of the words. Such a message is not evidence about a node. */
 export function hasForeignText(message: string): boolean {
@@ -169,18 +164,17 @@ export function findCause(message: string, release?: string): Cause | null {
 
 /** An entry's texts without a message. @param values the replacements for the placeholders; `…` by default */
 export function causeInGeneral(id: string, values: Values = {}): Cause {
-  return causeOf(ENTRIES.find((entry) => entry.id === id)!, { groups: values }, '');
+  return causeOf(BY_ID.get(id)!, { groups: values }, '');
 }
 
 /** Whether a cause gives the reason itself, and not only the step or the component that failed. */
-export const isSpecific = (cause: Cause): boolean =>
-  ENTRIES.some(({ id, rank }) => id === cause.id && RANKS[rank] === 'specific');
+export const isSpecific = (cause: Cause): boolean => RANKS[rankOf(cause)] === 'specific';
 
 /** Whether a cause only says that a step or a connection failed. */
 export const isVague = (cause: Cause): boolean => rankOf(cause) <= RANKS.indexOf('connection');
 
 /** How informative a cause is. Higher is more specific. */
-export const rankOf = ({ id }: Pick<Cause, 'id'>): number => ENTRIES.find((entry) => entry.id === id)?.rank ?? 0;
+export const rankOf = ({ id }: Pick<Cause, 'id'>): number => BY_ID.get(id)?.rank ?? 0;
 
 const endOf = (match: RegExpExecArray): number => match.index + match[0].length;
 
@@ -195,13 +189,10 @@ function matchOf({ patterns, context, unless }: Compiled, text: string): RegExpE
 }
 
 function causeOf(entry: Compiled, match: Pick<RegExpExecArray, 'groups'>, text: string, release?: string): Cause {
-  const details = entry.details.flatMap(({ pattern, write }) => {
-    const found = pattern.exec(text);
-    return found === null ? [] : [{ found, write }];
-  });
-  const matches = [...COMMON_VALUES.map((pattern) => pattern.exec(text)), ...details.map(({ found }) => found), match];
+  const details = entry.details.filter(({ pattern }) => pattern.test(text));
+  const matches = [...COMMON_VALUES, ...details.map(({ pattern }) => pattern)].map((pattern) => pattern.exec(text));
   const values: Values = Object.fromEntries(
-    matches.flatMap((one) => Object.entries(one?.groups ?? {})).filter(([, value]) => value !== undefined),
+    [...matches, match].flatMap((one) => Object.entries(one?.groups ?? {})).filter(([, value]) => value !== undefined),
   );
   const defect = entry.defect && defectTexts(entry.defect, release);
   const possibleDefects = (affected: true | null) =>
@@ -220,10 +211,10 @@ function causeOf(entry: Compiled, match: Pick<RegExpExecArray, 'groups'>, text: 
     remedy: joined(defect?.remedy, entry.destroysData ? TEXTS.backUp() : undefined, entry.remedy(values))!,
     releases: joined(defect?.releases, entry.releases?.(values), ...possibleDefects(null)),
     isDefect: defect !== undefined,
-    isSymptom: entry.isSymptom,
+    isSymptom: entry.rank <= RANKS.indexOf('symptom'),
     isAmbiguous: entry.isAmbiguous,
-    isRoutine: entry.isRoutine,
-    incident: entry.incident,
+    isRoutine: entry.isRoutine === true,
+    incident: entry.incident ?? null,
     values,
   };
 }

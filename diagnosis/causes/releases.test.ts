@@ -4,7 +4,7 @@ import { render } from '#trace/texts/render.ts';
 import { CAUSE_ENTRIES } from './catalogue.ts';
 import { explainText } from './explanation.ts';
 import { findCause } from './findCause.ts';
-import { isAffected } from './releases.ts';
+import { defectTexts, isAffected } from './releases.ts';
 
 const WAL = readFileSync('test/vectors/reported-faults/wal-entry-limit/error.txt', 'utf8');
 
@@ -50,4 +50,33 @@ it.each([
 ])('identifies a crash in %j by the first Fabric function in its stack trace', (names, id) => {
   const stack = names.map((name) => `github.com/hyperledger/fabric/${name}(...)\n\t/a.go:1`).join('\n');
   expect(findCause(`panic: runtime error: index out of range [-1]\n\ngoroutine 1 [running]:\n${stack}`)?.id).toBe(id);
+});
+
+it.each([
+  ['2.1.9', null],
+  ['2.2.0', true],
+  ['2.4.99', true],
+  ['2.5.10', true],
+  ['2.5.11', false],
+  ['3.0.0', true],
+  ['3.0.1', false],
+  ['3.0.0-beta', null],
+])('includes both ends of each range of releases: %s is %s', (release, expected) => {
+  expect(isAffected({ affected: ['2.2.0 - 2.5.10', '3.0.0'], fixedIn: [] }, release)).toBe(expected);
+});
+
+it('writes all ranges of releases in the notation that is parsed', () => {
+  const ranges = CAUSE_ENTRIES.flatMap(([, { defect = [], possibleDefects = [] }]) =>
+    [defect, possibleDefects].flat(),
+  ).flatMap(({ affected }) => affected);
+  expect(ranges.filter((range) => !/^\d\.\d\.\d+(?: - \d\.\d\.\d+)?$/.test(range))).toEqual([]);
+});
+
+it('advises an upgrade only for a release that is known to be affected', () => {
+  const releases = { affected: ['2.2.0 - 2.5.10', '3.0.0'], fixedIn: ['3.1.0'] };
+  const [known, unknown] = [defectTexts(releases, 'v2.3.0'), defectTexts(releases)];
+  expect(render(known.asPossibleReason(known.remedy)).en).toMatch(/^In Fabric 2.3.0, .*: Upgrade the node/);
+  expect(render(unknown.asPossibleReason(unknown.remedy)).en).toMatch(
+    /^In Fabric 2.2.0 to 2.5.10 and 3.0.0, .*: Check/,
+  );
 });

@@ -3,9 +3,12 @@ import type { Text } from '#trace/texts/text.ts';
 
 /** The releases of Go Fabric that have a defect, in ascending order. Releases before 2.2 were not examined. */
 export interface AffectedReleases {
-  readonly affected: readonly (readonly [first: string, last: string])[];
+  /** Single releases, or inclusive ranges as semver writes them: `2.5.0 - 2.5.3`. */
+  readonly affected: readonly string[];
   readonly fixedIn: readonly string[];
 }
+
+const endsOf = (range: string) => range.split(' - ') as [first: string, last?: string];
 
 /** Returns a number that orders releases; NaN for a development build or a preview, which may or may not have a fix. */
 function ordinalOf(release: string): number {
@@ -19,8 +22,8 @@ function ordinalOf(release: string): number {
  */
 export function isAffected({ affected }: AffectedReleases, release = ''): boolean | null {
   const ordinal = ordinalOf(release);
-  const range = affected.findLast(([first]) => ordinalOf(first) <= ordinal);
-  return range === undefined ? null : ordinal <= ordinalOf(range[1]);
+  const range = affected.map(endsOf).findLast(([first]) => ordinalOf(first) <= ordinal);
+  return range === undefined ? null : ordinal <= ordinalOf(range[1] ?? range[0]);
 }
 
 const TEXTS = defineTexts('cause.defect', {
@@ -49,7 +52,7 @@ const TEXTS = defineTexts('cause.defect', {
 export function defectTexts(releases: AffectedReleases, release = '') {
   const fixed = { list: [...releases.fixedIn] };
   const affected = {
-    list: releases.affected.map(([first, last]) => (first === last ? first : TEXTS.range({ first, last }))),
+    list: releases.affected.map(endsOf).map(([first, last]) => (last ? TEXTS.range({ first, last }) : first)),
   };
   const isKnown = isAffected(releases, release) === true;
   const own = release.replace(/^v/, '');

@@ -108,7 +108,7 @@ export const CHANNELS: Subject = {
     possibleDefects: [
       {
         when: /unknown authority/,
-        affected: [['2.2.0', '2.2.1']],
+        affected: ['2.2.0 - 2.2.1'],
         fixedIn: ['2.2.2'],
         words: [
           'an update that adds an organisation together with its consenter is refused',

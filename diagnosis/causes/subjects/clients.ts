@@ -133,7 +133,7 @@ export const CLIENTS: Subject = {
     possibleDefects: [
       {
         when: /exec: go/,
-        affected: [['2.5.0', '2.5.0']],
+        affected: ['2.5.0'],
         fixedIn: ['2.5.1'],
         words: ['the image `fabric-tools` lacks Go', '`fabric-tools` 镜像缺少 Go'],
       },

@@ -16,7 +16,7 @@ export const CONNECTIONS: Subject = {
     ],
     possibleDefects: [
       {
-        affected: [['2.4.1', '2.4.8']],
+        affected: ['2.4.1 - 2.4.8'],
         fixedIn: ['2.4.9'],
         words: [
           'calls keep their slots while the gateway waits for a connection to an unreachable node',

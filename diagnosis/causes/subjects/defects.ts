@@ -6,12 +6,14 @@ const crashIn = ({ source }: RegExp): RegExp =>
     String.raw`panic: (?:runtime error|send on)(?:(?!hyperledger/fabric/(?!vendor)|panic: ).){0,3000}?(?:hyperledger/fabric/|, in )${source}`,
   );
 
+const RESTART = [
+  'Until you upgrade, start the node again. The crash can recur.',
+  '升级之前，请重新启动节点。崩溃可能再次发生。',
+] as const;
+
 /** This defect shows in several messages, which can also have other causes. */
 export const RENEWED_TOO_LATE = {
-  affected: [
-    ['2.2.0', '2.5.10'],
-    ['3.0.0', '3.0.0'],
-  ],
+  affected: ['2.2.0 - 2.5.10', '3.0.0'],
   fixedIn: ['2.5.11', '3.1.0'],
   words: [
     'gossip does not reconnect to a peer that renewed its certificate after it had expired',
@@ -26,7 +28,7 @@ export const RENEWED_TOO_LATE = {
 export const DEFECTS: Subject = {
   wal_entry_limit: {
     patterns: [/wal: max entry size limit exceeded(?!, recBytes)/],
-    defect: { affected: [['2.5.0', '2.5.3']], fixedIn: ['2.5.4'] },
+    defect: { affected: ['2.5.0 - 2.5.3'], fixedIn: ['2.5.4'] },
     example: 'failed to create or read WAL: failed to read WAL and cannot repair: wal: max entry size limit exceeded',
     title: ['The orderer cannot read a Raft entry above 10 MB', '排序节点无法读取超过 10 MB 的 Raft 条目'],
     cause: [
@@ -41,48 +43,30 @@ export const DEFECTS: Subject = {
   gossip_random_panic: {
     patterns: [crashIn(/gossip\/util\.(?:RandomU?Int|GetRandomIndices)/)],
     context: /index out of range \[-\d/,
-    defect: {
-      affected: [
-        ['2.5.0', '2.5.11'],
-        ['3.0.0', '3.0.0'],
-      ],
-      fixedIn: ['2.5.12', '3.1.0'],
-    },
+    defect: { affected: ['2.5.0 - 2.5.11', '3.0.0'], fixedIn: ['2.5.12', '3.1.0'] },
     example: 'panic: runtime error: index out of range [-1], in gossip/util.RandomUInt64',
     title: ['The peer crashed in gossip’s random number generator', '节点在 gossip 生成随机数时崩溃'],
     cause: [
       'Gossip uses one random number generator from several goroutines without a lock.',
       'gossip 在多个 goroutine 中未加锁地使用同一个随机数生成器。',
     ],
-    remedy: [
-      'Until you upgrade, start the node again. The crash can recur.',
-      '升级之前，请重新启动节点。崩溃可能再次发生。',
-    ],
+    remedy: RESTART,
   },
   gossip_subscription_panic: {
     patterns: [crashIn(/gossip\/util\.\(\*?(?:Set\)\.Remove|PubSub\)\.unSubscribe)/)],
-    defect: {
-      affected: [
-        ['2.2.0', '2.5.11'],
-        ['3.0.0', '3.0.0'],
-      ],
-      fixedIn: ['2.5.12', '3.1.0'],
-    },
+    defect: { affected: ['2.2.0 - 2.5.11', '3.0.0'], fixedIn: ['2.5.12', '3.1.0'] },
     example: 'panic: runtime error: invalid memory address or nil pointer dereference, in gossip/util.(*Set).Remove',
     title: ['The peer crashed in gossip’s subscriptions', '节点在 gossip 的订阅处理中崩溃'],
     cause: [
       'A gossip subscription expired while another subscription to the same topic was being added. This happens in busy networks with many peers and channels.',
       'gossip 的一个订阅过期时，同一主题的另一个订阅正在加入。节点和通道较多的繁忙网络中会出现这种情况。',
     ],
-    remedy: [
-      'Until you upgrade, start the node again. The crash can recur.',
-      '升级之前，请重新启动节点。崩溃可能再次发生。',
-    ],
+    remedy: RESTART,
   },
   gossip_shutdown_panic: {
     patterns: [crashIn(/gossip\/state\.\(\*?GossipStateProviderImpl\)\.directMessage/)],
     context: /send on closed channel/,
-    defect: { affected: [['2.2.0', '3.1.3']], fixedIn: ['3.1.4'] },
+    defect: { affected: ['2.2.0 - 3.1.3'], fixedIn: ['3.1.4'] },
     example: 'panic: send on closed channel, in gossip/state.(*GossipStateProviderImpl).directMessage',
     title: ['The peer crashed while gossip was stopping', '节点在 gossip 停止时崩溃'],
     cause: [
@@ -93,13 +77,7 @@ export const DEFECTS: Subject = {
   },
   range_query_panic: {
     patterns: [crashIn(/core\/ledger\/kvledger\/txmgmt\/statedb\/stateleveldb\.\(\*?kvScanner\)\.Next/)],
-    defect: {
-      affected: [
-        ['2.2.0', '2.5.15'],
-        ['3.0.0', '3.1.4'],
-      ],
-      fixedIn: ['2.5.16', '3.1.5'],
-    },
+    defect: { affected: ['2.2.0 - 2.5.15', '3.0.0 - 3.1.4'], fixedIn: ['2.5.16', '3.1.5'] },
     example:
       'panic: runtime error: invalid memory address or nil pointer dereference, in core/ledger/kvledger/txmgmt/statedb/stateleveldb.(*kvScanner).Next',
     title: ['The peer crashed in a range query', '节点在范围查询中崩溃'],
@@ -115,13 +93,7 @@ export const DEFECTS: Subject = {
   certificate_chain_panic: {
     patterns: [crashIn(/msp\.\(\*?bccspmsp\)\.sanitizeCert/)],
     context: /index out of range \[1\]/,
-    defect: {
-      affected: [
-        ['2.2.11', '2.2.12'],
-        ['2.5.0', '2.5.3'],
-      ],
-      fixedIn: ['2.2.13', '2.5.4'],
-    },
+    defect: { affected: ['2.2.11 - 2.2.12', '2.5.0 - 2.5.3'], fixedIn: ['2.2.13', '2.5.4'] },
     example: 'panic: runtime error: index out of range [1] with length 1, in msp.(*bccspmsp).sanitizeCert',
     title: ['The node crashed on a misplaced certificate', '节点因证书放置错误而崩溃'],
     cause: [
@@ -135,7 +107,7 @@ export const DEFECTS: Subject = {
   },
   gateway_difference_panic: {
     patterns: [crashIn(/internal\/pkg\/gateway\.rwsetDifference/)],
-    defect: { affected: [['2.4.4', '2.4.6']], fixedIn: ['2.4.7'] },
+    defect: { affected: ['2.4.4 - 2.4.6'], fixedIn: ['2.4.7'] },
     example:
       'panic: runtime error: invalid memory address or nil pointer dereference, in internal/pkg/gateway.rwsetDifference',
     title: ['The gateway crashed while it compared endorsements', '网关在比较背书时崩溃'],
@@ -143,20 +115,11 @@ export const DEFECTS: Subject = {
       'Endorsers returned different results, and the gateway crashed while it listed the differences. This happens, for example, after a read of a key that does not exist.',
       '背书节点返回了不同的结果，网关在列出差异时崩溃，例如交易读取了不存在的键。',
     ],
-    remedy: [
-      'Until you upgrade, start the node again. The crash can recur.',
-      '升级之前，请重新启动节点。崩溃可能再次发生。',
-    ],
+    remedy: RESTART,
   },
   collection_index_panic: {
     patterns: [crashIn(/core\/ledger\/kvledger\/txmgmt\/privacyenabledstate\.getIndexInfo/)],
-    defect: {
-      affected: [
-        ['2.2.0', '2.2.3'],
-        ['2.3.0', '2.3.2'],
-      ],
-      fixedIn: ['2.2.4', '2.3.3'],
-    },
+    defect: { affected: ['2.2.0 - 2.2.3', '2.3.0 - 2.3.2'], fixedIn: ['2.2.4', '2.3.3'] },
     example:
       'panic: runtime error: index out of range [5] with length 5, in core/ledger/kvledger/txmgmt/privacyenabledstate.getIndexInfo',
     title: ['The peer crashed on the path of a collection’s index', '节点因集合索引的路径而崩溃'],
@@ -171,13 +134,7 @@ export const DEFECTS: Subject = {
   },
   consensus_request_panic: {
     patterns: [crashIn(/orderer\/consensus\/etcdraft\.\(\*?Consenter\)\.TargetChannel/)],
-    defect: {
-      affected: [
-        ['2.2.0', '2.2.6'],
-        ['2.3.0', '2.4.4'],
-      ],
-      fixedIn: ['2.2.7', '2.4.5'],
-    },
+    defect: { affected: ['2.2.0 - 2.2.6', '2.3.0 - 2.4.4'], fixedIn: ['2.2.7', '2.4.5'] },
     example:
       'panic: runtime error: invalid memory address or nil pointer dereference, in orderer/consensus/etcdraft.(*Consenter).TargetChannel',
     title: ['An empty consensus request crashed the orderer', '空的共识请求导致排序节点崩溃'],
@@ -192,13 +149,7 @@ export const DEFECTS: Subject = {
   },
   forwarded_envelope_panic: {
     patterns: [/(?:panic:|PANI\b.*) failed to extract channel header from envelope/],
-    defect: {
-      affected: [
-        ['2.2.0', '2.2.5'],
-        ['2.3.0', '2.3.3'],
-      ],
-      fixedIn: ['2.2.6', '2.4.0'],
-    },
+    defect: { affected: ['2.2.0 - 2.2.5', '2.3.0 - 2.3.3'], fixedIn: ['2.2.6', '2.4.0'] },
     example: 'panic: failed to extract channel header from envelope',
     title: ['A malformed transaction crashed the Raft leader', '格式错误的交易导致 Raft 领导者崩溃'],
     cause: [
@@ -212,7 +163,7 @@ export const DEFECTS: Subject = {
   },
   rsa_authority_unsupported: {
     patterns: [/public key type not recognized\. Supported keys: \[ECDSA\]/],
-    defect: { affected: [['2.0.0', '2.2.10']], fixedIn: ['2.2.11', '2.3.0'] },
+    defect: { affected: ['2.0.0 - 2.2.10'], fixedIn: ['2.2.11', '2.3.0'] },
     example: "Failed importing key with opts: Certificate's public key type not recognized. Supported keys: [ECDSA]",
     title: ['The node refuses a certificate without an ECDSA key', '节点拒绝不含 ECDSA 密钥的证书'],
     cause: [
@@ -226,13 +177,7 @@ export const DEFECTS: Subject = {
   },
   address_overrides_variable: {
     patterns: [/could not unmarshal peer\.deliveryclient\.addressOverrides.*?got string/],
-    defect: {
-      affected: [
-        ['2.2.0', '2.5.14'],
-        ['3.0.0', '3.1.3'],
-      ],
-      fixedIn: ['2.5.15', '3.1.4'],
-    },
+    defect: { affected: ['2.2.0 - 2.5.14', '3.0.0 - 3.1.3'], fixedIn: ['2.5.15', '3.1.4'] },
     example: "could not unmarshal peer.deliveryclient.addressOverrides: '[0]' expected a map, got 'string'",
     title: ['The peer cannot read address overrides from an environment variable', '节点无法从环境变量读取地址覆盖'],
     cause: [

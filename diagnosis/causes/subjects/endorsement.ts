@@ -42,10 +42,7 @@ export const ENDORSEMENT: Subject = {
     ],
     possibleDefects: [
       {
-        affected: [
-          ['2.2.0', '2.2.4'],
-          ['2.3.0', '2.4.1'],
-        ],
+        affected: ['2.2.0 - 2.2.4', '2.3.0 - 2.4.1'],
         fixedIn: ['2.2.5', '2.4.2'],
         words: ['discovery overlooks some combinations of endorsers', '服务发现会遗漏部分背书节点组合'],
       },
@@ -114,7 +111,7 @@ export const ENDORSEMENT: Subject = {
     possibleDefects: [
       {
         when: /not installed on sufficient/,
-        affected: [['2.2.0', '2.2.0']],
+        affected: ['2.2.0'],
         fixedIn: ['2.2.1'],
         words: ['discovery overlooks chaincodes of the old lifecycle', '服务发现会遗漏按旧生命周期安装的链码'],
       },

@@ -95,10 +95,7 @@ export const IDENTITIES: Subject = {
     possibleDefects: [
       {
         when: /CA Certificate is not valid/,
-        affected: [
-          ['2.2.0', '2.2.5'],
-          ['2.3.0', '2.4.2'],
-        ],
+        affected: ['2.2.0 - 2.2.5', '2.3.0 - 2.4.2'],
         fixedIn: ['2.2.6', '2.4.3'],
         words: [
           'a node does not start if any TLS CA certificate in a channel has expired',

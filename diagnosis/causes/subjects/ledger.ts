@@ -21,10 +21,7 @@ export const LEDGER: Subject = {
     possibleDefects: [
       {
         when: /failed to open WAL/,
-        affected: [
-          ['2.2.0', '2.2.4'],
-          ['2.3.0', '2.3.3'],
-        ],
+        affected: ['2.2.0 - 2.2.4', '2.3.0 - 2.3.3'],
         fixedIn: ['2.2.5', '2.4.0'],
         words: [
           'an orderer that crashed while it created a channel opens that channel twice',
@@ -86,10 +83,7 @@ export const LEDGER: Subject = {
     possibleDefects: [
       {
         when: /manifest corrupt/,
-        affected: [
-          ['2.2.0', '2.2.2'],
-          ['2.3.0', '2.3.1'],
-        ],
+        affected: ['2.2.0 - 2.2.2', '2.3.0 - 2.3.1'],
         fixedIn: ['2.2.3', '2.3.2'],
         words: [
           'LevelDB damages its manifest in a crash, especially on a full disk',

@@ -147,7 +147,7 @@ export const ORDERING: Subject = {
     ],
     possibleDefects: [
       {
-        affected: [['3.0.0', '3.1.0']],
+        affected: ['3.0.0 - 3.1.0'],
         fixedIn: ['3.1.1'],
         words: [
           'an orderer deadlocks if the view changes while it commits a block',
@@ -175,7 +175,7 @@ export const ORDERING: Subject = {
     ],
     possibleDefects: [
       {
-        affected: [['2.4.0', '2.4.7']],
+        affected: ['2.4.0 - 2.4.7'],
         fixedIn: ['2.4.8'],
         words: [
           'the gateway ignores `peer.deliveryclient.addressOverrides`',
@@ -217,7 +217,7 @@ export const ORDERING: Subject = {
     ],
     possibleDefects: [
       {
-        affected: [['2.4.0', '2.4.7']],
+        affected: ['2.4.0 - 2.4.7'],
         fixedIn: ['2.4.8'],
         words: [
           'the gateway tries no other orderer if one does not answer',
@@ -313,7 +313,7 @@ export const ORDERING: Subject = {
     possibleDefects: [
       {
         when: /follower/,
-        affected: [['2.3.0', '2.4.8']],
+        affected: ['2.3.0 - 2.4.8'],
         fixedIn: ['2.4.9'],
         words: [
           'an orderer stays a follower after its certificate was renewed with the same key',
@@ -561,7 +561,7 @@ export const ORDERING: Subject = {
     possibleDefects: [
       {
         when: /pull block from cluster/,
-        affected: [['2.2.0', '2.2.1']],
+        affected: ['2.2.0 - 2.2.1'],
         fixedIn: ['2.2.2'],
         words: [
           'the only orderer of a channel waits for a block that is in its own snapshot',

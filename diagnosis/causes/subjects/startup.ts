@@ -341,7 +341,7 @@ export const STARTUP: Subject = {
     possibleDefects: [
       {
         when: /CKR_OPERATION_ACTIVE/,
-        affected: [['2.2.0', '2.2.1']],
+        affected: ['2.2.0 - 2.2.1'],
         fixedIn: ['2.2.2'],
         words: ['a failed search for a key leaves its session locked', '查找密钥失败后会话保持锁定'],
       },

@@ -64,7 +64,7 @@ export const TLS: Subject = {
     possibleDefects: [
       {
         when: /gateway|Endorse|Submit/,
-        affected: [['2.4.0', '2.4.2']],
+        affected: ['2.4.0 - 2.4.2'],
         fixedIn: ['2.4.3'],
         words: ['the gateway ignores intermediate TLS CAs', '网关会忽略中间 TLS CA'],
       },
@@ -86,7 +86,7 @@ export const TLS: Subject = {
     possibleDefects: [
       {
         when: /gateway|Endorse|Submit/,
-        affected: [['2.4.0', '2.4.2']],
+        affected: ['2.4.0 - 2.4.2'],
         fixedIn: ['2.4.3'],
         words: ['the gateway sends no client certificate', '网关不发送客户端证书'],
       },
