@@ -58,7 +58,7 @@ test.for<[string, object, object[] | string]>([
   ],
   ['larger blocks that would not fill are not advised', { size: 4, commitMs: 2500 }, []],
   [
-    'the current settings are no alternative',
+    'the current settings are not listed as an alternative',
     { ...BUSY, size: 1, timeoutMs: 100, fills: times(20, () => 1) },
     [{ alternatives: [{ maxMessageCount: 2 }, { maxMessageCount: 5 }] }],
   ],

@@ -43,3 +43,10 @@ describe('analyseConflicts', () => {
     expect(prefixes).toMatchObject([{ prefix: compositeKey('order'), conflicts: 30, keyCount: 30 }]);
   });
 });
+
+it('lists only prefixes of at least two public keys', () => {
+  const { loser, writes } = lost({ hash1: true, hash2: true });
+  const ofPrivate = { loser, writes: writes.map((write) => Object.assign({ collection: 'c' }, write)) };
+  const { keys, prefixes } = analyseConflicts([ofPrivate, lost({ item1: true }), lost({ 1: true, 2: true })]);
+  expect([keys[0]?.collection, prefixes]).toEqual(['c', []]);
+});

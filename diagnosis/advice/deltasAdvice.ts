@@ -33,11 +33,11 @@ export function deltasAdvice(all: readonly OrderedTransaction[], stale: StaleRea
     .filter(([, lost]) => lost.length >= MIN_SAVED)
     .toSorted(([, a], [, b]) => b.length - a.length)
     .slice(0, MAX_KEYS)
-    .flatMap(([key, lost]): AdviceOf<'deltas'>[] => {
+    .map(([key, lost]): AdviceOf<'deltas'> => {
       const updates = all.filter((one) => isUpdate(one, key));
       const functions = new Map(updates.map((one) => [JSON.stringify(calledBy(one)), calledBy(one)]));
       const { loser } = lost.at(-1)!;
-      const advice = {
+      return {
         kind: 'deltas',
         channel: loser.summary.channel,
         namespace: namespaceOf(key),
@@ -47,9 +47,9 @@ export function deltasAdvice(all: readonly OrderedTransaction[], stale: StaleRea
         saved: lost.length,
         value: 'unknown',
         example: exampleOf(loser),
-      } as const;
-      return lost.length >= MIN_SAVED_SHARE * updates.length ? [advice] : [];
-    });
+      };
+    })
+    .filter(({ saved, updates }) => saved >= MIN_SAVED_SHARE * updates);
 }
 
 /** Whether the transaction read an existing value of the key, and wrote a new one. */

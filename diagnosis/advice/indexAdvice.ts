@@ -30,34 +30,27 @@ function fromWarnings(events: readonly NodeEvent[]): AdviceOf<'index'>[] {
   const byShape = Map.groupBy(warnings, ({ message }) =>
     queryShape(detailsIn(message, 'queryWarning')[0]?.['query'] ?? ''),
   );
-  return [...byShape].map(([query, own]) =>
-    adviceFor(
-      { query },
-      own.map(({ node }) => node),
-      own[0]!.to,
-    ),
-  );
+  return [...byShape].map(([query, own]) => adviceFor({ query }, own, own[0]!.to));
 }
 
 function fromRecords(traces: readonly QueryingTrace[]): AdviceOf<'index'>[] {
   const runs = traces.flatMap(({ channel, txId, startedAt: at, richQueries = [] }) =>
-    at === null ? [] : richQueries.filter(lacksIndex).map((run) => ({ channel, txId, at, run })),
+    at === null ? [] : richQueries.filter(lacksIndex).map((run) => ({ channel, txId, at, node: run.peer, run })),
   );
   const groups = Map.groupBy(runs, ({ channel, run }) => `${channel} ${run.chaincode} ${run.collection} ${run.query}`);
   return [...groups.values()].map((own) => {
     const { channel, txId, at, run } = own[0]!;
     const { chaincode, collection = null, database, returned, examined = null, durationUs, error = null } = run;
     const transactions = new Set(own.map((one) => one.txId)).size;
-    const peers = own.map((one) => one.run.peer);
     const last = { database, returned, examined, durationUs, error };
     const recorded = { chaincode, collection, transactions, last, example: { channel, txId } };
-    return Object.assign(adviceFor(run, peers, at), { recorded });
+    return Object.assign(adviceFor(run, own, at), { recorded });
   });
 }
 
 function adviceFor(
   { query, collection }: Pick<RichQuery, 'query' | 'collection'>,
-  nodes: readonly string[],
+  reports: readonly { readonly node: string }[],
   lastAt: string,
 ): AdviceOf<'index'> {
   const fields = indexFieldsOf(query);
@@ -66,7 +59,7 @@ function adviceFor(
     query,
     fields,
     ...(fields.length > 0 && { file: indexFile(fields, collection) }),
-    nodes: [...new Set(nodes)].toSorted(),
+    nodes: [...new Set(reports.map(({ node }) => node))].toSorted(),
     lastAt,
   };
 }

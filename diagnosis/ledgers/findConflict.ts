@@ -7,6 +7,8 @@ import type { LedgerConflict } from './ledgerComparison.ts';
 /** The findings that the alert FtlLedgersDiverge counts. */
 const CONFLICTS: readonly FindingCode[] = ['block_hash_diverges', 'codes_diverge'];
 
+export type BlockOf = (number: number) => Promise<BlockSummary | null>;
+
 /**
  * The first conflict in the channel. It is read from the findings, so that the comparison agrees with them and their alert.
  * @param seen a block with different commit hashes, whose traces may not have their finding yet
@@ -14,8 +16,8 @@ const CONFLICTS: readonly FindingCode[] = ['block_hash_diverges', 'codes_diverge
 export async function findConflict(
   store: Pick<TraceReader, 'traces'>,
   channel: string,
-  seen: BlockSummary | null,
-  blockOf: (number: number) => Promise<BlockSummary | null>,
+  seen: number | undefined,
+  blockOf: BlockOf,
 ): Promise<LedgerConflict | null> {
   const found: { readonly finding: FindingCode; readonly trace: TraceSummary }[] = [];
   for (const finding of CONFLICTS) {
@@ -23,11 +25,11 @@ export async function findConflict(
     found.push(...items.map((trace) => ({ finding, trace })));
   }
   const first = found.toSorted((a, b) => (a.trace.block?.number ?? 0) - (b.trace.block?.number ?? 0))[0];
-  const number = first?.trace.block?.number ?? seen?.number;
+  const number = first?.trace.block?.number ?? seen;
   if (number === undefined) {
     return null;
   }
-  const block = seen?.number === number ? seen : await blockOf(number);
+  const block = await blockOf(number);
   const severity = first?.trace.findings.find(({ code }) => code === first.finding)?.severity;
   return {
     block: number,
@@ -40,15 +42,10 @@ export async function findConflict(
 }
 
 function sidesOf({ hashes, commits }: BlockSummary): LedgerConflict['sides'] {
-  const byCommitHash = Map.groupBy(
-    commits.filter(({ commitHash }) => commitHash !== null),
-    ({ commitHash }) => commitHash ?? '',
-  );
+  const byCommitHash = Map.groupBy(commits, ({ commitHash }) => commitHash);
   const ofBlocks = hashes.map(({ hash, nodes }) => ({ kind: 'block' as const, hash, nodes }));
-  const ofCommits = [...byCommitHash].map(([hash, own]) => ({
-    kind: 'commit' as const,
-    hash,
-    nodes: own.map(({ peer }) => peer).toSorted(),
-  }));
+  const ofCommits = [...byCommitHash].flatMap(([hash, own]) =>
+    hash === null ? [] : { kind: 'commit' as const, hash, nodes: own.map(({ peer }) => peer).toSorted() },
+  );
   return [ofBlocks, ofCommits].filter((sides) => sides.length > 1).flat();
 }

@@ -3,9 +3,9 @@ import { FINDING_CODES } from '#trace/findings/codes.ts';
 import type { Frozen } from '#base/frozen.ts';
 
 export const LEDGER_STATES = ['same', 'partly_known', 'different', 'unknown'] as const;
-export const PEER_LEDGERS = ['same', 'different', 'unknown'] as const;
 const UNKNOWN_REASONS = ['commits_not_collected', 'no_commit_hash', 'no_other_peer', 'no_common_block'] as const;
-export const PROGRESS = ['current', 'behind', 'unknown'] as const;
+
+export const HashSide = z.object({ kind: z.enum(['block', 'commit']), hash: z.string(), nodes: z.string().array() });
 
 const LedgerConflict = z.object({
   block: z.int(),
@@ -17,19 +17,19 @@ const LedgerConflict = z.object({
   /** The store contains records of several networks with the same channel name, which explains conflicting hashes. */
   severalNetworks: z.boolean(),
   /** Conflicting hashes, with the nodes that recorded them. Empty if only the validation codes conflict. */
-  sides: z.array(z.object({ kind: z.enum(['block', 'commit']), hash: z.string(), nodes: z.array(z.string()) })),
+  sides: z.array(HashSide),
 });
 export type LedgerConflict = Frozen<z.infer<typeof LedgerConflict>>;
 
-const LedgerPeer = z.object({
+export const LedgerPeer = z.object({
   id: z.string(),
   /** Number of its last known block; null if none of its commits is known. */
   lastBlock: z.int().nullable(),
-  ledger: z.enum(PEER_LEDGERS),
+  ledger: z.enum(['same', 'different', 'unknown']),
   /** Why `ledger` is unknown. */
   reason: z.enum(UNKNOWN_REASONS).nullable(),
   /** `behind`: it lacks a block that another peer committed. `unknown`: its records end before that commit. */
-  progress: z.enum(PROGRESS),
+  progress: z.enum(['current', 'behind', 'unknown']),
   blocksBehind: z.int().describe('Number of blocks that it lacks; 0 unless it is `behind`'),
   /** When another peer committed the first block that it lacks, or the newest if that is unknown; null if no peer has such a block. */
   lacksSince: z.string().nullable(),

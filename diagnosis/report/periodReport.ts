@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { CHANGE_KINDS } from '#trace/changes/ruleChange.ts';
 import { FAILED_STATES, TX_STATES } from '#trace/states.ts';
 import { EFFECTS } from '../incidents/incident.ts';
-import { LEDGER_STATES, PEER_LEDGERS, PROGRESS } from '../ledgers/ledgerComparison.ts';
+import { HashSide, LEDGER_STATES, LedgerPeer } from '../ledgers/ledgerComparison.ts';
 
 export const REPORT_LANGUAGES = ['en', 'zh'] as const;
 export const UNSEEN_REASONS = ['before_logs', 'nothing_logged', 'blind_spot', 'deleted', 'unread', 'future'] as const;
@@ -52,13 +52,9 @@ const Appendix = z.object({
     open: z.int().nullable(),
     isPartial: z.boolean().describe('The rule has not examined all transactions of the period'),
   }),
-  hashes: list({
-    channel: z.string(),
-    block: z.int(),
-    kind: z.enum(['block', 'commit']),
-    hash: z.string(),
-    nodes: Names,
-  }).describe('Of the last block of the period, and of the first one with a conflict'),
+  hashes: list({ channel: z.string(), block: z.int(), ...HashSide.shape }).describe(
+    'Of the last block of the period, and of the first one with a conflict',
+  ),
   certificates: list({
     msp: z.string(),
     role: z.string(),
@@ -134,12 +130,7 @@ export const PeriodReport = z.object({
     state: z.enum(LEDGER_STATES),
     block: z.int().nullable().describe('The block up to which the ledgers agree, or at which they begin to differ'),
     height: z.int(),
-    peers: list({
-      id: z.string(),
-      ledger: z.enum(PEER_LEDGERS),
-      progress: z.enum(PROGRESS),
-      lastBlock: z.int().nullable(),
-    }),
+    peers: z.array(LedgerPeer.pick({ id: true, ledger: true, progress: true, lastBlock: true })),
   }).describe('As of `madeAt`, the worst first'),
   channelsWithoutBlocks: Names,
   nodesWithoutLogs: Names,

@@ -97,7 +97,7 @@ type Tied = Pick<Trace, 'channel' | 'txId'> & Pick<Tie, 'effect'>;
 const BY_ID = new WeakMap<readonly Tied[], Map<string, Tied[]>>();
 
 function findIn(all: readonly Tied[] | undefined, { channel, txId, txIdPrefix }: Trace): Tied | undefined {
-  if (all === undefined || all.length === 0) {
+  if (all === undefined) {
     return undefined;
   }
   const byId = BY_ID.get(all) ?? Map.groupBy(all, (one) => one.txId);

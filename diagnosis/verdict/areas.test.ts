@@ -79,7 +79,7 @@ test.for<[string, string, object, string]>([
   ['peers', 'an unread peer', { nodes: [nodeOf('p'), nodeOf('q', { observed: false })] }, 'ok peersRead addLogsOf'],
   ['peers', 'no commits', { ledgers: [] }, 'unknown noCommits awaitCommit'],
   ['peers', 'a lag of 30 s', lacking(170_000, 'behind'), 'ok peers'],
-  ['peers', 'a longer lag', lacking(169_999, 'behind'), 'suspect behindByOne behindHint'],
+  ['peers', 'a longer lag', lacking(169_999, 'behind'), 'suspect behind behindHint'],
   ['peers', 'a lag of two blocks', lacking(0, 'behind', 2), 'suspect behind behindHint'],
   ['peers', 'an imported log that ends', lacking(0, 'unknown'), 'unknown recordsEnd recordsEndHint'],
   [
@@ -155,4 +155,18 @@ test('names at most five peers whose logs are missing', () => {
     summary: { values: { count: 1, total: 7 } },
     hint: { values: { nodes: { list: times(5, (n) => ({ node: `p${n + 1}` })) } } },
   });
+});
+
+test.for([
+  ['peer', 199_999, 'unknown expired expiredHint'],
+  ['peer', 200_000, 'ok validUntil'],
+  ['client', 0, 'ok validUntil'],
+  ['admin', 0, 'ok validUntil'],
+] as const)('judges the certificate of a %s that ends at %i', ([role, end, expected]) => {
+  const certificates = [
+    { role: 'orderer', name: 'o', newer: null, notAfter: isoOf(9e9) },
+    { role, name: 'p', newer: null, notAfter: isoOf(end) },
+  ];
+  const verdict = judged('certificates', { certificates });
+  expect(`${verdict.state} ${textNames(verdict)}`).toBe(expected);
 });

@@ -75,10 +75,11 @@ function coverage({ nodes }: VerdictEvidence, kind: NodeSummary['kind']) {
   // Leave out hidden peers, because a limited account sees the incidents of all orderers but not of other organisations' peers.
   const all = nodes.filter((node) => node.kind === kind && (kind === 'orderer' || node.hidden === undefined));
   const unread = all.filter(({ observed }) => !observed);
-  const list = unread.slice(0, MAX_NAMED).map(({ id }) => ({ node: id }));
-  const hint = unread.length === 0 ? null : TEXTS.addLogsOf({ nodes: { list } });
-  return { count: all.length - unread.length, total: all.length, hint };
+  return { count: all.length - unread.length, total: all.length, hint: unread.length === 0 ? null : addLogsOf(unread) };
 }
+
+const addLogsOf = (nodes: readonly { readonly id: string }[]): Text =>
+  TEXTS.addLogsOf({ nodes: { list: nodes.slice(0, MAX_NAMED).map(({ id }) => ({ node: id })) } });
 
 function judgeOrdering(evidence: VerdictEvidence): Judged {
   const { leaders, ledgers } = evidence;
@@ -121,26 +122,18 @@ function judgePeers(evidence: VerdictEvidence): Judged {
   if (!ledgers.some(({ peers }) => peers.some(({ lastBlock }) => lastBlock !== null))) {
     return unknown(TEXTS.noCommits(), TEXTS.awaitCommit());
   }
-  const lagging = ledgers.flatMap(({ peers }) =>
-    peers.flatMap(({ id, lastBlock, lacksSince, progress, blocksBehind }) =>
-      lastBlock !== null && lacksSince !== null && Date.parse(report.at ?? '') - Date.parse(lacksSince) > LAG_MS
-        ? [{ node: { node: id }, lastBlock, lacks: blocksBehind, progress }]
-        : [],
-    ),
-  );
+  const lagging = ledgers
+    .flatMap(({ peers }) => peers)
+    .filter(({ lacksSince }) => Date.parse(report.at ?? '') - Date.parse(lacksSince ?? '') > LAG_MS);
   const behind = lagging.find(({ progress }) => progress === 'behind');
   if (behind !== undefined) {
-    const { node, lacks } = behind;
-    return suspect(
-      lacks === 1 ? TEXTS.behindByOne({ node }) : TEXTS.behind({ node, count: lacks }),
-      TEXTS.behindHint(),
-    );
+    return suspect(TEXTS.behind({ node: { node: behind.id }, count: behind.blocksBehind }), TEXTS.behindHint());
   }
-  if (lagging[0] !== undefined) {
-    const { node, lastBlock } = lagging[0];
+  if (lagging[0]?.lastBlock != null) {
+    const node = { node: lagging[0].id };
     // Suspect the peer only while logs are followed, because an imported log may simply have been copied earlier than the others.
     const judge = report.isLive ? suspect : unknown;
-    return judge(TEXTS.recordsEnd({ node, block: lastBlock }), TEXTS.recordsEndHint({ node }));
+    return judge(TEXTS.recordsEnd({ node, block: lagging[0].lastBlock }), TEXTS.recordsEndHint({ node }));
   }
   const offline = reportedOffline(evidence);
   if (offline !== undefined) {
@@ -200,14 +193,11 @@ function judgeLedgers(evidence: VerdictEvidence): Judged {
     );
   }
   const { channel, peers, state } = unsure;
-  const unread = peers.filter(({ reason }) => reason === 'commits_not_collected').slice(0, MAX_NAMED);
+  const unread = peers.filter(({ reason }) => reason === 'commits_not_collected');
   const count = peers.filter(({ ledger }) => ledger === 'same').length;
   return unknown(
     state === 'unknown' ? TEXTS.notCompared({ channel }) : TEXTS.partlyKnown({ count, channel }),
-    unread.length === 0
-      ? TEXTS.needTwoPeers()
-      : (coverage(evidence, 'peer').hint ??
-          TEXTS.addLogsOf({ nodes: { list: unread.map(({ id }) => ({ node: id })) } })),
+    unread.length === 0 ? TEXTS.needTwoPeers() : (coverage(evidence, 'peer').hint ?? addLogsOf(unread)),
   );
 }
 
@@ -220,14 +210,11 @@ function judgeChaincode({ calls, proposals, nodes, report }: VerdictEvidence): J
   const counted = calls.filter(
     ({ at, result }) => result === 'succeeded' || !isInIncident(Date.parse(at ?? ''), report.incidents),
   );
-  const chaincodes = Array.from(
-    Map.groupBy(counted, (call) => call.chaincode),
-    ([chaincode, own]) => ({
-      chaincode,
-      own,
-      metrics: countOf(own, 'unknown') > 0 ? proposals?.byChaincode.get(chaincode) : undefined,
-    }),
-  );
+  const chaincodes = [...Map.groupBy(counted, (call) => call.chaincode)].map(([chaincode, own]) => ({
+    chaincode,
+    own,
+    metrics: countOf(own, 'unknown') > 0 ? proposals?.byChaincode.get(chaincode) : undefined,
+  }));
   for (const { chaincode, own, metrics } of chaincodes) {
     const count = countOf(own, 'failed');
     if (areTooMany(count, own.length)) {

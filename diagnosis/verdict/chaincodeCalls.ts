@@ -37,13 +37,7 @@ export async function readCalls(store: IncidentSource): Promise<Call[]> {
 
 /** Reads the peers' metrics for the period of the calls, if the traces lack a result. */
 export async function readProposals(
-  {
-    calls,
-    nodes,
-    report,
-  }: Pick<VerdictEvidence, 'calls' | 'nodes'> & {
-    readonly report: Pick<VerdictEvidence['report'], 'isLive' | 'incidents'>;
-  },
+  { calls, nodes, report }: Pick<VerdictEvidence, 'calls' | 'nodes' | 'report'>,
   count: CountProposals | undefined,
 ): Promise<VerdictEvidence['proposals']> {
   // Use metrics only while logs are followed, because metrics describe the present and imported logs do not.

@@ -40,6 +40,7 @@ export interface VerdictEvidence {
   readonly leaders: readonly LeaderTerm[];
   readonly ledgers: readonly LedgerComparison[];
   readonly certificates: readonly Certificate[];
+  /** The most severe first. */
   readonly configurationFindings: readonly NetworkFinding[];
   readonly hasTransactions: boolean;
   /** Whether there are no transactions, and `--since` has left out blocks. */

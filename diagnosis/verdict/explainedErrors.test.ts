@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { stub } from '#test/kit/trace/exampleHarm.ts';
+import { RESTART_MS } from '#trace/topology/releases.ts';
 import { isoOf } from '../signals/time.ts';
 import { explainedErrors } from './explainedErrors.ts';
 
@@ -42,7 +43,7 @@ test.for<['shows' | 'omits', string, object[], Situation?]>([
   ['omits', 'an error that has ended', [event(NOW, { ended: true })]],
   ['omits', 'an unknown error', [event(NOW, { message: 'odd' })]],
   ['omits', 'a failed call in the log', [event(NOW, { kind: 'call_failed' })]],
-  ['omits', 'an old crash that is no defect', [event(0, { kind: 'panic' })]],
+  ['omits', 'an old crash that is not a known defect', [event(0, { kind: 'panic' })]],
   ['shows', 'the old last line of an import', [event(0)], LAST],
   ['omits', 'it in a working network', [event(0)], { ...LAST, isWorking: true }],
   ['omits', 'it in a followed log', [event(0)], { ...LAST, report: { isLive: true } }],
@@ -69,4 +70,13 @@ test.for<['shows' | 'omits', string, object[], Situation?]>([
 test('lists the latest error of each cause, and vague causes last', () => {
   const events = [event(NOW, { message: REFUSED }, 0), event(400_000), event(450_000), event(420_000)];
   expect(errorsOf(events).map(({ to }) => Date.parse(to))).toEqual([450_000, NOW]);
+});
+
+test.for<[number[], number]>([
+  [[], 1],
+  [[RESTART_MS - 1], 1],
+  [[0, RESTART_MS], 0],
+])('shows a crash from a defect until a start that may be an upgrade: %j', ([starts, count]) => {
+  const crash = event(1000, { kind: 'panic', message: 'wal: max entry size limit exceeded' });
+  expect(errorsOf([crash], { node: { starts: starts.map((ms) => isoOf(1000 + ms)) } })).toHaveLength(count);
 });

@@ -45,10 +45,7 @@ export function explainedErrors(
 ): ExplainedError[] {
   const changes = nodes.flatMap(({ starts, events }) => [
     starts,
-    events
-      .filter(({ kind }) => kind === 'stopped')
-      .map(({ to }) => to)
-      .toSorted(),
+    events.flatMap(({ kind, to }) => (kind === 'stopped' ? to : [])).toSorted(),
   ]);
   // A node may notice that another node is stopping before that node has logged its stop.
   const isSettling = (ms: number) =>
@@ -60,8 +57,9 @@ export function explainedErrors(
   const isRecent = (ms: number) => at === null || Date.parse(at) - ms < CURRENT_MS;
 
   const ofEvents = nodes.flatMap(({ events, lastSeenAt }) =>
-    events.flatMap(({ node, kind, ended, message, release, ...period }): ExplainedError[] => {
-      const [from, to] = [Date.parse(period.from), Date.parse(period.to)];
+    events.flatMap((event) => {
+      const { kind, ended } = event;
+      const [from, to] = [Date.parse(event.from), Date.parse(event.to)];
       const isLast = lastSeenAt === null || to >= Date.parse(lastSeenAt);
       // Explain the last error of an import whatever its age, because a user who imports only a few log lines is asking about it.
       const isAskedAbout = isLast && !isWorking && !report.isLive;
@@ -70,27 +68,15 @@ export function explainedErrors(
       if (ended || NOT_SHOWN.has(kind) || (!isAskedAbout && (!isRecent(to) || isSettling(to))) || isAftermath()) {
         return [];
       }
-      const cause = findCause(message, release);
-      if (cause === null) {
-        return [];
-      }
-      const hasPassed = isWorking && to - from < LASTING_MS && (isVague(cause) || PASSING.has(cause.id));
-      return hasPassed ? [] : [{ node, to: period.to, message, cause }];
+      const isBrief = isWorking && to - from < LASTING_MS;
+      return explained(event).filter(({ cause }) => !(isBrief && (isVague(cause) || PASSING.has(cause.id))));
     }),
   );
-  const ofCalls = [lastFailure].flatMap((failure) => {
-    if (
-      failure === null ||
-      !isRecent(Date.parse(failure.to)) ||
-      isInIncident(Date.parse(failure.to), report.incidents)
-    ) {
-      return [];
-    }
-    const cause = findCause(failure.message);
-    return cause === null || cause.id === 'chaincode_error' || isHearsay(failure.message, cause)
-      ? []
-      : [{ ...failure, cause }];
-  });
+  const failedAt = Date.parse(lastFailure?.to ?? '');
+  const isCurrent = lastFailure !== null && isRecent(failedAt) && !isInIncident(failedAt, report.incidents);
+  const ofCalls = (isCurrent ? explained(lastFailure) : []).filter(
+    ({ message, cause }) => cause.id !== 'chaincode_error' && !isHearsay(message, cause),
+  );
   const sorted = [...nodes.flatMap(unfixedDefects), ...ofEvents, ...ofCalls].toSorted(
     (a, b) => Number(isVague(a.cause)) - Number(isVague(b.cause)) || Date.parse(b.to) - Date.parse(a.to),
   );
@@ -102,8 +88,11 @@ function unfixedDefects({ events, starts }: NodeSummary): ExplainedError[] {
   const lastStart = starts.length === 0 ? -Infinity : Date.parse(starts.at(-1)!);
   return events
     .filter(({ kind, to }) => kind === 'panic' && lastStart - Date.parse(to) < RESTART_MS)
-    .flatMap(({ node, to, message, release }) => {
-      const cause = findCause(message, release);
-      return cause?.isDefect === true ? [{ node, to, message, cause }] : [];
-    });
+    .flatMap(explained)
+    .filter(({ cause }) => cause.isDefect);
+}
+
+function explained({ node, to, message, release }: Pick<NodeEvent, 'node' | 'to' | 'message' | 'release'>) {
+  const cause = findCause(message, release);
+  return cause === null ? [] : [{ node, to, message, cause }];
 }

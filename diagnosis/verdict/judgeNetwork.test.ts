@@ -389,3 +389,55 @@ test('does not call the chaincode of a stopped network healthy', () => {
   const { areas } = judgeNetwork({ ...HEALTHY, report: { ...live(1), incidents } });
   expect(areas.find(({ area }) => area === 'chaincode')?.state).toBe('unknown');
 });
+
+const logging = (...messages: string[]) => ({
+  nodes: messages.flatMap((message) => withError(0, message, QUERY).nodes!),
+});
+const THREE = [NO_INDEX, 'too many open files', 'too_many_pings'];
+const blindTo = (nodes: string[], isLive = true) => ({
+  isCollecting: true,
+  lag: null,
+  report: { ...live(1), isLive, incidents: [exampleIncident('open', { kind: 'blind_spot', area: 'peers', nodes })] },
+});
+
+test.for<[string, Partial<VerdictEvidence>, RegExp]>([
+  ['a minute of silence', { report: live(60) }, /in order\. $/],
+  ['a longer silence', { report: live(61) }, /is idle: nothing has been logged for 1 min/],
+  ['an hour of silence', { report: live(3600) }, /is idle/],
+  ['more than an hour of silence', { report: live(3601) }, /^Nothing has been logged for 1 h/],
+  ['silence at the end of an import', { ...IMPORTED, report: { ...live(7200), isLive: false } }, /logs\. $/],
+  ['one silent node', { nodes: [node(ORDERER, { lastSeenAt: at(-7200) }), node(PEER)] }, /in order\. $/],
+  ['records a minute after the collector stopped', { ...IMPORTED, readUntil: at(-60) }, /No incident was open then\.$/],
+  ['later records', { ...IMPORTED, readUntil: at(-61) }, /at the end of the logs/],
+  ['unread logs', { lag: READING }, /latest logs and blocks yet\.$/],
+  ['an incident when the collector stopped', { report: openIncident(['1'], false) }, /look at its log\.$/],
+  ['an incident in a silent network', { report: { ...openIncident(['1']), at: at(7200) } }, /\. $/],
+  ['an empty store', { nodes: [], ledgers: [], hasTransactions: false }, /Import files/],
+  ['blocks that were left out', { nodes: [], ledgers: [], hasTransactions: false, isAllLeftOut: true }, /^All blocks/],
+  ['transactions alone', { nodes: [], ledgers: [] }, /No log of a node shows/],
+  ['a critical configuration', misconfigured('critical'), /has errors/],
+  ['one missing block', { ledgers: [ledger({ ...LACKING, progress: 'behind', blocksBehind: 1 })] }, /by 1 block\./],
+  ['two errors', logging(...THREE.slice(1)), /^(?!.*more errors).*reported at.*reported at/],
+  ['three errors', logging(...THREE), /reported at.*reported at.*more errors\.$/],
+  [
+    'two errors without work',
+    { ...NO_WORK, ...logging(...THREE.slice(1)) },
+    /^(?!.*more errors).*It wrote.*reported at/,
+  ],
+  ['three errors without work', { ...NO_WORK, ...logging(...THREE) }, /It wrote.*reported at.*more errors\.$/],
+  ['a long error', { ...NO_WORK, ...logging(NO_INDEX.padEnd(900, ' x')) }, /“.{280,305}”/],
+])('words the verdict about %s', ([, evidence, expected]) => {
+  const { headline, detail } = judgeNetwork({ ...HEALTHY, ...evidence });
+  expect(`${render(headline).en}. ${detail === null ? '' : render(detail).en}`).toMatch(expected);
+});
+
+test('doubts every area only if a running collector gets no log at all', () => {
+  const all = blindTo([ORDERER, PEER, OTHER]);
+  expect(statesOf(blindTo([OTHER]))).toContain('ledgers ok');
+  expect(statesOf({ ...all, nodes: [...HEALTHY.nodes, node('unread', { observed: false })] })).toContain(
+    'ledgers unknown',
+  );
+  expect(statesOf({ ...all, isCollecting: false })).toContain('ledgers ok');
+  const stalled = blindTo([OTHER], false);
+  expect(judgeNetwork({ ...HEALTHY, ...stalled }).headline).toEqual(stalled.report.incidents[0]!.title);
+});

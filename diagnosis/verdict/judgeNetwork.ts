@@ -4,7 +4,6 @@ import type { Incident } from '../incidents/incident.ts';
 import { dayOf } from '../configuration/networkFinding.ts';
 import { paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { SEVERITIES } from '#trace/trace.ts';
 import { judgeAreas, type JudgedArea } from './areas.ts';
 import type { VerdictEvidence } from './evidence.ts';
 import { type ExplainedError, explainedErrors } from './explainedErrors.ts';
@@ -47,9 +46,7 @@ export function judgeNetwork(evidence: VerdictEvidence): Verdict {
     open,
     ended: report.incidents.filter(({ to }) => to !== null),
     unrecognized,
-    configurationFindings: configurationFindings.toSorted(
-      (a, b) => SEVERITIES.indexOf(b.severity) - SEVERITIES.indexOf(a.severity),
-    ),
+    configurationFindings,
     lag,
     read,
   };
@@ -93,38 +90,28 @@ function silenceOf({ about, at, read: { lastRecordAt } }: Facts): number {
 /** Whole minutes, so that the verdict does not change with every second. */
 const inMinutes = (ms: number) => ({ durationUs: Math.floor(ms / 60_000) * 60e6 });
 
-interface Staleness {
-  readonly headline: Text;
-  readonly detail: Text;
-}
-
 /** Describes a running collector that gets no log at all. It must not be reported as stopped or as behind. */
-function blindness({ isCollecting, nodes }: VerdictEvidence, { about }: Facts, spot?: Incident): Staleness | null {
+function blindness({ isCollecting, nodes }: VerdictEvidence, { about }: Facts, spot?: Incident): Conclusion | null {
   const isTotal = about !== 'now' || nodes.every(({ id, observed }) => !observed || spot?.nodes.includes(id));
-  return spot !== undefined && isCollecting === true && isTotal
-    ? { headline: spot.title, detail: paragraph(spot.cause, spot.remedy) }
-    : null;
+  return spot !== undefined && isCollecting === true && isTotal ? leftOpenBy(spot) : null;
 }
 
 /** Why the records unexpectedly fail to show the current state; null if they show it. */
-function staleness({ readUntil, isProbing, lag }: VerdictEvidence, facts: Facts): Staleness | null {
+function staleness({ readUntil, isProbing, lag }: VerdictEvidence, facts: Facts): Conclusion | null {
   if (lag !== null) {
-    return {
-      headline: TEXTS.behind(),
-      detail: lag.reading === null ? TEXTS.behindSummarising() : TEXTS.behindReading(),
-    };
+    return unknown(TEXTS.behind(), lag.reading === null ? TEXTS.behindSummarising() : TEXTS.behindReading());
   }
   if (facts.about === 'collector_stopped' && readUntil !== null) {
-    const detail = TEXTS.stoppedDetail({ day: dayOf(readUntil), time: { time: readUntil } });
-    return { headline: TEXTS.stopped(), detail };
+    return unknown(TEXTS.stopped(), TEXTS.stoppedDetail({ day: dayOf(readUntil), time: { time: readUntil } }));
   }
   const silence = silenceOf(facts);
   return silence > SILENT_MS && !isProbing
-    ? { headline: TEXTS.silent({ duration: inMinutes(silence) }), detail: TEXTS.silentDetail() }
+    ? unknown(TEXTS.silent({ duration: inMinutes(silence) }), TEXTS.silentDetail())
     : null;
 }
 
 const unknown = (headline: Text, detail: Text | null): Conclusion => ({ state: 'unknown', headline, detail });
+const leftOpenBy = ({ title, cause, remedy }: Incident): Conclusion => unknown(title, paragraph(cause, remedy));
 
 const withoutRecords = ({ isAllLeftOut = false, isCollecting = false }: VerdictEvidence): Conclusion =>
   isAllLeftOut
@@ -141,54 +128,38 @@ const isWorking = ({ areas }: Facts): boolean =>
 const detailOf = (...sentences: readonly (Text | null)[]): Text | null =>
   sentences.every((one) => one === null) ? null : paragraph(...sentences);
 
-function mentions(errors: readonly ExplainedError[], limit = MAX_EXPLAINED): Text[] {
-  return [
-    ...errors
-      .slice(0, limit)
-      .flatMap(({ node, to, cause: { title, cause, remedy } }) => [
-        TEXTS.reported({ node: { node }, time: { time: to }, title }),
-        cause,
-        remedy,
-      ]),
-    ...(errors.length > limit ? [TEXTS.moreErrors()] : []),
-  ];
-}
+const mention = ({ node, to, cause: { title, cause, remedy } }: ExplainedError): Text[] => [
+  TEXTS.reported({ node: { node }, time: { time: to }, title }),
+  cause,
+  remedy,
+];
 
-function leadWith({ node, to, message, cause }: ExplainedError, others: readonly ExplainedError[]): Conclusion {
-  return unknown(
-    TEXTS.reports({ node: { node }, title: cause.title }),
-    paragraph(
-      TEXTS.wrote({ time: { time: to }, message: { quote: excerptOf(message, MAX_QUOTE), by: node } }),
-      cause.cause,
-      cause.remedy,
-      ...mentions(
-        others.filter((other) => other.cause.id !== cause.id),
-        MAX_EXPLAINED - 1,
-      ),
-    ),
-  );
+const mentions = (errors: readonly ExplainedError[], limit = MAX_EXPLAINED): (Text | null)[] => [
+  ...errors.slice(0, limit).flatMap(mention),
+  errors.length > limit ? TEXTS.moreErrors() : null,
+];
+
+function leadWith({ node, to, message, cause }: ExplainedError, errors: readonly ExplainedError[]): Conclusion {
+  const others = errors.filter((other) => other.cause.id !== cause.id);
+  const quote = TEXTS.wrote({ time: { time: to }, message: { quote: excerptOf(message, MAX_QUOTE), by: node } });
+  const detail = paragraph(quote, cause.cause, cause.remedy, ...mentions(others, MAX_EXPLAINED - 1));
+  return unknown(TEXTS.reports({ node: { node }, title: cause.title }), detail);
 }
 
 function conclude(
   facts: Facts,
-  stale: Staleness | null,
+  stale: Conclusion | null,
   errors: readonly ExplainedError[],
   inconclusive: Incident | undefined,
 ): Conclusion {
   const { about, open, areas, unrecognized, configurationFindings, lag, read } = facts;
   const failed = open[0]?.title ?? areas.find(({ state }) => state === 'incident')?.summary;
+  const unread = about === 'collector_stopped' || lag !== null ? stale : null;
   if (failed !== undefined) {
-    return {
-      state: 'incident',
-      headline: failed,
-      detail: about === 'collector_stopped' || lag !== null ? (stale?.detail ?? null) : null,
-    };
+    return { state: 'incident', headline: failed, detail: unread?.detail ?? null };
   }
-  if (lag !== null && stale !== null) {
-    return unknown(stale.headline, stale.detail);
-  }
-  if (about === 'collector_stopped' && stale !== null) {
-    return unknown(stale.headline, paragraph(stale.detail, TEXTS.noneOpenThen()));
+  if (unread !== null) {
+    return lag === null ? unknown(unread.headline, paragraph(unread.detail, TEXTS.noneOpenThen())) : unread;
   }
   const error = unrecognized.find(({ isCurrent }) => isCurrent);
   if (error?.cause != null) {
@@ -202,10 +173,10 @@ function conclude(
     );
   }
   if (stale !== null) {
-    return unknown(stale.headline, stale.detail);
+    return stale;
   }
   if (inconclusive !== undefined) {
-    return unknown(inconclusive.title, paragraph(inconclusive.cause, inconclusive.remedy));
+    return leftOpenBy(inconclusive);
   }
   const doubt = areas.find(({ isSuspect }) => isSuspect);
   if (doubt !== undefined) {

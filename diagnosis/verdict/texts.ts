@@ -101,8 +101,7 @@ export const AREA_TEXTS = defineTexts('verdict.area', {
   askOthers: ['Only their own organisations can see their state.', '只有其所属组织可以查看其状态。'],
   peersRead: ['logs of {count} of {total}', '已读取 {count}/{total} 的日志'],
   addLogsOf: ['Add the logs of {nodes}.', '请添加 {nodes} 的日志。'],
-  behind: ['{node} is behind by {count} blocks', '{node} 落后 {count} 个区块'],
-  behindByOne: ['{node} is behind by 1 block', '{node} 落后 1 个区块'],
+  behind: ['{node} is behind by {count} blocks', '{node} 落后 {count} 个区块', '{node} is behind by 1 block'],
   behindHint: ['Its log shows whether it is catching up.', '其日志可表明它是否正在追赶。'],
   recordsEnd: ['the records of {node} end at block {block}', '{node} 的记录止于区块 {block}'],
   recordsEndHint: [

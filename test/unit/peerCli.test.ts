@@ -84,7 +84,11 @@ test.for([
   ],
   ['only the increase after an incident', COUNTS, [ENDED], { failed: 0, total: 0 }],
 ] as const)('reads proposal counts from the metrics: %s', async ([, counts, incidents, expected]) => {
-  const evidence = { calls: await readCalls(store), nodes: await store.nodes(), report: { isLive: true, incidents } };
+  const evidence = {
+    calls: await readCalls(store),
+    nodes: await store.nodes(),
+    report: { at: null, isLive: true, incidents },
+  };
   const proposals = await readProposals(evidence, ([first]) => Promise.resolve(new Map([[first!.id, counts]])));
   expect(proposals?.byChaincode.get('basic')).toEqual(expected);
   expect(proposals?.isOfAllPeers).toBe(false);
