@@ -64,7 +64,7 @@ test.for<[string, object[], string]>([
   );
 });
 
-test('a brief harm without a cause is no incident', () => {
+test('a brief harm without a cause does not open an incident', () => {
   expect(weighed([], { ...HARM, isBrief: true })).toEqual([]);
 });
 

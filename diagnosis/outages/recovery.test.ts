@@ -18,7 +18,7 @@ const paused = (at: number, node = 'p') => ({
 const CALLS = { evidence: { firstSuccess: ({ hasResponded = false }) => (hasResponded ? 9000 : 8000) } };
 
 test.for<[string, Symptom, Sketch, [at: number, holdsAt: number] | null, next?: number]>([
-  ['a start is no recovery', own('stopped'), { starts: { p: [5000] } }, null],
+  ['a start is not a recovery', own('stopped'), { starts: { p: [5000] } }, null],
   ['work in the second after an exit does not count', own('panic'), worked(2000, 2001), [2001, 2001]],
   ['work of a new process counts at once', own('panic'), { ...worked(1600), starts: { p: [1500] } }, [1600, 1600]],
   ['a lag ends with its last block', lag(5000), worked(4000, 5000), [5000, 5000]],

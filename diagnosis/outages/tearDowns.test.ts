@@ -10,7 +10,7 @@ test.for<[string, Sketch, (number | null)[]]>([
   ['stops within 15 s are a shutdown', {}, [null]],
   ['stops further apart are none', { containers: [exit(10_000, 'p'), exit(25_001, 'o')] }, []],
   ['it needs an orderer', { containers: [exit(10_000, 'p'), exit(11_000, 'q')] }, []],
-  ['a crash is no stop', { containers: [exit(10_000, 'p', 2), exit(11_000, 'o')] }, []],
+  ['a crash is not a stop', { containers: [exit(10_000, 'p', 2), exit(11_000, 'o')] }, []],
   ['a rolling restart is none', { containers: [...BOTH, start(24_999, 'p')] }, []],
   ['the first start ends it', { containers: [...BOTH, start(25_000, 'p')] }, [25_000]],
   ['a record of a new node ends it', { life: { q: [40_001] } }, [40_001]],

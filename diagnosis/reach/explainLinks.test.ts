@@ -39,7 +39,7 @@ test.for<[string, Link[], string, Sketch?]>([
   ],
   ['several links name their centre', [TLS, link('p', 'q', 'refused')], 'hadNoHandshakes p'],
   [
-    'mostly refused connections are no TLS fault',
+    'mostly refused connections are not a TLS fault',
     [TLS, link('p', 'q', 'refused'), link('p', 'r', 'refused')],
     'wasCutOff p',
   ],

@@ -39,7 +39,7 @@ test.for<[string, Sketch, object, ...object[]]>([
   ['two late calls are one', LATE, { transactions: [callOf(19_000), callOf(20_000)] }, { to: 30_000 }],
   ['so is a late call with a failure', { reports: [overdue(20_000), down(21_000)] }, {}, {}],
   ['a wait for the database is none', OPEN, outage()],
-  ['the database of another peer is no excuse', OPEN, outage({ node: 'q' }), { to: null }],
+  ['the database of another peer does not explain the failures', OPEN, outage({ node: 'q' }), { to: null }],
   ['nor is a past outage', OPEN, outage({ to: 19_999 }), {}],
   ['nor is another kind of outage', OPEN, outage({}, 'behind'), {}],
   ['the database excuses only lateness', {}, outage(), {}],

@@ -29,7 +29,7 @@ test.for<[string, ReturnType<typeof conflicts>, object[], number?]>([
     conflicts(TEN, []),
     [{ title: { id: 'incident.storm.titleWithoutKey' }, cause: { id: 'incident.storm.causeWithoutKey' } }],
   ],
-  ['conflicts without a key are no second storm', [...conflicts(TEN), ...conflicts(TEN, [])], [on('k')]],
+  ['conflicts without a key do not form a second storm', [...conflicts(TEN), ...conflicts(TEN, [])], [on('k')]],
   ['the lifecycle has no storms', conflicts(TEN, ['k'], '_lifecycle'), []],
 ])('%s', ([, transactions, expected, at = 90_000]) => {
   expect(conflictStorm(stub({ timeline: { at }, transactions }))).toMatchObject(expected);

@@ -19,14 +19,14 @@ const faultsOf = (transactions: object[], at = 10) =>
 const [A, B, ALL, TWO] = ['A1 B2 C2', 'B1 A2 C2', 'A1 B2 C3', 'A1 B2'];
 
 test.for<[string, string[], string, string]>([
-  ['two calls are no incident', [A, A], '', ''],
+  ['two calls do not open an incident', [A, A], '', ''],
   ['five votes against an organisation are a suspicion', times(5, () => A), 'odd more', 'wasOdd more'],
   ['six are a proof', times(6, () => A), 'odd', 'wasOdd'],
   ['calls with two endorsers do not refute a vote', [A, TWO, TWO], 'odd more', 'wasOdd more'],
   ['one call with three results decides nothing', [ALL, TWO, TWO], 'undecided twice', 'wasUndecided twice'],
   ['two show random results', [ALL, ALL, A], 'random', 'wasRandom'],
   ['as many votes balance them', [ALL, ALL, A, A], 'undecided twice', 'wasUndecided twice'],
-  ['two outvoted organisations are no vote', times(3, () => `${A} D3`), 'random', 'wasRandom'],
+  ['two outvoted organisations do not decide the vote', times(3, () => `${A} D3`), 'random', 'wasRandom'],
   ['three turns decide nothing', [A, B, A], 'undecided twice', 'wasUndecided twice'],
   ['four show random results', [A, B, A, B], 'random', 'wasRandom'],
 ])('%s', ([, results, ...openAndEnded]) => {

@@ -3,7 +3,7 @@ import { callOf, stub, summaryOf } from '#test/kit/trace/exampleHarm.ts';
 import { stubTimeline } from '#test/kit/trace/stubTimeline.ts';
 import { divergence } from './divergence.ts';
 
-/** @param letters for each block, the commit hashes of the peers p, q and r, where a space is no commit */
+/** @param letters for each block, the commit hashes of the peers p, q and r, where a space is a missing commit */
 function faultsOf(letters: string[], beginnings = [0]) {
   const blocks = letters.map((all, n) => {
     const hashes = new Map(
@@ -15,7 +15,7 @@ function faultsOf(letters: string[], beginnings = [0]) {
 }
 
 test.for<[string, string[], ...object[]]>([
-  ['equal hashes are no fault', ['aaa']],
+  ['equal hashes are not a fault', ['aaa']],
   ['the minority is named from the first difference', ['aaa', 'baa', 'baa'], { nodes: ['p'], from: 12, to: null }],
   ['without a majority all are named', ['ab '], { nodes: ['p', 'q'], from: 1 }],
   ['agreement ends it once', ['baa', 'aa ', 'aaa'], { to: 11 }],
