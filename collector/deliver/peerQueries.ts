@@ -1,5 +1,6 @@
 import { discovery, gossip } from '@hyperledger/fabric-protos';
 import { backoffDelay } from '#base/backoff.ts';
+import { discoveryRequest } from '#fabric/client/discovery.ts';
 import { joinedChannels } from '#fabric/client/systemChaincodes.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import type { GrpcClient } from '#fabric/grpc/client.ts';
@@ -67,22 +68,10 @@ export async function askPeers(
   const query = new discovery.Query();
   query.setChannel(channel);
   query.setPeerQuery(new discovery.PeerMembershipQuery());
-  const authentication = new discovery.AuthInfo();
-  authentication.setClientIdentity(signer.identity);
-  authentication.setClientTlsCertHash(Uint8Array.from(client.certificateHash ?? []));
-  const request = new discovery.Request();
-  request.setAuthentication(authentication);
-  request.setQueriesList([query]);
-  const payload = request.serializeBinary();
-  const signed = new discovery.SignedRequest();
-  signed.setPayload(payload);
-  signed.setSignature(await signer.sign(payload));
+  const request = await discoveryRequest(query, signer, client.certificateHash);
   let bytes: Uint8Array;
   try {
-    bytes = await client.unary('/discovery.Discovery/Discover', signed.serializeBinary(), {
-      signal,
-      timeoutMs: TIMEOUT_MS,
-    });
+    bytes = await client.unary('/discovery.Discovery/Discover', request, { signal, timeoutMs: TIMEOUT_MS });
   } catch (error) {
     if (error instanceof RpcError && (error.status === 'UNIMPLEMENTED' || error.status === 'UNKNOWN')) {
       return null;

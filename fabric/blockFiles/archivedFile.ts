@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import * as z from 'zod';
 import { replaceFile } from '#base/durableFile.ts';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import { BlockStoreError } from './blockStoreError.ts';
 
 /** `blockfile_000007.archived` describes the copy of `blockfile_000007` in object storage. The block file itself may be gone. */
@@ -41,9 +42,7 @@ export interface ArchiveReader {
  */
 export async function readArchivedFile(blockFile: string): Promise<ArchivedFile | null> {
   const path = blockFile + ARCHIVED_SUFFIX;
-  const text = await readFile(path, 'utf8').catch((error: NodeJS.ErrnoException) =>
-    error.code === 'ENOENT' ? null : Promise.reject(error),
-  );
+  const text = await readFile(path, 'utf8').catch(nullIfMissing);
   try {
     return text === null ? null : schema.parse(JSON.parse(text));
   } catch (cause) {

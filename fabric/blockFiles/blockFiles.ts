@@ -3,6 +3,7 @@ import { type FileHandle, mkdir, open, readdir, stat, unlink } from 'node:fs/pro
 import { join } from 'node:path';
 import { syncFolder } from '#base/durableFile.ts';
 import { BoundedMap } from '#base/boundedMap.ts';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import {
   ARCHIVED_SUFFIX,
   type ArchivedFile,
@@ -81,14 +82,7 @@ export class BlockFiles {
 
   /** Null if the file is not on the disk. */
   async localSize(file: number): Promise<number | null> {
-    try {
-      return (await stat(this.path(file))).size;
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
-        return null;
-      }
-      throw error;
-    }
+    return (await stat(this.path(file)).catch(nullIfMissing))?.size ?? null;
   }
 
   /** The description of a file's copy in object storage, or null if it has none. @throws BlockStoreError `corrupt` */

@@ -1,6 +1,6 @@
 import { readVarint, varintSize, writeVarint } from '#base/varint.ts';
-import { bytesSize, writeBytes } from '#fabric/protos/blockEncoder.ts';
-import { type BlockParts, MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '#fabric/protos/blockView.ts';
+import { type BlockParts, bytesSize, writeBytes } from '#fabric/protos/blockEncoder.ts';
+import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '#fabric/protos/blockView.ts';
 import { BlockStoreError } from './blockStoreError.ts';
 
 /** The position of an envelope in its record, without the length prefix. */

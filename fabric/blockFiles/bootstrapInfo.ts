@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { replaceFile } from '#base/durableFile.ts';
-import { varintSize, writeVarint } from '#base/varint.ts';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import { StrictReader } from '#fabric/protos/strictReader.ts';
-import { bytesSize, writeBytes } from '#fabric/protos/blockEncoder.ts';
+import { WireWriter } from '#fabric/protos/wireWriter.ts';
 
 /** The last block of the snapshot that a channel was joined from. */
 export interface BootstrapInfo {
@@ -17,16 +17,11 @@ const WHAT = 'msgs.bootstrappingSnapshotInfo';
 
 /** Reads a channel's folder of block files. Returns null if the channel began with block 0. @throws ProtoError */
 export async function readBootstrapInfo(folder: string): Promise<BootstrapInfo | null> {
-  let bytes: Uint8Array;
-  try {
-    bytes = new Uint8Array(await readFile(join(folder, FILE)));
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
-      return null;
-    }
-    throw error;
+  const file = await readFile(join(folder, FILE)).catch(nullIfMissing);
+  if (file === null) {
+    return null;
   }
-  const reader = new StrictReader(bytes, WHAT);
+  const reader = new StrictReader(new Uint8Array(file), WHAT);
   let lastBlock = 0;
   let lastHash: Uint8Array = new Uint8Array(0);
   let previousHash: Uint8Array = new Uint8Array(0);
@@ -41,8 +36,6 @@ export async function readBootstrapInfo(folder: string): Promise<BootstrapInfo |
       case 3:
         previousHash = reader.readBytes();
         break;
-      default:
-        reader.skipField();
     }
   }
   return { lastBlock, lastHash, previousHash };
@@ -50,22 +43,7 @@ export async function readBootstrapInfo(folder: string): Promise<BootstrapInfo |
 
 /** Writes the file atomically, in Fabric's format. */
 export async function writeBootstrapInfo(folder: string, info: BootstrapInfo): Promise<void> {
-  const number = info.lastBlock === 0 ? 0 : 1 + varintSize(info.lastBlock);
-  const fields: readonly (readonly [number, Uint8Array])[] = [
-    [0x12, info.lastHash],
-    [0x1a, info.previousHash],
-  ];
-  const given = fields.filter(([, bytes]) => bytes.length > 0);
-  const bytes = new Uint8Array(given.reduce((sum, [, field]) => sum + 1 + bytesSize(field), number));
-  let at = 0;
-  if (number > 0) {
-    bytes[at] = 0x08;
-    at = writeVarint(bytes, 1, info.lastBlock);
-  }
-  for (const [tag, field] of given) {
-    bytes[at] = tag;
-    at = writeBytes(bytes, at + 1, field);
-  }
+  const bytes = new WireWriter().number(1, info.lastBlock).bytes(2, info.lastHash).bytes(3, info.previousHash).finish();
   const temporary = join(folder, 'bootstrappingSnapshotTemp.info');
   await replaceFile(join(folder, FILE), bytes, { temporary, mode: 0o644 });
 }

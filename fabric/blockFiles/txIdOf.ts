@@ -1,3 +1,4 @@
+import { catching } from '#base/tryOr.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 
@@ -6,12 +7,5 @@ import { ProtoError } from '#fabric/protos/protoError.ts';
  * the envelope is malformed. This matches Fabric's `GetOrComputeTxIDFromEnvelope`, and snapshots list the same IDs.
  */
 export function txIdOf(envelope: EnvelopeView): string {
-  try {
-    return envelope.channelHeader.txId || envelope.computedTxId;
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return '';
-    }
-    throw error;
-  }
+  return catching(ProtoError, () => envelope.channelHeader.txId || envelope.computedTxId, '');
 }

@@ -1,4 +1,5 @@
 import { common, msp, orderer } from '@hyperledger/fabric-protos';
+import { signedByNOutOf } from '#fabric/policy/policyDsl.ts';
 import { ChannelError } from './channelError.ts';
 import { type ConfigGroup, type PolicyBytes, samePolicy } from './configGroup.ts';
 import { reading } from './configUpdate.ts';
@@ -22,24 +23,15 @@ export function bftQuorum(consenters: number): number {
  * (Fabric, `policies.EncodeBFTBlockVerificationPolicy`, to the byte).
  */
 export function bftBlockValidationPolicy(consenters: readonly Pick<Consenter, 'mspId' | 'identity'>[]): PolicyBytes {
-  const outOf = new common.SignaturePolicy.NOutOf();
-  outOf.setN(bftQuorum(consenters.length));
-  const envelope = new common.SignaturePolicyEnvelope();
-  for (const [index, consenter] of consenters.entries()) {
-    const signedBy = new common.SignaturePolicy();
-    signedBy.setSignedBy(index);
-    outOf.addRules(signedBy);
+  const principals = consenters.map((consenter) => {
     const principal = new msp.MSPPrincipal();
     principal.setPrincipalClassification(msp.MSPPrincipal.Classification.IDENTITY);
     principal.setPrincipal(serializedIdentity(consenter));
-    envelope.addIdentities(principal);
-  }
-  const rule = new common.SignaturePolicy();
-  rule.setNOutOf(outOf);
-  envelope.setRule(rule);
+    return principal;
+  });
   return {
     type: common.Policy.PolicyType.SIGNATURE,
-    value: envelope.serializeBinary(),
+    value: signedByNOutOf(bftQuorum(consenters.length), principals).serializeBinary(),
     unknown: new Uint8Array(0),
   };
 }

@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import type { SignatureOrigin } from '#fabric/msp/mspIdentity.ts';
 import type { Policy, PolicyResult, SignedData } from '#fabric/policy/policy.ts';
 import { ChannelError } from './channelError.ts';
@@ -173,11 +174,7 @@ export class ConfigValidator {
           words: `unexpected missing policy ${named} for item ${fabricPath(path)}`,
         });
       }
-      let answer = asked.get(policyPath);
-      if (answer === undefined) {
-        answer = policy.evaluate(signed);
-        asked.set(policyPath, answer);
-      }
+      const answer = getOrMake(asked, policyPath, () => policy.evaluate(signed));
       const { satisfied, reason, refusal } = await answer;
       if (!satisfied) {
         throw new ChannelError('policy_not_satisfied', path, `policy ${policyPath} is not satisfied: ${reason}`, {

@@ -10,7 +10,7 @@ export interface ChannelHeaderParts {
   /** Serialised `protos.ChaincodeHeaderExtension`, for proposals. */
   readonly extension?: Uint8Array;
   /** SHA-256 of the client's TLS certificate (DER), which binds the message to the connection. For mutual TLS. */
-  readonly tlsCertificateHash?: Uint8Array;
+  readonly tlsCertificateHash?: Uint8Array | undefined;
 }
 
 /** A serialised `common.ChannelHeader`. */
@@ -21,17 +21,13 @@ export function channelHeader(parts: ChannelHeaderParts): Uint8Array {
     .number(1, seconds)
     .number(2, (ms - seconds * 1000) * 1e6)
     .finish();
-  const writer = new WireWriter()
+  return new WireWriter()
     .number(1, parts.type)
     .number(2, parts.version ?? 0)
     .element(3, timestamp)
     .string(4, parts.channelId)
-    .string(5, parts.txId ?? '');
-  if (parts.extension !== undefined) {
-    writer.element(7, parts.extension);
-  }
-  if (parts.tlsCertificateHash !== undefined) {
-    writer.element(8, parts.tlsCertificateHash);
-  }
-  return writer.finish();
+    .string(5, parts.txId ?? '')
+    .element(7, parts.extension ?? null)
+    .element(8, parts.tlsCertificateHash ?? null)
+    .finish();
 }

@@ -49,11 +49,7 @@ export interface DeliverBlocksRequest extends FilteredBlocksRequest {
 export async function* deliverBlocks(request: DeliverBlocksRequest): AsyncGenerator<BlockView, void> {
   for await (const answer of answers(PATHS[request.service], request)) {
     if (answer.kind !== 'block') {
-      throw new DeliverError(
-        'malformed',
-        `${request.client.address} sent an unexpected response instead of a block`,
-        null,
-      );
+      throw unexpected(request, 'block');
     }
     yield answer.block;
   }
@@ -63,11 +59,7 @@ export async function* deliverBlocks(request: DeliverBlocksRequest): AsyncGenera
 export async function* deliverFilteredBlocks(request: FilteredBlocksRequest): AsyncGenerator<peer.FilteredBlock, void> {
   for await (const answer of answers('/protos.Deliver/DeliverFiltered', request)) {
     if (answer.kind !== 'filtered') {
-      throw new DeliverError(
-        'malformed',
-        `${request.client.address} sent an unexpected response instead of a filtered block`,
-        null,
-      );
+      throw unexpected(request, 'filtered block');
     }
     yield answer.block;
   }
@@ -115,4 +107,8 @@ function decoded(bytes: Uint8Array, address: string): DeliverAnswer {
     }
     throw cause;
   }
+}
+
+function unexpected({ client }: FilteredBlocksRequest, wanted: string): DeliverError {
+  return new DeliverError('malformed', `${client.address} sent an unexpected response instead of a ${wanted}`, null);
 }

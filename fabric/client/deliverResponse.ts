@@ -1,4 +1,6 @@
 import { common, peer } from '@hyperledger/fabric-protos';
+import { memoised } from '#base/memoised.ts';
+import { catching } from '#base/tryOr.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import { encodeTxPrivateData } from '#fabric/privateData/txPrivateRwset.ts';
 import type { TxPrivateData } from '#fabric/privateData/privateData.ts';
@@ -20,25 +22,6 @@ import { wireFields } from '#fabric/protos/wireFields.ts';
 /** Field numbers of `protos.DeliverResponse`; `orderer.DeliverResponse` has only the first two. */
 const FIELD = { status: 1, block: 2, filteredBlock: 3, blockAndPrivateData: 4 } as const;
 
-type Shape = 'block' | 'header' | 'filtered';
-
-/** Encodes each block once per shape for all readers. The entry is released together with the view. */
-const encoded = new WeakMap<BlockView, Map<Shape, Uint8Array>>();
-
-function shared(block: BlockView, shape: Shape, encode: () => Uint8Array): Uint8Array {
-  let shapes = encoded.get(block);
-  if (shapes === undefined) {
-    shapes = new Map();
-    encoded.set(block, shapes);
-  }
-  let bytes = shapes.get(shape);
-  if (bytes === undefined) {
-    bytes = encode();
-    shapes.set(shape, bytes);
-  }
-  return bytes;
-}
-
 function wrapped(field: number, bytes: Uint8Array): Uint8Array {
   return new WireWriter().element(field, bytes).finish();
 }
@@ -48,34 +31,30 @@ export function statusResponse(status: number): Uint8Array {
   return new WireWriter().number(FIELD.status, status).finish();
 }
 
-export function blockResponse(block: BlockView): Uint8Array {
-  return shared(block, 'block', () => encodeBlockField(FIELD.block, block));
-}
+/** Like the next two responses, it is encoded once for all readers of the block. */
+export const blockResponse = memoised((block: BlockView): Uint8Array => encodeBlockField(FIELD.block, block));
 
 /** Header and metadata, which prove that the block exists. */
-export function headerResponse(block: BlockView): Uint8Array {
-  return shared(block, 'header', () => {
-    const header = new common.BlockHeader();
-    header.setNumber(block.number);
-    header.setPreviousHash(block.previousHash);
-    header.setDataHash(block.dataHash);
-    const metadata = new common.BlockMetadata();
-    metadata.setMetadataList([...block.metadata]);
-    const message = new common.Block();
-    message.setHeader(header);
-    message.setMetadata(metadata);
-    return wrapped(FIELD.block, message.serializeBinary());
-  });
-}
+export const headerResponse = memoised((block: BlockView): Uint8Array => {
+  const header = new common.BlockHeader();
+  header.setNumber(block.number);
+  header.setPreviousHash(block.previousHash);
+  header.setDataHash(block.dataHash);
+  const metadata = new common.BlockMetadata();
+  metadata.setMetadataList([...block.metadata]);
+  const message = new common.Block();
+  message.setHeader(header);
+  message.setMetadata(metadata);
+  return wrapped(FIELD.block, message.serializeBinary());
+});
 
 /** @throws ProtoError for a block with a transaction that cannot be decoded as far as needed */
-export function filteredResponse(block: BlockView): Uint8Array {
-  return shared(block, 'filtered', () =>
+export const filteredResponse = memoised(
+  (block: BlockView): Uint8Array =>
     new WireWriter(block.data.length * 192 + 64)
       .message(FIELD.filteredBlock, (writer) => writeFilteredBlock(writer, block))
       .finish(),
-  );
-}
+);
 
 export function privateDataResponse(block: BlockView, data: readonly TxPrivateData[]): Uint8Array {
   const message = new WireWriter().element(1, encodeBlock(block));
@@ -111,14 +90,7 @@ function writeFilteredBlock(writer: WireWriter, block: BlockView): void {
 }
 
 function isEnvelope(envelope: EnvelopeView): boolean {
-  try {
-    return envelope.message !== null;
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return false;
-    }
-    throw error;
-  }
+  return catching(ProtoError, () => envelope.message !== null, false);
 }
 
 function writeFilteredActions(writer: WireWriter, transaction: Uint8Array): void {

@@ -3,6 +3,7 @@ import type { Signer } from '#fabric/crypto/sign.ts';
 import type { CallOptions, GrpcClient } from '#fabric/grpc/client.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { callError } from './call.ts';
+import { signPayload } from './envelope.ts';
 
 /**
  * Asks a peer whether it knows endorsers that satisfy the endorsement policy of a chaincode. Its gateway uses the same knowledge.
@@ -15,30 +16,41 @@ export async function missingEndorsers(
   signer: Signer,
   options?: CallOptions,
 ): Promise<string | null> {
-  const call = new peer.ChaincodeCall();
-  call.setName(chaincode);
-  const interest = new peer.ChaincodeInterest();
-  interest.setChaincodesList([call]);
   const endorsers = new discovery.ChaincodeQuery();
-  endorsers.setInterestsList([interest]);
+  endorsers.setInterestsList([interestIn(chaincode)]);
   const query = new discovery.Query();
   query.setChannel(channelId);
   query.setCcQuery(endorsers);
-  const authentication = new discovery.AuthInfo();
-  authentication.setClientIdentity(signer.identity);
-  const request = new discovery.Request();
-  request.setAuthentication(authentication);
-  request.setQueriesList([query]);
-  const payload = request.serializeBinary();
-  const signed = new discovery.SignedRequest();
-  signed.setPayload(payload);
-  signed.setSignature(await signer.sign(payload));
+  const request = await discoveryRequest(query, signer);
 
   try {
-    const bytes = await client.unary('/discovery.Discovery/Discover', signed.serializeBinary(), options);
+    const bytes = await client.unary('/discovery.Discovery/Discover', request, options);
     const [result] = decodeMessage(discovery.Response, bytes, 'discovery.Response').getResultsList();
     return result?.getError()?.getContent() ?? null;
   } catch (error) {
     throw callError(error, { address: client.address });
   }
+}
+
+export function interestIn(chaincode: string): peer.ChaincodeInterest {
+  const call = new peer.ChaincodeCall();
+  call.setName(chaincode);
+  const interest = new peer.ChaincodeInterest();
+  interest.setChaincodesList([call]);
+  return interest;
+}
+
+/** A serialised `discovery.SignedRequest`. @param tlsCertHash binds the request to a connection with mutual TLS */
+export function discoveryRequest(
+  query: discovery.Query,
+  signer: Signer,
+  tlsCertHash?: Uint8Array,
+): Promise<Uint8Array> {
+  const authentication = new discovery.AuthInfo();
+  authentication.setClientIdentity(signer.identity);
+  authentication.setClientTlsCertHash(Uint8Array.from(tlsCertHash ?? []));
+  const request = new discovery.Request();
+  request.setAuthentication(authentication);
+  request.setQueriesList([query]);
+  return signPayload(request.serializeBinary(), signer);
 }

@@ -8,6 +8,7 @@ import { validationCodeName } from '#fabric/protos/enumNames.ts';
 import { callError } from './call.ts';
 import { ClientError } from './clientError.ts';
 import type { CommitStatus } from './commitWatcher.ts';
+import { signPayload } from './envelope.ts';
 import type { Proposal } from './proposal.ts';
 
 const SERVICE = '/gateway.Gateway';
@@ -77,11 +78,7 @@ export class GatewayClient {
     request.setTransactionId(txId);
     request.setChannelId(channelId);
     request.setIdentity(signer.identity);
-    const bytes = request.serializeBinary();
-    const asked = new gateway.SignedCommitStatusRequest();
-    asked.setRequest(bytes);
-    asked.setSignature(await signer.sign(bytes));
-    const answer = await this.#call('CommitStatus', asked.serializeBinary(), options);
+    const answer = await this.#call('CommitStatus', await signPayload(request.serializeBinary(), signer), options);
     const status = this.#read(gateway.CommitStatusResponse, answer, 'gateway.CommitStatusResponse');
     const code = status.getResult();
     return { txId, block: status.getBlockNumber(), code, codeName: validationCodeName(code) };

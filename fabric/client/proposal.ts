@@ -1,9 +1,8 @@
-import { hash, randomBytes } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { common, peer } from '@hyperledger/fabric-protos';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import { channelHeader } from './channelHeader.ts';
-
-const NONCE_BYTES = 24;
+import { encodePayload, encodeSignatureHeader, newNonce, signPayload } from './envelope.ts';
 
 export interface ProposalRequest {
   /** Empty for calls outside any channel, such as joining one. */
@@ -36,7 +35,7 @@ export interface Proposal {
 /** For arguments that depend on the transaction ID. Pass the nonce on in the request. */
 export function newTransactionId(
   signer: Signer,
-  nonce: Uint8Array = new Uint8Array(randomBytes(NONCE_BYTES)),
+  nonce = newNonce(),
 ): { readonly nonce: Uint8Array; readonly txId: string } {
   return { nonce, txId: hash('sha256', Buffer.concat([nonce, signer.identity]), 'hex') };
 }
@@ -51,15 +50,9 @@ export function createProposal(request: ProposalRequest, signer: Signer): Propos
     txId,
     now: request.now ?? new Date(),
     extension: extension.serializeBinary(),
-    ...(request.tlsCertificateHash === undefined ? {} : { tlsCertificateHash: request.tlsCertificateHash }),
+    tlsCertificateHash: request.tlsCertificateHash,
   });
-  const signatureHeader = new common.SignatureHeader();
-  signatureHeader.setCreator(signer.identity);
-  signatureHeader.setNonce(nonce);
-  const signatureBytes = signatureHeader.serializeBinary();
-  const header = new common.Header();
-  header.setChannelHeader(channelBytes);
-  header.setSignatureHeader(signatureBytes);
+  const signatureBytes = encodeSignatureHeader(signer.identity, nonce);
 
   const payload = new peer.ChaincodeProposalPayload();
   payload.setInput(invocationSpec(request));
@@ -67,13 +60,10 @@ export function createProposal(request: ProposalRequest, signer: Signer): Propos
   for (const [key, bytes] of Object.entries(request.transient ?? {})) {
     payload.getTransientmapMap().set(key, bytes);
   }
-  const proposal = new peer.Proposal();
-  proposal.setHeader(header.serializeBinary());
-  proposal.setPayload(payload.serializeBinary());
   return {
     channelId: request.channelId,
     txId,
-    bytes: proposal.serializeBinary(),
+    bytes: encodePayload(channelBytes, signatureBytes, payload.serializeBinary()),
     channelHeader: channelBytes,
     signatureHeader: signatureBytes,
     ledgerPayload,
@@ -82,10 +72,7 @@ export function createProposal(request: ProposalRequest, signer: Signer): Propos
 
 /** A serialised `protos.SignedProposal`. */
 export async function signProposal(proposal: Proposal, signer: Signer): Promise<Uint8Array> {
-  const signed = new peer.SignedProposal();
-  signed.setProposalBytes(proposal.bytes);
-  signed.setSignature(await signer.sign(proposal.bytes));
-  return signed.serializeBinary();
+  return signPayload(proposal.bytes, signer);
 }
 
 function invocationSpec({ chaincode, args, isInit }: ProposalRequest): Uint8Array {

@@ -1,7 +1,8 @@
-import { randomBytes } from 'node:crypto';
 import { common, orderer } from '@hyperledger/fabric-protos';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
+import { channelHeader } from './channelHeader.ts';
+import { encodePayload, encodeSignatureHeader, signPayload } from './envelope.ts';
 
 const { SeekBehavior, SeekErrorResponse, SeekContentType } = orderer.SeekInfo;
 
@@ -29,21 +30,9 @@ const FOR_EVER = 0xffff_ffff_ffff_ffffn;
 
 /** A signed `common.Envelope` of type DELIVER_SEEK_INFO. */
 export async function seekEnvelope(request: SeekRequest, signer: Signer): Promise<Uint8Array> {
-  const milliseconds = (request.at ?? new Date()).getTime();
-  const seconds = Math.floor(milliseconds / 1000);
-  const timestamp = new WireWriter().number(1, seconds).number(2, (milliseconds - seconds * 1000) * 1e6);
-  const channelHeader = new WireWriter()
-    .number(1, common.HeaderType.DELIVER_SEEK_INFO)
-    .element(3, timestamp.finish())
-    .string(4, request.channelId)
-    .bytes(8, request.tlsCertHash ?? new Uint8Array(0));
-  const signatureHeader = new WireWriter().bytes(1, signer.identity).bytes(2, randomBytes(24));
-  const header = new WireWriter().element(1, channelHeader.finish()).element(2, signatureHeader.finish());
-  const payload = new WireWriter().element(1, header.finish()).element(2, seekInfo(request)).finish();
-  return new WireWriter()
-    .element(1, payload)
-    .element(2, await signer.sign(payload))
-    .finish();
+  const { channelId, at: now = new Date(), tlsCertHash: tlsCertificateHash } = request;
+  const header = channelHeader({ type: common.HeaderType.DELIVER_SEEK_INFO, channelId, now, tlsCertificateHash });
+  return signPayload(encodePayload(header, encodeSignatureHeader(signer.identity), seekInfo(request)), signer);
 }
 
 function seekInfo({ from, to, failIfNotReady, bestEffort, headersOnly }: SeekRequest): Uint8Array {

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { common } from '@hyperledger/fabric-protos';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import {
@@ -6,7 +5,8 @@ import {
   type ConfigUpdateEnvelope,
   encodeConfigUpdateEnvelope,
 } from '#fabric/channel/configUpdate.ts';
-import { WireWriter } from '#fabric/protos/wireWriter.ts';
+import { channelHeader } from './channelHeader.ts';
+import { encodePayload, encodeSignatureHeader, signPayload } from './envelope.ts';
 
 /** Replaces random and current values, for tests. */
 export interface SigningOptions {
@@ -21,7 +21,7 @@ export async function signConfigUpdate(
   signer: Signer,
   options: SigningOptions = {},
 ): Promise<ConfigSignature> {
-  const signatureHeader = signatureHeaderOf(signer, options);
+  const signatureHeader = encodeSignatureHeader(signer.identity, options.nonce?.());
   return { signatureHeader, signature: await signer.sign(Buffer.concat([signatureHeader, configUpdate])) };
 }
 
@@ -37,27 +37,7 @@ export async function configUpdateEnvelope(
   options: SigningOptions = {},
 ): Promise<Uint8Array> {
   const seconds = Math.floor((options.now?.() ?? new Date()).getTime() / 1000);
-  const channelHeader = new WireWriter()
-    .number(1, common.HeaderType.CONFIG_UPDATE)
-    .element(3, new WireWriter().number(1, seconds).finish())
-    .string(4, channelId)
-    .finish();
-  const header = new common.Header();
-  header.setChannelHeader(channelHeader);
-  header.setSignatureHeader(signatureHeaderOf(signer, options));
-  const payload = new common.Payload();
-  payload.setHeader(header);
-  payload.setData(encodeConfigUpdateEnvelope(update));
-  const bytes = payload.serializeBinary();
-  const envelope = new common.Envelope();
-  envelope.setPayload(bytes);
-  envelope.setSignature(await signer.sign(bytes));
-  return envelope.serializeBinary();
-}
-
-function signatureHeaderOf(signer: Signer, options: SigningOptions): Uint8Array {
-  const header = new common.SignatureHeader();
-  header.setCreator(signer.identity);
-  header.setNonce(options.nonce?.() ?? new Uint8Array(randomBytes(24)));
-  return header.serializeBinary();
+  const header = channelHeader({ type: common.HeaderType.CONFIG_UPDATE, channelId, now: new Date(seconds * 1000) });
+  const signatureHeader = encodeSignatureHeader(signer.identity, options.nonce?.());
+  return signPayload(encodePayload(header, signatureHeader, encodeConfigUpdateEnvelope(update)), signer);
 }

@@ -3,8 +3,12 @@ import { FieldSet } from '#fabric/protos/fieldSet.ts';
 import { WIRE } from '#fabric/protos/rawFields.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import { type Config, decodeConfig } from '#fabric/channel/configGroup.ts';
-import type { ChaincodeDefinition } from '#fabric/definitions/chaincodeDefinition.ts';
-import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
+import {
+  type ChaincodeDefinition,
+  type DefinitionMessage,
+  definitionOf,
+  describe,
+} from '#fabric/definitions/chaincodeDefinition.ts';
 import type { CallOptions, GrpcClient } from '#fabric/grpc/client.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
@@ -172,46 +176,22 @@ export async function committedDefinition(
   const what = 'lifecycle.QueryChaincodeDefinitionResult';
   const result = decodeMessage(lifecycle.QueryChaincodeDefinitionResult, bytes, what);
   const approvals = [...approvalsOf(bytes, 8, what)];
-  const collections = result.getCollections();
   return {
     channelId,
     name,
-    definition: {
-      sequence: result.getSequence(),
-      version: result.getVersion(),
-      endorsementPlugin: result.getEndorsementPlugin(),
-      validationPlugin: result.getValidationPlugin(),
-      validationParameter: result.getValidationParameter_asU8(),
-      initRequired: result.getInitRequired(),
-      collections:
-        collections === undefined ? CollectionConfigPackage.EMPTY : CollectionConfigPackage.fromMessage(collections),
-    },
+    definition: definitionOf(result),
     approvals: new Set(approvals.flatMap(([mspId, isApproved]) => (isApproved ? mspId : []))),
   };
 }
 
-interface DefinitionMessage {
-  setName(value: string): void;
-  setVersion(value: string): void;
-  setSequence(value: number): void;
-  setEndorsementPlugin(value: string): void;
-  setValidationPlugin(value: string): void;
-  setValidationParameter(value: Uint8Array): void;
-  setCollections(value?: peer.CollectionConfigPackage): void;
-  setInitRequired(value: boolean): void;
-  serializeBinary(): Uint8Array;
-}
-
-function described<M extends DefinitionMessage>(message: M, { name, definition }: DefinitionRequest): M {
-  const { collections } = definition;
-  message.setName(name);
-  message.setVersion(definition.version);
-  message.setSequence(definition.sequence);
-  message.setEndorsementPlugin(definition.endorsementPlugin);
-  message.setValidationPlugin(definition.validationPlugin);
-  message.setValidationParameter(definition.validationParameter);
-  message.setCollections(collections.list.length === 0 ? undefined : collections.message);
-  message.setInitRequired(definition.initRequired);
+function described<M extends DefinitionMessage & { setName(name: string): void }>(
+  message: M,
+  { name, definition }: DefinitionRequest,
+): M {
+  describe(message, definition).setName(name);
+  if (definition.collections.list.length === 0) {
+    message.setCollections(undefined);
+  }
   return message;
 }
 

@@ -1,6 +1,7 @@
-import { common, peer } from '@hyperledger/fabric-protos';
+import { peer } from '@hyperledger/fabric-protos';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import type { Endorsements } from './endorse.ts';
+import { encodePayload, signPayload } from './envelope.ts';
 import type { Proposal } from './proposal.ts';
 
 /** The parts of a proposal that its transaction repeats. */
@@ -12,11 +13,7 @@ export async function assembleTransaction(
   endorsed: Pick<Endorsements, 'payload' | 'endorsements'>,
   signer: Signer,
 ): Promise<Uint8Array> {
-  const bytes = transactionPayload(proposal, endorsed);
-  const envelope = new common.Envelope();
-  envelope.setPayload(bytes);
-  envelope.setSignature(await signer.sign(bytes));
-  return envelope.serializeBinary();
+  return signPayload(transactionPayload(proposal, endorsed), signer);
 }
 
 /** What the proposal's creator signs: a serialised `common.Payload`. */
@@ -35,11 +32,5 @@ export function transactionPayload(
   action.setPayload(actionPayload.serializeBinary());
   const transaction = new peer.Transaction();
   transaction.setActionsList([action]);
-  const header = new common.Header();
-  header.setChannelHeader(proposal.channelHeader);
-  header.setSignatureHeader(proposal.signatureHeader);
-  const message = new common.Payload();
-  message.setHeader(header);
-  message.setData(transaction.serializeBinary());
-  return message.serializeBinary();
+  return encodePayload(proposal.channelHeader, proposal.signatureHeader, transaction.serializeBinary());
 }

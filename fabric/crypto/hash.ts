@@ -1,12 +1,6 @@
 import { CryptoError } from './cryptoError.ts';
 
-/**
- * The hash families of `FabricCryptoConfig.signature_hash_family`. The digest has 256 bits for every key size (Fabric,
- * `identity.getHashOpt`).
- */
-export type SignatureHashFamily = 'SHA2' | 'SHA3';
-
-/** node:crypto's name of the digest for signatures of a hash family. */
+/** node:crypto's name of the digest for signatures of a hash family. It has 256 bits for every key size (Fabric, `identity.getHashOpt`). */
 export type SignatureDigest = 'sha256' | 'sha3-256';
 
 /** Null for an unknown family. An MSP may specify one, but then all ECDSA signatures of its members are invalid. */

@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import type { Certificate } from './certificate.ts';
 import { OID, readAuthorityKeyIdentifier } from './certificateExtensions.ts';
 import { CryptoError } from './cryptoError.ts';
@@ -85,9 +86,10 @@ export class RevocationList {
 
   /** Whether the key of `authority` signed the list. */
   signedBy(authority: Certificate): boolean {
-    let signed = this.#signers.get(authority.fingerprint);
-    if (signed === undefined) {
-      signed =
+    return getOrMake(
+      this.#signers,
+      authority.fingerprint,
+      () =>
         authority.keyKind !== null &&
         authoritySigned({
           key: authority.publicKey,
@@ -95,10 +97,8 @@ export class RevocationList {
           message: this.#tbs,
           signature: this.#signature,
           allowSha1: true,
-        });
-      this.#signers.set(authority.fingerprint, signed);
-    }
-    return signed;
+        }),
+    );
   }
 }
 

@@ -1,4 +1,5 @@
 import { type KeyObject, verify } from 'node:crypto';
+import { tryOr } from '#base/tryOr.ts';
 import { DerReader } from './der.ts';
 import { isEcdsa, keyKind } from './keys.ts';
 
@@ -47,9 +48,8 @@ export function authoritySigned(options: {
       : kind === 'Ed25519'
         ? 'ed25519'
         : null;
-  try {
-    return family === algorithm.family && verify(algorithm.digest, options.message, options.key, options.signature);
-  } catch {
-    return false;
-  }
+  return tryOr(
+    () => family === algorithm.family && verify(algorithm.digest, options.message, options.key, options.signature),
+    false,
+  );
 }

@@ -1,8 +1,9 @@
 import { generateKeyPairSync, type KeyObject, sign } from 'node:crypto';
 import { afterEach, describe, expect, it } from 'vitest';
+import { verifyBatch } from '#test/kit/blocks/verifyBatch.ts';
 import { toLowS } from './ecdsaSignature.ts';
 import { VerificationThreads } from './verificationThreads.ts';
-import { startVerificationThreads, verifyBatch, type VerifyRequest, verifySignature } from './verify.ts';
+import { startVerificationThreads, type VerifyRequest, verifySignature } from './verify.ts';
 
 let stop: (() => Promise<void>) | null = null;
 afterEach(async () => {

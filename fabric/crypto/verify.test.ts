@@ -1,13 +1,14 @@
 import { createPublicKey, generateKeyPairSync, type KeyObject, sign } from 'node:crypto';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { verifyBatch } from '#test/kit/blocks/verifyBatch.ts';
 import { Certificate } from './certificate.ts';
 import { authorityExtensions, issueCertificate } from './certificateBuilder.ts';
 import { DER, DerReader } from './der.ts';
 import { derEncode } from '#fabric/protos/derEncode.ts';
 import { type CurveName, encodeEcdsaSignature, isLowS, readEcdsaSignature, toLowS } from './ecdsaSignature.ts';
 import { Signer } from './sign.ts';
-import { verifyBatch, verifySignature } from './verify.ts';
+import { verifySignature } from './verify.ts';
 import { verifySignatureSync } from './verifySync.ts';
 
 const ORDERS: Readonly<Record<CurveName, bigint>> = {
@@ -134,29 +135,6 @@ describe('other keys', () => {
     expect(await accepts(generateKeyPairSync('x25519').publicKey, new Uint8Array(64))).toBe(false);
     const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'secp256k1' });
     expect(await accepts(publicKey, sign('sha256', message, privateKey))).toBe(false);
-  });
-});
-
-describe('verifyBatch', () => {
-  it('returns results in request order, and respects the concurrency limit', async () => {
-    const { publicKey } = keys['P-256'];
-    const { low, high } = lowAndHigh('P-256');
-    const wanted = Array.from({ length: 50 }, (_, index) => index % 3 !== 0);
-    let asked = 0;
-    let answered = 0;
-    let most = 0;
-    function* requests() {
-      for (const good of wanted) {
-        asked++;
-        most = Math.max(most, asked - answered);
-        yield { key: publicKey, message, signature: good ? low : high };
-        answered++;
-      }
-    }
-    expect(await verifyBatch(requests(), { inFlight: 4 })).toEqual(wanted);
-    expect(asked).toBe(50);
-    expect(most).toBeLessThanOrEqual(4);
-    expect(await verifyBatch([])).toEqual([]);
   });
 });
 

@@ -8,12 +8,6 @@ import { prepare, verifySignatureSync } from './verifySync.ts';
 
 export type { VerifyRequest } from './verifyRequest.ts';
 
-/**
- * Maximum number of checks that one `verifyBatch` passes to libuv at a time. This keeps every thread of the pool busy and still leaves
- * room for other tasks.
- */
-const IN_FLIGHT = 64;
-
 type Threads = Pick<ThreadsOnDemand<VerificationThreads>, 'started' | 'take'>;
 
 let threads: Threads | null = null;
@@ -104,26 +98,4 @@ function verifyHere({ key, message, signature, digest }: VerifyRequest): boolean
   return keyKind(key) === 'P-256' && message.length <= SHORT_MESSAGE
     ? verifySignatureSync(key, message, signature, digest)
     : null;
-}
-
-/**
- * Verifies many signatures, at most `inFlight` at once. Results are in the order of the requests. Requests may come from a generator,
- * which is only advanced when a slot is free.
- */
-export async function verifyBatch(
-  requests: Iterable<VerifyRequest>,
-  options: { readonly inFlight?: number } = {},
-): Promise<boolean[]> {
-  const iterator = requests[Symbol.iterator]();
-  const results: boolean[] = [];
-  let count = 0;
-  const worker = async (): Promise<void> => {
-    for (let next = iterator.next(); next.done !== true; next = iterator.next()) {
-      const index = count++;
-      const { key, message, signature, digest } = next.value;
-      results[index] = await verifySignature(key, message, signature, digest);
-    }
-  };
-  await Promise.all(Array.from({ length: Math.max(1, options.inFlight ?? IN_FLIGHT) }, worker));
-  return results;
 }

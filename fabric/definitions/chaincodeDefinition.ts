@@ -1,4 +1,5 @@
-import type { CollectionConfigPackage } from './collectionConfigPackage.ts';
+import type { peer } from '@hyperledger/fabric-protos';
+import { CollectionConfigPackage } from './collectionConfigPackage.ts';
 
 /** What the organisations of a channel agree on before a chaincode runs. */
 export interface ChaincodeDefinition {
@@ -13,4 +14,39 @@ export interface ChaincodeDefinition {
   readonly collections: CollectionConfigPackage;
   /** From before the lifecycle of Fabric 2.0. It has no implicit collections. */
   readonly legacy?: boolean;
+}
+
+type Field = 'Sequence' | 'Version' | 'EndorsementPlugin' | 'ValidationPlugin' | 'InitRequired' | 'Collections';
+
+/** Any of the arguments and results of `_lifecycle` that contain a definition. */
+export type DefinitionMessage = Pick<
+  peer.lifecycle.CommitChaincodeDefinitionArgs,
+  `get${Field | 'ValidationParameter_asU8'}` | `set${Field | 'ValidationParameter'}`
+>;
+
+/** The definition as it was sent, without defaults. */
+export function definitionOf(message: DefinitionMessage): ChaincodeDefinition {
+  const collections = message.getCollections();
+  return {
+    sequence: message.getSequence(),
+    version: message.getVersion(),
+    endorsementPlugin: message.getEndorsementPlugin(),
+    initRequired: message.getInitRequired(),
+    validationPlugin: message.getValidationPlugin(),
+    validationParameter: message.getValidationParameter_asU8(),
+    collections:
+      collections === undefined ? CollectionConfigPackage.EMPTY : CollectionConfigPackage.fromMessage(collections),
+  };
+}
+
+/** Copies a definition to a message. @returns that message */
+export function describe<M extends DefinitionMessage>(message: M, definition: ChaincodeDefinition): M {
+  message.setSequence(definition.sequence);
+  message.setVersion(definition.version);
+  message.setEndorsementPlugin(definition.endorsementPlugin);
+  message.setValidationPlugin(definition.validationPlugin);
+  message.setValidationParameter(definition.validationParameter);
+  message.setInitRequired(definition.initRequired);
+  message.setCollections(definition.collections.message);
+  return message;
 }

@@ -1,4 +1,5 @@
 import { peer } from '@hyperledger/fabric-protos';
+import { getOrMake } from '#base/getOrMake.ts';
 import { readEndorsementInfo, readValidationInfo } from '#fabric/protos/definitionMessages.ts';
 import { LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
@@ -42,20 +43,7 @@ export class ChaincodeDefinitions {
 
   /** Null if the chaincode is not defined on the channel. @throws DefinitionError */
   find(name: string): Promise<ChaincodeDefinition | null> {
-    let found = this.#known.get(name);
-    if (found === undefined) {
-      found = this.#read(name);
-      this.#known.set(name, found);
-      const forget = (): void => {
-        if (this.#known.get(name) === found) {
-          this.#known.delete(name);
-        }
-      };
-      // A failed read is not cached, and its callers get the error. Undefined names are not cached either, because clients can send any
-      // number of them.
-      found.then((one) => one === null && forget(), forget);
-    }
-    return found;
+    return cachedDefinition(this.#known, name, () => this.#read(name));
   }
 
   /** Call this with the namespaces that a committed block wrote to. */
@@ -92,6 +80,20 @@ export class ChaincodeDefinitions {
   }
 }
 
+/** Reads a name once. A failed read is not cached, and neither is an undefined name, because clients can send any number of them. */
+export function cachedDefinition<T>(
+  known: Map<string, Promise<T | null>>,
+  name: string,
+  read: () => Promise<T | null>,
+): Promise<T | null> {
+  return getOrMake(known, name, () => {
+    const found = read();
+    const forget = (): boolean => known.get(name) === found && known.delete(name);
+    found.then((one) => one === null && forget(), forget);
+    return found;
+  });
+}
+
 /**
  * A chaincode's definition in `lscc`, or null. It reads the keys that a Go peer reads, because read sets must be equal.
  * @param read gives the value of a key of `lscc`
@@ -124,12 +126,8 @@ function readDefinition(metadata: Uint8Array, fields: readonly Uint8Array[]): Ch
   if (type !== DEFINITION_TYPE) {
     throw new ProtoError('wrong_type', 'lifecycle.StateMetadata', `a ${type}, not a ${DEFINITION_TYPE}`);
   }
-  const [sequence, endorsementInfo, validationInfo, collections] = fields.map((bytes) => readStateData(bytes)) as [
-    Data,
-    Data,
-    Data,
-    Data,
-  ];
+  const [sequence = null, endorsementInfo = null, validationInfo = null, collections = null] =
+    fields.map(readStateData);
   return {
     sequence: numberIn(sequence),
     ...readEndorsementInfo(bytesIn(endorsementInfo)),

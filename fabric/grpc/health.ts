@@ -55,8 +55,6 @@ function askedService(request: Uint8Array): string {
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     if (tag === SERVICE) {
       service = reader.text();
-    } else {
-      reader.skip();
     }
   }
   return service;

@@ -1,6 +1,7 @@
 import type { ServerHttp2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
+import { getOrMake } from '#base/getOrMake.ts';
 import { sha256 } from '#base/sha256.ts';
 import type { ClientCertificate } from './clientCertificate.ts';
 import { keyingMaterialOf, type TlsExporter } from './keyingMaterial.ts';
@@ -23,12 +24,7 @@ export class ServerConnection implements TlsExporter {
     if (session === undefined) {
       return new ServerConnection(undefined);
     }
-    let known = connections.get(session);
-    if (known === undefined) {
-      known = new ServerConnection(session.destroyed ? undefined : session.socket);
-      connections.set(session, known);
-    }
-    return known;
+    return getOrMake(connections, session, () => new ServerConnection(session.destroyed ? undefined : session.socket));
   }
 
   /** The client's certificate, if its chain ends in the server's client roots. */

@@ -10,6 +10,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type ConnectionOptions, TLSSocket } from 'node:tls';
 import { backoffDelay } from '#base/backoff.ts';
 import { formatMillis } from '#base/duration.ts';
+import { tryOr } from '#base/tryOr.ts';
 import type { ClientStream, ConnectOptions, GrpcClient } from './client.ts';
 import { STREAM_WINDOW_BYTES, widenConnectionWindow } from './flowControl.ts';
 import { checkShifted, MAX_MESSAGE_BYTES, secureContextOf, sentName, verificationOf } from './grpcClient.ts';
@@ -325,11 +326,7 @@ const HTTP_STATUSES: Readonly<Record<number, RpcStatus>> = {
 };
 
 function decoded(details: string): string {
-  try {
-    return decodeURIComponent(details);
-  } catch {
-    return details;
-  }
+  return tryOr(() => decodeURIComponent(details), details);
 }
 
 /** @throws RpcError INVALID_ARGUMENT */

@@ -4,8 +4,7 @@ import { Certificate } from '#fabric/crypto/certificate.ts';
 import { CryptoError } from '#fabric/crypto/cryptoError.ts';
 import { RevocationList } from '#fabric/crypto/revocationList.ts';
 import { encodePem } from '#fabric/crypto/pem.ts';
-import { MspManager } from './mspManager.ts';
-import { mspConfigOf } from './mspDefinition.ts';
+import { mspConfigOf, readMspConfig } from './mspDefinition.ts';
 import { MspError } from './mspError.ts';
 import { authority, definition, issue, revocationList, serialized } from '#test/kit/organization/authority.ts';
 import { vendoredChannel } from '#test/kit/channel/recordedChannel.ts';
@@ -120,7 +119,7 @@ describe('hostile configurations', () => {
       fc.property(changes, (edits) => {
         const damaged = mspConfigOf(definition([root]));
         damaged.setConfig(changed(bytes, edits));
-        met.add(codeOf(() => MspManager.fromConfigs([damaged])));
+        met.add(codeOf(() => new X509Msp(readMspConfig(damaged), '3.0')));
       }),
       { numRuns: runs(1000) },
     );

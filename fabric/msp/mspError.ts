@@ -8,8 +8,7 @@ import { CodedError } from '#base/codedError.ts';
  * invalid chain or credential), `ambiguous_chain` (more than one), `ca_as_identity`, `revoked`, `wrong_unit` (organisational units or node roles),
  * `expired` (only if a time was given, because Fabric accepts expired certificates in committed transactions).
  *
- * Configuration: `unsupported_type` (also Idemix where it is not accepted), `bad_config`, `bad_crl`, `bad_folder`, `conflicting_definition` (two different definitions of
- * one MSP).
+ * Configuration: `unsupported_type` (also Idemix where it is not accepted), `bad_config`, `bad_crl`, `bad_folder`.
  */
 export type MspErrorCode =
   | 'malformed'
@@ -26,8 +25,7 @@ export type MspErrorCode =
   | 'unsupported_type'
   | 'bad_config'
   | 'bad_crl'
-  | 'bad_folder'
-  | 'conflicting_definition';
+  | 'bad_folder';
 
 export class MspError extends CodedError<MspErrorCode> {
   override readonly name = 'MspError';

@@ -1,14 +1,11 @@
-import type { msp } from '@hyperledger/fabric-protos';
 import type { IdemixIdentity } from '#fabric/idemix/idemixIdentity.ts';
 import type { IdemixMsp } from '#fabric/idemix/idemixMsp.ts';
 import type { IdentityView } from '#fabric/protos/serializedIdentity.ts';
-import { readMspConfig } from './mspDefinition.ts';
 import { MspError } from './mspError.ts';
 import type { IdentityDeserializer } from './mspIdentity.ts';
-import type { MspVersion } from './mspVersion.ts';
 import { serializedIdentity } from './serializedIdentity.ts';
 import type { X509Identity } from './x509Identity.ts';
-import { X509Msp } from './x509Msp.ts';
+import type { X509Msp } from './x509Msp.ts';
 
 /** The MSPs of one channel, by ID. Immutable: a new configuration gets a new manager. */
 export class MspManager implements IdentityDeserializer {
@@ -19,26 +16,6 @@ export class MspManager implements IdentityDeserializer {
   constructor(msps: Iterable<X509Msp>, idemix: ReadonlyMap<string, IdemixMsp | null> = new Map()) {
     this.#idemix = idemix;
     this.#msps = new Map(Array.from(msps, (one) => [one.mspId, one]));
-  }
-
-  /**
-   * For MSPs with certificates. An organisation may be in a channel's Application and Orderer group at once, but only with the same definition.
-   * @param options.version from the channel's capabilities (`mspVersionOf`); the newest by default
-   * @throws MspError
-   */
-  static fromConfigs(configs: Iterable<msp.MSPConfig>, options: { readonly version?: MspVersion } = {}): MspManager {
-    const seen = new Map<string, { readonly config: Uint8Array; readonly msp: X509Msp }>();
-    for (const message of configs) {
-      const definition = readMspConfig(message);
-      const config = message.getConfig_asU8();
-      const before = seen.get(definition.mspId);
-      if (before === undefined) {
-        seen.set(definition.mspId, { config, msp: new X509Msp(definition, options.version ?? '3.0') });
-      } else if (Buffer.compare(before.config, config) !== 0) {
-        throw new MspError('conflicting_definition', definition.mspId, 'has two different definitions');
-      }
-    }
-    return new MspManager(Array.from(seen.values(), (one) => one.msp));
   }
 
   /** The MSPs with X.509 certificates. */

@@ -1,6 +1,7 @@
 import { hash, type KeyObject } from 'node:crypto';
 import type { msp } from '@hyperledger/fabric-protos';
 import { BoundedMap } from '#base/boundedMap.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import type { Certificate } from '#fabric/crypto/certificate.ts';
 import { isOwnSignature } from '#fabric/crypto/ownSignatures.ts';
 import { verifySignature } from '#fabric/crypto/verify.ts';
@@ -18,7 +19,7 @@ export class X509Identity implements CertifiedIdentity {
   readonly certificate: Certificate;
   readonly idBytes: Uint8Array;
   readonly id: string;
-  readonly #answers = new BoundedMap<string, { readonly reason: string | null }>(PRINCIPALS);
+  readonly #answers = new BoundedMap<string, string | null>(PRINCIPALS);
   #validation: { readonly error: MspError | null } | undefined;
   #units: readonly CertifiedUnit[] | undefined;
   #pkiId: string | undefined;
@@ -92,12 +93,6 @@ export class X509Identity implements CertifiedIdentity {
   }
 
   satisfies(principal: msp.MSPPrincipal): string | null {
-    const key = principalKey(principal);
-    let answer = this.#answers.get(key);
-    if (answer === undefined) {
-      answer = { reason: denialReason(this, principal) };
-      this.#answers.set(key, answer);
-    }
-    return answer.reason;
+    return getOrMake(this.#answers, principalKey(principal), () => denialReason(this, principal));
   }
 }

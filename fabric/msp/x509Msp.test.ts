@@ -1,5 +1,6 @@
 import { msp } from '@hyperledger/fabric-protos';
 import { describe, expect, it } from 'vitest';
+import { MspCollector } from '#fabric/channel/organizations.ts';
 import { Certificate } from '#fabric/crypto/certificate.ts';
 import { encodePem } from '#fabric/crypto/pem.ts';
 import { keyUsageExtension, subjectKeyIdentifierExtension } from '#fabric/crypto/certificateBuilder.ts';
@@ -8,8 +9,7 @@ import { derEncode } from '#fabric/protos/derEncode.ts';
 import { rememberSignature } from '#fabric/crypto/ownSignatures.ts';
 import { Signer } from '#fabric/crypto/sign.ts';
 import { MspError } from './mspError.ts';
-import { MspManager } from './mspManager.ts';
-import { mspConfigOf } from './mspDefinition.ts';
+import { mspConfigOf, readMspConfig } from './mspDefinition.ts';
 import {
   type Algorithm,
   authority,
@@ -135,17 +135,18 @@ describe('setting up an MSP', () => {
   it('refuses idemix with a clear error, and two definitions of one MSP', () => {
     const idemix = new msp.MSPConfig();
     idemix.setType(1);
-    expect(() => MspManager.fromConfigs([idemix])).toThrow(
+    expect(() => readMspConfig(idemix)).toThrow(
       expect.objectContaining({ code: 'unsupported_type', message: expect.stringContaining('Idemix') as string }),
     );
     const one = mspConfigOf(definition([root]));
-    expect(MspManager.fromConfigs([one, one]).msps).toHaveLength(1);
-    expect(() => MspManager.fromConfigs([one, mspConfigOf(definition([authority('other')]))])).toThrow(
-      expect.objectContaining({ code: 'conflicting_definition' }),
-    );
+    const msps = new MspCollector('3.0');
+    msps.add(one, '/A');
+    msps.add(one, '/B');
+    expect(msps.manager().msps).toHaveLength(1);
+    expect(() => msps.add(mspConfigOf(definition([authority('other')])), '/C')).toThrow('two different definitions');
     const broken = new msp.MSPConfig();
     broken.setConfig(Uint8Array.of(0x0a, 0xff));
-    expect(() => MspManager.fromConfigs([broken])).toThrow(expect.objectContaining({ code: 'bad_config' }));
+    expect(() => readMspConfig(broken)).toThrow(expect.objectContaining({ code: 'bad_config' }));
   });
 
   it('requires listed administrators if there is no admin NodeOU, and requires them to be members', () => {

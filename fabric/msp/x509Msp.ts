@@ -1,4 +1,5 @@
 import { LRUCache } from 'lru-cache';
+import { getOrMake } from '#base/getOrMake.ts';
 import { Certificate } from '#fabric/crypto/certificate.ts';
 import { CryptoError } from '#fabric/crypto/cryptoError.ts';
 import { identifierDigest, type SignatureDigest, signatureDigest } from '../crypto/hash.ts';
@@ -97,12 +98,7 @@ export class X509Msp implements CertificateMsp {
 
   #known(idBytes: Uint8Array): X509Identity | MspError {
     const key = Buffer.from(idBytes.buffer, idBytes.byteOffset, idBytes.byteLength).toString('latin1');
-    let known = this.#identities.get(key);
-    if (known === undefined) {
-      known = this.#identityOrError(idBytes);
-      this.#identities.set(key, known);
-    }
-    return known;
+    return getOrMake<string, X509Identity | MspError>(this.#identities, key, () => this.#identityOrError(idBytes));
   }
 
   /** Number of cached identities. */

@@ -1,12 +1,11 @@
 import { common, peer } from '@hyperledger/fabric-protos';
 import type { IdentityDeserializer } from '#fabric/msp/mspIdentity.ts';
 import { bytesSize, writeBytes } from '#fabric/protos/blockEncoder.ts';
-import { isOwnLimit, ProtoError } from '#fabric/protos/protoError.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import type { Policy } from './policy.ts';
 import { PolicyError } from './policyError.ts';
 import type { PolicyManager } from './policyManager.ts';
-import { readSignaturePolicyEnvelope, SignaturePolicy } from './signaturePolicy.ts';
+import { decodePolicy, SignaturePolicy } from './signaturePolicy.ts';
 
 /** Resolves policy references and identities. */
 export interface PolicyContext {
@@ -20,7 +19,7 @@ export interface PolicyContext {
  * @throws PolicyError
  */
 export function applicationPolicy(bytes: Uint8Array, { policies, msps }: PolicyContext): Policy {
-  const message = readApplicationPolicy(bytes);
+  const message = decodePolicy(peer.ApplicationPolicy, bytes, 'protos.ApplicationPolicy');
   const signaturePolicy = message.getSignaturePolicy();
   if (signaturePolicy !== undefined) {
     return SignaturePolicy.fromEnvelope(signaturePolicy, msps);
@@ -34,14 +33,6 @@ export function applicationPolicy(bytes: Uint8Array, { policies, msps }: PolicyC
     return policy;
   }
   throw new PolicyError('unsupported', 'the application policy is neither a signature policy nor a reference');
-}
-
-/**
- * The endorsement policy of a key, from a `common.SignaturePolicyEnvelope` in the key's metadata.
- * @throws PolicyError
- */
-export function keyLevelPolicy(bytes: Uint8Array, msps: IdentityDeserializer): Policy {
-  return SignaturePolicy.fromEnvelope(readSignaturePolicyEnvelope(bytes), msps);
 }
 
 /** Name of the metadata entry that holds a key's endorsement policy (`peer.MetaDataKeys`). */
@@ -64,15 +55,4 @@ export function policyReference(path: string): Uint8Array {
   const policy = new peer.ApplicationPolicy();
   policy.setChannelConfigPolicyReference(path);
   return policy.serializeBinary();
-}
-
-function readApplicationPolicy(bytes: Uint8Array): peer.ApplicationPolicy {
-  try {
-    return decodeMessage(peer.ApplicationPolicy, bytes, 'protos.ApplicationPolicy');
-  } catch (cause) {
-    if (cause instanceof ProtoError && !isOwnLimit(cause)) {
-      throw new PolicyError('malformed', cause.message, { cause });
-    }
-    throw cause;
-  }
 }

@@ -3,10 +3,12 @@ import { resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { msp } from '@hyperledger/fabric-protos';
 import { describe, expect, it } from 'vitest';
+import { readMspConfig } from '#fabric/msp/mspDefinition.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
 import { MspManager } from '#fabric/msp/mspManager.ts';
 import type { MspIdentity } from '#fabric/msp/mspIdentity.ts';
 import type { MspVersion } from '#fabric/msp/mspVersion.ts';
+import { X509Msp } from '#fabric/msp/x509Msp.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { parsePolicy } from './policyDsl.ts';
 import { PolicyError } from './policyError.ts';
@@ -77,7 +79,7 @@ async function describeMember(identity: MspIdentity | null, asked: MspCase): Pro
 async function answer(asked: MspCase): Promise<MspCase['go']> {
   const config = new msp.MSPConfig();
   config.setConfig(bytes(asked.config));
-  const manager = unless(MspError, () => MspManager.fromConfigs([config], { version: asked.version }));
+  const manager = unless(MspError, () => new MspManager([new X509Msp(readMspConfig(config), asked.version)]));
   const [owner] = manager?.msps ?? [];
   if (owner === undefined) {
     return { setup: false };

@@ -1,9 +1,8 @@
 import { common } from '@hyperledger/fabric-protos';
 import type { IdentityDeserializer, MspIdentity } from '#fabric/msp/mspIdentity.ts';
-import { isOwnLimit, ProtoError } from '#fabric/protos/protoError.ts';
-import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import type { Policy, PolicyResult, SignedData } from './policy.ts';
 import { PolicyError } from './policyError.ts';
+import { decodePolicy } from './signaturePolicy.ts';
 import { validIdentities } from './validIdentities.ts';
 
 export type ImplicitMetaRule = 'ANY' | 'ALL' | 'MAJORITY';
@@ -29,7 +28,7 @@ export class ImplicitMetaPolicy implements Policy {
    * @throws PolicyError `malformed`
    */
   constructor(bytes: Uint8Array, subPolicies: (name: string) => readonly SubPolicy[], msps: IdentityDeserializer) {
-    const message = read(bytes);
+    const message = decodePolicy(common.ImplicitMetaPolicy, bytes, 'common.ImplicitMetaPolicy');
     const rule = RULES[message.getRule()];
     this.#name = message.getSubPolicy();
     this.#msps = msps;
@@ -86,17 +85,6 @@ function thresholdOf(rule: ImplicitMetaRule | undefined, groups: number): number
 function because(failed: readonly { readonly group: string; readonly result: PolicyResult }[]): string {
   const told = failed.slice(0, 10).map(({ group, result }) => `${group}: ${result.reason}`);
   return told.length === 0 ? '' : ` (${told.join('; ')})`;
-}
-
-function read(bytes: Uint8Array): common.ImplicitMetaPolicy {
-  try {
-    return decodeMessage(common.ImplicitMetaPolicy, bytes, 'common.ImplicitMetaPolicy');
-  } catch (cause) {
-    if (cause instanceof ProtoError && !isOwnLimit(cause)) {
-      throw new PolicyError('malformed', cause.message, { cause });
-    }
-    throw cause;
-  }
 }
 
 /**

@@ -2,7 +2,7 @@ import { common } from '@hyperledger/fabric-protos';
 import { expect, it } from 'vitest';
 import { MspManager } from '#fabric/msp/mspManager.ts';
 import { serializedIdentity } from '#fabric/msp/serializedIdentity.ts';
-import { applicationPolicy, keyLevelPolicy } from './applicationPolicy.ts';
+import { applicationPolicy } from './applicationPolicy.ts';
 import { PolicyManager } from './policyManager.ts';
 import { SignaturePolicy } from './signaturePolicy.ts';
 
@@ -44,7 +44,7 @@ it.each([
   ['an identity', 'too_large', () => serializedIdentity(many)],
   ['an implicit policy', 'too_large', () => managerOf(common.Policy.PolicyType.IMPLICIT_META, many)],
   ['a signature policy', 'too_deep', () => SignaturePolicy.fromBytes(deep, msps)],
-  ['the policy of a key', 'too_deep', () => keyLevelPolicy(deep, msps)],
+  ['the policy of a key', 'too_deep', () => SignaturePolicy.fromBytes(deep, msps)],
   ['the policy of a chaincode', 'too_deep', () => applicationPolicy(delimited(1, deep), { policies, msps })],
   ['a signature policy of the channel', 'too_deep', () => managerOf(common.Policy.PolicyType.SIGNATURE, deep)],
 ])("does not report %s beyond FTL's own limits as malformed", (_what, code, read) => {

@@ -1,18 +1,24 @@
 import { common, type msp } from '@hyperledger/fabric-protos';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type PolicyRule, printPolicyRule, signaturePolicyRule } from '#fabric/protos/policyText.ts';
+import {
+  type PolicyRule,
+  printPolicyRule,
+  signaturePolicyRule,
+  signaturePolicyView,
+} from '#fabric/protos/policyText.ts';
 import {
   MAX_POLICY_TEXT,
   nOutOf,
   parsePolicy,
   parsePrincipal,
-  printPolicy,
   rolePrincipal,
   signedBy,
   signedByAny,
 } from './policyDsl.ts';
 import { PolicyError } from './policyError.ts';
+
+const printPolicy = (policy: common.SignaturePolicyEnvelope) => signaturePolicyView(policy).expression;
 
 const hex = (message: { serializeBinary(): Uint8Array }) => Buffer.from(message.serializeBinary()).toString('hex');
 

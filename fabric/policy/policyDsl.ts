@@ -1,5 +1,4 @@
 import { common, msp } from '@hyperledger/fabric-protos';
-import { printPolicyRule, signaturePolicyRule } from '#fabric/protos/policyText.ts';
 import { evaluateExpression, type PolicyFunction, type Value } from './policyExpression.ts';
 import { PolicyError } from './policyError.ts';
 
@@ -36,15 +35,6 @@ export function parsePolicy(text: string): common.SignaturePolicyEnvelope {
   envelope.setRule(rule);
   envelope.setIdentitiesList(principals);
   return envelope;
-}
-
-/**
- * The text that `parsePolicy` parses to the same policy, if its principals are roles and its rules are lists. The text of other policies is
- * only for display.
- * @throws ProtoError
- */
-export function printPolicy(envelope: common.SignaturePolicyEnvelope): string {
-  return printPolicyRule(signaturePolicyRule(envelope));
 }
 
 /** First pass: gates become `outof`. */
@@ -158,16 +148,17 @@ export function nOutOf(n: number, rules: readonly common.SignaturePolicy[]): com
   return policy;
 }
 
-/** Requires one signature by this role in any of these MSPs (Fabric, `SignedByAnyMember` and similar functions: sorted by ID). */
-export function signedByAny(role: PolicyRole, mspIds: readonly string[]): common.SignaturePolicyEnvelope {
+/** Requires a signature by this role in `n` of these MSPs (Fabric, `SignedByAnyMember` and similar functions: sorted by ID). */
+export function signedByAny(role: PolicyRole, mspIds: readonly string[], n = 1): common.SignaturePolicyEnvelope {
+  const principals = mspIds.toSorted().map((mspId) => rolePrincipal(mspId, role));
+  return signedByNOutOf(n, principals);
+}
+
+export function signedByNOutOf(n: number, principals: msp.MSPPrincipal[]): common.SignaturePolicyEnvelope {
+  const rules = principals.map((_, index) => signedBy(index));
   const envelope = new common.SignaturePolicyEnvelope();
-  envelope.setRule(
-    nOutOf(
-      1,
-      mspIds.map((_, index) => signedBy(index)),
-    ),
-  );
-  envelope.setIdentitiesList(mspIds.toSorted().map((mspId) => rolePrincipal(mspId, role)));
+  envelope.setRule(nOutOf(n, rules));
+  envelope.setIdentitiesList(principals);
   return envelope;
 }
 

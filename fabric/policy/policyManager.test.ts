@@ -5,11 +5,12 @@ import { MspManager } from '#fabric/msp/mspManager.ts';
 import { authority, definition, type Holder, issue } from '#test/kit/organization/authority.ts';
 import { vendoredChannel } from '#test/kit/channel/recordedChannel.ts';
 import { X509Msp } from '#fabric/msp/x509Msp.ts';
-import { applicationPolicy, keyLevelPolicy } from './applicationPolicy.ts';
+import { applicationPolicy } from './applicationPolicy.ts';
 import { parseImplicitMeta } from './implicitMeta.ts';
 import type { SignedData } from './policy.ts';
 import { parsePolicy } from './policyDsl.ts';
 import { type PolicyGroup, PolicyManager } from './policyManager.ts';
+import { SignaturePolicy } from './signaturePolicy.ts';
 import { validIdentities } from './validIdentities.ts';
 
 const { PolicyType } = common.Policy;
@@ -283,10 +284,12 @@ describe('application policies', () => {
   });
 
   it('evaluates a key-level policy as a signature policy', async () => {
-    const policy = keyLevelPolicy(parsePolicy("AND('A.peer', 'C.peer')").serializeBinary(), msps);
+    const policy = SignaturePolicy.fromBytes(parsePolicy("AND('A.peer', 'C.peer')").serializeBinary(), msps);
     expect((await policy.evaluate(signed(peers.A, peers.C))).satisfied).toBe(true);
     expect((await policy.evaluate(signed(peers.A))).satisfied).toBe(false);
-    expect(() => keyLevelPolicy(Uint8Array.of(0xff), msps)).toThrow(expect.objectContaining({ code: 'malformed' }));
+    expect(() => SignaturePolicy.fromBytes(Uint8Array.of(0xff), msps)).toThrow(
+      expect.objectContaining({ code: 'malformed' }),
+    );
   });
 });
 

@@ -55,7 +55,8 @@ export class PolicyManager {
       managers.set(name, PolicyManager.fromGroup(below, msps, `${path}/${name}`));
     }
     const policies = new Map<string, Policy>();
-    for (const [name, { policy }] of contentsOf(group)) {
+    for (const [name, configPolicy] of group.policies) {
+      const policy = configPolicy.getPolicy();
       if (policy === undefined) {
         throw new PolicyError('malformed', `policy ${name} at path ${path} was nil`);
       }
@@ -97,10 +98,6 @@ export class PolicyManager {
   get names(): readonly string[] {
     return [...this.#policies.keys()];
   }
-}
-
-function contentsOf(group: PolicyGroup): readonly [string, { readonly policy: common.Policy | undefined }][] {
-  return Array.from(group.policies, ([name, configPolicy]) => [name, { policy: configPolicy.getPolicy() }]);
 }
 
 function compile(

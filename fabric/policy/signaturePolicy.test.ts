@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { IdentityDeserializer, MspIdentity } from '#fabric/msp/mspIdentity.ts';
 import { nOutOf, parsePolicy, rolePrincipal, signedBy } from './policyDsl.ts';
-import { readSignaturePolicyEnvelope, SignaturePolicy } from './signaturePolicy.ts';
+import { decodePolicy, SignaturePolicy } from './signaturePolicy.ts';
 
 /** A fake identity that satisfies exactly the listed principals. */
 function person(label: string, principals: readonly msp.MSPPrincipal[]): MspIdentity {
@@ -76,6 +76,8 @@ function policyOf(one: Rule): SignaturePolicy {
   envelope.setIdentitiesList(PRINCIPALS);
   return compile(envelope);
 }
+
+const readEnvelope = (bytes: Uint8Array) => decodePolicy(common.SignaturePolicyEnvelope, bytes, 'policy');
 
 describe('signature policy evaluation', () => {
   it('matches Fabric: principals take the first free identity, a failed list releases its identities, no backtracking', () => {
@@ -187,7 +189,7 @@ describe('signature policy compilation', () => {
   });
 
   it('accepts another version in a chaincode definition, as Fabric does', () => {
-    const envelope = readSignaturePolicyEnvelope(
+    const envelope = readEnvelope(
       broken((one) => {
         one.setVersion(1);
         one.setRule(nOutOf(0, []));

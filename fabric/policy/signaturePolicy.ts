@@ -1,5 +1,7 @@
 import { common, type msp } from '@hyperledger/fabric-protos';
+import { catching } from '#base/tryOr.ts';
 import type { IdentityDeserializer, MspIdentity } from '#fabric/msp/mspIdentity.ts';
+import type { MessageType } from '#fabric/protos/messageType.ts';
 import { type PolicyRule, principalText, printPolicyRule } from '#fabric/protos/policyText.ts';
 import { isOwnLimit, ProtoError } from '#fabric/protos/protoError.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
@@ -52,7 +54,7 @@ export class SignaturePolicy implements Policy {
    * @throws PolicyError
    */
   static fromBytes(bytes: Uint8Array, msps: IdentityDeserializer): SignaturePolicy {
-    const envelope = readSignaturePolicyEnvelope(bytes);
+    const envelope = decodePolicy(common.SignaturePolicyEnvelope, bytes, 'common.SignaturePolicyEnvelope');
     if (envelope.getVersion() !== 0) {
       throw new PolicyError('unsupported', `unsupported signature policy version ${envelope.getVersion()}`);
     }
@@ -86,9 +88,9 @@ export class SignaturePolicy implements Policy {
 }
 
 /** @throws PolicyError `malformed`; ProtoError beyond FTL's own limits */
-export function readSignaturePolicyEnvelope(bytes: Uint8Array): common.SignaturePolicyEnvelope {
+export function decodePolicy<T extends object>(type: MessageType<T>, bytes: Uint8Array, what: string): T {
   try {
-    return decodeMessage(common.SignaturePolicyEnvelope, bytes, 'common.SignaturePolicyEnvelope');
+    return decodeMessage(type, bytes, what);
   } catch (cause) {
     if (cause instanceof ProtoError && !isOwnLimit(cause)) {
       throw new PolicyError('malformed', cause.message, { cause });
@@ -163,14 +165,7 @@ function evaluatePrincipal(
 
 /** In the policy language. A principal that cannot be decoded gets a name that no valid principal has. */
 function nameOf(principal: msp.MSPPrincipal): string {
-  try {
-    return principalText(principal);
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return `unreadable(${principal.getPrincipalClassification()})`;
-    }
-    throw error;
-  }
+  return catching(ProtoError, () => principalText(principal), `unreadable(${principal.getPrincipalClassification()})`);
 }
 
 function textRule(rule: Rule): PolicyRule {

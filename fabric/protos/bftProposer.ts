@@ -1,7 +1,7 @@
 import { decodeVarints } from '#base/varint.ts';
 import { numberField, listField, wireFields } from './wireFields.ts';
 import { ProtoError } from './protoError.ts';
-import { VARINT } from './strictReader.ts';
+import { VARINT } from './wireScanner.ts';
 
 /** SmartBFT's `ViewMetadata`, which the leader puts into each block that it proposes. */
 export interface ViewMetadata {

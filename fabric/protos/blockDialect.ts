@@ -1,5 +1,6 @@
 import { createHash, getHashes } from 'node:crypto';
 import { common } from '@hyperledger/fabric-protos';
+import { memoised } from '#base/memoised.ts';
 import { blockHeaderBytes, blockHeaderHash } from './blockHeader.ts';
 import type { BlockView } from './blockView.ts';
 import { decodeMessage } from './decodeMessage.ts';
@@ -27,25 +28,17 @@ export const FABRIC_X_REFUSED =
 /** Some distributions build OpenSSL without SM3. */
 const HAS_SM3 = getHashes().includes('sm3');
 
-const foreignDialects = new WeakMap<BlockView, Dialect | null>();
-
 /** The dialect in which the transactions match the data hash in the header; null if they match in none. */
 export function dialectOf(block: BlockView): Dialect | null {
-  if (block.dataHashMatches) {
-    return 'fabric';
-  }
-  if (!foreignDialects.has(block)) {
-    foreignDialects.set(block, foreignDialectOf(block));
-  }
-  return foreignDialects.get(block) ?? null;
+  return block.dataHashMatches ? 'fabric' : foreignDialectOf(block);
 }
 
-function foreignDialectOf({ data, dataHash }: BlockView): Dialect | null {
+const foreignDialectOf = memoised(({ data, dataHash }: BlockView): Dialect | null => {
   if (HAS_SM3 && digest('sm3', data).equals(dataHash)) {
     return 'sm3';
   }
   return digest('sha256', data.flatMap(withLength)).equals(dataHash) ? 'fabric_x' : null;
-}
+});
 
 /** Like `dialectOf`, but also for a block that is damaged, reduced or restored from JSON, whose data hash does not match. */
 export function likelyDialectOf(block: BlockView): Dialect {

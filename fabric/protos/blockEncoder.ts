@@ -12,17 +12,18 @@ export function bytesSize(bytes: Uint8Array): number {
   return varintSize(bytes.length) + bytes.length;
 }
 
-/** The fields of a `common.Block`. */
-export interface EncodableBlock {
+/** The parts of a block as stored in a block file. */
+export interface BlockParts {
   readonly number: number;
   readonly previousHash: Uint8Array;
   readonly dataHash: Uint8Array;
+  /** Serialised envelopes. */
   readonly data: readonly Uint8Array[];
   readonly metadata: readonly Uint8Array[];
 }
 
 /** Encodes a `common.Block` as Go's marshaller does: fields in order, without empty scalars, and always with data and metadata. */
-export function encodeBlock(block: EncodableBlock): Uint8Array {
+export function encodeBlock(block: BlockParts): Uint8Array {
   const sizes = sizesOf(block);
   const bytes = new Uint8Array(sizes.all);
   writeBlock(bytes, 0, block, sizes);
@@ -34,11 +35,7 @@ export function encodeBlock(block: EncodableBlock): Uint8Array {
  * @param field its number, below 16
  * @param rest the encoded fields after it
  */
-export function encodeBlockField(
-  field: number,
-  block: EncodableBlock,
-  rest: Uint8Array = new Uint8Array(0),
-): Uint8Array {
+export function encodeBlockField(field: number, block: BlockParts, rest: Uint8Array = new Uint8Array(0)): Uint8Array {
   const sizes = sizesOf(block);
   const bytes = new Uint8Array(1 + varintSize(sizes.all) + sizes.all + rest.length);
   bytes[0] = (field << 3) | 2;
@@ -54,7 +51,7 @@ interface BlockSizes {
   readonly all: number;
 }
 
-function sizesOf(block: EncodableBlock): BlockSizes {
+function sizesOf(block: BlockParts): BlockSizes {
   const header = headerSize(block);
   const data = listSize(block.data);
   const metadata = listSize(block.metadata);
@@ -62,7 +59,7 @@ function sizesOf(block: EncodableBlock): BlockSizes {
   return { header, data, metadata, all };
 }
 
-function writeBlock(bytes: Uint8Array, offset: number, block: EncodableBlock, sizes: BlockSizes): void {
+function writeBlock(bytes: Uint8Array, offset: number, block: BlockParts, sizes: BlockSizes): void {
   bytes[offset] = 0x0a;
   let at = writeVarint(bytes, offset + 1, sizes.header);
   if (block.number !== 0) {
@@ -83,7 +80,7 @@ function writeBlock(bytes: Uint8Array, offset: number, block: EncodableBlock, si
   writeList(bytes, at, sizes.metadata, block.metadata);
 }
 
-function headerSize(block: EncodableBlock): number {
+function headerSize(block: BlockParts): number {
   return (
     (block.number === 0 ? 0 : 1 + varintSize(block.number)) +
     (block.previousHash.length === 0 ? 0 : 1 + bytesSize(block.previousHash)) +

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { common, orderer } from '@hyperledger/fabric-protos';
+import { catching } from '#base/tryOr.ts';
 import { readViewMetadata, type ViewMetadata } from './bftProposer.ts';
-import { encodeBlock } from './blockEncoder.ts';
+import { type BlockParts, encodeBlock } from './blockEncoder.ts';
 import { blockHeaderHash } from './blockHeader.ts';
 import { NOT_VALIDATED, validationCodeName } from './enumNames.ts';
 import { EnvelopeView } from './envelopeView.ts';
@@ -23,16 +24,6 @@ export interface BlockSignatureView {
   /** Consenter ID in the channel configuration (BFT consensus of v3), or null if the signature has an identity. */
   readonly consenterId: number | null;
   readonly signature: Uint8Array;
-}
-
-/** The parts of a block as stored in a block file. */
-export interface BlockParts {
-  readonly number: number;
-  readonly previousHash: Uint8Array;
-  readonly dataHash: Uint8Array;
-  /** Serialised envelopes. */
-  readonly data: readonly Uint8Array[];
-  readonly metadata: readonly Uint8Array[];
 }
 
 /**
@@ -118,16 +109,8 @@ export class BlockView implements BlockParts {
 
   /** The same block with other metadata, as a peer stores it after validation. Shares everything that is already decoded. */
   withMetadata(metadata: readonly Uint8Array[]): BlockView {
-    const view = new BlockView(
-      {
-        number: this.number,
-        previousHash: this.previousHash,
-        dataHash: this.dataHash,
-        data: this.data,
-        metadata,
-      },
-      this.envelopes,
-    );
+    const { number, previousHash, dataHash, data } = this;
+    const view = new BlockView({ number, previousHash, dataHash, data, metadata }, this.envelopes);
     view.#hash = this.#hash;
     view.#computedDataHash = this.#computedDataHash;
     return view;
@@ -164,14 +147,9 @@ export class BlockView implements BlockParts {
   /** Channel ID of the first envelope that has one, or null if none has. */
   get channel(): string | null {
     for (const envelope of this.envelopes) {
-      try {
-        if (envelope.channelHeader.channel !== '') {
-          return envelope.channelHeader.channel;
-        }
-      } catch (error) {
-        if (!(error instanceof ProtoError)) {
-          throw error;
-        }
+      const channel = catching(ProtoError, () => envelope.channelHeader.channel, '');
+      if (channel !== '') {
+        return channel;
       }
     }
     return null;

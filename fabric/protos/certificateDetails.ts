@@ -1,3 +1,4 @@
+import { tryParseJson } from '#base/json.ts';
 import { CryptoError } from '#fabric/crypto/cryptoError.ts';
 import { DER, DerReader } from '#fabric/crypto/der.ts';
 
@@ -64,16 +65,9 @@ function attributesOf(extensions: DerReader): CertificateDetails['attributes'] {
     if (extension.oid() === FABRIC_ATTRIBUTES) {
       extension.optional(DER.boolean);
       const { content } = extension.expect(DER.octetString);
-      return parseAttributes(Buffer.from(content).toString('utf8'));
+      const json = tryParseJson(Buffer.from(content).toString('utf8'));
+      return (json as { readonly attrs?: CertificateDetails['attributes'] } | null | undefined)?.attrs ?? {};
     }
   }
   return {};
-}
-
-function parseAttributes(json: string): CertificateDetails['attributes'] {
-  try {
-    return (JSON.parse(json) as { readonly attrs?: CertificateDetails['attributes'] }).attrs ?? {};
-  } catch {
-    return {};
-  }
 }

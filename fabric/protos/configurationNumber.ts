@@ -1,3 +1,4 @@
+import { catching } from '#base/tryOr.ts';
 import type { BlockView } from './blockView.ts';
 import { ProtoError } from './protoError.ts';
 
@@ -6,12 +7,5 @@ import { ProtoError } from './protoError.ts';
  * not contain it or cannot be decoded.
  */
 export function configurationNumber(block: BlockView): number {
-  try {
-    return block.lastConfig ?? 0;
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return 0;
-    }
-    throw error;
-  }
+  return catching(ProtoError, () => block.lastConfig ?? 0, 0);
 }

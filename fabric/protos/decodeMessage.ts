@@ -18,13 +18,13 @@ export function decodeMessage<T extends object>(type: MessageType<T>, bytes: Uin
     }
   }
   try {
-    return readWith(new MergingReader(new StrictReader(bytes, what), bytes.length, type), type);
+    return readWith(new MergingReader(bytes, what, type), type);
   } catch (error) {
     throw protoError(error, what);
   }
 }
 
-function readWith<T extends object>(reader: StrictReader | MergingReader, type: MessageType<T>): T {
+function readWith<T extends object>(reader: StrictReader, type: MessageType<T>): T {
   return type.deserializeBinaryFromReader(new type(), reader as unknown as BinaryReader);
 }
 

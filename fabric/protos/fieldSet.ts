@@ -1,3 +1,4 @@
+import { appendTo } from '#base/getOrMake.ts';
 import { ProtoError } from './protoError.ts';
 import { type RawField, rawFields, WIRE } from './rawFields.ts';
 import { textOf } from './text.ts';
@@ -25,12 +26,7 @@ export class FieldSet {
         unknown.push(one.raw);
         continue;
       }
-      const list = this.#fields.get(one.field);
-      if (list === undefined) {
-        this.#fields.set(one.field, [one]);
-      } else {
-        list.push(one);
-      }
+      appendTo(this.#fields, one.field, one);
     }
     this.unknown = unknown.length === 0 ? EMPTY : joined(unknown);
   }

@@ -1,4 +1,5 @@
 import { peer } from '@hyperledger/fabric-protos';
+import { getOrMake } from '#base/getOrMake.ts';
 import { type CollectionView, COMMIT_FUNCTION, definitionArguments } from './definitionArguments.ts';
 import { readEndorsementInfo, readValidationInfo } from './definitionMessages.ts';
 import { type ApplicationPolicyView, applicationPolicyView } from './policyText.ts';
@@ -64,11 +65,7 @@ export function definitionsWritten(
     if (name === undefined || isDelete) {
       continue;
     }
-    let fields = byName.get(name);
-    if (fields === undefined) {
-      fields = {};
-      byName.set(name, fields);
-    }
+    const fields = getOrMake(byName, name, () => ({}));
     readField(field as string, value, fields);
   }
   const asked = invocation === undefined ? null : definitionArguments(invocation, COMMIT_FUNCTION);

@@ -1,20 +1,18 @@
 import type { BinaryReader } from 'google-protobuf';
 import { type MessageField, messageFields } from './messageFields.ts';
 import type { MessageType } from './messageType.ts';
-import type { StrictReader } from './strictReader.ts';
-
-/** Wire type of bytes, text and messages. */
-const LENGTH = 2;
+import { StrictReader } from './strictReader.ts';
+import { LENGTH } from './wireScanner.ts';
 
 /** The byte range of a value. */
 type Span = readonly [start: number, end: number];
 
 /** A field as presented to the generated class. */
 interface FoundField {
-  readonly number: number;
-  readonly wire: number;
-  /** Position of the value, or of each part if a message field occurs more than once. */
-  readonly spans: Span[];
+  readonly tag: number;
+  readonly value: Span;
+  /** The content of a message field, once for each time that it occurs. */
+  readonly parts: Span[];
 }
 
 /**
@@ -26,96 +24,36 @@ interface FoundField {
  *
  * Takes twice as long as StrictReader, so it is used only if that one fails. Scans a message once per nesting level.
  */
-export class MergingReader {
-  readonly #wire: StrictReader;
+export class MergingReader extends StrictReader {
   #fields: readonly FoundField[];
   #next = 0;
 
-  /** @param wire at the start of the message, `length` bytes long */
-  constructor(wire: StrictReader, length: number, type: MessageType<object>) {
-    this.#wire = wire;
-    this.#fields = this.#find([[0, length]], type);
+  constructor(bytes: Uint8Array, what: string, type: MessageType<object>) {
+    super(bytes, what);
+    this.#fields = this.#find([[0, bytes.length]], type);
   }
 
-  nextField(): boolean {
-    return this.#next++ < this.#fields.length;
+  override nextField(): boolean {
+    const field = this.#fields[this.#next++];
+    if (field !== undefined) {
+      this.tag = field.tag;
+      this.scanner.seek(...field.value);
+    }
+    return field !== undefined;
   }
 
-  isEndGroup(): boolean {
-    return false;
-  }
-
-  getFieldNumber(): number {
-    return this.#field.number;
-  }
-
-  isDelimited(): boolean {
-    return this.#field.wire === LENGTH;
-  }
-
-  /** Does nothing, because fields that the class does not know are already removed. */
-  skipField(): void {}
-
-  readMessage<T extends object>(message: T, read: (message: T, reader: BinaryReader) => unknown): void {
-    const { spans } = this.#field;
+  override readMessage<T extends object>(message: T, read: (message: T, reader: BinaryReader) => unknown): void {
     if ('getEntryList' in message) {
       return;
     }
     const [fields, next] = [this.#fields, this.#next];
-    this.#wire.enter();
-    this.#fields = this.#find(spans, message.constructor as MessageType<object>);
+    const outer = this.scanner.enter();
+    this.#fields = this.#find((fields[next - 1] as FoundField).parts, message.constructor as MessageType<object>);
     this.#next = 0;
     read(message, this as unknown as BinaryReader);
-    this.#wire.leave();
+    this.scanner.leave(outer);
     this.#fields = fields;
     this.#next = next;
-  }
-
-  readBytes(): Uint8Array {
-    return this.#value.readBytes();
-  }
-
-  readString(): string {
-    return this.#value.readString();
-  }
-
-  readUint64(): number {
-    return this.#value.readUint64();
-  }
-
-  readInt64(): number {
-    return this.#value.readInt64();
-  }
-
-  readUint32(): number {
-    return this.#value.readUint32();
-  }
-
-  readInt32(): number {
-    return this.#value.readInt32();
-  }
-
-  readEnum(): number {
-    return this.#value.readEnum();
-  }
-
-  readBool(): boolean {
-    return this.#value.readBool();
-  }
-
-  readPackedUint64(): number[] {
-    return this.#value.readPackedUint64();
-  }
-
-  get #field(): FoundField {
-    return this.#fields[this.#next - 1] as FoundField;
-  }
-
-  /** The reader, positioned at the value of the field. */
-  get #value(): StrictReader {
-    const { wire, spans } = this.#field;
-    const [start, end] = spans[0] as Span;
-    return this.#wire.seek(start, end, wire);
   }
 
   /** Every part has to be complete. A field must not start in one part and end in the next. */
@@ -125,14 +63,12 @@ export class MergingReader {
     /** Message fields in `found` that later parts can be merged into. */
     const messages = new Map<number, FoundField>();
     for (const [start, end] of parts) {
-      this.#wire.seek(start, end, 0);
-      while (this.#wire.nextField()) {
-        const number = this.#wire.getFieldNumber();
-        const wire = this.#wire.getWireType();
-        const from = this.#wire.position;
-        const content = wire === LENGTH ? this.#wire.passValue() : from;
+      const scanner = this.scanner.seek(start, end);
+      for (let tag = scanner.next(); tag !== 0; tag = scanner.next()) {
+        const [number, wire, from] = [tag >>> 3, tag & 7, scanner.position];
+        const length = wire === LENGTH ? scanner.bytes().length : 0;
         if (wire !== LENGTH) {
-          this.#wire.skipField();
+          scanner.skip();
         }
         const field = known.get(number);
         if (field === undefined || !takes(field, wire)) {
@@ -143,13 +79,13 @@ export class MergingReader {
         for (const other of field.others) {
           messages.delete(other);
         }
-        const span: Span = [field.message === null ? from : content, this.#wire.position];
+        const content: Span = [scanner.position - length, scanner.position];
         const before = messages.get(number);
         if (before !== undefined) {
-          before.spans.push(span);
+          before.parts.push(content);
           continue;
         }
-        const one: FoundField = { number, wire, spans: [span] };
+        const one: FoundField = { tag, value: [from, scanner.position], parts: [content] };
         found.push(one);
         if (field.message !== null && !field.isRepeated) {
           messages.set(number, one);

@@ -1,5 +1,6 @@
 import type { BinaryReader } from 'google-protobuf';
 import type { MessageType } from './messageType.ts';
+import { LENGTH, VARINT } from './wireScanner.ts';
 
 /** How a generated class reads one of its fields. */
 export interface MessageField {
@@ -15,8 +16,6 @@ export interface MessageField {
 
 /** No Fabric message has a field with a higher number. */
 const HIGHEST_FIELD = 64;
-const NUMBER = 0;
-const LENGTH = 2;
 
 const known = new WeakMap<object, ReadonlyMap<number, MessageField>>();
 
@@ -47,7 +46,7 @@ const zero = (): number => 0;
 
 /** Null if the class has no such field. */
 function askFor(type: MessageType<object>, number: number): Omit<MessageField, 'others'> | null {
-  let wire = NUMBER;
+  let wire = VARINT;
   let isSkipped = false;
   let isRepeated = false;
   let isMap = false;

@@ -1,4 +1,4 @@
-import { type ChaincodeIdMessage, NO_BYTES } from './transactionMessages.ts';
+import { type ChaincodeIdMessage, chaincodeIdWithin, NO_BYTES, twoFields } from './transactionMessages.ts';
 import { lengthTag, varintTag, WireScanner } from './wireScanner.ts';
 
 /**
@@ -17,17 +17,7 @@ export interface SignedProposalMessage {
 }
 
 export function readSignedProposal(bytes: Uint8Array): SignedProposalMessage {
-  const reader = scanner.start(bytes, 'protos.SignedProposal');
-  let [proposalBytes, signature] = [NO_BYTES, NO_BYTES];
-  for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
-    if (tag === FIELD_1) {
-      proposalBytes = reader.bytes();
-    } else if (tag === FIELD_2) {
-      signature = reader.bytes();
-    } else {
-      reader.skip();
-    }
-  }
+  const { first: proposalBytes, second: signature } = twoFields(bytes, 'protos.SignedProposal');
   return { proposalBytes, signature };
 }
 
@@ -40,8 +30,6 @@ export function readProposalPayload(bytes: Uint8Array): { readonly input: Uint8A
       input = reader.bytes();
     } else if (tag === FIELD_2) {
       passMapEntry(reader);
-    } else {
-      reader.skip();
     }
   }
   return { input };
@@ -71,8 +59,6 @@ export function readInvocationSpec(bytes: Uint8Array): ChaincodeSpecMessage | nu
       const outer = reader.enter();
       specFields(reader, spec);
       reader.leave(outer);
-    } else {
-      reader.skip();
     }
   }
   return spec;
@@ -86,38 +72,19 @@ export function readChaincodeSpec(bytes: Uint8Array): ChaincodeSpecMessage {
 }
 
 interface MutableSpec {
-  chaincodeId: { path: string; name: string; version: string } | null;
+  chaincodeId: ChaincodeIdMessage | null;
   input: { args: Uint8Array[]; isInit: boolean } | null;
 }
 
 function specFields(reader: WireScanner, spec: MutableSpec): void {
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     if (tag === FIELD_2) {
-      spec.chaincodeId ??= { path: '', name: '', version: '' };
-      const outer = reader.enter();
-      idFields(reader, spec.chaincodeId);
-      reader.leave(outer);
+      spec.chaincodeId = chaincodeIdWithin(reader, spec.chaincodeId);
     } else if (tag === FIELD_3) {
       spec.input ??= { args: [], isInit: false };
       const outer = reader.enter();
       inputFields(reader, spec.input);
       reader.leave(outer);
-    } else {
-      reader.skip();
-    }
-  }
-}
-
-function idFields(reader: WireScanner, id: NonNullable<MutableSpec['chaincodeId']>): void {
-  for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
-    if (tag === FIELD_1) {
-      id.path = reader.text();
-    } else if (tag === FIELD_2) {
-      id.name = reader.text();
-    } else if (tag === FIELD_3) {
-      id.version = reader.text();
-    } else {
-      reader.skip();
     }
   }
 }
@@ -130,8 +97,6 @@ function inputFields(reader: WireScanner, input: NonNullable<MutableSpec['input'
       passMapEntry(reader);
     } else if (tag === NUMBER_3) {
       input.isInit = reader.bool();
-    } else {
-      reader.skip();
     }
   }
 }
@@ -142,8 +107,6 @@ function passMapEntry(reader: WireScanner): void {
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     if (tag === FIELD_1) {
       reader.text();
-    } else {
-      reader.skip();
     }
   }
   reader.leave(outer);

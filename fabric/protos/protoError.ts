@@ -1,4 +1,5 @@
 import { CodedError } from '#base/codedError.ts';
+import { catching } from '#base/tryOr.ts';
 
 /**
  * Why bytes could not be decoded as the expected message.
@@ -41,12 +42,5 @@ export function isOwnLimit(error: unknown): boolean {
 
 /** @returns null if the bytes are malformed */
 export function decodedOrNull<T>(decode: () => T): T | null {
-  try {
-    return decode();
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return null;
-    }
-    throw error;
-  }
+  return catching(ProtoError, () => decode(), null);
 }

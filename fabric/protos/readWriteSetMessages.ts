@@ -36,8 +36,6 @@ export function readNamespaces(bytes: Uint8Array): readonly NamespaceMessage[] {
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     if (tag === BYTES_2) {
       namespaces.push(namespaceWithin(reader));
-    } else {
-      reader.skip();
     }
   }
   return namespaces;
@@ -56,8 +54,6 @@ function namespaceWithin(reader: WireScanner): NamespaceMessage {
     } else if (tag === BYTES_3) {
       collections ??= [];
       collections.push(collectionWithin(reader));
-    } else {
-      reader.skip();
     }
   }
   reader.leave(outer);
@@ -76,8 +72,6 @@ function collectionWithin(reader: WireScanner): CollectionMessage {
       hashedRwset = reader.bytes();
     } else if (tag === BYTES_3) {
       pvtRwsetHash = reader.bytes();
-    } else {
-      reader.skip();
     }
   }
   reader.leave(outer);
@@ -131,8 +125,6 @@ export function readReadWriteSet(bytes: Uint8Array): ReadWriteSetMessage {
       writes = appended(writes, writeWithin(reader));
     } else if (tag === BYTES_4) {
       metadataWrites = appended(metadataWrites, reader.bytes());
-    } else {
-      reader.skip();
     }
   }
   return {
@@ -164,13 +156,9 @@ function readWithin(reader: WireScanner): ReadMessage {
           version.block = reader.uint64();
         } else if (inner === NUMBER_2) {
           version.tx = reader.uint64();
-        } else {
-          reader.skip();
         }
       }
       reader.leave(within);
-    } else {
-      reader.skip();
     }
   }
   reader.leave(outer);
@@ -189,8 +177,6 @@ function writeWithin(reader: WireScanner): WriteMessage {
       isDelete = reader.bool();
     } else if (tag === BYTES_3) {
       value = reader.bytes();
-    } else {
-      reader.skip();
     }
   }
   reader.leave(outer);

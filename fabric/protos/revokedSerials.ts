@@ -1,3 +1,4 @@
+import { catching } from '#base/tryOr.ts';
 import { Certificate } from '#fabric/crypto/certificate.ts';
 import { CryptoError } from '#fabric/crypto/cryptoError.ts';
 import { RevocationList } from '#fabric/crypto/revocationList.ts';
@@ -20,11 +21,11 @@ export function revokedSerials(organization: OrganizationView): readonly Revoked
   }
   const authorities = [...rootCertificates, ...intermediateCertificates].map((view) => ({
     view,
-    certificate: unlessMalformed(() => Certificate.fromDer(view.x509.raw)),
+    certificate: catching(CryptoError, () => Certificate.fromDer(view.x509.raw), null),
   }));
   const isCheckable = authorities.every(({ certificate }) => certificate !== null && certificate.keyKind !== null);
   return revocationLists.flatMap((bytes) => {
-    const list = unlessMalformed(() => RevocationList.parse(bytes));
+    const list = catching(CryptoError, () => RevocationList.parse(bytes), null);
     const signer = authorities.find(
       ({ certificate }) => list !== null && certificate !== null && issued(certificate, list),
     );
@@ -41,15 +42,4 @@ export function revokedSerials(organization: OrganizationView): readonly Revoked
 function issued(authority: Certificate, list: RevocationList): boolean {
   const [named, own] = [list.authorityKeyIdentifier, authority.extensions.subjectKeyIdentifier];
   return named !== null && own !== null && Buffer.compare(named, own) === 0 && list.signedBy(authority);
-}
-
-function unlessMalformed<T>(parse: () => T): T | null {
-  try {
-    return parse();
-  } catch (error) {
-    if (error instanceof CryptoError) {
-      return null;
-    }
-    throw error;
-  }
 }

@@ -1,6 +1,7 @@
 import { hash, X509Certificate } from 'node:crypto';
 import { msp } from '@hyperledger/fabric-protos';
 import { LRUCache } from 'lru-cache';
+import { tryOr } from '#base/tryOr.ts';
 import { decodeMessage } from './decodeMessage.ts';
 import { type DisclosedAttributes, disclosedAttributes } from './idemixIdentity.ts';
 
@@ -32,11 +33,7 @@ export class CertificateView {
 
   /** Parses PEM or DER. Returns null if the bytes are not an X.509 certificate (but e.g. an idemix credential). */
   static parse(bytes: Uint8Array): CertificateView | null {
-    try {
-      return new CertificateView(new X509Certificate(bytes));
-    } catch {
-      return null;
-    }
+    return tryOr(() => new CertificateView(new X509Certificate(bytes)), null);
   }
 
   /** Role from Fabric's default node OUs, or null without one. */
@@ -46,11 +43,7 @@ export class CertificateView {
 
   /** Whether the CA `authority` signed this certificate. */
   issuedBy(authority: CertificateView): boolean {
-    try {
-      return this.x509.checkIssued(authority.x509) && this.x509.verify(authority.x509.publicKey);
-    } catch {
-      return false;
-    }
+    return tryOr(() => this.x509.checkIssued(authority.x509) && this.x509.verify(authority.x509.publicKey), false);
   }
 }
 

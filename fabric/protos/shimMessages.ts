@@ -1,4 +1,4 @@
-import { NO_BYTES, type ResponseMessage } from './transactionMessages.ts';
+import { type Mutable, NO_BYTES, responseFields, type ResponseMessage } from './transactionMessages.ts';
 import { lengthTag, varintTag, WireScanner } from './wireScanner.ts';
 
 /**
@@ -34,7 +34,7 @@ export function readChaincodeMessage(bytes: Uint8Array): ChaincodeMessage {
   let type = 0;
   let payload = NO_BYTES;
   let [txId, channelId] = ['', ''];
-  let event: MutableEvent | null = null;
+  let event: ChaincodeEventMessage | null = null;
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     switch (tag) {
       case NUMBER_1:
@@ -60,8 +60,6 @@ export function readChaincodeMessage(bytes: Uint8Array): ChaincodeMessage {
       case FIELD_7:
         channelId = reader.text();
         break;
-      default:
-        reader.skip();
     }
   }
   return { type, payload, txId, channelId, event };
@@ -75,22 +73,7 @@ export function readChaincodeEvent(bytes: Uint8Array): ChaincodeEventMessage {
 
 /** A separate `protos.Response` */
 export function readResponse(bytes: Uint8Array): ResponseMessage {
-  const reader = scanner.start(bytes, 'protos.Response');
-  let status = 0;
-  let message = '';
-  let payload = NO_BYTES;
-  for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
-    if (tag === NUMBER_1) {
-      status = reader.int32();
-    } else if (tag === FIELD_2) {
-      message = reader.text();
-    } else if (tag === FIELD_3) {
-      payload = reader.bytes();
-    } else {
-      reader.skip();
-    }
-  }
-  return { status, message, payload };
+  return responseFields(scanner.start(bytes, 'protos.Response'), { status: 0, message: '', payload: NO_BYTES });
 }
 
 /** A key of a chaincode, as used in most of its requests. */
@@ -122,8 +105,6 @@ export function readPutState(bytes: Uint8Array): KeyMessage & { readonly value: 
       value = reader.bytes();
     } else if (tag === FIELD_3) {
       collection = reader.text();
-    } else {
-      reader.skip();
     }
   }
   return { key, collection, value };
@@ -136,20 +117,16 @@ function keyAndCollection(reader: WireScanner): KeyMessage {
       key = reader.text();
     } else if (tag === FIELD_2) {
       collection = reader.text();
-    } else {
-      reader.skip();
     }
   }
   return { key, collection };
 }
 
-type MutableEvent = { -readonly [Field in keyof ChaincodeEventMessage]: ChaincodeEventMessage[Field] };
-
-function emptyEvent(): MutableEvent {
+function emptyEvent(): ChaincodeEventMessage {
   return { chaincodeId: '', txId: '', eventName: '', payload: NO_BYTES };
 }
 
-function eventFields(reader: WireScanner, event: MutableEvent): void {
+function eventFields(reader: WireScanner, event: Mutable<ChaincodeEventMessage>): void {
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     switch (tag) {
       case FIELD_1:
@@ -164,8 +141,6 @@ function eventFields(reader: WireScanner, event: MutableEvent): void {
       case FIELD_4:
         event.payload = reader.bytes();
         break;
-      default:
-        reader.skip();
     }
   }
 }

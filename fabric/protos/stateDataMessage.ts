@@ -21,8 +21,6 @@ export function readStateData(bytes: Uint8Array): StateDataMessage | null {
       data = { bytes: reader.bytes() };
     } else if (tag === STRING) {
       data = { string: reader.text() };
-    } else {
-      reader.skip();
     }
   }
   return data;

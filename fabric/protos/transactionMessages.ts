@@ -15,6 +15,9 @@ const BYTES_2 = lengthTag(2);
 const BYTES_3 = lengthTag(3);
 const BYTES_4 = lengthTag(4);
 
+/** A message while it is read. If its field occurs again, that part is merged into it. */
+export type Mutable<Message> = { -readonly [Field in keyof Message]: Message[Field] };
+
 /** `common.Envelope` */
 export interface EnvelopeMessage {
   readonly payload: Uint8Array;
@@ -48,15 +51,11 @@ export function readPayload(bytes: Uint8Array): PayloadMessage {
           channelHeader = reader.bytes();
         } else if (inner === BYTES_2) {
           signatureHeader = reader.bytes();
-        } else {
-          reader.skip();
         }
       }
       reader.leave(outer);
     } else if (tag === BYTES_2) {
       data = reader.bytes();
-    } else {
-      reader.skip();
     }
   }
   return { header: hasHeader ? { channelHeader, signatureHeader } : null, data };
@@ -106,8 +105,6 @@ export function readChannelHeader(bytes: Uint8Array): ChannelHeaderMessage {
             timestamp.seconds = reader.int64();
           } else if (inner === VERSION) {
             timestamp.nanos = reader.int32();
-          } else {
-            reader.skip();
           }
         }
         reader.leave(outer);
@@ -128,8 +125,6 @@ export function readChannelHeader(bytes: Uint8Array): ChannelHeaderMessage {
       case TLS_CERT_HASH:
         tlsCertHash = reader.bytes();
         break;
-      default:
-        reader.skip();
     }
   }
   return { type, version, timestamp, channelId, txId, epoch, extension, tlsCertHash };
@@ -175,8 +170,6 @@ export function readTransaction(bytes: Uint8Array): readonly ActionMessage[] {
     if (tag === BYTES_1) {
       const { first: header, second: payload } = twoWithin(reader);
       actions.push({ header, payload });
-    } else {
-      reader.skip();
     }
   }
   return actions;
@@ -217,13 +210,9 @@ export function readActionPayload(bytes: Uint8Array): ActionPayloadMessage {
         } else if (inner === BYTES_2) {
           const { first: endorser, second: signature } = twoWithin(reader);
           endorsements.push({ endorser, signature });
-        } else {
-          reader.skip();
         }
       }
       reader.leave(outer);
-    } else {
-      reader.skip();
     }
   }
   return { chaincodeProposalPayload, action: hasAction ? { proposalResponsePayload, endorsements } : null };
@@ -254,6 +243,20 @@ export interface ResponseMessage {
   readonly payload: Uint8Array;
 }
 
+/** Reads the fields of a `protos.Response` into this one. */
+export function responseFields(reader: WireScanner, response: Mutable<ResponseMessage>): ResponseMessage {
+  for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
+    if (tag === TYPE) {
+      response.status = reader.int32();
+    } else if (tag === BYTES_2) {
+      response.message = reader.text();
+    } else if (tag === BYTES_3) {
+      response.payload = reader.bytes();
+    }
+  }
+  return response;
+}
+
 /** `protos.ChaincodeAction` */
 export interface ChaincodeActionMessage {
   readonly results: Uint8Array;
@@ -269,7 +272,7 @@ export function readChaincodeAction(bytes: Uint8Array): ChaincodeActionMessage {
   let results = NO_BYTES;
   let events = NO_BYTES;
   let response: { status: number; message: string; payload: Uint8Array } | null = null;
-  let chaincodeId: { path: string; name: string; version: string } | null = null;
+  let chaincodeId: ChaincodeIdMessage | null = null;
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     if (tag === BYTES_1) {
       results = reader.bytes();
@@ -278,23 +281,10 @@ export function readChaincodeAction(bytes: Uint8Array): ChaincodeActionMessage {
     } else if (tag === BYTES_3) {
       response ??= { status: 0, message: '', payload: NO_BYTES };
       const outer = reader.enter();
-      for (let inner = reader.next(); inner !== 0; inner = reader.next()) {
-        if (inner === TYPE) {
-          response.status = reader.int32();
-        } else if (inner === BYTES_2) {
-          response.message = reader.text();
-        } else if (inner === BYTES_3) {
-          response.payload = reader.bytes();
-        } else {
-          reader.skip();
-        }
-      }
+      responseFields(reader, response);
       reader.leave(outer);
     } else if (tag === BYTES_4) {
-      chaincodeId ??= { path: '', name: '', version: '' };
-      chaincodeIdWithin(reader, chaincodeId);
-    } else {
-      reader.skip();
+      chaincodeId = chaincodeIdWithin(reader, chaincodeId);
     }
   }
   return { results, events, response, chaincodeId };
@@ -303,19 +293,17 @@ export function readChaincodeAction(bytes: Uint8Array): ChaincodeActionMessage {
 /** The chaincode in a `protos.ChaincodeHeaderExtension`, or null if it contains none. */
 export function readHeaderExtension(bytes: Uint8Array): ChaincodeIdMessage | null {
   const reader = scanner.start(bytes, 'protos.ChaincodeHeaderExtension');
-  let chaincodeId: { path: string; name: string; version: string } | null = null;
+  let chaincodeId: ChaincodeIdMessage | null = null;
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     if (tag === BYTES_2) {
-      chaincodeId ??= { path: '', name: '', version: '' };
-      chaincodeIdWithin(reader, chaincodeId);
-    } else {
-      reader.skip();
+      chaincodeId = chaincodeIdWithin(reader, chaincodeId);
     }
   }
   return chaincodeId;
 }
 
-function chaincodeIdWithin(reader: WireScanner, id: { path: string; name: string; version: string }): void {
+export function chaincodeIdWithin(reader: WireScanner, before: Mutable<ChaincodeIdMessage> | null): ChaincodeIdMessage {
+  const id = before ?? { path: '', name: '', version: '' };
   const outer = reader.enter();
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     if (tag === BYTES_1) {
@@ -324,11 +312,10 @@ function chaincodeIdWithin(reader: WireScanner, id: { path: string; name: string
       id.name = reader.text();
     } else if (tag === BYTES_3) {
       id.version = reader.text();
-    } else {
-      reader.skip();
     }
   }
   reader.leave(outer);
+  return id;
 }
 
 interface TwoFields {
@@ -337,7 +324,7 @@ interface TwoFields {
 }
 
 /** Reads fields 1 and 2, which are both bytes in several of these messages. */
-function twoFields(bytes: Uint8Array, what: string): TwoFields {
+export function twoFields(bytes: Uint8Array, what: string): TwoFields {
   return twoOf(scanner.start(bytes, what));
 }
 
@@ -356,8 +343,6 @@ function twoOf(reader: WireScanner): TwoFields {
       first = reader.bytes();
     } else if (tag === BYTES_2) {
       second = reader.bytes();
-    } else {
-      reader.skip();
     }
   }
   return { first, second };

@@ -1,5 +1,6 @@
-import { LENGTH, StrictReader, VARINT } from './strictReader.ts';
+import { StrictReader } from './strictReader.ts';
 import { textOf } from './text.ts';
+import { LENGTH, VARINT } from './wireScanner.ts';
 
 const EMPTY = new Uint8Array(0);
 
@@ -25,8 +26,6 @@ export function wireFields(bytes: Uint8Array, what: string): readonly WireField[
       fields.push({ field, wire, bytes: reader.readBytes(), value: 0 });
     } else if (wire === VARINT) {
       fields.push({ field, wire, bytes: EMPTY, value: reader.readUint64() });
-    } else {
-      reader.skipField();
     }
   }
   return fields;

@@ -1,21 +1,24 @@
 import { ProtoError } from './protoError.ts';
 import { textIn } from './text.ts';
 
-/** Maximum depth of nested messages. Go's protobuf allows 10,000, but no message read here has more than 6 levels. */
-const MAX_DEPTH = 100;
+/**
+ * Maximum depth of nested messages, which is half of what the stack allows. Go stops at 10,000. Fabric's deepest real message (a channel
+ * configuration) has 12 levels, and only policies, which can contain policies, can be deeper.
+ */
+const MAX_DEPTH = 2_000;
 /** Maximum number of fields in a message, including nested ones. A field may have only two bytes but need far more memory. */
 const MAX_FIELDS = 4_000_000;
-const MAX_FIELD_NUMBER = 0x1fff_ffff;
 /** The same limit as in Go. */
 const MAX_GROUPS = 10_000;
 const MAX_GROUP_FIELD = 0x7fff_ffff;
 
-const VARINT = 0;
+export const VARINT = 0;
 const FIXED64 = 1;
-const LENGTH = 2;
+export const LENGTH = 2;
 const START_GROUP = 3;
 const END_GROUP = 4;
 const FIXED32 = 5;
+const EMPTY = new Uint8Array(0);
 
 /** The tag of a field with its number and wire type, which `next` returns for a field of bytes, text or a message. */
 export function lengthTag(field: number): number {
@@ -27,7 +30,7 @@ export function varintTag(field: number): number {
 }
 
 /**
- * Scans the fields of one protobuf message, for messages that occur hundreds of times in a block. It follows Go's decoder
+ * Scans the fields of one protobuf message, for hand-written decoders and for StrictReader. It follows Go's decoder
  * (google.golang.org/protobuf, impl/decode.go), so that it reads the same as a Go peer:
  *
  * - a field with the wrong wire type is unknown and skipped, and so are groups;
@@ -39,25 +42,43 @@ export function varintTag(field: number): number {
  * Bytes are views into the input, not copies.
  */
 export class WireScanner {
-  #bytes: Uint8Array = new Uint8Array(0);
+  readonly #explainsTags: boolean;
+  #bytes: Uint8Array = EMPTY;
   #what = '';
   #pos = 0;
   #end = 0;
   #wire = 0;
+  /** Where the value of the current field starts. */
+  #valueAt = -1;
   #depth = 0;
   #fields = 0;
   #lo = 0;
   #hi = 0;
 
+  /** @param invalidTags whether errors quote an invalid tag, or say what is wrong with it. Trace records contain both wordings */
+  constructor(invalidTags: 'quoted' | 'explained' = 'quoted') {
+    this.#explainsTags = invalidTags === 'explained';
+  }
+
   /** @param what name of the message, for errors */
   start(bytes: Uint8Array, what: string): this {
     this.#bytes = bytes;
     this.#what = what;
-    this.#pos = 0;
-    this.#end = bytes.length;
     this.#depth = 0;
     this.#fields = 0;
+    return this.seek(0, bytes.length);
+  }
+
+  /** Moves to the value of a field, or to the first of several fields. */
+  seek(start: number, end: number): this {
+    this.#pos = start;
+    this.#end = end;
+    this.#valueAt = -1;
     return this;
+  }
+
+  get position(): number {
+    return this.#pos;
   }
 
   /** Whether the scanner has reached the end of the message, or of the field entered with `enter`. */
@@ -65,8 +86,11 @@ export class WireScanner {
     return this.#pos === this.#end;
   }
 
-  /** Returns the tag of the next field, or 0 at the end of the message. @throws ProtoError */
+  /** Returns the tag of the next field, or 0 at the end of the message. Skips a value that was not read. @throws ProtoError */
   next(): number {
+    if (this.#pos === this.#valueAt) {
+      this.skip();
+    }
     if (this.#pos === this.#end) {
       return 0;
     }
@@ -84,9 +108,10 @@ export class WireScanner {
     }
     const field = this.#lo >>> 3;
     this.#wire = this.#lo & 7;
-    if (field === 0 || this.#hi !== 0 || field > MAX_FIELD_NUMBER || this.#wire > FIXED32 || this.#wire === END_GROUP) {
-      throw this.#malformed(`invalid field tag ${this.#lo}`);
+    if (field === 0 || this.#hi !== 0 || this.#wire > FIXED32 || this.#wire === END_GROUP) {
+      throw this.#invalidTag(this.#hi === 0 ? null : 'field number too large');
     }
+    this.#valueAt = this.#pos;
     return this.#lo;
   }
 
@@ -118,8 +143,9 @@ export class WireScanner {
       // Go accepts field numbers of up to 31 bits, but only inside a group.
       const field = this.#hi * 0x2000_0000 + (this.#lo >>> 3);
       this.#wire = this.#lo & 7;
-      if (field === 0 || field > MAX_GROUP_FIELD || this.#wire > FIXED32) {
-        throw this.#malformed(`invalid field tag ${this.#lo}`);
+      const isNumbered = field > 0 && field <= MAX_GROUP_FIELD;
+      if (!isNumbered || this.#wire > FIXED32) {
+        throw this.#invalidTag(isNumbered ? `unknown wire type ${this.#wire}` : 'invalid field number');
       }
       if (this.#wire === START_GROUP) {
         open.push(field);
@@ -203,10 +229,7 @@ export class WireScanner {
     return this.#pos + this.#lo;
   }
 
-  /**
-   * Reads a number of up to 64 bits into two halves. This is a copy of StrictReader's code, because with a shared function, decoding
-   * blocks takes 2 % longer.
-   */
+  /** Reads a number of up to 64 bits into two halves. */
   #varint(): void {
     const bytes = this.#bytes;
     const end = this.#end;
@@ -248,6 +271,10 @@ export class WireScanner {
 
   #truncated(): ProtoError {
     return new ProtoError('truncated', this.#what, `unexpected end of data (at byte ${this.#pos} of ${this.#end})`);
+  }
+
+  #invalidTag(reason: string | null): ProtoError {
+    return this.#malformed(this.#explainsTags && reason !== null ? reason : `invalid field tag ${this.#lo}`);
   }
 
   #malformed(detail: string): ProtoError {

@@ -1,9 +1,10 @@
 import { common } from '@hyperledger/fabric-protos';
+import { catching } from '#base/tryOr.ts';
 import { readVarint, varintSize } from '#base/varint.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
-import { LENGTH, StrictReader } from '#fabric/protos/strictReader.ts';
+import { WireScanner } from '#fabric/protos/wireScanner.ts';
 
 const PAYLOAD_TAG = 0x0a;
 const SIGNATURE_TAG = 0x12;
@@ -14,14 +15,7 @@ export function isConfigBlock(block: BlockView): boolean {
   if (first === undefined || block.envelopes.length !== 1) {
     return false;
   }
-  try {
-    return first.channelHeader.type === common.HeaderType.CONFIG;
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return false;
-    }
-    throw error;
-  }
+  return catching(ProtoError, () => first.channelHeader.type === common.HeaderType.CONFIG, false);
 }
 
 /**
@@ -82,13 +76,13 @@ export function envelopeNotWellFormed(envelope: EnvelopeView): string | null {
  * not be repeated.
  */
 function hasCanonicalUnknownFields(bytes: Uint8Array): boolean {
-  const reader = new StrictReader(bytes, 'common.Envelope');
-  for (let start = 0; reader.nextField(); start = reader.position) {
-    const [field, wire] = [reader.getFieldNumber(), reader.getWireType()];
-    if ((wire === LENGTH && field <= 2) || reader.position - start !== varintSize(field * 8 + wire)) {
+  const scanner = new WireScanner().start(bytes, 'common.Envelope');
+  while (!scanner.isAtEnd) {
+    const [start, tag] = [scanner.position, scanner.next()];
+    if (tag === PAYLOAD_TAG || tag === SIGNATURE_TAG || scanner.position - start !== varintSize(tag)) {
       return false;
     }
-    reader.skipField();
+    scanner.skip();
   }
   return true;
 }

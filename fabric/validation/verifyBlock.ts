@@ -1,5 +1,6 @@
 import { common } from '@hyperledger/fabric-protos';
 import { hex } from '#base/bytes.ts';
+import { catching } from '#base/tryOr.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { verifySignatureSync } from '#fabric/crypto/verifySync.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
@@ -133,14 +134,7 @@ export function blockSignatureProblem(block: BlockView, bundle: ChannelBundle): 
 }
 
 function identityIn(bytes: Uint8Array, { mspManager }: ChannelBundle): X509Identity | null {
-  try {
-    return mspManager.certifiedIdentity(bytes);
-  } catch (error) {
-    if (error instanceof MspError) {
-      return null;
-    }
-    throw error;
-  }
+  return catching(MspError, () => mspManager.certifiedIdentity(bytes), null);
 }
 
 function signedHeaders(block: BlockView, bundle: ChannelBundle): readonly SignedData[] {

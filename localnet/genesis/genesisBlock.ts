@@ -1,17 +1,17 @@
-import { hash, randomBytes } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { common } from '@hyperledger/fabric-protos';
 import { textOfError } from '#base/errorText.ts';
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { checkChannelId } from '#fabric/channel/configElements.ts';
 import { encodeConfigEnvelope } from '#fabric/channel/configUpdate.ts';
 import { channelHeader } from '#fabric/client/channelHeader.ts';
+import { encodePayload, encodeSignatureHeader, newNonce } from '#fabric/client/envelope.ts';
 import { encodeBlock } from '#fabric/protos/blockEncoder.ts';
 import { NetworkError } from '../networkError.ts';
 import { channelGroup } from './channelGroup.ts';
 import type { ChannelProfile } from './channelProfile.ts';
 
 const NOTHING = new Uint8Array(0);
-const NONCE_BYTES = 24;
 /** The header version of genesis blocks (Fabric, `common/genesis`). */
 const HEADER_VERSION = 1;
 
@@ -49,21 +49,14 @@ export function genesisBlock(profile: ChannelProfile, options: GenesisOptions = 
  * @param config serialised `common.ConfigEnvelope`
  */
 function genesisBlockOf(channelId: string, config: Uint8Array, options: GenesisOptions): Uint8Array {
-  const nonce = options.nonce ?? new Uint8Array(randomBytes(NONCE_BYTES));
+  const nonce = options.nonce ?? newNonce();
   const now = options.now ?? new Date();
-  const signatureHeader = new common.SignatureHeader();
-  signatureHeader.setNonce(nonce);
-  const header = new common.Header();
   // The block has no creator, so the transaction ID only depends on the nonce.
   const txId = hash('sha256', nonce, 'hex');
   const type = common.HeaderType.CONFIG;
-  header.setChannelHeader(channelHeader({ type, version: HEADER_VERSION, channelId, txId, now }));
-  header.setSignatureHeader(signatureHeader.serializeBinary());
-  const payload = new common.Payload();
-  payload.setHeader(header);
-  payload.setData(config);
+  const header = channelHeader({ type, version: HEADER_VERSION, channelId, txId, now });
   const envelope = new common.Envelope();
-  envelope.setPayload(payload.serializeBinary());
+  envelope.setPayload(encodePayload(header, encodeSignatureHeader(NOTHING, nonce), config));
   const data = envelope.serializeBinary();
   return encodeBlock({
     number: 0,

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { textOfError } from '#base/errorText.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import type { ConnectOptions } from '#fabric/grpc/client.ts';
 import { GrpcServer } from '#fabric/grpc/grpcServer.ts';
 import type { StreamClient } from '#fabric/grpc/streamConnection.ts';
@@ -374,12 +375,7 @@ export class ChaincodeRuntime implements ChaincodeSupport {
   }
 
   #delayOf(packageId: string): RestartDelay {
-    let delay = this.#delays.get(packageId);
-    if (delay === undefined) {
-      delay = new RestartDelay(this.#options.restart);
-      this.#delays.set(packageId, delay);
-    }
-    return delay;
+    return getOrMake(this.#delays, packageId, () => new RestartDelay(this.#options.restart));
   }
 }
 

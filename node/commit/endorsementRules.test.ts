@@ -1,15 +1,17 @@
-import { peer } from '@hyperledger/fabric-protos';
+import { type common, peer } from '@hyperledger/fabric-protos';
 import { describe, expect, it } from 'vitest';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { ChaincodeDefinition } from '#fabric/definitions/chaincodeDefinition.ts';
 import type { ChaincodeDefinitions } from '#fabric/definitions/chaincodeDefinitions.ts';
 import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
 import { policyReference } from '#fabric/policy/applicationPolicy.ts';
-import { printPolicy } from '#fabric/policy/policyDsl.ts';
+import { signaturePolicyView } from '#fabric/protos/policyText.ts';
 import { signaturePolicyBytes } from '#test/kit/channel/signedChannel.ts';
 import { CommitError } from '#fabric/validation/commitError.ts';
 import { endorsementRules } from './endorsementRules.ts';
 import type { ValidationPlugin } from './validationPlugins.ts';
+
+const printPolicy = (envelope: common.SignaturePolicyEnvelope) => signaturePolicyView(envelope).expression;
 
 const bare = signaturePolicyBytes("OR('Org1MSP.peer')");
 const definition: ChaincodeDefinition = {

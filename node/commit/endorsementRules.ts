@@ -1,4 +1,4 @@
-import { common, msp, peer } from '@hyperledger/fabric-protos';
+import { peer } from '@hyperledger/fabric-protos';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { ChaincodeDefinition } from '#fabric/definitions/chaincodeDefinition.ts';
 import { type ChaincodeDefinitions, findLegacyDefinition } from '#fabric/definitions/chaincodeDefinitions.ts';
@@ -181,25 +181,7 @@ function lifecyclePolicy(bundle: ChannelBundle): Uint8Array {
 
 /** A policy that requires signatures from members of `n` of these organisations. */
 function membersPolicy(mspIds: readonly string[], n: number): Uint8Array {
-  const envelope = new common.SignaturePolicyEnvelope();
-  const outOf = new common.SignaturePolicy.NOutOf();
-  outOf.setN(n);
-  for (const [index, mspId] of mspIds.toSorted().entries()) {
-    const role = new msp.MSPRole();
-    role.setMspIdentifier(mspId);
-    role.setRole(msp.MSPRole.MSPRoleType.MEMBER);
-    const principal = new msp.MSPPrincipal();
-    principal.setPrincipalClassification(msp.MSPPrincipal.Classification.ROLE);
-    principal.setPrincipal(role.serializeBinary());
-    envelope.addIdentities(principal);
-    const rule = new common.SignaturePolicy();
-    rule.setSignedBy(index);
-    outOf.addRules(rule);
-  }
-  const rule = new common.SignaturePolicy();
-  rule.setNOutOf(outOf);
-  envelope.setRule(rule);
   const policy = new peer.ApplicationPolicy();
-  policy.setSignaturePolicy(envelope);
+  policy.setSignaturePolicy(signedByAny('member', mspIds, n));
   return policy.serializeBinary();
 }

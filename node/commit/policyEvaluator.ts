@@ -1,5 +1,6 @@
 import { BoundedMap } from '#base/boundedMap.ts';
 import { textOfError } from '#base/errorText.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { applicationPolicy } from '#fabric/policy/applicationPolicy.ts';
 import type { Policy } from '#fabric/policy/policy.ts';
@@ -51,7 +52,7 @@ export class PolicyEvaluator {
 
   #ask(name: string, policyBytes: Uint8Array, endorsers: CheckedEndorsers): PolicyAnswer {
     try {
-      const policy = this.#policy(name, policyBytes);
+      const policy = getOrMake(this.#policies, name, () => compile(policyBytes, this.#bundle));
       if (policy instanceof PolicyError) {
         return policy.message;
       }
@@ -63,15 +64,6 @@ export class PolicyEvaluator {
       }
       throw cause;
     }
-  }
-
-  #policy(name: string, bytes: Uint8Array): Policy | PolicyError {
-    let policy = this.#policies.get(name);
-    if (policy === undefined) {
-      policy = compile(bytes, this.#bundle);
-      this.#policies.set(name, policy);
-    }
-    return policy;
   }
 }
 

@@ -1,4 +1,5 @@
 import { common } from '@hyperledger/fabric-protos';
+import { getOrMake } from '#base/getOrMake.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { isMember } from '#fabric/definitions/collectionMembers.ts';
 import { RpcError } from '#fabric/grpc/rpcError.ts';
@@ -90,12 +91,9 @@ async function withPrivateData(
   const known = new Map<string, Promise<boolean>>();
   const mayRead = ({ namespace, collection }: CollectionData): Promise<boolean> => {
     const name = JSON.stringify([namespace, collection]);
-    let answer = known.get(name);
-    if (answer === undefined) {
-      answer = mayReadCollection({ namespace, collection, block: block.number }, { bundle, ledger, signed });
-      known.set(name, answer);
-    }
-    return answer;
+    return getOrMake(known, name, () =>
+      mayReadCollection({ namespace, collection, block: block.number }, { bundle, ledger, signed }),
+    );
   };
   for (const { tx, collections } of await ledger.privateData.ofBlock(block.number)) {
     const shown: CollectionData[] = [];

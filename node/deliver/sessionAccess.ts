@@ -1,3 +1,4 @@
+import { catching } from '#base/tryOr.ts';
 import type { SignedData } from '#fabric/policy/policy.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
@@ -59,12 +60,5 @@ function expiry(identity: Uint8Array): number {
 
 /** Null for bytes that are not an identity. */
 export function identityOf(bytes: Uint8Array): IdentityView | null {
-  try {
-    return IdentityView.fromBytes(bytes);
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return null;
-    }
-    throw error;
-  }
+  return catching(ProtoError, () => IdentityView.fromBytes(bytes), null);
 }

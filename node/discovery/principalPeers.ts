@@ -1,4 +1,5 @@
 import type { msp } from '@hyperledger/fabric-protos';
+import { catching } from '#base/tryOr.ts';
 import type { ChannelPeer } from '#node/gossip/gossipPeer.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
 import type { IdentityDeserializer, MspIdentity } from '#fabric/msp/mspIdentity.ts';
@@ -64,12 +65,5 @@ export class PrincipalPeers {
 
 /** Null for an identity that the channel's MSPs do not accept. */
 export function identityOf({ identity }: ChannelPeer, msps: IdentityDeserializer): MspIdentity | null {
-  try {
-    return msps.deserializeIdentity(identity);
-  } catch (error) {
-    if (error instanceof MspError) {
-      return null;
-    }
-    throw error;
-  }
+  return catching(MspError, () => msps.deserializeIdentity(identity), null);
 }

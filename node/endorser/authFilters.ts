@@ -1,3 +1,4 @@
+import { catching } from '#base/tryOr.ts';
 import { printGoDuration } from '#fabric/channel/goDuration.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
@@ -31,14 +32,7 @@ export function checkAuthFilters(proposal: ReceivedProposal, options: AuthFilter
 
 /** An identity without a readable certificate does not expire here; the MSP will reject it. @throws EndorserError `expired` */
 function checkExpiration(creator: Uint8Array, now: Date): void {
-  let expiresAt: Date | undefined;
-  try {
-    expiresAt = IdentityView.fromBytes(creator).certificate?.x509.validToDate;
-  } catch (error) {
-    if (!(error instanceof ProtoError)) {
-      throw error;
-    }
-  }
+  const expiresAt = catching(ProtoError, () => IdentityView.fromBytes(creator), null)?.certificate?.x509.validToDate;
   if (expiresAt !== undefined && now > expiresAt) {
     throw new EndorserError('expired', 'proposal client identity expired');
   }

@@ -1,11 +1,11 @@
-import { ChaincodeError } from '#node/chaincode/chaincodeError.ts';
 import type { ChaincodeCaller, ChaincodeInvocation, ChaincodeResult } from '#node/chaincode/chaincodeSupport.ts';
+import { targetOf } from '#node/chaincode/shim/invokeChaincode.ts';
 import type { HistoryDatabase } from '#node/ledger/history/historyDatabase.ts';
 import type { TxSimulator } from '#node/ledger/simulator/txSimulator.ts';
 import type { PeerChannels } from '#node/peer/peerChannel.ts';
 import type { ChaincodeInputMessage } from '#fabric/protos/proposalMessages.ts';
 import { type AccessChecks, signedDataOf } from './accessChecks.ts';
-import { EndorserError, prefixed } from './endorserError.ts';
+import { EndorserError, executionError, prefixed } from './endorserError.ts';
 import { type ExecutionModules, executeChaincode, findChaincode } from './executeChaincode.ts';
 
 export interface CallerModules extends Omit<ExecutionModules, 'chaincodes'> {
@@ -31,7 +31,7 @@ export class ProposalChaincodeCaller implements ChaincodeCaller {
 
   /** @throws EndorserError, AccessError, ChaincodeError and errors of the simulator; the calling chaincode receives the message */
   async call(caller: ChaincodeInvocation, target: string, input: ChaincodeInputMessage): Promise<ChaincodeResult> {
-    const { name, channelId } = parseTarget(target, caller.channelId);
+    const { name, channelId } = targetOf(target, caller.channelId);
     await this.#checkAccess(caller, { name, channelId });
     if (channelId === caller.channelId) {
       return this.#execute(caller, { name, channelId }, input, caller.simulator, caller.history);
@@ -41,12 +41,8 @@ export class ProposalChaincodeCaller implements ChaincodeCaller {
       throw new EndorserError('unknown_channel', `failed to find ledger for channel: ${channelId}`);
     }
     // Reads and writes in another channel do not become part of the transaction.
-    const simulator = await channel.simulator(caller.txId);
-    try {
-      return await this.#execute(caller, { name, channelId }, input, simulator, channel.ledger.history);
-    } finally {
-      await simulator.done();
-    }
+    await using simulator = await channel.simulator(caller.txId);
+    return await this.#execute(caller, { name, channelId }, input, simulator, channel.ledger.history);
   }
 
   /** Skips system chaincodes, which check access themselves. */
@@ -78,16 +74,7 @@ export class ProposalChaincodeCaller implements ChaincodeCaller {
       });
       return await executeChaincode({ ...called, caller: { kind: 'chaincode', name: caller.name } }, runnable, modules);
     } catch (error) {
-      // The calling chaincode receives the called chaincode's error unchanged.
-      throw error instanceof ChaincodeError && error.code === 'failed'
-        ? error
-        : prefixed('execute failed', error, 'simulation');
+      throw executionError('execute failed', error);
     }
   }
-}
-
-function parseTarget(target: string, callerChannel: string): Target {
-  const slash = target.indexOf('/');
-  const [chaincode, channelId] = slash < 0 ? [target, ''] : [target.slice(0, slash), target.slice(slash + 1)];
-  return { name: chaincode.split(':', 1)[0] as string, channelId: channelId || callerChannel };
 }

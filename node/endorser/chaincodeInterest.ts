@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import type { SimulationResults } from '#node/ledger/simulator/txSimulator.ts';
 import { VALIDATION_PARAMETER } from '#node/ledger/state/stateMetadata.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
@@ -23,12 +24,7 @@ interface Touched {
 export function chaincodeInterest(results: SimulationResults, isSystem: (name: string) => boolean): Uint8Array {
   const touched = new Map<string, Touched>();
   const of = (namespace: string): Touched => {
-    let one = touched.get(namespace);
-    if (one === undefined) {
-      one = { policyCounts: new Map(), keyPolicies: [] };
-      touched.set(namespace, one);
-    }
-    return one;
+    return getOrMake(touched, namespace, () => ({ policyCounts: new Map(), keyPolicies: [] }));
   };
   for (const { namespace, collection, metadata } of results.writtenKeys) {
     const one = of(namespace);

@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { rememberSignature } from '#fabric/crypto/ownSignatures.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import type { PeerChannel } from '#node/peer/peerChannel.ts';
@@ -74,11 +75,7 @@ export class EndorsementPlugins {
   }
 
   #plugin(name: string, channel: PeerChannel): Promise<EndorsementPlugin> {
-    let ofChannel = this.#made.get(channel);
-    if (ofChannel === undefined) {
-      ofChannel = new Map();
-      this.#made.set(channel, ofChannel);
-    }
+    const ofChannel = getOrMake(this.#made, channel, () => new Map());
     let made = ofChannel.get(name);
     if (made === undefined) {
       made = this.#make(name, channel).catch((error: unknown) => {

@@ -1,5 +1,6 @@
 import { CodedError } from '#base/codedError.ts';
 import { textOfError } from '#base/errorText.ts';
+import { ChaincodeError } from '#node/chaincode/chaincodeError.ts';
 
 /**
  * Why a proposal is not endorsed. The codes up to `stopped` end the call with a gRPC status (Fabric: UNKNOWN). The others lead to a
@@ -42,4 +43,9 @@ export class EndorserError extends CodedError<EndorserErrorCode> {
 export function prefixed(prefix: string, error: unknown, code: EndorserErrorCode): EndorserError {
   const message = `${prefix}: ${textOfError(error)}`;
   return new EndorserError(error instanceof EndorserError ? error.code : code, message, { cause: error });
+}
+
+/** Like `prefixed`, but an error that the chaincode itself returned is passed on unchanged. */
+export function executionError(prefix: string, error: unknown): Error {
+  return error instanceof ChaincodeError && error.code === 'failed' ? error : prefixed(prefix, error, 'simulation');
 }

@@ -1,3 +1,4 @@
+import { readSignedProposal } from '#fabric/protos/proposalMessages.ts';
 import { lastOutputIn } from '#node/chaincode/chaincodeError.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
@@ -24,7 +25,7 @@ import { encodeProposalResponse, encodeResponsePayload, errorResponse } from './
 import { type Answer, ProposalTrace } from './proposalTrace.ts';
 import { ERROR_THRESHOLD, type SimulatedProposal, simulateProposal, WITHOUT_SIMULATOR } from './simulateProposal.ts';
 import {
-  decodeSignedProposal,
+  decodeRequest,
   type ProposedInvocation,
   type ReceivedProposal,
   unpackHeaders,
@@ -126,7 +127,7 @@ export class Endorser {
    */
   async processProposal(request: Uint8Array, context: CallContext): Promise<Uint8Array> {
     const { metrics, tracer } = this.#modules;
-    const signedProposal = decodeSignedProposal(request);
+    const signedProposal = decodeRequest(readSignedProposal, request);
     metrics?.received.inc();
     let trace: ProposalTrace | null = null;
     try {

@@ -1,12 +1,10 @@
-import { ChaincodeError } from '#node/chaincode/chaincodeError.ts';
-import type { ChaincodeResult } from '#node/chaincode/chaincodeSupport.ts';
 import type { TxSimulator } from '#node/ledger/simulator/txSimulator.ts';
 import type { PeerChannel } from '#node/peer/peerChannel.ts';
 import type { ChaincodeEventMessage } from '#fabric/protos/shimMessages.ts';
 import type { ResponseMessage } from '#fabric/protos/transactionMessages.ts';
 import { chaincodeInterest } from './chaincodeInterest.ts';
 import type { CheckedProposal } from './checkProposal.ts';
-import { prefixed } from './endorserError.ts';
+import { executionError, prefixed } from './endorserError.ts';
 import { type Execution, type ExecutionModules, executeChaincode, findChaincode } from './executeChaincode.ts';
 import { assemblePrivateData, type EndorsedPrivateData, type ImplicitCollectionOptions } from './privateData.ts';
 
@@ -60,7 +58,9 @@ export async function simulateProposal(
     const history = channel?.ledger.history ?? null;
     const execution = { ...asked, channelId, txId, chaincode, input, signedProposal, simulator, history };
     try {
-      const { response, event } = await executed(execution, () => executeChaincode(execution, runnable, modules));
+      const { response, event } = await executeChaincode(execution, runnable, modules).catch((error: unknown) => {
+        throw executionError(`failed to execute transaction ${txId}`, error);
+      });
       const refused = response.status >= ERROR_THRESHOLD;
       const results = await takeResults(simulator, channel, proposal, refused, options, modules);
       const { version, endorsementPlugin } = runnable;
@@ -70,21 +70,6 @@ export async function simulateProposal(
     }
   } finally {
     await simulator?.done();
-  }
-}
-
-async function executed(
-  { txId }: Pick<Execution, 'txId'>,
-  run: () => Promise<ChaincodeResult>,
-): Promise<ChaincodeResult> {
-  try {
-    return await run();
-  } catch (error) {
-    // An error that the chaincode itself returned is passed on unchanged.
-    if (error instanceof ChaincodeError && error.code === 'failed') {
-      throw error;
-    }
-    throw prefixed(`failed to execute transaction ${txId}`, error, 'simulation');
   }
 }
 

@@ -6,7 +6,6 @@ import {
   type ChaincodeInputMessage,
   readInvocationSpec,
   readProposalPayload,
-  readSignedProposal,
   type SignedProposalMessage,
 } from '#fabric/protos/proposalMessages.ts';
 import type { Timestamp } from '#fabric/protos/timestamp.ts';
@@ -57,9 +56,9 @@ export interface ProposedInvocation {
 export interface UnpackedProposal extends ReceivedProposal, ProposedInvocation {}
 
 /** @throws RpcError INTERNAL, as a Go server's gRPC does before a handler sees the request */
-export function decodeSignedProposal(bytes: Uint8Array): SignedProposalMessage {
+export function decodeRequest<T>(decode: (bytes: Uint8Array) => T, bytes: Uint8Array): T {
   try {
-    return readSignedProposal(bytes);
+    return decode(bytes);
   } catch (cause) {
     if (cause instanceof ProtoError) {
       throw new RpcError('INTERNAL', `grpc: error unmarshalling request: ${cause.message}`, { cause });
@@ -149,13 +148,8 @@ function read<T>(reader: (bytes: Uint8Array) => T, bytes: Uint8Array, name: stri
   try {
     return reader(bytes);
   } catch (cause) {
-    throw unmarshalError(name, prefix, cause);
+    throw cause instanceof ProtoError
+      ? new EndorserError('malformed', `${prefix}error unmarshalling ${name}: ${cause.message}`, { cause })
+      : cause;
   }
-}
-
-function unmarshalError(name: string, prefix: string, cause: unknown): unknown {
-  if (!(cause instanceof ProtoError)) {
-    return cause;
-  }
-  return new EndorserError('malformed', `${prefix}error unmarshalling ${name}: ${cause.message}`, { cause });
 }

@@ -1,4 +1,5 @@
 import { common, gateway, orderer } from '@hyperledger/fabric-protos';
+import { memoised } from '#base/memoised.ts';
 import { chaincodeEventOf } from '#fabric/client/deliverResponse.ts';
 import { RpcError } from '#fabric/grpc/rpcError.ts';
 import type { CallContext } from '#fabric/grpc/service.ts';
@@ -73,22 +74,15 @@ async function startBlock(
 }
 
 /** Caches the events of each block, because several clients usually read the same blocks. */
-const known = new WeakMap<BlockView, readonly ChaincodeEventMessage[]>();
-
-function eventsOf(block: BlockView): readonly ChaincodeEventMessage[] {
-  let events = known.get(block);
-  if (events === undefined) {
-    const codes = block.transactionsFilter;
-    events = block.envelopes.flatMap(({ channelHeader, payload }, index) =>
-      codes[index] === VALID && channelHeader.type === common.HeaderType.ENDORSER_TRANSACTION
-        ? readTransaction(payload.data).flatMap((action) => chaincodeEventOf(action.payload) ?? [])
-        : [],
-    );
-    events = events.filter(({ chaincodeId, eventName, txId }) => chaincodeId !== '' && eventName !== '' && txId !== '');
-    known.set(block, events);
-  }
-  return events;
-}
+const eventsOf = memoised((block: BlockView): readonly ChaincodeEventMessage[] => {
+  const codes = block.transactionsFilter;
+  const events = block.envelopes.flatMap(({ channelHeader, payload }, index) =>
+    codes[index] === VALID && channelHeader.type === common.HeaderType.ENDORSER_TRANSACTION
+      ? readTransaction(payload.data).flatMap((action) => chaincodeEventOf(action.payload) ?? [])
+      : [],
+  );
+  return events.filter(({ chaincodeId, eventName, txId }) => chaincodeId !== '' && eventName !== '' && txId !== '');
+});
 
 function response(block: number, events: readonly ChaincodeEventMessage[]): Uint8Array {
   const writer = new WireWriter();

@@ -1,4 +1,5 @@
 import { common, gateway } from '@hyperledger/fabric-protos';
+import { interestIn } from '#fabric/client/discovery.ts';
 import { transactionPayload } from '#fabric/client/transaction.ts';
 import { RpcError } from '#fabric/grpc/rpcError.ts';
 import type { CallContext } from '#fabric/grpc/service.ts';
@@ -10,7 +11,7 @@ import { EndorsementSession } from './endorsementSession.ts';
 import type { GatewayEndorser } from './endorsers.ts';
 import { gatewayError } from './gatewayError.ts';
 import type { GatewayModules, GatewayOptions } from './gatewayModules.ts';
-import { interestIn, NO_COMBINATION, planEndorsement, planForTransientData } from './planEndorsement.ts';
+import { NO_COMBINATION, planEndorsement, planForTransientData } from './planEndorsement.ts';
 import { readProposedTransaction } from './proposedTransaction.ts';
 
 /**

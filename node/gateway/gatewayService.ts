@@ -1,9 +1,8 @@
 import { gateway } from '@hyperledger/fabric-protos';
-import { RpcError } from '#fabric/grpc/rpcError.ts';
 import type { CallContext, GrpcService, Method } from '#fabric/grpc/service.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import type { MessageType } from '#fabric/protos/messageType.ts';
-import { ProtoError } from '#fabric/protos/protoError.ts';
+import { decodeRequest } from '#node/endorser/unpackProposal.ts';
 import { chaincodeEvents } from './chaincodeEvents.ts';
 import { commitStatus } from './commitStatus.ts';
 import { endorse } from './endorse.ts';
@@ -60,12 +59,5 @@ function unary<Request extends object>(
 
 /** @throws RpcError INTERNAL, as a Go server's gRPC does before a handler sees the request */
 function decode<T extends object>(type: MessageType<T>, bytes: Uint8Array): T {
-  try {
-    return decodeMessage(type, bytes, 'request');
-  } catch (cause) {
-    if (cause instanceof ProtoError) {
-      throw new RpcError('INTERNAL', `grpc: error unmarshalling request: ${cause.message}`, { cause });
-    }
-    throw cause;
-  }
+  return decodeRequest((request) => decodeMessage(type, request, 'request'), bytes);
 }

@@ -1,12 +1,13 @@
 import { peer } from '@hyperledger/fabric-protos';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { interestIn } from '#fabric/client/discovery.ts';
 import { UpgradeInProgressError } from '#node/discovery/discoveryError.ts';
 import type { EndorsementPlan } from '#node/discovery/endorsementPlan.ts';
 import type { ChannelPeer } from '#node/gossip/gossipPeer.ts';
 import type { PeerChannel } from '#node/peer/peerChannel.ts';
 import type { GatewayEndorser } from './endorsers.ts';
 import type { GatewayModules } from './gatewayModules.ts';
-import { interestIn, planEndorsement, planForTransientData } from './planEndorsement.ts';
+import { planEndorsement, planForTransientData } from './planEndorsement.ts';
 
 const channel = { channelId: 'trade' } as PeerChannel;
 const endorser = (pkiId: string) => ({ pkiId }) as GatewayEndorser;

@@ -1,4 +1,4 @@
-import { peer } from '@hyperledger/fabric-protos';
+import type { peer } from '@hyperledger/fabric-protos';
 import { sleep } from '#base/clock.ts';
 import { shuffled } from '#node/deliver/ordererEndpoints.ts';
 import { UpgradeInProgressError } from '#node/discovery/discoveryError.ts';
@@ -21,14 +21,6 @@ export const NO_COMBINATION = 'no combination of peers can be derived which sati
 /** Peers commit a new chaincode definition at slightly different times, so a proposal waits up to a second for the others. */
 const UPGRADE_RETRIES = 40;
 const UPGRADE_RETRY_MS = 25;
-
-export function interestIn(chaincode: string): peer.ChaincodeInterest {
-  const call = new peer.ChaincodeCall();
-  call.setName(chaincode);
-  const interest = new peer.ChaincodeInterest();
-  interest.setChaincodesList([call]);
-  return interest;
-}
 
 /**
  * Plans the endorsements. It prefers combinations that include the `first` endorser, and then combinations with fewer endorsers.

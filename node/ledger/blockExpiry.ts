@@ -1,8 +1,8 @@
 import { sha256 } from '#base/sha256.ts';
 import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
+import type { TxPrivateData } from '#fabric/privateData/privateData.ts';
 import { addExpiredUpdates, type ExpiringBlock, hashesWritten, type WrittenHash } from './mvcc/expiredUpdates.ts';
 import type { MvccResult } from './mvcc/mvcc.ts';
-import type { PrivateWriteSet } from './mvcc/privateUpdates.ts';
 import type { LedgerStores } from './ledgerStores.ts';
 import type { CollectionConfigInfo } from './privateData/collectionHistory.ts';
 import { decodeWrites } from './privateData/privateDataEntries.ts';
@@ -115,7 +115,7 @@ export function expirySource({ blocks, privateData, state }: LedgerStores): Expi
   };
 }
 
-function hashesOfKeys(sets: readonly PrivateWriteSet[]): readonly WrittenHash[] {
+function hashesOfKeys(sets: readonly TxPrivateData[]): readonly WrittenHash[] {
   return sets
     .flatMap(({ collections }) => collections)
     .flatMap(({ namespace, collection, rwset }) =>

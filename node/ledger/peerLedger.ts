@@ -1,5 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { makeFolder } from '#base/makeFolder.ts';
 import { BlocksToLive, expirySource } from './blockExpiry.ts';
@@ -105,20 +106,16 @@ export class PeerLedger implements AsyncDisposable {
     }
     const { channel_name: channelId } = await verifySnapshot(snapshot);
     makeFolder(join(folder, LEDGER_FOLDERS.state));
-    const state = await LevelStateDatabase.open(join(folder, LEDGER_FOLDERS.state, channelId));
-    try {
-      return await joinFromSnapshot(
-        snapshot,
-        { blocks: join(folder, LEDGER_FOLDERS.blocks), privateData: folder },
-        {
-          state,
-          blockToLive: blockToLiveBy,
-          eligible: () => () => false,
-        },
-      );
-    } finally {
-      await state.close();
-    }
+    await using state = await LevelStateDatabase.open(join(folder, LEDGER_FOLDERS.state, channelId));
+    return await joinFromSnapshot(
+      snapshot,
+      { blocks: join(folder, LEDGER_FOLDERS.blocks), privateData: folder },
+      {
+        state,
+        blockToLive: blockToLiveBy,
+        eligible: () => () => false,
+      },
+    );
   }
 
   /** Number of the next block. */
@@ -255,13 +252,7 @@ export class PeerLedger implements AsyncDisposable {
 
 /** The channels with block files in a ledger folder of FTL or of a Go peer. */
 export async function channelsIn(folder: string): Promise<readonly string[]> {
-  try {
-    const entries = await readdir(join(folder, LEDGER_FOLDERS.blocks, 'chains'), { withFileTypes: true });
-    return entries.filter((one) => one.isDirectory()).map(({ name }) => name);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
-      return [];
-    }
-    throw error;
-  }
+  const chains = join(folder, LEDGER_FOLDERS.blocks, 'chains');
+  const entries = (await readdir(chains, { withFileTypes: true }).catch(nullIfMissing)) ?? [];
+  return entries.filter((one) => one.isDirectory()).map(({ name }) => name);
 }

@@ -13,7 +13,7 @@ import {
   readDefinition,
   readLocalPackage,
 } from './definition.ts';
-import { during, LifecycleError } from './lifecycleError.ts';
+import { during, LifecycleError, refuse } from './lifecycleError.ts';
 import type { ReadableState, WritableState } from './lifecycleState.ts';
 import { readMetadata, serialize } from './stateSerializer.ts';
 
@@ -113,8 +113,4 @@ async function isApprovedAlready(
     readLocalPackage(privateName, source, own),
   );
   return approvedPackage === packageId;
-}
-
-function refuse(message: string): never {
-  throw new LifecycleError('refused', message);
 }

@@ -1,7 +1,8 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import type { ChaincodeDefinitionSource, EndorsementInfo, InstalledPackage } from '#node/chaincode/chaincodeSupport.ts';
 import type { CommittedBlock } from '#node/commit/blockStages.ts';
 import type { ChaincodeDefinition } from '#fabric/definitions/chaincodeDefinition.ts';
-import { findLegacyDefinition } from '#fabric/definitions/chaincodeDefinitions.ts';
+import { cachedDefinition, findLegacyDefinition } from '#fabric/definitions/chaincodeDefinitions.ts';
 import { fieldKey, LEGACY_NAMESPACE, NAMESPACES } from '#fabric/definitions/definitionState.ts';
 import type { QueryExecutor } from '#node/ledger/simulator/queryExecutor.ts';
 import type { PeerChannel, PeerChannels } from '#node/peer/peerChannel.ts';
@@ -50,9 +51,7 @@ export interface ChaincodeDefinitionCacheModules {
 }
 
 /** Chaincodes of one channel, by name; null for a name without a definition. */
-interface ChannelDefinitions {
-  readonly known: Map<string, Promise<CachedDefinition | null>>;
-}
+type ChannelDefinitions = Map<string, Promise<CachedDefinition | null>>;
 
 /**
  * For each channel, the chaincodes as this peer can run them: definition, this organisation's approval, and installed package. Cached until
@@ -192,67 +191,46 @@ export class ChaincodeDefinitionCache implements ChaincodeDefinitionSource {
   }
 
   #of(channel: PeerChannel): ChannelDefinitions {
-    let definitions = this.#byChannel.get(channel);
-    if (definitions === undefined) {
-      const made: ChannelDefinitions = { known: new Map() };
+    return getOrMake(this.#byChannel, channel, () => {
+      const known: ChannelDefinitions = new Map();
       channel.onCommit((block) => {
         if (writesTo(block, LIFECYCLE_NAMESPACE)) {
-          made.known.clear();
+          known.clear();
           this.#listeners.forEach((listener) => listener(channel.channelId));
         }
       });
-      this.#byChannel.set(channel, made);
-      definitions = made;
-    }
-    return definitions;
+      return known;
+    });
   }
 
   #cached(channel: PeerChannel, name: string): Promise<CachedDefinition | null> {
-    const { known } = this.#of(channel);
-    let found = known.get(name);
-    if (found === undefined) {
-      found = this.#read(channel, name);
-      known.set(name, found);
-      const forget = (): void => {
-        if (known.get(name) === found) {
-          known.delete(name);
-        }
-      };
-      // Do not cache failures, so that the next call retries. Do not cache undefined names either, because they could fill the memory.
-      found.then((one) => one === null && forget(), forget);
-    }
-    return found;
+    return cachedDefinition(this.#of(channel), name, () => this.#read(channel, name));
   }
 
   async #read(channel: PeerChannel, name: string): Promise<CachedDefinition | null> {
     const { channelId } = channel;
-    const query = await channel.query();
-    try {
-      const definition = await during(
-        `could not get chaincode definition for '${name}' on channel '${channelId}'`,
-        () => findDefinition(name, new PublicState(query)),
-      );
-      if (definition === null) {
-        return null;
-      }
-      const hashes = new OrganizationHashes(query, this.#mspId);
-      const privateName = approvalName(name, definition.sequence);
-      const differing = await during(`could not check opaque org state for '${name}' on channel '${channelId}'`, () =>
-        mismatches(NAMESPACES, privateName, parametersStructure(definition), hashes),
-      );
-      if (differing.length > 0) {
-        return { name, definition, approved: false, packageHash: null };
-      }
-      const source = localPackageStructure('');
-      const hasSource = await during(
-        `could not check opaque org state for chaincode source for '${name}' on channel '${channelId}'`,
-        () => isMetadataSerialized(CHAINCODE_SOURCES, privateName, source, hashes),
-      );
-      const key = fieldKey(CHAINCODE_SOURCES, privateName, 'PackageID');
-      return { name, definition, approved: true, packageHash: hasSource ? await hashes.getHash(key) : null };
-    } finally {
-      await query.done();
+    await using query = await channel.query();
+    const definition = await during(`could not get chaincode definition for '${name}' on channel '${channelId}'`, () =>
+      findDefinition(name, new PublicState(query)),
+    );
+    if (definition === null) {
+      return null;
     }
+    const hashes = new OrganizationHashes(query, this.#mspId);
+    const privateName = approvalName(name, definition.sequence);
+    const differing = await during(`could not check opaque org state for '${name}' on channel '${channelId}'`, () =>
+      mismatches(NAMESPACES, privateName, parametersStructure(definition), hashes),
+    );
+    if (differing.length > 0) {
+      return { name, definition, approved: false, packageHash: null };
+    }
+    const source = localPackageStructure('');
+    const hasSource = await during(
+      `could not check opaque org state for chaincode source for '${name}' on channel '${channelId}'`,
+      () => isMetadataSerialized(CHAINCODE_SOURCES, privateName, source, hashes),
+    );
+    const key = fieldKey(CHAINCODE_SOURCES, privateName, 'PackageID');
+    return { name, definition, approved: true, packageHash: hasSource ? await hashes.getHash(key) : null };
   }
 
   #local({ name, definition, approved, packageHash }: CachedDefinition): LocalDefinition {

@@ -1,4 +1,5 @@
 import { peer } from '@hyperledger/fabric-protos';
+import { definitionOf, describe } from '#fabric/definitions/chaincodeDefinition.ts';
 import { findLegacyDefinition } from '#fabric/definitions/chaincodeDefinitions.ts';
 import { LEGACY_NAMESPACE } from '#fabric/definitions/definitionState.ts';
 import { approveDefinition } from './approveDefinition.ts';
@@ -15,12 +16,10 @@ import {
   type ArgumentsOf,
   type ChannelCall,
   type ChannelFunction,
-  definitionOf,
-  describe,
   type LifecycleFunctions,
   sourceOf,
 } from './lifecycleArguments.ts';
-import { during, LifecycleError } from './lifecycleError.ts';
+import { during, refuse } from './lifecycleError.ts';
 import { OrganizationHashes, OrganizationState, PublicState, WritablePublicState } from './lifecycleState.ts';
 import { queryAllApproved, queryApproved } from './queryApproved.ts';
 
@@ -57,7 +56,7 @@ export function channelFunctions(ownMspId: string): Pick<LifecycleFunctions, Cha
       const { channelId, simulator } = call();
       const result = new lifecycle.QueryApprovedChaincodeDefinitionsResult();
       const own = new OrganizationState(simulator, ownMspId);
-      for (const approved of await queryAllApproved({ channelId, own })) {
+      for (const approved of await queryAllApproved(channelId, own)) {
         const one = describe(
           new lifecycle.QueryApprovedChaincodeDefinitionsResult.ApprovedChaincodeDefinition(),
           approved.definition,
@@ -91,10 +90,7 @@ export function channelFunctions(ownMspId: string): Pick<LifecycleFunctions, Cha
       const { bundle, simulator } = call();
       const organizations = organizationsOf(call());
       if (!organizations.some(({ mspId }) => mspId === ownMspId)) {
-        throw new LifecycleError(
-          'refused',
-          "impossibly, this peer's org is processing requests for a channel it is not a member of",
-        );
+        refuse("impossibly, this peer's org is processing requests for a channel it is not a member of");
       }
       const publicState = new WritablePublicState(simulator);
       const { approvals } = await commitDefinition(args.getName(), definitionOf(args), {
@@ -103,7 +99,7 @@ export function channelFunctions(ownMspId: string): Pick<LifecycleFunctions, Cha
         organizations,
       });
       if (approvals.get(ownMspId) !== true) {
-        throw new LifecycleError('refused', `chaincode definition not agreed to by this org (${ownMspId})`);
+        refuse(`chaincode definition not agreed to by this org (${ownMspId})`);
       }
       return new lifecycle.CommitChaincodeDefinitionResult();
     },

@@ -12,7 +12,7 @@ import type { MspManager } from '#fabric/msp/mspManager.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import type { MessageType } from '#fabric/protos/messageType.ts';
-import { LifecycleError } from './lifecycleError.ts';
+import { refuse } from './lifecycleError.ts';
 
 const { MSPPrincipal } = msp;
 
@@ -181,8 +181,4 @@ function ruleProblem(rule: common.SignaturePolicy | undefined, principals: numbe
   return index >= 0 && index < principals
     ? null
     : `identity index out of range, requested ${index}, but identities length is ${principals}`;
-}
-
-function refuse(message: string, cause?: unknown): never {
-  throw new LifecycleError('refused', message, { cause });
 }

@@ -10,7 +10,7 @@ import {
   parametersStructure,
   readDefinition,
 } from './definition.ts';
-import { during, LifecycleError } from './lifecycleError.ts';
+import { during, LifecycleError, refuse } from './lifecycleError.ts';
 import type { OpaqueState, RangeableState, ReadableState, WritableState } from './lifecycleState.ts';
 import { mismatches, readAllMetadata, readMetadata, serialize } from './stateSerializer.ts';
 
@@ -37,8 +37,7 @@ export function withDefaults<T extends ChaincodeDefinition>(definition: T, bundl
   let { validationParameter } = definition;
   if (validationParameter.length === 0) {
     if (bundle.policies.policy(DEFAULT_ENDORSEMENT_REFERENCE) === null) {
-      throw new LifecycleError(
-        'refused',
+      refuse(
         `could not set defaults for chaincode definition in channel ${bundle.channelId}: policy '${DEFAULT_ENDORSEMENT_REFERENCE}' must be defined for channel '${bundle.channelId}' before chaincode operations can be attempted`,
       );
     }
@@ -68,10 +67,7 @@ export async function checkReadiness(
 ): Promise<OrganizationApprovals & { readonly definition: ChaincodeDefinition }> {
   const current = await during('could not get current sequence', () => currentSequence(name, publicState));
   if (asked.sequence !== current + 1) {
-    throw new LifecycleError(
-      'refused',
-      `requested sequence is ${asked.sequence}, but new definition must be sequence ${current + 1}`,
-    );
+    refuse(`requested sequence is ${asked.sequence}, but new definition must be sequence ${current + 1}`);
   }
   const definition = withDefaults(asked, bundle);
   return { definition, ...(await organizationApprovals(name, definition, organizations)) };

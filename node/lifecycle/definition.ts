@@ -2,7 +2,7 @@ import { peer } from '@hyperledger/fabric-protos';
 import { hex } from '#base/bytes.ts';
 import type { ChaincodeDefinition } from '#fabric/definitions/chaincodeDefinition.ts';
 import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
-import { DEFINITION_TYPE, NAMESPACES } from '#fabric/definitions/definitionState.ts';
+import { DEFINITION_TYPE, fieldKey, NAMESPACES } from '#fabric/definitions/definitionState.ts';
 import { readEndorsementInfo, readValidationInfo } from '#fabric/protos/definitionMessages.ts';
 import { during, LifecycleError } from './lifecycleError.ts';
 import type { ReadableState } from './lifecycleState.ts';
@@ -63,13 +63,11 @@ function parameterFields(definition: ChaincodeDefinition): Structure['fields'] {
 /** Reads all fields except the sequence. @param name name of a chaincode or an approval @throws LifecycleError */
 async function readParameters(name: string, state: ReadableState): Promise<Omit<ChaincodeDefinition, 'sequence'>> {
   return {
-    ...(await readBytes(readEndorsementInfo, NAMESPACES, name, 'EndorsementInfo', state)),
-    ...(await readBytes(readValidationInfo, NAMESPACES, name, 'ValidationInfo', state)),
+    ...(await readBytes(readEndorsementInfo, fieldKey(NAMESPACES, name, 'EndorsementInfo'), state)),
+    ...(await readBytes(readValidationInfo, fieldKey(NAMESPACES, name, 'ValidationInfo'), state)),
     collections: await readBytes(
       (bytes) => CollectionConfigPackage.fromBytes(bytes),
-      NAMESPACES,
-      name,
-      'Collections',
+      fieldKey(NAMESPACES, name, 'Collections'),
       state,
     ),
   };
@@ -77,7 +75,7 @@ async function readParameters(name: string, state: ReadableState): Promise<Omit<
 
 /** Sequence of the committed definition; 0 if there is none. @throws LifecycleError */
 export function currentSequence(name: string, state: ReadableState): Promise<number> {
-  return readInt64(NAMESPACES, name, 'Sequence', state);
+  return readInt64(fieldKey(NAMESPACES, name, 'Sequence'), state);
 }
 
 /** Reads a definition whose metadata have already been read. @throws LifecycleError */
@@ -125,7 +123,7 @@ export async function readLocalPackage(
   state: ReadableState,
 ): Promise<string> {
   requireType(LOCAL_PACKAGE_TYPE, metadata);
-  return readString(CHAINCODE_SOURCES, name, 'PackageID', state);
+  return readString(fieldKey(CHAINCODE_SOURCES, name, 'PackageID'), state);
 }
 
 /** The first difference between two definitions, except the sequence, in Fabric's words; null if they are equal. */

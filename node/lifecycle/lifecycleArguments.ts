@@ -1,7 +1,5 @@
 import { peer } from '@hyperledger/fabric-protos';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
-import type { ChaincodeDefinition } from '#fabric/definitions/chaincodeDefinition.ts';
-import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
 import type { TxSimulator } from '#node/ledger/simulator/txSimulator.ts';
 
 const { lifecycle } = peer;
@@ -45,49 +43,6 @@ export type LifecycleFunctions = {
 
 export function isLifecycleFunction(name: string): name is LifecycleFunction {
   return Object.hasOwn(ARGUMENTS, name);
-}
-
-/** Arguments that contain a definition. */
-type DefinitionArguments = ArgumentsOf<
-  'ApproveChaincodeDefinitionForMyOrg' | 'CheckCommitReadiness' | 'CommitChaincodeDefinition'
->;
-
-/** The definition as the caller sent it, without defaults. */
-export function definitionOf(args: DefinitionArguments): ChaincodeDefinition {
-  const collections = args.getCollections();
-  return {
-    sequence: args.getSequence(),
-    version: args.getVersion(),
-    endorsementPlugin: args.getEndorsementPlugin(),
-    initRequired: args.getInitRequired(),
-    validationPlugin: args.getValidationPlugin(),
-    validationParameter: args.getValidationParameter_asU8(),
-    collections:
-      collections === undefined ? CollectionConfigPackage.EMPTY : CollectionConfigPackage.fromMessage(collections),
-  };
-}
-
-/** Results that contain a definition. */
-interface DefinitionResult {
-  setSequence(value: number): void;
-  setVersion(value: string): void;
-  setEndorsementPlugin(value: string): void;
-  setValidationPlugin(value: string): void;
-  setValidationParameter(value: Uint8Array): void;
-  setInitRequired(value: boolean): void;
-  setCollections(value: peer.CollectionConfigPackage): void;
-}
-
-/** Copies a definition to a result. @returns that result */
-export function describe<R extends DefinitionResult>(result: R, definition: ChaincodeDefinition): R {
-  result.setSequence(definition.sequence);
-  result.setVersion(definition.version);
-  result.setEndorsementPlugin(definition.endorsementPlugin);
-  result.setValidationPlugin(definition.validationPlugin);
-  result.setValidationParameter(definition.validationParameter);
-  result.setInitRequired(definition.initRequired);
-  result.setCollections(definition.collections.message);
-  return result;
 }
 
 /** The package source in an approval. @param packageId empty for none */

@@ -10,7 +10,7 @@ import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import type { MessageType } from '#fabric/protos/messageType.ts';
 import { channelFunctions } from './channelFunctions.ts';
 import { ARGUMENTS, type ChannelCall, isLifecycleFunction, type LifecycleFunctions } from './lifecycleArguments.ts';
-import { during, LifecycleError } from './lifecycleError.ts';
+import { during, failedTo, LifecycleError, refuse } from './lifecycleError.ts';
 import { type PackageFunctionModules, packageFunctions } from './packageFunctions.ts';
 
 const OK = 200;
@@ -55,14 +55,11 @@ export class LifecycleChaincode implements SystemChaincode {
   async #run(invocation: ChaincodeInvocation): Promise<Uint8Array> {
     const [nameBytes, argument, ...more] = invocation.input.args;
     if (nameBytes === undefined) {
-      throw new LifecycleError('refused', 'lifecycle scc must be invoked with arguments');
+      refuse('lifecycle scc must be invoked with arguments');
     }
     if (argument === undefined || more.length > 0) {
       const count = 1 + (argument === undefined ? 0 : 1) + more.length;
-      throw new LifecycleError(
-        'refused',
-        `lifecycle scc operations require exactly two arguments but received ${count}`,
-      );
+      refuse(`lifecycle scc operations require exactly two arguments but received ${count}`);
     }
     const name = Buffer.from(nameBytes).toString('utf8');
     const channel = this.#channel(invocation.channelId);
@@ -73,9 +70,7 @@ export class LifecycleChaincode implements SystemChaincode {
       if (cause instanceof LifecycleError && cause.code === 'not_defined') {
         throw cause;
       }
-      return await during(`failed to invoke backing implementation of '${name}'`, () => {
-        throw cause;
-      });
+      throw failedTo(`failed to invoke backing implementation of '${name}'`, cause);
     }
   }
 
@@ -93,8 +88,7 @@ export class LifecycleChaincode implements SystemChaincode {
       throw new LifecycleError('no_channel', `could not get application config for channel '${channelId}'`);
     }
     if (!application.capabilities.lifecycleV20) {
-      throw new LifecycleError(
-        'refused',
+      refuse(
         `cannot use new lifecycle for channel '${channelId}' as it does not have the required capabilities enabled`,
       );
     }
@@ -119,7 +113,7 @@ export class LifecycleChaincode implements SystemChaincode {
     bundle: ChannelBundle | null,
   ): Promise<{ serializeBinary(): Uint8Array }> {
     if (!isLifecycleFunction(name)) {
-      throw new LifecycleError('refused', `receiver *lifecycle.Invocation.${name} does not exist`);
+      refuse(`receiver *lifecycle.Invocation.${name} does not exist`);
     }
     const args = await during(`could not decode input arg for *lifecycle.Invocation.${name}`, () =>
       decodeMessage(ARGUMENTS[name] as MessageType<object>, argument, `lifecycle.${name}Args`),

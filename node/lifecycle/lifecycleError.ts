@@ -43,3 +43,8 @@ export function failedTo(what: string, cause: unknown): LifecycleError {
   const code = cause instanceof LifecycleError ? cause.code : 'state';
   return new LifecycleError(code, `${what}: ${textOfError(cause)}`, { cause });
 }
+
+/** @throws LifecycleError `refused` */
+export function refuse(message: string, cause?: unknown): never {
+  throw new LifecycleError('refused', message, { cause });
+}

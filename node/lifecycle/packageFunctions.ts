@@ -36,10 +36,7 @@ export function packageFunctions({
       result.setPackageId(installed.packageId);
       result.setLabel(installed.label);
       for (const [channelId, chaincodes] of await definitions.references(packageId)) {
-        result.getReferencesMap().set(
-          channelId,
-          referencesOf(new References(), () => new Chaincode(), chaincodes),
-        );
+        result.getReferencesMap().set(channelId, referencesOf(new References(), Chaincode, chaincodes));
       }
       return result;
     },
@@ -58,10 +55,7 @@ export function packageFunctions({
         one.setPackageId(packageId);
         one.setLabel(label);
         for (const [channelId, chaincodes] of await definitions.references(packageId)) {
-          one.getReferencesMap().set(
-            channelId,
-            referencesOf(new References(), () => new Chaincode(), chaincodes),
-          );
+          one.getReferencesMap().set(channelId, referencesOf(new References(), Chaincode, chaincodes));
         }
         result.addInstalledChaincodes(one);
       }
@@ -77,11 +71,11 @@ interface NamedVersion {
 
 function referencesOf<C extends NamedVersion, R extends { addChaincodes(value: C): C }>(
   references: R,
-  make: () => C,
+  Chaincode: new () => C,
   chaincodes: readonly { readonly name: string; readonly version: string }[],
 ): R {
   for (const { name, version } of chaincodes) {
-    const one = make();
+    const one = new Chaincode();
     one.setName(name);
     one.setVersion(version);
     references.addChaincodes(one);

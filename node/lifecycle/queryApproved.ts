@@ -10,7 +10,7 @@ import {
   readApproval,
   readLocalPackage,
 } from './definition.ts';
-import { during, LifecycleError } from './lifecycleError.ts';
+import { during, LifecycleError, refuse } from './lifecycleError.ts';
 import type { RangeableState, ReadableState } from './lifecycleState.ts';
 import { readAllMetadata, readMetadata } from './stateSerializer.ts';
 
@@ -39,8 +39,7 @@ export async function queryApproved(
     readMetadata(NAMESPACES, privateName, own),
   );
   if (metadata === null) {
-    throw new LifecycleError(
-      'refused',
+    refuse(
       `could not fetch approved chaincode definition (name: '${name}', sequence: '${wanted}') on channel '${channelId}'`,
     );
   }
@@ -48,13 +47,7 @@ export async function queryApproved(
 }
 
 /** All approvals of this organisation in the channel, sorted by name and sequence. @throws LifecycleError */
-export async function queryAllApproved({
-  channelId,
-  own,
-}: {
-  channelId: string;
-  own: RangeableState;
-}): Promise<readonly Approval[]> {
+export async function queryAllApproved(channelId: string, own: RangeableState): Promise<readonly Approval[]> {
   const all = await during('could not fetch metadatas', () => readAllMetadata(NAMESPACES, own));
   const approved: Approval[] = [];
   for (const [privateName, metadata] of all) {

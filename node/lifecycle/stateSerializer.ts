@@ -163,47 +163,25 @@ export function requireType(type: string, metadata: StateMetadata): void {
 }
 
 /** 0 if the field does not exist. @throws LifecycleError */
-export async function readInt64(namespace: string, name: string, field: string, state: ReadableState): Promise<number> {
-  const data = await readField(namespace, name, field, state);
-  return data === null ? 0 : 'int64' in data ? data.int64 : wrongType(fieldKey(namespace, name, field), 'Int64', data);
+export async function readInt64(key: string, state: ReadableState): Promise<number> {
+  const data = await readField(key, state);
+  return data === null ? 0 : 'int64' in data ? data.int64 : wrongType(key, 'Int64', data);
 }
 
 /** Empty if the field does not exist. @throws LifecycleError */
-export async function readString(
-  namespace: string,
-  name: string,
-  field: string,
-  state: ReadableState,
-): Promise<string> {
-  const data = await readField(namespace, name, field, state);
-  return data === null
-    ? ''
-    : 'string' in data
-      ? data.string
-      : wrongType(fieldKey(namespace, name, field), 'String', data);
+export async function readString(key: string, state: ReadableState): Promise<string> {
+  const data = await readField(key, state);
+  return data === null ? '' : 'string' in data ? data.string : wrongType(key, 'String', data);
 }
 
 /** Decodes a field of bytes, or empty bytes if it does not exist. @throws LifecycleError */
-export async function readBytes<T>(
-  decode: (bytes: Uint8Array) => T,
-  namespace: string,
-  name: string,
-  field: string,
-  state: ReadableState,
-): Promise<T> {
-  const data = await readField(namespace, name, field, state);
-  const key = fieldKey(namespace, name, field);
+export async function readBytes<T>(decode: (bytes: Uint8Array) => T, key: string, state: ReadableState): Promise<T> {
+  const data = await readField(key, state);
   const bytes = data === null ? NOTHING : 'bytes' in data ? data.bytes : wrongType(key, '[]byte', data);
   return during(`could not unmarshal key ${key}`, () => decode(bytes));
 }
 
-async function readField(
-  namespace: string,
-  name: string,
-  field: string,
-  state: ReadableState,
-): Promise<StateDataMessage | null> {
-  const key = fieldKey(namespace, name, field);
+async function readField(key: string, state: ReadableState): Promise<StateDataMessage | null> {
   // Avoids the overhead of `during`, because every proposal reads its chaincode's sequence.
   let step = 'get';
   try {

@@ -1,5 +1,5 @@
-import { msp } from '@hyperledger/fabric-protos';
 import { CodedError } from '#base/codedError.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { localPolicyFor } from '#fabric/channel/aclResources.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
@@ -7,9 +7,7 @@ import type { MspIdentity } from '#fabric/msp/mspIdentity.ts';
 import type { X509Identity } from '#fabric/msp/x509Identity.ts';
 import type { X509Msp } from '#fabric/msp/x509Msp.ts';
 import type { Policy, PolicyResult, SignedData } from '#fabric/policy/policy.ts';
-
-const { MSPRole, MSPPrincipal } = msp;
-const { ADMIN, MEMBER } = MSPRole.MSPRoleType;
+import { rolePrincipal } from '#fabric/policy/policyDsl.ts';
 
 /**
  * Why access to a resource is denied.
@@ -96,7 +94,7 @@ export class AccessControl {
       const message = `${words.unreadable} ${during}: [${this.#whyUnreadable(cause)}]`;
       throw new AccessError('denied', resource, message, { cause });
     }
-    const reason = identity.satisfies(this.#principal(policy === 'Admins' ? ADMIN : MEMBER));
+    const reason = identity.satisfies(rolePrincipal(this.#localMsp.mspId, policy === 'Admins' ? 'admin' : 'member'));
     if (reason !== null) {
       throw new AccessError(
         'denied',
@@ -123,16 +121,6 @@ export class AccessControl {
       default:
         return message;
     }
-  }
-
-  #principal(role: (typeof MSPRole.MSPRoleType)[keyof typeof MSPRole.MSPRoleType]): msp.MSPPrincipal {
-    const value = new MSPRole();
-    value.setMspIdentifier(this.#localMsp.mspId);
-    value.setRole(role);
-    const principal = new MSPPrincipal();
-    principal.setPrincipalClassification(MSPPrincipal.Classification.ROLE);
-    principal.setPrincipal(value.serializeBinary());
-    return principal;
   }
 }
 
@@ -195,15 +183,6 @@ function denialOf({ refusal, reason }: PolicyResult): Denial | null {
 const denials = new WeakMap<Policy, WeakMap<MspIdentity, Denial | null>>();
 
 function whyUnsatisfied(policy: Policy, identity: MspIdentity): Denial | null {
-  let ofPolicy = denials.get(policy);
-  if (ofPolicy === undefined) {
-    ofPolicy = new WeakMap();
-    denials.set(policy, ofPolicy);
-  }
-  let denial = ofPolicy.get(identity);
-  if (denial === undefined) {
-    denial = denialOf(policy.evaluateIdentities([identity]));
-    ofPolicy.set(identity, denial);
-  }
-  return denial;
+  const ofPolicy = getOrMake(denials, policy, () => new WeakMap());
+  return getOrMake(ofPolicy, identity, () => denialOf(policy.evaluateIdentities([identity])));
 }

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { ReceivedBlock } from '#node/commit/blockStages.ts';
 
 /**
@@ -19,7 +20,7 @@ export class BlockFeed {
 
   /** The available blocks. */
   async *run(): AsyncGenerator<ReceivedBlock, void> {
-    while (await Promise.race([this.ready(), nextTurn()])) {
+    while (await Promise.race([this.ready(), nextTurn(false)])) {
       const { value } = await this.#ahead();
       this.#next = null;
       yield value as ReceivedBlock;
@@ -39,11 +40,4 @@ export class BlockFeed {
     }
     return this.#next;
   }
-}
-
-/** Resolves with false in the next turn of the event loop, which means that no block has arrived. */
-function nextTurn(): Promise<false> {
-  return new Promise((resolve) => {
-    setImmediate(() => resolve(false));
-  });
 }

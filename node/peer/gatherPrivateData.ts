@@ -1,4 +1,5 @@
 import { sleep } from '#base/clock.ts';
+import { appendTo } from '#base/getOrMake.ts';
 import type { ExpectedPrivateData } from '#node/ledger/privateData/expectedPrivateData.ts';
 import { isUsableRwset } from '#node/ledger/privateData/hashCheck.ts';
 import type { CollectionData, TxPrivateData } from '#fabric/privateData/privateData.ts';
@@ -194,9 +195,7 @@ class FoundData {
 
   put(want: ExpectedPrivateData, rwset: Uint8Array, origin: Origin): void {
     const { tx, namespace, collection } = want;
-    const collections = this.#found.get(tx) ?? [];
-    this.#found.set(tx, collections);
-    collections.push({ namespace, collection, rwset });
+    appendTo(this.#found, tx, { namespace, collection, rwset });
     this.#open.delete(want);
     this.counts[origin]++;
   }

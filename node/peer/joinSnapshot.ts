@@ -26,23 +26,19 @@ export async function createLedgerFromSnapshot(
   const folder = join(ledgers, typeof kind === 'object' ? remoteState : kind === 'memory' ? checkpoint : level);
   await mkdir(folder, { recursive: true });
   const path = join(folder, channelId);
-  const state =
+  await using state =
     typeof kind === 'object'
       ? await kind.open({ folder, channelId, firstBlock: 0, height: 0 })
       : kind === 'memory'
         ? new MemoryStateDatabase()
         : await LevelStateDatabase.open(path);
-  try {
-    await loadSnapshot(
-      snapshot,
-      { blocks: join(ledgers, LEDGER_FOLDERS.blocks), privateData: ledgers },
-      { state, blockToLive: blockToLiveBy, eligible: (history) => eligibleBy(history, options.mspId) },
-    );
-    if (state instanceof MemoryStateDatabase) {
-      await writeStateCheckpoint(state, path);
-    }
-  } finally {
-    await state.close();
+  await loadSnapshot(
+    snapshot,
+    { blocks: join(ledgers, LEDGER_FOLDERS.blocks), privateData: ledgers },
+    { state, blockToLive: blockToLiveBy, eligible: (history) => eligibleBy(history, options.mspId) },
+  );
+  if (state instanceof MemoryStateDatabase) {
+    await writeStateCheckpoint(state, path);
   }
 }
 

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { syncFolder } from '#base/durableFile.ts';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import { channelFolder } from '#fabric/blockFiles/channelId.ts';
 import { checkedChannelId } from '#fabric/blockFiles/channelId.ts';
 import { LEDGER_FOLDERS } from '#node/ledger/ledgerStores.ts';
@@ -106,14 +107,7 @@ export class LedgerFolders {
   }
 
   async #marked(list: string): Promise<readonly string[]> {
-    try {
-      return await readdir(join(this.ledgers, list));
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
-        return [];
-      }
-      throw error;
-    }
+    return (await readdir(join(this.ledgers, list)).catch(nullIfMissing)) ?? [];
   }
 
   /** Removes the databases that the peer can rebuild. A state in CouchDB is replaced once its local file is gone. */

@@ -2,6 +2,7 @@ import { mkdir, readFile, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import * as z from 'zod';
 import { replaceFile } from '#base/durableFile.ts';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import type { PeerLedger } from '#node/ledger/peerLedger.ts';
 import { snapshotFolder } from '#node/ledger/snapshots/exportSnapshot.ts';
 import { PeerChannelError } from './peerChannelError.ts';
@@ -191,14 +192,9 @@ async function writePending(file: string, blocks: readonly number[]): Promise<vo
 }
 
 async function readPending(file: string): Promise<readonly number[]> {
-  let text: string;
-  try {
-    text = await readFile(file, 'utf8');
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
-      return [];
-    }
-    throw error;
+  const text = await readFile(file, 'utf8').catch(nullIfMissing);
+  if (text === null) {
+    return [];
   }
   return stored.parse(JSON.parse(text));
 }

@@ -17,12 +17,13 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { BlockPipeline } from '#node/commit/blockPipeline.ts';
 import type { ReceivedBlock } from '#node/commit/blockStages.ts';
-import { startVerificationThreads, verifyBatch, type VerifyRequest } from '#fabric/crypto/verify.ts';
+import { startVerificationThreads, type VerifyRequest } from '#fabric/crypto/verify.ts';
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { PeerLedger } from '#node/ledger/peerLedger.ts';
 import { policyReference } from '#fabric/policy/applicationPolicy.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { heapFlags, startFlags } from '#bin/startFlags.js';
+import { verifyBatch } from '#test/kit/blocks/verifyBatch.ts';
 import { BlockMaker, definitionWrites, readWriteSet, signedTransaction } from '../kit/blocks/signedBlocks.ts';
 import { channelConfig, genesisEnvelope, makeOrganization } from '../kit/channel/signedChannel.ts';
 

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { common } from '@hyperledger/fabric-protos';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { CommitError } from '#fabric/validation/commitError.ts';
-import { encodeBlock } from '#fabric/protos/blockEncoder.ts';
-import { type BlockParts, BlockView } from '#fabric/protos/blockView.ts';
+import { type BlockParts, encodeBlock } from '#fabric/protos/blockEncoder.ts';
+import { BlockView } from '#fabric/protos/blockView.ts';
 import { commitAll, hex, received, recordedChain, type TestLedger, testLedger } from './commitBlocks.ts';
 
 const chain = recordedChain('v3.1.5');

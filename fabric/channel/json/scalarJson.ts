@@ -1,3 +1,4 @@
+import { timestampIso } from '#fabric/protos/timestamp.ts';
 import { ChannelError } from '../channelError.ts';
 import type { DynamicMessage, Single } from './dynamicMessage.ts';
 import type { Json } from './jsonText.ts';
@@ -11,8 +12,6 @@ const RANGES: Readonly<Partial<Record<ScalarType, readonly [bigint, bigint]>>> =
   int64: [-(1n << 63n), (1n << 63n) - 1n],
   uint64: [0n, (1n << 64n) - 1n],
 };
-/** Years 1 to 9999. */
-const TIME_RANGE = [-62_135_596_800n, 253_402_300_799n] as const;
 
 /** The JSON value of a field that was not encoded. */
 export function defaultJson(field: FieldSchema): Json {
@@ -77,13 +76,12 @@ export function scalarFromJson(field: FieldSchema, json: Json, path: string): Si
 export function timestampToJson(message: DynamicMessage): Json {
   const seconds = (message.fields.get('seconds') as bigint | undefined) ?? 0n;
   const nanos = Number((message.fields.get('nanos') as bigint | undefined) ?? 0n);
-  if (seconds < TIME_RANGE[0] || seconds > TIME_RANGE[1] || nanos < 0 || nanos > 999_999_999) {
+  const iso = timestampIso({ seconds: Number(seconds), nanos });
+  if (iso === null) {
     throw new ChannelError('malformed', null, `timestamp out of range: ${seconds} seconds and ${nanos} nanoseconds`);
   }
-  const whole = new Date(Number(seconds) * 1000).toISOString().slice(0, 19);
-  const digits = String(nanos).padStart(9, '0');
-  const fraction = nanos === 0 ? '' : `.${digits.replace(/(?:000){1,2}$/u, '')}`;
-  return `${whole}Z`.replace('Z', `${fraction}Z`);
+  // Go writes 0, 3, 6 or 9 decimals.
+  return iso.replace(/\.?(?:000)+Z$/u, 'Z');
 }
 
 /** @throws ChannelError `bad_json` */

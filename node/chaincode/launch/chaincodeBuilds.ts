@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { textOfError } from '#base/errorText.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { ChaincodeError } from '../chaincodeError.ts';
 import type { ChaincodeLog } from '../chaincodeLog.ts';
 import type { PackageStore } from '../chaincodeSupport.ts';
@@ -57,12 +58,9 @@ export class ChaincodeBuilds {
    * @throws ChaincodeError `not_installed`, `build_failed`, `bad_package`, `launch_failed`
    */
   launchable(packageId: string, signal: AbortSignal): Promise<Launchable> {
-    let building = this.#building.get(packageId);
-    if (building === undefined) {
-      building = this.#prepare(packageId, signal).finally(() => this.#building.delete(packageId));
-      this.#building.set(packageId, building);
-    }
-    return building;
+    return getOrMake(this.#building, packageId, () =>
+      this.#prepare(packageId, signal).finally(() => this.#building.delete(packageId)),
+    );
   }
 
   async #prepare(packageId: string, signal: AbortSignal): Promise<Launchable> {

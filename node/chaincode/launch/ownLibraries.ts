@@ -1,6 +1,7 @@
 import { mkdir, readFile, symlink } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
+import { tryOr } from '#base/tryOr.ts';
 import { exists } from './buildFolder.ts';
 
 /** The chaincode libraries that this package includes. */
@@ -108,11 +109,7 @@ function numberOf(part: string | undefined): number | null {
 }
 
 function folderOf(library: string): string | null {
-  try {
-    return dirname(require.resolve(`${library}/package.json`));
-  } catch {
-    return null;
-  }
+  return tryOr(() => dirname(require.resolve(`${library}/package.json`)), null);
 }
 
 async function versionOf(folder: string): Promise<string> {

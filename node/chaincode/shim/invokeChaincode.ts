@@ -2,18 +2,13 @@ import { textOfError } from '#base/errorText.ts';
 import { type ChaincodeInputMessage, readChaincodeSpec } from '#fabric/protos/proposalMessages.ts';
 import { ChaincodeError } from '../chaincodeError.ts';
 import { answerOfCalled, FAILURE } from './messages.ts';
-import type { RequestModules } from './requestContext.ts';
-import type { TransactionContext } from './transactionContext.ts';
+import type { Request } from './requestContext.ts';
 
 /**
  * Handles a chaincode's call to another one. The result is the other chaincode's whole message to this peer, which the shim parses.
  * @throws ChaincodeError `protocol` with the reason if the call has no response
  */
-export async function invokeChaincode(
-  payload: Uint8Array,
-  context: TransactionContext,
-  { caller }: RequestModules,
-): Promise<Uint8Array> {
+export const invokeChaincode: Request = async (payload, context, { caller }) => {
   context.simulator('could not get valid transaction');
   const { chaincodeId, input } = readChaincodeSpec(payload);
   const { invocation } = context;
@@ -28,12 +23,12 @@ export async function invokeChaincode(
     }
     return answerOfCalled(transaction, cause.message.replace(FAILURE, ''));
   }
-}
+};
 
 const NO_INPUT: ChaincodeInputMessage = { args: [], isInit: false };
 
 /** `name:version/channel`. The version is ignored, and the channel is optional. */
-function targetOf(text: string, ownChannel: string): { readonly name: string; readonly channelId: string } {
+export function targetOf(text: string, ownChannel: string): { readonly name: string; readonly channelId: string } {
   const slash = text.indexOf('/');
   const channelId = slash < 0 ? '' : text.slice(slash + 1);
   const [name = ''] = (slash < 0 ? text : text.slice(0, slash)).split(':');

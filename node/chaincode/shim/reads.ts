@@ -1,46 +1,25 @@
 import { peer } from '@hyperledger/fabric-protos';
 import { readGetState } from '#fabric/protos/shimMessages.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
-import {
-  checkMetadataCapability,
-  checkNotInit,
-  checkPrivateAccess,
-  type RequestModules,
-  withSimulator,
-} from './requestContext.ts';
-import type { TransactionContext } from './transactionContext.ts';
+import { checkMetadataCapability, checkNotInit, type Request, withAccess, withSimulator } from './requestContext.ts';
 
 const NOTHING = new Uint8Array(0);
 
-export async function getState(
-  payload: Uint8Array,
-  context: TransactionContext,
-  modules: RequestModules,
-): Promise<Uint8Array> {
+export const getState: Request = async (payload, context, modules) => {
   const { key, collection } = readGetState(payload);
-  if (collection !== '') {
-    await checkPrivateAccess(context, collection, 'read', modules);
-  }
-  const value = await withSimulator(context, collection, (simulator) =>
+  const value = await withAccess(context, collection, 'read', modules, (simulator) =>
     collection === ''
       ? simulator.getState(context.namespace, key)
       : simulator.getPrivateData(context.namespace, collection, key),
   );
   return value ?? NOTHING;
-}
+};
 
-export async function getStateMultiple(
-  payload: Uint8Array,
-  context: TransactionContext,
-  modules: RequestModules,
-): Promise<Uint8Array> {
+export const getStateMultiple: Request = async (payload, context, modules) => {
   const request = decodeMessage(peer.GetStateMultiple, payload, 'protos.GetStateMultiple');
   const collection = request.getCollection();
   const keys = request.getKeysList();
-  if (collection !== '') {
-    await checkPrivateAccess(context, collection, 'read', modules);
-  }
-  const values = await withSimulator(context, collection, (simulator) =>
+  const values = await withAccess(context, collection, 'read', modules, (simulator) =>
     collection === ''
       ? simulator.getStateMultipleKeys(context.namespace, keys)
       : simulator.getPrivateDataMultipleKeys(context.namespace, collection, keys),
@@ -48,29 +27,22 @@ export async function getStateMultiple(
   const result = new peer.GetStateMultipleResult();
   result.setValuesList(values.map((value) => value ?? NOTHING));
   return result.serializeBinary();
-}
+};
 
-export async function getPrivateDataHash(payload: Uint8Array, context: TransactionContext): Promise<Uint8Array> {
+export const getPrivateDataHash: Request = async (payload, context) => {
   const { key, collection } = readGetState(payload);
   checkNotInit(context);
   const found = await withSimulator(context, collection, (simulator) =>
     simulator.getPrivateDataHash(context.namespace, collection, key),
   );
   return found ?? NOTHING;
-}
+};
 
-export async function getStateMetadata(
-  payload: Uint8Array,
-  context: TransactionContext,
-  modules: RequestModules,
-): Promise<Uint8Array> {
+export const getStateMetadata: Request = async (payload, context, modules) => {
   checkMetadataCapability(context, modules);
   const request = decodeMessage(peer.GetStateMetadata, payload, 'protos.GetStateMetadata');
   const collection = request.getCollection();
-  if (collection !== '') {
-    await checkPrivateAccess(context, collection, 'read', modules);
-  }
-  const metadata = await withSimulator(context, collection, (simulator) =>
+  const metadata = await withAccess(context, collection, 'read', modules, (simulator) =>
     collection === ''
       ? simulator.getStateMetadata(context.namespace, request.getKey())
       : simulator.getPrivateDataMetadata(context.namespace, collection, request.getKey()),
@@ -85,4 +57,4 @@ export async function getStateMetadata(
     }),
   );
   return result.serializeBinary();
-}
+};

@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import type { MspManager } from '#fabric/msp/mspManager.ts';
 import type { BlockSource } from '#node/ledger/history/keyHistory.ts';
 import type { TxSimulator } from '#node/ledger/simulator/txSimulator.ts';
@@ -53,24 +54,35 @@ export async function withSimulator<T>(
   }
 }
 
+/** Like `withSimulator`, after checking the access to private data. @param collection empty for public state */
+export function withAccess<T>(
+  context: TransactionContext,
+  collection: string,
+  access: keyof CollectionPermission,
+  modules: RequestModules,
+  use: (simulator: TxSimulator) => Promise<T>,
+): Promise<T> {
+  return collection === ''
+    ? withSimulator(context, collection, use)
+    : checkPrivateAccess(context, collection, access, modules).then(() => withSimulator(context, collection, use));
+}
+
 /** @throws ChaincodeError `protocol` if private data are not available (in Init), or the proposal's creator has no access to them */
-export async function checkPrivateAccess(
+async function checkPrivateAccess(
   context: TransactionContext,
   collection: string,
   access: keyof CollectionPermission,
   { channels }: RequestModules,
 ): Promise<void> {
   checkNotInit(context);
-  let permission = context.permissions.get(collection);
-  if (permission === undefined) {
-    permission = collectionPermission(
+  const permission = getOrMake(context.permissions, collection, () =>
+    collectionPermission(
       context.invocation,
       context.simulator(NO_CONTEXT),
       collection,
       bundleOf(context, channels).mspManager,
-    );
-    context.permissions.set(collection, permission);
-  }
+    ),
+  );
   if (!(await permission)[access]) {
     throw new ChaincodeError(
       'protocol',

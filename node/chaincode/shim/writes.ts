@@ -2,64 +2,37 @@ import { peer } from '@hyperledger/fabric-protos';
 import { type KeyMessage, readDelState, readPutState } from '#fabric/protos/shimMessages.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { ChaincodeError } from '../chaincodeError.ts';
-import {
-  bundleOf,
-  checkMetadataCapability,
-  checkNotInit,
-  checkPrivateAccess,
-  type RequestModules,
-  withSimulator,
-} from './requestContext.ts';
+import { bundleOf, checkMetadataCapability, type Request, type RequestModules, withAccess } from './requestContext.ts';
 import type { TransactionContext } from './transactionContext.ts';
 
 const NOTHING = new Uint8Array(0);
 
-export async function putState(
-  payload: Uint8Array,
-  context: TransactionContext,
-  modules: RequestModules,
-): Promise<Uint8Array> {
+export const putState: Request = async (payload, context, modules) => {
   const request = readPutState(payload);
   await write(request, request.value, context, modules);
   return NOTHING;
-}
+};
 
-export async function deleteState(
-  payload: Uint8Array,
-  context: TransactionContext,
-  modules: RequestModules,
-): Promise<Uint8Array> {
+export const deleteState: Request = async (payload, context, modules) => {
   await write(readDelState(payload), null, context, modules);
   return NOTHING;
-}
+};
 
-export async function purge(
-  payload: Uint8Array,
-  context: TransactionContext,
-  modules: RequestModules,
-): Promise<Uint8Array> {
+export const purge: Request = async (payload, context, modules) => {
   const request = decodeMessage(peer.PurgePrivateState, payload, 'protos.PurgePrivateState');
   await purgeKey({ key: request.getKey(), collection: request.getCollection() }, context, modules);
   return NOTHING;
-}
+};
 
-export async function putMetadata(
-  payload: Uint8Array,
-  context: TransactionContext,
-  modules: RequestModules,
-): Promise<Uint8Array> {
+export const putMetadata: Request = async (payload, context, modules) => {
   const request = decodeMessage(peer.PutStateMetadata, payload, 'protos.PutStateMetadata');
   const target = { key: request.getKey(), collection: request.getCollection() };
   await writeMetadata(target, request.getMetadata(), context, modules);
   return NOTHING;
-}
+};
 
 /** Applies a batch of writes in order. The first failure ends the batch and fails the transaction. */
-export async function writeBatch(
-  payload: Uint8Array,
-  context: TransactionContext,
-  modules: RequestModules,
-): Promise<Uint8Array> {
+export const writeBatch: Request = async (payload, context, modules) => {
   const { Type } = peer.WriteRecord;
   for (const record of decodeMessage(peer.WriteBatchState, payload, 'protos.WriteBatchState').getRecList()) {
     const target = { key: record.getKey(), collection: record.getCollection() };
@@ -81,7 +54,7 @@ export async function writeBatch(
     }
   }
   return NOTHING;
-}
+};
 
 async function write(
   { key, collection }: KeyMessage,
@@ -89,10 +62,7 @@ async function write(
   context: TransactionContext,
   modules: RequestModules,
 ): Promise<void> {
-  if (collection !== '') {
-    await checkPrivateAccess(context, collection, 'write', modules);
-  }
-  await withSimulator(context, collection, (simulator) =>
+  await withAccess(context, collection, 'write', modules, (simulator) =>
     collection === ''
       ? simulator.setState(context.namespace, key, value)
       : simulator.setPrivateData(context.namespace, collection, key, value),
@@ -113,9 +83,7 @@ async function purgeKey(
   if (collection === '') {
     throw new ChaincodeError('protocol', 'only applicable for private data');
   }
-  checkNotInit(context);
-  await checkPrivateAccess(context, collection, 'write', modules);
-  await withSimulator(context, collection, (simulator) =>
+  await withAccess(context, collection, 'write', modules, (simulator) =>
     simulator.purgePrivateData(context.namespace, collection, key),
   );
 }
@@ -128,10 +96,7 @@ async function writeMetadata(
 ): Promise<void> {
   checkMetadataCapability(context, modules);
   const metadata = new Map([[entry?.getMetakey() ?? '', entry?.getValue_asU8() ?? NOTHING]]);
-  if (collection !== '') {
-    await checkPrivateAccess(context, collection, 'write', modules);
-  }
-  await withSimulator(context, collection, (simulator) =>
+  await withAccess(context, collection, 'write', modules, (simulator) =>
     collection === ''
       ? simulator.setStateMetadata(context.namespace, key, metadata)
       : simulator.setPrivateDataMetadata(context.namespace, collection, key, metadata),

@@ -1,5 +1,6 @@
 import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import { snapshotFolder } from '../snapshots/exportSnapshot.ts';
 import { ADDITIONAL_FILE, fileHash, SIGNABLE_FILE, verifySnapshot } from '../snapshots/snapshotMetadata.ts';
 import type { Holding, Holdings } from './holdings.ts';
@@ -58,9 +59,7 @@ export function snapshotHoldings(root: string, channelId: string, archive: Archi
   };
 
   return async () => {
-    const names = await readdir(completed).catch((error: NodeJS.ErrnoException) =>
-      error.code === 'ENOENT' ? [] : Promise.reject(error),
-    );
+    const names = (await readdir(completed).catch(nullIfMissing)) ?? [];
     for (const name of names.filter((one) => /^\d+\.dropped$/.test(one))) {
       await rm(join(completed, name), { recursive: true, force: true });
     }

@@ -1,6 +1,7 @@
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { replaceFile } from '#base/durableFile.ts';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import { BlockStoreError } from '#fabric/blockFiles/blockStoreError.ts';
 
 /** Fabric's file beside the block files, with a channel's height before a reset or rollback as a decimal number. */
@@ -13,9 +14,7 @@ const FILE = '__preResetHeight';
  */
 export async function readFormerHeight(folder: string): Promise<number> {
   const path = join(folder, FILE);
-  const text = await readFile(path, 'utf8').catch((error: NodeJS.ErrnoException) =>
-    error.code === 'ENOENT' ? '0' : Promise.reject(error),
-  );
+  const text = (await readFile(path, 'utf8').catch(nullIfMissing)) ?? '0';
   if (!/^\d{1,15}\s*$/.test(text)) {
     throw new BlockStoreError('corrupt', `${path} does not contain a height`);
   }

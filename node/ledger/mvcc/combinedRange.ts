@@ -20,33 +20,22 @@ export async function* combinedRange(
   includeEnd: boolean,
 ): AsyncGenerator<PresentKey, void> {
   const changed = updates.public.get(namespace);
-  const changes = sortedKeys(changed?.keys() ?? []).filter(
-    (key) => compareKeys(key, start) >= 0 && (end === '' || compareKeys(key, end) < 0),
-  );
+  const written = sortedKeys(changed?.keys() ?? [])
+    .filter((key) => compareKeys(key, start) >= 0 && (end === '' || compareKeys(key, end) < 0))
+    .flatMap((key) => {
+      const { value, version } = changed!.get(key)!;
+      return value === null ? [] : [{ key, version }];
+    });
   let next = 0;
   for await (const { key, version } of state.range(namespace, start, end)) {
-    for (; next < changes.length && compareKeys(changes[next] as string, key) < 0; next++) {
-      const update = changed?.get(changes[next] as string);
-      if (update !== undefined && update.value !== null) {
-        yield { key: changes[next] as string, version: update.version };
-      }
+    while (next < written.length && compareKeys(written[next]!.key, key) <= 0) {
+      yield written[next++]!;
     }
-    if (changes[next] !== key) {
+    if (changed?.has(key) !== true) {
       yield { key, version };
-      continue;
-    }
-    next++;
-    const update = changed?.get(key);
-    if (update !== undefined && update.value !== null) {
-      yield { key, version: update.version };
     }
   }
-  for (; next < changes.length; next++) {
-    const update = changed?.get(changes[next] as string);
-    if (update !== undefined && update.value !== null) {
-      yield { key: changes[next] as string, version: update.version };
-    }
-  }
+  yield* written.slice(next);
   if (includeEnd) {
     const last = updates.getPublic(namespace, end) ?? (await state.get(namespace, end));
     if (last !== null && last.value !== null) {

@@ -1,11 +1,11 @@
 import { hash } from 'node:crypto';
 import { common, ledger, peer } from '@hyperledger/fabric-protos';
+import type { TxPrivateData } from '#fabric/privateData/privateData.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { hashedKey, hashedNamespace, privateNamespace } from '../state/namespaces.ts';
 import type { StateKey, StateReader } from '../state/stateDatabase.ts';
 import type { StateUpdates } from '../state/stateUpdates.ts';
-import type { PrivateWriteSet } from './privateUpdates.ts';
 
 const { VALID } = peer.TxValidationCode;
 
@@ -23,7 +23,7 @@ export interface ExpiringBlock {
   /** Hashes that the block may have written. The versions in the state show whether it did. */
   readonly hashes: Iterable<WrittenHash>;
   /** The private data of the block that this peer has. Without it, the name of a private key is unknown. */
-  readonly privateWriteSets: readonly PrivateWriteSet[];
+  readonly privateWriteSets: readonly TxPrivateData[];
 }
 
 interface Candidate {
@@ -112,7 +112,7 @@ export function* hashesWritten(block: BlockView, codes: Uint8Array): Generator<W
 
 /** Private keys by namespace, collection and key hash. */
 function privateKeys(
-  sets: readonly PrivateWriteSet[],
+  sets: readonly TxPrivateData[],
   lives: (namespace: string, collection: string) => boolean,
 ): Map<string, string> {
   const names = new Map<string, string>();

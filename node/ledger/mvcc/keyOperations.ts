@@ -56,7 +56,8 @@ export function applyWrites(
     }
     return;
   }
-  for (const [namespace, sets] of grouped(namespaces)) {
+  // A namespace may occur twice in a read-write set.
+  for (const [namespace, sets] of Map.groupBy(namespaces, (one) => one.namespace)) {
     const own = new Map<string, KeyOperation>();
     const collections = new Map<string, Map<string, KeyOperation>>();
     for (const set of sets) {
@@ -177,13 +178,4 @@ function addMetadata(
   }
   operation.flags = (operation.flags + METADATA_PUT) & 0xff;
   operation.metadata = encodeMetadata(entries);
-}
-
-/** Merges namespaces that occur twice in a read-write set. */
-function grouped(namespaces: readonly NamespaceView[]): Map<string, NamespaceView[]> {
-  const groups = new Map<string, NamespaceView[]>();
-  for (const one of namespaces) {
-    getOrMake(groups, one.namespace, () => []).push(one);
-  }
-  return groups;
 }

@@ -1,5 +1,6 @@
 import { ledger, peer } from '@hyperledger/fabric-protos';
 import { describe, expect, it } from 'vitest';
+import type { TxPrivateData } from '#fabric/privateData/privateData.ts';
 import { keyHashOf } from '../simulator/queryExecutor.ts';
 import { TxSimulator } from '../simulator/txSimulator.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
@@ -7,7 +8,7 @@ import { MemoryStateDatabase } from '../state/memoryStateDatabase.ts';
 import { hashedNamespace, privateNamespace } from '../state/namespaces.ts';
 import { StateUpdates } from '../state/stateUpdates.ts';
 import { addExpiredUpdates, type ExpiringBlock, hashesWritten } from './expiredUpdates.ts';
-import { addPrivateUpdates, addPurges, type PrivateWriteSet } from './privateUpdates.ts';
+import { addPrivateUpdates, addPurges } from './privateUpdates.ts';
 import { testBlock } from '#test/kit/blocks/unsignedBlock.ts';
 import { validateAndPrepare } from './validateAndPrepare.ts';
 
@@ -24,7 +25,7 @@ async function simulate(state: MemoryStateDatabase, run: (simulator: TxSimulator
   return simulator.results();
 }
 
-function writeSet(tx: number, privateBytes: Uint8Array | null): PrivateWriteSet {
+function writeSet(tx: number, privateBytes: Uint8Array | null): TxPrivateData {
   const message = ledger.rwset.TxPvtReadWriteSet.deserializeBinary(privateBytes ?? new Uint8Array(0));
   return {
     tx,
@@ -38,7 +39,7 @@ function writeSet(tx: number, privateBytes: Uint8Array | null): PrivateWriteSet 
   };
 }
 
-function expiringOf(block: BlockView, codes: Uint8Array, sets: readonly PrivateWriteSet[] = []): ExpiringBlock {
+function expiringOf(block: BlockView, codes: Uint8Array, sets: readonly TxPrivateData[] = []): ExpiringBlock {
   return { number: block.number, hashes: [...hashesWritten(block, codes)], privateWriteSets: sets };
 }
 
@@ -113,8 +114,8 @@ describe('private data', () => {
     const { block, result, sets } = await commit(state, 1, [
       (one) => one.setPrivateData('cc', 'col', 'k', bytes('secret')),
     ]);
-    const [{ collections }] = sets as [PrivateWriteSet];
-    const [own] = collections as [PrivateWriteSet['collections'][number]];
+    const [{ collections }] = sets as [TxPrivateData];
+    const [own] = collections as [TxPrivateData['collections'][number]];
     const forged = { ...own, rwset: Uint8Array.of(...own.rwset, 0) };
     const other = { ...own, collection: 'other' };
     for (const one of [forged, other]) {

@@ -1,5 +1,6 @@
 import { common, ledger, peer } from '@hyperledger/fabric-protos';
 import { sha256 } from '#base/sha256.ts';
+import type { TxPrivateData } from '#fabric/privateData/privateData.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { ReadWriteSetView } from '#fabric/protos/readWriteSetView.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
@@ -13,17 +14,6 @@ import type { MvccResult, PurgeUpdate } from './mvcc.ts';
 const { kvrwset } = ledger.rwset;
 const { VALID } = peer.TxValidationCode;
 const EMPTY = new Uint8Array(0);
-
-/** The private data of one transaction that this peer has: the serialised `kvrwset.KVRWSet` of each collection. */
-export interface PrivateWriteSet {
-  /** Position in the block. */
-  readonly tx: number;
-  readonly collections: readonly {
-    readonly namespace: string;
-    readonly collection: string;
-    readonly rwset: Uint8Array;
-  }[];
-}
 
 export interface PrivateUpdateOptions {
   /** False for data from this peer's own store, because purged keys may be missing from it. Default true. */
@@ -41,7 +31,7 @@ export interface PrivateUpdateOptions {
 export async function addPrivateUpdates(
   block: BlockView,
   result: MvccResult,
-  privateWriteSets: readonly PrivateWriteSet[],
+  privateWriteSets: readonly TxPrivateData[],
   state: StateReader,
   options: PrivateUpdateOptions = {},
 ): Promise<void> {
@@ -91,7 +81,7 @@ interface PrivateKey {
 
 /** Returns the keys whose metadata the transaction sets. */
 function addTransaction(
-  writeSet: PrivateWriteSet,
+  writeSet: TxPrivateData,
   publicSet: ReadWriteSetView | null,
   version: Height,
   updates: StateUpdates,

@@ -1,6 +1,7 @@
 import { ledger, peer } from '@hyperledger/fabric-protos';
 import { describe, expect, it } from 'vitest';
 import { sha256 } from '#base/sha256.ts';
+import type { TxPrivateData } from '#fabric/privateData/privateData.ts';
 import type { HashedCollectionView } from '#fabric/protos/readWriteSetView.ts';
 import { testBlock } from '#test/kit/blocks/unsignedBlock.ts';
 import { encodeReadWriteSet, type NamespaceReadWriteSet } from '../simulator/readWriteSetCodec.ts';
@@ -8,7 +9,7 @@ import { MemoryStateDatabase } from '../state/memoryStateDatabase.ts';
 import { hashedKey } from '../state/namespaces.ts';
 import { StateUpdates } from '../state/stateUpdates.ts';
 import { addExpiredUpdates } from './expiredUpdates.ts';
-import { addPrivateUpdates, addPurges, type PrivateWriteSet } from './privateUpdates.ts';
+import { addPrivateUpdates, addPurges } from './privateUpdates.ts';
 import { validateAndPrepare } from './validateAndPrepare.ts';
 
 const { kvrwset } = ledger.rwset;
@@ -55,7 +56,7 @@ function hashedSet(writes: Writes): HashedCollectionView {
 const namespaceOf = (more: Partial<NamespaceReadWriteSet>): NamespaceReadWriteSet => {
   return { namespace: 'cc', reads: [], rangeQueries: [], writes: [], metadataUpdates: [], collections: [], ...more };
 };
-const setOf = (tx: number, writes: Writes, collection = 'col'): PrivateWriteSet => {
+const setOf = (tx: number, writes: Writes, collection = 'col'): TxPrivateData => {
   return { tx, collections: [{ namespace: 'cc', collection, rwset: privateSet(writes) }] };
 };
 
@@ -64,7 +65,7 @@ async function commit(
   state: MemoryStateDatabase,
   number: number,
   transactions: readonly (readonly NamespaceReadWriteSet[])[],
-  data: readonly PrivateWriteSet[],
+  data: readonly TxPrivateData[],
   options = {},
 ) {
   const block = testBlock(

@@ -1,4 +1,5 @@
 import { hex } from '#base/bytes.ts';
+import { catching } from '#base/tryOr.ts';
 import type { CollectionData } from '#fabric/privateData/privateData.ts';
 import { decodeWrites, keepWrites } from './privateDataEntries.ts';
 import { sha256 } from '#base/sha256.ts';
@@ -31,18 +32,7 @@ export function isExpectedRwset(rwset: Uint8Array, hash: Uint8Array): boolean {
  * because a hostile member may have sent it with its own transaction.
  */
 export function isUsableRwset(rwset: Uint8Array, hash: Uint8Array): boolean {
-  if (!isExpectedRwset(rwset, hash)) {
-    return false;
-  }
-  try {
-    decodeWrites(rwset);
-    return true;
-  } catch (error) {
-    if (error instanceof PrivateDataError) {
-      return false;
-    }
-    throw error;
-  }
+  return isExpectedRwset(rwset, hash) && catching(PrivateDataError, () => decodeWrites(rwset), null) !== null;
 }
 
 /**
@@ -58,14 +48,9 @@ export function checkReconciled(data: CollectionData, expected: ExpectedHashes):
     // All keys were purged. An empty set is stored, so that the data no longer counts as missing and other peers get the same answer.
     return { accepted: true, data: { ...data, rwset: new Uint8Array(0) } };
   }
-  let set: ReturnType<typeof decodeWrites>;
-  try {
-    set = decodeWrites(data.rwset);
-  } catch (error) {
-    if (error instanceof PrivateDataError) {
-      return { accepted: false, reason: 'malformed' };
-    }
-    throw error;
+  const set = catching(PrivateDataError, () => decodeWrites(data.rwset), null);
+  if (set === null) {
+    return { accepted: false, reason: 'malformed' };
   }
   const writes = set.getWritesList();
   if (expected.rwset !== null && wanted.size === expected.writes.size && writes.length === wanted.size) {

@@ -1,4 +1,6 @@
 import { join } from 'node:path';
+import pLimit from 'p-limit';
+import { appendTo } from '#base/getOrMake.ts';
 import { encodeVarints } from '#base/varint.ts';
 import { checkedChannelId } from '#fabric/blockFiles/channelId.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
@@ -52,7 +54,8 @@ export class PrivateDataStore {
   #height: number;
   #isHeightStored = true;
   readonly lastSnapshotBlock: number | null;
-  #queue: Promise<unknown> = Promise.resolve();
+  /** Runs one change at a time. */
+  readonly #next = pLimit(1);
 
   private constructor(
     options: PrivateDataOptions & { readonly channelId: string },
@@ -336,9 +339,7 @@ export class PrivateDataStore {
       const place = placeOfDataKey(at);
       const { tx, namespace, collection } = place;
       if (filter(namespace, collection) && (expired || !(await this.#expired(place)))) {
-        const collections = byTx.get(tx) ?? [];
-        byTx.set(tx, collections);
-        collections.push({ namespace, collection, rwset: await this.#withoutPurged(place, value) });
+        appendTo(byTx, tx, { namespace, collection, rwset: await this.#withoutPurged(place, value) });
       }
     }
     return [...byTx].map(([tx, collections]) => ({ tx, collections }));
@@ -363,13 +364,6 @@ export class PrivateDataStore {
   async #expired(place: Omit<DataPlace, 'tx'>): Promise<boolean> {
     const expires = await expiringBlock(this.#blockToLive, place);
     return expires !== null && expires < this.#height;
-  }
-
-  /** Runs one change at a time. */
-  #next<T>(change: () => Promise<T>): Promise<T> {
-    const done = this.#queue.then(change);
-    this.#queue = done.catch(() => undefined);
-    return done;
   }
 }
 

@@ -1,5 +1,6 @@
 import { hex } from '#base/bytes.ts';
 import { sha256 } from '#base/sha256.ts';
+import { catching } from '#base/tryOr.ts';
 import type { BlockToLive, MissingPrivateData, PurgeMarker } from '#fabric/privateData/privateData.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
@@ -103,14 +104,12 @@ async function belongsTo(
 }
 
 function hashesAt({ envelopes }: BlockView, { tx, namespace, collection }: DataPlace) {
-  try {
-    return envelopes[tx]?.transaction.action.readWriteSet
-      .namespace(namespace)
-      ?.collections.find(({ name }) => name === collection);
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return undefined;
-    }
-    throw error;
-  }
+  return catching(
+    ProtoError,
+    () =>
+      envelopes[tx]?.transaction.action.readWriteSet
+        .namespace(namespace)
+        ?.collections.find(({ name }) => name === collection),
+    undefined,
+  );
 }

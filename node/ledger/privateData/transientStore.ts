@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
+import pLimit from 'p-limit';
 import { checkedChannelId } from '#fabric/blockFiles/channelId.ts';
 import { PrivateDataError } from '#fabric/privateData/privateDataError.ts';
 import { type Database, key, KeyReader, NOTHING, type Operation, openDatabase, rangeOf } from './privateDatabase.ts';
@@ -33,7 +34,8 @@ export class TransientStore {
   readonly #db: Database;
   readonly #maxBytes: number;
   readonly #received = new SenderBytes();
-  #removing: Promise<void> = Promise.resolve();
+  /** Runs one removal at a time, so that no entry is counted twice. */
+  readonly #next = pLimit(1);
 
   private constructor(db: Database, { maxBytesPerSender = 1024 ** 3 }: TransientStoreOptions) {
     this.#db = db;
@@ -117,8 +119,7 @@ export class TransientStore {
   }
 
   async close(): Promise<void> {
-    await this.#removing;
-    await this.#db.close();
+    await this.#next(() => this.#db.close());
   }
 
   async #removeOldest(sender: string): Promise<void> {
@@ -154,13 +155,6 @@ export class TransientStore {
     for (const [, origin] of entries) {
       this.#received.remove(origin);
     }
-  }
-
-  /** Runs one removal at a time, so that no entry is counted twice. */
-  #next(removal: () => Promise<void>): Promise<void> {
-    const done = this.#removing.then(removal);
-    this.#removing = done.catch(() => undefined);
-    return done;
   }
 }
 

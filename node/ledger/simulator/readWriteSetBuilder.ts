@@ -1,4 +1,6 @@
 import { sha256 } from '#base/sha256.ts';
+import type { CollectionData } from '#fabric/privateData/privateData.ts';
+import { encodeTxPrivateData } from '#fabric/privateData/txPrivateRwset.ts';
 import type {
   HashedCollectionView,
   MetadataEntryView,
@@ -10,13 +12,7 @@ import type {
 import { getOrMake } from '#base/getOrMake.ts';
 import type { Height } from '../state/height.ts';
 import { sortedKeys } from '../state/keyOrder.ts';
-import {
-  encodeKeyReadWriteSet,
-  encodePrivateReadWriteSet,
-  encodeReadWriteSet,
-  type NamespaceReadWriteSet,
-  type PrivateReadWriteSet,
-} from './readWriteSetCodec.ts';
+import { encodeKeyReadWriteSet, encodeReadWriteSet, type NamespaceReadWriteSet } from './readWriteSetCodec.ts';
 
 const EMPTY = new Uint8Array(0);
 
@@ -110,17 +106,16 @@ export class ReadWriteSetBuilder {
 
   build(): BuiltReadWriteSet {
     const publicSets: NamespaceReadWriteSet[] = [];
-    const privateSets: PrivateReadWriteSet[] = [];
+    const privateSets: CollectionData[] = [];
     const namespaces = sortedKeys(this.#namespaces.keys());
     for (const namespace of namespaces) {
       const own = this.#namespaces.get(namespace) as Namespace;
       const hashed: HashedCollectionView[] = [];
-      const hidden: { name: string; bytes: Uint8Array }[] = [];
       for (const name of sortedKeys(own.collections?.keys() ?? [])) {
         const collection = own.collections?.get(name) as Collection;
         const bytes = privateBytes(collection);
         if (bytes !== null) {
-          hidden.push({ name, bytes });
+          privateSets.push({ namespace, collection: name, rwset: bytes });
         }
         hashed.push({
           name,
@@ -138,14 +133,11 @@ export class ReadWriteSetBuilder {
         metadataUpdates: byKey(own.metadataUpdates),
         collections: hashed,
       });
-      if (hidden.length > 0) {
-        privateSets.push({ namespace, collections: hidden });
-      }
     }
     return {
       namespaces,
       publicBytes: encodeReadWriteSet(publicSets),
-      privateBytes: privateSets.length === 0 ? null : encodePrivateReadWriteSet(privateSets),
+      privateBytes: privateSets.length === 0 ? null : encodeTxPrivateData({ tx: 0, collections: privateSets }),
     };
   }
 

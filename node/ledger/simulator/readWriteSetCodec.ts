@@ -24,12 +24,6 @@ export interface NamespaceReadWriteSet extends KeyReadWriteSet {
   readonly collections: readonly HashedCollectionView[];
 }
 
-/** A `rwset.NsPvtReadWriteSet`. The `kvrwset.KVRWSet` of each collection is already encoded. */
-export interface PrivateReadWriteSet {
-  readonly namespace: string;
-  readonly collections: readonly { readonly name: string; readonly bytes: Uint8Array }[];
-}
-
 /** `rwset.TxReadWriteSet`, which endorsers sign. Keeps the order of the lists. */
 export function encodeReadWriteSet(namespaces: readonly NamespaceReadWriteSet[]): Uint8Array {
   const writer = new WireWriter(1024);
@@ -46,20 +40,6 @@ export function encodeReadWriteSet(namespaces: readonly NamespaceReadWriteSet[])
             .bytes(2, encodeHashedReadWriteSet(collection))
             .bytes(3, collection.privateHash),
         );
-      }
-    });
-  }
-  return writer.finish();
-}
-
-/** `rwset.TxPvtReadWriteSet`. */
-export function encodePrivateReadWriteSet(namespaces: readonly PrivateReadWriteSet[]): Uint8Array {
-  const writer = new WireWriter(1024);
-  for (const { namespace, collections } of namespaces) {
-    writer.message(2, (message) => {
-      message.string(1, namespace);
-      for (const { name, bytes } of collections) {
-        message.message(2, (inner) => inner.string(1, name).bytes(2, bytes));
       }
     });
   }

@@ -2,6 +2,7 @@ import { rename, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { syncFolder } from '#base/durableFile.ts';
 import { makeFolder } from '#base/makeFolder.ts';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import type { BlockStore } from '../blocks/blockStore.ts';
 import type { CollectionHistory } from '../privateData/collectionHistory.ts';
 import { isHashedNamespace, isPrivateNamespace } from '../state/namespaces.ts';
@@ -50,7 +51,7 @@ export async function exportSnapshot(
     const at = savepoint === null ? 'before the first block' : `at block ${savepoint.block}`;
     throw new SnapshotError('empty', `the state database is ${at}, but the last block is ${lastBlock}`);
   }
-  if (await exists(folder)) {
+  if ((await stat(folder).catch(nullIfMissing)) !== null) {
     throw new SnapshotError('exists', `${folder} already exists`);
   }
   const partial = `${folder}.partial`;
@@ -138,16 +139,4 @@ class CountedWriter {
 
 async function writeText(path: string, text: string): Promise<void> {
   await writeFile(path, text, { flag: 'wx', mode: 0o444, flush: true });
-}
-
-async function exists(path: string): Promise<boolean> {
-  try {
-    await stat(path);
-    return true;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
-      return false;
-    }
-    throw error;
-  }
 }

@@ -190,22 +190,10 @@ async function* readCounted<T>(
   names: readonly [string, string],
   read: (data: SnapshotFileReader) => Promise<T>,
 ): AsyncGenerator<T> {
-  const count = await readCount(join(folder, names[1]));
-  const data = await SnapshotFileReader.open(join(folder, names[0]));
-  try {
-    for (let index = 0; index < count; index++) {
-      yield await read(data);
-    }
-  } finally {
-    await data.close();
-  }
-}
-
-async function readCount(path: string): Promise<number> {
-  const counts = await SnapshotFileReader.open(path);
-  try {
-    return await counts.number();
-  } finally {
-    await counts.close();
+  await using counts = await SnapshotFileReader.open(join(folder, names[1]));
+  const count = await counts.number();
+  await using data = await SnapshotFileReader.open(join(folder, names[0]));
+  for (let index = 0; index < count; index++) {
+    yield await read(data);
   }
 }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { type FileHandle, open } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { readVarint, varintSize, writeVarint } from '#base/varint.ts';
+import { encodeVarints, readVarint } from '#base/varint.ts';
 import { SnapshotError } from './snapshotError.ts';
 
 /** First byte of every file (common/ledger/snapshot). */
@@ -29,9 +29,7 @@ export class SnapshotFileWriter {
   }
 
   async number(value: number): Promise<void> {
-    const bytes = new Uint8Array(varintSize(value));
-    writeVarint(bytes, 0, value);
-    await this.#write(bytes);
+    await this.#write(encodeVarints([value]));
   }
 
   async bytes(bytes: Uint8Array): Promise<void> {
@@ -49,11 +47,6 @@ export class SnapshotFileWriter {
     await this.#handle.sync();
     await this.#handle.close();
     return this.#digest.digest('hex');
-  }
-
-  /** Abandons the file. Does nothing after `done`. */
-  async close(): Promise<void> {
-    await this.#handle.close();
   }
 
   async #write(bytes: Uint8Array): Promise<void> {
@@ -142,14 +135,14 @@ export class SnapshotFileReader {
       await this.#fill(length);
     }
     this.#at += length;
-    return this.#buffer.slice(this.#at - length, this.#at);
+    return new Uint8Array(this.#buffer.subarray(this.#at - length, this.#at));
   }
 
   async text(max = MAX_BYTES): Promise<string> {
     return Buffer.from(await this.bytes(max)).toString();
   }
 
-  async close(): Promise<void> {
+  async [Symbol.asyncDispose](): Promise<void> {
     await this.#handle.close();
   }
 
@@ -169,18 +162,8 @@ export class SnapshotFileReader {
       parts.push(part.subarray(0, bytesRead));
       length += bytesRead;
     }
-    this.#buffer = parts.length === 2 && parts[0]?.length === 0 ? (parts[1] as Uint8Array) : joined(parts, length);
+    this.#buffer = Buffer.concat(parts, length);
     this.#at = 0;
     this.#end = length;
   }
-}
-
-function joined(parts: readonly Uint8Array[], length: number): Uint8Array {
-  const bytes = new Uint8Array(length);
-  let at = 0;
-  for (const part of parts) {
-    bytes.set(part, at);
-    at += part.length;
-  }
-  return bytes;
 }

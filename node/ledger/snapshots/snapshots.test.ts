@@ -237,13 +237,13 @@ describe('the files', () => {
       expect(Buffer.compare(await reader.bytes(), new Uint8Array(size).fill(size % 251))).toBe(0);
     }
     await expect(reader.number()).rejects.toMatchObject({ code: 'malformed' });
-    await reader.close();
+    await reader[Symbol.asyncDispose]();
 
     const hostile = join(folder, 'hostile');
     writeFileSync(hostile, Buffer.from([1, 0xff, 0xff, 0xff, 0x3f]));
     const claims = await SnapshotFileReader.open(hostile);
     await expect(claims.bytes()).rejects.toMatchObject({ code: 'malformed' });
-    await claims.close();
+    await claims[Symbol.asyncDispose]();
     writeFileSync(hostile, Buffer.from([2]));
     await expect(SnapshotFileReader.open(hostile)).rejects.toMatchObject({ code: 'unknown_format' });
     writeFileSync(hostile, '');

@@ -65,28 +65,20 @@ export async function* readStateRecords(
   folder: string,
   names: readonly [string, string],
 ): AsyncGenerator<VersionedEntry> {
-  const counts = await SnapshotFileReader.open(join(folder, names[1]));
+  await using counts = await SnapshotFileReader.open(join(folder, names[1]));
   const namespaces: { readonly namespace: string; readonly count: number }[] = [];
-  try {
-    const rows = await counts.number();
-    if (rows > MAX_NAMESPACES) {
-      throw new SnapshotError('malformed', `${names[1]} names ${rows} namespaces`);
-    }
-    for (let row = 0; row < rows; row++) {
-      namespaces.push({ namespace: await counts.text(MAX_NAME_BYTES), count: await counts.number() });
-    }
-  } finally {
-    await counts.close();
+  const rows = await counts.number();
+  if (rows > MAX_NAMESPACES) {
+    throw new SnapshotError('malformed', `${names[1]} names ${rows} namespaces`);
   }
-  const data = await SnapshotFileReader.open(join(folder, names[0]));
-  try {
-    for (const { namespace, count } of namespaces) {
-      for (let index = 0; index < count; index++) {
-        yield decodeRecord(namespace, await data.bytes());
-      }
+  for (let row = 0; row < rows; row++) {
+    namespaces.push({ namespace: await counts.text(MAX_NAME_BYTES), count: await counts.number() });
+  }
+  await using data = await SnapshotFileReader.open(join(folder, names[0]));
+  for (const { namespace, count } of namespaces) {
+    for (let index = 0; index < count; index++) {
+      yield decodeRecord(namespace, await data.bytes());
     }
-  } finally {
-    await data.close();
   }
 }
 

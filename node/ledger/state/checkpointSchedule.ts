@@ -1,7 +1,9 @@
 import { open, readFile, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import pLimit from 'p-limit';
 import { syncFolder } from '#base/durableFile.ts';
 import { BACKGROUND_CLOCK, type Clock, type Timer } from '#base/clock.ts';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import type { MemoryStateDatabase } from './memoryStateDatabase.ts';
 import { writeStateCheckpoint } from './stateCheckpoint.ts';
 
@@ -35,7 +37,7 @@ export class CheckpointSchedule {
   #timer: Timer | null = null;
   #writing: Promise<void> | null = null;
   #lateChanges = 0;
-  #lateWrites: Promise<unknown> = Promise.resolve();
+  readonly #changeLateFile = pLimit(1);
 
   /** @param height the first block that the file lacks */
   constructor(
@@ -83,9 +85,7 @@ export class CheckpointSchedule {
 
   /** The blocks of {@link changedByLateData} whose data the checkpoint may lack. */
   async lateBlocks(): Promise<readonly number[]> {
-    const text = await readFile(this.#lateFile, 'utf8').catch((error: NodeJS.ErrnoException) =>
-      error.code === 'ENOENT' ? '' : Promise.reject(error),
-    );
+    const text = (await readFile(this.#lateFile, 'utf8').catch(nullIfMissing)) ?? '';
     return [...new Set(text.match(/\d+/g))].map(Number);
   }
 
@@ -128,11 +128,5 @@ export class CheckpointSchedule {
         await rm(this.#lateFile, { force: true });
       }
     });
-  }
-
-  #changeLateFile(change: () => Promise<void>): Promise<void> {
-    const done = this.#lateWrites.then(change);
-    this.#lateWrites = done.catch(() => {});
-    return done;
   }
 }

@@ -14,14 +14,7 @@ import {
   SharedSnapshot,
 } from './levelStateReader.ts';
 import { collectionOf } from './namespaces.ts';
-import type {
-  StateDatabase,
-  StateKey,
-  StatePage,
-  StateSnapshot,
-  VersionedEntry,
-  VersionedValue,
-} from './stateDatabase.ts';
+import type { StateDatabase, StateSnapshot, VersionedEntry } from './stateDatabase.ts';
 import { StateError } from './stateError.ts';
 import type { StateUpdates } from './stateUpdates.ts';
 import { encodeStoredValue } from './storedValue.ts';
@@ -47,10 +40,9 @@ export interface LevelStateOptions {
 }
 
 /** World state in LevelDB, with one folder per channel. The layout is FTL's own, see `storedValue.ts` for values. */
-export class LevelStateDatabase implements StateDatabase {
+export class LevelStateDatabase extends LevelReader implements StateDatabase {
   readonly kind = 'leveldb';
   readonly #db: Level;
-  readonly #reader: LevelReader;
   readonly #sync: boolean;
   readonly #metadataUsed: Set<string>;
   #savepoint: Height | null;
@@ -61,12 +53,12 @@ export class LevelStateDatabase implements StateDatabase {
   #shared: SharedSnapshot | null = null;
 
   private constructor(db: Level, sync: boolean, metadataUsed: Set<string>, savepoint: Height | null) {
+    super(db, metadataUsed, undefined);
     this.#db = db;
     this.#sync = sync;
     this.#metadataUsed = metadataUsed;
     this.#savepoint = savepoint;
     this.#lastBlock = savepoint?.block ?? -1;
-    this.#reader = new LevelReader(db, metadataUsed, undefined);
   }
 
   /**
@@ -95,30 +87,6 @@ export class LevelStateDatabase implements StateDatabase {
       await db.close().catch(() => undefined);
       throw levelError(error);
     }
-  }
-
-  get(namespace: string, key: string): Promise<VersionedValue | null> {
-    return this.#reader.get(namespace, key);
-  }
-
-  getMany(keys: readonly StateKey[]): Promise<(VersionedValue | null)[]> {
-    return this.#reader.getMany(keys);
-  }
-
-  getVersions(keys: readonly StateKey[]): Promise<(Height | null)[]> {
-    return this.#reader.getVersions(keys);
-  }
-
-  range(namespace: string, start: string, end: string): AsyncIterable<VersionedEntry> {
-    return this.#reader.range(namespace, start, end);
-  }
-
-  page(namespace: string, start: string, end: string, pageSize: number): Promise<StatePage> {
-    return this.#reader.page(namespace, start, end, pageSize);
-  }
-
-  mayHaveMetadata(namespace: string): boolean {
-    return this.#metadataUsed.has(namespace);
   }
 
   async apply(updates: StateUpdates, height: Height | null): Promise<void> {

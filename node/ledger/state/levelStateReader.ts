@@ -1,13 +1,14 @@
 import type { ClassicLevel } from 'classic-level';
 import { decodeHeight, type Height } from './height.ts';
 import { levelCall, levelError } from './levelError.ts';
-import type {
-  StateKey,
-  StatePage,
-  StateReader,
-  StateSnapshot,
-  VersionedEntry,
-  VersionedValue,
+import {
+  firstPage,
+  type StateKey,
+  type StatePage,
+  type StateReader,
+  type StateSnapshot,
+  type VersionedEntry,
+  type VersionedValue,
 } from './stateDatabase.ts';
 import { StateError } from './stateError.ts';
 import { decodeStoredValue } from './storedValue.ts';
@@ -112,7 +113,8 @@ export class LevelReader implements StateReader {
   }
 
   async *range(namespace: string, start: string, end: string): AsyncIterable<VersionedEntry> {
-    const iterator = this.#iterator(namespace, start, end);
+    const lt = end === '' ? `${DATA}${namespace}\x01` : dataKey(namespace, end);
+    const iterator = levelCall(() => this.#db.iterator({ gte: dataKey(namespace, start), lt, ...this.#options }));
     try {
       for (let entries = await iterator.nextv(CHUNK); entries.length > 0; entries = await iterator.nextv(CHUNK)) {
         for (const [stored, value] of entries) {
@@ -127,14 +129,7 @@ export class LevelReader implements StateReader {
   }
 
   async page(namespace: string, start: string, end: string, pageSize: number): Promise<StatePage> {
-    const iterator = this.#iterator(namespace, start, end, pageSize === 0 ? -1 : pageSize + 1);
-    try {
-      const entries = (await iterator.all()).map(([stored, value]) => entryOf(namespace, stored, value));
-      const next = pageSize > 0 && entries.length > pageSize ? entries.pop() : undefined;
-      return { entries, bookmark: next?.key ?? '' };
-    } catch (error) {
-      throw levelError(error);
-    }
+    return firstPage(this.range(namespace, start, end), pageSize);
   }
 
   mayHaveMetadata(namespace: string): boolean {
@@ -150,17 +145,6 @@ export class LevelReader implements StateReader {
     } catch (error) {
       throw levelError(error);
     }
-  }
-
-  #iterator(namespace: string, start: string, end: string, limit = -1) {
-    return levelCall(() =>
-      this.#db.iterator({
-        gte: dataKey(namespace, start),
-        lt: end === '' ? `${DATA}${namespace}\x01` : dataKey(namespace, end),
-        limit,
-        ...this.#options,
-      }),
-    );
   }
 }
 
@@ -200,11 +184,6 @@ export class LevelStateSnapshot extends LevelReader implements StateSnapshot {
   override range(namespace: string, start: string, end: string): AsyncIterable<VersionedEntry> {
     this.#checkOpen();
     return super.range(namespace, start, end);
-  }
-
-  override async page(namespace: string, start: string, end: string, pageSize: number): Promise<StatePage> {
-    this.#checkOpen();
-    return super.page(namespace, start, end, pageSize);
   }
 
   async close(): Promise<void> {

@@ -3,13 +3,14 @@ import type { Height } from './height.ts';
 import { compareKeys, sortedKeys } from './keyOrder.ts';
 import { collectionOf } from './namespaces.ts';
 import { SortedKeySet } from './sortedKeySet.ts';
-import type {
-  StateDatabase,
-  StateKey,
-  StatePage,
-  StateSnapshot,
-  VersionedEntry,
-  VersionedValue,
+import {
+  firstPage,
+  type StateDatabase,
+  type StateKey,
+  type StatePage,
+  type StateSnapshot,
+  type VersionedEntry,
+  type VersionedValue,
 } from './stateDatabase.ts';
 import { StateError } from './stateError.ts';
 import type { StateUpdates } from './stateUpdates.ts';
@@ -59,7 +60,7 @@ export class MemoryStateDatabase implements StateDatabase {
   }
 
   async page(namespace: string, start: string, end: string, pageSize: number): Promise<StatePage> {
-    return this.firstPage(namespace, start, end, pageSize, NO_UNDO);
+    return firstPage(this.range(namespace, start, end), pageSize);
   }
 
   mayHaveMetadata(namespace: string): boolean {
@@ -227,12 +228,6 @@ export class MemoryStateDatabase implements StateDatabase {
     }
   }
 
-  firstPage(namespace: string, start: string, end: string, pageSize: number, undo: Undo): StatePage {
-    const entries = this.readRange(namespace, start, end, pageSize === 0 ? Infinity : pageSize + 1, undo);
-    const next = pageSize > 0 && entries.length > pageSize ? entries.pop() : undefined;
-    return { entries, bookmark: next?.key ?? '' };
-  }
-
   #slice(table: Table | undefined, start: string, end: string, limit: number): string[] {
     if (table === undefined) {
       return [];
@@ -337,7 +332,7 @@ class MemorySnapshot implements StateSnapshot {
   }
 
   async page(namespace: string, start: string, end: string, pageSize: number): Promise<StatePage> {
-    return this.#database.firstPage(namespace, start, end, pageSize, this.#open());
+    return firstPage(this.range(namespace, start, end), pageSize);
   }
 
   mayHaveMetadata(namespace: string): boolean {

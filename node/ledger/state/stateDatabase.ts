@@ -29,6 +29,18 @@ export interface StatePage {
   readonly bookmark: string;
 }
 
+/** The first `pageSize` entries of a range, or all for 0. */
+export async function firstPage(range: AsyncIterable<VersionedEntry>, pageSize: number): Promise<StatePage> {
+  const entries: VersionedEntry[] = [];
+  for await (const entry of range) {
+    if (pageSize > 0 && entries.length === pageSize) {
+      return { entries, bookmark: entry.key };
+    }
+    entries.push(entry);
+  }
+  return { entries, bookmark: '' };
+}
+
 /**
  * Read access to committed state. Keys are text and sorted by their UTF-8 bytes, as in Fabric. Private data and its hashes are stored in
  * separate namespaces (`namespaces.ts`). The keys of hashes are lower-case hex.

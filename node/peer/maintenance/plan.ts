@@ -7,6 +7,7 @@ import { replaceFile, syncFolder } from '#base/durableFile.ts';
 import { textOfError } from '#base/errorText.ts';
 import { tryParseJson } from '#base/json.ts';
 import type { LogSink } from '#base/logSink.ts';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import { CHANNEL_ID } from '#fabric/blockFiles/channelId.ts';
 import type { LedgerFolders } from '../ledgerFolders.ts';
 import { BlockCut, cutBlockFiles } from './blockCut.ts';
@@ -58,9 +59,7 @@ export async function runPlan(command: string, steps: readonly Step[], modules: 
  */
 export async function completePlan(modules: PlanModules): Promise<string | null> {
   const path = pathOf(modules.folders);
-  const text = await readFile(path, 'utf8').catch((error: NodeJS.ErrnoException) =>
-    error.code === 'ENOENT' ? null : Promise.reject(error),
-  );
+  const text = await readFile(path, 'utf8').catch(nullIfMissing);
   if (text === null) {
     return null;
   }

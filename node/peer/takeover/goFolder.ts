@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join, relative } from 'node:path';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 
 /** What a Go peer keeps below `peer.fileSystemPath`. All are goleveldb databases, except for `ledgers` and `blocks`. */
 const PARTS = {
@@ -53,9 +54,7 @@ export async function folderBytes(folder: string): Promise<number> {
 }
 
 async function fileSizes(folder: string): Promise<readonly (readonly [path: string, size: number])[]> {
-  const names: string[] = await readdir(folder, { recursive: true }).catch((error: NodeJS.ErrnoException) =>
-    error.code === 'ENOENT' ? [] : Promise.reject(error),
-  );
+  const names: string[] = (await readdir(folder, { recursive: true }).catch(nullIfMissing)) ?? [];
   const sizes: [string, number][] = [];
   for (const name of names.toSorted()) {
     const found = await stat(join(folder, name));

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { encodeBlock } from '#fabric/protos/blockEncoder.ts';
-import type { BlockParts, BlockView } from '#fabric/protos/blockView.ts';
+import { type BlockParts, encodeBlock } from '#fabric/protos/blockEncoder.ts';
+import type { BlockView } from '#fabric/protos/blockView.ts';
 
 /** Returns a block with some parts replaced. The data hash is recomputed unless `parts` sets it. */
 export function blockWith(block: BlockView, parts: Partial<BlockParts>): Uint8Array {

@@ -1,7 +1,8 @@
 import { hash } from 'node:crypto';
 import type { Dialect } from '#fabric/protos/blockDialect.ts';
+import type { BlockParts } from '#fabric/protos/blockEncoder.ts';
 import { blockHeaderBytes } from '#fabric/protos/blockHeader.ts';
-import { type BlockParts, BlockView } from '#fabric/protos/blockView.ts';
+import { BlockView } from '#fabric/protos/blockView.ts';
 
 const digest = (dialect: Dialect, bytes: Uint8Array) => hash(dialect === 'sm3' ? 'sm3' : 'sha256', bytes, 'buffer');
 const withLength = (one: Uint8Array) => [Buffer.from(one.length.toString(16).padStart(8, '0'), 'hex'), one];

@@ -1,4 +1,6 @@
 import { msp } from '@hyperledger/fabric-protos';
+import { readMspConfig } from '#fabric/msp/mspDefinition.ts';
+import { X509Msp } from '#fabric/msp/x509Msp.ts';
 import type { ConfigGroupNode } from '#fabric/protos/configTree.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
@@ -24,7 +26,8 @@ export function mspConfigs(root: ConfigGroupNode): readonly msp.MSPConfig[] {
 export function channelOf(block: BlockView): RecordedChannel {
   const config = (block.envelopes[0] as NonNullable<(typeof block.envelopes)[0]>).config;
   const version = mspVersionOf(config.capabilities.channel);
-  return { msps: MspManager.fromConfigs(mspConfigs(config.root), { version }), root: config.root };
+  const msps = mspConfigs(config.root).map((one) => new X509Msp(readMspConfig(one), version));
+  return { msps: new MspManager(msps), root: config.root };
 }
 
 /** Returns the channel as its genesis block defines it. */

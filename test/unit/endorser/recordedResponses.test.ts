@@ -1,8 +1,9 @@
 import { common, peer } from '@hyperledger/fabric-protos';
 import { expect, it } from 'vitest';
+import { readSignedProposal } from '#fabric/protos/proposalMessages.ts';
 import { encodeResponsePayload } from '#node/endorser/proposalResponse.ts';
 import { signProposal } from '../../kit/blocks/signedProposal.ts';
-import { decodeSignedProposal, unpackHeaders, unpackInvocation } from '#node/endorser/unpackProposal.ts';
+import { unpackHeaders, unpackInvocation } from '#node/endorser/unpackProposal.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { readChaincodeEvent, readResponse } from '#fabric/protos/shimMessages.ts';
@@ -53,7 +54,7 @@ it.each(VERSIONS)('the proposals that clients of %s sent have the hash that Go p
     const proposal = new peer.Proposal();
     proposal.setHeader(header.serializeBinary());
     proposal.setPayload(content.serializeBinary());
-    const received = unpackHeaders(decodeSignedProposal(signProposal(proposal.serializeBinary(), org1.client)));
+    const received = unpackHeaders(readSignedProposal(signProposal(proposal.serializeBinary(), org1.client)));
     const { proposalHash, chaincode } = unpackInvocation(received);
     expect(Buffer.from(proposalHash).equals(action.proposalHash)).toBe(true);
     expect([received.txId, chaincode]).toEqual([envelope.channelHeader.txId, action.chaincode.name]);

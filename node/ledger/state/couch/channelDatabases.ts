@@ -1,3 +1,4 @@
+import pLimit from 'p-limit';
 import type { Height } from '../height.ts';
 import { CONFIG_NAMESPACE } from '../namespaces.ts';
 import { StateError } from '../stateError.ts';
@@ -75,7 +76,8 @@ export class ChannelDatabases {
   #savepoint: Height | null;
   /** The block number of the savepoint that is being written, or else of the last savepoint. */
   #newestBlock: number;
-  #changes: Promise<unknown> = Promise.resolve();
+  /** Runs one change at a time, because all changes write the same document. */
+  readonly #change = pLimit(1);
   #confirmedEpoch: number;
   #confirming: Promise<unknown> | null = null;
 
@@ -197,13 +199,6 @@ export class ChannelDatabases {
     const error = new StateError('lost', `CouchDB no longer has the state of ${this.#channel}: ${detail}`);
     this.onLost(error);
     return error;
-  }
-
-  /** Runs one change at a time, because all changes write the same document. */
-  #change(change: () => Promise<void>): Promise<void> {
-    const done = this.#changes.then(change);
-    this.#changes = done.catch(() => {});
-    return done;
   }
 
   /** Creates a database and then lists it. Only listed databases are written to, so an unlisted one is a leftover and is replaced. */

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { backoffDelay } from '#base/backoff.ts';
 import { sleep } from '#base/clock.ts';
-import { syncFolder } from '#base/durableFile.ts';
+import { replaceFile, syncFolder } from '#base/durableFile.ts';
 import type { RemoteState, RemoteStateChannel } from '../remoteState.ts';
 import type { StateError } from '../stateError.ts';
 import type { ChannelDatabases } from './channelDatabases.ts';
@@ -163,9 +163,7 @@ export class CouchDb implements RemoteState {
 async function peerId(folder: string): Promise<string> {
   const path = join(folder, ID_FILE);
   if (!existsSync(path)) {
-    await writeFile(`${path}_new`, randomUUID(), { flush: true });
-    await rename(`${path}_new`, path);
-    await syncFolder(folder);
+    await replaceFile(path, randomUUID(), { temporary: `${path}_new` });
     await syncFolder(join(folder, '..'));
   }
   return (await readFile(path, 'utf8')).trim();

@@ -1,7 +1,14 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import type { Height } from '../height.ts';
 import { compareKeys } from '../keyOrder.ts';
-import type { StateKey, StatePage, StateReader, VersionedEntry, VersionedValue } from '../stateDatabase.ts';
+import {
+  firstPage,
+  type StateKey,
+  type StatePage,
+  type StateReader,
+  type VersionedEntry,
+  type VersionedValue,
+} from '../stateDatabase.ts';
 import { settleAll } from './bulk.ts';
 import type { ChannelDatabases } from './channelDatabases.ts';
 import type { CouchNamespace } from './couchNamespace.ts';
@@ -100,14 +107,7 @@ export abstract class CouchReader implements StateReader {
   }
 
   async page(namespace: string, start: string, end: string, pageSize: number): Promise<StatePage> {
-    const entries: VersionedEntry[] = [];
-    for await (const entry of this.range(namespace, start, end)) {
-      if (pageSize > 0 && entries.length === pageSize) {
-        return { entries, bookmark: entry.key };
-      }
-      entries.push(entry);
-    }
-    return { entries, bookmark: '' };
+    return firstPage(this.range(namespace, start, end), pageSize);
   }
 
   mayHaveMetadata(namespace: string): boolean {

@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer';
+import { tryOr } from '#base/tryOr.ts';
 import { sortedKeys } from '../keyOrder.ts';
 
 /** JSON as Go's `encoding/json` reads and writes it. A Go peer passes every value through it on the way to and from CouchDB. */
@@ -51,11 +52,7 @@ export function readGoObject(bytes: Uint8Array): ReadObject | null {
 }
 
 function parseObject(text: string): JsonObject | null {
-  try {
-    return JSON.parse(text) as JsonObject;
-  } catch {
-    return null;
-  }
+  return tryOr(() => JSON.parse(text) as JsonObject, null);
 }
 
 /**

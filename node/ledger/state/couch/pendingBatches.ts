@@ -1,3 +1,4 @@
+import { Waiters } from '#base/waiters.ts';
 import type { Height } from '../height.ts';
 import type { VersionedValue } from '../stateDatabase.ts';
 import type { StateUpdate, StateUpdates } from '../stateUpdates.ts';
@@ -32,7 +33,7 @@ export class PendingBatches {
   readonly #batches: Batch[] = [];
   /** Number of readers by the generation that they read. */
   readonly #readers = new Map<number, number>();
-  #onRelease: (() => void) | null = null;
+  readonly #released = new Waiters();
   #generation = 0;
 
   constructor(cache: StateCache) {
@@ -55,7 +56,7 @@ export class PendingBatches {
       this.#readers.set(generation, left);
     } else {
       this.#readers.delete(generation);
-      this.#onRelease?.();
+      this.#released.wake();
     }
   }
 
@@ -81,12 +82,7 @@ export class PendingBatches {
   /** Resolves when the oldest batch may be written, or the signal is aborted. */
   async mayWrite({ generation }: Batch, signal: AbortSignal): Promise<void> {
     while (!signal.aborted && this.#readers.keys().some((read) => read < generation)) {
-      const { promise, resolve } = Promise.withResolvers<void>();
-      const wake = (): void => resolve();
-      this.#onRelease = wake;
-      signal.addEventListener('abort', wake);
-      await promise;
-      signal.removeEventListener('abort', wake);
+      await this.#released.wait(signal);
     }
   }
 

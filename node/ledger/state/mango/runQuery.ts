@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
+import { tryParseJson } from '#base/json.ts';
 import { ALL_DOCUMENTS } from '#trace/record/richQuery.ts';
 import { isReservedField } from '../couch/documents.ts';
 import { type JsonObject, readGoObject, writeGoJson } from '../couch/goJson.ts';
@@ -171,12 +172,7 @@ const encodeBookmark = ({ values, key }: Position): string =>
   Buffer.from(writeGoJson([key, ...values])).toString('base64url');
 
 function decodeBookmark(bookmark: string): Position {
-  let parts: unknown;
-  try {
-    parts = JSON.parse(Buffer.from(bookmark, 'base64url').toString());
-  } catch {
-    // An invalid bookmark is refused below.
-  }
+  const parts = tryParseJson(Buffer.from(bookmark, 'base64url').toString());
   const [key, ...values] = Array.isArray(parts) ? (parts as unknown[]) : [];
   if (typeof key !== 'string') {
     throw badRequest('invalid_bookmark', `Invalid bookmark value: ${JSON.stringify(bookmark.slice(0, 200))}`);
