@@ -52,11 +52,7 @@ export const certaintyOf = ({ kind, wouldTell }: Hypothesis): Incident['certaint
 
 /** Faults that are reported together count as much as the gravest of them. */
 export const ifAllHarmless = (all: readonly Hypothesis[]): 'drop' | 'warn' | null =>
-  all.some(({ ifHarmless }) => !ifHarmless)
-    ? null
-    : all.some(({ ifHarmless }) => ifHarmless === 'warn')
-      ? 'warn'
-      : 'drop';
+  ([null, 'warn', 'drop'] as const).find((level) => all.some(({ ifHarmless = null }) => ifHarmless === level)) ?? null;
 
 export function bestFit(fits: readonly (Fit | null)[]): Fit | null {
   return FITS.findLast((fit) => fits.includes(fit)) ?? null;
@@ -98,24 +94,12 @@ const TEXTS = defineTexts('incident.evidence', {
   others: ['{count} others', '另外 {count} 个'],
 });
 
-export function seenIn({
-  at,
-  node,
-  message,
-  record,
-  source,
-  kind,
-  channel,
-  starter,
-}: Pick<Report, 'at' | 'node' | 'message' | 'record' | 'source' | 'kind' | 'channel' | 'starter'>): Seen {
+type Quoted = Pick<Report, 'at' | 'node' | 'message' | 'record' | 'source' | 'kind' | 'channel' | 'starter'>;
+
+export function seenIn({ at, node, message, record, source, kind, channel, starter }: Quoted): Seen {
   const values = { node: { node }, quote: { quote: message === '' ? kind : message, by: node } };
-  return {
-    at,
-    node,
-    text: source === 'probe' ? TEXTS.probed(values) : TEXTS.reported(values),
-    records: [record],
-    about: { channel, starter },
-  };
+  const text = source === 'probe' ? TEXTS.probed(values) : TEXTS.reported(values);
+  return { at, node, text, records: [record], about: { channel, starter } };
 }
 
 /** The catalogue's explanation, or the quoted message if the catalogue does not know it. */

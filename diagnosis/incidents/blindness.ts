@@ -1,5 +1,5 @@
 import type { Lag } from '#trace/lagSchema.ts';
-import { EFFECTS, type Incident, type IncidentReport } from './incident.ts';
+import { EFFECTS, type Incident } from './incident.ts';
 
 /** A fault of FTL's sources, not of the network. */
 export const isBlindSpot = ({ kind }: Incident): boolean => kind === 'blind_spot';
@@ -31,17 +31,8 @@ export function holdsDespiteLag(incident: Incident, lag: Lag | null, isLive: boo
 }
 
 /** While FTL is behind, missing records open no new incident. Incidents that are already known remain. */
-export function withoutNewSilences(
-  report: IncidentReport,
-  lag: Lag | null,
-  known: readonly Incident[],
-): IncidentReport {
-  const isKnown = ({ kind, nodes, from }: Incident) =>
-    known.some(
-      (one) => (one.to === null || one.to >= from) && (one.kind === kind || one.nodes.some((id) => nodes.includes(id))),
-    );
-  const incidents = report.incidents.filter(
-    (one) => holdsDespiteLag(one, lag, report.isLive) || !restsOnSilence(one) || isKnown(one),
-  );
-  return { ...report, incidents };
+export function isNewSilence(incident: Incident, known: readonly Incident[]): boolean {
+  const { kind, nodes, from } = incident;
+  const isSame = (one: Incident) => one.kind === kind || one.nodes.some((id) => nodes.includes(id));
+  return restsOnSilence(incident) && !known.some((one) => (one.to === null || one.to >= from) && isSame(one));
 }

@@ -1,6 +1,8 @@
 import { hash } from 'node:crypto';
-import { compareText } from '#base/compareText.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
+import type { Text } from '#trace/texts/text.ts';
+import type { Signals } from '../checks/check.ts';
+import { countEffects, listsOf, type TiedIncident } from './stored/storedIncident.ts';
 import { missingTraffic } from '../harm/describeHarm.ts';
 import { findHarms } from '../harm/findHarms.ts';
 import { placeAt } from '../harm/place.ts';
@@ -9,7 +11,7 @@ import { type Hypothesis, type Seen, uniqueIds } from '../checks/hypothesis.ts';
 import type { IncidentEvidence } from '../signals/evidence.ts';
 import { byTime, isoOf, laterEnd } from '../signals/time.ts';
 import { Timeline } from '../signals/timeline.ts';
-import type { AffectedTransaction, Clue, Incident, IncidentReport, Observation } from './incident.ts';
+import type { Clue, Incident, IncidentReport, Observation } from './incident.ts';
 import { CHECKS } from '../checks/checks.ts';
 import type { Scene, Answer } from '../clues/clue.ts';
 import { QUESTIONS } from '../clues/questions.ts';
@@ -65,27 +67,20 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
         const scene = sceneOf(timeline, hypothesis, ties);
         return { hypothesis, ties, clues: rankClues(questions.flatMap((ask) => ask(scene))) };
       });
-  const kept = (attempt('weigh', () => withCommonSuspects(examine(weigh(signals, offered)))) ?? []).flatMap(
-    (one) =>
-      attempt(one.hypothesis.kind, () => ({
-        ties: one.ties,
-        incident: { ...incidentOf(timeline, one), ...lanesOf(timeline, one.hypothesis, signals.outages) },
-      })) ?? [],
-  );
+  const examined = attempt('weigh', () => withCommonSuspects(examine(weigh(signals, offered)))) ?? [];
   return {
     at: isoOf(evidence.at),
     isLive: evidence.followedSince !== null,
-    incidents: kept.map(({ incident }) => incident).toSorted(byUrgency),
-    affected: new Map(kept.map(({ incident, ties }) => [incident.id, affectedOf(ties)])),
-    related: new Map(kept.map(({ incident, ties }) => [incident.id, ties.related])),
+    ...listsOf(examined.flatMap((one) => attempt(one.hypothesis.kind, () => incidentOf(signals, one)) ?? [])),
     ...(failedChecks.size > 0 && { failedChecks }),
   };
 }
 
 /** Locates an incident. The nodes that the hypothesis names take precedence over the place of the observed harm. */
-function placeOf(timeline: Timeline, { harm, nodes, area, kind, element }: Hypothesis): Incident['place'] {
+export function placeOf(timeline: Timeline, { harm, nodes, area, kind, element }: Hypothesis): Incident['place'] {
   if (element?.organization !== undefined) {
-    return placeAt(timeline, 'endorse', [], element.organization);
+    const stage = kind === 'organization_absent' || kind === 'policy_changed' ? 'endorse' : (harm?.place.stage ?? null);
+    return { ...placeAt(timeline, null, [], element.organization), stage };
   }
   // The holder of a certificate may be a client, whose name other organisations must not see.
   const named = nodes.filter(
@@ -109,28 +104,29 @@ function sceneOf(timeline: Timeline, hypothesis: Hypothesis, { harmed }: Ties): 
 
 const clueOf = ({ score: _score, suspicion: _suspicion, ...clue }: Answer): Clue => ({ ...clue, at: isoOf(clue.at) });
 
-function incidentOf(timeline: Timeline, examined: Examined): Omit<Incident, 'lanes' | 'blockTimes'> {
+function incidentOf({ timeline, outages }: Signals, examined: Examined): TiedIncident {
   const { hypothesis, ties, clues } = examined;
-  const { harmed } = ties;
-  const { kind, area, severity, channel, nodes, accusation, from, relapses = 0 } = hypothesis;
+  const { harmed, related } = ties;
+  const { kind, area, severity, channel, nodes, accusation, from, waitingSince, relapses = 0 } = hypothesis;
   const to = hypothesis.openUntil === undefined ? hypothesis.to : laterEnd(hypothesis.to, hypothesis.openUntil);
   const statement = statementOf(examined);
   const missing = missingTraffic(timeline, hypothesis);
   const isPlanned = hypothesis.ifHarmless === 'warn' && harmed.length === 0;
   const isOpenError = to === null && !isPlanned && severity === 'error';
   const { cause, details } = briefCause(paragraph(statement.cause, missing));
-  const transactions = countEffects(affectedOf(ties));
+  const affected = affectedOf(ties);
+  const transactions = countEffects(affected);
   // Later evidence may change the diagnosis of a node's outage. The ID must stay the same, so it depends only on the node.
   const subject = hypothesis.subject ?? ('outage' in hypothesis ? nodes[0] : `${kind} ${channel} ${nodes[0]}`);
-  return {
+  // A clue has its own limits of visibility, so its words must not become evidence.
+  const ownDetails = details.filter((text) => !clues.some((clue) => partsOf(clue.text).includes(text)));
+  const incident: Incident = {
     id: hash('sha256', `${subject}\0${from}`).slice(0, 12),
     kind,
     area,
     severity: isPlanned ? 'warning' : severity,
     ...(accusation !== undefined && { accusation }),
-    from: isoOf(
-      hypothesis.waitingSince === undefined ? from : Math.min(from, hypothesis.waitingSince, harmed[0]?.at ?? from),
-    ),
+    from: isoOf(waitingSince === undefined ? from : Math.min(from, waitingSince, harmed[0]?.at ?? from)),
     to: to === null ? null : isoOf(Math.max(from, to)),
     relapses,
     ...statement,
@@ -139,23 +135,11 @@ function incidentOf(timeline: Timeline, examined: Examined): Omit<Incident, 'lan
     ...(transactions.lost > 0 && { remedy: paragraph(statement.remedy, TEXTS.resubmit()) }),
     transactions,
     ...(isOpenError && (missing !== null || hypothesis.harm !== undefined) && { hasUncountedHarm: true }),
-    evidence: selectEvidence(
-      hypothesis.evidence,
-      details
-        // A clue has its own limits of visibility, so its words must not become evidence.
-        .filter((text) => !clues.some((clue) => partsOf(clue.text).includes(text)))
-        .map((text) => seenAt(from, null, text)),
-    ),
-    clues: clues.map(clueOf),
+    evidence: selectEvidence(hypothesis, ownDetails),
+    clues: rankClues(clues).map(clueOf),
+    ...lanesOf(timeline, hypothesis, outages),
   };
-}
-
-export function countEffects(affected: readonly AffectedTransaction[]): Incident['transactions'] {
-  const counts = { lost: 0, rejected: 0, invalid: 0, delayed: 0 };
-  for (const { effect } of affected) {
-    counts[effect]++;
-  }
-  return counts;
+  return { incident, affected, related };
 }
 
 const MAX_EVIDENCE = 20;
@@ -173,25 +157,13 @@ export function withoutRepetitions<T extends Pick<Seen, 'node' | 'text'>>(eviden
   return distinct.length <= MAX_EVIDENCE ? distinct : [...distinct.slice(0, MAX_EVIDENCE - 6), ...distinct.slice(-6)];
 }
 
-function selectEvidence(evidence: readonly Seen[], details: readonly Seen[]): Observation[] {
+function selectEvidence({ evidence, from }: Hypothesis, details: readonly Text[]): Observation[] {
   // Remove duplicates, which occur when one record is evidence of both an incident and its consequence.
   const distinct = new Map(evidence.map((one) => [JSON.stringify([one.at, one.node, one.records, one.text]), one]));
   return withoutRepetitions([...distinct.values()].toSorted(byTime))
-    .concat(details)
+    .concat(details.map((text) => seenAt(from, null, text)))
     .toSorted(byTime)
     .map(({ at, node, text, records, about }) =>
       Object.assign({ at: isoOf(at), node, text, records }, about && { about }),
     );
-}
-
-const SEVERITIES = ['critical', 'error', 'warning'];
-
-export function byUrgency(a: Incident, b: Incident): number {
-  const bySeverity = a.to === null ? SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity) : 0;
-  return (
-    Number(b.to === null) - Number(a.to === null) ||
-    bySeverity ||
-    compareText(b.from, a.from) ||
-    a.id.localeCompare(b.id)
-  );
 }

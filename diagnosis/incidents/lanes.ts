@@ -1,8 +1,7 @@
-import { countUntil } from '#base/countUntil.ts';
 import { memoised } from '#base/memoised.ts';
 import { BEFORE_START_MS } from '#trace/topology/consensusLeaders.ts';
 import type { Hypothesis } from '../checks/hypothesis.ts';
-import { between, byTime, endOf, isoOf, isWithin, lastUntil, type Period, SECOND } from '../signals/time.ts';
+import { between, byTime, endOf, isoOf, lastUntil, type Period, runsOf, SECOND } from '../signals/time.ts';
 import type { Moment, NodeHistory, Timeline } from '../signals/timeline.ts';
 import type { Incident, Lane } from './incident.ts';
 import { nodeIncident } from '../outages/nodeIncidents.ts';
@@ -63,26 +62,29 @@ const absencesOf = memoised((timeline: Timeline) =>
   memoised((outages: readonly Outage[]) => memoised(({ id }: NodeHistory) => findAbsences(timeline, id, outages))),
 );
 
+/** The starts and ends of a node's absences, sorted by time. Only a start has a state. */
 function findAbsences(timeline: Timeline, id: string, outages: readonly Outage[]) {
   const absences = outages
     .filter(({ node, isIsolated }) => node === id && isIsolated !== true)
     .map((outage) => nodeIncident(timeline, outage))
     .filter(({ kind }) => kind !== 'peer_behind' && kind !== 'node_cut_off')
-    .map(({ outage, kind }) => {
+    .flatMap(({ outage, kind }) => {
       const crash = outage.symptoms.find(
         (one) => one.type === 'own' && ['panic', 'start_failed'].includes(one.report.kind),
       )?.at;
       const isDown = kind !== 'node_frozen' && kind !== 'node_unreachable';
       const since = crash ?? outage.from;
       const back = isDown ? outage.starts.findLast((at) => at > since) : timeline.nextLife(id, since + 2 * SECOND)?.at;
-      const state: State | null =
-        kind === 'state_database_unavailable' && crash === undefined ? null : isDown ? 'down' : 'silent';
-      return { state, from: since, to: back ?? outage.to };
+      const absence = { state: isDown ? 'down' : 'silent', at: since, to: back ?? endOf(outage) } as const;
+      return kind === 'state_database_unavailable' && crash === undefined ? [] : absence;
     });
-  return {
-    absenceAt: periodFinder(absences.filter(({ state }) => state !== null)),
-    edges: absences.flatMap((one) => [{ at: one.from }, { at: endOf(one) }]).toSorted(byTime),
-  };
+  // An absence that overlaps an earlier one counts from the end of the earlier one.
+  let end = -Infinity;
+  return absences.toSorted(byTime).flatMap(({ state, at, to }): (Moment & { state?: State })[] => {
+    const from = Math.max(at, end);
+    end = Math.max(from, to);
+    return [{ at: from, state }, { at: end }];
+  });
 }
 
 function periodsOf(
@@ -101,11 +103,11 @@ function periodsOf(
     (one) => one.kind === 'no_leader' && one.source === 'node' && one.node === id && one.channel === channel,
   );
   const lastLife = timeline.isFollowedAt(window.to) && life.length > 0 ? Infinity : (life.at(-1)?.at ?? -Infinity);
-  const { absenceAt, edges } = absencesOf(timeline)(outages)(timeline.node(id));
+  const edges = absencesOf(timeline)(outages)(timeline.node(id));
   const stateAt = (at: number): State | null => {
-    const absence = absenceAt(at);
+    const absence = lastUntil(edges, at)?.state;
     if (absence !== undefined) {
-      return absence.state;
+      return absence;
     }
     if (at >= lastLife || lastUntil(life, at) === undefined) {
       return null;
@@ -128,35 +130,10 @@ function periodsOf(
   const changes = [views, viewChanges, starts, life.slice(0, 1), edges]
     .flatMap((moments) => between<Moment>(moments, window.from, window.to).map(({ at }) => at))
     .concat(lastLife);
-  const times = [
-    ...new Set([window.from, ...changes.filter((at) => at > window.from && at < window.to), window.to]),
-  ].toSorted((a, b) => a - b);
-  const periods: Lane['periods'][number][] = [];
-  for (const [index, at] of times.slice(0, -1).entries()) {
-    const [state, from, to] = [stateAt(at), isoOf(at), isoOf(times[index + 1]!)];
-    const before = periods.at(-1);
-    if (before?.state === state && before.to === from) {
-      periods[periods.length - 1] = { ...before, to };
-    } else if (state !== null) {
-      periods.push({ state, from, to });
-    }
-  }
-  return periods.slice(-MAX_PERIODS);
-}
-
-/** Finds the first period that contains a time, without scanning all periods of a crash loop. */
-function periodFinder<T extends Period>(periods: readonly T[]): (at: number) => T | undefined {
-  let [latest, earliest] = [-Infinity, Infinity];
-  const ends = periods.map((one) => (latest = Math.max(latest, endOf(one))));
-  const starts = periods
-    .toReversed()
-    .map(({ from }) => (earliest = Math.min(earliest, from)))
-    .toReversed();
-  return (at) =>
-    periods
-      .slice(
-        countUntil(ends, (end) => end <= at),
-        countUntil(starts, (start) => start <= at),
-      )
-      .find((one) => isWithin(at, one) && at !== one.to);
+  const times = [window.from, ...changes].filter((at) => at >= window.from && at < window.to).toSorted((a, b) => a - b);
+  const states = times.map((at, index) => ({ state: stateAt(at), at, to: times[index + 1] ?? window.to }));
+  return runsOf(states, (a, b) => a.state !== b.state)
+    .filter(([first]) => first!.state !== null)
+    .slice(-MAX_PERIODS)
+    .map((run) => ({ state: run[0]!.state!, from: isoOf(run[0]!.at), to: isoOf(run.at(-1)!.to) }));
 }

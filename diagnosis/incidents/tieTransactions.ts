@@ -53,10 +53,8 @@ export function tieTransactions(
     }
     const own = ties.get(best.hypothesis)!;
     const { channel, txId, state } = transaction.summary;
-    if (best.fit === 'late') {
-      own.related.push({ channel, txId, effect: 'late' });
-    } else if (state === 'unknown' || state === 'in_progress') {
-      own.related.push({ channel, txId, effect: 'unknown' });
+    if (best.fit === 'late' || state === 'unknown' || state === 'in_progress') {
+      own.related.push({ channel, txId, effect: best.fit === 'late' ? 'late' : 'unknown' });
     } else {
       own.harmed.push(transaction);
     }

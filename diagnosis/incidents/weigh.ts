@@ -29,13 +29,9 @@ const supportOf = (hypothesis: Hypothesis): number => Number(certaintyOf(hypothe
 
 /** The best supported hypothesis. If another is supported equally well, the result is only suspected. */
 function bestOf(timeline: Timeline, rivals: readonly Hypothesis[]): Hypothesis | undefined {
-  const causes = rivals.filter(
-    (one) =>
-      !rivals.some(
-        (other) => other !== one && supportOf(other) >= supportOf(one) && explains(timeline, other, one) !== null,
-      ),
-  );
-  const [best, next] = causes.toSorted((a, b) => supportOf(b) - supportOf(a));
+  const isEffect = (one: Hypothesis) =>
+    rivals.some((root) => root !== one && supportOf(root) >= supportOf(one) && explains(timeline, root, one) !== null);
+  const [best, next] = rivals.filter((one) => !isEffect(one)).toSorted((a, b) => supportOf(b) - supportOf(a));
   return best === undefined || next === undefined || supportOf(best) > supportOf(next)
     ? best
     : { ...best, wouldTell: paragraph(TEXTS.rival({ title: next.title }), best.wouldTell ?? null) };
@@ -66,12 +62,8 @@ function explanationOf(
     const byPlace = beganWith(hypothesis, harm, dependenceOn(hypothesis, needs))
       ? shareOf(harm.transactions, (one) => isDuring(hypothesis, one))
       : 0;
-    return {
-      hypothesis,
-      share:
-        shareOf(harm.transactions, (one) => fits(hypothesis, one)) * (overlaps(hypothesis, harm) ? 1 : 0.4) +
-        byPlace / 2,
-    };
+    const byFit = shareOf(harm.transactions, (one) => fits(hypothesis, one)) * (overlaps(hypothesis, harm) ? 1 : 0.4);
+    return { hypothesis, share: byFit + byPlace / 2 };
   });
   return shares.toSorted((a, b) => b.share - a.share).find(({ share }) => share > (hasOwnCause ? 0.5 : 0.25))
     ?.hypothesis;

@@ -35,6 +35,17 @@ const KINDS: Partial<Record<Part, readonly IncidentKind[]>> = {
 };
 const PARTS = new Map(Object.entries(KINDS).flatMap(([part, kinds]) => kinds.map((kind) => [kind, part as Part])));
 
+const isSlowdown = (kind: IncidentKind): boolean =>
+  kind.endsWith('_slow') || PARTS.get(kind) === 'capacity' || PARTS.get(kind) === 'load';
+
+/** A delay causes only other delays, and the repeated elections of running leaders explain only their pauses. */
+export const mayCause = ({ kind: root }: Hypothesis, { kind }: Hypothesis): boolean =>
+  root === 'leader_flapping' ? kind === 'node_frozen' : isSlowdown(kind) || !isSlowdown(root);
+
+/** An outage of a node, a quorum or the network has its own proof of when it began and ended. */
+export const hasExactPeriod = (one: Hypothesis): boolean =>
+  'outage' in one || one.kind === 'quorum_lost' || one.kind === 'network_stopped';
+
 const STAGES = { endorse: 'endorsement', order: 'submission', deliver: 'commit', commit: 'commit' } as const;
 
 export function elementOfHarm({ place: { stage, nodes, chaincode }, channel, effect, outcome, key }: Harm): Element {

@@ -1,33 +1,17 @@
 import { memoised } from '#base/memoised.ts';
 import { BACKOFF_MS, NOTICE_MS, SETTLING_MS, STALL_MS, APART_MS } from '../checks/durations.ts';
 import { certaintyOf, type Hypothesis } from '../checks/hypothesis.ts';
-import type { IncidentKind } from '../incidents/kinds.ts';
 import { isOfNode } from '../outages/nodeIncidents.ts';
 import { beganWithStop } from '../outages/outages.ts';
 import { between, endOf, isWithin, type Period, SECOND } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { type Need, needsOf, type Part } from './dependencies.ts';
-import { elementOf } from './elements.ts';
+import { elementOf, hasExactPeriod, mayCause } from './elements.ts';
 import { isStarved } from '../outages/commonFaults.ts';
 import type { Harm } from '../harm/harm.ts';
 import { shareOf } from '../harm/statistics.ts';
 import { causeOf } from '../signals/causeOf.ts';
 import type { TransactionError } from '../signals/readTransaction.ts';
-
-/** Faults that only slow an element down. */
-const SLOWDOWNS: ReadonlySet<IncidentKind> = new Set<IncidentKind>([
-  'overload',
-  'resource_pressure',
-  'limit_reached',
-  'node_slow',
-  'link_slow',
-  'chaincode_slow',
-  'state_database_slow',
-]);
-
-/** A delay explains only other delays, and the repeated elections of running leaders explain only their pauses. */
-const isGraveEnough = (root: IncidentKind, symptom: IncidentKind): boolean =>
-  root === 'leader_flapping' ? symptom === 'node_frozen' : SLOWDOWNS.has(symptom) || !SLOWDOWNS.has(root);
 
 /** `certain`: the dependent element cannot work without the faulty one. `possible`: it may. */
 export type Dependence = 'certain' | 'possible' | null;
@@ -43,18 +27,13 @@ export function dependenceOn(root: Hypothesis, needs: readonly Need[]): Dependen
   const ends = new Set(isOfNode(root) ? nodes : nodes.concat(root.affectedNodes ?? []));
   // A node has many links and callers. One that has failed without harm so far is not certainly needed.
   const isTolerated = root.severity === 'warning' && (part === 'link' || part === 'identity');
-  const found = needs
-    .filter(
-      (need) =>
-        need.part === part && part !== 'none' && agree(need.channel, channel) && agree(need.chaincode, chaincode),
-    )
-    .map((need): Dependence => {
-      const isNamed = isOfChannel ? part !== 'configuration' : need.nodes.some((node) => ends.has(node));
-      const mayBeMeant =
-        isNamed || isOfChannel || ends.size === 0 || (need.nodes.length === 0 && root.area !== 'ordering');
-      return isNamed && need.isCertain && !isTolerated ? 'certain' : mayBeMeant ? 'possible' : null;
-    });
-  return found.reduce((best, one) => (best === 'certain' ? best : (one ?? best)), null);
+  const isNamed = (need: Need) => (isOfChannel ? part !== 'configuration' : need.nodes.some((node) => ends.has(node)));
+  const mayBeMeant = (need: Need) => ends.size === 0 || (need.nodes.length === 0 && root.area !== 'ordering');
+  const meant = needs
+    .filter((need) => need.part === part && agree(need.channel, channel) && agree(need.chaincode, chaincode))
+    .filter((need) => isOfChannel || isNamed(need) || mayBeMeant(need));
+  const isCertain = !isTolerated && meant.some((need) => need.isCertain && isNamed(need));
+  return part === 'none' || meant.length === 0 ? null : isCertain ? 'certain' : 'possible';
 }
 
 /** Whether a symptom began when the root could have caused it. A fault that was harmless for long does not explain a new symptom. */
@@ -66,7 +45,8 @@ export const beganWith = (root: Period, { from }: Period, dependence: Dependence
 /** A node that only lacks blocks may be healthy itself, and an error with a proved reason came from a node that worked. */
 function failedPartOf(symptom: Hypothesis): Part {
   const hasReason = symptom.kind === 'repeated_error' && certaintyOf(symptom) === 'established';
-  return isStarved(symptom) ? 'commit' : hasReason ? 'result' : elementOf(symptom).part;
+  const isRefusing = isOfNode(symptom) && symptom.outage.own.some(({ kind }) => kind === 'block_refused');
+  return isRefusing ? 'verification' : isStarved(symptom) ? 'commit' : hasReason ? 'result' : elementOf(symptom).part;
 }
 
 const needsOfSymptom = memoised((timeline: Timeline) =>
@@ -105,19 +85,14 @@ export function explains(timeline: Timeline, root: Hypothesis, symptom: Hypothes
   const isEnough =
     isSymptom(symptom) ||
     (isStarved(symptom) && !isSymptom(root)) ||
-    (dependence === 'certain' &&
-      isInTime &&
-      symptom.accusation === undefined &&
-      isGraveEnough(root.kind, symptom.kind));
-  // A peer that refuses blocks does receive them, so an older fault of its links or its identity is not the reason.
-  const isRefusing = isOfNode(symptom) && symptom.outage.own.some(({ kind }) => kind === 'block_refused');
-  return isEnough && beganWith(root, symptom, isRefusing ? 'possible' : dependence) ? dependence : null;
+    (dependence === 'certain' && isInTime && symptom.accusation === undefined && mayCause(root, symptom));
+  return isEnough && beganWith(root, symptom, dependence) ? dependence : null;
 }
 
 /** Whether the root began only after the symptom was over. A node may have failed before that was noticed, unless it logged or worked. */
 function hasFailedAfter(timeline: Timeline, root: Hypothesis, symptom: Period): boolean {
   if (!isOfNode(root) || root.from <= endOf(symptom) + SECOND) {
-    return root.kind === 'quorum_lost' && root.from > endOf(symptom) + STALL_MS;
+    return hasExactPeriod(root) && root.from > endOf(symptom) + STALL_MS;
   }
   const { outage } = root;
   const work = between(timeline.node(outage.node).work, symptom.from, outage.from);

@@ -8,11 +8,7 @@ import type { Report } from './reports.ts';
 import { between, endOf, firstAfter, isWithin, MINUTE, type Period, runsBy, SECOND } from './time.ts';
 import type { Timeline } from './timeline.ts';
 
-export interface ContainerSignal
-  extends Pick<
-    ContainerEvent,
-    'event' | 'node' | 'role' | 'image' | 'exit_code' | 'limit_bytes' | 'share' | 'workload'
-  > {
+export interface ContainerSignal extends ContainerEvent {
   readonly at: number;
   readonly record: string;
   /** A key that is equal for containers that replace each other. */
@@ -109,25 +105,18 @@ export const containersOf = memoised((timeline: Timeline) => {
     const requestedAt = requests.find((one) => isSameRun(one, exit) && exit.at - one.at < MAX_STOP_MS)?.at;
     return Object.assign({ from: exit.at, to, requestedAt, manner: mannerOf(timeline, exit, requestedAt) }, exit);
   });
-  const periods = runsBy(
-    all.filter(({ stage }) => stage !== undefined),
-    ['slot', 'event'],
-    ({ stage }) => stage === 'ended',
-  )
-    .filter(([first]) => first!.stage !== 'ended')
-    .map((run) =>
-      Object.assign({ from: run[0]!.at, to: run.find(({ stage }) => stage === 'ended')?.at ?? null }, run[0]!),
-    );
-  const pressures = periods.filter(({ event }) => PRESSURES.some((one) => one === event));
-  const unobserved = periods
-    .filter(({ event }) => event === 'unobserved')
-    .map((one) => Object.assign(one, { to: one.to ?? seenAgainAt(timeline, one) }));
-  const pauses = periods
-    .filter(({ event }) => event === 'paused')
-    .map((pause) => Object.assign(pause, { to: backAt(timeline, pause, pause.to) }));
-  return { starts, exits, pressures, pauses, unobserved, handovers };
+  const periodsOf = (...events: ContainerSignal['event'][]) => {
+    const edges = all.filter(({ event, stage }) => events.includes(event) && stage !== undefined);
+    return runsBy(edges, ['slot', 'event'], isEnd)
+      .filter(([first]) => !isEnd(first!))
+      .map((run) => Object.assign({ from: run[0]!.at, to: run.find(isEnd)?.at ?? null }, run[0]!));
+  };
+  const gaps = periodsOf('unobserved').map((gap) => Object.assign(gap, { to: gap.to ?? seenAgainAt(timeline, gap) }));
+  const pauses = periodsOf('paused').map((pause) => Object.assign(pause, { to: backAt(timeline, pause, pause.to) }));
+  return { starts, exits, pressures: periodsOf(...PRESSURES), pauses, unobserved: gaps, handovers };
 });
 
+const isEnd = ({ stage }: ContainerSignal): boolean => stage === 'ended';
 const isSameRun = (a: ContainerSignal, b: ContainerSignal): boolean => a.slot === b.slot && a.startedAt === b.startedAt;
 
 /** Kubernetes starts the replacement of a deleted pod at once. It fails on the ledger's lock until the old process has gone. */

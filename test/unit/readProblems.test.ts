@@ -1,5 +1,4 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { LoneConflictFilter } from '#diagnosis/incidents/reading/loneConflicts.ts';
 import { readProblems } from '#diagnosis/incidents/reading/readProblems.ts';
 import { at, blockRecords, record, txIdOf } from '#store/conformance/exampleRecords.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
@@ -7,20 +6,17 @@ import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 const read = async (from: Parameters<typeof readProblems>[0], max = 1000) => {
   const kept: unknown[] = [];
   let count = 0;
-  const filter = new LoneConflictFilter([], ({ block }) => kept.push(block?.number));
-  const oldest = await readProblems(
-    from,
-    [],
-    (one) => {
-      count++;
-      filter.add(one, Date.parse(one.startedAt ?? ''));
-    },
-    max,
-  );
+  const traces: typeof from.traces = async (query) => {
+    const page = await from.traces(query);
+    count += page.items.filter(({ startedAt }) => query.order !== 'asc' || startedAt === null).length;
+    return page;
+  };
+  const store = { traces, problemOutcomes: from.problemOutcomes!.bind(from) };
+  const oldest = await readProblems(store, [], ({ block }) => kept.push(block?.number), max);
   return { kept, count, oldest };
 };
 
-test('skips long periods of isolated conflicts, and finds the same problems as without skipping', async () => {
+test('skips long periods of isolated conflicts, and finds all other problems', async () => {
   const store = await openSqliteStore(':memory:');
   onTestFinished(() => store.close());
   const CONFLICT = 'MVCC_READ_CONFLICT';
@@ -35,7 +31,6 @@ test('skips long periods of isolated conflicts, and finds the same problems as w
   ]);
   await store.refresh();
   const kept = [12_001, 12_000, 6003, 6002, 6001, 6000, 100, 5];
-  expect(await read({ traces: store.traces.bind(store) })).toEqual({ kept, count: 135, oldest: null });
   expect(await read(store)).toEqual({ kept, count: 18, oldest: null });
   expect(await read(store, 80)).toMatchObject({ kept: kept.slice(0, 6), oldest: Date.parse(at(5_500_000)) });
 });

@@ -1,12 +1,11 @@
 import type { ContainerHypothesis } from '../../incidents/containerEvidence.ts';
 import type { ContainerSignal } from '../../signals/containers.ts';
-import { AREAS } from './texts.ts';
 
-const KINDS = {
-  peer: 'node_down',
-  orderer: 'node_down',
-  couchdb: 'state_database_unavailable',
-  chaincode: 'chaincode_unavailable',
+const BY_ROLE = {
+  peer: { kind: 'node_down', area: 'peers', severity: 'error' },
+  orderer: { kind: 'node_down', area: 'ordering', severity: 'error' },
+  couchdb: { kind: 'state_database_unavailable', area: 'peers', severity: 'error' },
+  chaincode: { kind: 'chaincode_unavailable', area: 'chaincode', severity: 'warning' },
 } as const;
 
 type Particulars = Pick<ContainerHypothesis, 'from' | 'to' | 'title' | 'cause' | 'remedy' | 'evidence' | 'proves'>;
@@ -18,9 +17,8 @@ export const containerFault = (
 ): ContainerHypothesis => ({
   container,
   periods: [fields],
-  kind: KINDS[container.role],
-  area: AREAS[container.role],
-  severity: container.role === 'chaincode' ? 'warning' : 'error',
+  ...BY_ROLE[container.role],
+  ifHarmless: fields.proves === 'nothing' ? 'drop' : null,
   channel: null,
   nodes: [container.node],
   subject: container.slot,

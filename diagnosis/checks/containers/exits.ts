@@ -50,7 +50,6 @@ function hypothesisOf(timeline: Timeline, exits: readonly Exit[]): Hypothesis {
     ),
     remedy: REMEDIES[event === 'out_of_memory' ? 'memory' : event === 'evicted' ? event : 'log'](),
     evidence: exits.map((exit) => seenOf(exit, exitText(exit))),
-    ifHarmless: isFault ? null : 'drop',
     proves: !isFault ? 'nothing' : event === 'exited' ? 'failure' : 'reason',
     // A chaincode's exit counts for a limited time, because an old version never starts again.
     periods: exits.map((exit) => ({

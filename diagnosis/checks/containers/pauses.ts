@@ -23,7 +23,6 @@ export const containerPause: Check = ({ timeline }) => {
       cause: TEXTS.seenPaused({ who, time }),
       remedy: to === null ? REMEDIES.unpause() : REMEDIES.findPauser(),
       evidence: [seenOf(pause, TEXTS.wasPaused({ who }))],
-      ifHarmless: isBrief ? 'drop' : null,
       proves: isBrief ? 'nothing' : hasExited ? 'failure' : 'reason',
     });
   });

@@ -108,5 +108,3 @@ export function exitText(exit: Exit): Text {
 }
 
 export const seenOf = ({ at, node, record }: ContainerSignal, text: Text): Seen => seenAt(at, node, text, record);
-
-export const AREAS = { peer: 'peers', couchdb: 'peers', orderer: 'ordering', chaincode: 'chaincode' } as const;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { sampleIncident } from '#test/kit/server/sampleIncident.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { CAUSES } from '../../checks/misbehaviour/texts.ts';
-import { countEffects } from '../deriveIncidents.ts';
+import { countEffects } from '../stored/storedIncident.ts';
 import { earlierPart } from './earlierPart.ts';
 
 const BORDER = '2026-11-21T01:00:00.000000Z';

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { runningFigures } from '../../checks/runningFigures.ts';
-import { countEffects, withoutRepetitions } from '../deriveIncidents.ts';
+import { withoutRepetitions } from '../deriveIncidents.ts';
 import type { Incident } from '../incident.ts';
 import { joinLanes } from '../lanes.ts';
-import type { TiedIncident } from '../stored/storedIncident.ts';
+import { countEffects, type TiedIncident } from '../stored/storedIncident.ts';
 import { MAX_TRANSACTIONS } from './troubledTransactions.ts';
 
 /** Completes an incident that was derived from recent evidence with its earlier part. Returns null if the diagnosis has changed. */

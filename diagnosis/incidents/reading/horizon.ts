@@ -4,7 +4,7 @@ import { between, countFactsUntil, indexAfter, isoOf, MINUTE } from '../../signa
 import type { IncidentReport } from '../incident.ts';
 import { type EarlierPart, earlierPart } from './earlierPart.ts';
 import { type GrowingEvidence, recentEvidence, standingFacts } from './recentEvidence.ts';
-import { type TiedIncident, tiedIncidents } from '../stored/storedIncident.ts';
+import { listsOf, type TiedIncident, tiedIncidents } from '../stored/storedIncident.ts';
 
 /** The lead-in before the border and the time after it each have this many facts or more, and span the slowest repetition. */
 const MIN_FACTS = 250;
@@ -109,17 +109,7 @@ async function lookAfter(cut: Cut, all: GrowingEvidence, derive: Derive): Promis
   ) {
     return null;
   }
-  const found = [...completed, ...later];
-  return {
-    cut,
-    evidence,
-    report: {
-      ...report,
-      incidents: found.map(({ incident }) => incident),
-      affected: new Map(found.map(({ incident, affected }) => [incident.id, affected])),
-      related: new Map(found.map(({ incident, related }) => [incident.id, related])),
-    },
-  };
+  return { cut, evidence, report: { ...report, ...listsOf([...completed, ...later]) } };
 }
 
 function stepBack(facts: readonly StoredRecord[], from: number): number {

@@ -22,7 +22,6 @@ import { LedgerChanges } from './ledgerChanges.ts';
 import { NearbyBlocks } from './nearbyBlocks.ts';
 import { Successes } from './successes.ts';
 import { timeOf, TroubledTransactions } from './troubledTransactions.ts';
-import { withoutDeleted } from './withoutDeleted.ts';
 
 const NO_REPORT: IncidentReport = { at: null, isLive: false, incidents: [], affected: new Map() };
 
@@ -136,10 +135,9 @@ export class IncidentReader {
       };
       return { evidence, report: at === -Infinity ? NO_REPORT : await this.#withAnswers(evidence) };
     });
-    const derived = withoutDeleted(look.report, keptSince);
     const evidence = { ...look.evidence, network, transactions };
     const readSince = Math.max(keptSince, this.#oldest, this.#transactions.readSince);
-    const report = await this.#history.advance(derived, { evidence, lag, keptSince, readSince, cut: look.cut });
+    const report = await this.#history.advance({ ...look, evidence, lag, keptSince, readSince });
     const now = this.#now();
     const maxPause = Math.max(MAX_PAUSE_MS, PAUSE_MS_PER_TRANSACTION * transactions.length);
     this.#last = { report, inputs, until: now + Math.min(maxPause, PAUSE_FACTOR * (now - started)) };

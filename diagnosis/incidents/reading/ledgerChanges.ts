@@ -48,22 +48,11 @@ export class LedgerChanges {
       const setters = probes.flatMap(({ summary }) => this.#setters.get(summary) ?? []);
       if (setters.length === PROBES) {
         const [{ block, time }, { at, summary }] = [setters[0]!, run[0]!];
-        const name = TEXTS.keyPolicy({ chaincode: summary.chaincode! });
-        const place = {
-          at: Date.parse(time ?? '') || at,
-          block,
-          channel: summary.channel,
-          chaincode: summary.chaincode!,
-        };
+        const [channel, chaincode] = [summary.channel, summary.chaincode!];
+        const name = TEXTS.keyPolicy({ chaincode });
+        const place = { at: Date.parse(time ?? '') || at, block, channel, chaincode, element: summary.txId };
         const ids = new Set(run.map((one) => one.summary.txId));
-        changes.push({
-          ...place,
-          element: summary.txId,
-          name,
-          text: TEXTS.byTransaction({ block, name }),
-          words: [],
-          failed: ids,
-        });
+        changes.push({ ...place, name, text: TEXTS.byTransaction({ block, name }), words: [], failed: ids });
       }
     }
     return changes;

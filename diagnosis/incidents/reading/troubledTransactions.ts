@@ -5,7 +5,6 @@ import type { TraceSummary } from '#trace/trace.ts';
 import { FELT_MS, outcomeOf } from '../../harm/normal.ts';
 import { Traffic } from '../../harm/traffic.ts';
 import { loadTraffic, readPages } from './loadTraffic.ts';
-import { LoneConflictFilter } from './loneConflicts.ts';
 import { readProblems } from './readProblems.ts';
 import { blockWorkOf } from '../../signals/blockWork.ts';
 import { type Period, SECOND } from '../../signals/time.ts';
@@ -35,9 +34,7 @@ const GROUP_MS = 5 * SECOND;
 /** The rest of a group is assumed to be like its sample if this share of the sample is alike. */
 const AGREEMENT = 0.9;
 
-interface Entry {
-  readonly at: number;
-  readonly summary: TraceSummary;
+interface Entry extends Pick<TroubledTransaction, 'at' | 'summary'> {
   readonly group: string;
   details?: TransactionDetails;
 }
@@ -72,10 +69,8 @@ export class TroubledTransactions {
     this.traffic.clear();
     this.#list = null;
     // Isolated conflicts among the latest calls are loaded with the traffic sample.
-    const filter = new LoneConflictFilter(incidents, (summary, at) => this.#keep(summary, at));
-    const add = (summary: TraceSummary) => filter.add(summary, timeOf(summary));
-    this.#loadedSince = (await readProblems(this.#store, incidents, add, MAX_TRANSACTIONS)) ?? -Infinity;
     const keep = (summary: TraceSummary) => this.#keep(summary, timeOf(summary));
+    this.#loadedSince = (await readProblems(this.#store, incidents, keep, MAX_TRANSACTIONS)) ?? -Infinity;
     await readPages(this.#store, { minDurationUs: MAYBE_SLOW_US }, keep, MAX_TRANSACTIONS);
     await loadTraffic(
       this.#store,

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { exampleIncident } from '#test/kit/server/exampleIncident.ts';
 import { buildNetwork } from '#trace/topology/buildNetwork.ts';
+import type { Lag } from '#trace/lagSchema.ts';
 import { Traffic } from '../../harm/traffic.ts';
 import { isoOf, MINUTE } from '../../signals/time.ts';
 import type { Incident, IncidentReport } from '../incident.ts';
@@ -32,13 +33,15 @@ interface Run extends Pick<IncidentReport, 'failedChecks'> {
   readonly acknowledged?: readonly string[];
   /** A bit mask of the rows that are lost, as in a partly failed Elasticsearch bulk request. The process dies during that write. */
   readonly lost?: number;
+  readonly lag?: Lag | null;
+  readonly keptSince?: number;
 }
 
 /** A new process derives these incidents and saves them. */
 async function run(
   rows: Map<string, IncidentRow>,
   incidents: readonly Incident[],
-  { acknowledged = [], lost = 0, ...rest }: Run = {},
+  { acknowledged = [], lost = 0, lag = null, keptSince = 0, ...rest }: Run = {},
 ) {
   let position = 0;
   const history = new IncidentHistory(
@@ -58,7 +61,7 @@ async function run(
   );
   await history.table.load();
   const derived = { at: null, isLive: false, incidents, affected: new Map(), ...rest };
-  const report = await history.advance(derived, { evidence: EVIDENCE, lag: null, keptSince: 0, readSince: 0 });
+  const report = await history.advance({ report: derived, evidence: EVIDENCE, lag, keptSince, readSince: 0 });
   await history.table.save();
   return report;
 }
@@ -109,4 +112,41 @@ test('withdraws no incident while a check fails, and derives an incident that en
   expect((await run(rows, [unexplained], { failedChecks })).incidents).toEqual([fault('a'), unexplained]);
   const explained = fault('b', { ...ENDED, kind: 'link_slow' });
   expect((await run(rows, [explained])).incidents).toEqual([explained]);
+});
+
+const idsOf = async (...input: Parameters<typeof run>) => (await run(...input)).incidents.map(({ id }) => id).join();
+
+test('opens no incident from missing records while FTL is behind, but keeps one that is already open', async () => {
+  const lag = { summarising: { transactions: 900, seconds: 40 }, reading: null };
+  const both = [fault('a'), fault('b', { transactions: { lost: 0, rejected: 4, invalid: 0, delayed: 0 } })];
+  const rows = new Map<string, IncidentRow>();
+  expect(await idsOf(new Map(), both, { lag })).toBe('b');
+  expect(await idsOf(rows, both)).toBe('a,b');
+  expect(await idsOf(rows, both, { lag })).toBe('a,b');
+});
+
+const seen = (...offsets: number[]) => ({
+  evidence: offsets.map((ms) => ({ at: isoOf(START + ms), node: null, text: fault('').title, records: [] })),
+});
+
+test.for<[string, Partial<Incident>, string]>([
+  ['keeps an incident that begins at the mark', { from: isoOf(START + 10) }, 'a'],
+  ['keeps an open incident with later evidence', seen(0, 10), 'a'],
+  ['keeps an ended incident with later evidence', { ...ENDED, ...seen(10) }, 'a'],
+  ['drops an incident with only earlier evidence', seen(9), ''],
+  ['drops an incident of which only the end remains', { ...ENDED, ...seen(MINUTE) }, ''],
+])('retention %s', async ([, fields, ids]) => {
+  expect(await idsOf(new Map(), [fault('a', fields)], { keptSince: START + 10 })).toBe(ids);
+});
+
+test('lists open incidents by severity, and then ended incidents by their start', async () => {
+  const all = [
+    fault('a', { ...ENDED, severity: 'critical' }),
+    fault('b', { ...ENDED, from: isoOf(START + 1) }),
+    fault('c', { severity: 'warning' }),
+    fault('e'),
+    fault('d'),
+    fault('f', { severity: 'critical' }),
+  ];
+  expect(await idsOf(new Map(), all)).toBe('f,d,e,c,b,a');
 });

@@ -1,10 +1,8 @@
 import type { Lag } from '#trace/lagSchema.ts';
 import { KEPT_MS } from '#trace/metrics/metricChunk.ts';
 import { BASELINE_MS } from '../../clues/metrics/deviation.ts';
-import type { IncidentEvidence } from '../../signals/evidence.ts';
 import { isoOf } from '../../signals/time.ts';
-import { withoutNewSilences } from '../blindness.ts';
-import { byUrgency } from '../deriveIncidents.ts';
+import { holdsDespiteLag, isNewSilence } from '../blindness.ts';
 import type { Clue, Incident, IncidentReport, RetiredIncident } from '../incident.ts';
 import type { Look } from '../reading/horizon.ts';
 import type { IncidentStore, WholeIncidentSource } from './incidentStore.ts';
@@ -12,18 +10,16 @@ import { IncidentTable } from './incidentTable.ts';
 import { recoverUnstoredIncidents } from './migrations/unstoredIncidents.ts';
 import { type BasisChange, basisReader, changeOf } from './periodBasis.ts';
 import { reconcile } from './reconcile.ts';
-import { endedAtOf, type StoredIncident, tiedIncidents } from './storedIncident.ts';
+import { endedAtOf, listsOf, type StoredIncident, tiedIncidents } from './storedIncident.ts';
 
 type Store = IncidentStore & Pick<WholeIncidentSource, 'journal'>;
 
-interface Derivation {
-  readonly evidence: IncidentEvidence;
+interface Derivation extends Look {
   readonly lag: Lag | null;
   /** Milliseconds. Retention has deleted earlier records. */
   readonly keptSince: number;
   /** Milliseconds. The evidence has no earlier transactions. */
   readonly readSince: number;
-  readonly cut?: Look['cut'];
 }
 
 /** Joins each derivation with the stored incidents. */
@@ -39,10 +35,7 @@ export class IncidentHistory {
     this.table = new IncidentTable(store, now);
   }
 
-  async advance(
-    report: IncidentReport,
-    { evidence, lag, keptSince, readSince, cut }: Derivation,
-  ): Promise<IncidentReport> {
+  async advance({ report, evidence, lag, keptSince, readSince, cut }: Derivation): Promise<IncidentReport> {
     const isOld = hasEndedBefore(cut?.since);
     const isLeftOut = hasEndedBefore(cut?.border);
     const isDeleted = hasEndedBefore(keptSince);
@@ -56,9 +49,12 @@ export class IncidentHistory {
         settled.set(one, change);
       }
     }
-    const isKept = (one: StoredIncident) => !isDeleted(one);
     const known = current.map(({ incident }) => incident);
-    const derived = derivedIn(withoutNewSilences(report, lag, known), this.#now()).filter(isKept);
+    const createdAt = this.#now();
+    const derived = tiedIncidents(report)
+      .map((one) => Object.assign(one, { derivedId: one.incident.id, createdAt }))
+      .filter((one) => hasRecords(one, keptSince) && !isDeleted(one))
+      .filter(({ incident }) => holdsDespiteLag(incident, lag, report.isLive) || !isNewSilence(incident, known));
     const stored = this.#isFirst ? await recoverUnstoredIncidents(this.#store, all, evidence, derived) : all;
     this.#isFirst = false;
     const endOfWithdrawn = ({ from, evidence: seen }: Incident) => {
@@ -71,7 +67,9 @@ export class IncidentHistory {
     const isIrreplaceable = ({ type, at }: Clue) => Date.parse(at) < (type === 'metric' ? metricsSince : keptSince);
     const next = reconcile({ stored, derived, settled, basisOf, endOfWithdrawn, isIrreplaceable });
     this.table.update(report.failedChecks ? provisional(next, stored) : next, report.isLive);
-    return { ...report, ...reportOf([...this.table.all.values()].filter(isKept)) };
+    const kept = this.table.all.values().filter((one) => !isDeleted(one));
+    const { listed = [], retired = [] } = Object.groupBy(kept, (one) => (one.retired ? 'retired' : 'listed'));
+    return { ...report, ...listsOf(listed), retired: new Map(retired.map(retiredEntry)) };
   }
 }
 
@@ -92,24 +90,14 @@ function provisional(next: Map<string, StoredIncident>, stored: ReadonlyMap<stri
   return next;
 }
 
-const derivedIn = (report: IncidentReport, createdAt: number): StoredIncident[] =>
-  tiedIncidents(report).map((one) => Object.assign(one, { derivedId: one.incident.id, createdAt }));
+/** Retention keeps node starts, leaders and configurations, and these alone would give an incident a different cause or end. */
+const hasRecords = ({ incident: { from, to, evidence }, affected }: StoredIncident, keptSince: number): boolean =>
+  Date.parse(from) >= keptSince ||
+  affected.length > 0 ||
+  // Evidence of the end does not count, because the oldest remaining block would prove the end of every earlier incident.
+  evidence.some(({ at }) => Date.parse(at) >= keptSince && (to === null || at < to));
 
-function reportOf(
-  all: readonly StoredIncident[],
-): Pick<IncidentReport, 'incidents' | 'affected' | 'related' | 'retired'> {
-  const current = all.filter(({ retired }) => retired === undefined);
-  const former = new Map<string, RetiredIncident>();
-  for (const { incident, affected, retired } of all) {
-    if (retired !== undefined) {
-      const to = incident.to ?? retired.endedAt;
-      former.set(incident.id, { incident: { ...incident, to }, affected, successor: retired.successor });
-    }
-  }
-  return {
-    incidents: current.map(({ incident }) => incident).toSorted(byUrgency),
-    affected: new Map(current.map(({ incident, affected }) => [incident.id, affected])),
-    related: new Map(current.map(({ incident, related }) => [incident.id, related])),
-    retired: former,
-  };
-}
+const retiredEntry = ({ incident, affected, retired }: StoredIncident): [string, RetiredIncident] => [
+  incident.id,
+  { incident: { ...incident, to: incident.to ?? retired!.endedAt }, affected, successor: retired!.successor },
+];

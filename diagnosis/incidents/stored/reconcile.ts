@@ -3,7 +3,7 @@ import { endOf, isWithin, overlaps } from '../../signals/time.ts';
 import type { Clue, Incident } from '../incident.ts';
 import { likeness, shortIdOf } from './likeness.ts';
 import { type BasisChange, MARGIN_MS, type PeriodBasis, SLACK_MS } from './periodBasis.ts';
-import { endedAtOf, periodOf, type StoredIncident } from './storedIncident.ts';
+import { countEffects, endedAtOf, periodOf, type StoredIncident } from './storedIncident.ts';
 
 export interface Reconciliation {
   /** By ID. */
@@ -45,7 +45,7 @@ export function reconcile(input: Reconciliation): Map<string, StoredIncident> {
     const id = (whole ?? before)?.incident.id ?? freeId(one.derivedId, next);
     ids.set(one, id);
     if (whole === undefined) {
-      const own = withoutTransactionsOf(near, one);
+      const own = near.length === 0 ? one : withoutTransactionsOf(near, one);
       const clues = before?.incident.clues ?? [];
       next.set(id, {
         ...own,
@@ -132,17 +132,8 @@ function isPartOf(part: StoredIncident, whole: StoredIncident): boolean {
 /** A transaction belongs to at most one incident. */
 function withoutTransactionsOf(others: readonly StoredIncident[], one: StoredIncident): StoredIncident {
   const taken = new Set(others.flatMap(({ affected }) => affected.map(shortIdOf)));
-  if (taken.size === 0) {
-    return one;
-  }
-  const { own = [], foreign = [] } = Object.groupBy(one.affected, (tie) =>
-    taken.has(shortIdOf(tie)) ? 'foreign' : 'own',
-  );
-  const transactions = { ...one.incident.transactions };
-  for (const { effect } of foreign) {
-    transactions[effect]--;
-  }
-  return { ...one, incident: { ...one.incident, transactions }, affected: own };
+  const affected = one.affected.filter((tie) => !taken.has(shortIdOf(tie)));
+  return { ...one, incident: { ...one.incident, transactions: countEffects(affected) }, affected };
 }
 
 /** Returns an unused ID. Every process computes the same one. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { compareText } from '#base/compareText.ts';
 import { adoptTemplate, type Template, templateOf } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { Period } from '../../signals/time.ts';
@@ -30,6 +31,25 @@ export const tiedIncidents = ({ incidents, affected, related }: IncidentReport):
     affected: affected.get(incident.id) ?? [],
     related: related?.get(incident.id) ?? [],
   }));
+
+const urgencyOf = ({ to, severity }: Incident) => (to === null ? { warning: 1, error: 2, critical: 3 }[severity] : 0);
+
+/** The reverse of `tiedIncidents`. */
+export const listsOf = (all: readonly TiedIncident[]): Pick<IncidentReport, 'incidents' | 'affected' | 'related'> => ({
+  incidents: all
+    .map(({ incident }) => incident)
+    .toSorted((a, b) => urgencyOf(b) - urgencyOf(a) || compareText(b.from, a.from) || a.id.localeCompare(b.id)),
+  affected: new Map(all.map(({ incident, affected }) => [incident.id, affected])),
+  related: new Map(all.map(({ incident, related }) => [incident.id, related])),
+});
+
+export function countEffects(affected: readonly AffectedTransaction[]): Incident['transactions'] {
+  const counts = { lost: 0, rejected: 0, invalid: 0, delayed: 0 };
+  for (const { effect } of affected) {
+    counts[effect]++;
+  }
+  return counts;
+}
 
 export const periodOf = ({ from, to }: Incident): Period => ({
   from: Date.parse(from),

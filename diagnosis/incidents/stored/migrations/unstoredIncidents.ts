@@ -6,7 +6,7 @@ import { CAUSE_ENTRIES } from '../../../causes/catalogue.ts';
 import type { IncidentEvidence } from '../../../signals/evidence.ts';
 import { byTime, firstAfter, isoOf, lastUntil, SECOND } from '../../../signals/time.ts';
 import type { Incident } from '../../incident.ts';
-import type { IncidentKind } from '../../kinds.ts';
+import type { Area, IncidentKind } from '../../kinds.ts';
 import type { WholeIncidentSource } from '../incidentStore.ts';
 import type { StoredIncident } from '../storedIncident.ts';
 
@@ -83,13 +83,8 @@ const OF_CHANNELS = {
 /** The subjects as the earlier releases wrote them. They must not change when the checks change. */
 function subjectsOf(evidence: IncidentEvidence, derived: readonly StoredIncident[]): Map<string, Place> {
   const subjects = new Map<string, Place>();
-  const add = (
-    subject: string,
-    kind: IncidentKind,
-    area: Place['area'],
-    node?: string,
-    channel: string | null = null,
-  ) => subjects.set(subject, { kind, area, channel, nodes: node === undefined ? [] : [node] });
+  const add = (subject: string, kind: IncidentKind, area: Area, node?: string, channel: string | null = null) =>
+    subjects.set(subject, { kind, area, channel, nodes: node === undefined ? [] : [node] });
   const nodes = new Set([...evidence.nodes.map(({ id }) => id), ...derived.flatMap(({ incident }) => incident.nodes)]);
   const refusals = new Set(evidence.network.events.map(({ kind }) => kind));
   for (const channel of [null, ...evidence.blocks.keys()]) {
