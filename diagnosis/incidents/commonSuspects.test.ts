@@ -68,3 +68,11 @@ test('reports nodes that fail together with the same message as one incident, wh
   expect(withCommonSuspects([crash(P01, {}), crash(P02, { from: 10_001 })])).toHaveLength(2);
   expect(withCommonSuspects([crash(P01, {}), crash(P02, {}, 'other')])).toHaveLength(2);
 });
+
+test('keeps each clue of merged incidents once, and suspects only what the main incident suspects', () => {
+  const [merged] = withCommonSuspects([
+    examined(LAG.hypothesis, 8, MESSAGE, answerOf('link', 1, 'Z')),
+    examined(LIMIT, 2, MESSAGE),
+  ]);
+  expect(merged!.clues).toEqual([MESSAGE, answerOf('link', 1)]);
+});

@@ -14,6 +14,9 @@ import {
 } from '#test/kit/trace/exampleNetwork.ts';
 import { Scenario, secondOf } from '#test/kit/trace/scenario.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
+import { harmWith, timelineOf, times } from '#test/kit/trace/exampleHarm.ts';
+import { hypothesisOf, textOf } from '#test/kit/trace/exampleHypothesis.ts';
+import { placeOf, withoutRepetitions } from './deriveIncidents.ts';
 
 /** Returns the kind, the nodes, and the first and last second of each incident, oldest first. */
 async function found({ records }: Scenario) {
@@ -272,4 +275,33 @@ test('has one open incident while a collector follows a network whose nodes were
   const { incidents } = await incidentsOf(scenario.records, { since: 0, until: Date.now() });
   expect(incidents).toMatchObject([{ kind: 'node_down', severity: 'critical', to: null, nodes: { length: 7 } }]);
   expect(await found(scenario)).toEqual([]);
+});
+
+const OF_ORG = { element: { organization: P01.msp } };
+const OF_CODE = { nodes: [P01.id], harm: harmWith([], { stage: 'endorse', chaincode: 'basic' }) };
+
+test.for<[string, object, object]>([
+  ['a policy that stops delivery', { ...OF_ORG, harm: harmWith([], { stage: 'deliver' }) }, { stage: 'deliver' }],
+  [
+    'a policy that stops submissions',
+    { ...OF_ORG, harm: harmWith([], { stage: 'order' }) },
+    { stage: 'order', party: 'own' },
+  ],
+  ['a policy without harm', OF_ORG, { stage: null, organization: P01.msp }],
+  ['an endorsement policy', { ...OF_ORG, kind: 'policy_changed' }, { stage: 'endorse' }],
+  ['an absent organisation', { ...OF_ORG, kind: 'organization_absent' }, { stage: 'endorse' }],
+  ['a fault of ordering', { area: 'ordering' }, { stage: 'order' }],
+  ['a peer’s fault of ordering', { area: 'ordering', nodes: [P01.id, 'stranger'] }, { stage: null, nodes: [P01.id] }],
+  ['a setting of a chaincode', OF_CODE, { nodes: [P01.id], chaincode: 'basic' }],
+  ['a whole node', { ...OF_CODE, kind: 'node_slow' }, { chaincode: null }],
+  ['a state database', { ...OF_CODE, kind: 'state_database_slow' }, { chaincode: null }],
+  ['a harm without a node at fault', { harm: harmWith([], { nodes: [P02.id] }) }, { nodes: [P02.id] }],
+])('locates %s', ([, fields, place]) => {
+  expect(placeOf(timelineOf(), hypothesisOf('misconfiguration', [], fields))).toMatchObject(place);
+});
+
+test('keeps two observations with the same wording, and the first 14 and last 6 of a long list', () => {
+  expect(withoutRepetitions(times(3, () => ({ node: 'p', text: textOf('Seen.') })))).toHaveLength(2);
+  const all = times(21, (n) => ({ node: `p${n}`, text: textOf('Seen.') }));
+  expect(withoutRepetitions(all)).toEqual(all.toSpliced(14, 1));
 });

@@ -108,3 +108,39 @@ test.for<[string, Harm, Hypothesis, boolean]>([
 ])('decides whether a harm refutes a fault if %s', ([, harm, root, isRefuted]) => {
   expect(isRefutedBy(harm, root)).toBe(isRefuted);
 });
+
+const outage = (fields: object = {}) =>
+  fault(
+    'node_down',
+    [P01],
+    Object.assign({ outage: { node: P01.id, starts: [1], own: [], symptoms: [] } }, fields, { from: 0 }),
+  );
+
+test.for<[string, Hypothesis, Hypothesis, Dependence]>([
+  [
+    'a lost quorum 10 s after a harm',
+    fault('quorum_lost', [], { from: 11_000 }),
+    { ...harmIn({ stage: 'order' }), to: 1000 },
+    'certain',
+  ],
+  [
+    'a later lost quorum',
+    fault('quorum_lost', [], { from: 11_001 }),
+    { ...harmIn({ stage: 'order' }), to: 1000 },
+    null,
+  ],
+  ['a database that is noticed late', { ...DATABASE, from: 11_001 }, { ...BEHIND, to: 1000 }, 'certain'],
+  ['an outage and the node’s lag', outage(), BEHIND, 'certain'],
+  ['a brief restart and the node’s lag', outage({ ifHarmless: 'drop' }), BEHIND, null],
+  ['two outages of one node', outage(), outage({ kind: 'peer_behind' }), null],
+  [
+    'a chaincode that fails 5 s after an outage',
+    outage(),
+    { ...chaincode('basic'), from: 65_000, to: 70_000 },
+    'certain',
+  ],
+  ['a chaincode that fails later', outage(), { ...chaincode('basic'), from: 65_001, to: 70_000 }, null],
+  ['a limit and a dead peer', fault('limit_reached', [P01]), fault('node_down', [P01]), null],
+])('judges the dependence for %s', ([, root, symptom, dependence]) => {
+  expect(explains(timeline, root, symptom)).toBe(dependence);
+});
