@@ -20,7 +20,11 @@ const TEXTS: readonly (readonly [pattern: RegExp, what: string, way?: string])[]
   [/^(?:Error: )?can't read the block: &\{/, 'the error message of `peer channel fetch`', 'Fetch the block again'],
   [/^\{__name__="/, 'the output of `promtool tsdb dump`', 'Use `promtool tsdb dump-openmetrics` instead'],
   [/^# EOF\s*$/, 'an empty dump of metrics', "Check promtool's folder and time range"],
-  [/^# (?:HELP|TYPE) \w+ /m, 'metrics of a node', 'Set the operations service with --operations instead'],
+  [
+    /(?:^|\n)# (?:HELP|TYPE) \w+ |^\s*(?:[a-z]+_\w+(?:\{\w+=".*\})? [\d.e+-]+\r?(?:\n|$)){2}/,
+    'metrics without timestamps',
+    'Use `promtool tsdb dump-openmetrics`, or set the operations service with --operations',
+  ],
   [/^\s*(?:[0-9a-f]{64}\s+)*[0-9a-f]{64}\s*$/, 'a list of transaction IDs', 'Run `ftl trace ID` to show a transaction'],
   [
     /^(["'])(?:json|logfmt)\1(?: |$)/m,

@@ -90,7 +90,7 @@ export function outcomeOf(summary: TraceSummary, normal: Times | null): string |
 }
 
 /** The share of calls that may have this outcome in a healthy network. It errs on the high side, more so for a small sample. */
-export const steadyShare = ({ calls, outcomes }: Normal, outcome: string): number =>
+export const steadyShare = ({ calls, outcomes }: Pick<Normal, 'calls' | 'outcomes'>, outcome: string): number =>
   Math.min(0.99, Math.max(0.005, (1.3 * (outcomes.get(outcome) ?? 0) + 1) / calls));
 
 /** Whether several calls in a row hardly have this outcome by chance. The first of them may already be part of the baseline. */

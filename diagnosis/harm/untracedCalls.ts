@@ -3,6 +3,7 @@ import { faultOf, seenAt } from '../checks/faultOf.ts';
 import { type Hypothesis, nodeList, seenIn, uniqueIds, explained } from '../checks/hypothesis.ts';
 import { between, isWithin, MINUTE, runsOf, byTime, endOf, firstAfter } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
+import { BASELINE_MS, countedFailures } from './countedFailures.ts';
 import { MIN_STREAK, RARE } from './findHarms.ts';
 import { sum, commonValues, shareOf } from './statistics.ts';
 import { NEXT_STEPS, TITLES } from './texts.ts';
@@ -10,6 +11,7 @@ import { SLOT_MS, type Call } from './traffic.ts';
 import { mspIdOf, starterOf } from '#trace/organizationOf.ts';
 import type { Signals } from '../checks/check.ts';
 import { type LoggedLine, loggedLines, totalOf } from '../signals/loggedLines.ts';
+import { readMessage } from '../signals/readMessage.ts';
 import { isUntraced, type Report } from '../signals/reports.ts';
 import { onlyFailing } from './place.ts';
 import { changesOf } from '../signals/changes.ts';
@@ -25,13 +27,31 @@ const TEXTS = defineTexts('incident.untracedCalls', {
     'At least {count} calls or connections failed or were slow, and the log does not name their transactions.',
     '至少 {count} 次调用或连接失败或缓慢，日志未指明其交易。',
   ],
+  counted: ['The metrics of {node} count failed calls: “{quote}”', '{node} 的指标统计到失败的调用：“{quote}”'],
+  unlogged: [
+    '{counted}. At least {count} calls were affected, and FTL has no log of that gateway for this period.',
+    '{counted}。至少 {count} 次调用受到影响，FTL 没有该网关在这段时间的日志。',
+  ],
 });
 
 const QUIET_MS = 2 * MINUTE;
-const BASELINE_MS = 10 * MINUTE;
 const MIN_MISSED_CALLS = 10;
 
-type Lines = readonly LoggedLine[];
+/** A line with `scrapedUntil` stands for calls that metrics count. It has no record. */
+type Line = LoggedLine & { readonly scrapedUntil?: number };
+type Lines = readonly Line[];
+
+const countedRuns = (timeline: Timeline): Lines[] =>
+  countedFailures(timeline).map(({ node, run, until }) =>
+    run.map(({ at, method, code, count }) => {
+      const message = `${method} returned ${code}`;
+      const origin = { kind: 'call_failed', source: 'probe', channel: null, other: null, record: '' } as const;
+      const report = { ...readMessage(message), ...origin, at, node, isEnd: false };
+      return { at, count, report, template: message, scrapedUntil: until };
+    }),
+  );
+
+const countedText = ({ node, message }: Report) => TEXTS.counted({ node: { node }, quote: { quote: message, by: node } });
 
 const runsIn = (lines: Lines, ms = QUIET_MS) => runsOf(lines, (a, b) => b.at - a.at > ms);
 const isHandshake = ({ says }: Report): boolean => says.has('caller_address') && says.has('tls');
@@ -93,7 +113,8 @@ export function untracedHarms(signals: Signals, stated: readonly Hypothesis[]): 
       (run) => isNew(run[0]!) && (!isHandshake(run[0]!.report) || haveCallsStopped(timeline, run)),
     );
   });
-  return runsIn(fresh.flat().toSorted(byTime)).flatMap((run) => {
+  const counted = countedRuns(timeline).map((run) => withoutExplained(run, stated));
+  return runsIn([...fresh, ...counted].flat().toSorted(byTime)).flatMap((run) => {
     const [from, lastAt, count] = [run[0]!.at, run.at(-1)!.at, totalOf(run)];
     const traced = sum(scopes.map((scope) => traffic.count(scope, from, lastAt)));
     if (count < Math.max(MIN_STREAK, RARE * traced) || lastAt - from < SLOT_MS) {
@@ -103,17 +124,15 @@ export function untracedHarms(signals: Signals, stated: readonly Hypothesis[]): 
     const gateways = uniqueIds(reports.map(({ node }) => node));
     const isSlow = reports.every(({ kind }) => kind === 'call_slow');
     const [typical] = commonValues(run, ({ template }) => [template], 0);
+    const example = run.find(({ template }) => template === typical)!;
     return faultOf(timeline, gateways.length === 1 ? gateways : onlyFailing(timeline, gateways, run), {
       kind: isSlow ? 'transactions_slow' : 'transactions_failing',
       from,
-      to: timeline.at - lastAt > QUIET_MS ? lastAt : null,
+      to: Math.max(timeline.at, run.at(-1)!.scrapedUntil ?? 0) - lastAt > QUIET_MS ? lastAt : null,
       title: TITLES[isSlow ? 'slow' : 'rejected']({ place: TEXTS.place({ nodes: nodeList(gateways) }) }),
-      cause: paragraph(
-        explained(null, run.find(({ template }) => template === typical)!.report),
-        TEXTS.cause({ count }),
-      ),
+      cause: example.scrapedUntil ? TEXTS.unlogged({ counted: countedText(example.report), count }) : paragraph(explained(null, example.report), TEXTS.cause({ count })),
       remedy: NEXT_STEPS.client(),
-      evidence: reports.map(seenIn),
+      evidence: reports.map((one) => (one.record === '' ? seenAt(one.at, one.node, countedText(one)) : seenIn(one))),
     });
   });
 }
