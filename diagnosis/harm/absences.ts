@@ -1,9 +1,10 @@
 import { defineTexts } from '#trace/texts/templates.ts';
+import { faultOf, seenAt } from '../checks/faultOf.ts';
 import type { Hypothesis } from '../checks/hypothesis.ts';
 import { timeValue } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { MIN_EVIDENCE } from './findHarms.ts';
-import { pairOf } from './normal.ts';
+import { type Normal, pairOf } from './normal.ts';
 import { placeAt } from './place.ts';
 import { sum } from './statistics.ts';
 import type { MeasuredSlot } from './traffic.ts';
@@ -40,12 +41,10 @@ export const absencesOf = (timeline: Timeline): Hypothesis[] =>
     }),
   );
 
-type Measured = MeasuredSlot['measured'];
-
-const takesPart = ({ starters, endorsers }: Measured, organization: string): boolean =>
+const takesPart = ({ starters, endorsers }: Normal, organization: string): boolean =>
   starters.has(organization) || endorsers.has(organization);
 
-const totalOf = ({ starters }: Measured): number => sum([...starters.values()]);
+const totalOf = ({ starters }: Normal): number => sum([...starters.values()]);
 
 function absenceOf(
   timeline: Timeline,
@@ -55,55 +54,41 @@ function absenceOf(
   first: number,
 ): Hypothesis | null {
   const { normal } = slots[first - 1]!;
-  const shares =
-    normal === null
-      ? [0]
-      : [normal.starters, normal.endorsers].map((role) => (role.get(organization) ?? 0) / (totalOf(normal) + 1));
+  const shareAs = (role: 'starters' | 'endorsers') =>
+    normal === null ? 0 : (normal[role].get(organization) ?? 0) / (totalOf(normal) + 1);
+  const [started, endorsed] = [shareAs('starters'), shareAs('endorsers')];
   let end = first;
   while (end < slots.length && !takesPart(slots[end]!.measured, organization)) {
     end++;
   }
-  const ofPartners = ({ starters }: Measured) =>
-    sum(
-      Array.from(starters, ([starter, count]) =>
-        normal?.pairs.has(pairOf(starter, organization)) === true ? count : 0,
-      ),
-    );
+  const ofPartners = ({ starters }: Normal) =>
+    sum(Array.from(starters, ([starter, count]) => (normal?.pairs.has(pairOf(starter, organization)) ? count : 0)));
   // Transactions that need no other organisation are not evidence, nor are transactions of clients that never ask this organisation.
   const missed = slots
     .slice(first, end)
     .map(({ measured }) => Math.min(ofPartners(measured), sum([...measured.endorsers.values()])))
     .filter((count) => count > 0);
   // Clients may pause at any time, so only the missing endorsements are evidence.
-  const evidence = -sum(missed) * Math.log(1 - shares.at(-1)! / (1 - shares[0]!));
-  const hasLeft = timeline.evidence.network
-    .config(channel, Infinity)
-    ?.organizations.every(({ msp }) => msp !== organization);
-  if (
-    Math.min(...shares) < MIN_SHARE ||
-    missed.length < 2 ||
-    evidence < MIN_EVIDENCE ||
-    (end === slots.length && hasLeft === true)
-  ) {
+  const evidence = -sum(missed) * Math.log(1 - endorsed / (1 - started));
+  const members = timeline.evidence.network.config(channel, Infinity)?.organizations;
+  const hasLeft = end === slots.length && members?.every(({ msp }) => msp !== organization) === true;
+  if (Math.min(started, endorsed) < MIN_SHARE || missed.length < 2 || evidence < MIN_EVIDENCE || hasLeft) {
     return null;
   }
   const from = slots[first]!.at;
   const place = placeAt(timeline, 'endorse', [], organization);
   const title = TEXTS.title({ organization });
-  return {
+  return faultOf(timeline, [], {
     kind: 'organization_absent',
-    area: 'peers',
     severity: place.party === 'other' ? 'warning' : 'error',
     channel,
-    nodes: [],
     element: { organization },
     subject: `${channel} ${organization}`,
     from,
     to: slots[end]?.at ?? null,
     title,
-    cause: TEXTS.cause({ organization, time: timeValue(from), share: Math.round(100 * sum(shares)) }),
+    cause: TEXTS.cause({ organization, time: timeValue(from), share: Math.round(100 * (started + endorsed)) }),
     remedy: TEXTS.remedy({ organization }),
-    evidence: [{ at: from, node: null, text: title, records: [] }],
-    fit: () => null,
-  };
+    evidence: [seenAt(from, null, title)],
+  });
 }

@@ -1,3 +1,4 @@
+import { memoised } from '#base/memoised.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { between, lastUntil, SECOND } from '../signals/time.ts';
 import { HABIT_MS } from './traffic.ts';
@@ -5,20 +6,16 @@ import { HABIT_MS } from './traffic.ts';
 /** Fabric's default. */
 const DEFAULT_MS = 2 * SECOND;
 
-type Setting = { readonly at: number; readonly channel: string | undefined; readonly ms: number };
-const SETTINGS = new WeakMap<Network, Setting[]>();
+const settingsOf = memoised(({ facts }: Network) =>
+  facts.flatMap(({ record: { ftl, '@timestamp': time } }) => {
+    const us = ftl.config?.batch_timeout_us;
+    return us === undefined ? [] : { at: Date.parse(time), channel: ftl.channel, ms: us / 1000 };
+  }),
+);
 
 /** The batch timeout at a time, and the lowest recent timeout, which clients may still expect. Both are in milliseconds. */
 export function batchTimeoutsAt(network: Network, channel: string, at: number): { current: number; usual: number } {
-  const all =
-    SETTINGS.get(network) ??
-    network.facts.flatMap(({ record: { ftl, '@timestamp': time } }) =>
-      ftl.config?.batch_timeout_us === undefined
-        ? []
-        : { at: Date.parse(time), channel: ftl.channel, ms: ftl.config.batch_timeout_us / 1000 },
-    );
-  SETTINGS.set(network, all);
-  const own = all.filter((one) => one.channel === channel);
+  const own = settingsOf(network).filter((one) => one.channel === channel);
   const valueAt = (time: number) => (lastUntil(own, time) ?? own[0])?.ms ?? DEFAULT_MS;
   return {
     current: valueAt(at),

@@ -44,20 +44,21 @@ function isLogged({ nodes, names, evidence }: Timeline, node: string, period: Pe
   const named = nodes.filter(({ id }) => id === node);
   return (named.length > 0 ? named : nodes.filter(({ id }) => names.kindOf(id) === 'peer')).some(
     ({ life }) =>
-      life.length > 0 && overlaps(period, { from: life[0]!.at, to: evidence.isBehind ? null : life.at(-1)!.at + APART_MS }),
+      life.length > 0 &&
+      overlaps(period, { from: life[0]!.at, to: evidence.isBehind ? null : life.at(-1)!.at + APART_MS }),
   );
 }
 
 /** The runs of failed calls that only the metrics of their gateways show. */
 export function countedFailures(timeline: Timeline) {
   const { metrics = [], nodes } = timeline.evidence;
-  const all = gatewayScrapes(metrics).flatMap(({ target, scrapes, until }) =>
-    excessRuns(scrapes).map((run) => ({ node: nodeOfTarget(target, nodes), target, run, until, from: run[0]!.at, to: run.at(-1)!.at })),
-  );
-  // Two jobs may scrape the same node, and only the first of them counts.
-  return all.filter(
-    (one) =>
-      !isLogged(timeline, one.node, one) &&
-      all.find((other) => other.node === one.node && overlaps({ from: other.from - APART_MS, to: other.to + APART_MS }, one))!.target === one.target,
-  );
+  const all = gatewayScrapes(metrics).flatMap(({ target, scrapes, until }) => {
+    const node = nodeOfTarget(target, nodes);
+    return excessRuns(scrapes).map((run) => ({ node, target, run, until, from: run[0]!.at, to: run.at(-1)!.at }));
+  });
+  return all.filter(({ node, target, from, to }) => {
+    // Two jobs may scrape the same node, and only the first of them counts.
+    const first = all.find((one) => one.node === node && overlaps(one, { from: from - APART_MS, to: to + APART_MS }));
+    return first!.target === target && !isLogged(timeline, node, { from, to });
+  });
 }

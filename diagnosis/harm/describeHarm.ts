@@ -1,9 +1,11 @@
 import { wholePercent } from '#trace/figures.ts';
-import { mspIdOf, errorOwnerOf } from '#trace/organizationOf.ts';
+import { mspIdOf } from '#trace/organizationOf.ts';
 import { wordsWithoutNumbers } from '#trace/record/nodeEvents.ts';
 import { paragraph } from '#trace/texts/templates.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
 import { type Hypothesis, nodeList, seenIn } from '../checks/hypothesis.ts';
+import { reportOfCall } from '../signals/loggedLines.ts';
+import type { Report } from '../signals/reports.ts';
 import { durationValue, endOf, MINUTE, timeValue } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { Harm } from './harm.ts';
@@ -85,25 +87,16 @@ function detailsOf(harm: Harm): Text[] {
 }
 
 /** The first reports of the error that most of the calls have. */
-function commonErrors({ channel, transactions }: Harm): Parameters<typeof seenIn>[0][] {
-  const reports = transactions.flatMap(({ errors: [error], summary, isSampled }) =>
-    isSampled && error?.by != null
-      ? ({
-          ...error,
-          node: error.by,
-          source: 'log',
-          kind: 'request_refused',
-          channel,
-          starter: errorOwnerOf(summary),
-        } as const)
-      : [],
-  );
+function commonErrors({ transactions }: Harm): Report[] {
+  const reports = transactions
+    .filter(({ isSampled, errors }) => isSampled && errors[0]?.by != null)
+    .map((call) => reportOfCall(call, call.errors[0]!));
   const alike = Map.groupBy(reports, ({ message }) => wordsWithoutNumbers(message));
   return [...alike.values()].toSorted((a, b) => b.length - a.length)[0]?.slice(0, MIN_COMPARED) ?? [];
 }
 
 /** The error belongs to the caller. If the caller is unknown, it is hidden from all accounts that are limited to organisations. */
-const errorText = ({ message, node, starter }: Parameters<typeof seenIn>[0]): Text =>
+const errorText = ({ message, node, starter }: Report): Text =>
   HARM.error({ quote: { quote: message, ...(starter === mspIdOf(node) && { by: node }) } });
 
 export type Offer = Pick<Hypothesis, 'kind' | 'title' | 'cause' | 'remedy'> & Partial<Hypothesis>;
@@ -112,14 +105,10 @@ export type Offer = Pick<Hypothesis, 'kind' | 'title' | 'cause' | 'remedy'> & Pa
 export function hypothesisFor(harm: Harm, offer: Offer): Hypothesis {
   const { channel, from, to, place, outcome, effect } = harm;
   const own = new Set(harm.transactions);
+  const isOfChaincode = place.nodes.length === 0 && place.chaincode !== null;
   return {
     harm,
-    area:
-      place.party === 'ordering'
-        ? 'ordering'
-        : place.nodes.length === 0 && place.chaincode !== null
-          ? 'chaincode'
-          : 'peers',
+    area: place.party === 'ordering' ? 'ordering' : isOfChaincode ? 'chaincode' : 'peers',
     severity: effect === 'waiting' ? 'critical' : isNewWork(harm) ? 'warning' : 'error',
     channel,
     nodes: place.nodes,

@@ -7,7 +7,7 @@ import type { Timeline } from '../signals/timeline.ts';
 import { DELAYED_US } from '../signals/troubledTransaction.ts';
 import { batchTimeoutsAt } from './batchTimeouts.ts';
 import type { Harm, Located } from './harm.ts';
-import { LATE_MS, locateDelays, locateFailure } from './locate.ts';
+import { LATE_MS, locatedAt, locateDelays, locateFailure } from './locate.ts';
 import { durationOf, exceedsChance, FELT_MS, isRare, outcomeOf, SLOW, steadyShare } from './normal.ts';
 import { awaitedEndorsers, MIN_COMPARED, missingFunction, placeOf, spanOf, splitByPlace } from './place.ts';
 import { commonValues, median } from './statistics.ts';
@@ -94,12 +94,7 @@ function harmfulOutcome(timeline: Timeline, { at, summary }: ReadTransaction): s
 }
 
 /** @param share of the harmed calls. The larger it was, the fewer unharmed calls show the end. */
-const isQuiet = (
-  { evidence }: Timeline,
-  { at, endedAt, summary }: ReadTransaction,
-  until: number,
-  share = 0,
-): boolean =>
+const isQuiet = ({ evidence }: Timeline, { at, endedAt, summary }: ReadTransaction, until: number, share = 0) =>
   until - at > IDLE_MS ||
   (until - Math.min(endedAt, at + SLOT_MS / 2) > QUIET_MS &&
     evidence.traffic.count(summary, at, until) >= Math.min(QUIET_CALLS, (MIN_STREAK - 1) / share));
@@ -230,22 +225,11 @@ function standstillOf(timeline: Timeline, channel: string): Harm[] {
   const submitted = waiting
     .map(({ at, summary }) => at + (summary.stages.endorse ?? 0) / 1000)
     .toSorted((a, b) => a - b);
-  if (
-    waiting.length === 0 ||
-    submitted.at(-1)! - submitted[0]! <
-      SLOT_MS + batchTimeoutsAt(timeline.evidence.network, channel, timeline.at).current
-  ) {
+  const timeout = batchTimeoutsAt(timeline.evidence.network, channel, timeline.at).current;
+  if (waiting.length === 0 || submitted.at(-1)! - submitted[0]! < SLOT_MS + timeout) {
     return [];
   }
-  const read = readTransactions(
-    waiting.map(({ at, summary }) => ({ at, summary, details: null, isSampled: false })),
-    timeline.names,
-  );
-  return [
-    harmOf(
-      timeline,
-      'waiting',
-      read.map((transaction) => ({ transaction, stage: 'order', nodes: [], ms: 0 })),
-    ),
-  ];
+  const troubled = waiting.map(({ at, summary }) => ({ at, summary, details: null, isSampled: false }));
+  const located = readTransactions(troubled, timeline.names).map((one) => locatedAt(one, 'order'));
+  return [harmOf(timeline, 'waiting', located)];
 }

@@ -21,17 +21,21 @@ export const blockOf = (timeline: Timeline, { summary }: ReadTransaction, offset
 const triedOrderers = (timeline: Timeline, { summary, orderers, isSampled }: ReadTransaction): readonly string[] =>
   isSampled && !consentersOf(timeline, summary.channel).isBft ? orderers : [];
 
+export function locatedAt(transaction: ReadTransaction, stage: Located['stage'], nodes: string[] = [], ms = 0) {
+  return { transaction, stage, nodes, ms };
+}
+
 export function locateFailure(timeline: Timeline, transaction: ReadTransaction): Located {
   const { summary, errors, submittedAfter, isSampled } = transaction;
   if (summary.state === 'invalid') {
-    return { transaction, stage: 'commit', nodes: [], ms: 0 };
+    return locatedAt(transaction, 'commit');
   }
   if (summary.state === 'lost' || submittedAfter !== null) {
-    return { transaction, stage: 'order', nodes: triedOrderers(timeline, transaction).slice(-1), ms: 0 };
+    return locatedAt(transaction, 'order', triedOrderers(timeline, transaction).slice(-1));
   }
   const called = errors.flatMap((error) => error.called ?? []);
   const nodes = called.length > 0 ? called : errors.flatMap(({ by }) => by ?? []);
-  return { transaction, stage: 'endorse', nodes: isSampled ? nodes : [], ms: 0 };
+  return locatedAt(transaction, 'endorse', isSampled ? nodes : []);
 }
 
 /**
@@ -55,11 +59,7 @@ function slowEndorsers({ at, summary, simulations, errors, gateway }: ReadTransa
 }
 
 /** The peer whose commit the client waited for, if its records are collected. */
-function awaitedPeer(
-  { names }: Timeline,
-  { gateway, summary }: ReadTransaction,
-  block: OrderedBlock,
-): string | undefined {
+function awaitedPeer({ names }: Timeline, { gateway, summary }: ReadTransaction, block: OrderedBlock) {
   const starter = starterOf(summary);
   const own = [...block.times].filter(
     ([id]) => names.kindOf(id) === 'peer' && (starter ?? mspIdOf(id)) === mspIdOf(id),
@@ -85,10 +85,7 @@ function queuedFor(timeline: Timeline, transaction: ReadTransaction, peer: strin
 }
 
 /** Whether the endorsement was over when the pause before the submission began. */
-function wasEndorsed(
-  { summary, simulations, gateway, hasResponses }: ReadTransaction,
-  areCallsQuick: boolean,
-): boolean {
+function wasEndorsed({ summary, simulations, gateway, hasResponses }: ReadTransaction, areCallsQuick: boolean) {
   const ran = (id: string | null) => simulations.some(({ node }) => node === id);
   return hasResponses || (ran(gateway) && (areCallsQuick || (summary.block !== null && summary.endorsers.every(ran))));
 }
@@ -108,14 +105,14 @@ export function locateDelays(timeline: Timeline, run: readonly ReadTransaction[]
     const { query, endorse = LATE_MS } = normal.ms;
     const concurrent = traffic.count({ channel: summary.channel, chaincode: null }, at, at + endorse);
     return wasEndorsed(transaction, query !== undefined && concurrent < 0.5)
-      ? { transaction, stage: 'client', nodes: [], ms: pauseMs }
+      ? locatedAt(transaction, 'client', [], pauseMs)
       : located;
   });
 }
 
 function locateDelay(timeline: Timeline, transaction: ReadTransaction, { ms: usual }: Normal): Located {
   const { at, summary, submission, gateway, isSampled } = transaction;
-  const found = (stage: Located['stage'], nodes: readonly string[], ms: number) => ({ transaction, stage, nodes, ms });
+  const found = locatedAt.bind(null, transaction);
   const whole = durationOf(summary);
   if (!isSampled) {
     return found(null, [], whole);
@@ -138,10 +135,8 @@ function locateDelay(timeline: Timeline, transaction: ReadTransaction, { ms: usu
     const orderers = triedOrderers(timeline, transaction);
     return submission === null ? found(null, [], whole) : found('order', orderers.slice(0, 1), rest);
   }
-  if (
-    commit >= Math.min(after / 2, (usual.commit ?? 0) + LATE_MS) ||
-    queuedFor(timeline, transaction, peer!) >= after / 2
-  ) {
+  const isCommitSlow = commit >= Math.min(after / 2, (usual.commit ?? 0) + LATE_MS);
+  if (isCommitSlow || queuedFor(timeline, transaction, peer!) >= after / 2) {
     return found('commit', [peer!], after);
   }
   const source = [...block!.times].find(

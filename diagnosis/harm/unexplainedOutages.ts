@@ -1,8 +1,9 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Signals } from '../checks/check.ts';
+import { faultOf } from '../checks/faultOf.ts';
 import { type Hypothesis, nodeList, uniqueIds } from '../checks/hypothesis.ts';
 import { isBeyond } from '../outages/restarts.ts';
-import { groupsOf, laterEnd, timeValue } from '../signals/time.ts';
+import { endOfAll, groupsOf, timeValue } from '../signals/time.ts';
 import { HARM } from './texts.ts';
 import { SLOT_MS } from './traffic.ts';
 
@@ -23,20 +24,16 @@ export function unexplainedOutages(
     // Prefer to blame nodes with other symptoms, because a node that only lacks blocks may be waiting for one of them.
     const failed = group.filter(({ symptoms }) => symptoms.some(({ type }) => type !== 'lag'));
     const nodes = uniqueIds((failed.length > 0 ? failed : group).map(({ node }) => node));
-    return {
+    return faultOf(timeline, nodes, {
       kind: 'node_unreachable',
       area: nodes.every((id) => timeline.names.kindOf(id) === 'orderer') ? 'ordering' : 'peers',
-      severity: 'error',
       ifHarmless: group.length === 1 && group[0]!.isBrief && group[0]!.starts.length < 2 ? 'drop' : 'warn',
-      channel: null,
-      nodes,
       from,
-      to: group.map(({ to }) => to).reduce(laterEnd),
+      to: endOfAll(group),
       title: TEXTS.title({ nodes: nodeList(nodes) }),
       cause: HARM.unknown(),
       remedy: TEXTS.remedy({ nodes: nodeList(nodes), time: timeValue(from) }),
       evidence: group.flatMap(({ symptoms }) => symptoms.map(({ seen }) => seen)),
-      fit: () => null,
-    };
+    });
   });
 }

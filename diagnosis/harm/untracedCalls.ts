@@ -51,7 +51,8 @@ const countedRuns = (timeline: Timeline): Lines[] =>
     }),
   );
 
-const countedText = ({ node, message }: Report) => TEXTS.counted({ node: { node }, quote: { quote: message, by: node } });
+const countedText = ({ node, message }: Report) =>
+  TEXTS.counted({ node: { node }, quote: { quote: message, by: node } });
 
 const runsIn = (lines: Lines, ms = QUIET_MS) => runsOf(lines, (a, b) => b.at - a.at > ms);
 const isHandshake = ({ says }: Report): boolean => says.has('caller_address') && says.has('tls');
@@ -130,7 +131,9 @@ export function untracedHarms(signals: Signals, stated: readonly Hypothesis[]): 
       from,
       to: Math.max(timeline.at, run.at(-1)!.scrapedUntil ?? 0) - lastAt > QUIET_MS ? lastAt : null,
       title: TITLES[isSlow ? 'slow' : 'rejected']({ place: TEXTS.place({ nodes: nodeList(gateways) }) }),
-      cause: example.scrapedUntil ? TEXTS.unlogged({ counted: countedText(example.report), count }) : paragraph(explained(null, example.report), TEXTS.cause({ count })),
+      cause: example.scrapedUntil
+        ? TEXTS.unlogged({ counted: countedText(example.report), count })
+        : paragraph(explained(null, example.report), TEXTS.cause({ count })),
       remedy: NEXT_STEPS.client(),
       evidence: reports.map((one) => (one.record === '' ? seenAt(one.at, one.node, countedText(one)) : seenIn(one))),
     });

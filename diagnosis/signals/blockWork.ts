@@ -1,3 +1,4 @@
+import { compareText } from '#base/compareText.ts';
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { StoredRecord, TraceRecord } from '#trace/record/record.ts';
 import { writerOf } from './writer.ts';
@@ -13,7 +14,7 @@ export interface BlockWork {
     readonly durationUs?: number | undefined;
     readonly durationsUs?: TraceRecord['ftl']['durations_us'];
     /** The log's time zone is ambiguous, so the time cannot be compared with those of other logs. */
-    readonly isZoneUnknown?: true;
+    readonly isZoneUnknown?: boolean;
   }[];
   /** The orderers that signed a collected copy. */
   readonly signers: readonly PartialIdentity[];
@@ -29,38 +30,24 @@ export const isFromBlock = ({ ftl }: TraceRecord): boolean =>
 
 /** Reads the work on a block from its records. Only writing counts, because a block that a leader creates may be discarded. */
 export function blockWorkOf(number: number, records: readonly StoredRecord[]): BlockWork {
-  const steps: BlockWork['steps'][number][] = [];
-  let header: StoredRecord | undefined;
-  for (const stored of records) {
-    const { record } = stored;
-    const { point, stage, sender, receiver, zone, commit_hash: commitHash } = record.ftl;
-    const by =
-      point === 'gossip.commit'
-        ? writerOf(record, receiver)
-        : point === 'order.block' && stage === 'written'
-          ? writerOf(record, sender)
-          : null;
-    if (by !== null) {
-      steps.push({
-        by,
-        at: Date.parse(record['@timestamp']),
-        commitHash,
-        durationUs: record.ftl.duration_us,
-        durationsUs: record.ftl.durations_us,
-        ...(zone !== undefined && { isZoneUnknown: true }),
-      });
-    } else if (point === 'block.header' && (header === undefined || stored.id < header.id)) {
-      header = stored;
-    }
-  }
+  const steps = records.flatMap(({ record }) => {
+    const { point, stage, sender, receiver, zone } = record.ftl;
+    const { commit_hash: commitHash, duration_us: durationUs, durations_us: durationsUs } = record.ftl;
+    const isWrite = point === 'order.block' && stage === 'written';
+    const by = isWrite || point === 'gossip.commit' ? writerOf(record, isWrite ? sender : receiver) : null;
+    const at = Date.parse(record['@timestamp']);
+    return by === null ? [] : { by, at, commitHash, durationUs, durationsUs, isZoneUnknown: zone !== undefined };
+  });
+  const headers = records.filter(({ record }) => record.ftl.point === 'block.header');
+  const [header] = headers.toSorted((a, b) => compareText(a.id, b.id));
   return {
     number,
     steps,
     signers: header?.record.ftl.signers ?? [],
     requestedAt: header === undefined ? null : Date.parse(header.record['@timestamp']),
-    headers: records.flatMap(({ record }) => {
-      const { point, block, signatures } = record.ftl;
-      return point === 'block.header' && isFromBlock(record) && block?.hash
+    headers: headers.flatMap(({ record }) => {
+      const { block, signatures } = record.ftl;
+      return isFromBlock(record) && block?.hash
         ? { hash: block.hash, previousHash: block.previous_hash ?? '', isForged: signatures?.state === 'invalid' }
         : [];
     }),

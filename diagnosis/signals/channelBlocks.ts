@@ -1,3 +1,4 @@
+import { memoised } from '#base/memoised.ts';
 import { isUnknownNode } from '#trace/record/identity.ts';
 import { commitsOfMost } from '#trace/topology/commitsOfMost.ts';
 import type { BlockWork } from './blockWork.ts';
@@ -44,16 +45,10 @@ export function channelBlocks(
       }
     }
   }
-  let lastWork: ReadonlyMap<string, number> | undefined;
-  const lastWorkOf = (node: string): number => {
-    lastWork ??= new Map(
-      timed
-        .flatMap(({ work }) => work.steps)
-        .toSorted(byTime)
-        .map(({ by, at }) => [names.of(by), at]),
-    );
-    return lastWork.get(node)!;
-  };
+  const lastWork = memoised((blocks: typeof timed) => {
+    const steps = blocks.flatMap(({ work }) => work.steps).toSorted(byTime);
+    return new Map(steps.map(({ by, at }) => [names.of(by), at]));
+  });
   return timed
     .filter(({ times }) => times.size > 0)
     .map(({ work, work: { number, signers, steps }, times }) => ({
@@ -64,7 +59,7 @@ export function channelBlocks(
       times,
       hashes: currentHashes(
         steps.flatMap(({ by, at, commitHash: hash }) => (hash ? [{ peer: names.of(by), at, hash }] : [])),
-        lastWorkOf,
+        (peer) => lastWork(timed).get(peer)!,
       ),
       signers: signers.map((signer) => names.of({ kind: 'orderer', ...signer })).filter((id) => !isUnknownNode(id)),
     }));

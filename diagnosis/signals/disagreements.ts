@@ -59,13 +59,6 @@ function ofTransaction({ names }: Timeline, transaction: ReadTransaction): Disag
   );
   const agreeing = state === 'valid' && summary.endorsers.includes(initial) ? summary.endorsers : [initial];
   const sides = [agreeing, ...alike.values().map((side) => side.map(({ peer }) => peer))];
-  return {
-    at,
-    node: names.of(first.by ?? first.initial),
-    channel,
-    chaincode,
-    sides,
-    transaction,
-    record: first.record,
-  };
+  const node = names.of(first.by ?? first.initial);
+  return { at, node, channel, chaincode, sides, transaction, record: first.record };
 }

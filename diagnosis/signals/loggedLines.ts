@@ -1,4 +1,5 @@
 import { BoundedMap } from '#base/boundedMap.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { errorOwnerOf } from '#trace/organizationOf.ts';
 import { COUNTED, wordsWithoutNumbers } from '#trace/record/nodeEvents.ts';
 import type { ReadTransaction, TransactionError } from './readTransaction.ts';
@@ -30,12 +31,6 @@ export const reportOfCall = ({ summary }: ReadTransaction, { by, called, ...erro
 
 const TEMPLATES = new BoundedMap<string, string>(50_000);
 
-function templateOf(message: string): string {
-  const template = TEMPLATES.get(message) ?? wordsWithoutNumbers(message);
-  TEMPLATES.set(message, template);
-  return template;
-}
-
 /** FTL itself words the reports of probes. */
 const isLogged = ({ isEnd, source, message }: Report): boolean => !isEnd && source !== 'probe' && message !== '';
 
@@ -53,7 +48,7 @@ export const loggedLines = memoised(({ timeline, transactions }: Signals): reado
   const latest = new Map<string, { at: number; total: number }>();
   return [...ofNodes, ...ofCalls].toSorted(byTime).flatMap((report) => {
     const { at, node, channel, message } = report;
-    const template = templateOf(message);
+    const template = getOrMake(TEMPLATES, message, () => wordsWithoutNumbers(message));
     const key = `${node} ${channel} ${template}`;
     const before = latest.get(key);
     // A count is the running total of its burst, and one line can give several records.

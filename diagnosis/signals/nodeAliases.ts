@@ -17,11 +17,8 @@ export function nodeAliases(network: Network, called: readonly PartialIdentity[]
   const known = new Set(network.nodes.map(({ id }) => id));
   const aliases = new Map<string, string>();
   // The sources are ordered so that stronger evidence comes last and wins.
-  for (const [vague, better] of [
-    ...organisations(network, called),
-    ...gossipMembers(network, known),
-    ...consenters(network, known),
-  ]) {
+  const all = [...organisations(network, called), ...gossipMembers(network, known), ...consenters(network, known)];
+  for (const [vague, better] of all) {
     const [from, to] = [network.resolve(vague).id, network.resolve(better).id];
     if (from !== to && !known.has(from)) {
       aliases.set(from, aliases.get(to) ?? to);
@@ -41,10 +38,8 @@ function* organisations({ facts }: Network, called: readonly PartialIdentity[]):
     );
   for (const { msp, ...bare } of new Set([...configured, ...called])) {
     if (msp !== undefined) {
-      yield [
-        { kind: 'peer', ...bare },
-        { kind: 'peer', ...bare, msp },
-      ];
+      const node: PartialIdentity = { kind: 'peer', ...bare };
+      yield [node, { ...node, msp }];
     }
   }
 }
@@ -97,10 +92,8 @@ function* consenters(network: Network, known: ReadonlySet<string>): Generator<Al
   const allPairs = [...pairs, ...logPairs];
   for (const [seat, node] of logPairs) {
     // In Kubernetes, the host is usually `WORKLOAD.NAMESPACE`.
-    if (
-      node.address?.startsWith(`${nameOf(idOf(seat)) ?? idOf(seat)}.`) === true ||
-      isOnlyOne([seat, node], allPairs)
-    ) {
+    const isOfWorkload = node.address?.startsWith(`${nameOf(idOf(seat)) ?? idOf(seat)}.`) === true;
+    if (isOfWorkload || isOnlyOne([seat, node], allPairs)) {
       yield [node, seat];
     }
   }
@@ -118,10 +111,8 @@ function* consenters(network: Network, known: ReadonlySet<string>): Generator<Al
   const listed = network.facts.flatMap(({ record }) => record.ftl.config?.consenters ?? []);
   for (const { address, name, msp } of [...named.map(({ who }) => who), ...listed]) {
     if (name !== undefined) {
-      yield [
-        { kind: 'orderer', address },
-        { kind: 'orderer', name, msp, address },
-      ];
+      const node: PartialIdentity = { kind: 'orderer', address };
+      yield [node, { ...node, name, msp }];
     }
   }
 }

@@ -10,15 +10,13 @@ import { nodeAliases } from './nodeAliases.ts';
 export class NodeNames {
   readonly #network: Network;
   readonly #ids = new WeakMap<PartialIdentity, string>();
-  readonly #kinds = new Map<string, ParticipantKind>();
+  readonly #kinds: Map<string, ParticipantKind>;
   readonly #aliases: ReadonlyMap<string, string>;
 
   /** @param called the nodes that gateways called */
   constructor(network: Network, called: readonly PartialIdentity[]) {
     this.#network = network;
-    for (const { id, kind } of network.nodes) {
-      this.#kinds.set(id, kind);
-    }
+    this.#kinds = new Map(network.nodes.map(({ id, kind }) => [id, kind]));
     this.#aliases = nodeAliases(network, called);
   }
 

@@ -1,7 +1,8 @@
 import { BoundedMap } from '#base/boundedMap.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { silenceIn } from '#trace/topology/leaderReports.ts';
 import { PEER_ERROR } from '../causes/findCause.ts';
-import { type Failure, failureOf } from './failures.ts';
+import { failureOf } from './failures.ts';
 import { SECOND } from './time.ts';
 
 /**
@@ -118,50 +119,36 @@ export const detailsIn = (message: string, name: keyof typeof DETAILS): Record<s
 const GOSSIP_EXPIRY_MS = 25 * SECOND;
 
 /** A message with what it means. */
-export interface ReadMessage {
-  readonly message: string;
-  readonly says: ReadonlySet<Statement>;
-  /** Null if the message does not show that another node is unreachable. */
-  readonly failure: Failure | null;
-  /** How long the node had waited for a heartbeat, a block or the ordering of a request; null if unknown. */
-  readonly waitedMs: number | null;
-  /** The consenter ID of the BFT leader that the message complains about. */
-  readonly leaderSeat: number | null;
-  /** The channel that the node does not have. */
-  readonly missingChannel: string | null;
-  /** The names in a certificate that lacks the name that was called. */
-  readonly certifiedNames: readonly string[];
-  /** The PKI-ID of the peer that gossip could not reach. */
-  readonly pkiId: string | null;
-  /** The address that could not be connected to. */
-  readonly dialled: string | null;
-  /** The address of the consenter that a failed send was for. */
-  readonly consenterAddress: string | null;
-}
+export type ReadMessage = Readonly<ReturnType<typeof interpret>>;
 
 const NAMES = Object.keys(STATEMENTS) as Statement[];
 /** Caches the results, because the same messages are evaluated every few seconds. */
 const READ = new BoundedMap<string, ReadMessage>(50_000);
 
-export function readMessage(message: string): ReadMessage {
-  let read = READ.get(message);
-  if (read === undefined) {
-    const says = new Set(NAMES.filter((name) => STATEMENTS[name].test(message)));
-    const value = (name: keyof typeof VALUES) => VALUES[name].exec(message)?.[1] ?? null;
-    const [seat, callMs] = [value('leaderSeat'), value('callMs')];
-    read = {
-      message,
-      says,
-      failure: failureOf(message),
-      waitedMs: says.has('member_expired') ? GOSSIP_EXPIRY_MS : callMs ? Number(callMs) : silenceIn(message),
-      leaderSeat: seat === null ? null : Number(seat),
-      missingChannel: says.has('no_channel') ? value('missingChannel') : null,
-      certifiedNames: value('certifiedNames')?.split(', ') ?? [],
-      pkiId: value('pkiId'),
-      dialled: value('dialled'),
-      consenterAddress: value('consenterAddress'),
-    };
-    READ.set(message, read);
-  }
-  return read;
+export const readMessage = (message: string): ReadMessage => getOrMake(READ, message, () => interpret(message));
+
+function interpret(message: string) {
+  const says: ReadonlySet<Statement> = new Set(NAMES.filter((name) => STATEMENTS[name].test(message)));
+  const value = (name: keyof typeof VALUES) => VALUES[name].exec(message)?.[1] ?? null;
+  const [seat, callMs] = [value('leaderSeat'), value('callMs')];
+  return {
+    message,
+    says,
+    /** Null if the message does not show that another node is unreachable. */
+    failure: failureOf(message),
+    /** How long the node had waited for a heartbeat, a block or the ordering of a request; null if unknown. */
+    waitedMs: says.has('member_expired') ? GOSSIP_EXPIRY_MS : callMs ? Number(callMs) : silenceIn(message),
+    /** The consenter ID of the BFT leader that the message complains about. */
+    leaderSeat: seat === null ? null : Number(seat),
+    /** The channel that the node does not have. */
+    missingChannel: says.has('no_channel') ? value('missingChannel') : null,
+    /** The names in a certificate that lacks the name that was called. */
+    certifiedNames: value('certifiedNames')?.split(', ') ?? [],
+    /** The PKI-ID of the peer that gossip could not reach. */
+    pkiId: value('pkiId'),
+    /** The address that could not be connected to. */
+    dialled: value('dialled'),
+    /** The address of the consenter that a failed send was for. */
+    consenterAddress: value('consenterAddress'),
+  };
 }

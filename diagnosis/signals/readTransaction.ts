@@ -1,27 +1,19 @@
+import { memoised } from '#base/memoised.ts';
 import { SLOW_STAGE_US } from '#trace/findings/slowStage.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import type { NodeNames } from './nodeNames.ts';
 import { type ReadMessage, readMessage } from './readMessage.ts';
-import {
-  DELAYED_US,
-  type StateKey,
-  type Step,
-  type TransactionDetails,
-  type TroubledTransaction,
-} from './troubledTransaction.ts';
+import { DELAYED_US, type Step, type TransactionDetails, type TroubledTransaction } from './troubledTransaction.ts';
 
-export interface TransactionError extends ReadMessage {
-  readonly at: number;
+export interface TransactionError extends ReadMessage, Pick<Step, 'at' | 'refused' | 'record'> {
   /** The node that recorded it. */
   readonly by: string | null;
   /** The node that was called. */
   readonly called: string | null;
   readonly isOfOrdering: boolean;
-  readonly refused: Step['refused'];
-  readonly record: string;
 }
 
-interface ReadDetails {
+interface ReadDetails extends Omit<TransactionDetails, 'steps'> {
   readonly errors: readonly TransactionError[];
   /** The peer whose commit the client waited for. */
   readonly gateway: string | null;
@@ -39,32 +31,15 @@ interface ReadDetails {
   readonly endorseCallMs: number;
   /** How long the chaincode ran on each endorser, with its reads of the state. */
   readonly simulations: readonly { readonly node: string; readonly at: number; readonly ms: number }[];
-  readonly conflictKeys: readonly StateKey[];
-  readonly mismatches: TransactionDetails['mismatches'];
 }
 
 /** A troubled transaction with the IDs of its nodes. */
-export interface ReadTransaction extends ReadDetails {
-  readonly at: number;
+export interface ReadTransaction extends ReadDetails, Omit<TroubledTransaction, 'details'> {
   /** The time of the transaction's last record. */
   readonly endedAt: number;
-  readonly summary: TraceSummary;
-  readonly isSampled: boolean;
 }
 
-const NO_DETAILS: ReadDetails = {
-  errors: [],
-  gateway: null,
-  orderers: [],
-  submittedAfter: null,
-  submission: null,
-  pauseMs: 0,
-  hasResponses: false,
-  endorseCallMs: 0,
-  simulations: [],
-  conflictKeys: [],
-  mismatches: [],
-};
+const NO_DETAILS: TransactionDetails = { steps: [], conflictKeys: [], mismatches: [] };
 
 const isOfOrdering = ({ point }: Step): boolean => point === 'gateway.submit' || point.startsWith('broadcast.');
 
@@ -75,48 +50,38 @@ export const waitedForEndorsers = ({ state, durationUs, stages }: TraceSummary):
   (stages.endorse ?? 0) > SLOW_STAGE_US.endorse;
 
 export function readTransactions(transactions: readonly TroubledTransaction[], names: NodeNames): ReadTransaction[] {
-  const read = new Map<TransactionDetails | null, ReadDetails>([[null, NO_DETAILS]]);
+  const read = memoised((details: TransactionDetails) => readDetails(details, names));
   return transactions.map(({ at, summary, details, isSampled }) => {
-    const known = read.get(details) ?? readDetails(details!, names);
-    read.set(details, known);
+    const known = read(details ?? NO_DETAILS);
     return { at, endedAt: summary.endedAt === null ? at : Date.parse(summary.endedAt), isSampled, summary, ...known };
   });
 }
 
-function readDetails({ steps, conflictKeys, mismatches }: TransactionDetails, names: NodeNames): ReadDetails {
+function readDetails({ steps, ...rest }: TransactionDetails, names: NodeNames): ReadDetails {
   const byOf = ({ by }: Step) => (by === null ? null : names.of(by));
   const calledOf = (step: Step) =>
     step.called === null ? null : names.of({ kind: isOfOrdering(step) ? 'orderer' : 'peer', ...step.called });
   const ordering = steps.filter(isOfOrdering);
+  const [sent] = ordering;
   const accepted = ordering.find(({ stage }) => stage === 'response');
   const lastBefore = steps[steps.findIndex(isOfOrdering) - 1];
   const atGateway = steps.find(({ point }) => point.startsWith('gateway.'));
+  const errorOf = (step: Step): TransactionError => {
+    const { at, refused, record, point, status } = step;
+    const read = readMessage(step.error!);
+    // An orderer that responds was reached, even if its response is about a broken connection to the leader.
+    const failure = point === 'gateway.submit' && status !== undefined ? null : read.failure;
+    const [by, called] = [byOf(step), calledOf(step)];
+    return { ...read, failure, at, refused, record, by, called, isOfOrdering: isOfOrdering(step) };
+  };
   return {
-    errors: steps.flatMap((step) => {
-      const { at, error: message, record } = step;
-      return message === null
-        ? []
-        : {
-            ...readMessage(message),
-            // An orderer that responds was reached, even if its response is about a broken connection to the leader.
-            ...(step.point === 'gateway.submit' && step.status !== undefined && { failure: null }),
-            at,
-            by: byOf(step),
-            called: calledOf(step),
-            isOfOrdering: isOfOrdering(step),
-            refused: step.refused,
-            record,
-          };
-    }),
+    errors: steps.filter(({ error }) => error !== null).map(errorOf),
     gateway: atGateway === undefined ? null : byOf(atGateway),
     orderers: [
       ...new Set(ordering.flatMap((step) => (step.point === 'gateway.submit' ? calledOf(step) : byOf(step)) ?? [])),
     ],
-    submission:
-      ordering[0] === undefined
-        ? null
-        : { at: ordering[0].at, ms: accepted === undefined ? null : accepted.at - ordering[0].at },
-    pauseMs: lastBefore === undefined ? 0 : ordering[0]!.at - lastBefore.at,
+    submission: sent === undefined ? null : { at: sent.at, ms: accepted === undefined ? null : accepted.at - sent.at },
+    pauseMs: lastBefore === undefined ? 0 : sent!.at - lastBefore.at,
     hasResponses: steps.some(({ point }) => point === 'endorse.result'),
     endorseCallMs: (steps.find(({ stage }) => stage === 'gateway_call')?.durationUs ?? 0) / 1000,
     simulations: steps.flatMap(({ point, by, at, durationUs }) =>
@@ -124,9 +89,8 @@ function readDetails({ steps, conflictKeys, mismatches }: TransactionDetails, na
         ? { node: names.of(by), at, ms: durationUs / 1000 }
         : [],
     ),
-    submittedAfter: ordering[0] === undefined ? null : ordering[0].at - steps[0]!.at,
-    conflictKeys,
-    mismatches,
+    submittedAfter: sent === undefined ? null : sent.at - steps[0]!.at,
+    ...rest,
   };
 }
 

@@ -1,3 +1,4 @@
+import type { Point } from '#trace/record/points.ts';
 import type { eventRecords } from '#trace/topology/eventRecords.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { NO_LONGER_ATTEMPTED, type NodeEventKind } from '#trace/record/nodeEvents.ts';
@@ -30,11 +31,17 @@ export interface Report extends ReadMessage {
 
 export const isUntraced = ({ kind }: Report): boolean => kind === 'call_failed' || kind === 'call_slow';
 
+/** The facts of one kind that orderers recorded about a channel, sorted by time. `origin` says who recorded each, where and when. */
+export const ordererFacts = (network: Network, names: NodeNames, point: Point) =>
+  network.factsAt(point).flatMap(({ id, record, record: { ftl } }) => {
+    const [at, orderer] = [Date.parse(record['@timestamp']), names.ofWriter(record, ftl.sender)];
+    return ftl.channel === undefined ? [] : { ftl, origin: { at, orderer, channel: ftl.channel, record: id } };
+  });
+
+type Origin = Readonly<ReturnType<typeof ordererFacts>[number]['origin']>;
+
 /** Which node an orderer regarded as the leader, starting at a time. */
-export interface LeaderView {
-  readonly at: number;
-  readonly orderer: string;
-  readonly channel: string;
+export interface LeaderView extends Origin {
   readonly leader: string | null;
   /** BFT's leaders take turns, so this one led only for a few blocks. */
   readonly isRotating: boolean;
@@ -42,14 +49,10 @@ export interface LeaderView {
   readonly isHeard: boolean;
   /** The number of the BFT view. Only FTL's own orderers report it. */
   readonly bftView: number | null;
-  readonly record: string;
 }
 
 /** A request by one of FTL's BFT orderers to replace a leader. */
-export interface LeaderComplaint {
-  readonly at: number;
-  readonly orderer: string;
-  readonly channel: string;
+interface LeaderComplaint extends Origin {
   readonly leader: string;
   readonly reason: string | undefined;
   /** How long the orderer had not heard from the leader, if that is the reason for the complaint. */
@@ -62,7 +65,7 @@ export function reportsOf(
   names: NodeNames,
   { views, complaints }: { readonly views: readonly LeaderView[]; readonly complaints: readonly LeaderComplaint[] },
 ): Report[] {
-  return records.flatMap(({ id, record, release }): Report[] => {
+  return records.flatMap(({ id, record, release }): Report | [] => {
     const { event, sender, receiver, channel, stage, error, source, duration_us } = record.ftl;
     if (event === undefined || error === NO_LONGER_ATTEMPTED) {
       return [];
@@ -83,56 +86,44 @@ export function reportsOf(
         (one) =>
           one.orderer === node && one.channel === channel && one.leader === names.ofSeat(channel, read.leaderSeat!),
       );
-    return [
-      {
-        ...read,
-        message: error ?? '',
-        ...(isOfNewLeader && { leaderSeat: null }),
-        at,
-        node,
-        release,
-        kind: event,
-        channel: channel ?? null,
-        other: receiver === undefined ? null : names.of(receiver),
-        isEnd: stage === 'ended',
-        waitedMs: duration_us === undefined ? (complaint?.waitedMs ?? read.waitedMs) : duration_us / 1000,
-        ...(record.ftl.duplicates !== undefined && { count: record.ftl.duplicates + 1 }),
-        refused: refusedIn(record.ftl),
-        record: id,
-        source: source === 'log' ? 'log' : record['service.node.name'] === undefined ? 'probe' : 'node',
-      },
-    ];
+    return {
+      ...read,
+      message: error ?? '',
+      ...(isOfNewLeader && { leaderSeat: null }),
+      at,
+      node,
+      release,
+      kind: event,
+      channel: channel ?? null,
+      other: receiver === undefined ? null : names.of(receiver),
+      isEnd: stage === 'ended',
+      waitedMs: duration_us === undefined ? (complaint?.waitedMs ?? read.waitedMs) : duration_us / 1000,
+      ...(record.ftl.duplicates !== undefined && { count: record.ftl.duplicates + 1 }),
+      refused: refusedIn(record.ftl),
+      record: id,
+      source: source === 'log' ? 'log' : record['service.node.name'] === undefined ? 'probe' : 'node',
+    };
   });
 }
 
 /** Sorted by time. */
-export function leaderViewsOf(network: Network, names: NodeNames): LeaderView[] {
-  return network.factsAt('leader.consensus').flatMap(({ id, record }): LeaderView[] => {
-    const { sender, channel, consensus, stage, source } = record.ftl;
+export const leaderViewsOf = (network: Network, names: NodeNames): LeaderView[] =>
+  ordererFacts(network, names, 'leader.consensus').flatMap(({ origin, ftl: { consensus, stage, source } }) => {
     // Skip rotation records, because a leader's turn is recorded only just before a complaint about that leader.
-    if (stage === 'rotation' || channel === undefined || consensus?.leader === undefined) {
+    if (stage === 'rotation' || consensus?.leader === undefined) {
       return [];
     }
-    const orderer = names.ofWriter(record, sender);
-    const { node, leader: number } = consensus;
-    const leader = number === 0 ? null : number === node ? orderer : names.ofSeat(channel, number);
-    const isRotating = consensus.rotation !== undefined;
-    const isHeard = source === 'log' || consensus.view === undefined || stage === 'view_change';
-    const bftView = source === 'log' ? null : (consensus.view ?? null);
-    const at = Date.parse(record['@timestamp']);
-    return [{ at, orderer, channel, leader, isRotating, isHeard, bftView, record: id }];
+    const { node, leader: number, view = null, rotation } = consensus;
+    const leader = number === 0 ? null : number === node ? origin.orderer : names.ofSeat(origin.channel, number);
+    const bftView = source === 'log' ? null : view;
+    const isHeard = bftView === null || stage === 'view_change';
+    return Object.assign(origin, { leader, isRotating: rotation !== undefined, isHeard, bftView });
   });
-}
 
 /** Sorted by time. */
-export function leaderComplaintsOf(network: Network, names: NodeNames): LeaderComplaint[] {
-  return network.factsAt('leader.complaint').flatMap(({ record }): LeaderComplaint[] => {
-    const { stage: reason, channel, sender, consensus, duration_us } = record.ftl;
-    if (channel === undefined || consensus?.leader === undefined) {
-      return [];
-    }
-    const at = Date.parse(record['@timestamp']);
-    const [orderer, leader] = [names.ofWriter(record, sender), names.ofSeat(channel, consensus.leader)];
-    return [{ at, orderer, channel, leader, reason, waitedMs: duration_us === undefined ? null : duration_us / 1000 }];
+export const leaderComplaintsOf = (network: Network, names: NodeNames): readonly LeaderComplaint[] =>
+  ordererFacts(network, names, 'leader.complaint').flatMap(({ origin, ftl: { stage, consensus, duration_us } }) => {
+    const waitedMs = duration_us === undefined ? null : duration_us / 1000;
+    const leader = consensus?.leader === undefined ? null : names.ofSeat(origin.channel, consensus.leader);
+    return leader === null ? [] : Object.assign(origin, { leader, reason: stage, waitedMs });
   });
-}

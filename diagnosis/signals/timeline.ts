@@ -1,18 +1,13 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { eventRecords } from '#trace/topology/eventRecords.ts';
 import { channelBlocks, type OrderedBlock, timedBlocks } from './channelBlocks.ts';
 import { type ClockOffset, clockOffsetsOf } from './clockOffsets.ts';
 import type { IncidentEvidence } from './evidence.ts';
 import { NodeNames } from './nodeNames.ts';
 import { withoutRefutedCrashes } from './refutedCrashes.ts';
-import {
-  type LeaderComplaint,
-  leaderComplaintsOf,
-  type LeaderView,
-  leaderViewsOf,
-  type Report,
-  reportsOf,
-} from './reports.ts';
+import { leaderComplaintsOf, type LeaderView, leaderViewsOf, type Report, reportsOf } from './reports.ts';
 import { between, byTime, firstAfter, lastUntil, SECOND } from './time.ts';
+import type { Step } from './troubledTransaction.ts';
 
 export interface Moment {
   readonly at: number;
@@ -23,26 +18,18 @@ export interface Work extends Moment {
   readonly block: OrderedBlock;
 }
 
-/** What a node did. Each list is sorted by time. */
+/** What a node did. Each list is sorted by time, and only `Timeline` changes it. */
 export interface NodeHistory {
   readonly id: string;
-  readonly starts: readonly Moment[];
+  readonly starts: Moment[];
   /** The times of the node's own records. */
-  readonly life: readonly Moment[];
-  readonly work: readonly Work[];
+  readonly life: Moment[];
+  readonly work: Work[];
   /**
    * The times when another node or a probe reached this node, or when it reached the other consenters. `by` is the node that reached it, if
    * known.
    */
-  readonly contacts: readonly (Moment & { readonly by: string | null; readonly source: Report['source'] })[];
-  readonly channels: ReadonlySet<string>;
-}
-
-interface Growing extends NodeHistory {
-  readonly starts: Moment[];
-  readonly life: Moment[];
-  readonly work: Work[];
-  readonly contacts: NodeHistory['contacts'][number][];
+  readonly contacts: (Moment & { readonly by: string | null; readonly source: Report['source'] })[];
   readonly channels: Set<string>;
 }
 
@@ -53,31 +40,30 @@ const NO_SIGN_OF_LIFE = new Set(['node.identity', 'stream.check', 'channel.confi
 /** A signature is dated this long before the first commit of its block, because it must have been made earlier. */
 const SIGNED_BEFORE_MS = SECOND;
 
+const momentsOf = (times: readonly (string | null)[]) => times.flatMap((one) => (one ? { at: Date.parse(one) } : []));
+
 /** The evidence by node and by channel. */
 export class Timeline {
   readonly evidence: IncidentEvidence;
   readonly names: NodeNames;
   readonly reports: readonly Report[];
   readonly views: readonly LeaderView[];
-  readonly complaints: readonly LeaderComplaint[];
+  readonly complaints: ReturnType<typeof leaderComplaintsOf>;
   readonly clockOffsets: ClockOffset[] = [];
   /** By channel, ascending by number and therefore by time. */
   readonly #blocks = new Map<string, readonly OrderedBlock[]>();
-  readonly #nodes = new Map<string, Growing>();
+  readonly #nodes = new Map<string, NodeHistory>();
 
   constructor(evidence: IncidentEvidence) {
     this.evidence = evidence;
-    this.names = new NodeNames(
-      evidence.network,
-      evidence.transactions.flatMap(
-        ({ details }) => details?.steps.map(({ called }) => called).filter((called) => called !== null) ?? [],
-      ),
-    );
+    const steps = [...new Set(evidence.transactions.map(({ details }) => details))].flatMap((one) => one?.steps ?? []);
+    const called = steps.map((step) => step.called).filter((one) => one !== null);
+    this.names = new NodeNames(evidence.network, called);
     this.views = leaderViewsOf(evidence.network, this.names);
     this.complaints = leaderComplaintsOf(evidence.network, this.names);
     this.reports = reportsOf(eventRecords(evidence.network.facts), this.names, this);
     this.#addFacts();
-    this.#addTransactions();
+    this.#addTransactions(steps);
     this.#addBlocks();
     for (const node of this.#nodes.values()) {
       for (const list of [node.starts, node.life, node.work, node.contacts]) {
@@ -101,7 +87,14 @@ export class Timeline {
   }
 
   node(id: string): NodeHistory {
-    return this.#growing(id);
+    return getOrMake(this.#nodes, id, () => ({
+      id,
+      starts: [],
+      life: [],
+      work: [],
+      contacts: [],
+      channels: new Set(),
+    }));
   }
 
   blocks(channel: string): readonly OrderedBlock[] {
@@ -122,41 +115,22 @@ export class Timeline {
   nextLife(id: string, after: number): (Moment & { readonly isStart: boolean }) | null {
     const { life, starts } = this.node(id);
     const next = firstAfter(life, after);
-    if (next === undefined) {
-      return null;
-    }
-    return { at: next.at, isStart: between(starts, after, next.at + STARTING_MS).length > 0 };
+    return next ? { at: next.at, isStart: between(starts, after, next.at + STARTING_MS).length > 0 } : null;
   }
 
   /** Whether one process of the node ran from before `from` until after `to`. */
   ranThrough(id: string, from: number, to: number): boolean {
     const { life, starts } = this.node(id);
-    const later = this.nextLife(id, to);
-    if (later === null || later.isStart) {
-      return false;
-    }
-    return lastUntil(life, from) !== undefined && between(starts, from, to).length === 0;
-  }
-
-  #growing(id: string): Growing {
-    let node = this.#nodes.get(id);
-    if (node === undefined) {
-      node = { id, starts: [], life: [], work: [], contacts: [], channels: new Set() };
-      this.#nodes.set(id, node);
-    }
-    return node;
+    const ranLater = this.nextLife(id, to)?.isStart === false;
+    return ranLater && lastUntil(life, from) !== undefined && between(starts, from, to).length === 0;
   }
 
   #addFacts(): void {
     const { network, nodes } = this.evidence;
     for (const { id, starts, firstSeenAt, lastSeenAt, channels } of nodes) {
-      const node = this.#growing(id);
-      const started = starts.map((time) => ({ at: Date.parse(time) }));
-      node.starts.push(...started);
-      node.life.push(
-        ...started,
-        ...[firstSeenAt, lastSeenAt].flatMap((time) => (time === null ? [] : { at: Date.parse(time) })),
-      );
+      const node = this.node(id);
+      node.starts.push(...momentsOf(starts));
+      node.life.push(...momentsOf([...starts, firstSeenAt, lastSeenAt]));
       for (const { channel } of channels) {
         node.channels.add(channel);
       }
@@ -170,59 +144,55 @@ export class Timeline {
         continue;
       }
       const at = Date.parse(record['@timestamp']);
-      const node = this.#growing(this.names.ofWriter(record, point === 'deliver.subscribe' ? receiver : sender));
+      const node = this.node(this.names.ofWriter(record, point === 'deliver.subscribe' ? receiver : sender));
       node.life.push({ at });
       if (channel !== undefined && point !== 'node.event') {
         node.channels.add(channel);
       }
       if (point === 'deliver.subscribe' && sender !== undefined) {
-        this.#growing(this.names.of({ kind: 'orderer', ...sender })).contacts.push({ at, by: node.id, source: 'log' });
+        this.node(this.names.of({ kind: 'orderer', ...sender })).contacts.push({ at, by: node.id, source: 'log' });
       }
       if (point === 'member.change' && stage === 'online' && receiver !== undefined) {
-        this.#growing(this.names.of({ kind: 'peer', ...receiver })).contacts.push({ at, by: node.id, source: 'node' });
+        this.node(this.names.of({ kind: 'peer', ...receiver })).contacts.push({ at, by: node.id, source: 'node' });
       }
     }
     for (const { at, orderer, leader, isHeard } of this.views) {
       if (leader !== null) {
-        this.#growing(orderer).contacts.push({ at, by: null, source: 'log' });
+        this.node(orderer).contacts.push({ at, by: null, source: 'log' });
       }
       if (leader !== null && isHeard) {
-        this.#growing(leader).contacts.push({ at, by: orderer, source: 'log' });
+        this.node(leader).contacts.push({ at, by: orderer, source: 'log' });
       }
     }
     for (const { at, node, kind, other, isEnd, source, channel, says } of this.reports) {
       if (isEnd && source === 'probe') {
-        this.#growing(node).contacts.push({ at, by: null, source });
+        this.node(node).contacts.push({ at, by: null, source });
       } else if (isEnd && other !== null && kind.endsWith('_unreachable')) {
         // A follower's list of active nodes only relays whom the leader has reached, so it does not count as the follower's own contact.
-        this.#growing(other).contacts.push({ at, by: says.has('active_nodes') ? null : node, source });
+        this.node(other).contacts.push({ at, by: says.has('active_nodes') ? null : node, source });
       } else if (isEnd && source === 'node' && kind !== 'panic' && kind !== 'stopped') {
-        this.#growing(node).contacts.push({ at, by: null, source });
+        this.node(node).contacts.push({ at, by: null, source });
       }
       if (channel !== null && kind === 'consenter_unreachable') {
-        this.#growing(node).channels.add(channel);
+        this.node(node).channels.add(channel);
         if (other !== null) {
-          this.#growing(other).channels.add(channel);
+          this.node(other).channels.add(channel);
         }
       }
     }
   }
 
-  #addTransactions(): void {
+  #addTransactions(steps: readonly Step[]): void {
     // Without a channel's configuration, the orderers that gateways call are taken as the channel's orderers.
     for (const { summary, details } of this.evidence.transactions.filter((one) => one.summary.channel !== '')) {
       for (const { point, called } of details?.steps ?? []) {
         if (point === 'gateway.submit' && called !== null) {
-          this.#growing(this.names.of({ kind: 'orderer', ...called })).channels.add(summary.channel);
+          this.node(this.names.of({ kind: 'orderer', ...called })).channels.add(summary.channel);
         }
       }
     }
-    for (const details of new Set(this.evidence.transactions.map((one) => one.details))) {
-      for (const { by, at } of details?.steps ?? []) {
-        if (by !== null) {
-          this.#growing(this.names.of(by)).life.push({ at });
-        }
-      }
+    for (const { by, at } of steps.filter((step) => step.by !== null)) {
+      this.node(this.names.of(by!)).life.push({ at });
     }
   }
 
@@ -234,19 +204,17 @@ export class Timeline {
       this.#blocks.set(channel, blocks);
       for (const block of blocks) {
         for (const [id, at] of block.times) {
-          const node = this.#growing(id);
+          const node = this.node(id);
           const work = { at, block };
           node.work.push(work);
           node.life.push(work);
           node.channels.add(channel);
         }
       }
-      for (const block of blocks) {
-        for (const id of block.signers.filter((signer) => !block.times.has(signer))) {
-          // Use a signature only for an orderer without a log, because its own log shows more exactly when it worked.
-          if (this.#growing(id).life.length === 0) {
-            this.#growing(id).contacts.push({ at: block.at - SIGNED_BEFORE_MS, by: null, source: 'log' });
-          }
+      for (const { at, signers } of blocks) {
+        // Use a signature only for an orderer without a log, because its own log shows more exactly when it worked.
+        for (const id of signers.filter((signer) => this.node(signer).life.length === 0)) {
+          this.node(id).contacts.push({ at: at - SIGNED_BEFORE_MS, by: null, source: 'log' });
         }
       }
     }

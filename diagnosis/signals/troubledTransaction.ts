@@ -63,14 +63,9 @@ export const isTroubled = ({ state, findings, durationUs }: TraceSummary): boole
   findings.some(({ severity }) => severity !== 'info') ||
   (durationUs ?? 0) >= DELAYED_US;
 
-const CALLS: ReadonlySet<Point> = new Set<Point>([
-  'gateway.submit',
-  'gateway.evaluate',
-  'endorse.caller',
-  'endorse.result',
-]);
+const CALLS = new Set<Point>(['gateway.submit', 'gateway.evaluate', 'endorse.caller', 'endorse.result']);
 
-const BY_SENDER: ReadonlySet<Point> = new Set<Point>(['chaincode.invoke', 'endorse.mismatch', 'order.forward']);
+const BY_SENDER = new Set<Point>(['chaincode.invoke', 'endorse.mismatch', 'order.forward']);
 
 export function detailsOf(records: readonly StoredRecord[]): TransactionDetails {
   const own = records.filter(({ record: { ftl } }) => ftl.tx_id !== undefined || ftl.tx_id_prefix !== undefined);
@@ -78,21 +73,12 @@ export function detailsOf(records: readonly StoredRecord[]): TransactionDetails 
   const steps = own
     .filter(({ record }) => record.ftl.source !== 'block')
     .map(({ id, record }): Step => {
-      const { point, sender, receiver, error } = record.ftl;
-      const isCall = CALLS.has(point);
-      const self = isCall || BY_SENDER.has(point) ? sender : receiver;
-      return {
-        at: Date.parse(record['@timestamp']),
-        point,
-        by: writerOf(record, self),
-        called: isCall ? (receiver ?? null) : null,
-        error: returned.has(error) ? asReturned(error!) : (error ?? null),
-        stage: record.ftl.stage,
-        status: record.ftl.status,
-        durationUs: record.ftl.duration_us,
-        refused: refusedIn(record.ftl),
-        record: id,
-      };
+      const { point, sender, receiver, stage, status, error: logged, duration_us: durationUs } = record.ftl;
+      const at = Date.parse(record['@timestamp']);
+      const by = writerOf(record, CALLS.has(point) || BY_SENDER.has(point) ? sender : receiver);
+      const called = CALLS.has(point) ? (receiver ?? null) : null;
+      const error = returned.has(logged) ? asReturned(logged!) : (logged ?? null);
+      return { at, point, by, called, error, stage, status, durationUs, refused: refusedIn(record.ftl), record: id };
     });
   return {
     steps: steps.toSorted(byTime),

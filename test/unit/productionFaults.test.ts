@@ -90,3 +90,14 @@ test('answers each fault first with the question that solves it', () => {
     orderer_endpoints_do_not_resolve: 'change',
   });
 });
+
+test('notices failed calls from the blocks and the metrics alone, and only during harmful faults', async () => {
+  const incidents = await incidentsIn([pathOf('metrics.om.gz')]);
+  expect(incidents.map((one) => faultAt(one).kind)).toEqual([
+    'key_level_policy',
+    'peer_cut_off_from_peers',
+    'orderer_endpoints_do_not_resolve',
+  ]);
+  expect(wordsOf(incidents[2]!)).toContain('“Submit returned Unavailable”. At least 4 calls');
+  expect(incidents[2]!.clues?.[0]?.type).toBe('change');
+});

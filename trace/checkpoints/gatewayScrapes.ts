@@ -26,24 +26,27 @@ const countersIn = memoised(({ packed }: StoredChunk) =>
 
 /** The completed calls of each target, sorted by time, and the time of its last scrape. */
 export const gatewayScrapes = memoised((chunks: readonly StoredChunk[]) =>
-  Array.from(Map.groupBy(chunks.flatMap(countersIn), ({ target }) => target), ([target, parts]) => {
-    const scrapes: GatewayScrape[] = [];
-    const latest = new Map<string, number>();
-    let until = -Infinity;
-    for (const { times, counters } of parts) {
-      for (const [step, at] of times.entries()) {
-        for (const { key, code, method, totals } of counters) {
-          // Fabric omits a counter until it counts. A counter that one scrape lacks must not count from zero again.
-          const before = latest.get(key) ?? 0;
-          const total = totals[step] ?? before;
-          latest.set(key, total);
-          if (total > before && at! - until <= MAX_GAP_MS) {
-            scrapes.push({ at: at!, method, code, count: total - before });
+  Array.from(
+    Map.groupBy(chunks.flatMap(countersIn), ({ target }) => target),
+    ([target, parts]) => {
+      const scrapes: GatewayScrape[] = [];
+      const latest = new Map<string, number>();
+      let until = -Infinity;
+      for (const { times, counters } of parts) {
+        for (const [step, at] of times.entries()) {
+          for (const { key, code, method, totals } of counters) {
+            // Fabric omits a counter until it counts. A counter that one scrape lacks must not count from zero again.
+            const before = latest.get(key) ?? 0;
+            const total = totals[step] ?? before;
+            latest.set(key, total);
+            if (total > before && at! - until <= MAX_GAP_MS) {
+              scrapes.push({ at: at!, method, code, count: total - before });
+            }
           }
+          until = at ?? until;
         }
-        until = at ?? until;
       }
-    }
-    return { target: JSON.parse(target) as Record<string, string>, scrapes, until };
-  }),
+      return { target: JSON.parse(target) as Record<string, string>, scrapes, until };
+    },
+  ),
 );

@@ -2,6 +2,7 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { hypothesisFor, ratesBefore } from '../../harm/describeHarm.ts';
 import { commonValues, median, quantile } from '../../harm/statistics.ts';
 import type { Check } from '../check.ts';
+import { offerOf } from './peerPace.ts';
 
 const TEXTS = defineTexts('incident.overload', {
   title: ['Overload on {channel}', '通道 {channel} 过载'],
@@ -34,10 +35,8 @@ export const overload: Check = (signals) =>
       const before = ratesBefore(signals.timeline, channel, from).filter((rate) => rate > 0);
       const early = transactions[transactions.length >> 2]!.at;
       const peak = Math.max(...signals.timeline.evidence.traffic.rates({ channel, chaincode: null }, from, early));
-      if (
-        before.length === 0 ||
-        peak < Math.max(LIGHT_LOAD, (harm.isBrief ? CERTAIN_FACTOR : SUSPICIOUS_FACTOR) * quantile(before, 0.75))
-      ) {
+      const surge = (harm.isBrief ? CERTAIN_FACTOR : SUSPICIOUS_FACTOR) * quantile(before, 0.75);
+      if (before.length === 0 || peak < Math.max(LIGHT_LOAD, surge)) {
         return [];
       }
       const factor = Math.round(peak / median(before));
@@ -46,12 +45,8 @@ export const overload: Check = (signals) =>
         ({ gateway }) => [gateway],
       );
       return hypothesisFor(harm, {
-        kind: 'overload',
+        ...offerOf('overload', TEXTS, { channel }, TEXTS.cause({ factor }), factor >= CERTAIN_FACTOR),
         area: harm.place.party === 'ordering' ? 'ordering' : 'peers',
         nodes: gateways.length > 0 ? gateways : harm.place.nodes,
-        title: TEXTS.title({ channel }),
-        cause: TEXTS.cause({ factor }),
-        remedy: TEXTS.remedy(),
-        ...(factor < CERTAIN_FACTOR && { wouldTell: TEXTS.wouldTell() }),
       });
     });

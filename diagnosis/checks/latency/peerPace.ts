@@ -1,3 +1,4 @@
+import type { Text } from '#trace/texts/text.ts';
 import { hypothesisFor, type Offer } from '../../harm/describeHarm.ts';
 import type { Harm } from '../../harm/harm.ts';
 import { LATE_MS } from '../../harm/locate.ts';
@@ -24,6 +25,14 @@ interface Commit {
 
 export const delaysOf = ({ harms }: Signals): Harm[] =>
   harms.filter(({ effect, isBrief }) => effect === 'slow' && !isBrief);
+
+type Words<Subject> = Record<'title' | 'remedy', (subject: Subject) => Text> & { wouldTell: () => Text };
+
+/** Words a finding about a subject. Unless it is proved, it says which other causes remain. */
+export function offerOf<S>(kind: Offer['kind'], words: Words<NoInfer<S>>, subject: S, cause: Text, isProved: boolean) {
+  const offer: Offer = { kind, title: words.title(subject), cause, remedy: words.remedy(subject) };
+  return isProved ? offer : { ...offer, wouldTell: words.wouldTell() };
+}
 
 /** Makes a check from a rule that may explain one delay. */
 export const delayCheck =

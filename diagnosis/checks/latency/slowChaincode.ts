@@ -5,7 +5,7 @@ import { FELT_MS } from '../../harm/normal.ts';
 import { median, shareOf } from '../../harm/statistics.ts';
 import { between, durationValue } from '../../signals/time.ts';
 import { nodeList, uniqueIds } from '../hypothesis.ts';
-import { delayCheck, mayBeStarved, keptWorking } from './peerPace.ts';
+import { delayCheck, mayBeStarved, keptWorking, offerOf } from './peerPace.ts';
 
 const TEXTS = defineTexts('incident.slowChaincode', {
   title: ['Slow chaincode {chaincode}', '链码 {chaincode} 运行缓慢'],
@@ -47,12 +47,6 @@ export const slowChaincode = delayCheck((harm, commits, timeline) => {
     .factsAt('chaincode.definition')
     .some(({ record }) => record.ftl.channel === harm.channel && record.ftl.definition?.name !== chaincode);
   const isProved = isOfCode && !mayCallOthers && !isPeerSlow && !mayBeStarved(harm, commits);
-  return {
-    kind: 'chaincode_slow',
-    area: 'chaincode',
-    title: TEXTS.title({ chaincode }),
-    cause: TEXTS.cause({ chaincode, time: durationValue(median(all.map(({ ms }) => ms))), nodes: nodeList(nodes) }),
-    remedy: TEXTS.remedy(),
-    ...(!isProved && { wouldTell: TEXTS.wouldTell() }),
-  };
+  const values = { chaincode, time: durationValue(median(all.map(({ ms }) => ms))), nodes: nodeList(nodes) };
+  return { ...offerOf('chaincode_slow', TEXTS, { chaincode }, TEXTS.cause(values), isProved), area: 'chaincode' };
 });

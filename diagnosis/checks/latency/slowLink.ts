@@ -3,7 +3,7 @@ import { LATE_MS } from '../../harm/locate.ts';
 import { acceptedAtOnce } from '../../harm/place.ts';
 import { median, NEARLY_ALL, shareOf } from '../../harm/statistics.ts';
 import { nodeList } from '../hypothesis.ts';
-import { delayCheck, isSteady, keptWorking } from './peerPace.ts';
+import { delayCheck, isSteady, keptWorking, offerOf } from './peerPace.ts';
 
 const TEXTS = defineTexts('incident.slowLink', {
   title: ['Slow link between {nodes} and the orderers', '{nodes} 与排序节点之间的链路缓慢'],
@@ -36,13 +36,6 @@ export const slowLink = delayCheck((harm, commits) => {
   const isBothWays =
     acceptedAtOnce(submitted) <= 0.5 &&
     (isSteadilyLate || shareOf(submitted, ({ transaction }) => (transaction.submission!.ms ?? 0) >= LATE_MS) > 0.5);
-  return {
-    kind: 'link_slow',
-    title: TEXTS.title({ nodes }),
-    cause: TEXTS.cause({ nodes }),
-    remedy: TEXTS.remedy({ nodes }),
-    ...(!(isBothWays && submitted.some(({ transaction }) => transaction.gateway !== null)) && {
-      wouldTell: TEXTS.wouldTell(),
-    }),
-  };
+  const isOfGateway = submitted.some(({ transaction }) => transaction.gateway !== null);
+  return offerOf('link_slow', TEXTS, { nodes }, TEXTS.cause({ nodes }), isBothWays && isOfGateway);
 });

@@ -3,7 +3,7 @@ import { LATE_MS } from '../../harm/locate.ts';
 import { median, shareOf } from '../../harm/statistics.ts';
 import { durationValue } from '../../signals/time.ts';
 import { nodeList } from '../hypothesis.ts';
-import { delayCheck, isSteady, keepsPausing, keptWorking } from './peerPace.ts';
+import { delayCheck, isSteady, keepsPausing, keptWorking, offerOf } from './peerPace.ts';
 
 const TEXTS = defineTexts('incident.slowPeer', {
   title: ['Slow peer {nodes}', '节点 {nodes} 运行缓慢'],
@@ -34,11 +34,6 @@ export const slowPeer = delayCheck((harm, commits) => {
   const isMeasured = slow.length > 0 || ran.some(({ node, ms }) => ms >= LATE_MS && harm.place.nodes.includes(node));
   const isEverywhere = isPausing || (isInEndorsement && shareOf(commits, ({ wasLocked }) => wasLocked) < 0.3);
   const time = durationValue(median(late.map(({ arrival, took }) => arrival + took)));
-  return {
-    kind: 'node_slow',
-    title: TEXTS.title({ nodes }),
-    cause: TEXTS.cause({ nodes, time, disk: isDiskSlow ? TEXTS.disk() : '' }),
-    remedy: TEXTS.remedy({ nodes }),
-    ...(!isDiskSlow && !(isMeasured && isEverywhere) && { wouldTell: TEXTS.wouldTell() }),
-  };
+  const cause = TEXTS.cause({ nodes, time, disk: isDiskSlow ? TEXTS.disk() : '' });
+  return offerOf('node_slow', TEXTS, { nodes }, cause, isDiskSlow || (isMeasured && isEverywhere));
 });

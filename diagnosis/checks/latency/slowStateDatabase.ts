@@ -3,7 +3,7 @@ import { LATE_MS } from '../../harm/locate.ts';
 import { median, sum } from '../../harm/statistics.ts';
 import { durationValue } from '../../signals/time.ts';
 import { nodeList } from '../hypothesis.ts';
-import { delayCheck, mayBeStarved, keepsPausing } from './peerPace.ts';
+import { delayCheck, mayBeStarved, keepsPausing, offerOf } from './peerPace.ts';
 
 const TEXTS = defineTexts('incident.slowStateDatabase', {
   title: ['Slow state database access on {nodes}', '{nodes} 访问状态数据库缓慢'],
@@ -41,11 +41,6 @@ export const slowStateDatabase = delayCheck((harm, commits) => {
     (!hasLongSimulations || slow.some(({ readsMs }) => readsMs >= LATE_MS / 2));
   const nodes = nodeList(harm.place.nodes);
   const time = durationValue(median(slow.map(({ parts, took }) => parts?.state ?? took)));
-  return {
-    kind: 'state_database_slow',
-    title: TEXTS.title({ nodes }),
-    cause: (isMeasured ? TEXTS.measured : TEXTS.cause)({ nodes, time }),
-    remedy: TEXTS.remedy(),
-    ...(!isMeasured && { wouldTell: TEXTS.wouldTell() }),
-  };
+  const cause = (isMeasured ? TEXTS.measured : TEXTS.cause)({ nodes, time });
+  return offerOf('state_database_slow', TEXTS, { nodes }, cause, isMeasured);
 });

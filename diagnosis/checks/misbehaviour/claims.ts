@@ -1,4 +1,5 @@
 import type { Misbehaviour } from '#trace/record/misbehaviour.ts';
+import { ordererFacts } from '../../signals/reports.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 
 /** An orderer's report about another orderer. Nothing in it has been verified. */
@@ -13,20 +14,11 @@ export interface Claim {
 }
 
 /** Sorted by time. */
-export function claimsOf({ evidence, names }: Timeline): Claim[] {
-  return evidence.network.facts.flatMap(({ id, record }): Claim | [] => {
-    const { point, channel, sender, misbehaviour, error = '' } = record.ftl;
-    if (point !== 'consensus.misbehaviour' || channel === undefined || misbehaviour === undefined) {
-      return [];
-    }
-    return {
-      at: Date.parse(record['@timestamp']),
-      channel,
-      reporter: names.ofWriter(record, sender),
-      suspect: names.ofSeat(channel, misbehaviour.suspect),
-      misbehaviour,
-      error,
-      record: id,
-    };
+export const claimsOf = ({ evidence, names }: Timeline): Claim[] =>
+  ordererFacts(evidence.network, names, 'consensus.misbehaviour').flatMap(({ origin, ftl }) => {
+    const { misbehaviour, error = '' } = ftl;
+    const suspect = misbehaviour && names.ofSeat(origin.channel, misbehaviour.suspect);
+    return misbehaviour && suspect
+      ? Object.assign(origin, { reporter: origin.orderer, suspect, misbehaviour, error })
+      : [];
   });
-}

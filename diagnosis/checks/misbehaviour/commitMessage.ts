@@ -1,22 +1,14 @@
 import { hash } from 'node:crypto';
 import { catching } from '#base/tryOr.ts';
+import { readVarint } from '#base/varint.ts';
 
 /** What a BFT consenter states with its commit signature. Hashes are lower-case hex. */
-export interface CommitMessage {
-  readonly consenter: number;
-  readonly view: number;
-  readonly number: number;
-  readonly previousHash: string;
-  readonly dataHash: string;
-  readonly blockHash: string;
-  /** Length of the `OrdererBlockMetadata` at the start of the message, and of the block header at its end. */
-  readonly metadataBytes: number;
-  readonly headerBytes: number;
-}
+export type CommitMessage = Readonly<ReturnType<typeof readMessage>>;
 
 const [VARINT_1, BYTES_1, BYTES_2] = [0x08, 0x0a, 0x12];
 const [DER_SEQUENCE, DER_INTEGER, DER_OCTETS] = [0x30, 0x02, 0x04];
 const HASH_BYTES = 32;
+const MAX_VARINT_BYTES = 8;
 
 /**
  * Null unless the bytes have exactly the layout that Fabric's orderers sign. The signature covers three messages without delimiters. A
@@ -27,22 +19,26 @@ export function parseCommitMessage(message: Buffer): CommitMessage | null {
   return catching(RangeError, () => readMessage(message), null);
 }
 
-function readMessage(message: Buffer): CommitMessage | null {
+function check(isExpected: boolean): void {
+  if (!isExpected) {
+    throw new RangeError('not a commit message');
+  }
+}
+
+function readMessage(message: Buffer) {
   const reader = new Reader(message);
   reader.field(BYTES_1);
   const view = viewOf(new Reader(reader.field(BYTES_2)));
-  const metadataBytes = reader.offset;
+  const metadataBytes = reader.at;
   reader.expect(VARINT_1);
   const consenter = reader.varint();
   reader.field(BYTES_2);
-  const header = message.subarray(reader.offset);
+  const header = message.subarray(reader.at);
   // The protobuf reader can read this DER sequence, because both formats encode lengths below 128 bytes in the same way.
   const fields = new Reader(reader.field(DER_SEQUENCE));
   const number = fields.field(DER_INTEGER);
   const [previous, data] = [fields.field(DER_OCTETS), fields.field(DER_OCTETS)];
-  if (!reader.isAtEnd || !fields.isAtEnd || previous.length !== HASH_BYTES || data.length !== HASH_BYTES) {
-    return null;
-  }
+  check(reader.isAtEnd && fields.isAtEnd && previous.length === HASH_BYTES && data.length === HASH_BYTES);
   return {
     consenter,
     view,
@@ -50,6 +46,7 @@ function readMessage(message: Buffer): CommitMessage | null {
     previousHash: previous.toString('hex'),
     dataHash: data.toString('hex'),
     blockHash: hash('sha256', header),
+    /** Length of the `OrdererBlockMetadata` at the start of the message, and of the block header at its end. */
     metadataBytes,
     headerBytes: header.length,
   };
@@ -59,18 +56,12 @@ function readMessage(message: Buffer): CommitMessage | null {
 function viewOf(metadata: Reader): number {
   let view = 0;
   while (!metadata.isAtEnd) {
-    const isFirst = metadata.offset === 0;
+    const isFirst = metadata.at === 0;
     const tag = metadata.varint();
     const [field, type] = [Math.floor(tag / 8), tag % 8];
-    if (tag === VARINT_1 && isFirst) {
-      view = metadata.varint();
-    } else if (field > 1 && type === 0) {
-      metadata.varint();
-    } else if (field > 1 && type === 2) {
-      metadata.bytes();
-    } else {
-      throw new RangeError('unexpected field');
-    }
+    check(field > 1 ? type === 0 || type === 2 : tag === VARINT_1 && isFirst);
+    const value = type === 0 ? metadata.varint() : metadata.bytes().length;
+    view = tag === VARINT_1 ? value : view;
   }
   return view;
 }
@@ -78,40 +69,31 @@ function viewOf(metadata: Reader): number {
 /** Throws a RangeError at anything unexpected. */
 class Reader {
   readonly #bytes: Buffer;
-  offset = 0;
+  at = 0;
 
   constructor(bytes: Buffer) {
     this.#bytes = bytes;
   }
 
   get isAtEnd(): boolean {
-    return this.offset === this.#bytes.length;
+    return this.at === this.#bytes.length;
   }
 
   expect(tag: number): void {
-    if (this.#bytes.readUInt8(this.offset++) !== tag) {
-      throw new RangeError('unexpected tag');
-    }
+    check(this.#bytes[this.at++] === tag);
   }
 
   varint(): number {
-    for (let value = 0, factor = 1; Number.isSafeInteger(factor); factor *= 128) {
-      const byte = this.#bytes.readUInt8(this.offset++);
-      value += (byte & 0x7f) * factor;
-      if (byte < 0x80 && Number.isSafeInteger(value)) {
-        return value;
-      }
-    }
-    throw new RangeError('number too large');
+    const value = readVarint(this.#bytes, this, MAX_VARINT_BYTES);
+    check(Number.isSafeInteger(value));
+    return value!;
   }
 
   bytes(): Buffer {
     const length = this.varint();
-    if (length > this.#bytes.length - this.offset) {
-      throw new RangeError('truncated');
-    }
-    this.offset += length;
-    return this.#bytes.subarray(this.offset - length, this.offset);
+    this.at += length;
+    check(this.at <= this.#bytes.length);
+    return this.#bytes.subarray(this.at - length, this.at);
   }
 
   field(tag: number): Buffer {

@@ -1,6 +1,5 @@
 import type { MisbehaviourKind } from '#trace/record/misbehaviour.ts';
 import { paragraph } from '#trace/texts/templates.ts';
-import type { Text } from '#trace/texts/text.ts';
 import { type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
 import { between, durationValue, isWithin, MINUTE, runsBy, runsOf } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
@@ -21,14 +20,15 @@ import { seenAt } from '../faultOf.ts';
  */
 const QUIET_MS = 2 * MINUTE;
 
-/** An incident is described by the first of these kinds that occurs among its reports. */
-const BY_WEIGHT: readonly MisbehaviourKind[] = [
-  'conflicting_commits',
-  'second_proposal',
-  'invalid_proposal',
-  'differing_digest',
-  'request_not_ordered',
-];
+/** The incident's kind, title, cause and remedy for each kind of report. The first kind that occurs among its reports describes it. */
+const WORDS = {
+  conflicting_commits: ['equivocation', TITLES.signatures, CAUSES.signatures, REMEDIES.signatures],
+  second_proposal: ['equivocation', TITLES.proposals, CAUSES.second, REMEDIES.proposal],
+  invalid_proposal: ['invalid_proposal', TITLES.invalid, CAUSES.invalid, REMEDIES.proposal],
+  differing_digest: ['equivocation', TITLES.proposals, CAUSES.differing, REMEDIES.proposal],
+  request_not_ordered: ['transaction_censored', TITLES.censored, CAUSES.censored, REMEDIES.censored],
+} as const;
+const BY_WEIGHT = Object.keys(WORDS) as MisbehaviourKind[];
 
 /** Turns the reports of BFT orderers about each other into incidents. A node is blamed only if there is a proof. */
 export const misbehavingOrderer: Check = (signals) =>
@@ -106,10 +106,7 @@ function draftOf(timeline: Timeline, claims: readonly Claim[], suspect: string |
   const { channel } = claims[0]!;
   const periods = runsOf(claims, isApart).map((run) => {
     const last = run.at(-1)!.at;
-    const from = run.reduce(
-      (least, claim) => Math.min(least, claim.at - Math.min(waitedMs(claim), QUIET_MS)),
-      Infinity,
-    );
+    const from = run.reduce((least, one) => Math.min(least, one.at - Math.min(waitedMs(one), QUIET_MS)), Infinity);
     return { from, to: between(timeline.blocks(channel), last, last + QUIET_MS)[0]?.at ?? last };
   });
   const fits = periods.map((period) => fitOfStandstill(channel, period));
@@ -127,12 +124,8 @@ function draftOf(timeline: Timeline, claims: readonly Claim[], suspect: string |
     evidence: claims.map((claim) =>
       seenAt(claim.at, claim.reporter, OBSERVATIONS[claim.misbehaviour.kind](valuesOf(timeline, claim)), claim.record),
     ),
-    fit(transaction) {
-      if (!fits.some((fit) => fit(transaction) !== null)) {
-        return null;
-      }
-      return named.has(transaction.summary.txId) ? 'by_cause' : 'by_time';
-    },
+    fit: (call) =>
+      fits.every((fit) => fit(call) === null) ? null : named.has(call.summary.txId) ? 'by_cause' : 'by_time',
   } satisfies Partial<Hypothesis>;
 }
 
@@ -158,6 +151,7 @@ function provedIncident(
   replacedAt: number | null,
 ): Hypothesis {
   const { proof } = proofs[0]!;
+  const [reporters, faulty] = [uniqueIds(claims.map(({ reporter }) => reporter)), faultsAt(timeline, claims[0]!)];
   const { consenter, view, number } = proof;
   const values = { suspect: { node: culprit }, channel: claims[0]!.channel, consenter, view, number };
   return {
@@ -173,13 +167,7 @@ function provedIncident(
       proofs.length > 1 ? CAUSES.again({ count: proofs.length }) : null,
     ),
     remedy: REMEDIES.proved(values),
-    accusation: {
-      basis: 'proved',
-      suspect: culprit,
-      reporters: uniqueIds(claims.map(({ reporter }) => reporter)),
-      toleratedFaults: faultsAt(timeline, claims[0]!),
-      proof,
-    },
+    accusation: { basis: 'proved', suspect: culprit, reporters, toleratedFaults: faulty, proof },
   };
 }
 
@@ -211,57 +199,18 @@ function reportedIncident(timeline: Timeline, run: readonly Claim[]): Hypothesis
   const counts = { count: reporters.length, consenters: consentersOf(timeline, claim.channel).at(claim.at).length };
   const weight =
     faulty === null ? CAUSES.unknownCount() : (isEnough(kind) ? CAUSES.enough : CAUSES.tooFew)({ ...counts, faulty });
-  const words = wordsOf(timeline, claim, reporters);
+  const { number, overtaken } = claim.misbehaviour;
+  const values = { ...valuesOf(timeline, claim), reporters: nodeList(reporters), previous: number - 1 };
+  const [incidentKind, title, cause, remedy] = WORDS[kind];
+  const progress = kind === 'request_not_ordered' ? (overtaken === true ? CAUSES.overtaken : CAUSES.stalled)() : null;
+  const unsigned = kind === 'conflicting_commits' || kind === 'differing_digest' ? null : CAUSES.unsigned();
   return {
     ...draftOf(timeline, run, claim.suspect),
-    ...words,
+    kind: incidentKind,
     severity: isEnough(kind) ? 'error' : 'warning',
-    cause: paragraph(words.cause, weight),
+    title: title(values),
+    cause: paragraph(cause(values), progress, unsigned, weight),
+    remedy: remedy(values),
     accusation: { basis, suspect: claim.suspect, reporters, toleratedFaults: faulty, proof: null },
   };
-}
-
-const unsigned = (...causes: (Text | null)[]) => paragraph(...causes, CAUSES.unsigned());
-
-function wordsOf(
-  timeline: Timeline,
-  claim: Claim,
-  reporters: readonly string[],
-): Pick<Hypothesis, 'kind' | 'title' | 'cause' | 'remedy'> {
-  const values = { ...valuesOf(timeline, claim), reporters: nodeList(reporters) };
-  const ofProposals = {
-    kind: 'equivocation',
-    title: TITLES.proposals(values),
-    remedy: REMEDIES.proposal(values),
-  } as const;
-  switch (claim.misbehaviour.kind) {
-    case 'conflicting_commits':
-      return {
-        kind: 'equivocation',
-        title: TITLES.signatures(values),
-        cause: CAUSES.signatures({ ...values, previous: values.number - 1 }),
-        remedy: REMEDIES.signatures(),
-      };
-    case 'second_proposal':
-      return { ...ofProposals, cause: unsigned(CAUSES.second(values)) };
-    case 'differing_digest':
-      return { ...ofProposals, cause: CAUSES.differing(values) };
-    case 'invalid_proposal':
-      return {
-        ...ofProposals,
-        kind: 'invalid_proposal',
-        title: TITLES.invalid(values),
-        cause: unsigned(CAUSES.invalid(values)),
-      };
-    default:
-      return {
-        kind: 'transaction_censored',
-        title: TITLES.censored(values),
-        cause: unsigned(
-          CAUSES.censored(values),
-          (claim.misbehaviour.overtaken === true ? CAUSES.overtaken : CAUSES.stalled)(),
-        ),
-        remedy: REMEDIES.censored(values),
-      };
-  }
 }

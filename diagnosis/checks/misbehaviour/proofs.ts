@@ -2,6 +2,8 @@ import { verify, X509Certificate } from 'node:crypto';
 import type { SignedCommit } from '#trace/record/misbehaviour.ts';
 import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
 import type { Network } from '#trace/topology/network.ts';
+import { getOrMake } from '#base/getOrMake.ts';
+import { memoised } from '#base/memoised.ts';
 import { tryOr } from '#base/tryOr.ts';
 import { type BlockWork, isFromBlock } from '../../signals/blockWork.ts';
 import type { IncidentEvidence } from '../../signals/evidence.ts';
@@ -111,7 +113,7 @@ export class ProofChecker {
     if (signer?.certificate === undefined) {
       return signer === undefined ? 'invalid' : 'unknown';
     }
-    const certificate = signedWith(commit, signer.certificate);
+    const certificate = getOrMake(resultsOf(commit), signer.certificate, () => signedWith(commit, signer.certificate!));
     if (certificate === null) {
       return 'invalid';
     }
@@ -133,41 +135,28 @@ const hasCertificates = ({ consenters = [] }: ChannelConfig): boolean =>
   consenters.some(({ certificate }) => certificate !== undefined);
 
 /** Caches the results, because incidents are derived again every few seconds. */
-const CHECKED = new WeakMap<SignedCommit, { readonly der: string; readonly result: X509Certificate | null }>();
+const resultsOf = memoised((_commit: SignedCommit) => new Map<string, X509Certificate | null>());
 
 /** Returns the certificate if its key made the signature, otherwise null. */
 function signedWith(commit: SignedCommit, der: string): X509Certificate | null {
-  const known = CHECKED.get(commit);
-  if (known?.der === der) {
-    return known.result;
-  }
   // A key or a signature that OpenSSL cannot read proves nothing.
-  const result = tryOr(() => {
+  return tryOr(() => {
     const certificate = new X509Certificate(Buffer.from(der, 'base64'));
     const key = certificate.publicKey;
     const digest = key.asymmetricKeyType === 'ed25519' ? null : 'sha256';
     const isValid = verify(digest, Buffer.from(commit.message, 'base64'), key, Buffer.from(commit.signature, 'base64'));
     return isValid ? certificate : null;
   }, null);
-  CHECKED.set(commit, { der, result });
-  return result;
 }
 
 function proofOf(first: Verified, second: Verified): EquivocationProof {
   const { message, certificate, configBlock } = first;
   const { consenter, view, number, previousHash } = message;
-  return {
-    consenter,
-    view,
-    number,
-    previousHash,
-    configBlock,
-    certificate: certificate.toString(),
-    commits: [first, second].map(({ commit, message: { blockHash, dataHash } }) => ({
-      blockHash,
-      dataHash,
-      message: commit.message,
-      signature: commit.signature,
-    })),
-  };
+  const commits = [first, second].map(({ commit, message: { blockHash, dataHash } }) => ({
+    blockHash,
+    dataHash,
+    message: commit.message,
+    signature: commit.signature,
+  }));
+  return { consenter, view, number, previousHash, configBlock, certificate: certificate.toString(), commits };
 }

@@ -117,13 +117,8 @@ function answerOf(scene: Scene, own: OfNode, all: readonly OfNode[]): { meaning:
   // The gauges that locate a fault count members, and more members are no fault.
   const locates = nextStep !== undefined && (how !== 'gauge' || change < 0);
   const match = (isAtPlace ? 0.45 : 0.25) + 0.1 * [isNew, hasRecovered, steady > shared].filter(Boolean).length;
-  const weight = isMinor(scene, own, change)
-    ? 0.3
-    : locates
-      ? 1
-      : RESTATES.test(name) || words === fallback
-        ? 0.45
-        : 0.6;
+  const isVague = RESTATES.test(name) || words === fallback;
+  const weight = isMinor(scene, own, change) ? 0.3 : locates ? 1 : isVague ? 0.45 : 0.6;
   // Among equal matches, the greater change comes first.
   const score = match * weight + (0.01 * Math.abs(change)) / Math.max(value, usual ?? 0);
   const { method = 'Broadcast', code = '', status = code } = labels;
