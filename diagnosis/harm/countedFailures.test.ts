@@ -44,7 +44,7 @@ async function harmsOf({ failed = { 29: 2, 30: 2 }, ok = 5, jobs = ['a'], stated
 test('reports the failed calls that only metrics count, until the scrapes show their end', async () => {
   const harms = await harmsOf({});
   expect(harms).toMatchObject([{ kind: 'transactions_failing', nodes: ['A/p'], from: 290_000, to: 300_000 }]);
-  expect(english(harms[0]!.cause)).toContain('count failed calls: “Endorse returned Unavailable”. At least 4 calls');
+  expect(english(harms[0]!.cause)).toMatch(/count failed calls: “Endorse returned Unavailable”.* At least 4 calls/);
   expect(harms[0]!.evidence).toMatchObject([{ records: [] }, { records: [] }]);
   expect(await harmsOf({ lacks: (step) => step > 42 })).toMatchObject([{ to: null }]);
 });

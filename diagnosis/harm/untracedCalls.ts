@@ -29,8 +29,8 @@ const TEXTS = defineTexts('incident.untracedCalls', {
   ],
   counted: ['The metrics of {node} count failed calls: “{quote}”', '{node} 的指标统计到失败的调用：“{quote}”'],
   unlogged: [
-    '{counted}. At least {count} calls were affected, and FTL has no log of that gateway for this period.',
-    '{counted}。至少 {count} 次调用受到影响，FTL 没有该网关在这段时间的日志。',
+    '{counted}. FTL has no log of that gateway for this period. At least {count} calls were affected in all.',
+    '{counted}。FTL 没有该网关在这段时间的日志。总共至少 {count} 次调用受到影响。',
   ],
 });
 

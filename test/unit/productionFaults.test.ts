@@ -98,6 +98,12 @@ test('notices failed calls from the blocks and the metrics alone, and only durin
     'peer_cut_off_from_peers',
     'orderer_endpoints_do_not_resolve',
   ]);
-  expect(wordsOf(incidents[2]!)).toContain('“Submit returned Unavailable”. At least 4 calls');
+  expect(wordsOf(incidents[2]!)).toMatch(/“Submit returned Unavailable”.* At least 4 calls/);
   expect(incidents[2]!.clues?.[0]?.type).toBe('change');
+});
+
+test('reports no fault twice if metrics also cover the gateways whose logs are missing', async () => {
+  const faults = (await incidentsIn([...globSync(pathOf('logs/*bank*')), pathOf('metrics.om.gz')])).map(faultAt);
+  expect(faults).toEqual(FAULTS.filter((one) => one.harm && faults.includes(one)));
+  expect(faults).toEqual(expect.arrayContaining(views.bank.map(faultAt)));
 });
