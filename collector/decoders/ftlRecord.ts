@@ -38,7 +38,7 @@ const NOTHING: Decoded = Object.freeze({ records: Object.freeze([]) });
 function decodeLine(text: string): Decoded {
   const decoded = decodeRecord(text);
   const point = decoded.records[0]?.ftl.point;
-  return point === 'stream.check' || point === 'container.event' || point === CONTENTS_POINT
+  return ['stream.check', 'container.event', 'probe.event', 'probe.canary', CONTENTS_POINT].includes(point ?? '')
     ? dead('bad_record', `${point} records are created by collectors and not accepted as input`)
     : decoded;
 }

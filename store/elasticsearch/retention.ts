@@ -141,7 +141,9 @@ class Dropper {
 
   /** Deletes the problems that nodes reported. All other facts are kept. */
   async dropReports(): Promise<void> {
-    const reports = { terms: { 'ftl.point': ['node.event', 'container.event', 'consensus.misbehaviour'] } };
+    const reports = {
+      terms: { 'ftl.point': ['node.event', 'container.event', 'probe.event', 'consensus.misbehaviour'] },
+    };
     const query = { bool: { filter: [olderThan(this.#before), anyOf([reports, SEALS_AMONG_FACTS])] } };
     for (const hit of await this.#cluster.all(this.#cluster.names.network, { _source: false, query })) {
       this.#drop(hit);

@@ -90,7 +90,7 @@ export class Facts {
    * @param keepsSummaries leaves the summaries that used them as they are
    */
   dropEvents(before: number, keepsSummaries: boolean): number {
-    const old = `FROM fact WHERE ${POINT} IN ('node.event', 'container.event', 'consensus.misbehaviour') AND time < ?`;
+    const old = `FROM fact WHERE ${POINT} IN ('node.event', 'container.event', 'probe.event', 'consensus.misbehaviour') AND time < ?`;
     const count = this.#db.number(`SELECT count(*) ${old}`, before);
     if (count > 0) {
       this.#deleting(() => this.#db.run(`DELETE ${old}`, before), keepsSummaries);

@@ -319,6 +319,19 @@ export const POINTS = {
     meaning:
       'The container of a node, or of its CouchDB or chaincode, started, was told to stop, exited, is paused, is short of a resource or is out of FTL’s sight (`container`). `duration_us` is how long it ran, and `error` the reason for an eviction.',
   },
+  'probe.event': {
+    scope: 'network',
+    writtenBy: 'collector',
+    hop: '(none)',
+    meaning:
+      'A node (`sender`) failed a question of `--probe` (`probe`). `stage`: `began`, `lasts` or `ended`. An end proves a recovery only if its outcome is `ok`.',
+  },
+  'probe.canary': {
+    scope: 'tx',
+    writtenBy: 'collector',
+    hop: '(none)',
+    meaning: 'FTL itself sends this proposal as a canary. `stage`: `query` or `transaction`.',
+  },
   span: {
     scope: 'span',
     writtenBy: 'application or instrumented node',

@@ -6,6 +6,7 @@ import { PartialIdentity } from './identity.ts';
 import { Misbehaviour } from './misbehaviour.ts';
 import { NODE_EVENT_KINDS } from './nodeEvents.ts';
 import { POINT_NAMES } from './points.ts';
+import { ProbeAnswer } from './probe.ts';
 import { RecordedQuery } from './richQuery.ts';
 import { RecordedConsensus } from './recordedConsensus.ts';
 import {
@@ -264,6 +265,8 @@ export const FtlFields = z.looseObject({
   check: StreamCheck.optional(),
   /** For `container.event`: the event that the platform reported. */
   container: ContainerEvent.optional(),
+  /** For `probe.event`: the node's answer. */
+  probe: ProbeAnswer.optional(),
   /** For `span`: the application's OpenTelemetry span. */
   span: RecordedSpan.optional(),
   /** Source: `record` (one of FTL's own nodes), `log` (a Go node's log), `block` (a block), `otlp` (a span). Defaults to `record`. */
