@@ -12,7 +12,7 @@ export interface Clock {
 }
 
 /** The longest delay of `setTimeout`. Longer delays are capped, because Node would fire the timer immediately. */
-const MAX_TIMEOUT_MS = 2 ** 31 - 1;
+export const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
 function systemClock(keepsRunning: boolean): Clock {
   return {

@@ -12,6 +12,7 @@ import { Background } from './background.ts';
 import { GossipChannel, type GossipChannelModules } from './channel/gossipChannel.ts';
 import type { SignedGossip } from './connections/connections.ts';
 import type { GossipEvent } from './gossipEvents.ts';
+import type { GossipMetrics } from './gossipMetrics.ts';
 import { LeaderElection } from './leaderElection.ts';
 import type { GossipMessage, InstalledChaincode, PkiId } from './message/gossipMessage.ts';
 import type { ConnectedPeer, Recipient } from './messenger.ts';
@@ -45,11 +46,7 @@ export interface ChannelGossipModules
   /** Chaincodes that this peer can endorse with. */
   readonly chaincodes: (channelId: string) => Promise<readonly InstalledChaincode[]>;
   readonly privateData: TransferredPrivateData;
-  readonly metrics: {
-    members(channel: string, count: number): void;
-    buffered(channel: string, count: number): void;
-    leads(channel: string, leads: boolean): void;
-  };
+  readonly metrics: Pick<GossipMetrics, 'members' | 'buffered' | 'leads'>;
   readonly onConfig: (chain: GossipChain) => void;
   readonly onProblem: (what: string, detail: Readonly<Record<string, unknown>>) => void;
   readonly onEvent: (event: GossipEvent) => void;
@@ -82,19 +79,7 @@ export class ChannelGossip {
     this.#background = new Background(modules.clock, onError);
     this.#stallWatch = new StallWatch(modules.clock);
     this.gossip = new GossipChannel(
-      {
-        channelId,
-        propagatePeers: settings.propagation.peers,
-        pullPeers: settings.pull.peers,
-        pullIntervalMs: settings.pull.intervalMs,
-        publishStateInfoIntervalMs: settings.publishStateInfoMs,
-        requestStateInfoIntervalMs: settings.requestStateInfoMs,
-        digestWaitMs: settings.pull.digestWaitMs,
-        requestWaitMs: settings.pull.requestWaitMs,
-        responseWaitMs: settings.pull.responseWaitMs,
-        blocks: settings.blocks,
-        bufferSize: settings.state.blockBufferSize,
-      },
+      settings,
       {
         ...modules,
         send: modules.sendEnvelope,

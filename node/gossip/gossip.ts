@@ -61,8 +61,8 @@ export class Gossip implements KnownPeers, GossipMessenger {
   constructor(settings: GossipSettings, modules: GossipModules) {
     this.#settings = settings;
     this.#modules = modules;
-    const { crypto, clock, random, onEvent, onProblem } = modules;
-    const { endpoint, externalEndpoint, alive, pull, connection, propagation } = settings;
+    const { crypto, clock, onEvent, onProblem } = modules;
+    const { endpoint, externalEndpoint, connection, propagation } = settings;
     const onError = (error: unknown): void => onProblem('cannot exchange identities', { reason: textOfError(error) });
     this.#identities = new IdentityStore({
       crypto,
@@ -88,45 +88,23 @@ export class Gossip implements KnownPeers, GossipMessenger {
       },
     );
     this.#emitter = new Emitter(propagation, clock);
-    this.#members = new Members(
-      {
-        endpoint,
-        externalEndpoint,
-        aliveIntervalMs: alive.intervalMs,
-        aliveExpirationMs: alive.expirationMs,
-        reconnectIntervalMs: alive.reconnectMs,
-        maxConnectionAttempts: alive.maxConnectionAttempts,
-        expirationFactor: alive.expirationFactor,
-        syncIntervalMs: pull.intervalMs,
-        syncPeers: pull.peers,
+    this.#members = new Members(settings, {
+      ...modules,
+      identities: this.#identities,
+      messages: new AliveMessages(settings, { crypto, clock, identities: this.#identities }),
+      send: (message, recipients) => this.send(message, recipients),
+      spread: (message, from) => this.#spreadAlive(message, from),
+      identify: (address) => this.#connections.identify(address),
+      disconnect: (pkiId) => this.#connections.close(pkiId),
+      isConfigured: (address) => this.#isConfigured(address),
+      onUnanswered: (recipient, waitedMs) => {
+        if (this.#connections.isOpen(recipient.pkiId)) {
+          this.#cannotReach(recipient, `a request to ${recipient.endpoint} timed out`, waitedMs);
+        }
       },
-      {
-        crypto,
-        clock,
-        random,
-        onEvent,
-        onProblem,
-        identities: this.#identities,
-        messages: new AliveMessages(
-          { endpoint, externalEndpoint, publishIdentityMs: settings.publishIdentityMs },
-          { crypto, clock, identities: this.#identities },
-        ),
-        send: (message, recipients) => this.send(message, recipients),
-        spread: (message, from) => this.#spreadAlive(message, from),
-        identify: (address) => this.#connections.identify(address),
-        disconnect: (pkiId) => this.#connections.close(pkiId),
-        isConfigured: (address) => this.#isConfigured(address),
-        onUnanswered: (recipient, waitedMs) => {
-          if (this.#connections.isOpen(recipient.pkiId)) {
-            this.#cannotReach(recipient, `a request to ${recipient.endpoint} timed out`, waitedMs);
-          }
-        },
-      },
-    );
+    });
     this.#identityPuller = new IdentityPuller(settings, {
-      crypto,
-      clock,
-      random,
+      ...modules,
       identities: this.#identities,
       members: this.#members,
       send: (envelope, recipients) => this.#connections.send(envelope, recipients),

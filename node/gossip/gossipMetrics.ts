@@ -1,61 +1,28 @@
-import { Counter, Gauge, type Registry } from 'prom-client';
-import type { ConnectionCounters } from './connections/connection.ts';
+import type { Registry } from 'prom-client';
+import { metricFactory } from '#base/metricFactory.ts';
+import { labelledMetrics } from '#fabric/operations/labelledMetrics.ts';
+
+export type GossipMetrics = ReturnType<typeof gossipMetrics>;
 
 /** Connections, members and buffers of gossip, under Fabric's names (gossip/metrics). */
-export class GossipMetrics implements ConnectionCounters {
-  readonly #sent: Counter;
-  readonly #received: Counter;
-  readonly #overflowed: Counter;
-  readonly #members: Gauge<'channel'>;
-  readonly #buffer: Gauge<'channel'>;
-
-  constructor(registry: Registry) {
-    const registers = [registry];
-    const labelNames = ['channel'] as const;
-    this.#sent = new Counter({ name: 'gossip_comm_messages_sent', help: 'Number of messages sent', registers });
-    this.#received = new Counter({
-      name: 'gossip_comm_messages_received',
-      help: 'Number of messages received',
-      registers,
-    });
-    this.#overflowed = new Counter({
-      name: 'gossip_comm_overflow_count',
-      help: 'Number of outgoing queue buffer overflows',
-      registers,
-    });
-    this.#members = new Gauge({
-      name: 'gossip_membership_total_peers_known',
-      help: 'Total known peers',
-      labelNames,
-      registers,
-    });
-    this.#buffer = new Gauge({
-      name: 'gossip_payload_buffer_size',
-      help: 'Size of the payload buffer',
-      labelNames,
-      registers,
-    });
-  }
-
-  sent(): void {
-    this.#sent.inc();
-  }
-
-  received(): void {
-    this.#received.inc();
-  }
-
-  overflowed(): void {
-    this.#overflowed.inc();
-  }
-
-  /** Other peers of the channel that are alive. */
-  members(channel: string, count: number): void {
-    this.#members.set({ channel }, count);
-  }
-
-  /** Records the number of blocks that wait in the buffer to be committed. */
-  buffered(channel: string, count: number): void {
-    this.#buffer.set({ channel }, count);
-  }
+export function gossipMetrics(registry: Registry) {
+  const { counter } = metricFactory(registry);
+  const { gauge } = labelledMetrics(registry, ['channel']);
+  const sent = counter('gossip_comm_messages_sent', 'Number of messages sent');
+  const received = counter('gossip_comm_messages_received', 'Number of messages received');
+  const overflowed = counter('gossip_comm_overflow_count', 'Number of outgoing queue buffer overflows');
+  const members = gauge('gossip_membership_total_peers_known', 'Total known peers');
+  const buffer = gauge('gossip_payload_buffer_size', 'Size of the payload buffer');
+  const leader = gauge('gossip_leader_election_leader', 'Peer is leader (1) or follower (0)');
+  return {
+    sent: () => sent.inc(),
+    received: () => received.inc(),
+    overflowed: () => overflowed.inc(),
+    /** Other peers of the channel that are alive. */
+    members: (channel: string, count: number) => members.set({ channel }, count),
+    /** Records the number of blocks that wait in the buffer to be committed. */
+    buffered: (channel: string, count: number) => buffer.set({ channel }, count),
+    /** Whether the peer takes its organisation's blocks from the orderers. */
+    leads: (channel: string, leads: boolean) => leader.set({ channel }, leads ? 1 : 0),
+  };
 }

@@ -1,3 +1,4 @@
+import { tryOr } from '#base/tryOr.ts';
 import type { SignedData } from '#fabric/policy/policy.ts';
 import { textOfError } from '#base/errorText.ts';
 import type { Clock, Timer } from '#base/clock.ts';
@@ -144,7 +145,7 @@ export class IdentityStore {
       if (hasExpired) {
         onExpired?.(identity);
       }
-      if (usedAt + USED_WITHIN_MS < now || hasExpired || !accepts(crypto, identity)) {
+      if (usedAt + USED_WITHIN_MS < now || hasExpired || tryOr(() => crypto.identify(identity.bytes), null) === null) {
         this.#entries.delete(pkiId);
         this.#counts.set(identity.mspId, (this.#counts.get(identity.mspId) ?? 1) - 1);
         onRemoved(pkiId);
@@ -164,14 +165,5 @@ export class IdentityStore {
       this.start();
     });
     this.#nextReview = { at, timer };
-  }
-}
-
-function accepts(crypto: GossipCrypto, identity: KnownIdentity): boolean {
-  try {
-    crypto.identify(identity.bytes);
-    return true;
-  } catch {
-    return false;
   }
 }

@@ -8,7 +8,7 @@ import type { JoinedChannels } from '#node/peer/joinedChannels.ts';
 import { LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
 import type { NodeContext } from '#node/start/nodeContext.ts';
 import { BACKGROUND_CLOCK } from '#base/clock.ts';
-import { GrpcNetwork, gossipService } from './connections/grpcNetwork.ts';
+import { gossipService, dialPeer } from './connections/grpcNetwork.ts';
 import { Gossip } from './gossip.ts';
 import { gossipLog } from './gossipEvents.ts';
 import { privateDataForPeer, readPrivateData } from './privateData/blockPrivateData.ts';
@@ -18,7 +18,7 @@ import { RecentProblems } from './recentProblems.ts';
 
 export interface OpenGossipModules extends Pick<PeerChaincode, 'definitions' | 'packages'> {
   readonly channels: JoinedChannels;
-  readonly metrics: Pick<PeerMetrics, 'gossip' | 'state'>;
+  readonly metrics: Pick<PeerMetrics, 'gossip'>;
   /** Returns the PEM certificates of the CAs that may issue other peers' TLS server certificates. */
   readonly tlsRoots: () => string;
 }
@@ -40,17 +40,16 @@ export function openGossip(settings: PeerSettings, context: NodeContext, modules
   const { channels, definitions, packages, metrics, tlsRoots } = modules;
   const log = operations.logs.named('gossip');
   const problems = new RecentProblems(BACKGROUND_CLOCK);
+  const connectOptions = (address: string) => ({
+    address,
+    keepalive,
+    maxMessageBytes: maxReceiveBytes,
+    tlsRoots: tls === null ? null : tlsRoots(),
+    ...(clientTls === null ? {} : { clientCertificate: clientTls }),
+  });
   const gossip = new Gossip(options, {
     crypto: new PeerCrypto({ localMsp, signer, channels }),
-    network: new GrpcNetwork(options.connection, {
-      options: (address) => ({
-        address,
-        keepalive,
-        maxMessageBytes: maxReceiveBytes,
-        tlsRoots: tls === null ? null : tlsRoots(),
-        ...(clientTls === null ? {} : { clientCertificate: clientTls }),
-      }),
-    }),
+    network: { connect: async (address) => dialPeer(connectOptions(address), options.connection) },
     clock: BACKGROUND_CLOCK,
     random: SYSTEM_RANDOM,
     tracer,
@@ -62,14 +61,7 @@ export function openGossip(settings: PeerSettings, context: NodeContext, modules
       },
       read: readPrivateData,
     },
-    metrics: {
-      sent: () => metrics.gossip.sent(),
-      received: () => metrics.gossip.received(),
-      overflowed: () => metrics.gossip.overflowed(),
-      members: (channel, count) => metrics.gossip.members(channel, count),
-      buffered: (channel, count) => metrics.gossip.buffered(channel, count),
-      leads: (channel, leads) => metrics.state.leads(channel, leads),
-    },
+    metrics: metrics.gossip,
     chaincodes: async (channelId) => [
       // A committer runs only system chaincodes.
       ...(settings.role.name === 'committer' ? [] : await definitions.definitions(channelId)).flatMap(

@@ -1,3 +1,4 @@
+import { catching } from '#base/tryOr.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { CommitError } from '#fabric/validation/commitError.ts';
 import { verifyBlockSignatures, verifyChain } from '#fabric/validation/verifyBlock.ts';
@@ -70,16 +71,10 @@ export class PeerCrypto implements GossipCrypto {
   }
 
   isValidIn(channelId: string, identity: Uint8Array): boolean {
-    try {
-      const found = this.#modules.channels.channel(channelId)?.bundle.mspManager.certifiedIdentity(identity);
-      found?.validate();
-      return found !== undefined;
-    } catch (error) {
-      if (error instanceof MspError) {
-        return false;
-      }
-      throw error;
-    }
+    const msps = this.#modules.channels.channel(channelId)?.bundle.mspManager;
+    return (
+      msps !== undefined && catching(MspError, () => valid(msps.certifiedIdentity(identity), identity), null) !== null
+    );
   }
 
   async mayRead(channelId: string, signed: SignedData): Promise<boolean> {
@@ -125,14 +120,9 @@ export class PeerCrypto implements GossipCrypto {
     }
   }
 
-  *#bundles(): Generator<ChannelBundle> {
+  #bundles(): readonly ChannelBundle[] {
     const { channels } = this.#modules;
-    for (const channelId of channels.list()) {
-      const channel = channels.channel(channelId);
-      if (channel !== null) {
-        yield channel.bundle;
-      }
-    }
+    return channels.list().flatMap((channelId) => channels.channel(channelId)?.bundle ?? []);
   }
 }
 

@@ -1,3 +1,4 @@
+import { appendTo } from '#base/getOrMake.ts';
 import { Background } from './background.ts';
 import type { Clock } from '#base/clock.ts';
 import { unsigned } from './connections/connections.ts';
@@ -133,7 +134,7 @@ export class Puller {
     for (const digest of digests.slice(0, MAX_DIGESTS)) {
       const item = itemOf(digest.subarray(0, MAX_DIGEST_BYTES));
       if (!this.#items.has(item) && this.#modules.isWanted(item)) {
-        addTo(this.#owners, item, nonce);
+        appendTo(this.#owners, item, nonce);
       }
     }
   }
@@ -144,7 +145,7 @@ export class Puller {
     const wanted = new Map<bigint, Uint8Array[]>();
     for (const [item, owners] of this.#owners) {
       const [nonce] = choose(owners, 1, random) as [bigint];
-      addTo(wanted, nonce, Buffer.from(item, 'latin1'));
+      appendTo(wanted, nonce, Buffer.from(item, 'latin1'));
     }
     this.#owners.clear();
     for (const [nonce, round] of this.#rounds) {
@@ -208,15 +209,6 @@ export class Puller {
 
   #message(content: GossipContent): GossipMessage {
     return { nonce: 0n, channel: this.#options.channel, tag: this.#options.tag, content };
-  }
-}
-
-function addTo<Key, Value>(lists: Map<Key, Value[]>, key: Key, value: Value): void {
-  const list = lists.get(key);
-  if (list === undefined) {
-    lists.set(key, [value]);
-  } else {
-    list.push(value);
   }
 }
 

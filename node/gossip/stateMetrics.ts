@@ -1,30 +1,17 @@
-import { Gauge, Histogram, type Registry } from 'prom-client';
+import type { Gauge, Histogram, Registry } from 'prom-client';
+import { labelledMetrics } from '#fabric/operations/labelledMetrics.ts';
 import type { CommittedBlock } from '#node/commit/blockStages.ts';
 
 /** Metrics of the blocks that gossip passes to the ledger, with Fabric's names (gossip/metrics). */
 export class StateMetrics {
   readonly #height: Gauge<'channel'>;
-  readonly #leader: Gauge<'channel'>;
   readonly #commit: Histogram<'channel'>;
   readonly #validation: Histogram<'channel'>;
   readonly #privateData: Histogram<'channel'>;
 
   constructor(registry: Registry) {
-    const registers = [registry];
-    const time = (name: string, help: string): Histogram<'channel'> =>
-      new Histogram({ name, help, labelNames: ['channel'], registers });
-    this.#height = new Gauge({
-      name: 'gossip_state_height',
-      help: 'Current ledger height',
-      labelNames: ['channel'],
-      registers,
-    });
-    this.#leader = new Gauge({
-      name: 'gossip_leader_election_leader',
-      help: 'Peer is leader (1) or follower (0)',
-      labelNames: ['channel'],
-      registers,
-    });
+    const { gauge, histogram: time } = labelledMetrics(registry, ['channel']);
+    this.#height = gauge('gossip_state_height', 'Current ledger height');
     this.#commit = time('gossip_state_commit_duration', 'Time it takes to commit a block in seconds');
     this.#validation = time('gossip_privdata_validation_duration', 'Time it takes to validate a block (in seconds)');
     this.#privateData = time(
@@ -35,11 +22,6 @@ export class StateMetrics {
 
   height(channel: string, height: number): void {
     this.#height.set({ channel }, height);
-  }
-
-  /** Whether the peer takes its organisation's blocks from the orderers. */
-  leads(channel: string, leads: boolean): void {
-    this.#leader.set({ channel }, leads ? 1 : 0);
   }
 
   committed({ channelId: channel, number, durations }: CommittedBlock): void {

@@ -28,9 +28,7 @@ export class CertificateMetrics {
     });
   }
 
-  track(certificates: readonly NamedCertificate[]): void {
-    for (const { role, certificate } of certificates) {
-      this.#expiry.set(role, new X509Certificate(Buffer.from(certificate as string)).validToDate.getTime());
-    }
+  track({ role, certificate }: NamedCertificate): void {
+    this.#expiry.set(role, new X509Certificate(Buffer.from(certificate as string)).validToDate.getTime());
   }
 }

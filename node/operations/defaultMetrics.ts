@@ -1,6 +1,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { constants, PerformanceObserver } from 'node:perf_hooks';
 import { collectDefaultMetrics, Gauge, Histogram, type Registry } from 'prom-client';
+import { metricFactory } from '#base/metricFactory.ts';
 
 const OPEN_FILES = '/proc/self/fd';
 const COLLECTIONS: Readonly<Record<number, string>> = {
@@ -64,16 +65,11 @@ function garbageCollection(registry: Registry): void {
 function openFiles(registry: Registry): Gauge {
   const name = 'process_open_fds';
   registry.removeSingleMetric(name);
-  return new Gauge({
-    name,
-    help: 'Number of open file descriptors.',
-    registers: [registry],
-    collect() {
-      // From 6.2 on, Linux reports the number of open files as the folder's size. Before, they must be listed, and one of them is the
-      // listing's own.
-      const { size } = statSync(OPEN_FILES);
-      this.set(size > 0 ? size : readdirSync(OPEN_FILES).length - 1);
-    },
+  return metricFactory(registry).gauge(name, 'Number of open file descriptors.', () => {
+    // From 6.2 on, Linux reports the number of open files as the folder's size. Before, they must be listed, and one of them is the
+    // listing's own.
+    const { size } = statSync(OPEN_FILES);
+    return size > 0 ? size : readdirSync(OPEN_FILES).length - 1;
   });
 }
 

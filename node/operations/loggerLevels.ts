@@ -1,21 +1,16 @@
+import { getOrMake } from '#base/getOrMake.ts';
+
 /** Fabric's log levels. The higher the level, the fewer messages are logged. */
 export const LEVELS = { payload: -2, debug: -1, info: 0, warn: 1, error: 2, dpanic: 3, panic: 4, fatal: 5 } as const;
 
 export type LevelName = keyof typeof LEVELS;
 
 /** Names that a specification may use (fabric-lib-go, flogging `nameToLevel`), all lower-case or all upper-case. */
-const NAMES: ReadonlyMap<string, LevelName> = new Map([
-  ['payload', 'payload'],
-  ['debug', 'debug'],
-  ['info', 'info'],
+const NAMES = new Map<string, LevelName>([
+  ...Object.keys(LEVELS).map((name) => [name, name as LevelName] as const),
   ['notice', 'info'],
-  ['warn', 'warn'],
   ['warning', 'warn'],
-  ['error', 'error'],
   ['critical', 'error'],
-  ['dpanic', 'dpanic'],
-  ['panic', 'panic'],
-  ['fatal', 'fatal'],
 ]);
 const LOGGER = /^[A-Za-z\d_#:-]+(?:\.[A-Za-z\d_#:-]+)*$/;
 
@@ -74,12 +69,7 @@ export class LoggerLevels {
   }
 
   enabled(logger: string, level: LevelName): boolean {
-    let least = this.#known.get(logger);
-    if (least === undefined) {
-      least = LEVELS[this.#find(logger)];
-      this.#known.set(logger, least);
-    }
-    return LEVELS[level] >= least;
+    return LEVELS[level] >= getOrMake(this.#known, logger, () => LEVELS[this.#find(logger)]);
   }
 
   #find(logger: string): LevelName {

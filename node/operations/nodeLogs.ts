@@ -1,29 +1,19 @@
-import { Counter, type Registry } from 'prom-client';
+import type { Registry } from 'prom-client';
 import type { LogSink } from '#base/logSink.ts';
+import { labelledMetrics } from '#fabric/operations/labelledMetrics.ts';
 import type { LevelName, LoggerLevels } from './loggerLevels.ts';
 
 type Written = 'debug' | 'info' | 'warn' | 'error';
 
-/** Metrics of a node's log, under Fabric's names (fabric-lib-go, flogging `metrics.Observer`). */
-export class LogMetrics {
-  readonly checked: Counter<'level'>;
-  readonly written: Counter<'level'>;
+type LogMetrics = ReturnType<typeof logMetrics>;
 
-  constructor(registry: Registry) {
-    const registers = [registry];
-    this.checked = new Counter({
-      name: 'logging_entries_checked',
-      help: 'Number of log entries checked against the active logging level',
-      labelNames: ['level'],
-      registers,
-    });
-    this.written = new Counter({
-      name: 'logging_entries_written',
-      help: 'Number of log entries that are written',
-      labelNames: ['level'],
-      registers,
-    });
-  }
+/** Metrics of a node's log, under Fabric's names (fabric-lib-go, flogging `metrics.Observer`). */
+export function logMetrics(registry: Registry) {
+  const { counter } = labelledMetrics(registry, ['level']);
+  return {
+    checked: counter('logging_entries_checked', 'Number of log entries checked against the active logging level'),
+    written: counter('logging_entries_written', 'Number of log entries that are written'),
+  };
 }
 
 /**

@@ -205,7 +205,7 @@ describe('requests', () => {
   it('serves /metrics, with gzip if the client accepts it', async () => {
     const operations = await start();
     operations.traces(() => ({ records: 3, bytes: 900, dropped: 1, seconds: 0.5, failing: false, waiting: 12 }));
-    operations.certificates.track([{ role: 'server TLS', certificate: server.certificatePem }]);
+    operations.certificates.track({ role: 'server TLS', certificate: server.certificatePem });
     const plain = await ask(operations, '/metrics');
     expect([plain.status, plain.headers['content-type']]).toEqual([200, 'text/plain; version=0.0.4; charset=utf-8']);
     const lines = plain.body.toString().split('\n');

@@ -3,6 +3,7 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { Registry } from 'prom-client';
 import { orTimeout } from '#base/race.ts';
+import type { OperationsSettings } from '#node/settings/operationsSettings.ts';
 import type { TraceStatistics } from '#node/tracing/traceMetrics.ts';
 import type { CertificateMetrics } from './certificateMetrics.ts';
 import { diskCheck } from './diskCheck.ts';
@@ -19,13 +20,11 @@ import {
   sendJson,
 } from '#fabric/operations/operationsServer.ts';
 import { putSpec } from './putSpec.ts';
-import { ObservedRegistry, StatsdExporter, type StatsdOptions } from './statsdExporter.ts';
+import { ObservedRegistry, StatsdExporter } from './statsdExporter.ts';
 
 export interface NodeOperationsOptions extends OperationsServerOptions {
   /** Disabled: metrics are collected, but not exported. */
-  readonly metrics:
-    | { readonly provider: 'prometheus' | 'disabled' }
-    | { readonly provider: 'statsd'; readonly statsd: StatsdOptions };
+  readonly metrics: OperationsSettings['metrics'];
   /** The configured metrics provider, if it is not a supported provider. */
   readonly unknownProvider?: string | null;
   /** The version in `/version` and in the metric `fabric_version`. */
@@ -40,9 +39,9 @@ export interface NodeOperationsModules {
   /** Writes everything that it receives. */
   readonly sink: LogSink;
   /** The levels that `/logspec` changes; by default info for all loggers. */
-  readonly levels?: LoggerLevels;
+  readonly levels?: LoggerLevels | undefined;
   /** Number of lines that the sink could not write since the start. */
-  readonly lostLogLines?: () => number;
+  readonly lostLogLines?: (() => number) | undefined;
   /** How long a health check may take; default 30 s, as in Fabric. */
   readonly healthTimeoutMs?: number;
 }
@@ -75,7 +74,7 @@ export class NodeOperations implements AsyncDisposable {
       const registry = new ObservedRegistry();
       this.registry = registry;
       const log = (): LogSink => this.logs.named('operations.runner');
-      this.#statsd = StatsdExporter.start(metrics.statsd, {
+      this.#statsd = new StatsdExporter(metrics.statsd, {
         registry,
         onError: (error) => log().warn({ err: error }, 'failed to send metrics'),
       });
@@ -84,12 +83,7 @@ export class NodeOperations implements AsyncDisposable {
       this.#statsd = null;
     }
     const { version, folder } = options;
-    const common = commonMetrics(this.registry, {
-      version,
-      folder,
-      tracing: () => this.#tracing(),
-      ...(lostLogLines === undefined ? {} : { lostLogLines }),
-    });
+    const common = commonMetrics(this.registry, { version, folder, tracing: () => this.#tracing(), lostLogLines });
     this.logs = new NodeLogs({ sink, levels, metrics: common.logs });
     this.certificates = common.certificates;
     this.health = new HealthChecks();

@@ -1,6 +1,7 @@
 import { statfs } from 'node:fs/promises';
 import { performance } from 'node:perf_hooks';
 import { Counter, Gauge, type Registry } from 'prom-client';
+import { metricFactory } from '#base/metricFactory.ts';
 import { verificationLoad } from '#fabric/crypto/verify.ts';
 import { declareDefaultMetrics } from './defaultMetrics.ts';
 
@@ -10,16 +11,7 @@ import { declareDefaultMetrics } from './defaultMetrics.ts';
  * @param folder the node's ledgers
  */
 export function declareProcessMetrics(registry: Registry, folder: string): void {
-  const registers = [registry];
-  const gauge = (name: string, help: string, value: () => number): Gauge =>
-    new Gauge({
-      name,
-      help,
-      registers,
-      collect() {
-        this.set(value());
-      },
-    });
+  const { gauge } = metricFactory(registry);
   declareDefaultMetrics(registry);
   activeTime(registry);
   gauge('ftl_worker_threads', 'Threads that verify signatures.', () => verificationLoad().threads);

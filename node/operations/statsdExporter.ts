@@ -3,16 +3,8 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { Histogram, type Metric, Registry } from 'prom-client';
 import { HeldHistogram } from '#fabric/operations/heldSeries.ts';
+import type { StatsdSettings } from '#node/settings/operationsSettings.ts';
 import { statsdName } from './statsdName.ts';
-
-export interface StatsdOptions {
-  readonly network: 'udp' | 'tcp';
-  readonly host: string;
-  readonly port: number;
-  readonly writeIntervalMs: number;
-  /** Prefix of all names, followed by a dot; empty for none. */
-  readonly prefix: string;
-}
 
 export interface StatsdModules {
   readonly registry: ObservedRegistry;
@@ -78,7 +70,7 @@ export class ObservedRegistry extends Registry {
  * timing, in its own unit (Fabric, fabric-lib-go `metrics/statsd`).
  */
 export class StatsdExporter {
-  readonly #options: StatsdOptions;
+  readonly #options: StatsdSettings;
   readonly #modules: StatsdModules;
   readonly #sent = new Map<string, number>();
   readonly #timer: NodeJS.Timeout;
@@ -86,7 +78,7 @@ export class StatsdExporter {
   #left = 0;
   #sending: Promise<void> | null = null;
 
-  private constructor(options: StatsdOptions, modules: StatsdModules) {
+  constructor(options: StatsdSettings, modules: StatsdModules) {
     const { prefix } = options;
     this.#options = { ...options, prefix: prefix === '' || prefix.endsWith('.') ? prefix : `${prefix}.` };
     this.#modules = modules;
@@ -99,10 +91,6 @@ export class StatsdExporter {
       }
     };
     this.#timer = setInterval(() => void this.#send(), options.writeIntervalMs).unref();
-  }
-
-  static start(options: StatsdOptions, modules: StatsdModules): StatsdExporter {
-    return new StatsdExporter(options, modules);
   }
 
   /** Sends the remaining metrics. */

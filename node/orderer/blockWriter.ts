@@ -6,6 +6,7 @@ import { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
+import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import { OrdererError } from './ordererError.ts';
 
 const { SIGNATURES, LAST_CONFIG } = common.BlockMetadataIndex;
@@ -66,40 +67,22 @@ export class BlockWriter {
     if (isConfig) {
       this.#lastConfig = block.number;
     }
-    const lastConfig = new common.LastConfig();
-    lastConfig.setIndex(this.#lastConfig);
+    const lastConfig = new WireWriter().number(1, this.#lastConfig).finish();
     const metadata = emptySlots();
-    metadata[LAST_CONFIG] = wrapped(lastConfig.serializeBinary()).serializeBinary();
+    metadata[LAST_CONFIG] = wrapped(lastConfig);
     const signatures = block.metadata[SIGNATURES] ?? NOTHING;
     metadata[SIGNATURES] =
       signatures.length > 0 ? signatures : await this.#signatures(block, lastConfig, consenterMetadata);
     return block.withMetadata(metadata);
   }
 
-  async #signatures(
-    block: BlockView,
-    lastConfig: common.LastConfig,
-    consenterMetadata: Uint8Array,
-  ): Promise<Uint8Array> {
-    const header = new common.SignatureHeader();
-    header.setCreator(this.#signer.identity);
-    header.setNonce(new Uint8Array(randomBytes(NONCE_BYTES)));
-    const headerBytes = header.serializeBinary();
-    const value = new common.OrdererBlockMetadata();
-    value.setLastConfig(lastConfig);
-    value.setConsenterMetadata(wrapped(consenterMetadata).serializeBinary());
-    const valueBytes = value.serializeBinary();
-    const signed = Buffer.concat([
-      valueBytes,
-      headerBytes,
-      blockHeaderBytes(block.number, block.previousHash, block.dataHash),
-    ]);
-    const signature = new common.MetadataSignature();
-    signature.setSignatureHeader(headerBytes);
-    signature.setSignature(await this.#signer.sign(signed));
-    const metadata = wrapped(valueBytes);
-    metadata.addSignatures(signature);
-    return metadata.serializeBinary();
+  /** A `common.Metadata` whose value is an `OrdererBlockMetadata`, with this orderer's signature. */
+  async #signatures(block: BlockView, lastConfig: Uint8Array, consenterMetadata: Uint8Array): Promise<Uint8Array> {
+    const header = signatureHeaderOf(this.#signer);
+    const value = new WireWriter().element(1, lastConfig).bytes(2, wrapped(consenterMetadata)).finish();
+    const signed = Buffer.concat([value, header, blockHeaderBytes(block.number, block.previousHash, block.dataHash)]);
+    const signature = new WireWriter().bytes(1, header).bytes(2, await this.#signer.sign(signed));
+    return new WireWriter().bytes(1, value).element(2, signature.finish()).finish();
   }
 }
 
@@ -147,8 +130,12 @@ export function emptySlots(): Uint8Array[] {
   return Array.from({ length: METADATA_SLOTS }, () => NOTHING);
 }
 
-function wrapped(value: Uint8Array): common.Metadata {
-  const metadata = new common.Metadata();
-  metadata.setValue(value);
-  return metadata;
+/** A `common.Metadata` without signatures. */
+export function wrapped(value: Uint8Array): Uint8Array {
+  return new WireWriter().bytes(1, value).finish();
+}
+
+/** A `common.SignatureHeader` with a new nonce. */
+export function signatureHeaderOf({ identity }: Signer): Uint8Array {
+  return new WireWriter().bytes(1, identity).bytes(2, randomBytes(NONCE_BYTES)).finish();
 }

@@ -1,12 +1,16 @@
-import { common, orderer } from '@hyperledger/fabric-protos';
+import { common } from '@hyperledger/fabric-protos';
 import { LRUCache } from 'lru-cache';
+import { hex } from '#base/bytes.ts';
+import { getOrMake } from '#base/getOrMake.ts';
+import { tryOr } from '#base/tryOr.ts';
 import { Certificate } from '#fabric/crypto/certificate.ts';
 import type { CallContext, Method } from '#fabric/grpc/service.ts';
 import { RpcError } from '#fabric/grpc/rpcError.ts';
-import { bytesSize, writeBytes } from '#fabric/protos/blockEncoder.ts';
+import { bytesSize } from '#fabric/protos/blockEncoder.ts';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
-import { ProtoError } from '#fabric/protos/protoError.ts';
-import type { Party } from '#node/tracing/party.ts';
+import { ProtoError, decodedOrNull } from '#fabric/protos/protoError.ts';
+import { WireWriter } from '#fabric/protos/wireWriter.ts';
+import { type Party, creatorParty } from '#node/tracing/party.ts';
 import type { TransactionStep, Tracer } from '#node/tracing/tracer.ts';
 import { inOrder } from './inOrder.ts';
 import { broadcastStatus, OrdererError, recordedText, textOfError } from './ordererError.ts';
@@ -44,6 +48,8 @@ interface Answer {
   readonly at: { readonly started: number; readonly validated: number | null };
 }
 
+type ThrottlingKeys = Readonly<Record<'client' | 'organization', string>>;
+
 /** A message that passed its checks, and the function that submits it to its chain. */
 interface Checked {
   readonly chain: OrderingChain;
@@ -72,7 +78,7 @@ export class Broadcast {
   readonly #modules: BroadcastModules;
   readonly #clients: Throttle | null;
   readonly #organizations: Throttle | null;
-  readonly #keys = new LRUCache<string, { readonly client: string; readonly organization: string }>({ max: 1000 });
+  readonly #keys = new LRUCache<string, ThrottlingKeys>({ max: 1000 });
 
   constructor(options: BroadcastOptions, modules: BroadcastModules) {
     this.#options = options;
@@ -195,17 +201,13 @@ export class Broadcast {
   }
 
   /** Keys for the certificate's holder and for its issuer, which represents the organisation. */
-  #throttlingKeys({ certificate }: CallContext): { readonly client: string; readonly organization: string } | null {
+  #throttlingKeys({ certificate }: CallContext): ThrottlingKeys | null {
     if (certificate === null) {
       return null;
     }
-    const name = Buffer.from(certificate.hash).toString('hex');
-    let keys = this.#keys.get(name);
-    if (keys === undefined) {
-      keys = { client: name, organization: organizationOf(certificate.der) };
-      this.#keys.set(name, keys);
-    }
-    return keys;
+    const client = hex(certificate.hash);
+    const create = () => ({ client, organization: organizationOf(certificate.der) });
+    return getOrMake<string, ThrottlingKeys>(this.#keys, client, create);
   }
 }
 
@@ -217,10 +219,7 @@ const MAX_RECORDED = 256;
 const SUCCESS = responseOf(common.Status.SUCCESS, '');
 
 function responseOf(status: number, info: string): Uint8Array {
-  const response = new orderer.BroadcastResponse();
-  response.setStatus(status as Parameters<orderer.BroadcastResponse['setStatus']>[0]);
-  response.setInfo(info);
-  return response.serializeBinary();
+  return new WireWriter().number(1, status).string(2, info).finish();
 }
 
 /**
@@ -238,18 +237,7 @@ function readEnvelope(bytes: Uint8Array): EnvelopeView {
     if (size === plain.length) {
       return envelope;
     }
-    const canonical = new Uint8Array(size);
-    let at = 0;
-    for (const [tag, part] of [
-      [0x0a, payloadBytes],
-      [0x12, signature],
-    ] as const) {
-      if (part.length > 0) {
-        canonical[at] = tag;
-        at = writeBytes(canonical, at + 1, part);
-      }
-    }
-    return EnvelopeView.fromBytes(canonical);
+    return EnvelopeView.fromBytes(new WireWriter().bytes(1, payloadBytes).bytes(2, signature).finish());
   } catch (cause) {
     if (cause instanceof ProtoError) {
       throw new RpcError('INTERNAL', `grpc: failed to unmarshal the received message: ${cause.message}`, { cause });
@@ -273,7 +261,7 @@ function headerOf(envelope: EnvelopeView): EnvelopeView {
 
 /** The message's details for its trace records; null if it has no header. */
 function stepOf(envelope: EnvelopeView, { address, traceparent }: CallContext): TransactionStep | null {
-  try {
+  return decodedOrNull(() => {
     const { channel, txId, typeName } = envelope.channelHeader;
     return {
       channelId: channel.slice(0, MAX_RECORDED),
@@ -282,33 +270,14 @@ function stepOf(envelope: EnvelopeView, { address, traceparent }: CallContext): 
       caller: callerOf(envelope, address),
       traceparent,
     };
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return null;
-    }
-    throw error;
-  }
+  });
 }
 
 function callerOf(envelope: EnvelopeView, address: string): Party {
-  try {
-    const identity = envelope.creator;
-    if (identity !== null) {
-      const { role } = identity;
-      return { identity, kind: role === 'peer' || role === 'orderer' ? role : 'client', address };
-    }
-  } catch (error) {
-    if (!(error instanceof ProtoError)) {
-      throw error;
-    }
-  }
-  return { address };
+  const party = decodedOrNull(() => envelope.creator && creatorParty(envelope.creator, address));
+  return party ?? { address };
 }
 
 function organizationOf(der: Uint8Array): string {
-  try {
-    return Buffer.from(Certificate.fromDer(der).rawIssuer).toString('base64');
-  } catch {
-    return '';
-  }
+  return tryOr(() => Buffer.from(Certificate.fromDer(der).rawIssuer).toString('base64'), '');
 }

@@ -1,10 +1,11 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
 import type { BlockStore } from '#node/ledger/blocks/blockStore.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { Waiters } from '#base/waiters.ts';
 import { lastConfigOf } from './blockWriter.ts';
-import { asOrdererError, checkUsable } from './messageProcessor.ts';
+import { checkUsable, rejecting } from './messageProcessor.ts';
 import { OrdererError } from './ordererError.ts';
 import type { OrdererMetrics } from './ordererMetrics.ts';
 
@@ -89,12 +90,7 @@ export class ChannelLedger {
 
   /** The configuration in a block; null for a block of transactions. @throws OrdererError `config_rejected` */
   bundleOf(block: BlockView): ChannelBundle | null {
-    if (!isConfigBlock(block)) {
-      return null;
-    }
-    const bundle = this.#bundles.get(block) ?? usableBundle(block, this);
-    this.#bundles.set(block, bundle);
-    return bundle;
+    return isConfigBlock(block) ? getOrMake(this.#bundles, block, () => usableBundle(block, this)) : null;
   }
 
   /**
@@ -132,12 +128,7 @@ export class ChannelLedger {
 /** @throws OrdererError `config_rejected` */
 export function usableBundle(block: BlockView, { channelId }: { readonly channelId: string }): ChannelBundle {
   const context = `error checking bundle for channel: ${channelId}`;
-  let bundle: ChannelBundle;
-  try {
-    bundle = ChannelBundle.fromBlock(block);
-  } catch (error) {
-    throw asOrdererError(error).within(context);
-  }
+  const bundle = rejecting(context, () => ChannelBundle.fromBlock(block));
   checkUsable(bundle, context);
   return bundle;
 }

@@ -1,10 +1,12 @@
+import { getOrMake } from '#base/getOrMake.ts';
+import { catching } from '#base/tryOr.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
 import type { MspIdentity, SignatureOrigin } from '#fabric/msp/mspIdentity.ts';
 import type { Policy } from '#fabric/policy/policy.ts';
 import { POLICY_PATHS } from '#fabric/policy/policyManager.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
-import { ProtoError } from '#fabric/protos/protoError.ts';
+import { ProtoError, decodedOrNull } from '#fabric/protos/protoError.ts';
 import type { IdentityView } from '#fabric/protos/serializedIdentity.ts';
 import { OrdererError } from './ordererError.ts';
 
@@ -66,7 +68,6 @@ export class CreatorCheck {
 
   /** Null if the header has no creator. */
   #creatorOf(envelope: EnvelopeView): KnownCreator | null {
-    let view: IdentityView | null;
     try {
       void envelope.signatureHeader;
     } catch (cause) {
@@ -76,34 +77,12 @@ export class CreatorCheck {
       }
       throw cause;
     }
-    try {
-      view = envelope.creator;
-    } catch (error) {
-      if (error instanceof ProtoError) {
-        return null;
-      }
-      throw error;
-    }
-    if (view === null) {
-      return null;
-    }
-    let known = this.#known.get(view);
-    if (known === undefined) {
-      known = this.#know(view);
-      this.#known.set(view, known);
-    }
-    return known;
+    const view = decodedOrNull(() => envelope.creator);
+    return view === null ? null : getOrMake(this.#known, view, () => this.#know(view));
   }
 
   #know(view: IdentityView): KnownCreator {
     const expiresAt = view.certificate?.x509.validToDate.getTime() ?? Number.POSITIVE_INFINITY;
-    try {
-      return { expiresAt, identity: this.#bundle.mspManager.identityOf(view) };
-    } catch (error) {
-      if (error instanceof MspError) {
-        return { expiresAt, identity: null };
-      }
-      throw error;
-    }
+    return { expiresAt, identity: catching(MspError, () => this.#bundle.mspManager.identityOf(view), null) };
   }
 }

@@ -3,7 +3,7 @@ import { ordererEndpoints } from '#node/deliver/ordererEndpoints.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { ConsensusType } from './consensus/consenter.ts';
 import type { Join } from './follower/onboarding.ts';
-import { asOrdererError, checkUsable } from './messageProcessor.ts';
+import { checkUsable, rejecting } from './messageProcessor.ts';
 import { consensusOf } from './orderingChain.ts';
 import { OrdererError } from './ordererError.ts';
 
@@ -12,12 +12,7 @@ import { OrdererError } from './ordererError.ts';
  * @throws OrdererError `config_rejected`, `unsupported_consensus`, `bad_join_block`
  */
 export function checkJoinBlock(block: BlockView, consensusTypes: ReadonlyMap<string, ConsensusType>): Join {
-  let bundle: ChannelBundle;
-  try {
-    bundle = ChannelBundle.fromBlock(block);
-  } catch (error) {
-    throw asOrdererError(error).within('failed creating ledger resources');
-  }
+  const bundle = rejecting('failed creating ledger resources', () => ChannelBundle.fromBlock(block));
   checkUsable(bundle, 'failed creating ledger resources: error checking bundle for channel');
   const type = consensusOf(bundle, consensusTypes);
   let member: boolean;

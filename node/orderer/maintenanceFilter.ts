@@ -3,7 +3,7 @@ import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { ChannelError } from '#fabric/channel/channelError.ts';
 import { decodeConfigUpdate, updateOfEnvelope } from '#fabric/channel/configUpdate.ts';
 import type { OrdererSection } from '#fabric/channel/ordererSection.ts';
-import { OrdererError } from './ordererError.ts';
+import { type OrdererError, rejected } from './ordererError.ts';
 
 export const INSPECTION_FAILED = 'config transaction inspection failed';
 
@@ -68,7 +68,7 @@ export function checkMaintenance({ now, next, update }: ConfigChange, permittedT
 
 function sectionOf(bundle: ChannelBundle, which: string): OrdererSection {
   if (bundle.orderer === null) {
-    throw new OrdererError('config_rejected', `${which} config is missing orderer group`);
+    throw rejected(`${which} config is missing orderer group`);
   }
   return bundle.orderer;
 }
@@ -112,5 +112,5 @@ function otherChanges(update: Uint8Array): string | null {
 }
 
 function fail(detail: string): OrdererError {
-  return new OrdererError('config_rejected', `${INSPECTION_FAILED}: ${detail}`);
+  return rejected(`${INSPECTION_FAILED}: ${detail}`);
 }

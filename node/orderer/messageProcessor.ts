@@ -1,5 +1,5 @@
-import { randomBytes } from 'node:crypto';
 import { common } from '@hyperledger/fabric-protos';
+import { memoised } from '#base/memoised.ts';
 import type { SignatureOrigin } from '#fabric/msp/mspIdentity.ts';
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { ChannelError } from '#fabric/channel/channelError.ts';
@@ -9,10 +9,11 @@ import type { Signer } from '#fabric/crypto/sign.ts';
 import { type ChannelHeaderView, EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
+import { signatureHeaderOf } from './blockWriter.ts';
 import { configUpdateText } from './configUpdateText.ts';
 import { CreatorCheck } from './creatorCheck.ts';
 import { checkMaintenance, INSPECTION_FAILED } from './maintenanceFilter.ts';
-import { OrdererError } from './ordererError.ts';
+import { OrdererError, rejected } from './ordererError.ts';
 
 export type MessageClass = 'normal' | 'config_update' | 'config' | 'unsupported';
 
@@ -49,13 +50,11 @@ export interface ProcessedMessage {
   readonly sequence: number;
 }
 
-const NONCE_BYTES = 24;
-
 /** Decides which messages a channel accepts, and creates configurations from updates (Fabric, `msgprocessor.StandardChannel`). */
 export class MessageProcessor {
   readonly #options: MessageProcessorOptions;
   readonly #modules: MessageProcessorModules;
-  #creators: { readonly bundle: ChannelBundle; readonly check: CreatorCheck } | null = null;
+  readonly #creators = memoised((bundle: ChannelBundle) => new CreatorCheck(bundle, this.#options));
 
   constructor(options: MessageProcessorOptions, modules: MessageProcessorModules) {
     this.#options = options;
@@ -123,7 +122,7 @@ export class MessageProcessor {
       throw asOrdererError(cause);
     }
     if (update === null) {
-      throw new OrdererError('config_rejected', 'the configuration has no last update');
+      throw rejected('the configuration has no last update');
     }
     return this.processConfigUpdate(EnvelopeView.fromBytes(update), check);
   }
@@ -143,11 +142,7 @@ export class MessageProcessor {
     if (size > max) {
       throw new OrdererError('too_large', `message payload is ${size} bytes and exceeds maximum allowed ${max} bytes`);
     }
-    if (this.#creators?.bundle !== bundle) {
-      const { checkExpiration } = this.#options;
-      this.#creators = { bundle, check: new CreatorCheck(bundle, { checkExpiration }) };
-    }
-    await this.#creators.check.check(envelope, now ?? this.#options.now().getTime(), origin);
+    await this.#creators(bundle).check(envelope, now ?? this.#options.now().getTime(), origin);
   }
 
   async #propose(
@@ -157,7 +152,7 @@ export class MessageProcessor {
   ): Promise<{ readonly proposed: ConfigEnvelope; readonly next: ChannelBundle }> {
     const proposed = await bundle.validator.proposeConfigUpdate(envelope.bytes, origin);
     if (proposed.config === null) {
-      throw new OrdererError('config_rejected', 'the update does not result in a configuration');
+      throw rejected('the update does not result in a configuration');
     }
     const next = ChannelBundle.fromConfig(bundle.channelId, proposed.config);
     checkUsable(next, 'config update is not compatible');
@@ -180,20 +175,10 @@ export class MessageProcessor {
       .element(3, new WireWriter().number(1, seconds).finish())
       .string(4, channelId)
       .finish();
-    const signatureHeader = new common.SignatureHeader();
-    signatureHeader.setCreator(signer.identity);
-    signatureHeader.setNonce(new Uint8Array(randomBytes(NONCE_BYTES)));
-    const header = new common.Header();
-    header.setChannelHeader(channelHeader);
-    header.setSignatureHeader(signatureHeader.serializeBinary());
-    const payload = new common.Payload();
-    payload.setHeader(header);
-    payload.setData(encodeConfigEnvelope(config));
-    const bytes = payload.serializeBinary();
-    const envelope = new common.Envelope();
-    envelope.setPayload(bytes);
-    envelope.setSignature(await signer.sign(bytes));
-    return EnvelopeView.fromBytes(envelope.serializeBinary());
+    const header = new WireWriter().bytes(1, channelHeader).bytes(2, signatureHeaderOf(signer)).finish();
+    const payload = new WireWriter().element(1, header).bytes(2, encodeConfigEnvelope(config)).finish();
+    const signature = await signer.sign(payload);
+    return EnvelopeView.fromBytes(new WireWriter().bytes(1, payload).bytes(2, signature).finish());
   }
 }
 
@@ -209,12 +194,17 @@ export function configEnvelopeOf(envelope: EnvelopeView): ConfigEnvelope {
  */
 export function checkUsable(bundle: ChannelBundle, context: string): void {
   if (bundle.orderer === null) {
-    throw new OrdererError('config_rejected', `${context}: config does not contain orderer config`);
+    throw rejected(`${context}: config does not contain orderer config`);
   }
+  rejecting(context, () => bundle.requireSupported('orderer'));
+}
+
+/** Runs one check of a configuration. @throws OrdererError with the context before the reason */
+export function rejecting<T>(context: string, check: () => T): T {
   try {
-    bundle.requireSupported('orderer');
-  } catch (cause) {
-    throw asOrdererError(cause).within(context);
+    return check();
+  } catch (error) {
+    throw asOrdererError(error).within(context);
   }
 }
 
@@ -224,7 +214,7 @@ export function asOrdererError(error: unknown): OrdererError {
     return error;
   }
   if (error instanceof ChannelError || error instanceof ProtoError) {
-    return new OrdererError('config_rejected', configUpdateText(error), { cause: error });
+    return rejected(configUpdateText(error), error);
   }
   throw error;
 }

@@ -112,15 +112,11 @@ export class Orderer {
   readonly #broadcast: Broadcast;
   #closed: Promise<void> | null = null;
 
-  private constructor(parts: {
-    readonly registrar: Registrar;
-    readonly broadcast: Broadcast;
-    readonly participation: ParticipationServer | null;
-  }) {
-    this.registrar = parts.registrar;
-    this.#broadcast = parts.broadcast;
-    this.broadcast = parts.broadcast.method;
-    this.participation = parts.participation;
+  private constructor(registrar: Registrar, broadcast: Broadcast, participation: ParticipationServer | null) {
+    this.registrar = registrar;
+    this.#broadcast = broadcast;
+    this.broadcast = broadcast.method;
+    this.participation = participation;
   }
 
   /**
@@ -131,63 +127,35 @@ export class Orderer {
     options: Partial<OrdererOptions> & Pick<OrdererOptions, 'folder' | 'pendingFolder' | 'serverCertificate'>,
     modules: OrdererModules,
   ): Promise<Orderer> {
-    const all: OrdererOptions = { ...ORDERER_DEFAULTS, ...options };
+    const all = { ...ORDERER_DEFAULTS, ...options, walFolder: options.pendingFolder };
     const { signer, tracer = NO_TRACER, registry, cluster = new GrpcCluster({}), now = () => new Date() } = modules;
     const metrics = registry === undefined ? null : new OrdererMetrics(registry);
-    const { openPartition, timers: clock } = modules;
+    const { openPartition, timers: clock, info = () => {}, warn = () => {}, onConfig = () => {} } = modules;
+    const shared = { cluster, tracer, registry, clock };
     const consensusTypes = modules.consensusTypes ?? [
-      new RaftConsensus(
-        { ...all, walFolder: all.pendingFolder },
-        { cluster, identity: signer.identity, tracer, registry, log: modules.raftLog, clock },
-      ),
-      new BftConsensus(
-        { walFolder: all.pendingFolder, retryMs: all.retryMs, replicationPolicy: all.replicationPolicy },
-        { cluster, signer, tracer, registry, log: modules.bftLog, clock, admits: modules.bftIntake },
-      ),
-      ...(openPartition === undefined
-        ? []
-        : [new KafkaConsensus(all, { openPartition, cluster, tracer, registry, log: modules.kafkaLog, clock })]),
+      new RaftConsensus(all, { ...shared, identity: signer.identity, log: modules.raftLog }),
+      new BftConsensus(all, { ...shared, signer, log: modules.bftLog, admits: modules.bftIntake }),
+      ...(openPartition ? [new KafkaConsensus(all, { ...shared, openPartition, log: modules.kafkaLog })] : []),
     ];
     const byName = new Map(consensusTypes.map((type) => [type.name, type]));
-    const { info = () => {} } = modules;
     if (hasGoIndex(all.folder)) {
       const { replaceGoOrderer } = await import('./replacement/replaceGoOrderer.ts');
       await replaceGoOrderer(
         // `snapshotFolder` is null if `Consensus.SnapDir` has its default value, and Go's snapshots are then in the default folder.
-        { ...all, walFolder: all.pendingFolder, goSnapshotFolder: all.snapshotFolder ?? SNAP_DIR },
+        { ...all, goSnapshotFolder: all.snapshotFolder ?? SNAP_DIR },
         { consensusTypes: byName, identity: signer.identity, info },
       );
     }
+    const { beforeConfig, onRefused } = modules;
     const registrar = await Registrar.open(
-      {
-        folder: all.folder,
-        walFolder: all.pendingFolder,
-        blocks: all.blocks,
-        checkExpiration: all.checkExpiration,
-        now,
-      },
-      {
-        signer,
-        tracer,
-        metrics,
-        consensusTypes: byName,
-        dialer: cluster.dialer,
-        info,
-        warn: modules.warn ?? (() => {}),
-        onConfig: modules.onConfig ?? (() => {}),
-        beforeConfig: modules.beforeConfig,
-      },
+      { ...all, now },
+      { signer, tracer, metrics, consensusTypes: byName, dialer: cluster.dialer, info, warn, onConfig, beforeConfig },
     );
-    const broadcast = new Broadcast(all.broadcast, {
-      chains: registrar,
-      tracer,
-      metrics,
-      onRefused: modules.onRefused,
-    });
+    const broadcast = new Broadcast(all.broadcast, { chains: registrar, tracer, metrics, onRefused });
     try {
       const participation =
         all.participation === null ? null : await ParticipationServer.listen(all.participation, registrar);
-      return new Orderer({ registrar, broadcast, participation });
+      return new Orderer(registrar, broadcast, participation);
     } catch (error) {
       broadcast.close();
       await registrar.close();

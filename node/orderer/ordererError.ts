@@ -46,6 +46,11 @@ export class OrdererError extends CodedError<OrdererErrorCode> {
   }
 }
 
+/** The error for a configuration that this orderer refuses. */
+export function rejected(message: string, cause?: unknown): OrdererError {
+  return new OrdererError('config_rejected', message, { cause });
+}
+
 const STATUS: Partial<Record<OrdererErrorCode, number>> = {
   permission_denied: common.Status.FORBIDDEN,
   maintenance: common.Status.SERVICE_UNAVAILABLE,

@@ -1,32 +1,20 @@
-import { Gauge, type Registry } from 'prom-client';
-import {
-  ByLabels,
-  type CounterSeries,
-  HeldCounter,
-  HeldHistogram,
-  type HistogramSeries,
-} from '#fabric/operations/heldSeries.ts';
+import type { Gauge, Registry } from 'prom-client';
+import { memoised } from '#base/memoised.ts';
+import { ByLabels, type CounterSeries, type HistogramSeries } from '#fabric/operations/heldSeries.ts';
+import { labelledMetrics } from '#fabric/operations/labelledMetrics.ts';
 import { BlockStoreMetrics } from '#node/ledger/blocks/blockStoreMetrics.ts';
 import type { ConsenterStatus } from './consensus/consenter.ts';
 
-export const DURATION_BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 const STATUS = { inactive: 0, active: 1, onboarding: 2, failed: 3 } as const;
 const RELATION = { other: 0, consenter: 1, follower: 2, 'config-tracker': 3 } as const;
 
 /** All consensus types share this histogram. */
-export function blockFillHistogram(registry: Registry): HeldHistogram<'channel'> {
-  const name = 'blockcutter_block_fill_duration';
-  return (
-    (registry.getSingleMetric(name) as HeldHistogram<'channel'> | undefined) ??
-    new HeldHistogram({
-      name,
-      help: 'The time from first transaction enqueuing to the block being cut in seconds.',
-      buckets: DURATION_BUCKETS,
-      labelNames: ['channel'],
-      registers: [registry],
-    })
-  );
-}
+export const blockFillHistogram = memoised((registry: Registry) =>
+  labelledMetrics(registry, ['channel']).heldHistogram(
+    'blockcutter_block_fill_duration',
+    'The time from first transaction enqueuing to the block being cut in seconds.',
+  ),
+);
 
 /** Metrics of an orderer, with Fabric's names and labels. Those of Raft are in `consensus/raft/raftMetrics.ts`. */
 export class OrdererMetrics {
@@ -37,31 +25,15 @@ export class OrdererMetrics {
 
   constructor(registry: Registry) {
     this.blocks = new BlockStoreMetrics(registry);
-    const registers = [registry];
-    const broadcast = { labelNames: ['channel', 'type', 'status'] as const, registers };
-    const channel = { labelNames: ['channel'] as const, registers };
-    const validate = new HeldHistogram({
-      name: 'broadcast_validate_duration',
-      help: 'The time to validate a transaction in seconds.',
-      buckets: DURATION_BUCKETS,
-      ...broadcast,
-    });
-    const enqueue = new HeldHistogram({
-      name: 'broadcast_enqueue_duration',
-      help: 'The time to enqueue a transaction in seconds.',
-      buckets: DURATION_BUCKETS,
-      ...broadcast,
-    });
-    const processed = new HeldCounter({
-      name: 'broadcast_processed_count',
-      help: 'The number of transactions processed.',
-      ...broadcast,
-    });
+    const { heldHistogram, heldCounter } = labelledMetrics(registry, ['channel', 'type', 'status']);
+    const validate = heldHistogram('broadcast_validate_duration', 'The time to validate a transaction in seconds.');
+    const enqueue = heldHistogram('broadcast_enqueue_duration', 'The time to enqueue a transaction in seconds.');
+    const processed = heldCounter('broadcast_processed_count', 'The number of transactions processed.');
     this.#broadcasts = new ByLabels((channelId, type, status) => {
       const labels = { channel: channelId, type, status };
       return { validate: validate.held(labels), enqueue: enqueue.held(labels), processed: processed.held(labels) };
     });
-    const gauge = (name: string, help: string): Gauge<'channel'> => new Gauge({ name, help, ...channel });
+    const { gauge } = labelledMetrics(registry, ['channel']);
     this.#status = gauge(
       'participation_status',
       'The channel participation status of the node: 0 if inactive, 1 if active, 2 if onboarding, 3 if failed.',

@@ -1,3 +1,4 @@
+import { catching } from '#base/tryOr.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { Chain } from '#node/deliver/chain.ts';
 import type { BlockStoreOptions } from '#node/ledger/blocks/blockStore.ts';
@@ -10,7 +11,7 @@ import { InactiveConsenter } from './consensus/inactiveConsenter.ts';
 import type { PullerModules } from './follower/blockPuller.ts';
 import { Follower } from './follower/follower.ts';
 import { MessageProcessor } from './messageProcessor.ts';
-import { OrdererError, textOfError } from './ordererError.ts';
+import { OrdererError, textOfError, rejected } from './ordererError.ts';
 import type { Participant, StatusReporter } from './participant.ts';
 import type { PendingOperations } from './pendingOperations.ts';
 
@@ -171,7 +172,7 @@ export class OrderingChain implements Chain, Participant {
       this.#consenter.validateTransition(next);
     } else if (this.#modules.consensusTypes.get(from)?.isFinal === true) {
       const reason = `attempted to change consensus type from ${from} to ${to}, transition not supported`;
-      throw new OrdererError('config_rejected', reason);
+      throw rejected(reason);
     }
   }
 
@@ -184,14 +185,7 @@ export class OrderingChain implements Chain, Participant {
 
   /** False also for a configuration that this orderer cannot order under. */
   #isMember(bundle: ChannelBundle): boolean {
-    try {
-      return consensusOf(bundle, this.#modules.consensusTypes).isMember(bundle);
-    } catch (error) {
-      if (error instanceof OrdererError) {
-        return false;
-      }
-      throw error;
-    }
+    return catching(OrdererError, () => consensusOf(bundle, this.#modules.consensusTypes).isMember(bundle), false);
   }
 
   /** Opens a consenter or a follower, depending on this orderer's role in the configuration in force. */

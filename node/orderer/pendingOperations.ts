@@ -14,15 +14,10 @@ export class PendingOperations {
   readonly #folder: string;
   readonly #suffix: string;
 
-  private constructor(folder: string, kind: Kind) {
-    this.#folder = folder;
+  constructor(location: string, kind: Kind) {
+    this.#folder = join(location, 'pendingops', kind);
     this.#suffix = `.${kind}`;
-  }
-
-  static async open(location: string, kind: Kind): Promise<PendingOperations> {
-    const folder = join(location, 'pendingops', kind);
-    makeFolder(folder);
-    return new PendingOperations(folder, kind);
+    makeFolder(this.#folder);
   }
 
   /** The operation is durable when it resolves. */

@@ -54,17 +54,13 @@ export class Registrar implements Chains {
   #changes: Promise<unknown> = Promise.resolve();
   #closed = false;
 
-  private constructor(
-    options: RegistrarOptions,
-    modules: RegistrarModules,
-    folder: LedgerFolder,
-    operations: Readonly<Record<'joins' | 'removals' | 'followed', PendingOperations>>,
-  ) {
+  private constructor(options: RegistrarOptions, modules: RegistrarModules, folder: LedgerFolder) {
     this.#options = options;
-    this.#modules = { ...modules, followed: operations.followed, reporter: new StatusReporter(modules) };
     this.#folder = folder;
-    this.#joins = operations.joins;
-    this.#removals = operations.removals;
+    this.#joins = new PendingOperations(options.folder, 'join');
+    this.#removals = new PendingOperations(options.folder, 'remove');
+    const followed = new PendingOperations(options.folder, 'follow');
+    this.#modules = { ...modules, followed, reporter: new StatusReporter(modules) };
   }
 
   /**
@@ -72,16 +68,12 @@ export class Registrar implements Chains {
    * @throws BlockStoreError if the folder belongs to another process or program; no channel is open then
    */
   static async open(options: RegistrarOptions, modules: RegistrarModules): Promise<Registrar> {
-    const folder = await LedgerFolder.claim(options.folder, options.walFolder);
-    const joins = await PendingOperations.open(options.folder, 'join');
-    const removals = await PendingOperations.open(options.folder, 'remove');
-    const followed = await PendingOperations.open(options.folder, 'follow');
-    const registrar = new Registrar(options, modules, folder, { joins, removals, followed });
+    const registrar = new Registrar(options, modules, await LedgerFolder.claim(options.folder, options.walFolder));
     try {
-      for (const channelId of await removals.list()) {
+      for (const channelId of await registrar.#removals.list()) {
         await registrar.#removeNow(channelId, null);
       }
-      const joining = await joins.list();
+      const joining = await registrar.#joins.list();
       for (const channelId of new Set([...joining, ...(await channelsIn(options.folder))])) {
         if (!registrar.#leaving.has(channelId)) {
           await registrar.#reopen(channelId, joining.includes(channelId));

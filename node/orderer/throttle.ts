@@ -1,3 +1,5 @@
+import { getOrMake } from '#base/getOrMake.ts';
+
 /** Limits the messages per second of all clients together (Fabric, `General.Throttling`). */
 export interface ThrottleOptions {
   readonly rate: number;
@@ -73,12 +75,7 @@ export class Throttle {
   }
 
   #budgetOf(client: string): Budget {
-    let budget = this.#clients.get(client);
-    if (budget === undefined) {
-      budget = { used: 0, refilled: false, lastSeen: this.#now(), waiting: [] };
-      this.#clients.set(client, budget);
-      this.#timer ??= setInterval(() => this.refill(), SECOND).unref();
-    }
-    return budget;
+    this.#timer ??= setInterval(() => this.refill(), SECOND).unref();
+    return getOrMake(this.#clients, client, () => ({ used: 0, refilled: false, lastSeen: this.#now(), waiting: [] }));
   }
 }

@@ -22,11 +22,6 @@ import { RoleError } from './roleError.ts';
 
 const QUESTION = new Uint8Array(0);
 
-export interface CommitterClientOptions {
-  /** `host:port`. */
-  readonly address: string;
-}
-
 export interface CommitterClientModules {
   readonly chain: FedChain;
   readonly signer: Signer;
@@ -36,14 +31,14 @@ export interface CommitterClientModules {
 
 /** An endorser's calls of its committer for one channel. Each has its own connection, so that heights do not queue behind blocks. */
 export class CommitterClient {
-  readonly #options: CommitterClientOptions;
+  readonly #address: string;
   readonly #modules: CommitterClientModules;
   #party: Party;
 
-  constructor(options: CommitterClientOptions, modules: CommitterClientModules) {
-    this.#options = options;
+  constructor(address: string, modules: CommitterClientModules) {
+    this.#address = address;
     this.#modules = modules;
-    this.#party = peerParty(null, options.address);
+    this.#party = peerParty(null, address);
   }
 
   /** The committer in trace records; with its identity once it has signed something. */
@@ -119,7 +114,7 @@ export class CommitterClient {
   async #verify(message: Uint8Array, signature: Uint8Array): Promise<void> {
     const { identity, chain } = this.#modules;
     const bytes = await identity.signerOf(message, signature, chain.bundle, new Date());
-    this.#party = peerParty({ bytes }, this.#options.address);
+    this.#party = peerParty({ bytes }, this.#address);
   }
 }
 

@@ -83,7 +83,7 @@ function endorserRole(
       const gossip = sources(chain);
       const connect = () =>
         connectToNode({ address, tlsRoots: [...ownRoots, tlsRootsOf(chain.bundle, localMspId)].join('\n') }, settings);
-      const client = new CommitterClient({ address }, { chain, signer, identity, connect });
+      const client = new CommitterClient(address, { chain, signer, identity, connect });
       const onConfig = (): void => gossip.configChanged();
       const blocks = new CommitterBlocks(committer, {
         chain,

@@ -1,5 +1,6 @@
+import { MAX_TIMEOUT_MS } from '#base/clock.ts';
 import type { FabricConfig } from './fabricConfig.ts';
-import { FabricConfigError } from './fabricConfigError.ts';
+import { type FabricConfigError, badValue } from './fabricConfigError.ts';
 
 /** The section `ftl.archive` of `core.yaml`. */
 export interface ArchiveSettings {
@@ -20,8 +21,6 @@ export interface ArchiveSettings {
 
 /** Limits the size of block files, because a peer that catches up holds a whole file in memory. */
 const MAX_FILE_BYTES = 256 * 1024 * 1024;
-/** The longest timeout. Node fires a timer with a longer delay immediately. */
-const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
 /**
  * @returns null if neither endpoint nor bucket is set
@@ -88,4 +87,4 @@ function credential(config: FabricConfig, name: 'accessKeyId' | 'secretAccessKey
   return value;
 }
 
-const bad = (detail: string): FabricConfigError => new FabricConfigError('bad_value', `ftl.archive.${detail}`);
+const bad = (detail: string): FabricConfigError => badValue(`ftl.archive.${detail}`);

@@ -1,6 +1,6 @@
 import type { Pkcs11Settings } from '#fabric/hsm/hsmKey.ts';
 import type { FabricConfig } from './fabricConfig.ts';
-import { FabricConfigError } from './fabricConfigError.ts';
+import { badValue } from './fabricConfigError.ts';
 import { type KeyTable, noEffect, secret, used } from './keySpec.ts';
 import { fieldsOf } from './values.ts';
 
@@ -24,15 +24,8 @@ export function bccspKeys(section: Section): KeyTable {
 
 /** Null if the key is in the MSP folder. @throws FabricConfigError */
 export function pkcs11Settings(config: FabricConfig, section: Section): Pkcs11Settings | null {
-  const provider = config.value(`${section}.Default`, 'text');
-  if (provider === 'SW') {
+  if (config.oneOf(`${section}.Default`, ['SW', 'PKCS11']) === 'SW') {
     return null;
-  }
-  if (provider !== 'PKCS11') {
-    throw new FabricConfigError(
-      'bad_value',
-      `${section}.Default is ${JSON.stringify(provider)}, but must be SW or PKCS11`,
-    );
   }
   return {
     library: config.value(`${section}.PKCS11.Library`, 'text'),
@@ -45,7 +38,7 @@ export function pkcs11Settings(config: FabricConfig, section: Section): Pkcs11Se
 }
 
 function keyIds(config: FabricConfig, key: string): ReadonlyMap<string, string> {
-  const invalid = () => new FabricConfigError('bad_value', `${key} must be a list of maps with the texts SKI and ID`);
+  const invalid = () => badValue(`${key} must be a list of maps with the texts SKI and ID`);
   const list = config.get(key, 'structure') ?? [];
   if (!Array.isArray(list)) {
     throw invalid();

@@ -1,5 +1,6 @@
+import { joinHostPort } from '#base/address.ts';
 import type { FabricConfig } from './fabricConfig.ts';
-import { FabricConfigError } from './fabricConfigError.ts';
+import { badValue } from './fabricConfigError.ts';
 import { type KeyPairSettings, keyPairSettings, type TlsSettings } from './tlsSettings.ts';
 
 const SECTION = 'General.Cluster';
@@ -88,13 +89,11 @@ function listenAddress(config: FabricConfig): string | null {
     return null;
   }
   if (missing.length > 0) {
-    throw new FabricConfigError(
-      'bad_value',
+    throw badValue(
       `a separate cluster listener also needs ${missing.map((key) => `${SECTION}.${key}`).join(', ')}. Set all of ${LISTENER_KEYS.join(', ')}, or none to use the general listener`,
     );
   }
-  const host = values.ListenAddress as string;
-  return `${host.includes(':') && !host.startsWith('[') ? `[${host}]` : host}:${values.ListenPort}`;
+  return joinHostPort(values.ListenAddress as string, values.ListenPort as number);
 }
 
 function keyPair(config: FabricConfig, role: 'Client' | 'Server'): KeyPairSettings {

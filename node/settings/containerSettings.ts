@@ -1,5 +1,5 @@
 import type { FabricConfig } from './fabricConfig.ts';
-import { FabricConfigError } from './fabricConfigError.ts';
+import { badValue } from './fabricConfigError.ts';
 
 /** Where Docker's API is. Certificates and keys are PEM. */
 export type EngineAddress =
@@ -58,7 +58,7 @@ const HOST_CONFIG = {
 export function containerSettings(config: FabricConfig): ContainerSettings | null {
   const runAs = config.value('ftl.chaincode.runAs', 'text');
   if (!['auto', 'container', 'process'].includes(runAs)) {
-    throw bad(`ftl.chaincode.runAs is ${JSON.stringify(runAs)}, but must be auto, container or process`);
+    throw badValue(`ftl.chaincode.runAs is ${JSON.stringify(runAs)}, but must be auto, container or process`);
   }
   if (runAs === 'process' || (runAs === 'auto' && config.get('vm.endpoint', 'text') === null)) {
     return null;
@@ -106,7 +106,7 @@ function addressOf(endpoint: string, config: FabricConfig): EngineAddress {
   }
   const url = /^(?:tcp|https?):\/\/[^@/?#]+\/?$/.test(endpoint) ? URL.parse(endpoint) : null;
   if (url === null) {
-    throw bad('vm.endpoint must be unix:///PATH, or tcp://, http:// or https:// with HOST:PORT and nothing else');
+    throw badValue('vm.endpoint must be unix:///PATH, or tcp://, http:// or https:// with HOST:PORT and nothing else');
   }
   const read = (name: string): Uint8Array => config.read(`vm.docker.tls.${name}.file`);
   const hasTls = config.value('vm.docker.tls.enabled', 'switch');
@@ -143,7 +143,7 @@ function logConfig(config: FabricConfig): object | null {
   }
   const entries = (map: unknown): [string, unknown][] => {
     if (typeof map !== 'object' || Array.isArray(map)) {
-      throw bad(`${key} must be a map with Type and the map Config`);
+      throw badValue(`${key} must be a map with Type and the map Config`);
     }
     return Object.entries(map ?? {});
   };
@@ -153,5 +153,3 @@ function logConfig(config: FabricConfig): object | null {
     Config: Object.fromEntries(entries(parts.get('config') ?? null).map(([name, value]) => [name, String(value)])),
   };
 }
-
-const bad = (message: string): FabricConfigError => new FabricConfigError('bad_value', message);

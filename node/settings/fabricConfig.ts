@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseDocument } from 'yaml';
 import { readText } from '#base/readText.ts';
-import { FabricConfigError } from './fabricConfigError.ts';
+import { FabricConfigError, badValue } from './fabricConfigError.ts';
 import type { KeyKind, KeySpec, KeyTable } from './keySpec.ts';
 import { fromEnvironment, type KindValues, readValue } from './values.ts';
 
@@ -104,16 +104,26 @@ export class FabricConfig {
   value<K extends KeyKind>(key: string, kind: K): KindValues[K] {
     const value = this.get(key, kind);
     if (value === null) {
-      throw new FabricConfigError('bad_value', `${key} needs a value (environment: ${this.#variable(key)})`);
+      throw badValue(`${key} needs a value (environment: ${this.#variable(key)})`);
     }
     return value;
+  }
+
+  /** Like `value`, for keys with a fixed set of values. */
+  oneOf<const T extends string>(key: string, allowed: readonly T[]): T {
+    const given = this.value(key, 'text');
+    const found = allowed.find((one) => one === given);
+    if (found === undefined) {
+      throw badValue(`${key} is ${JSON.stringify(given)}, but must be ${allowed.join(' or ')}`);
+    }
+    return found;
   }
 
   /** Like `get`, for keys where 0 selects the default. @throws FabricConfigError `bad_value` for a negative value */
   positive(key: string, kind: 'count' | 'duration'): number | null {
     const value = this.get(key, kind);
     if (value !== null && value < 0) {
-      throw new FabricConfigError('bad_value', `${key} must not be negative (environment: ${this.#variable(key)})`);
+      throw badValue(`${key} must not be negative (environment: ${this.#variable(key)})`);
     }
     const fallback = this.#keys[key]?.fallback ?? null;
     return value === 0 ? (readValue(kind, fallback, this.#folder) as number | null) : value;
@@ -208,7 +218,7 @@ export class FabricConfig {
     try {
       return fromEnvironment(spec.kind, text);
     } catch (cause) {
-      throw new FabricConfigError('bad_value', `${variable} is not valid YAML: ${(cause as Error).message}`, { cause });
+      throw badValue(`${variable} is not valid YAML: ${(cause as Error).message}`, { cause });
     }
   }
 
@@ -221,10 +231,7 @@ export class FabricConfig {
     const read = readValue(spec.kind, value, this.#folder);
     if (read === null) {
       const shown = spec.isSecret ? '' : `${JSON.stringify(value)}, which is `;
-      throw new FabricConfigError(
-        'bad_value',
-        `${key} is ${shown}not a valid ${spec.kind} (environment: ${this.#variable(key)})`,
-      );
+      throw badValue(`${key} is ${shown}not a valid ${spec.kind} (environment: ${this.#variable(key)})`);
     }
     const isDefault = JSON.stringify(read) === JSON.stringify(readValue(spec.kind, spec.fallback, this.#folder));
     if (spec.state === 'refused' && !isDefault) {
@@ -314,22 +321,17 @@ class KeyIndex {
       return exact;
     }
     const found = this.#below.find((one) => upper.startsWith(`${one.name.replaceAll('.', '_').toUpperCase()}_`));
-    return found === undefined
-      ? null
-      : // Variables do not preserve the case of names; viper uses lower case.
-        {
-          name: `${found.name}.${rest
-            .slice(found.name.length + 1)
-            .replaceAll('_', '.')
-            .toLowerCase()}`,
-          spec: found.spec,
-        };
+    if (found === undefined) {
+      return null;
+    }
+    // Variables do not preserve the case of names; viper uses lower case.
+    const below = rest.slice(found.name.length).replaceAll('_', '.').toLowerCase();
+    return { name: found.name + below, spec: found.spec };
   }
 
   /** Returns whether the name is a section. Sections without content are allowed. */
   isSection(written: string): boolean {
-    const lower = written.toLowerCase();
-    return this.#sections.has(lower) || this.#below.some((one) => one.lower === lower);
+    return this.#sections.has(written.toLowerCase());
   }
 
   #addSections(name: string): void {

@@ -12,3 +12,7 @@ export type FabricConfigErrorCode = 'no_folder' | 'unreadable' | 'bad_value' | '
 export class FabricConfigError extends CodedError<FabricConfigErrorCode> {
   override readonly name = 'FabricConfigError';
 }
+
+export function badValue(message: string, options?: ErrorOptions): FabricConfigError {
+  return new FabricConfigError('bad_value', message, options);
+}

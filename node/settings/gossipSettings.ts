@@ -1,85 +1,35 @@
 import type { FabricConfig } from './fabricConfig.ts';
-import { FabricConfigError } from './fabricConfigError.ts';
+import { badValue } from './fabricConfigError.ts';
 
 /** The validated settings below `peer.gossip`, without private data. Durations are in milliseconds. */
-export interface GossipSettings {
-  /** The address for peers of this peer's organisation. */
-  readonly endpoint: string;
-  /** The address for peers of other organisations; empty: they do not learn of this peer. */
-  readonly externalEndpoint: string;
-  readonly bootstrap: readonly string[];
-  /** Which peer pulls blocks from the orderers: an elected leader, this peer (`static`), never this peer (`none`), or its `committer`. */
-  readonly leader: 'elected' | 'static' | 'none' | 'committer';
-  /** Whether this peer passes on the blocks that it takes from the orderers. */
-  readonly spreadBlocks: boolean;
-  readonly membershipTrackerMs: number;
-  readonly blocks: number;
-  readonly propagation: {
-    readonly latencyMs: number;
-    readonly burst: number;
-    readonly iterations: number;
-    readonly peers: number;
-  };
-  readonly pull: {
-    readonly intervalMs: number;
-    readonly peers: number;
-    readonly digestWaitMs: number;
-    readonly requestWaitMs: number;
-    readonly responseWaitMs: number;
-  };
-  readonly requestStateInfoMs: number;
-  readonly publishStateInfoMs: number;
-  readonly publishIdentityMs: number;
-  readonly connection: {
-    readonly dialTimeoutMs: number;
-    readonly timeoutMs: number;
-    readonly sendBuffer: number;
-  };
-  readonly alive: {
-    readonly intervalMs: number;
-    readonly expirationMs: number;
-    readonly reconnectMs: number;
-    readonly maxConnectionAttempts: number;
-    readonly expirationFactor: number;
-  };
-  readonly election: {
-    readonly startupGraceMs: number;
-    readonly membershipSampleMs: number;
-    readonly leaderAliveMs: number;
-    readonly electionMs: number;
-  };
-  readonly state: {
-    readonly enabled: boolean;
-    readonly checkIntervalMs: number;
-    readonly responseTimeoutMs: number;
-    readonly batchSize: number;
-    readonly blockBufferSize: number;
-    readonly maxRetries: number;
-  };
-}
+export type GossipSettings = ReturnType<typeof gossipSettings>;
+
+type LeaderChoice = 'elected' | 'static' | 'none' | 'committer';
 
 /**
  * @param peerAddress for peers of this peer's organisation, if there is no `peer.gossip.endpoint`
  * @throws FabricConfigError
  */
-export function gossipSettings(config: FabricConfig, peerAddress: string): GossipSettings {
+export function gossipSettings(config: FabricConfig, peerAddress: string) {
   const duration = (key: string): number => config.value(`peer.gossip.${key}`, 'duration');
   const count = (key: string): number => config.value(`peer.gossip.${key}`, 'count');
   const elected = config.value('peer.gossip.useLeaderElection', 'switch');
   const isStatic = config.value('peer.gossip.orgLeader', 'switch');
   if (elected && isStatic) {
-    throw new FabricConfigError(
-      'bad_value',
-      'peer.gossip.useLeaderElection and peer.gossip.orgLeader are both true: set one of them to false',
-    );
+    throw badValue('peer.gossip.useLeaderElection and peer.gossip.orgLeader are both true: set one of them to false');
   }
   return {
+    /** The address for peers of this peer's organisation. */
     endpoint: config.get('peer.gossip.endpoint', 'text') ?? peerAddress,
+    /** The address for peers of other organisations; empty: they do not learn of this peer. */
     externalEndpoint: config.get('peer.gossip.externalEndpoint', 'text') ?? '',
     bootstrap: config.value('peer.gossip.bootstrap', 'texts'),
-    leader: elected ? 'elected' : isStatic ? 'static' : 'none',
+    /** Which peer pulls blocks from the orderers: an elected leader, this peer (`static`), never this peer (`none`), or its `committer`. */
+    leader: (elected ? 'elected' : isStatic ? 'static' : 'none') as LeaderChoice,
+    /** Whether this peer passes on the blocks that it takes from the orderers. */
     spreadBlocks: config.value('peer.deliveryclient.blockGossipEnabled', 'switch'),
     membershipTrackerMs: duration('membershipTrackerInterval'),
+    /** Number of recent blocks that are kept for other peers. */
     blocks: count('maxBlockCountToStore'),
     propagation: {
       latencyMs: duration('maxPropagationBurstLatency'),
@@ -96,6 +46,7 @@ export function gossipSettings(config: FabricConfig, peerAddress: string): Gossi
     },
     requestStateInfoMs: duration('requestStateInfoInterval'),
     publishStateInfoMs: duration('publishStateInfoInterval'),
+    /** How long after the start alive messages contain the identity. */
     publishIdentityMs: duration('publishCertPeriod'),
     connection: {
       dialTimeoutMs: duration('dialTimeout'),
@@ -107,6 +58,7 @@ export function gossipSettings(config: FabricConfig, peerAddress: string): Gossi
       expirationMs: duration('aliveExpirationTimeout'),
       reconnectMs: duration('reconnectInterval'),
       maxConnectionAttempts: count('maxConnectionAttempts'),
+      /** Multiple of `expirationMs` after which a dead member is forgotten. */
       expirationFactor: count('msgExpirationFactor'),
     },
     election: {
@@ -123,7 +75,7 @@ export function gossipSettings(config: FabricConfig, peerAddress: string): Gossi
       blockBufferSize: count('state.blockBufferSize'),
       maxRetries: count('state.maxRetries'),
     },
-  };
+  } as const;
 }
 
 /** For an endorser, which takes blocks only from its committer: it never leads, and has no room for blocks of other peers. */

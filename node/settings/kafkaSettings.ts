@@ -1,6 +1,6 @@
 import { createSecureContext } from 'node:tls';
 import type { FabricConfig } from './fabricConfig.ts';
-import { FabricConfigError } from './fabricConfigError.ts';
+import { badValue } from './fabricConfigError.ts';
 
 const MECHANISMS = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const;
 const MAX_REPLICAS = 32_767;
@@ -34,7 +34,7 @@ export function kafkaSettings(config: FabricConfig): KafkaSettings {
   const duration = (key: string): number => config.positive(`Kafka.Retry.${key}`, 'duration') as number;
   const replicationFactor = config.positive('Kafka.Topic.ReplicationFactor', 'count') as number;
   if (replicationFactor > MAX_REPLICAS) {
-    throw new FabricConfigError('bad_value', `Kafka.Topic.ReplicationFactor must be at most ${MAX_REPLICAS}`);
+    throw badValue(`Kafka.Topic.ReplicationFactor must be at most ${MAX_REPLICAS}`);
   }
   return {
     dialTimeoutMs: duration('NetworkTimeouts.DialTimeout'),
@@ -51,8 +51,7 @@ export function kafkaSettings(config: FabricConfig): KafkaSettings {
 function tls(config: FabricConfig): KafkaSettings['tls'] {
   const rootCas = [fileText(config, 'Kafka.TLS.RootCAs') ?? config.get('Kafka.TLS.RootCAs', 'structure') ?? []].flat();
   if (rootCas.length === 0 || !rootCas.every(isCertificate)) {
-    throw new FabricConfigError(
-      'bad_value',
+    throw badValue(
       'Kafka.TLS.RootCAs needs certificates in PEM if Kafka.TLS.Enabled is true. Name their file in Kafka.TLS.RootCAs.File',
     );
   }
@@ -62,13 +61,12 @@ function tls(config: FabricConfig): KafkaSettings['tls'] {
     return { rootCas, client: null };
   }
   if (certificate === null || key === null) {
-    throw new FabricConfigError('bad_value', 'set both Kafka.TLS.Certificate and Kafka.TLS.PrivateKey, or neither');
+    throw badValue('set both Kafka.TLS.Certificate and Kafka.TLS.PrivateKey, or neither');
   }
   try {
     createSecureContext({ cert: certificate, key });
   } catch (error) {
-    throw new FabricConfigError(
-      'bad_value',
+    throw badValue(
       `Kafka.TLS.Certificate and Kafka.TLS.PrivateKey are not a certificate and its key in PEM (${(error as Error).message}). Paths belong in Kafka.TLS.Certificate.File and Kafka.TLS.PrivateKey.File`,
     );
   }
@@ -83,10 +81,7 @@ function sasl(config: FabricConfig): KafkaSettings['sasl'] {
   const name = config.value('Kafka.SASLPlain.Mechanism', 'text');
   const mechanism = MECHANISMS.find((one) => one === name.toUpperCase());
   if (mechanism === undefined) {
-    throw new FabricConfigError(
-      'bad_value',
-      `Kafka.SASLPlain.Mechanism is ${JSON.stringify(name)}. Choose from ${MECHANISMS.join(', ')}`,
-    );
+    throw badValue(`Kafka.SASLPlain.Mechanism is ${JSON.stringify(name)}. Choose from ${MECHANISMS.join(', ')}`);
   }
   return {
     mechanism,

@@ -1,5 +1,5 @@
 import type { FabricConfig } from './fabricConfig.ts';
-import { FabricConfigError } from './fabricConfigError.ts';
+import { badValue } from './fabricConfigError.ts';
 import { keyPairSettings, type TlsSettings } from './tlsSettings.ts';
 
 /** Settings of the operations service and the metrics, for peers and orderers. */
@@ -66,13 +66,10 @@ export function operationsSettings(config: FabricConfig, keys: OperationsKeys): 
 }
 
 function statsd(config: FabricConfig, keys: OperationsKeys['statsd']): StatsdSettings {
-  const network = config.value(keys.network, 'text');
-  if (network !== 'udp' && network !== 'tcp') {
-    throw new FabricConfigError('bad_value', `${keys.network} is ${JSON.stringify(network)}, but must be udp or tcp`);
-  }
+  const network = config.oneOf(keys.network, ['udp', 'tcp']);
   const writeIntervalMs = config.value(keys.writeInterval, 'duration');
   if (writeIntervalMs <= 0) {
-    throw new FabricConfigError('bad_value', `${keys.writeInterval} must be greater than 0`);
+    throw badValue(`${keys.writeInterval} must be greater than 0`);
   }
   return {
     network,
@@ -86,7 +83,7 @@ function hostAndPort(config: FabricConfig, key: string): { readonly host: string
   const address = config.value(key, 'text');
   const [, host = '', port = ''] = /^(.*):(\d{1,5})$/.exec(address) ?? [];
   if (port === '' || Number(port) > 65_535) {
-    throw new FabricConfigError('bad_value', `${key} is ${JSON.stringify(address)}, which is not a valid host:port`);
+    throw badValue(`${key} is ${JSON.stringify(address)}, which is not a valid host:port`);
   }
   return { host: host.replace(/^\[(.*)\]$/, '$1'), port: Number(port) };
 }

@@ -1,13 +1,12 @@
-import type { Pkcs11Settings } from '#fabric/hsm/hsmKey.ts';
 import { pkcs11Settings } from './bccspSettings.ts';
-import { type ClusterSettings, clusterSettings } from './clusterSettings.ts';
+import { clusterSettings } from './clusterSettings.ts';
 import type { FabricConfig } from './fabricConfig.ts';
-import { FabricConfigError } from './fabricConfigError.ts';
-import { type KafkaSettings, kafkaSettings } from './kafkaSettings.ts';
+import { FabricConfigError, badValue } from './fabricConfigError.ts';
+import { kafkaSettings } from './kafkaSettings.ts';
 import { type OperationsSettings, operationsSettings } from './operationsSettings.ts';
 import { SNAP_DIR, WAL_DIR } from './ordererKeys.ts';
 import { keyPairSettings, type TlsSettings } from './tlsSettings.ts';
-import { type TracingSettings, tracingSettings } from './tracingSettings.ts';
+import { tracingSettings } from './tracingSettings.ts';
 
 const MAX_MESSAGE_BYTES = 100 * 1024 * 1024;
 /** The default of gRPC for Go. */
@@ -17,43 +16,7 @@ const INACTIVITY_MS = 5000;
 const MIN_PAYLOAD_BYTES = 64 * 1024 * 1024;
 
 /** The validated settings of `orderer.yaml`. Durations are in milliseconds, sizes in bytes. */
-export interface OrdererSettings {
-  readonly listenAddress: string;
-  readonly localMspId: string;
-  readonly mspConfigPath: string;
-  /** Null if the private key is in the MSP folder. */
-  readonly pkcs11: Pkcs11Settings | null;
-  readonly tls: TlsSettings | null;
-  readonly keepalive: { readonly intervalMs: number; readonly timeoutMs: number; readonly minIntervalMs: number };
-  readonly maxReceiveBytes: number;
-  readonly maxSendBytes: number;
-  /** Timeout of TLS handshakes. */
-  readonly connectionTimeoutMs: number;
-  readonly timeWindowMs: number;
-  readonly expirationChecks: boolean;
-  /** Messages per second and client; null for no limit. */
-  readonly throttling: { readonly rate: number; readonly inactivityTimeoutMs: number } | null;
-  /** Messages of one Broadcast stream that are handled at once. */
-  readonly broadcastPipeline: number;
-  /** For each channel that orders by ID. */
-  readonly maxPayloadBytes: number;
-  readonly ledgerPath: string;
-  /** Folder for Raft's log, and for messages that are not in a block yet. */
-  readonly pendingPath: string;
-  /** Null: within `pendingPath`. */
-  readonly snapshotPath: string | null;
-  readonly evictionSuspicionMs: number;
-  /** Null: each channel's own interval. */
-  readonly tickIntervalOverrideMs: number | null;
-  readonly cluster: ClusterSettings;
-  readonly replicationPolicy: 'consensus' | 'simple';
-  readonly kafka: KafkaSettings;
-  /** Null if the channel participation API is disabled. */
-  readonly admin: { readonly host: string; readonly port: number; readonly tls: TlsSettings | null } | null;
-  readonly maxRequestBodySize: number;
-  readonly tracing: TracingSettings;
-  readonly operations: OperationsSettings;
-}
+export type OrdererSettings = ReturnType<typeof ordererSettings>;
 
 const ORDERER_OPERATIONS_KEYS = {
   listenAddress: 'Operations.ListenAddress',
@@ -74,10 +37,10 @@ const ORDERER_OPERATIONS_KEYS = {
 };
 
 /** @throws FabricConfigError */
-export function ordererSettings(config: FabricConfig): OrdererSettings {
+export function ordererSettings(config: FabricConfig) {
   const flag = (key: string): boolean => config.value(key, 'switch');
   const duration = (key: string): number => config.value(key, 'duration');
-  const tls = flag('General.TLS.Enabled')
+  const tls: TlsSettings | null = flag('General.TLS.Enabled')
     ? {
         ...keyPairSettings(config, 'General.TLS.Certificate', 'General.TLS.PrivateKey'),
         clientRoots: flag('General.TLS.ClientAuthRequired') ? config.readAll('General.TLS.ClientRootCAs') : [],
@@ -92,6 +55,7 @@ export function ordererSettings(config: FabricConfig): OrdererSettings {
     listenAddress: `${config.value('General.ListenAddress', 'text')}:${config.value('General.ListenPort', 'count')}`,
     localMspId: config.value('General.LocalMSPID', 'text'),
     mspConfigPath: config.value('General.LocalMSPDir', 'path'),
+    /** Null if the private key is in the MSP folder. */
     pkcs11: pkcs11Settings(config, 'General.BCCSP'),
     tls,
     keepalive: {
@@ -102,29 +66,40 @@ export function ordererSettings(config: FabricConfig): OrdererSettings {
     // As in Fabric, the value 0 selects the default, for this key and the following keys.
     maxReceiveBytes: config.value('General.MaxRecvMsgSize', 'size') || MAX_MESSAGE_BYTES,
     maxSendBytes: config.value('General.MaxSendMsgSize', 'size') || MAX_MESSAGE_BYTES,
+    /** Timeout of TLS handshakes. */
     connectionTimeoutMs: duration('General.ConnectionTimeout') || HANDSHAKE_MS,
     timeWindowMs: duration('General.Authentication.TimeWindow') || TIME_WINDOW_MS,
     expirationChecks: !flag('General.Authentication.NoExpirationChecks'),
+    /** Messages per second and client; null for no limit. */
     throttling:
       rate === 0
         ? null
         : { rate, inactivityTimeoutMs: duration('General.Throttling.InactivityTimeout') || INACTIVITY_MS },
+    /** Messages of one Broadcast stream that are handled at once. */
     broadcastPipeline: config.positive('ftl.broadcast.pipeline', 'count') as number,
+    /** For each channel that orders by ID. */
     maxPayloadBytes: maxPayloadBytes(config),
     ledgerPath: config.value('FileLedger.Location', 'path'),
+    /** Folder for Raft's log, and for messages that are not in a block yet. */
     pendingPath: config.value('Consensus.WALDir', 'text'),
+    /** Null: within `pendingPath`. */
     snapshotPath: snapshotPath(config),
     evictionSuspicionMs: config.positive('Consensus.EvictionSuspicion', 'duration') as number,
+    /** Null: each channel's own interval. */
     tickIntervalOverrideMs: config.positive('Consensus.TickIntervalOverride', 'duration'),
     cluster: clusterSettings(config, tls),
     replicationPolicy: config.get('General.Cluster.ReplicationPolicy', 'text') === 'simple' ? 'simple' : 'consensus',
     kafka: kafkaSettings(config),
+    /** Null if the channel participation API is disabled. */
     admin: flag('ChannelParticipation.Enabled') ? admin(config) : null,
     maxRequestBodySize: config.value('ChannelParticipation.MaxRequestBodySize', 'size'),
     tracing: tracingSettings(config),
     // As on the other listeners, an expired certificate does not prevent the start.
-    operations: { ...operations, tls: operations.tls && { ...operations.tls, mayBeExpired: true } },
-  };
+    operations: {
+      ...operations,
+      tls: operations.tls && { ...operations.tls, mayBeExpired: true },
+    } as OperationsSettings,
+  } as const;
 }
 
 /**
@@ -140,19 +115,20 @@ function snapshotPath(config: FabricConfig): string | null {
 function maxPayloadBytes(config: FabricConfig): number {
   const bytes = config.value('ftl.payloads.maxSize', 'size');
   if (bytes < MIN_PAYLOAD_BYTES) {
-    throw new FabricConfigError('bad_value', `ftl.payloads.maxSize is ${bytes} bytes. Set it to at least 64 MB`);
+    throw badValue(`ftl.payloads.maxSize is ${bytes} bytes. Set it to at least 64 MB`);
   }
   return bytes;
 }
 
-function admin(config: FabricConfig): NonNullable<OrdererSettings['admin']> {
+function admin(config: FabricConfig): {
+  readonly host: string;
+  readonly port: number;
+  readonly tls: TlsSettings | null;
+} {
   const address = config.value('Admin.ListenAddress', 'text');
   const [, host = '', port] = /^(.*):(\d{1,5})$/.exec(address) ?? [];
   if (port === undefined) {
-    throw new FabricConfigError(
-      'bad_value',
-      `Admin.ListenAddress is ${JSON.stringify(address)}, which is not a valid host:port`,
-    );
+    throw badValue(`Admin.ListenAddress is ${JSON.stringify(address)}, which is not a valid host:port`);
   }
   const tls = config.value('Admin.TLS.Enabled', 'switch');
   if (tls && !config.value('Admin.TLS.ClientAuthRequired', 'switch')) {

@@ -1,17 +1,16 @@
 import { networkInterfaces } from 'node:os';
-import { type ArchiveSettings, archiveSettings } from './archiveSettings.ts';
-import type { Pkcs11Settings } from '#fabric/hsm/hsmKey.ts';
+import { archiveSettings } from './archiveSettings.ts';
 import { pkcs11Settings } from './bccspSettings.ts';
-import { type ContainerSettings, containerSettings } from './containerSettings.ts';
+import { containerSettings } from './containerSettings.ts';
 import { type CouchSettings, couchSettings } from './couchSettings.ts';
 import type { FabricConfig } from './fabricConfig.ts';
-import { FabricConfigError } from './fabricConfigError.ts';
+import { badValue } from './fabricConfigError.ts';
 import { isBesideGo } from './peerFolder.ts';
-import { type GossipSettings, gossipSettings, withoutBlocks } from './gossipSettings.ts';
-import { type OperationsSettings, operationsSettings } from './operationsSettings.ts';
-import { type RoleSettings, roleSettings } from './roleSettings.ts';
-import { type KeyPairSettings, keyPairSettings, type TlsSettings } from './tlsSettings.ts';
-import { type TracingSettings, tracingSettings } from './tracingSettings.ts';
+import { gossipSettings, withoutBlocks } from './gossipSettings.ts';
+import { operationsSettings } from './operationsSettings.ts';
+import { roleSettings } from './roleSettings.ts';
+import { keyPairSettings, type TlsSettings } from './tlsSettings.ts';
+import { tracingSettings } from './tracingSettings.ts';
 import { fieldsOf } from './values.ts';
 
 export interface AddressOverride {
@@ -22,110 +21,7 @@ export interface AddressOverride {
 }
 
 /** The validated settings of `core.yaml`. Durations are in milliseconds, sizes in bytes, paths are absolute. */
-export interface PeerSettings {
-  readonly id: string;
-  readonly networkId: string;
-  readonly listenAddress: string;
-  /** The address at which other nodes reach the peer. */
-  readonly address: string;
-  /** Null for the host of the listen address with port 7052, as in Fabric. */
-  readonly chaincodeListenAddress: string | null;
-  readonly chaincodeAddress: string | null;
-  readonly localMspId: string;
-  readonly mspConfigPath: string;
-  /** Null if the private key is in the MSP folder. */
-  readonly pkcs11: Pkcs11Settings | null;
-  readonly fileSystemPath: string;
-  readonly snapshotsPath: string | null;
-  /** Null without object storage. */
-  readonly archive: ArchiveSettings | null;
-  readonly tls: TlsSettings | null;
-  /** The client certificate of the peer; null without TLS. */
-  readonly clientTls: KeyPairSettings | null;
-  readonly keepalive: { readonly intervalMs: number; readonly timeoutMs: number; readonly minIntervalMs: number };
-  readonly maxReceiveBytes: number;
-  readonly maxSendBytes: number;
-  /** Timeout of TLS handshakes. */
-  readonly connectionTimeoutMs: number;
-  readonly timeWindowMs: number;
-  readonly concurrency: { readonly endorser: number; readonly deliver: number; readonly gateway: number };
-  readonly gateway: {
-    readonly enabled: boolean;
-    readonly endorsementTimeoutMs: number;
-    readonly broadcastTimeoutMs: number;
-  };
-  /** Null for one per core. */
-  readonly validatorPoolSize: number | null;
-  readonly implicitCollections: { readonly requiredPeerCount: number; readonly maxPeerCount: number };
-  readonly transientRetention: number;
-  /** The removal of expired and purged private data. The interval is in blocks. */
-  readonly purging: { readonly interval: number; readonly logsKeys: boolean };
-  /** How private data is exchanged with other peers. */
-  readonly privateData: {
-    readonly pullRetryMs: number;
-    readonly skipInvalidTransactions: boolean;
-    readonly pushAckTimeoutMs: number;
-    readonly btlPullMargin: number;
-    /** Null if reconciliation is disabled. */
-    readonly reconciliation: {
-      readonly batchSize: number;
-      readonly intervalMs: number;
-      readonly deprioritizedIntervalMs: number;
-    } | null;
-  };
-  readonly delivery: {
-    readonly reconnectBackoffThresholdMs: number;
-    readonly reconnectTotalTimeThresholdMs: number;
-    readonly connectionTimeoutMs: number;
-    readonly minimalReconnectIntervalMs: number;
-    readonly blockCensorshipTimeoutMs: number;
-    readonly policy: 'cluster' | 'simple';
-    readonly overrides: readonly AddressOverride[];
-    readonly keepalive: { readonly intervalMs: number; readonly timeoutMs: number };
-  };
-  /** Keepalive of connections to other peers. */
-  readonly peerKeepalive: { readonly intervalMs: number; readonly timeoutMs: number };
-  readonly role: RoleSettings;
-  readonly gossip: GossipSettings;
-  readonly chaincode: {
-    readonly devMode: boolean;
-    readonly installTimeoutMs: number;
-    readonly startupTimeoutMs: number;
-    readonly executeTimeoutMs: number;
-    readonly keepaliveMs: number;
-    readonly externalBuilders: readonly {
-      readonly name: string;
-      readonly path: string;
-      readonly propagateEnvironment: readonly string[];
-    }[];
-    readonly useWriteBatch: boolean;
-    readonly maxSizeWriteBatch: number;
-    readonly useGetMultipleKeys: boolean;
-    readonly maxSizeGetMultipleKeys: number;
-  };
-  /** Null if chaincode runs as processes. */
-  readonly containers: ContainerSettings | null;
-  readonly discovery: {
-    readonly enabled: boolean;
-    readonly authCache: { readonly enabled: boolean; readonly maxSize: number; readonly purgeRetentionRatio: number };
-    /** Whether members of this peer's organisation, and not only administrators, may list peers outside any channel. */
-    readonly orgMembersAllowedAccess: boolean;
-  };
-  readonly state: 'leveldb' | 'memory' | CouchSettings;
-  /** Interval between checkpoints of an in-memory state database. */
-  readonly checkpointIntervalMs: number;
-  readonly history: boolean;
-  readonly totalQueryLimit: number;
-  /** Whether the peer answers rich queries itself, without CouchDB. */
-  readonly richQueries: boolean;
-  /** Module paths by plugin name, in addition to the built-in `escc` and `vscc`. */
-  readonly endorsementPlugins: Readonly<Record<string, string>>;
-  readonly validationPlugins: Readonly<Record<string, string>>;
-  readonly tracing: TracingSettings;
-  readonly operations: OperationsSettings;
-  /** The environment of the process. Chaincode and its builds get a part of it. */
-  readonly environment: Readonly<Record<string, string | undefined>>;
-}
+export type PeerSettings = ReturnType<typeof peerSettings>;
 
 /** Defaults for keys with the value 0. */
 const HANDSHAKE_MS = 5000;
@@ -167,7 +63,7 @@ export function peerSettings(
   config: FabricConfig,
   environment: Readonly<Record<string, string | undefined>>,
   localIp: string | null = firstNetworkAddress(),
-): PeerSettings {
+) {
   const duration = (key: string): number => config.value(key, 'duration');
   const count = (key: string): number => config.value(key, 'count');
   const hasTls = config.value('peer.tls.enabled', 'switch');
@@ -185,10 +81,7 @@ export function peerSettings(
     : null;
   const ownClientCertificate = config.get('peer.tls.clientCert.file', 'path') !== null;
   if (ownClientCertificate !== (config.get('peer.tls.clientKey.file', 'path') !== null)) {
-    throw new FabricConfigError(
-      'bad_value',
-      'peer.tls.clientKey.file and peer.tls.clientCert.file must both be set or must both be empty',
-    );
+    throw badValue('peer.tls.clientKey.file and peer.tls.clientCert.file must both be set or must both be empty');
   }
   const execute = duration('chaincode.executetimeout');
   const executeTimeoutMs = execute < SHORTEST_EXECUTE_MS ? EXECUTE_MS : execute;
@@ -199,16 +92,21 @@ export function peerSettings(
     id: config.value('peer.id', 'text'),
     networkId: config.value('peer.networkId', 'text'),
     listenAddress: address(config, 'peer.listenAddress') as string,
+    /** The address at which other nodes reach the peer. */
     address: ownAddress,
+    /** Null for the host of the listen address with port 7052, as in Fabric. */
     chaincodeListenAddress: address(config, 'peer.chaincodeListenAddress'),
     chaincodeAddress: address(config, 'peer.chaincodeAddress'),
     localMspId: config.value('peer.localMspId', 'text'),
     mspConfigPath: config.value('peer.mspConfigPath', 'path'),
+    /** Null if the private key is in the MSP folder. */
     pkcs11: pkcs11Settings(config, 'peer.BCCSP'),
     fileSystemPath: config.value('peer.fileSystemPath', 'path'),
     snapshotsPath: config.get('ledger.snapshots.rootDir', 'path'),
+    /** Null without object storage. */
     archive: archiveSettings(config),
     tls,
+    /** The client certificate of the peer; null without TLS. */
     clientTls:
       tls === null
         ? null
@@ -222,6 +120,7 @@ export function peerSettings(
     },
     maxReceiveBytes: config.value('peer.maxRecvMsgSize', 'size'),
     maxSendBytes: config.value('peer.maxSendMsgSize', 'size'),
+    /** Timeout of TLS handshakes. */
     connectionTimeoutMs: duration('peer.connectiontimeout') || HANDSHAKE_MS,
     // As in Fabric, 0 selects the default.
     timeWindowMs: duration('peer.authentication.timewindow') || TIME_WINDOW_MS,
@@ -235,22 +134,26 @@ export function peerSettings(
       endorsementTimeoutMs: duration('peer.gateway.endorsementTimeout'),
       broadcastTimeoutMs: duration('peer.gateway.broadcastTimeout'),
     },
+    /** Null for one per core. */
     validatorPoolSize: config.get('peer.validatorPoolSize', 'count') || null,
     implicitCollections: {
       requiredPeerCount: count('peer.gossip.pvtData.implicitCollectionDisseminationPolicy.requiredPeerCount'),
       maxPeerCount: count('peer.gossip.pvtData.implicitCollectionDisseminationPolicy.maxPeerCount'),
     },
     transientRetention: count('peer.gossip.pvtData.transientstoreMaxBlockRetention'),
+    /** The removal of expired and purged private data. The interval is in blocks. */
     purging: {
       interval: Math.max(1, count('ledger.pvtdataStore.purgeInterval')),
       logsKeys: config.value('ledger.pvtdataStore.purgedKeyAuditLogging', 'switch'),
     },
+    /** How private data is exchanged with other peers. */
     privateData: {
       // An endorser does not pull private data, because its committer has already waited for it and sends all that it received.
       pullRetryMs: role.name === 'endorser' ? 0 : duration('peer.gossip.pvtData.pullRetryThreshold'),
       skipInvalidTransactions: config.value('peer.gossip.pvtData.skipPullingInvalidTransactionsDuringCommit', 'switch'),
       pushAckTimeoutMs: duration('peer.gossip.pvtData.pushAckTimeout'),
       btlPullMargin: count('peer.gossip.pvtData.btlPullMargin'),
+      /** Null if reconciliation is disabled. */
       reconciliation: config.value('peer.gossip.pvtData.reconciliationEnabled', 'switch')
         ? {
             batchSize: count('peer.gossip.pvtData.reconcileBatchSize') || RECONCILE_BATCH,
@@ -266,13 +169,14 @@ export function peerSettings(
       connectionTimeoutMs: duration('peer.deliveryclient.connTimeout') || ORDERER_CONNECTION_MS,
       minimalReconnectIntervalMs: duration('peer.deliveryclient.minimalReconnectInterval'),
       blockCensorshipTimeoutMs: duration('peer.deliveryclient.blockCensorshipTimeoutKey'),
-      policy: oneOf(config, 'peer.deliveryclient.policy', ['cluster', 'simple']),
+      policy: config.oneOf('peer.deliveryclient.policy', ['cluster', 'simple']),
       overrides: addressOverrides(config),
       keepalive: {
         intervalMs: duration('peer.keepalive.deliveryClient.interval'),
         timeoutMs: duration('peer.keepalive.deliveryClient.timeout'),
       },
     },
+    /** Keepalive of connections to other peers. */
     peerKeepalive: {
       intervalMs: duration('peer.keepalive.client.interval'),
       timeoutMs: duration('peer.keepalive.client.timeout'),
@@ -280,7 +184,7 @@ export function peerSettings(
     role,
     gossip: role.name === 'endorser' ? withoutBlocks(gossip) : gossip,
     chaincode: {
-      devMode: oneOf(config, 'chaincode.mode', ['net', 'dev']) === 'dev',
+      devMode: config.oneOf('chaincode.mode', ['net', 'dev']) === 'dev',
       // Chaincode is installed through a system chaincode, so the timeout must not be shorter than the execution timeout.
       installTimeoutMs: Math.max(duration('chaincode.installTimeout'), executeTimeoutMs),
       startupTimeoutMs: Math.max(duration('chaincode.startuptimeout'), SHORTEST_STARTUP_MS),
@@ -292,6 +196,7 @@ export function peerSettings(
       useGetMultipleKeys: config.value('chaincode.runtimeParams.useGetMultipleKeys', 'switch'),
       maxSizeGetMultipleKeys: count('chaincode.runtimeParams.maxSizeGetMultipleKeys'),
     },
+    /** Null if chaincode runs as processes. */
     containers: containerSettings(config),
     discovery: {
       enabled: config.value('peer.discovery.enabled', 'switch'),
@@ -300,13 +205,17 @@ export function peerSettings(
         maxSize: count('peer.discovery.authCacheMaxSize'),
         purgeRetentionRatio: config.value('peer.discovery.authCachePurgeRetentionRatio', 'number'),
       },
+      /** Whether members of this peer's organisation, and not only administrators, may list peers outside any channel. */
       orgMembersAllowedAccess: config.value('peer.discovery.orgMembersAllowedAccess', 'switch'),
     },
     state: stateDatabase(config),
+    /** Interval between checkpoints of an in-memory state database. */
     checkpointIntervalMs: config.positive('ftl.state.checkpointInterval', 'duration') as number,
     history: config.value('ledger.history.enableHistoryDatabase', 'switch'),
     totalQueryLimit: count('ledger.state.totalQueryLimit'),
+    /** Whether the peer answers rich queries itself, without CouchDB. */
     richQueries: config.value('ftl.state.richQueries', 'switch'),
+    /** Module paths by plugin name, in addition to the built-in `escc` and `vscc`. */
     endorsementPlugins: libraries(config, 'peer.handlers.endorsers'),
     // Leave out a library for `vscc`. It can be configured here only if the operator has accepted that it is ignored.
     validationPlugins: Object.fromEntries(
@@ -314,15 +223,16 @@ export function peerSettings(
     ),
     tracing: tracingSettings(config),
     operations: operationsSettings(config, PEER_OPERATIONS_KEYS),
+    /** The environment of the process. Chaincode and its builds get a part of it. */
     environment,
-  };
+  } as const;
 }
 
 /** Returns `host:port`; null if the key is not set. */
 function address(config: FabricConfig, key: string): string | null {
   const given = config.get(key, 'text');
   if (given !== null && !/^[^\s]*:\d{1,5}$/.test(given)) {
-    throw new FabricConfigError('bad_value', `${key} is ${JSON.stringify(given)}, which is not a valid host:port`);
+    throw badValue(`${key} is ${JSON.stringify(given)}, which is not a valid host:port`);
   }
   return given;
 }
@@ -340,17 +250,8 @@ function firstNetworkAddress(): string | null {
   return all.find(({ family, internal }) => family === 'IPv4' && !internal)?.address ?? null;
 }
 
-function oneOf<T extends string>(config: FabricConfig, key: string, allowed: readonly T[]): T {
-  const given = config.value(key, 'text');
-  const found = allowed.find((one) => one === given);
-  if (found === undefined) {
-    throw new FabricConfigError('bad_value', `${key} is ${JSON.stringify(given)}, but must be ${allowed.join(' or ')}`);
-  }
-  return found;
-}
-
-function stateDatabase(config: FabricConfig): PeerSettings['state'] {
-  const kind = oneOf(config, 'ledger.state.stateDatabase', ['goleveldb', 'memory', 'CouchDB']);
+function stateDatabase(config: FabricConfig): 'leveldb' | 'memory' | CouchSettings {
+  const kind = config.oneOf('ledger.state.stateDatabase', ['goleveldb', 'memory', 'CouchDB']);
   if (kind !== 'CouchDB') {
     return kind === 'memory' ? 'memory' : 'leveldb';
   }
@@ -361,30 +262,21 @@ function stateDatabase(config: FabricConfig): PeerSettings['state'] {
 }
 
 function addressOverrides(config: FabricConfig): readonly AddressOverride[] {
-  return entries(
-    config.get('peer.deliveryclient.addressOverrides', 'structure'),
-    'peer.deliveryclient.addressOverrides',
-  ).map((one) => {
+  const key = 'peer.deliveryclient.addressOverrides';
+  return entries(config.get(key, 'structure'), key).map((one) => {
     const roots = text(one['caCertsFile']);
-    return {
-      from: text(one['from']),
-      to: text(one['to']),
-      tlsRoots:
-        roots === '' ? '' : Buffer.from(config.readPath('peer.deliveryclient.addressOverrides', roots)).toString(),
-    };
+    const tlsRoots = roots === '' ? '' : Buffer.from(config.readPath(key, roots)).toString();
+    return { from: text(one['from']), to: text(one['to']), tlsRoots };
   });
 }
 
-function externalBuilders(config: FabricConfig): PeerSettings['chaincode']['externalBuilders'] {
+function externalBuilders(config: FabricConfig) {
   const key = 'chaincode.externalBuilders';
   return entries(config.get(key, 'structure'), key).map((one) => {
     // `environmentWhitelist` is the name before Fabric 2.4.
     const propagated = one['propagateEnvironment'] ?? one['environmentWhitelist'] ?? [];
     if (text(one['path']) === '' || text(one['name']) === '' || !Array.isArray(propagated)) {
-      throw new FabricConfigError(
-        'bad_value',
-        `${key}: each builder must have a name, a path and a list propagateEnvironment`,
-      );
+      throw badValue(`${key}: each builder must have a name, a path and a list propagateEnvironment`);
     }
     return { name: text(one['name']), path: text(one['path']), propagateEnvironment: propagated.map(String) };
   });
@@ -409,7 +301,7 @@ function entries(value: unknown, key: string): readonly Readonly<Record<string, 
     return [];
   }
   if (!Array.isArray(value) || !value.every((one) => typeof one === 'object' && one !== null)) {
-    throw new FabricConfigError('bad_value', `${key} is not a list of maps`);
+    throw badValue(`${key} is not a list of maps`);
   }
   return value as readonly Readonly<Record<string, unknown>>[];
 }

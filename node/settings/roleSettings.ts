@@ -1,5 +1,5 @@
 import type { FabricConfig } from './fabricConfig.ts';
-import { FabricConfigError } from './fabricConfigError.ts';
+import { badValue } from './fabricConfigError.ts';
 
 /** The section `ftl.committer` of an endorser's `core.yaml`. */
 export interface CommitterSettings {
@@ -25,7 +25,7 @@ export function roleSettings(config: FabricConfig): RoleSettings {
     return { name, committer: committerSettings(config) };
   }
   if (name !== 'full' && name !== 'committer') {
-    refuse(`ftl.role is ${JSON.stringify(name)}, but must be full, committer or endorser`);
+    throw badValue(`ftl.role is ${JSON.stringify(name)}, but must be full, committer or endorser`);
   }
   return { name };
 }
@@ -33,19 +33,19 @@ export function roleSettings(config: FabricConfig): RoleSettings {
 function committerSettings(config: FabricConfig): CommitterSettings {
   const address = config.get('ftl.committer.address', 'text') ?? '';
   if (!/^\S+:\d{1,5}$/.test(address)) {
-    refuse(`ftl.committer.address is ${JSON.stringify(address)}, but an endorser needs the host:port of its committer`);
+    throw badValue(
+      `ftl.committer.address is ${JSON.stringify(address)}, but an endorser needs the host:port of its committer`,
+    );
   }
   const certificates = config.readAll('ftl.committer.certificates');
   if (certificates.length === 0) {
-    refuse("ftl.committer.certificates is empty, but an endorser needs the file in its committer's msp/signcerts");
+    throw badValue(
+      "ftl.committer.certificates is empty, but an endorser needs the file in its committer's msp/signcerts",
+    );
   }
   const timeoutMs = config.value('ftl.committer.timeout', 'duration');
   if (timeoutMs < 100) {
-    refuse('ftl.committer.timeout must be at least 100ms');
+    throw badValue('ftl.committer.timeout must be at least 100ms');
   }
   return { address, certificates, maxLag: config.value('ftl.committer.maxLag', 'count'), timeoutMs };
-}
-
-function refuse(message: string): never {
-  throw new FabricConfigError('bad_value', message);
 }

@@ -18,7 +18,7 @@ it("logs a certificate's expiry date at startup, and warns daily from the last w
     };
     const expires = new X509Certificate(certificatePem).validToDate.getTime();
     let now = made.getTime();
-    const stop = trackExpiry([{ role: 'server TLS', certificate: certificatePem }], log, () => now);
+    const stop = trackExpiry({ role: 'server TLS', certificate: certificatePem }, log, () => now);
     expect(lines.splice(0)).toEqual(['info: the server TLS certificate will expire']);
     /** Returns the log lines of the next daily check, this many days before the expiry. */
     const told = (days: number): string[] => {

@@ -2,51 +2,31 @@ import { X509Certificate } from 'node:crypto';
 import { DAY_MS } from '#base/timeUnits.ts';
 import type { Renewable } from '#fabric/grpc/tlsMaterial.ts';
 import type { LogSink } from '#base/logSink.ts';
+import type { NamedCertificate } from '#node/operations/certificateMetrics.ts';
 import type { NodeContext } from './nodeContext.ts';
 
 /** Warnings start this long before the expiry, as in Fabric (common/crypto, `TrackExpiration`). */
 const WARNED_MS = 7 * DAY_MS;
 
-/** A certificate that a node needs, with its role: `enrollment`, `server TLS`, `client TLS`. */
-export interface TrackedCertificate {
-  readonly role: string;
-  /** PEM. */
-  readonly certificate: string | Uint8Array;
-}
-
 /**
- * Logs when a node's certificates expire, and a warning each day of the last week. Once one expires, other nodes refuse connections.
+ * Logs when a node's certificate expires, and a warning each day of the last week. Once it expires, other nodes refuse connections.
  * @returns a function that stops the tracking
  */
-export function trackExpiry(
-  certificates: readonly TrackedCertificate[],
-  log: LogSink,
-  now: () => number = Date.now,
-): () => void {
-  const tracked = certificates.map(({ role, certificate }) => ({
-    role,
-    expires: new X509Certificate(Buffer.from(certificate as string)).validToDate,
-  }));
-  for (const { role, expires } of tracked) {
-    log.info({ certificate: role, expires: expires.toISOString() }, `the ${role} certificate will expire`);
-  }
+export function trackExpiry({ role, certificate }: NamedCertificate, log: LogSink, now = Date.now): () => void {
+  const expires = new X509Certificate(Buffer.from(certificate as string)).validToDate;
+  const fields = { certificate: role, expires: expires.toISOString() };
+  log.info(fields, `the ${role} certificate will expire`);
   const warn = (): void => {
-    for (const { role, expires } of tracked) {
-      const left = expires.getTime() - now();
-      if (left <= 0) {
-        log.warn({ certificate: role, expires: expires.toISOString() }, `the ${role} certificate has expired`);
-      } else if (left < WARNED_MS) {
-        const [days, hours] = [Math.floor(left / DAY_MS), Math.floor((left % DAY_MS) / 3_600_000)];
-        log.warn(
-          { certificate: role, expires: expires.toISOString() },
-          `the ${role} certificate expires within ${days} days and ${hours} hours`,
-        );
-      }
+    const left = expires.getTime() - now();
+    if (left <= 0) {
+      log.warn(fields, `the ${role} certificate has expired`);
+    } else if (left < WARNED_MS) {
+      const [days, hours] = [Math.floor(left / DAY_MS), Math.floor((left % DAY_MS) / 3_600_000)];
+      log.warn(fields, `the ${role} certificate expires within ${days} days and ${hours} hours`);
     }
   };
   warn();
-  const timer = setInterval(warn, DAY_MS);
-  timer.unref();
+  const timer = setInterval(warn, DAY_MS).unref();
   return () => clearInterval(timer);
 }
 
@@ -62,8 +42,8 @@ export function watchCertificates(
   const stops = new Map<string, () => void>();
   const track = (role: string, certificate: string | Uint8Array): void => {
     stops.get(role)?.();
-    operations.certificates.track([{ role, certificate }]);
-    stops.set(role, trackExpiry([{ role, certificate }], log));
+    operations.certificates.track({ role, certificate });
+    stops.set(role, trackExpiry({ role, certificate }, log));
   };
   track('enrollment', signer.certificate.pem);
   for (const [role, tls] of Object.entries(shown)) {

@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto';
+import { catching } from '#base/tryOr.ts';
 import type { KeyPairSettings } from '#node/settings/tlsSettings.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { Certificate } from '#fabric/crypto/certificate.ts';
@@ -52,14 +53,9 @@ export class ConsenterKey {
 
   /** IDs of the channels that have a consenter with this certificate's key. */
   #listing(pem: Uint8Array): readonly string[] {
-    let certificate: Certificate;
-    try {
-      certificate = Certificate.fromPem(pem);
-    } catch (error) {
-      if (error instanceof CryptoError) {
-        return [];
-      }
-      throw error;
+    const certificate = catching(CryptoError, () => Certificate.fromPem(pem), null);
+    if (certificate === null) {
+      return [];
     }
     return this.#bundles()
       .filter((bundle) => consentersOf(bundle)?.some((one) => hasPublicKeyOf(one[this.#field], certificate)))

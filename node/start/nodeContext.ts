@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import type { Pkcs11Settings } from '#fabric/hsm/hsmKey.ts';
 import type { OperationsSettings } from '#node/settings/operationsSettings.ts';
 import type { TracingSettings } from '#node/settings/tracingSettings.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
@@ -13,7 +12,7 @@ import { NodeProblems } from '#node/tracing/nodeProblems.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import { openTracing, type TracingOptions } from '#node/tracing/tracing.ts';
 import { NODE_COMMIT, NODE_RELEASE } from './nodeRelease.ts';
-import { openSigner } from './openSigner.ts';
+import { openSigner, type SignerSettings } from './openSigner.ts';
 import type { Shutdown } from './shutdown.ts';
 
 /** The node's log; a pino logger implements it. */
@@ -31,10 +30,7 @@ export interface NodeModules {
 }
 
 /** Settings that peers and orderers share. */
-export interface ContextSettings {
-  readonly mspConfigPath: string;
-  readonly localMspId: string;
-  readonly pkcs11: Pkcs11Settings | null;
+export interface ContextSettings extends SignerSettings {
   readonly operations: OperationsSettings;
   readonly tracing: TracingSettings;
 }
@@ -73,11 +69,7 @@ export async function openNodeContext(
   localMsp.deserializeIdentity(signer.identity).validate(new Date());
   const operations = await NodeOperations.start(
     { ...settings.operations, version: NODE_RELEASE, commit: NODE_COMMIT, folder: options.folder },
-    {
-      sink: log,
-      ...(levels === undefined ? {} : { levels }),
-      ...(lostLogLines === undefined ? {} : { lostLogLines }),
-    },
+    { sink: log, levels, lostLogLines },
   );
   shutdown.add(() => operations.stop());
   if (hsm !== null) {
@@ -110,9 +102,7 @@ function tracingOptions(tracing: TracingSettings, { serviceType, folder }: Conte
     enabled: true,
     serviceType,
     destination:
-      file === null
-        ? { kind: 'stdout', stateFile: join(folder, 'ftlTracing.json') }
-        : { kind: 'file', path: file.path, maxBytes: file.maxBytes, maxFiles: file.maxFiles },
+      file === null ? { kind: 'stdout', stateFile: join(folder, 'ftlTracing.json') } : { kind: 'file', ...file },
     ...(tracing.seal ? { seal: {} } : {}),
   };
 }

@@ -6,7 +6,7 @@ import { readSignCertificate, readSigner } from '#fabric/msp/mspFolder.ts';
 import type { LogSink } from '#base/logSink.ts';
 import type { Shutdown } from './shutdown.ts';
 
-interface SignerSettings {
+export interface SignerSettings {
   readonly mspConfigPath: string;
   readonly localMspId: string;
   readonly pkcs11: Pkcs11Settings | null;

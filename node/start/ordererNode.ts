@@ -3,11 +3,9 @@ import type { OrdererSettings } from '#node/settings/ordererSettings.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { openDeliver } from '#node/deliver/openDeliver.ts';
 import { ordererDeliver } from '#node/deliver/ordererDeliver.ts';
-import type { GrpcServer } from '#fabric/grpc/grpcServer.ts';
 import type { Method } from '#fabric/grpc/service.ts';
 import { checkKeyPair, checkServerTls } from '#fabric/grpc/tlsMaterial.ts';
 import { ordererNodeMetrics } from '#node/operations/nodeMetrics.ts';
-import type { NodeOperations } from '#node/operations/nodeOperations.ts';
 import { NODE_RELEASE } from './nodeRelease.ts';
 import { GrpcCluster } from '#node/orderer/cluster/grpcCluster.ts';
 import { openOrderer } from '#node/orderer/openOrderer.ts';
@@ -18,8 +16,8 @@ import { ClientRoots } from './clientRoots.ts';
 import { ConsenterKey, onNewKey } from './consenterKeys.ts';
 import { serve } from './grpcServices.ts';
 import { type NodeModules, openNodeContext } from './nodeContext.ts';
-import { RunningNode } from './runningNode.ts';
-import { Shutdown } from './shutdown.ts';
+import { type RunningNode, runNode } from './runningNode.ts';
+import type { Shutdown } from './shutdown.ts';
 import { TlsRenewal } from './tlsRenewal.ts';
 
 /** For a program that embeds an orderer and replaces parts of it. `ftl orderer` passes none. */
@@ -29,37 +27,17 @@ export interface OrdererWrappers {
 }
 
 /** An orderer. It starts identity and operations first, then channels and services, and stops in reverse order, but channels before services. */
-export class OrdererNode extends RunningNode {
+export interface OrdererNode extends RunningNode {
   readonly orderer: Orderer;
+}
 
-  private constructor(parts: OrdererParts, stop: () => Promise<void>) {
-    super(parts, stop);
-    this.orderer = parts.orderer;
-  }
-
+export const OrdererNode = {
   /** @throws GrpcServerError, MspError, OrdererError, errors of the stores */
-  static async start(settings: OrdererSettings, modules: NodeModules & OrdererWrappers): Promise<OrdererNode> {
-    const shutdown = new Shutdown();
-    try {
-      return new OrdererNode(await startParts(settings, modules, shutdown), () => shutdown.run(modules.log));
-    } catch (error) {
-      await shutdown.run(modules.log);
-      throw error;
-    }
-  }
-}
+  start: (settings: OrdererSettings, modules: NodeModules & OrdererWrappers): Promise<OrdererNode> =>
+    runNode(modules.log, (shutdown) => startParts(settings, modules, shutdown)),
+};
 
-interface OrdererParts {
-  readonly orderer: Orderer;
-  readonly operations: NodeOperations;
-  readonly server: GrpcServer;
-}
-
-async function startParts(
-  configured: OrdererSettings,
-  modules: NodeModules & OrdererWrappers,
-  shutdown: Shutdown,
-): Promise<OrdererParts> {
+async function startParts(configured: OrdererSettings, modules: NodeModules & OrdererWrappers, shutdown: Shutdown) {
   const renewal = new TlsRenewal();
   let upcoming: ChannelBundle | null = null;
   const bundles = () => bundlesOf(orderer).map((one) => (one.channelId === upcoming?.channelId ? upcoming : one));
@@ -159,7 +137,7 @@ async function startParts(
     },
     'orderer is ready',
   );
-  return { orderer, operations, server };
+  return { orderer, operations, address: server.address };
 }
 
 function withRenewal(

@@ -11,12 +11,10 @@ import { loadValidationPlugins } from '#node/endorser/pluginLibraries.ts';
 import { openGateway } from '#node/gateway/openGateway.ts';
 import { openGossip } from '#node/gossip/openGossip.ts';
 import { openPrivateData } from '#node/gossip/privateData/openPrivateData.ts';
-import type { GrpcServer } from '#fabric/grpc/grpcServer.ts';
 import { checkKeyPair, checkServerTls } from '#fabric/grpc/tlsMaterial.ts';
 import { LoggerLevels } from '#node/operations/loggerLevels.ts';
-import { LogMetrics, NodeLogs } from '#node/operations/nodeLogs.ts';
+import { NodeLogs, logMetrics } from '#node/operations/nodeLogs.ts';
 import { peerMetrics } from '#node/operations/nodeMetrics.ts';
-import type { NodeOperations } from '#node/operations/nodeOperations.ts';
 import { AccessControl } from '#node/peer/accessControl.ts';
 import type { JoinedChannels } from '#node/peer/joinedChannels.ts';
 import { LedgerFolders } from '#node/peer/ledgerFolders.ts';
@@ -33,42 +31,25 @@ import { ClientRoots } from './clientRoots.ts';
 import { serve } from './grpcServices.ts';
 import { type NodeModules, openNodeContext } from './nodeContext.ts';
 import { NODE_RELEASE } from './nodeRelease.ts';
-import { RunningNode } from './runningNode.ts';
-import { Shutdown } from './shutdown.ts';
+import { type RunningNode, runNode } from './runningNode.ts';
+import type { Shutdown } from './shutdown.ts';
 import { TlsRenewal } from './tlsRenewal.ts';
 
 /**
  * A peer. It starts identity and operations first, then channels with their ledgers, chaincode and services, and last the delivery of
  * blocks. It stops in reverse order.
  */
-export class Peer extends RunningNode {
+export interface Peer extends RunningNode {
   readonly channels: JoinedChannels;
+}
 
-  private constructor(parts: PeerParts, stop: () => Promise<void>) {
-    super(parts, stop);
-    this.channels = parts.channels;
-  }
-
+export const Peer = {
   /** @throws GrpcServerError, MspError, EndorserError, errors of the stores */
-  static async start(settings: PeerSettings, modules: NodeModules): Promise<Peer> {
-    const shutdown = new Shutdown();
-    try {
-      const parts = await startParts(settings, modules, shutdown);
-      return new Peer(parts, () => shutdown.run(modules.log));
-    } catch (error) {
-      await shutdown.run(modules.log);
-      throw error;
-    }
-  }
-}
+  start: (settings: PeerSettings, modules: NodeModules): Promise<Peer> =>
+    runNode(modules.log, (shutdown) => startParts(settings, modules, shutdown)),
+};
 
-interface PeerParts {
-  readonly channels: JoinedChannels;
-  readonly operations: NodeOperations;
-  readonly server: GrpcServer;
-}
-
-async function startParts(configured: PeerSettings, modules: NodeModules, shutdown: Shutdown): Promise<PeerParts> {
+async function startParts(configured: PeerSettings, modules: NodeModules, shutdown: Shutdown) {
   checkTls(configured);
   const renewal = new TlsRenewal();
   const settings = withRenewal(configured, renewal);
@@ -182,7 +163,7 @@ async function startParts(configured: PeerSettings, modules: NodeModules, shutdo
     },
     `peer ${settings.id} is ready`,
   );
-  return { channels, operations, server };
+  return { channels, operations, address: server.address };
 }
 
 /** Call this before anything writes to the folder, because the takeover may refuse the folder. */
@@ -196,7 +177,7 @@ async function prepareTakeover(
   }
   const { Takeover } = await import('#node/peer/takeover/takeover.ts');
   // Use a throwaway registry, because the operations service, which counts log entries, has not started yet.
-  const log = new NodeLogs({ sink, levels, metrics: new LogMetrics(new Registry()) }).named('kvledger');
+  const log = new NodeLogs({ sink, levels, metrics: logMetrics(new Registry()) }).named('kvledger');
   const takeover = await Takeover.prepare(fileSystemPath, log, interrupted);
   shutdown.add(() => takeover[Symbol.asyncDispose]());
   return takeover;

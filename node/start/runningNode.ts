@@ -1,35 +1,25 @@
-import type { GrpcServer } from '#fabric/grpc/grpcServer.ts';
+import type { LogSink } from '#base/logSink.ts';
 import type { NodeOperations } from '#node/operations/nodeOperations.ts';
+import { Shutdown } from './shutdown.ts';
 
 /** A running peer or orderer: its addresses, and how to stop it. */
-export abstract class RunningNode implements AsyncDisposable {
+export interface RunningNode extends AsyncDisposable {
   readonly operations: NodeOperations;
-  readonly #server: GrpcServer;
-  readonly #stop: () => Promise<void>;
-  #stopping: Promise<void> | null = null;
-
-  /** @param stop stops all components in reverse order of their start; called once */
-  protected constructor(
-    parts: { readonly operations: NodeOperations; readonly server: GrpcServer },
-    stop: () => Promise<void>,
-  ) {
-    this.operations = parts.operations;
-    this.#server = parts.server;
-    this.#stop = stop;
-  }
-
   /** `host:port` that it listens on. */
-  get address(): string {
-    return this.#server.address;
-  }
+  readonly address: string;
+  /** Stops all components in reverse order of their start. May be called again. */
+  stop(): Promise<void>;
+}
 
-  /** May be called again. */
-  stop(): Promise<void> {
-    this.#stopping ??= this.#stop();
-    return this.#stopping;
-  }
-
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.stop();
+/** Starts a node's components. If one fails to start, those before it are stopped. */
+export async function runNode<Parts>(log: LogSink, start: (shutdown: Shutdown) => Promise<Parts>) {
+  const shutdown = new Shutdown();
+  let stopping: Promise<void> | undefined;
+  const stop = (): Promise<void> => (stopping ??= shutdown.run(log));
+  try {
+    return { ...(await start(shutdown)), stop, [Symbol.asyncDispose]: stop };
+  } catch (error) {
+    await stop();
+    throw error;
   }
 }

@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
+import { getOrMake } from '#base/getOrMake.ts';
 import type { KeyPairSettings } from '#node/settings/tlsSettings.ts';
 import { isSamePair, renewalProblem } from '#fabric/grpc/renewalProblem.ts';
 import type { KeyPair, Renewable } from '#fabric/grpc/tlsMaterial.ts';
@@ -30,8 +31,7 @@ export class TlsRenewal {
       return settings;
     }
     const name = JSON.stringify(settings.files);
-    const files = this.#files.get(name) ?? new FollowedFiles(settings);
-    this.#files.set(name, files);
+    const files = getOrMake(this.#files, name, () => new FollowedFiles(settings));
     const onRenewal: Renewable['onRenewal'] = (listener) => void files.listeners.push(listener);
     const live = { ...settings, onRenewal };
     files.copies.push(live);

@@ -1,4 +1,5 @@
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs';
+import { tryOr } from '#base/tryOr.ts';
 import type { StreamEnd } from '#trace/record/recordChain.ts';
 
 /** How far back to search. Records of large blocks are long, but a longer line is not a record of FTL. */
@@ -12,10 +13,8 @@ export function lastRecord(path: string): StreamEnd | null {
 }
 
 function lastOf(path: string): StreamEnd | null {
-  let descriptor: number;
-  try {
-    descriptor = openSync(path, 'r');
-  } catch {
+  const descriptor = tryOr(() => openSync(path, 'r'), null);
+  if (descriptor === null) {
     return null;
   }
   try {
@@ -42,7 +41,8 @@ function lastEnd(tail: Buffer, whole: boolean): StreamEnd | null {
     if (from < 0 && !whole) {
       return null;
     }
-    const end = endOf(tail.toString('utf8', from + 1, to));
+    const line = tail.toString('utf8', from + 1, to);
+    const end = tryOr(() => streamEndOf(JSON.parse(line).ftl), null);
     if (end !== null || from < 0) {
       return end;
     }
@@ -51,14 +51,12 @@ function lastEnd(tail: Buffer, whole: boolean): StreamEnd | null {
   return null;
 }
 
-function endOf(line: string): StreamEnd | null {
-  try {
-    const { ftl } = JSON.parse(line) as { ftl?: Partial<StreamEnd> };
-    const { stream, seq, chain } = ftl ?? {};
-    return typeof stream === 'string' && typeof seq === 'number' && typeof chain === 'string'
-      ? { stream, seq, chain }
-      : null;
-  } catch {
-    return null;
-  }
+/** The end that an earlier process has saved, because its records went to standard output; null if there is none. */
+export function savedEnd(stateFile: string): StreamEnd | null {
+  return tryOr(() => streamEndOf(JSON.parse(readFileSync(stateFile, 'utf8'))), null);
+}
+
+function streamEndOf({ stream, seq, chain }: Partial<StreamEnd> = {}): StreamEnd | null {
+  const isComplete = typeof stream === 'string' && typeof seq === 'number' && typeof chain === 'string';
+  return isComplete ? { stream, seq, chain } : null;
 }

@@ -4,26 +4,23 @@ import type { LineSink } from './lineSink.ts';
 
 /** Maximum number of bytes per write to the sink. */
 const BATCH_CHARACTERS = 256 * 1024;
+/** Delay before a failed write is retried. */
+const RETRY_MS = 500;
+/** How long lines wait for others, so that they are created and written together, because each write occupies another thread. */
+const GATHER_MS = 100;
 const NOTHING = new Uint8Array(0);
 
 export interface LineBufferOptions {
   /** Maximum number of buffered characters. */
   readonly maxCharacters: number;
-  /** Delay before a failed write is retried. Default 500 ms. */
-  readonly retryMs?: number;
-  /**
-   * How long lines wait for others, so that they are created and written together, because each write occupies another thread. Default 100
-   * ms.
-   */
-  readonly gatherMs?: number;
 }
 
 export interface LineBufferModules {
   readonly sink: LineSink;
   /** Adds the lines that `expect` announced. Called before lines are taken. */
-  readonly makeExpected?: () => void;
+  readonly makeExpected: () => void;
   /** Called once with the error when writes start to fail, and with null when they work again. */
-  readonly onTrouble?: (error: unknown) => void;
+  readonly onTrouble?: ((error: unknown) => void) | undefined;
 }
 
 /**
@@ -64,7 +61,7 @@ export class LineBuffer {
   constructor(options: LineBufferOptions, modules: LineBufferModules) {
     this.#options = options;
     this.#sink = modules.sink;
-    this.#makeExpected = modules.makeExpected ?? (() => {});
+    this.#makeExpected = modules.makeExpected;
     this.#onTrouble = modules.onTrouble ?? (() => {});
     process.on('exit', this.#onExit);
   }
@@ -166,7 +163,7 @@ export class LineBuffer {
       await this.#writeSome();
       if (this.#failing) {
         // This timer does not keep the process alive, because the exit handler tries once more.
-        await delay(this.#options.retryMs ?? 500, undefined, { ref: false });
+        await delay(RETRY_MS, undefined, { ref: false });
       } else if (this.#inFlight.length === 0) {
         this.#done += this.#batch;
         this.#batch = 0;
@@ -180,7 +177,7 @@ export class LineBuffer {
   async #gather(): Promise<void> {
     if (this.#characters < BATCH_CHARACTERS && this.#waiting.length === 0) {
       const { promise, resolve } = Promise.withResolvers<void>();
-      const timer = setTimeout(resolve, this.#options.gatherMs ?? 100).unref();
+      const timer = setTimeout(resolve, GATHER_MS).unref();
       this.#gathered = resolve;
       await promise;
       this.#gathered = null;

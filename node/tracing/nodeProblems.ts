@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { NO_LONGER_ATTEMPTED } from '#trace/record/nodeEvents.ts';
 import type { NodeProblem, Tracer } from './tracer.ts';
 
@@ -100,12 +101,7 @@ export class NodeProblems {
   }
 
   #subject(key: string): Subject {
-    let subject = this.#subjects.get(key);
-    if (subject === undefined) {
-      subject = { workedAt: null, failure: null, failedAt: 0, reportedAt: null };
-      this.#subjects.set(key, subject);
-    }
-    return subject;
+    return getOrMake(this.#subjects, key, () => ({ workedAt: null, failure: null, failedAt: 0, reportedAt: null }));
   }
 
   #tick(): void {

@@ -1,4 +1,4 @@
-import { ProtoError } from '#fabric/protos/protoError.ts';
+import { decodedOrNull } from '#fabric/protos/protoError.ts';
 import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
 
 /** The other side of a call, as far as the node can identify it. */
@@ -18,14 +18,10 @@ export const OBJECT_STORAGE: Party = {};
 
 /** The claimed creator of a request, and the address that it came from. These can differ, because a gateway forwards requests of others. */
 export function callerOf(creator: Uint8Array, address: string): Party {
-  try {
-    const identity = IdentityView.fromBytes(creator);
-    const { role } = identity;
-    return { identity, kind: role === 'peer' || role === 'orderer' ? role : 'client', address };
-  } catch (error) {
-    if (!(error instanceof ProtoError)) {
-      throw error;
-    }
-    return { kind: 'client', address };
-  }
+  return decodedOrNull(() => creatorParty(IdentityView.fromBytes(creator), address)) ?? { kind: 'client', address };
+}
+
+export function creatorParty(identity: IdentityView, address: string): Party {
+  const { role } = identity;
+  return { identity, kind: role === 'peer' || role === 'orderer' ? role : 'client', address };
 }

@@ -1,4 +1,6 @@
 import { BoundedMap } from '#base/boundedMap.ts';
+import { getOrMake } from '#base/getOrMake.ts';
+import { memoised } from '#base/memoised.ts';
 import type { IdentityView } from '#fabric/protos/serializedIdentity.ts';
 import { identityId, type PartialIdentity } from '#trace/record/identity.ts';
 import type { Party } from './party.ts';
@@ -14,7 +16,6 @@ interface KnownParty {
 
 /** Parties as records name them. The same party gives the same object, whose JSON `RecordLines` caches. */
 export class PartyRecords {
-  readonly #identities = new WeakMap<IdentityView, PartialIdentity>();
   /** The last party of each identity at each address, because callers keep their connections. */
   readonly #parties = new WeakMap<IdentityView, Map<string | undefined, KnownParty>>();
   /** This cache is bounded, because clients can send any number of names that belong to no chaincode. */
@@ -28,7 +29,7 @@ export class PartyRecords {
       return known.party;
     }
     const party = {
-      ...(identity === undefined ? {} : this.#identity(identity)),
+      ...(identity === undefined ? {} : recordedIdentity(identity)),
       ...(kind === undefined ? {} : { kind }),
       ...(address === undefined ? {} : { address }),
       ...(name === undefined ? {} : { name }),
@@ -45,30 +46,19 @@ export class PartyRecords {
   }
 
   chaincode(name: string): PartialIdentity {
-    let chaincode = this.#chaincodes.get(name);
-    if (chaincode === undefined) {
-      chaincode = { kind: 'chaincode', name };
-      this.#chaincodes.set(name, chaincode);
-    }
-    return chaincode;
-  }
-
-  #identity(view: IdentityView): PartialIdentity {
-    let identity = this.#identities.get(view);
-    if (identity === undefined) {
-      const { mspId, commonName, fingerprint } = view;
-      identity = {
-        ...(commonName === null ? {} : { id: identityId(mspId, commonName) }),
-        msp: mspId,
-        ...(commonName === null ? {} : { name: commonName }),
-        ...(fingerprint === null ? {} : { fingerprint }),
-        ...(view.role === null ? {} : { kind: view.role === 'admin' ? 'client' : view.role }),
-      };
-      this.#identities.set(view, identity);
-    }
-    return identity;
+    return getOrMake(this.#chaincodes, name, () => ({ kind: 'chaincode', name }));
   }
 }
+
+const recordedIdentity = memoised(
+  ({ mspId, commonName, fingerprint, role }: IdentityView): PartialIdentity => ({
+    ...(commonName === null ? {} : { id: identityId(mspId, commonName) }),
+    msp: mspId,
+    ...(commonName === null ? {} : { name: commonName }),
+    ...(fingerprint === null ? {} : { fingerprint }),
+    ...(role === null ? {} : { kind: role === 'admin' ? 'client' : role }),
+  }),
+);
 
 function sameParty(one: Party, other: Party): boolean {
   return one.kind === other.kind && one.name === other.name && one.seat === other.seat;

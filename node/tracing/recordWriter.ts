@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { identityId, type PartialIdentity } from '#trace/record/identity.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
-import { lastRecord } from './lastRecord.ts';
+import { lastRecord, savedEnd } from './lastRecord.ts';
 import { LineBuffer } from './lineBuffer.ts';
 import type { LineSink } from './lineSink.ts';
 import { RecordChain, type StreamEnd } from '#trace/record/recordChain.ts';
@@ -12,7 +12,7 @@ import { RotatingFile, type RotatingFileOptions } from './rotatingFile.ts';
 import { sealedText } from '#trace/record/seal.ts';
 import { StandardOutput } from './standardOutput.ts';
 import type { TraceStatistics } from './traceMetrics.ts';
-import { AnchoredClock, type RecordClock } from './wallClock.ts';
+import { type RecordClock, ANCHORED_CLOCK } from './wallClock.ts';
 
 /** A record's fields, and the W3C trace ID of its transaction; null for a record without a transaction. */
 export interface MadeRecord {
@@ -115,14 +115,10 @@ export class RecordWriter implements AsyncDisposable {
     this.#chain = new RecordChain(name, randomBytes(8).toString('hex'));
     this.#buffer = new LineBuffer(
       { maxCharacters: options.maxWaiting ?? DEFAULTS.maxWaiting },
-      {
-        sink: opened.sink,
-        makeExpected: () => this.#makeAll(),
-        ...(modules.onTrouble === undefined ? {} : { onTrouble: modules.onTrouble }),
-      },
+      { sink: opened.sink, makeExpected: () => this.#makeAll(), onTrouble: modules.onTrouble },
     );
     this.#lines = new RecordLines(options.serviceType, name);
-    this.#clock = modules.clock ?? new AnchoredClock();
+    this.#clock = modules.clock ?? ANCHORED_CLOCK;
     this.#sealTimer = this.#startSealing();
   }
 
@@ -133,7 +129,7 @@ export class RecordWriter implements AsyncDisposable {
   static open(options: RecordWriterOptions, modules: RecordWriterModules): RecordWriter {
     const { destination } = options;
     if (destination.kind === 'stdout') {
-      const previous = destination.stateFile === undefined ? null : readState(destination.stateFile);
+      const previous = destination.stateFile === undefined ? null : savedEnd(destination.stateFile);
       return new RecordWriter(options, modules, { sink: modules.sink ?? new StandardOutput(), previous });
     }
     const previous = lastRecord(destination.path);
@@ -336,16 +332,5 @@ export class RecordWriter implements AsyncDisposable {
         // Ignore the error. The next stream then starts without a reference to this one.
       }
     }
-  }
-}
-
-function readState(path: string): StreamEnd | null {
-  try {
-    const { stream, seq, chain } = JSON.parse(readFileSync(path, 'utf8')) as Partial<StreamEnd>;
-    return typeof stream === 'string' && typeof seq === 'number' && typeof chain === 'string'
-      ? { stream, seq, chain }
-      : null;
-  } catch {
-    return null;
   }
 }

@@ -1,4 +1,15 @@
-import { closeSync, fsync, fstatSync, openSync, readSync, renameSync, rmSync, write, writeSync } from 'node:fs';
+import {
+  closeSync,
+  constants,
+  fsync,
+  fstatSync,
+  openSync,
+  readSync,
+  renameSync,
+  rmSync,
+  write,
+  writeSync,
+} from 'node:fs';
 import { dirname } from 'node:path';
 import { promisify } from 'node:util';
 import { makeFolder } from '#base/makeFolder.ts';
@@ -96,7 +107,8 @@ export class RotatingFile implements LineSink {
       return this.#descriptor;
     }
     makeFolder(dirname(this.#path));
-    const descriptor = openForWriting(this.#path);
+    // Do not open the file in append mode, because Linux would then ignore the positions of writes.
+    const descriptor = openSync(this.#path, constants.O_RDWR | constants.O_CREAT, 0o640);
     try {
       this.#position = wholeLines(descriptor);
     } catch (error) {
@@ -130,18 +142,6 @@ export class RotatingFile implements LineSink {
         closeSync(replaced);
       }
     }
-  }
-}
-
-function openForWriting(path: string): number {
-  // Do not open the file in append mode, because Linux would then ignore the positions of writes.
-  try {
-    return openSync(path, 'r+', 0o640);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
-      return openSync(path, 'w', 0o640);
-    }
-    throw error;
   }
 }
 

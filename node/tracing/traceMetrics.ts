@@ -1,4 +1,5 @@
-import { Counter, Gauge, type Registry } from 'prom-client';
+import { Counter, type Registry } from 'prom-client';
+import { metricFactory } from '#base/metricFactory.ts';
 
 /** Statistics of a record writer since its start. */
 export interface TraceStatistics {
@@ -38,20 +39,13 @@ export function declareTraceMetrics(registry: Registry, statistics: () => TraceS
     ({ dropped }) => dropped,
   );
   counter('ftl_trace_seconds_total', 'Time spent on creating and writing trace records.', ({ seconds }) => seconds);
-  const gauge = (name: string, help: string, value: (now: TraceStatistics) => number): Gauge =>
-    new Gauge({
-      name,
-      help,
-      registers,
-      collect() {
-        const now = statistics();
-        this.set(now === null ? 0 : value(now));
-      },
-    });
-  gauge('ftl_trace_waiting_characters', 'Characters of trace records waiting to be written.', ({ waiting }) => waiting);
+  const { gauge } = metricFactory(registry);
   gauge(
-    'ftl_trace_destination_failing',
-    '1 while trace records cannot be written, for example to a full disk.',
-    ({ failing }) => Number(failing),
+    'ftl_trace_waiting_characters',
+    'Characters of trace records waiting to be written.',
+    () => statistics()?.waiting ?? 0,
+  );
+  gauge('ftl_trace_destination_failing', '1 while trace records cannot be written, for example to a full disk.', () =>
+    Number(statistics()?.failing ?? false),
   );
 }

@@ -3,24 +3,13 @@ export interface RecordClock {
   now(): number;
 }
 
+const ORIGIN = performance.timeOrigin;
+
 /**
  * Combines the wall clock at the start of the process with the monotonic clock since then. Times within a process never go backwards, and
  * their differences are correct even if the system's clock is changed.
  */
-export class AnchoredClock implements RecordClock {
-  readonly #origin: number;
-  readonly #elapsed: () => number;
-
-  /** @param origin milliseconds since 1970; @param elapsed milliseconds since then */
-  constructor(origin: number = performance.timeOrigin, elapsed: () => number = () => performance.now()) {
-    this.#origin = origin;
-    this.#elapsed = elapsed;
-  }
-
-  now(): number {
-    return Math.floor((this.#origin + this.#elapsed()) * 1000);
-  }
-}
+export const ANCHORED_CLOCK: RecordClock = { now: () => Math.floor((ORIGIN + performance.now()) * 1000) };
 
 /** Formats times as UTC with microseconds, such as `2026-01-01T00:00:00.000000Z`. Times close together are the fastest. */
 export class TimeText {

@@ -23,26 +23,10 @@ import type { ConnectedPeer, Recipient } from '#node/gossip/messenger.ts';
 import { Puller } from '#node/gossip/puller.ts';
 import { choose, type Random } from '#node/gossip/random.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
+import type { GossipSettings } from '#node/settings/gossipSettings.ts';
 import type { GossipMethod } from '#trace/record/record.ts';
 import { RecentBlocks } from './recentBlocks.ts';
 import { channelMac, type StateInfo, StateInfos } from './stateInfos.ts';
-
-export interface GossipChannelOptions {
-  readonly channelId: string;
-  /** Number of peers that a message is forwarded to. */
-  readonly propagatePeers: number;
-  readonly pullPeers: number;
-  readonly pullIntervalMs: number;
-  readonly publishStateInfoIntervalMs: number;
-  readonly requestStateInfoIntervalMs: number;
-  readonly digestWaitMs: number;
-  readonly requestWaitMs: number;
-  readonly responseWaitMs: number;
-  /** Number of recent blocks that are kept for other peers. */
-  readonly blocks: number;
-  /** Blocks that are this far ahead of the ledger are not accepted yet. */
-  readonly bufferSize: number;
-}
 
 export interface GossipChannelModules {
   readonly crypto: GossipCrypto;
@@ -63,6 +47,7 @@ export interface GossipChannelModules {
 
 /** Blocks that other peers send are checked with the configuration that the ledger has reached. */
 export interface ChannelHeight {
+  readonly channelId: string;
   /** Number of the next block that the ledger needs. */
   readonly height: number;
 }
@@ -71,7 +56,7 @@ export interface ChannelHeight {
 export class GossipChannel {
   readonly channelId: string;
   readonly stateInfos: StateInfos;
-  readonly #options: GossipChannelOptions;
+  readonly #settings: GossipSettings;
   readonly #modules: GossipChannelModules;
   readonly #ledger: ChannelHeight;
   readonly #blocks: RecentBlocks;
@@ -84,39 +69,27 @@ export class GossipChannel {
   #chaincodes: readonly InstalledChaincode[] = [];
   #published = -1;
 
-  constructor(options: GossipChannelOptions, modules: GossipChannelModules, ledger: ChannelHeight) {
-    const { channelId } = options;
-    const { clock, crypto, random, send } = modules;
+  constructor(settings: GossipSettings, modules: GossipChannelModules, ledger: ChannelHeight) {
+    const { channelId } = ledger;
+    const { clock, crypto } = modules;
     this.channelId = channelId;
-    this.#options = options;
+    this.#settings = settings;
     this.#modules = modules;
     this.#ledger = ledger;
     this.#background = new Background(clock, modules.onError);
     this.stateInfos = new StateInfos(channelId, modules);
     this.#puller = new Puller(
+      { ...settings.pull, pull: PULL.BLOCK, channel: channelId, tag: TAG.CHAN_AND_ORG },
       {
-        pull: PULL.BLOCK,
-        channel: channelId,
-        tag: TAG.CHAN_AND_ORG,
-        intervalMs: options.pullIntervalMs,
-        peers: options.pullPeers,
-        digestWaitMs: options.digestWaitMs,
-        requestWaitMs: options.requestWaitMs,
-        responseWaitMs: options.responseWaitMs,
-      },
-      {
-        clock,
-        random,
-        send,
+        ...modules,
         candidates: () => this.#recipients(this.#ownMembers()),
         isWanted: (item) => Number(item) >= this.#ledger.height && this.#isInReach(Number(item)),
         isAllowed: (_, peer) => peer.mspId === crypto.self.mspId && this.stateInfos.find(peer.pkiId) !== null,
         onItems: (data, sender) => this.#pulled(data, sender),
-        onError: modules.onError,
       },
     );
     this.#blocks = new RecentBlocks(
-      { count: options.blocks, expirationMs: 100 * options.pullIntervalMs },
+      { count: settings.blocks, expirationMs: 100 * settings.pull.intervalMs },
       {
         clock,
         onAdded: (number, envelope) => this.#puller.add(String(number), envelope),
@@ -132,9 +105,9 @@ export class GossipChannel {
 
   /** Other peers learn of this peer only once `setChaincodes` is called. */
   start(): void {
-    this.#background.repeat(this.#options.publishStateInfoIntervalMs, () => this.#publish());
-    this.#background.repeat(this.#options.requestStateInfoIntervalMs, () => this.#requestStateInfo());
-    this.#background.repeat(5 * this.#options.pullIntervalMs, () => this.#review());
+    this.#background.repeat(this.#settings.publishStateInfoMs, () => this.#publish());
+    this.#background.repeat(this.#settings.requestStateInfoMs, () => this.#requestStateInfo());
+    this.#background.repeat(5 * this.#settings.pull.intervalMs, () => this.#review());
     this.#puller.start();
     this.#requestStateInfo();
   }
@@ -266,7 +239,7 @@ export class GossipChannel {
   /** Whether the ledger needs the block soon, or others may ask for it. */
   #isInReach(number: number): boolean {
     const { height } = this.#ledger;
-    return number >= height - this.#options.blocks && number < height + this.#options.bufferSize;
+    return number >= height - this.#settings.blocks && number < height + this.#settings.state.blockBufferSize;
   }
 
   async #heardOfLeader({ envelope, sender }: SignedGossip, content: ContentOf<'leadership'>): Promise<void> {
@@ -312,7 +285,7 @@ export class GossipChannel {
 
   #requestStateInfo(): void {
     const { crypto, members, random, send } = this.#modules;
-    const asked = choose(members.alive(), this.#options.pullPeers, random, ({ pkiId }) =>
+    const asked = choose(members.alive(), this.#settings.pull.peers, random, ({ pkiId }) =>
       this.stateInfos.admits(pkiId),
     );
     const content = {
@@ -371,7 +344,7 @@ export class GossipChannel {
     const { random, crypto } = this.#modules;
     const sorted = members.toSorted((one, other) => (one.pkiId < other.pkiId ? -1 : 1));
     const next = sorted.find(({ pkiId }) => pkiId > crypto.self.pkiId) ?? sorted[0];
-    const count = this.#options.propagatePeers;
+    const count = this.#settings.propagation.peers;
     return next === undefined || count === 0
       ? []
       : [next, ...choose(members, count - 1, random, (member) => member !== next)];
@@ -383,7 +356,7 @@ export class GossipChannel {
       const isPublic = members.externalEndpointOf(about) !== '';
       const chosen = choose(
         members.alive(),
-        this.#options.propagatePeers,
+        this.#settings.propagation.peers,
         random,
         ({ pkiId, mspId }) =>
           pkiId !== from && (isPublic || mspId === crypto.self.mspId) && this.stateInfos.admits(pkiId),

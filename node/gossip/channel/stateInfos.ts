@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import type { Clock } from '#base/clock.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import type { GossipCrypto, KnownIdentity } from '#node/gossip/gossipCrypto.ts';
 import type { IdentityStore } from '#node/gossip/identityStore.ts';
 import { encodeGossip } from '#node/gossip/message/encodeGossip.ts';
@@ -77,12 +78,8 @@ export class StateInfos {
     if (identity === null) {
       return false;
     }
-    let isAdmitted = this.#admitted.get(identity);
-    if (isAdmitted === undefined) {
-      isAdmitted = this.#organizations.has(identity.mspId) && crypto.isValidIn(this.#channelId, identity.bytes);
-      this.#admitted.set(identity, isAdmitted);
-    }
-    return isAdmitted;
+    const isValid = () => this.#organizations.has(identity.mspId) && crypto.isValidIn(this.#channelId, identity.bytes);
+    return getOrMake(this.#admitted, identity, isValid);
   }
 
   /** Null also for a peer that the channel does not admit any more. */

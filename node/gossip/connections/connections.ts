@@ -1,5 +1,7 @@
 import type { Clock } from '#base/clock.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { orTimeout } from '#base/race.ts';
+import { Answers } from '#node/gossip/answers.ts';
 import { encodeGossip } from '#node/gossip/message/encodeGossip.ts';
 import { encodeEnvelope, type GossipEnvelope } from '#node/gossip/message/gossipEnvelope.ts';
 import { type GossipMessage, type PkiId, TAG } from '#node/gossip/message/gossipMessage.ts';
@@ -7,7 +9,6 @@ import { readGossip } from '#node/gossip/message/readGossip.ts';
 import type { AcknowledgedSend, ConnectedPeer, ReceivedGossip, Recipient, SendResult } from '#node/gossip/messenger.ts';
 import type { Random } from '#node/gossip/random.ts';
 import { textOfError } from '#base/errorText.ts';
-import { Acknowledgements } from './acknowledgements.ts';
 import { Connection, type ConnectionCounters, type ConnectionOrigin } from './connection.ts';
 import type { GossipLink, GossipNetwork } from './gossipLink.ts';
 import { ClosedEarlyError, type HandshakeModules, shakeHands } from './handshake.ts';
@@ -56,7 +57,8 @@ interface Dialling {
 export class Connections {
   readonly #options: ConnectionsOptions;
   readonly #modules: ConnectionsModules;
-  readonly #acknowledgements: Acknowledgements;
+  /** Errors by nonce and peer. An empty one means that the message was accepted. */
+  readonly #acknowledgements: Answers<string, string>;
   /** The open connections to each peer. The last connection in a list is used for sending. */
   readonly #open = new Map<PkiId, Connection[]>();
   readonly #dialling = new Map<PkiId, Dialling>();
@@ -65,7 +67,7 @@ export class Connections {
   constructor(options: ConnectionsOptions, modules: ConnectionsModules) {
     this.#options = options;
     this.#modules = modules;
-    this.#acknowledgements = new Acknowledgements(modules.clock);
+    this.#acknowledgements = new Answers(modules.clock);
   }
 
   /** Never waits. */
@@ -98,15 +100,17 @@ export class Connections {
     let accepted = 0;
     const sending = recipients.map(async (recipient) => {
       const answered = new AbortController();
-      const answer = this.#acknowledgements.of(nonce, recipient.pkiId, timeoutMs).finally(() => answered.abort());
+      const key = `${nonce} ${recipient.pkiId}`;
+      const answer = this.#acknowledgements.wait(key, timeoutMs).finally(() => answered.abort());
       const connection = this.#to(recipient.pkiId) ?? (await this.#dial(recipient).done);
       // Private data is only for the peer that was checked, not for another one that now answers at its address.
       if (connection?.peer.pkiId !== recipient.pkiId) {
-        this.#acknowledgements.received(nonce, recipient.pkiId, 'no connection');
+        this.#acknowledgements.give(key, 'no connection');
       } else {
         await connection.sendWhenRoom(envelope, answered.signal);
       }
-      const error = await answer;
+      const reason = (await answer) ?? 'timed out';
+      const error = reason === '' ? null : reason;
       results.set(recipient.pkiId, error);
       if (error === null && ++accepted >= required && required > 0) {
         enough.resolve();
@@ -180,8 +184,7 @@ export class Connections {
 
   #dial(recipient: Recipient): Dialling {
     const { pkiId } = recipient;
-    let dialling = this.#dialling.get(pkiId);
-    if (dialling === undefined) {
+    return getOrMake(this.#dialling, pkiId, () => {
       const envelopes: Uint8Array[] = [];
       const done = this.#connect(recipient).then((connection) => {
         this.#dialling.delete(pkiId);
@@ -190,10 +193,8 @@ export class Connections {
         }
         return connection;
       });
-      dialling = { envelopes, done };
-      this.#dialling.set(pkiId, dialling);
-    }
-    return dialling;
+      return { envelopes, done };
+    });
   }
 
   /** Null if there is no connection. Never rejects. */
@@ -301,7 +302,7 @@ export class Connections {
     }
     const { message } = read;
     if (message.content.kind === 'acknowledgement') {
-      this.#acknowledgements.received(message.nonce, peer.pkiId, message.content.error);
+      this.#acknowledgements.give(`${message.nonce} ${peer.pkiId}`, message.content.error);
       return;
     }
     const received: SignedGossip = {

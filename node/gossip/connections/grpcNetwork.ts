@@ -1,72 +1,37 @@
 import { sha256 } from '#base/sha256.ts';
-import type { ClientStream, ConnectOptions } from '#fabric/grpc/client.ts';
+import type { ConnectOptions } from '#fabric/grpc/client.ts';
 import type { CallContext, GrpcService } from '#fabric/grpc/service.ts';
 import { connectForStreams, type StreamClient } from '#fabric/grpc/streamConnection.ts';
-import type { GossipLink, GossipNetwork } from './gossipLink.ts';
+import type { GossipSettings } from '#node/settings/gossipSettings.ts';
+import type { GossipLink } from './gossipLink.ts';
 import { SentMessages } from './sentMessages.ts';
 
 const NOTHING = new Uint8Array(0);
 const PING = '/gossip.Gossip/Ping';
 const STREAM = '/gossip.Gossip/GossipStream';
 
-export interface GrpcNetworkOptions {
-  readonly dialTimeoutMs: number;
-  /** Time limit for the answer to a ping. */
-  readonly timeoutMs: number;
-}
-
-export interface GrpcNetworkModules {
-  /** Returns the TLS settings and limits for a new connection, based on the current channel configurations. */
-  readonly options: (endpoint: string) => ConnectOptions;
-}
-
-/** Connections to other peers over gRPC. */
-export class GrpcNetwork implements GossipNetwork {
-  readonly #options: GrpcNetworkOptions;
-  readonly #modules: GrpcNetworkModules;
-
-  constructor(options: GrpcNetworkOptions, modules: GrpcNetworkModules) {
-    this.#options = options;
-    this.#modules = modules;
-  }
-
-  async connect(endpoint: string): Promise<GossipLink> {
-    const client = connectForStreams(this.#modules.options(endpoint));
-    try {
-      await client.ready(this.#options.dialTimeoutMs);
-      await ping(client, this.#options.timeoutMs);
-      const { certificateHash: own, serverCertificate: certificate } = client;
-      const remote = certificate === null ? null : sha256(certificate);
-      return new ClientLink(client, own === undefined ? null : { own, remote });
-    } catch (error) {
-      client.close();
-      throw error;
-    }
-  }
-}
-
-class ClientLink implements GossipLink {
-  readonly address: string;
-  readonly certificates: GossipLink['certificates'];
-  readonly messages: AsyncIterable<Uint8Array>;
-  readonly #client: StreamClient;
-  readonly #stream: ClientStream;
-
-  constructor(client: StreamClient, certificates: GossipLink['certificates']) {
-    this.#client = client;
-    this.#stream = client.stream(STREAM);
-    this.address = client.address;
-    this.certificates = certificates;
-    this.messages = this.#stream;
-  }
-
-  send(envelope: Uint8Array): Promise<void> {
-    return this.#stream.send(envelope);
-  }
-
-  close(): void {
-    this.#stream.cancel();
-    this.#client.close();
+/** Connects to another peer over gRPC, and pings it. */
+export async function dialPeer(options: ConnectOptions, limits: GossipSettings['connection']): Promise<GossipLink> {
+  const client = connectForStreams(options);
+  try {
+    await client.ready(limits.dialTimeoutMs);
+    await ping(client, limits.timeoutMs);
+    const { address, certificateHash: own, serverCertificate: certificate } = client;
+    const remote = certificate === null ? null : sha256(certificate);
+    const stream = client.stream(STREAM);
+    return {
+      address,
+      certificates: own === undefined ? null : { own, remote },
+      messages: stream,
+      send: (envelope) => stream.send(envelope),
+      close() {
+        stream.cancel();
+        client.close();
+      },
+    };
+  } catch (error) {
+    client.close();
+    throw error;
   }
 }
 

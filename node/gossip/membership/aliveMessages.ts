@@ -2,9 +2,15 @@ import type { Clock } from '#base/clock.ts';
 import type { GossipCrypto } from '#node/gossip/gossipCrypto.ts';
 import type { IdentityStore } from '#node/gossip/identityStore.ts';
 import { encodeGossip } from '#node/gossip/message/encodeGossip.ts';
-import { encodeSecret, type GossipEnvelope, internalEndpointIn } from '#node/gossip/message/gossipEnvelope.ts';
+import {
+  encodeSecret,
+  type GossipEnvelope,
+  internalEndpointIn,
+  type SignedBytes,
+} from '#node/gossip/message/gossipEnvelope.ts';
 import { type ContentOf, type PeerTime, TAG } from '#node/gossip/message/gossipMessage.ts';
 import { readGossip } from '#node/gossip/message/readGossip.ts';
+import type { GossipSettings } from '#node/settings/gossipSettings.ts';
 
 /** An alive message that its peer has signed. */
 export interface AliveMessage {
@@ -12,13 +18,6 @@ export interface AliveMessage {
   readonly envelope: GossipEnvelope;
   /** Empty if the envelope has no secret part. */
   readonly internalEndpoint: string;
-}
-
-export interface AliveMessagesOptions {
-  readonly endpoint: string;
-  readonly externalEndpoint: string;
-  /** `peer.gossip.publishCertPeriod`: how long after the start messages contain the identity. */
-  readonly publishIdentityMs: number;
 }
 
 export interface AliveMessagesModules {
@@ -31,14 +30,14 @@ const NOTHING = new Uint8Array(0);
 
 /** Makes this peer's alive messages, and checks those of others. */
 export class AliveMessages {
-  readonly #options: AliveMessagesOptions;
+  readonly #settings: GossipSettings;
   readonly #modules: AliveMessagesModules;
   readonly #startedAt: number;
   readonly #incarnation: bigint;
   #sequence = 0n;
 
-  constructor(options: AliveMessagesOptions, modules: AliveMessagesModules) {
-    this.#options = options;
+  constructor(settings: GossipSettings, modules: AliveMessagesModules) {
+    this.#settings = settings;
     this.#modules = modules;
     this.#startedAt = modules.clock.now();
     this.#incarnation = BigInt(this.#startedAt) * 1_000_000n;
@@ -46,7 +45,7 @@ export class AliveMessages {
 
   async create(): Promise<AliveMessage> {
     const { crypto, clock } = this.#modules;
-    const { endpoint, externalEndpoint, publishIdentityMs } = this.#options;
+    const { endpoint, externalEndpoint, publishIdentityMs } = this.#settings;
     const content: ContentOf<'alive'> = {
       kind: 'alive',
       pkiId: crypto.self.pkiId,
@@ -91,19 +90,16 @@ export class AliveMessages {
 
 /** Copies the message without the identity. A view instead of a copy would keep the whole received buffer in memory. */
 export function compact({ content, envelope, internalEndpoint }: AliveMessage): AliveMessage {
-  const { payload, signature, secret } = envelope;
+  const { secret } = envelope;
   return {
     content: { ...content, identity: NOTHING },
-    envelope: {
-      payload: Uint8Array.from(payload),
-      signature: Uint8Array.from(signature),
-      secret:
-        secret === null
-          ? null
-          : { payload: Uint8Array.from(secret.payload), signature: Uint8Array.from(secret.signature) },
-    },
+    envelope: { ...copied(envelope), secret: secret && copied(secret) },
     internalEndpoint,
   };
+}
+
+function copied({ payload, signature }: SignedBytes): SignedBytes {
+  return { payload: Uint8Array.from(payload), signature: Uint8Array.from(signature) };
 }
 
 /** Whether a message is newer than another one of the same peer. */

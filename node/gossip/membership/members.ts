@@ -1,3 +1,4 @@
+import { Answers } from '#node/gossip/answers.ts';
 import { Background } from '#node/gossip/background.ts';
 import { type Clock, sleep } from '#base/clock.ts';
 import type { SignedGossip } from '#node/gossip/connections/connections.ts';
@@ -15,6 +16,7 @@ import {
 import type { ConnectedPeer, Recipient } from '#node/gossip/messenger.ts';
 import { choose, type Random } from '#node/gossip/random.ts';
 import { textOfError } from '#base/errorText.ts';
+import type { GossipSettings } from '#node/settings/gossipSettings.ts';
 import { type AliveMessage, type AliveMessages, compact, isNewer } from './aliveMessages.ts';
 import { mayLearnOf } from './disclosure.ts';
 
@@ -36,20 +38,6 @@ interface Entry {
   isAlive: boolean;
   /** Another peer has reported it as dead, and nothing else is known about it. */
   isHearsay: boolean;
-}
-
-export interface MembersOptions {
-  readonly aliveIntervalMs: number;
-  readonly aliveExpirationMs: number;
-  readonly reconnectIntervalMs: number;
-  readonly maxConnectionAttempts: number;
-  /** Multiple of `aliveExpirationMs` after which a dead member is forgotten. */
-  readonly expirationFactor: number;
-  readonly syncIntervalMs: number;
-  /** Members that are asked at each synchronisation. */
-  readonly syncPeers: number;
-  readonly endpoint: string;
-  readonly externalEndpoint: string;
 }
 
 export interface MembersModules {
@@ -79,19 +67,20 @@ const ANSWER_MS = 5000;
  * they have received. A peer that is silent for a while counts as dead until its next announcement.
  */
 export class Members {
-  readonly #options: MembersOptions;
+  readonly #settings: GossipSettings;
   readonly #modules: MembersModules;
   readonly #entries = new Map<PkiId, Entry>();
   /** Addresses that this peer is trying to reach. */
   readonly #connecting = new Set<string>();
   /** Requests without an answer yet, by nonce. */
-  readonly #asked = new Map<bigint, () => void>();
+  readonly #answers: Answers<bigint, true>;
   readonly #background: Background;
   /** This peer's last message. */
   #own: AliveMessage | null = null;
 
-  constructor(options: MembersOptions, modules: MembersModules) {
-    this.#options = options;
+  constructor(settings: GossipSettings, modules: MembersModules) {
+    this.#settings = settings;
+    this.#answers = new Answers(modules.clock);
     this.#modules = modules;
     this.#background = new Background(modules.clock, (error) =>
       modules.onProblem('cannot tell other peers about this one', { reason: textOfError(error) }),
@@ -99,11 +88,11 @@ export class Members {
   }
 
   start(): void {
-    const { aliveIntervalMs, aliveExpirationMs, reconnectIntervalMs, syncIntervalMs } = this.#options;
-    this.#background.repeat(aliveIntervalMs, () => this.#tellAlive());
-    this.#background.repeat(aliveExpirationMs / 10, () => this.#expire());
-    this.#background.repeat(reconnectIntervalMs, () => this.#reconnect());
-    this.#background.repeat(syncIntervalMs, () => this.#synchronise());
+    const { alive, pull } = this.#settings;
+    this.#background.repeat(alive.intervalMs, () => this.#tellAlive());
+    this.#background.repeat(alive.expirationMs / 10, () => this.#expire());
+    this.#background.repeat(alive.reconnectMs, () => this.#reconnect());
+    this.#background.repeat(pull.intervalMs, () => this.#synchronise());
   }
 
   stop(): void {
@@ -123,12 +112,8 @@ export class Members {
   /** The address at which other organisations reach a peer (which may be this peer); empty if there is none. */
   externalEndpointOf(pkiId: PkiId): string {
     return pkiId === this.#modules.crypto.self.pkiId
-      ? this.#options.externalEndpoint
+      ? this.#settings.externalEndpoint
       : (this.#entries.get(pkiId)?.member.endpoint ?? '');
-  }
-
-  isAlive(pkiId: PkiId): boolean {
-    return this.#entries.get(pkiId)?.isAlive === true;
   }
 
   /**
@@ -142,7 +127,7 @@ export class Members {
     }
     this.#connecting.add(endpoint);
     const { clock, crypto, onProblem } = this.#modules;
-    for (let attempt = 0; attempt < this.#options.maxConnectionAttempts && !signal.aborted; attempt++) {
+    for (let attempt = 0; attempt < this.#settings.alive.maxConnectionAttempts && !signal.aborted; attempt++) {
       try {
         const peer = await this.#modules.identify(endpoint);
         if (peer.pkiId === crypto.self.pkiId) {
@@ -160,7 +145,7 @@ export class Members {
           onProblem('cannot reach a peer that the configuration names', { endpoint, reason: textOfError(error) });
         }
       }
-      await sleep(this.#options.reconnectIntervalMs, signal, clock);
+      await sleep(this.#settings.alive.reconnectMs, signal, clock);
     }
     this.#connecting.delete(endpoint);
   }
@@ -187,12 +172,7 @@ export class Members {
       }
     } else if (content.kind === 'membershipRequest') {
       await this.#answer(received, content);
-    } else if (content.kind === 'membershipResponse') {
-      const answered = this.#asked.get(received.message.nonce);
-      if (answered === undefined) {
-        return;
-      }
-      answered();
+    } else if (content.kind === 'membershipResponse' && this.#answers.give(received.message.nonce, true)) {
       for (const [envelopes, isAlive] of [
         [content.alive, true],
         [content.dead, false],
@@ -272,24 +252,16 @@ export class Members {
 
   /** Sends a membership request, which also announces this peer. Returns whether the recipient has answered. */
   async #ask(recipient: Recipient, isOwnOrganization: boolean): Promise<boolean> {
-    const { random, clock, send, messages } = this.#modules;
+    const { random, send, messages } = this.#modules;
     const nonce = random.nonce();
     // Create a new alive message each time, since the other side may have seen the last one and then forgotten this peer.
     this.#own = await messages.create();
     const self = bytesFor(this.#own, isOwnOrganization);
-    const waiting = new AbortController();
-    const stop = (): void => waiting.abort();
-    this.#background.signal.addEventListener('abort', stop, { once: true });
-    let answered = false;
-    this.#asked.set(nonce, () => {
-      answered = true;
-      stop();
-    });
+    const { signal } = this.#background;
+    const answer = this.#answers.wait(nonce, ANSWER_MS, signal);
     send({ nonce, channel: '', tag: TAG.EMPTY, content: { kind: 'membershipRequest', self } }, [recipient]);
-    await sleep(ANSWER_MS, waiting.signal, clock);
-    this.#asked.delete(nonce);
-    this.#background.signal.removeEventListener('abort', stop);
-    if (!waiting.signal.aborted) {
+    const answered = (await answer) !== null;
+    if (!answered && !signal.aborted) {
       this.#modules.onUnanswered?.(recipient, ANSWER_MS);
     }
     return answered;
@@ -309,13 +281,13 @@ export class Members {
 
   #expire(): void {
     const { clock } = this.#modules;
-    const { aliveExpirationMs, expirationFactor } = this.#options;
+    const { expirationMs, expirationFactor } = this.#settings.alive;
     for (const [pkiId, entry] of this.#entries) {
       const age = clock.now() - entry.seenAt;
-      if (age > aliveExpirationMs) {
+      if (age > expirationMs) {
         this.presumeDead(pkiId);
       }
-      if (age > aliveExpirationMs * expirationFactor) {
+      if (age > expirationMs * expirationFactor) {
         this.#forgetUnlessConfigured(entry);
       }
     }
@@ -344,7 +316,7 @@ export class Members {
 
   #synchronise(): void {
     const { random, crypto } = this.#modules;
-    for (const member of choose(this.alive(), this.#options.syncPeers, random)) {
+    for (const member of choose(this.alive(), this.#settings.pull.peers, random)) {
       this.#background.run(async () => {
         await this.#ask(this.recipient(member), member.mspId === crypto.self.mspId);
       });
@@ -357,7 +329,7 @@ export class Members {
   }
 
   #isOwn(endpoint: string): boolean {
-    return endpoint === this.#options.endpoint || endpoint === this.#options.externalEndpoint;
+    return endpoint === this.#settings.endpoint || endpoint === this.#settings.externalEndpoint;
   }
 }
 

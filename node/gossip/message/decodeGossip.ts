@@ -42,35 +42,13 @@ const CONTENTS: Readonly<Record<number, ContentReader>> = {
     fields: { 1: BYTES, 2: BYTES },
     read: (fields) => ({ kind: 'membershipResponse', alive: fields.list(1), dead: fields.list(2) }),
   },
-  8: {
-    fields: { 1: BYTES },
-    read: (fields) => {
-      const payload = fields.message(1);
-      return { kind: 'block', payload: payload === null ? null : blockPayload(payload) };
-    },
-  },
+  8: { fields: { 1: BYTES }, read: (fields) => ({ kind: 'block', payload: optional(fields, 1, blockPayload) }) },
   9: {
     fields: { 1: VARINT, 3: VARINT },
     read: (fields) => ({ kind: 'hello', nonce: fields.uint64(1), pull: fields.int32(3) }),
   },
-  10: {
-    fields: PULL_FIELDS,
-    read: (fields) => ({
-      kind: 'digest',
-      nonce: fields.uint64(1),
-      digests: fields.list(2),
-      pull: fields.int32(3),
-    }),
-  },
-  11: {
-    fields: PULL_FIELDS,
-    read: (fields) => ({
-      kind: 'request',
-      nonce: fields.uint64(1),
-      digests: fields.list(2),
-      pull: fields.int32(3),
-    }),
-  },
+  10: { fields: PULL_FIELDS, read: (fields) => ({ kind: 'digest', ...pulledDigests(fields) }) },
+  11: { fields: PULL_FIELDS, read: (fields) => ({ kind: 'request', ...pulledDigests(fields) }) },
   12: {
     fields: PULL_FIELDS,
     read: (fields) => ({ kind: 'update', nonce: fields.uint64(1), data: fields.list(2), pull: fields.int32(3) }),
@@ -88,16 +66,13 @@ const CONTENTS: Readonly<Record<number, ContentReader>> = {
   },
   15: {
     fields: { 2: BYTES, 3: BYTES, 4: BYTES, 5: BYTES },
-    read: (fields) => {
-      const properties = fields.message(5);
-      return {
-        kind: 'stateInfo',
-        timestamp: time(fields, 2),
-        pkiId: hex(fields.bytes(3)),
-        channelMac: fields.bytes(4),
-        properties: properties === null ? null : channelProperties(properties),
-      };
-    },
+    read: (fields) => ({
+      kind: 'stateInfo',
+      timestamp: time(fields, 2),
+      pkiId: hex(fields.bytes(3)),
+      channelMac: fields.bytes(4),
+      properties: optional(fields, 5, channelProperties),
+    }),
   },
   16: { fields: { 1: BYTES }, read: (fields) => ({ kind: 'stateInfoSnapshot', elements: fields.list(1) }) },
   17: { fields: { 1: BYTES }, read: (fields) => ({ kind: 'stateInfoRequest', channelMac: fields.bytes(1) }) },
@@ -139,10 +114,7 @@ const CONTENTS: Readonly<Record<number, ContentReader>> = {
   },
   25: {
     fields: { 1: BYTES },
-    read: (fields) => {
-      const payload = fields.message(1);
-      return { kind: 'privateData', payload: payload === null ? null : privatePayload(payload) };
-    },
+    read: (fields) => ({ kind: 'privateData', payload: optional(fields, 1, privatePayload) }),
   },
 };
 
@@ -183,6 +155,15 @@ export function decodeGossip(payload: Uint8Array): GossipMessage {
 
 function nested(fields: FieldSet, field: number, what: string, known: Readonly<Record<number, number>>): FieldSet {
   return new FieldSet(fields.message(field) ?? NOTHING, what, known);
+}
+
+function optional<T>(fields: FieldSet, field: number, read: (bytes: Uint8Array) => T): T | null {
+  const bytes = fields.message(field);
+  return bytes === null ? null : read(bytes);
+}
+
+function pulledDigests(fields: FieldSet) {
+  return { nonce: fields.uint64(1), digests: fields.list(2), pull: fields.int32(3) };
 }
 
 function time(fields: FieldSet, field: number): PeerTime {

@@ -7,129 +7,97 @@ import type {
   PkiId,
   PrivateDataDigest,
   PrivatePayload,
+  ContentOf,
+  ChannelProperties,
+  PrivateDataElement,
 } from './gossipMessage.ts';
 
 /** Encodes the payload of an envelope. */
 export function encodeGossip({ nonce, channel, tag, content }: GossipMessage): Uint8Array {
   const writer = new WireWriter(512).number(1, nonce).string(2, channel).number(3, tag);
-  writeContent(writer, content);
-  return writer.finish();
+  return writeContent(writer, content).finish();
 }
 
-function writeContent(writer: WireWriter, content: GossipContent): void {
+function writeContent(writer: WireWriter, content: GossipContent): WireWriter {
   switch (content.kind) {
     case 'alive':
-      writer.message(5, (one) => {
+      return writer.message(5, (one) => {
         one.message(1, (member) => member.string(1, content.endpoint).bytes(3, idBytes(content.pkiId)));
         time(one, 2, content.timestamp).bytes(4, content.identity);
       });
-      break;
     case 'membershipRequest':
-      writer.message(6, (one) => one.element(1, content.self));
-      break;
+      return writer.message(6, (one) => one.element(1, content.self));
     case 'membershipResponse':
-      writer.message(7, (one) => elements(elements(one, 1, content.alive), 2, content.dead));
-      break;
-    case 'block': {
-      const { payload } = content;
-      writer.message(8, (one) => payload === null || one.message(1, (inner) => block(inner, payload)));
-      break;
-    }
+      return writer.message(7, (one) => elements(elements(one, 1, content.alive), 2, content.dead));
+    case 'block':
+      return writer.message(8, (one) => messages(one, 1, [content.payload], block));
     case 'hello':
-      writer.message(9, (one) => one.number(1, content.nonce).number(3, content.pull));
-      break;
+      return writer.message(9, (one) => one.number(1, content.nonce).number(3, content.pull));
     case 'digest':
+      return writer.message(10, (one) => pulled(one, content, content.digests));
     case 'request':
-      writer.message(content.kind === 'digest' ? 10 : 11, (one) =>
-        elements(one.number(1, content.nonce), 2, content.digests).number(3, content.pull),
-      );
-      break;
+      return writer.message(11, (one) => pulled(one, content, content.digests));
     case 'update':
-      writer.message(12, (one) => elements(one.number(1, content.nonce), 2, content.data).number(3, content.pull));
-      break;
+      return writer.message(12, (one) => pulled(one, content, content.data));
     case 'empty':
-      writer.message(13, () => {});
-      break;
+      return writer.message(13, () => {});
     case 'connection':
-      writer.message(14, (one) =>
-        one
-          .bytes(1, idBytes(content.pkiId))
-          .bytes(2, content.identity)
-          .bytes(3, content.tlsCertHash)
-          .bool(4, content.probe),
-      );
-      break;
+      return writer.message(14, (one) => identity(one, content).bytes(3, content.tlsCertHash).bool(4, content.probe));
     case 'stateInfo':
-      writeStateInfo(writer, content);
-      break;
-    case 'stateInfoSnapshot':
-      writer.message(16, (one) => elements(one, 1, content.elements));
-      break;
-    case 'stateInfoRequest':
-      writer.message(17, (one) => one.bytes(1, content.channelMac));
-      break;
-    case 'stateRequest':
-      writer.message(18, (one) => one.number(1, content.first).number(2, content.last));
-      break;
-    case 'stateResponse':
-      writer.message(19, (one) => {
-        for (const payload of content.payloads) {
-          one.message(1, (inner) => block(inner, payload));
-        }
+      return writer.message(15, (one) => {
+        time(one, 2, content.timestamp).bytes(3, idBytes(content.pkiId)).bytes(4, content.channelMac);
+        messages(one, 5, [content.properties], channelProperties);
       });
-      break;
+    case 'stateInfoSnapshot':
+      return writer.message(16, (one) => elements(one, 1, content.elements));
+    case 'stateInfoRequest':
+      return writer.message(17, (one) => one.bytes(1, content.channelMac));
+    case 'stateRequest':
+      return writer.message(18, (one) => one.number(1, content.first).number(2, content.last));
+    case 'stateResponse':
+      return writer.message(19, (one) => messages(one, 1, content.payloads, block));
     case 'leadership':
-      writer.message(20, (one) => {
+      return writer.message(20, (one) => {
         time(one.bytes(1, idBytes(content.pkiId)), 2, content.timestamp).bool(3, content.isDeclaration);
       });
-      break;
     case 'identity':
-      writer.message(21, (one) => one.bytes(1, idBytes(content.pkiId)).bytes(2, content.identity));
-      break;
+      return writer.message(21, (one) => identity(one, content));
     case 'acknowledgement':
-      writer.message(22, (one) => one.string(1, content.error));
-      break;
+      return writer.message(22, (one) => one.string(1, content.error));
     case 'privateDataRequest':
-      writer.message(23, (one) => {
-        for (const digest of content.digests) {
-          one.message(1, (inner) => privateDataDigest(inner, digest));
-        }
-      });
-      break;
+      return writer.message(23, (one) => messages(one, 1, content.digests, privateDataDigest));
     case 'privateDataResponse':
-      writer.message(24, (one) => {
-        for (const { digest, rwsets } of content.elements) {
-          one.message(1, (element) =>
-            elements(
-              element.message(1, (inner) => privateDataDigest(inner, digest)),
-              2,
-              rwsets,
-            ),
-          );
-        }
-      });
-      break;
-    case 'privateData': {
-      const { payload } = content;
-      writer.message(25, (one) => payload === null || one.message(1, (inner) => privatePayload(inner, payload)));
-      break;
-    }
+      return writer.message(24, (one) => messages(one, 1, content.elements, privateDataElement));
+    default:
+      return writer.message(25, (one) => messages(one, 1, [content.payload], privatePayload));
   }
 }
 
-function writeStateInfo(writer: WireWriter, content: Extract<GossipContent, { readonly kind: 'stateInfo' }>): void {
-  const { properties } = content;
-  writer.message(15, (one) => {
-    time(one, 2, content.timestamp).bytes(3, idBytes(content.pkiId)).bytes(4, content.channelMac);
-    if (properties !== null) {
-      one.message(5, (inner) => {
-        inner.number(1, properties.ledgerHeight).bool(2, properties.leftChannel);
-        for (const { name, version } of properties.chaincodes) {
-          inner.message(3, (chaincode) => chaincode.string(1, name).string(2, version));
-        }
-      });
-    }
-  });
+type Write<T> = (writer: WireWriter, value: T) => unknown;
+
+/** Writes a nested message for each value that is not null. */
+function messages<T>(writer: WireWriter, field: number, values: readonly (T | null)[], write: Write<T>): void {
+  for (const value of values.filter((one) => one !== null)) {
+    writer.message(field, (inner) => write(inner, value));
+  }
+}
+
+function pulled(writer: WireWriter, round: Omit<ContentOf<'hello'>, 'kind'>, items: readonly Uint8Array[]): void {
+  elements(writer.number(1, round.nonce), 2, items).number(3, round.pull);
+}
+
+function identity(writer: WireWriter, peer: ContentOf<'identity' | 'connection'>): WireWriter {
+  return writer.bytes(1, idBytes(peer.pkiId)).bytes(2, peer.identity);
+}
+
+function channelProperties(writer: WireWriter, { ledgerHeight, leftChannel, chaincodes }: ChannelProperties): void {
+  writer.number(1, ledgerHeight).bool(2, leftChannel);
+  messages(writer, 3, chaincodes, (one, { name, version }) => one.string(1, name).string(2, version));
+}
+
+function privateDataElement(writer: WireWriter, { digest, rwsets }: PrivateDataElement): void {
+  messages(writer, 1, [digest], privateDataDigest);
+  elements(writer, 2, rwsets);
 }
 
 function idBytes(pkiId: PkiId): Uint8Array {

@@ -1,5 +1,5 @@
 import { FieldSet } from '#fabric/protos/fieldSet.ts';
-import { ProtoError } from '#fabric/protos/protoError.ts';
+import { decodedOrNull } from '#fabric/protos/protoError.ts';
 import { WIRE } from '#fabric/protos/rawFields.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 
@@ -45,15 +45,5 @@ export function encodeSecret(internalEndpoint: string): Uint8Array {
 
 /** The address in an envelope's secret; empty if there is none that can be read. */
 export function internalEndpointIn({ secret }: GossipEnvelope): string {
-  if (secret === null) {
-    return '';
-  }
-  try {
-    return new FieldSet(secret.payload, 'gossip.Secret', { 1: WIRE.bytes }).text(1);
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return '';
-    }
-    throw error;
-  }
+  return decodedOrNull(() => secret && new FieldSet(secret.payload, 'gossip.Secret', { 1: WIRE.bytes }).text(1)) ?? '';
 }

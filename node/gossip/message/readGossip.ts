@@ -1,4 +1,4 @@
-import { ProtoError } from '#fabric/protos/protoError.ts';
+import { decodedOrNull } from '#fabric/protos/protoError.ts';
 import { decodeGossip } from './decodeGossip.ts';
 import { decodeEnvelope, type GossipEnvelope } from './gossipEnvelope.ts';
 import type { GossipMessage } from './gossipMessage.ts';
@@ -15,13 +15,8 @@ export interface ReadGossip {
  * because Go accepts some messages that FTL refuses, such as those with heights above 2^53.
  */
 export function readGossip(bytes: Uint8Array): ReadGossip | null {
-  try {
+  return decodedOrNull(() => {
     const envelope = decodeEnvelope(bytes);
     return { message: decodeGossip(envelope.payload), envelope, bytes };
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return null;
-    }
-    throw error;
-  }
+  });
 }

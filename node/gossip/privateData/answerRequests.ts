@@ -8,7 +8,7 @@ import { type ContentOf, type PrivateDataDigest, type PrivateDataElement, TAG } 
 import type { ReceivedGossip } from '../messenger.ts';
 import { type CollectionAccess, satisfies } from './collectionAccess.ts';
 import type { PrivateDataMetrics } from './privateDataMetrics.ts';
-import { SenderLimit } from './senderLimit.ts';
+import { SenderLimit } from '../senderLimit.ts';
 
 /** The parts of a channel that other peers' requests are answered from. */
 export interface AnsweringChannel {

@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import type { CollectionData, TxPrivateData } from '#fabric/privateData/privateData.ts';
 import type { PrivateDataStore } from '#node/ledger/privateData/privateDataStore.ts';
 import { decodeTxPrivateData, encodeTxPrivateData } from '#fabric/privateData/txPrivateRwset.ts';
@@ -54,8 +55,7 @@ export function readPrivateData(payloads: readonly Uint8Array[]): readonly TxPri
   for (const bytes of payloads) {
     const fields = new FieldSet(bytes, 'gossip.PvtDataPayload', { 1: WIRE.varint, 2: WIRE.bytes });
     const tx = fields.number(1);
-    const known = byTx.get(tx) ?? [];
-    byTx.set(tx, known);
+    const known = getOrMake(byTx, tx, () => []);
     for (const one of decodeTxPrivateData(tx, fields.bytes(2)).collections) {
       known.push(one);
     }

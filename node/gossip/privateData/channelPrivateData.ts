@@ -1,4 +1,6 @@
 import { hex } from '#base/bytes.ts';
+import { getOrMake } from '#base/getOrMake.ts';
+import type { LogSink } from '#base/logSink.ts';
 import type { ExpectedPrivateData } from '#node/ledger/privateData/expectedPrivateData.ts';
 import { isUsableRwset } from '#node/ledger/privateData/hashCheck.ts';
 import type { PrivateDataSource, PulledData } from '#node/peer/gatherPrivateData.ts';
@@ -29,10 +31,7 @@ export interface PrivateDataModules {
   readonly metrics: PrivateDataMetrics;
   /** Null for a channel that is not open. */
   readonly channel: (channelId: string) => PeerChannel | null;
-  readonly log: {
-    info(details: object, message: string): void;
-    warn(details: object, message: string): void;
-  };
+  readonly log: Pick<LogSink, 'info' | 'warn'>;
 }
 
 /** The exchange of one channel's private data with other peers. */
@@ -149,8 +148,7 @@ function is<Kind extends ContentKind>(
 function wantedOf(block: BlockView, expected: readonly ExpectedPrivateData[]): readonly WantedData[] {
   const endorsers = new Map<number, ReadonlySet<string>>();
   return expected.map(({ tx, txId, namespace, collection, hash }) => {
-    const known = endorsers.get(tx) ?? endorsersOf(block, tx);
-    endorsers.set(tx, known);
+    const known = getOrMake(endorsers, tx, () => endorsersOf(block, tx));
     return {
       digest: { txId, namespace, collection, block: block.number, tx },
       isPreferred: ({ peer }) => known.has(hex(peer.identity)),

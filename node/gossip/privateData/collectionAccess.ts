@@ -1,3 +1,4 @@
+import { catching } from '#base/tryOr.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { ChaincodeDefinitions, type DefinitionState } from '#fabric/definitions/chaincodeDefinitions.ts';
 import type { CollectionConfig } from '#fabric/definitions/collectionConfig.ts';
@@ -65,26 +66,14 @@ export class CollectionAccess {
   /** The policy that members of a collection satisfy; null if it cannot be evaluated. */
   policyOf(config: CollectionConfig | null): SignaturePolicy | null {
     const envelope = config?.memberOrgsPolicy ?? null;
-    try {
-      return envelope === null ? null : SignaturePolicy.fromEnvelope(envelope, this.#bundle.mspManager);
-    } catch (error) {
-      if (error instanceof PolicyError) {
-        return null;
-      }
-      throw error;
-    }
+    return (
+      envelope && catching(PolicyError, () => SignaturePolicy.fromEnvelope(envelope, this.#bundle.mspManager), null)
+    );
   }
 
   /** Deserialises an identity with the channel's MSPs; null if they reject it. */
   identityOf(identity: Uint8Array): MspIdentity | null {
-    try {
-      return this.#bundle.mspManager.deserializeIdentity(identity);
-    } catch (error) {
-      if (error instanceof MspError) {
-        return null;
-      }
-      throw error;
-    }
+    return catching(MspError, () => this.#bundle.mspManager.deserializeIdentity(identity), null);
   }
 
   /** The identity of a connected peer; null if the channel's MSPs reject it, or if its proof is invalid. */

@@ -1,10 +1,10 @@
-import { randomBytes } from 'node:crypto';
 import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
 import type { EndorsedCollection, EndorsedPrivateData, PrivateDataDistributor } from '#node/endorser/privateData.ts';
 import { EndorserError, prefixed } from '#node/endorser/endorserError.ts';
 import type { KnownPeers } from '../gossipPeer.ts';
 import type { GossipMessenger, Recipient } from '../messenger.ts';
 import { type GossipMessage, TAG } from '../message/gossipMessage.ts';
+import { SYSTEM_RANDOM } from '../random.ts';
 import { type AccessChannel, CollectionAccess } from './collectionAccess.ts';
 import { eligiblePeers, type IdentifiedPeer, otherPeers } from './eligiblePeers.ts';
 import type { PrivateDataMetrics } from './privateDataMetrics.ts';
@@ -100,10 +100,6 @@ function messageFor({ namespace, config, rwset }: EndorsedCollection, data: Endo
     endorsedAt,
     collectionConfigs: CollectionConfigPackage.of([config]).serialize(),
   };
-  return { nonce: nonce(), channel: channelId, tag: TAG.CHAN_ONLY, content: { kind: 'privateData', payload } };
-}
-
-/** A random number that relates a response to its request. */
-export function nonce(): bigint {
-  return randomBytes(8).readBigUInt64BE();
+  const nonce = SYSTEM_RANDOM.nonce();
+  return { nonce, channel: channelId, tag: TAG.CHAN_ONLY, content: { kind: 'privateData', payload } };
 }

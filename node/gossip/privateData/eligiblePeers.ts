@@ -1,5 +1,6 @@
 import { endpointOf, type ChannelPeer, type KnownPeers } from '../gossipPeer.ts';
 import type { Recipient } from '../messenger.ts';
+import { choose, SYSTEM_RANDOM } from '../random.ts';
 import { type CollectionAccess, satisfies } from './collectionAccess.ts';
 import type { MspIdentity } from '#fabric/msp/mspIdentity.ts';
 import type { SignaturePolicy } from '#fabric/policy/signaturePolicy.ts';
@@ -20,7 +21,7 @@ export function otherPeers(known: KnownPeers, channelId: string, access: Collect
     const identity = endpoint === '' ? null : access.identityOf(peer.identity);
     return identity === null ? [] : [{ peer, identity, recipient: { pkiId: peer.pkiId, endpoint } }];
   });
-  return shuffled(peers);
+  return choose(peers, peers.length, SYSTEM_RANDOM);
 }
 
 /** The peers that satisfy a collection's member policy. */
@@ -29,11 +30,4 @@ export function eligiblePeers(
   policy: SignaturePolicy | null,
 ): readonly IdentifiedPeer[] {
   return peers.filter(({ identity }) => satisfies(identity, policy));
-}
-
-export function shuffled<T>(list: readonly T[]): readonly T[] {
-  return list
-    .map((one) => ({ one, at: Math.random() }))
-    .toSorted((first, second) => first.at - second.at)
-    .map(({ one }) => one);
 }

@@ -1,4 +1,5 @@
-import { Histogram, type Registry } from 'prom-client';
+import type { Histogram, Registry } from 'prom-client';
+import { labelledMetrics } from '#fabric/operations/labelledMetrics.ts';
 
 const HELP = {
   list_missing: 'Time it takes to list the missing private data (in seconds)',
@@ -18,17 +19,8 @@ export class PrivateDataMetrics {
   readonly #durations: ReadonlyMap<string, Histogram<'channel'>>;
 
   constructor(registry: Registry) {
-    this.#durations = new Map(
-      Object.entries(HELP).map(([step, help]) => [
-        step,
-        new Histogram({
-          name: `gossip_privdata_${step}_duration`,
-          help,
-          labelNames: ['channel'],
-          registers: [registry],
-        }),
-      ]),
-    );
+    const { histogram } = labelledMetrics(registry, ['channel'], 'gossip_privdata_');
+    this.#durations = new Map(Object.entries(HELP).map(([step, help]) => [step, histogram(`${step}_duration`, help)]));
   }
 
   /** Starts a measurement. @returns a function that ends it */

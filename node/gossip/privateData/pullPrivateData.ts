@@ -1,3 +1,4 @@
+import { appendTo } from '#base/getOrMake.ts';
 import type { ChannelPeer, KnownPeers } from '../gossipPeer.ts';
 import type { PrivateDataDigest, PrivateDataElement } from '../message/gossipMessage.ts';
 import type { CollectionAccess } from './collectionAccess.ts';
@@ -127,9 +128,7 @@ function assign(searches: readonly Search[], silent: ReadonlySet<IdentifiedPeer>
     const left = eligible.filter((peer) => !answers.has(peer) && !silent.has(peer));
     const peer = left.find((one) => want.isPreferred(one)) ?? left[0];
     if (peer !== undefined) {
-      const list = assigned.get(peer) ?? [];
-      assigned.set(peer, list);
-      list.push(search);
+      appendTo(assigned, peer, search);
     }
   }
   return assigned;

@@ -1,13 +1,13 @@
 import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
 import type { TransientStore } from '#node/ledger/privateData/transientStore.ts';
 import { encodeTxPrivateData } from '#fabric/privateData/txPrivateRwset.ts';
-import { ProtoError } from '#fabric/protos/protoError.ts';
+import { decodedOrNull } from '#fabric/protos/protoError.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import { textOfError } from '#base/errorText.ts';
 import type { ContentOf, PrivatePayload } from '../message/gossipMessage.ts';
 import type { ReceivedGossip } from '../messenger.ts';
 import type { CollectionAccess } from './collectionAccess.ts';
-import { SenderLimit } from './senderLimit.ts';
+import { SenderLimit } from '../senderLimit.ts';
 
 /** The parts of a channel that receive private data of endorsers. */
 export interface ReceivingChannel {
@@ -82,14 +82,7 @@ export class PrivateDataReceiver {
     if (latest?.isMemberOrg(this.#mspId) === true) {
       return true;
     }
-    try {
-      const sent = CollectionConfigPackage.fromBytes(collectionConfigs).byName.get(collection);
-      return sent?.isMemberOrg(this.#mspId) === true;
-    } catch (error) {
-      if (error instanceof ProtoError) {
-        return false;
-      }
-      throw error;
-    }
+    const sent = () => CollectionConfigPackage.fromBytes(collectionConfigs).byName.get(collection);
+    return decodedOrNull(() => sent()?.isMemberOrg(this.#mspId)) === true;
   }
 }

@@ -1,4 +1,5 @@
 import { sleep } from '#base/clock.ts';
+import type { PrivateDataDigest } from '#node/gossip/message/gossipMessage.ts';
 import { ArchiveError } from '#node/ledger/archive/objectStore.ts';
 import type { PeerLedger } from '#node/ledger/peerLedger.ts';
 import { expectedHashes } from '#node/ledger/privateData/expectedHashes.ts';
@@ -32,12 +33,7 @@ export interface ReconcilerModules {
 }
 
 /** Data of one collection in one transaction that was missing at the commit of its block. */
-interface MissingEntry {
-  readonly block: number;
-  readonly tx: number;
-  readonly namespace: string;
-  readonly collection: string;
-}
+type MissingEntry = Omit<PrivateDataDigest, 'txId'>;
 
 /** Fetches private data that was missing when its block was committed (Fabric, gossip/privdata `Reconciler`). */
 export class PrivateDataReconciler {

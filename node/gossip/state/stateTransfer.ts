@@ -1,6 +1,7 @@
 import type { ReceivedBlock } from '#node/commit/blockStages.ts';
+import { Answers } from '#node/gossip/answers.ts';
 import { Background } from '#node/gossip/background.ts';
-import { type Clock, sleep } from '#base/clock.ts';
+import type { Clock } from '#base/clock.ts';
 import {
   type BlockPayload,
   type ContentOf,
@@ -12,6 +13,7 @@ import type { ConnectedPeer, ReceivedGossip, Recipient } from '#node/gossip/mess
 import { choose, type Random } from '#node/gossip/random.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { textOfError } from '#base/errorText.ts';
+import { SenderLimit } from '#node/gossip/senderLimit.ts';
 import type { PayloadBuffer } from './payloadBuffer.ts';
 
 export interface StateTransferOptions {
@@ -57,14 +59,15 @@ export class StateTransfer {
   readonly #senders = new Map<number, PkiId>();
   /** Until when peers are not asked. */
   readonly #distrusted = new Map<PkiId, number>();
-  /** Number of requests that wait, by peer. */
-  readonly #requests = new Map<PkiId, number>();
-  #waiting: { readonly nonce: bigint; readonly resolve: (received: ReceivedGossip) => void } | null = null;
+  readonly #requests = new SenderLimit(MAX_REQUESTS);
+  readonly #answers: Answers<bigint, ReceivedGossip>;
+  /** Requests are answered one at a time, because a response may be large. */
   #answering: Promise<void> = Promise.resolve();
 
   constructor(options: StateTransferOptions, modules: StateTransferModules) {
     this.#options = options;
     this.#modules = modules;
+    this.#answers = new Answers(modules.clock);
     this.#background = new Background(modules.clock, (error) =>
       modules.onProblem('cannot get the missing blocks', { reason: textOfError(error) }),
     );
@@ -92,14 +95,13 @@ export class StateTransfer {
   handle(received: ReceivedGossip): void {
     const { message, sender } = received;
     const { content, nonce } = message;
-    if (content.kind === 'stateResponse' && this.#waiting?.nonce === nonce) {
-      this.#waiting.resolve(received);
+    if (content.kind === 'stateResponse') {
+      this.#answers.give(nonce, received);
     } else if (content.kind === 'stateRequest') {
-      const requests = this.#requests.get(sender.pkiId) ?? 0;
-      if (requests < MAX_REQUESTS) {
-        this.#requests.set(sender.pkiId, requests + 1);
-        this.#answering = this.#answerAfter(this.#answering, received, content);
-      }
+      this.#requests.run(sender.pkiId, 1, () => {
+        this.#answering = this.#answering.then(() => this.#answer(received, content));
+        return this.#answering;
+      });
     }
   }
 
@@ -153,24 +155,11 @@ export class StateTransfer {
   }
 
   /** Null if there is no answer in time. */
-  async #ask(recipient: Recipient, first: number, last: number): Promise<ReceivedGossip | null> {
-    const { random, clock, send } = this.#modules;
+  #ask(recipient: Recipient, first: number, last: number): Promise<ReceivedGossip | null> {
+    const { random, send } = this.#modules;
     const nonce = random.nonce();
-    const answered = new AbortController();
-    const stop = (): void => answered.abort();
-    this.#background.signal.addEventListener('abort', stop, { once: true });
-    let answer: ReceivedGossip | null = null;
-    this.#waiting = {
-      nonce,
-      resolve: (received) => {
-        answer = received;
-        stop();
-      },
-    };
+    const answer = this.#answers.wait(nonce, this.#options.responseTimeoutMs, this.#background.signal);
     send(this.#message(nonce, { kind: 'stateRequest', first, last }), [recipient]);
-    await sleep(this.#options.responseTimeoutMs, answered.signal, clock);
-    this.#waiting = null;
-    this.#background.signal.removeEventListener('abort', stop);
     return answer;
   }
 
@@ -204,29 +193,10 @@ export class StateTransfer {
     return next > first;
   }
 
-  /** Requests are answered one at a time, because a response may be large. */
-  async #answerAfter(
-    before: Promise<void>,
-    received: ReceivedGossip,
-    request: ContentOf<'stateRequest'>,
-  ): Promise<void> {
-    await before;
-    if (!this.#background.signal.aborted) {
-      await this.#answer(received, request);
-    }
-    const { pkiId } = received.sender;
-    const left = (this.#requests.get(pkiId) ?? 1) - 1;
-    if (left === 0) {
-      this.#requests.delete(pkiId);
-    } else {
-      this.#requests.set(pkiId, left);
-    }
-  }
-
   /** Never rejects. */
   async #answer(received: ReceivedGossip, { first, last }: ContentOf<'stateRequest'>): Promise<void> {
     const { chain, privateDataFor, onProblem } = this.#modules;
-    if (first > last || last > first + this.#options.batchSize) {
+    if (this.#background.signal.aborted || first > last || last > first + this.#options.batchSize) {
       return;
     }
     const payloads: BlockPayload[] = [];

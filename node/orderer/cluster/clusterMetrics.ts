@@ -1,8 +1,9 @@
-import { Counter, Gauge, type Registry } from 'prom-client';
-import { ByLabels, HeldHistogram, type HistogramSeries } from '#fabric/operations/heldSeries.ts';
+import { type Counter, Gauge, type Registry } from 'prom-client';
+import { metricFactory } from '#base/metricFactory.ts';
+import { ByLabels, type HistogramSeries } from '#fabric/operations/heldSeries.ts';
+import { labelledMetrics } from '#fabric/operations/labelledMetrics.ts';
 import type { StreamKind } from './cluster.ts';
 
-const BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 const MESSAGE_TYPES = { consensus: 'consensus', submit: 'transaction', payload: 'payload' } as const;
 
 /** The queue of one kind of messages for one member of a channel. */
@@ -59,26 +60,12 @@ export class ClusterMetrics {
     gauge('egress_tls_connection_count', 'Count of TLS connections to other nodes.', [], (one) =>
       one.set([...connections].filter(({ isOpen }) => isOpen).length),
     );
-    this.ingressStreams = new Gauge({
-      name: 'cluster_comm_ingress_stream_count',
-      help: 'Count of streams from other nodes.',
-      registers,
-    });
-    const labelNames = ['host', 'channel'] as const;
-    const sendTime = new HeldHistogram({
-      name: 'cluster_comm_msg_send_time',
-      help: 'The time it takes to send a message in seconds.',
-      buckets: BUCKETS,
-      labelNames,
-      registers,
-    });
+    const plain = metricFactory(registry, 'cluster_comm_');
+    this.ingressStreams = plain.gauge('ingress_stream_count', 'Count of streams from other nodes.');
+    const { heldHistogram, counter } = labelledMetrics(registry, ['host', 'channel'], 'cluster_comm_');
+    const sendTime = heldHistogram('msg_send_time', 'The time it takes to send a message in seconds.');
     this.#sendTime = new ByLabels((host, channel) => sendTime.held({ host, channel }));
-    this.#dropped = new Counter({
-      name: 'cluster_comm_msg_dropped_count',
-      help: 'Count of messages dropped.',
-      labelNames,
-      registers,
-    });
+    this.#dropped = counter('msg_dropped_count', 'Count of messages dropped.');
   }
 
   sendTime({ endpoint, channelId }: EgressQueue): HistogramSeries {

@@ -1,5 +1,6 @@
 import { formatMillis } from '#base/duration.ts';
 import { orAborted } from '#base/race.ts';
+import { tryOr } from '#base/tryOr.ts';
 import { Certificate } from '#fabric/crypto/certificate.ts';
 import { RpcError } from '#fabric/grpc/rpcError.ts';
 import type { CallContext, GrpcService } from '#fabric/grpc/service.ts';
@@ -119,7 +120,8 @@ class Receiver {
 
   /** As in Fabric, only the log has the reason of a refusal, so that strangers learn nothing about channels. */
   async #authenticate(bytes: Uint8Array, context: CallContext): Promise<Sender> {
-    const auth = authRequestIn(bytes);
+    const request = tryOr(() => decodeNodeStepRequest(bytes), null);
+    const auth = request?.kind === 'auth' ? request.auth : null;
     const result =
       auth === null ? 'its first message is not an authentication request' : await this.#check(auth, context);
     if (typeof result !== 'string') {
@@ -154,14 +156,5 @@ class Receiver {
       return `the time of node ${from} differs from this orderer's by more than ${formatMillis(this.#timeWindowMs)} (General.Authentication.TimeWindow). Synchronise the clocks`;
     }
     return { channel: auth.channel, id: from, key: member.key };
-  }
-}
-
-function authRequestIn(bytes: Uint8Array): AuthRequest | null {
-  try {
-    const request = decodeNodeStepRequest(bytes);
-    return request?.kind === 'auth' ? request.auth : null;
-  } catch {
-    return null;
   }
 }

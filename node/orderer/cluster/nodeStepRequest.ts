@@ -1,7 +1,8 @@
-import { sizeOf } from '#fabric/grpc/messageReader.ts';
-import { lengthTag, varintTag, WireScanner } from '#fabric/protos/wireScanner.ts';
+import { FieldSet } from '#fabric/protos/fieldSet.ts';
+import { WIRE } from '#fabric/protos/rawFields.ts';
+import { lengthTag, WireScanner } from '#fabric/protos/wireScanner.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
-import type { MessageParts } from './stepRequest.ts';
+import { type MessageParts, inField } from './stepRequest.ts';
 
 /** What the sender of a stream says about itself. */
 export interface AuthClaim {
@@ -24,6 +25,7 @@ export type NodeStepRequest =
   | { readonly kind: 'consensus' | 'submit'; readonly payload: Uint8Array }
   | { readonly kind: 'auth'; readonly auth: AuthRequest };
 
+const WHAT = 'ClusterNodeServiceStepRequest';
 const CONSENSUS = lengthTag(1);
 const SUBMIT = lengthTag(2);
 const AUTH = lengthTag(3);
@@ -56,21 +58,17 @@ export function encodeAuthRequest(auth: AuthRequest): Uint8Array {
     .finish();
 }
 
-function inField(tag: number, parts: MessageParts): MessageParts {
-  return [new WireWriter(20).varint(tag).varint(sizeOf(parts)).finish(), ...parts];
-}
-
 /** @returns null if it is of no known kind @throws ProtoError */
 export function decodeNodeStepRequest(bytes: Uint8Array): NodeStepRequest | null {
   let request: NodeStepRequest | null = null;
-  scanner.start(bytes, 'ClusterNodeServiceStepRequest');
+  scanner.start(bytes, WHAT);
   for (let tag = scanner.next(); tag !== 0; tag = scanner.next()) {
     if (tag === CONSENSUS) {
-      request = { kind: 'consensus', payload: readField(CONSENSUS_PAYLOAD, () => scanner.bytes()) ?? EMPTY };
+      request = { kind: 'consensus', payload: readField(CONSENSUS_PAYLOAD) };
     } else if (tag === SUBMIT) {
-      request = { kind: 'submit', payload: readField(ENVELOPE, () => scanner.bytes()) ?? EMPTY };
+      request = { kind: 'submit', payload: readField(ENVELOPE) };
     } else if (tag === AUTH) {
-      request = { kind: 'auth', auth: readAuth() };
+      request = { kind: 'auth', auth: readAuth(scanner.bytes()) };
     } else {
       scanner.skip();
     }
@@ -79,12 +77,12 @@ export function decodeNodeStepRequest(bytes: Uint8Array): NodeStepRequest | null
 }
 
 /** Reads one field of a nested message. */
-function readField<T>(wanted: number, read: () => T): T | null {
-  let value: T | null = null;
+function readField(wanted: number): Uint8Array {
+  let value: Uint8Array = EMPTY;
   const outer = scanner.enter();
   for (let tag = scanner.next(); tag !== 0; tag = scanner.next()) {
     if (tag === wanted) {
-      value = read();
+      value = scanner.bytes();
     } else {
       scanner.skip();
     }
@@ -93,44 +91,18 @@ function readField<T>(wanted: number, read: () => T): T | null {
   return value;
 }
 
-function readAuth(): AuthRequest {
-  const auth: { -readonly [K in keyof AuthRequest]: AuthRequest[K] } = {
-    version: 0,
-    seconds: 0,
-    from: 0,
-    to: 0,
-    channel: '',
-    sessionBinding: EMPTY,
-    signature: EMPTY,
+function readAuth(encoded: Uint8Array): AuthRequest {
+  const { varint, bytes } = WIRE;
+  const known = { 1: varint, 2: bytes, 3: bytes, 4: varint, 5: varint, 6: bytes, 7: bytes };
+  const fields = new FieldSet(encoded, WHAT, known);
+  const timestamp = new FieldSet(fields.bytes(3), WHAT, { 1: varint });
+  return {
+    version: fields.int32(1) >>> 0,
+    signature: fields.bytes(2),
+    seconds: Number(BigInt.asIntN(64, timestamp.uint64(1))),
+    from: Number(fields.uint64(4)),
+    to: Number(fields.uint64(5)),
+    sessionBinding: fields.bytes(6),
+    channel: fields.text(7),
   };
-  const outer = scanner.enter();
-  for (let tag = scanner.next(); tag !== 0; tag = scanner.next()) {
-    switch (tag) {
-      case varintTag(1):
-        auth.version = scanner.int32() >>> 0;
-        break;
-      case lengthTag(2):
-        auth.signature = scanner.bytes();
-        break;
-      case lengthTag(3):
-        auth.seconds = readField(varintTag(1), () => scanner.int64()) ?? 0;
-        break;
-      case varintTag(4):
-        auth.from = scanner.uint64();
-        break;
-      case varintTag(5):
-        auth.to = scanner.uint64();
-        break;
-      case lengthTag(6):
-        auth.sessionBinding = scanner.bytes();
-        break;
-      case lengthTag(7):
-        auth.channel = scanner.text();
-        break;
-      default:
-        scanner.skip();
-    }
-  }
-  scanner.leave(outer);
-  return auth;
 }

@@ -39,33 +39,21 @@ const scanner = new WireScanner();
 
 export function encodeConsensus(channel: string, payload: Uint8Array, metadata: Uint8Array): MessageParts {
   const before = new WireWriter(HEAD_BYTES).string(1, channel).varint(PAYLOAD).varint(payload.length).finish();
-  if (metadata.length === 0) {
-    return wrapped(CONSENSUS, before, payload, EMPTY);
-  }
-  return wrapped(CONSENSUS, before, payload, new WireWriter(bytesSize(metadata) + 20).bytes(3, metadata).finish());
+  const after = metadata.length === 0 ? EMPTY : new WireWriter(bytesSize(metadata) + 20).bytes(3, metadata).finish();
+  return inField(CONSENSUS, [before, payload, after]);
 }
 
 export function encodeSubmit(channel: string, envelope: Uint8Array, lastValidationSeq: number): MessageParts {
   const before = new WireWriter(HEAD_BYTES).string(1, channel).number(2, lastValidationSeq);
-  return wrapped(SUBMIT, before.varint(ENVELOPE).varint(envelope.length).finish(), envelope, EMPTY);
+  return inField(SUBMIT, [before.varint(ENVELOPE).varint(envelope.length).finish(), envelope]);
 }
 
 export function encodePayloads(channel: string, message: MessageParts): MessageParts {
-  const size = sizeOf(message);
-  const before = new WireWriter(HEAD_BYTES).string(1, channel).varint(PAYLOAD).varint(size).finish();
-  return [
-    new WireWriter(20)
-      .varint(PAYLOADS)
-      .varint(before.length + size)
-      .finish(),
-    before,
-    ...message,
-  ];
+  return inField(PAYLOADS, [new WireWriter(HEAD_BYTES).string(1, channel).finish(), ...inField(PAYLOAD, message)]);
 }
 
-function wrapped(tag: number, before: Uint8Array, body: Uint8Array, after: Uint8Array): MessageParts {
-  const head = new WireWriter(20).varint(tag).varint(before.length + body.length + after.length);
-  return [head.finish(), before, body, after];
+export function inField(tag: number, parts: MessageParts): MessageParts {
+  return [new WireWriter(20).varint(tag).varint(sizeOf(parts)).finish(), ...parts];
 }
 
 /** @returns null if it is of no known kind @throws ProtoError */

@@ -1,4 +1,6 @@
 import type { orderer } from '@hyperledger/fabric-protos';
+import { sameBytes } from '#base/bytes.ts';
+import { catching } from '#base/tryOr.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { parseGoDuration } from '#fabric/channel/goDuration.ts';
 import type { OrdererSection } from '#fabric/channel/ordererSection.ts';
@@ -6,7 +8,7 @@ import { Certificate } from '#fabric/crypto/certificate.ts';
 import { CryptoError } from '#fabric/crypto/cryptoError.ts';
 import { CertificatePool, findChains, type TrustAnchors } from '#fabric/msp/certificateChain.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
-import { OrdererError, textOfError } from '../ordererError.ts';
+import { textOfError, rejected } from '../ordererError.ts';
 
 type ConfigMetadata = orderer.etcdraft.ConfigMetadata;
 
@@ -53,14 +55,7 @@ export function checkedRaftMetadata(bundle: ChannelBundle): ConfigMetadata {
 
 /** Whether a consenter's certificate has the same public key as `own`. False if the certificate cannot be read. */
 export function hasPublicKeyOf(pem: Uint8Array, own: Certificate): boolean {
-  try {
-    return Buffer.compare(Certificate.fromPem(pem).rawPublicKey, own.rawPublicKey) === 0;
-  } catch (error) {
-    if (error instanceof CryptoError) {
-      return false;
-    }
-    throw error;
-  }
+  return catching(CryptoError, () => sameBytes(Certificate.fromPem(pem).rawPublicKey, own.rawPublicKey), false);
 }
 
 function checkOptions(metadata: ConfigMetadata): void {
@@ -116,8 +111,4 @@ function checkTls(pem: Uint8Array, kind: 'client' | 'server', anchors: TrustAnch
     const serial = BigInt(`0x${Buffer.from(certificate.serialNumber).toString('hex')}`);
     throw rejected(`${name}: verifying tls ${kind} cert with serial number ${serial}: x509: ${reason}`);
   }
-}
-
-function rejected(message: string, cause?: unknown): OrdererError {
-  return new OrdererError('config_rejected', message, { cause });
 }

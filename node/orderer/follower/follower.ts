@@ -2,6 +2,7 @@ import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import type { ChannelLedger } from '../channelLedger.ts';
+import { microsecondsSince } from '../consensus/chainLog.ts';
 import { InactiveConsenter } from '../consensus/inactiveConsenter.ts';
 import { BlockPuller, type PullerModules } from './blockPuller.ts';
 import { PullingTask } from './pullingTask.ts';
@@ -63,8 +64,7 @@ export class Follower extends InactiveConsenter {
     for await (const block of blocks) {
       const started = performance.now();
       await this.#ledger.append(block);
-      const microseconds = Math.round((performance.now() - started) * 1000);
-      this.#modules.tracer.orderBlock(this.#ledger.channelId, block, 'written', microseconds);
+      this.#modules.tracer.orderBlock(this.#ledger.channelId, block, 'written', microsecondsSince(started));
       this.#task.progressed();
     }
   }

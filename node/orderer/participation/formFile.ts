@@ -16,7 +16,10 @@ export async function readFormFile(
   request: IncomingMessage,
   { key, maxBytes }: { readonly key: string; readonly maxBytes: number },
 ): Promise<Uint8Array> {
-  const body = await readBody(request, maxBytes);
+  const body = await readUpTo(request, maxBytes);
+  if (body === null) {
+    throw new FormError('cannot read form from request body: http: request body too large');
+  }
   let form: FormData;
   try {
     const headers = { 'content-type': request.headers['content-type'] ?? '' };
@@ -33,12 +36,4 @@ export async function readFormFile(
     throw new FormError('form contains too many parts');
   }
   return new Uint8Array(await file.arrayBuffer());
-}
-
-async function readBody(request: IncomingMessage, maxBytes: number): Promise<Buffer> {
-  const body = await readUpTo(request, maxBytes);
-  if (body === null) {
-    throw new FormError('cannot read form from request body: http: request body too large');
-  }
-  return body;
 }

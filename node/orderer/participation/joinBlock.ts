@@ -3,9 +3,9 @@ import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { decodeConfigUpdate, updateOfEnvelope } from '#fabric/channel/configUpdate.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
-import { ProtoError } from '#fabric/protos/protoError.ts';
-import { asOrdererError } from '../messageProcessor.ts';
-import { OrdererError } from '../ordererError.ts';
+import { ProtoError, decodedOrNull } from '#fabric/protos/protoError.ts';
+import { asOrdererError, rejecting } from '../messageProcessor.ts';
+import { OrdererError, rejected } from '../ordererError.ts';
 
 /**
  * Validates a block for joining a channel: it must contain a complete configuration with peers in it (Fabric,
@@ -29,7 +29,7 @@ export function readJoinBlock(bytes: Uint8Array): { readonly channelId: string; 
 function channelOf(block: BlockView): string {
   const context = 'invalid join block';
   const [envelope] = block.envelopes;
-  if (envelope === undefined || !isConfig(envelope)) {
+  if (envelope === undefined || decodedOrNull(() => envelope.channelHeader.type) !== common.HeaderType.CONFIG) {
     throw bad(`${context}: block is not a config block`);
   }
   if (block.metadata.length === 0) {
@@ -68,10 +68,9 @@ export function readUpdateEnvelope(bytes: Uint8Array): {
     void envelope.payloadBytes;
   } catch (cause) {
     const part = 'cannot unmarshal file part config-update-envelope into an envelope';
-    throw new OrdererError('config_rejected', `${part}: ${messageOf(cause)}`, { cause });
+    throw rejected(`${part}: ${messageOf(cause)}`, cause);
   }
-  const refuse = (detail: string, cause?: unknown): OrdererError =>
-    new OrdererError('config_rejected', `${context}: ${detail}`, { cause });
+  const refuse = (detail: string, cause?: unknown): OrdererError => rejected(`${context}: ${detail}`, cause);
   try {
     const { type, channel } = envelope.channelHeader;
     if (type !== common.HeaderType.CONFIG_UPDATE) {
@@ -83,22 +82,8 @@ export function readUpdateEnvelope(bytes: Uint8Array): {
   } catch (cause) {
     throw cause instanceof ProtoError ? refuse(cause.code === 'missing' ? 'bad header' : 'bad payload', cause) : cause;
   }
-  try {
-    return { channelId: decodeConfigUpdate(updateOfEnvelope(bytes).configUpdate).channelId, envelope };
-  } catch (error) {
-    throw asOrdererError(error).within(context);
-  }
-}
-
-function isConfig(envelope: EnvelopeView): boolean {
-  try {
-    return envelope.channelHeader.type === common.HeaderType.CONFIG;
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return false;
-    }
-    throw error;
-  }
+  const { channelId } = rejecting(context, () => decodeConfigUpdate(updateOfEnvelope(bytes).configUpdate));
+  return { channelId, envelope };
 }
 
 function bad(message: string, cause?: unknown): OrdererError {

@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { tryOr, catching } from '#base/tryOr.ts';
 import { ChannelError } from '#fabric/channel/channelError.ts';
 import { checkChannelId } from '#fabric/channel/configElements.ts';
 import { OrdererError, type OrdererErrorCode, textOfError } from '../ordererError.ts';
@@ -87,14 +88,17 @@ export class ParticipationApi {
     if (!acceptsJson(request.headers.accept ?? '')) {
       return failed(406, 'response Content-Type is application/json only');
     }
-    switch (route.kind) {
-      case 'channels':
-        return isUpload ? this.#upload(request, method) : this.#list();
-      case 'channel':
-        return method === 'DELETE' ? this.#remove(route.channelId) : this.#info(route.channelId);
-      default:
-        return this.#block(route.channelId, route.blockId);
+    if (route.kind === 'channels') {
+      return isUpload ? this.#upload(request, method) : this.#list();
     }
+    const { channelId } = route;
+    if (catching(ChannelError, () => checkChannelId(channelId), 'illegal') === 'illegal') {
+      return failed(400, `invalid channel ID: '${channelId.slice(0, 300)}' contains illegal characters`);
+    }
+    if (route.kind === 'block') {
+      return this.#block(channelId, route.blockId);
+    }
+    return method === 'DELETE' ? this.#remove(channelId) : this.#info(channelId);
   }
 
   #list(): Reply {
@@ -103,10 +107,6 @@ export class ParticipationApi {
   }
 
   #info(channelId: string): Reply {
-    const bad = badChannelId(channelId);
-    if (bad !== null) {
-      return bad;
-    }
     try {
       return ok(infoJson(this.#registrar.info(channelId)));
     } catch (error) {
@@ -115,10 +115,6 @@ export class ParticipationApi {
   }
 
   async #block(channelId: string, blockId: string): Promise<Reply> {
-    const bad = badChannelId(channelId);
-    if (bad !== null) {
-      return bad;
-    }
     if (!/^(?:newest|oldest|config|[+-]?\d+)$/u.test(blockId)) {
       return failed(400, `invalid block ID: '${blockId}' not equal <newest|oldest|config|(number)>`);
     }
@@ -134,51 +130,27 @@ export class ParticipationApi {
   async #upload(request: IncomingMessage, method: string): Promise<Reply> {
     const joins = method === 'POST';
     const key = joins ? 'config-block' : 'config-update-envelope';
-    let file: Uint8Array;
     try {
-      file = await readFormFile(request, { key, maxBytes: this.#options.maxRequestBodySize });
-    } catch (error) {
-      if (error instanceof FormError) {
-        return failed(400, error.message);
-      }
-      throw error;
-    }
-    return joins ? this.#join(file) : this.#update(file);
-  }
-
-  async #join(file: Uint8Array): Promise<Reply> {
-    let join: ReturnType<typeof readJoinBlock>;
-    try {
-      join = readJoinBlock(file);
+      const file = await readFormFile(request, { key, maxBytes: this.#options.maxRequestBodySize });
+      return await (joins ? this.#join(file) : this.#update(file));
     } catch (error) {
       return refused(error, 400);
     }
-    try {
-      return created(await this.#registrar.join(join.channelId, join.block));
-    } catch (error) {
-      return refusedAs('cannot join', error, JOIN_STATUS);
-    }
   }
 
-  async #update(file: Uint8Array): Promise<Reply> {
-    let update: ReturnType<typeof readUpdateEnvelope>;
-    try {
-      update = readUpdateEnvelope(file);
-    } catch (error) {
-      return refused(error, 400);
-    }
-    try {
-      return created(await this.#registrar.update(update.channelId, update.envelope));
-    } catch (error) {
-      return refusedAs('cannot update', error, UPDATE_STATUS);
-    }
+  #join(file: Uint8Array): Promise<Reply> {
+    const { channelId, block } = readJoinBlock(file);
+    const joining = this.#registrar.join(channelId, block);
+    return joining.then(created, (error: unknown) => refusedAs('cannot join', error, JOIN_STATUS));
+  }
+
+  #update(file: Uint8Array): Promise<Reply> {
+    const { channelId, envelope } = readUpdateEnvelope(file);
+    const updating = this.#registrar.update(channelId, envelope);
+    return updating.then(created, (error: unknown) => refusedAs('cannot update', error, UPDATE_STATUS));
   }
 
   async #remove(channelId: string): Promise<Reply> {
-    const bad = badChannelId(channelId);
-    if (bad !== null) {
-      return bad;
-    }
     try {
       await this.#registrar.remove(channelId);
       return { status: 204 };
@@ -221,32 +193,11 @@ function routeOf(url: string): Route | null {
 }
 
 function decoded(part: string): string {
-  try {
-    return decodeURIComponent(part);
-  } catch {
-    return part;
-  }
+  return tryOr(() => decodeURIComponent(part), part);
 }
 
 function acceptsJson(accept: string): boolean {
-  return (
-    accept === '' ||
-    accept
-      .split(',')
-      .some((one) => one.includes('application/json') || one.includes('application/*') || one.includes('*/*'))
-  );
-}
-
-function badChannelId(channelId: string): Reply | null {
-  try {
-    checkChannelId(channelId);
-    return null;
-  } catch (error) {
-    if (error instanceof ChannelError) {
-      return failed(400, `invalid channel ID: '${channelId.slice(0, 300)}' contains illegal characters`);
-    }
-    throw error;
-  }
+  return accept === '' || ['application/json', 'application/*', '*/*'].some((type) => accept.includes(type));
 }
 
 function infoJson({ name, consensusRelation, status, height, reason }: ChannelInfo): Record<string, unknown> {
@@ -270,7 +221,7 @@ function notAllowed(error: string, allow: string): Reply {
 }
 
 function refused(error: unknown, status: number): Reply {
-  if (error instanceof OrdererError) {
+  if (error instanceof OrdererError || error instanceof FormError) {
     return failed(status, error.message);
   }
   throw error;

@@ -1,4 +1,5 @@
 import { readdir } from 'node:fs/promises';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import { OrdererError } from '../ordererError.ts';
 
 /** The names of the write-ahead logs' files. etcd's have a sequence number and the first index, SmartBFT's only the former. */
@@ -11,12 +12,7 @@ export const TAKE_OVER =
 
 /** Sorted names, without folders. None if the folder does not exist. */
 export async function filesIn(folder: string, name: RegExp): Promise<readonly string[]> {
-  const entries = await readdir(folder, { withFileTypes: true }).catch((error: NodeJS.ErrnoException) => {
-    if (error.code !== 'ENOENT') {
-      throw error;
-    }
-    return [];
-  });
+  const entries = (await readdir(folder, { withFileTypes: true }).catch(nullIfMissing)) ?? [];
   return entries
     .filter((entry) => !entry.isDirectory() && name.test(entry.name))
     .map((entry) => entry.name)

@@ -28,7 +28,7 @@ export async function replaceGoOrderer(options: ReplacementOptions, modules: Rep
   for (const { handOver, writeLog } of channels) {
     await handOver.prepare(writeLog ?? (() => Promise.resolve()));
   }
-  const followed = await PendingOperations.open(folder, 'follow');
+  const followed = new PendingOperations(folder, 'follow');
   for (const { channelId, handOver, isFollower } of channels) {
     await handOver.commit();
     await handOver.retireGoLog();

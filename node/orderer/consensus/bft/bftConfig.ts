@@ -7,8 +7,8 @@ import { goDurationError, parseGoDuration } from '#fabric/channel/goDuration.ts'
 import type { Consenter, OrdererSection } from '#fabric/channel/ordererSection.ts';
 import { Certificate } from '#fabric/crypto/certificate.ts';
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '#fabric/protos/blockView.ts';
-import { asOrdererError } from '../../messageProcessor.ts';
-import { OrdererError, textOfError } from '../../ordererError.ts';
+import { asOrdererError, rejecting } from '../../messageProcessor.ts';
+import { textOfError, rejected } from '../../ordererError.ts';
 import type { BftConfig, BftOptions } from './core/nodeTypes.ts';
 
 export const BFT = 'BFT';
@@ -58,11 +58,7 @@ export function validateMigration(current: ChannelBundle, next: ChannelBundle): 
   if (from.consensusType !== 'etcdraft') {
     throw rejected(`attempted to change consensus type from ${from.consensusType} to BFT, transition not supported`);
   }
-  try {
-    checkMigratedOptions(next.orderer as OrdererSection);
-  } catch (error) {
-    throw asOrdererError(error).within('invalid BFT metadata configuration');
-  }
+  rejecting('invalid BFT metadata configuration', () => checkMigratedOptions(next.orderer as OrdererSection));
   const before = from.raftMetadata()?.getConsentersList() ?? [];
   const after = (next.orderer as OrdererSection).consenters;
   const context = 'invalid BFT consenter mapping configuration';
@@ -129,12 +125,7 @@ function checkConsenters({ mspManager }: ChannelBundle, consenters: readonly Con
 
 /** As in Fabric, `BatchSize` sets the limits of a batch, and the BFT options with the same names are ignored. */
 function optionsOf(section: OrdererSection): BftOptions {
-  let given: orderer.smartbft.Options;
-  try {
-    given = section.bftOptions() as orderer.smartbft.Options;
-  } catch (error) {
-    throw asOrdererError(error).within('failed to unmarshal consensus metadata');
-  }
+  const given = rejecting('failed to unmarshal consensus metadata', () => section.bftOptions()!);
   const { maxMessageCount, absoluteMaxBytes } = section.batchSize;
   const rotates = given.getLeaderRotation() === orderer.smartbft.Options.Rotation.ROTATION_ON;
   const requestBatchMaxBytes = Math.min(absoluteMaxBytes, MAX_BATCH_BYTES);
@@ -191,8 +182,4 @@ function positive(name: string, value: number): number {
 
 function capitalised(name: string): string {
   return name.charAt(0).toUpperCase() + name.slice(1);
-}
-
-function rejected(message: string): OrdererError {
-  return new OrdererError('config_rejected', message);
 }

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { common } from '@hyperledger/fabric-protos';
+import { getOrMake } from '#base/getOrMake.ts';
 import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import { bytesSize } from '#fabric/protos/blockEncoder.ts';
@@ -10,7 +11,7 @@ import { ProtoError } from '#fabric/protos/protoError.ts';
 import { StrictReader } from '#fabric/protos/strictReader.ts';
 import { bytesField, wireFields } from '#fabric/protos/wireFields.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
-import { emptySlots, lastConfigOf } from '../../blockWriter.ts';
+import { emptySlots, lastConfigOf, wrapped } from '../../blockWriter.ts';
 import {
   decodeProposalHeader,
   decodeProposalPayload,
@@ -57,18 +58,15 @@ export function proposedSlots(block: BlockView, metadata: Uint8Array, lastConfig
 
 /** The block without signatures. Nothing in it is verified. @throws ProtoError */
 export function blockOfProposal(proposal: Proposal): BlockView {
-  let block = blocks.get(proposal);
-  if (block === undefined) {
+  return getOrMake(blocks, proposal, () => {
     const payload = decodeProposalPayload(proposal.payload);
     if (payload.metadata.length > MAX_METADATA_BYTES) {
       throw new ProtoError('too_large', 'common.BlockMetadata', `more than ${MAX_METADATA_BYTES} bytes`);
     }
     const data = decodeList(payload.data, 'common.BlockData');
     const metadata = decodeList(payload.metadata, 'common.BlockMetadata');
-    block = BlockView.fromParts({ ...decodeProposalHeader(proposal.header), data, metadata });
-    blocks.set(proposal, block);
-  }
-  return block;
+    return BlockView.fromParts({ ...decodeProposalHeader(proposal.header), data, metadata });
+  });
 }
 
 /** The `OrdererBlockMetadata` of a block, which its signatures cover. @throws ProtoError */
@@ -145,10 +143,6 @@ export function headerOf({ number, previousHash, dataHash }: BlockView): Uint8Ar
 
 function payloadOf({ data, metadata }: BlockView): Uint8Array {
   return encodeProposalPayload({ data: encodeList(data), metadata: encodeList(metadata) });
-}
-
-function wrapped(value: Uint8Array): Uint8Array {
-  return new WireWriter().bytes(1, value).finish();
 }
 
 function sizeOfList(items: readonly Uint8Array[]): number {

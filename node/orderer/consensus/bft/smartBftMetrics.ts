@@ -1,4 +1,5 @@
 import { Counter, Gauge, type Registry } from 'prom-client';
+import { getOrMake } from '#base/getOrMake.ts';
 import { HeldCounter, HeldHistogram, type HistogramSeries } from '#fabric/operations/heldSeries.ts';
 import type { Decision } from './core/messages.ts';
 import type { BftEvent, BftStatus, PoolObserver } from './core/nodeTypes.ts';
@@ -84,11 +85,7 @@ export function smartBftMetrics(registry: Registry): (channel: string) => SmartB
   const declared = declare(registry);
   // Keep each channel's metrics, because a held series must be created only once, even if the channel is opened again.
   const channels = new Map<string, SmartBftMetrics>();
-  return (channel) => {
-    const metrics = channels.get(channel) ?? new SmartBftMetrics(declared, channel);
-    channels.set(channel, metrics);
-    return metrics;
-  };
+  return (channel) => getOrMake(channels, channel, () => new SmartBftMetrics(declared, channel));
 }
 
 /** The series of one channel. As in Go, all exist from the start, and each histogram begins with one observation of 0. */

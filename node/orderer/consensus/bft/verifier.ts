@@ -1,5 +1,6 @@
 import { common } from '@hyperledger/fabric-protos';
 import { sameBytes } from '#base/bytes.ts';
+import { memoised } from '#base/memoised.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { type Config, encodeConfig } from '#fabric/channel/configGroup.ts';
 import { envelopeNotWellFormed, isConfigBlock } from '#fabric/validation/envelopeForm.ts';
@@ -27,7 +28,10 @@ export class Verifier {
   readonly #support: ConsenterSupport;
   readonly #pooled: Pooled;
   readonly #intact = new WeakSet<BlockView>();
-  #creators: { readonly bundle: ChannelBundle; readonly check: CreatorCheck } | null = null;
+  /** Ignores expiry and maintenance mode. A request that Broadcast accepted just before either took effect must not make the leader a suspect. */
+  readonly #creators = memoised(
+    (bundle: ChannelBundle) => new CreatorCheck(bundle, { checkExpiration: false, ignoresMaintenance: true }),
+  );
 
   constructor(support: ConsenterSupport, pooled: Pooled) {
     this.#support = support;
@@ -143,13 +147,7 @@ export class Verifier {
     if (refusal !== null) {
       throw new OrdererError('unsupported_type', refusal);
     }
-    // Ignores expiry and maintenance mode. A request that Broadcast accepted just before either took effect must not make the leader a
-    // suspect.
-    if (this.#creators?.bundle !== bundle) {
-      const check = new CreatorCheck(bundle, { checkExpiration: false, ignoresMaintenance: true });
-      this.#creators = { bundle, check };
-    }
-    await this.#creators.check.check(envelope, 0);
+    await this.#creators(bundle).check(envelope, 0);
     if (isConfig(envelope)) {
       await this.#checkConfig(envelope);
     }

@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
-import { lengthTag, varintTag, WireScanner } from '#fabric/protos/wireScanner.ts';
+import { FieldSet } from '#fabric/protos/fieldSet.ts';
+import { WIRE } from '#fabric/protos/rawFields.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 
 /** The consenter's metadata in a block: where the next block starts. The three offsets have the fields of Fabric 2's `KafkaMetadata`. */
@@ -31,28 +32,15 @@ export function encodeOffsets(offsets: BlockOffsets): Uint8Array {
 
 /** @returns null for a block that came from no topic, as a genesis block @throws ProtoError */
 export function decodeOffsets(bytes: Uint8Array): BlockOffsets | null {
-  const offsets: { -readonly [K in keyof BlockOffsets]: BlockOffsets[K] } = {
-    lastOffsetPersisted: 0,
-    lastOriginalOffsetProcessed: 0,
-    lastResubmittedConfigOffset: 0,
-    topicId: '',
-    recordDigest: new Uint8Array(0),
+  const known = { 1: WIRE.varint, 2: WIRE.varint, 3: WIRE.varint, 4: WIRE.bytes, 5: WIRE.bytes };
+  const fields = new FieldSet(bytes, 'KafkaMetadata', known);
+  const offset = (field: number): number => Number(BigInt.asIntN(64, fields.uint64(field)));
+  const offsets = {
+    lastOffsetPersisted: offset(1),
+    lastOriginalOffsetProcessed: offset(2),
+    lastResubmittedConfigOffset: offset(3),
+    topicId: fields.text(4),
+    recordDigest: fields.bytes(5),
   };
-  const scanner = new WireScanner().start(bytes, 'KafkaMetadata');
-  for (let tag = scanner.next(); tag !== 0; tag = scanner.next()) {
-    if (tag === varintTag(1)) {
-      offsets.lastOffsetPersisted = scanner.int64();
-    } else if (tag === varintTag(2)) {
-      offsets.lastOriginalOffsetProcessed = scanner.int64();
-    } else if (tag === varintTag(3)) {
-      offsets.lastResubmittedConfigOffset = scanner.int64();
-    } else if (tag === lengthTag(4)) {
-      offsets.topicId = scanner.text();
-    } else if (tag === lengthTag(5)) {
-      offsets.recordDigest = scanner.bytes();
-    } else {
-      scanner.skip();
-    }
-  }
   return offsets.topicId === '' ? null : offsets;
 }

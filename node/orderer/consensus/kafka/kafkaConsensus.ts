@@ -6,7 +6,7 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import { type Clock, FOREGROUND_CLOCK } from '#base/clock.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { OrdererError } from '../../ordererError.ts';
+import { rejected } from '../../ordererError.ts';
 import type { ConsensusType, Consenter, ConsenterSupport } from '../consenter.ts';
 import { type PayloadMetrics, payloadMetrics } from '../payloads/payloadMetrics.ts';
 import { type PayloadLimits, payloadFolder, PayloadStore } from '../payloads/payloadStore.ts';
@@ -133,8 +133,4 @@ export function brokersOf({ orderer }: ChannelBundle): readonly string[] {
     throw rejected(`Invalid broker entry: ${invalid}. Write HOST:PORT, with a name or an IPv4 address`);
   }
   return brokers;
-}
-
-function rejected(message: string): OrdererError {
-  return new OrdererError('config_rejected', message);
 }

@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { ordererTlsRoots } from '#node/deliver/ordererEndpoints.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
@@ -185,9 +186,7 @@ export class PayloadCarrier {
     this.#bundle = bundle;
     const members = (consentersOf(bundle) ?? []).map((one) => {
       const key = Buffer.from(one.clientCertificate).toString('latin1');
-      const id = this.#ids.get(key) ?? this.#ids.size + 1;
-      this.#ids.set(key, id);
-      return Object.assign({ id }, one);
+      return Object.assign({ id: getOrMake(this.#ids, key, () => this.#ids.size + 1) }, one);
     });
     const self = members[seatIn(bundle)]?.id ?? 0;
     const ids = members.map(({ id }) => id);

@@ -4,7 +4,7 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { Timer } from '#base/clock.ts';
 import { batchBytesOf, BlockCutter } from '../../blockCutter.ts';
-import { OrdererError, textOfError } from '../../ordererError.ts';
+import { type OrdererError, textOfError, rejected } from '../../ordererError.ts';
 import { microsecondsSince } from '../chainLog.ts';
 import { type ChannelOptions, channelOptionsOf } from '../raft/channelOptions.ts';
 import { type BlockOffsets, digestOf, encodeOffsets } from './blockOffsets.ts';
@@ -216,7 +216,7 @@ export class RecordCutter {
     // Stop at a configuration that this orderer cannot use. Skipping it would fork the chain if other orderers can use it.
     const block = await support.createConfigBlock(EnvelopeView.fromBytes(body)).catch((cause: unknown) => {
       const message = `cannot use the configuration at offset ${record.offset} of Kafka topic ${support.channelId}: ${textOfError(cause)}. Upgrade this orderer`;
-      throw new OrdererError('config_rejected', message, { cause });
+      throw rejected(message, cause);
     });
     await this.#write(block, this.#at(record), started);
     this.#options = channelOptionsOf(support.bundle);

@@ -1,4 +1,6 @@
-import { Counter, Gauge, type Registry } from 'prom-client';
+import type { Registry } from 'prom-client';
+import { memoised } from '#base/memoised.ts';
+import { labelledMetrics } from '#fabric/operations/labelledMetrics.ts';
 
 /** The series of one channel. */
 export interface PayloadMetrics {
@@ -8,40 +10,24 @@ export interface PayloadMetrics {
   fetched(count: number): void;
 }
 
-type Series = (channel: string) => PayloadMetrics;
-
-const registered = new WeakMap<Registry, Series>();
-
 /** Registers the metrics once for all consensus types. @returns a function that gives the series of a channel */
-export function payloadMetrics(registry: Registry): Series {
-  const series = registered.get(registry) ?? register(registry);
-  registered.set(registry, series);
-  return series;
-}
+export const payloadMetrics = memoised(register);
 
-function register(registry: Registry): Series {
-  const common = { labelNames: ['channel'], registers: [registry] };
-  const orderedBytes = new Counter({
-    ...common,
-    name: 'ftl_consensus_bytes_total',
-    help: 'Bytes of the Raft entries or Kafka messages that carried transactions, without configurations.',
-  });
-  const transactions = new Counter({
-    ...common,
-    name: 'ftl_consensus_transactions_total',
-    help: 'Transactions that consensus has ordered, by their form in it: id or full.',
-    labelNames: ['channel', 'form'],
-  });
-  const storeBytes = new Gauge({
-    ...common,
-    name: 'ftl_payload_store_bytes',
-    help: 'Size of the files with the payloads of a channel that orders by ID.',
-  });
-  const fetched = new Counter({
-    ...common,
-    name: 'ftl_payloads_fetched_total',
-    help: 'Payloads that this orderer lacked when their ID was ordered.',
-  });
+function register(registry: Registry): (channel: string) => PayloadMetrics {
+  const { counter, gauge } = labelledMetrics(registry, ['channel'], 'ftl_');
+  const orderedBytes = counter(
+    'consensus_bytes_total',
+    'Bytes of the Raft entries or Kafka messages that carried transactions, without configurations.',
+  );
+  const transactions = labelledMetrics(registry, ['channel', 'form']).counter(
+    'ftl_consensus_transactions_total',
+    'Transactions that consensus has ordered, by their form in it: id or full.',
+  );
+  const storeBytes = gauge(
+    'payload_store_bytes',
+    'Size of the files with the payloads of a channel that orders by ID.',
+  );
+  const fetched = counter('payloads_fetched_total', 'Payloads that this orderer lacked when their ID was ordered.');
   return (channel) => ({
     ordered(bytes, byId, inFull) {
       orderedBytes.inc({ channel }, bytes);

@@ -1,23 +1,18 @@
-import type { Clock } from '#base/clock.ts';
 import type { ConsenterEvents } from '#node/tracing/consenterEvents.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
-import type { ChainLog } from '../chainLog.ts';
 import type { ConsenterSupport } from '../consenter.ts';
 import type { PayloadMetrics } from '../payloads/payloadMetrics.ts';
+import type { RetryContext } from '../retriedWrites.ts';
 import type { ChannelOptions } from './channelOptions.ts';
 import type { ChannelMetrics } from './raftMetrics.ts';
 
 /** What all parts of one channel's consenter share. */
-export interface ChainContext {
+export interface ChainContext extends RetryContext {
   /** This orderer's Raft ID in the channel. */
   readonly id: number;
   readonly support: ConsenterSupport;
   /** As in Fabric, a change of these takes effect at the next start. */
   readonly timing: Pick<ChannelOptions, 'tickMs' | 'electionTick' | 'heartbeatTick'>;
-  /** Delay before a failed write is retried, in milliseconds. */
-  readonly retryMs: number;
-  readonly clock: Clock;
-  readonly log: ChainLog;
   readonly tracer: Tracer;
   readonly events: ConsenterEvents;
   readonly metrics: ChannelMetrics & PayloadMetrics;

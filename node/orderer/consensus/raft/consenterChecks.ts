@@ -1,7 +1,7 @@
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { Certificate } from '#fabric/crypto/certificate.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { OrdererError } from '../../ordererError.ts';
+import { OrdererError, rejected } from '../../ordererError.ts';
 import { checkedRaftMetadata } from '../raftMetadata.ts';
 import { changeMembership, consentersOf, type ListedConsenter, losesQuorum, type Membership } from './membership.ts';
 
@@ -31,8 +31,7 @@ export function validateConsenters(next: ChannelBundle, { membership, activeNode
     if (active.length === 0) {
       throw new OrdererError('unavailable', 'no Raft leader has said yet which consenters are alive. Try again');
     }
-    throw new OrdererError(
-      'config_rejected',
+    throw rejected(
       `${active.length} out of ${membership.members.length} nodes are alive, configuration will result in quorum loss`,
     );
   }
@@ -67,8 +66,7 @@ function checkValidity({ endpoint, clientCertificate, serverCertificate }: Liste
   ] as const) {
     const { notBefore, notAfter } = Certificate.fromPem(pem);
     if (now < notBefore || now > notAfter) {
-      throw new OrdererError(
-        'config_rejected',
+      throw rejected(
         `consenter ${endpoint} has invalid certificates: verifying tls ${kind} cert: x509: certificate has expired or is not yet valid: it is valid from ${notBefore.toISOString()} to ${notAfter.toISOString()}`,
       );
     }

@@ -1,8 +1,9 @@
 import { orderer } from '@hyperledger/fabric-protos';
+import { joinHostPort } from '#base/address.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import type { ClusterMember } from '../../cluster/cluster.ts';
-import { OrdererError } from '../../ordererError.ts';
+import { OrdererError, rejected } from '../../ordererError.ts';
 import type { ConfChange } from './core/messages.ts';
 
 /** A channel's consenters with their Raft IDs. */
@@ -27,7 +28,7 @@ export function consentersOf(bundle: ChannelBundle): readonly ListedConsenter[] 
   const consenters = bundle.orderer?.raftMetadata()?.getConsentersList();
   return (
     consenters?.map((one) => ({
-      endpoint: `${one.getHost().includes(':') && !one.getHost().startsWith('[') ? `[${one.getHost()}]` : one.getHost()}:${one.getPort()}`,
+      endpoint: joinHostPort(one.getHost(), one.getPort()),
       serverCertificate: one.getServerTlsCert_asU8(),
       clientCertificate: one.getClientTlsCert_asU8(),
     })) ?? null
@@ -78,8 +79,7 @@ export function changeMembership(current: Membership, consenters: readonly Liste
   const added = ids.filter((id) => id === undefined).length;
   const removed = current.members.filter(({ id }) => !ids.includes(id));
   if (added > 1 || removed.length > 1) {
-    throw new OrdererError(
-      'config_rejected',
+    throw rejected(
       `update of more than one consenter at a time is not supported, requested changes: add ${added} node(s), remove ${removed.length} node(s)`,
     );
   }

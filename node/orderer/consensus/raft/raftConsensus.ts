@@ -7,7 +7,7 @@ import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
 import { type Clock, FOREGROUND_CLOCK } from '#base/clock.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import type { Cluster, ClusterMember } from '../../cluster/cluster.ts';
-import { asOrdererError } from '../../messageProcessor.ts';
+import { rejecting } from '../../messageProcessor.ts';
 import type { ConsensusType, Consenter, ConsenterSupport } from '../consenter.ts';
 import { type PayloadMetrics, payloadMetrics } from '../payloads/payloadMetrics.ts';
 import { type PayloadLimits, payloadFolder, PayloadStore } from '../payloads/payloadStore.ts';
@@ -16,7 +16,7 @@ import { type ChainLog, logOfChannel } from '../chainLog.ts';
 import { channelOptionsOf } from './channelOptions.ts';
 import { checkedConsenters, checkSettings } from './consenterChecks.ts';
 import { RaftNode } from './core/raftNode.ts';
-import { type ListedConsenter, readBlockMetadata } from './membership.ts';
+import { readBlockMetadata } from './membership.ts';
 import { OwnCertificates, type ServerCertificate } from './ownCertificates.ts';
 import { RaftConsenter } from './raftConsenter.ts';
 import { type ChannelMetrics, raftMetrics } from './raftMetrics.ts';
@@ -66,12 +66,8 @@ export class RaftConsensus implements ConsensusType {
   }
 
   isMember(bundle: ChannelBundle): boolean {
-    let consenters: readonly ListedConsenter[];
-    try {
-      consenters = checkedConsenters(bundle);
-    } catch (error) {
-      throw asOrdererError(error).within('failed to validate config metadata of ordering config');
-    }
+    const context = 'failed to validate config metadata of ordering config';
+    const consenters = rejecting(context, () => checkedConsenters(bundle));
     if (!consenters.some((one) => this.#certificates.isServerOf(one))) {
       return false;
     }

@@ -1,3 +1,4 @@
+import { tryOr } from '#base/tryOr.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { textIn } from '#fabric/protos/text.ts';
 import { lengthTag, varintTag, WireScanner } from '#fabric/protos/wireScanner.ts';
@@ -195,13 +196,7 @@ export function optional<T extends object>(number: number, schema: Schema<T>): F
 
 /** For a field that Go does not know. Malformed content reads as none, because Go accepts the message. */
 export function ignorable<T extends object>(number: number, schema: Schema<T>): Field<T | null> {
-  const read = (content: Uint8Array): T | null => {
-    try {
-      return schema.decode(content);
-    } catch {
-      return null;
-    }
-  };
+  const read = (content: Uint8Array): T | null => tryOr(() => schema.decode(content), null);
   return {
     ...optional(number, schema),
     read: (reader, tag) => (tag === lengthTag(number) ? read(reader.bytes()) : undefined),

@@ -1,4 +1,4 @@
-import { ProtoError } from '#fabric/protos/protoError.ts';
+import { decodedOrNull } from '#fabric/protos/protoError.ts';
 import { type Misbehaviour, SignedCommit } from '#trace/record/misbehaviour.ts';
 import { decodeSignatureMessage, proposalDigest, signedBytes } from '../core/digests.ts';
 import type { Signature } from '../core/messages.ts';
@@ -84,15 +84,9 @@ export class MisbehaviourRecords {
 }
 
 function commitOf({ msg, value }: Signature): SignedCommit[] {
-  try {
-    const commit = { message: base64(signedBytes(decodeSignatureMessage(msg))), signature: base64(value) };
-    return SignedCommit.safeParse(commit).success ? [commit] : [];
-  } catch (error) {
-    if (!(error instanceof ProtoError)) {
-      throw error;
-    }
-    return [];
-  }
+  const message = decodedOrNull(() => signedBytes(decodeSignatureMessage(msg)));
+  const commit = message && { message: base64(message), signature: base64(value) };
+  return commit !== null && SignedCommit.safeParse(commit).success ? [commit] : [];
 }
 
 const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { apiVersionsV3, Connection, fetchV15, loggers, parseBroker, produceV11 } from '@platformatic/kafka';
 import type { KafkaSettings } from '#node/settings/kafkaSettings.ts';
-import { FOREGROUND_CLOCK, sleep, type Timer } from '#base/clock.ts';
+import { FOREGROUND_CLOCK, sleep, type Timer, MAX_TIMEOUT_MS } from '#base/clock.ts';
 import { PartitionError } from '../partition.ts';
 import { brokerFailure } from './brokerFailure.ts';
 
@@ -10,8 +10,6 @@ const CLIENT_ID = 'ftl-orderer';
 const NEWEST_REQUESTS = [produceV11.api, fetchV15.api];
 /** Throttling is tolerated for this many request timeouts. By default that is a minute, and brokers measure over 11 seconds. */
 const THROTTLE_TIMEOUTS = 6;
-/** The longest delay that Node's timers accept. */
-const NO_TIMEOUT_MS = 2 ** 31 - 1;
 
 /** One connection to one broker. It never reconnects. All methods throw only `PartitionError`. */
 export class BrokerConnection {
@@ -50,7 +48,7 @@ export class BrokerConnection {
     this.#connection = new Connection(CLIENT_ID, {
       connectTimeout: dialTimeoutMs,
       // Disable the library's own timeout, which would include the time spent throttled.
-      requestTimeout: NO_TIMEOUT_MS,
+      requestTimeout: MAX_TIMEOUT_MS,
       ...(tls !== null && {
         tls: {
           ca: [...tls.rootCas],

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { initProducerIdV4, NumericMap, produceV11 } from '@platformatic/kafka';
+import { sameBytes } from '#base/bytes.ts';
 import type { BrokerConnection } from './brokerConnection.ts';
 import { protocolError } from './brokerFailure.ts';
 
@@ -94,8 +95,5 @@ export class IdempotentProducer {
 }
 
 function isSame(first: readonly Uint8Array[], second: readonly Uint8Array[]): boolean {
-  return (
-    first.length === second.length &&
-    first.every((value, index) => Buffer.compare(value, second[index] as Uint8Array) === 0)
-  );
+  return first.length === second.length && first.every((value, index) => sameBytes(value, second[index]!));
 }

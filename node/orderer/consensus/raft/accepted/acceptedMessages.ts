@@ -284,7 +284,6 @@ export class AcceptedMessages {
 
   /** @returns false if the write failed and the submissions are rejected */
   async #store(batch: readonly Submission[], progress: Progress): Promise<boolean> {
-    const started = performance.now();
     const entries = batch.map(({ message }, index) => {
       message.sequence = this.#lastSequence + 1 + index;
       const { sequence, kind, configSequence, envelope } = message;
@@ -299,9 +298,6 @@ export class AcceptedMessages {
         reject(error);
       }
       return false;
-    }
-    if (batch.length > 0) {
-      this.#modules.persisted?.((performance.now() - started) / 1000);
     }
     return true;
   }

@@ -1,4 +1,3 @@
-import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { OrdererError } from '../../../ordererError.ts';
 import type { ConsenterSupport } from '../../consenter.ts';
@@ -32,16 +31,12 @@ export interface HandedMessage extends AcceptedMessage {
 }
 
 export interface AcceptedModules {
-  readonly support: Pick<ConsenterSupport, 'height' | 'bundle' | 'processNormal' | 'processConfig'> & {
-    block(number: number): Promise<BlockView | null>;
-  };
+  readonly support: Pick<ConsenterSupport, 'height' | 'bundle' | 'block' | 'processNormal' | 'processConfig'>;
   /**
    * Gives a message to the leader: to this node's cutter, or to `Submit`. It is called in the order of the messages, without waiting. A
    * rejection means that the message did not leave this node.
    */
   readonly handOver: (message: HandedMessage, leader: number) => Promise<void> | void;
-  /** Called after each write of messages, with its duration. */
-  readonly persisted?: (seconds: number) => void;
   /** Called for a message that will not be in a block, because a later configuration forbids it. */
   readonly dropped?: (message: AcceptedMessage, error: OrdererError) => void;
   /** Called for an extra copy in a block of a message that this orderer handed over more than once. */

@@ -1,3 +1,6 @@
+import { sameBytes } from '#base/bytes.ts';
+import { appendTo } from '#base/getOrMake.ts';
+
 /** The parts that identify a message in a block. Its bytes cannot, because Go's leader re-encodes each envelope. */
 export interface Content {
   readonly payloadBytes: Uint8Array;
@@ -18,13 +21,7 @@ export class ContentIndex<T extends { readonly content: Content }> {
   readonly #items = new Map<number, T[]>();
 
   add(item: T): void {
-    const key = keyOf(item.content);
-    const items = this.#items.get(key);
-    if (items === undefined) {
-      this.#items.set(key, [item]);
-    } else {
-      items.push(item);
-    }
+    appendTo(this.#items, keyOf(item.content), item);
   }
 
   /** The oldest item with this content that passes the test. */
@@ -46,7 +43,6 @@ export class ContentIndex<T extends { readonly content: Content }> {
 
 function isSame(one: Content, other: Content): boolean {
   return (
-    one === other ||
-    (Buffer.compare(one.signature, other.signature) === 0 && Buffer.compare(one.payloadBytes, other.payloadBytes) === 0)
+    one === other || (sameBytes(one.signature, other.signature) && sameBytes(one.payloadBytes, other.payloadBytes))
   );
 }

@@ -1,5 +1,5 @@
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
-import { ProtoError } from '#fabric/protos/protoError.ts';
+import { decodedOrNull } from '#fabric/protos/protoError.ts';
 import type { AcceptedMessage, HandedMessage } from './acceptedTypes.ts';
 import type { Content } from './contentIndex.ts';
 import type { HandOver } from './handOverTracker.ts';
@@ -28,13 +28,9 @@ export function handedMessage({ message, attempt, reason }: HandOver<HeldMessage
 
 /** A leader may recreate and sign a configuration, but the client's update in it stays the same. */
 export function contentOf(envelope: EnvelopeView, isConfig: boolean): Content {
-  try {
+  const content = decodedOrNull(() => {
     const { payloadBytes, signature } = (isConfig ? envelope.configUpdate : null) ?? envelope;
     return { payloadBytes, signature };
-  } catch (error) {
-    if (!(error instanceof ProtoError)) {
-      throw error;
-    }
-    return { payloadBytes: envelope.bytes, signature: new Uint8Array(0) };
-  }
+  });
+  return content ?? { payloadBytes: envelope.bytes, signature: new Uint8Array(0) };
 }

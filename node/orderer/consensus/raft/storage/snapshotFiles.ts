@@ -2,6 +2,7 @@ import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { syncFolder } from '#base/durableFile.ts';
 import { makeFolder } from '#base/makeFolder.ts';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import { OrdererError } from '../../../ordererError.ts';
 import type { Snapshot } from '../core/messages.ts';
 import { decodeRecords, encodeRecords, packNumbers, unpackNumbers } from '../../log/logRecords.ts';
@@ -51,13 +52,11 @@ export class SnapshotFiles {
    */
   async read(index: number, term: number, remedy: string): Promise<Snapshot> {
     const path = this.#pathOf(index);
-    const bytes = await readFile(path).catch((cause: NodeJS.ErrnoException) => {
-      if (cause.code !== 'ENOENT') {
-        throw cause;
-      }
+    const bytes = await readFile(path).catch(nullIfMissing);
+    if (bytes === null) {
       const message = `the write-ahead log needs the snapshot ${path}, which is missing. Check Consensus.SnapDir. ${remedy}`;
       throw new LostSnapshotError(index, message);
-    });
+    }
     const [voters, data] = decodeRecords(bytes).records;
     if (voters?.kind !== VOTERS || data?.kind !== DATA || data.position !== index || data.epoch !== term) {
       throw new LostSnapshotError(index, `the snapshot ${path} is corrupt. ${remedy}`);

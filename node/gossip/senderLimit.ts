@@ -1,4 +1,4 @@
-import type { PkiId } from '../message/gossipMessage.ts';
+import type { PkiId } from './message/gossipMessage.ts';
 
 /** Limits the work in progress for each other peer, so that none of them can use up this peer's memory. */
 export class SenderLimit {
