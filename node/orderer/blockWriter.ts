@@ -1,5 +1,5 @@
-import { randomBytes } from 'node:crypto';
 import { common } from '@hyperledger/fabric-protos';
+import { encodeSignatureHeader } from '#fabric/client/envelope.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import { blockHeaderBytes } from '#fabric/protos/blockHeader.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
@@ -13,7 +13,6 @@ const { SIGNATURES, LAST_CONFIG } = common.BlockMetadataIndex;
 /** Number of metadata slots in every Fabric block. An orderer fills two of them, and the others stay empty. */
 const METADATA_SLOTS = Object.keys(common.BlockMetadataIndex).length;
 const NOTHING = new Uint8Array(0);
-const NONCE_BYTES = 24;
 
 /** Creates and signs a chain's next blocks (Fabric, `multichannel.BlockWriter`). */
 export class BlockWriter {
@@ -78,7 +77,7 @@ export class BlockWriter {
 
   /** A `common.Metadata` whose value is an `OrdererBlockMetadata`, with this orderer's signature. */
   async #signatures(block: BlockView, lastConfig: Uint8Array, consenterMetadata: Uint8Array): Promise<Uint8Array> {
-    const header = signatureHeaderOf(this.#signer);
+    const header = encodeSignatureHeader(this.#signer.identity);
     const value = new WireWriter().element(1, lastConfig).bytes(2, wrapped(consenterMetadata)).finish();
     const signed = Buffer.concat([value, header, blockHeaderBytes(block.number, block.previousHash, block.dataHash)]);
     const signature = new WireWriter().bytes(1, header).bytes(2, await this.#signer.sign(signed));
@@ -133,9 +132,4 @@ export function emptySlots(): Uint8Array[] {
 /** A `common.Metadata` without signatures. */
 export function wrapped(value: Uint8Array): Uint8Array {
   return new WireWriter().bytes(1, value).finish();
-}
-
-/** A `common.SignatureHeader` with a new nonce. */
-export function signatureHeaderOf({ identity }: Signer): Uint8Array {
-  return new WireWriter().bytes(1, identity).bytes(2, randomBytes(NONCE_BYTES)).finish();
 }

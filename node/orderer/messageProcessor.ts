@@ -1,5 +1,6 @@
 import { common } from '@hyperledger/fabric-protos';
 import { memoised } from '#base/memoised.ts';
+import { encodeSignatureHeader, encodePayload, signPayload } from '#fabric/client/envelope.ts';
 import type { SignatureOrigin } from '#fabric/msp/mspIdentity.ts';
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { ChannelError } from '#fabric/channel/channelError.ts';
@@ -9,7 +10,6 @@ import type { Signer } from '#fabric/crypto/sign.ts';
 import { type ChannelHeaderView, EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
-import { signatureHeaderOf } from './blockWriter.ts';
 import { configUpdateText } from './configUpdateText.ts';
 import { CreatorCheck } from './creatorCheck.ts';
 import { checkMaintenance, INSPECTION_FAILED } from './maintenanceFilter.ts';
@@ -175,10 +175,8 @@ export class MessageProcessor {
       .element(3, new WireWriter().number(1, seconds).finish())
       .string(4, channelId)
       .finish();
-    const header = new WireWriter().bytes(1, channelHeader).bytes(2, signatureHeaderOf(signer)).finish();
-    const payload = new WireWriter().element(1, header).bytes(2, encodeConfigEnvelope(config)).finish();
-    const signature = await signer.sign(payload);
-    return EnvelopeView.fromBytes(new WireWriter().bytes(1, payload).bytes(2, signature).finish());
+    const payload = encodePayload(channelHeader, encodeSignatureHeader(signer.identity), encodeConfigEnvelope(config));
+    return EnvelopeView.fromBytes(await signPayload(payload, signer));
   }
 }
 

@@ -1,6 +1,6 @@
-import { randomBytes } from 'node:crypto';
 import { common } from '@hyperledger/fabric-protos';
 import { getOrMake } from '#base/getOrMake.ts';
+import { newNonce } from '#fabric/client/envelope.ts';
 import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import { bytesSize } from '#fabric/protos/blockEncoder.ts';
@@ -24,7 +24,6 @@ import type { Decision, Proposal, Signature } from './core/messages.ts';
 
 const { SIGNATURES, LAST_CONFIG } = common.BlockMetadataIndex;
 const NOTHING = new Uint8Array(0);
-const NONCE_BYTES = 24;
 /** Limits a proposal's metadata, because decoding takes many times its size. Without signatures it has about 100 bytes. */
 const MAX_METADATA_BYTES = 64 * 1024;
 
@@ -90,7 +89,7 @@ export function signerIn(identifierHeader: Uint8Array): number {
 
 export async function signProposal(signer: Signer, id: number, proposal: Proposal): Promise<Signature> {
   const message = {
-    identifierHeader: new WireWriter().number(1, id).bytes(2, randomBytes(NONCE_BYTES)).finish(),
+    identifierHeader: new WireWriter().number(1, id).bytes(2, newNonce()).finish(),
     blockHeader: proposal.header,
     ordererBlockMetadata: signedMetadataOf(blockOfProposal(proposal)),
   };
