@@ -32,8 +32,7 @@ import { blindSpots } from './nodes/blindSpots.ts';
 import { restartLoops } from './nodes/restartLoops.ts';
 import { flappingLeaders } from './ordering/flappingLeaders.ts';
 import { stoppedNetwork } from './nodes/stoppedNetwork.ts';
-import { noLeader } from './ordering/noLeader.ts';
-import { silentPeers } from './nodes/silentPeers.ts';
+import { leaderlessPeriods } from '../ordering/leaderlessPeriods.ts';
 
 export const CHECKS: Readonly<Record<string, Check>> = {
   overload,
@@ -46,9 +45,8 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   restartLoops,
   flappingLeaders,
   blindSpots,
-  noLeader,
+  noLeader: leaderlessPeriods,
   stoppedNetwork,
-  silentPeers,
   brokenLink,
   deniedBlocks,
   withheldBlocks,

@@ -18,7 +18,6 @@ import { elementOfHarm, reachOf } from '../model/elements.ts';
 import { beganWith, dependenceOn, explains, isRefutedBy } from '../model/explains.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { type ContainerHypothesis, isOfContainer, withContainer } from './containerEvidence.ts';
-import { placedAtRestarts } from '../outages/restarts.ts';
 import { mergeSymptoms } from './mergeSymptoms.ts';
 
 const TEXTS = defineTexts('incident.weigh', {
@@ -118,7 +117,6 @@ export function weigh(signals: Signals, offered: readonly Hypothesis[]): readonl
   }
   stated.push(...untracedHarms(signals, stated));
   stated.push(...idleGateways(timeline, stated));
-  const placed = stated.map((one) => placedAtRestarts(signals, one));
   // What proves nothing comes last, so that no harm is attributed to it.
-  return withContainers(mergeSymptoms(timeline, [...placed, ...absencesOf(timeline)]), 'nothing');
+  return withContainers(mergeSymptoms(timeline, [...stated, ...absencesOf(timeline)]), 'nothing');
 }

@@ -45,26 +45,21 @@ export const consentersOf = (timeline: Timeline, channel: string): Consenters =>
 export const wasRemoved = (timeline: Timeline, orderer: string, at: number): boolean =>
   timeline.channels.some((channel) => consentersOf(timeline, channel).isRemovedAt(orderer, at + SECOND));
 
+/** The configurations of a channel, each dated by its block if a node logged that block. */
+export const configsOf = (timeline: Timeline, channel: string) =>
+  timeline.evidence.network.configs(channel).map(({ block, at, value }) => {
+    const ordered = timeline.blocks(channel).find(({ number }) => number === block);
+    return { block, value, at: ordered?.at ?? Date.parse(at) };
+  });
+
 function findConsenters(timeline: Timeline, channel: string): Consenters {
-  const { names, evidence } = timeline;
-  const configs = evidence.network.configs(channel).flatMap(({ block, at, value }) =>
-    value.consenters === undefined
-      ? []
-      : {
-          block,
-          at: timeline.blocks(channel).find(({ number }) => number === block)?.at ?? Date.parse(at),
-          isBft: /bft/i.test(value.consensus ?? ''),
-          isOnKafka: value.consensus === 'kafka',
-          orderers: value.consenters.map(({ address, name, msp }) =>
-            names.of({
-              kind: 'orderer',
-              address,
-              ...(name !== undefined && { name }),
-              ...(msp !== undefined && { msp }),
-            }),
-          ),
-        },
-  );
+  const { names } = timeline;
+  const configs = configsOf(timeline, channel).flatMap(({ block, at, value: { consenters, consensus = '' } }) => {
+    const orderers = consenters?.map(({ address, name, msp }) =>
+      names.of({ kind: 'orderer', address, ...(name !== undefined && { name }), ...(msp !== undefined && { msp }) }),
+    );
+    return orderers ? { block, at, orderers, isBft: /bft/i.test(consensus), isOnKafka: consensus === 'kafka' } : [];
+  });
   // Ignore removals in a log just after a start, when Raft replays old configuration changes. FTL's orderer reports no replays.
   const reported = timeline.reports.filter(
     (one) =>

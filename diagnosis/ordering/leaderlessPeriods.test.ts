@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { stub } from '#test/kit/trace/exampleHarm.ts';
 import { reportOf, type Sketch, stubTimeline, textNames, viewOf } from '#test/kit/trace/stubTimeline.ts';
 import type { Report } from '../signals/reports.ts';
-import { leaderlessPeriods, lostOrderers } from './leaderlessPeriods.ts';
+import { leaderlessPeriods } from './leaderlessPeriods.ts';
 
 const sign = (at: number, fields: object = {}, ...says: string[]) => reportOf(at, 'o1', 'no_leader', fields, ...says);
 const periodsOf = (sketch: Sketch, outages: object[] = []) =>
@@ -100,18 +100,4 @@ test.for<[string, string, string, number, boolean]>([
   );
   expect(period).toMatchObject({ ...KEPT, nodes: isBlamed ? ['o3'] : [], waitingSince: 80_000, to: 165_000 });
   expect(textNames(period)).toContain(isBlamed ? 'hadStalled complained askLeader' : 'wereLate waited remedy');
-});
-
-test('an orderer is lost if its connection broke and its log does not run through', () => {
-  const reports = [
-    { other: 'o2' },
-    { other: 'o3' },
-    { other: 'o4' },
-    { other: 'p' },
-    {},
-    { other: 'o5', isEnd: true },
-    { other: 'o6', failure: 'silent' },
-  ].map((one) => sign(5000, { failure: 'closed', ...one }));
-  const life = { o2: [4000, 6001], o3: [4001, 6001], o4: [4000, 6000] };
-  expect(lostOrderers(stubTimeline({ reports, life }), 0, 9000).map(({ other }) => other)).toEqual(['o3', 'o4']);
 });

@@ -10,7 +10,6 @@ import { fitOfStandstill } from './orderingFit.ts';
 import { APART_MS, IN_FLIGHT_MS, SETTLING_MS, STALL_MS, STARTUP_MS } from '../checks/durations.ts';
 import { seenAt } from '../checks/faultOf.ts';
 import type { Signals } from '../checks/check.ts';
-import { isOfLostProcess } from '../signals/failures.ts';
 
 const TEXTS = defineTexts('incident.noLeader', {
   title: ['Nothing can be ordered on {channel}: there is no leader', '通道 {channel} 无法排序：没有领导者'],
@@ -156,6 +155,7 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
   const isElected = views.some(({ at, leader }) => leader !== null && at >= signs.at(-1)!.at);
   // Peers do not log when an orderer has a leader again, so only their repeated reports show that the orderer still had none.
   const lasted = (isElected || signs.some(({ kind }) => kind === 'no_leader') ? until : signs.at(-1)!.at) - from;
+  const usualMs = !isAtStart ? STALL_MS : isElected ? STARTUP_MS : SETTLING_MS;
   const isOpen = end === null;
   const hasAllLogs = consenters.isComplete && consenters.at(from).every((id) => timeline.node(id).life.length > 0);
   const hasNeverHadOne =
@@ -184,12 +184,7 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
     hasNeverHadOne,
     isLed,
     ...(orderers.length === 1 && { element: { nodes: orderers } }),
-    ifHarmless:
-      isLed ||
-      (isOpen && isElected) ||
-      lasted < (isAtStart && isElected ? STARTUP_MS : isAtStart ? SETTLING_MS : STALL_MS)
-        ? 'drop'
-        : null,
+    ifHarmless: isLed || (isOpen && isElected) || lasted < usualMs ? 'drop' : null,
     title: (isOpen ? TEXTS.title : isOfOne ? TEXTS.ofOne : TEXTS.ended)({ channel }),
     cause: paragraph(hasNeverHadOne ? TEXTS.never() : reported, (hasAllLogs ? TEXTS.noneFailed : TEXTS.unknownWhy)()),
     remedy: TEXTS.remedy(),
@@ -199,38 +194,19 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
   };
 }
 
-/** The reports that the connection to an orderer broke, unless the orderer's own log shows that its process kept running. */
-export const lostOrderers = (timeline: Timeline, from: number, to: number): Report[] =>
-  between(timeline.reports, from, to).filter(
-    ({ at, other, isEnd, failure }) =>
-      !isEnd &&
-      isOfLostProcess(failure) &&
-      other !== null &&
-      timeline.names.kindOf(other) === 'orderer' &&
-      !timeline.ranThrough(other, at - SECOND, at + SECOND),
-  );
-
-/** The complaints of FTL's BFT orderers about requests that led to a view change at this time. */
-const recordedComplaints = ({ complaints }: Timeline, channel: string, changedAt: number) =>
-  between(complaints, changedAt - IN_FLIGHT_MS, changedAt + IN_FLIGHT_MS).filter(
-    (one) => one.reason === 'request' && one.channel === channel,
-  );
-
 /** Finds a BFT leader that is running but, according to its followers, does not order their requests. */
-function stalledLeader(
-  { timeline, outages }: Signals,
-  channel: string,
-  signs: readonly Report[],
-  end: End | null,
-): Partial<Omit<Hypothesis, 'channel'>> {
+function stalledLeader({ timeline, outages }: Signals, channel: string, signs: readonly Report[], end: End | null) {
   const logged = signs
     .filter(isRequestTimeout)
     .flatMap(({ at, node, leaderSeat }) =>
       leaderSeat === null ? [] : { at, orderer: node, leader: timeline.names.ofSeat(channel, leaderSeat) },
     );
-  const complaints = logged.length > 0 ? logged : recordedComplaints(timeline, channel, signs[0]!.at);
+  // FTL's orderers record their complaints separately, at the time of the view change.
+  const recorded = between(timeline.complaints, signs[0]!.at - IN_FLIGHT_MS, signs[0]!.at + IN_FLIGHT_MS);
+  const complaints =
+    logged.length > 0 ? logged : recorded.filter((one) => one.reason === 'request' && one.channel === channel);
   if (complaints[0] === undefined) {
-    return {};
+    return null;
   }
   const leader = { node: complaints[0].leader };
   const nodes = nodeList(uniqueIds(complaints.map(({ orderer }) => orderer)));
@@ -246,10 +222,9 @@ function stalledLeader(
   return {
     // Blame the leader only for complaints in Go's logs. FTL's orderers report their evidence against a leader in a separate record.
     ...(logged.length > 0 && { nodes: isAtFault ? [leader.node] : [], ifHarmless: null }),
-    waitingSince: signs.reduce(
-      (first, one) => Math.min(first, one.at - (isRequestTimeout(one) ? (one.waitedMs ?? 0) : 0)),
-      Infinity,
-    ),
+    waitingSince: signs
+      .filter(isRequestTimeout)
+      .reduce((first, { at, waitedMs }) => Math.min(first, at - (waitedMs ?? 0)), signs[0]!.at),
     title: isAtFault ? TEXTS.hadStalled({ leader, channel }) : (end === null ? TEXTS.late : TEXTS.wereLate)(),
     cause: (isAtFault ? TEXTS.complained : TEXTS.waited)(values),
     ...(isAtFault && { remedy: TEXTS.askLeader({ leader }) }),

@@ -2,7 +2,7 @@ import { isText, valuesIn } from '#trace/texts/mapValues.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import { absorb, type Hypothesis, ifAllHarmless } from '../checks/hypothesis.ts';
+import { absorb, type Hypothesis } from '../checks/hypothesis.ts';
 import { NEVER_HAD_LEADER, type NoLeaderHypothesis } from './leaderlessPeriods.ts';
 import { CONSENTER_CUT, didLeaderKeepQuorum, orderedNothing } from './stalls.ts';
 import { gapAround } from './terms.ts';
@@ -10,6 +10,7 @@ import { unansweredSubmissions } from '../outages/submissions.ts';
 import { NOTICE_MS, SETTLING_MS, STALL_MS } from '../checks/durations.ts';
 import { between, durationValue, endOf, lastUntil, laterEnd, type Period, runsBy, timeValue } from '../signals/time.ts';
 import { stressing } from '../incidents/briefCause.ts';
+import { relapsed } from '../outages/commonFaults.ts';
 
 const TEXTS = defineTexts('incident.consequence', {
   noLeader: [
@@ -93,34 +94,21 @@ export function withLeaderlessTime(cause: Hypothesis, period: NoLeaderHypothesis
 
 /** An election does not end a fault of unknown origin while submissions still fail. Another loss of the leader soon after is a relapse. */
 export function withFailingSubmissions(timeline: Timeline, hypotheses: readonly Hypothesis[]): Hypothesis[] {
-  const { periods = [], others = [] } = Object.groupBy(hypotheses, (one) =>
-    one.kind === 'no_leader' ? 'periods' : 'others',
-  );
+  const periods = hypotheses.filter(({ kind }) => kind === 'no_leader').toSorted((a, b) => a.from - b.from);
   const failingUntil = (period: Hypothesis): number =>
     between(unansweredSubmissions(timeline), endOf(period), Infinity)
       .filter(({ channel }) => channel === period.channel)
       .reduce((until, { at }) => (at - until <= SETTLING_MS ? at : until), endOf(period));
   const isApart = (a: Hypothesis, b: Hypothesis) => b.from - failingUntil(a) > NOTICE_MS;
-  const joined = runsBy(
-    periods.toSorted((a, b) => a.from - b.from),
-    ['channel', 'nodes'],
-    isApart,
-  ).map((run): Hypothesis => {
-    const [first, last] = [run[0]!, run.at(-1)!];
-    const keptFailing = failingUntil(first) > endOf(first);
-    if (!keptFailing && run.length === 1) {
-      return first;
-    }
-    const until = failingUntil(last);
-    const isFailing = until > endOf(last) && timeline.at - until <= SETTLING_MS;
-    return Object.assign({}, run.reduce(absorb), {
-      to: last.to,
-      openUntil: isFailing || last.to === null ? null : until,
-      relapses: run.length - 1,
-      ifHarmless: keptFailing ? null : ifAllHarmless(run),
-      title: isFailing ? TEXTS.stillFailing({ channel: last.channel! }) : last.title,
-      cause: paragraph(first.cause, keptFailing ? TEXTS.unanswered({ time: timeValue(endOf(first)) }) : null),
+  const joined = runsBy(periods, ['channel', 'nodes'], isApart).map((run): Hypothesis => {
+    const [first, all] = [run[0]!, run.reduce(relapsed)];
+    const [until, keptFailing] = [failingUntil(all), failingUntil(first) > endOf(first)];
+    const isFailing = until > endOf(all) && timeline.at - until <= SETTLING_MS;
+    const cause = keptFailing && paragraph(all.cause, TEXTS.unanswered({ time: timeValue(endOf(first)) }));
+    return Object.assign({}, all, cause && { cause, ifHarmless: null }, {
+      ...((keptFailing || run.length > 1) && { openUntil: isFailing || all.to === null ? null : until }),
+      title: isFailing ? TEXTS.stillFailing({ channel: all.channel! }) : all.title,
     });
   });
-  return [...others, ...joined];
+  return [...hypotheses.filter(({ kind }) => kind !== 'no_leader'), ...joined];
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readMessage } from '../signals/readMessage.ts';
 import type { Outage } from '../outages/outages.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
-import { fitOfLateDelivery, fitOfOrderer } from './orderingFit.ts';
+import { fitOfOrderer } from './orderingFit.ts';
 
 const outageAfter = (symptom: object) =>
   ({ node: 'orderer1', from: 10_000, to: 16_000, symptoms: [symptom], own: [] }) as unknown as Outage;
@@ -29,12 +29,4 @@ test('blames an outage that others noticed for a delay shortly before their firs
 test('does not blame a killed orderer for a transaction that was committed before it wrote its last block', () => {
   const fit = fitOfOrderer(outageAfter({ type: 'complaint' }), [], 9000);
   expect([fit(delayedUntil(7000)), fit(delayedUntil(17_000))]).toEqual([null, 'by_node']);
-});
-
-const sent = (at: number, deliver: number) =>
-  ({ at, summary: { channel: 'trade', state: 'valid', stages: { deliver } } }) as unknown as ReadTransaction;
-
-test('attributes a late delivery to a partition of its channel only while the partition lasts', () => {
-  const fit = fitOfLateDelivery(['trade'], { from: 0, to: 10_000 });
-  expect([fit(sent(1000, 7e6)), fit(sent(1000, 1e4)), fit(sent(11_000, 7e6))]).toEqual(['by_time', null, null]);
 });

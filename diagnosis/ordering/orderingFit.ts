@@ -1,5 +1,4 @@
-import { SLOW_STAGE_US } from '#trace/findings/slowStage.ts';
-import type { Fit, Hypothesis } from '../checks/hypothesis.ts';
+import { absorb, type Fit, type Hypothesis } from '../checks/hypothesis.ts';
 import { endOf, isWithin, type Period, SECOND } from '../signals/time.ts';
 import { DELAYED_US } from '../signals/troubledTransaction.ts';
 import { beganWithStop, type Outage } from '../outages/outages.ts';
@@ -67,13 +66,6 @@ export function fitOfOrderer(outage: Outage, led: readonly string[], workedAt = 
   };
 }
 
-/** Peers keep pulling from an orderer that is cut off from the others, and receive blocks only when that orderer does. */
-export function fitOfLateDelivery(channels: readonly string[], period: Period): Hypothesis['fit'] {
-  return ({ at, summary: { channel, state, stages } }) =>
-    channels.includes(channel) &&
-    state === 'valid' &&
-    (stages.deliver ?? 0) > SLOW_STAGE_US.deliver &&
-    isWithin(at, period)
-      ? 'by_time'
-      : null;
-}
+/** Lets a fault also account for the transactions of a period in which it stopped a channel. */
+export const withStandstill = (fault: Hypothesis, channel: string, period: Period): Hypothesis =>
+  absorb(fault, { evidence: [], nodes: [], fit: fitOfStandstill(channel, period) });

@@ -1,28 +1,22 @@
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { absorb, type Hypothesis, nodeList, spanning, uniqueIds } from '../checks/hypothesis.ts';
-import {
-  between,
-  endOf,
-  firstAfter,
-  groupsOf,
-  isWithin,
-  MINUTE,
-  type Period,
-  SECOND,
-  timeValue,
-} from '../signals/time.ts';
+import { absorb, type Hypothesis, nodeList, seenIn, spanning, uniqueIds } from '../checks/hypothesis.ts';
+import { between, endOf, groupsOf, isWithin, MINUTE, type Period, SECOND, timeValue } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { NodeHypothesis } from '../outages/nodeIncidents.ts';
 import { keptUp } from '../outages/lags.ts';
 import { reasonOf } from '../outages/outageCase.ts';
 import type { Symptom } from '../outages/symptoms.ts';
 import { consentersOf, quorumOf } from './consenters.ts';
-import { fitOfStandstill } from './orderingFit.ts';
+import { fitOfStandstill, withStandstill } from './orderingFit.ts';
 import { APART_MS, IN_FLIGHT_MS, NOTICE_MS, REPORT_HOLDS_MS } from '../checks/durations.ts';
 import { theOnly } from '../checks/faultOf.ts';
 import { stressing } from '../incidents/briefCause.ts';
+import { REMEDIES } from '../outages/outageTexts.ts';
+import { mutualCutsOf } from '../reach/cuts.ts';
+import { describeLinks, nodesOf } from '../reach/describeLinks.ts';
+import type { Link } from '../reach/matrix.ts';
 
 const TEXTS = defineTexts('incident.quorum', {
   title: ['Nothing can be ordered on {channel}: the quorum is lost', '通道 {channel} 无法排序：已失去法定人数'],
@@ -44,6 +38,10 @@ const TEXTS = defineTexts('incident.quorum', {
   atMost: [
     'At most {responding} of {count} orderers respond, and {needed} are needed.',
     '{count} 个排序节点中最多有 {responding} 个响应，需要 {needed} 个。',
+  ],
+  noQuorum: [
+    '{needed} of the {count} orderers must all be able to reach each other, and no group of {needed} could.',
+    '{count} 个排序节点中必须有 {needed} 个彼此都能访问，而当时没有。',
   ],
   asLogged: [
     'The channel’s configuration was not collected, so FTL counts the orderers that the logs mention.',
@@ -78,16 +76,12 @@ export function withLostQuorums(timeline: Timeline, hypotheses: readonly NodeHyp
   const kept = new Map<NodeHypothesis, Hypothesis>(hypotheses.map((one) => [one, one]));
   for (const channel of timeline.channels) {
     const consenters = consentersOf(timeline, channel);
-    for (const { period, away } of standstills(timeline, channel, membersOf(timeline, channel, hypotheses))) {
+    for (const { period, away } of standstills(timeline, channel, hypotheses)) {
       const isAlone = consenters.at(period.from).length === 1;
       if (isAlone || consenters.isOnKafkaAt(period.from)) {
         // On Kafka, the last orderer to fail stops the channel.
         const only = isAlone ? away[0]! : away.reduce((a, b) => (b.from > a.from ? b : a));
-        const known = absorb(kept.get(only) ?? only, {
-          evidence: [],
-          nodes: [],
-          fit: fitOfStandstill(channel, period),
-        });
+        const known = withStandstill(kept.get(only) ?? only, channel, period);
         const cause = stressing(known.cause, (isAlone ? TEXTS.only : TEXTS.none)({ channel }));
         // Call it critical only if the configuration is known, because otherwise there may be orderers that no log names.
         kept.set(only, consenters.isComplete ? { ...known, severity: 'critical', cause } : known);
@@ -145,7 +139,7 @@ function commonReason(away: readonly NodeHypothesis[]) {
 }
 
 /** The outages that make one of the channel's consenters unavailable. */
-export const membersOf = (timeline: Timeline, channel: string, all: readonly NodeHypothesis[]): NodeHypothesis[] =>
+const membersOf = (timeline: Timeline, channel: string, all: readonly NodeHypothesis[]): NodeHypothesis[] =>
   all
     .filter(({ outage }) => !outage.isBrief && consentersOf(timeline, channel).at(outage.from).includes(outage.node))
     // An orderer that only writes its blocks late still votes.
@@ -154,43 +148,59 @@ export const membersOf = (timeline: Timeline, channel: string, all: readonly Nod
     .filter(({ kind, outage }) => kind !== 'node_cut_off' || !keptUp(timeline, outage, channel))
     .filter((one) => one.kind !== 'channel_stopped' || (one.channel ?? channel) === channel);
 
-/** Periods without a block in which too many orderers were unavailable. */
-function standstills(timeline: Timeline, channel: string, members: readonly NodeHypothesis[]) {
-  const consenters = consentersOf(timeline, channel);
-  const isLost = (at: number, since: number) => {
-    const count = consenters.at(since).length;
-    const away = members.filter((one) => isAwayAt(timeline, one, since) && endOf(one) > at);
-    return (
-      count - away.length < (consenters.isOnKafkaAt(since) ? 1 : quorumOf(count, consenters.isBft)) && away.length > 0
-    );
-  };
-  return standstillsOf(timeline, channel, members, isLost).map(({ back, ...period }) => ({
-    period,
-    away: members.filter((one) =>
-      one.from > period.from ? one.from < Math.min(endOf(period), back) : isAwayAt(timeline, one, period.from),
-    ),
-  }));
+/** Whether no broken link is left once at most `spare` consenters are set aside. */
+function canAvoid(cuts: readonly Link[], spare: number): boolean {
+  const without = (id: string) => cuts.filter(({ ends }) => !ends.includes(id));
+  return cuts[0] === undefined || (spare > 0 && cuts[0].ends.some((id) => canAvoid(without(id), spare - 1)));
 }
 
-/** The periods without a block in which faults broke the quorum. `back` is the time when enough of the faults had ended. */
-export function standstillsOf(
-  timeline: Timeline,
-  channel: string,
-  faults: readonly Period[],
-  isLost: (at: number, since: number) => boolean,
-) {
-  const changes = faults.flatMap(({ from, to }) => [from, to ?? from]).toSorted((a, b) => a - b);
-  const found: (Period & { readonly back: number })[] = [];
+/**
+ * The periods without a block in which too many orderers were unavailable. With `cuts`, returns instead the periods in which enough of them
+ * ran, but could not all reach each other. `back` is the time when enough of the faults had ended.
+ */
+function standstills(timeline: Timeline, channel: string, outages: readonly NodeHypothesis[], cuts: Link[] = []) {
+  const consenters = consentersOf(timeline, channel);
+  const members = membersOf(timeline, channel, outages);
+  const isLost = (at: number, since: number) => {
+    const count = consenters.at(since).length;
+    const away = members.filter((one) => isAwayAt(timeline, one, cuts.length > 0 ? at : since) && endOf(one) > at);
+    const absent = new Set(away.map(({ outage }) => outage.node));
+    const spare = count - absent.size - (consenters.isOnKafkaAt(since) ? 1 : quorumOf(count, consenters.isBft));
+    const broken = cuts.filter((cut) => cut.from <= at && at < endOf(cut) && !cut.ends.some((id) => absent.has(id)));
+    return cuts.length > 0 ? spare >= 0 && !canAvoid(broken, spare) : spare < 0 && absent.size > 0;
+  };
+  const changes = [...members, ...cuts].flatMap(({ from, to }) => [from, to ?? from]).toSorted((a, b) => a - b);
+  const found: { period: Period; back: number; away: NodeHypothesis[] }[] = [];
   for (const from of changes) {
-    if (isLost(from, from) && !found.some((one) => isWithin(from, one))) {
+    if (isLost(from, from) && !found.some(({ period }) => isWithin(from, period))) {
       const back = changes.find((at) => at > from && !isLost(at, from)) ?? Infinity;
       // The times of faults are not exact enough to prove a shorter overlap.
       const period = back - from < SECOND ? null : standstillFrom(timeline, channel, from, back);
-      found.push(...(period === null ? [] : [{ ...period, back }]));
+      if (period !== null) {
+        const until = Math.min(endOf(period), back);
+        const away = members.filter((one) => (one.from > from ? one.from < until : isAwayAt(timeline, one, from)));
+        found.push({ period, back, away });
+      }
     }
   }
   return found;
 }
+
+/** The quorums of BFT channels that broken links have split. */
+export const splitQuorums = (timeline: Timeline, outages: readonly NodeHypothesis[]): Hypothesis[] =>
+  [...Map.groupBy(mutualCutsOf(timeline), ({ channel }) => channel!)].flatMap(([channel, all]) =>
+    standstills(timeline, channel, outages, all).map(({ period, back, away }) => {
+      const count = consentersOf(timeline, channel).at(period.from).length;
+      const cuts = all.filter((cut) => cut.from < back && endOf(cut) > period.from);
+      const [ends, needed] = [nodesOf(cuts), quorumOf(count, true)];
+      return Object.assign(quorumLost(channel, period), {
+        nodes: uniqueIds([...ends, ...away.flatMap(({ nodes }) => nodes)]),
+        cause: paragraph(TEXTS.noQuorum({ count, needed }), describeLinks(cuts), whatFailed(away)),
+        remedy: paragraph(REMEDIES.networkAmong({ nodes: nodeList(ends) }), ...away.map(({ remedy }) => remedy)),
+        evidence: cuts.map(({ reports }) => seenIn(reports[0]!)),
+      });
+    }),
+  );
 
 /** The time without a block after a quorum was lost; null if it is too short. @param back when enough orderers worked again */
 function standstillFrom(timeline: Timeline, channel: string, from: number, back: number): Period | null {
@@ -241,11 +251,11 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
   const consenters = consentersOf(timeline, channel);
   const isOpen = period.to === null;
   const nodes = uniqueIds(away.map(({ outage }) => outage.node));
-  const count = consenters.at(period.from).length;
+  const all = consenters.at(period.from);
+  const count = all.length;
   const needed = quorumOf(count, consenters.isBft);
   const absent = isOpen ? uniqueIds(away.map(({ to, outage }) => (to === null ? outage.node : null))) : nodes;
   const responding = count - absent.length;
-  const values = { responding, count, needed };
   // An orderer whose channel has stopped is already running, so starting it is not the remedy.
   const failed = absent.filter((id) =>
     away.some(({ kind, to, outage }) => kind === 'channel_stopped' && to === null && outage.node === id),
@@ -255,11 +265,14 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
   const remedy =
     failed.length === 0 ? start : paragraph(down.length > 0 ? start : null, TEXTS.repair({ nodes: nodeList(failed) }));
   // The other orderers may never have been called, so their state may be unknown.
-  const isKnown =
-    !isOpen ||
-    consenters
-      .at(period.from)
-      .every((id) => absent.includes(id) || firstAfter(timeline.node(id).life, period.from + SECOND) !== undefined);
+  const isKnown = all.every((id) => absent.includes(id) || timeline.nextLife(id, period.from + SECOND) !== null);
+  const tally = !isOpen
+    ? TEXTS.responded
+    : !isKnown
+      ? TEXTS.atMost
+      : responding === 1
+        ? TEXTS.oneResponds
+        : TEXTS.respond;
   // A node that is cut off also reports all others as unreachable. If only some refuse its connections, it did reach their hosts.
   const witnesses = away.flatMap(({ outage }) =>
     outage.symptoms.map((one) =>
@@ -269,18 +282,12 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
   // The peers of one organisation often share their connection to the orderers.
   const side = theOnly(witnesses.map((id) => (id && timeline.names.kindOf(id) === 'peer' ? (mspIdOf(id) ?? id) : id)));
   const reason = commonReason(away);
+  const caveat = consenters.isComplete || side !== null ? null : TEXTS.asLogged();
   return {
     ...quorumLost(channel, period),
     ...(side !== null && { wouldTell: TEXTS.oneWitness({ node: nodeList(uniqueIds(witnesses)) }) }),
     nodes,
-    cause: paragraph(
-      (!isKnown ? TEXTS.atMost : !isOpen ? TEXTS.responded : responding === 1 ? TEXTS.oneResponds : TEXTS.respond)(
-        values,
-      ),
-      reason?.cause ?? null,
-      whatFailed(away),
-      consenters.isComplete || side !== null ? null : TEXTS.asLogged(),
-    ),
+    cause: paragraph(tally({ responding, count, needed }), reason?.cause ?? null, whatFailed(away), caveat),
     remedy: reason?.remedy ?? (isOpen ? remedy : TEXTS.lookAt({ nodes: nodeList(nodes) })),
     evidence: away.flatMap(({ evidence }) => evidence.slice(0, 1)),
   };

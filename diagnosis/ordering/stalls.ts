@@ -1,7 +1,7 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { uniqueIds } from '../checks/hypothesis.ts';
-import { between, durationValue, isWithin, lastUntil } from '../signals/time.ts';
+import { between, durationValue, isWithin, lastUntil, type Period } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { consentersOf, quorumOf } from './consenters.ts';
 import { isDuring, mutualCutsOf } from '../reach/cuts.ts';
@@ -17,11 +17,7 @@ const TEXTS = defineTexts('incident.stall', {
 export const CONSENTER_CUT = 'cut';
 
 /** A channel made no block although a transaction waited. */
-export interface Stall {
-  readonly channel: string;
-  readonly from: number;
-  readonly to: number;
-}
+export type Stall = Period & { readonly channel: string; readonly to: number };
 
 export const orderedNothing = (channel: string, ms: number): Text => TEXTS.stood({ channel, time: durationValue(ms) });
 

@@ -11,15 +11,10 @@ export const channelStopsOf = (own: readonly Report[]): Report[] =>
       kind === 'channel_stopped' && (source === 'node' || says.has('ledger_not_loaded') || says.has('chain_halted')),
   );
 
-/** When the orderer was stopped for good after its removal from the stopped channel; null if it was not. */
-export function retiredAt(timeline: Timeline, { at, node, channel }: Report): number | null {
-  if (channel === null || firstAfter(timeline.node(node).starts, at + BRIEF_MS) !== undefined) {
-    return null;
-  }
-  const exit = timeline.reports.find((one) => one.at > at && one.node === node && one.kind === 'stopped');
-  const isRemoved = (time: number) =>
-    [channel, ...timeline.node(node).channels].every((one) => consentersOf(timeline, one).isRemovedAt(node, time));
-  return exit !== undefined && isRemoved(exit.at) ? exit.at : null;
+/** Whether an orderer was stopped after it had been removed from all its channels. */
+export function isRetirement(timeline: Timeline, { at, node, kind }: Report): boolean {
+  const channels = kind === 'stopped' ? [...timeline.node(node).channels] : [];
+  return channels.length > 0 && channels.every((channel) => consentersOf(timeline, channel).isRemovedAt(node, at));
 }
 
 /** Until this time, the node's work on other channels and its responses prove nothing. */

@@ -1,14 +1,14 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { exitAt } from '../signals/containers.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import { absorb, type Hypothesis, nodeList, uniqueIds, ifAllHarmless } from '../checks/hypothesis.ts';
+import { type Hypothesis, nodeList, spanning, uniqueIds } from '../checks/hypothesis.ts';
 import { isOfNode, type NodeHypothesis } from './nodeIncidents.ts';
 import { whatFailed } from '../ordering/quorum.ts';
 import { isOnlyHeardOf } from './observedStates.ts';
 import { REMEDIES } from './outageTexts.ts';
 import { isOfLag } from './symptoms.ts';
 import { NOTICE_MS, SETTLING_MS, STALL_MS } from '../checks/durations.ts';
-import { between, endOf, endOfAll, groupsOf, isWithin, MINUTE, overlaps, runsBy, SECOND } from '../signals/time.ts';
+import { between, endOf, groupsOf, isWithin, MINUTE, overlaps, runsBy, SECOND } from '../signals/time.ts';
 import { theOnly } from '../checks/faultOf.ts';
 
 const TEXTS = defineTexts('incident.common', {
@@ -34,10 +34,7 @@ const TEXTS = defineTexts('incident.common', {
 export const isStarved = (one: Hypothesis): one is NodeHypothesis =>
   isOfNode(one) && one.outage.starts.length === 0 && one.outage.symptoms.every(isOfLag);
 
-export const isPlainLag = (one: Hypothesis): boolean => one.kind === 'peer_behind' && isStarved(one);
-
-/** Whether the node lacked blocks because the orderers refused to deliver them. */
-export const isDeniedLag = (one: Hypothesis): boolean => isStarved(one) && one.reports !== undefined;
+const isPlainLag = (one: Hypothesis): boolean => one.kind === 'peer_behind' && isStarved(one);
 
 /** Merges the incidents of peers that fall behind together, because they have a common cause. */
 export function withCommonLags(hypotheses: readonly Hypothesis[]): Hypothesis[] {
@@ -52,33 +49,30 @@ export function withCommonLags(hypotheses: readonly Hypothesis[]): Hypothesis[] 
 }
 
 const joined = (group: readonly Hypothesis[]): Hypothesis => ({
-  ...group.reduce(absorb),
+  ...group.reduce(spanning),
   nodes: uniqueIds(group.flatMap(({ nodes }) => nodes)),
-  to: endOfAll(group),
 });
 
 function commonLag(group: readonly Hypothesis[]): Hypothesis {
   const all = joined(group);
-  const relapses = group.length - all.nodes.length;
   if (all.nodes.length === 1) {
-    return { ...all, relapses, title: group.at(-1)!.title };
+    return group.reduce(relapsed);
   }
   const nodes = nodeList(all.nodes);
   const title = (all.to === null ? TEXTS.behind : TEXTS.fellBehind)({ nodes });
-  const { cause = TEXTS.together({ nodes }), remedy = REMEDIES.catchUp({ node: nodes }) } =
-    group.find(isDeniedLag) ?? {};
-  return { ...all, relapses, title, cause, remedy };
+  const denied = group.find((one) => 'reports' in one);
+  const { cause, remedy } = denied ?? { cause: TEXTS.together({ nodes }), remedy: REMEDIES.catchUp({ node: nodes }) };
+  return { ...all, relapses: group.length - all.nodes.length, title, cause, remedy };
 }
-
-/** Whether the node failed without logging anything. */
-export const hasVanished = (one: Hypothesis): one is NodeHypothesis =>
-  isOfNode(one) && one.basis !== 'blocks' && one.outage.own.every(({ kind }) => kind === 'behind');
 
 /** Merges the incidents of nodes that vanish at the same time, unless one node outlived the other, or one froze and the other died. */
 export function withCommonFailures(timeline: Timeline, hypotheses: readonly Hypothesis[]): Hypothesis[] {
   // Leave out requested stops, because a rollout stops several nodes at once without a common fault.
   const isUnexplained = (one: Hypothesis): one is NodeHypothesis =>
-    hasVanished(one) && exitAt(timeline, one.outage.node, one.from)?.requestedAt === undefined;
+    isOfNode(one) &&
+    one.basis !== 'blocks' &&
+    one.outage.own.every(({ kind }) => kind === 'behind') &&
+    exitAt(timeline, one.outage.node, one.from)?.requestedAt === undefined;
   const groups = groupsOf(
     hypotheses.filter(isUnexplained).toSorted((a, b) => a.outage.from - b.outage.from),
     (a, b) =>
@@ -104,10 +98,8 @@ function commonFailure(timeline: Timeline, group: readonly NodeHypothesis[]): Hy
     ...all,
     kind,
     area: group.some(({ area }) => area === 'ordering') ? 'ordering' : 'peers',
-    severity: group.some(({ severity }) => severity === 'critical') ? 'critical' : 'error',
     channel: theOnly(group.map(({ channel }) => channel)),
     subject: group[0]!.nodes[0]!,
-    ifHarmless: ifAllHarmless(group),
     title: open.length === 1 ? open[0]!.title : (areDown ? TEXTS.wentDown : TEXTS.failed)({ nodes }),
     cause: paragraph(whatFailed(group), TEXTS.shared()),
     remedy: paragraph(TEXTS.lookAtShared({ nodes }), ...open.map(({ remedy }) => remedy)),
@@ -125,14 +117,8 @@ export function withRelapses(timeline: Timeline, hypotheses: readonly Hypothesis
   return [...hypotheses.filter((one) => !hasNoLog(one)), ...runs.map((run) => run.reduce(relapsed))];
 }
 
-function relapsed(first: Hypothesis, next: Hypothesis): Hypothesis {
-  const { to, title, remedy } = next;
-  return {
-    ...absorb(first, next),
-    to,
-    title,
-    remedy,
-    ifHarmless: ifAllHarmless([first, next]),
-    relapses: (first.relapses ?? 0) + 1,
-  };
+/** Continues an incident with a recurrence of its fault. */
+export function relapsed(first: Hypothesis, next: Hypothesis): Hypothesis {
+  const { title, remedy } = first.severity === 'critical' && next.severity !== 'critical' ? first : next;
+  return { ...spanning(first, next), title, remedy, relapses: (first.relapses ?? 0) + 1 };
 }

@@ -7,13 +7,9 @@ import { REPORTED_FAULTS } from './reportedFaults.ts';
 import { timeValue } from '../signals/time.ts';
 import { paragraph } from '#trace/texts/templates.ts';
 
-const isContradicted = ({ against = [] }: Diagnosis): boolean => against.length > 0;
-
-/** Sorts uncontradicted diagnoses first, then by the most direct evidence, then the latest first. */
+/** Sorts by the most direct evidence, then the latest first. */
 const bySupport = (a: Diagnosis, b: Diagnosis): number =>
-  Number(isContradicted(a)) - Number(isContradicted(b)) ||
-  BASES.indexOf(b.basis) - BASES.indexOf(a.basis) ||
-  (b.reports?.at(-1)?.at ?? 0) - (a.reports?.at(-1)?.at ?? 0);
+  BASES.indexOf(b.basis) - BASES.indexOf(a.basis) || (b.reports?.at(-1)?.at ?? 0) - (a.reports?.at(-1)?.at ?? 0);
 
 /**
  * The best supported reason why a node did not work. Other faults that it reported are mentioned too, because one fault often leads to the
@@ -24,7 +20,7 @@ export function diagnose(timeline: Timeline, outage: Outage, wasLeader: boolean)
   const offered = [...REPORTED_FAULTS, ...observedStates(known)]
     .flatMap((offer) => offer(known) ?? [])
     .toSorted(bySupport);
-  const best = offered[0]!;
+  const best = offered.find(({ isOutdated }) => !isOutdated)!;
   const earlier = offered
     .filter((one) => one !== best && one.basis === 'own_reason')
     .map(({ title, reports }) => CAUSES.also({ what: title, time: timeValue(reports![0]!.at) }));

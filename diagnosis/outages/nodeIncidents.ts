@@ -15,11 +15,6 @@ import { APART_MS, BRIEF_MS, NOTICE_MS, SETTLING_MS, STALL_MS, STARTUP_MS } from
 import { seenAt, theOnly } from '../checks/faultOf.ts';
 
 const TEXTS = defineTexts('incident.proof', {
-  contradicted: [
-    'Read the evidence first, because some of it contradicts this cause.',
-    '请先阅读证据，其中有些与此原因相矛盾。',
-  ],
-  against: ['Evidence against it: {text}', '相反的证据：{text}'],
   started: ['{node} started', '{node} 已启动'],
   wrote: ['{node} wrote block {block}', '{node} 写入了区块 {block}'],
   committed: ['{node} committed block {block}', '{node} 提交了区块 {block}'],
@@ -52,33 +47,25 @@ function describe(timeline: Timeline, outage: Outage): NodeHypothesis {
   const { node, from, to, symptoms, isBrief } = outage;
   const isOrderer = timeline.names.kindOf(node) === 'orderer';
   const led = isOrderer ? ledChannels(timeline, outage) : [];
-  const { against = [], ...diagnosis } = diagnose(timeline, outage, led.length > 0);
+  const diagnosis = diagnose(timeline, outage, led.length > 0);
   const lagging = uniqueIds(outage.lags.map(({ channel }) => channel));
   const stopped = uniqueIds(channelStopsOf(outage.own).map(({ channel }) => channel));
   const joined = diagnosis.kind === 'channel_stopped' ? stopped : [...timeline.node(node).channels];
   const channels =
     diagnosis.kind === 'peer_behind' && lagging.length > 0 ? lagging : joined.length > 0 ? joined : timeline.channels;
+  const isPlanned = diagnosis.reports === undefined && diagnosis.basis !== 'blocks' && mayBePlanned(timeline, outage);
   return {
     ...diagnosis,
     outage,
-    ...(against.length > 0 && { wouldTell: TEXTS.contradicted() }),
     area: diagnosis.kind === 'certificate_expired' ? 'certificates' : isOrderer ? 'ordering' : 'peers',
     severity: 'error',
     channel: theOnly(channels),
     nodes: [node],
     from,
     to,
-    ifHarmless: isBrief
-      ? 'drop'
-      : diagnosis.reports === undefined && diagnosis.basis !== 'blocks' && mayBePlanned(timeline, outage)
-        ? 'warn'
-        : null,
+    ifHarmless: isBrief ? 'drop' : isPlanned ? 'warn' : null,
     affectedNodes: outage.complaints.map(({ by }) => by),
-    evidence: [
-      ...symptoms.map(({ seen }) => seen),
-      ...proofsOf(outage, isOrderer),
-      ...against.map((one) => Object.assign({}, one, { text: TEXTS.against({ text: one.text }) })),
-    ],
+    evidence: [...symptoms.map(({ seen }) => seen), ...proofsOf(outage, isOrderer)],
     fit: isOrderer
       ? fitOfOrderer(outage, led, lastUntil(timeline.node(node).work, from)?.at)
       : (transaction) => fitOfPeer(outage, diagnosis.kind, transaction),
@@ -147,24 +134,15 @@ function fitOfPeer(outage: Outage, kind: Hypothesis['kind'], transaction: ReadTr
     return null;
   }
   const { number } = summary.block;
-  const isLate =
-    outage.lags.some(
-      ({ channel, first, last, until }) =>
-        channel === summary.channel && number >= first.number && (until === null || number <= last.number),
-    ) ||
-    (isWithin(at, outage, APART_MS) &&
-      summary.findings.some(
-        ({ code, identities }) =>
-          (code === 'late_commit' || code === 'not_committed_by') && identities?.includes(node) === true,
-      ));
-  const isSlow =
-    waitedForEndorsers(summary) &&
-    (isOwnError || summary.participants.includes(node)) &&
-    isWithin(at, outage, APART_MS);
-  // A block that queued behind a late block also counts as delayed, even if no other peer had it sooner.
-  const isQueued = outage.lags.some(
-    ({ channel, first, until }) => channel === summary.channel && number > first.number && at + BRIEF_MS < (until ?? 0),
+  const lags = outage.lags.filter(({ channel, first }) => channel === summary.channel && number >= first.number);
+  const isDuring = isWithin(at, outage, APART_MS);
+  const hasFinding = summary.findings.some(
+    ({ code, identities }) => (code === 'late_commit' || code === 'not_committed_by') && identities?.includes(node),
   );
+  const isLate = lags.some(({ last, until }) => until === null || number <= last.number) || (isDuring && hasFinding);
+  const isSlow = isDuring && waitedForEndorsers(summary) && (isOwnError || summary.participants.includes(node));
+  // A block that queued behind a late block also counts as delayed, even if no other peer had it sooner.
+  const isQueued = lags.some(({ until }) => at + BRIEF_MS < (until ?? 0));
   if (summary.state === 'valid' && (isSlow || ((isLate || isQueued) && gateway === node))) {
     return 'by_node';
   }

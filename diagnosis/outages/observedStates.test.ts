@@ -87,25 +87,20 @@ test.for<Row>([
   expect(textNames(stateOf(/frozen/, outage, sketch))).toBe(texts);
 });
 
-test.for<[string, Sketch, number[]]>([
-  [
-    'calls that failed 10 s before the next block',
-    { blocks: [[0, { p: 40_000 }]], reports: [call(30_000), call(30_001)] },
-    [30_000],
-  ],
+test.for<[string, Sketch, boolean]>([
+  ['a call that failed 10 s before the next block', { blocks: [[0, { p: 40_000 }]], reports: [call(30_000)] }, true],
+  ['no later call', { blocks: [[0, { p: 40_000 }]], reports: [call(30_001)] }, false],
   [
     'no timer, end or foreign call',
     { reports: [{ waitedMs: 1 }, { isEnd: true }, { node: 'q' }].map((one) => call(30_000, one)) },
-    [],
+    false,
   ],
-  ['no call after the work resumed', { blocks: [[0, { p: 20_000 }]], reports: [call(30_000)] }, []],
-  ['a new block that is as late', { blocks: [[25_001, { p: 32_001 }]] }, [25_001]],
-  ['no block that is less late', { blocks: [[25_001, { p: 32_000 }]] }, []],
-  ['no block from the time of catching up', { blocks: [[25_000, { p: 40_000 }]] }, []],
-])('evidence against a freeze: %s', ([, sketch, expected]) => {
-  expect(stateOf(/frozen/, heard(10_000), { ...logged(20_000), ...sketch })?.against?.map(({ at }) => at)).toEqual(
-    expected,
-  );
+  ['no call after the work resumed', { blocks: [[0, { p: 20_000 }]], reports: [call(30_000)] }, false],
+  ['a new block that is as late', { blocks: [[25_001, { p: 32_001 }]] }, true],
+  ['no block that is less late', { blocks: [[25_001, { p: 32_000 }]] }, false],
+  ['no block from the time of catching up', { blocks: [[25_000, { p: 40_000 }]] }, false],
+])('a freeze is refuted by %s', ([, sketch, isRefuted]) => {
+  expect(stateOf(/frozen/, heard(10_000), { ...logged(20_000), ...sketch }) === undefined).toBe(isRefuted);
 });
 
 const DENIAL = reportOf(11_000, 'p', 'delivery_refused', { other: 'o' }, 'blocks_denied');
@@ -143,7 +138,7 @@ test.for<Row>([
 });
 
 test.for<Row>([
-  ['an unknown name', heard(10_000, 'unresolved'), {}, 'unreachable unresolved resolve'],
+  ['an unknown name', heard(10_000, 'unresolved'), {}, 'unreachable unreachable reach'],
   ['records before and after', heard(10_000), logged(12_000, 20_000), 'unreachable keptRunning reach'],
   ['only later records', { ...heard(10_000), to: 20_000 }, logged(12_001), 'wasUnreachable unreachable readLog'],
 ])('describes an unreachable node with %s', ([, outage, sketch, texts]) => {

@@ -1,6 +1,6 @@
 import { paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { explained, nodeList, seenIn, uniqueIds } from '../checks/hypothesis.ts';
+import { explained, nodeList, uniqueIds } from '../checks/hypothesis.ts';
 import { consentersOf } from '../ordering/consenters.ts';
 import { exitAt } from '../signals/containers.ts';
 import type { Report } from '../signals/reports.ts';
@@ -11,7 +11,7 @@ import { keptUp, type Lag, lagsOf } from './lags.ts';
 import type { Outage } from './outages.ts';
 import { CAUSES, REMEDIES, TITLES } from './outageTexts.ts';
 import { unansweredSubmissions } from './submissions.ts';
-import { isRequestTimeout, seenLate } from './symptoms.ts';
+import { isRequestTimeout } from './symptoms.ts';
 import { afterwards, type Case, type Diagnosis, reasonOf } from './outageCase.ts';
 import {
   APART_MS,
@@ -122,21 +122,20 @@ function frozen(known: Case): Diagnosis | null {
     ({ orderer }) => orderer === outage.node,
   );
   if (next !== null && !next.isStart && next.at - outage.from >= 7 * SECOND && isMissed && view?.leader !== null) {
+    const { work } = timeline.node(outage.node);
     // Blocks that are still late are evidence against a freeze: a resumed node catches up, but behind a slow link the delay stays.
-    const stillLate = between(timeline.node(outage.node).work, next.at, endOf(outage)).filter(
+    const isStillLate = between(work, next.at, endOf(outage)).some(
       ({ at, block }) => block.at > next.at + APART_MS && at - block.at >= next.at - outage.from - BRIEF_MS,
     );
-    // Failed calls before the next block are evidence against a freeze, because a node that is cut off logs them and gets no block.
-    const workedAt = firstAfter(timeline.node(outage.node).work, next.at - 1)?.at ?? timeline.at;
+    // A node that is cut off logs failed calls and gets no block. Timers do not count, because they also expire after a freeze.
+    const workedAt = firstAfter(work, next.at - 1)?.at ?? timeline.at;
     const calls = between(timeline.reports, outage.from, Math.min(workedAt, endOf(outage)) - STALL_MS);
+    const hasCalled = calls.some((one) => isFailedCall(outage, one) && one.waitedMs === null);
+    if (isStillLate || hasCalled || own.some(({ at }) => at < next.at)) {
+      return null;
+    }
     return {
       ...common,
-      against: [
-        // Expired timers are not evidence against a freeze, because a timer that ran during the freeze also expires afterwards.
-        ...calls.filter((one) => isFailedCall(outage, one) && one.waitedMs === null).map(seenIn),
-        ...own.filter(({ at }) => at < next.at).map(seenIn),
-        ...stillLate.slice(0, 1).map(({ block }) => seenLate(outage.node, block)),
-      ],
       ...(!isReported && isBft && { wouldTell: REMEDIES.mayBeCut() }),
       title: TITLES.froze({ node: subject }),
       // Use the end of the outage if it is earlier: on an idle channel, others hear from the node long before it records anything.
@@ -188,7 +187,7 @@ function stuck(known: Case): Diagnosis | null {
     lag?.first.times.get(outage.node) ?? endOf(outage),
   ).filter((one) => one.node === outage.node && one.startedAt > outage.from);
   const silent = uniqueIds(unanswered.flatMap(({ orderers }) => orderers));
-  const progress = lateBlocks(timeline, outage);
+  const progress = lag === undefined ? null : lateBlocks(known, lag);
   if ((calls.length > 0 || silent.length > 1) && (stated === undefined || stated.kind === 'behind')) {
     const called = uniqueIds([...calls.map(({ other }) => other), ...silent]).filter((id) => id !== outage.node);
     const isOrderer = timeline.names.kindOf(outage.node) === 'orderer';
@@ -208,30 +207,20 @@ function stuck(known: Case): Diagnosis | null {
     kind: 'peer_behind',
     basis: 'blocks',
     ...(denial && { reports: [denial] }),
-    title: !isOpen
-      ? TITLES.fellBehind({ node })
-      : lag === undefined
-        ? TITLES.stuck({ node })
-        : TITLES.behind({ node, blocks: missingOf(known, lag) }),
+    title: !isOpen ? TITLES.fellBehind({ node }) : lag ? behindBy(known, lag) : TITLES.stuck({ node }),
     cause: cause === null ? paragraph(progress, why ?? HARM.unknown()) : paragraph(why, progress),
     remedy: cause?.remedy ?? (isAlive || reason !== undefined ? REMEDIES.catchUp : REMEDIES.reach)({ node }),
   };
 }
 
-function missingOf({ timeline, outage }: Case, { channel }: Lag): Text {
+function behindBy({ timeline, outage, node }: Case, { channel }: Lag): Text {
   const blocks = timeline.blocks(channel);
   const count = blocks.at(-1)!.number - blocks.findLast(({ times }) => times.has(outage.node))!.number;
-  return count === 1 ? TITLES.oneBlock() : TITLES.blocks({ count });
+  return TITLES.behind({ node, blocks: count === 1 ? TITLES.oneBlock() : TITLES.blocks({ count }) });
 }
 
-/** Which blocks the node lacked; null if that is not proved. */
-function lateBlocks(timeline: Timeline, outage: Outage): Text | null {
-  const lag = outage.lags.find(({ isProved }) => isProved);
-  if (lag === undefined) {
-    return null;
-  }
-  const { channel, first, last, until } = lag;
-  const node = { node: outage.node };
+/** Says which blocks the node lacked. */
+function lateBlocks({ timeline, outage, node }: Case, { channel, first, last, until }: Lag): Text {
   const blocks = timeline.blocks(channel).filter(({ number }) => number >= first.number && number <= last.number);
   const lacking = blocks.find(({ times }) => !times.has(outage.node));
   if (until === null && lacking !== undefined) {
@@ -248,25 +237,14 @@ function lateBlocks(timeline: Timeline, outage: Outage): Text | null {
 function unreachable(known: Case): Diagnosis {
   const { timeline, outage, complaints, probes, node, subject, isOpen } = known;
   const callers = uniqueIds(complaints.map(({ by }) => by));
-  const values = {
-    node,
-    others: callers.length === 0 && probes.length > 0 ? 'FTL' : nodeList(callers),
-    time: timeValue(outage.from),
-  };
-  const common = {
-    kind: 'node_unreachable',
-    basis: 'complaints',
-    title: (isOpen ? TITLES.unreachable : TITLES.wasUnreachable)({ node: subject }),
-  } as const;
-  const lookup = complaints.find(({ failure }) => failure === 'unresolved');
-  if (lookup !== undefined) {
-    const cause = CAUSES.unresolved({ ...values, quote: lookup.seen.text.values['quote']! });
-    return { ...common, cause: paragraph(cause, mayBeBack(known)), remedy: REMEDIES.resolve(values) };
-  }
+  const others = callers.length === 0 && probes.length > 0 ? 'FTL' : nodeList(callers);
+  const values = { node, others, time: timeValue(outage.from) };
   const lastLife = lastUntil(timeline.node(outage.node).life, outage.from + IN_FLIGHT_MS);
   const keptRunning = lastLife !== undefined && known.next?.isStart === false;
   return {
-    ...common,
+    kind: 'node_unreachable',
+    basis: 'complaints',
+    title: (isOpen ? TITLES.unreachable : TITLES.wasUnreachable)({ node: subject }),
     cause: keptRunning ? CAUSES.keptRunning(values) : paragraph(CAUSES.unreachable(values), mayBeBack(known)),
     remedy: (isOpen ? REMEDIES.reach : REMEDIES.readLog)({ node }),
   };

@@ -1,11 +1,11 @@
 import { EXITS } from '#trace/record/nodeEvents.ts';
-import type { Text, TextValue } from '#trace/texts/text.ts';
+import type { Text } from '#trace/texts/text.ts';
 import type { Cause } from '../causes/cause.ts';
 import { causeOf } from '../signals/causeOf.ts';
 import type { Report } from '../signals/reports.ts';
 import { between, runsOf, SECOND, timeValue } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import type { Hypothesis, Seen } from '../checks/hypothesis.ts';
+import type { Hypothesis } from '../checks/hypothesis.ts';
 import type { Outage } from './outages.ts';
 import { CAUSES, TITLES } from './outageTexts.ts';
 import type { Symptom } from './symptoms.ts';
@@ -16,8 +16,8 @@ export const BASES = ['complaints', 'blocks', 'silence', 'process', 'own_failure
 
 /** One possible explanation of an outage. */
 export interface Diagnosis extends Pick<Hypothesis, 'kind' | 'title' | 'cause' | 'remedy' | 'relapses' | 'wouldTell'> {
-  /** Evidence that contradicts the diagnosis. */
-  readonly against?: readonly Seen[];
+  /** A later process failed for another reason, so this fault is only mentioned. */
+  readonly isOutdated?: boolean;
   readonly basis: (typeof BASES)[number];
   /** The node's own reports that support this diagnosis. */
   readonly reports?: readonly Report[];
@@ -33,13 +33,12 @@ export function caseOf(timeline: Timeline, outage: Outage, wasLeader: boolean) {
       kind === 'panic' || kind === 'start_failed' || causeOf(message)?.incident === 'node_not_starting',
   );
   const node = { node: outage.node };
-  const subject: TextValue = wasLeader ? TITLES.leader({ node }) : node;
   return {
     ...outage,
     timeline,
     outage,
     node,
-    subject,
+    subject: wasLeader ? TITLES.leader({ node }) : node,
     isOpen: outage.to === null,
     runningSince: faultyStart(timeline, outage),
     // Count lines within a second of each other as one crash, because one crash may write several lines.

@@ -80,10 +80,6 @@ export const CAUSES = defineTexts('incident.node.cause', {
     '{others} could not reach {node}, starting at {time}. It was down, frozen, cut off or misconfigured.',
     '自 {time} 起，{others} 无法访问 {node}。它已宕机、挂起、连接中断或配置有误。',
   ],
-  unresolved: [
-    '{others} could not resolve the name of {node}, starting at {time}: “{quote}”. Its container was stopped, or its name or the DNS was wrong.',
-    '自 {time} 起，{others} 无法解析 {node} 的名称：“{quote}”。其容器已停止，或其名称或 DNS 有误。',
-  ],
   mayBeBack: [
     'No call to it has been recorded since {time}, so it may have recovered.',
     '自 {time} 起没有调用它的记录，因此它可能已恢复。',
@@ -105,7 +101,7 @@ export const CAUSES = defineTexts('incident.node.cause', {
     '{node} received block {first} of {channel} {delay} late.',
     '{node} 获得通道 {channel} 的区块 {first} 晚了 {delay}。',
   ],
-  thenCrashed: ['The peer then crashed at {time}.', '随后该节点于 {time} 崩溃。'],
+  thenCrashed: ['The node then crashed at {time}.', '随后该节点于 {time} 崩溃。'],
 });
 declareFigures({ count: 'total' }, TITLES.crashing);
 
@@ -146,10 +142,6 @@ export const REMEDIES = defineTexts('incident.node.remedy', {
   reach: [
     'Check whether {node} is running, and whether its callers can reach its port. Start it if it is down.',
     '检查 {node} 是否在运行，以及调用方能否访问其端口。如果它已宕机，请启动它。',
-  ],
-  resolve: [
-    'Check that {node} runs, and that its name resolves where {others} runs. The names come from the channel’s configuration.',
-    '检查 {node} 是否在运行，以及在 {others} 所在的位置能否解析其名称。这些名称来自通道配置。',
   ],
   network: [
     'Check the network, firewall and DNS on the path from {node} to {others}.',

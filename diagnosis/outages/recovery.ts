@@ -4,9 +4,9 @@ import { containersOf } from '../signals/containers.ts';
 import { between, firstAfter, indexAfter, lastUntil, SECOND } from '../signals/time.ts';
 import type { NodeHistory, Timeline, Work } from '../signals/timeline.ts';
 import { starvingCut } from '../reach/cuts.ts';
-import { channelStopsOf, retiredAt, stoppedUntil } from './channelStops.ts';
+import { channelStopsOf, isRetirement, stoppedUntil } from './channelStops.ts';
 import { byOrigin, type Symptom } from './symptoms.ts';
-import { APART_MS, IN_FLIGHT_MS, NOTICE_MS, STALL_MS, STOPPING_MS } from '../checks/durations.ts';
+import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, STALL_MS, STOPPING_MS } from '../checks/durations.ts';
 import type { Report } from '../signals/reports.ts';
 
 /** The proof that a node works again. */
@@ -33,9 +33,11 @@ export function recoveryOf(
 ): Recovery | null {
   const { own, lags } = byOrigin(symptoms);
   const stop = channelStopsOf(own).at(-1);
-  const retired = stop === undefined ? null : retiredAt(timeline, stop);
-  if (retired !== null) {
-    return { at: retired, work: null, holdsAt: retired, isUnproved: true };
+  const isLastProcess = stop !== undefined && firstAfter(node.starts, stop.at + BRIEF_MS) === undefined;
+  const later = isLastProcess ? between(timeline.reports, stop.at, Infinity) : [];
+  const retired = later.find((one) => one.node === node.id && isRetirement(timeline, one));
+  if (retired !== undefined) {
+    return { at: retired.at, work: null, holdsAt: retired.at, isUnproved: true };
   }
   const after = [
     ...lags.filter(({ isProved }) => isProved).map(({ until }) => (until ?? Infinity) - 1),
@@ -91,13 +93,7 @@ export function decidingSymptoms(symptoms: readonly Symptom[]): Symptom[] {
 const sortOf = (one: Symptom): string =>
   one.type === 'own' ? `${one.report.kind} ${channelStopsOf([one.report]).length}` : one.type;
 
-function contactAfter(
-  timeline: Timeline,
-  node: NodeHistory,
-  from: number,
-  after: number,
-  own: readonly Report[],
-): Recovery | null {
+function contactAfter(timeline: Timeline, node: NodeHistory, from: number, after: number, own: Report[]) {
   // After a fault of its own, a contact in a log is no proof: a node that responds may still lack its disk or its database.
   const isOwnFault = own.some(({ kind }) => !EXITS.has(kind));
   const contact = isOwnFault

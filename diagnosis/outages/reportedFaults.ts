@@ -1,7 +1,6 @@
 import { paragraph } from '#trace/texts/templates.ts';
 import { causeOf } from '../signals/causeOf.ts';
-import { explained, seenIn } from '../checks/hypothesis.ts';
-import type { Report } from '../signals/reports.ts';
+import { explained } from '../checks/hypothesis.ts';
 import { between, byTime, firstAfter, lastUntil, SECOND, timeValue } from '../signals/time.ts';
 import { channelStopsOf } from './channelStops.ts';
 import { CAUSES, REMEDIES, TITLES } from './outageTexts.ts';
@@ -9,71 +8,47 @@ import { afterwards, type Case, type Diagnosis, reasonOf } from './outageCase.ts
 import { BRIEF_MS } from '../checks/durations.ts';
 
 /** Explanations based on the node's own reports. */
-export const REPORTED_FAULTS = [fullDisk, expiredCertificate, lostDatabase, crashed, stoppedChannel];
+export const REPORTED_FAULTS = [namedFaults, crashed, stoppedChannel];
 
-/** The reports that name a fault. If a later process fails without naming the fault, that fault no longer applies. */
-function evidenceOf({ outage, own, probes, crashes, isOpen }: Case, kind: Diagnosis['kind'], event?: Report['kind']) {
-  const reports = [...own, ...probes].filter((one) => one.kind === event || causeOf(one.message)?.incident === kind);
-  if (reports[0] === undefined) {
-    return null;
-  }
-  const { at } = reports.toSorted(byTime).at(-1)!;
-  const exit = Math.min(
-    firstAfter(crashes, at - SECOND)?.at ?? Infinity,
-    outage.starts.find((one) => one > at) ?? Infinity,
-  );
-  const against = [...crashes, ...channelStopsOf(outage.own)]
-    .filter((one) => one.at > Math.max(exit, at + SECOND))
-    .map(seenIn);
-  const common = { kind, basis: 'own_reason', reports, against, relapses: Math.max(0, crashes.length - 1) } as const;
-  return { common, report: reports[0], isPresent: isOpen && against.length === 0 };
-}
+/** The faults that have their own kind of incident, with their titles while they last and afterwards. */
+const NAMED = [
+  ['disk_full', 'disk_full', TITLES.diskFull, TITLES.diskWasFull, REMEDIES.disk],
+  ['certificate_expired', null, TITLES.expired, TITLES.expired, REMEDIES.readPanic],
+  [
+    'state_database_unavailable',
+    'state_database_unreachable',
+    TITLES.database,
+    TITLES.hadNoDatabase,
+    REMEDIES.database,
+  ],
+] as const;
 
-function fullDisk(known: Case): Diagnosis | null {
-  const { node } = known;
-  const found = evidenceOf(known, 'disk_full', 'disk_full');
-  return (
-    found && {
-      ...found.common,
-      title: (found.isPresent ? TITLES.diskFull : TITLES.diskWasFull)({ node }),
-      cause: explained(causeOf(found.report.message), found.report),
-      remedy: REMEDIES.disk({ node }),
+function namedFaults({ node, own, probes, starts, crashes, isOpen }: Case): Diagnosis[] {
+  return NAMED.flatMap(([kind, event, present, past, remedy]): Diagnosis | [] => {
+    // A fault without an event of its own counts only if it ended the process.
+    const reports = (event === null ? crashes : [...own, ...probes]).filter(
+      (one) => one.kind === event || causeOf(one.message)?.incident === kind,
+    );
+    if (reports[0] === undefined) {
+      return [];
     }
-  );
-}
-
-function expiredCertificate(known: Case): Diagnosis | null {
-  const { node, crashes } = known;
-  const found = evidenceOf({ ...known, own: crashes, probes: [] }, 'certificate_expired');
-  const cause = found && reasonOf(found.report);
-  return (
-    found &&
-    cause && {
-      ...found.common,
-      title: TITLES.expired({ node }),
-      cause: paragraph(cause.cause, CAUSES.notStarting({ node })),
-      remedy: cause.remedy,
-    }
-  );
-}
-
-function lostDatabase(known: Case): Diagnosis | null {
-  const { node, crashes } = known;
-  const found = evidenceOf(known, 'state_database_unavailable', 'state_database_unreachable');
-  if (found === null) {
-    return null;
-  }
-  const cause = reasonOf(found.report);
-  const crash = firstAfter(crashes, found.report.at - SECOND);
-  return {
-    ...found.common,
-    title: (found.isPresent ? TITLES.database : TITLES.hadNoDatabase)({ node }),
-    cause: paragraph(
-      explained(cause, found.report),
-      crash === undefined ? null : CAUSES.thenCrashed({ time: timeValue(crash.at) }),
-    ),
-    remedy: cause?.remedy ?? REMEDIES.database({ node }),
-  };
+    const { at } = reports.toSorted(byTime).at(-1)!;
+    const exit = Math.min(firstAfter(crashes, at - SECOND)?.at ?? Infinity, starts.find((one) => one > at) ?? Infinity);
+    const isOutdated = [...crashes, ...channelStopsOf(own)].some((one) => one.at > Math.max(exit, at + SECOND));
+    const cause = reasonOf(reports[0]);
+    const crash = firstAfter(crashes, reports[0].at - SECOND);
+    const effect = crash ? CAUSES.thenCrashed({ time: timeValue(crash.at) }) : null;
+    return {
+      kind,
+      basis: 'own_reason',
+      reports,
+      isOutdated,
+      relapses: Math.max(0, crashes.length - 1),
+      title: (isOpen && !isOutdated ? present : past)({ node }),
+      cause: paragraph(explained(cause, reports[0]), event === null ? CAUSES.notStarting({ node }) : effect),
+      remedy: cause?.remedy ?? remedy({ node }),
+    };
+  });
 }
 
 function crashed(known: Case): Diagnosis | null {

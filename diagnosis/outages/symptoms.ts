@@ -16,6 +16,7 @@ import { termBefore } from '../ordering/terms.ts';
 import { backlogsOf, type Lag, lagsOf } from './lags.ts';
 import { APART_MS, BRIEF_MS, SETTLING_MS, STARTUP_MS } from '../checks/durations.ts';
 import { seenAt } from '../checks/faultOf.ts';
+import { isRetirement } from './channelStops.ts';
 
 const TEXTS = defineTexts('incident.symptom', {
   lostLeader: ['{node} lost its leader {leader}', '{node} 失去了领导者 {leader}'],
@@ -62,9 +63,6 @@ export const byOrigin = (symptoms: readonly Symptom[]) => ({
   lags: symptoms.flatMap((one) => (one.type === 'lag' ? one.lag : [])),
 });
 
-export const seenLate = (node: string, { at, number: block }: Lag['first']): Seen =>
-  seenAt(at, null, TEXTS.late({ block, node: { node } }));
-
 export const isOfLag = (one: Symptom): boolean =>
   one.type === 'lag' || (one.type === 'own' && one.report.kind === 'behind');
 
@@ -102,9 +100,10 @@ export function symptomsOf(timeline: Timeline): Map<string, Symptom[]> {
     .filter((one) => !REFUTATIONS.some((refutes) => refutes(timeline, one)))
     .map((one) => (isEarly(timeline, one) ? Object.assign(one, { isEarly: true }) : one));
   const lags = timeline.nodes.flatMap((node) =>
-    [...lagsOf(timeline, node), ...backlogsOf(timeline, node)].map(
-      (lag): Symptom => ({ type: 'lag', at: lag.first.at, node: node.id, lag, seen: seenLate(node.id, lag.first) }),
-    ),
+    [...lagsOf(timeline, node), ...backlogsOf(timeline, node)].map((lag): Symptom => {
+      const seen = seenAt(lag.first.at, null, TEXTS.late({ block: lag.first.number, node: { node: node.id } }));
+      return { type: 'lag', at: seen.at, node: node.id, lag, seen };
+    }),
   );
   const symptoms = [...own, ...complaints, ...lags].filter((one) => !isOfTearDown(timeline, one));
   return Map.groupBy(symptoms.toSorted(byTime), ({ node }) => node);
@@ -132,12 +131,6 @@ const REFUTATIONS: readonly ((timeline: Timeline, complaint: Complaint) => boole
 const isOwnFailure = (one: Report): boolean =>
   OWN.has(one.kind) ||
   (!ABOUT_OTHERS.has(one.kind) && !OF_REQUESTS.has(one.kind) && causeOf(one.message)?.incident === 'node_not_starting');
-
-/** Whether an orderer was stopped after it had been removed from all its channels. */
-function isRetirement(timeline: Timeline, { at, node, kind }: Report): boolean {
-  const channels = kind === 'stopped' ? [...timeline.node(node).channels] : [];
-  return channels.length > 0 && channels.every((channel) => consentersOf(timeline, channel).isRemovedAt(node, at));
-}
 
 /** A starting peer polls CouchDB's root URL until it responds, and does nothing else. If the peer continues, CouchDB has started. */
 function isWaitAtStart(timeline: Timeline, { at, node, kind, says }: Report): boolean {

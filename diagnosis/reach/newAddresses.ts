@@ -3,24 +3,23 @@ import { NOTICE_MS } from '../checks/durations.ts';
 import { between, MINUTE } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { failedLinksOf } from './matrix.ts';
+import { configsOf } from '../ordering/consenters.ts';
 
 /** Even on a quiet channel, some node tries a new address within this time. */
 const FIRST_USE_MS = 10 * MINUTE;
 
 function addedAddresses(timeline: Timeline, channel: string) {
-  const configs = timeline.evidence.network.configs(channel);
+  const configs = configsOf(timeline, channel);
   const addresses = configs.map(({ value: { orderer_addresses: global = [], organizations, consenters = [] } }) =>
     global.concat(
       organizations.flatMap(({ orderer_endpoints: endpoints = [] }) => endpoints),
       consenters.map(({ address }) => address),
     ),
   );
-  return configs.flatMap(({ block, at: created }, index) =>
-    addresses[index]!.filter((address) => addresses[index - 1]?.includes(address) === false).map((address) => {
-      const at = timeline.blocks(channel).find(({ number }) => number === block)?.at ?? Date.parse(created);
-      return { channel, block, at, id: timeline.names.of({ kind: 'orderer', address }) };
-    }),
-  );
+  return configs.flatMap(({ block, at }, index) => {
+    const added = addresses[index]!.filter((address) => addresses[index - 1]?.includes(address) === false);
+    return added.map((address) => ({ channel, block, at, id: timeline.names.of({ kind: 'orderer', address }) }));
+  });
 }
 
 /** The failed links to an orderer's address that has not worked since a configuration update added it, each with that update. */

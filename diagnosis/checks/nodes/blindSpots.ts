@@ -77,13 +77,9 @@ function unloggedBlocks(timeline: Timeline, { work, life }: NodeHistory): Lag[] 
       }
       const until = own(run.at(-1)!.number + 1)?.at ?? null;
       const isSilent = between(life, before.at + BRIEF_MS, (until ?? Infinity) - BRIEF_MS).length === 0;
-      const [first, last] = [
-        { ...before.block, at: before.at },
-        { ...before.block, at: before.at + span },
-      ];
-      return until !== null || timeline.isFollowedAt(before.at)
-        ? { channel, first, last, until, isProved: false, isSilent }
-        : [];
+      const first = { ...before.block, at: before.at };
+      const lag = { channel, first, last: { ...first, at: first.at + span }, until, isProved: false, isSilent };
+      return until !== null || timeline.isFollowedAt(before.at) ? lag : [];
     });
   });
 }

@@ -1,6 +1,6 @@
 import { paragraph } from '#trace/texts/templates.ts';
-import { fitOfLateDelivery, fitOfStandstill } from '../../ordering/orderingFit.ts';
-import { splitQuorums } from '../../ordering/splitQuorums.ts';
+import { withStandstill } from '../../ordering/orderingFit.ts';
+import { splitQuorums } from '../../ordering/quorum.ts';
 import { CONSENTER_CUT, orderedNothing, type Stall, stallsAfter } from '../../ordering/stalls.ts';
 import { ledChannels, nodeIncident } from '../../outages/nodeIncidents.ts';
 import { cutsOf, isDuring, isLogged, mutualCutsOf, shareEnd, starvingCut, wereCut } from '../../reach/cuts.ts';
@@ -13,14 +13,15 @@ import type { Timeline } from '../../signals/timeline.ts';
 import type { Check, Signals } from '../check.ts';
 import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, SETTLING_MS, STALL_MS, STOPPING_MS } from '../durations.ts';
 import { theOnly } from '../faultOf.ts';
-import { absorb, bestFit, type Hypothesis, seenIn, uniqueIds } from '../hypothesis.ts';
+import { absorb, type Hypothesis, seenIn, uniqueIds } from '../hypothesis.ts';
 
 /** Finds links that fail although no outage explains it, with the blocks that they delay and the quorums that they break. */
 export const brokenLink: Check = (signals) => {
   const { timeline, outages } = signals;
   const links = [...cutsOf(timeline), ...failedLinksOf(timeline).filter((one) => isUnexplained(signals, one))];
   const groups = faultsAmong(links, (first, next) => isSameFault(timeline, first, next));
-  const quorums = splitQuorums(timeline, outages);
+  const failed = outages.filter(({ isIsolated }) => !isIsolated).map((one) => nodeIncident(timeline, one));
+  const quorums = splitQuorums(timeline, failed);
   const incidents = groups.flatMap((group) => {
     const incident = incidentOf(signals, group);
     const isPart = (quorum: Hypothesis) =>
@@ -80,7 +81,7 @@ function isSameFault(timeline: Timeline, first: Link, next: Link): boolean {
 }
 
 const withStall = (hypothesis: Hypothesis, stall: Stall): Hypothesis => ({
-  ...absorb(hypothesis, { evidence: [], nodes: [], fit: fitOfStandstill(stall.channel, stall) }),
+  ...withStandstill(hypothesis, stall.channel, stall),
   severity: 'critical',
   cause: paragraph(hypothesis.cause, orderedNothing(stall.channel, stall.to - stall.from)),
 });
@@ -110,12 +111,9 @@ function incidentOf({ timeline, outages, transactions }: Signals, links: readonl
   const named = uniqueIds(links.map(({ channel }) => channel));
   const led = consenters.flatMap((node) => ledChannels(timeline, { node, from })).filter((one) => named.includes(one));
   const fitOfCalls = fitOfLinks(links);
-  const fits = [
-    fitOfCalls,
-    // A leader that is cut off from too many consenters produces no block.
-    ...led.map((one) => fitOfStandstill(one, { from, to: timeline.blockAfter(one, from + IN_FLIGHT_MS) ?? healed })),
-    fitOfLateDelivery(led, { from, to: healed }),
-  ];
+  // A leader that is cut off from too many consenters produces no block.
+  const stopping = (fault: Hypothesis, channel: string) =>
+    withStandstill(fault, channel, { from, to: timeline.blockAfter(channel, from + IN_FLIGHT_MS) ?? healed });
   const isFelt =
     starved.length > 0 ||
     between(transactions, from - NOTICE_MS, healed ?? Infinity).some(
@@ -135,8 +133,8 @@ function incidentOf({ timeline, outages, transactions }: Signals, links: readonl
     to: starved.map(({ to }) => to ?? (links.every(isLogged) ? null : healed)).reduce(laterEnd, healed),
     ifHarmless: !isFelt && links.every((one) => isLogged(one) && one.failedUntil - from < SETTLING_MS) ? 'drop' : null,
     evidence: reportsIn(links).map(seenIn),
-    fit: (transaction) => bestFit(fits.map((fit) => fit(transaction))),
+    fit: fitOfCalls,
     ...explainLinks(timeline, links, starved),
   };
-  return starved.map((one) => nodeIncident(timeline, one)).reduce(absorb, hypothesis);
+  return starved.map((one) => nodeIncident(timeline, one)).reduce(absorb, led.reduce(stopping, hypothesis));
 }

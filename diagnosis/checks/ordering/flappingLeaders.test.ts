@@ -5,8 +5,8 @@ import { isoOf } from '../../signals/time.ts';
 import { flappingLeaders } from './flappingLeaders.ts';
 
 const terms = times(4, (n) => ({ kind: 'consensus', node: `o${n}`, from: isoOf(n * 30_000) }));
-const lost = (at: number, other: string) => ({
-  reports: [reportOf(at, 'p', 'orderer_unreachable', { other, failure: 'closed' })],
+const lost = (at: number, other: string, fields = {}) => ({
+  reports: [reportOf(at, 'p', 'orderer_unreachable', { other, failure: 'closed', ...fields })],
 });
 
 test.for<[string, Sketch & { outage?: object }, ...object[]]>([
@@ -30,6 +30,11 @@ test.for<[string, Sketch & { outage?: object }, ...object[]]>([
   ['a lost connection before it does', lost(60_001, 'o2')],
   ['a lost connection after it does', lost(100_000, 'o2')],
   ['that of another orderer does not', lost(90_000, 'o3'), {}],
+  ['a timeout does not', lost(90_000, 'o2', { failure: 'silent' }), {}],
+  ['the end of a failure does not', lost(90_000, 'o2', { isEnd: true }), {}],
+  ['a log that runs through refutes the loss', { ...lost(90_000, 'o2'), life: { o2: [89_000, 91_001] } }, {}],
+  ['a log that begins later does not', { ...lost(90_000, 'o2'), life: { o2: [89_001, 91_001] } }],
+  ['a log that ends sooner does not', { ...lost(90_000, 'o2'), life: { o2: [89_000, 91_000] } }],
   ['an outage with a restart does', { outage: { starts: [1] } }],
   ['an earlier outage does not', { outage: { starts: [1], to: 79_999 } }, {}],
 ])('%s', ([, { outage, ...sketch }, ...expected]) => {

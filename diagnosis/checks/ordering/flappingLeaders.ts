@@ -1,15 +1,16 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import { between, durationValue, isWithin, timeValue } from '../../signals/time.ts';
+import { between, durationValue, isWithin, SECOND, timeValue } from '../../signals/time.ts';
 import type { Check, Signals } from '../check.ts';
 import { NOTICE_MS, STALL_MS } from '../durations.ts';
-import { type Hypothesis, nodeList, type Seen, uniqueIds } from '../hypothesis.ts';
+import { nodeList, type Seen, uniqueIds } from '../hypothesis.ts';
 import { repetitionsOf } from '../repetitions.ts';
 import { consentersOf } from '../../ordering/consenters.ts';
-import { lostOrderers, leaderlessPeriods } from '../../ordering/leaderlessPeriods.ts';
+import { leaderlessPeriods } from '../../ordering/leaderlessPeriods.ts';
 import { fitOfStandstill } from '../../ordering/orderingFit.ts';
 import { termsOf } from '../../ordering/terms.ts';
-import { seenAt } from '../faultOf.ts';
+import { faultOf, seenAt } from '../faultOf.ts';
 import { declareFigures } from '../runningFigures.ts';
+import { isOfLostProcess } from '../../signals/failures.ts';
 
 const TEXTS = defineTexts('incident.flapping', {
   title: [
@@ -31,39 +32,31 @@ const TEXTS = defineTexts('incident.flapping', {
 declareFigures({ count: 'total', every: 'pace' }, TEXTS.title, TEXTS.ended, TEXTS.cause, TEXTS.remedy);
 
 /** Finds Raft channels that keep replacing leaders that are still running. BFT's view changes state their own reasons. */
-export const flappingLeaders: Check = (signals) =>
-  signals.timeline.channels
-    .filter((channel) => !consentersOf(signals.timeline, channel).isBft)
-    .flatMap((channel) =>
-      repetitionsOf(electionsOf(signals, channel), signals.timeline.at).map(
-        ({ events, everyMs, isOpen }): Hypothesis => {
-          const period = { from: events[0]!.at, to: isOpen ? null : events.at(-1)!.at };
-          const nodes = uniqueIds(events.map(({ former }) => former));
-          const values = {
-            channel,
-            count: events.length,
-            nodes: nodes.length > 0 ? nodeList(nodes) : TEXTS.orderers(),
-          };
-          return {
-            kind: 'leader_flapping',
-            area: 'ordering',
-            severity: 'error',
-            channel,
-            nodes,
-            element: { part: nodes.length > 0 ? 'supervisor' : 'quorum' },
-            subject: `leaders ${channel}`,
-            from: period.from,
-            to: period.to,
-            relapses: events.length - 1,
-            title: (isOpen ? TEXTS.title : TEXTS.ended)(values),
-            cause: TEXTS.cause({ ...values, time: timeValue(period.from), every: durationValue(everyMs) }),
-            remedy: TEXTS.remedy(values),
-            evidence: events.map(({ seen }) => seen),
-            fit: fitOfStandstill(channel, period),
-          };
-        },
-      ),
-    );
+export const flappingLeaders: Check = (signals) => {
+  const { timeline } = signals;
+  const ofRaft = timeline.channels.filter((channel) => !consentersOf(timeline, channel).isBft);
+  return ofRaft.flatMap((channel) =>
+    repetitionsOf(electionsOf(signals, channel), timeline.at).map(({ events, everyMs, isOpen }) => {
+      const period = { from: events[0]!.at, to: isOpen ? null : events.at(-1)!.at };
+      const nodes = uniqueIds(events.map(({ former }) => former));
+      const values = { channel, count: events.length, nodes: nodes.length > 0 ? nodeList(nodes) : TEXTS.orderers() };
+      return faultOf(timeline, nodes, {
+        kind: 'leader_flapping',
+        area: 'ordering',
+        channel,
+        element: { part: nodes.length > 0 ? 'supervisor' : 'quorum' },
+        subject: `leaders ${channel}`,
+        ...period,
+        relapses: events.length - 1,
+        title: (isOpen ? TEXTS.title : TEXTS.ended)(values),
+        cause: TEXTS.cause({ ...values, time: timeValue(period.from), every: durationValue(everyMs) }),
+        remedy: TEXTS.remedy(values),
+        evidence: events.map(({ seen }) => seen),
+        fit: fitOfStandstill(channel, period),
+      });
+    }),
+  );
+};
 
 interface Election {
   readonly at: number;
@@ -74,32 +67,30 @@ interface Election {
 /** The elections that neither a process exit nor a removal explains. */
 function electionsOf(signals: Signals, channel: string): Election[] {
   const { timeline, outages } = signals;
-  const terms = termsOf(timeline, channel).map(({ node, from }) => ({
-    node: timeline.names.of({ id: node }),
-    at: Date.parse(from),
-  }));
-  const hasExited = (at: number, orderer?: string) =>
-    lostOrderers(timeline, at - NOTICE_MS, at + STALL_MS).some(({ other }) => other === (orderer ?? other));
-  if (!timeline.views.some((view) => view.channel === channel)) {
+  // A broken connection shows an exit, unless the orderer's own log continues.
+  const hasExited = (time: number, orderer?: string) =>
+    between(timeline.reports, time - NOTICE_MS, time + STALL_MS)
+      .filter(({ other, isEnd, failure }) => !isEnd && isOfLostProcess(failure) && other === (orderer ?? other))
+      .filter(({ other }) => other !== null && timeline.names.kindOf(other) === 'orderer')
+      .some(({ at, other }) => !timeline.ranThrough(other!, at - SECOND, at + SECOND));
+  const views = timeline.views.filter((view) => view.channel === channel);
+  if (views.length === 0) {
     // Without orderers' logs, count the moments without a leader, which is how peers see each election.
     return leaderlessPeriods(signals)
       .filter((one) => one.channel === channel && !hasExited(one.from))
       .map(({ from, evidence }) => ({ at: from, former: null, seen: evidence[0]! }));
   }
-  return terms.flatMap(({ node, at }, index): Election | [] => {
+  return termsOf(timeline, channel).flatMap((term, index, terms): Election | [] => {
+    const [node, at] = [timeline.names.of({ id: term.node }), Date.parse(term.from)];
     const seen = seenAt(at, node, TEXTS.elected({ node: { node } }));
-    const former = terms[index - 1]?.node;
-    if (former === undefined) {
+    if (index === 0) {
       // The first term counts if an orderer lost its leader before it. The logs may begin under a leader that they never name.
-      return timeline.views.some((view) => view.channel === channel && view.leader === null && view.at <= at)
-        ? { at, seen, former: null }
-        : [];
+      return views.some((view) => view.leader === null && view.at <= at) ? { at, seen, former: null } : [];
     }
+    const former = timeline.names.of({ id: terms[index - 1]!.node });
     const hasLeft =
       consentersOf(timeline, channel).isRemovedAt(former, at + STALL_MS) ||
-      timeline.nodes.some(
-        ({ id, starts }) => (id === former || id === node) && between(starts, at - STALL_MS, at + STALL_MS).length > 0,
-      ) ||
+      [former, node].some((id) => between(timeline.node(id).starts, at - STALL_MS, at + STALL_MS).length > 0) ||
       outages.some((one) => one.node === former && one.starts.length > 0 && isWithin(at, one, 0, STALL_MS)) ||
       hasExited(at, former);
     return hasLeft ? [] : { at, seen, former };

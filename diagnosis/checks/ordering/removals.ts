@@ -7,7 +7,7 @@ import { didOrderingFail, fitOfStandstill, submittedAt } from '../../ordering/or
 import type { Check, Signals } from '../check.ts';
 import { IN_FLIGHT_MS, STOPPING_MS } from '../durations.ts';
 import { ledChannels } from '../../outages/nodeIncidents.ts';
-import { seenAt } from '../faultOf.ts';
+import { faultOf, seenAt } from '../faultOf.ts';
 import { CHANGE_REACH_MS } from '../../signals/changes.ts';
 
 const TEXTS = defineTexts('incident.removal', {
@@ -51,12 +51,10 @@ function removalIncident({ timeline, transactions }: Signals, channel: string, r
     submittedAt(one) < at + CHANGE_REACH_MS;
   const rejected = transactions.filter((one) => one.summary.state === 'rejected' && isSentThere(one));
   const peers = uniqueIds(rejected.map(({ gateway }) => gateway));
-  return {
+  return faultOf(timeline, [orderer], {
     kind: 'orderer_removed',
-    area: 'ordering',
     severity: 'warning',
     channel,
-    nodes: [orderer],
     from: at,
     // End at the next block after the update's own block. If the channel stops afterwards, that is a separate incident.
     to: Math.min(timeline.blockAfter(channel, at + SECOND) ?? at, at + STOPPING_MS),
@@ -69,5 +67,5 @@ function removalIncident({ timeline, transactions }: Signals, channel: string, r
     remedy: TEXTS.remedy({ node }),
     evidence: [...(block === null ? [] : [seenAt(at, null, what)]), ...reports.map(seenIn)],
     fit: (transaction) => (isSentThere(transaction) ? 'by_node' : wasLeader ? takeOver(transaction) : null),
-  };
+  });
 }
