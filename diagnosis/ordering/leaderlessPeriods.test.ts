@@ -28,6 +28,18 @@ test.for<[string, Sketch, ...object[]]>([
     { at: 110_000 },
     { ...KEPT, to: null, hasNeverHadOne: false, element: { nodes: ['o1'] } },
   ],
+  ['one orderer is not critical if a block follows within 5 s', { blocks: [[104_999]] }, { severity: 'error' }],
+  ['it is critical if the block comes later', { blocks: [[105_000]] }, { severity: 'critical' }],
+  [
+    'two orderers are critical',
+    { blocks: [[104_999]], reports: [sign(100_000), refused(100_001)] },
+    { severity: 'critical' },
+  ],
+  [
+    'a request that timed out is critical',
+    { blocks: [[104_999]], reports: [sign(100_000, { leaderSeat: 2 }, 'request_timeout')] },
+    { severity: 'critical' },
+  ],
   ['a block ends it', { blocks: [[109_999]] }, { ...DROPPED, to: 109_999 }],
   ['an election ends it after holding for 10 s', { ...elected(120_000), at: 130_000 }, { ...KEPT, to: 120_000 }],
   ['a fresh election makes it doubtful', { ...elected(120_000), at: 129_999 }, { ...DROPPED, to: null }],

@@ -172,10 +172,12 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
     (timeline.blockAfter(channel, from) ?? Infinity) - from < APART_MS;
   const values = { nodes: nodeList(reporters), time: timeValue(from) };
   const reported = isOfOne ? TEXTS.reportedOfOne({ ...values, orderer: nodeList(orderers) }) : TEXTS.reported(values);
+  const stall = stalledLeader(signals, channel, signs, end);
   return {
     kind: 'no_leader',
     area: 'ordering',
-    severity: 'critical',
+    // Only a critical incident counts against the channel's availability.
+    severity: isOfOne && stall === null ? 'error' : 'critical',
     channel,
     nodes: [],
     affectedNodes: reporters,
@@ -188,7 +190,7 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
     title: (isOpen ? TEXTS.title : isOfOne ? TEXTS.ofOne : TEXTS.ended)({ channel }),
     cause: paragraph(hasNeverHadOne ? TEXTS.never() : reported, (hasAllLogs ? TEXTS.noneFailed : TEXTS.unknownWhy)()),
     remedy: TEXTS.remedy(),
-    ...stalledLeader(signals, channel, signs, end),
+    ...stall,
     evidence: [...signs.map(seenIn), ...(end?.seen ?? [])],
     fit: fitOfStandstill(channel, { from, to: end?.at ?? null }),
   };

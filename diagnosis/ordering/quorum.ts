@@ -52,6 +52,7 @@ const TEXTS = defineTexts('incident.quorum', {
     '只有 {node} 报告了这一情况，因此故障也可能出在报告方一侧的网络。',
   ],
   since: ['{what} (from {time})', '{what}（自 {time} 起）'],
+  suspected: ['{what} (suspected, from {time})', '{what}（疑似，自 {time} 起）'],
   separator: ['; ', '；'],
   failed: ['{faults}.', '{faults}。'],
   start: ['Start or reconnect at least {count} of {nodes}.', '启动或重新连接 {nodes} 中的至少 {count} 个。'],
@@ -226,7 +227,9 @@ export const quorumLost = (channel: string, period: Period) =>
   }) as const;
 
 export function whatFailed(faults: readonly Hypothesis[]): Text | null {
-  const parts = faults.map(({ title, from }) => TEXTS.since({ what: title, time: timeValue(from) }));
+  const parts = faults.map(({ title, from, wouldTell }) =>
+    (wouldTell ? TEXTS.suspected : TEXTS.since)({ what: title, time: timeValue(from) }),
+  );
   return parts.length === 0 ? null : TEXTS.failed({ faults: { parts, separator: TEXTS.separator() } });
 }
 

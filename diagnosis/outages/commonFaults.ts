@@ -94,8 +94,10 @@ function commonFailure(timeline: Timeline, group: readonly NodeHypothesis[]): Hy
   const kind = theOnly(group.map((one) => one.kind)) ?? 'node_unreachable';
   const areDown = kind === 'node_down' && !group.some(({ outage }) => isOnlyHeardOf(timeline, outage));
   const open = group.filter(({ to }) => to === null);
+  const wouldTell = group.find((one) => one.wouldTell)?.wouldTell;
   return {
     ...all,
+    ...(wouldTell && { wouldTell }),
     kind,
     area: group.some(({ area }) => area === 'ordering') ? 'ordering' : 'peers',
     channel: theOnly(group.map(({ channel }) => channel)),

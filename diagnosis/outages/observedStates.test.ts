@@ -49,16 +49,21 @@ test.for<Row>([
   ['an exit of the container', {}, { containers: [containerOf(10_000, 'p', 'exited')] }, 'down containerDown start'],
   ['a start without a stop', { starts: [11_000] }, {}, 'wasDown vanished noWorkYet findWhy'],
   ['not a start after further records', { ...heard(10_000), starts: [50_000] }, logged(20_000), ''],
-  ['a refusal within 30 s', heard(39_999), {}, 'down refuses start'],
+  ['a refusal within 30 s', heard(39_999), {}, 'down mayBeCut refuses reach'],
   ['not a later refusal', heard(40_000), {}, ''],
   ['not a refused probe while it logs', probed('refused'), logged(29_999, 39_999), ''],
-  ['a refused probe while it logs briefly', probed('refused'), logged(15_000, 29_999, 39_998), 'down refuses start'],
-  ['a refused probe before it logs', probed('refused'), logged(30_000, 50_000), 'down refuses start'],
+  [
+    'a refused probe while it logs briefly',
+    probed('refused'),
+    logged(15_000, 29_999, 39_998),
+    'down mayBeCut refuses reach',
+  ],
+  ['a refused probe before it logs', probed('refused'), logged(30_000, 50_000), 'down mayBeCut refuses reach'],
   [
     'a refused probe if it logs only at the end',
     { ...probed('refused'), to: 34_999 },
     logged(20_000, 30_000),
-    'wasDown refuses findWhy',
+    'wasDown mayBeCut refuses readLog',
   ],
   ['lapsed hearsay', heard(10_000), logged(), 'refuses refuses mayBeBack reach'],
   ['standing hearsay', heard(10_000, 'refused', true), logged(), 'refuses refuses reach'],
@@ -69,7 +74,7 @@ test.for<Row>([
 
 test.for<Row>([
   ['7 s of silence with a complaint', heard(10_000), logged(17_000), 'froze froze lookAtHost'],
-  ['a silence with a failed probe', probed('refused'), logged(17_000), 'froze froze lookAtHost'],
+  ['a silence with a failed probe', probed('refused'), logged(17_000), 'mayBeCut froze froze lookAtHost'],
   ['not a shorter silence', heard(10_000), logged(16_999), ''],
   ['not a silence that nobody noticed', {}, logged(17_000), ''],
   ['not a silence before a start', heard(10_000), { starts: { p: [17_000] } }, ''],
@@ -80,8 +85,8 @@ test.for<Row>([
     { life: { o: [17_000] }, views: [viewOf(6000, 'o', 'o2'), viewOf(12_000, 'o', null)] },
     '',
   ],
-  ['a silent probe', probed('silent'), {}, 'frozen timesOut unfreeze'],
-  ['a past silent probe', { ...probed('silent'), to: 60_000 }, {}, 'froze timesOut lookAtHost'],
+  ['a silent probe', probed('silent'), {}, 'frozen timesOut unfreeze mayBeCut'],
+  ['a past silent probe', { ...probed('silent'), to: 60_000 }, {}, 'froze timesOut lookAtHost mayBeCut'],
   ['not a silent probe while it logs', probed('silent'), logged(16_000, 30_000), ''],
 ])('a node is frozen by %s', ([, outage, sketch, texts]) => {
   expect(textNames(stateOf(/frozen/, outage, sketch))).toBe(texts);

@@ -25,7 +25,7 @@ import {
 
 /** Explanations based on the node's process, its blocks and the reports of other nodes. The last explanation always applies. */
 export const observedStates = ({ runningSince }: Case) =>
-  runningSince === undefined ? [down, frozen, stuck, unreachable] : [restartedInVain];
+  runningSince === undefined ? [down, refusing, frozen, stuck, unreachable] : [restartedInVain];
 
 /** A node that runs after its restart is not down, and the stop does not explain why it fails. */
 function restartedInVain(known: Case): Diagnosis {
@@ -47,50 +47,48 @@ function loggedMeanwhile({ timeline, outage, probes, complaints }: Case): boolea
   return life[0] !== undefined && life[0].at - outage.from < SETTLING_MS && life.at(-1)!.at - life[0].at >= STALL_MS;
 }
 
+/** Diagnoses a process whose end is proved by its log, its container or its next start. */
 function down(known: Case): Diagnosis | null {
-  const { timeline, outage, own, probes, complaints, next, node, subject, isOpen } = known;
+  const { timeline, outage, from, own, starts, next, node, subject, isOpen } = known;
   const stop = own.find(({ kind }) => kind === 'stopped');
-  const refusal = [...probes, ...complaints].find(({ failure }) => failure === 'refused');
+  const exit = exitAt(timeline, outage.node, from);
+  const isStopped = stop !== undefined && stop.at - from < NOTICE_MS;
+  const start = starts.at(-1);
   // A node that keeps running after it fell behind, and is restarted later, was not down for the whole time.
-  const isRestarted = outage.starts.length > 0 && next?.isStart !== false;
-  const time = timeValue(outage.from);
-  const exit = exitAt(timeline, outage.node, outage.from);
-  let cause: Text;
-  if (stop !== undefined && stop.at - outage.from < NOTICE_MS) {
-    cause = CAUSES.stopped({ node, time: timeValue(stop.at) });
-  } else if (exit !== undefined) {
-    cause = CAUSES.containerDown({ node, time: timeValue(exit.at) });
-  } else if (isRestarted) {
-    cause = CAUSES.vanished({ node, time });
-  } else if (
-    refusal !== undefined &&
-    outage.starts.length === 0 &&
-    !loggedMeanwhile(known) &&
-    (probes.length > 0 || refusal.at - outage.from < NOTICE_MS)
-  ) {
-    cause = CAUSES.refuses({ node, time: timeValue(refusal.at) });
-  } else {
+  if (!isStopped && exit === undefined && (start === undefined || next?.isStart === false)) {
     return null;
   }
-  const start = outage.starts.at(-1);
-  const since = own.filter(({ at }) => at > (start ?? Infinity));
-  const isStillDown = isOpen && (start === undefined || since.at(-1)?.kind === 'stopped');
-  const wasBrief = outage.isBrief || (stop !== undefined && (start ?? Infinity) - outage.from < IN_FLIGHT_MS);
+  const time = timeValue((isStopped ? stop : exit)?.at ?? from);
+  const cause = (isStopped ? CAUSES.stopped : exit ? CAUSES.containerDown : CAUSES.vanished)({ node, time });
+  const isStillDown = isOpen && (start === undefined || own.findLast(({ at }) => at > start)?.kind === 'stopped');
+  const wasBrief = outage.isBrief || (stop !== undefined && (start ?? Infinity) - from < IN_FLIGHT_MS);
+  const inquiry = (stop ?? exit?.requestedAt) === undefined ? REMEDIES.findWhy : REMEDIES.findSender;
   return {
     kind: 'node_down',
     basis: 'process',
     title: (isStillDown ? TITLES.down : wasBrief ? TITLES.restarted : TITLES.wasDown)({ node: subject }),
-    cause: paragraph(cause, isStillDown ? null : afterwards(known, outage.from), mayBeBack(known)),
-    remedy: (isStillDown
-      ? REMEDIES.start
-      : (stop ?? exit?.requestedAt) === undefined
-        ? REMEDIES.findWhy
-        : REMEDIES.findSender)({ node }),
-    relapses: Math.max(0, outage.starts.length - 1),
-    ...(isOnlyHeardOf(timeline, outage) && {
-      title: (isOpen ? TITLES.refuses : TITLES.refused)({ node }),
-      remedy: (isOpen ? REMEDIES.reach : REMEDIES.readLog)({ node }),
-    }),
+    cause: paragraph(cause, isStillDown ? null : afterwards(known, from)),
+    remedy: (isStillDown ? REMEDIES.start : inquiry)({ node }),
+    relapses: Math.max(0, starts.length - 1),
+  };
+}
+
+/** A firewall also refuses connections. That the node is down is only suspected, and only if its log or a probe agrees. */
+function refusing(known: Case): Diagnosis | null {
+  const { timeline, outage, from, probes, complaints, starts, node, subject, isOpen } = known;
+  const refusal = [...probes, ...complaints].find(({ failure }) => failure === 'refused');
+  const isInTime = refusal !== undefined && (probes.length > 0 || refusal.at - from < NOTICE_MS);
+  if (!isInTime || starts.length > 0 || loggedMeanwhile(known)) {
+    return null;
+  }
+  return {
+    kind: 'node_down',
+    basis: 'process',
+    ...(isOnlyHeardOf(timeline, outage)
+      ? { title: (isOpen ? TITLES.refuses : TITLES.refused)({ node }) }
+      : { title: (isOpen ? TITLES.down : TITLES.wasDown)({ node: subject }), wouldTell: REMEDIES.mayBeCut() }),
+    cause: paragraph(CAUSES.refuses({ node, time: timeValue(refusal.at) }), mayBeBack(known)),
+    remedy: (isOpen ? REMEDIES.reach : REMEDIES.readLog)({ node }),
   };
 }
 
@@ -136,7 +134,8 @@ function frozen(known: Case): Diagnosis | null {
     }
     return {
       ...common,
-      ...(!isReported && isBft && { wouldTell: REMEDIES.mayBeCut() }),
+      // An idle node logs nothing either, so its silence does not confirm a failed probe.
+      ...((isReported ? complaints.length + outage.lags.length === 0 : isBft) && { wouldTell: REMEDIES.mayBeCut() }),
       title: TITLES.froze({ node: subject }),
       // Use the end of the outage if it is earlier: on an idle channel, others hear from the node long before it records anything.
       cause: CAUSES.froze({ node, time, until: timeValue(Math.min(next.at, endOf(outage))) }),
@@ -146,7 +145,7 @@ function frozen(known: Case): Diagnosis | null {
   const title = (isOpen ? TITLES.frozen : TITLES.froze)({ node: subject });
   const remedy = (isOpen ? REMEDIES.unfreeze : REMEDIES.lookAtHost)({ node });
   return probes.some(({ failure }) => failure === 'silent') && !loggedMeanwhile(known)
-    ? { ...common, title, cause: CAUSES.timesOut({ node, time }), remedy }
+    ? { ...common, title, cause: CAUSES.timesOut({ node, time }), remedy, wouldTell: REMEDIES.mayBeCut() }
     : null;
 }
 

@@ -135,10 +135,7 @@ export const REMEDIES = defineTexts('incident.node.remedy', {
     'Check the host of {node} for pauses and for CPU, memory and disk problems in this period.',
     '检查 {node} 的主机在此期间的情况：暂停、CPU、内存和磁盘。',
   ],
-  mayBeCut: [
-    'A network that drops its packets leaves the same gap in its log.',
-    '网络丢弃其数据包时，其日志中也会留下同样的空白。',
-  ],
+  mayBeCut: ['A firewall or a broken network would look the same.', '防火墙或网络故障也会有同样的表现。'],
   reach: [
     'Check whether {node} is running, and whether its callers can reach its port. Start it if it is down.',
     '检查 {node} 是否在运行，以及调用方能否访问其端口。如果它已宕机，请启动它。',

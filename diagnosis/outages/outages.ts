@@ -8,6 +8,7 @@ import { type Lag, workOutsideLog } from './lags.ts';
 import { decidingSymptoms, type Recovery, recoveryOf } from './recovery.ts';
 import { byOrigin, type Complaint, isOfLag, type Symptom, symptomsOf } from './symptoms.ts';
 import { APART_MS, BACKOFF_MS, NOTICE_MS, REPORT_HOLDS_MS, STARTUP_MS, STOPPING_MS } from '../checks/durations.ts';
+import { isNewFault } from '../reach/matrix.ts';
 
 /** A period in which one node did not work, from the first symptom until the proof that it works again. */
 export interface Outage extends Period, Readonly<ReturnType<typeof byOrigin>> {
@@ -65,8 +66,9 @@ function outagesOfNode(timeline: Timeline, node: NodeHistory, symptoms: readonly
     const last = current.at(-1);
     if (last !== undefined) {
       const recovery = recoveryOf(timeline, node, deciding, symptom.at);
+      const isNew = node.life.length === 0 && 'failure' in last && 'failure' in symptom && isNewFault(last, symptom);
       const isForgotten =
-        symptom.at - last.at > REPORT_HOLDS_MS &&
+        (isNew || symptom.at - last.at > REPORT_HOLDS_MS) &&
         !deciding.some(isCrash) &&
         judge(timeline, current, recovery) === null;
       if (isForgotten || (recovery !== null && recovery.holdsAt < symptom.at)) {

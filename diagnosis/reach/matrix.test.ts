@@ -32,6 +32,25 @@ test.for<[string, Report[], [from: number, failedUntil: number, to: number | nul
       [9, 9, 9],
     ],
   ],
+  [
+    'a timeout within 30 s continues a broken connection',
+    [failed(0, { failure: 'closed' }), failed(30_000)],
+    [[0, 30_000, 30_000]],
+  ],
+  [
+    'a later timeout is a new fault',
+    [failed(0, { failure: 'closed' }), failed(30_001), failed(40_000, END)],
+    [
+      [0, 0, 0],
+      [30_001, 40_000, 40_000],
+    ],
+  ],
+  [
+    'it is not new if a log shows no restart',
+    [failed(0, { failure: 'closed' }), failed(30_001)],
+    [[0, 30_001, 30_001]],
+    { life: { o2: [0] } },
+  ],
   ['a success without a name ends it', [failed(0), failed(5, { ...END, other: null })], [[0, 5, 5]]],
   ['a success with another node does not', [failed(0), failed(5, { ...END, other: 'o3' })], [[0, 0, 0]]],
   [

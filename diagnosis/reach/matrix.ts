@@ -5,7 +5,7 @@ import { consentersOf, wasRemoved } from '../ordering/consenters.ts';
 import { isOfLostProcess } from '../signals/failures.ts';
 import { readTransactions } from '../signals/readTransaction.ts';
 import type { Report } from '../signals/reports.ts';
-import { between, byTime, firstAfter, lastUntil, type Period, runsBy, SECOND } from '../signals/time.ts';
+import { between, byTime, firstAfter, lastUntil, type Period, runsBy, runsOf, SECOND } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 
 /** A period in which one node did not reach another. The fault may be in either node, or between them. */
@@ -44,21 +44,30 @@ const isAttempt = ({ kind, source, isEnd, failure, says, consenterAddress }: Rep
   !says.has('active_nodes') &&
   (isEnd || source === 'node' || failure !== null || consenterAddress !== null || says.has('tls_failed'));
 
+type Attempt = Pick<Report, 'at' | 'failure'>;
+
+/** A quick restart breaks connections, and callers log no recovery. Timeouts that are first reported much later have another cause. */
+export const isNewFault = (last: Attempt, { at, failure }: Attempt): boolean =>
+  isOfLostProcess(last.failure) && (failure === 'silent' || failure === 'inactive') && at - last.at > NOTICE_MS;
+
 /** Who did not reach whom, and when. Gossip, delivery, consensus and the gateway each have their own links. Sorted by start. */
 export const failedLinksOf = memoised((timeline: Timeline): readonly Link[] => {
   const attempts = [...timeline.reports.filter(isAttempt), ...failedCallsOf(timeline)].toSorted(byTime);
+  const mayHaveRestarted = ({ source, other }: Report) => source === 'log' && timeline.node(other!).life.length === 0;
   // A peer that receives blocks again does not name the orderer, so this report ends all its attempts.
   return runsBy(attempts, ['node', 'kind', 'channel'], ({ isEnd, other }) => isEnd && other === null)
     .flatMap((all) => {
       const ends = all.filter(({ isEnd }) => isEnd);
       const endOf = ({ at, other }: Report) => ends.find((one) => one.at >= at && (one.other ?? other) === other);
-      return runsBy(
-        all,
-        ['other'],
-        (a, b) => a.isEnd || b.at > Math.min(lapseOf(timeline, a), contactAfter(timeline, a)),
-      )
+      const isOver = (a: Report, b: Report) =>
+        a.isEnd || b.at > Math.min(lapseOf(timeline, a), contactAfter(timeline, a));
+      return runsBy(all, ['other'], isOver)
         .filter(([first]) => !first!.isEnd && (first!.other ?? first!.node) !== first!.node)
-        .map((run) => linkOf(timeline, run, endOf(run.at(-1)!)));
+        .flatMap((run) =>
+          runsOf(run, (a, b) => mayHaveRestarted(a) && !b.isEnd && isNewFault(a, b)).map((part) =>
+            linkOf(timeline, part, part.at(-1) === run.at(-1) ? endOf(run.at(-1)!) : undefined),
+          ),
+        );
     })
     .filter(({ ends, from }) => !ends.some((id) => wasRemoved(timeline, id, from)))
     .filter((link) => !isToChaincode(timeline, link))

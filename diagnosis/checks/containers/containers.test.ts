@@ -77,7 +77,7 @@ describe('a peer that continues after a freeze on an idle network', () => {
     async ([, parts]) => {
       const thawed = working().report(150, P01, 'peer_unreachable', EXPIRED, P11);
       const titles = (await found(200, thawed, ...parts)).map(({ title }) => title);
-      expect(titles).toEqual([having(new RegExp(`^${P01.name} `))]);
+      expect(titles).toEqual([having(new RegExp(`^(Suspected: )?${P01.name} `))]);
     },
   );
 });

@@ -205,3 +205,15 @@ test('leaves the handshakes with a chaincode service to the incident of the chai
   );
   expect((await found(scenario)).join()).not.toContain('TLS handshakes');
 });
+
+test.for([false, true])(
+  'does not date the isolation of a peer without a log from its earlier restart (reached meanwhile: %s)',
+  async (isReached) => {
+    const far = exampleNode('peer', 'Org3MSP', 'peer0.org3.example.com', 11051);
+    const scenario = lose(busy().report(10, P01, 'peer_unreachable', 'EOF', far), [P01, P11], [far]);
+    for (let second = 12; second < (isReached ? 58 : 0); second += 2) {
+      scenario.report(second, P02, 'peer_unreachable', '', far, 'ended');
+    }
+    expect((await found(scenario)).map(([, from]) => from)).toEqual([60]);
+  },
+);

@@ -2,12 +2,13 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
 import type { Report } from '../../signals/reports.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import { between, firstAfter, isWithin, laterEnd, MINUTE, runsBy, SECOND } from '../../signals/time.ts';
+import { between, endOf, firstAfter, laterEnd, MINUTE, overlaps, runsBy, SECOND } from '../../signals/time.ts';
 import { isCensorship } from '../../outages/symptoms.ts';
 import { isExcused } from '../../reach/excuses.ts';
 import type { Check } from '../check.ts';
 import { faultOf } from '../faultOf.ts';
 import { NOTICE_MS } from '../durations.ts';
+import type { Outage } from '../../outages/outages.ts';
 
 const TEXTS = defineTexts('incident.censorship', {
   title: ['{peers} reported missing blocks from {orderer}', '{peers} 报告未收到 {orderer} 的区块'],
@@ -38,25 +39,24 @@ function hadOwnFault(timeline: Timeline, { at, node, channel, waitedMs }: Report
   );
 }
 
+/** An outage lasts until the node's first block, which may be the withheld one. A restart is over if nothing failed during the wait. */
+const wasBackFor = (outage: Outage, { from, to }: { from: number; to: number }): boolean =>
+  (outage.starts.at(-1) ?? Infinity) < from &&
+  endOf(outage) < to &&
+  outage.symptoms.every((one) => (one.type === 'lag' ? (one.lag.until ?? Infinity) : one.at) < from);
+
 /** Finds peers of a BFT channel that accuse an orderer of withholding blocks while that orderer was running. */
 export const withheldBlocks: Check = ({ timeline, outages }) => {
-  const reports = timeline.reports.filter(
-    (report) =>
-      !report.isEnd &&
-      isCensorship(report) &&
-      !(report.source === 'log' && hadOwnFault(timeline, report)) &&
-      !isExcused(timeline, report.channel, [report.node, report.other], {
-        from: report.at - waitOf(report.waitedMs),
-        to: report.at,
-      }) &&
+  const reports = timeline.reports
+    .filter((one) => !one.isEnd && isCensorship(one) && !(one.source === 'log' && hadOwnFault(timeline, one)))
+    .filter(({ at, node, other, channel, waitedMs }) => {
+      const wait = { from: at - waitOf(waitedMs), to: at };
       // A peer that was frozen finds its own timers expired, so its report does not count.
-      !outages.some(
-        (outage) =>
-          isWithin(report.at, outage, 0, waitOf(report.waitedMs)) &&
-          (outage.node === (report.other ?? outage.node) ||
-            (outage.node === report.node && outage.symptoms.some(({ type }) => type !== 'lag'))),
-      ),
-  );
+      const isOfEither = (one: Outage) =>
+        one.node === (other ?? one.node) || (one.node === node && one.symptoms.length > one.lags.length);
+      const hasFailed = outages.some((one) => isOfEither(one) && overlaps(one, wait) && !wasBackFor(one, wait));
+      return !hasFailed && !isExcused(timeline, channel, [node, other], wait);
+    });
   return runsBy(reports, ['other'], (a, b) => b.at - a.at > MINUTE).map((run) => {
     const accused = run[0]!.other;
     const victims = uniqueIds(run.map(({ node }) => node));
