@@ -32,7 +32,7 @@ import { blindSpots } from './nodes/blindSpots.ts';
 import { restartLoops } from './nodes/restartLoops.ts';
 import { flappingLeaders } from './ordering/flappingLeaders.ts';
 import { stoppedNetwork } from './nodes/stoppedNetwork.ts';
-import { leaderlessPeriods } from '../ordering/leaderlessPeriods.ts';
+import { noLeader } from './ordering/noLeader.ts';
 
 export const CHECKS: Readonly<Record<string, Check>> = {
   overload,
@@ -45,7 +45,7 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   restartLoops,
   flappingLeaders,
   blindSpots,
-  noLeader: leaderlessPeriods,
+  noLeader,
   stoppedNetwork,
   brokenLink,
   deniedBlocks,

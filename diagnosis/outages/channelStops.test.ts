@@ -3,6 +3,9 @@ import { CHANNEL, type ExampleNode, O1, O2, O3, P01 } from '#test/kit/trace/exam
 import { Scenario, secondOf } from '#test/kit/trace/scenario.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 import { render } from '#trace/texts/render.ts';
+import { reportOf, type Sketch, stubTimeline, viewOf } from '#test/kit/trace/stubTimeline.ts';
+import { stoppedUntil } from './channelStops.ts';
+import { REPORT_HOLDS_MS } from '../checks/durations.ts';
 
 const MISMATCH = 'the chain stopped: block 4 of the Raft log does not match the ledger, whose height is 2';
 const OWN = { point: 'node.event', source: 'record', stage: 'began' } as const;
@@ -98,4 +101,37 @@ test('keeps the incident of a Go peer that aborted a channel open while it commi
     error,
   });
   expect(await told(scenario)).toMatchObject([{ kind: 'channel_stopped', to: null }]);
+});
+
+const halted = (at: number, fields = {}) => reportOf(at, 'o', 'channel_stopped', fields);
+
+test.for<[string, Sketch, number, string?]>([
+  ['nothing', {}, Infinity],
+  ['the lapse of its last report', { reports: [halted(1000), halted(2000)] }, 2000 + REPORT_HOLDS_MS, 'node'],
+  [
+    'its own reported end',
+    {
+      reports: [{ node: 'o2' }, { channel: 'd' }, { kind: 'behind' }, {}, {}].map((one, n) =>
+        halted(2000 + n, { isEnd: true, ...one }),
+      ),
+    },
+    2003,
+  ],
+  ['a start after 3 s', { starts: { o: [4000, 4001] } }, 4001],
+  ['its next block', { blocks: [1000, 1001, 1002].map((at) => [at, { o: at }]) }, 1001],
+  [
+    'its next leader',
+    {
+      views: [
+        viewOf(1000, 'o', 'o'),
+        viewOf(1001, 'o', null),
+        viewOf(1002, 'o2', 'o'),
+        viewOf(1003, 'o', 'o'),
+        viewOf(1004, 'o', 'o'),
+      ],
+    },
+    1003,
+  ],
+])('ends the stop of a channel with %s', ([, sketch, until, source = 'log']) => {
+  expect(stoppedUntil(stubTimeline(sketch), halted(1000, { source }))).toBe(until);
 });

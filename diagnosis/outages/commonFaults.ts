@@ -67,7 +67,7 @@ function commonLag(group: readonly Hypothesis[]): Hypothesis {
 
 /** Merges the incidents of nodes that vanish at the same time, unless one node outlived the other, or one froze and the other died. */
 export function withCommonFailures(timeline: Timeline, hypotheses: readonly Hypothesis[]): Hypothesis[] {
-  // Leave out requested stops, because a rollout stops several nodes at once without a common fault.
+  // Leave out nodes that logged a fault. Also leave out requested stops, because a rollout stops several nodes at once.
   const isUnexplained = (one: Hypothesis): one is NodeHypothesis =>
     isOfNode(one) &&
     one.basis !== 'blocks' &&

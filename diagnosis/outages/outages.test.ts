@@ -20,6 +20,9 @@ import { on, recordsOf } from '#test/kit/trace/faultScenario.ts';
 import { Scenario, secondOf } from '#test/kit/trace/scenario.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 import { render } from '#trace/texts/render.ts';
+import { reportOf, type Sketch, stubTimeline, viewOf } from '#test/kit/trace/stubTimeline.ts';
+import type { Report } from '../signals/reports.ts';
+import { outagesOf } from './outages.ts';
 
 const REFUSED = 'dial tcp: connect: connection refused';
 const STOP = 'Received signal: 15 (terminated)';
@@ -430,4 +433,68 @@ describe('a peer that lacks blocks after its restart', () => {
     ]);
     expect(await found(restartedInVain(35), 100)).toMatchObject([{ kind: 'node_down' }]);
   });
+});
+
+const own = (kind: Report['kind'], node = 'p', at = 100_000) => reportOf(at, node, kind);
+const missed = (failure: string, at = 100_000, node = 'q', other = 'p', ...says: string[]) =>
+  reportOf(at, node, 'peer_unreachable', { other, failure }, ...says);
+const worksAt = (at: number): Sketch => ({ blocks: [[at, { p: at }]] });
+const neverReached = (until: number) => [100_000, until].map((at) => missed('silent', at, 'q', 'p', 'never_responded'));
+const replacedAt = (at: number) => ({
+  views: [viewOf(0, 'o2', 'o1'), viewOf(100_000, 'o2', null), viewOf(at, 'o2', 'o3')],
+});
+const BACK = { contacts: { p: [110_000] } };
+
+test.for<[string, Report[], Sketch, number]>([
+  ['a failed probe', [reportOf(100_000, 'p', 'not_answering', { source: 'probe' })], {}, 1],
+  ['a stop that another node outlives by 15 s', [own('stopped')], { life: { q: [101_000, 115_001] } }, 1],
+  ['a stop at the end of the logs', [own('stopped')], { life: { q: [0, 115_000] } }, 0],
+  ['a stop before the other log begins', [own('stopped')], { life: { q: [101_001, 200_000] } }, 0],
+  ['a restart within 15 s', [own('stopped')], { starts: { p: [114_999] } }, 0],
+  ['a slower restart', [own('stopped')], { starts: { p: [115_000] } }, 1],
+  ['a block that stays refused for 5 s', [own('block_refused')], { at: 105_000 }, 1],
+  ['a block that was just refused', [own('block_refused')], { at: 104_999 }, 0],
+  ['a refused block that was replaced', [own('block_refused')], worksAt(120_000), 0],
+  ['a block that an orderer refused', [own('block_refused', 'o')], {}, 0],
+  ['being behind just now', [own('behind')], { at: 100_000 }, 1],
+  ['being behind for 5 s', [own('behind')], worksAt(105_000), 1],
+  ['being behind briefly', [own('behind')], worksAt(104_999), 0],
+  ['a refusal 5 s ago', [missed('refused')], { at: 105_000 }, 1],
+  ['a newer refusal', [missed('refused')], { at: 104_999 }, 0],
+  ['a refusal at the end of the logs', [missed('refused')], { life: { q: [] } }, 0],
+  ['a refusal in a followed log', [missed('refused')], { life: { q: [] }, followedSince: 0 }, 1],
+  ['a refusal whose reporter stops too', [missed('refused'), own('stopped', 'q', 115_000)], {}, 0],
+  ['a refusal whose reporter stops later', [missed('refused'), own('stopped', 'q', 115_001)], {}, 1],
+  ['one closed connection', [missed('closed')], {}, 0],
+  ['a closed connection before a start', [missed('closed')], { starts: { p: [110_000] } }, 1],
+  ['a closed connection and 30 s without records', [missed('closed')], { life: { p: [0] }, at: 130_000 }, 1],
+  ['a closed connection and a shorter silence', [missed('closed')], { life: { p: [0] }, at: 129_999 }, 0],
+  ['timeouts of two callers', [missed('silent'), missed('silent', 100_000, 'r')], {}, 1],
+  ['timeouts for 5 s', [missed('silent'), missed('silent', 105_000)], {}, 1],
+  ['briefer timeouts', [missed('silent'), missed('silent', 104_999)], {}, 0],
+  ['timeouts that are far apart', [missed('silent'), missed('silent', 400_000)], {}, 0],
+  ['missed heartbeats and 8 s of silence', [missed('inactive')], { life: { p: [99_000, 107_000] } }, 1],
+  ['missed heartbeats and a shorter silence', [missed('inactive')], { life: { p: [99_000, 106_999] } }, 0],
+  ['a minute without a first contact', neverReached(159_000), {}, 1],
+  ['less time without a first contact', neverReached(158_999), {}, 0],
+  ['a leader that is replaced at once', [], replacedAt(104_999), 0],
+  ['a leader that is replaced after 5 s', [], replacedAt(105_000), 1],
+  ['a refusal while its caller still backs off', [missed('refused'), missed('refused', 230_000)], BACK, 1],
+  ['a refusal after the backoff', [missed('refused'), missed('refused', 230_001)], BACK, 2],
+  ['a refusal after a mere silence', [missed('inactive'), missed('refused', 230_000)], BACK, 2],
+])('counts the outages that are proved by %s', ([, reports, sketch, count]) => {
+  expect(outagesOf(stubTimeline({ reports, ...sketch, life: { q: [0, 900_000], ...sketch.life } }))).toHaveLength(
+    count,
+  );
+});
+
+test('only suspects that nodes are down if refusals are the only evidence', async () => {
+  const scenario = killed()
+    .report(21, O2, 'consenter_unreachable', REFUSED, O3)
+    .blocks(20, 60, { without: [P01, O3] });
+  expect(await found(scenario)).toMatchObject([{ certainty: 'suspected' }]);
+  expect(await found(scenario.start(61, P01))).toMatchObject([
+    { certainty: 'suspected', cause: expect.stringContaining('is down (suspected') },
+  ]);
+  expect(await found(scenario.start(61, O3))).toMatchObject([{ certainty: 'established' }]);
 });

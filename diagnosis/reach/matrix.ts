@@ -53,14 +53,13 @@ export const isNewFault = (last: Attempt, { at, failure }: Attempt): boolean =>
 /** Who did not reach whom, and when. Gossip, delivery, consensus and the gateway each have their own links. Sorted by start. */
 export const failedLinksOf = memoised((timeline: Timeline): readonly Link[] => {
   const attempts = [...timeline.reports.filter(isAttempt), ...failedCallsOf(timeline)].toSorted(byTime);
+  const isOver = (a: Report, b: Report) => a.isEnd || b.at > Math.min(lapseOf(timeline, a), contactAfter(timeline, a));
   const mayHaveRestarted = ({ source, other }: Report) => source === 'log' && timeline.node(other!).life.length === 0;
   // A peer that receives blocks again does not name the orderer, so this report ends all its attempts.
   return runsBy(attempts, ['node', 'kind', 'channel'], ({ isEnd, other }) => isEnd && other === null)
     .flatMap((all) => {
       const ends = all.filter(({ isEnd }) => isEnd);
       const endOf = ({ at, other }: Report) => ends.find((one) => one.at >= at && (one.other ?? other) === other);
-      const isOver = (a: Report, b: Report) =>
-        a.isEnd || b.at > Math.min(lapseOf(timeline, a), contactAfter(timeline, a));
       return runsBy(all, ['other'], isOver)
         .filter(([first]) => !first!.isEnd && (first!.other ?? first!.node) !== first!.node)
         .flatMap((run) =>

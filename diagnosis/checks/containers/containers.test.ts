@@ -74,10 +74,10 @@ describe('a peer that continues after a freeze on an idle network', () => {
     ['its container', [new ContainerEvents(P01).start(0).pause(30).pause(150, 'ended')]],
   ] as const)(
     'blames only the frozen peer for the heartbeats that it missed, if %s showed the freeze',
-    async ([, parts]) => {
+    async ([witness, parts]) => {
       const thawed = working().report(150, P01, 'peer_unreachable', EXPIRED, P11);
       const titles = (await found(200, thawed, ...parts)).map(({ title }) => title);
-      expect(titles).toEqual([having(new RegExp(`^(Suspected: )?${P01.name} `))]);
+      expect(titles).toEqual([having(new RegExp(`^${witness === 'probes' ? 'Suspected: ' : ''}${P01.name} `))]);
     },
   );
 });
