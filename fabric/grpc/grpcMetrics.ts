@@ -1,7 +1,8 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import type { Socket } from 'node:net';
-import { Counter, type Registry } from 'prom-client';
-import { ByLabels, HeldCounter, HeldHistogram } from '#fabric/operations/heldSeries.ts';
+import type { Counter, Registry } from 'prom-client';
+import { ByLabels, type HeldCounter } from '#fabric/operations/heldSeries.ts';
+import { labelledMetrics } from '#fabric/operations/labelledMetrics.ts';
 import { GO_STATUS_NAMES, type RpcStatus } from './rpcError.ts';
 import type { Method } from './service.ts';
 
@@ -14,8 +15,6 @@ export interface MethodMetrics {
   completed(status: RpcStatus, seconds: number): void;
 }
 
-const BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
-
 /** Metrics of a node's gRPC server, with Fabric's names (internal/pkg/comm, common/grpcmetrics). */
 export class GrpcMetrics {
   readonly #opened: Counter;
@@ -26,26 +25,20 @@ export class GrpcMetrics {
   readonly #messagesSent: HeldCounter<MethodLabel>;
 
   constructor(registry: Registry) {
-    const registers = [registry];
-    this.#opened = new Counter({
-      name: 'grpc_comm_conn_opened',
-      help: 'gRPC connections opened. Open minus closed is the active number of connections.',
-      registers,
-    });
-    this.#closed = new Counter({
-      name: 'grpc_comm_conn_closed',
-      help: 'gRPC connections closed. Open minus closed is the active number of connections.',
-      registers,
-    });
+    const total = labelledMetrics(registry, []);
+    const byMethod = labelledMetrics(registry, ['service', 'method']);
+    this.#opened = total.counter(
+      'grpc_comm_conn_opened',
+      'gRPC connections opened. Open minus closed is the active number of connections.',
+    );
+    this.#closed = total.counter(
+      'grpc_comm_conn_closed',
+      'gRPC connections closed. Open minus closed is the active number of connections.',
+    );
     this.#unary = calls(registry, 'unary');
     this.#stream = calls(registry, 'stream');
     const messages = (what: 'received' | 'sent'): HeldCounter<MethodLabel> =>
-      new HeldCounter({
-        name: `grpc_server_stream_messages_${what}`,
-        help: `The number of stream messages ${what}.`,
-        labelNames: ['service', 'method'],
-        registers,
-      });
+      byMethod.heldCounter(`grpc_server_stream_messages_${what}`, `The number of stream messages ${what}.`);
     this.#messagesReceived = messages('received');
     this.#messagesSent = messages('sent');
   }
@@ -90,33 +83,17 @@ export class GrpcMetrics {
   }
 }
 
-interface Calls {
-  readonly received: HeldCounter<MethodLabel>;
-  readonly completed: HeldCounter<MethodLabel | 'code'>;
-  readonly duration: HeldHistogram<MethodLabel | 'code'>;
-}
+type Calls = ReturnType<typeof calls>;
 
-function calls(registry: Registry, kind: 'unary' | 'stream'): Calls {
-  const registers = [registry];
+function calls(registry: Registry, kind: 'unary' | 'stream') {
+  const byMethod = labelledMetrics(registry, ['service', 'method']);
+  const byCode = labelledMetrics(registry, ['service', 'method', 'code']);
   return {
-    received: new HeldCounter({
-      name: `grpc_server_${kind}_requests_received`,
-      help: `The number of ${kind} requests received.`,
-      labelNames: ['service', 'method'],
-      registers,
-    }),
-    completed: new HeldCounter({
-      name: `grpc_server_${kind}_requests_completed`,
-      help: `The number of ${kind} requests completed.`,
-      labelNames: ['service', 'method', 'code'],
-      registers,
-    }),
-    duration: new HeldHistogram({
-      name: `grpc_server_${kind}_request_duration`,
-      help: `The time to complete a ${kind} request.`,
-      labelNames: ['service', 'method', 'code'],
-      buckets: BUCKETS,
-      registers,
-    }),
+    received: byMethod.heldCounter(`grpc_server_${kind}_requests_received`, `The number of ${kind} requests received.`),
+    completed: byCode.heldCounter(
+      `grpc_server_${kind}_requests_completed`,
+      `The number of ${kind} requests completed.`,
+    ),
+    duration: byCode.heldHistogram(`grpc_server_${kind}_request_duration`, `The time to complete a ${kind} request.`),
   };
 }

@@ -1,5 +1,6 @@
-import { Counter, Histogram, type Registry } from 'prom-client';
-import { ByLabels, HeldCounter, HeldHistogram } from '#fabric/operations/heldSeries.ts';
+import type { Registry } from 'prom-client';
+import { ByLabels } from '#fabric/operations/heldSeries.ts';
+import { labelledMetrics } from '#fabric/operations/labelledMetrics.ts';
 
 /** Metrics of the chaincode runtime. */
 export interface ChaincodeMetrics {
@@ -10,9 +11,6 @@ export interface ChaincodeMetrics {
   shimRequestReceived(type: string, channel: string, chaincode: string): void;
   shimRequestCompleted(type: string, channel: string, chaincode: string, success: boolean, seconds: number): void;
 }
-
-/** The default buckets of Go's client library and of prom-client. */
-const BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 
 const nothing = (): void => {};
 
@@ -27,56 +25,39 @@ export const NO_CHAINCODE_METRICS: ChaincodeMetrics = {
 
 /** Fabric's names and labels (core/chaincode/metrics.go). */
 export function chaincodeMetrics(registry: Registry): ChaincodeMetrics {
-  const registers = [registry];
-  const launch = new Histogram({
-    name: 'chaincode_launch_duration',
-    help: 'The time to launch a chaincode.',
-    labelNames: ['chaincode', 'success'],
-    registers,
-  });
-  const imageBuild = new Histogram({
-    name: 'dockercontroller_chaincode_container_build_duration',
-    help: 'The time to build a chaincode image in seconds.',
-    labelNames: ['chaincode', 'success'],
-    registers,
-  });
-  const launchFailures = new Counter({
-    name: 'chaincode_launch_failures',
-    help: 'The number of chaincode launches that have failed.',
-    labelNames: ['chaincode'],
-    registers,
-  });
-  const launchTimeouts = new Counter({
-    name: 'chaincode_launch_timeouts',
-    help: 'The number of chaincode launches that have timed out.',
-    labelNames: ['chaincode'],
-    registers,
-  });
-  const executeTimeouts = new Counter({
-    name: 'chaincode_execute_timeouts',
-    help: 'The number of chaincode executions (Init or Invoke) that have timed out.',
-    labelNames: ['chaincode'],
-    registers,
-  });
-  const received = new HeldCounter({
-    name: 'chaincode_shim_requests_received',
-    help: 'The number of chaincode shim requests received.',
-    labelNames: ['type', 'channel', 'chaincode'],
-    registers,
-  });
-  const completed = new HeldCounter({
-    name: 'chaincode_shim_requests_completed',
-    help: 'The number of chaincode shim requests completed.',
-    labelNames: ['type', 'channel', 'chaincode', 'success'],
-    registers,
-  });
-  const duration = new HeldHistogram({
-    name: 'chaincode_shim_request_duration',
-    help: 'The time to complete chaincode shim requests.',
-    labelNames: ['type', 'channel', 'chaincode', 'success'],
-    buckets: BUCKETS,
-    registers,
-  });
+  const byResult = labelledMetrics(registry, ['chaincode', 'success']);
+  const byChaincode = labelledMetrics(registry, ['chaincode']);
+  const requests = labelledMetrics(registry, ['type', 'channel', 'chaincode']);
+  const responses = labelledMetrics(registry, ['type', 'channel', 'chaincode', 'success']);
+  const launch = byResult.histogram('chaincode_launch_duration', 'The time to launch a chaincode.');
+  const imageBuild = byResult.histogram(
+    'dockercontroller_chaincode_container_build_duration',
+    'The time to build a chaincode image in seconds.',
+  );
+  const launchFailures = byChaincode.counter(
+    'chaincode_launch_failures',
+    'The number of chaincode launches that have failed.',
+  );
+  const launchTimeouts = byChaincode.counter(
+    'chaincode_launch_timeouts',
+    'The number of chaincode launches that have timed out.',
+  );
+  const executeTimeouts = byChaincode.counter(
+    'chaincode_execute_timeouts',
+    'The number of chaincode executions (Init or Invoke) that have timed out.',
+  );
+  const received = requests.heldCounter(
+    'chaincode_shim_requests_received',
+    'The number of chaincode shim requests received.',
+  );
+  const completed = responses.heldCounter(
+    'chaincode_shim_requests_completed',
+    'The number of chaincode shim requests completed.',
+  );
+  const duration = responses.heldHistogram(
+    'chaincode_shim_request_duration',
+    'The time to complete chaincode shim requests.',
+  );
   const receivedBy = new ByLabels((type, channel, chaincode) => received.held({ type, channel, chaincode }));
   const completedBy = new ByLabels((type, channel, chaincode, success) => ({
     count: completed.held({ type, channel, chaincode, success }),

@@ -1,4 +1,5 @@
-import { Counter, type Registry } from 'prom-client';
+import type { Counter, Registry } from 'prom-client';
+import { labelledMetrics } from '#fabric/operations/labelledMetrics.ts';
 
 export type DataType = 'block' | 'filtered_block' | 'block_and_pvtdata';
 
@@ -11,34 +12,25 @@ export class DeliverMetrics {
   readonly blocksSent: Counter<'channel' | 'filtered' | 'data_type'>;
 
   constructor(registry: Registry) {
-    const registers = [registry];
-    this.streamsOpened = new Counter({
-      name: 'deliver_streams_opened',
-      help: 'The number of GRPC streams that have been opened for the deliver service.',
-      registers,
-    });
-    this.streamsClosed = new Counter({
-      name: 'deliver_streams_closed',
-      help: 'The number of GRPC streams that have been closed for the deliver service.',
-      registers,
-    });
-    this.requestsReceived = new Counter({
-      name: 'deliver_requests_received',
-      help: 'The number of deliver requests that have been received.',
-      labelNames: ['channel', 'filtered', 'data_type'],
-      registers,
-    });
-    this.requestsCompleted = new Counter({
-      name: 'deliver_requests_completed',
-      help: 'The number of deliver requests that have been completed.',
-      labelNames: ['channel', 'filtered', 'data_type', 'success'],
-      registers,
-    });
-    this.blocksSent = new Counter({
-      name: 'deliver_blocks_sent',
-      help: 'The number of blocks sent by the deliver service.',
-      labelNames: ['channel', 'filtered', 'data_type'],
-      registers,
-    });
+    const streams = labelledMetrics(registry, []);
+    const requests = labelledMetrics(registry, ['channel', 'filtered', 'data_type']);
+    const results = labelledMetrics(registry, ['channel', 'filtered', 'data_type', 'success']);
+    this.streamsOpened = streams.counter(
+      'deliver_streams_opened',
+      'The number of GRPC streams that have been opened for the deliver service.',
+    );
+    this.streamsClosed = streams.counter(
+      'deliver_streams_closed',
+      'The number of GRPC streams that have been closed for the deliver service.',
+    );
+    this.requestsReceived = requests.counter(
+      'deliver_requests_received',
+      'The number of deliver requests that have been received.',
+    );
+    this.requestsCompleted = results.counter(
+      'deliver_requests_completed',
+      'The number of deliver requests that have been completed.',
+    );
+    this.blocksSent = requests.counter('deliver_blocks_sent', 'The number of blocks sent by the deliver service.');
   }
 }

@@ -1,5 +1,6 @@
-import { Counter, type Registry } from 'prom-client';
-import { ByLabels, type CounterSeries, HeldCounter, HeldHistogram } from '#fabric/operations/heldSeries.ts';
+import type { Counter, Registry } from 'prom-client';
+import { ByLabels, type CounterSeries } from '#fabric/operations/heldSeries.ts';
+import { labelledMetrics } from '#fabric/operations/labelledMetrics.ts';
 
 type Labels = 'channel' | 'chaincode';
 
@@ -23,19 +24,14 @@ export interface EndorserMetrics {
 
 /** Maximum number of chaincode names with their own series; a peer has far fewer chaincodes. */
 export const MAX_CHAINCODES = 500;
-/** Default buckets of Go's client library. */
-const BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 const LABELS = ['channel', 'chaincode'] as const;
 
 export function createEndorserMetrics(registry: Registry): EndorserMetrics {
-  const registers = [registry];
-  const duration = new HeldHistogram({
-    name: 'endorser_proposal_duration',
-    help: 'The time to complete a proposal.',
-    labelNames: [...LABELS, 'success'],
-    buckets: BUCKETS,
-    registers,
-  });
+  const byResult = labelledMetrics(registry, [...LABELS, 'success']);
+  const total = labelledMetrics(registry, []);
+  const byChaincode = labelledMetrics(registry, LABELS);
+  const byError = labelledMetrics(registry, [...LABELS, 'chaincodeerror']);
+  const duration = byResult.heldHistogram('endorser_proposal_duration', 'The time to complete a proposal.');
   const durations = new ByLabels((channel, chaincode, success) => duration.held({ channel, chaincode, success }));
   const known = new Set<string>();
   return {
@@ -47,44 +43,24 @@ export function createEndorserMetrics(registry: Registry): EndorserMetrics {
     },
     completed: ({ channel, chaincode }, success, seconds) =>
       durations.of(channel, chaincode, String(success)).observe(seconds),
-    received: new HeldCounter({
-      name: 'endorser_proposals_received',
-      help: 'The number of proposals received.',
-      registers,
-    }).held({}),
-    successful: new HeldCounter({
-      name: 'endorser_successful_proposals',
-      help: 'The number of successful proposals.',
-      registers,
-    }).held({}),
-    validationFailures: new Counter({
-      name: 'endorser_proposal_validation_failures',
-      help: 'The number of proposals that have failed initial validation.',
-      registers,
-    }),
-    aclFailures: new Counter({
-      name: 'endorser_proposal_acl_failures',
-      help: 'The number of proposals that failed ACL checks.',
-      labelNames: LABELS,
-      registers,
-    }),
-    endorsementFailures: new Counter({
-      name: 'endorser_endorsement_failures',
-      help: 'The number of failed endorsements.',
-      labelNames: [...LABELS, 'chaincodeerror'],
-      registers,
-    }),
-    duplicates: new Counter({
-      name: 'endorser_duplicate_transaction_failures',
-      help: 'The number of failed proposals due to duplicate transaction ID.',
-      labelNames: LABELS,
-      registers,
-    }),
-    simulationFailures: new Counter({
-      name: 'endorser_proposal_simulation_failures',
-      help: 'The number of failed proposal simulations',
-      labelNames: LABELS,
-      registers,
-    }),
+    received: total.heldCounter('endorser_proposals_received', 'The number of proposals received.').held({}),
+    successful: total.heldCounter('endorser_successful_proposals', 'The number of successful proposals.').held({}),
+    validationFailures: total.counter(
+      'endorser_proposal_validation_failures',
+      'The number of proposals that have failed initial validation.',
+    ),
+    aclFailures: byChaincode.counter(
+      'endorser_proposal_acl_failures',
+      'The number of proposals that failed ACL checks.',
+    ),
+    endorsementFailures: byError.counter('endorser_endorsement_failures', 'The number of failed endorsements.'),
+    duplicates: byChaincode.counter(
+      'endorser_duplicate_transaction_failures',
+      'The number of failed proposals due to duplicate transaction ID.',
+    ),
+    simulationFailures: byChaincode.counter(
+      'endorser_proposal_simulation_failures',
+      'The number of failed proposal simulations',
+    ),
   };
 }
