@@ -61,6 +61,8 @@ export const ProbeAnswer = z.object({
   duration_us: z.number().optional(),
   /** Set if the node has never responded at this address, so FTL's machine may have no route to it. */
   never_reached: z.literal(true).optional(),
+  /** Set if all other nodes have stopped responding too, so FTL's own link may have failed. */
+  all_silent: z.literal(true).optional(),
 });
 export type ProbeAnswer = z.infer<typeof ProbeAnswer>;
 
@@ -74,6 +76,8 @@ export const ProbeState = z.object({
   savedAt: z.number(),
   /** By channel: the periods in which its nodes were asked, oldest first, including those of earlier runs. */
   covered: z.record(z.string(), z.array(z.tuple([z.number(), z.number()]))),
+  /** By channel: the periods in which the canary's transactions were committed. */
+  ordered: z.record(z.string(), z.array(z.tuple([z.number(), z.number()]))).optional(),
   nodes: z.array(
     z.object({
       id: z.string(),
