@@ -100,7 +100,7 @@ function consenterOf(consenter: ConsenterView, node: number): Consenter {
 }
 
 /** Whether a certificate is valid for a host. As in Go, the common name is ignored. */
-function isValidFor({ x509 }: CertificateView, host: string): boolean {
+export function isValidFor({ x509 }: CertificateView, host: string): boolean {
   try {
     const options = { subject: 'never', partialWildcards: false } as const;
     return (isIP(host) === 0 ? x509.checkHost(host.replace(/\.$/, ''), options) : x509.checkIP(host)) !== undefined;

@@ -194,7 +194,7 @@ function rpcError({
 }
 
 /** Name that the server's certificate must have. */
-function expectedName({ address, serverName }: ConnectOptions): string {
+export function expectedName({ address, serverName }: ConnectOptions): string {
   return serverName ?? hostOf(address).replace(/^\[(.*)\]$/, '$1');
 }
 
