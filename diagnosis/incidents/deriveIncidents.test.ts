@@ -292,6 +292,11 @@ test.for<[string, object, object]>([
   ['an absent organisation', { ...OF_ORG, kind: 'organization_absent' }, { stage: 'endorse' }],
   ['a fault of ordering', { area: 'ordering' }, { stage: 'order' }],
   ['a peer’s fault of ordering', { area: 'ordering', nodes: [P01.id, 'stranger'] }, { stage: null, nodes: [P01.id] }],
+  [
+    'a fault of ordering that one peer felt',
+    { area: 'ordering', harm: harmWith([], { nodes: [P02.id] }) },
+    { nodes: [] },
+  ],
   ['a setting of a chaincode', OF_CODE, { nodes: [P01.id], chaincode: 'basic' }],
   ['a whole node', { ...OF_CODE, kind: 'node_slow' }, { chaincode: null }],
   ['a state database', { ...OF_CODE, kind: 'state_database_slow' }, { chaincode: null }],

@@ -91,7 +91,9 @@ export function placeOf(timeline: Timeline, { harm, nodes, area, kind, element }
   // If a whole node fails, every chaincode is affected, so the incident names none.
   const isOfNode = kind.startsWith('node_') || kind.startsWith('state_database_');
   const chaincode = isOfNode ? null : (element?.chaincode ?? harm?.place.chaincode ?? null);
-  return harm !== undefined && named.length === 0 ? harm.place : { ...placeAt(timeline, stage, named), chaincode };
+  // A peer that waited for the ordering service is not the place of that service's fault.
+  const waited = isOrdering && harm?.place.nodes.some((id) => timeline.names.kindOf(id) === 'peer');
+  return (named.length === 0 && !waited ? harm?.place : null) ?? { ...placeAt(timeline, stage, named), chaincode };
 }
 
 function sceneOf(timeline: Timeline, hypothesis: Hypothesis, { harmed }: Ties): Scene {
