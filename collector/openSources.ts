@@ -1,3 +1,4 @@
+import { PROBE_PREFIX } from '#trace/record/probe.ts';
 import { BEATS_DEFAULTS, type BeatsOptions } from './beats/beatsOptions.ts';
 import { CONTAINER_KEY_PREFIX, LEDGER_KEY_PREFIX } from './containers/containerContext.ts';
 import type { Platform } from './containers/platform.ts';
@@ -7,6 +8,8 @@ import type { DeliverTarget } from './deliver/targets.ts';
 import { selfOf } from './nodesFile.ts';
 import { type CollectorModules, type CommonOptions, pick } from './options.ts';
 import { OTLP_DEFAULTS, type OtlpOptions } from './otlp/otlpOptions.ts';
+import { contentId } from './pipeline/recordId.ts';
+import type { ProbeOptions } from './probe/probeSource.ts';
 import type { ProfileOptions } from './profile/readProfile.ts';
 import type { Source } from './source.ts';
 import { BLOCK_KEY_PREFIX, BlockFiles } from './sources/blockFiles.ts';
@@ -31,6 +34,7 @@ export interface CollectorOptions extends ProfileOptions, CommonOptions {
   readonly useNodeKeys?: boolean;
   /** Whether Secrets of Kubernetes may be read. */
   readonly useSecrets?: boolean;
+  readonly probe?: ProbeOptions | undefined;
   /** The input for Filebeat and Logstash. */
   readonly beats?: InputListen & Partial<BeatsOptions>;
   /** The input for spans of OpenTelemetry. */
@@ -98,7 +102,7 @@ export async function openSources(options: CollectorOptions, modules: CollectorC
           await resuming(CONTAINER_KEY_PREFIX, LEDGER_KEY_PREFIX, DELIVER_KEY_PREFIX),
         )
       : undefined;
-  return {
+  const passive = {
     beats,
     inbox:
       inbox && new (await import('./inbox/inboxSource.ts')).InboxSource(reading, { ...modules, inbox }, beats?.streams),
@@ -128,4 +132,17 @@ export async function openSources(options: CollectorOptions, modules: CollectorC
     ),
     stdin: readsStdin(options) ? new StdinSource(modules.stdin ?? process.stdin, maxLineBytes, modules) : undefined,
   } satisfies Record<string, SourcesOfKind>;
+  const sources = Object.values<SourcesOfKind>(passive).flatMap((one) =>
+    [one].flat().flatMap((source) => source ?? []),
+  );
+  // The key does not depend on the host's name, which changes with each pod.
+  const key = PROBE_PREFIX + contentId('', JSON.stringify([profile, deliver.map((one) => one.address), namespaces]));
+  const probe =
+    options.probe &&
+    new (await import('./probe/probeSource.ts')).ProbeSource(key, options.probe, {
+      ...(await resuming(key)),
+      sources,
+      network: () => store.network!(),
+    });
+  return { ...passive, probe };
 }

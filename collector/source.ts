@@ -1,4 +1,5 @@
 import type { Inventory } from '#trace/checkpoints/inventory.ts';
+import type { Route } from './deliver/targets.ts';
 import type { FileLag } from './metrics.ts';
 import type { UnmatchedPattern } from './sources/unmatched.ts';
 
@@ -8,7 +9,7 @@ import type { UnmatchedPattern } from './sources/unmatched.ts';
  */
 export interface Source {
   /** `blocks` also for a source of both logs and blocks. */
-  readonly carries: 'logs' | 'blocks' | 'spans';
+  readonly carries: 'logs' | 'blocks' | 'spans' | 'probes';
   /** Identifies what the source reads, if its options do not. It separates the heartbeats of collectors on one host. */
   readonly scope?: string;
   /**
@@ -21,6 +22,8 @@ export interface Source {
   unmatched?(): Promise<UnmatchedPattern[]>;
   /** Returns the nodes that the source has discovered; null until its first search has ended. */
   inventories?(): readonly Inventory[] | null;
+  /** Returns how the source reaches nodes, and with which identities. Probing calls it every second. */
+  routes?(): readonly Route[];
   /** Looks for new input now, ahead of its interval. */
   readAll?(): void;
   /** Resolves at the end of the input. Set only for finite input. */

@@ -2,6 +2,7 @@ import type { Options } from '#app/config/options.ts';
 import { readStatus, type StatusJson } from '#server/incidents/describeVerdict.ts';
 import { openStoreToRead } from '#app/store/configuredStore.ts';
 import { terminalText } from '#base/terminalText.ts';
+import type { ProbedNode } from '#trace/record/probe.ts';
 import type { Check } from './check.ts';
 
 /** Time limit for reading the sources, so that the installation checks do not wait for logs of several gigabytes. */
@@ -13,6 +14,7 @@ export interface DoctorStatus {
   readonly source: string;
   /** The checks of the nodes that the sources discovered. */
   readonly found?: readonly Check[];
+  readonly probes?: readonly ProbedNode[] | undefined;
 }
 
 /** The verdict about the running network. */
@@ -26,7 +28,11 @@ export async function surveyedStatus(options: Options): Promise<DoctorStatus> {
   try {
     const { status, ...survey } = await withMemoryStore((store) => surveyNetwork(options, store));
     const source = status === null ? `No verdict about the network: ${TOO_LARGE}` : 'Verdict from the running network';
-    return { ...(status?.about === 'nothing_read' ? unread : { status, source }), found: surveyChecks(survey) };
+    return {
+      ...(status?.about === 'nothing_read' ? unread : { status, source }),
+      found: surveyChecks(survey),
+      probes: survey.probes?.nodes,
+    };
   } catch (error) {
     return { ...unread, found: [{ verdict: 'bad', text: terminalText((error as Error).message) }] };
   }

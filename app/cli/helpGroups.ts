@@ -33,6 +33,7 @@ const keysOf = (table: object, pattern = /^/) => Object.keys(table).filter((key)
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Reading logs and blocks:': keysOf(COLLECTOR_OPTIONS),
   'Contents and raw logs:': keysOf(COLLECTOR_OPTIONS, /^(?:contents|rawLogs)/),
+  'Probing:': keysOf(COLLECTOR_OPTIONS, /^(?:probe|canary)/),
   'Alerts:': keysOf(MONITORING_OPTIONS),
   'Metrics of nodes:': keysOf(MONITORING_OPTIONS, /^(?:operations|prometheus)/),
   'Web server and sign-in:': keysOf(SERVER_OPTIONS),

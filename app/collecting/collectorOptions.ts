@@ -71,6 +71,24 @@ export function deliverTargets({ deliver }: Pick<CollectorSettings, 'deliver'>):
   return parseTargets(targets, folder);
 }
 
+/** @throws ConfigError if no source has a client identity, or for a canary without probing */
+export function probeOptions(options: CollectorSettings): CollectorOptions['probe'] {
+  const { probe: scope, canary, canarySubmit, profile, deliver, wallet, docker, kubernetes } = options;
+  const canaries = [...canary, ...canarySubmit].map((call, at) => {
+    const [channel = '', chaincode = '', ...args] = call.split('/').map((part) => part.replaceAll('%2F', '/'));
+    return { question: at < canary.length ? 'query' : 'transaction', channel, chaincode, args } as const;
+  });
+  if (scope === 'off' && canaries.length > 0) {
+    throw new ConfigError('A canary needs --probe own or --probe all.');
+  }
+  if (scope !== 'off' && profile.length + deliver.length === 0 && !(wallet !== '' && (docker || kubernetes))) {
+    throw new ConfigError(
+      '--probe needs a client identity. Add --profile or --deliver, or --wallet with --docker or --kubernetes.',
+    );
+  }
+  return scope === 'off' ? undefined : { scope, canaries };
+}
+
 /** All nodes that whole blocks can be pulled from. @throws ConfigError, CollectorError */
 export async function blockTargets(
   options: Pick<CollectorSettings, 'deliver'> & ProfileOptions,
@@ -105,6 +123,7 @@ export function collectorPlan(
     ...pick(options, ['namespace', 'useNodeKeys', 'useSecrets']),
     deliver: deliverTargets(options),
     ...pick(options, ['wallet', 'identity']),
+    probe: probeOptions(options),
     ...beatsListen(options),
     ...otlpListen(options),
     start: options.from,

@@ -137,6 +137,7 @@ export class StoreCollector implements RunningCollector {
           checkpoints: (prefix) => store.checkpoints(prefix),
           refresh: (how) => store.refresh(how),
           backlog: (how) => store.backlog(how),
+          network: () => store.network(),
           contents: (keys) => store.contents(keys),
           append: async (records, checkpoints = new Map()) => {
             if (generation !== this.#generation) {

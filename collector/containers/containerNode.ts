@@ -7,6 +7,8 @@ export interface ContainerNode extends Pick<FoundNode, 'kind' | 'name' | 'msp'> 
   readonly fingerprint?: string | undefined;
   /** The address at which other nodes reach it. */
   readonly address?: string | undefined;
+  /** The port on which an orderer serves clients. */
+  readonly port?: number;
   /** The address of a peer's CouchDB. */
   readonly couchDb?: string | undefined;
   readonly operations?: {

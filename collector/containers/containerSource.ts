@@ -2,6 +2,7 @@ import { sleep } from '#base/clock.ts';
 import { getOrMake } from '#base/getOrMake.ts';
 import { isFabricNode } from '#trace/checkpoints/foundNodes.ts';
 import type { Inventory } from '#trace/checkpoints/inventory.ts';
+import type { Route } from '../deliver/targets.ts';
 import type { FileLag } from '../metrics.ts';
 import { earliestRead, type Source } from '../source.ts';
 import { ContainerBlocks } from './blocks/containerBlocks.ts';
@@ -13,6 +14,7 @@ import {
   retryDelay,
 } from './containerContext.ts';
 import { containerKind } from './containerKind.ts';
+import { containerRoute } from './containerRoutes.ts';
 import { Failure } from './failure.ts';
 import { FollowedContainer } from './followedContainer.ts';
 import { Machine } from './machine.ts';
@@ -33,6 +35,7 @@ export class ContainerSource implements Source {
   readonly #followed = new Map<string, FollowedContainer>();
   readonly #leaving = new Map<FollowedContainer, Promise<unknown>>();
   readonly #machines = new Map<Container['machine'], Machine>();
+  readonly #routes = new WeakMap<object, { basis?: string; route?: Route; channels?: readonly string[] }>();
   readonly #stop = new AbortController();
   #context: ContainerContext | undefined;
   #blocks: ContainerBlocks | undefined;
@@ -156,6 +159,30 @@ export class ContainerSource implements Source {
         ),
       },
     ];
+  }
+
+  routes(): Route[] {
+    const withBlocks = this.#blocks?.describer();
+    return this.#all.flatMap((host) =>
+      host.nodes.filter(isFabricNode).flatMap((node) => {
+        const known = getOrMake(this.#routes, node, () => ({}));
+        // A route is renewed after a restart, and each minute for a changed wallet. A stopped container keeps its last route.
+        const basis = `${startOf(host)} ${host.isIdentified} ${Math.floor(Date.now() / 60_000)}`;
+        if (known.basis !== basis) {
+          known.basis = basis;
+          containerRoute(host, node, this.#context!).then(
+            (route) => (known.route = route),
+            () => {},
+          );
+        }
+        const { channels: read = [], isCut } =
+          withBlocks?.(node, host.found(node, this.#outageOf(host.container))) ?? {};
+        // While a peer is down, no channel is read from it.
+        known.channels = read.length > 0 ? read : (known.channels ?? []);
+        const { route, channels } = known;
+        return route ? { ...route, isCut, ...(route.client && { client: { ...route.client, channels } }) } : [];
+      }),
+    );
   }
 
   /** Without the watch, an address may belong to a replaced container. Inside a cluster, the route to a pod does not need its kubelet. */

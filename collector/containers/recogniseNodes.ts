@@ -65,6 +65,7 @@ async function ordererIn(platform: Platform, container: Container): Promise<Cont
     name: ordererName((key) => text(`General.${key}`)) ?? ownerOf(container),
     msp: text('General.LocalMSPID') ?? null,
     ...(await certificateIn(platform, container, path('General.LocalMSPDir', 'msp'))),
+    port: Number(text('General.ListenPort') ?? 7050),
     operations: operationsOf(settings, 8443),
   };
 }

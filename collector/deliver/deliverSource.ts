@@ -19,7 +19,7 @@ import { deliveredLedger } from './deliveredLedger.ts';
 import { DeliverFault } from './explain.ts';
 import { foundNodes } from './foundNodes.ts';
 import { NodeWatch } from './nodeWatch.ts';
-import { alternativesOf, type DeliverTarget, fingerprintOf, targetName } from './targets.ts';
+import { alternativesOf, type DeliverTarget, fingerprintOf, type Route, targetName } from './targets.ts';
 
 export const DELIVER_KEY_PREFIX = 'deliver:';
 export const deliverKey = (target: DeliverTarget, channel: string): string =>
@@ -132,6 +132,17 @@ export class DeliverSource implements Source {
     const name = this.#targets.map(({ target }) => target.address).join(', ');
     const isAsking = this.#targets.some(({ target }) => target.channels === undefined);
     return this.hasSearched ? (isAsking ? [{ source: 'deliver', name, nodes, problems }] : []) : null;
+  }
+
+  routes(): Route[] {
+    const all = [...this.#watches.values()];
+    const current = this.status().filter(({ fault }) => fault === null);
+    const heights = new Map(current.map(({ channel, block }) => [channel, (block ?? -1) + 1]));
+    return Array.from(all, (one) => ({
+      ...one.target,
+      heights,
+      client: { ...one.target, channels: one.channels(all) },
+    }));
   }
 
   /** Whether each node has been asked for its channels once. */

@@ -8,6 +8,9 @@ import { RpcError } from '#fabric/grpc/rpcError.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
 import { CHANNEL_POLL_TRACEPARENT } from '#trace/record/channelPoll.ts';
+import type { PartialIdentity } from '#trace/record/identity.ts';
+import { identityOf } from '../blocks/blockIdentity.ts';
+import { printable } from '../blocks/printable.ts';
 
 const TIMEOUT_MS = 5000;
 /** The timeout grows with each retry, which needs a new connection. Through a slow tunnel, a fixed limit could end every attempt. */
@@ -23,6 +26,9 @@ export interface ChannelPeer {
   readonly address: string;
   /** Go's peer passes on the signed alive messages of other peers, and does not sign its own. */
   readonly isUnsigned: boolean;
+  readonly identity: PartialIdentity & { readonly kind: 'peer'; readonly address: string };
+  /** The chaincodes that it can endorse. */
+  readonly chaincodes: readonly string[];
 }
 
 /** Lists a peer's channels. Only members of the peer's organisation may ask. @throws ClientError */
@@ -88,12 +94,15 @@ export async function askPeers(
   return peers;
 }
 
+const messageIn = (envelope: gossip.Envelope | undefined) =>
+  decodeMessage(gossip.GossipMessage, envelope?.getPayload_asU8() ?? new Uint8Array(), 'gossip.GossipMessage');
+
 function peerOf(member: discovery.Peer): ChannelPeer {
-  const { mspId, commonName } = IdentityView.fromBytes(member.getIdentity_asU8());
-  const alive = member.getMembershipInfo()?.getPayload_asU8() ?? new Uint8Array();
-  const address =
-    decodeMessage(gossip.GossipMessage, alive, 'gossip.GossipMessage').getAliveMsg()?.getMembership()?.getEndpoint() ??
-    '';
+  const view = IdentityView.fromBytes(member.getIdentity_asU8());
+  const address = messageIn(member.getMembershipInfo()).getAliveMsg()?.getMembership()?.getEndpoint() ?? '';
   const isUnsigned = member.getMembershipInfo()?.getSignature_asU8().length === 0;
-  return { msp: mspId, name: commonName ?? address, address, isUnsigned };
+  const installed = messageIn(member.getStateInfo()).getStateInfo()?.getProperties()?.getChaincodesList() ?? [];
+  const chaincodes = installed.map((one) => one.getName());
+  const identity = { ...identityOf(view, 'peer'), kind: 'peer' as const, address: printable(address) };
+  return { msp: view.mspId, name: view.commonName ?? address, address, isUnsigned, identity, chaincodes };
 }

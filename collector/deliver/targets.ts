@@ -40,6 +40,17 @@ export interface DeliverTarget extends Endpoint, Pick<ListedTarget, 'service' | 
   readonly fallbacks?: readonly Endpoint[] | undefined;
 }
 
+/** How FTL's machine reaches a node. Its advertised address may not work from here. */
+export interface Route extends Endpoint, Pick<ListedTarget, 'service'> {
+  readonly advertised?: string | undefined;
+  /** Set if the user gave an identity for the node. It lists the node's channels. */
+  readonly client?: DeliverTarget;
+  /** The heights up to which the source has read, by channel. */
+  readonly heights?: ReadonlyMap<string, number>;
+  /** Whether FTL's own route is broken. */
+  readonly isCut?: boolean | undefined;
+}
+
 export const targetName = ({ node, address }: Endpoint): string =>
   node === undefined ? address : `${node.msp ?? ''}/${node.name}`;
 

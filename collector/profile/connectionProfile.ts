@@ -1,4 +1,5 @@
-import type { Endpoint } from '../deliver/targets.ts';
+import { tryOr } from '#base/tryOr.ts';
+import type { Endpoint, Route } from '../deliver/targets.ts';
 import { SourceProblem } from '../sourceProblem.ts';
 import { at, attempt, entriesOf, textAt } from './documents.ts';
 import { type PeerEntry, peerEntries, sectionOf } from './peerEntries.ts';
@@ -66,6 +67,14 @@ export function parseProfile(document: unknown, locate: Locate): ConnectionProfi
   };
 }
 
+/** The usable addresses of all peers and orderers in a profile. */
+export const profileRoutes = (document: unknown, locate: Locate): Route[] =>
+  (['peer', 'orderer'] as const).flatMap((service) =>
+    tryOr(() => peerEntries(document, [], service), []).flatMap((entry) =>
+      tryOr(() => [{ ...endpointOf(entry, locate), service, node: { name: entry.name, msp: null } }], []),
+    ),
+  );
+
 /**
  * Fablo lists the peers of all organisations under the client's organisation. That organisation's own peers are in the domain of its CA.
  */
@@ -91,7 +100,7 @@ const isAmong = (names: readonly string[], { name }: PeerEntry): boolean =>
 const settingOf = ({ layers }: PeerEntry, ...keys: readonly string[]): unknown =>
   layers.map((layer) => at(layer, ...keys) ?? '').find((value) => value !== '');
 
-function endpointOf(entry: PeerEntry, locate: Locate): ProfilePeer['endpoint'] {
+function endpointOf(entry: PeerEntry, locate: Locate): Exclude<ProfilePeer['endpoint'], SourceProblem> {
   const peer = entry.name;
   const [, scheme, host, port = '443'] = PEER_URL.exec(textAt(settingOf(entry, 'url')) ?? '') ?? [];
   if (host === undefined || Number(port) > 65_535) {

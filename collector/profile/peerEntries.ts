@@ -17,21 +17,22 @@ export const sectionOf = (document: unknown, name: string) =>
   entriesOf(at(document, name)).filter(([key]) => key !== DEFAULTS);
 
 /**
- * The peers of a profile, with the `entityMatchers` and defaults of the SDK for Go.
+ * The peers or orderers of a profile, with the `entityMatchers` and defaults of the SDK for Go.
  * @param listed the peers that organisations name. With a matcher, they need no entry of their own
  * @throws SourceProblem
  */
-export function peerEntries(document: unknown, listed: readonly string[]): PeerEntry[] {
-  const entryOf = (name: string) => at(document, 'peers', name);
-  const matchers = [at(document, 'entityMatchers', 'peer') ?? []]
+export function peerEntries(document: unknown, listed: readonly string[], kind = 'peer'): PeerEntry[] {
+  const entryOf = (name: string) => at(document, `${kind}s`, name);
+  const matchers = [at(document, 'entityMatchers', kind) ?? []]
     .flat()
     .map((rule, index) => ({ rule, pattern: patternOf(rule, index + 1) }));
   const names = [
-    ...sectionOf(document, 'peers').map(([name]) => name),
+    ...sectionOf(document, `${kind}s`).map(([name]) => name),
     ...new Set(listed.filter((name) => entryOf(name) === undefined)),
   ];
   return names.flatMap((name) => {
-    const defaults = entryOf(DEFAULTS) === undefined ? [] : [entryOf(DEFAULTS), { url: `${name}:7051` }];
+    const defaults =
+      entryOf(DEFAULTS) === undefined ? [] : [entryOf(DEFAULTS), { url: `${name}:${kind === 'peer' ? 7051 : 7050}` }];
     const matcher = matchers.find(({ pattern }) => pattern.matcher(name).find());
     if (matcher === undefined) {
       return entryOf(name) === undefined ? [] : [{ name, layers: [entryOf(name), ...defaults] }];

@@ -1,5 +1,6 @@
 import type { Inventory } from '#trace/checkpoints/inventory.ts';
 import { DeliverSource, type DeliverSourceOptions } from '../deliver/deliverSource.ts';
+import type { Route } from '../deliver/targets.ts';
 import type { BlockSourceModules } from '../sources/blockFiles.ts';
 import { type ProfileOptions, type ProfileReading, readProfile } from './readProfile.ts';
 
@@ -12,6 +13,7 @@ type Options = ProfileOptions & Omit<DeliverSourceOptions, 'targets'> & { readon
 export class ProfileSource extends DeliverSource {
   readonly #options: Options;
   readonly #readings = new Map<string, ProfileReading>();
+  readonly #routes = new Map<string, Route[]>();
   #timer: NodeJS.Timeout | undefined;
 
   constructor(options: Options, modules: BlockSourceModules) {
@@ -36,6 +38,10 @@ export class ProfileSource extends DeliverSource {
     return this.hasSearched ? [{ source: 'profile', name, nodes: this.nodes(), problems: this.#problems }] : null;
   }
 
+  override routes(): Route[] {
+    return super.routes().concat(...this.#routes.values());
+  }
+
   override stop(): Promise<void> {
     clearInterval(this.#timer);
     return super.stop();
@@ -47,7 +53,7 @@ export class ProfileSource extends DeliverSource {
 
   #read(): void {
     for (const file of this.#options.profile ?? []) {
-      const { targets, problems } = readProfile(file, this.#options);
+      const { targets, problems } = readProfile(file, this.#options, (routes) => this.#routes.set(file, routes));
       // Keep the previous targets if the file has none, so that a file that is being rewritten does not interrupt the delivery of blocks.
       this.#readings.set(file, {
         problems,

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import type { Text } from '#trace/texts/text.ts';
-import type { DeliverTarget } from '../deliver/targets.ts';
+import type { DeliverTarget, Route } from '../deliver/targets.ts';
 import { SourceProblem } from '../sourceProblem.ts';
 import { chooseSigner, sharesOrganization } from './chooseSigner.ts';
-import { type ConnectionProfile, parseProfile, type ProfilePeer } from './connectionProfile.ts';
+import { type ConnectionProfile, parseProfile, type ProfilePeer, profileRoutes } from './connectionProfile.ts';
 import { at, attempt, entriesOf, readDocument, textAt } from './documents.ts';
 import type { ProfileIdentity } from './profileIdentities.ts';
 import { locate } from './profilePaths.ts';
@@ -28,11 +28,16 @@ export const profileTargets = (options: ProfileOptions): DeliverTarget[] =>
   (options.profile ?? []).flatMap((file) => readProfile(file, options).targets);
 
 /** Returns the usable parts of a profile, and the reasons why the other parts are not usable. */
-export function readProfile(file: string, { wallet = '', identity }: ProfileOptions): ProfileReading {
+export function readProfile(
+  file: string,
+  { wallet = '', identity }: ProfileOptions,
+  onRoutes?: (routes: Route[]) => void,
+): ProfileReading {
   const problems = new Map<string, Text>();
   const report = ({ message, text }: SourceProblem) => void problems.set(message, text);
   const targets = attempt(() => {
     const { path, document } = openProfile(file, report);
+    onRoutes?.([document].flat().flatMap((one) => profileRoutes(one, (named) => locate(named, path, wallet))));
     const profiles = [document]
       .flat()
       .map((one) => parseProfile(one, (named) => locate(named, path, wallet)))

@@ -70,6 +70,7 @@ async function* answers(path: string, request: FilteredBlocksRequest): AsyncGene
   signal?.throwIfAborted();
   const envelope = await seekEnvelope(request, signer);
   const stream = client.stream(path, signal === undefined ? {} : { signal });
+  let isComplete = false;
   try {
     await stream.send(envelope);
     for await (const bytes of stream) {
@@ -77,6 +78,7 @@ async function* answers(path: string, request: FilteredBlocksRequest): AsyncGene
       if (answer.kind === 'status') {
         if (answer.status === common.Status.SUCCESS) {
           stream.end();
+          isComplete = true;
           return;
         }
         const status = statusName(answer.status);
@@ -94,7 +96,10 @@ async function* answers(path: string, request: FilteredBlocksRequest): AsyncGene
     signal?.throwIfAborted();
     throw error;
   } finally {
-    stream.cancel();
+    // Go logs a warning if a cancellation overtakes the end of the stream.
+    if (!isComplete) {
+      stream.cancel();
+    }
   }
 }
 

@@ -14,6 +14,10 @@ export interface ConnectOptions {
   readonly timeShiftMs?: number;
   /** Maximum message size in bytes; default 100 MiB, as Fabric's. */
   readonly maxMessageBytes?: number;
+  /** Connects directly, even if the environment names a proxy. */
+  readonly ignoresProxy?: boolean;
+  /** Called for each new connection. */
+  readonly onConnected?: () => void;
   readonly keepalive?: { readonly intervalMs: number; readonly timeoutMs: number };
 }
 

@@ -42,7 +42,10 @@ class Connection implements GrpcClient {
     const { serverName, keepalive, clientCertificate } = options;
     this.address = options.address;
     this.certificateHash = clientCertificate && certificateHash(clientCertificate.certificate);
-    const credentials = closeSocketsOnDestroy(credentialsOf(options), (socket) => checkShifted(socket, options));
+    const credentials = closeSocketsOnDestroy(credentialsOf(options), (socket) => {
+      checkShifted(socket, options);
+      options.onConnected?.();
+    });
     this.#client = new grpc.Client(options.address, credentials, {
       'grpc.max_receive_message_length': options.maxMessageBytes ?? MAX_MESSAGE_BYTES,
       'grpc.max_send_message_length': options.maxMessageBytes ?? MAX_MESSAGE_BYTES,
@@ -52,6 +55,7 @@ class Connection implements GrpcClient {
       'grpc-node.flow_control_window': STREAM_WINDOW_BYTES,
       'grpc.use_local_subchannel_pool': 1,
       'grpc.enable_channelz': 0,
+      'grpc.enable_http_proxy': options.ignoresProxy === true ? 0 : 1,
       // Without this option, the library queries DNS for the service configuration of every host name.
       'grpc.service_config_disable_resolution': 1,
       ...(serverName === undefined ? {} : { 'grpc.default_authority': serverName }),

@@ -74,7 +74,9 @@ export const PROBE_SAVE_MS = 5000;
 export const ProbeState = z.object({
   scope: z.enum(['own', 'all']),
   savedAt: z.number(),
-  /** By channel: the periods in which its nodes were asked, oldest first, including those of earlier runs. */
+  /** Mistakes in the options, for the terminal. */
+  problems: z.array(z.string()).optional(),
+  /** By channel: the periods in which an orderer delivered, oldest first, including those of earlier runs. */
   covered: z.record(z.string(), z.array(z.tuple([z.number(), z.number()]))),
   /** By channel: the periods in which the canary's transactions were committed. */
   ordered: z.record(z.string(), z.array(z.tuple([z.number(), z.number()]))).optional(),

@@ -15,7 +15,8 @@ import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { sqliteFileOf, isReadOnlyFile, openStoreToRead } from '#app/store/configuredStore.ts';
 import { hasSources } from '#app/config/options/collectorOptions.ts';
 import { type Check, checkLines } from '../check.ts';
-import { DISCOVERING_SOURCES, SOURCE_OPTIONS } from '../sources/sourceOptions.ts';
+import { DISCOVERING_SOURCES, PROBE_OPTIONS, SOURCE_OPTIONS } from '../sources/sourceOptions.ts';
+import { probeTable } from '../sources/probeTable.ts';
 import { doctorStatus, surveyedStatus } from '../doctorStatus.ts';
 import { drawStatus, outputDrawing } from '../incidentDrawing.ts';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
@@ -23,9 +24,9 @@ import { terminalJson, terminalText } from '#base/terminalText.ts';
 export function doctorCommand(): Command {
   const command = new Command('doctor')
     .description('Show the verdict about the network, and check the installation, the store and the log sources')
-    .option('--json', 'print the result as JSON: {ok, checks: [{verdict, text}], status}')
+    .option('--json', 'print the result as JSON: {ok, checks: [{verdict, text}], status, probes}')
     .option('--logging-spec', 'print the recommended FABRIC_LOGGING_SPEC, with the benefit and cost of each level');
-  return addOptions(command, [...STORE_OPTIONS, ...SOURCE_OPTIONS, 'host', 'port'])
+  return addOptions(command, [...STORE_OPTIONS, ...SOURCE_OPTIONS, ...PROBE_OPTIONS, 'host', 'port'])
     .addHelpText(
       'after',
       "\nExamples:\n  ftl doctor --docker\n  ftl doctor --logs '/var/log/fabric/*.log'\n  ftl doctor --logging-spec\n  ftl doctor --json | jq -r '.checks[] | select(.verdict == \"bad\") | .text'\n\nExit status: 0 if no check failed, 1 otherwise (✖). An incident of the network is not a failed check; see ftl status.",
@@ -39,11 +40,13 @@ export function doctorCommand(): Command {
       const loaded = optionsOf(command);
       const { options, configFile } = loaded;
       const isTyped = (name: string) => command.getOptionValueSource(name) === 'cli';
-      const discovers = hasSources(options, DISCOVERING_SOURCES);
+      const discovers =
+        hasSources(options, DISCOVERING_SOURCES) || options.probe !== 'off' || PROBE_OPTIONS.some(isTyped);
       const {
         status,
         source,
         found = [],
+        probes,
       } = discovers
         ? await surveyedStatus(options)
         : await doctorStatus(options, (isTyped('logs') || isTyped('blocks')) && !isTyped('store'));
@@ -60,10 +63,12 @@ export function doctorCommand(): Command {
       ];
       const ok = checks.every((check) => check.verdict !== 'bad');
       if (command.opts().json === true) {
-        process.stdout.write(`${terminalJson({ ok, checks, status })}\n`);
+        process.stdout.write(`${terminalJson({ ok, checks, status, probes })}\n`);
       } else {
         const drawn = status === null ? '' : `${drawStatus(status, outputDrawing())}\n`;
-        process.stdout.write(`${drawn}${terminalText(source)}.\n\nInstallation:\n${checkLines(checks)}`);
+        process.stdout.write(
+          `${drawn}${terminalText(source)}.\n\n${probes?.length ? probeTable(probes) : ''}Installation:\n${checkLines(checks)}`,
+        );
       }
       if (!ok) {
         process.exitCode = 1;

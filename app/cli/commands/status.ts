@@ -10,7 +10,7 @@ import { sqliteFileOf } from '#app/store/configuredStore.ts';
 import { drawStatus, outputDrawing } from '../incidentDrawing.ts';
 import { askStore } from '../refreshedStore.ts';
 import { terminalJson } from '#base/terminalText.ts';
-import { DISCOVERING_SOURCES, SOURCE_OPTIONS } from '../sources/sourceOptions.ts';
+import { DISCOVERING_SOURCES, PROBE_OPTIONS, SOURCE_OPTIONS } from '../sources/sourceOptions.ts';
 
 const OPEN_INCIDENT = 1;
 /** Other commands fail with exit status 1. Here 1 means an incident, which a script must distinguish from a mistyped path. */
@@ -22,7 +22,7 @@ export function statusCommand(): Command {
     .argument('[files...]', 'logs and blocks to read instead of the store, as for import; nothing is written')
     .option('--json', 'print the verdict as JSON, like /api/v1/status')
     .option('--quiet', 'no progress bar');
-  return addOptions(command, [...STORE_OPTIONS, ...SOURCE_OPTIONS, 'logLevel'])
+  return addOptions(command, [...STORE_OPTIONS, ...SOURCE_OPTIONS, ...PROBE_OPTIONS, 'logLevel'])
     .addHelpText(
       'after',
       `
@@ -41,7 +41,7 @@ Exit status: 0 if no incident is open (the state is ok or unknown), 1 if one is,
     .action(async (files: string[]) => {
       const isTyped = (name: string) => command.getOptionValueSource(name) === 'cli';
       const typedFiles = (['logs', 'blocks'] as const).filter(isTyped);
-      const typedSource = [...DISCOVERING_SOURCES, 'deliver'].find(isTyped);
+      const typedSource = [...DISCOVERING_SOURCES, 'deliver', ...PROBE_OPTIONS].find(isTyped);
       if (typedSource !== undefined && isTyped('store')) {
         command.error(`error: give either --${typedSource} or --store. To fill a store, use ftl start`);
       }

@@ -10,12 +10,17 @@ import type { Survey } from './surveyNetwork.ts';
 const check = (verdict: Check['verdict'], text: string): Check => ({ verdict, text: terminalText(text) });
 
 /** Lists the data found and missing for each node. Missing data is only a note, because FTL works without it. */
-export function surveyChecks({ inventories, nodes }: Pick<Survey, 'inventories' | 'nodes'>): Check[] {
+export function surveyChecks({
+  inventories,
+  nodes,
+  probes,
+}: Pick<Survey, 'inventories' | 'nodes' | 'probes'>): Check[] {
   const isUnread =
     nodes.length > 0 && nodes.every(({ log, blocks }) => log.state !== 'read' && blocks.state !== 'read');
   return [
     ...inventories.flatMap(sourceChecks),
     ...nodes.filter(({ isExternal }) => !isExternal).flatMap(nodeChecks),
+    ...(probes?.problems ?? []).map((problem) => check('bad', problem)),
     ...(isUnread ? [check('bad', 'FTL can read neither the log nor the blocks of any node.')] : []),
   ];
 }

@@ -14,6 +14,7 @@ import { HEARTBEAT_PREFIX, joinHeartbeats } from '#trace/checkpoints/heartbeats.
 import type { Inventory } from '#trace/checkpoints/inventory.ts';
 import { withTracedIds } from '#trace/checkpoints/tracedIds.ts';
 import { readLag } from '#trace/lag.ts';
+import { PROBE_PREFIX, ProbeState } from '#trace/record/probe.ts';
 import { contactNodes } from './contactNodes.ts';
 
 const READ_MS = 120_000;
@@ -27,6 +28,7 @@ export interface Survey {
   readonly status: StatusJson | null;
   readonly inventories: readonly Inventory[];
   readonly nodes: readonly NodeSources[];
+  readonly probes?: ProbeState | undefined;
   readonly unmatched: RunningCollector['unmatched'];
 }
 
@@ -47,7 +49,8 @@ export async function surveyNetwork(options: Options, store: TraceStore): Promis
     const monitoring = { targets: () => (contacts.every(({ hasResponded }) => hasResponded) ? targets : []), source };
     const status = isRead ? await refreshPass(store).then(() => readStatus({ store, monitoring })) : null;
     const { nodes } = await readSources({ store, inventories, targets, metrics: () => Promise.resolve(troubles) });
-    return { status, inventories, nodes, unmatched: collector.unmatched };
+    const [probes] = (await store.checkpoints(PROBE_PREFIX)).values().map((text) => ProbeState.parse(JSON.parse(text)));
+    return { status, inventories, nodes, probes, unmatched: collector.unmatched };
   } finally {
     await collector.stop();
   }

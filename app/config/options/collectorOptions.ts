@@ -16,6 +16,16 @@ interface SourceSpec extends Pick<Source, 'carries'> {
 /** Defines an option that enables a source, unless its value is empty or false. */
 const source = <T>(spec: OptionSpec<T> & SourceSpec): OptionSpec<T> & SourceSpec => spec;
 
+const canaryOption = (meaning: string) =>
+  option({
+    type: z.array(z.string().regex(/^[a-z][a-z\d.-]*\/[\w-]+\/[^/]/, 'must be CHANNEL/CHAINCODE/FUNCTION[/ARGUMENT…]')),
+    fallback: [] as string[],
+    placeholder: '<call>',
+    // An argument may contain commas and spaces.
+    list: (text) => text.split('\n').filter((line) => line.trim() !== ''),
+    meaning,
+  });
+
 /** The sources of records, and how to read them. */
 export const COLLECTOR_OPTIONS = {
   logs: source({
@@ -101,6 +111,14 @@ export const COLLECTOR_OPTIONS = {
     meaning:
       "Label of the identity to use from `wallet` or `profile`. Empty: a user of the peer's organisation, or else an administrator.",
   }),
+  probe: option({
+    type: z.enum(['off', 'own', 'all']),
+    fallback: 'off' as const,
+    placeholder: '<scope>',
+    meaning: "Regularly ask peers and orderers, as a client: `own` for those of the identity's organisation, or `all`.",
+  }),
+  canary: canaryOption('A query that `probe` sends to each endorser: `CHANNEL/CHAINCODE/FUNCTION[/ARGUMENT…]`.'),
+  canarySubmit: canaryOption('Like `canary`, but submitted as a transaction each minute. It stays in the ledger.'),
   contents: option({
     type: z.array(z.string().regex(/^(\*|[\w-]+)$/, 'must be the name of a chaincode, or *')),
     fallback: [] as string[],
