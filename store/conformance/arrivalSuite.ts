@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { StoredRecord } from '#trace/record/record.ts';
-import { at, blockRecords, IDS, P1, P2, P3, peer, record, txIdOf } from './exampleRecords.ts';
+import { at, blockRecords, IDS, P1, P2, P3, peer, record, txIdOf, validBlock } from './exampleRecords.ts';
 import { appendAndRefresh, filledStore, unrefreshedStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const channel = 'mychannel';
-const block = (number: number) =>
-  blockRecords({ number, ms: number * 30_000, txs: { [txIdOf(`f${number}`)]: 'VALID' } });
+const block = (number: number) => validBlock(number, txIdOf(`f${number}`), { ms: number * 30_000 });
 
 /** Tests queries whose results could easily depend on the order of arrival. `sameAnswers.ts` generates more such cases. */
 export function arrivalSuite(newStore: NewStore): void {
@@ -48,8 +47,9 @@ export function arrivalSuite(newStore: NewStore): void {
     });
 
     it('lists a channel that only a fact names', async () => {
-      const { store } = await newStore();
-      await store.append([record({ channel, node: P1, point: 'leader.gossip', stage: 'elected', sender: peer(P1) })]);
+      const store = await unrefreshedStore(newStore, [
+        record({ channel, node: P1, point: 'leader.gossip', stage: 'elected', sender: peer(P1) }),
+      ]);
       expect(await store.channels()).toEqual([{ channel, height: 0, peers: [], traces: 0 }]);
     });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SeenCertificate } from '#trace/record/recordedNetwork.ts';
-import { at, blockRecords, record, txIdOf } from './exampleRecords.ts';
+import { at, record, txIdOf, validBlock } from './exampleRecords.ts';
 import { appendAndRefresh, filledStore, unrefreshedStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
@@ -24,8 +24,8 @@ export function certificateSuite(newStore: NewStore): void {
     it("lists certificates by expiry, with their holder's last transaction", async () => {
       const { store, again } = await newStore();
       await appendAndRefresh(store, [
-        ...blockRecords({ number: 1, txs: { [txIdOf('11')]: 'VALID' } }),
-        ...blockRecords({ number: 2, txs: { [txIdOf('22')]: 'VALID' } }),
+        ...validBlock(1, txIdOf('11')),
+        ...validBlock(2, txIdOf('22')),
         seen(1000, certificate('b', { name: 'User1@org1.example.com' })),
         seen(
           0,
@@ -79,7 +79,7 @@ export function certificateSuite(newStore: NewStore): void {
     });
 
     it('changes neither summaries nor nodes when a certificate is added', async () => {
-      const store = await filledStore(newStore, blockRecords({ number: 1, txs: { [txIdOf('11')]: 'VALID' } }));
+      const store = await filledStore(newStore, validBlock(1, txIdOf('11')));
       const nodes = await store.nodes();
       await store.append([seen(0, certificate('c', { name: 'peer7.org1.example.com', role: 'peer' }))]);
       expect(await store.refresh()).toMatchObject({ refreshed: 0, remaining: 0 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { NewStore } from './storeUnderTest.ts';
-import { blockRecords, exampleRecords, IDS, P3, peer, record, txIdOf } from './exampleRecords.ts';
+import { exampleRecords, IDS, P3, peer, record, txIdOf, validBlock } from './exampleRecords.ts';
 import { appendAndRefresh, filledStore, refreshAll } from './readEverything.ts';
 
 export function changesSuite(newStore: NewStore): void {
@@ -8,7 +8,7 @@ export function changesSuite(newStore: NewStore): void {
     it('reports no changes after the highest requested revision', async () => {
       const { store } = await newStore();
       const add = async (number: number) => {
-        await appendAndRefresh(store, blockRecords({ number, txs: { [txIdOf(`${number}a`)]: 'VALID' } }));
+        await appendAndRefresh(store, validBlock(number, txIdOf(`${number}a`)));
       };
       await add(1);
       const before = await store.changes(0);
@@ -74,8 +74,8 @@ export function changesSuite(newStore: NewStore): void {
     it('gives a new revision only to the trace that changed', async () => {
       const { store, again } = await newStore();
       const reader = await again();
-      await store.append(blockRecords({ number: 1, txs: { [IDS.plain]: 'VALID' } }));
-      await appendAndRefresh(store, blockRecords({ number: 2, txs: { [IDS.invalid]: 'VALID' } }));
+      await store.append(validBlock(1, IDS.plain));
+      await appendAndRefresh(store, validBlock(2, IDS.invalid));
       const revision = await reader.revision();
       await appendAndRefresh(store, [
         record({

@@ -110,6 +110,10 @@ export function blockRecords(options: BlockOptions): StoredRecord[] {
   return records;
 }
 
+/** `blockRecords` for a block with one valid transaction. */
+export const validBlock = (number: number, txId: string, more: Partial<BlockOptions> = {}): StoredRecord[] =>
+  blockRecords({ number, txs: { [txId]: 'VALID' }, ...more });
+
 /** A block that no log mentions. */
 export function unloggedBlock(options: BlockOptions): StoredRecord[] {
   const { channel = 'mychannel', number, ms = number * 1000 } = options;

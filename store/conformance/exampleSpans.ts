@@ -16,16 +16,8 @@ interface ExampleSpan {
 }
 
 /** A span of 1.5 ms. */
-export function exampleSpan({
-  trace,
-  id,
-  parent,
-  ms = 0,
-  txId,
-  channel,
-  name = `span ${id}`,
-  service = 'shop',
-}: ExampleSpan): StoredRecord {
+export function exampleSpan(span: ExampleSpan): StoredRecord {
+  const { trace, id, parent, ms = 0, txId, channel, name = `span ${id}`, service = 'shop' } = span;
   return record({
     ms,
     point: 'span',

@@ -31,16 +31,10 @@ export function exportSuite(newStore: NewStore): void {
       const records = exampleRecords();
       await store.append(records);
       const first = await store.exportRecords(null, { limit: 40 });
+      const late = { channel: 'mychannel', node: P3 };
       await store.append([
-        record({ channel: 'mychannel', node: P3, ms: 7000, point: 'tx.seen', tx_id: IDS.plain }),
-        record({
-          channel: 'mychannel',
-          node: P3,
-          ms: 7001,
-          point: 'leader.gossip',
-          stage: 'elected',
-          sender: peer(P3),
-        }),
+        record({ ...late, ms: 7000, point: 'tx.seen', tx_id: IDS.plain }),
+        record({ ...late, ms: 7001, point: 'leader.gossip', stage: 'elected', sender: peer(P3) }),
       ]);
       const other = await again();
       const ids = new Set(first.records.map(({ id }) => id));

@@ -1,13 +1,13 @@
-import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { summarise } from '#trace/assemble/summarise.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { kindOf } from '../core/recordKind.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { arbitraryYears, ledgerBlock, QUARTER_MS } from './arbitraryYears.ts';
-import { blockRecords, type Given, orderer, P1, P2, P3, peer, record, START, txIdOf } from './exampleRecords.ts';
+import { blockRecords, orderer, P1, P2, P3, peer, record, START, txIdOf } from './exampleRecords.ts';
 import { appendAndRefresh, refreshAll } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
+import { assertCases } from './sameAnswers.ts';
 
 const channel = 'mychannel';
 const timeOf = (number: number) => (number - 10) * QUARTER_MS;
@@ -35,19 +35,11 @@ const certified = (name: string, number: number) =>
 /** A minute before a block. */
 function started(node: string, number: number, address = `${node}:7051`): StoredRecord[] {
   const ms = timeOf(number) - 60_000;
-  const facts: Given[] = [
-    { node, ms, point: 'node.start', sender: { ...peer(node), address } },
-    {
-      node,
-      ms: ms + 10,
-      channel,
-      point: 'deliver.subscribe',
-      sender: orderer,
-      receiver: peer(node),
-      block: { number },
-    },
+  const subscription = { channel, point: 'deliver.subscribe', sender: orderer, receiver: peer(node) } as const;
+  return [
+    record({ node, ms, point: 'node.start', sender: { ...peer(node), address } }),
+    record({ node, ms: ms + 10, ...subscription, block: { number } }),
   ];
-  return facts.map(record);
 }
 
 /** Returns how many summaries were computed, and checks that all of them equal a fresh assembly. */
@@ -124,23 +116,15 @@ export function factSuite(newStore: NewStore, share: number): void {
     });
 
     it('keeps all summaries equal to a fresh assembly after each of many random facts', async () => {
-      const property = fc.asyncProperty(fc.noBias(arbitraryYears), async (records) => {
+      await assertCases(Math.ceil(3 * share), arbitraryYears, async (records) => {
         const { store, destroy } = await newStore({ clock });
-        expect(
-          await costOf(
-            store,
-            records.filter((one) => !isFact(one)),
-          ),
-        ).toBeGreaterThan(0);
+        const history = records.filter((one) => !isFact(one));
+        expect(await costOf(store, history)).toBeGreaterThan(0);
         const facts = records.filter(isFact);
         for (const fact of facts.slice(0, Math.max(4, facts.length * share))) {
           await costOf(store, [fact]);
         }
         await destroy();
-      });
-      await fc.assert(property, {
-        numRuns: Number(process.env['TEST_RUNS'] ?? Math.ceil(3 * share)),
-        endOnFailure: true,
       });
     });
   });

@@ -6,9 +6,7 @@ import { at, P1, record, txIdOf } from './exampleRecords.ts';
 import { block, CHANNEL as channel, type GivenTx, MVCC, reads, writes } from './keyBlocks.ts';
 import { refreshAll, unrefreshedStore } from './readEverything.ts';
 
-const [A, B, C, D, LOSER] = ['a', 'b', 'c', 'd', 'e'].map((start) => txIdOf(`${start}0`)) as [
-  ...[string, string, string, string, string],
-];
+const [A, B, C, D, LOSER] = [txIdOf('a0'), txIdOf('b0'), txIdOf('c0'), txIdOf('d0'), txIdOf('e0')];
 
 /** The record that a peer logs when it commits a block. */
 const commit = (number: number) =>
@@ -27,6 +25,7 @@ const invalid = (id: string, number: number, index: number): FtlFields & { node:
   code: MVCC,
 });
 
+const writer = (id: string, ...keys: string[]): GivenTx => ({ id, sets: [writes(...keys)] });
 const lost = (...sets: readonly Partial<ReadWriteSummary>[]): GivenTx => ({ id: LOSER, code: MVCC, sets });
 /** A composite key, as records show it. */
 const berth = (name: string) => `\\u0000berth\\u0000${name}\\u0000`;
@@ -49,20 +48,14 @@ export function keySuite(newStore: NewStore): void {
     it('finds the readers and writers of a key by its exact text', async () => {
       const { store } = await newStore();
       const blocks = [
-        block(1, [
-          { id: A, sets: [writes('Quay-4', 'two words')] },
-          { id: B, sets: [writes('quay-5')] },
-        ]),
+        block(1, [writer(A, 'Quay-4', 'two words'), writer(B, 'quay-5')]),
         block(2, [
           { id: C, sets: [reads('Quay-4', '1:0'), { namespace: 'other', ...writes('Quay-4') }] },
           { id: LOSER, code: MVCC, sets: [reads('Quay-4', '1:0')] },
         ]),
       ];
       // The order of arrival does not matter.
-      for (const records of blocks.toReversed()) {
-        await store.append(records);
-      }
-      for (const records of blocks) {
+      for (const records of [...blocks.toReversed(), ...blocks]) {
         await store.append(records);
       }
       expect(await found(store, 'Quay-4')).toEqual([A, C, LOSER]);
@@ -85,7 +78,7 @@ export function keySuite(newStore: NewStore): void {
       expect(await found(store, 'quay-4')).toEqual([LOSER]);
       // The block is unknown, so no conflicting transaction is named.
       expect(await winner(store)).toEqual([]);
-      await store.append(block(70, [{ id: B, sets: [writes('quay-4')] }]));
+      await store.append(block(70, [writer(B, 'quay-4')]));
       expect(await found(store, 'quay-4')).toEqual([B, LOSER]);
       expect(await winner(store)).toEqual([B]);
     });
@@ -101,12 +94,12 @@ export function keySuite(newStore: NewStore): void {
     });
 
     it('deletes indexed keys with their transactions', async () => {
-      const store = await unrefreshedStore(newStore, block(1, [{ id: A, sets: [writes('k')] }]));
-      await store.append(block(50, [{ id: B, sets: [writes('k')] }]));
+      const store = await unrefreshedStore(newStore, block(1, [writer(A, 'k')]));
+      await store.append(block(50, [writer(B, 'k')]));
       expect(await found(store, 'k')).toEqual([A, B]);
       await store.dropBefore(at(20_000));
       expect(await found(store, 'k')).toEqual([B]);
-      await store.append(block(60, [{ id: C, sets: [writes('else')] }]));
+      await store.append(block(60, [writer(C, 'else')]));
       expect(await found(store, 'k')).toEqual([B]);
     });
   });
@@ -114,23 +107,23 @@ export function keySuite(newStore: NewStore): void {
   describe('the transaction that won a conflict', () => {
     it('names the last earlier valid transaction that wrote the key that was read', async () => {
       const store = await unrefreshedStore(newStore, [
-        ...block(1, [{ id: A, sets: [writes('k')] }]),
-        ...block(2, [{ id: B, sets: [writes('k', 'x')] }], 'other'),
+        ...block(1, [writer(A, 'k')]),
+        ...block(2, [writer(B, 'k', 'x')], 'other'),
         ...block(3, [
           { id: B, sets: [{ namespace: 'else', ...writes('k') }] },
-          { id: C, sets: [writes('k')] },
+          writer(C, 'k'),
           { id: D, code: MVCC, sets: [writes('k')] },
         ]),
         ...block(4, [lost(reads('k', '1:0'), reads('x', null))]),
-        ...block(5, [{ id: txIdOf('f0'), sets: [writes('k')] }]),
+        ...block(5, [writer(txIdOf('f0'), 'k')]),
       ]);
       expect(await winner(store)).toEqual([C]);
     });
 
     it('ignores the writes of an invalid duplicate of a valid transaction', async () => {
       const store = await unrefreshedStore(newStore, [
-        ...block(2, [{ id: A, sets: [writes('k')] }]),
-        ...block(3, [{ id: B, sets: [writes('x')] }]),
+        ...block(2, [writer(A, 'k')]),
+        ...block(3, [writer(B, 'x')]),
         ...block(4, [{ id: B, code: 'DUPLICATE_TXID', sets: [writes('k')] }]),
         ...block(5, [lost(reads('k', '1:0'))]),
       ]);
@@ -138,10 +131,12 @@ export function keySuite(newStore: NewStore): void {
     });
 
     it('names no winner when the branches of a fork have different writers at one position', async () => {
-      const { store } = await newStore();
-      await store.append([...block(2, [{ id: A, sets: [writes('k')] }]), ...block(3, [lost(reads('k', '1:0'))])]);
+      const store = await unrefreshedStore(newStore, [
+        ...block(2, [writer(A, 'k')]),
+        ...block(3, [lost(reads('k', '1:0'))]),
+      ]);
       expect(await winner(store)).toEqual([A]);
-      await store.append(block(2, [{ id: B, sets: [writes('k')] }]));
+      await store.append(block(2, [writer(B, 'k')]));
       expect(await winner(store)).toEqual([]);
     });
 
@@ -152,38 +147,40 @@ export function keySuite(newStore: NewStore): void {
         sets: [reads('k', null), writes('k')],
       }));
       const store = await unrefreshedStore(newStore, [
-        ...block(1, [{ id: A, sets: [writes('k')] }]),
-        ...block(2, [{ id: B, sets: [writes('k')] }]),
+        ...block(1, [writer(A, 'k')]),
+        ...block(2, [writer(B, 'k')]),
         ...block(3, [...losers, lost(reads('k', '1:0'))]),
       ]);
       expect(await winner(store)).toEqual([B]);
     });
 
     it('names an earlier transaction in the same block as the winner', async () => {
-      const store = await unrefreshedStore(newStore, block(1, [{ id: A, sets: [writes('k')] }]));
-      await store.append(
-        block(2, [{ id: B, sets: [writes('k')] }, lost(reads('k', '1:0')), { id: C, sets: [writes('k')] }]),
-      );
+      const store = await unrefreshedStore(newStore, block(1, [writer(A, 'k')]));
+      await store.append(block(2, [writer(B, 'k'), lost(reads('k', '1:0')), writer(C, 'k')]));
       expect(await winner(store)).toEqual([B]);
     });
 
     it('names no winner when the last known write is the version that was read', async () => {
-      const { store } = await newStore();
-      await store.append([...block(1, [{ id: A, sets: [writes('k')] }]), ...block(9, [lost(reads('k', '1:0'))])]);
+      const store = await unrefreshedStore(newStore, [
+        ...block(1, [writer(A, 'k')]),
+        ...block(9, [lost(reads('k', '1:0'))]),
+      ]);
       expect(await winner(store)).toEqual([]);
     });
 
     it('names the transaction that created a key which was read as absent, but only if no block in between is missing', async () => {
-      const { store } = await newStore();
-      await store.append([...block(3, [{ id: A, sets: [writes('k')] }]), ...block(5, [lost(reads('k', null))])]);
+      const store = await unrefreshedStore(newStore, [
+        ...block(3, [writer(A, 'k')]),
+        ...block(5, [lost(reads('k', null))]),
+      ]);
       expect(await winner(store)).toEqual([]);
-      await store.append(block(4, [{ id: B, sets: [writes('x')] }]));
+      await store.append(block(4, [writer(B, 'x')]));
       expect(await winner(store)).toEqual([A]);
     });
 
     it('does not name a transaction that deleted a key that was read as absent', async () => {
       const store = await unrefreshedStore(newStore, [
-        ...block(1, [{ id: A, sets: [writes('k', 'x')] }]),
+        ...block(1, [writer(A, 'k', 'x')]),
         ...block(2, [{ id: B, sets: [{ writes: [{ key: 'k', is_delete: true }] }] }]),
         ...block(3, [lost(reads('k', null), reads('x', null))]),
       ]);
@@ -194,11 +191,8 @@ export function keySuite(newStore: NewStore): void {
       const range = { range_queries: [{ start_key: '\\u0000berth\\u0000', end_key: '\\u0000berth\\u{10ffff}' }] };
       const phantom = { id: LOSER, code: 'PHANTOM_READ_CONFLICT', sets: [range as Partial<ReadWriteSummary>] };
       const store = await unrefreshedStore(newStore, [
-        ...block(1, [{ id: A, sets: [writes(berth('zulu'))] }]),
-        ...block(2, [
-          { id: B, sets: [writes(berth('a'))] },
-          { id: C, sets: [writes('berth', '\\u0000berti\\u0000a\\u0000')] },
-        ]),
+        ...block(1, [writer(A, berth('zulu'))]),
+        ...block(2, [writer(B, berth('a')), writer(C, 'berth', '\\u0000berti\\u0000a\\u0000')]),
         ...block(4, [{ id: D, sets: [{ namespace: 'else', ...writes(berth('b')) }] }, phantom]),
       ]);
       expect(await winner(store)).toEqual([]);

@@ -18,6 +18,7 @@ import {
   responseToUnnamed,
   START,
   txIdOf,
+  validBlock,
 } from './exampleRecords.ts';
 import { allPages, appendAndRefresh, filledStore, refreshAll, unrefreshedStore } from './readEverything.ts';
 
@@ -158,7 +159,7 @@ export function listingSuite(newStore: NewStore): void {
           ...(status !== undefined && { status }),
         });
       const store = await filledStore(newStore, [
-        ...blockRecords({ number: 1, txs: { [txIdOf('committed')]: 'VALID' } }),
+        ...validBlock(1, txIdOf('committed')),
         call(5000, 'gateway.evaluate', 'query'),
         call(5001, 'endorse.request', 'query'),
         call(5002, 'endorse.response', 'query', 200),
@@ -214,7 +215,7 @@ export function listingSuite(newStore: NewStore): void {
 
     it('counts a transaction under the organisation that search uses, even if its creator has no name', async () => {
       const store = await filledStore(newStore, [
-        ...blockRecords({ number: 1, txs: { [txIdOf('named')]: 'VALID' } }),
+        ...validBlock(1, txIdOf('named')),
         endorsed(5000, 'Org1MSP'),
         endorsed(6000, 'Org2MSP'),
         endorsed(7000, 'Org2MSP'),
@@ -281,7 +282,7 @@ export function listingSuite(newStore: NewStore): void {
       };
       // A collector is running, so a peer without a commit record has really not committed the block.
       const read = writeReadMark({ until: (START + 60_000) * 1000, hasLiveBlocks: false });
-      const records = blockRecords({ number: 2, txs: { [IDS.plain]: 'VALID' } });
+      const records = validBlock(2, IDS.plain);
       await store.append(records, new Map([[readMarkKey('one'), read]]));
       expect(await summary()).toEqual([2, 0]);
       await store.append([commit(1)]);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { CHANNEL_POLL_TRACEPARENT } from '#trace/record/channelPoll.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import type { TraceStore } from '../traceStore.ts';
-import { ALIKE, blockRecords, exampleRecords, IDS, P1, P2, P3, peer, record } from './exampleRecords.ts';
+import { ALIKE, blockRecords, exampleRecords, IDS, P1, P2, P3, peer, record, validBlock } from './exampleRecords.ts';
 import { appendAndRefresh, filledStore, refreshAll, unrefreshedStore } from './readEverything.ts';
 
 const channel = 'mychannel';
@@ -83,7 +83,7 @@ export function resolutionSuite(newStore: NewStore): void {
           receiver: peer(P3),
           block: { number: first, last },
         });
-      const store = await unrefreshedStore(newStore, blockRecords({ number: 5, txs: { [IDS.plain]: 'VALID' } }));
+      const store = await unrefreshedStore(newStore, validBlock(5, IDS.plain));
       const before = (await pointsOf(store, { channel, txId: IDS.plain })).length;
       const ranges = [
         range(5, 5),
@@ -109,12 +109,12 @@ export function resolutionSuite(newStore: NewStore): void {
       const store = await unrefreshedStore(newStore, [seen(IDS.plain)]);
       expect(await store.find(IDS.plain)).toEqual([{ channel: '', txId: IDS.plain }]);
       expect(await listed(store)).toEqual([` ${IDS.plain}`]);
-      await store.append(blockRecords({ number: 1, txs: { [IDS.plain]: 'VALID' } }));
+      await store.append(validBlock(1, IDS.plain));
       expect(await store.find(IDS.plain)).toEqual([{ channel, txId: IDS.plain }]);
       expect(await listed(store)).toEqual([`${channel} ${IDS.plain}`]);
       expect(await store.trace({ channel: '', txId: IDS.plain })).toBeNull();
       expect(await pointsOf(store, { channel, txId: IDS.plain })).toContain('tx.seen');
-      await store.append(blockRecords({ channel: 'other', number: 1, txs: { [IDS.plain]: 'VALID' } }));
+      await store.append(validBlock(1, IDS.plain, { channel: 'other' }));
       expect(await pointsOf(store, { channel: 'other', txId: IDS.plain })).toContain('tx.seen');
       expect(await listed(store)).toEqual([`${channel} ${IDS.plain}`, `other ${IDS.plain}`]);
     });
@@ -148,10 +148,9 @@ export function resolutionSuite(newStore: NewStore): void {
     });
 
     it('resolves a shortened ID to the only matching full ID in its channel', async () => {
-      const { store } = await newStore();
-      await store.append([shortened, ...blockRecords({ channel: 'other', number: 1, txs: { [ALIKE[1]]: 'VALID' } })]);
+      const store = await unrefreshedStore(newStore, [shortened, ...validBlock(1, ALIKE[1], { channel: 'other' })]);
       expect(await listed(store)).toEqual([`${channel} abcdef01`, `other ${ALIKE[1]}`]);
-      await store.append(blockRecords({ number: 1, txs: { [ALIKE[0]]: 'VALID' } }));
+      await store.append(validBlock(1, ALIKE[0]));
       expect(await listed(store)).toEqual([`${channel} ${ALIKE[0]}`, `other ${ALIKE[1]}`]);
       const trace = await store.trace({ channel, txId: ALIKE[0] });
       expect(trace?.txIdPrefix).toBeUndefined();
@@ -161,11 +160,8 @@ export function resolutionSuite(newStore: NewStore): void {
     });
 
     it('reports ambiguous_tx_id on both transactions that match a shortened ID', async () => {
-      const store = await filledStore(newStore, [
-        shortened,
-        ...blockRecords({ number: 1, txs: { [ALIKE[0]]: 'VALID' } }),
-      ]);
-      await appendAndRefresh(store, blockRecords({ number: 2, txs: { [ALIKE[1]]: 'VALID' } }));
+      const store = await filledStore(newStore, [shortened, ...validBlock(1, ALIKE[0])]);
+      await appendAndRefresh(store, validBlock(2, ALIKE[1]));
       const { items } = await store.traces({ finding: 'ambiguous_tx_id' });
       expect(items.map(({ txId }) => txId).toSorted()).toEqual([...ALIKE]);
       for (const txId of ALIKE) {
@@ -186,7 +182,7 @@ export function resolutionSuite(newStore: NewStore): void {
       await store.append([seen(ALIKE[1])]);
       expect(await listed(store)).toEqual([` ${ALIKE[0]}`, ` ${ALIKE[1]}`]);
       // The ambiguity ends when one of the IDs appears in another channel.
-      await store.append(blockRecords({ channel: 'other', number: 1, txs: { [ALIKE[1]]: 'VALID' } }));
+      await store.append(validBlock(1, ALIKE[1], { channel: 'other' }));
       expect(await listed(store)).toEqual([`${channel} ${ALIKE[0]}`, `other ${ALIKE[1]}`]);
     });
 

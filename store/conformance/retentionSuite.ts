@@ -1,7 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import type { NewStore } from './storeUnderTest.ts';
-import { ALIKE, at, blockRecords, exampleRecords, IDS, P2, peer, record, txIdOf } from './exampleRecords.ts';
+import {
+  ALIKE,
+  at,
+  blockRecords,
+  exampleRecords,
+  IDS,
+  P2,
+  peer,
+  record,
+  txIdOf,
+  validBlock,
+} from './exampleRecords.ts';
 import { filledStore, readEverything, refreshAll, unrefreshedStore } from './readEverything.ts';
+
+const call = { channel: 'mychannel', node: P2, point: 'chaincode.invoke', duration_us: 5 } as const;
+const recentCall = record({ ...call, ms: 50_000, tx_id_prefix: ALIKE[0].slice(0, 8) });
 
 const trouble = (ms: number) =>
   record({ ms, node: P2, point: 'node.event', event: 'disk_full', stage: 'began', sender: peer(P2) });
@@ -47,11 +61,7 @@ export function retentionSuite(newStore: NewStore): void {
     });
 
     it('keeps the old block of a trace that has a recent record with a shortened ID', async () => {
-      const about = { channel: 'mychannel', node: P2, point: 'chaincode.invoke', duration_us: 5 } as const;
-      const store = await filledStore(newStore, [
-        ...blockRecords({ number: 1, txs: { [ALIKE[0]]: 'VALID' } }),
-        record({ ...about, ms: 50_000, tx_id_prefix: ALIKE[0].slice(0, 8) }),
-      ]);
+      const store = await filledStore(newStore, [...validBlock(1, ALIKE[0]), recentCall]);
       await store.dropBefore(at(20_000));
       await refreshAll(store);
       expect(await store.block('mychannel', 1)).toMatchObject({ txCount: 1 });
@@ -66,7 +76,7 @@ export function retentionSuite(newStore: NewStore): void {
       const store = await filledStore(newStore, [
         record({ ...about, channel: 'mychannel', point: 'chaincode.invoke', tx_id_prefix: ALIKE[0].slice(0, 8) }),
         record({ ...about, point: 'gateway.submit', tx_id: ALIKE[0], receiver: { kind: 'orderer' } }),
-        ...blockRecords({ number: 50, txs: { [ALIKE[0]]: 'VALID' } }),
+        ...validBlock(50, ALIKE[0]),
       ]);
       const key = { channel: 'mychannel', txId: ALIKE[0] };
       const before = await store.records(key);
@@ -77,18 +87,7 @@ export function retentionSuite(newStore: NewStore): void {
     });
 
     it('keeps both candidates of an ambiguous shortened ID until its record expires', async () => {
-      const store = await filledStore(newStore, [
-        ...blockRecords({ number: 1, txs: { [ALIKE[0]]: 'VALID' } }),
-        ...blockRecords({ number: 50, txs: { [ALIKE[1]]: 'VALID' } }),
-        record({
-          channel: 'mychannel',
-          node: P2,
-          ms: 50_000,
-          point: 'chaincode.invoke',
-          tx_id_prefix: 'abcdef01',
-          duration_us: 5,
-        }),
-      ]);
+      const store = await filledStore(newStore, [...validBlock(1, ALIKE[0]), ...validBlock(50, ALIKE[1]), recentCall]);
       expect((await store.traces({ finding: 'ambiguous_tx_id' })).items).toHaveLength(2);
       await store.dropBefore(at(20_000));
       await refreshAll(store);

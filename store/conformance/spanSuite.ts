@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { traceIdOf } from '#trace/record/record.ts';
 import { MAX_SPANS } from '#trace/spans/span.ts';
 import type { TraceStore } from '../traceStore.ts';
-import { at, blockRecords, client, IDS, O1, orderer, P1, peer, record, txIdOf } from './exampleRecords.ts';
+import { at, blockRecords, client, IDS, O1, orderer, P1, peer, record, txIdOf, validBlock } from './exampleRecords.ts';
 import { exampleSpan, spanId, traceId } from './exampleSpans.ts';
 import { filledStore, readEverything, unrefreshedStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
@@ -102,7 +102,7 @@ export function spanSuite(newStore: NewStore): void {
     });
 
     it('changes no trace, listing or revision when spans are added', async () => {
-      const transaction = blockRecords({ number: 1, txs: { [IDS.plain]: 'VALID' } });
+      const transaction = validBlock(1, IDS.plain);
       const store = await unrefreshedStore(newStore, transaction);
       const before = await readEverything(store);
       const revision = await store.revision();

@@ -17,6 +17,7 @@ import {
   record,
   START,
   txIdOf,
+  validBlock,
 } from './exampleRecords.ts';
 import { allPages, appendAndRefresh, refreshAll } from './readEverything.ts';
 
@@ -66,10 +67,7 @@ export function stateSuite(newStore: NewStore): void {
     it('changes in_progress to unknown for every handle as time passes, without a write', async () => {
       const { store, again, set } = await withStoppedClock(newStore, 1 * SECOND);
       const reader = await again();
-      await appendAndRefresh(store, [
-        ...sent(IDS.plain, 500),
-        ...blockRecords({ number: 1, ms: 600, txs: { [IDS.twice]: 'VALID' } }),
-      ]);
+      await appendAndRefresh(store, [...sent(IDS.plain, 500), ...validBlock(1, IDS.twice, { ms: 600 })]);
       for (const handle of [store, reader]) {
         expect(await statesOf(handle)).toEqual(['44 valid', '11 in_progress']);
         expect((await handle.statistics({})).states).toEqual({ in_progress: 1, valid: 1 });
@@ -122,10 +120,7 @@ export function stateSuite(newStore: NewStore): void {
     it('reports a change once when an in-progress transaction times out', async () => {
       const { store, again, set, clock } = await withStoppedClock(newStore, 1 * SECOND);
       const listener = await again();
-      await store.append([
-        ...sent(IDS.plain, 500),
-        ...blockRecords({ number: 1, ms: 600, txs: { [IDS.twice]: 'VALID' } }),
-      ]);
+      await store.append([...sent(IDS.plain, 500), ...validBlock(1, IDS.twice, { ms: 600 })]);
       const { remaining, dueInMs } = await store.refresh();
       expect(remaining).toBe(0);
       const [waiting] = (await store.traces({ state: 'in_progress' })).items;
@@ -149,7 +144,7 @@ export function stateSuite(newStore: NewStore): void {
       await appendAndRefresh(store, [...sent(IDS.plain, 500), ...sent(IDS.invalid, 510)]);
       expect(await statesOf(store)).toEqual(['22 in_progress', '11 in_progress']);
       set(2 * SECOND);
-      await appendAndRefresh(store, blockRecords({ number: 1, ms: 1500, txs: { [IDS.plain]: 'VALID' } }));
+      await appendAndRefresh(store, validBlock(1, IDS.plain, { ms: 1500 }));
       expect((await statesOf(store)).toSorted()).toEqual(['11 valid', '22 in_progress']);
       set(60 * SECOND);
       await refreshAll(store);

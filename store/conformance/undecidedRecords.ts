@@ -15,30 +15,17 @@ import { readMarkKey, writeReadMark } from '#trace/checkpoints/readMarks.ts';
 
 export const SECOND = 1_000_000;
 const self = (one: ExampleNode) => ({ kind: one.kind, name: one.name });
-export const endorsed = stored(T0, P01, {
-  point: 'endorse.response',
-  source: 'log',
-  channel: CHANNEL,
-  tx_id: TX_ID,
-  status: 200,
-  read_only: false,
-  receiver: self(P01),
-});
-export const accepted = stored(T0 + 1000, O1, {
-  point: 'broadcast.response',
-  source: 'log',
-  channel: CHANNEL,
-  tx_id: TX_ID,
-  status: 200,
-  receiver: self(O1),
-});
+const logged = { source: 'log', channel: CHANNEL } as const;
+const success = (one: ExampleNode) => ({ ...logged, tx_id: TX_ID, status: 200, receiver: self(one) });
+
+export const endorsed = stored(T0, P01, { point: 'endorse.response', ...success(P01), read_only: false });
+export const accepted = stored(T0 + 1000, O1, { point: 'broadcast.response', ...success(O1) });
 export const listed = (block: number, seconds: number) =>
   blockRecords({ txId: hex(`other ${block}`), block, at: T0 + seconds * SECOND });
 export const committed = (one: ExampleNode, block: number, seconds: number) =>
   stored(T0 + seconds * SECOND, one, {
     point: 'gossip.commit',
-    source: 'log',
-    channel: CHANNEL,
+    ...logged,
     block: { number: block },
     tx_count: 1,
     receiver: self(one),

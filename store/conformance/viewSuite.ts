@@ -5,7 +5,6 @@ import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import { isOwn, seenBy, type View } from '#trace/search/view.ts';
 import { conditionSuite } from './conditionSuite.ts';
 import {
-  blockRecords,
   exampleRecords,
   O1,
   orderer,
@@ -15,6 +14,7 @@ import {
   record,
   responseToUnnamed,
   txIdOf,
+  validBlock,
 } from './exampleRecords.ts';
 import { filledStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
@@ -51,7 +51,7 @@ function withKey(name: string, key: string, creator: string): StoredRecord {
 
 const RECORDS = [
   ...exampleRecords(),
-  ...blockRecords({ number: 20, txs: { [txIdOf(id('a'))]: 'VALID' } }),
+  ...validBlock(20, txIdOf(id('a'))),
   ...ofOrg2('b', P1, { ms: 30_000 }),
   ...ofOrg2('c', P1, { ms: 31_000, status: 500 }),
   ...ofOrg2('d', P2, { ms: 32_000 }),

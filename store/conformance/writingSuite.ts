@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { traceIdOf, type StoredRecord } from '#trace/record/record.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import { blockRecord, transactionRecord } from './arbitraryRecords.ts';
-import { blockRecords, exampleRecords, IDS, record, stored, txIdOf } from './exampleRecords.ts';
+import { exampleRecords, IDS, record, stored, txIdOf, validBlock } from './exampleRecords.ts';
 import { appendAndRefresh, readEverything } from './readEverything.ts';
 
 const byId = (records: readonly StoredRecord[]) => Object.fromEntries(records.map((one) => [one.id, one.record]));
@@ -81,7 +81,7 @@ export function writingSuite(newStore: NewStore, share: number): void {
       const { store, again } = await newStore();
       await store.append([], new Map([['file:a', '1']]));
       await store.append(
-        blockRecords({ number: 1, txs: { [IDS.plain]: 'VALID' } }),
+        validBlock(1, IDS.plain),
         new Map([
           ['file:a', '2'],
           ['file:b', '7'],

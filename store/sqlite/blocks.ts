@@ -64,10 +64,9 @@ export class Blocks {
     if (known !== null) {
       return known;
     }
-    const { lastInsertRowid } = this.#db
-      .prepare('INSERT INTO block (channel, number, base, last, revision) VALUES (?, ?, ?, ?, 0)')
-      .run(channel, number, time, time);
-    return this.#remember(`${channel} ${number}`, Number(lastInsertRowid), channel, number, time);
+    const insert = 'INSERT INTO block (channel, number, base, last, revision) VALUES (?, ?, ?, ?, 0)';
+    const key = this.#db.insert(insert, channel, number, time, time);
+    return this.#remember(`${channel} ${number}`, key, channel, number, time);
   }
 
   #remember(name: string, key: number, channelKey: number, block: number, base: number): BlockRow {

@@ -16,7 +16,7 @@ export class Channels {
     if (known !== null) {
       return known;
     }
-    const key = Number(this.#db.prepare('INSERT INTO channel (name) VALUES (?)').run(name).lastInsertRowid);
+    const key = this.#db.insert('INSERT INTO channel (name) VALUES (?)', name);
     this.#remember(name, key);
     return key;
   }

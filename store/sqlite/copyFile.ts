@@ -32,9 +32,8 @@ export async function copyStoreFile(
     }
   }
   const unfinished = `${target}.unfinished`;
-  for (const end of ['', ...BESIDE]) {
-    rmSync(unfinished + end, { force: true });
-  }
+  const removeUnfinished = () => ['', ...BESIDE].forEach((end) => rmSync(unfinished + end, { force: true }));
+  removeUnfinished();
   let db: DatabaseSync | undefined;
   try {
     makeFolder(dirname(target));
@@ -53,9 +52,7 @@ export async function copyStoreFile(
     await rename(unfinished, target);
     await flush(dirname(target));
   } catch (error) {
-    for (const end of ['', ...BESIDE]) {
-      rmSync(unfinished + end, { force: true });
-    }
+    removeUnfinished();
     throw asStoreError(error, target);
   } finally {
     db?.close();
@@ -85,7 +82,7 @@ function clearUnusedSpace(snapshot: DatabaseSync, copy: string): void {
 }
 
 export async function flush(path: string): Promise<void> {
-  const file = await open(path, 'r');
+  await using file = await open(path, 'r');
   try {
     await file.sync();
   } catch (error) {
@@ -93,7 +90,5 @@ export async function flush(path: string): Promise<void> {
     if (process.platform !== 'win32') {
       throw error;
     }
-  } finally {
-    await file.close();
   }
 }

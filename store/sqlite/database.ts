@@ -137,6 +137,11 @@ export class Database {
     return Number(this.prepare(sql).run(...values).changes);
   }
 
+  /** Returns the key of the new row. */
+  insert(sql: string, ...values: SQLInputValue[]): number {
+    return Number(this.prepare(sql).run(...values).lastInsertRowid);
+  }
+
   get(sql: string, ...values: SQLInputValue[]): Row | undefined {
     return this.prepare(sql).get(...values) as unknown as Row | undefined;
   }

@@ -103,14 +103,7 @@ function step(db: Database, now: number, [lane, channel, first, until, last, tx]
   }
   const end = rows[STALE_STEP - 1];
   if (end !== undefined) {
-    db.run(
-      'INSERT OR REPLACE INTO stale_period VALUES (?, ?, ?, ?, ?, ?)',
-      lane,
-      channel,
-      first,
-      until,
-      end[0],
-      end[1],
-    );
+    const rest: StalePeriod = [lane, channel, first, until, end[0], end[1]];
+    db.run('INSERT OR REPLACE INTO stale_period VALUES (?, ?, ?, ?, ?, ?)', ...rest);
   }
 }

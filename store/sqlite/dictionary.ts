@@ -105,9 +105,7 @@ export class Dictionary {
       this.#seenOnce.set(hashed, true);
       return 0;
     }
-    const key = Number(
-      this.#db.prepare('INSERT INTO dict (hash, text) VALUES (?, ?)').run(hashed, text).lastInsertRowid,
-    );
+    const key = this.#db.insert('INSERT INTO dict (hash, text) VALUES (?, ?)', hashed, text);
     this.#keys.set(text, key);
     return key;
   }

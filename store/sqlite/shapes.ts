@@ -79,15 +79,7 @@ export class Shapes {
     const [code, state, findings, chaincode, name, creator, participants] = JSON.parse(
       this.#json('shape', key, fields),
     ) as OutlineFields;
-    return {
-      code,
-      state,
-      findings,
-      chaincode,
-      function: name,
-      creator,
-      participants: participants ?? [],
-    };
+    return { code, state, findings, chaincode, function: name, creator, participants: participants ?? [] };
   }
 
   /** @param block key of the edges that the transaction shares with the others of its block */
@@ -96,16 +88,12 @@ export class Shapes {
   }
 
   edgeParts(key: number): EdgeParts {
-    let parts = this.#edges.get(key);
-    if (parts === undefined) {
+    return getOrMake(this.#edges, key, () => {
       const [block, ...own] = JSON.parse(this.#json('edges', key)) as (EdgeShape[number] | number)[];
-      parts =
-        typeof block === 'number'
-          ? { own: own as EdgeShape, block }
-          : { own: (block === undefined ? [] : [block, ...own]) as EdgeShape, block: null };
-      this.#edges.set(key, parts);
-    }
-    return parts;
+      return typeof block === 'number'
+        ? { own: own as EdgeShape, block }
+        : { own: (block === undefined ? [] : [block, ...own]) as EdgeShape, block: null };
+    });
   }
 
   /** The trace's own edges, then those of its block. */
@@ -121,7 +109,7 @@ export class Shapes {
       const key =
         typeof stored === 'number'
           ? stored
-          : Number(this.#db.prepare('INSERT INTO edges (hash, json) VALUES (?, ?)').run(hash, json).lastInsertRowid);
+          : this.#db.insert('INSERT INTO edges (hash, json) VALUES (?, ?)', hash, json);
       this.#db.run('DELETE FROM unseen_edges WHERE key = ?', key);
       return key;
     });
@@ -144,21 +132,10 @@ export class Shapes {
   }
 
   #insert(shape: SummaryShape, json: string, hash: number): number {
-    const { lastInsertRowid } = this.#db
-      .prepare(
-        `INSERT INTO shape (hash, channel, code, chaincode, function, creator, search, json) VALUES (?, ?, ?, ?, ?, ?, ?, ?)`,
-      )
-      .run(
-        hash,
-        this.#channels.intern(shape.channel),
-        shape.code,
-        shape.chaincode,
-        shape.function,
-        shape.creator,
-        searchText(shape),
-        json,
-      );
-    return Number(lastInsertRowid);
+    const { channel, code, chaincode, function: name, creator } = shape;
+    const columns = 'hash, channel, code, chaincode, function, creator, search, json';
+    const values = [hash, this.#channels.intern(channel), code, chaincode, name, creator, searchText(shape), json];
+    return this.#db.insert(`INSERT INTO shape (${columns}) VALUES (?, ?, ?, ?, ?, ?, ?, ?)`, ...values);
   }
 }
 

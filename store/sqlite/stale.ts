@@ -16,12 +16,7 @@ export const STALE_UNDECIDED = 5;
 export const STALE_STEP = 1000;
 
 export function markStale(db: Database, what: number, channel = 0, first = 0, until = 0): void {
-  db.prepare('INSERT OR IGNORE INTO stale (what, channel, first, until) VALUES (?, ?, ?, ?)').run(
-    what,
-    channel,
-    first,
-    until,
-  );
+  db.run('INSERT OR IGNORE INTO stale (what, channel, first, until) VALUES (?, ?, ?, ?)', what, channel, first, until);
 }
 
 /** The approximate number of transactions that remain in a running pass over all transactions. */

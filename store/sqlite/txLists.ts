@@ -139,10 +139,8 @@ export class TxLists implements TxListStore {
         return key as number;
       }
     }
-    const { lastInsertRowid } = this.#db
-      .prepare('INSERT INTO tx_list (block, hash, data) VALUES (?, ?, ?)')
-      .run(block, hashed, data);
-    return Number(lastInsertRowid);
+    const insert = 'INSERT INTO tx_list (block, hash, data) VALUES (?, ?, ?)';
+    return this.#db.insert(insert, block, hashed, data);
   }
 }
 
