@@ -11,14 +11,15 @@ import { nodeRecords } from './nodesFile.ts';
 import { type CollectorOptions, openSources, type Sources, type SourcesOfKind } from './openSources.ts';
 import type { CollectorModules } from './options.ts';
 import type { OtlpStatus } from './otlp/otlpSource.ts';
-import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
+import { HEARTBEAT_PREFIX, HEARTBEAT_MS, type Heartbeat } from '#trace/checkpoints/heartbeats.ts';
 import type { Inventory } from '#trace/checkpoints/inventory.ts';
-import { UnreadMarker } from './pipeline/unreadMarker.ts';
-import { HeartbeatWriter } from './pipeline/heartbeatWriter.ts';
-import { InventoryWriter } from './pipeline/inventoryWriter.ts';
+import { READ_MARK_MS } from '#trace/checkpoints/readMarks.ts';
+import { UnreadMarker, UNREAD_MARK_MS } from './pipeline/unreadMarker.ts';
+import { InventoryWriter, INVENTORY_MS } from './pipeline/inventoryWriter.ts';
 import { ReadMarker } from './pipeline/readMark.ts';
 import { earliestRead, type Source } from './source.ts';
 import type { UnmatchedPattern } from './sources/unmatched.ts';
+import type { CheckpointSource } from './pipeline/batcher.ts';
 
 export type { CollectorOptions } from './openSources.ts';
 export type { CollectorModules } from './options.ts';
@@ -140,42 +141,34 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
     sources.every((source) => source.caughtUp) && backfill.caughtUp && history.caughtUp && pipeline.idle;
   const scopes = sources.flatMap((source) => source.scope ?? []);
   const id = hash('sha256', JSON.stringify([hostname(), options.logs, options.blocks, nodes, ...scopes])).slice(0, 16);
-  const heartbeat = new HeartbeatWriter({
-    id,
-    since: modules.followedSince ?? clock(),
-    // Log shippers do not report how far they have read.
-    readUntil: () => earliestRead(sources, clock()),
-    clock,
-    write(beat) {
-      // Write no heartbeat if the only sources carry spans, because spans alone say nothing about the nodes.
-      if (sources.some((source) => source.carries !== 'spans')) {
-        pipeline.mark(beat);
-      }
+  const since = modules.followedSince ?? clock();
+  const heartbeat: CheckpointSource = {
+    checkpoint() {
+      // Log shippers do not report how far they have read.
+      const until = earliestRead(sources, clock());
+      const beat: Heartbeat | null = until === null ? null : { since, until, at: clock() };
+      return beat && [HEARTBEAT_PREFIX + id, JSON.stringify(beat)];
     },
-  });
-  heartbeat.start();
+  };
+  const marking = { id, clock, write: (mark: CheckpointSource) => pipeline.mark(mark) };
   const marker = new ReadMarker({
-    id,
+    ...marking,
     readUntil: () => earliestRead(sources, null),
     hasLiveBlocks: () => sources.some((source) => source.hasLiveBlocks === true),
     records: () => pipeline.totals.added,
-    clock,
-    write: (mark) => pipeline.mark(mark),
   });
-  marker.start();
-  const unread = new UnreadMarker({
-    id,
-    heartbeats,
-    isRelief: modules.followedSince !== undefined,
-    lags,
-    hasOldBlocks,
-    clock,
-    write: (mark) => pipeline.mark(mark),
-  });
-  unread.start();
+  const isRelief = modules.followedSince !== undefined;
+  const unread = new UnreadMarker({ ...marking, heartbeats, isRelief, lags, hasOldBlocks });
   const inventories = () => sources.flatMap((source) => source.inventories?.() ?? []);
-  const inventory = new InventoryWriter({ id, inventories, clock, write: (mark) => pipeline.mark(mark) });
-  inventory.start();
+  const inventory = new InventoryWriter({ ...marking, inventories });
+  // Write no heartbeat if the only sources carry spans, because spans alone say nothing about the nodes.
+  const observesNodes = () => sources.some((source) => source.carries !== 'spans');
+  const markTimers = [
+    setInterval(() => observesNodes() && pipeline.mark(heartbeat), HEARTBEAT_MS),
+    setInterval(() => marker.tick(), READ_MARK_MS.every),
+    setInterval(() => unread.tick(), UNREAD_MARK_MS),
+    setInterval(() => inventory.tick(), INVENTORY_MS),
+  ].map((timer) => timer.unref());
   const untilCaughtUp = async (signal?: AbortSignal) => {
     sources.forEach((source) => source.readAll?.());
     while (!caughtUp()) {
@@ -200,10 +193,8 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
     try {
       clearInterval(maskTimer);
       settleMasks();
-      marker.stop();
-      unread.stop();
+      markTimers.forEach(clearInterval);
       inventory.stop();
-      heartbeat.stop();
       // Stop the sources first, then drain the pipeline.
       stopping.abort();
       await Promise.all([stopSources(), backfill.stop(), history.stop()]);

@@ -35,15 +35,13 @@ export function createContext(
 ): CollectorContext {
   const nodes = parseNodes(options.nodes);
   const clock = modules.clock ?? Date.now;
+  const { format = 'auto', checkRecords = true } = options;
   const { logger, store } = modules;
   const gauges = { queued: () => 0, lags };
   const metrics = createCollectorMetrics(modules.registry, gauges);
   const letters = options.deadLetters;
-  const deadLetters = new DeadLetters(letters === undefined ? null : { ...DEAD_LETTER_DEFAULTS, ...letters }, {
-    metrics,
-    logger,
-    clock,
-  });
+  const letterFile = letters === undefined ? null : { ...DEAD_LETTER_DEFAULTS, ...letters };
+  const deadLetters = new DeadLetters(letterFile, { metrics, logger, clock });
   const lines = options.lines && new LineKeeper(options.lines, { logger, clock });
   const pipeline = new RecordPipeline(
     {
@@ -57,12 +55,7 @@ export function createContext(
     {
       store,
       summaries: modules.summaries,
-      createDecoder: (stream, snapshot) =>
-        createStreamDecoder(
-          options.format ?? 'auto',
-          { ...stream, checkRecords: options.checkRecords ?? true },
-          snapshot,
-        ),
+      createDecoder: (stream, snapshot) => createStreamDecoder(format, { ...stream, checkRecords }, snapshot),
       deadLetters,
       lines,
       metrics,
@@ -78,17 +71,8 @@ export function createContext(
     { ...HISTORY_DEFAULTS, ...options.history },
     { store, pipeline, blocks, newDecoder, deadLetters, metrics, logger, clock },
   );
-  return {
-    nodes,
-    metrics,
-    deadLetters,
-    pipeline,
-    blocks,
-    history,
-    masks,
-    ignore: ownFiles(letters?.path, options.lines?.path),
-    clock,
-  };
+  const ignore = ownFiles(letters?.path, options.lines?.path);
+  return { nodes, metrics, deadLetters, pipeline, blocks, history, masks, ignore, clock };
 }
 
 export function blockOptions({ contents }: CommonOptions): BlockOptions {

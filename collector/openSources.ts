@@ -13,11 +13,14 @@ import type { ProbeOptions } from './probe/probeSource.ts';
 import type { ProfileOptions } from './profile/readProfile.ts';
 import type { Source } from './source.ts';
 import { BLOCK_KEY_PREFIX, BlockFiles } from './sources/blockFiles.ts';
-import { FILE_TAIL_DEFAULTS, FileTail, TAIL_KEY_PREFIX } from './sources/fileTail.ts';
+import { FILE_TAIL_DEFAULTS, FileTail, TAIL_KEY_PREFIX, type FileTailOptions } from './sources/fileTail.ts';
 import { StdinSource } from './sources/stdin.ts';
 import type { InputListen } from './inputServer.ts';
 
-export interface CollectorOptions extends ProfileOptions, CommonOptions {
+/** The inbox, block files and containers use the same intervals as followed files. */
+type FollowOptions = Partial<Omit<FileTailOptions, 'follow' | 'ignore'>>;
+
+export interface CollectorOptions extends ProfileOptions, CommonOptions, FollowOptions {
   /** Log files to follow: paths, folders, globs; `-` is standard input. */
   readonly logs: readonly string[];
   /** Folders and globs to watch for block files. */
@@ -39,18 +42,6 @@ export interface CollectorOptions extends ProfileOptions, CommonOptions {
   readonly beats?: InputListen & Partial<BeatsOptions>;
   /** The input for spans of OpenTelemetry. */
   readonly otlp?: Pick<OtlpOptions, 'listen'> & Partial<OtlpOptions>;
-  /** Interval between checks of a followed file and of the inbox in milliseconds (250). */
-  readonly pollMs?: number;
-  /** Interval between searches for new files in milliseconds (1,000). */
-  readonly discoverMs?: number;
-  /** How long a log is still followed after all its files were deleted, in milliseconds (one hour). */
-  readonly goneMs?: number;
-  /** Maximum number of open log files (2,000, or half of the process limit). Above it, idle files are closed until they change. */
-  readonly openFiles?: number;
-  /** Maximum number of followed log files (20,000), without rotated ones. */
-  readonly maxLogs?: number;
-  /** Start position for files without a checkpoint (default: `beginning`). */
-  readonly start?: 'beginning' | 'end';
 }
 
 /** Standard input cannot be read a second time. */

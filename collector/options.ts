@@ -77,16 +77,7 @@ export interface CollectorModules {
 }
 
 /** Returns an object with the named options, leaving out unset options. */
-export function pick<T extends object, K extends keyof T>(
-  options: T,
-  keys: readonly K[],
-): { [P in K]?: Exclude<T[P], undefined> } {
-  const picked: { [P in K]?: Exclude<T[P], undefined> } = {};
-  for (const key of keys) {
-    const value = options[key];
-    if (value !== undefined) {
-      picked[key] = value as Exclude<T[K], undefined>;
-    }
-  }
-  return picked;
+export function pick<T extends object, K extends keyof T>(options: T, keys: readonly K[]) {
+  const entries = keys.filter((key) => options[key] !== undefined).map((key) => [key, options[key]]);
+  return Object.fromEntries(entries) as { [P in K]?: Exclude<T[P], undefined> };
 }

@@ -34,7 +34,7 @@ export class ImportedBlocks implements BlockProvider, AsyncDisposable {
   }
 
   [Symbol.asyncDispose](): Promise<void> {
-    return this.#archives.close();
+    return this.#archives[Symbol.asyncDispose]();
   }
 
   async #list(): Promise<string[]> {

@@ -142,7 +142,7 @@ export class BeatsConnection implements Progress {
   async #process(chunk: Buffer): Promise<void> {
     this.#working = true;
     try {
-      await this.#take(chunk);
+      await this.#take(this.#parser, chunk);
     } catch (error) {
       this.#fail(error);
     }
@@ -155,16 +155,12 @@ export class BeatsConnection implements Progress {
     }
   }
 
-  async #take(chunk: Buffer): Promise<void> {
-    this.#parser.push(chunk);
-    for (let frame = this.#parser.next(); frame !== null && !this.#closed; frame = this.#parser.next()) {
-      if (frame.kind === 'compressed') {
-        await this.#compressed(frame.piece, frame.last);
-      } else {
-        const busy = this.#frame(frame);
-        if (busy !== undefined) {
-          await busy;
-        }
+  async #take(parser: FrameParser, chunk: Buffer): Promise<void> {
+    parser.push(chunk);
+    for (let frame = parser.next(); frame !== null && !this.#closed; frame = parser.next()) {
+      const busy = this.#frame(frame);
+      if (busy !== undefined) {
+        await busy;
       }
     }
     this.#checkHeld();
@@ -178,15 +174,7 @@ export class BeatsConnection implements Progress {
     });
     const { engine, parser } = inflate;
     for await (const chunk of engine.take(piece, last)) {
-      parser.push(chunk);
-      for (let frame = parser.next(); frame !== null && !this.#closed; frame = parser.next()) {
-        const busy = this.#frame(frame);
-        if (busy !== undefined) {
-          await busy;
-        }
-      }
-      this.#checkHeld();
-      await this.#rest();
+      await this.#take(parser, chunk);
       if (this.#closed) {
         return;
       }
@@ -207,7 +195,7 @@ export class BeatsConnection implements Progress {
       return this.#openWindow(frame.version, frame.count);
     }
     if (frame.kind === 'compressed') {
-      return undefined;
+      return this.#compressed(frame.piece, frame.last);
     }
     const window = this.#window;
     if (window === null) {
@@ -219,29 +207,19 @@ export class BeatsConnection implements Progress {
     window.received++;
     window.sequence = frame.sequence;
     this.#modules.metrics.events.inc();
-    let event: ReturnType<typeof readEvent>;
-    let text = '';
-    if (frame.kind === 'json') {
-      window.bytes += frame.payload.length;
-      text = frame.payload.toString('utf8');
-      event = readEvent(text);
-    } else {
-      event = readPairs(frame.pairs);
-    }
+    window.bytes += frame.kind === 'json' ? frame.payload.length : 0;
+    const event = frame.kind === 'json' ? readEvent(frame.payload.toString()) : readPairs(frame.pairs);
     if ('dead' in event) {
-      if (text === '' && frame.kind === 'pairs') {
-        text = JSON.stringify(Object.fromEntries(frame.pairs));
-      }
+      const text = frame.kind === 'json' ? frame.payload.toString() : JSON.stringify(Object.fromEntries(frame.pairs));
       const { code, reason } = event.dead;
       this.#modules.deadLetters.add({ origin: { file: this.name }, code, reason, line: text });
       this.#received(window);
       return undefined;
     }
     const stream = this.#modules.streams.of(event);
-    const line = event;
     const pass = (open: BeatsStream) => {
       this.#touched.add(open);
-      open.take({ line, window, peer: this.#modules.peer }, this.#mayHaveSiblings());
+      open.take({ line: event, window, peer: this.#modules.peer }, this.#mayHaveSiblings());
       this.#received(window);
     };
     if (stream instanceof Promise) {

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { type AddressInfo, createServer as createTcpServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
 import type { Registry } from 'prom-client';
@@ -71,11 +72,9 @@ export class BeatsSource implements Source {
   /** @throws CollectorError `beats_listen` if the address is not available or the certificate is invalid */
   async start(): Promise<void> {
     const { host, port, tls } = this.#options;
-    const listening = Promise.withResolvers<void>();
-    this.#server.once('error', listening.reject);
-    this.#server.listen({ host, port }, () => listening.resolve());
+    this.#server.listen({ host, port });
     try {
-      await listening.promise;
+      await once(this.#server, 'listening');
     } catch (error) {
       throw new CollectorError('beats_listen', `cannot listen for Beats on ${host}:${port}: ${textOfError(error)}`, {
         cause: error,

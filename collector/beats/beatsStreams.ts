@@ -18,7 +18,6 @@ const MAX_HELD = 64 * 1024 * 1024;
 export interface BeatsStreamsOptions {
   readonly orderMs: number;
   readonly maxLineBytes: number;
-  readonly maxStreams?: number;
 }
 
 export interface BeatsStreamsModules {
@@ -33,7 +32,6 @@ export interface BeatsStreamsModules {
 export class BeatsStreams {
   readonly #options: BeatsStreamsOptions;
   readonly #modules: BeatsStreamsModules;
-  readonly #maxStreams: number;
   readonly #budget: HoldBudget = { held: 0, max: MAX_HELD };
   /** In order of their last use. */
   readonly #streams = new Map<string, BeatsStream>();
@@ -50,7 +48,6 @@ export class BeatsStreams {
   constructor(options: BeatsStreamsOptions, modules: BeatsStreamsModules) {
     this.#options = options;
     this.#modules = modules;
-    this.#maxStreams = options.maxStreams ?? MAX_STREAMS;
     this.#nodes = new Map(modules.nodes.map((node) => [node.name, node]));
   }
 
@@ -194,8 +191,8 @@ export class BeatsStreams {
   }
 
   async #makeRoom(): Promise<void> {
-    if (this.#streams.size >= this.#maxStreams) {
-      await this.#close([...this.#streams].slice(0, Math.ceil(this.#maxStreams / 8)));
+    if (this.#streams.size >= MAX_STREAMS) {
+      await this.#close([...this.#streams].slice(0, Math.ceil(MAX_STREAMS / 8)));
     }
   }
 

@@ -10,29 +10,16 @@ export interface Progress {
 }
 
 /** The connections from one address. They usually belong to one sender, which may distribute the lines of a file over them. */
-export class Peer {
+export class Peer extends Set<Progress> {
   /** Whether the sender has left a gap in a file that none of its connections filled. */
   skipsLines = false;
-  readonly #connections = new Set<Progress>();
-
-  get size(): number {
-    return this.#connections.size;
-  }
-
-  add(connection: Progress): void {
-    this.#connections.add(connection);
-  }
-
-  delete(connection: Progress): void {
-    this.#connections.delete(connection);
-  }
 
   /**
    * Returns a function that tells whether the data in transit has been read, which means that each busy connection was idle once, has
    * completed its current window and the next one, or is closed. Returns null if no connection is busy.
    */
   underWay(): (() => boolean) | null {
-    const busy = [...this.#connections]
+    const busy = [...this]
       .filter((connection) => !connection.isResting)
       .map((connection) => ({ connection, rests: connection.rests, windows: connection.windows }));
     if (busy.length === 0) {

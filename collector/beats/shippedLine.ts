@@ -112,17 +112,14 @@ interface Line {
   readonly size: number | null;
 }
 
+const rebuiltLine = (fields: Json): string | null => recordLine(fields) ?? stockLine(fields);
+
 function lineOf(event: Json): Line | null {
   const original = textOf(objectAt(event, 'event')?.['original']);
   const under = objectAt(event, 'json');
-  for (const fields of [event, under]) {
-    if (fields === undefined) {
-      continue;
-    }
-    const rebuilt = recordLine(fields) ?? stockLine(fields);
-    if (rebuilt !== null) {
-      return original === undefined ? { text: rebuilt, rebuilt: true, size: null } : raw(original);
-    }
+  const rebuilt = rebuiltLine(event) ?? (under === undefined ? null : rebuiltLine(under));
+  if (rebuilt !== null) {
+    return original === undefined ? { text: rebuilt, rebuilt: true, size: null } : raw(original);
   }
   const message = textOf(event['message']);
   return message === undefined ? null : raw(message);
@@ -165,7 +162,7 @@ function fileOf(file: Json | undefined): string {
 }
 
 function shortened(text: string): string {
-  return text.length <= MAX_NAME ? text : text.slice(0, MAX_NAME);
+  return text.slice(0, MAX_NAME);
 }
 
 function objectAt(parent: Json | undefined, key: string): Json | undefined {

@@ -5,7 +5,6 @@ import { BlockView } from '#fabric/protos/blockView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { textOf } from '#base/textEncoding.ts';
 import { BlockError } from './blockError.ts';
-import { envelope } from './blockShapes.ts';
 import { isFabricX } from './fabricX.ts';
 import { type JsonObject, protoOf } from './jsonToProto.ts';
 import { BLOCK_HEAD_BYTES, looksLikeBlock } from './looksLikeBlock.ts';
@@ -90,7 +89,7 @@ function blockOfJson(text: string): BlockView {
       number: Number(header?.['number'] ?? 0),
       previousHash: bytesOf(header?.['previous_hash']),
       dataHash: bytesOf(header?.['data_hash']),
-      data: listOf(data?.['data']).map((one) => new Uint8Array(protoOf(envelope, one))),
+      data: listOf(data?.['data']).map((one) => new Uint8Array(protoOf('common.Envelope', one))),
       metadata: listOf(metadata?.['metadata']).map(bytesOf),
     });
   } catch (cause) {

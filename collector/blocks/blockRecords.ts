@@ -1,7 +1,6 @@
 import { hash } from 'node:crypto';
 import { BoundedMap } from '#base/boundedMap.ts';
 import { hex } from '#base/bytes.ts';
-import { getOrMake } from '#base/getOrMake.ts';
 import { type Dialect, headerHashIn, SM3_NOT_CHECKED } from '#fabric/protos/blockDialect.ts';
 import { bftProposer, type ViewMetadata } from '#fabric/protos/bftProposer.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
@@ -14,6 +13,7 @@ import { CONTENTS_POINT, contentsRecord } from '#trace/contents/contentsRecord.t
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import { ECS_VERSION, type FtlFields, RECORD_VERSION, type StoredRecord, traceIdOf } from '#trace/record/record.ts';
 import type { ConfigUpdate } from '#trace/record/recordedNetwork.ts';
+import { memoised } from '#base/memoised.ts';
 import type { ContentsSettings } from '../contents/contentsSettings.ts';
 import { transactionContents } from '../contents/transactionContents.ts';
 import { identityOf, viewOf } from './blockIdentity.ts';
@@ -28,6 +28,7 @@ import {
   consenterIdentities,
 } from './networkFacts.ts';
 import { type DecodedTransaction, decodePart, decodeTransaction } from './transactionRecord.ts';
+import { contentId } from '../pipeline/recordId.ts';
 
 /** Maximum number of remembered facts. Above it, they are written again, which is harmless because their record IDs are the same. */
 const MAX_REMEMBERED_FACTS = 10_000;
@@ -337,7 +338,7 @@ class Writer {
     if (certificate === null) {
       return;
     }
-    const id = hash('sha256', `certificate.seen\0${JSON.stringify(certificate)}`, 'hex').slice(0, 16);
+    const id = contentId('certificate.seen', JSON.stringify(certificate));
     if (this.#memory.isNew(id)) {
       this.#facts.push({ id, record: recordOf('certificate.seen', { certificate }, this.#time) });
     }
@@ -369,13 +370,9 @@ function listed({
   return { id, ...(type !== undefined && { type }), ...(code !== undefined && { code }) };
 }
 
-const identityIds = new WeakMap<PartialIdentity, string>();
-
-function identityRecordId(identity: PartialIdentity): string {
-  return getOrMake(identityIds, identity, () =>
-    hash('sha256', `node.identity\0block\0${JSON.stringify(identity)}`, 'hex').slice(0, 16),
-  );
-}
+const identityRecordId = memoised((identity: PartialIdentity) =>
+  contentId('node.identity\0block', JSON.stringify(identity)),
+);
 
 function recordOf(point: FtlFields['point'], fields: Partial<FtlFields>, time: string): StoredRecord['record'] {
   return {

@@ -48,27 +48,16 @@ export class BlockSource {
    * @throws BlockError for an invalid block
    */
   decode(bytes: Uint8Array): StoredRecord[] {
-    return this.#recordsOf(uncheckedBlockOf(bytes, this.#options), undefined, blockFormOf(bytes) === 'json');
+    return this.recordsOf(uncheckedBlockOf(bytes, this.#options), undefined, blockFormOf(bytes) === 'json');
   }
 
   /**
    * Returns the records of a parsed block.
    * @param asked the requested channel, for blocks without a channel name
+   * @param isRestored whether the block was restored from JSON
    * @throws BlockError for an invalid block
    */
-  recordsOf(block: BlockView, asked?: string): StoredRecord[] {
-    return this.#recordsOf(block, asked);
-  }
-
-  /** Decodes the given blocks of one chain, oldest first, as context for later blocks. Invalid blocks are skipped silently here. */
-  resumeAfter(blocks: readonly BlockView[], asked: string): StoredRecord[] {
-    return blocks.flatMap((block) => {
-      this.#memories.link(blocks[0]!, block);
-      return recordsOrNone(() => this.#recordsOf(block, asked));
-    });
-  }
-
-  #recordsOf(block: BlockView, asked?: string, isRestored = false): StoredRecord[] {
+  recordsOf(block: BlockView, asked?: string, isRestored = false): StoredRecord[] {
     const channel = block.channel ?? asked ?? this.#options.channel ?? '';
     const dialect = this.#dialects.check(block, channel.slice(0, MAX_CHANNEL), isRestored);
     if (channel === '' || channel.length > MAX_CHANNEL) {
@@ -77,5 +66,13 @@ export class BlockSource {
       throw new BlockError('no_channel', `block ${block.number}: ${why}`);
     }
     return blockRecords(block, channel, dialect, this.#memories.of(block, channel), this.#what);
+  }
+
+  /** Decodes the given blocks of one chain, oldest first, as context for later blocks. Invalid blocks are skipped silently here. */
+  resumeAfter(blocks: readonly BlockView[], asked: string): StoredRecord[] {
+    return blocks.flatMap((block) => {
+      this.#memories.link(blocks[0]!, block);
+      return recordsOrNone(() => this.recordsOf(block, asked));
+    });
   }
 }

@@ -2,6 +2,7 @@ import { dialectOf, FABRIC_X_REFUSED } from '#fabric/protos/blockDialect.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
+import { catching } from '#base/tryOr.ts';
 import { BlockError } from './blockError.ts';
 
 /** The status of a committed transaction in Fabric-X. In Fabric it is NIL_ENVELOPE, which an envelope with a header cannot get. */
@@ -19,8 +20,9 @@ export function isFabricX(block: BlockView, isExpected = false): boolean {
     dialectOf(block) === 'fabric_x' ||
     block.envelopes.some((envelope, index) => {
       const isCommitted = block.transactionsFilter[index] === COMMITTED;
+      const isProof = () => isOfFabricX(envelope, isCommitted, isExpected);
       // The first envelope may be a configuration. The other envelopes are only inspected if they could prove the block to be Fabric-X's.
-      return (index === 0 || isCommitted || isExpected) && isOfFabricX(envelope, isCommitted, isExpected);
+      return (index === 0 || isCommitted || isExpected) && catching(ProtoError, isProof, false);
     })
   );
 }
@@ -30,18 +32,11 @@ export const fabricXError = ({ number }: BlockView): BlockError =>
   new BlockError('fabric_x', `block ${number} is a block of ${FABRIC_X_REFUSED}`);
 
 function isOfFabricX(envelope: EnvelopeView, isCommitted: boolean, isExpected: boolean): boolean {
-  try {
-    const { typeName } = envelope.channelHeader;
-    if (typeName === 'CONFIG') {
-      return isCommitted || envelope.config.consensusType === ARMA || isEmptyGenesis(envelope);
-    }
-    return typeName === 'MESSAGE' && (isCommitted || isExpected);
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return false;
-    }
-    throw error;
+  const { typeName } = envelope.channelHeader;
+  if (typeName === 'CONFIG') {
+    return isCommitted || envelope.config.consensusType === ARMA || isEmptyGenesis(envelope);
   }
+  return typeName === 'MESSAGE' && (isCommitted || isExpected);
 }
 
 /** An empty genesis block has no configuration and a nonce of zeros (fabric-x-orderer, `EmptyGenesisBlock`). */

@@ -1,128 +1,94 @@
-import { encodeVarints } from '#base/varint.ts';
+import { isObject } from '#base/json.ts';
+import { catching } from '#base/tryOr.ts';
+import * as dynamic from '#fabric/channel/json/dynamicMessage.ts';
+import type { FieldSchema } from '#fabric/channel/json/messageSchema.ts';
+import { type Nested, nestedField, type Shape } from '#fabric/channel/json/nestedTypes.ts';
+import { TIMESTAMP } from '#fabric/channel/json/scalarJson.ts';
+import { ProtoError } from '#fabric/protos/protoError.ts';
 
-/**
- * The protobuf type of a JSON field: a scalar, an enum (names in the order of their numbers), a message, a list or a map. `choice` is a
- * number in a `oneof`, which is also written if it is 0.
- */
-export type Kind =
-  | 'bytes'
-  | 'text'
-  | 'number'
-  | 'choice'
-  | 'flag'
-  | 'time'
-  | { readonly names: readonly string[] }
-  | { readonly message: Shape }
-  /** A message that is stored as bytes. */
-  | { readonly opaque: Shape }
-  /** Like `opaque`, but the type depends on the parent message; null for unknown types, which are omitted. */
-  | { readonly chosen: (parent: JsonObject) => Shape | null }
-  | { readonly list: Kind }
-  | { readonly map: Kind | ((key: string) => Kind) };
-
-/** A message type: its fields by JSON name, in the order of their numbers. */
-export type Shape = () => Readonly<Record<string, readonly [field: number, kind: Kind]>>;
 export type JsonObject = Readonly<Record<string, unknown>>;
 
 /** The nesting limit, which is deeper than any message of Fabric. */
 const MAX_DEPTH = 64;
-const [VARINT, LENGTH] = [0, 2];
+/** An endorser is accepted as an object too, although configtxlator writes it in Base64. */
+const ENDORSER: Nested = { kind: 'opaque', typeOf: () => 'msp.SerializedIdentity' };
 
 /**
- * Encodes a message like Go: fields by number, maps by key, without default values. Unknown fields are omitted.
+ * Encodes the JSON of `configtxlator`. Unlike `encodeFromJson`, it omits unknown fields and messages, because other releases have more.
  * @throws TypeError, RangeError for JSON with another structure
  */
-export function protoOf(shape: Shape, value: unknown, depth = 0): Buffer {
+export function protoOf(type: string, json: unknown, depth = 0): Uint8Array {
+  return dynamic.encodeDynamic(messageOf({ type }, json, depth));
+}
+
+function messageOf(shape: Shape, given: unknown, depth: number): dynamic.DynamicMessage {
   if (depth > MAX_DEPTH) {
     throw new RangeError('too deep');
   }
-  const json = objectOf(value);
-  const parts: Uint8Array[] = [];
-  for (const [name, [field, kind]] of Object.entries(shape())) {
-    const given = json[name];
-    if (given !== undefined && given !== null) {
-      parts.push(...fieldOf(field, kind, given, json, depth));
-    }
+  const json = shape.type === TIMESTAMP ? timeOf(given) : objectOf(given);
+  const message = { schema: dynamic.schemaOf(shape.type), fields: new Map<string, dynamic.Content>() };
+  for (const field of message.schema.fields.filter(({ name }) => json[name] != null)) {
+    const nested = field.name === 'endorser' ? ENDORSER : nestedField(shape, field.name);
+    const read = (value: unknown, key = ''): dynamic.Single => {
+      if (field.message !== null) {
+        const placed = nested?.kind === 'placed' ? catching(ProtoError, () => nested.shapeOf(key), null) : null;
+        return messageOf(placed ?? { type: field.message }, value, depth + 1);
+      }
+      // configtxlator writes unknown messages in Base64.
+      if (typeof value === 'string' || (nested === null && !isUnplacedValue(shape, field))) {
+        return scalarOf(field, value);
+      }
+      const type = nested?.kind === 'opaque' ? catching(ProtoError, () => nested.typeOf(message, key), null) : null;
+      return type === null ? new Uint8Array(0) : protoOf(type, value, depth + 1);
+    };
+    message.fields.set(field.name, contentOf(field, json[field.name], read));
   }
-  return Buffer.concat(parts);
+  return message;
 }
 
-function fieldOf(field: number, kind: Kind, value: unknown, parent: JsonObject, depth: number): Uint8Array[] {
-  if (typeof kind === 'string') {
-    return scalarOf(field, kind, value);
+/** The values of an unknown configuration group are messages of unknown types. */
+const isUnplacedValue = ({ type }: Shape, { name }: FieldSchema) => type === 'common.ConfigValue' && name === 'value';
+
+function contentOf({ label }: FieldSchema, json: unknown, read: (value: unknown, key?: string) => dynamic.Single) {
+  if (label === 'map') {
+    return new Map(Object.entries(objectOf(json)).map(([key, value]) => [key, read(value, key)]));
   }
-  if ('names' in kind) {
-    return scalarOf(field, 'number', typeof value === 'string' ? kind.names.indexOf(value) : value);
+  if (label === 'list' && !Array.isArray(json)) {
+    throw new TypeError('not a list');
   }
-  if ('message' in kind) {
-    return lengthOf(field, protoOf(kind.message, value, depth + 1));
-  }
-  if ('list' in kind) {
-    if (!Array.isArray(value)) {
-      throw new TypeError('not a list');
-    }
-    // List elements are written even if they are empty.
-    return value.flatMap((one: unknown) => {
-      const parts = fieldOf(field, kind.list, one, parent, depth);
-      return parts.length === 0 ? lengthOf(field, new Uint8Array(0)) : parts;
-    });
-  }
-  if ('map' in kind) {
-    const entries = Object.entries(objectOf(value)).toSorted(([a], [b]) => (a < b ? -1 : 1));
-    return entries.flatMap(([key, one]) => {
-      const of = typeof kind.map === 'function' ? kind.map(key) : kind.map;
-      const entry = [...scalarOf(1, 'text', key), ...fieldOf(2, of, one, parent, depth)];
-      return lengthOf(field, Buffer.concat(entry));
-    });
-  }
-  // configtxlator writes unknown messages in Base64.
-  if (typeof value === 'string') {
-    return scalarOf(field, 'bytes', value);
-  }
-  const shape = 'opaque' in kind ? kind.opaque : kind.chosen(parent);
-  const bytes = shape === null ? Buffer.alloc(0) : protoOf(shape, value, depth + 1);
-  return bytes.length === 0 ? [] : lengthOf(field, bytes);
+  return label === 'list' ? (json as unknown[]).map((value) => read(value)) : read(json);
 }
 
-function scalarOf(field: number, kind: Extract<Kind, string>, value: unknown): Uint8Array[] {
-  if (kind === 'time') {
-    return lengthOf(field, timeOf(value));
+function scalarOf({ scalar, values }: FieldSchema, value: unknown): dynamic.Single {
+  if (scalar === 'bool') {
+    return value === true;
   }
-  if (kind === 'flag') {
-    return value === true ? [encodeVarints([field * 8 + VARINT, 1])] : [];
-  }
-  if (kind === 'number' || kind === 'choice') {
-    const number = Number(value);
-    if (!Number.isSafeInteger(number) || number < 0) {
-      throw new RangeError('not a valid number');
+  if (scalar === 'bytes' || scalar === 'string') {
+    if (typeof value !== 'string') {
+      throw new TypeError('not a string');
     }
-    return number === 0 && kind === 'number' ? [] : [encodeVarints([field * 8 + VARINT, number])];
+    return scalar === 'bytes' ? Buffer.from(value, 'base64') : value;
   }
-  if (typeof value !== 'string') {
-    throw new TypeError('not a string');
+  const isName = values !== null && typeof value === 'string';
+  const number = Number(isName ? values.keys().find((key) => values.get(key) === value) : value);
+  if (!Number.isSafeInteger(number) || number < 0) {
+    throw new RangeError('not a valid number');
   }
-  const bytes = Buffer.from(value, kind === 'bytes' ? 'base64' : 'utf8');
-  return bytes.length === 0 ? [] : lengthOf(field, bytes);
+  return BigInt(number);
 }
 
-/** Encodes a `google.protobuf.Timestamp`. */
-function timeOf(value: unknown): Uint8Array {
+/** Returns the fields of a `google.protobuf.Timestamp`. */
+function timeOf(value: unknown): JsonObject {
   const match = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?Z$/.exec(String(value));
   if (match === null) {
     throw new TypeError('not a time');
   }
-  const seconds = Date.parse(`${match[1]}Z`) / 1000;
-  const nanos = Number((match[2] ?? '').padEnd(9, '0'));
-  return Buffer.concat([...scalarOf(1, 'number', seconds), ...scalarOf(2, 'number', nanos)]);
-}
-
-function lengthOf(field: number, bytes: Uint8Array): Uint8Array[] {
-  return [encodeVarints([field * 8 + LENGTH, bytes.length]), bytes];
+  return { seconds: Date.parse(`${match[1]}Z`) / 1000, nanos: (match[2] ?? '').padEnd(9, '0') };
 }
 
 function objectOf(value: unknown): JsonObject {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+  if (!isObject(value)) {
     throw new TypeError('not an object');
   }
-  return value as JsonObject;
+  return value;
 }

@@ -180,14 +180,8 @@ const policyFields = ({ expression, rule, reference }: ApplicationPolicyView) =>
   ...(reference ? { reference: printable(reference) } : {}),
 });
 
-function collectionOf({
-  name,
-  members,
-  requiredPeerCount,
-  endorsement,
-  memberOnlyRead,
-  memberOnlyWrite,
-}: CollectionView) {
+function collectionOf(collection: CollectionView) {
+  const { name, members, requiredPeerCount, endorsement, memberOnlyRead, memberOnlyWrite } = collection;
   const roles = members === null ? [] : principalsOf(members).map(roleOf);
   return {
     name: printable(name),

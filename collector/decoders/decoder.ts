@@ -22,6 +22,10 @@ export interface Decoded {
   readonly parts?: readonly Decoded[];
 }
 
+export const NOTHING: Decoded = Object.freeze({ records: Object.freeze([]) });
+
+export const undecodable = (code: string, reason: string): Decoded => ({ records: [], dead: { code, reason } });
+
 /** Additional information about a line from its source. */
 export interface LineOrigin {
   /** Returns the line as Latin-1, with one character per byte. It is needed to join lines that a runtime has split within a character. */

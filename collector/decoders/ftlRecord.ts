@@ -2,7 +2,14 @@ import { isObject } from '#base/json.ts';
 import { CONTENTS_POINT } from '#trace/contents/contentsRecord.ts';
 import { POINTS } from '#trace/record/points.ts';
 import { markUnchecked, RECORD_VERSION, TraceRecord, FtlFields } from '#trace/record/record.ts';
-import type { Decoded, DecoderFactory, LineOrigin, StreamDecoder } from './decoder.ts';
+import {
+  type Decoded,
+  type DecoderFactory,
+  type LineOrigin,
+  type StreamDecoder,
+  NOTHING,
+  undecodable,
+} from './decoder.ts';
 import { parseRecordJson } from './recordJson.ts';
 import { isAsWritten } from './recordStream/chain.ts';
 import { RecordStreams } from './recordStream/recordStreams.ts';
@@ -32,14 +39,12 @@ function isStockEntry(line: string): boolean {
 /** Maximum length of a record in characters, enough for a block with some thousand transactions. */
 const MAX_RECORD = 4_000_000;
 
-const NOTHING: Decoded = Object.freeze({ records: Object.freeze([]) });
-
 /** Rejects records that only collectors may create. Contents from a log would bypass the masks. */
 function decodeLine(text: string): Decoded {
   const decoded = decodeRecord(text);
   const point = decoded.records[0]?.ftl.point;
   return ['stream.check', 'container.event', 'probe.event', 'probe.canary', CONTENTS_POINT].includes(point ?? '')
-    ? dead('bad_record', `${point} records are created by collectors and not accepted as input`)
+    ? undecodable('bad_record', `${point} records are created by collectors and not accepted as input`)
     : decoded;
 }
 
@@ -96,18 +101,18 @@ class CheckingDecoder implements StreamDecoder {
 /** Decodes a line to a record or a dead letter. */
 export function decodeRecord(text: string): Decoded {
   if (text.length > MAX_RECORD) {
-    return dead('too_long', `a record of ${text.length} characters exceeds the limit of ${MAX_RECORD}`);
+    return undecodable('too_long', `a record of ${text.length} characters exceeds the limit of ${MAX_RECORD}`);
   }
   let value: unknown;
   try {
     value = parseRecordJson(text);
   } catch (error) {
-    return dead('bad_json', (error as Error).message.slice(0, 200));
+    return undecodable('bad_json', (error as Error).message.slice(0, 200));
   }
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    return dead('bad_record', 'not a JSON object');
+  if (!isObject(value)) {
+    return undecodable('bad_record', 'not a JSON object');
   }
-  const record = dotted(value as Record<string, unknown>);
+  const record = dotted(value);
   // Leave a record that contains `__proto__` to the schema, because that key would set the prototype of a copied object.
   if (isPlainRecord(record) && !text.includes('__proto__')) {
     return { records: [record] };
@@ -117,11 +122,7 @@ export function decodeRecord(text: string): Decoded {
     return { records: [parsed.data] };
   }
   const { path, message } = parsed.error.issues[0]!;
-  return dead('bad_record', `${path.join('.')}: ${message}`.slice(0, 500));
-}
-
-function dead(code: string, reason: string): Decoded {
-  return { records: [], dead: { code, reason } };
+  return undecodable('bad_record', `${path.join('.')}: ${message}`.slice(0, 500));
 }
 
 /** ECS fields of the schema, by group. */

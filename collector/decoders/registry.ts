@@ -1,13 +1,14 @@
 import { z } from 'zod';
-import type {
-  DeadLetter,
-  Decoded,
-  DecoderFactory,
-  LineOrigin,
-  LineTap,
-  StrayLines,
-  StreamDecoder,
-  StreamOptions,
+import {
+  type DeadLetter,
+  type Decoded,
+  type DecoderFactory,
+  type LineOrigin,
+  type LineTap,
+  type StrayLines,
+  type StreamDecoder,
+  type StreamOptions,
+  NOTHING,
 } from './decoder.ts';
 import { BoundedMap } from '#base/boundedMap.ts';
 import { lineTime } from '../lines/lineTime.ts';
@@ -29,7 +30,7 @@ export const STREAM_FORMATS = ['auto', 'ftl', 'fabric'] as const;
 export type StreamFormat = (typeof STREAM_FORMATS)[number];
 
 /** FTL's records are checked first, because their `ftl` field is unambiguous. */
-export const DECODERS: readonly DecoderFactory[] = [ftlRecord, fabricLog];
+const DECODERS: readonly DecoderFactory[] = [ftlRecord, fabricLog];
 
 /** Returns the decoder for a line; null for unknown lines (continuation lines, other output). */
 export function chooseDecoder(line: string): DecoderFactory | null {
@@ -77,7 +78,6 @@ export function createStreamDecoder(format: StreamFormat, options: StreamOptions
   return new AnyDecoder(format, options, snapshot);
 }
 
-const NOTHING: Decoded = Object.freeze({ records: Object.freeze([]) });
 /** Maximum number of nodes per stream. The least recently used ones are removed. */
 const MAX_NODES = 256;
 /** Maximum total length of the lines that are kept until a custom format is detected. They are part of the checkpoint. */
@@ -201,10 +201,7 @@ class AnyDecoder implements StreamDecoder {
   flush(): Decoded {
     const parts = this.#unwrapper.rest().map((line) => this.#decodeUnwrapped(line));
     parts.push(...this.#all.map((node) => this.#release(node, true)));
-    for (const node of this.#all) {
-      parts.push(node.flush());
-    }
-    return joined(parts);
+    return joined([...parts, ...this.#all.map((node) => node.flush())]);
   }
 
   isHolding(): boolean {

@@ -42,6 +42,16 @@ export class ApiProblem extends SourceProblem {
 export const hasStatus = (error: unknown, ...statuses: readonly number[]): error is ApiProblem =>
   error instanceof ApiProblem && statuses.includes(error.status);
 
+/** For the `catch` of a request: returns null for these statuses, and throws all other errors. */
+export function nullIfStatus(...statuses: readonly number[]): (error: unknown) => null {
+  return (error) => {
+    if (!hasStatus(error, ...statuses)) {
+      throw error;
+    }
+    return null;
+  };
+}
+
 /**
  * Sends GET requests within one namespace, and nothing else. The official client's `Watch` and `Log` are not used, because they cannot
  * be cancelled while they connect.

@@ -3,7 +3,7 @@ import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { Writable } from 'node:stream';
 import { PortForward } from '@kubernetes/client-node';
 import type { Text } from '#trace/texts/text.ts';
-import { ANSWER_MS, type ApiClient, type ApiProblem, hasStatus } from './apiClient.ts';
+import { ANSWER_MS, type ApiClient, type ApiProblem, nullIfStatus } from './apiClient.ts';
 import { KUBERNETES_TEXTS } from './texts.ts';
 
 const RESOURCE = 'pods/portforward';
@@ -57,11 +57,7 @@ export class ForwardedPort {
     // Test the permission with a plain request, which the API server answers with 400. A real connection would log an error on the node.
     await this.#api
       .read({ verb: 'get', resource: RESOURCE, path: `/pods/${this.#pod}/portforward`, signal })
-      .catch((error: unknown) => {
-        if (!hasStatus(error, 400)) {
-          throw error;
-        }
-      });
+      .catch(nullIfStatus(400));
     await once(this.#server.listen({ port: 0, host: '127.0.0.1', signal }), 'listening', { signal });
     return `127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
@@ -92,14 +88,8 @@ export class ForwardedPort {
     const slow = setTimeout(() => (this.problem = broken), SLOW_MS).unref();
     try {
       const { config, namespace } = this.#api;
-      const tunnel = (await new PortForward(config).portForward(
-        namespace,
-        this.#pod,
-        [this.#port],
-        socket,
-        errors,
-        socket,
-      )) as Tunnel;
+      const client = new PortForward(config);
+      const tunnel = (await client.portForward(namespace, this.#pod, [this.#port], socket, errors, socket)) as Tunnel;
       clearTimeout(opening);
       clearTimeout(slow);
       this.problem = performance.now() < slowAt ? undefined : broken;

@@ -52,13 +52,8 @@ class KubernetesPlatform implements Platform {
   readonly #suffix: string;
   #known = new Map<string, KnownContainer>();
 
-  constructor({
-    namespace,
-    qualifiesNames = false,
-    useSecrets = false,
-    location = locateConfig(),
-    silence,
-  }: KubernetesOptions) {
+  constructor(options: KubernetesOptions) {
+    const { namespace, qualifiesNames = false, useSecrets = false, location = locateConfig(), silence } = options;
     this.#api = new ApiClient(location, namespace);
     this.#data = new PodData(this.#api, useSecrets);
     this.#usage = new PodUsage(this.#api);

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { Readable } from 'node:stream';
 import type { V1ConfigMap, V1Container, V1EnvVarSource, V1Pod, V1VolumeProjection } from '@kubernetes/client-node';
 import type { ContainerFile } from '../containers/platform.ts';
-import { type ApiClient, hasStatus } from './apiClient.ts';
+import { type ApiClient, nullIfStatus } from './apiClient.ts';
 
 type Resource = 'configmaps' | 'secrets';
 
@@ -81,16 +81,10 @@ export class PodData {
     if (name === undefined || (resource === 'secrets' && !withSecrets)) {
       return new Map();
     }
-    try {
-      const path = `/${resource}/${encodeURIComponent(name)}`;
-      const { data, binaryData } = await this.#api.read<V1ConfigMap>({ verb: 'get', resource, path, isOptional: true });
-      return new Map([...decode(data, resource === 'secrets' ? 'base64' : 'utf8'), ...decode(binaryData, 'base64')]);
-    } catch (error) {
-      if (!hasStatus(error, 403, 404)) {
-        throw error;
-      }
-      return new Map();
-    }
+    const path = `/${resource}/${encodeURIComponent(name)}`;
+    const reading = this.#api.read<V1ConfigMap>({ verb: 'get', resource, path, isOptional: true });
+    const { data, binaryData } = (await reading.catch(nullIfStatus(403, 404))) ?? {};
+    return new Map([...decode(data, resource === 'secrets' ? 'base64' : 'utf8'), ...decode(binaryData, 'base64')]);
   }
 }
 

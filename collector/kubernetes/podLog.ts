@@ -1,5 +1,5 @@
 import type { LogLine, LogRequest } from '../containers/platform.ts';
-import { type ApiClient, hasStatus } from './apiClient.ts';
+import { type ApiClient, nullIfStatus } from './apiClient.ts';
 import { streamLines } from './streamLines.ts';
 
 /** How long a log may be silent before FTL connects again. */
@@ -30,11 +30,7 @@ export async function pingLog(
   signal: AbortSignal,
 ): Promise<void> {
   const request = { ...RIGHT, path: `/pods/${pod}/log`, query: { container, tailLines: '0' }, signal };
-  await Array.fromAsync(api.stream(request, () => SILENCE.afterLinesMs)).catch((error: unknown) => {
-    if (!hasStatus(error, 400, 403, 404)) {
-      throw error;
-    }
-  });
+  await Array.fromAsync(api.stream(request, () => SILENCE.afterLinesMs)).catch(nullIfStatus(400, 403, 404));
   signal.throwIfAborted();
 }
 

@@ -1,6 +1,6 @@
 import type { PodMetric, PodMetricsList } from '@kubernetes/client-node';
 import type { Usage } from '../containers/platform.ts';
-import { type ApiClient, hasStatus } from './apiClient.ts';
+import { type ApiClient, nullIfStatus } from './apiClient.ts';
 import { parseQuantity } from './quantity.ts';
 
 /** A response is reused for this long, because the metrics server measures at most once every 15 s. */
@@ -29,17 +29,9 @@ export class PodUsage {
   }
 
   async #list(): Promise<readonly PodMetric[]> {
-    try {
-      const group = 'apis/metrics.k8s.io/v1beta1';
-      return (
-        await this.#api.read<PodMetricsList>({ verb: 'list', resource: 'pods.metrics.k8s.io', group, path: '/pods' })
-      ).items;
-    } catch (error) {
-      // Report no usage instead of an error, because many clusters have no metrics server.
-      if (hasStatus(error, 403, 404, 503)) {
-        return [];
-      }
-      throw error;
-    }
+    const pods = { resource: 'pods.metrics.k8s.io', group: 'apis/metrics.k8s.io/v1beta1', path: '/pods' };
+    // Report no usage instead of an error, because many clusters have no metrics server.
+    const list = await this.#api.read<PodMetricsList>({ ...pods, verb: 'list' }).catch(nullIfStatus(403, 404, 503));
+    return list?.items ?? [];
   }
 }

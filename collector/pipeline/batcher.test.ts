@@ -89,11 +89,11 @@ describe('Batcher', () => {
     expect(await batcher.take()).toEqual({ records: [], checkpoints: new Map([['a', '42']]) });
   });
 
-  it('times out without a batch, and still returns a batch that arrives later', async () => {
+  it('waits for a batch that arrives later', async () => {
     const batcher = new Batcher({ maxRecords: 1, maxDelayMs: 1, maxQueued: 1 });
-    expect(await batcher.take(1)).toBeUndefined();
+    const taken = batcher.take();
     feed(batcher, new Stream('a'), 1);
-    expect((await batcher.take(1000))?.records).toHaveLength(1);
+    expect((await taken)?.records).toHaveLength(1);
   });
 
   it('reports when all added records are stored, without waiting for the batch to fill', async () => {

@@ -51,7 +51,7 @@ export class Batcher {
   #overdue = false;
   #closed = false;
   #discarded = false;
-  #taker: (() => void) | undefined;
+  #taker: PromiseWithResolvers<void> | undefined;
   #room: PromiseWithResolvers<void> | undefined;
   /** Total number of sealed batches, and of stored ones. */
   #sealed = 0;
@@ -121,7 +121,7 @@ export class Batcher {
       this.#loadedAt = performance.now();
     }
     this.#records = [];
-    this.#wakeTaker();
+    this.#taker?.resolve();
   }
 
   /** Must be called when the last batch has been stored. */
@@ -147,14 +147,13 @@ export class Batcher {
     this.#waiters.push({ batch, resolve });
     if (open) {
       this.#wanted = true;
-      this.#wakeTaker();
+      this.#taker?.resolve();
     }
     return promise;
   }
 
-  /** Returns the next batch; null if closed and empty; undefined if none is available within `waitMs`. Only one caller at a time. */
-  async take(waitMs = Infinity): Promise<Batch | null | undefined> {
-    const until = performance.now() + waitMs;
+  /** Returns the next batch; null if closed and empty. Only one caller at a time. */
+  async take(): Promise<Batch | null> {
     for (;;) {
       if (this.#wanted && this.#queue.length === 0) {
         this.seal();
@@ -172,18 +171,8 @@ export class Batcher {
       if (this.#closed) {
         return null;
       }
-      const left = until - performance.now();
-      if (left <= 0) {
-        return undefined;
-      }
-      await new Promise<void>((resolve) => {
-        const timer = left === Infinity ? undefined : setTimeout(resolve, left);
-        this.#taker = () => {
-          clearTimeout(timer);
-          resolve();
-        };
-      });
-      this.#taker = undefined;
+      this.#taker = Promise.withResolvers<void>();
+      await this.#taker.promise;
     }
   }
 
@@ -201,7 +190,7 @@ export class Batcher {
     this.seal();
     this.#closed = true;
     this.#openRoom();
-    this.#wakeTaker();
+    this.#taker?.resolve();
   }
 
   /**
@@ -221,7 +210,7 @@ export class Batcher {
       resolve(false);
     }
     this.#openRoom();
-    this.#wakeTaker();
+    this.#taker?.resolve();
     return dropped;
   }
 
@@ -259,10 +248,5 @@ export class Batcher {
   #openRoom(): void {
     this.#room?.resolve();
     this.#room = undefined;
-  }
-
-  #wakeTaker(): void {
-    this.#taker?.();
-    this.#taker = undefined;
   }
 }

@@ -10,9 +10,9 @@ import type { CollectorMetrics } from '../metrics.ts';
 export interface Origin {
   readonly file: string;
   /** Byte offset in the (decompressed) file. */
-  readonly offset?: number;
+  readonly offset?: number | undefined;
   /** Line number, from 1, counted from the start position. */
-  readonly lineNumber?: number;
+  readonly lineNumber?: number | undefined;
 }
 
 export interface DeadLetterEntry {
@@ -22,7 +22,7 @@ export interface DeadLetterEntry {
   /** Truncated to 64 KiB. */
   readonly line: string;
   /** Length of the complete line in bytes if `line` is truncated. */
-  readonly length?: number;
+  readonly length?: number | undefined;
 }
 
 export interface DeadLetterOptions {
@@ -32,6 +32,8 @@ export interface DeadLetterOptions {
   /** Number of files to keep, including the current one (5): `path`, `path.1` … */
   readonly keep: number;
 }
+
+type Modules = { readonly metrics: CollectorMetrics; readonly logger: Logger; readonly clock: () => number };
 
 export const DEAD_LETTER_DEFAULTS = { maxBytes: 64 * 1024 * 1024, keep: 5 } as const;
 export const MAX_LETTER_LINE = 64 * 1024;
@@ -44,9 +46,7 @@ const MAX_WAITING = 1024 * 1024;
  */
 export class DeadLetters {
   readonly #options: DeadLetterOptions | null;
-  readonly #metrics: CollectorMetrics;
-  readonly #logger: Logger;
-  readonly #clock: () => number;
+  readonly #modules: Modules;
   #waiting: string[] = [];
   #waitingLength = 0;
   #size = -1;
@@ -54,14 +54,9 @@ export class DeadLetters {
   #complained = false;
   #count = 0;
 
-  constructor(
-    options: DeadLetterOptions | null,
-    modules: { readonly metrics: CollectorMetrics; readonly logger: Logger; readonly clock: () => number },
-  ) {
+  constructor(options: DeadLetterOptions | null, modules: Modules) {
     this.#options = options;
-    this.#metrics = modules.metrics;
-    this.#logger = modules.logger;
-    this.#clock = modules.clock;
+    this.#modules = modules;
   }
 
   get count(): number {
@@ -70,12 +65,12 @@ export class DeadLetters {
 
   add(entry: DeadLetterEntry): void {
     this.#count++;
-    this.#metrics.deadLetters.inc({ code: entry.code });
+    this.#modules.metrics.deadLetters.inc({ code: entry.code });
     if (this.#options === null) {
       return;
     }
     const text = `${JSON.stringify({
-      time: new Date(this.#clock()).toISOString(),
+      time: new Date(this.#modules.clock()).toISOString(),
       file: entry.origin.file,
       offset: entry.origin.offset,
       line_number: entry.origin.lineNumber,
@@ -115,10 +110,7 @@ export class DeadLetters {
     try {
       if (this.#size < 0) {
         makeFolder(dirname(options.path));
-        this.#size = await stat(options.path).then(
-          (stats) => stats.size,
-          () => 0,
-        );
+        this.#size = (await stat(options.path).catch(() => null))?.size ?? 0;
       }
       if (this.#size > 0 && this.#size + text.length > options.maxBytes) {
         await this.#rotate(options);
@@ -128,9 +120,9 @@ export class DeadLetters {
       this.#complained = false;
     } catch (error) {
       this.#size = -1;
-      this.#metrics.deadLetterWriteErrors.inc(letters.length);
+      this.#modules.metrics.deadLetterWriteErrors.inc(letters.length);
       if (!this.#complained) {
-        this.#logger.error({ err: error }, 'failed to write dead letters');
+        this.#modules.logger.error({ err: error }, 'failed to write dead letters');
       }
       this.#complained = true;
     }

@@ -13,25 +13,19 @@ interface InventoryWriterOptions extends Pick<ReadMarkerOptions, 'id' | 'clock' 
   readonly inventories: () => readonly Inventory[];
 }
 
-const EVERY_MS = 500;
+export const INVENTORY_MS = 500;
 
 /** Saves the sources' inventories in the store, for the servers and the terminal. */
 export class InventoryWriter {
   readonly #options: InventoryWriterOptions;
   readonly #saved = new Map<string, { readonly content: string; readonly at: number }>();
-  #timer: NodeJS.Timeout | undefined;
 
   constructor(options: InventoryWriterOptions) {
     this.#options = options;
   }
 
-  start(): void {
-    this.#timer = setInterval(() => this.tick(), EVERY_MS).unref();
-  }
-
   /** Clears the checkpoints, because they would become stale, and forwarded ports close when the collector stops. */
   stop(): void {
-    clearInterval(this.#timer);
     this.#save([]);
   }
 

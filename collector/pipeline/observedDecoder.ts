@@ -5,23 +5,15 @@ export type DecodedObserver = (line: string, decoded: Decoded, decoder: StreamDe
 
 /** Wraps a decoder and reports its results to an observer. */
 export function observed(decoder: StreamDecoder, observe: DecodedObserver): StreamDecoder {
+  const report = (line: string, decoded: Decoded): Decoded => {
+    observe(line, decoded, decoder);
+    return decoded;
+  };
   return {
-    line(text, origin) {
-      const decoded = decoder.line(text, origin);
-      observe(text, decoded, decoder);
-      return decoded;
-    },
-    flush() {
-      const decoded = decoder.flush();
-      observe('', decoded, decoder);
-      return decoded;
-    },
+    line: (text, origin) => report(text, decoder.line(text, origin)),
+    flush: () => report('', decoder.flush()),
     isHolding: () => decoder.isHolding?.() === true,
-    release() {
-      const decoded = decoder.release?.() ?? { records: [] };
-      observe('', decoded, decoder);
-      return decoded;
-    },
+    release: () => report('', decoder.release?.() ?? { records: [] }),
     newFile: () => decoder.newFile?.(),
     snapshot: () => decoder.snapshot(),
   };

@@ -21,21 +21,11 @@ export interface ReadMarkerOptions {
  */
 export class ReadMarker implements CheckpointSource {
   readonly #options: ReadMarkerOptions;
-  #timer: NodeJS.Timeout | undefined;
   #records = 0;
   #recordsAt = -Infinity;
 
   constructor(options: ReadMarkerOptions) {
     this.#options = options;
-  }
-
-  start(): void {
-    this.#timer = setInterval(() => this.tick(), READ_MARK_MS.every);
-    this.#timer.unref();
-  }
-
-  stop(): void {
-    clearInterval(this.#timer);
   }
 
   /** Writes a mark if it is due. */

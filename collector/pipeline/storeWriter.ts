@@ -76,7 +76,7 @@ export class StoreWriter {
       if (signal.aborted) {
         throw new CollectorError('aborted', 'the collector was aborted');
       }
-      if (batch === null || batch === undefined) {
+      if (batch === null) {
         return;
       }
       this.#working = true;

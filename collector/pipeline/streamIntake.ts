@@ -252,15 +252,8 @@ export class StreamIntake implements LineHandler, CheckpointSource {
   }
 
   #bury(code: string, reason: string, line: string, offset: number | undefined, length?: number): void {
-    this.#modules.deadLetters.add({
-      origin: {
-        file: this.#options.file(),
-        ...(offset === undefined ? {} : { offset, lineNumber: this.#options.lineNumber() }),
-      },
-      code,
-      reason,
-      line,
-      ...(length === undefined ? {} : { length }),
-    });
+    const lineNumber = offset === undefined ? undefined : this.#options.lineNumber();
+    const origin = { file: this.#options.file(), offset, lineNumber };
+    this.#modules.deadLetters.add({ origin, code, reason, line, length });
   }
 }

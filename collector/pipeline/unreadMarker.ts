@@ -14,14 +14,13 @@ interface UnreadMarkerOptions extends Pick<ReadMarkerOptions, 'id' | 'clock' | '
   readonly hasOldBlocks: () => boolean;
 }
 
-const EVERY_MS = 1000;
+export const UNREAD_MARK_MS = 1000;
 /** Unread blocks count as lag only after this time. Even a few blocks take this long, because a file is read only once it is stable. */
 const BLOCKS_MS = 3000;
 
 /** Saves in the store how far the collector is behind, so that every server can show it. It writes nothing while the collector keeps up. */
 export class UnreadMarker implements CheckpointSource {
   readonly #options: UnreadMarkerOptions;
-  #timer: NodeJS.Timeout | undefined;
   #mark: UnreadMark | null = null;
   /**
    * The start time, until the collector has caught up once. Until then, the store may lack hours of records, however short its own delay
@@ -42,14 +41,6 @@ export class UnreadMarker implements CheckpointSource {
     this.#startedAt = isRelief ? (mark?.behindSince ?? null) : clock();
   }
 
-  start(): void {
-    this.#timer = setInterval(() => this.tick(), EVERY_MS).unref();
-  }
-
-  stop(): void {
-    clearInterval(this.#timer);
-  }
-
   tick(): void {
     const { lags, hasOldBlocks, clock, write } = this.#options;
     const at = clock();
@@ -58,7 +49,7 @@ export class UnreadMarker implements CheckpointSource {
       bytes += lag.bytes;
       behindMs = Math.max(behindMs, lag.seconds * 1000);
     }
-    const hasUnreadLogs = behindMs >= (this.#startedAt === null ? BEHIND_MS : EVERY_MS / 2);
+    const hasUnreadLogs = behindMs >= (this.#startedAt === null ? BEHIND_MS : UNREAD_MARK_MS / 2);
     if (!hasUnreadLogs && !hasOldBlocks()) {
       this.#startedAt = null;
     }

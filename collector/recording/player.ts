@@ -10,8 +10,6 @@ export interface PlayerOptions {
   readonly into: string;
   /** The part of the recording that is written immediately, in milliseconds. The rest follows at the original pace. */
   readonly headStart: number;
-  /** Playback speed; 1 is the original speed. */
-  readonly speed?: number;
 }
 
 export interface Player {
@@ -38,7 +36,6 @@ export function playRecording(options: PlayerOptions): Player {
   mkdirSync(blocks, { recursive: true });
 
   const first = recording.lines.find((line) => line.at > 0)?.at ?? 0;
-  const speed = options.speed ?? 1;
   const began = Date.now();
   const shift = began - options.headStart - first;
   const written = new Set<number>();
@@ -52,7 +49,10 @@ export function playRecording(options: PlayerOptions): Player {
         break;
       }
       appendTo(pending, line.file, shiftLine(line.text, shift));
-      writeBlockOf(line.text, recording, blocks, written);
+      const number = COMMITTED.exec(line.text)?.[1];
+      if (number !== undefined) {
+        writeBlock(Number(number), recording, blocks, written);
+      }
     }
     for (const [file, texts] of pending) {
       appendFileSync(join(logs, file), `${texts.join('\n')}\n`);
@@ -63,7 +63,7 @@ export function playRecording(options: PlayerOptions): Player {
   writeBlock(0, recording, blocks, written);
   playUntil(first + options.headStart);
   const timer = setInterval(() => {
-    playUntil(first + options.headStart + (Date.now() - began) * speed);
+    playUntil(first + options.headStart + Date.now() - began);
     if (next >= recording.lines.length) {
       stop();
     }
@@ -73,13 +73,6 @@ export function playRecording(options: PlayerOptions): Player {
     resolve();
   };
   return { logs: join(logs, '*.log'), blocks, finished, stop };
-}
-
-function writeBlockOf(line: string, recording: Recording, folder: string, written: Set<number>): void {
-  const number = COMMITTED.exec(line)?.[1];
-  if (number !== undefined) {
-    writeBlock(Number(number), recording, folder, written);
-  }
 }
 
 function writeBlock(number: number, recording: Recording, folder: string, written: Set<number>): void {

@@ -39,7 +39,7 @@ export class EventFacts {
       }
       return;
     }
-    const one = find(tellings, error ?? '') ?? open(tellings, { node, kind, time, error: error ?? '' });
+    const one = find(tellings, error ?? '') ?? open(tellings, node, kind, time, error ?? '');
     one.count++;
     one.open.add(subject);
     one.over = null;
@@ -73,10 +73,7 @@ function find(tellings: readonly Telling[], error: string): Telling | undefined 
   );
 }
 
-function open(
-  tellings: Telling[],
-  { node, kind, time, error }: { node: string; kind: NodeEventKind; time: string; error: string },
-): Telling {
+function open(tellings: Telling[], node: string, kind: NodeEventKind, time: string, error: string): Telling {
   const message = tellings.length < MAX_TEXTS ? error : null;
   const one: Telling = { node, kind, count: 0, from: time, to: time, over: null, open: new Set(), message };
   tellings.push(one);

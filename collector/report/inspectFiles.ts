@@ -21,26 +21,22 @@ const MAX_LEDGER_BYTES = 64 * 1024 * 1024;
  * @throws CollectorError `no_such_file`
  */
 export async function inspectFiles(paths: readonly string[], format: StreamFormat): Promise<FileReport[]> {
-  const archives = new Archives();
-  try {
-    const { files, unreadable } = await findFiles({ paths, ignore: () => false, archives });
-    const reports = unreadable.map(({ file, reason }) => unread(file, reason));
-    const blocks = new BlockFacts();
-    const share = MAX_LEDGER_BYTES / files.filter(({ kind }) => kind.kind === 'ledger').length;
-    for (const file of files) {
-      const { kind } = file.kind;
-      if (kind === 'block' || kind === 'ledger') {
-        reports.push(...(await inspectBlocks(file, kind, blocks, share)));
-      } else {
-        reports.push(await inspect(file, format));
-      }
+  await using archives = new Archives();
+  const { files, unreadable } = await findFiles({ paths, ignore: () => false, archives });
+  const reports = unreadable.map(({ file, reason }) => unread(file, reason));
+  const blocks = new BlockFacts();
+  const share = MAX_LEDGER_BYTES / files.filter(({ kind }) => kind.kind === 'ledger').length;
+  for (const file of files) {
+    const { kind } = file.kind;
+    if (kind === 'block' || kind === 'ledger') {
+      reports.push(...(await inspectBlocks(file, kind, blocks, share)));
+    } else {
+      reports.push(await inspect(file, format));
     }
-    const sentences = blocks.sentences();
-    const file = paths.join(', ');
-    return [...reports, ...sentences.map((summary): FileReport => ({ file, isRead: true, form: 'block', summary }))];
-  } finally {
-    await archives.close();
   }
+  const sentences = blocks.sentences();
+  const file = paths.join(', ');
+  return [...reports, ...sentences.map((summary): FileReport => ({ file, isRead: true, form: 'block', summary }))];
 }
 
 /** Adds the blocks at the start of a file to `blocks`, and returns a report for each failure. */

@@ -8,19 +8,13 @@ export class Tally {
     }
   }
 
-  get size(): number {
-    return this.#seen.size;
-  }
-
   /** Returns `1 block`, `7 blocks` or `more than 100000 blocks`; empty for none. */
   words(one: string, many = `${one}s`): string {
-    if (this.size === 0) {
+    const { size } = this.#seen;
+    if (size === 0) {
       return '';
     }
-    if (this.size >= MAX_SEEN) {
-      return `more than ${MAX_SEEN} ${many}`;
-    }
-    return countOf(this.size, one, many);
+    return size >= MAX_SEEN ? `more than ${MAX_SEEN} ${many}` : countOf(size, one, many);
   }
 }
 

@@ -2,14 +2,14 @@ import { createWriteStream } from 'node:fs';
 import { mkdir, mkdtemp, open, rm, statfs, utimes } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
-import { Readable, Transform } from 'node:stream';
+import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { extract } from 'tar-stream';
 import { textOfError } from '#base/errorText.ts';
 import { CollectorError, codeOf } from '../errors.ts';
 import { chunksOf, openContent } from './contentReader.ts';
 import { listFiles } from './listFiles.ts';
-import { zipEntries } from './zipFile.ts';
+import { zipEntries, limitedTo } from './zipFile.ts';
 
 export type ArchiveForm = 'tar' | 'zip';
 
@@ -30,7 +30,7 @@ interface Unpacked {
 const SHARE = 0.8;
 const READ_BYTES = 256 * 1024;
 
-/** Unpacks archives to temporary folders, which `close` deletes. */
+/** Unpacks archives to temporary folders, and deletes them when it is disposed. */
 export class Archives {
   readonly #unpacked: Unpacked[] = [];
 
@@ -61,7 +61,7 @@ export class Archives {
     return from === undefined ? path : join(from.name, relative(from.folder, path));
   }
 
-  async close(): Promise<void> {
+  async [Symbol.asyncDispose](): Promise<void> {
     await Promise.all(this.#unpacked.map(({ folder }) => rm(folder, { recursive: true, force: true })));
   }
 }
@@ -73,13 +73,9 @@ interface Target {
 }
 
 async function unpackZip(path: string, target: Target): Promise<void> {
-  const handle = await open(path, 'r');
-  try {
-    for (const entry of await zipEntries(handle)) {
-      await write(target, entry.name, await entry.open(), entry.modified);
-    }
-  } finally {
-    await handle.close();
+  await using handle = await open(path, 'r');
+  for (const entry of await zipEntries(handle)) {
+    await write(target, entry.name, await entry.open(), entry.modified);
   }
 }
 
@@ -109,17 +105,7 @@ async function unpackTar(path: string, target: Target): Promise<void> {
 async function write(target: Target, name: string, content: AsyncIterable<Uint8Array>, modified: Date): Promise<void> {
   const path = join(target.folder, ...safeParts(name));
   await mkdir(dirname(path), { recursive: true });
-  const counted = new Transform({
-    transform(chunk: Buffer, _encoding, done) {
-      target.left -= chunk.length;
-      if (target.left >= 0) {
-        done(null, chunk);
-      } else {
-        done(new CollectorError('bad_archive', `not enough free space in ${tmpdir()}`));
-      }
-    },
-  });
-  await pipeline(content, counted, createWriteStream(path));
+  await pipeline(content, limitedTo(target, `not enough free space in ${tmpdir()}`), createWriteStream(path));
   // Preserve the modification time, because it determines the order of rotated files.
   await utimes(path, modified, modified);
 }

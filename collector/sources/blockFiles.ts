@@ -5,13 +5,10 @@ import { sleep } from '#base/clock.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { blockFileKind } from '../blocks/blockFile.ts';
-import type { BlockSource } from '../blocks/blockSource.ts';
 import { ledgerBlockAt } from '../blocks/ledgerFile.ts';
 import { FileLedger, ledgersAmong } from '../history/fileLedger.ts';
-import type { History, OpenedLedger } from '../history/history.ts';
-import type { CollectorMetrics, FileLag } from '../metrics.ts';
-import type { DeadLetters } from '../pipeline/deadLetters.ts';
-import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
+import type { OpenedLedger } from '../history/history.ts';
+import type { FileLag } from '../metrics.ts';
 import type { Source } from '../source.ts';
 import { archivedBlocks, droppedFiles } from './archivedBlocks.ts';
 import { byBlockNumber } from './blockOrder.ts';
@@ -20,6 +17,7 @@ import { hasLedgerFileName, withoutNodeData } from './ledgerFolders.ts';
 import { listFiles } from './listFiles.ts';
 import { recogniseFile, notFollowedReason } from './recogniseFile.ts';
 import { findUnmatched, type UnmatchedPattern } from './unmatched.ts';
+import type { CollectorContext } from '../context.ts';
 
 export const BLOCK_KEY_PREFIX = 'block:';
 
@@ -30,13 +28,8 @@ export interface BlockFilesOptions {
   readonly pollMs: number;
 }
 
-export interface BlockSourceModules {
-  readonly pipeline: RecordPipeline;
-  readonly blocks: BlockSource;
-  readonly history: History;
+export interface BlockSourceModules extends CollectorContext {
   readonly checkpoints: ReadonlyMap<string, string>;
-  readonly deadLetters: DeadLetters;
-  readonly metrics: CollectorMetrics;
   readonly logger: Logger;
 }
 
@@ -242,8 +235,7 @@ export class BlockFiles implements Source {
     }
     // The node is writing the block. It is read when the file has grown.
     if (result.failure.code !== 'torn_block') {
-      const origin = { file: path, ...(result.place === undefined ? {} : { offset: result.place.offset }) };
-      deadLetters.add({ origin, ...result.failure, line: '' });
+      deadLetters.add({ origin: { file: path, offset: result.place?.offset }, ...result.failure, line: '' });
     }
     return [];
   }

@@ -68,9 +68,6 @@ export class UnpackingReader implements ContentReader {
     for (;;) {
       const chunk = this.#out.shift();
       if (chunk !== undefined) {
-        if (this.#skip === 0) {
-          return chunk;
-        }
         const skipped = Math.min(this.#skip, chunk.length);
         this.#skip -= skipped;
         if (skipped < chunk.length) {
@@ -79,13 +76,8 @@ export class UnpackingReader implements ContentReader {
         continue;
       }
       if (this.#error !== undefined) {
-        throw new CollectorError(
-          `torn_${this.#compression}`,
-          `${this.#name} is incomplete or damaged: ${textOfError(this.#error)}`,
-          {
-            cause: this.#error,
-          },
-        );
+        const message = `${this.#name} is incomplete or damaged: ${textOfError(this.#error)}`;
+        throw new CollectorError(`torn_${this.#compression}`, message, { cause: this.#error });
       }
       if (this.#ended) {
         return null;
@@ -95,28 +87,15 @@ export class UnpackingReader implements ContentReader {
   }
 
   async #feed(): Promise<void> {
-    if (this.#finished) {
-      await this.#untilSettled();
-      return;
-    }
-    const input = await this.#source.read();
+    const input = this.#finished ? null : await this.#source.read();
     await new Promise<void>((resolve) => {
       this.#wake = resolve;
-      if (input === null) {
+      if (input !== null) {
+        this.#unpacker.write(input, () => resolve());
+      } else if (!this.#finished) {
         this.#finished = true;
         this.#unpacker.end(resolve);
-      } else {
-        this.#unpacker.write(input, () => resolve());
       }
-    });
-  }
-
-  #untilSettled(): Promise<void> {
-    if (this.#ended || this.#error !== undefined) {
-      return Promise.resolve();
-    }
-    return new Promise((resolve) => {
-      this.#wake = resolve;
     });
   }
 
@@ -187,13 +166,12 @@ export async function contentHead(path: string, length: number): Promise<Buffer>
   const parts: Buffer[] = [];
   let read = 0;
   try {
-    while (read < length) {
-      const chunk = await reader.read();
-      if (chunk === null) {
+    for await (const chunk of chunksOf(reader)) {
+      parts.push(chunk);
+      read += chunk.length;
+      if (read >= length) {
         break;
       }
-      parts.push(Buffer.from(chunk));
-      read += chunk.length;
     }
   } catch (error) {
     // The error is reported when the file is read.
@@ -204,4 +182,18 @@ export async function contentHead(path: string, length: number): Promise<Buffer>
     await reader.close();
   }
   return Buffer.concat(parts).subarray(0, length);
+}
+
+/** Returns fewer bytes only at the end of the file. */
+export async function readAt(handle: FileHandle, position: number, length: number): Promise<Buffer> {
+  const buffer = Buffer.allocUnsafe(length);
+  let filled = 0;
+  while (filled < length) {
+    const { bytesRead } = await handle.read(buffer, filled, length - filled, position + filled);
+    if (bytesRead === 0) {
+      break;
+    }
+    filled += bytesRead;
+  }
+  return buffer.subarray(0, filled);
 }

@@ -28,15 +28,7 @@ export class DeletedStreams {
 
   /** Returns the streams that have been missing for longer than the grace period. */
   due(now: number): readonly string[] {
-    const due: string[] = [];
-    // The map is sorted by time.
-    for (const [path, since] of this.#missed) {
-      if (now - since < this.#graceMs) {
-        break;
-      }
-      due.push(path);
-    }
-    return due;
+    return [...this.#missed].filter(([, since]) => now - since >= this.#graceMs).map(([path]) => path);
   }
 
   forget(path: string): void {

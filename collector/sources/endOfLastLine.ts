@@ -12,27 +12,23 @@ const WINDOW_BYTES = 64 * 1024;
 /** Returns the offset after the last line end, so that reading does not start within an incomplete line. */
 export async function endOfLastLine(look: FileInfo): Promise<number> {
   const lineEnd = LINE_END[textStartOf(look.head).encoding];
-  const handle = await open(look.path, 'r');
-  try {
-    const buffer = Buffer.allocUnsafe(WINDOW_BYTES);
-    let end = look.size;
-    while (end > 0) {
-      const start = Math.max(0, end - buffer.length);
-      const { bytesRead } = await handle.read(buffer, 0, end - start, start);
-      const at = lastLineEnd(buffer.subarray(0, bytesRead), lineEnd, start);
-      if (at >= 0) {
-        return start + at + lineEnd.length;
-      }
-      if (start === 0) {
-        return 0;
-      }
-      // Let the next window overlap this one, because their boundary may split a line end of several bytes.
-      end = start + lineEnd.length - 1;
+  await using handle = await open(look.path, 'r');
+  const buffer = Buffer.allocUnsafe(WINDOW_BYTES);
+  let end = look.size;
+  while (end > 0) {
+    const start = Math.max(0, end - buffer.length);
+    const { bytesRead } = await handle.read(buffer, 0, end - start, start);
+    const at = lastLineEnd(buffer.subarray(0, bytesRead), lineEnd, start);
+    if (at >= 0) {
+      return start + at + lineEnd.length;
     }
-    return 0;
-  } finally {
-    await handle.close();
+    if (start === 0) {
+      return 0;
+    }
+    // Let the next window overlap this one, because their boundary may split a line end of several bytes.
+    end = start + lineEnd.length - 1;
   }
+  return 0;
 }
 
 /** Returns the offset of the last line end in `bytes`, which start at `start` in the file; -1 if there is none. */

@@ -52,10 +52,7 @@ export function isHole(head: Buffer): boolean {
   return head.length === HEAD_BYTES && head.every((byte) => byte === 0);
 }
 
-export function sameInode(
-  a: { readonly dev: string; readonly ino: string },
-  b: { readonly dev: string; readonly ino: string },
-): boolean {
+export function sameInode(a: Pick<FileMark, 'dev' | 'ino'>, b: Pick<FileMark, 'dev' | 'ino'>): boolean {
   return a.dev === b.dev && a.ino === b.ino;
 }
 
@@ -111,16 +108,12 @@ export async function readHandleInfo(handle: FileHandle, path: string, known?: B
 
 /** Reads the attributes of a file; null if it does not exist or is not a regular file. */
 export async function readFileInfo(path: string): Promise<FileInfo | null> {
-  const handle = await open(path, 'r').catch(nullIfMissing);
+  await using handle = await open(path, 'r').catch(nullIfMissing);
   if (handle === null) {
     return null;
   }
-  try {
-    const stats = await handle.stat({ bigint: true });
-    return stats.isFile() ? await readHandleInfo(handle, path, stats) : null;
-  } finally {
-    await handle.close();
-  }
+  const stats = await handle.stat({ bigint: true });
+  return stats.isFile() ? await readHandleInfo(handle, path, stats) : null;
 }
 
 /** Returns the first decompressed bytes, or fewer if the file is damaged. */

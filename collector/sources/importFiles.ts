@@ -77,8 +77,8 @@ export interface ImportedFiles {
  * @throws CollectorError `no_such_file` for a path that does not exist, `store_failed`, `aborted`
  */
 export async function importFiles(options: ImportFilesOptions, modules: ImportFilesModules): Promise<ImportedFiles> {
-  const run = new ImportRun(options, modules);
-  return run.run();
+  await using archives = new Archives();
+  return await new ImportRun(options, modules).run(archives);
 }
 
 class ImportRun {
@@ -87,7 +87,6 @@ class ImportRun {
   readonly #errors: { file: string; code: string; reason: string }[] = [];
   readonly #reports: FileReport[] = [];
   readonly #blockFacts = new BlockFacts();
-  readonly #archives = new Archives();
   #files = 0;
   #filesTotal = 0;
   #bytes = 0;
@@ -100,16 +99,8 @@ class ImportRun {
     this.#modules = modules;
   }
 
-  async run(): Promise<ImportedFiles> {
-    try {
-      return await this.#run();
-    } finally {
-      await this.#archives.close();
-    }
-  }
-
-  async #run(): Promise<ImportedFiles> {
-    const found = await findFiles({ ...this.#options, archives: this.#archives });
+  async run(archives: Archives): Promise<ImportedFiles> {
+    const found = await findFiles({ ...this.#options, archives });
     for (const { file, code, reason } of found.unreadable) {
       this.#fail(file, code, reason);
     }
@@ -279,12 +270,7 @@ class ImportRun {
 
   #fail(file: string, code: string, reason: string, offset?: number): void {
     this.#errors.push({ file, code, reason });
-    this.#modules.deadLetters.add({
-      origin: { file, ...(offset === undefined ? {} : { offset }) },
-      code,
-      reason,
-      line: '',
-    });
+    this.#modules.deadLetters.add({ origin: { file, offset }, code, reason, line: '' });
   }
 
   #fileDone(found: FoundFile): void {

@@ -1,27 +1,6 @@
 import { openContent } from './contentReader.ts';
 import { READ_SIZES } from './readSizes.ts';
-import { type ChunkHandler, TextSplitter } from './textSplitter.ts';
-
-/** Collects the lines of a chunk as text. */
-class GatheredLines implements ChunkHandler {
-  lines: string[] = [];
-
-  line(bytes: Buffer, start: number, end: number): void {
-    this.lines.push(bytes.toString('utf8', start, end));
-  }
-
-  text(line: string): void {
-    this.lines.push(line);
-  }
-
-  tooLong(head: Buffer): void {
-    this.lines.push(head.toString('utf8'));
-  }
-
-  beginChunk(): void {}
-
-  endChunk(): void {}
-}
+import { TextSplitter } from './textSplitter.ts';
 
 /**
  * Returns the lines of a file like the collector reads them: decompressed, in any encoding. Only for inspecting files, because it is
@@ -29,21 +8,22 @@ class GatheredLines implements ChunkHandler {
  * @throws CollectorError if the file cannot be read completely, after the readable lines
  */
 export async function* linesOf(path: string): AsyncGenerator<string, void, undefined> {
-  const gathered = new GatheredLines();
-  const splitter = new TextSplitter(READ_SIZES.maxLineBytes, gathered);
+  const lines: string[] = [];
+  const splitter = new TextSplitter(READ_SIZES.maxLineBytes, {
+    line: (bytes, start, end) => lines.push(bytes.toString('utf8', start, end)),
+    text: (line) => lines.push(line),
+    tooLong: (head) => lines.push(head.toString('utf8')),
+    beginChunk() {},
+    endChunk() {},
+  });
   const reader = await openContent(path, READ_SIZES.readBytes);
-  const taken = (): string[] => {
-    const { lines } = gathered;
-    gathered.lines = [];
-    return lines;
-  };
   try {
     for (let chunk = await reader.read(); chunk !== null; chunk = await reader.read()) {
       splitter.push(chunk);
-      yield* taken();
+      yield* lines.splice(0);
     }
     splitter.finish();
-    yield* taken();
+    yield* lines.splice(0);
   } finally {
     await reader.close();
   }

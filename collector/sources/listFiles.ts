@@ -47,10 +47,7 @@ async function filesIn(folder: string, recursive: boolean): Promise<string[]> {
     const path = join(folder, entry.name);
     // Follow symbolic links.
     const stats = entry.isSymbolicLink() ? await stat(path).catch(() => null) : entry;
-    if (stats === null) {
-      continue;
-    }
-    if (stats.isFile()) {
+    if (stats?.isFile() === true) {
       files.push(path);
     } else if (recursive && entry.isDirectory()) {
       files.push(...(await filesIn(path, true)));

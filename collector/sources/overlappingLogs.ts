@@ -1,5 +1,6 @@
 import { type FileHandle, open } from 'node:fs/promises';
 import { compressionOf } from './compression.ts';
+import { readAt } from './contentReader.ts';
 
 /** An overlap: the start of a log is contained in another log, until one of them ends. Both are parts of the same log. */
 export interface Overlap {
@@ -253,17 +254,4 @@ function timeIn(line: string): number | undefined {
   const [, date, clock, seconds] = match;
   const time = seconds === undefined ? Date.parse(`${date}T${clock}Z`) : Number(seconds) * 1000;
   return Number.isNaN(time) ? undefined : time;
-}
-
-async function readAt(handle: FileHandle, position: number, length: number): Promise<Buffer> {
-  const buffer = Buffer.allocUnsafe(length);
-  let filled = 0;
-  while (filled < length) {
-    const { bytesRead } = await handle.read(buffer, filled, length - filled, position + filled);
-    if (bytesRead === 0) {
-      break;
-    }
-    filled += bytesRead;
-  }
-  return buffer.subarray(0, filled);
 }

@@ -32,11 +32,7 @@ const MAX_PEEK_BYTES = 4 * 1024 * 1024;
  * Detects the type of a file from its content.
  * @throws Error of the file system if the file cannot be read
  */
-export function recogniseFile(path: string): Promise<FileKind> {
-  return recogniseHead(path, PEEK_BYTES);
-}
-
-async function recogniseHead(path: string, bytes: number): Promise<FileKind> {
+export async function recogniseFile(path: string, bytes = PEEK_BYTES): Promise<FileKind> {
   const head = await contentHead(path, bytes);
   if (isLevelDbFile(path)) {
     return { kind: 'other', other: LEVEL_DB };
@@ -85,7 +81,7 @@ async function recogniseHead(path: string, bytes: number): Promise<FileKind> {
   }
   const known = otherFile(head, text);
   if (known === null && head.length >= bytes && bytes < MAX_PEEK_BYTES) {
-    return recogniseHead(path, MAX_PEEK_BYTES);
+    return recogniseFile(path, MAX_PEEK_BYTES);
   }
   const found = known ?? unreadableLog(lines);
   if (found !== null) {
@@ -132,13 +128,8 @@ const DAMAGED_LEDGER: OtherFile = {
 };
 
 function unreadableLog(lines: readonly string[]): OtherFile | null {
-  for (const line of lines) {
-    const dead = unreadableEntry(line);
-    if (dead !== undefined) {
-      return { what: `an unreadable log: ${dead.reason}` };
-    }
-  }
-  return null;
+  const dead = lines.values().map(unreadableEntry).find(Boolean);
+  return dead === undefined ? null : { what: `an unreadable log: ${dead.reason}` };
 }
 
 const EXPLAINED_LINES = 1000;

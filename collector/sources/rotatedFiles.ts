@@ -56,12 +56,7 @@ async function cachedLook(path: string, cache: FileInfoCache): Promise<FileInfo 
     return null;
   }
   const known = cache.get(path);
-  if (
-    known !== undefined &&
-    known.ino === String(stats.ino) &&
-    known.size === Number(stats.size) &&
-    known.mtimeNs === stats.mtimeNs
-  ) {
+  if (known?.ino === String(stats.ino) && known.size === Number(stats.size) && known.mtimeNs === stats.mtimeNs) {
     return known;
   }
   const look = await readFileInfo(path);

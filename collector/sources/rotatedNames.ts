@@ -1,6 +1,5 @@
 import { readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { appendTo } from '#base/getOrMake.ts';
 import { FolderVersions } from './folderVersions.ts';
 import { streamPathOf } from './rotation.ts';
 
@@ -73,18 +72,8 @@ export class RotatedNames {
     const version = isLarge ? await this.#versions.of(folder) : null;
     const at = performance.now();
     const names = await readdir(folder).catch(() => []);
-    const rotated = new Map<string, string[]>();
-    for (const name of names) {
-      const path = join(folder, name);
-      const streamPath = streamPathOf(path);
-      if (streamPath === path) {
-        continue;
-      }
-      appendTo(rotated, streamPath, path);
-    }
-    for (const family of rotated.values()) {
-      family.sort();
-    }
+    const paths = names.map((name) => join(folder, name)).filter((path) => streamPathOf(path) !== path);
+    const rotated = Map.groupBy(paths.toSorted(), streamPathOf);
     const listing = { version, at, count: names.length, rotated };
     if (names.length > LARGE_FOLDER) {
       this.#listings.set(folder, listing);

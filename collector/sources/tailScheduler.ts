@@ -149,12 +149,7 @@ export class TailScheduler {
 
   /** Skips streams that are currently being read. */
   #firstOf(streams: ReadonlySet<FollowedStream>): FollowedStream | null {
-    for (const stream of streams) {
-      if (!this.#reading.has(stream)) {
-        return stream;
-      }
-    }
-    return null;
+    return streams.values().find((stream) => !this.#reading.has(stream)) ?? null;
   }
 
   /** @param surplus stream to close before the file is opened */

@@ -238,9 +238,7 @@ export class TailStream {
 
   /** Updates the file size for the lag metric, at most once per second. */
   async #measure(handle: FileHandle): Promise<void> {
-    if (this.#splitter.readOffset > this.#size) {
-      this.#size = this.#splitter.readOffset;
-    }
+    this.#size = Math.max(this.#size, this.#splitter.readOffset);
     const now = this.#modules.clock();
     if (now - this.#measuredAt < 1000) {
       return;
@@ -306,10 +304,8 @@ export class TailStream {
         return false;
       }
       segment.mtimeNs = endedAt;
-      await this.#finish(segment);
-      return true;
     }
-    if (segment.succeeded) {
+    if (segment.packed !== null || segment.succeeded) {
       await this.#finish(segment);
       return true;
     }
@@ -359,10 +355,8 @@ export class TailStream {
     if (copy === null) {
       this.#modules.logger.warn({ path: this.path, offset }, 'file truncated before it was read completely');
       await this.#finish(segment);
-    } else {
-      if (await this.open(copy, false, offset, this.#splitter.lines)) {
-        await segment.handle?.close();
-      }
+    } else if (await this.open(copy, false, offset, this.#splitter.lines)) {
+      await segment.handle?.close();
     }
   }
 

@@ -1,7 +1,8 @@
 import type { FileHandle } from 'node:fs/promises';
-import { Readable, Transform, type TransformCallback } from 'node:stream';
+import { Readable, Transform } from 'node:stream';
 import { createInflateRaw } from 'node:zlib';
 import { CollectorError } from '../errors.ts';
+import { readAt } from './contentReader.ts';
 
 export interface ZipEntry {
   /** Path in the archive, with `/` as separator. */
@@ -25,7 +26,7 @@ const DEFLATED = 8;
  */
 export async function zipEntries(handle: FileHandle): Promise<ZipEntry[]> {
   const { size } = await handle.stat();
-  const tail = await readAt(handle, Math.max(0, size - MAX_TAIL), Math.min(size, MAX_TAIL));
+  const tail = await readExactly(handle, Math.max(0, size - MAX_TAIL), Math.min(size, MAX_TAIL));
   const end = tail.lastIndexOf(Buffer.from([0x50, 0x4b, 0x05, 0x06]));
   if (end < 0 || end + 22 > tail.length || tail.readUInt32LE(end) !== END) {
     throw bad('the zip archive is incomplete, because its directory is missing');
@@ -34,14 +35,10 @@ export async function zipEntries(handle: FileHandle): Promise<ZipEntry[]> {
   if (start === 0xffffffff || length > MAX_DIRECTORY) {
     throw bad('the zip archive is too large');
   }
-  const directory = await readAt(handle, start, length);
+  const directory = await readExactly(handle, start, length);
   const entries: ZipEntry[] = [];
   for (let at = 0; at + 46 <= directory.length && directory.readUInt32LE(at) === CENTRAL; ) {
-    const [nameLength, extra, comment] = [28, 30, 32].map((field) => directory.readUInt16LE(at + field)) as [
-      number,
-      number,
-      number,
-    ];
+    const [nameLength = 0, extra = 0, comment = 0] = [28, 30, 32].map((field) => directory.readUInt16LE(at + field));
     const isUtf8 = (directory.readUInt16LE(at + 8) & 0x800) !== 0;
     const name = directory.toString(isUtf8 ? 'utf8' : 'latin1', at + 46, at + 46 + nameLength).replaceAll('\\', '/');
     const head = directory.subarray(at, at + 46);
@@ -65,7 +62,7 @@ async function openEntry(handle: FileHandle, head: Buffer, name: string): Promis
   if ([packed, size, offset].includes(0xffffffff)) {
     throw bad(`${name} is too large`);
   }
-  const local = await readAt(handle, offset, 30);
+  const local = await readExactly(handle, offset, 30);
   const start = offset + 30 + local.readUInt16LE(26) + local.readUInt16LE(28);
   const bytes = Readable.from(pieces(handle, start, packed), { objectMode: false });
   if (method === STORED) {
@@ -73,44 +70,29 @@ async function openEntry(handle: FileHandle, head: Buffer, name: string): Promis
   }
   const inflate = createInflateRaw();
   bytes.on('error', (error) => inflate.destroy(error));
-  return bytes.pipe(inflate).pipe(new Limited(size, name));
+  return bytes.pipe(inflate).pipe(limitedTo({ left: size }, `${name} is larger than the archive says`));
 }
 
-/** Limits the output to the size in the directory. */
-class Limited extends Transform {
-  #left: number;
-  readonly #name: string;
-
-  constructor(size: number, name: string) {
-    super();
-    this.#left = size;
-    this.#name = name;
-  }
-
-  override _transform(chunk: Buffer, _encoding: BufferEncoding, done: TransformCallback): void {
-    this.#left -= chunk.length;
-    if (this.#left < 0) {
-      done(bad(`${this.#name} is larger than the archive says`));
-    } else {
-      done(null, chunk);
-    }
-  }
+/** Subtracts the passing bytes from a budget, and fails with `bad_archive` when they exceed it. */
+export function limitedTo(budget: { left: number }, reason: string): Transform {
+  return new Transform({
+    transform(chunk: Buffer, _encoding, done) {
+      budget.left -= chunk.length;
+      done(budget.left < 0 ? bad(reason) : null, chunk);
+    },
+  });
 }
 
 async function* pieces(handle: FileHandle, start: number, length: number): AsyncGenerator<Buffer, void> {
   for (let at = 0; at < length; at += PIECE) {
-    yield readAt(handle, start + at, Math.min(PIECE, length - at));
+    yield readExactly(handle, start + at, Math.min(PIECE, length - at));
   }
 }
 
-async function readAt(handle: FileHandle, position: number, length: number): Promise<Buffer> {
-  const buffer = Buffer.allocUnsafe(length);
-  for (let read = 0; read < length; ) {
-    const { bytesRead } = await handle.read(buffer, read, length - read, position + read);
-    if (bytesRead === 0) {
-      throw bad('the zip archive is incomplete');
-    }
-    read += bytesRead;
+async function readExactly(handle: FileHandle, position: number, length: number): Promise<Buffer> {
+  const buffer = await readAt(handle, position, length);
+  if (buffer.length < length) {
+    throw bad('the zip archive is incomplete');
   }
   return buffer;
 }

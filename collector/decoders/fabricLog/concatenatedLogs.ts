@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { TraceRecord } from '#trace/record/record.ts';
-import type { Decoded, StreamDecoder, StreamOptions } from '../decoder.ts';
+import { type Decoded, type StreamDecoder, type StreamOptions, NOTHING } from '../decoder.ts';
 import { BoundedMap } from '#base/boundedMap.ts';
 import { consoleHead, numberedHead } from './consoleLine.ts';
 import { fabricLog } from './fabricLog.ts';
@@ -16,8 +16,6 @@ export function fabricLogs(options: StreamOptions, snapshot: unknown): StreamDec
     ? new ConcatenatedLogsDecoder(options, snapshot)
     : fabricLog.create(options, snapshot);
 }
-
-const NOTHING: Decoded = Object.freeze({ records: Object.freeze([]) });
 
 /** Maximum disorder of lines within a log. */
 const MIN_JUMP_MS = 2000;
@@ -65,6 +63,8 @@ interface Waiting {
   isTold: boolean;
 }
 
+const noLines = () => ({ lines: [], parts: [], length: 0, since: undefined });
+
 type Origin = 'same' | 'other' | undefined;
 
 class ConcatenatedLogsDecoder implements StreamDecoder {
@@ -84,8 +84,7 @@ class ConcatenatedLogsDecoder implements StreamDecoder {
   #waiting: Waiting | undefined;
 
   constructor(options: StreamOptions, snapshot: unknown) {
-    const parsed = z.object({ logs: Snapshot }).safeParse(snapshot);
-    const from = parsed.success ? parsed.data.logs : undefined;
+    const from = z.object({ logs: Snapshot }).safeParse(snapshot).data?.logs;
     this.#options = options;
     this.#logs = from?.logs ?? 1;
     this.#isMixed = from?.isMixed ?? false;
@@ -100,7 +99,7 @@ class ConcatenatedLogsDecoder implements StreamDecoder {
     }
     const { end, jump, isOlder, isTold, lines } = waiting;
     const before = this.#create(waiting.before, this.#logs - 1);
-    this.#waiting = { before, end, jump, isOlder, isTold, lines: [], parts: [], length: 0, since: undefined };
+    this.#waiting = { before, end, jump, isOlder, isTold, ...noLines() };
     for (const line of lines) {
       this.#wait(line, this.#waiting);
     }
@@ -196,17 +195,7 @@ class ConcatenatedLogsDecoder implements StreamDecoder {
   }
 
   #begin(jump: number, isOlder: boolean): Waiting {
-    const waiting: Waiting = {
-      before: this.#decoder,
-      end: this.#end,
-      jump,
-      isOlder,
-      lines: [],
-      parts: [],
-      length: 0,
-      since: undefined,
-      isTold: false,
-    };
+    const waiting: Waiting = { before: this.#decoder, end: this.#end, jump, isOlder, isTold: false, ...noLines() };
     this.#logs++;
     this.#decoder = this.#create();
     this.#waiting = waiting;
@@ -334,9 +323,7 @@ class ConcatenatedLogsDecoder implements StreamDecoder {
   }
 }
 
-function inLine(line: string, decoded: Decoded): Decoded {
-  return { ...decoded, line };
-}
+const inLine = (line: string, decoded: Decoded): Decoded => ({ ...decoded, line });
 
 /** Decides without evidence from blocks. */
 function byJump({ jump, isOlder }: Waiting): Origin {

@@ -144,17 +144,15 @@ function levelOf(text: string): string {
 }
 
 /** Returns whether the process ended with this entry, based on its level. */
-export function isFatalConsole(line: string, { bracket, arrow, moduleFirst }: LocatedConsole): boolean {
-  if (moduleFirst) {
-    return isFatal(line, arrow + 4);
-  }
-  // There may be a colour code between level and logger.
-  const end = line[bracket - 1] === 'm' ? line.lastIndexOf(ESC, bracket) : bracket;
-  return isFatal(line, line.lastIndexOf(' ', end - 1) + 1);
+export function isFatalConsole(line: string, located: LocatedConsole): boolean {
+  const at = levelOffset(line, located);
+  return line.startsWith('PANI', at) || line.startsWith('FATA', at);
 }
 
-function isFatal(line: string, at: number): boolean {
-  return line.startsWith('PANI', at) || line.startsWith('FATA', at);
+export function levelOffset(line: string, { bracket, arrow, moduleFirst }: LocatedConsole): number {
+  // There may be a colour code between level and logger.
+  const end = line[bracket - 1] === 'm' ? line.lastIndexOf(ESC, bracket) : bracket;
+  return moduleFirst ? arrow + 4 : line.lastIndexOf(' ', end - 1) + 1;
 }
 
 export function isLevel(text: string): boolean {

@@ -1,7 +1,15 @@
 import { z } from 'zod';
 import { isJson } from '#base/json.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
-import type { DeadLetter, Decoded, DecoderFactory, StreamDecoder, StreamOptions } from '../decoder.ts';
+import {
+  type DeadLetter,
+  type Decoded,
+  type DecoderFactory,
+  type StreamDecoder,
+  type StreamOptions,
+  NOTHING,
+  undecodable,
+} from '../decoder.ts';
 import { firstLines } from '../firstLines.ts';
 import { consoleHead, isFatalConsole, locateConsole, parseConsole } from './consoleLine.ts';
 import { MAX_LINE, type Entry, type Located } from './entry.ts';
@@ -43,8 +51,6 @@ export const fabricLog: DecoderFactory = {
   },
   create: (options, snapshot) => new FabricLogDecoder(options, snapshot),
 };
-
-const NOTHING: Decoded = Object.freeze({ records: Object.freeze([]) });
 
 /** A placeholder rule for the warnings and errors that no other rule matches. */
 const UNRECOGNISED: Rule = { starts: '', apply: () => undefined };
@@ -170,20 +176,14 @@ class FabricLogDecoder implements StreamDecoder {
     const located = locateJson(text);
     // Report truncated entries of all loggers, because the following lines may be missing as well.
     if (located === undefined || !text.endsWith('}')) {
-      if (isJson(text)) {
-        return NOTHING;
-      }
-      return { records: [], dead: { code: 'bad_json', reason: 'incomplete log entry' } };
+      return isJson(text) ? NOTHING : undecodable('bad_json', 'incomplete log entry');
     }
     const rule =
       this.#ruleOf(text, located) ?? (isWarningJson(text) ? fallback(text, located, isFatalJson(text)) : undefined);
     if (rule === undefined) {
       return NOTHING;
     }
-    if (text.length > MAX_LINE) {
-      return tooLong(text);
-    }
-    return this.#apply(rule, parseJson(text));
+    return text.length > MAX_LINE ? tooLong(text) : this.#apply(rule, parseJson(text));
   }
 
   #logfmtLine(text: string): Decoded {
@@ -251,13 +251,7 @@ class FabricLogDecoder implements StreamDecoder {
       return NOTHING;
     }
     if (outcome === 'unreadable') {
-      return {
-        records: [],
-        dead: {
-          code: 'bad_entry',
-          reason: `${entry.logger}: unexpected format of the message '${rule.starts}'`,
-        },
-      };
+      return undecodable('bad_entry', `${entry.logger}: unexpected format of the message '${rule.starts}'`);
     }
     const records = Array.isArray(outcome) ? (outcome as readonly TraceRecord[]) : [outcome as TraceRecord];
     if (records.length === 0) {
@@ -374,10 +368,7 @@ function timeIn(entry: Entry | DeadLetter): string | undefined {
 }
 
 function tooLong(text: string): Decoded {
-  return {
-    records: [],
-    dead: { code: 'too_long', reason: `a line of ${text.length} characters exceeds the limit of ${MAX_LINE}` },
-  };
+  return undecodable('too_long', `a line of ${text.length} characters exceeds the limit of ${MAX_LINE}`);
 }
 
 /** Joins the results of the previous entry and the current line. */

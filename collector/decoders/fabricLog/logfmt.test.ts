@@ -1,12 +1,14 @@
 import { array, assert, constantFrom, dictionary, property, string, stringMatching } from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fieldsOf, plainField, plainFieldsAt, splitFields } from './logfmt.ts';
+import { plainField, plainFieldsAt, splitFields } from './logfmt.ts';
 import { isFatalLogfmt, locateLogfmt, looksLikeLogfmt, parseLogfmt } from './logfmtLine.ts';
 
 const fields = (message: string) => Object.fromEntries(fieldsOf(message));
 
 /** Quotes a value as zap's logfmt encoder does. */
 const quote = (value: string) => (/[\s="]/.test(value) ? JSON.stringify(value) : JSON.stringify(value).slice(1, -1));
+
+const fieldsOf = (message: string) => splitFields(message).fields;
 
 describe('fields of a console line', () => {
   it('reads plain, empty and quoted values', () => {

@@ -59,10 +59,6 @@ export function plainField(message: string, from: number, name: string): string 
   return message.slice(start, end === -1 ? message.length : end);
 }
 
-export function fieldsOf(message: string): ReadonlyMap<string, string> {
-  return splitFields(message).fields;
-}
-
 /** Parses a line that consists only of fields; undefined for other lines. */
 export function wholeLineFields(line: string): ReadonlyMap<string, string> | undefined {
   const fields = parseFields(line, 0);

@@ -1,174 +1,110 @@
 import type { PartialIdentity } from '#trace/record/identity.ts';
-import type { RefusedCertificate } from '#trace/record/recordedNetwork.ts';
 import type { StreamOptions } from '../decoder.ts';
 import { BoundedMap } from '#base/boundedMap.ts';
-import {
-  Snapshot,
-  EMPTY,
-  type Answer,
-  type Arrival,
-  type Failure,
-  type Burst,
-  type LineGroup,
-  type Membership,
-  type Mismatch,
-  type Unmet,
-  type EndedSubmit,
-  type Forwarded,
-  type OpenSubmit,
-  type OpenProposal,
-  type Overdue,
-  type PendingBroadcast,
-  type PendingStart,
-  type Pull,
-  type Pulling,
-  type Reason,
-  type ReportedProblem,
-  type SlowCall,
-  type SlowRun,
-  type Transfer,
-  type Writing,
-} from './stateSnapshot.ts';
+import { Snapshot, EMPTY, type Reason } from './stateSnapshot.ts';
 import { copiesOf, UnpairedCalls } from './unpairedCalls.ts';
+
+/** Parses the snapshot before the fields of `FabricState` are initialised from it. */
+abstract class Restored {
+  protected readonly saved: Snapshot;
+
+  constructor(snapshot: unknown) {
+    this.saved = Snapshot.safeParse(snapshot).data ?? EMPTY;
+  }
+}
 
 /**
  * Information from earlier lines that is needed for later ones, such as the node of the stream, open requests, and the orderer that the
  * peer pulls from. Its size is limited, and it can be saved as plain JSON.
  */
 
-export class FabricState {
+export class FabricState extends Restored {
   readonly #given: PartialIdentity | undefined;
   readonly #fallbackName: string;
   /** The node's name, if the log has shown it. */
-  #name: string | undefined;
-  #kind: 'peer' | 'orderer' | undefined;
+  #name = this.saved.name;
+  #kind = this.saved.kind;
   /** Shared by all records until the name or the kind changes. */
   #self: PartialIdentity | undefined;
   /** A start record that is waiting for the peer's name, which is logged later. */
-  start: PendingStart | undefined;
-  membership: Membership | undefined;
+  start = this.saved.start;
+  membership = this.saved.membership;
   /** Whether records were written with the file name as the node's name, and whether a record has linked it to the node since. */
-  former: 'written' | 'told' | undefined;
+  former = this.saved.former;
   /** Common names in TLS certificates by remote address (access log). */
-  readonly subjects: BoundedMap<string, string>;
+  readonly subjects = new BoundedMap(128, this.saved.subjects);
   /** Arrived proposals (address, time) whose creator has not been checked yet. */
-  readonly endorse: { waiting: [string, string][]; mixed: boolean };
+  readonly endorse = { waiting: [...this.saved.endorse.waiting], mixed: this.saved.endorse.mixed };
   /** Origin of proposals whose signature is being checked, by `channel/txID`. */
-  readonly arrivals: BoundedMap<string, Arrival>;
+  readonly arrivals = new BoundedMap(32, this.saved.arrivals);
   /** Open broadcasts by remote address, in order of arrival. */
-  readonly broadcasts: BoundedMap<string, PendingBroadcast[]>;
+  readonly broadcasts = new BoundedMap(64, this.saved.broadcasts);
   /** Blocks that the orderer is writing, oldest first. */
-  writing: readonly Writing[];
+  writing = [...this.saved.writing];
   /** Validated but uncommitted block by channel. */
-  readonly validated: BoundedMap<string, number>;
+  readonly validated = new BoundedMap(32, this.saved.validated);
   /** Reason of the next invalid transaction; null if there are two candidates. */
-  reason: Reason | null | undefined;
+  reason: Reason | null | undefined = this.saved.reason;
   /** Signer of the broadcast that the orderer rejects next; null if there are two candidates. */
-  refusedSigner: RefusedCertificate | null | undefined;
-  transfer: Transfer | undefined;
+  refusedSigner = this.saved.refusedSigner;
+  transfer = this.saved.transfer;
   /** Block requests by nonce. */
-  readonly pulls: BoundedMap<string, Pull>;
+  readonly pulls = new BoundedMap(8, this.saved.pulls);
   /** How the peer became the organisation's leader, by channel: `elected` or `static`. */
-  readonly leads: BoundedMap<string, string>;
+  readonly leads = new BoundedMap(64, this.saved.leads);
   /** Orderer that the peer pulls from, by channel. */
-  readonly orderers: BoundedMap<string, string>;
-  pulling: readonly Pulling[];
+  readonly orderers = new BoundedMap(64, this.saved.orderers);
+  pulling = this.saved.pulling ?? [];
   /** Last committed block by channel. */
-  readonly heights: BoundedMap<string, number>;
+  readonly heights = new BoundedMap(64, this.saved.heights);
   /** The orderer's consenter ID by channel. */
-  readonly consenters: BoundedMap<string, number>;
+  readonly consenters = new BoundedMap(64, this.saved.consenters);
   /** Channels in which the orderer's election timeout has passed since the last change of the leader. */
-  readonly timedOut: BoundedMap<string, true>;
+  readonly timedOut = new BoundedMap(64, asEntries(this.saved.timedOut));
   /** The first request that a BFT follower has forwarded since its last block, by channel. */
-  readonly overdue: BoundedMap<string, Overdue>;
+  readonly overdue = new BoundedMap(64, this.saved.overdue);
   /** Failures that were logged with a transaction ID, and will be logged again without one. */
-  failures: readonly Failure[];
+  failures = this.saved.failures ?? [];
   /** Failed requests of running chaincode, by transaction ID prefix. */
-  readonly refusals: BoundedMap<string, string>;
+  readonly refusals = new BoundedMap(16, this.saved.refusals);
   /** Executed chaincode by `channel/txID`, or the source that has reported its error. */
-  readonly ran: BoundedMap<string, string>;
+  readonly ran = new BoundedMap(64, this.saved.ran);
   /** What running chaincode has done so far, by transaction ID prefix: `running`, `wrote`, or `read` once it has ended. */
-  readonly simulations: BoundedMap<string, string>;
+  readonly simulations = new BoundedMap(128, this.saved.simulations);
   /** Errors from the chaincode's output by `channel/txID`, until the endorser logs the end of the call. */
-  readonly answers: BoundedMap<string, Answer>;
+  readonly answers = new BoundedMap(16, this.saved.answers);
   /** Oldest first. */
-  open: OpenProposal[];
-  unpaired: UnpairedCalls;
+  open = this.saved.open ?? [];
+  unpaired = new UnpairedCalls(this.open, this.saved);
   /** Proposals with a record that their call is ambiguous, by `channel/txID`. */
-  readonly ambiguous: BoundedMap<string, true>;
-  mismatches: readonly Mismatch[];
-  unmet: Unmet | undefined;
-  forwarded: Forwarded | undefined;
-  slowCalls: SlowCall[];
-  slowRuns: SlowRun[];
+  readonly ambiguous = new BoundedMap(128, asEntries(this.saved.ambiguous));
+  mismatches = this.saved.mismatches ?? [];
+  unmet = this.saved.unmet;
+  forwarded = this.saved.forwarded;
+  slowCalls = this.saved.slowCalls ?? [];
+  slowRuns = this.saved.slowRuns ?? [];
   /** Whether the peer has begun its start and not completed it. */
-  isStarting: boolean;
+  isStarting = this.saved.isStarting ?? false;
   /** Time of the entry with which this run of the process failed. */
-  failedAt: string | undefined;
+  failedAt = this.saved.failedAt;
   /** A hash of the settings that were recorded last. */
-  settings: string | undefined;
+  settings = this.saved.settings;
   /** By `channel/MSP ID`, the line that says that the organisation has no anchor peers; empty if it has some. */
-  readonly anchorPeers: BoundedMap<string, string>;
-  unrecognised: readonly LineGroup[];
-  bursts: readonly Burst[];
+  readonly anchorPeers = new BoundedMap(64, this.saved.anchorPeers);
+  unrecognised = this.saved.unrecognised ?? [];
+  bursts = this.saved.bursts ?? [];
   /** Oldest first. */
-  submits: OpenSubmit[];
+  submits = this.saved.submits ?? [];
   /** Newest first. */
-  endedSubmits: EndedSubmit[];
-  readonly troubles: BoundedMap<string, ReportedProblem>;
+  endedSubmits = this.saved.endedSubmits ?? [];
+  readonly troubles = new BoundedMap(64, this.saved.troubles);
   /** Facts about identities that have already been reported. */
-  readonly seen: BoundedMap<string, true>;
+  readonly seen = new BoundedMap(256, asEntries(this.saved.seen));
 
   constructor(options: StreamOptions, snapshot?: unknown) {
-    const parsed = Snapshot.safeParse(snapshot);
-    const from = parsed.success ? parsed.data : EMPTY;
+    super(snapshot);
     this.#given = options.self;
     this.#fallbackName = options.fallbackName;
-    this.#name = from.name;
-    this.#kind = from.kind;
-    this.start = from.start;
-    this.membership = from.membership;
-    this.former = from.former;
-    this.subjects = new BoundedMap(128, from.subjects);
-    this.endorse = { waiting: [...from.endorse.waiting], mixed: from.endorse.mixed };
-    this.arrivals = new BoundedMap(32, from.arrivals);
-    this.broadcasts = new BoundedMap(64, from.broadcasts);
-    this.writing = [...from.writing];
-    this.validated = new BoundedMap(32, from.validated);
-    this.reason = from.reason;
-    this.refusedSigner = from.refusedSigner;
-    this.transfer = from.transfer;
-    this.pulls = new BoundedMap(8, from.pulls);
-    this.leads = new BoundedMap(64, from.leads);
-    this.orderers = new BoundedMap(64, from.orderers);
-    this.pulling = from.pulling ?? [];
-    this.heights = new BoundedMap(64, from.heights);
-    this.consenters = new BoundedMap(64, from.consenters);
-    this.timedOut = new BoundedMap(64, asEntries(from.timedOut));
-    this.overdue = new BoundedMap(64, from.overdue);
-    this.failures = from.failures ?? [];
-    this.refusals = new BoundedMap(16, from.refusals);
-    this.ran = new BoundedMap(64, from.ran);
-    this.simulations = new BoundedMap(128, from.simulations);
-    this.answers = new BoundedMap(16, from.answers);
-    this.open = from.open ?? [];
-    this.unpaired = new UnpairedCalls(this.open, from);
-    this.ambiguous = new BoundedMap(128, asEntries(from.ambiguous));
-    this.mismatches = from.mismatches ?? [];
-    this.unmet = from.unmet;
-    this.forwarded = from.forwarded;
-    this.slowCalls = from.slowCalls ?? [];
-    this.slowRuns = from.slowRuns ?? [];
-    this.isStarting = from.isStarting ?? false;
-    this.failedAt = from.failedAt;
-    this.settings = from.settings;
-    this.anchorPeers = new BoundedMap(64, from.anchorPeers);
-    this.bursts = from.bursts ?? [];
-    this.unrecognised = from.unrecognised ?? [];
-    this.submits = from.submits ?? [];
-    this.endedSubmits = from.endedSubmits ?? [];
-    this.troubles = new BoundedMap(64, from.troubles);
-    this.seen = new BoundedMap(256, asEntries(from.seen));
   }
 
   snapshot(): Snapshot {
@@ -266,38 +202,10 @@ export class FabricState {
 
   /** Clears open requests after a restart of the process. */
   restarted(): void {
-    this.failedAt = undefined;
-    this.subjects.clear();
-    this.endorse.waiting.length = 0;
-    this.endorse.mixed = false;
-    this.arrivals.clear();
-    this.broadcasts.clear();
-    this.writing = [];
-    this.validated.clear();
-    this.reason = undefined;
-    this.refusedSigner = undefined;
-    this.transfer = undefined;
-    this.pulls.clear();
-    this.leads.clear();
-    this.orderers.clear();
-    this.pulling = [];
-    this.timedOut.clear();
-    this.overdue.clear();
-    this.failures = [];
-    this.refusals.clear();
-    this.ran.clear();
-    this.simulations.clear();
-    this.answers.clear();
-    this.open = [];
-    this.unpaired = new UnpairedCalls([], {});
-    this.ambiguous.clear();
-    this.mismatches = [];
-    this.unmet = undefined;
-    this.forwarded = undefined;
-    this.slowCalls = [];
-    this.slowRuns = [];
-    this.submits = [];
-    this.endedSubmits = [];
+    const { start, membership, former, isStarting, settings, heights, consenters, anchorPeers } = this;
+    const aboutNode = { start, membership, former, isStarting, settings, heights, consenters, anchorPeers };
+    const reported = { bursts: this.bursts, unrecognised: this.unrecognised, troubles: this.troubles, seen: this.seen };
+    Object.assign(this, new FabricState({ fallbackName: this.#fallbackName }, EMPTY), aboutNode, reported);
   }
 
   /**

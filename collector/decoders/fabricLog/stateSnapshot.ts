@@ -24,15 +24,12 @@ const Reason = z.union([
 export type Reason = { readonly error: string; readonly conflict?: ReadConflict | undefined };
 
 const Transfer = z.object({ channel: z.string(), peer: z.string(), first: z.number(), last: z.number() });
-export type Transfer = z.infer<typeof Transfer>;
 
 /** Blocks requested by digest. */
 const Pull = z.object({ channel: z.string(), peer: z.string(), blocks: z.array(z.number()) });
-export type Pull = z.infer<typeof Pull>;
 
 /** A block that an orderer is writing. `config` marks a configuration block. */
 const Writing = z.object({ number: z.number(), channel: z.string(), config: z.boolean() });
-export type Writing = z.infer<typeof Writing>;
 
 /** State of a peer that pulls a BFT channel: the orderers in order, the current one, and whether its connection is pending. */
 const Pulling = z.object({
@@ -45,7 +42,6 @@ export type Pulling = z.infer<typeof Pulling>;
 
 /** The peer's own membership information from gossip. */
 const Membership = z.object({ address: z.string().optional(), pki_id: z.string() });
-export type Membership = z.infer<typeof Membership>;
 
 /** A failure that the endorser logs on two lines. Only the first one contains the transaction ID. */
 const Failure = z.object({
@@ -54,15 +50,12 @@ const Failure = z.object({
   reason: z.string(),
   prefix: z.string().optional(),
 });
-export type Failure = z.infer<typeof Failure>;
 
 /** A request that a BFT follower forwarded to the leader at `time`. */
 const Overdue = z.object({ request: z.string(), time: z.number() });
-export type Overdue = z.infer<typeof Overdue>;
 
 /** An error that a chaincode returned, and its container. */
 const Answer = z.object({ container: z.string(), error: z.string() });
-export type Answer = z.infer<typeof Answer>;
 
 /** A proposal whose chaincode was executed until `time`, for `ran` milliseconds. The call may still be open. */
 const OpenProposal = z.object({
@@ -110,11 +103,9 @@ export type Mismatch = z.infer<typeof Mismatch>;
 
 /** Time of the last report of a problem, and whether it is resolved. `silent` if it returned too soon to be reported again. */
 const ReportedProblem = z.object({ told: z.string(), over: z.boolean(), silent: z.boolean().optional() });
-export type ReportedProblem = z.infer<typeof ReportedProblem>;
 
 /** Unrecognised lines with the same words: their number, and the times of the last line and record in milliseconds. */
 const LineGroup = z.object({ key: z.string(), count: z.number(), last: z.number(), told: z.number() });
-export type LineGroup = z.infer<typeof LineGroup>;
 
 /**
  * The last line of a burst of refusals, their number, and the time of the last record. `isPending` if further lines followed that record.
@@ -137,7 +128,6 @@ const PendingStart = z.object({
   logger: z.string(),
   version: z.string().optional(),
 });
-export type PendingStart = z.infer<typeof PendingStart>;
 
 /** A transaction that the gateway first sent at `began` (milliseconds), and the orderers that have not responded. */
 const OpenSubmit = z.object({
@@ -154,11 +144,9 @@ export type EndedSubmit = z.infer<typeof EndedSubmit>;
 
 /** Number of forwarded queries that were recorded since a time in milliseconds. */
 const Forwarded = z.object({ since: z.number(), count: z.number() });
-export type Forwarded = z.infer<typeof Forwarded>;
 
 /** Number of policy failures whose transactions are not known yet. `by` contains the endorsers if there is only one. */
 const Unmet = z.object({ count: z.number(), by: z.string().optional() });
-export type Unmet = z.infer<typeof Unmet>;
 
 export const Snapshot = z.object({
   name: z.string().optional(),

@@ -11,10 +11,7 @@ export class KnownChains {
   /** @param snapshot undefined for a new stream */
   constructor(snapshot: readonly (string | null)[] | undefined, last: number) {
     this.since = snapshot === undefined ? 0 : last - snapshot.length + 1;
-    if (snapshot === undefined) {
-      return;
-    }
-    for (const [index, chain] of snapshot.entries()) {
+    for (const [index, chain] of snapshot?.entries() ?? []) {
       this.#chains[(this.since + index) % RECORDS] = chain;
     }
   }

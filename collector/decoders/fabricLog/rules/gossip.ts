@@ -4,6 +4,7 @@ import type { Entry } from '../entry.ts';
 import { blockNumberOf, isReachable, makeRecord } from '../record.ts';
 import { type LoggerRules, ofPeer, type Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
+import { NumberRanges } from '../../../report/numberRanges.ts';
 
 /** Rules for gossip between peers: blocks, state transfer, organisation leaders and identities. */
 export const gossipRules: Readonly<Record<string, LoggerRules>> = {
@@ -87,7 +88,9 @@ function pullRequested(entry: Entry, state: FabricState): Outcome {
     return undefined;
   }
   state.pulls.set(nonce, { channel, peer, blocks });
-  return rangesOf(blocks).map(([first, last]) =>
+  const numbers = new NumberRanges();
+  blocks.forEach((block) => numbers.add(block));
+  return numbers.ranges.map(([first, last]) =>
     makeRecord(entry, state, 'gossip.transfer', {
       channel,
       block: { number: first, ...(last === first ? {} : { last }) },
@@ -97,20 +100,6 @@ function pullRequested(entry: Entry, state: FabricState): Outcome {
       method: 'pull',
     }),
   );
-}
-
-/** Converts ascending numbers to ranges. */
-function rangesOf(numbers: readonly number[]): [first: number, last: number][] {
-  const ranges: [number, number][] = [];
-  for (const number of numbers) {
-    const open = ranges.at(-1);
-    if (open !== undefined && number <= open[1] + 1) {
-      open[1] = number;
-    } else {
-      ranges.push([number, number]);
-    }
-  }
-  return ranges;
 }
 
 function pulled(entry: Entry, state: FabricState): Outcome {

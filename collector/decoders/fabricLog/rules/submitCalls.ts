@@ -140,12 +140,6 @@ function resultOf(
     return [makeRecord(entry, state, 'gateway.submit', { ...about, stage: 'accepted' })];
   }
   const stage = isThisLine ? 'response' : 'accepted';
-  return [
-    makeRecord(entry, state, 'gateway.submit', {
-      ...about,
-      receiver: { kind: 'orderer', address },
-      stage,
-      status: 200,
-    }),
-  ];
+  const receiver = { kind: 'orderer', address } as const;
+  return [makeRecord(entry, state, 'gateway.submit', { ...about, receiver, stage, status: 200 })];
 }
