@@ -5,7 +5,7 @@ import { type common, msp } from '@hyperledger/fabric-protos';
 import { textOfError } from '#base/errorText.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { checkLabel } from '#node/chaincode/packages/chaincodePackage.ts';
-import { checkCollections, checkNameAndVersion, staticCollections } from '#node/lifecycle/checkDefinition.ts';
+import { checkCollections, checkNameAndVersion, staticCollections } from '#fabric/definitions/checkDefinition.ts';
 import { parsePolicy } from '#fabric/policy/policyDsl.ts';
 import { definitionRequest, labelOf, languageOf } from './deployChaincode.ts';
 import type { ChaincodeLayout, Layout } from './layout.ts';

@@ -1,8 +1,8 @@
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { encodeConfig } from '#fabric/channel/configGroup.ts';
-import { checkedBftConfig } from '#node/orderer/consensus/bft/bftConfig.ts';
+import { checkedBftConfig } from '#fabric/ordering/bftConfig.ts';
 import { brokersOf } from '#node/orderer/consensus/kafka/kafkaConsensus.ts';
-import { checkedRaftMetadata } from '#node/orderer/consensus/raftMetadata.ts';
+import { checkedRaftMetadata } from '#fabric/ordering/raftMetadata.ts';
 import { textOfError } from '#base/errorText.ts';
 import { NetworkError } from './networkError.ts';
 

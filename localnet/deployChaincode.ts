@@ -1,6 +1,5 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { peer } from '@hyperledger/fabric-protos';
 import { isJavaProject } from '#node/chaincode/launch/javaProject.ts';
 import { createPackage } from '#node/chaincode/packages/createPackage.ts';
 import { packageIdOf } from '#node/chaincode/packages/chaincodePackage.ts';
@@ -14,9 +13,8 @@ import {
   installChaincode,
   installedChaincodes,
 } from '#fabric/client/systemChaincodes.ts';
-import { CollectionConfig } from '#fabric/definitions/collectionConfig.ts';
+import { collectionConfig, policyMessage } from '#fabric/definitions/collectionInput.ts';
 import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
-import { parsePolicy } from '#fabric/policy/policyDsl.ts';
 import type { NetworkConnections } from './connections.ts';
 import { type ChaincodeLayout, endorsingPeers, type OrganizationLayout, type PeerLayout } from './layout.ts';
 import type { CollectionInput } from './layoutSchema.ts';
@@ -258,7 +256,9 @@ export function definitionRequest(
     endorsementPlugin,
     validationPlugin,
     validationParameter: policy === '' ? new Uint8Array(0) : applicationPolicy(policy),
-    collections: CollectionConfigPackage.of(collections.map(collectionConfig)),
+    collections: CollectionConfigPackage.of(
+      collections.map((one) => collectionConfig({ memberOnlyRead: true, memberOnlyWrite: true, ...one })),
+    ),
   };
   return { channelId, name, definition };
 }
@@ -274,28 +274,4 @@ function sampleCollections(members: readonly { readonly mspId: string }[]): read
 function applicationPolicy(text: string): Uint8Array {
   const policy = text.startsWith('/') ? { channelConfigPolicy: text } : { signaturePolicy: text };
   return policyMessage(policy).serializeBinary();
-}
-
-function policyMessage(policy: NonNullable<CollectionInput['endorsementPolicy']>): peer.ApplicationPolicy {
-  const message = new peer.ApplicationPolicy();
-  if ('signaturePolicy' in policy) {
-    message.setSignaturePolicy(parsePolicy(policy.signaturePolicy));
-  } else {
-    message.setChannelConfigPolicyReference(policy.channelConfigPolicy);
-  }
-  return message;
-}
-
-function collectionConfig(collection: CollectionInput): CollectionConfig {
-  const { name, policy, endorsementPolicy } = collection;
-  return CollectionConfig.create({
-    name,
-    memberOrgsPolicy: parsePolicy(policy),
-    requiredPeerCount: collection.requiredPeerCount ?? 0,
-    maximumPeerCount: collection.maxPeerCount ?? 1,
-    blockToLive: collection.blockToLive ?? 0,
-    memberOnlyRead: collection.memberOnlyRead ?? true,
-    memberOnlyWrite: collection.memberOnlyWrite ?? true,
-    ...(endorsementPolicy === undefined ? {} : { endorsementPolicy: policyMessage(endorsementPolicy) }),
-  });
 }

@@ -13,7 +13,7 @@ import {
   readDefinition,
   readLocalPackage,
 } from './definition.ts';
-import { during, LifecycleError, refuse } from './lifecycleError.ts';
+import { during, LifecycleError, refuse } from '#fabric/definitions/lifecycleError.ts';
 import type { ReadableState, WritableState } from './lifecycleState.ts';
 import { readMetadata, serialize } from './stateSerializer.ts';
 

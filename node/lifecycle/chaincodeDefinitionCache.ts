@@ -17,7 +17,7 @@ import {
   parametersStructure,
 } from './definition.ts';
 import { definedNames } from './commitDefinition.ts';
-import { during, LifecycleError } from './lifecycleError.ts';
+import { during, LifecycleError } from '#fabric/definitions/lifecycleError.ts';
 import type { InstalledPackages } from './installedPackages.ts';
 import { OrganizationHashes, PublicState } from './lifecycleState.ts';
 import { isMetadataSerialized, mismatches } from './stateSerializer.ts';

@@ -3,7 +3,12 @@ import { definitionOf, describe } from '#fabric/definitions/chaincodeDefinition.
 import { findLegacyDefinition } from '#fabric/definitions/chaincodeDefinitions.ts';
 import { LEGACY_NAMESPACE } from '#fabric/definitions/definitionState.ts';
 import { approveDefinition } from './approveDefinition.ts';
-import { checkCollections, checkCollectionsKept, checkNameAndVersion, staticCollections } from './checkDefinition.ts';
+import {
+  checkCollections,
+  checkCollectionsKept,
+  checkNameAndVersion,
+  staticCollections,
+} from '#fabric/definitions/checkDefinition.ts';
 import {
   checkReadiness,
   commitDefinition,
@@ -19,7 +24,7 @@ import {
   type LifecycleFunctions,
   sourceOf,
 } from './lifecycleArguments.ts';
-import { during, refuse } from './lifecycleError.ts';
+import { during, refuse } from '#fabric/definitions/lifecycleError.ts';
 import { OrganizationHashes, OrganizationState, PublicState, WritablePublicState } from './lifecycleState.ts';
 import { queryAllApproved, queryApproved } from './queryApproved.ts';
 

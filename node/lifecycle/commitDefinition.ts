@@ -10,7 +10,7 @@ import {
   parametersStructure,
   readDefinition,
 } from './definition.ts';
-import { during, LifecycleError, refuse } from './lifecycleError.ts';
+import { during, LifecycleError, refuse } from '#fabric/definitions/lifecycleError.ts';
 import type { OpaqueState, RangeableState, ReadableState, WritableState } from './lifecycleState.ts';
 import { mismatches, readAllMetadata, readMetadata, serialize } from './stateSerializer.ts';
 

@@ -4,7 +4,7 @@ import type { ChaincodeDefinition } from '#fabric/definitions/chaincodeDefinitio
 import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
 import { DEFINITION_TYPE, fieldKey, NAMESPACES } from '#fabric/definitions/definitionState.ts';
 import { readEndorsementInfo, readValidationInfo } from '#fabric/protos/definitionMessages.ts';
-import { during, LifecycleError } from './lifecycleError.ts';
+import { during, LifecycleError } from '#fabric/definitions/lifecycleError.ts';
 import type { ReadableState } from './lifecycleState.ts';
 import { readInt64, readBytes, readMetadata, readString, requireType, type Structure } from './stateSerializer.ts';
 

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { textOfError } from '#base/errorText.ts';
 import { ChaincodeError } from '#node/chaincode/chaincodeError.ts';
 import type { InstalledPackage, PackageBuilder, PackageStore } from '#node/chaincode/chaincodeSupport.ts';
-import { LifecycleError } from './lifecycleError.ts';
+import { LifecycleError } from '#fabric/definitions/lifecycleError.ts';
 import { fieldBytes } from './stateSerializer.ts';
 
 export interface InstalledPackagesModules {

@@ -10,7 +10,7 @@ import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import type { MessageType } from '#fabric/protos/messageType.ts';
 import { channelFunctions } from './channelFunctions.ts';
 import { ARGUMENTS, type ChannelCall, isLifecycleFunction, type LifecycleFunctions } from './lifecycleArguments.ts';
-import { during, failedTo, LifecycleError, refuse } from './lifecycleError.ts';
+import { during, failedTo, LifecycleError, refuse } from '#fabric/definitions/lifecycleError.ts';
 import { type PackageFunctionModules, packageFunctions } from './packageFunctions.ts';
 
 const OK = 200;

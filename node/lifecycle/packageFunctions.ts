@@ -2,7 +2,7 @@ import { peer } from '@hyperledger/fabric-protos';
 import type { ChaincodeDefinitionCache } from './chaincodeDefinitionCache.ts';
 import type { InstalledPackages } from './installedPackages.ts';
 import type { LifecycleFunctions, PackageFunction } from './lifecycleArguments.ts';
-import { LifecycleError } from './lifecycleError.ts';
+import { LifecycleError } from '#fabric/definitions/lifecycleError.ts';
 
 const { lifecycle } = peer;
 

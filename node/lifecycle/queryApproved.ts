@@ -10,7 +10,7 @@ import {
   readApproval,
   readLocalPackage,
 } from './definition.ts';
-import { during, LifecycleError, refuse } from './lifecycleError.ts';
+import { during, LifecycleError, refuse } from '#fabric/definitions/lifecycleError.ts';
 import type { RangeableState, ReadableState } from './lifecycleState.ts';
 import { readAllMetadata, readMetadata } from './stateSerializer.ts';
 

@@ -4,7 +4,7 @@ import { sameBytes } from '#base/bytes.ts';
 import { fieldKey, metadataKey } from '#fabric/definitions/definitionState.ts';
 import { readStateData, type StateDataMessage } from '#fabric/protos/stateDataMessage.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
-import { during, failedTo, LifecycleError } from './lifecycleError.ts';
+import { during, failedTo, LifecycleError } from '#fabric/definitions/lifecycleError.ts';
 import type { OpaqueState, RangeableState, ReadableState, WritableState } from './lifecycleState.ts';
 
 const { StateData, StateMetadata } = peer.lifecycle;

@@ -7,7 +7,7 @@ import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
-import { OrdererError } from './ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 
 const { SIGNATURES, LAST_CONFIG } = common.BlockMetadataIndex;
 /** Number of metadata slots in every Fabric block. An orderer fills two of them, and the others stay empty. */

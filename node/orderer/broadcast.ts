@@ -13,7 +13,7 @@ import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import { type Party, creatorParty } from '#node/tracing/party.ts';
 import type { TransactionStep, Tracer } from '#node/tracing/tracer.ts';
 import { inOrder } from './inOrder.ts';
-import { broadcastStatus, OrdererError, recordedText, textOfError } from './ordererError.ts';
+import { broadcastStatus, OrdererError, recordedText, textOfError } from '#fabric/ordering/ordererError.ts';
 import type { OrdererMetrics } from './ordererMetrics.ts';
 import type { OrderingChain } from './orderingChain.ts';
 import type { Registrar } from './registrar.ts';

@@ -8,12 +8,12 @@ import type { ConsenterSupport } from './consensus/consenter.ts';
 import { BlockPuller, type PullerModules } from './follower/blockPuller.ts';
 import {
   type ConfigCheck,
-  asOrdererError,
   checkUsable,
   configEnvelopeOf,
   type MessageProcessor,
   type ProcessedMessage,
 } from './messageProcessor.ts';
+import { asOrdererError } from '#fabric/ordering/ordererError.ts';
 
 export interface ChainSupportModules extends PullerModules {
   readonly processor: MessageProcessor;

@@ -5,8 +5,8 @@ import type { BlockStore } from '#node/ledger/blocks/blockStore.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { Waiters } from '#base/waiters.ts';
 import { lastConfigOf } from './blockWriter.ts';
-import { checkUsable, rejecting } from './messageProcessor.ts';
-import { OrdererError } from './ordererError.ts';
+import { checkUsable } from './messageProcessor.ts';
+import { OrdererError, rejecting } from '#fabric/ordering/ordererError.ts';
 import type { OrdererMetrics } from './ordererMetrics.ts';
 
 /** Hooks around the append of a configuration block. */

@@ -3,9 +3,9 @@ import { ordererEndpoints } from '#node/deliver/ordererEndpoints.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { ConsensusType } from './consensus/consenter.ts';
 import type { Join } from './follower/onboarding.ts';
-import { checkUsable, rejecting } from './messageProcessor.ts';
+import { checkUsable } from './messageProcessor.ts';
 import { consensusOf } from './orderingChain.ts';
-import { OrdererError } from './ordererError.ts';
+import { OrdererError, rejecting } from '#fabric/ordering/ordererError.ts';
 
 /**
  * Checks whether this orderer can join a channel with a configuration block.

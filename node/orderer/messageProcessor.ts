@@ -3,17 +3,14 @@ import { memoised } from '#base/memoised.ts';
 import { encodeSignatureHeader, encodePayload, signPayload } from '#fabric/client/envelope.ts';
 import type { SignatureOrigin } from '#fabric/msp/mspIdentity.ts';
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
-import { ChannelError } from '#fabric/channel/channelError.ts';
 import { type ConfigEnvelope, decodeConfigEnvelope, encodeConfigEnvelope } from '#fabric/channel/configUpdate.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import { type ChannelHeaderView, EnvelopeView } from '#fabric/protos/envelopeView.ts';
-import { ProtoError } from '#fabric/protos/protoError.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
-import { configUpdateText } from './configUpdateText.ts';
-import { CreatorCheck } from './creatorCheck.ts';
-import { checkMaintenance, INSPECTION_FAILED } from './maintenanceFilter.ts';
-import { OrdererError, rejected } from './ordererError.ts';
+import { CreatorCheck } from '#fabric/ordering/creatorCheck.ts';
+import { checkMaintenance, INSPECTION_FAILED } from '#fabric/ordering/maintenanceFilter.ts';
+import { OrdererError, rejected, asOrdererError, rejecting } from '#fabric/ordering/ordererError.ts';
 
 export type MessageClass = 'normal' | 'config_update' | 'config' | 'unsupported';
 
@@ -195,26 +192,6 @@ export function checkUsable(bundle: ChannelBundle, context: string): void {
     throw rejected(`${context}: config does not contain orderer config`);
   }
   rejecting(context, () => bundle.requireSupported('orderer'));
-}
-
-/** Runs one check of a configuration. @throws OrdererError with the context before the reason */
-export function rejecting<T>(context: string, check: () => T): T {
-  try {
-    return check();
-  } catch (error) {
-    throw asOrdererError(error).within(context);
-  }
-}
-
-/** The reason why a configuration is rejected. Rethrows errors that the message did not cause. */
-export function asOrdererError(error: unknown): OrdererError {
-  if (error instanceof OrdererError) {
-    return error;
-  }
-  if (error instanceof ChannelError || error instanceof ProtoError) {
-    return rejected(configUpdateText(error), error);
-  }
-  throw error;
 }
 
 async function within<T>(context: string, work: () => Promise<T>): Promise<T> {

@@ -11,7 +11,7 @@ import { InactiveConsenter } from './consensus/inactiveConsenter.ts';
 import type { PullerModules } from './follower/blockPuller.ts';
 import { Follower } from './follower/follower.ts';
 import { MessageProcessor } from './messageProcessor.ts';
-import { OrdererError, textOfError, rejected } from './ordererError.ts';
+import { OrdererError, textOfError, rejected } from '#fabric/ordering/ordererError.ts';
 import type { Participant, StatusReporter } from './participant.ts';
 import type { PendingOperations } from './pendingOperations.ts';
 

@@ -5,7 +5,7 @@ import { OrdererNetwork } from '#test/kit/orderer/ordererNetwork.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { RaftConsensus } from './consensus/raft/raftConsensus.ts';
 import type { Orderer } from './orderer.ts';
-import { OrdererError } from './ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 
 const network = new OrdererNetwork();
 let folder: ReturnType<typeof temporaryFolder>;

@@ -4,7 +4,7 @@ import { NO_TRACER } from '#node/tracing/tracer.ts';
 import { makeOrganization } from '#test/kit/channel/signedChannel.ts';
 import { broadcast, CALLER } from '#test/kit/orderer/openOrderer.ts';
 import { Broadcast } from './broadcast.ts';
-import { OrdererError } from './ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import type { Orderer } from './orderer.ts';
 import { Throttle } from './throttle.ts';
 

@@ -7,8 +7,8 @@ import { CryptoError } from '#fabric/crypto/cryptoError.ts';
 import { isSameKey } from '#fabric/crypto/keys.ts';
 import type { KeyPair } from '#fabric/grpc/tlsMaterial.ts';
 import type { FailedCheck } from '#node/operations/healthChecks.ts';
-import { consentersOf } from '#node/orderer/consensus/raft/membership.ts';
-import { hasPublicKeyOf } from '#node/orderer/consensus/raftMetadata.ts';
+import { consentersOf } from '#fabric/ordering/membership.ts';
+import { hasPublicKeyOf } from '#fabric/ordering/raftMetadata.ts';
 import type { RenewalHold } from './tlsRenewal.ts';
 
 /**

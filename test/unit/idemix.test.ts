@@ -6,7 +6,7 @@ import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { checkTransaction } from '#fabric/validation/checkSignatures.ts';
 import { Code } from '#fabric/validation/validationResult.ts';
 import { channelOverview } from '#node/discovery/channelOverview.ts';
-import { CreatorCheck } from '#node/orderer/creatorCheck.ts';
+import { CreatorCheck } from '#fabric/ordering/creatorCheck.ts';
 import { checkUsable } from '#node/orderer/messageProcessor.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';

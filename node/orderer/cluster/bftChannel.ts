@@ -1,7 +1,7 @@
 import { Certificate } from '#fabric/crypto/certificate.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import type { FrameStream } from '#fabric/grpc/streamConnection.ts';
-import { OrdererError } from '../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import type { BftChannelCluster, BftClusterHandler, BftMember } from './bftCluster.ts';
 import { keyOf, type Link, unknownMember } from './memberChannel.ts';
 import { signAuthRequest } from './nodeAuthentication.ts';

@@ -3,18 +3,9 @@ import type { ConnectOptions } from '#fabric/grpc/client.ts';
 import type { GrpcService } from '#fabric/grpc/service.ts';
 import type { BftChannelCluster, BftClusterHandler } from './bftCluster.ts';
 import type { MessageParts } from './stepRequest.ts';
+import type { ClusterMember } from '#fabric/ordering/membership.ts';
 
-/** Another consenter of a channel, as the channel's configuration lists it. */
-export interface ClusterMember {
-  /** Its Raft ID. */
-  readonly id: number;
-  /** `host:port`. */
-  readonly endpoint: string;
-  /** PEM. The server at the endpoint must have this public key. */
-  readonly serverCertificate: Uint8Array;
-  /** PEM. Messages from a TLS client with this public key are attributed to this member. */
-  readonly clientCertificate: Uint8Array;
-}
+export type { ClusterMember };
 
 /** Consensus messages, submitted envelopes and payloads (ordering by ID) use separate streams, so that no kind delays another. */
 export type StreamKind = 'consensus' | 'submit' | 'payload';

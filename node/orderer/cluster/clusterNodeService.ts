@@ -5,7 +5,7 @@ import { Certificate } from '#fabric/crypto/certificate.ts';
 import { RpcError } from '#fabric/grpc/rpcError.ts';
 import type { CallContext, GrpcService } from '#fabric/grpc/service.ts';
 import { hostOf } from '#base/address.ts';
-import { OrdererError } from '../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import type { BftChannel } from './bftChannel.ts';
 import type { ClusterLog } from './clusterLog.ts';
 import type { ClusterMetrics } from './clusterMetrics.ts';

@@ -1,7 +1,7 @@
 import { Certificate } from '#fabric/crypto/certificate.ts';
 import type { CallContext, GrpcService } from '#fabric/grpc/service.ts';
 import { hostOf } from '#base/address.ts';
-import { OrdererError } from '../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import type { ClusterLog } from './clusterLog.ts';
 import type { ClusterMetrics } from './clusterMetrics.ts';
 import { keyOf, type MemberChannel } from './memberChannel.ts';

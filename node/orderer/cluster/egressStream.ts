@@ -2,7 +2,7 @@ import { formatMillis } from '#base/duration.ts';
 import { framedTogether, sizeOf } from '#fabric/grpc/messageReader.ts';
 import { RpcError } from '#fabric/grpc/rpcError.ts';
 import type { HistogramSeries } from '#fabric/operations/heldSeries.ts';
-import { OrdererError, textOfError } from '../ordererError.ts';
+import { OrdererError, textOfError } from '#fabric/ordering/ordererError.ts';
 import type { StreamKind } from './cluster.ts';
 import type { ClusterLog } from './clusterLog.ts';
 import type { ClusterMetrics, EgressQueue } from './clusterMetrics.ts';

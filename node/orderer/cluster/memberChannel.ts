@@ -1,6 +1,6 @@
 import { hex } from '#base/bytes.ts';
 import { Certificate } from '#fabric/crypto/certificate.ts';
-import { OrdererError } from '../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import type { ChannelCluster, ClusterHandler, ClusterMember, StreamKind } from './cluster.ts';
 import type { EgressStream } from './egressStream.ts';
 import type { MemberConnection } from './memberConnection.ts';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
-import { OrdererError } from '../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import type { Orderer } from '../orderer.ts';
 import { OrdererNetwork, type TestChannelOptions } from '#test/kit/orderer/ordererNetwork.ts';
 import { allBlocks, blockOf, chainOf, orderedUpTo, txIdsOf } from '#test/kit/orderer/openOrderer.ts';

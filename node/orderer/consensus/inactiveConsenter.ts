@@ -1,4 +1,4 @@
-import { OrdererError } from '../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import type { Consenter, ConsenterStatus } from './consenter.ts';
 
 /** For a channel whose blocks this orderer has, but that it does not (or no longer) order. The blocks stay available. */

@@ -1,5 +1,5 @@
 import { type Clock, sleep } from '#base/clock.ts';
-import { textOfError } from '../ordererError.ts';
+import { textOfError } from '#fabric/ordering/ordererError.ts';
 import type { ChainLog } from './chainLog.ts';
 
 export interface RetryContext {

@@ -8,7 +8,7 @@ import { verifyBlockSignatures, verifyChain } from '#fabric/validation/verifyBlo
 import { type OrdererEndpoint, ordererEndpoints, shuffled } from '#node/deliver/ordererEndpoints.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { lastConfigOf } from '../blockWriter.ts';
-import { OrdererError, textOfError } from '../ordererError.ts';
+import { OrdererError, textOfError } from '#fabric/ordering/ordererError.ts';
 import { OrdererProbes, type Problems, type Seek, type Source } from './ordererProbes.ts';
 import { SilenceError, type SourceModules } from './ordererSources.ts';
 

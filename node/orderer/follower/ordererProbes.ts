@@ -1,7 +1,7 @@
 import type { OrdererEndpoint } from '#node/deliver/ordererEndpoints.ts';
 import type { SeekRequest } from '#fabric/client/seekEnvelope.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
-import { OrdererError, textOfError } from '../ordererError.ts';
+import { OrdererError, textOfError } from '#fabric/ordering/ordererError.ts';
 import { blocksFrom, type SourceModules } from './ordererSources.ts';
 
 export type Seek = Omit<SeekRequest, 'channelId'>;

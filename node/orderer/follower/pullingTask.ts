@@ -1,5 +1,5 @@
 import { sleep } from '#base/clock.ts';
-import { textOfError } from '../ordererError.ts';
+import { textOfError } from '#fabric/ordering/ordererError.ts';
 
 /**
  * Runs the work of a follower or of an onboarding in the background. The puller deals with the other orderers, so an error is this

@@ -4,8 +4,7 @@ import { decodeConfigUpdate, updateOfEnvelope } from '#fabric/channel/configUpda
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { ProtoError, decodedOrNull } from '#fabric/protos/protoError.ts';
-import { asOrdererError, rejecting } from '../messageProcessor.ts';
-import { OrdererError, rejected } from '../ordererError.ts';
+import { OrdererError, rejected, asOrdererError, rejecting } from '#fabric/ordering/ordererError.ts';
 
 /**
  * Validates a block for joining a channel: it must contain a complete configuration with peers in it (Fabric,

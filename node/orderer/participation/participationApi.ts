@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { tryOr, catching } from '#base/tryOr.ts';
 import { ChannelError } from '#fabric/channel/channelError.ts';
 import { checkChannelId } from '#fabric/channel/configElements.ts';
-import { OrdererError, type OrdererErrorCode, textOfError } from '../ordererError.ts';
+import { OrdererError, type OrdererErrorCode, textOfError } from '#fabric/ordering/ordererError.ts';
 import type { ChannelInfo, Registrar } from '../registrar.ts';
 import { FormError, readFormFile } from './formFile.ts';
 import { readJoinBlock, readUpdateEnvelope } from './joinBlock.ts';

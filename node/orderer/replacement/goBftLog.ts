@@ -5,7 +5,7 @@ import { decodedOrNull } from '#fabric/protos/protoError.ts';
 import type { Commit, PrePrepare, SavedRecord, ViewChange } from '../consensus/bft/core/messages.ts';
 import { decodeMessage, decodeViewMetadata } from '../consensus/bft/core/wire.ts';
 import { bool, bytes, Reader, Schema, uint64 } from '../consensus/bft/core/wireSchema.ts';
-import { OrdererError } from '../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import { crc32c } from './crc32c.ts';
 import { checkConsecutive, corruptAt, filesIn, GO_BFT_LOG, isZero } from './goFiles.ts';
 

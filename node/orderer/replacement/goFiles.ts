@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { nullIfMissing } from '#base/nullIfMissing.ts';
-import { OrdererError } from '../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 
 /** The names of the write-ahead logs' files. etcd's have a sequence number and the first index, SmartBFT's only the former. */
 export const GO_RAFT_LOG = /^[\da-f]{16}-[\da-f]{16}\.wal$/u;

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { hasGoIndex } from '#node/ledger/blocks/goIndex.ts';
 import { lockGoDatabase } from '#node/ledger/goDatabaseLock.ts';
-import { OrdererError } from '../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 
 /** Keeps Go's orderer from starting until it is disposed. @throws OrdererError `unavailable` if it runs */
 export async function lockGoFolder(folder: string): Promise<AsyncDisposable> {

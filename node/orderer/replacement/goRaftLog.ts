@@ -5,7 +5,7 @@ import { bytes, Schema, uint64 } from '../consensus/bft/core/wireSchema.ts';
 import type { Entry, HardState, Snapshot } from '../consensus/raft/core/messages.ts';
 import type { Restored } from '../consensus/raft/core/nodeTypes.ts';
 import { decodeEntry, decodeHardState, decodeSnapshot } from '../consensus/raft/core/wire.ts';
-import { OrdererError } from '../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import { crc32c } from './crc32c.ts';
 import { checkConsecutive, corruptAt, filesIn, GO_RAFT_LOG, isZero } from './goFiles.ts';
 

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { readdir, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { syncFolder } from '#base/durableFile.ts';
-import { OrdererError } from '../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import { fenceOutGo, RAFT_FENCE } from './goFence.ts';
 import { filesIn, GO_BFT_LOG, GO_RAFT_LOG } from './goFiles.ts';
 

@@ -3,7 +3,7 @@ import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { syncFolder } from '#base/durableFile.ts';
 import { hasGoIndex } from '#node/ledger/blocks/goIndex.ts';
-import { OrdererError, textOfError } from '../ordererError.ts';
+import { OrdererError, textOfError } from '#fabric/ordering/ordererError.ts';
 import { PendingOperations } from '../pendingOperations.ts';
 import { channelsIn } from '../registrar.ts';
 import { type CheckedChannel, checkChannel, type ReplacementModules, type ReplacementOptions } from './checkChannel.ts';

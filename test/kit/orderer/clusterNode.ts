@@ -9,7 +9,7 @@ import { GrpcServer } from '#fabric/grpc/grpcServer.ts';
 import type { Cluster } from '#node/orderer/cluster/cluster.ts';
 import { GrpcCluster } from '#node/orderer/cluster/grpcCluster.ts';
 import type { Orderer, OrdererModules, OrdererOptions } from '#node/orderer/orderer.ts';
-import { OrdererError } from '#node/orderer/ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import type { OrderingChain } from '#node/orderer/orderingChain.ts';
 import { NO_TRACER } from '#node/tracing/tracer.ts';
 import { chainOf, openOrderer } from './openOrderer.ts';

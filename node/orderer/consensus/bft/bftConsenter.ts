@@ -1,10 +1,10 @@
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { sleep } from '#base/clock.ts';
-import { OrdererError, textOfError } from '../../ordererError.ts';
+import { OrdererError, textOfError } from '#fabric/ordering/ordererError.ts';
 import type { Consenter, ConsenterStatus } from '../consenter.ts';
 import { BftChain, type BftChainModules } from './bftChain.ts';
-import { validateBftUpdate } from './bftConfig.ts';
+import { validateBftUpdate } from '#fabric/ordering/bftConfig.ts';
 import type { BftContext } from './bftContext.ts';
 import { stopped } from './intake.ts';
 import { requestOf } from './requests.ts';

@@ -1,4 +1,4 @@
-import { OrdererError, textOfError } from '../../ordererError.ts';
+import { OrdererError, textOfError } from '#fabric/ordering/ordererError.ts';
 import { filesIn, GO_BFT_LOG, TAKE_OVER } from '../../replacement/goFiles.ts';
 import { SegmentedLog } from '../log/segmentedLog.ts';
 import type { SavedRecord } from './core/messages.ts';

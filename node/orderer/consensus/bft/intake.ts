@@ -1,6 +1,6 @@
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { Timer } from '#base/clock.ts';
-import { OrdererError, textOfError } from '../../ordererError.ts';
+import { OrdererError, textOfError } from '#fabric/ordering/ordererError.ts';
 import type { BftContext } from './bftContext.ts';
 import type { SubmitResult } from './core/nodeTypes.ts';
 import { type BftRequest, requestIdOf } from './requests.ts';

@@ -1,4 +1,4 @@
-import { OrdererError, textOfError } from '../../ordererError.ts';
+import { OrdererError, textOfError } from '#fabric/ordering/ordererError.ts';
 import type { BftContext } from './bftContext.ts';
 import type { BftLedger } from './bftLedger.ts';
 import type { Task } from './core/nodeTypes.ts';

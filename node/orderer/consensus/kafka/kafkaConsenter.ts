@@ -3,7 +3,7 @@ import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { ConsenterEvents } from '#node/tracing/consenterEvents.ts';
 import { sleep, type Timer } from '#base/clock.ts';
-import { OrdererError, textOfError } from '../../ordererError.ts';
+import { OrdererError, textOfError } from '#fabric/ordering/ordererError.ts';
 import type { Consenter, ConsenterStatus } from '../consenter.ts';
 import { KAFKA, type KafkaContext } from './kafkaContext.ts';
 import { encodeMessage, type RegularMessage, REPOST_BYTES } from './kafkaMessage.ts';

@@ -5,12 +5,12 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { Timer } from '#base/clock.ts';
 import type { ChannelCluster, Cluster } from '../../cluster/cluster.ts';
-import { OrdererError } from '../../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import type { ConsenterSupport } from '../consenter.ts';
 import type { PayloadContext } from '../payloads/payloadContext.ts';
 import { Payloads } from '../payloads/payloads.ts';
 import { covers, decodeReference, encodeReference, payloadOf, type Reference } from '../payloads/reference.ts';
-import { consentersOf } from '../raft/membership.ts';
+import { consentersOf } from '#fabric/ordering/membership.ts';
 
 export interface PayloadCarrierModules extends Omit<PayloadContext, 'link'> {
   readonly support: ConsenterSupport;

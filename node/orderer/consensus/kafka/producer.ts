@@ -1,4 +1,4 @@
-import { OrdererError, textOfError } from '../../ordererError.ts';
+import { OrdererError, textOfError } from '#fabric/ordering/ordererError.ts';
 import type { KafkaContext } from './kafkaContext.ts';
 import { BATCH_OVERHEAD_BYTES, type Partition, RECORD_OVERHEAD_BYTES } from './partition.ts';
 

@@ -4,7 +4,7 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { Timer } from '#base/clock.ts';
 import { batchBytesOf, BlockCutter } from '../../blockCutter.ts';
-import { type OrdererError, textOfError, rejected } from '../../ordererError.ts';
+import { type OrdererError, textOfError, rejected } from '#fabric/ordering/ordererError.ts';
 import { microsecondsSince } from '../chainLog.ts';
 import { type ChannelOptions, channelOptionsOf } from '../raft/channelOptions.ts';
 import { type BlockOffsets, digestOf, encodeOffsets } from './blockOffsets.ts';

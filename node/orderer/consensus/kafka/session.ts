@@ -1,6 +1,6 @@
 import type { OrdererSection } from '#fabric/channel/ordererSection.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
-import { OrdererError } from '../../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import { microsecondsSince } from '../chainLog.ts';
 import { type BlockOffsets, decodeOffsets } from './blockOffsets.ts';
 import type { KafkaContext } from './kafkaContext.ts';

@@ -1,5 +1,5 @@
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
-import { OrdererError } from '../../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import type { KafkaContext } from './kafkaContext.ts';
 import { encodeMessage, type RegularMessage } from './kafkaMessage.ts';
 import type { Producer } from './producer.ts';

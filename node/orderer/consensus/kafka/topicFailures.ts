@@ -1,4 +1,4 @@
-import { OrdererError } from '../../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 
 /** The ways in which a topic does not continue the ledger. Their texts do not change between attempts, because each change is logged. */
 

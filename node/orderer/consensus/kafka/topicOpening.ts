@@ -1,5 +1,5 @@
 import { sameBytes } from '#base/bytes.ts';
-import { consentersOf } from '../raft/membership.ts';
+import { consentersOf } from '#fabric/ordering/membership.ts';
 import type { KafkaContext } from './kafkaContext.ts';
 import type { ConnectMessage } from './kafkaMessage.ts';
 import { blocksMissing, topicOfOtherChain } from './topicFailures.ts';

@@ -3,7 +3,7 @@ import { type FileHandle, open, readdir, readFile, rm, truncate } from 'node:fs/
 import { dirname, join } from 'node:path';
 import { syncFolder } from '#base/durableFile.ts';
 import { makeFolder } from '#base/makeFolder.ts';
-import { OrdererError } from '../../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import { decodeRecords, encodeRecords, intactRecord, type LogRecord, recordBytes } from './logRecords.ts';
 
 export interface SegmentedLogOptions {

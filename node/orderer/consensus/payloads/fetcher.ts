@@ -1,5 +1,5 @@
 import { hex } from '#base/bytes.ts';
-import { OrdererError } from '../../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import type { PayloadContext } from './payloadContext.ts';
 import { ANSWER_MS, encodePayloadMessage, firstRequest, MESSAGE_BYTES, type PayloadMessage } from './payloadMessage.ts';
 import { type Payload, type PayloadId, payloadOf } from './reference.ts';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { OrdererError } from '../../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import { type LogRecord, recordBytes } from '../log/logRecords.ts';
 import { type RecordPlace, SegmentedLog } from '../log/segmentedLog.ts';
 import { type Payload, payloadOf } from './reference.ts';

@@ -1,6 +1,6 @@
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
-import { textOfError } from '../../ordererError.ts';
+import { textOfError } from '#fabric/ordering/ordererError.ts';
 import { channelOptionsOf } from '../raft/channelOptions.ts';
 import { answerFetch, Fetcher } from './fetcher.ts';
 import type { Holders, Ordering, PayloadContext } from './payloadContext.ts';

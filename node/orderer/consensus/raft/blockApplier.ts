@@ -1,7 +1,7 @@
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
-import { OrdererError, textOfError } from '../../ordererError.ts';
+import { OrdererError, textOfError } from '#fabric/ordering/ordererError.ts';
 import { Wakeup } from '../../wakeup.ts';
 import type { Payloads } from '../payloads/payloads.ts';
 import type { PayloadId } from '../payloads/reference.ts';
@@ -14,7 +14,7 @@ import { type ChannelOptions, channelOptionsOf } from './channelOptions.ts';
 import type { ConfChange, Entry, Snapshot } from './core/messages.ts';
 import { decodeConfChange } from './core/wire.ts';
 import { EntryAssembler } from './entryAssembler.ts';
-import { changeMembership, consentersOf, encodeBlockMetadata, type Membership } from './membership.ts';
+import { changeMembership, consentersOf, encodeBlockMetadata, type Membership } from '#fabric/ordering/membership.ts';
 
 export interface BlockApplierModules {
   readonly payloads: Pick<Payloads, 'resolve' | 'release'>;

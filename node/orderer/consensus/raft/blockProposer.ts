@@ -3,7 +3,7 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { Waiters } from '#base/waiters.ts';
 import { batchBytesOf, BlockCutter } from '../../blockCutter.ts';
-import { OrdererError } from '../../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import { Wakeup } from '../../wakeup.ts';
 import { covers, type PayloadId, type Reference } from '../payloads/reference.ts';
 import { microsecondsSince } from '../chainLog.ts';

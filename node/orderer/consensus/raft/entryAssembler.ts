@@ -2,7 +2,7 @@ import { backoffDelay } from '#base/backoff.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { sleep } from '#base/clock.ts';
-import { OrdererError } from '../../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import type { Payloads } from '../payloads/payloads.ts';
 import { type BlockEntry, isId } from './blockEntry.ts';
 import type { ChainContext } from './chainContext.ts';

@@ -1,4 +1,4 @@
-import { textOfError } from '../../ordererError.ts';
+import { textOfError } from '#fabric/ordering/ordererError.ts';
 import type { BlockApplier } from './blockApplier.ts';
 import type { ChainContext } from './chainContext.ts';
 

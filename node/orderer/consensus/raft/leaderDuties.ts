@@ -1,13 +1,13 @@
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { ChannelCluster } from '../../cluster/cluster.ts';
-import type { OrdererError } from '../../ordererError.ts';
+import type { OrdererError } from '#fabric/ordering/ordererError.ts';
 import type { BlockApplier } from './blockApplier.ts';
 import { BlockProposer, type Proposal } from './blockProposer.ts';
 import type { ChainContext } from './chainContext.ts';
 import { NO_NODE } from './core/messages.ts';
 import type { RaftNode } from './core/raftNode.ts';
-import { changeMembership, consentersOf, type Membership, pendingConfChange } from './membership.ts';
+import { changeMembership, consentersOf, type Membership, pendingConfChange } from '#fabric/ordering/membership.ts';
 import type { Replica } from './replica.ts';
 
 export interface LeaderDutiesModules {

@@ -3,7 +3,7 @@ import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { ChannelCluster } from '../../cluster/cluster.ts';
-import { OrdererError, textOfError } from '../../ordererError.ts';
+import { OrdererError, textOfError } from '#fabric/ordering/ordererError.ts';
 import type { Payloads } from '../payloads/payloads.ts';
 import { BY_ID, decodeReference, encodeReference, type Reference } from '../payloads/reference.ts';
 import type { AcceptedMessages } from './accepted/acceptedMessages.ts';

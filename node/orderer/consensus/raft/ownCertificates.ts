@@ -1,7 +1,7 @@
 import { Certificate } from '#fabric/crypto/certificate.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { hasPublicKeyOf } from '../raftMetadata.ts';
-import type { ListedConsenter } from './membership.ts';
+import { hasPublicKeyOf } from '#fabric/ordering/raftMetadata.ts';
+import type { ListedConsenter } from '#fabric/ordering/membership.ts';
 
 type Pem = string | Uint8Array | null;
 /** Null without TLS. If the certificate can be renewed, a function that returns the current certificate. */

@@ -7,20 +7,20 @@ import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
 import { type Clock, FOREGROUND_CLOCK } from '#base/clock.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import type { Cluster, ClusterMember } from '../../cluster/cluster.ts';
-import { rejecting } from '../../messageProcessor.ts';
 import type { ConsensusType, Consenter, ConsenterSupport } from '../consenter.ts';
 import { type PayloadMetrics, payloadMetrics } from '../payloads/payloadMetrics.ts';
 import { type PayloadLimits, payloadFolder, PayloadStore } from '../payloads/payloadStore.ts';
 import type { PendingDurability } from './accepted/pendingLog.ts';
 import { type ChainLog, logOfChannel } from '../chainLog.ts';
 import { channelOptionsOf } from './channelOptions.ts';
-import { checkedConsenters, checkSettings } from './consenterChecks.ts';
+import { checkedConsenters, checkSettings } from '#fabric/ordering/consenterChecks.ts';
 import { RaftNode } from './core/raftNode.ts';
-import { readBlockMetadata } from './membership.ts';
+import { readBlockMetadata } from '#fabric/ordering/membership.ts';
 import { OwnCertificates, type ServerCertificate } from './ownCertificates.ts';
 import { RaftConsenter } from './raftConsenter.ts';
 import { type ChannelMetrics, raftMetrics } from './raftMetrics.ts';
 import { openChannelStorage } from './storage/channelStorage.ts';
+import { rejecting } from '#fabric/ordering/ordererError.ts';
 
 export interface RaftConsensusOptions {
   /** `Consensus.WALDir`, with a subfolder for each channel: the Raft log, and messages that are not in a block yet. */

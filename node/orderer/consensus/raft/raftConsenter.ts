@@ -1,12 +1,12 @@
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { ConsenterEvents } from '#node/tracing/consenterEvents.ts';
-import { OrdererError, textOfError } from '../../ordererError.ts';
+import { OrdererError, textOfError } from '#fabric/ordering/ordererError.ts';
 import type { Consenter, ConsenterStatus, StopReason } from '../consenter.ts';
 import { AcceptedMessages } from './accepted/acceptedMessages.ts';
 import type { AcceptedOptions } from './accepted/acceptedTypes.ts';
 import type { ChainContext } from './chainContext.ts';
-import { validateConsenters } from './consenterChecks.ts';
+import { validateConsenters } from '#fabric/ordering/consenterChecks.ts';
 import { RaftChain, type RaftChainModules } from './raftChain.ts';
 
 export type RaftConsenterContext = Omit<ChainContext, 'events' | 'signal' | 'changed' | 'until' | 'fail'>;

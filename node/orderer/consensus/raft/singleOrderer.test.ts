@@ -7,7 +7,7 @@ import { TickedCluster } from '#test/kit/orderer/tickedCluster.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { until } from '#test/kit/until.ts';
 import { consenterMetadataOf } from '../../blockWriter.ts';
-import { consentersOf, readBlockMetadata } from './membership.ts';
+import { consentersOf, readBlockMetadata } from '#fabric/ordering/membership.ts';
 
 const hashesOf = async (node: ClusterNode) => (await allBlocks(node.orderer)).map(({ hash }) => Buffer.from(hash));
 

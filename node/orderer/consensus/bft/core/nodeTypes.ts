@@ -1,34 +1,7 @@
 import type { Decision, Message, Proposal, SavedRecord, Signature, SignedViewData } from './messages.ts';
+import type { BftConfig } from '#fabric/ordering/bftConfig.ts';
 
-/** Fabric's options of the same names. Durations are in milliseconds. */
-export interface BftOptions {
-  readonly requestBatchMaxCount: number;
-  readonly requestBatchMaxBytes: number;
-  readonly requestBatchMaxInterval: number;
-  readonly requestMaxBytes: number;
-  readonly requestPoolSize: number;
-  readonly requestForwardTimeout: number;
-  readonly requestComplainTimeout: number;
-  readonly requestAutoRemoveTimeout: number;
-  readonly viewChangeResendInterval: number;
-  readonly viewChangeTimeout: number;
-  readonly leaderHeartbeatTimeout: number;
-  readonly leaderHeartbeatCount: number;
-  readonly collectTimeout: number;
-  readonly syncOnStart: boolean;
-  readonly speedUpViewChange: boolean;
-  /** 0 turns leader rotation off. */
-  readonly decisionsPerLeader: number;
-}
-
-/** What the last configuration block says. */
-export interface BftConfig {
-  /** The IDs of the consenters, in any order. */
-  readonly nodes: readonly number[];
-  readonly options: BftOptions;
-  /** The sequence of the channel configuration. */
-  readonly verificationSequence: number;
-}
+export type { BftConfig, BftOptions } from '#fabric/ordering/bftConfig.ts';
 
 /** What a node starts from. */
 export interface BftStart {

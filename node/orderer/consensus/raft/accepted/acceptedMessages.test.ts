@@ -8,7 +8,7 @@ import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import { unpackSingleOrderer } from '#test/kit/orderer/singleOrdererVector.ts';
 import { type TemporaryFolder, temporaryFolder } from '#test/kit/temporaryFolder.ts';
-import { OrdererError } from '../../../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import { AcceptedMessages } from './acceptedMessages.ts';
 import type { AcceptedOptions, HandedMessage } from './acceptedTypes.ts';
 import { PendingLog } from './pendingLog.ts';

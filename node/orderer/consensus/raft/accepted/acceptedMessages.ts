@@ -2,7 +2,7 @@ import type { OrdererSection } from '#fabric/channel/ordererSection.ts';
 import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
-import { OrdererError, textOfError } from '../../../ordererError.ts';
+import { OrdererError, textOfError } from '#fabric/ordering/ordererError.ts';
 import type { AcceptedMessage, AcceptedModules, AcceptedOptions } from './acceptedTypes.ts';
 import { type HandOver, HandOverTracker } from './handOverTracker.ts';
 import { contentOf, handedMessage, type HeldMessage } from './heldMessage.ts';

@@ -1,5 +1,5 @@
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
-import type { OrdererError } from '../../../ordererError.ts';
+import type { OrdererError } from '#fabric/ordering/ordererError.ts';
 import type { ConsenterSupport } from '../../consenter.ts';
 import type { LateReason } from './handOverTracker.ts';
 import type { PendingDurability, PendingEntry } from './pendingLog.ts';

@@ -1,4 +1,4 @@
-import { OrdererError } from '../../../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import type { AcceptedModules } from './acceptedTypes.ts';
 import type { HeldMessage } from './heldMessage.ts';
 

@@ -1,5 +1,5 @@
 import type { BlockView } from '#fabric/protos/blockView.ts';
-import { OrdererError } from '../../../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import { filesIn, GO_RAFT_LOG, TAKE_OVER } from '../../../replacement/goFiles.ts';
 import { REPLACE_CONSENTER } from '../../replaceConsenter.ts';
 import { NO_NODE } from '../core/messages.ts';

@@ -1,4 +1,4 @@
-import { OrdererError } from '../../../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import { REPLACE_CONSENTER } from '../../replaceConsenter.ts';
 import { type Entry, type HardState, NO_DATA, NO_NODE, type Snapshot } from '../core/messages.ts';
 import type { Ready, Restored } from '../core/nodeTypes.ts';

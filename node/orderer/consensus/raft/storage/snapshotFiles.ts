@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { syncFolder } from '#base/durableFile.ts';
 import { makeFolder } from '#base/makeFolder.ts';
 import { nullIfMissing } from '#base/nullIfMissing.ts';
-import { OrdererError } from '../../../ordererError.ts';
+import { OrdererError } from '#fabric/ordering/ordererError.ts';
 import type { Snapshot } from '../core/messages.ts';
 import { decodeRecords, encodeRecords, packNumbers, unpackNumbers } from '../../log/logRecords.ts';
 import { numberedName } from '../../log/segmentedLog.ts';

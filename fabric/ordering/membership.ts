@@ -2,9 +2,19 @@ import { orderer } from '@hyperledger/fabric-protos';
 import { joinHostPort } from '#base/address.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
-import type { ClusterMember } from '../../cluster/cluster.ts';
-import { OrdererError, rejected } from '../../ordererError.ts';
-import type { ConfChange } from './core/messages.ts';
+import { OrdererError, rejected } from './ordererError.ts';
+
+/** Another consenter of a channel, as the channel's configuration lists it. */
+export interface ClusterMember {
+  /** Its Raft ID. */
+  readonly id: number;
+  /** `host:port`. */
+  readonly endpoint: string;
+  /** PEM. The server at the endpoint must have this public key. */
+  readonly serverCertificate: Uint8Array;
+  /** PEM. Messages from a TLS client with this public key are attributed to this member. */
+  readonly clientCertificate: Uint8Array;
+}
 
 /** A channel's consenters with their Raft IDs. */
 export interface Membership {
@@ -105,7 +115,10 @@ export function losesQuorum({ next, step }: MembershipChange, active: readonly n
 }
 
 /** The second step of a membership change: the voter change that makes Raft's voters equal the consenters in the ledger. */
-export function pendingConfChange({ members }: Membership, voters: readonly number[]): ConfChange | null {
+export function pendingConfChange(
+  { members }: Membership,
+  voters: readonly number[],
+): { type: 'add' | 'remove'; nodeId: number } | null {
   const missing = members.find(({ id }) => !voters.includes(id));
   if (missing !== undefined) {
     return { type: 'add', nodeId: missing.id };

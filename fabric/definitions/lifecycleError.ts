@@ -24,7 +24,7 @@ export type LifecycleErrorCode =
   | 'install'
   | 'state';
 
-/** The error class of this folder. The client receives its message, in Fabric's words, and `peer lifecycle` prints it. */
+/** The error class of `_lifecycle`. The client receives its message, in Fabric's words, and `peer lifecycle` prints it. */
 export class LifecycleError extends CodedError<LifecycleErrorCode> {
   override readonly name = 'LifecycleError';
 }

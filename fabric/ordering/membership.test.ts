@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { VERSIONS, vendoredBlocks } from '#test/kit/blocks/recordedBlocks.ts';
 import { bundleOf, OrdererNetwork } from '#test/kit/orderer/ordererNetwork.ts';
-import { consenterMetadataOf } from '../../blockWriter.ts';
+import { consenterMetadataOf } from '#node/orderer/blockWriter.ts';
 import { validateConsenters } from './consenterChecks.ts';
 import {
   changeMembership,

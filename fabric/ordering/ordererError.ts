@@ -1,6 +1,9 @@
 import { common } from '@hyperledger/fabric-protos';
 import { CodedError } from '#base/codedError.ts';
 import { RpcError } from '#fabric/grpc/rpcError.ts';
+import { ChannelError } from '#fabric/channel/channelError.ts';
+import { ProtoError } from '#fabric/protos/protoError.ts';
+import { configUpdateText } from './configUpdateText.ts';
 
 export { recordedText, textOfError } from '#base/errorText.ts';
 
@@ -36,7 +39,7 @@ export type OrdererErrorCode =
   | 'unavailable'
   | 'corrupt';
 
-/** The only error class of this folder. Clients receive its message, which is Fabric's own where clients rely on it. */
+/** The only error class of the ordering service. Clients receive its message, which is Fabric's own where clients rely on it. */
 export class OrdererError extends CodedError<OrdererErrorCode> {
   override readonly name = 'OrdererError';
 
@@ -66,4 +69,23 @@ export function broadcastStatus(error: unknown): number {
   return error instanceof OrdererError
     ? (STATUS[error.code] ?? common.Status.BAD_REQUEST)
     : common.Status.INTERNAL_SERVER_ERROR;
+}
+
+/** The reason why a configuration is rejected. Rethrows errors that the message did not cause. */
+export function asOrdererError(error: unknown): OrdererError {
+  if (error instanceof OrdererError) {
+    return error;
+  }
+  if (error instanceof ChannelError || error instanceof ProtoError) {
+    return rejected(configUpdateText(error), error);
+  }
+  throw error;
+}
+/** Runs one check of a configuration. @throws OrdererError with the context before the reason */
+export function rejecting<T>(context: string, check: () => T): T {
+  try {
+    return check();
+  } catch (error) {
+    throw asOrdererError(error).within(context);
+  }
 }

@@ -1,14 +1,13 @@
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { Certificate } from '#fabric/crypto/certificate.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
-import { OrdererError, rejected } from '../../ordererError.ts';
-import { checkedRaftMetadata } from '../raftMetadata.ts';
+import { OrdererError, rejected } from './ordererError.ts';
+import { checkedRaftMetadata } from './raftMetadata.ts';
 import { changeMembership, consentersOf, type ListedConsenter, losesQuorum, type Membership } from './membership.ts';
 
 export interface RunningState {
   readonly membership: Membership;
   readonly activeNodes: readonly number[];
-  readonly cluster: Pick<Cluster, 'missingSetting'>;
+  readonly cluster: { readonly missingSetting: string | null };
 }
 
 /** Whether the consenters and options of a configuration update may follow those in force. @throws OrdererError `config_rejected`, `unavailable` */

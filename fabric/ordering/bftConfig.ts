@@ -7,9 +7,37 @@ import { goDurationError, parseGoDuration } from '#fabric/channel/goDuration.ts'
 import type { Consenter, OrdererSection } from '#fabric/channel/ordererSection.ts';
 import { Certificate } from '#fabric/crypto/certificate.ts';
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '#fabric/protos/blockView.ts';
-import { asOrdererError, rejecting } from '../../messageProcessor.ts';
-import { textOfError, rejected } from '../../ordererError.ts';
-import type { BftConfig, BftOptions } from './core/nodeTypes.ts';
+import { textOfError, rejected, asOrdererError, rejecting } from './ordererError.ts';
+
+/** Fabric's options of the same names. Durations are in milliseconds. */
+export interface BftOptions {
+  readonly requestBatchMaxCount: number;
+  readonly requestBatchMaxBytes: number;
+  readonly requestBatchMaxInterval: number;
+  readonly requestMaxBytes: number;
+  readonly requestPoolSize: number;
+  readonly requestForwardTimeout: number;
+  readonly requestComplainTimeout: number;
+  readonly requestAutoRemoveTimeout: number;
+  readonly viewChangeResendInterval: number;
+  readonly viewChangeTimeout: number;
+  readonly leaderHeartbeatTimeout: number;
+  readonly leaderHeartbeatCount: number;
+  readonly collectTimeout: number;
+  readonly syncOnStart: boolean;
+  readonly speedUpViewChange: boolean;
+  /** 0 turns leader rotation off. */
+  readonly decisionsPerLeader: number;
+}
+
+/** What the last configuration block says. */
+export interface BftConfig {
+  /** The IDs of the consenters, in any order. */
+  readonly nodes: readonly number[];
+  readonly options: BftOptions;
+  /** The sequence of the channel configuration. */
+  readonly verificationSequence: number;
+}
 
 export const BFT = 'BFT';
 
@@ -52,8 +80,15 @@ export function validateBftUpdate(next: ChannelBundle): void {
   }
 }
 
-/** A migration from Raft keeps the consenters, with their addresses and TLS certificates. @throws OrdererError `config_rejected` */
+/** @throws OrdererError `config_rejected` */
 export function validateMigration(current: ChannelBundle, next: ChannelBundle): void {
+  checkMigratedConsenters(current, next);
+  // Check the policy now. Go's orderers accept a migration without it, and then refuse the update that ends maintenance mode.
+  validateBftUpdate(next);
+}
+
+/** A migration from Raft keeps the consenters, with their addresses and TLS certificates. @throws OrdererError `config_rejected` */
+export function checkMigratedConsenters(current: ChannelBundle, next: ChannelBundle): void {
   const from = current.orderer as OrdererSection;
   if (from.consensusType !== 'etcdraft') {
     throw rejected(`attempted to change consensus type from ${from.consensusType} to BFT, transition not supported`);
@@ -76,8 +111,6 @@ export function validateMigration(current: ChannelBundle, next: ChannelBundle): 
       `${context}: No suitable BFT consenter for Raft consenter: ${missing.getHost()}:${missing.getPort()}. Host, port and both TLS certificates must stay the same`,
     );
   }
-  // Check the policy now. Go's orderers accept a migration without it, and then refuse the update that ends maintenance mode.
-  validateBftUpdate(next);
 }
 
 /** Only during a migration, Go's orderers also check the two options that `BatchSize` replaces. */

@@ -1,12 +1,7 @@
 import { type common, msp } from '@hyperledger/fabric-protos';
-import type { CollectionConfig } from '#fabric/definitions/collectionConfig.ts';
-import type { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
-import {
-  CHAINCODE_NAME,
-  CHAINCODE_VERSION,
-  firstOtherThanOr,
-  RESERVED_NAMES,
-} from '#fabric/definitions/definitionRules.ts';
+import type { CollectionConfig } from './collectionConfig.ts';
+import type { CollectionConfigPackage } from './collectionConfigPackage.ts';
+import { CHAINCODE_NAME, CHAINCODE_VERSION, firstOtherThanOr, RESERVED_NAMES } from './definitionRules.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
 import type { MspManager } from '#fabric/msp/mspManager.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';

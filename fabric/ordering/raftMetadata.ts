@@ -8,7 +8,7 @@ import { Certificate } from '#fabric/crypto/certificate.ts';
 import { CryptoError } from '#fabric/crypto/cryptoError.ts';
 import { CertificatePool, findChains, type TrustAnchors } from '#fabric/msp/certificateChain.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
-import { textOfError, rejected } from '../ordererError.ts';
+import { textOfError, rejected } from './ordererError.ts';
 
 type ConfigMetadata = orderer.etcdraft.ConfigMetadata;
 
