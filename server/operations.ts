@@ -60,6 +60,7 @@ import { getStatistics } from './statistics/routes.ts';
 import { addToken, listTokens, revokeToken } from './access/routes/tokens.ts';
 import { exportTracesAsCsv, exportTracesAsNdjson } from './traces/exportRoutes.ts';
 import { getTrace, listRecords, listSpans, searchTraces } from './traces/routes.ts';
+import { preflight } from './preflight/routes.ts';
 
 const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = [
   getStatus,
@@ -98,6 +99,7 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   getChannel,
   listConfigUpdates,
   listChanges,
+  preflight,
   listLeaders,
   listLedgers,
   listCertificates,

@@ -125,6 +125,8 @@ export interface NetworkReader {
   channelHistory(channel: string): Promise<ChannelHistory | null>;
   /** The certificates found in blocks, sorted by expiry, earliest first. */
   certificates(): Promise<readonly Certificate[]>;
+  /** The records with the field `encoded`: the channel's configurations and definitions, and the certificates of all channels. */
+  encodedFacts(channel: string): Promise<readonly StoredRecord[]>;
 }
 
 /** The transactions in the blocks of a channel up to `lastBlock` that started before a time. */

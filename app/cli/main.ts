@@ -20,6 +20,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   traces: async () => (await import('./commands/traces.ts')).tracesCommand(),
   key: async () => (await import('./commands/key.ts')).keyCommand(),
   explain: async () => (await import('./commands/explain.ts')).explainCommand(),
+  preflight: async () => (await import('./commands/preflight.ts')).preflightCommand(),
   replay: async () => (await import('./commands/replay.ts')).replayCommand(),
   import: async () => (await import('./commands/import.ts')).importCommand(),
   store: async () => (await import('./commands/store.ts')).storeCommand(),
@@ -53,6 +54,8 @@ export async function main(argv: readonly string[]): Promise<number> {
   const program = new Command('ftl')
     .description('Trace every transaction through a Hyperledger Fabric network')
     .version(FTL_VERSION)
+    // This command has its own --version and -V, like Fabric's `peer`.
+    .enablePositionalOptions(argv[0] === 'preflight')
     .showHelpAfterError('(add --help for the options and examples)')
     .addHelpText(
       'after',

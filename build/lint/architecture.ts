@@ -85,6 +85,7 @@ export const SERVER_FEATURES: readonly string[] = [
   'topology',
   'sources',
   'changes',
+  'preflight',
   'statistics',
   'incidents',
   'contents',

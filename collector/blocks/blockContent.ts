@@ -35,7 +35,7 @@ export function blockFormOf(head: Uint8Array): BlockForm | null {
 const PRINTED = { hex: /^[\da-fA-F\s]+$/, base64: /^[A-Za-z\d+/=\s]+$/ } as const;
 
 /** Decodes bytes that were printed as text, with optional quotes and line breaks; empty for other text. */
-function printedBytes(text: string, form: 'hex' | 'base64'): Uint8Array {
+export function printedBytes(text: string, form: 'hex' | 'base64'): Uint8Array {
   const trimmed = text.trim().replace(/^["']|["']$/g, '');
   return PRINTED[form].test(trimmed) ? Buffer.from(trimmed.replace(/\s+/g, ''), form) : new Uint8Array(0);
 }

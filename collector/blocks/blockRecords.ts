@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { BoundedMap } from '#base/boundedMap.ts';
 import { hex } from '#base/bytes.ts';
+import { encodeConfig } from '#fabric/channel/configGroup.ts';
 import { type Dialect, headerHashIn, SM3_NOT_CHECKED } from '#fabric/protos/blockDialect.ts';
 import { bftProposer, type ViewMetadata } from '#fabric/protos/bftProposer.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
@@ -29,6 +30,7 @@ import {
 } from './networkFacts.ts';
 import { type DecodedTransaction, decodePart, decodeTransaction } from './transactionRecord.ts';
 import { contentId } from '../pipeline/recordId.ts';
+import { encodedField } from './encodedField.ts';
 
 /** Maximum number of remembered facts. Above it, they are written again, which is harmless because their record IDs are the same. */
 const MAX_REMEMBERED_FACTS = 10_000;
@@ -36,6 +38,8 @@ const MAX_REMEMBERED_FACTS = 10_000;
 const MAX_CONFIGS = 64;
 /** The timestamp that records get if their block has none. */
 const NO_TIME = '1970-01-01T00:00:00.000000Z';
+/** Part of a record's ID, so that a store of an earlier release gains the field `encoded` when it reads a block again. */
+const ENCODED = 'encoded';
 
 /** The state that a source keeps between blocks. */
 export class BlockMemory {
@@ -232,7 +236,11 @@ class Writer {
     if (action !== null && fields.code === 'VALID') {
       for (const view of this.#part(() => definitionsOf(action)) ?? []) {
         const definition = chaincodeDefinitionOf(view);
-        this.#fact('chaincode.definition', { definition }, JSON.stringify(definition));
+        this.#fact(
+          'chaincode.definition',
+          { definition, ...encodedField(this.#part(() => action.invocation.args[1])) },
+          ENCODED + JSON.stringify(definition),
+        );
       }
       // A peer writes an approval to the implicit collection of its own organisation.
       const msp = fields.chaincode === LIFECYCLE_NAMESPACE ? fields.endorsers?.[0]?.msp : undefined;
@@ -257,7 +265,8 @@ class Writer {
       const consenters = consenterIdentities(config);
       this.#memory.keepConfig(this.#channel, this.#block.number, config);
       this.#ownConfiguration = configurationOf(this.#block);
-      this.#fact('channel.config', { config: fields }, JSON.stringify(fields));
+      const bytes = typeof this.#ownConfiguration === 'string' ? null : encodeConfig(this.#ownConfiguration.config);
+      this.#fact('channel.config', { config: fields, ...encodedField(bytes) }, ENCODED + JSON.stringify(fields));
       for (const consenter of consenters) {
         this.#identity(consenter);
       }
@@ -338,9 +347,10 @@ class Writer {
     if (certificate === null) {
       return;
     }
-    const id = contentId('certificate.seen', JSON.stringify(certificate));
+    const id = contentId('certificate.seen', ENCODED + JSON.stringify(certificate));
     if (this.#memory.isNew(id)) {
-      this.#facts.push({ id, record: recordOf('certificate.seen', { certificate }, this.#time) });
+      const fields = { certificate, ...encodedField(Buffer.from(view.x509.toString())) };
+      this.#facts.push({ id, record: recordOf('certificate.seen', fields, this.#time) });
     }
   }
 

@@ -18,12 +18,14 @@ const MAX_SIGNERS = 100;
  */
 export function configUpdateOf(envelope: EnvelopeView, before: ConfigView | null): ConfigUpdate | null {
   const update = envelope.configUpdate;
-  if (update === null) {
-    return null;
-  }
-  const { readSet, writeSet, signers } = readConfigUpdate(update.payload.data);
+  return update && describeUpdate(update.payload.data, before, envelope.config);
+}
+
+/** @param update a serialised `common.ConfigUpdateEnvelope` @throws ProtoError */
+export function describeUpdate(update: Uint8Array, before: ConfigView | null, after: ConfigView): ConfigUpdate {
+  const { readSet, writeSet, signers } = readConfigUpdate(update);
   const changes: ConfigChange[] = [];
-  compare({ read: readSet, write: writeSet, old: before?.root, now: envelope.config.root, path: '/Channel' }, changes);
+  compare({ read: readSet, write: writeSet, old: before?.root, now: after.root, path: '/Channel' }, changes);
   return {
     changes: changes.slice(0, MAX_CHANGES),
     ...(changes.length > MAX_CHANGES ? { truncated: true } : {}),

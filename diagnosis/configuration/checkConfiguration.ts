@@ -19,7 +19,7 @@ const TEXTS = defineTexts('configCheck', {
 });
 
 /** Each rule is a pure function of one configuration, which need not be in a block. */
-const CONFIG_RULES = [missingAnchorPeers, unsatisfiablePolicies, consenterCertificates, missingQuorumMargin];
+export const CONFIG_RULES = [missingAnchorPeers, unsatisfiablePolicies, consenterCertificates, missingQuorumMargin];
 const RULES = [checkNewestConfig, collectionsLackingPeers, pendingApprovals, refusedUpdates];
 
 /** Each finding names the block that it is based on, because a later block that was not collected may have changed the configuration. */

@@ -5,7 +5,7 @@ const WRITERS = '/Channel/Application/Writers';
  * Default policies of a channel's resources, which apply unless its configuration sets others (Fabric,
  * `core/aclmgmt/defaultaclprovider.go`). `lscc/Deploy` and `lscc/Upgrade` have none, because the proposal's own check covers them.
  */
-const CHANNEL_DEFAULTS: Readonly<Record<string, string>> = {
+export const CHANNEL_DEFAULTS: Readonly<Record<string, string>> = {
   '_lifecycle/CommitChaincodeDefinition': WRITERS,
   '_lifecycle/QueryChaincodeDefinition': WRITERS,
   '_lifecycle/QueryChaincodeDefinitions': WRITERS,

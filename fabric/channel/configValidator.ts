@@ -211,7 +211,7 @@ function checkModPolicy(modPolicy: string, path: string): void {
  * Absolute path of an element's modification policy; null if it has none. A relative name starts from the group that contains the element,
  * or for a group, from the group itself.
  */
-function modPolicyPath({ kind, parents, name, content }: ConfigElement): string | null {
+export function modPolicyPath({ kind, parents, name, content }: ConfigElement): string | null {
   const { modPolicy } = content;
   if (modPolicy === '') {
     return null;

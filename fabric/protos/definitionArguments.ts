@@ -43,7 +43,7 @@ export interface DefinitionArguments {
 
 /** Null for a call of another function. @throws ProtoError */
 export function definitionArguments(
-  { args: [name, argument] }: InvocationView,
+  { args: [name, argument] }: Pick<InvocationView, 'args'>,
   called: typeof APPROVE_FUNCTION | typeof COMMIT_FUNCTION,
 ): DefinitionArguments | null {
   if (name?.length !== called.length || argument === undefined || Buffer.from(name).toString('latin1') !== called) {

@@ -166,4 +166,7 @@ async function definitionItem(
   };
 }
 
-const inWords = ({ text, ...change }: RuleChange): Item['changes'][number] => ({ ...change, ...messageOf(text) });
+export const inWords = ({ text, ...change }: RuleChange): Item['changes'][number] => ({
+  ...change,
+  ...messageOf(text),
+});

@@ -17,7 +17,7 @@ export const ChangeQuery = z.strictObject({
     .optional(),
 });
 
-const Change = z.object({
+export const Change = z.object({
   kind: z.enum(CHANGE_KINDS).describe('`unknown` says what FTL cannot tell, and why'),
   message: z.string(),
   translations: Translations,

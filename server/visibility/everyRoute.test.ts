@@ -270,6 +270,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
     isForWholeViews: true,
     others: [404],
   },
+  preflight: { calls: [{ path: `${API}/preflight`, body: { file: 'CglteWNoYW5uZWwSABoA' } }], others: [404] },
   live: get(`${API}/live?after=0`),
   listNetworks: get(`${API}/networks`, `${API}/networks?range=all`),
   searchNetworks: get(

@@ -170,6 +170,7 @@ async function answersOf(store: TraceStore, asked: Questions): Promise<Map<strin
       ask('blockSince', channel, at(asked.block * BLOCK_MS + ms));
     }
     ask('channelHistory', channel);
+    ask('encodedFacts', channel);
     add(`blockRecords ${channel}`, recordIdsOfBlocks(store, channel));
   }
   for (const name of ['nodes', 'leaders', 'channels', 'certificates'] as const) {

@@ -1,4 +1,5 @@
 import { identityId } from '#trace/record/identity.ts';
+import type { StoredRecord } from '#trace/record/record.ts';
 import { type Certificate, withRevocation } from '#trace/topology/certificates.ts';
 import { revocationsOf } from '#trace/topology/revocations.ts';
 import { HIDDEN_OF_NODES, type Visibility } from '#trace/visibility.ts';
@@ -87,6 +88,16 @@ export class VisibleNetwork {
 
   async channelHistory(channel: string): Promise<ChannelHistory | null> {
     return this.#isSeen(channel) ? this.#store.channelHistory(channel) : null;
+  }
+
+  /** As in Fabric, only the members of a channel may read its whole configuration. */
+  async encodedFacts(channel: string): Promise<readonly StoredRecord[]> {
+    const members = (await this.channelHistory(channel))?.configs.at(-1)?.value.organizations ?? [];
+    const facts = members.some(({ msp }) => isOwn(this.#visibility, msp))
+      ? await this.#store.encodedFacts(channel)
+      : [];
+    const shown = new Set((await this.certificates()).map(({ fingerprint }) => fingerprint));
+    return facts.filter(({ record: { ftl } }) => !ftl.certificate || shown.has(ftl.certificate.fingerprint));
   }
 
   /** The certificates of the user's organisations or, if the user has no such limit, of the members of visible channels. */

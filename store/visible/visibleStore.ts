@@ -260,6 +260,10 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
     return this.#network.channelHistory(channel);
   }
 
+  encodedFacts(channel: string): Promise<readonly StoredRecord[]> {
+    return this.#network.encodedFacts(channel);
+  }
+
   certificates(): Promise<readonly Certificate[]> {
     return this.#network.certificates();
   }

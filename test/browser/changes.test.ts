@@ -55,3 +55,21 @@ test('prints a weakened policy on the first page of a report', async () => {
   await page.getByRole('row', { name: /one organisation is now enough/ }).waitFor();
   expect(box!.y + box!.height).toBeLessThan(1000);
 });
+
+test('shows what an uploaded update would change, and who must sign it', async () => {
+  await using opened = await openPage(browser, ftl.url);
+  const { page, complaints } = opened;
+  await page.goto(new URL('/changes', ftl.url).href);
+  await page.getByText('Test an update before you sign it').click();
+  const BatchTimeout = { version: 1, mod_policy: 'Admins', value: { timeout: '77ms' } };
+  const sets = {
+    read_set: { groups: { Orderer: {} } },
+    write_set: { groups: { Orderer: { values: { BatchTimeout } } } },
+  };
+  const buffer = Buffer.from(JSON.stringify({ channel_id: 'mychannel', ...sets }));
+  await page.locator('.preflight input').setInputFiles({ name: 'update.json', mimeType: 'application/json', buffer });
+  expect(await page.locator('.preflight [role=status]').textContent()).toMatch(
+    /Not yet signed: OrdererMSP.admin.*77ms/,
+  );
+  expect(complaints).toEqual([]);
+});

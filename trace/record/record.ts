@@ -255,6 +255,8 @@ export const FtlFields = z.looseObject({
   /** For a `block.tx` of type CONFIG: the update that produced the configuration. */
   config_update: ConfigUpdate.optional(),
   definition: ChaincodeDefinition.optional(),
+  /** The `common.Config`, the arguments of a definition's commit, or the certificate's PEM: Brotli in base64. Earlier releases lack it. */
+  encoded: z.string().optional(),
   /** For `chaincode.approval`: the organisation's approval. */
   approval: ChaincodeApproval.optional(),
   /** For `certificate.seen`: the certificate. */

@@ -181,7 +181,11 @@ function channelFacts(
       const entry = { block: block.number, at: record['@timestamp'], definition };
       // Keep the more detailed record of a block that was imported twice. Earlier releases did not read collections or their policies.
       const again = list.findIndex(
-        (one) => one.block === entry.block && one.at === entry.at && detailOf(one.definition) !== detailOf(definition),
+        (one) =>
+          one.block === entry.block &&
+          one.at === entry.at &&
+          (detailOf(one.definition) !== detailOf(definition) ||
+            JSON.stringify(one.definition) === JSON.stringify(definition)),
       );
       if (again === -1) {
         list.push(entry);

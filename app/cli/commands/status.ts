@@ -1,16 +1,13 @@
-import { existsSync } from 'node:fs';
 import { Command } from 'commander';
-import { ConfigError } from '#app/config/loadOptions.ts';
 import type { Options } from '#app/config/options.ts';
-import { hasSources } from '#app/config/options/collectorOptions.ts';
 import { readStatus, type StatusJson } from '#server/incidents/describeVerdict.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { CommandFailure } from '../commandFailure.ts';
-import { sqliteFileOf } from '#app/store/configuredStore.ts';
 import { drawStatus, outputDrawing } from '../incidentDrawing.ts';
 import { askStore } from '../refreshedStore.ts';
 import { terminalJson } from '#base/terminalText.ts';
-import { DISCOVERING_SOURCES, PROBE_OPTIONS, SOURCE_OPTIONS } from '../sources/sourceOptions.ts';
+import { PROBE_OPTIONS, SOURCE_OPTIONS } from '../sources/sourceOptions.ts';
+import { chosenSources } from '../sources/chosenSources.ts';
 
 const OPEN_INCIDENT = 1;
 /** Other commands fail with exit status 1. Here 1 means an incident, which a script must distinguish from a mistyped path. */
@@ -39,27 +36,10 @@ Exit status: 0 if no incident is open (the state is ok or unknown), 1 if one is,
     )
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : FAILED))
     .action(async (files: string[]) => {
-      const isTyped = (name: string) => command.getOptionValueSource(name) === 'cli';
-      const typedFiles = (['logs', 'blocks'] as const).filter(isTyped);
-      const typedSource = [...DISCOVERING_SOURCES, 'deliver', ...PROBE_OPTIONS].find(isTyped);
-      if (typedSource !== undefined && isTyped('store')) {
-        command.error(`error: give either --${typedSource} or --store. To fill a store, use ftl start`);
-      }
-      if (files.length + typedFiles.length > 0 && isTyped('store')) {
-        command.error('error: give either files or --store. To add files to a store, use ftl import');
-      }
       const { json = false, quiet = false } = command.opts<{ json?: boolean; quiet?: boolean }>();
       try {
         const { options } = optionsOf(command);
-        const file = sqliteFileOf(options);
-        const paths = [...files, ...typedFiles.flatMap((key) => options[key])];
-        const lacksStore = paths.length === 0 && file !== null && !existsSync(file);
-        // The store is preferred to the sources in a configuration file, because it holds their data and answers faster.
-        const isLive =
-          typedSource !== undefined || (lacksStore && !isTyped('store') && hasSources(options, DISCOVERING_SOURCES));
-        if (lacksStore && !isLive) {
-          throw new ConfigError(`There is no store at ${file}. Name one with --store, or give logs: ftl status FILES`);
-        }
+        const { paths, isLive } = chosenSources(command, options, files, PROBE_OPTIONS);
         const status = isLive
           ? await statusOfSources(options, files, quiet)
           : paths.length > 0

@@ -6,7 +6,7 @@ import { type Check, checkLines } from '../check.ts';
 import { hasReadAny, reportUnread } from '../importFiles.ts';
 import { withFiles, withMemoryStore } from '../withFiles.ts';
 import { surveyChecks } from './surveyChecks.ts';
-import { surveyNetwork, TOO_LARGE } from './surveyNetwork.ts';
+import { type Survey, surveyNetwork, TOO_LARGE } from './surveyNetwork.ts';
 
 /**
  * The verdict about a running network, together with these files. Missing data is listed on standard error.
@@ -25,6 +25,12 @@ export async function statusOfNetwork(
         hasFailed = !hasReadAny(result) || result.errors.length > 0;
         return surveyNetwork(options, store);
       }));
+  hasFailed = reportLacks(survey) || hasFailed;
+  return { status: hasFailed && survey.status?.about === 'nothing_read' ? null : survey.status, hasFailed };
+}
+
+/** Prints what could not be read, and returns whether a source failed. */
+export function reportLacks(survey: Survey): boolean {
   const lacks = [
     ...survey.unmatched.map(
       ({ pattern, reason }): Check => ({ verdict: 'bad', text: terminalText(`No files at ${pattern}: ${reason}.`) }),
@@ -35,6 +41,5 @@ export async function statusOfNetwork(
   if (survey.status === null) {
     throw new ConfigError(`${TOO_LARGE}.`);
   }
-  hasFailed ||= lacks.some(({ verdict }) => verdict === 'bad');
-  return { status: hasFailed && survey.status.about === 'nothing_read' ? null : survey.status, hasFailed };
+  return lacks.some(({ verdict }) => verdict === 'bad');
 }

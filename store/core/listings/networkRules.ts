@@ -6,7 +6,7 @@ import type { Rows, Rules } from '../rows.ts';
 import { load } from '../task.ts';
 import { heightsByPeer, nodeSummaries } from './nodeSummaries.ts';
 
-type Questions = 'network' | 'nodes' | 'leaders' | 'channels' | 'channelHistory' | 'certificates';
+type Questions = 'network' | 'nodes' | 'leaders' | 'channels' | 'channelHistory' | 'certificates' | 'encodedFacts';
 
 export const NETWORK_RULES: Rules<Pick<WholeReader, Questions>> = {
   *network(rows) {
@@ -44,6 +44,11 @@ export const NETWORK_RULES: Rules<Pick<WholeReader, Questions>> = {
       return null;
     }
     return { configs, definitions, ...(approvals.length > 0 && { approvals }) };
+  },
+
+  *encodedFacts(rows, channel) {
+    const own = (yield* load(rows.network())).facts.filter(({ record }) => record.ftl.channel === channel);
+    return [...own, ...(yield* load(rows.certificates()))].filter(({ record }) => record.ftl.encoded !== undefined);
   },
 
   *certificates(rows) {

@@ -9,6 +9,7 @@ import { chosenWindow } from '../shared/range/pageRange.ts';
 import { readChoice } from '../shared/range/rangeAddress.ts';
 import { ChangesSummary, RuleUpdates } from '../shared/changes/ruleUpdates.tsx';
 import { changesTexts } from '../shared/changes/texts.ts';
+import { PreflightForm } from './preflightForm.tsx';
 
 const FILTERS = [
   'all',
@@ -60,6 +61,7 @@ export function ChangesPage() {
         <Link to={monthSearch(now, -1)}>{text('lastMonth')}</Link>
       </div>
       <ChangesSummary list={changes.data} hasRange={window !== null} />
+      <PreflightForm />
       {items.length > 1 && (
         <Segmented
           aria-label={text('show')}

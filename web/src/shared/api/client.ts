@@ -181,6 +181,7 @@ export const paths = {
     readonly limit: number;
     readonly cursor: string | null;
   }) => `${api()}/changes${search(query)}`,
+  preflight: () => `${api()}/preflight`,
   status: () => `${api()}/status`,
   inbox: (query: Query) => `${api()}/inbox${search(query)}`,
   incidents: (query: IncidentListQuery) => `${api()}/incidents${search(query)}`,

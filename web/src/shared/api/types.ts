@@ -90,6 +90,7 @@ export type Block = BlockList['items'][number];
 export type BlockDetails = z.infer<typeof block.BlockDetails>;
 export type ChannelList = z.infer<typeof topology.ChannelList>;
 export type ChannelDetails = z.infer<typeof channel.ChannelDetails>;
+export type { Preflight } from '../../../../server/preflight/schemas.ts';
 export type ChangeList = z.infer<typeof changes.ChangeList>;
 export type ConfigUpdateList = z.infer<typeof channel.ConfigUpdateList>;
 export type FindingCatalogue = z.infer<typeof traces.FindingCatalogue>;

@@ -59,7 +59,7 @@ export function RuleUpdates({ updates }: { readonly updates: readonly RuleUpdate
   );
 }
 
-function Change({ change }: { readonly change: RuleUpdate['changes'][number] }) {
+export function Change({ change }: { readonly change: RuleUpdate['changes'][number] }) {
   const text = changesTexts.useText();
   const { kind, message, translations, strength, before, after } = change;
   return (

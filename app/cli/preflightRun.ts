@@ -1,0 +1,124 @@
+import { createReadStream } from 'node:fs';
+import { buffer } from 'node:stream/consumers';
+import type { Command } from 'commander';
+import { z } from 'zod';
+import { ConfigError } from '#app/config/loadOptions.ts';
+import type { OptionKey } from '#app/config/options.ts';
+import { textOfError } from '#base/errorText.ts';
+import { readText } from '#base/readText.ts';
+import { terminalJson, terminalText } from '#base/terminalText.ts';
+import { tryEndpoint } from '#collector/probe/tryEndpoint.ts';
+import type { DefinitionRequest } from '#fabric/client/systemChaincodes.ts';
+import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
+import { collectionConfig, CollectionInput, policyMessage } from '#fabric/definitions/collectionInput.ts';
+import { judgeDefinition } from '#server/preflight/definition.ts';
+import type { Probe } from '#server/preflight/orderingHarm.ts';
+import { readProposal } from '#server/preflight/proposal.ts';
+import { MAX_FILE_BYTES, type Preflight } from '#server/preflight/schemas.ts';
+import { judgeUpdate } from '#server/preflight/update.ts';
+import type { TraceStore } from '#store/traceStore.ts';
+import { optionsOf } from './commandOptions.ts';
+import { reportUnread } from './importFiles.ts';
+import { askStore } from './refreshedStore.ts';
+import { chosenSources } from './sources/chosenSources.ts';
+import { reportLacks } from './sources/statusOfNetwork.ts';
+import { surveyNetwork } from './sources/surveyNetwork.ts';
+import { withFiles, withMemoryStore } from './withFiles.ts';
+
+const probe: Probe = async (address, tlsRoots) =>
+  (await tryEndpoint({ address, tlsRoots: tlsRoots || null })).answers.at(-1);
+
+export async function runPreflight(command: Command, keys: readonly OptionKey[], files: string[]): Promise<void> {
+  const flags = command.opts<Partial<Record<string, string>>>();
+  const channel = flags.channel ?? flags.channelID;
+  const isUpdate = files.length > 0 && (flags.name ?? flags.sequence ?? flags.version) === undefined;
+  const change = isUpdate
+    ? await reading(files[0]!, async () =>
+        readProposal(await buffer(createReadStream(files[0]!, { end: MAX_FILE_BYTES }))),
+      )
+    : await definitionOf(flags, channel);
+  const { options } = optionsOf(command, keys);
+  const { paths, isLive } = chosenSources(command, options, files.slice(isUpdate ? 1 : 0));
+  let hasFailed = false;
+  const judge = async (store: TraceStore) => {
+    if (isLive) {
+      const survey = await surveyNetwork({ ...options, probe: 'off', canary: [], canarySubmit: [] }, store);
+      hasFailed = reportLacks(survey) || hasFailed;
+    }
+    return 'definition' in change
+      ? judgeDefinition(store, change)
+      : judgeUpdate(store, change, { channel, probe: flags.probe ? probe : undefined });
+  };
+  const judgeFiles = () =>
+    withFiles(options, { paths, quiet: true }, (store, imported) => {
+      reportUnread(imported);
+      hasFailed = imported.errors.length > 0;
+      return judge(store);
+    });
+  const result = await (paths.length > 0 ? judgeFiles() : isLive ? withMemoryStore(judge) : askStore(options, judge));
+  process.stdout.write(`${flags.json ? terminalJson(result) : draw(result)}\n`);
+  process.exitCode = result.isHarmful || result.acceptance === 'refused' ? 1 : hasFailed ? 2 : 0;
+}
+
+/** Names the file or flag that an error is about. */
+async function reading<T>(what: string, read: () => T | Promise<T>): Promise<T> {
+  try {
+    return await read();
+  } catch (cause) {
+    throw new ConfigError(`${what}: ${cause instanceof z.ZodError ? z.prettifyError(cause) : textOfError(cause)}`);
+  }
+}
+
+async function definitionOf(flags: Partial<Record<string, string>>, channelId?: string): Promise<DefinitionRequest> {
+  const {
+    name,
+    version,
+    sequence,
+    collectionsConfig: file = '',
+    endorsementPlugin = '',
+    validationPlugin = '',
+  } = flags;
+  if (!channelId || !name || !version || sequence === undefined) {
+    throw new ConfigError(
+      'Give the file of an update, or --channelID, --name, --version and --sequence of a definition.',
+    );
+  }
+  const read = () =>
+    CollectionInput.array()
+      .parse(JSON.parse(readText(file), withKnownCase))
+      .map(collectionConfig);
+  const collections = CollectionConfigPackage.of(file ? await reading(file, read) : []);
+  const validationParameter = await reading('--signature-policy', () => policyMessage(flags).serializeBinary());
+  const fields = { version, endorsementPlugin, validationPlugin, validationParameter, collections };
+  return {
+    channelId,
+    name,
+    definition: { ...fields, sequence: Number(sequence), initRequired: 'initRequired' in flags },
+  };
+}
+
+const FIELDS = [...Object.keys(CollectionInput.shape), 'signaturePolicy', 'channelConfigPolicy'];
+const fieldOf = (key: string) => FIELDS.find((field) => field.toLowerCase() === key.toLowerCase()) ?? key;
+
+/** Go ignores the case of a field's name. */
+const withKnownCase = (_: string, value: object | null) =>
+  value?.constructor === Object
+    ? Object.fromEntries(Object.entries(value).map(([key, one]) => [fieldOf(key), one]))
+    : value;
+
+function draw({ summary, changes, findings, notJudged }: Preflight): string {
+  const having = (...wanted: string[]) => findings.flatMap((one) => (wanted.includes(one.severity) ? one.message : []));
+  const sections = {
+    'What changes': changes.flatMap(({ message, before, after }) =>
+      [message, before ? `  Before: ${before}` : [], after ? `  After:  ${after}` : []].flat(),
+    ),
+    Acceptance: having('refusal', 'info'),
+    Harm: having('harm'),
+    Warnings: having('warning'),
+    'Not judged': notJudged.map(({ message }) => message),
+  };
+  const lines = Object.entries(sections).flatMap(([title, own]) =>
+    own.length === 0 ? [] : ['', title].concat(own.map((line) => `  ${line}`)),
+  );
+  return [summary.message, ...lines].map(terminalText).join('\n');
+}

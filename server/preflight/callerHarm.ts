@@ -1,0 +1,91 @@
+import { median } from '#base/quantile.ts';
+import { recovering, tryOr } from '#base/tryOr.ts';
+import { CHANNEL_DEFAULTS } from '#fabric/channel/aclResources.ts';
+import { parseGoDuration } from '#fabric/channel/goDuration.ts';
+import { MspError } from '#fabric/msp/mspError.ts';
+import { POLICY_PATHS } from '#fabric/policy/policyManager.ts';
+import { enumerate } from '#trace/findings/wording.ts';
+import type { Call, Rules } from './evidence.ts';
+import { breaks, type Change, type Finding, finding, harmIf, notJudged, shareOf } from './finding.ts';
+import { allows } from './members.ts';
+import { TEXTS } from './texts.ts';
+
+/** A wait that grows by no more than this counts as tuning. */
+const HARMFUL_DELAY_US = 3_000_000;
+
+export const isSystemCall = ({ chaincode }: Call) => /^(?:_lifecycle|[clq]scc)$/.test(chaincode!);
+
+/** The resources whose ACLs a call has passed. A client that submits is assumed to wait at a gateway, as Fabric's SDKs do. */
+function resourcesOf(call: Call): string[] {
+  const { chaincode, keys, block } = call;
+  const callsOther =
+    keys && [...keys.reads, ...keys.writes].some(({ namespace }) => ![chaincode, 'lscc'].includes(namespace));
+  return isSystemCall(call)
+    ? [`${chaincode}/${call.function}`]
+    : [
+        'peer/Propose',
+        ...(block ? ['gateway/CommitStatus'] : []),
+        ...(callsOther ? ['peer/ChaincodeToChaincode'] : []),
+      ];
+}
+
+/** Judges each recent caller by the MSPs, the policy Writers and every ACL. */
+export function* callerHarm(change: Change): Generator<Finding> {
+  for (const [caller, calls] of Map.groupBy(change.calls, ({ creator }) => change.members.get(creator))) {
+    if (caller === undefined) {
+      yield notJudged(TEXTS.noCallers(shareOf(change, calls)));
+      continue;
+    }
+    const [who, sent] = [{ client: caller.id! }, TEXTS.sent(shareOf(change, calls))];
+    const lost = Object.keys(CHANNEL_DEFAULTS).filter((resource) =>
+      breaks(change, ({ bundle }) => allows(bundle, bundle.application?.acls.policyFor(resource) ?? '', caller)),
+    );
+    const needed = [...new Set(calls.flatMap(resourcesOf)).intersection(new Set(lost))];
+    if (
+      calls.some(({ block }) => block) &&
+      breaks(change, ({ bundle }) => allows(bundle, POLICY_PATHS.channelWriters, caller))
+    ) {
+      const validate = () => void change.after.bundle.mspManager.identityOf(caller.certificate!).validate();
+      const why = recovering(MspError, validate, ({ message }) => TEXTS.reason({ reason: message }));
+      yield finding('harm', 'caller_denied', TEXTS.cannotWrite({ who }), sent, why ?? null);
+    } else if (lost.length > 0) {
+      const isNeeded = needed.length > 0;
+      const what = TEXTS.cannotUse({ who, resources: enumerate(isNeeded ? needed : lost.toReversed()) });
+      yield finding(harmIf(isNeeded), 'acl_denied', what, isNeeded ? sent : TEXTS.mayNeed());
+    }
+  }
+}
+
+const bftOptionsOf = ({ bundle }: Rules) => tryOr(() => bundle.orderer!.bftOptions(), null);
+
+export const sizeLimitOf = (rules: Rules): number =>
+  Math.min(rules.bundle.orderer!.batchSize.absoluteMaxBytes, bftOptionsOf(rules)?.getRequestMaxBytes() || Infinity);
+
+/** The median time from the first transaction of a batch until the batch is full or times out. */
+function batchWaitOf(rules: Rules, calls: readonly Call[]) {
+  const { batchSize, batchTimeoutNs } = rules.bundle.orderer!;
+  const timeoutNs = parseGoDuration(bftOptionsOf(rules)?.getRequestBatchMaxInterval() ?? '') ?? batchTimeoutNs;
+  const bytes = median(calls.flatMap(({ keys }) => keys?.bytes ?? [])) ?? 1;
+  const count = Math.min(batchSize.maxMessageCount, Math.ceil(batchSize.preferredMaxBytes / bytes));
+  const times = calls.map(({ startedAt }) => Date.parse(startedAt!) * 1000);
+  const fillUs = median(times.slice(count - 1).map((time, first) => time - times[first]!)) ?? Infinity;
+  return { durationUs: Math.min(fillUs, Number(timeoutNs) / 1000) };
+}
+
+/** Judges the recent transactions by the orderers' limits. */
+export function* batchHarm(change: Change): Generator<Finding> {
+  const ordered = change.calls.filter(({ block }) => block !== null);
+  if (breaks(change, ({ bundle }) => !bundle.orderer!.maintenance)) {
+    yield finding('harm', 'maintenance', TEXTS.maintenance());
+  }
+  const [oldLimit, limit] = [sizeLimitOf(change.before), sizeLimitOf(change.after)];
+  const large = ordered.filter(({ keys }) => keys?.bytes && keys.bytes > limit && keys.bytes <= oldLimit);
+  if (large.length > 0) {
+    yield finding('harm', 'too_large', TEXTS.oversized({ limit }), TEXTS.affects(shareOf(change, large)));
+  }
+  const [before, after] = [batchWaitOf(change.before, ordered), batchWaitOf(change.after, ordered)];
+  const delayUs = after.durationUs - before.durationUs;
+  if (delayUs > 0) {
+    yield finding(harmIf(delayUs > HARMFUL_DELAY_US), 'slower_blocks', TEXTS.slower({ before, after }));
+  }
+}

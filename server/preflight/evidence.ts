@@ -1,0 +1,95 @@
+import { peer } from '@hyperledger/fabric-protos';
+import { DAY_MS } from '#base/timeUnits.ts';
+import { encodedBytes } from '#collector/blocks/encodedField.ts';
+import { ChannelBundle } from '#fabric/channel/bundle.ts';
+import { type ChaincodeDefinition, definitionOf } from '#fabric/definitions/chaincodeDefinition.ts';
+import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
+import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
+import { sampleTraces } from '#store/sampleTraces.ts';
+import type { UserStore } from '#store/traceStore.ts';
+import { type KeySet, MAX_KEY_SETS } from '#trace/keys/keySet.ts';
+import { mspIdOf } from '#trace/organizationOf.ts';
+import type { ChannelHistory } from '#trace/topology/summaries.ts';
+import type { TraceSummary } from '#trace/trace.ts';
+import { ApiProblem } from '../http/problems.ts';
+import type { Member } from './members.ts';
+import { TEXTS } from './texts.ts';
+
+const MAX_CALLS = 10_000;
+
+/** The rules of a channel, before or after a change. */
+export interface Rules {
+  readonly bundle: ChannelBundle;
+  readonly definitions: ReadonlyMap<string, ChaincodeDefinition>;
+  readonly history: ChannelHistory;
+  /** By chaincode: the organisations whose peers do not endorse it, because they have not approved its definition. */
+  readonly unapproved?: ReadonlyMap<string, readonly string[]>;
+}
+
+export type Call = TraceSummary & { readonly keys: KeySet | undefined };
+export type Evidence = Awaited<ReturnType<typeof readEvidence>>;
+
+/** Reads the rules of a channel and their users, as they were before block `until`. @throws ApiProblem `channel_not_found` */
+export async function readEvidence(store: UserStore, channel: string, until = Infinity) {
+  const all = (await store.channelHistory(channel)) ?? { configs: [], definitions: [] };
+  const isEarlier = ({ block }: { block: number }) => block < until;
+  const history = { ...all, configs: all.configs.filter(isEarlier), definitions: all.definitions.filter(isEarlier) };
+  const facts = (await store.encodedFacts(channel)).map(({ record }) => record.ftl);
+  /** Null if the store lacks the whole configuration with this sequence. */
+  const bundleAt = (sequence = -1) => {
+    const fact = facts.findLast(({ config }) => config?.sequence === sequence);
+    return fact ? ChannelBundle.fromConfigBytes(channel, encodedBytes(fact.encoded)) : null;
+  };
+  const bundle = bundleAt(history.configs.at(-1)?.value.sequence);
+  if (bundle === null) {
+    throw new ApiProblem('channel_not_found', { detail: TEXTS.noConfig({ channel }) });
+  }
+  const definitions = new Map<string, ChaincodeDefinition>();
+  for (const [name, number] of new Map(history.definitions.map(({ block, value }) => [value.name, block]))) {
+    const fact = facts.findLast(({ definition, block }) => definition?.name === name && block?.number === number);
+    if (fact) {
+      const args = decodeMessage(peer.lifecycle.CommitChaincodeDefinitionArgs, encodedBytes(fact.encoded), name);
+      definitions.set(name, definitionOf(args));
+    }
+  }
+  const [nodes, certificates] = await Promise.all([store.nodes(), store.certificates()]);
+  const pems = new Map(facts.map(({ certificate, encoded }) => [certificate?.fingerprint, encoded]));
+  // Only the latest certificate of an identity counts, because revoking one that was replaced hurts nobody.
+  const members = new Map<string | null, Member>();
+  for (const { identity: id, msp, role, fingerprint } of certificates.toSorted((a, b) =>
+    a.seenAt.localeCompare(b.seenAt),
+  )) {
+    if (id !== null && pems.has(fingerprint)) {
+      members.set(id, { id, msp, role, certificate: IdentityView.of(msp, encodedBytes(pems.get(fingerprint))) });
+    }
+  }
+  const calls = await readCalls(store, channel, all.configs.find((one) => !isEarlier(one))?.at);
+  const endorsers = new Set(calls.flatMap((call) => call.endorsers));
+  const active = new Set([...endorsers, ...calls.flatMap(({ participants }) => participants)]);
+  const nodesOf = (role: string, organizations: readonly { mspId: string }[] = []) =>
+    organizations.flatMap(({ mspId: msp }): Member[] => {
+      const own = nodes.filter(
+        ({ id, kind }) =>
+          kind === role && mspIdOf(id) === msp && (active.has(id) || role === 'orderer' || calls.length === 0),
+      );
+      return own.length === 0 ? [{ msp, role }] : own.map(({ id }) => members.get(id) ?? { id, msp, role });
+    });
+  const peers = nodesOf('peer', bundle.application?.organizations);
+  const orderers = nodesOf('orderer', bundle.orderer?.organizations);
+  const before: Rules = { bundle, definitions, history };
+  return { store, channel, before, bundleAt, nodes, certificates, members, calls, peers, orderers };
+}
+
+/** The successful calls of chaincodes in the channel's last week with traffic, oldest first. A busy week is sampled. */
+async function readCalls(store: UserStore, channel: string, to?: string): Promise<Call[]> {
+  const query = { channel, state: ['valid', 'query', 'unknown'] as const, ...(to && { to }) };
+  const [last] = (await store.traces({ ...query, from: new Date(0).toISOString(), limit: 1 })).items;
+  const from = new Date((last ? Date.parse(last.startedAt!) : Date.now()) - 7 * DAY_MS).toISOString();
+  const traces = (await sampleTraces(store, { ...query, from }, MAX_CALLS)).traces.filter(({ chaincode }) => chaincode);
+  const keys = new Map<string, KeySet>();
+  for (let at = 0; at < traces.length; at += MAX_KEY_SETS) {
+    (await store.keySets(traces.slice(at, at + MAX_KEY_SETS))).forEach((set) => keys.set(set.txId, set));
+  }
+  const calls = traces.map((one) => Object.assign({ keys: keys.get(one.txId) }, one));
+  return calls.toSorted((a, b) => a.startedAt!.localeCompare(b.startedAt!));
+}

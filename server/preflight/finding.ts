@@ -1,0 +1,31 @@
+import { paragraph } from '#trace/texts/templates.ts';
+import type { Text } from '#trace/texts/text.ts';
+import type { Evidence, Rules } from './evidence.ts';
+import type { Preflight } from './schemas.ts';
+
+/** A finding, or with the severity `unknown`, something that was not judged. */
+export interface Finding {
+  readonly code: string;
+  readonly severity: Preflight['findings'][number]['severity'] | 'unknown';
+  readonly text: Text;
+}
+
+export interface Change extends Evidence {
+  readonly after: Rules;
+}
+
+export const finding = (severity: Finding['severity'], code: string, ...sentences: (Text | null)[]): Finding => ({
+  code,
+  severity,
+  text: paragraph(...sentences),
+});
+export const notJudged = (text: Text) => finding('unknown', '', text);
+export const harmIf = (isHarm: boolean) => (isHarm ? 'harm' : 'warning');
+
+/** Whether something works before the change and not after it. A change is never blamed for an earlier flaw. */
+export const breaks = ({ before, after }: Change, works: (rules: Rules) => boolean) => works(before) && !works(after);
+
+/** The percentage of the recent calls. */
+export const shareOf = ({ calls }: Evidence, some: readonly unknown[]) => ({
+  share: Number(((100 * some.length) / calls.length).toPrecision(2)),
+});

@@ -1,0 +1,50 @@
+import type { RuleChange } from '#trace/changes/ruleChange.ts';
+import { messageOf } from '#trace/texts/render.ts';
+import { paragraph } from '#trace/texts/templates.ts';
+import { inWords } from '../changes/routes.ts';
+import { batchHarm, callerHarm } from './callerHarm.ts';
+import { lockOuts, newFlaws, nodeHarm } from './channelHarm.ts';
+import { endorsementHarm } from './endorsementHarm.ts';
+import type { Evidence } from './evidence.ts';
+import type { Change, Finding } from './finding.ts';
+import { Preflight } from './schemas.ts';
+import { TEXTS } from './texts.ts';
+
+const CHECKS = [callerHarm, batchHarm, endorsementHarm, nodeHarm, lockOuts, newFlaws];
+
+/** The first of these codes that a finding has settles the acceptance, unless the change is refused. */
+const DOUBTS = ['unknown', 'needs_signatures'] as const;
+
+/** Adds the checks that updates and definitions share, if the change has a result, and puts everything in words. */
+export function report(of: Evidence | Change, changes: readonly RuleChange[], own: readonly Finding[]): Preflight {
+  const { channel, calls, before, store } = of;
+  const all = [...own, ...('after' in of ? CHECKS.flatMap((check) => Array.from(check(of))) : [])];
+  const having = (severity: Finding['severity']) => all.filter((one) => one.severity === severity);
+  const doubt = DOUBTS.find((code) => all.some((one) => one.code === code));
+  const acceptance = having('refusal').length > 0 ? 'refused' : (doubt ?? 'accepted');
+  const isHarmful = having('harm').length > 0;
+  const harm = isHarmful ? TEXTS.harm() : acceptance === 'refused' ? null : TEXTS.noHarm();
+  const [block, day] = [before.history.configs.at(-1)!.block, calls.at(-1)?.startedAt?.slice(0, 10)];
+  const gaps = [
+    day ? TEXTS.basis({ block, count: calls.length, day }) : TEXTS.noTraffic(),
+    'after' in of ? TEXTS.unseen() : TEXTS.noEffects(),
+    ...(store.visibility ? [TEXTS.limited()] : []),
+    ...having('unknown').map(({ text }) => text),
+  ];
+  const findings = Preflight.shape.findings.element.shape.severity.options.flatMap((severity) =>
+    having(severity).map(({ code, text }) => Object.assign({ code, severity }, messageOf(text))),
+  );
+  const summary = messageOf(paragraph(TEXTS[acceptance]({ channel }), harm));
+  const notJudged = once(gaps.map(messageOf));
+  return {
+    channel,
+    acceptance,
+    isHarmful,
+    summary,
+    changes: changes.map(inWords),
+    findings: once(findings),
+    notJudged,
+  };
+}
+
+const once = <T extends { message: string }>(all: T[]) => [...new Map(all.map((one) => [one.message, one])).values()];

@@ -1,0 +1,116 @@
+import { defineTexts } from '#trace/texts/templates.ts';
+
+export const TEXTS = defineTexts('preflight', {
+  withoutSignIn: ['test an update without signing in', '在未登录时测试配置更新'],
+  unreadable: [
+    'The file is not a configuration update, a configuration or a configuration block ({reason}). Give it as protobuf, base64 or the JSON of configtxlator.',
+    '该文件不是配置更新、配置或配置区块（{reason}）。请提供 protobuf、base64 或 configtxlator 的 JSON。',
+  ],
+  tooLarge: ['The file is larger than the limit of 8 MiB.', '文件超过 8 MiB 的上限。'],
+  whichChannel: ['The file names no channel. Choose one (--channel).', '文件未指明通道。请选择通道（--channel）。'],
+  noConfig: [
+    'The whole configuration of channel {channel} is not available. Check the name, or give FTL the blocks of the channel (ftl import). Blocks that an earlier release has read must be read again.',
+    '无法获得通道 {channel} 的完整配置。请检查名称，或向 FTL 提供该通道的区块（ftl import）。旧版本读取过的区块需要重新读取。',
+  ],
+
+  accepted: ['Channel {channel} would accept this change.', '通道 {channel} 会接受此变更。'],
+  needs_signatures: ['This change of {channel} needs more signatures.', '{channel} 的此变更还需要更多签名。'],
+  refused: ['Channel {channel} would refuse this change.', '通道 {channel} 会拒绝此变更。'],
+  unknown: ['FTL cannot tell whether {channel} would accept this change.', 'FTL 无法判断 {channel} 是否接受此变更。'],
+  harm: ['The change is harmful.', '此变更会造成损害。'],
+  noHarm: ['FTL found no harm.', 'FTL 未发现损害。'],
+  reason: ['Reason: {reason}.', '原因：{reason}。'],
+  applied: [
+    'It was already applied in block {block}. FTL judges it by the channel as it was before that block.',
+    '它已在区块 {block} 中生效。FTL 按该区块之前的通道状态进行判断。',
+  ],
+  stale: [
+    'It does not fit the current configuration ({reason}). Fetch the configuration, compute the update again, and collect new signatures.',
+    '它与当前配置不符（{reason}）。请获取配置，重新计算更新，并重新收集签名。',
+  ],
+  sender: ['The signer of the envelope may not send it: {reason}.', '信封的签名者无权发送它：{reason}。'],
+  signed: ['Signed by {names}.', '已由 {names} 签名。'],
+  missing: ['{path} requires {policy}. Not yet signed: {names}.', '{path} 要求 {policy}。尚未签名：{names}。'],
+  ignored: ['A signature does not count: {reason}.', '一个签名无效：{reason}。'],
+  impossible: ['Nobody can satisfy {path}.', '没有人能满足 {path}。'],
+  unapproved: [
+    'FTL has no approval of exactly this definition by {names}. Without it, their peers stop endorsing the chaincode.',
+    'FTL 没有 {names} 对此定义的批准。没有批准，其节点将停止为该链码背书。',
+  ],
+
+  cannotWrite: ['{who} could no longer write.', '{who} 将无法再写入。'],
+  cannotUse: ['{who} could no longer use {resources}.', '{who} 将无法再使用 {resources}。'],
+  mayNeed: ['FTL cannot see whether it needs them.', 'FTL 无法得知它是否需要这些资源。'],
+  sent: ['It sent {share} % of last week’s transactions.', '最近一周 {share}% 的交易由它发送。'],
+  affects: ['This affects {share} % of last week’s transactions.', '这涉及最近一周 {share}% 的交易。'],
+  maintenance: ['In maintenance mode, orderers refuse all transactions.', '在维护模式下，排序节点拒绝所有交易。'],
+  oversized: ['Orderers would refuse transactions above {limit} bytes.', '排序节点将拒绝超过 {limit} 字节的交易。'],
+  slower: [
+    'At the recent rate, a block would be cut after {after} instead of {before}.',
+    '按最近的交易速率，出块等待时间将从 {before} 变为 {after}。',
+  ],
+  noEndorsers: ['The known peers could no longer endorse {name}.', '已知节点将无法再为 {name} 背书。'],
+  outdated: ['Endorsements by {names} would no longer suffice for {name}.', '{names} 的背书将不再满足 {name}。'],
+  pinned: [
+    '{who} always used them for {call}, despite alternatives.',
+    '尽管有其他选择，{who} 调用 {call} 时总用它们。',
+  ],
+  adapts: [
+    'Gateways adapt, but clients that name their endorsers fail.',
+    '网关会自动调整，指定背书方的客户端则会失败。',
+  ],
+  notMember: ['{who} could no longer use the collection {name}.', '{who} 将无法再使用私有数据集合 {name}。'],
+  needsInit: ['Calls of {name} would fail until one with --isInit.', '在使用 --isInit 调用之前，{name} 的调用将失败。'],
+  plugin: ['{name} fails on peers without the new plugin {plugin}.', '{name} 在没有新插件 {plugin} 的节点上将失败。'],
+  cannotRead: ['{who} could no longer receive blocks ({path}).', '{who} 将无法再接收区块（{path}）。'],
+  peersOf: ['Peers of {msp}', '{msp} 的节点'],
+  orderersOf: ['Orderers of {msp}', '{msp} 的排序节点'],
+  badBlocks: ['Peers would refuse the blocks that {who} signed.', '节点将拒绝 {who} 签名的区块。'],
+  cannotUpdate: ['{who} could no longer order updates ({path}).', '{who} 将无法再为配置更新排序（{path}）。'],
+  lockedOut: ['The known administrators of {msp} would lose {path}.', '{msp} 的已知管理员将不再满足 {path}。'],
+  frozen: ['Nobody could satisfy {path} to make later changes.', '将没有人能满足 {path} 以进行后续变更。'],
+  configTooLarge: [
+    'The configuration exceeds the new size limit, so orderers would refuse later updates.',
+    '配置本身超过了新的大小上限，因此排序节点将拒绝后续更新。',
+  ],
+  tlsRoot: [
+    '{msp} would lose {lost} of its {count} TLS CAs. Nodes with certificates of these CAs could make no new connections.',
+    '{msp} 的 {count} 个 TLS CA 将减少 {lost} 个。持有其证书的节点将无法建立新连接。',
+  ],
+  cannotRun: ['Nodes could not run this configuration: {reason}.', '节点无法运行此配置：{reason}。'],
+  noLifecycle: ['Without capability V2_0, peers ignore chaincode definitions.', '没有 V2_0 能力，节点将忽略链码定义。'],
+  oldRelease: ['{who} runs {release}, which lacks capability {name}.', '{who} 运行的 {release} 不支持能力 {name}。'],
+  quorum: [
+    'Only {ready} of {count} consenters could continue as they are. Ordering would stop until {needed} work.',
+    '{count} 个共识节点中只有 {ready} 个能照常工作。在 {needed} 个节点可用之前，排序将停止。',
+  ],
+  unnamed: ['No consenter’s certificate names the endpoint {address}.', '没有共识节点的证书包含端点 {address}。'],
+  unknownPort: ['No orderer is known to listen at {address}.', '没有已知的排序节点监听 {address}。'],
+  unreachable: ['FTL could not connect to {address}: {reason}.', 'FTL 无法连接 {address}：{reason}。'],
+  noEndpoint: [
+    'No orderer endpoint would remain that is known to work. Without one, peers get no blocks and gateways cannot submit.',
+    '将不再有已知可用的排序端点。没有可用端点，节点收不到区块，网关也无法提交交易。',
+  ],
+
+  basis: [
+    'FTL used the configuration in block {block}, and {count} transactions of the week up to {day}. Later changes and other callers are not judged.',
+    'FTL 依据区块 {block} 的配置，以及截至 {day} 的一周内的 {count} 笔交易。未判断之后的变更和其他调用方。',
+  ],
+  noTraffic: ['FTL has no transactions, so it cannot tell who is hurt.', 'FTL 没有交易，因此无法判断谁会受损。'],
+  unseen: [
+    'Blocks do not show queries, event listeners or the nodes’ own settings. Key-level policies are not judged.',
+    '区块不显示查询、事件监听方和节点自身的设置。未判断键级背书策略。',
+  ],
+  noEffects: ['The effects of a change that cannot be applied are not judged.', '未判断无法应用的变更的影响。'],
+  limited: ['Only what your account may see is judged.', '仅判断了您的账户可见的内容。'],
+  noCallers: ['The caller of {share} % of the calls is unknown or hidden.', '{share}% 的调用的调用方未知或已隐藏。'],
+  noDefinition: ['FTL lacks the whole current definition of {name}.', 'FTL 缺少 {name} 当前的完整定义。'],
+  noRelease: ['Nodes of an unknown release may lack capability {name}.', '版本未知的节点可能不支持能力 {name}。'],
+  untried: ['{address} was not tried (ftl preflight --probe).', '未尝试连接 {address}（ftl preflight --probe）。'],
+  assumedAlive: ['Consenters count as running unless FTL saw them fail.', '除非 FTL 发现故障，共识节点均视为在运行。'],
+  lossyJson: [
+    'JSON may not keep the signed bytes. Give the protobuf file.',
+    'JSON 可能未保留被签名的字节，请改用 protobuf。',
+  ],
+  code: ['To test the chaincode’s code, use ftl replay.', '如需测试链码的代码，请使用 ftl replay。'],
+});
