@@ -30,6 +30,7 @@ import { retentionOptions } from './store/retentionOptions.ts';
 import { StoreUpkeep } from './store/storeUpkeep.ts';
 import { watchStore } from './store/storeWatch.ts';
 import type { MovableWork } from './threads/threads.ts';
+import { createProbeMetrics } from '#server/health/probeMetrics.ts';
 
 /** How often to poll a shared store, because other processes do not announce the records that they write. */
 const SHARED_POLL_MS = 1000;
@@ -84,6 +85,7 @@ export async function startNetwork(
   if (!roles.serve) {
     // These metrics are needed here only without a server, because a server creates them for each network.
     createBacklogMetrics(registry, store);
+    createProbeMetrics(registry, store);
   }
   let written = 0;
   const onWritten = (count: number): void => void (written += count);

@@ -14,6 +14,7 @@ import { NodeClient } from '#server/monitoring/nodes/nodeClient.ts';
 import { createPushGauge } from '#server/monitoring/push/alertPush.ts';
 import { Scraper } from '#server/monitoring/scraping/scraper.ts';
 import { createTraceGauges } from '#server/traceMetrics/metrics.ts';
+import { createProbeMetrics } from '#server/health/probeMetrics.ts';
 
 /** The metrics, grouped by the component that exports them. */
 const PARTS: readonly (readonly [title: string, about: string, declare: (registry: Registry) => void])[] = [
@@ -52,6 +53,7 @@ const PARTS: readonly (readonly [title: string, about: string, declare: (registr
     'With `--beats`.',
     (all) => createBeatsMetrics(all, { connections: () => 0, waiting: () => 0 }),
   ],
+  ['Probes', 'With `--probe`.', (all) => createProbeMetrics(all, { probes: async () => [] })],
   ['Inbox', 'With `--inbox`.', createInboxMetrics],
   ['OpenTelemetry export', 'With `--otlp-export`.', (all) => createExportMetrics(all, () => NOTHING_SENT)],
   [

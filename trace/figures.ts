@@ -4,7 +4,11 @@ import type { StateCounts } from './statistics.ts';
 
 /** The counts that combine several states. Each state is a count too, such as `lost`. docs/reference/figures.md comes from here. */
 export const COUNTS = {
-  total: { states: TX_STATES, filter: '', meaning: 'All transactions, including queries.' },
+  total: {
+    states: TX_STATES,
+    filter: '',
+    meaning: 'All transactions, including queries. Canaries are listed, but not counted.',
+  },
   decided: {
     states: ['valid', ...FAILED_STATES],
     filter: 'state:valid,failed',

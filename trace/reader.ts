@@ -14,6 +14,7 @@ import type { Trace, TraceSummary } from './trace.ts';
 import type { Visibility } from './visibility.ts';
 import type { Completeness } from './history/completeness.ts';
 import type { Lag } from './lagSchema.ts';
+import type { ProbeState } from './record/probe.ts';
 
 export interface Changes {
   /** Pass it as `after` to get later changes. */
@@ -173,6 +174,7 @@ export interface LimitedReader extends TraceReader {
   heartbeats(): Promise<Map<string, string>>;
   /** Returns the same as `readRetentionMark`. */
   retentionMark(): Promise<number>;
+  probes(): Promise<ProbeState[]>;
   hasMasks(): Promise<boolean>;
   /** How far FTL is behind, without numbers of transactions and bytes; null while FTL keeps up. */
   lag(): Promise<Lag | null>;

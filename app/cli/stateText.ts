@@ -6,11 +6,12 @@ const WORDS: Readonly<Record<TxState, string>> = {
   invalid: 'invalid',
   rejected: 'rejected',
   lost: 'lost',
+  canary: 'canary',
   query: 'query',
   unknown: 'unknown',
 };
 
 /** Returns the state of a transaction, with the validation code if it is invalid. */
 export function stateText({ state, code }: { readonly state: TxState; readonly code: string | null }): string {
-  return state === 'invalid' && code !== null ? `invalid (${code})` : WORDS[state];
+  return (state === 'invalid' || state === 'canary') && code !== null ? `${state} (${code})` : WORDS[state];
 }

@@ -41,6 +41,7 @@ const STATES: Readonly<Record<TxState, readonly [symbol: string, style: Style]>>
   invalid: ['✖', 'red'],
   rejected: ['✖', 'red'],
   lost: ['✖', 'red'],
+  canary: ['◇', 'cyan'],
   query: ['○', 'cyan'],
   unknown: ['?', 'yellow'],
 };

@@ -85,6 +85,18 @@ export const FTL_ITSELF: DashboardSpec = {
         unit: 'bytes',
       },
     ],
+    Probes: [
+      {
+        title: 'Probed nodes',
+        about: 'With --probe: 1 if the node passes all questions, as seen from FTL.',
+        queries: [['min by (node) (ftl_probe_success)', '{{node}}']],
+      },
+      {
+        title: 'Probed heights',
+        about: 'With --probe: the height of each node, by channel.',
+        queries: [['ftl_probe_height', '{{node}} {{channel}}']],
+      },
+    ],
     Server: [
       {
         title: 'Requests',

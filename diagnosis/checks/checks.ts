@@ -33,6 +33,7 @@ import { restartLoops } from './nodes/restartLoops.ts';
 import { flappingLeaders } from './ordering/flappingLeaders.ts';
 import { stoppedNetwork } from './nodes/stoppedNetwork.ts';
 import { noLeader } from './ordering/noLeader.ts';
+import { failedProbes } from './nodes/failedProbes.ts';
 
 export const CHECKS: Readonly<Record<string, Check>> = {
   overload,
@@ -71,4 +72,5 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   nearLimit,
   tearDown,
   unobservedNodes,
+  failedProbes,
 };

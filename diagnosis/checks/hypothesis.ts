@@ -44,6 +44,8 @@ export interface Hypothesis
   readonly ifHarmless?: 'drop' | 'warn' | null;
   /** The fault was reported only when a timer expired. It began at this time, or with an earlier transaction that it affected. */
   readonly waitingSince?: number;
+  /** Only `--probe` shows the fault, so a hypothesis from logs about the same fault says more. */
+  readonly isProbed?: true;
   readonly fit: (transaction: ReadTransaction) => Fit | null;
 }
 

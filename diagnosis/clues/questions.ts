@@ -1,4 +1,4 @@
-import { whoReachesWhom } from '../reach/linkClues.ts';
+import { whoReachesWhom, whomProbesReach } from '../reach/linkClues.ts';
 import type { Question } from './clue.ts';
 import { deviatingMetrics } from './metrics/deviatingMetrics.ts';
 import { whatChanged } from './whatChanged.ts';
@@ -6,6 +6,7 @@ import { newMessages } from './newMessages.ts';
 
 export const QUESTIONS: Readonly<Record<string, Question>> = {
   whoReachesWhom,
+  whomProbesReach,
   whatChanged,
   newMessages,
   deviatingMetrics,

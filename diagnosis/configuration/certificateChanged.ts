@@ -33,7 +33,8 @@ const TEXTS = defineTexts('certificateChanged', {
 
 /** Returns one finding for each notable change, and one finding for all ordinary renewals of a certificate. */
 export function certificateChanges(certificates: readonly Certificate[]): NetworkFinding[] {
-  return [...Map.groupBy(certificates, holderOf).values()].flatMap(changesOf);
+  const inBlocks = certificates.filter(({ presentedBy }) => presentedBy === undefined);
+  return [...Map.groupBy(inBlocks, holderOf).values()].flatMap(changesOf);
 }
 
 /** CAs have no identity ID. Their subject distinguishes them. */

@@ -11,6 +11,7 @@ import type {
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { checkChannel, checkConfiguration } from './checkConfiguration.ts';
+import type { LimitedReader } from '#trace/reader.ts';
 
 const AT = '2026-11-21T00:00:00.000000Z';
 const LATER = '2026-11-22T10:00:00.000000Z';
@@ -338,7 +339,12 @@ test('checks the newest configuration, dates each finding, keeps its ID, and lis
     definitions: ['2020', LATER].map((at) => ({ at, value: { name: at, ...of(1, 'Farm.peer', 'Farm.admin') } })),
   };
   const findings = await checkConfiguration(
-    stub({ channels: () => [{ channel: 'trade' }], nodes: () => [], channelHistory: () => history }),
+    stub<LimitedReader>({
+      channels: () => [{ channel: 'trade' }],
+      nodes: () => [],
+      probes: () => [],
+      channelHistory: () => history,
+    }),
   );
   expect(findings).toMatchObject([
     { severity: 'warning', firstSeenAt: AT, organizations: ['Farm'] },

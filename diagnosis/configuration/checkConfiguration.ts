@@ -10,6 +10,8 @@ import { missingAnchorPeers } from './noAnchorPeers.ts';
 import { missingQuorumMargin } from './noQuorumMargin.ts';
 import { unsatisfiablePolicies } from './policyUnsatisfiable.ts';
 import { isRefusedUpdate, refusedUpdates } from './updateRefused.ts';
+import { type ProbeReader, readProbedNodes } from '#trace/checkpoints/probeStates.ts';
+import { expiringCertificate } from './certificateExpires.ts';
 
 const TEXTS = defineTexts('configCheck', {
   basis: [
@@ -45,7 +47,7 @@ export const checkChannel = (evidence: ChannelEvidence): NetworkFinding[] =>
  * @param now milliseconds
  */
 export async function checkConfiguration(
-  store: Pick<TraceReader, 'channels' | 'channelHistory' | 'nodes'>,
+  store: Pick<TraceReader, 'channels' | 'channelHistory' | 'nodes'> & ProbeReader,
   now: number = Date.now(),
 ): Promise<NetworkFinding[]> {
   const [channels, nodes] = await Promise.all([store.channels(), store.nodes()]);
@@ -60,5 +62,6 @@ export async function checkConfiguration(
       return checkChannel({ channel, history, nodes, now });
     }),
   );
+  findings.push((await readProbedNodes(store)).flatMap((node) => expiringCertificate(node, now)));
   return findings.flat().toSorted((a, b) => SEVERITIES.indexOf(b.severity) - SEVERITIES.indexOf(a.severity));
 }

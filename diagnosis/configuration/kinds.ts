@@ -36,6 +36,14 @@ export const NETWORK_FINDINGS = {
       '某个节点在日志中写明，有证书已过期或将在一周内过期：它自己的证书，或它所调用的节点的证书。这可能是 TLS 证书，任何区块都不包含此类证书。节点会拒绝使用过期证书的连接，也无法用过期证书启动。请更新该证书，并重启其持有者。关于节点自身证书的报告，在该节点再次启动之前一直有效。',
     ],
   },
+  certificate_expires: {
+    severity: 'warning',
+    title: ['A node’s TLS certificate expires soon', '节点的 TLS 证书即将过期'],
+    explanation: [
+      `The TLS certificate that a node presents to \`--probe\` expires within ${NOTICE_DAYS} days. Once it expires, clients and other nodes refuse connections. Renew it, and restart the node.`,
+      `节点向 --probe 出示的 TLS 证书将在 ${NOTICE_DAYS} 天内过期。过期后，客户端和其他节点将拒绝连接。请更新证书并重启该节点。`,
+    ],
+  },
   address_shared: {
     severity: 'warning',
     title: ['Two nodes used the same address', '两个节点使用了同一地址'],

@@ -153,7 +153,7 @@ export class Traffic {
       former[0].open(former[1]).calls.delete(rank);
       this.#kept.delete(rank);
     }
-    if (Number.isNaN(at) || SYSTEM_CHAINCODES.has(chaincode ?? undefined)) {
+    if (Number.isNaN(at) || summary.state === 'canary' || SYSTEM_CHAINCODES.has(chaincode ?? undefined)) {
       return;
     }
     const all = this.#channels.get(channel) ?? this.#channels.set(channel, new Map()).get(channel)!;

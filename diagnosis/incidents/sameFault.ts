@@ -32,7 +32,7 @@ export function isSameFault(root: Hypothesis, other: Hypothesis): boolean {
       : its.nodes.some((id) => own.nodes.includes(id));
   // Repeated errors share one kind, but have many causes.
   return (
-    (isOfNode(root) || other.harm !== undefined || areUnexplained) &&
+    (isOfNode(root) || other.harm !== undefined || (root.isProbed ? false : (other.isProbed ?? areUnexplained))) &&
     isAtPlace &&
     (other.harm === undefined || !isRefutedBy(other.harm, root)) &&
     (root.kind === 'repeated_error' ? root.title.id === other.title.id : own.part === its.part)

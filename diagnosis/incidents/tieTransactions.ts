@@ -53,7 +53,7 @@ export function tieTransactions(
     }
     const own = ties.get(best.hypothesis)!;
     const { channel, txId, state } = transaction.summary;
-    if (best.fit === 'late' || state === 'unknown' || state === 'in_progress') {
+    if (best.fit === 'late' || state === 'unknown' || state === 'in_progress' || state === 'canary') {
       own.related.push({ channel, txId, effect: best.fit === 'late' ? 'late' : 'unknown' });
     } else {
       own.harmed.push(transaction);

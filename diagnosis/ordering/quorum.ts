@@ -7,7 +7,7 @@ import type { Timeline } from '../signals/timeline.ts';
 import type { NodeHypothesis } from '../outages/nodeIncidents.ts';
 import { keptUp } from '../outages/lags.ts';
 import { reasonOf } from '../outages/outageCase.ts';
-import type { Symptom } from '../outages/symptoms.ts';
+import { isOnlyProbed, probeFailuresIn, type Symptom } from '../outages/symptoms.ts';
 import { consentersOf, quorumOf } from './consenters.ts';
 import { fitOfStandstill, withStandstill } from './orderingFit.ts';
 import { APART_MS, IN_FLIGHT_MS, NOTICE_MS, REPORT_HOLDS_MS } from '../checks/durations.ts';
@@ -17,6 +17,7 @@ import { REMEDIES } from '../outages/outageTexts.ts';
 import { mutualCutsOf } from '../reach/cuts.ts';
 import { describeLinks, nodesOf } from '../reach/describeLinks.ts';
 import type { Link } from '../reach/matrix.ts';
+import { PROBE_TEXTS } from '../checks/probeTexts.ts';
 
 const TEXTS = defineTexts('incident.quorum', {
   title: ['Nothing can be ordered on {channel}: the quorum is lost', '通道 {channel} 无法排序：已失去法定人数'],
@@ -78,6 +79,13 @@ export function withLostQuorums(timeline: Timeline, hypotheses: readonly NodeHyp
   for (const channel of timeline.channels) {
     const consenters = consentersOf(timeline, channel);
     for (const { period, away } of standstills(timeline, channel, hypotheses)) {
+      // Without logs, blocks have no times. A transaction that was committed meanwhile shows that only FTL lost the orderers.
+      const committedAt = () =>
+        timeline.evidence.firstSuccess({ after: period.from + APART_MS, channel, isCommitted: true });
+      const until = Math.min(endOf(period) - NOTICE_MS, period.from + NOTICE_MS);
+      if (away.some(({ outage }) => isOnlyProbed(outage.symptoms)) && (committedAt() ?? Infinity) < until) {
+        continue;
+      }
       const isAlone = consenters.at(period.from).length === 1;
       if (isAlone || consenters.isOnKafkaAt(period.from)) {
         // On Kafka, the last orderer to fail stops the channel.
@@ -97,6 +105,7 @@ export function withLostQuorums(timeline: Timeline, hypotheses: readonly NodeHyp
         // An orderer without a collected log counts as back with the quorum, because its return may leave no record.
         const isOnlyHeardOf =
           timeline.node(hypothesis.outage.node).life.length === 0 &&
+          probeFailuresIn(hypothesis.outage.symptoms).length === 0 &&
           hypothesis.outage.symptoms.at(-1)!.at < endOf(period);
         const isBack =
           isOnlyHeardOf || endOf(hypothesis) <= endOf(period) + NOTICE_MS || timeline.at < endOf(period) + APART_MS;
@@ -144,7 +153,10 @@ const membersOf = (timeline: Timeline, channel: string, all: readonly NodeHypoth
   all
     .filter(({ outage }) => !outage.isBrief && consentersOf(timeline, channel).at(outage.from).includes(outage.node))
     // An orderer that only writes its blocks late still votes.
-    .filter(({ kind, outage }) => kind !== 'peer_behind' || outage.symptoms.length > outage.lags.length)
+    .filter(
+      ({ kind, outage }) =>
+        kind !== 'peer_behind' || outage.symptoms.length > outage.lags.length + probeFailuresIn(outage.symptoms).length,
+    )
     // An orderer that has lost the leader of one channel may still work on the others.
     .filter(({ kind, outage }) => kind !== 'node_cut_off' || !keptUp(timeline, outage, channel))
     .filter((one) => one.kind !== 'channel_stopped' || (one.channel ?? channel) === channel);
@@ -288,6 +300,7 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
   const caveat = consenters.isComplete || side !== null ? null : TEXTS.asLogged();
   return {
     ...quorumLost(channel, period),
+    ...(away.some(({ outage }) => isOnlyProbed(outage.symptoms)) && { wouldTell: PROBE_TEXTS.onlyProbed() }),
     ...(side !== null && { wouldTell: TEXTS.oneWitness({ node: nodeList(uniqueIds(witnesses)) }) }),
     nodes,
     cause: paragraph(tally({ responding, count, needed }), reason?.cause ?? null, whatFailed(away), caveat),

@@ -48,7 +48,7 @@ function describe(timeline: Timeline, outage: Outage): NodeHypothesis {
   const isOrderer = timeline.names.kindOf(node) === 'orderer';
   const led = isOrderer ? ledChannels(timeline, outage) : [];
   const diagnosis = diagnose(timeline, outage, led.length > 0);
-  const lagging = uniqueIds(outage.lags.map(({ channel }) => channel));
+  const lagging = uniqueIds([...outage.lags, ...outage.probes].map(({ channel }) => channel));
   const stopped = uniqueIds(channelStopsOf(outage.own).map(({ channel }) => channel));
   const joined = diagnosis.kind === 'channel_stopped' ? stopped : [...timeline.node(node).channels];
   const channels =

@@ -11,7 +11,7 @@ import { keptUp, type Lag, lagsOf } from './lags.ts';
 import type { Outage } from './outages.ts';
 import { CAUSES, REMEDIES, TITLES } from './outageTexts.ts';
 import { unansweredSubmissions } from './submissions.ts';
-import { isRequestTimeout } from './symptoms.ts';
+import { isOnlyProbed, isRequestTimeout } from './symptoms.ts';
 import { afterwards, type Case, type Diagnosis, reasonOf } from './outageCase.ts';
 import {
   APART_MS,
@@ -22,10 +22,11 @@ import {
   SETTLING_MS,
   STALL_MS,
 } from '../checks/durations.ts';
+import { PROBE_TEXTS } from '../checks/probeTexts.ts';
 
 /** Explanations based on the node's process, its blocks and the reports of other nodes. The last explanation always applies. */
 export const observedStates = ({ runningSince }: Case) =>
-  runningSince === undefined ? [down, refusing, frozen, stuck, unreachable] : [restartedInVain];
+  runningSince === undefined ? [down, refusing, frozen, stuck, probedBehind, unreachable] : [restartedInVain];
 
 /** A node that runs after its restart is not down, and the stop does not explain why it fails. */
 function restartedInVain(known: Case): Diagnosis {
@@ -73,6 +74,8 @@ function down(known: Case): Diagnosis | null {
   };
 }
 
+const doubtOf = ({ symptoms }: Case): Text => (isOnlyProbed(symptoms) ? PROBE_TEXTS.onlyProbed : REMEDIES.mayBeCut)();
+
 /** A firewall also refuses connections. That the node is down is only suspected, and only if its log or a probe agrees. */
 function refusing(known: Case): Diagnosis | null {
   const { timeline, outage, from, probes, complaints, starts, node, subject, isOpen } = known;
@@ -86,7 +89,7 @@ function refusing(known: Case): Diagnosis | null {
     basis: 'process',
     ...(isOnlyHeardOf(timeline, outage)
       ? { title: (isOpen ? TITLES.refuses : TITLES.refused)({ node }) }
-      : { title: (isOpen ? TITLES.down : TITLES.wasDown)({ node: subject }), wouldTell: REMEDIES.mayBeCut() }),
+      : { title: (isOpen ? TITLES.down : TITLES.wasDown)({ node: subject }), wouldTell: doubtOf(known) }),
     cause: paragraph(CAUSES.refuses({ node, time: timeValue(refusal.at) }), mayBeBack(known)),
     remedy: (isOpen ? REMEDIES.reach : REMEDIES.readLog)({ node }),
   };
@@ -110,7 +113,7 @@ function frozen(known: Case): Diagnosis | null {
   const common = { kind: 'node_frozen', basis: 'silence' } as const;
   const time = timeValue(outage.from);
   // A peer counts as frozen only with a complaint or a failed probe. Otherwise it may just have received no blocks.
-  const isReported = complaints.length > 0 || probes.length > 0;
+  const isReported = complaints.length > 0 || probes.some(({ kind }) => kind !== 'behind');
   // A BFT orderer that gets no messages logs nothing either. Unlike a resumed orderer, it does not catch up after its next record.
   const isBft = outage.lags.some(({ channel }) => consentersOf(timeline, channel).isBft);
   const isStarved = isBft && endOf(outage) > (next?.at ?? 0) + STALL_MS;
@@ -145,7 +148,7 @@ function frozen(known: Case): Diagnosis | null {
   const title = (isOpen ? TITLES.frozen : TITLES.froze)({ node: subject });
   const remedy = (isOpen ? REMEDIES.unfreeze : REMEDIES.lookAtHost)({ node });
   return probes.some(({ failure }) => failure === 'silent') && !loggedMeanwhile(known)
-    ? { ...common, title, cause: CAUSES.timesOut({ node, time }), remedy, wouldTell: REMEDIES.mayBeCut() }
+    ? { ...common, title, cause: CAUSES.timesOut({ node, time }), remedy, wouldTell: doubtOf(known) }
     : null;
 }
 
@@ -210,6 +213,15 @@ function stuck(known: Case): Diagnosis | null {
     cause: cause === null ? paragraph(progress, why ?? HARM.unknown()) : paragraph(why, progress),
     remedy: cause?.remedy ?? (isAlive || reason !== undefined ? REMEDIES.catchUp : REMEDIES.reach)({ node }),
   };
+}
+
+/** Without the node's log, only its answers show that it lacks blocks. */
+function probedBehind({ probes, node, isOpen }: Case): Diagnosis | null {
+  const title = (isOpen ? TITLES.isBehind : TITLES.fellBehind)({ node });
+  const cause = PROBE_TEXTS.behind({ node, channel: probes[0]?.channel ?? '' });
+  return probes[0]?.kind === 'behind'
+    ? { kind: 'peer_behind', basis: 'blocks', title, cause, remedy: REMEDIES.catchUp({ node }) }
+    : null;
 }
 
 function behindBy({ timeline, outage, node }: Case, { channel }: Lag): Text {

@@ -18,6 +18,7 @@ export const TITLES = defineTexts('incident.node.title', {
   cutOff: ['{node} is cut off from {others}', '{node} 与 {others} 的连接中断'],
   wasCutOff: ['{node} was cut off from {others}', '{node} 与 {others} 的连接曾中断'],
   behind: ['{node} is behind by {blocks}', '{node} 落后 {blocks}'],
+  isBehind: ['{node} is behind', '{node} 落后'],
   stuck: ['{node} does not commit blocks', '{node} 未在提交区块'],
   fellBehind: ['{node} fell behind', '{node} 曾落后'],
   database: ['{node} cannot use its state database', '{node} 无法使用其状态数据库'],

@@ -1,11 +1,11 @@
 import { runsNode } from '#trace/record/containerEvent.ts';
 import { EXITS } from '#trace/record/nodeEvents.ts';
 import { containersOf } from '../signals/containers.ts';
-import { between, firstAfter, indexAfter, lastUntil, SECOND } from '../signals/time.ts';
+import { between, endOf, firstAfter, indexAfter, lastUntil, SECOND } from '../signals/time.ts';
 import type { NodeHistory, Timeline, Work } from '../signals/timeline.ts';
 import { starvingCut } from '../reach/cuts.ts';
 import { channelStopsOf, isRetirement, stoppedUntil } from './channelStops.ts';
-import { byOrigin, type Symptom } from './symptoms.ts';
+import { byOrigin, isOnlyProbed, probeFailuresIn, type Symptom } from './symptoms.ts';
 import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, STALL_MS, STOPPING_MS } from '../checks/durations.ts';
 import type { Report } from '../signals/reports.ts';
 
@@ -39,7 +39,9 @@ export function recoveryOf(
   if (retired !== undefined) {
     return { at: retired.at, work: null, holdsAt: retired.at, isUnproved: true };
   }
+  const [probed] = probeFailuresIn(symptoms).toSorted((a, b) => endOf(b) - endOf(a) || b.from - a.from);
   const after = [
+    probed === undefined ? 0 : endOf(probed),
     ...lags.filter(({ isProved }) => isProved).map(({ until }) => (until ?? Infinity) - 1),
     // Work in the second after an exit is not a recovery, because the process may finish a block while it exits.
     ...own
@@ -49,6 +51,10 @@ export function recoveryOf(
   ].reduce((a, b) => Math.max(a, b), symptoms.at(-1)!.at);
   if (after === Infinity) {
     return null;
+  }
+  // An answer does not disprove a fault that the node reported itself. If FTL only stopped asking, other symptoms need their own proof.
+  if (probed?.to === after && (probed.isMended ? own.every(({ kind }) => EXITS.has(kind)) : isOnlyProbed(symptoms))) {
+    return { at: after, work: null, holdsAt: after + STALL_MS, ...(!probed.isMended && { isUnproved: true }) };
   }
   const work = firstAfter(node.work, after);
   const byWork = work === undefined ? null : { at: work.at, work, holdsAt: work.at };

@@ -17,6 +17,7 @@ import { backlogsOf, type Lag, lagsOf } from './lags.ts';
 import { APART_MS, BRIEF_MS, SETTLING_MS, STARTUP_MS } from '../checks/durations.ts';
 import { seenAt } from '../checks/faultOf.ts';
 import { isRetirement } from './channelStops.ts';
+import { type ProbeFailure, probeFailuresOf } from '../signals/probeFailures.ts';
 
 const TEXTS = defineTexts('incident.symptom', {
   lostLeader: ['{node} lost its leader {leader}', '{node} 失去了领导者 {leader}'],
@@ -52,7 +53,7 @@ export interface Complaint {
 /** A sign that a node does not work. */
 export type Symptom =
   | Complaint
-  | (Sign & { readonly type: 'own' | 'probe'; readonly report: Report })
+  | (Sign & { readonly type: 'own' | 'probe'; readonly report: Report | ProbeFailure })
   | (Sign & { readonly type: 'lag'; readonly lag: Lag });
 type Sign = Pick<Complaint, 'at' | 'node' | 'seen'>;
 
@@ -63,8 +64,15 @@ export const byOrigin = (symptoms: readonly Symptom[]) => ({
   lags: symptoms.flatMap((one) => (one.type === 'lag' ? one.lag : [])),
 });
 
+/** The symptoms that come from `--probe`. Each has its own end. */
+export const probeFailuresIn = (symptoms: readonly Symptom[]): ProbeFailure[] =>
+  symptoms.flatMap((one) => ('report' in one && 'topic' in one.report ? one.report : []));
+
+export const isOnlyProbed = (symptoms: readonly Symptom[]) =>
+  symptoms.length > 0 && probeFailuresIn(symptoms).length === symptoms.length;
+
 export const isOfLag = (one: Symptom): boolean =>
-  one.type === 'lag' || (one.type === 'own' && one.report.kind === 'behind');
+  one.type === 'lag' || ('report' in one && one.report.kind === 'behind');
 
 /** Problems that stop a node from working. */
 const OWN = new Set<NodeEventKind>([
@@ -88,7 +96,8 @@ const OF_REQUESTS = new Set<NodeEventKind>(['request_refused', 'chaincode_unavai
 
 /** The symptoms of each node, sorted by time. */
 export function symptomsOf(timeline: Timeline): Map<string, Symptom[]> {
-  const own = timeline.reports
+  const probed = probeFailuresOf(timeline).filter(({ topic }) => topic === 'silence' || topic === 'height');
+  const own = [...timeline.reports, ...probed]
     .filter((one) => !one.isEnd && (one.source === 'probe' || isOwnFailure(one)))
     .filter((one) => !isWaitAtStart(timeline, one) && !isRetirement(timeline, one))
     .filter((one) => !containersOf(timeline).handovers.some(({ refusals }) => refusals.includes(one)))

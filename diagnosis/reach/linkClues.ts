@@ -1,11 +1,14 @@
 import { paragraph } from '#trace/texts/templates.ts';
 import { APART_MS, NOTICE_MS } from '../checks/durations.ts';
 import type { Answer, Question } from '../clues/clue.ts';
-import { endOf, MINUTE } from '../signals/time.ts';
+import { endOf, MINUTE, overlaps } from '../signals/time.ts';
 import { cutsOf, shareEnd } from './cuts.ts';
 import { clearestFailure, describeLinks, faultsAmong, nodesOf } from './describeLinks.ts';
 import { explainLinks } from './explainLinks.ts';
 import { failedLinksOf, type Link } from './matrix.ts';
+import { probeFailuresOf } from '../signals/probeFailures.ts';
+import { PROBE_TEXTS } from '../checks/probeTexts.ts';
+import { nodeList } from '../checks/hypothesis.ts';
 
 /** In a long incident, the same links fail again and again. */
 const MAX_LINKS = 200;
@@ -51,4 +54,14 @@ export const whoReachesWhom: Question = ({ timeline }) => {
       return Object.assign(answer, cut && { suspicion: { id: `${cut.kind} ${cut.nodes.join()}`, ...cut } });
     });
   };
+};
+
+/** Which of the incident's nodes did FTL not reach? Its links are no part of the network, so they never make a cut. */
+export const whomProbesReach: Question = ({ timeline }) => {
+  const silent = probeFailuresOf(timeline).filter(({ topic }) => topic === 'silence' || topic === 'own_link');
+  const clueOf = ({ at, node, record }: (typeof silent)[number]): Answer => {
+    const text = PROBE_TEXTS.unreached({ nodes: nodeList([node]) });
+    return { type: 'link', at, node, text, records: [record], links: [{ from: 'FTL', to: node }], score: 0.3 };
+  };
+  return (scene) => silent.filter((one) => scene.involved.has(one.node) && overlaps(one, scene)).map(clueOf);
 };

@@ -5,6 +5,7 @@ import type { Incident } from '../incidents/incident.ts';
 import { lengthOf, outside, type Period, within } from './period.ts';
 import type { Availability, UNSEEN_REASONS } from './periodReport.ts';
 import { paragraph } from '#trace/texts/templates.ts';
+import { PROBE_TEXTS } from '../checks/probeTexts.ts';
 
 /** A longer time without a logged transaction counts as not observed, because an idle network and a lost log leave the same records. */
 export const MAX_PAUSE_MS = 5 * MINUTE_MS;
@@ -14,6 +15,8 @@ export interface AvailabilityEvidence {
   readonly now: number;
   /** The periods in which logs show transactions at most `MAX_PAUSE_MS` apart. */
   readonly logged: readonly Period[];
+  /** The periods in which the canary's transactions were committed. */
+  readonly ordered?: readonly Period[];
   readonly incidents: readonly Incident[];
   /** Open incidents are known to last until this time. */
   readonly diagnosedUntil: number;
@@ -47,6 +50,9 @@ export function outageOf(incident: Incident, diagnosedUntil: number): Period[] {
   return [{ from, to: stated === null ? to : Math.min(to, from + stated) }];
 }
 
+/** Logs show the transactions whether or not the probes reach the nodes. */
+const lacksLog = (one: Incident) => isBlindSpot(one) && one.title.id !== PROBE_TEXTS.own_link({ nodes: '' }).id;
+
 const before = (to: number) => [{ from: -Infinity, to }];
 
 export function timelineOf(period: Period, evidence: AvailabilityEvidence): Timeline {
@@ -55,21 +61,20 @@ export function timelineOf(period: Period, evidence: AvailabilityEvidence): Time
   const claims: readonly (readonly [State, readonly Period[]])[] = [
     ['future', [{ from: now, to: Infinity }]],
     ['unavailable', incidents.flatMap((one) => outageOf(one, diagnosedUntil))],
+    ['available', within(evidence.ordered ?? [], { from: evidence.keptFrom, to: now })],
     ['deleted', before(evidence.keptFrom)],
     ['unread', before(evidence.readFrom)],
     ['before_logs', before(evidence.firstLogAt)],
-    ['blind_spot', incidents.filter(isBlindSpot).map((one) => spanOf(one, diagnosedUntil))],
+    ['blind_spot', incidents.filter(lacksLog).map((one) => spanOf(one, diagnosedUntil))],
     ['nothing_logged', outside(logged, period)],
     ['available', [period]],
   ];
-  let taken: Period[] = [];
-  return new Map(
-    claims.map(([state, claimed]) => {
-      const own = outside([...taken, ...outside(claimed, period)], period);
-      taken = taken.concat(own);
-      return [state, own];
-    }),
-  );
+  const timeline = new Map<State, Period[]>();
+  for (const [state, claimed] of claims) {
+    const own = outside([...timeline.values(), outside(claimed, period)].flat(), period);
+    timeline.set(state, own.concat(timeline.get(state) ?? []));
+  }
+  return timeline;
 }
 
 export function timesIn(timeline: Timeline, window: Period) {

@@ -57,13 +57,14 @@ function conclusionOf(report: PeriodReport): Content {
   const [headline, colour] = RESULTS[result];
   const ledgers = report.ledgers[0]?.state ?? 'unknown';
   const isLagging = report.ledgers.some(({ peers }) => peers.some(({ progress }) => progress !== 'current'));
-  const { states } = report.period;
+  const { states, answeredMs = 0 } = report.period;
   const open = report.incidents.filter(({ to }) => to === null).length;
   const sentences = [
     unavailableMs > 0
       ? say('stopped', { time: duration(unavailableMs), allowed: duration(allowedMs) })
       : availableMs > 0 && say('neverStopped'),
     unseenMs > 0 && say('unseenShare', { share: formatShare(unseenMs, availableMs + unavailableMs + unseenMs) }),
+    answeredMs > 0 && say('answered', { time: duration(answeredMs) }),
     // Mention failures separately, because ordering may be available while every transaction fails.
     countOf('failed', states) > 0 && say('failedShare', { share: failedShare(states) }),
     open > 0 && tag('b', say('someOpen', { count: open })),

@@ -35,6 +35,7 @@ const Figures = z.object({
   ...TRAFFIC,
   withoutCreator: TRAFFIC.states.describe('Transactions of unknown creators, which may be those of any organisation'),
   availability: Availability,
+  answeredMs: z.number().describe('With `--probe`: the time in which an orderer of each channel answered').optional(),
   incidents: z.int(),
   hasExpired: z.boolean().describe('The counts include transactions that retention has deleted'),
   isComplete: z.boolean().describe('False if history of this time is unread or deleted, so counts may be too low'),

@@ -25,6 +25,10 @@ export const TEXTS = defineTexts('periodReport', {
   stopped: ['Ordering stopped for {time}, and the target allows {allowed}.', '排序中断 {time}，目标允许 {allowed}。'],
   neverStopped: ['FTL saw no outage of ordering.', 'FTL 未观测到排序中断。'],
   unseenShare: ['Availability is unknown for {share} of the period.', '本期间有 {share} 的时间未能观测。'],
+  answered: [
+    'Orderers answered FTL’s probes for {time}. Answers do not prove that ordering works, so probes add available time only while canary transactions are committed.',
+    '排序节点有 {time} 响应了 FTL 的探测。有响应并不能证明排序正常，因此只有金丝雀交易成功提交的时间才计为可用。',
+  ],
   failedShare: ['{share} of the transactions with a known outcome failed.', '结果已知的交易中有 {share} 失败。'],
   someOpen: ['Open incidents: {count}.', '有 {count} 个故障尚未结束。'],
   sameSoFar: [

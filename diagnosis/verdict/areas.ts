@@ -10,6 +10,7 @@ import type { Call, VerdictEvidence } from './evidence.ts';
 import { AREA_TEXTS as TEXTS } from './texts.ts';
 import { AFTERMATH_MS, CURRENT_MS, isInIncident } from './unrecognizedErrors.ts';
 import type { AreaVerdict, UnrecognizedError } from './verdict.ts';
+import { judgeProbed } from './probedAreas.ts';
 
 /** What the records show about an area, apart from incidents. */
 interface Judged extends Pick<AreaVerdict, 'state' | 'summary' | 'hint'> {
@@ -40,6 +41,17 @@ const JUDGES: Readonly<Record<Area, (evidence: VerdictEvidence) => Judged>> = {
   certificates: judgeCertificates,
 };
 
+const NO_EVIDENCE = new Set(
+  [
+    TEXTS.noOrdererLogs,
+    TEXTS.noOrderingYet,
+    TEXTS.noPeerLogs,
+    TEXTS.noCommits,
+    TEXTS.noCalls,
+    TEXTS.noCertificates,
+  ].map((text) => text().id),
+);
+
 const NODE_KINDS: Partial<Record<Area, NodeSummary['kind']>> = { ordering: 'orderer', peers: 'peer' };
 
 export function judgeAreas(
@@ -64,10 +76,17 @@ export function judgeAreas(
     const error = errors.find(({ node, isCurrent }) => isCurrent && isMember(node));
     const judged =
       error === undefined
-        ? JUDGES[area](evidence)
+        ? judgeArea(area, evidence)
         : unknown(TEXTS.unrecognized({ node: { node: error.node } }), TEXTS.readItsLog());
     return Object.assign({ area, incidents: [] }, judged);
   });
+}
+
+/** Probes decide an area only where logs show nothing, because real transactions prove more than answers. */
+function judgeArea(area: Area, evidence: VerdictEvidence): Judged {
+  const judged = JUDGES[area](evidence);
+  const isOpen = judged.isFromBlocks === true || NO_EVIDENCE.has(judged.summary.id);
+  return (isOpen ? judgeProbed(area, evidence.probed ?? []) : null) ?? judged;
 }
 
 /** The nodes of a kind, and a hint if the logs of some are not read. */

@@ -26,7 +26,10 @@ function resultOf({ stages, endorsers, findings, block }: TraceSummary): Call['r
 
 /** Reads the latest calls. Excludes system chaincodes, which are part of the peer, and calls in progress, which have no findings yet. */
 export async function readCalls(store: IncidentSource): Promise<Call[]> {
-  const not = { chaincode: [...SYSTEM_CHAINCODES].filter((name) => name !== undefined), state: 'in_progress' } as const;
+  const not = {
+    chaincode: [...SYSTEM_CHAINCODES].filter((name) => name !== undefined),
+    state: ['in_progress', 'canary'],
+  } as const;
   const { items } = await store.traces({ not, limit: LOOKED_AT });
   return items.flatMap((summary) =>
     summary.chaincode === null

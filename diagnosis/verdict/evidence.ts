@@ -5,6 +5,7 @@ import type { NetworkFinding } from '../configuration/networkFinding.ts';
 import type { NodeEvent } from '#trace/record/nodeEvents.ts';
 import type { LeaderTerm, NodeSummary } from '#trace/topology/summaries.ts';
 import type { Lag } from '#trace/lagSchema.ts';
+import type { ProbedNode } from '#trace/record/probe.ts';
 
 export interface Call {
   readonly chaincode: string;
@@ -36,6 +37,8 @@ export interface VerdictEvidence {
   readonly lag: Lag | null;
   /** Whether FTL asks the operations services of the nodes, so that it can tell a silent node from a stopped one. */
   readonly isProbing: boolean;
+  /** The latest answers to `--probe`. */
+  readonly probed?: readonly ProbedNode[];
   readonly nodes: readonly NodeSummary[];
   readonly leaders: readonly LeaderTerm[];
   readonly ledgers: readonly LedgerComparison[];

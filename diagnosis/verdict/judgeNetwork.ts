@@ -97,7 +97,7 @@ function blindness({ isCollecting, nodes }: VerdictEvidence, { about }: Facts, s
 }
 
 /** Why the records unexpectedly fail to show the current state; null if they show it. */
-function staleness({ readUntil, isProbing, lag }: VerdictEvidence, facts: Facts): Conclusion | null {
+function staleness({ readUntil, isProbing, probed = [], lag }: VerdictEvidence, facts: Facts): Conclusion | null {
   if (lag !== null) {
     return unknown(TEXTS.behind(), lag.reading === null ? TEXTS.behindSummarising() : TEXTS.behindReading());
   }
@@ -105,7 +105,7 @@ function staleness({ readUntil, isProbing, lag }: VerdictEvidence, facts: Facts)
     return unknown(TEXTS.stopped(), TEXTS.stoppedDetail({ day: dayOf(readUntil), time: { time: readUntil } }));
   }
   const silence = silenceOf(facts);
-  return silence > SILENT_MS && !isProbing
+  return silence > SILENT_MS && !isProbing && probed.length === 0
     ? unknown(TEXTS.silent({ duration: inMinutes(silence) }), TEXTS.silentDetail())
     : null;
 }
@@ -190,14 +190,16 @@ function conclude(
     return errors[0] === undefined ? unknown(TEXTS.tooLittle(), detail) : leadWith(errors[0], errors);
   }
   const silence = silenceOf(facts);
+  // Without any log, only probes can have shown that the network works.
   const notes = [
+    read.nodes === 0 ? TEXTS.onlyProbes() : null,
     configurationFindings.some(({ severity }) => severity === 'warning') ? TEXTS.hasWarnings() : null,
     read.hasTransactions ? null : TEXTS.noTransactions(),
     silence > IDLE_MS ? TEXTS.idle({ duration: inMinutes(silence) }) : null,
   ];
   return {
     state: 'ok',
-    headline: about === 'now' ? TEXTS.inOrder() : TEXTS.inOrderAtEnd(),
+    headline: read.nodes === 0 ? TEXTS.respond() : about === 'now' ? TEXTS.inOrder() : TEXTS.inOrderAtEnd(),
     detail: detailOf(...mentions(errors), ...notes),
   };
 }

@@ -11,6 +11,7 @@ const EMPTY = {
   lag: null,
   heartbeats: new Map(),
   nodes: [],
+  probes: [],
   leaders: [],
   channels: [],
   certificates: [],

@@ -10,6 +10,7 @@ import { type CountProposals, readCalls, readProposals } from './chaincodeCalls.
 import type { VerdictEvidence } from './evidence.ts';
 import { judgeNetwork } from './judgeNetwork.ts';
 import type { Verdict } from './verdict.ts';
+import { readProbedNodes } from '#trace/checkpoints/probeStates.ts';
 
 interface Monitored {
   readonly isProbing?: boolean;
@@ -41,6 +42,7 @@ export async function readVerdict(
     isCollecting: beats.some(({ at = 0 }) => Date.now() - at < STOPPED_AFTER_MS),
     lag,
     isProbing,
+    probed: await readProbedNodes(store),
     nodes,
     leaders,
     ledgers,

@@ -2,6 +2,8 @@ import { defineTexts } from '#trace/texts/templates.ts';
 
 export const HEADLINES = defineTexts('verdict', {
   inOrder: ['The network is in order', '网络运行正常'],
+  respond: ['The probes find no fault', '探测未发现故障'],
+  onlyProbes: ['A node that answers does not prove that ordering works.', '节点有响应并不能证明排序正常。'],
   inOrderAtEnd: ['No open incident at the end of the logs', '日志结束时没有未结束的故障'],
   starting: ['The demonstration network is starting', '演示网络正在启动'],
   startingDetail: [

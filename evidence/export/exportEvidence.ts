@@ -14,6 +14,7 @@ import { unreadPast } from './unreadPast.ts';
 import type { PlacedTransaction } from './findTransactions.ts';
 import { readme } from './readme.ts';
 import { StreamSegments, type WrittenRecord } from './streamSegments.ts';
+import { stateByCode } from '#trace/states.ts';
 
 export interface ExportOptions extends PlanOptions {
   /** Version of FTL. */
@@ -116,7 +117,7 @@ class Export {
       this.#transactions.push({
         channel,
         txId,
-        state,
+        state: state === 'canary' ? stateByCode(code) : state,
         code,
         block: block?.number ?? null,
         index: block?.index ?? null,

@@ -48,7 +48,7 @@ export async function readAdvice(
   const newestFirst: OrderedTransaction[] = [];
   const { scanned, isCut } = await scanTransactions(
     store,
-    { ...scope, not: { state: ['query', 'rejected', 'lost'] }, sort: 'startedAt', order: 'desc' },
+    { ...scope, not: { state: ['query', 'canary', 'rejected', 'lost'] }, sort: 'startedAt', order: 'desc' },
     { max: MAX_TRANSACTIONS },
     (page) => void newestFirst.push(...page.flatMap(({ summary, keys }) => orderedTransaction(summary, keys) ?? [])),
   );
@@ -108,7 +108,7 @@ async function withKindOfValue(
 async function slowEndorsersOf(store: UserStore, scope: TraceConditions): Promise<AdviceResult<'slow_endorser'>> {
   const items = await newestTraces(
     store,
-    { ...scope, not: { state: ['query', 'rejected', 'in_progress'] } },
+    { ...scope, not: { state: ['query', 'canary', 'rejected', 'in_progress'] } },
     MAX_ENDORSED,
   );
   return slowEndorsers(await mapTraces(store, items, ({ channel, txId, edges }) => ({ channel, txId, edges })));

@@ -21,6 +21,7 @@ import { Silencer } from '../silences/silencer.ts';
 import { TraceMetrics } from '../traceMetrics/traceMetrics.ts';
 import { FigureCache } from './figureCache.ts';
 import { type RangeName, readFigures } from './figures.ts';
+import { createProbeMetrics } from '../health/probeMetrics.ts';
 
 /** One network as a user may see it through the API. */
 export interface SeenNetwork {
@@ -61,6 +62,7 @@ export class NetworkApi implements SeenNetwork {
     const { limits } = server;
     const { registry } = metrics;
     createBacklogMetrics(registry, store);
+    createProbeMetrics(registry, store);
     const changes = new StoreChanges(store, live.batch);
     const { traceMetrics: how = {} } = options;
     const traceMetrics = how === 'off' ? null : new TraceMetrics(how, { store, changes, logger, registry });

@@ -7,8 +7,10 @@ import { type HistoryReader, readCompleteness } from '#trace/history/readComplet
 /** A timeout for the store, so that a hanging store does not keep the scrape from returning the other metrics. */
 const TIMEOUT_MS = 1000;
 
+type Series = readonly [labels: Record<string, string>, value: number | undefined];
+
 /** Returns a function that declares gauges. All these gauges share the result of one store query. */
-function gaugesOf<T>(registry: Registry, ask: () => Promise<T>) {
+export function gaugesOf<T>(registry: Registry, ask: () => Promise<T>, labelNames: readonly string[] = []) {
   let pending: Promise<T | null> | null = null;
   const read = (): Promise<T | null> =>
     (pending ??= orTimeout(ask(), TIMEOUT_MS, () => null, BACKGROUND_CLOCK).then(
@@ -19,18 +21,22 @@ function gaugesOf<T>(registry: Registry, ask: () => Promise<T>) {
       },
       () => (pending = null),
     ));
-  return (name: string, help: string, valueOf: (answer: T) => number | null): Gauge =>
+  return (name: string, help: string, valueOf: (answer: T) => number | Series[] | null): Gauge =>
     new Gauge({
       name,
       help,
+      labelNames,
       registers: [registry],
       async collect() {
         const answer = await read();
         const value = answer === null ? null : valueOf(answer);
-        if (value === null) {
+        this.reset();
+        if (typeof value === 'number') {
+          this.set(value);
+        } else if (labelNames.length === 0) {
           this.remove();
         } else {
-          this.set(value);
+          value?.forEach(([labels, one]) => one !== undefined && this.set(labels, one));
         }
       },
     });

@@ -1,7 +1,7 @@
 import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
 import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
 import { type AvailabilityEvidence, availabilityOf, MAX_PAUSE_MS, timelineOf } from '#diagnosis/report/availability.ts';
-import { inIso } from '#diagnosis/report/period.ts';
+import { inIso, lengthOf, outside } from '#diagnosis/report/period.ts';
 import type { Figures } from '#diagnosis/report/periodReport.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { readRetentionMark } from '#trace/checkpoints/retentionMark.ts';
@@ -12,6 +12,7 @@ import type { NodeSummary } from '#trace/topology/summaries.ts';
 import { given } from '../http/given.ts';
 import { diagnosedUntil, incidentsIn, reportedIncidents } from './reportedIncidents.ts';
 import type { ReportRequest } from './reportQuery.ts';
+import { readProbes } from '#trace/checkpoints/probeStates.ts';
 
 /** The data that is the same for every period. */
 export interface Basis extends Pick<AvailabilityEvidence, 'keptFrom' | 'readFrom' | 'firstLogAt'> {
@@ -49,7 +50,18 @@ export async function readPeriod(store: UserStore, basis: Basis, request: Report
   // Transactions just outside the period show whether logs cover its start and its end.
   const around = inIso({ from: Math.max(0, period.from - MAX_PAUSE_MS), to: period.to + MAX_PAUSE_MS });
   const logged = await store.loggedPeriods({ ...around, ...given({ channel }), maxPauseUs: MAX_PAUSE_MS * 1000 });
+  const probes = await readProbes(store);
+  const channels = channel === undefined ? (await store.channels()).map((one) => one.channel) : [channel];
+  // A probe says nothing about other channels, so a time counts only if it is covered on all channels of the report.
+  const probed = (what: 'covered' | 'ordered') => {
+    const all = probes.flatMap((state) => Object.entries(state[what] ?? {}));
+    const of = (name: string) =>
+      all.flatMap(([key, own]) => (key === name ? own.map(([from, to]) => ({ from, to })) : []));
+    const gaps = channels.flatMap((name) => outside(of(name), period));
+    return channels.length === 0 ? [] : outside(gaps, period);
+  };
   const timeline = timelineOf(period, {
+    ordered: probed('ordered'),
     ...basis,
     now,
     logged: logged.map(({ first, last }) => ({ from: Math.ceil(first / 1000), to: Math.floor(last / 1000) })),
@@ -65,6 +77,7 @@ export async function readPeriod(store: UserStore, basis: Basis, request: Report
     ...trafficOf(organization === undefined ? statistics : startedBy(organization)),
     withoutCreator: startedBy(null)?.states ?? {},
     availability: isInDoubt ? { ...availability, result: 'unknown' } : availability,
+    ...(probes.length > 0 && { answeredMs: lengthOf(probed('covered')) }),
     incidents: incidents.length,
     hasExpired: statistics.expired !== undefined,
     isComplete: period.from >= Math.max(basis.readFrom, basis.keptFrom),

@@ -10,6 +10,7 @@ import type { Trouble } from '../monitoring/monitoringError.ts';
 import { blockCoverage, goneCoverage, type KnownNode, logCoverage, metricsCoverage, NONE } from './coverage.ts';
 import { lastExits } from './lastExits.ts';
 import type { NodeSources, SourceList } from './schemas.ts';
+import { readProbedNodes } from '#trace/checkpoints/probeStates.ts';
 
 export interface SourceEvidence {
   readonly store: AnyReader;
@@ -29,6 +30,7 @@ export async function readSources({ store, inventories, targets, metrics }: Sour
   const known = knownNodes(mergeFoundNodes(inventories), targets, summaries);
   const troubles = await metrics(known.filter(isFabricNode).map(({ id, kind, msp }) => nodeRefOf(id, kind, msp)));
   const collected = await collectedChannels(store, known);
+  const probed = await readProbedNodes(store);
   const listsContainers = inventories.some(({ source }) => source === 'docker' || source === 'kubernetes');
   const exits = listsContainers ? await lastExits(store) : undefined;
   const isAttached = ({ id, container, channels, summary }: KnownNode): boolean =>
@@ -71,6 +73,7 @@ export async function readSources({ store, inventories, targets, metrics }: Sour
       ? []
       : inventories.map(({ source, name, problems }) => ({ source, name, problems: problems.map(messageOf) })),
     nodes: known.map(describe).toSorted(inListOrder),
+    ...(probed.length > 0 && { probed }),
   };
 }
 

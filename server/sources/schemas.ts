@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { Translations } from '#trace/trace.ts';
+import { ProbeState } from '#trace/record/probe.ts';
 
 const Sentence = z.object({ message: z.string(), translations: Translations.optional() });
 
@@ -12,6 +13,7 @@ export const SourceList = z.object({
   sources: z
     .array(z.object({ source: z.string(), name: z.string(), problems: z.array(Sentence) }))
     .describe('The sources of the running collectors that discover nodes. Empty for limited accounts'),
+  probed: ProbeState.shape.nodes.describe('The latest answers to `--probe`. Absent if no node is probed').optional(),
   nodes: z.array(
     z.object({
       id: z.string(),

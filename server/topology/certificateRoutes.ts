@@ -61,7 +61,7 @@ export const listCertificates = jsonOperation({
   id: 'listCertificates',
   path: '/api/v1/certificates',
   tag: 'network',
-  summary: 'Certificates of clients, nodes and CAs from blocks, earliest expiry first',
+  summary: 'Certificates of clients, nodes and CAs from blocks and probes, earliest expiry first',
   description:
     'Creators and endorsers of transactions, signers of blocks, and the CAs, administrators and TLS certificates of the configuration. If a store lacks them, import its blocks again.',
   query: CertificateListQuery,
@@ -89,8 +89,8 @@ export const listCertificates = jsonOperation({
 });
 
 /** Returns the ID of a certificate's holder. A TLS certificate has no identity, but it has the name of its node. */
-function holderOf({ role, msp, name, identity }: Certificate): string | null {
-  return role === 'ca' || name === null ? null : (identity ?? identityId(msp, name));
+function holderOf({ role, msp, name, identity, presentedBy }: Certificate): string | null {
+  return role === 'ca' || name === null ? null : (identity ?? presentedBy ?? identityId(msp, name));
 }
 
 /** Without this notice, a misspelt organisation would look like one with no expiring certificates. */

@@ -213,8 +213,8 @@ export class TraceMetrics {
   #count(summary: TraceSummary): boolean {
     const { traceId, channel, code, state, startedAt } = summary;
     this.#setOpen(summary);
-    // A trace in progress is not counted yet. The store reports it again when it has settled.
-    if (state === 'in_progress') {
+    // A trace in progress is not counted yet. The store reports it again when it has settled. Canaries are never counted.
+    if (state === 'in_progress' || state === 'canary') {
       return false;
     }
     const before = this.#counted.get(traceId);

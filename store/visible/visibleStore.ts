@@ -50,6 +50,9 @@ import { VisibleNetwork } from './visibleNetwork.ts';
 import { VisibleReports } from './visibleReports.ts';
 import { HIDDEN_SPANS, spansSeenBy } from './visibleSpans.ts';
 import { isOwn, orderersOf, seenBy, type View } from '#trace/search/view.ts';
+import type { ProbeState } from '#trace/record/probe.ts';
+import { readProbes } from '#trace/checkpoints/probeStates.ts';
+import { probesSeenBy } from './visibleProbes.ts';
 
 type Journal = Pick<JournalStore, 'journal'>;
 
@@ -304,6 +307,10 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
 
   heartbeats(): Promise<Map<string, string>> {
     return this.#store.checkpoints(HEARTBEAT_PREFIX);
+  }
+
+  async probes(): Promise<ProbeState[]> {
+    return (await readProbes(this.#store)).map((state) => probesSeenBy(this.visibility, state));
   }
 
   retentionMark(): Promise<number> {

@@ -54,7 +54,7 @@ export function dependenceOf(outline: Outline, own: Records, ofBlocks: readonly 
 
 function kindOf({ summary: { block, state, findings }, ownEdges }: Outline, isLogged: boolean): SummaryKind {
   if (block === null) {
-    return state === 'query' ? 'logged' : 'unordered';
+    return state === 'query' || state === 'canary' ? 'logged' : 'unordered';
   }
   const broadcasts = ownEdges.filter(({ point }) => point === 'broadcast');
   const isRefused = broadcasts.length > 0 && broadcasts.every(({ failed }) => failed);

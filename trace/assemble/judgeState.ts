@@ -19,9 +19,14 @@ export interface StateQuestion {
   readonly isAbsenceProved: boolean;
 }
 
+export const isCanary = ({ tx }: Evidence): boolean => tx.some(({ point }) => point === 'probe.canary');
+
 /** The final state of a transaction, when no more records are expected. */
 export function judgeState(question: StateQuestion): TxState {
   const { code, isInBlock, isQuery, endorsements, broadcasts, gateway, isAbsenceProved } = question;
+  if (isCanary(question.evidence)) {
+    return 'canary';
+  }
   if (code !== null) {
     return code === 'VALID' ? 'valid' : 'invalid';
   }

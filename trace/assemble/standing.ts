@@ -5,7 +5,7 @@ import { absenceOf } from './absence.ts';
 import { wantedBlocks } from './blocksWanted.ts';
 import type { AssembleContext } from './context.ts';
 import { keepersOf } from './forwards.ts';
-import { judgeState, type StateQuestion } from './judgeState.ts';
+import { isCanary, judgeState, type StateQuestion } from './judgeState.ts';
 import { holdTimeOf, settledAt } from './settling.ts';
 import type { Span } from './stages.ts';
 
@@ -37,7 +37,7 @@ export function standingOf(
   const { network, channel } = evidence;
   const settled = settledAt(network, channel, to);
   const absence =
-    isInBlock || settled === null
+    isInBlock || isCanary(evidence) || settled === null
       ? null
       : absenceOf(
           evidence,

@@ -9,12 +9,14 @@ import type { Act } from './hours.ts';
 /** Further fields of a transaction are not compared. */
 const MAX_FIELDS = 16;
 
-/** The client that started the transaction; null if it is unknown or hidden, and for a configuration, which an orderer creates. */
-export const clientOf = ({ creator, type }: Pick<TraceSummary, 'creator' | 'type'>): string | null =>
-  creator === null || type === 'CONFIG' || creator === unnamedClient(mspIdOf(creator) ?? '') ? null : creator;
+/** The client that started the transaction; null if it is unknown or hidden, for a canary, and for a configuration, which an orderer creates. */
+export const clientOf = ({ creator, type, state }: Pick<TraceSummary, 'creator' | 'type' | 'state'>): string | null =>
+  creator === null || type === 'CONFIG' || state === 'canary' || creator === unnamedClient(mspIdOf(creator) ?? '')
+    ? null
+    : creator;
 
 /** Whether the transaction has a known client. This is also true if a view hides the client's name. */
-export const hasKnownClient = (summary: Pick<TraceSummary, 'creator' | 'type' | 'hidden'>): boolean =>
+export const hasKnownClient = (summary: Pick<TraceSummary, 'creator' | 'type' | 'state' | 'hidden'>): boolean =>
   clientOf(summary) !== null || summary.hidden?.includes('creator') === true;
 
 export const callOf = ({ chaincode, function: name }: Pick<TraceSummary, 'chaincode' | 'function'>): Act['call'] =>

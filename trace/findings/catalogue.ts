@@ -94,7 +94,8 @@ function applyRules<T>(half: TraceWithoutFindings, describe: (code: FindingCode,
   }
   for (const { code, rule } of ALL) {
     const found = half.settlesAt !== null && ABOUT_ABSENCE.includes(rule) ? null : rule(half);
-    if (found) {
+    // The prober reports a canary's failure. A critical finding is about the ledger, whichever transaction reveals it.
+    if (found && (half.state !== 'canary' || found.severity === 'critical')) {
       findings.push(describe(code, found));
     }
   }

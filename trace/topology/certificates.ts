@@ -7,7 +7,7 @@ import { CERTIFICATE_ROLES, type SeenCertificate } from '../record/recordedNetwo
 import type { Network } from './network.ts';
 import { isRevokedBy, type Revocation } from './revocations.ts';
 
-/** A certificate that blocks contain. */
+/** A certificate that blocks contain, or that a node presented to `--probe`. */
 export const Certificate = z.object({
   /** SHA-256 of the DER, lower-case hex. */
   fingerprint: z.string(),
@@ -33,6 +33,7 @@ export const Certificate = z.object({
     .describe('Fingerprint of a newer certificate for the same subject and use that a later block contains'),
   lastUsedAt: z.string().nullable().describe('Start of the last transaction in which the participant took part'),
   issued: z.int().describe('Number of known certificates that this CA issued'),
+  presentedBy: z.string().describe('If no block contains it: the node that presented it to `--probe`').optional(),
   revoked: z
     .object({ channel: z.string(), block: z.int(), at: z.string() })
     .describe('The first collected configuration block whose revocation list contains it. Absent if none is known')
@@ -47,10 +48,14 @@ export function certificatesOf(
   network: Network,
 ): readonly Certificate[] {
   const byCertificate = new Map<string, SeenAt>();
+  const presented = new Map<string | undefined, SeenAt>();
   for (const { record } of records) {
-    const { certificate } = record.ftl;
+    const { certificate, sender } = record.ftl;
     if (certificate !== undefined) {
-      const seen = { certificate, at: record['@timestamp'] };
+      const seen = { certificate, at: record['@timestamp'], by: sender && network.resolve(sender).id };
+      if (seen.at > (presented.get(seen.by)?.at ?? '')) {
+        presented.set(seen.by, seen);
+      }
       const key = `${certificate.fingerprint} ${certificate.msp} ${certificate.use}`;
       const known = byCertificate.get(key);
       byCertificate.set(key, known === undefined ? seen : better(known, seen));
@@ -69,12 +74,14 @@ export function certificatesOf(
   }
   const bySerial = Map.groupBy(network.revocations(), ({ serial }) => serial);
   return all
-    .map(({ certificate, at }): Certificate => {
+    .map(({ certificate, at, by }): Certificate => {
       const { fingerprint, msp, name, role, use, subject, issuer, serial, units, key } = certificate;
       const identity = use === 'identity' ? owners.get(certificate)! : null;
-      const newer = (holders.get(holderOf(certificate)) ?? [])
-        .filter((other) => other.certificate.not_before > certificate.not_before && other.at > at)
+      const later = (holders.get(holderOf(certificate)) ?? [])
+        .filter((other) => !other.by && other.certificate.not_before > certificate.not_before && other.at > at)
         .toSorted((a, b) => compareText(b.certificate.not_before, a.certificate.not_before))[0];
+      // Whatever a node presents now replaces what it presented before, even if it is older.
+      const newer = (by === undefined ? later : presented.get(by))?.certificate.fingerprint ?? fingerprint;
       return {
         fingerprint,
         msp,
@@ -90,7 +97,8 @@ export function certificatesOf(
         notAfter: certificate.not_after,
         key: key ?? null,
         seenAt: at,
-        newer: newer?.certificate.fingerprint ?? null,
+        newer: newer === fingerprint ? null : newer,
+        ...(by !== undefined && { presentedBy: by }),
         lastUsedAt: identity === null ? null : (lastUsed.get(identity) ?? null),
         issued: role === 'ca' ? (issued.get(authorityOf(certificate, subject)) ?? 0) : 0,
       };
@@ -130,6 +138,8 @@ export function withRevocation(certificate: Certificate, revocations: readonly R
 interface SeenAt {
   readonly certificate: SeenCertificate;
   readonly at: string;
+  /** The node that presented it, unless a block contains it. */
+  readonly by: string | undefined;
 }
 
 /** The roles that a certificate can get if it does not state its role, the most specific first. */
@@ -140,7 +150,7 @@ function better(a: SeenAt, b: SeenAt): SeenAt {
   const [first, second] = [a, b].toSorted(
     (one, other) => ROLES.indexOf(one.certificate.role) - ROLES.indexOf(other.certificate.role),
   ) as [SeenAt, SeenAt];
-  return { certificate: first.certificate, at: first.at < second.at ? first.at : second.at };
+  return { certificate: first.certificate, at: first.at < second.at ? first.at : second.at, by: a.by && b.by };
 }
 
 /** The ID of the participant; null for a CA. Nodes may share a name, so it does not show that one certificate replaces another. */

@@ -100,7 +100,8 @@ export class IncidentReader {
       store.nodes(),
       this.#transactions.list(),
     ]);
-    const times = [...nodes.map(({ lastSeenAt }) => lastSeenAt), network.events.at(-1)?.to];
+    const probedAt = network.factsAt('probe.event').at(-1)?.record['@timestamp'];
+    const times = [...nodes.map(({ lastSeenAt }) => lastSeenAt), network.events.at(-1)?.to, probedAt];
     const logEnds = readLogEnds(await store.checkpoints(LOG_END_PREFIX));
     const seen = Math.max(...logEnds.values(), ...times.map((time) => (time ? Date.parse(time) : -Infinity)));
     // Records before the retention mark may exist: they may have been imported since, and Elasticsearch deletes them late.
@@ -195,6 +196,7 @@ const hasRevocations = ({ facts }: Network): boolean =>
 const NEAR_PROBLEMS = new Set<Point>([
   'node.event',
   'container.event',
+  'probe.event',
   'node.start',
   'channel.config',
   'consensus.misbehaviour',

@@ -13,6 +13,7 @@ const REPEATED = new Set<Point>([
   'node.identity',
   'node.event',
   'container.event',
+  'probe.event',
   'member.change',
   'deliver.subscribe',
   'leader.gossip',
@@ -27,7 +28,7 @@ function sortOf({ id, record }: StoredRecord): string {
   }
   const who = [record['service.node.name'], sender, receiver, container?.node, container?.role, container?.image];
   const words = error?.replaceAll(/[0-9a-f]{8,}|\d+/g, '');
-  const topic = [!settings, trait?.name, trait?.of];
+  const topic = [!settings, trait?.name, trait?.of, record.ftl.probe?.question, record.ftl.probe?.chaincode];
   return JSON.stringify([point, source, channel, event ?? container?.event, stage, who, words, topic]);
 }
 

@@ -27,7 +27,7 @@ test('measures the evidence within a minute of an incident', () => {
   const read = basisReader(
     stub({
       at: 1e6,
-      network: { facts, factsAt: () => facts.slice(0, 1) },
+      network: { facts, factsAt: (point: string) => facts.slice(0, point === 'probe.event' ? 0 : 1) },
       nodes: [{ id: 'p', firstSeenAt: isoOf(0) }],
       blocks: new Map([['c', blocks]]),
       transactions: [],

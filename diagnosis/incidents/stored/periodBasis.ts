@@ -56,6 +56,7 @@ export function basisReader(evidence: IncidentEvidence, readSince: number): (inc
         settings:
           countFactsUntil(network.facts, to) -
           countFactsUntil(network.factsAt('node.event'), to) -
+          countFactsUntil(network.factsAt('probe.event'), to) -
           countFactsUntil(network.factsAt('container.event'), to),
         logs: indexAfter(logs, to),
         blocks: between(blocks, from, to).reduce((sum, { records }) => sum + records, 0),

@@ -355,7 +355,7 @@ groups:
           runbook_url: http://localhost:3850/runbooks/FtlDiskFull
 
       - alert: FtlCertificateExpires30d
-        expr: ftl_certificate_expiry_seconds < 30 * 86400 and ftl_certificate_expiry_seconds >= 7 * 86400
+        expr: (ftl_certificate_expiry_seconds or label_replace(ftl_probe_certificate_expiry_seconds, "certificate", "server TLS", "", "") unless on (node) ftl_certificate_expiry_seconds) < 30 * 86400 >= 7 * 86400
         for: 1h
         labels: { severity: warning }
         annotations:
@@ -366,7 +366,7 @@ groups:
           runbook_url: http://localhost:3850/runbooks/FtlCertificateExpires30d
 
       - alert: FtlCertificateExpires7d
-        expr: ftl_certificate_expiry_seconds < 7 * 86400
+        expr: (ftl_certificate_expiry_seconds or label_replace(ftl_probe_certificate_expiry_seconds, "certificate", "server TLS", "", "") unless on (node) ftl_certificate_expiry_seconds) < 7 * 86400
         for: 5m
         labels: { severity: critical }
         annotations:

@@ -80,6 +80,8 @@ tests:
     input_series:
       - { series: 'ftl_certificate_expiry_seconds{job="fabric",instance="peer0",node="peer0",msp="Org1MSP",kind="peer",certificate="server TLS"}', values: '1e6x10 5e5x20 3e7x60' }
       - { series: 'ftl_certificate_expiry_seconds{job="fabric",instance="peer1",node="peer1",msp="Org1MSP",kind="peer",certificate="identity"}', values: '1e6x100' }
+      - { series: 'ftl_probe_certificate_expiry_seconds{job="ftl",node="peer0"}', values: '1e6x10 5e5x20 3e7x60' }
+      - { series: 'ftl_probe_certificate_expiry_seconds{job="ftl",node="peer2"}', values: '1e6x10 5e5x20 3e7x60' }
     promql_expr_test:
       - expr: 'count by (node, certificate) (ALERTS{alertname="FtlCertificateExpires7d", alertstate="firing"})'
         eval_time: 10m
@@ -88,6 +90,7 @@ tests:
         eval_time: 25m
         exp_samples:
           - { labels: '{node="peer0", certificate="server TLS"}', value: 1 }
+          - { labels: '{node="peer2", certificate="server TLS"}', value: 1 }
       - expr: 'count by (node, certificate) (ALERTS{alertname="FtlCertificateExpires7d", alertstate="firing"})'
         eval_time: 40m
         exp_samples: []

@@ -30,7 +30,12 @@ const NODE_FAULTS = [
   'quorum_lost',
 ] as const;
 const COMMIT_FAULTS = ['state_database_unavailable', 'disk_full', 'channel_stopped'] as const;
-const EXPIRY_FINDINGS = ['certificate_expired', 'certificate_reported', 'consenter_expires'] as const;
+const EXPIRY_FINDINGS = [
+  'certificate_expired',
+  'certificate_reported',
+  'consenter_expires',
+  'certificate_expires',
+] as const;
 
 /**
  * Says which incidents, alerts and findings report the same fault. The inbox shows a duplicate inside the row of its cause, the list of
@@ -68,7 +73,7 @@ export const SAME_FAULT: readonly SameFault[] = [
 
   // Findings about the network.
   [['certificate_expired', 'FtlCertificateExpires7d'], EXPIRY_FINDINGS, NODE],
-  [['FtlCertificateExpires30d'], ['consenter_expires'], NODE],
+  [['FtlCertificateExpires30d'], ['consenter_expires', 'certificate_expires'], NODE],
   [['certificate_wrong_name'], ['consenter_wrong_name'], NODE],
   [['cause.no_anchor_peers.title'], ['no_anchor_peers'], CHANNEL],
   [['cause.no_peer_combination.title'], ['policy_unsatisfiable'], CHANNEL],

@@ -92,6 +92,7 @@ function functionsOf(loaded: Loaded, view: StatisticsQuery['view']): FunctionFig
 function groupsOf<Names extends object>({ counts, durations }: Loaded, groupOf: (origin: Origin) => Names) {
   const keyOf = (origin: string) => JSON.stringify(groupOf(JSON.parse(origin) as Origin));
   const groups = new CountTable<string, TxState>().addAll(counts.origins, keyOf);
+  groups.rows.forEach((states) => states.delete('canary'));
   const origins = Map.groupBy(counts.origins.rows.keys(), keyOf);
   return largest(sizesOf(groups)).map(([key, count]) => {
     const states = recordOf(groups.row(key));

@@ -89,8 +89,10 @@ export class TraceCounts {
   isOutdated = false;
 
   addOutcome(bucket: Bucket, { code, state }: Pick<TraceKind, 'code' | 'state'>, count: number): void {
-    this.outcomes.add(bucket, code ?? NO_CODE, count);
-    this.states.add(bucket, state, count);
+    if (state !== 'canary') {
+      this.outcomes.add(bucket, code ?? NO_CODE, count);
+      this.states.add(bucket, state, count);
+    }
   }
 
   /** Counts everything except the calls. */
@@ -117,7 +119,7 @@ export class TraceCounts {
   }
 
   get traces(): number {
-    return sumOf(this.states.totals());
+    return sumOf(this.states.totals()) + (this.origins.totals().get('canary') ?? 0);
   }
 
   /** The number of separate counts. Each row counts as three more, to allow for its memory. */

@@ -6,8 +6,8 @@ export const identitiesTexts = definePageTexts('identities', {
   soon: ['{count} expire within 90 days.', '{count} 个证书将在 90 天内到期。', '{count} expires within 90 days.'],
   fine: ['None of these certificates expires within 90 days.', '这些证书在 90 天内均不会到期。'],
   onlyBlocks: [
-    'The list contains the certificates in collected blocks. Peers and clients can also have TLS certificates, which no block contains.',
-    '此列表包含已收集区块中的证书。节点和客户端还可能有 TLS 证书，任何区块都不包含此类证书。',
+    'The list contains the certificates in collected blocks. The TLS certificates of peers are in no block, and appear only with --probe.',
+    '此列表包含已收集区块中的证书。节点的 TLS 证书不在任何区块中，仅在使用 --probe 时显示。',
   ],
   fineVisible: ['No certificate that you may see expires within 90 days.', '您可查看的证书在 90 天内均不会到期。'],
   consequence: [

@@ -78,6 +78,7 @@ export const stateColours = (palette: Palette): Readonly<Record<TxState, string>
   invalid: palette.bad,
   rejected: palette.rejected,
   lost: palette.lost,
+  canary: palette.accent,
   query: palette.accent,
   in_progress: palette.inProgress,
   unknown: palette.unknown,

@@ -45,6 +45,9 @@ export function SourcesPage() {
             ))}
           </div>
         ))}
+        <p className="muted">
+          {withCode(data.probed ? text('probing', { count: data.probed.length }) : text('suggestProbe'))}
+        </p>
       </section>
       <PartialNote />
       {error !== null && <InlineError error={error} onRetry={() => void refetch()} />}

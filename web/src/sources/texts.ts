@@ -3,6 +3,11 @@ import { definePageTexts } from '../shared/i18n/pageTexts.ts';
 export const sourcesTexts = definePageTexts('sources', {
   title: ['Sources', '数据源'],
   plain: ['What FTL reads from each node, and what is missing.', 'FTL 从每个节点读取了什么，还缺少什么。'],
+  suggestProbe: [
+    'With a client identity, `--probe own` or `--probe all` also checks idle nodes, their heights and their TLS certificates.',
+    '有客户端身份时，`--probe own` 或 `--probe all` 还可检查空闲节点及其高度和 TLS 证书。',
+  ],
+  probing: ['Nodes that `--probe` asks: {count}.', '`--probe` 正在探测 {count} 个节点。'],
   noNodes: ['No nodes yet', '尚无节点'],
   connect: ['One of these commands connects FTL to your network:', '以下任一命令可将 FTL 连接到您的网络：'],
   node: ['Node', '节点'],

@@ -9,8 +9,8 @@ export const certificateTexts = definePageTexts('certificate', {
   leftYears: ['in {count} years', '{count} 年后'],
   renewed: ['renewed', '已更新'],
   renewedPlain: [
-    'A later block contains a newer certificate for the same subject.',
-    '之后的区块中有同一主体的新证书。',
+    'A later block contains a newer certificate for the same subject, or the node now presents another certificate.',
+    '之后的区块中有同一主体的新证书，或该节点现在出示另一个证书。',
   ],
   revoked: ['revoked in block {block}', '已在区块 {block} 中吊销'],
   revocation: ['Revocation', '吊销'],
@@ -37,6 +37,6 @@ export const certificateTexts = definePageTexts('certificate', {
   validity: ['Valid', '有效期'],
   validFromTo: ['{from} to {to}', '{from} 至 {to}'],
   key: ['Key', '密钥'],
-  seen: ['In blocks since', '首次见于区块'],
+  seen: ['First seen', '首次发现'],
   unknown: ['unknown', '未知'],
 });

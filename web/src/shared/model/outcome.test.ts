@@ -10,6 +10,7 @@ test('gives each state its own word, so that colour is never the only indicator'
     'rejected',
     'lost',
     'query',
+    'canary',
     'unknown',
   ]);
   expect(outcomeOf(mvccConflict)).toMatchObject({ tone: 'bad', label: 'invalid (MVCC_READ_CONFLICT)' });

@@ -21,6 +21,8 @@ export const modelTexts = definePageTexts('model', {
     'Lost: an orderer accepted it, but it never reached a block. Nothing was written.',
     '已丢失：排序节点已接受，但它从未进入区块。未写入任何内容。',
   ],
+  canary: ['canary', '金丝雀'],
+  canary_plain: ['Canary: FTL sent it as a probe. Figures leave it out.', '金丝雀：由 FTL 为探测而发送，不计入统计。'],
   query: ['query', '查询'],
   query_plain: ['Query: it was not submitted for ordering.', '查询：未提交排序。'],
   unknown: ['unknown', '未知'],

@@ -84,7 +84,7 @@ const trace = z.looseObject({
   anonymousCreator: z.optional(z.object({ msp: text, role: text, unit: text })),
   hidden: z.optional(ids),
   code: z.nullable(text),
-  state: z.optional(z.enum(['in_progress', 'valid', 'invalid', 'rejected', 'lost', 'query', 'unknown'])),
+  state: z.optional(z.enum(['in_progress', 'valid', 'invalid', 'rejected', 'lost', 'query', 'canary', 'unknown'])),
   settlesAt: withDefault(time, null),
   block: z.nullable(z.object({ number: z.int(), hash: z.nullable(text), index: z.nullable(z.int()) })),
   startedAt: time,

@@ -215,6 +215,7 @@ function outsideBlocks({ state, edges }: Trace): string | null {
       return text('queryNotOrdered');
     case 'unknown':
       return text('notFound');
+    case 'canary':
     case 'valid':
     case 'invalid':
       break;

@@ -1,0 +1,41 @@
+import type { ProbedNode, ProbeQuestion } from '#trace/record/probe.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
+import { nodeList, uniqueIds } from '../checks/hypothesis.ts';
+import type { Area } from '../incidents/kinds.ts';
+
+const TEXTS = defineTexts('verdict.probe', {
+  ordering: ['{count} of {total} probed orderers deliver blocks', '{count}/{total} 个被探测的排序节点可分发区块'],
+  peers: ['{count} of {total} probed peers are up to date', '{count}/{total} 个被探测的节点已同步'],
+  ledgers: ['block hashes agree on {count} of {total} probed nodes', '{count}/{total} 个被探测节点的区块哈希一致'],
+  chaincode: ['the canaries succeed on {count} of {total} peers', '金丝雀调用在 {count}/{total} 个节点上成功'],
+  certificates: ['TLS is valid on {count} of {total} probed nodes', '{count}/{total} 个被探测节点的 TLS 有效'],
+  failed: ['FTL’s probe of {nodes} fails', 'FTL 对 {nodes} 的探测失败'],
+  notAllowed: ['FTL is not allowed to ask {nodes}.', 'FTL 无权询问 {nodes}。'],
+  details: ['ftl doctor --probe all shows each answer.', 'ftl doctor --probe all 会显示各项回答。'],
+});
+
+/** The questions whose answers show that an area works, and further questions that must not fail. */
+const QUESTIONS: Readonly<Record<Area, readonly [ProbeQuestion[], ProbeQuestion[], ProbedNode['kind']?]>> = {
+  ordering: [['deliver'], ['resolve', 'connect', 'tls', 'respond'], 'orderer'],
+  peers: [['height'], ['resolve', 'connect', 'tls', 'respond'], 'peer'],
+  ledgers: [['hash'], []],
+  chaincode: [['query', 'transaction'], ['endorsers']],
+  certificates: [['tls'], []],
+};
+
+/** What the latest answers to `--probe` show about an area; null if they show nothing. */
+export function judgeProbed(area: Area, probed: readonly ProbedNode[]) {
+  const [proofs, conditions, kind] = QUESTIONS[area];
+  const nodes = probed.filter((node) => node.kind === (kind ?? node.kind));
+  const having = (outcome: string, questions = [...proofs, ...conditions, 'deliver']) =>
+    nodes.filter(({ answers }) => answers.some((one) => one.outcome === outcome && questions.includes(one.question)));
+  const named = (some: readonly ProbedNode[]) => ({ nodes: nodeList(uniqueIds(some.map(({ id }) => id))) });
+  const [failed, refusing] = [having('failed', [...proofs, ...conditions]), having('not_allowed')];
+  const hint = refusing.length > 0 ? TEXTS.notAllowed(named(refusing)) : TEXTS.details();
+  if (failed.length > 0) {
+    return { state: 'unknown', summary: TEXTS.failed(named(failed)), hint: TEXTS.details(), isSuspect: true } as const;
+  }
+  const count = having('ok', proofs).length;
+  const summary = TEXTS[area]({ count, total: area === 'chaincode' ? count : nodes.length });
+  return count > 0 || (kind && refusing[0]) ? ({ state: count > 0 ? 'ok' : 'unknown', summary, hint } as const) : null;
+}

@@ -1,0 +1,18 @@
+import { tryOr } from '#base/tryOr.ts';
+import type { LimitedReader, WholeReader } from '../reader.ts';
+import { PROBE_PREFIX, type ProbedNode, ProbeState } from '../record/probe.ts';
+import { STOPPED_AFTER_MS } from './heartbeats.ts';
+
+export type ProbeReader = Pick<WholeReader, 'checkpoints'> | Pick<LimitedReader, 'probes'>;
+
+/** The state of each prober that has ever run, as far as the reader may see it. */
+export async function readProbes(store: ProbeReader): Promise<ProbeState[]> {
+  const parse = (text: string) => tryOr(() => [ProbeState.parse(JSON.parse(text))], []);
+  return 'probes' in store ? store.probes() : [...(await store.checkpoints(PROBE_PREFIX)).values()].flatMap(parse);
+}
+
+/** The nodes that are probed now. The answers that a stopped prober has left say nothing about the present. */
+export async function readProbedNodes(store: ProbeReader): Promise<ProbedNode[]> {
+  const running = (await readProbes(store)).filter(({ savedAt }) => Date.now() - savedAt < STOPPED_AFTER_MS);
+  return [...new Map(running.flatMap(({ nodes }) => nodes).map((node) => [node.id, node])).values()];
+}
