@@ -7,9 +7,6 @@ const REPEAT_MS = 60_000;
 const MAX_PERIODS = 1000;
 /** A longer time between two answers interrupts the coverage, as when FTL's machine sleeps. */
 const MAX_GAP_MS = 120_000;
-/** By this time after a node fell silent, each other node has responded or failed too. */
-const WITNESS_MS = 20_000;
-const SAME_TICK_MS = 500;
 
 type Answer = ProbedNode['answers'][number];
 
@@ -35,12 +32,10 @@ function eventRecord({ id, kind, msp }: ProbedNode, stage: string, answer: Probe
 /** Records when failures begin and end, and when orderers delivered. It continues where an earlier run stopped. */
 export class ProbeJournal {
   readonly covered: ProbeState['covered'];
-  readonly ordered: ProbeState['covered'];
   #last = new Map<string, { readonly node: ProbedNode; readonly answer: Answer; readonly toldAt: number }>();
 
   constructor(saved: ProbeState | undefined) {
     this.covered = Object.assign(Object.create(null) as object, saved?.covered);
-    this.ordered = Object.assign(Object.create(null) as object, saved?.ordered);
     for (const node of saved?.nodes ?? []) {
       for (const answer of node.answers.filter(({ outcome }) => outcome === 'failed')) {
         this.#last.set(keyOf(node, answer), { node, answer, toldAt: 0 });
@@ -58,15 +53,6 @@ export class ProbeJournal {
       const { node, answer } = same.find((one) => one.answer.outcome === 'failed') ?? same[0]!;
       const { answer: before, toldAt = 0 } = this.#last.get(key) ?? {};
       const isSame = before?.outcome === answer.outcome && before.reason === answer.reason;
-      const others =
-        isSilence(answer) && node.hasResponded ? nodes.filter((one) => one !== node && one.hasResponded) : [];
-      if (others.length > 0 && !this.#hasWitness(node, answer)) {
-        // The first node to be asked must not get the blame for a failure of FTL's own link.
-        if (!isSame && now - answer.since < WITNESS_MS && others.some(({ answers }) => !answers.some(isSilence))) {
-          continue;
-        }
-        answer.all_silent = true;
-      }
       const hasEnded = before?.outcome === 'failed' && !isSame;
       answer.since = isSame ? before.since : hasEnded ? now + 1 : answer.since;
       if (hasEnded) {
@@ -77,9 +63,7 @@ export class ProbeJournal {
         records.push(eventRecord(node, isSame ? 'lasts' : 'began', answer, isSame ? now : answer.since));
       }
       if (node.kind === 'orderer' && answer.question === 'deliver' && answer.outcome === 'ok') {
-        this.#cover(this.covered, answer);
-      } else if (answer.question === 'transaction' && answer.outcome === 'ok') {
-        this.#cover(this.ordered, answer);
+        this.#cover(answer);
       }
       this.#last.set(key, { node, answer, toldAt: isDue ? now : toldAt });
     }
@@ -90,30 +74,16 @@ export class ProbeJournal {
     return records;
   }
 
-  /** Whether another node responded between the start of this node's silence and its latest failure. */
-  #hasWitness({ id }: ProbedNode, silence: Answer): boolean {
-    const known = [...this.#last.values()];
-    const earlier = known.filter(({ node, answer }) => node.id === id && isSilence(answer));
-    const from = Math.min(silence.since, ...earlier.map(({ answer }) => answer.since));
-    return known
-      .filter(({ node, answer }) => !node.answers.some(isSilence) && ['tls', 'respond'].includes(answer.question))
-      .some(
-        ({ answer: { outcome, since, at } }) => outcome !== 'unknown' && since < silence.at && at > from + SAME_TICK_MS,
-      );
-  }
-
-  #cover(all: ProbeState['covered'], { channel = '', since, at }: Answer): void {
-    const periods = all[channel] ?? [];
+  #cover({ channel = '', since, at }: Answer): void {
+    const periods = this.covered[channel] ?? [];
     const last = periods.at(-1);
     if (last !== undefined && Math.min(since, at) <= last[1] && at - last[1] < MAX_GAP_MS) {
       last[1] = Math.max(last[1], at);
     } else if (at > since) {
-      all[channel] = [...periods.slice(-MAX_PERIODS), [at - since < MAX_GAP_MS ? since : at, at]];
+      this.covered[channel] = [...periods.slice(-MAX_PERIODS), [at - since < MAX_GAP_MS ? since : at, at]];
     }
   }
 }
-
-const isSilence = ({ outcome, channel, certificate }: Answer) => outcome === 'failed' && !channel && !certificate;
 
 const unknown = ({ question, channel, chaincode }: Answer) =>
   ({ question, channel, chaincode, outcome: 'unknown' }) as const;

@@ -277,12 +277,7 @@ export class ProbeSource implements Source {
     // While no node has responded, the network may be starting together with FTL.
     const isStarting = !this.#hasContact && now - this.#startedAt < MAX_FIRST_ROUND_MS;
     const records = [
-      // A certificate is recorded with its time, because a node may return to an earlier certificate.
-      ...facts
-        .filter(({ id }) => !this.#facts.has(id))
-        .map(({ id, record, record: { ftl } }) =>
-          ftl.certificate ? probeRecord(ftl.point, ftl, now) : { id, record },
-        ),
+      ...facts.filter(({ id }) => !this.#facts.has(id)),
       ...(isStarting ? [] : this.#journal.observe(nodes, now, this.caughtUp)),
     ];
     this.#facts = new Set(facts.map(({ id }) => id));
@@ -296,7 +291,6 @@ export class ProbeSource implements Source {
         scope: this.#options.scope,
         savedAt: now,
         covered: this.#journal.covered,
-        ordered: this.#journal.ordered,
         nodes,
         problems,
       };
