@@ -23,13 +23,14 @@ const QUESTIONS: Readonly<Record<Area, readonly [ProbeQuestion[], ProbeQuestion[
   certificates: [['tls'], []],
 };
 
+const named = (some: readonly ProbedNode[]) => ({ nodes: nodeList(uniqueIds(some.map(({ id }) => id))) });
+
 /** What the latest answers to `--probe` show about an area; null if they show nothing. */
 export function judgeProbed(area: Area, probed: readonly ProbedNode[]) {
   const [proofs, conditions, kind] = QUESTIONS[area];
   const nodes = probed.filter((node) => node.kind === (kind ?? node.kind));
   const having = (outcome: string, questions = [...proofs, ...conditions, 'deliver']) =>
     nodes.filter(({ answers }) => answers.some((one) => one.outcome === outcome && questions.includes(one.question)));
-  const named = (some: readonly ProbedNode[]) => ({ nodes: nodeList(uniqueIds(some.map(({ id }) => id))) });
   const [failed, refusing] = [having('failed', [...proofs, ...conditions]), having('not_allowed')];
   const hint = refusing.length > 0 ? TEXTS.notAllowed(named(refusing)) : TEXTS.details();
   if (failed.length > 0) {

@@ -5,9 +5,10 @@ import { STOPPED_AFTER_MS } from './heartbeats.ts';
 
 export type ProbeReader = Pick<WholeReader, 'checkpoints'> | Pick<LimitedReader, 'probes'>;
 
+const parse = (text: string) => tryOr(() => [ProbeState.parse(JSON.parse(text))], []);
+
 /** The state of each prober that has ever run, as far as the reader may see it. */
 export async function readProbes(store: ProbeReader): Promise<ProbeState[]> {
-  const parse = (text: string) => tryOr(() => [ProbeState.parse(JSON.parse(text))], []);
   return 'probes' in store ? store.probes() : [...(await store.checkpoints(PROBE_PREFIX)).values()].flatMap(parse);
 }
 

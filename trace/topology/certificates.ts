@@ -82,7 +82,7 @@ export function certificatesOf(
         .toSorted((a, b) => compareText(b.certificate.not_before, a.certificate.not_before))[0];
       // Whatever a node presents now replaces what it presented before, even if it is older.
       const newer = (by === undefined ? later : presented.get(by))?.certificate.fingerprint ?? fingerprint;
-      return {
+      const described = {
         fingerprint,
         msp,
         name: name ?? null,
@@ -98,10 +98,10 @@ export function certificatesOf(
         key: key ?? null,
         seenAt: at,
         newer: newer === fingerprint ? null : newer,
-        ...(by !== undefined && { presentedBy: by }),
         lastUsedAt: identity === null ? null : (lastUsed.get(identity) ?? null),
         issued: role === 'ca' ? (issued.get(authorityOf(certificate, subject)) ?? 0) : 0,
       };
+      return by === undefined ? described : Object.assign(described, { presentedBy: by });
     })
     .map((certificate) => withRevocation(certificate, bySerial.get(certificate.serial) ?? []))
     .toSorted(

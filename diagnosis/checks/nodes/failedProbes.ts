@@ -27,6 +27,8 @@ const FAULTS = {
 
 type Known = ProbeFailure & { readonly topic: keyof typeof FAULTS };
 
+const keyOf = ({ topic, channel, answer }: Known) => [channel, answer.chaincode ?? topic].join();
+
 /** Finds the faults that the answers to `--probe` show, apart from the outages of nodes. */
 export const failedProbes: Check = ({ timeline }) => {
   const failures = probeFailuresOf(timeline)
@@ -35,7 +37,6 @@ export const failedProbes: Check = ({ timeline }) => {
     .filter(({ topic, node }) => topic !== 'deliver' || timeline.names.kindOf(node) === 'orderer')
     // Elections, and peers that have just started, fail these questions for some seconds.
     .filter((one) => !needsOthers(one) || (one.to ?? timeline.at) - one.from > STALL_MS);
-  const keyOf = ({ topic, channel, answer }: Known) => [channel, answer.chaincode ?? topic].join();
   const areOne = (a: Known, b: Known) =>
     keyOf(a) === keyOf(b) && isWithin(b.from, a, 0, STALL_MS) && (a.channel !== null || b.from - a.from < NOTICE_MS);
   return groupsOf(failures, areOne).map((group) => describe(timeline, group));
@@ -70,6 +71,9 @@ function describe(timeline: Timeline, group: readonly Known[]): Hypothesis {
       answer.error === undefined ? null : TEXTS.error({ quote: { quote: answer.error, by: first.node } }),
     ),
     remedy: remedy(values),
-    evidence: group.map(seenIn),
+    // The evidence names what failed, because only the evidence remains if an outage explains this fault.
+    evidence: group.map((one) =>
+      Object.assign(seenIn(one), { text: TEXTS[one.topic]({ ...values, nodes: nodeList([one.node]) }) }),
+    ),
   });
 }

@@ -840,7 +840,7 @@ groups:
             datasourceUid: ftl-prometheus
             model:
               refId: A
-              expr: ftl_certificate_expiry_seconds < 30 * 86400 and ftl_certificate_expiry_seconds >= 7 * 86400
+              expr: (ftl_certificate_expiry_seconds or label_replace(ftl_probe_certificate_expiry_seconds, "certificate", "server TLS", "", "") unless on (node) ftl_certificate_expiry_seconds) < 30 * 86400 >= 7 * 86400
               instant: true
               range: false
           - refId: B
@@ -872,7 +872,7 @@ groups:
             datasourceUid: ftl-prometheus
             model:
               refId: A
-              expr: ftl_certificate_expiry_seconds < 7 * 86400
+              expr: (ftl_certificate_expiry_seconds or label_replace(ftl_probe_certificate_expiry_seconds, "certificate", "server TLS", "", "") unless on (node) ftl_certificate_expiry_seconds) < 7 * 86400
               instant: true
               range: false
           - refId: B
