@@ -46,6 +46,17 @@ describe('delivery', () => {
     ]);
   });
 
+  it('does not mistake a probe for a delivery between nodes', () => {
+    const seek = 'start:{newest:{}}  stop:{newest:{}}  content_type:HEADER_WITH_SIG';
+    const lines = entries('common.deliver', [
+      [`[channel: c] Received seekInfo (0xc000) ${seek} from 1.1.1.1:1`],
+      ['[channel: c] Delivering block [5] for (0xc111) for 1.1.1.1:2'],
+      ['[channel: c] Delivering block [5] for (0xc000) for 1.1.1.1:1'],
+    ]);
+    const asOrderer = entries('orderer.common.server', [['Beginning to serve requests']]);
+    expect(ftlOf([...asOrderer, ...lines])).toMatchObject([{ receiver: { address: '1.1.1.1:2' } }]);
+  });
+
   it("does not mistake a client's event stream for a delivery between nodes", () => {
     const line = entries('common.deliver', [['[channel: c] Delivering block [5] for (0xc000) for 1.1.1.1:1']]);
     const asPeer = entries('nodeCmd', [['Deployed system chaincodes']]);

@@ -18,7 +18,10 @@ export const deliverRules: Readonly<Record<string, LoggerRules>> = {
   ]),
   BlockReceiver: blockReceiverRules,
   'common.deliver': {
-    rules: [{ starts: '[channel: ', has: '] Delivering block [', wanted: atOrderer, apply: delivering }],
+    rules: [
+      { starts: '[channel: ', has: '] Delivering block [', wanted: atOrderer, apply: delivering },
+      { starts: '[channel: ', has: '] Received seekInfo (', wanted: atOrderer, apply: sought },
+    ],
   },
 };
 
@@ -48,11 +51,25 @@ function atOrderer(_line: string, _at: number, state: FabricState): boolean {
   return state.kind === 'orderer';
 }
 
+/** The client that last asked for only the newest header, as a probe does. Fabric 2 prints that field by its number. */
+const probers = new WeakMap<FabricState, string>();
+
+function sought({ message }: Entry, state: FabricState): undefined {
+  const [, address] = /stop:\W+newest\W+(?:content_type:\s*HEADER_WITH_SIG|5:\s*1)\s+from (\S+)$/.exec(message) ?? [];
+  if (address !== undefined) {
+    probers.set(state, address);
+  }
+}
+
 function delivering(entry: Entry, state: FabricState): Outcome {
   const match = /^\[channel: ([^\]]+)\] Delivering block \[(\d+)\] .*for (\S+)$/.exec(entry.message);
   const number = blockNumberOf(match?.[2]);
   if (match === null || number === undefined) {
     return 'unreadable';
+  }
+  if (probers.get(state) === match[3]) {
+    probers.delete(state);
+    return undefined;
   }
   return makeRecord(entry, state, 'deliver.send', {
     channel: match[1],
