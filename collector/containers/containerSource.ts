@@ -180,7 +180,7 @@ export class ContainerSource implements Source {
         // While a peer is down, no channel is read from it.
         known.channels = read.length > 0 ? read : (known.channels ?? []);
         const { route, channels } = known;
-        return route ? { ...route, isCut, ...(route.client && { client: { ...route.client, channels } }) } : [];
+        return route ? Object.assign(route, { isCut }, route.client && { client: { ...route.client, channels } }) : [];
       }),
     );
   }

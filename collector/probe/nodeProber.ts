@@ -134,7 +134,7 @@ export class NodeProber {
     const backoff = { firstMs: request ? ROUND_MS : GAP_MS, maxMs: 2 * everyMs };
     const waitMs = failures > 0 ? backoffDelay(failures - 1, backoff) : everyMs;
     const dueAt = at + (results.some(({ outcome }) => outcome === 'not_allowed') ? AFTER_REFUSAL_MS : waitMs);
-    const answers = results.map((result) => Object.assign({ at, since: failures === 2 ? failingSince : at }, result));
+    const answers = results.map((result) => Object.assign({ at, since: failingSince }, result));
     this.#asked.set(key, { dueAt, failures, failingSince, answers: failures === 1 ? (last?.answers ?? []) : answers });
     if (this.isUnreachable) {
       // The other answers will be out of date when the node returns.

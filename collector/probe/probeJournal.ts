@@ -32,10 +32,12 @@ function eventRecord({ id, kind, msp }: ProbedNode, stage: string, answer: Probe
 /** Records when failures begin and end, and when orderers delivered. It continues where an earlier run stopped. */
 export class ProbeJournal {
   readonly covered: ProbeState['covered'];
+  readonly ordered: ProbeState['covered'];
   #last = new Map<string, { readonly node: ProbedNode; readonly answer: Answer; readonly toldAt: number }>();
 
   constructor(saved: ProbeState | undefined) {
     this.covered = Object.assign(Object.create(null) as object, saved?.covered);
+    this.ordered = Object.assign(Object.create(null) as object, saved?.ordered);
     for (const node of saved?.nodes ?? []) {
       for (const answer of node.answers.filter(({ outcome }) => outcome === 'failed')) {
         this.#last.set(keyOf(node, answer), { node, answer, toldAt: 0 });
@@ -52,7 +54,10 @@ export class ProbeJournal {
       // Two canaries may call one chaincode.
       const { node, answer } = same.find((one) => one.answer.outcome === 'failed') ?? same[0]!;
       const { answer: before, toldAt = 0 } = this.#last.get(key) ?? {};
-      const isSame = before?.outcome === answer.outcome && before.reason === answer.reason;
+      const isSame =
+        before?.outcome === answer.outcome &&
+        before.reason === answer.reason &&
+        before.all_silent === answer.all_silent;
       const hasEnded = before?.outcome === 'failed' && !isSame;
       answer.since = isSame ? before.since : hasEnded ? now + 1 : answer.since;
       if (hasEnded) {
@@ -63,7 +68,13 @@ export class ProbeJournal {
         records.push(eventRecord(node, isSame ? 'lasts' : 'began', answer, isSame ? now : answer.since));
       }
       if (node.kind === 'orderer' && answer.question === 'deliver' && answer.outcome === 'ok') {
-        this.#cover(answer);
+        cover(this.covered, answer);
+      } else if (answer.question === 'transaction' && answer.outcome === 'ok') {
+        cover(this.ordered, answer);
+      }
+      const { certificate } = answer;
+      if (certificate && certificate.fingerprint !== before?.certificate?.fingerprint) {
+        records.push(probeRecord('certificate.seen', { certificate, sender: { id: node.id, kind: node.kind } }, now));
       }
       this.#last.set(key, { node, answer, toldAt: isDue ? now : toldAt });
     }
@@ -73,15 +84,15 @@ export class ProbeJournal {
     }
     return records;
   }
+}
 
-  #cover({ channel = '', since, at }: Answer): void {
-    const periods = this.covered[channel] ?? [];
-    const last = periods.at(-1);
-    if (last !== undefined && Math.min(since, at) <= last[1] && at - last[1] < MAX_GAP_MS) {
-      last[1] = Math.max(last[1], at);
-    } else if (at > since) {
-      this.covered[channel] = [...periods.slice(-MAX_PERIODS), [at - since < MAX_GAP_MS ? since : at, at]];
-    }
+function cover(covered: ProbeState['covered'], { channel = '', since, at }: Answer): void {
+  const periods = covered[channel] ?? [];
+  const last = periods.at(-1);
+  if (last !== undefined && since <= last[1] && at - last[1] < MAX_GAP_MS) {
+    last[1] = Math.max(last[1], at);
+  } else if (at > since) {
+    covered[channel] = [...periods.slice(-MAX_PERIODS), [at - since < MAX_GAP_MS ? since : at, at]];
   }
 }
 

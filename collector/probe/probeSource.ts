@@ -14,6 +14,7 @@ import { NodeProber, type ProbeRequest, ROUND_MS } from './nodeProber.ts';
 import { ProbeJournal, probeRecord } from './probeJournal.ts';
 import { configuredMembers, type Member, type ProbeTarget, probeTargets, routeKey } from './probeTargets.ts';
 import { type Call, type Canary, ChannelQuestions, MAX_PEERS, sendCanary } from './questions.ts';
+import { Silences } from './silences.ts';
 
 const TICK_MS = 1000;
 const EVERY_MS = { members: 30_000, query: 20_000, transaction: 60_000 };
@@ -57,6 +58,7 @@ export class ProbeSource implements Source {
   readonly #nodes = new Map<string, Node>();
   readonly #channels = new Map<string, Channel>();
   readonly #responded: Set<string>;
+  readonly #silences = new Silences();
   readonly #stop = new AbortController();
   readonly #startedAt = Date.now();
   #network!: Network;
@@ -258,20 +260,12 @@ export class ProbeSource implements Source {
   #save(now: number): void {
     const { pipeline, logger } = this.#modules;
     const nodes = Array.from(this.#nodes.values(), (node) => this.#describe(node));
-    const facts = [...this.#nodes.values()].flatMap(({ prober }, at) => {
-      const { id, kind, answers } = nodes[at]!;
-      const { member } = prober.target;
-      if (prober.isUnreachable && kind === 'peer') {
-        const seeing = nodes.filter((one) => one.answers.some(({ channel, sees }) => channel && sees?.includes(id)));
-        answers.at(-1)!.sees = seeing.map((one) => one.id);
-      }
-      return [
-        ...(member.fingerprint && member.address ? [probeRecord('node.identity', { sender: member })] : []),
-        ...answers.flatMap(({ certificate }) =>
-          certificate?.msp ? probeRecord('certificate.seen', { certificate, sender: { id, kind } }) : [],
-        ),
-      ];
-    });
+    if (this.#silences.weigh(nodes, now)) {
+      this.#unsettledAt = now;
+    }
+    const facts = Array.from(this.#nodes.values(), ({ prober }) => prober.target.member)
+      .filter(({ fingerprint, address }) => fingerprint && address)
+      .map((sender) => probeRecord('node.identity', { sender }));
     const endsRound = !this.caughtUp && this.#isRoundOver(now);
     this.caughtUp ||= endsRound;
     // While no node has responded, the network may be starting together with FTL.
@@ -291,6 +285,7 @@ export class ProbeSource implements Source {
         scope: this.#options.scope,
         savedAt: now,
         covered: this.#journal.covered,
+        ordered: this.#journal.ordered,
         nodes,
         problems,
       };
@@ -304,17 +299,20 @@ export class ProbeSource implements Source {
       this.#unsettledAt = now;
     }
     // If the heights differ, only later answers tell whether a node is behind or a block was on its way.
-    const differ = ({ ledgers }: Channel) => new Set(ledgers.flatMap(({ tips }) => tips.at(-1)?.height || [])).size > 1;
-    const waitMs = this.#channels.values().some(differ) ? GRACE_MS + ROUND_MS : TICK_MS;
+    const waitMs = this.#channels.values().some(heightsDiffer) ? GRACE_MS + ROUND_MS : TICK_MS;
     return now - this.#unsettledAt >= waitMs || now - this.#startedAt >= MAX_FIRST_ROUND_MS;
   }
 }
 
+const heightsDiffer = ({ ledgers }: Channel) =>
+  new Set(ledgers.flatMap(({ tips }) => tips.at(-1)?.height || [])).size > 1;
+
+const callName = ({ question, channel, chaincode }: Canary | ProbeAnswer) => `${question} of ${channel}/${chaincode}`;
+
 /** What the user asked for, and a whole round did not do. */
 function probeProblems({ canaries }: ProbeOptions, nodes: readonly ProbedNode[]): string[] {
-  const name = ({ question, channel, chaincode }: Canary | ProbeAnswer) => `${question} of ${channel}/${chaincode}`;
-  const asked = new Set(nodes.flatMap(({ answers }) => answers.map(name)));
-  const unsent = canaries.map(name).filter((one) => !asked.has(one));
+  const asked = new Set(nodes.flatMap(({ answers }) => answers.map(callName)));
+  const unsent = canaries.map(callName).filter((one) => !asked.has(one));
   return nodes.length === 0
     ? ['FTL found no node to probe. Check that the identity belongs to the organisation of a peer that FTL can reach.']
     : unsent.map(
