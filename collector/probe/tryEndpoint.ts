@@ -52,7 +52,8 @@ const RESULTS: readonly (readonly [RegExp, Result])[] = [
 ];
 
 export function connectionFailure(cause: unknown): Result {
-  const error = printable((cause instanceof AggregateError ? cause.errors : [cause]).map(textOfError).join(', '));
+  const text = (cause instanceof AggregateError ? cause.errors : [cause]).map(textOfError).join(', ');
+  const error = printable(/SSL routines:\w*:([^:]+)/.exec(text)?.[1] ?? text);
   return { outcome: 'failed', ...RESULTS.find(([words]) => words.test(error))?.[1], error };
 }
 

@@ -2,13 +2,13 @@ import { terminalText } from '#base/terminalText.ts';
 import { PROBE_QUESTIONS, type ProbeAnswer, type ProbedNode } from '#trace/record/probe.ts';
 import { textTable } from '../textTable.ts';
 
-const OUTCOMES = { ok: '✔', failed: '✖', not_allowed: 'not allowed to ask', unknown: 'unknown' };
+const OUTCOMES = { ok: '✔', failed: '✖', not_allowed: '(not allowed to ask)', unknown: 'unknown' };
 
 function cell({ question, outcome, reason, chaincode, certificate, height, behind, sees, spare }: ProbeAnswer): string {
   const details = [
     chaincode,
     reason?.replaceAll('_', ' '),
-    certificate && `until ${certificate.not_after.slice(0, 10)}`,
+    certificate && `expiry ${certificate.not_after.slice(0, 10)}`,
     question === 'height' && height,
     behind && `behind by ${behind}`,
     question === 'peers' && sees && `sees ${sees.length}`,
