@@ -17,101 +17,63 @@ export interface Panel {
   readonly by: string | null;
 }
 
-type Query = Omit<Panel, 'id' | 'title'>;
-const gauge = (metric: string, unit: PanelUnit, by: Panel['by'] = null): Query => ({ unit, metric, how: 'gauge', by });
-const rate = (metric: string, by: Panel['by'] = null): Query => ({ unit: 'perSecond', metric, how: 'rate', by });
-const mean = (metric: string, by: string): Query => ({ unit: 'seconds', metric, how: 'mean', by });
+const TITLES = {
+  cpu: ['CPU usage', 'CPU 使用量'],
+  memory: ['Memory', '内存'],
+  height: ['Block height', '区块高度'],
+  commit: ['Time to commit a block', '提交一个区块的时间'],
+  endorse: ['Time to endorse a proposal', '背书一个提案的时间'],
+  transactions: ['Transactions committed, by code', '已提交的交易，按验证码'],
+  gossipBuffer: ['Blocks in the gossip payload buffer', 'gossip 缓冲区中的区块'],
+  gossipOverflow: ['Gossip messages dropped (buffer full)', '丢弃的 gossip 消息（缓冲区已满）'],
+  enqueue: ['Time to enqueue a transaction', '一笔交易的入队时间'],
+  broadcasts: ['Transactions received, by status', '收到的交易，按状态'],
+  blockWrite: ['Time to write a block', '写入一个区块的时间'],
+  containerCpu: ['Container CPU usage', '容器 CPU 使用量'],
+  containerThrottling: ['Container CPU throttling, % of the time', '容器 CPU 受限时间占比（%）'],
+  containerMemory: ['Container memory', '容器内存'],
+  containerDisk: ['Container disk', '容器磁盘'],
+} satisfies Record<string, Template>;
+
+type Id = keyof typeof TITLES;
+
+function gauge(id: Id, metric: string, unit: PanelUnit, by: Panel['by'] = null): Panel {
+  return { id, title: TITLES[id], unit, metric, how: 'gauge', by };
+}
+const rate = (id: Id, metric: string, by?: string): Panel => ({ ...gauge(id, metric, 'perSecond', by), how: 'rate' });
+const mean = (id: Id, metric: string, by: string): Panel => ({ ...gauge(id, metric, 'seconds', by), how: 'mean' });
 
 const BOTH: readonly Panel[] = [
-  { id: 'cpu', title: ['CPU usage', 'CPU 使用量'], ...rate('process_cpu_seconds_total'), unit: 'cores' },
-  { id: 'memory', title: ['Memory', '内存'], ...gauge('process_resident_memory_bytes', 'bytes') },
-  { id: 'height', title: ['Block height', '区块高度'], ...gauge('ledger_blockchain_height', 'blocks', 'channel') },
+  { ...rate('cpu', 'process_cpu_seconds_total'), unit: 'cores' },
+  gauge('memory', 'process_resident_memory_bytes', 'bytes'),
+  gauge('height', 'ledger_blockchain_height', 'blocks', 'channel'),
 ];
 
 const PEER: readonly Panel[] = [
-  {
-    id: 'commit',
-    title: ['Time to commit a block', '提交一个区块的时间'],
-    ...mean('gossip_state_commit_duration', 'channel'),
-  },
-  {
-    id: 'endorse',
-    title: ['Time to endorse a proposal', '背书一个提案的时间'],
-    ...mean('endorser_proposal_duration', 'chaincode'),
-  },
-  {
-    id: 'transactions',
-    title: ['Transactions committed, by code', '已提交的交易，按验证码'],
-    ...rate('ledger_transaction_count', 'validation_code'),
-  },
-  {
-    id: 'gossipBuffer',
-    title: ['Blocks in the gossip payload buffer', 'gossip 缓冲区中的区块'],
-    ...gauge('gossip_payload_buffer_size', 'blocks', 'channel'),
-  },
-  {
-    id: 'gossipOverflow',
-    title: ['Gossip messages dropped (buffer full)', '丢弃的 gossip 消息（缓冲区已满）'],
-    ...rate('gossip_comm_overflow_count'),
-  },
+  mean('commit', 'gossip_state_commit_duration', 'channel'),
+  mean('endorse', 'endorser_proposal_duration', 'chaincode'),
+  rate('transactions', 'ledger_transaction_count', 'validation_code'),
+  gauge('gossipBuffer', 'gossip_payload_buffer_size', 'blocks', 'channel'),
+  rate('gossipOverflow', 'gossip_comm_overflow_count'),
 ];
 
 const ORDERER: readonly Panel[] = [
-  {
-    id: 'enqueue',
-    title: ['Time to enqueue a transaction', '一笔交易的入队时间'],
-    ...mean('broadcast_enqueue_duration', 'channel'),
-  },
-  {
-    id: 'broadcasts',
-    title: ['Transactions received, by status', '收到的交易，按状态'],
-    ...rate('broadcast_processed_count', 'status'),
-  },
-  {
-    id: 'blockWrite',
-    title: ['Time to write a block', '写入一个区块的时间'],
-    ...mean('ledger_blockstorage_commit_time', 'channel'),
-  },
+  mean('enqueue', 'broadcast_enqueue_duration', 'channel'),
+  rate('broadcasts', 'broadcast_processed_count', 'status'),
+  mean('blockWrite', 'ledger_blockstorage_commit_time', 'channel'),
 ];
 
 export const PANELS: readonly Panel[] = [...BOTH, ...PEER, ...ORDERER];
 
-interface ContainerPanel extends Pick<Panel, 'id' | 'title' | 'unit' | 'metric'> {
-  readonly used: UsageColumn;
-  readonly limit?: UsageColumn;
+function usage(id: Id, metric: string, unit: PanelUnit, used: UsageColumn, limit?: UsageColumn) {
+  return { id, title: TITLES[id], unit, metric, used, ...(limit && { limit }) };
 }
 
-export const CONTAINER_PANELS: readonly ContainerPanel[] = [
-  {
-    id: 'containerCpu',
-    title: ['Container CPU usage', '容器 CPU 使用量'],
-    unit: 'cores',
-    metric: 'container.cpu.usage',
-    used: 'cpuCores',
-  },
-  {
-    id: 'containerThrottling',
-    title: ['Container CPU throttling, % of the time', '容器 CPU 受限时间占比（%）'],
-    unit: 'count',
-    metric: 'container.cpu.throttled',
-    used: 'throttledPercent',
-  },
-  {
-    id: 'containerMemory',
-    title: ['Container memory', '容器内存'],
-    unit: 'bytes',
-    metric: 'container.memory.usage',
-    used: 'memoryBytes',
-    limit: 'memoryLimitBytes',
-  },
-  {
-    id: 'containerDisk',
-    title: ['Container disk', '容器磁盘'],
-    unit: 'bytes',
-    metric: 'container.filesystem.usage',
-    used: 'diskUsedBytes',
-    limit: 'diskCapacityBytes',
-  },
+export const CONTAINER_PANELS = [
+  usage('containerCpu', 'container.cpu.usage', 'cores', 'cpuCores'),
+  usage('containerThrottling', 'container.cpu.throttled', 'count', 'throttledPercent'),
+  usage('containerMemory', 'container.memory.usage', 'bytes', 'memoryBytes', 'memoryLimitBytes'),
+  usage('containerDisk', 'container.filesystem.usage', 'bytes', 'diskUsedBytes', 'diskCapacityBytes'),
 ];
 
 /** Minimum window of rates and means, in seconds. */

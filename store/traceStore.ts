@@ -1,4 +1,4 @@
-import type { LimitedIncidentSource } from '#diagnosis/incidents/shownIncidents.ts';
+import type { LimitedIncidentSource } from '#diagnosis/incidents/readIncidents.ts';
 import type { IncidentStore } from '#diagnosis/incidents/stored/incidentStore.ts';
 import type { WholeReader } from '#trace/reader.ts';
 import type { StoredRecord } from '#trace/record/record.ts';

@@ -2,7 +2,7 @@ import { TraceExplainer } from '#diagnosis/traces/traceExplainer.ts';
 import { traceWithoutValues } from '#trace/contents/endorsedValues.ts';
 import type { ReadableSpan } from '@opentelemetry/sdk-trace';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
-import type { IncidentSource } from '#diagnosis/incidents/shownIncidents.ts';
+import type { IncidentSource } from '#diagnosis/incidents/readIncidents.ts';
 import type { Trace } from '#trace/trace.ts';
 import { applicationLinks } from './applicationLinks.ts';
 import { Resources } from './resources.ts';

@@ -18,6 +18,10 @@ export type UncheckedReason = keyof typeof UNCHECKED_REASONS;
 export const Example = z.object({ channel: z.string(), txId: z.string() });
 export const Called = z.object({ chaincode: z.string().nullable(), function: z.string().nullable() });
 
+type Named<Schema> = { readonly summary: z.infer<Schema> };
+export const exampleOf = ({ summary: { channel, txId } }: Named<typeof Example>) => ({ channel, txId });
+export const calledBy = ({ summary: of }: Named<typeof Called>) => ({ chaincode: of.chaincode, function: of.function });
+
 export const BatchOutcome = z.object({
   timeoutUs: z.int().describe('`BatchTimeout`'),
   maxMessageCount: z.int().describe('`BatchSize.MaxMessageCount`'),

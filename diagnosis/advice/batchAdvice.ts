@@ -3,8 +3,9 @@ import { approximateTime } from '#base/timestamps.ts';
 import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
 import type { FromBlock } from '#trace/topology/summaries.ts';
 import type { BatchOutcome, AdviceResult } from './advice.ts';
-import { blocksOf, mean, MVCC, type OrderedTransaction } from './orderedTransaction.ts';
+import { mean, MVCC, type OrderedTransaction } from './orderedTransaction.ts';
 import { type Arrival, type BatchSettings, replayBatches } from './replayBatches.ts';
+import { groupedBy } from '../signals/time.ts';
 
 const MIN_BLOCKS = 5;
 const MIN_TRANSACTIONS = 20;
@@ -42,7 +43,7 @@ export function batchAdvice(
   }
   const { settings, since } = current;
   const timed = all.filter(({ block }) => block > since).flatMap(withTimes);
-  const blocks = blocksOf(timed);
+  const blocks = groupedBy(timed, ({ block }) => block);
   if (blocks.length < MIN_BLOCKS || timed.length < MIN_TRANSACTIONS) {
     return 'too_few';
   }
@@ -114,12 +115,9 @@ function currentSettings(
   lastBlock: number,
 ): { readonly settings: BatchSettings; readonly since: number } | 'no_blocks' | 'consensus' {
   const earlier = configs.filter(({ block }) => block < lastBlock);
-  const {
-    batch_timeout_us: timeoutUs,
-    max_message_count: maxMessageCount,
-    consensus = '',
-  } = earlier.at(-1)?.value ?? {};
-  if (/bft|arma/i.test(consensus)) {
+  const config = earlier.at(-1)?.value;
+  const [timeoutUs, maxMessageCount] = [config?.batch_timeout_us, config?.max_message_count];
+  if (/bft|arma/i.test(config?.consensus ?? '')) {
     return 'consensus';
   }
   if (timeoutUs === undefined || maxMessageCount === undefined) {
@@ -157,10 +155,8 @@ function otherSettings(settings: BatchSettings, medianFill: number, isFull: bool
   const { timeoutUs, maxMessageCount } = settings;
   const timeouts = TIMEOUTS_US.filter((one) => one < timeoutUs);
   const smaller = Math.max(1, Math.floor(medianFill / 2));
-  const counts = [
-    ...(smaller < maxMessageCount ? [smaller] : []),
-    ...(isFull ? [2, 5] : []).map((n) => n * maxMessageCount),
-  ];
+  const larger = isFull ? [2 * maxMessageCount, 5 * maxMessageCount] : [];
+  const counts = smaller < maxMessageCount ? [smaller, ...larger] : larger;
   return [
     ...timeouts.map((one) => ({ timeoutUs: one, maxMessageCount })),
     ...counts.map((one) => ({ timeoutUs, maxMessageCount: one })),
@@ -178,8 +174,6 @@ function shorterTimeout(recorded: BatchOutcome, alternatives: readonly BatchOutc
 }
 
 function largerBlocks(recorded: BatchOutcome, alternatives: readonly BatchOutcome[]) {
-  return alternatives.find(
-    ({ maxMessageCount, blocks }) =>
-      maxMessageCount > recorded.maxMessageCount && blocks <= (1 - MIN_SAVED_SHARE) * recorded.blocks,
-  );
+  const maxBlocks = (1 - MIN_SAVED_SHARE) * recorded.blocks;
+  return alternatives.find((one) => one.maxMessageCount > recorded.maxMessageCount && one.blocks <= maxBlocks);
 }

@@ -91,18 +91,12 @@ const calledBy = (one: WinningWrite['by']) => ({ chaincode: one?.chaincode ?? nu
 const keyCountOf = (conflicts: readonly Conflict[]): number =>
   new Set(conflicts.flatMap(({ writes }) => writes.map(({ key }) => key))).size;
 
-interface Group<Name> {
-  readonly name: Name;
-  /** The group's conflicts, each reduced to the writes that belong to the group. */
-  readonly members: Conflict[];
-}
-
-/** The largest group first. */
+/** The largest group first. Each member is reduced to the writes that belong to its group. */
 function grouped<Name extends object>(
   conflicts: readonly Conflict[],
   nameOf: (loser: Conflict['loser'], write: WinningWrite) => Name | null,
-): Group<Name>[] {
-  const groups = new Map<string, Group<Name>>();
+) {
+  const groups = new Map<string, { name: Name; members: Conflict[] }>();
   for (const { loser, writes } of conflicts) {
     for (const [id, own] of Map.groupBy(writes, (write) => JSON.stringify(nameOf(loser, write)))) {
       const name = nameOf(loser, own[0]!);
@@ -114,7 +108,7 @@ function grouped<Name extends object>(
   return [...groups.values()].toSorted((a, b) => b.members.length - a.members.length);
 }
 
-function counted<Name extends object>({ name, members }: Group<Name>): Name & z.infer<typeof Counts> {
+function counted<Name extends object>({ name, members }: ReturnType<typeof grouped<Name>>[number]) {
   const { channel, txId } = members[0]!.loser;
   return { ...name, conflicts: members.length, ...byBlock(members), example: { channel, txId } };
 }

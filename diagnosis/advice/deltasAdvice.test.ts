@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { stub, times } from '#test/kit/trace/exampleHarm.ts';
 import { ordered } from '#test/kit/trace/orderedTransactions.ts';
 import { deltasAdvice, isUpdate, kindOfValue } from './deltasAdvice.ts';
-import { MVCC, staleReadsOf } from './orderedTransaction.ts';
+import { MVCC } from './orderedTransaction.ts';
+import { staleReadsOf } from './staleReads.ts';
 
 const updates = (lost: number, valid = 1, key = 'k') =>
   times(valid + lost, (index) =>

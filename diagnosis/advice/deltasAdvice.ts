@@ -1,16 +1,8 @@
 import type { ContentValue } from '#trace/record/contents.ts';
 import { flatten } from '#trace/contents/flatten.ts';
-import type { AdviceOf, AdviceResult } from './advice.ts';
-import {
-  calledBy,
-  exampleOf,
-  hasKeys,
-  isPrivate,
-  keyOf,
-  namespaceOf,
-  type OrderedTransaction,
-  type StaleReads,
-} from './orderedTransaction.ts';
+import { type AdviceOf, type AdviceResult, calledBy, exampleOf } from './advice.ts';
+import { hasKeys, isPrivate, keyOf, namespaceOf, type OrderedTransaction } from './orderedTransaction.ts';
+import type { StaleReads } from './staleReads.ts';
 
 const MIN_SAVED = 10;
 const MIN_SAVED_SHARE = 0.1;

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { ordered, type Sketch } from '#test/kit/trace/orderedTransactions.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
 import { deltasAdvice, kindOfValue } from './deltasAdvice.ts';
-import { MVCC, staleReadsOf } from './orderedTransaction.ts';
+import { MVCC } from './orderedTransaction.ts';
+import { staleReadsOf } from './staleReads.ts';
 import { reorderAdvice } from './reorderAdvice.ts';
 import { submittedQueries } from './submittedQueries.ts';
 

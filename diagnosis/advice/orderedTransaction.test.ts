@@ -2,16 +2,8 @@ import { expect, test } from 'vitest';
 import { stub } from '#test/kit/trace/exampleHarm.ts';
 import { ordered } from '#test/kit/trace/orderedTransactions.ts';
 import type { KeySet } from '#trace/keys/keySet.ts';
-import {
-  hasKeys,
-  isOutdatedBy,
-  isPrivate,
-  keyId,
-  keyOf,
-  mean,
-  orderedTransaction,
-  staleReadsOf,
-} from './orderedTransaction.ts';
+import { hasKeys, isPrivate, keyId, keyOf, mean, orderedTransaction } from './orderedTransaction.ts';
+import { outdatedReads, staleReadsOf } from './staleReads.ts';
 
 const BLOCK = { number: 5, index: 2 };
 
@@ -31,7 +23,8 @@ test.for([
   ['write', { block: 6, index: 0 }, false],
 ] as const)('a %s at 5:2 outdates the version %j: %s', ([action, version, expected]) => {
   const set = stub<KeySet>({ reads: [], ranges: [], writes: [{ namespace: 'n', key: 'k', action }] });
-  expect(isOutdatedBy(orderedTransaction(stub({ block: BLOCK }), set)!, 'n/k', version)).toBe(expected);
+  const writers = new Map([['n/k', orderedTransaction(stub({ block: BLOCK }), set)!]]);
+  expect(outdatedReads(stub({ keys: { reads: new Map([['n/k', version]]) } }), writers).has('n/k')).toBe(expected);
 });
 
 test('keeps private keys apart from public keys', () => {

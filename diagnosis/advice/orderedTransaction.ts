@@ -56,48 +56,9 @@ function positionOf(version: string | null): Position | null {
 
 export const byPosition = (a: Position, b: Position): number => a.block - b.block || a.index - b.index;
 
-export const blocksOf = <T extends Position>(transactions: readonly T[]): T[][] => [
-  ...Map.groupBy(transactions, ({ block }) => block).values(),
-];
-
 /** Whether the rules about keys have enough data. Blocks of orderers have no validation codes. */
 export const hasKeys = (transactions: readonly OrderedTransaction[]): boolean =>
   transactions.some(({ keys, summary }) => keys !== null && summary.code !== null);
-
-export const exampleOf = ({ summary: { channel, txId } }: OrderedTransaction) => ({ channel, txId });
-export const calledBy = ({ summary }: OrderedTransaction) => ({
-  chaincode: summary.chaincode,
-  function: summary.function,
-});
-
-/** For each MVCC read conflict, the keys that had changed since the transaction read them, each with its last writer. */
-export type StaleReads = ReadonlyMap<OrderedTransaction, ReadonlyMap<string, OrderedTransaction>>;
-
-export function staleReadsOf(transactions: readonly OrderedTransaction[]): StaleReads {
-  const writers = new Map<string, OrderedTransaction>();
-  const stale = new Map<OrderedTransaction, Map<string, OrderedTransaction>>();
-  for (const one of transactions) {
-    if (one.summary.code === 'VALID') {
-      for (const key of one.keys?.writes.keys() ?? []) {
-        writers.set(key, one);
-      }
-    } else if (one.summary.code === MVCC) {
-      const own = new Map<string, OrderedTransaction>();
-      for (const [key, version] of one.keys?.reads ?? []) {
-        const writer = writers.get(key);
-        if (writer !== undefined && isOutdatedBy(writer, key, version)) {
-          own.set(key, writer);
-        }
-      }
-      stale.set(one, own);
-    }
-  }
-  return stale;
-}
-
-/** Whether `writer` made a read of this version stale. A read of a missing key is not made stale by a delete. */
-export const isOutdatedBy = (writer: OrderedTransaction, key: string, version: Position | null): boolean =>
-  version === null ? writer.keys?.writes.get(key) !== true : byPosition(writer, version) > 0;
 
 export const mean = (values: readonly number[]): number | null =>
   values.length === 0 ? null : Math.round(values.reduce((sum, value) => sum + value, 0) / values.length);

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { times } from '#test/kit/trace/exampleHarm.ts';
 import { ordered } from '#test/kit/trace/orderedTransactions.ts';
-import { MVCC, staleReadsOf } from './orderedTransaction.ts';
+import { MVCC } from './orderedTransaction.ts';
+import { staleReadsOf } from './staleReads.ts';
 import { reorderAdvice } from './reorderAdvice.ts';
 
 /** One block with a write, the functions that read the older value, and conflicts without a known cause. */

@@ -1,16 +1,8 @@
 import { appendTo } from '#base/getOrMake.ts';
-import type { AdviceResult } from './advice.ts';
-import {
-  blocksOf,
-  calledBy,
-  exampleOf,
-  hasKeys,
-  isOutdatedBy,
-  namespaceOf,
-  type OrderedTransaction,
-  type StaleReads,
-  type UsedKeys,
-} from './orderedTransaction.ts';
+import { type AdviceResult, calledBy, exampleOf } from './advice.ts';
+import { hasKeys, namespaceOf, type OrderedTransaction, type UsedKeys } from './orderedTransaction.ts';
+import { outdatedReads, type StaleReads } from './staleReads.ts';
+import { groupedBy, maxBy } from '../signals/time.ts';
 
 const MIN_SAVED = 3;
 const MIN_SAVED_SHARE = 0.05;
@@ -26,47 +18,28 @@ export function reorderAdvice(all: readonly OrderedTransaction[], stale: StaleRe
   }
   const earlierWriters = new Map<string, OrderedTransaction>();
   const saved: { readonly loser: OrderedTransaction; readonly winner: OrderedTransaction }[] = [];
-  for (const block of blocksOf(all)) {
+  for (const block of groupedBy(all, (one) => one.block)) {
     const valid = block.filter(({ summary }) => summary.code === 'VALID');
     const isComplete = block.at(-1)!.index + 1 === block.length && valid.every(({ keys }) => keys !== null);
     const losers = isComplete ? block.filter((one) => stale.has(one)) : [];
     const order = new BlockOrder(losers.length === 0 ? [] : valid.map(({ keys }) => keys!));
     for (const loser of losers) {
       const [winner] = stale.get(loser)!.values();
-      if (winner !== undefined && readCurrentState(loser, earlierWriters) && order.tryToAdd(loser.keys!)) {
+      if (winner !== undefined && outdatedReads(loser, earlierWriters).size === 0 && order.tryToAdd(loser.keys!)) {
         saved.push({ loser, winner });
       }
     }
     for (const one of valid) {
-      for (const key of one.keys?.writes.keys() ?? []) {
-        earlierWriters.set(key, one);
-      }
+      one.keys?.writes.forEach((_, key) => earlierWriters.set(key, one));
     }
   }
   if (saved.length < Math.max(MIN_SAVED, MIN_SAVED_SHARE * stale.size)) {
     return [];
   }
-  const pairs = Map.groupBy(saved, ({ loser, winner }) => JSON.stringify([calledBy(loser), calledBy(winner)]));
-  const { loser, winner } = [...pairs.values()].reduce((a, b) => (b.length > a.length ? b : a)).at(-1)!;
-  return [
-    {
-      kind: 'reorder',
-      channel: loser.summary.channel,
-      conflicts: stale.size,
-      saved: saved.length,
-      first: calledBy(loser),
-      second: calledBy(winner),
-      example: exampleOf(loser),
-    },
-  ];
-}
-
-/** Whether the transaction's reads were up to date at the start of its block. */
-function readCurrentState({ keys }: OrderedTransaction, writers: ReadonlyMap<string, OrderedTransaction>): boolean {
-  return keys!.reads.entries().every(([key, version]) => {
-    const writer = writers.get(key);
-    return writer === undefined || !isOutdatedBy(writer, key, version);
-  });
+  const pairs = groupedBy(saved, ({ loser, winner }) => JSON.stringify([calledBy(loser), calledBy(winner)]));
+  const { loser, winner } = maxBy(pairs, ({ length }) => length).at(-1)!;
+  const typical = { first: calledBy(loser), second: calledBy(winner), example: exampleOf(loser) };
+  return [{ kind: 'reorder', channel: loser.summary.channel, conflicts: stale.size, saved: saved.length, ...typical }];
 }
 
 /** A set of transactions of one block that can be ordered so that all are valid. A range query counts as a read of its whole namespace. */
@@ -75,9 +48,7 @@ class BlockOrder {
   readonly #writers = new Map<string, UsedKeys[]>();
 
   constructor(valid: readonly UsedKeys[]) {
-    for (const keys of valid) {
-      this.#add(keys);
-    }
+    valid.forEach((keys) => this.#add(keys));
   }
 
   tryToAdd(added: UsedKeys): boolean {

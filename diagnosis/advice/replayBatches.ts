@@ -17,21 +17,15 @@ export interface Arrival {
   readonly keys: UsedKeys | null;
 }
 
-export interface Replay {
-  readonly blocks: number;
-  /** Mean time from the arrival until the block is cut. */
-  readonly waitUs: number;
-  readonly conflicts: number;
-}
-
 /**
  * Cuts blocks as a Raft orderer does: the timer starts with the first transaction of a block, and a full block is cut at once. A
  * transaction conflicts if an earlier valid transaction wrote a key that it read, and the peers had not committed that write when they
  * endorsed it.
  * @param arrivals sorted by `arrivedAt`
  * @param commitDelayUs from the cut until the endorsers have committed the block
+ * @returns the numbers of blocks and conflicts, and the mean time from the arrival until the block is cut
  */
-export function replayBatches(arrivals: readonly Arrival[], settings: BatchSettings, commitDelayUs: number): Replay {
+export function replayBatches(arrivals: readonly Arrival[], settings: BatchSettings, commitDelayUs: number) {
   const committedAt = new Map<string, number>();
   let [blocks, waited, conflicts] = [0, 0, 0];
   for (let first = 0; first < arrivals.length; blocks++) {
@@ -46,9 +40,7 @@ export function replayBatches(arrivals: readonly Arrival[], settings: BatchSetti
       if (keys?.reads.keys().some((key) => (committedAt.get(key) ?? -Infinity) > readAt)) {
         conflicts++;
       } else {
-        for (const key of keys?.writes.keys() ?? []) {
-          committedAt.set(key, cutAt + commitDelayUs);
-        }
+        keys?.writes.forEach((_, key) => committedAt.set(key, cutAt + commitDelayUs));
       }
     }
     first = end;

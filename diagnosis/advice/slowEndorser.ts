@@ -29,17 +29,8 @@ export function slowEndorsers(traces: readonly Endorsed[]): AdviceResult<'slow_e
       return [];
     }
     const savedUs = mean(own.map((one) => Math.max(0, one.ownUs - one.othersUs)))!;
-    const { example } = slowest[0]!;
-    return {
-      kind: 'slow_endorser',
-      node,
-      compared: own.length,
-      slowest: slowest.length,
-      medianUs,
-      othersUs,
-      savedUs,
-      example,
-    };
+    const [{ example }, compared] = [slowest[0]!, own.length];
+    return { kind: 'slow_endorser', node, compared, slowest: slowest.length, medianUs, othersUs, savedUs, example };
   });
 }
 

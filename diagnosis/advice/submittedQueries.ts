@@ -1,6 +1,6 @@
-import type { AdviceOf, AdviceResult } from './advice.ts';
+import { type AdviceOf, type AdviceResult, exampleOf } from './advice.ts';
 import { CONFLICT_CODES } from './conflicts.ts';
-import { exampleOf, mean, type OrderedTransaction } from './orderedTransaction.ts';
+import { mean, type OrderedTransaction } from './orderedTransaction.ts';
 
 const MIN_TRANSACTIONS = 5;
 const MAX_FUNCTIONS = 5;

@@ -1,5 +1,4 @@
-import type { Cause } from './cause.ts';
-import { findCause, isSpecific, isVague } from './findCause.ts';
+import { type Cause, findCause, isSpecific, isVague } from './findCause.ts';
 import { withoutColours } from './plainMessage.ts';
 import { TLS } from './subjects/tls.ts';
 
@@ -27,10 +26,8 @@ export function errorsIn(written: string): FoundErrors {
   const text = withoutColours(written);
   const entries = entriesOf(text);
   const logged = entries.filter(({ severity }) => severity !== 'printed');
-  const { errors, unexplained } =
-    logged.filter(({ severity }) => severity !== 'exit').length > 1 || logged.length > 2
-      ? inLog(entries)
-      : inError(text);
+  const isLog = logged.filter(({ severity }) => severity !== 'exit').length > 1 || logged.length > 2;
+  const { errors, unexplained } = isLog ? inLog(entries) : inError(text);
   const isFirst = ({ cause }: FoundError, n: number) => errors.findIndex((one) => one.cause.id === cause.id) === n;
   return { errors: errors.filter(isFirst).slice(0, MAX_ERRORS), unexplained };
 }

@@ -1,7 +1,9 @@
 import { defineTexts, paragraph, type Template } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
+import type { KnownCause } from '#trace/findings/explanation.ts';
+import { BoundedMap } from '#base/boundedMap.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { CAUSE_ENTRIES } from './catalogue.ts';
-import type { Cause } from './cause.ts';
 import { type CauseEntry, RANKS } from './entry.ts';
 import { plainMessage } from './plainMessage.ts';
 import { defectTexts, isAffected } from './releases.ts';
@@ -11,6 +13,23 @@ import { COUCHDB } from './subjects/couchDb.ts';
 import { ENDORSEMENT } from './subjects/endorsement.ts';
 import { LIFECYCLE } from './subjects/lifecycle.ts';
 import { PRIVATE_DATA } from './subjects/privateData.ts';
+import type { IncidentKind } from '../incidents/kinds.ts';
+
+/** What an error message means for the network. */
+export interface Cause extends KnownCause {
+  /** A headline without a full stop. */
+  readonly title: Text;
+  /** The Fabric releases that the cause applies to; null for all. */
+  readonly releases: Text | null;
+  /** The cause is a known defect of Fabric, and the node's release does not rule it out. */
+  readonly isDefect: boolean;
+  readonly isAmbiguous: boolean;
+  readonly isRoutine: boolean;
+  /** The kind of incident that the message indicates. Null if it concerns only one request, such as an error that a chaincode returned. */
+  readonly incident: IncidentKind | null;
+  /** The values extracted from the message, such as `address`, `chaincode`, `channel`, `msp` and `limit`. */
+  readonly values: Readonly<Record<string, string>>;
+}
 
 type Values = Record<string, string>;
 type Writer = (values: Values) => Text;
@@ -27,10 +46,8 @@ const MAX_REPETITIONS = 300;
 /** Bounds `+` and `*`, because messages are untrusted and may be crafted to slow down a match. */
 function bounded({ source }: RegExp): RegExp {
   const limits: Readonly<Values> = { '+': `{1,${MAX_REPETITIONS}}`, '*': `{0,${MAX_REPETITIONS}}` };
-  return new RegExp(
-    source.replaceAll(/\\.|\[(?:\\.|[^\\\]])*\]|[+*]/g, (part) => limits[part] ?? part),
-    'i',
-  );
+  const limited = source.replaceAll(/\\.|\[(?:\\.|[^\\\]])*\]|[+*]/g, (part) => limits[part] ?? part);
+  return new RegExp(limited, 'i');
 }
 
 /** The values are quoted from the message, so a view that hides the message hides them too. */
@@ -135,11 +152,8 @@ function beats(one: Candidate, other: Candidate): boolean {
   const overlaps = one.match.index < endOf(other.match) && other.match.index < endOf(one.match);
   const contextOf = ({ entry, match }: Candidate) => (entry.context === undefined ? 0 : match[0].length);
   const byContext = overlaps ? contextOf(one) - contextOf(other) : 0;
-  return (
-    (byContext ||
-      Number(other.entry.isAmbiguous) - Number(one.entry.isAmbiguous) ||
-      endOf(one.match) - endOf(other.match)) > 0
-  );
+  const byClarity = Number(other.entry.isAmbiguous) - Number(one.entry.isAmbiguous);
+  return (byContext || byClarity || endOf(one.match) - endOf(other.match)) > 0;
 }
 
 /**
@@ -159,12 +173,12 @@ export function findCause(message: string, release?: string): Cause | null {
       best = { entry, match };
     }
   }
-  return best === undefined ? null : causeOf(best.entry, best.match, text, release);
+  return best === undefined ? null : described(best.entry, best.match, text, release);
 }
 
 /** An entry's texts without a message. @param values the replacements for the placeholders; `…` by default */
 export function causeInGeneral(id: string, values: Values = {}): Cause {
-  return causeOf(BY_ID.get(id)!, { groups: values }, '');
+  return described(BY_ID.get(id)!, { groups: values }, '');
 }
 
 /** Whether a cause gives the reason itself, and not only the step or the component that failed. */
@@ -188,7 +202,7 @@ function matchOf({ patterns, context, unless }: Compiled, text: string): RegExpE
   return null;
 }
 
-function causeOf(entry: Compiled, match: Pick<RegExpExecArray, 'groups'>, text: string, release?: string): Cause {
+function described(entry: Compiled, match: Pick<RegExpExecArray, 'groups'>, text: string, release?: string): Cause {
   const details = entry.details.filter(({ pattern }) => pattern.test(text));
   const matches = [...COMMON_VALUES, ...details.map(({ pattern }) => pattern)].map((pattern) => pattern.exec(text));
   const values: Values = Object.fromEntries(
@@ -199,15 +213,11 @@ function causeOf(entry: Compiled, match: Pick<RegExpExecArray, 'groups'>, text: 
     entry.possibleDefects
       .filter((one) => (text === '' || one.when?.test(text) !== false) && isAffected(one, release) === affected)
       .map((one) => defectTexts(one, release).asPossibleReason(one.words));
+  const further = [...details.map(({ write }) => write(values)), ...possibleDefects(true)];
   return {
     id: entry.id,
     title: entry.title(values),
-    cause: joined(
-      defect?.statement,
-      entry.cause(values),
-      ...details.map(({ write }) => write(values)),
-      ...possibleDefects(true),
-    )!,
+    cause: joined(defect?.statement, entry.cause(values), ...further)!,
     remedy: joined(defect?.remedy, entry.destroysData ? TEXTS.backUp() : undefined, entry.remedy(values))!,
     releases: joined(defect?.releases, entry.releases?.(values), ...possibleDefects(null)),
     isDefect: defect !== undefined,
@@ -222,4 +232,12 @@ function causeOf(entry: Compiled, match: Pick<RegExpExecArray, 'groups'>, text: 
 function joined(...parts: readonly (Text | undefined)[]): Text | null {
   const texts = parts.filter((part) => part !== undefined);
   return texts.length > 1 ? paragraph(...texts) : (texts[0] ?? null);
+}
+
+const CAUSES = new BoundedMap<string, Cause | null>(50_000);
+
+/** `findCause` with a cache, because the same messages are judged every few seconds. */
+export function causeOf(message: string, release?: string): Cause | null {
+  const key = release === undefined ? message : `${release}\0${message}`;
+  return getOrMake(CAUSES, key, () => findCause(message, release));
 }

@@ -1,7 +1,7 @@
 import { CAUSE_ENTRIES } from './catalogue.ts';
-import type { Cause } from './cause.ts';
-import { causeInGeneral } from './findCause.ts';
+import { type Cause, causeInGeneral } from './findCause.ts';
 import { plainMessage } from './plainMessage.ts';
+import { tally } from '../harm/statistics.ts';
 
 const MAX_NEAREST = 3;
 const MIN_SHARED_WORDS = 2;
@@ -16,14 +16,9 @@ const FILLERS =
 const STACK_FRAME = /^\s+at |\.go:\d+/;
 
 function stemsOf(text: string): ReadonlySet<string> {
-  const words =
-    text
-      .replaceAll(/(?<=[a-z])(?=[A-Z])|_/g, ' ')
-      .toLowerCase()
-      .match(/\b[a-z]{3,}\b/g) ?? [];
-  return new Set(
-    words.filter((word) => !FILLERS.test(word)).map((word) => word.replace(/s$/, '').slice(0, STEM_LENGTH)),
-  );
+  const spaced = text.replaceAll(/(?<=[a-z])(?=[A-Z])|_/g, ' ').toLowerCase();
+  const words = (spaced.match(/\b[a-z]{3,}\b/g) ?? []).filter((word) => !FILLERS.test(word));
+  return new Set(words.map((word) => word.replace(/s$/, '').slice(0, STEM_LENGTH)));
 }
 
 /** The index is built on demand, because most errors are known and need no search. */
@@ -39,12 +34,9 @@ function buildIndex() {
         stemsOf,
       ),
     }));
-  const uses = Map.groupBy(
-    entries.flatMap(({ wordings }) => Array.from(wordings.reduce((all, one) => all.union(one)))),
-    (stem) => stem,
-  );
+  const uses = tally(entries.flatMap(({ wordings }) => Array.from(wordings.reduce((all, one) => all.union(one)))));
   const weightOf = (stems: ReadonlySet<string>) =>
-    stems.values().reduce((sum, stem) => sum + Math.log(entries.length / (uses.get(stem)?.length ?? 1)), 0);
+    stems.values().reduce((sum, stem) => sum + Math.log(entries.length / (uses.get(stem) ?? 1)), 0);
   return { entries, weightOf };
 }
 

@@ -1,13 +1,14 @@
-import type { Cause } from '../causes/cause.ts';
+import type { ListValue, Text } from '#trace/texts/text.ts';
+import type { Cause } from '../causes/findCause.ts';
 import type { Harm } from '../harm/harm.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import type { ListValue, Text } from '#trace/texts/text.ts';
 import type { Report } from '../signals/reports.ts';
 import { type Period, laterEnd } from '../signals/time.ts';
 import type { Incident, Observation } from '../incidents/incident.ts';
 import { WITHOUT_CAUSE } from '../incidents/kinds.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 import type { Element } from '../model/dependencies.ts';
+import type { Timeline } from '../signals/timeline.ts';
 
 /** An observation with its time as a number. */
 export interface Seen extends Omit<Observation, 'at'> {
@@ -119,3 +120,29 @@ export function nodeList(ids: readonly string[]): ListValue {
 /** Returns the IDs, sorted and without duplicates. */
 export const uniqueIds = (ids: Iterable<string | null>): string[] =>
   [...new Set(ids)].filter((id) => id !== null).toSorted();
+
+type Usual = 'nodes' | 'area' | 'severity' | 'channel' | 'fit';
+
+/** A hypothesis about nodes. By default it is an error in the nodes' area, belongs to no single channel, and affects no transaction. */
+export const faultOf = (
+  { names }: Timeline,
+  nodes: readonly string[],
+  fields: Omit<Hypothesis, Usual> & Partial<Hypothesis>,
+): Hypothesis => ({
+  nodes,
+  area: nodes.some((id) => names.kindOf(id) === 'orderer') ? 'ordering' : 'peers',
+  severity: 'error',
+  channel: null,
+  fit: () => null,
+  ...fields,
+});
+
+export const seenAt = (at: number, node: string | null, text: Text, ...records: string[]): Seen => ({
+  at,
+  node,
+  text,
+  records,
+});
+
+/** Returns the common value, or null if the values differ. */
+export const theOnly = <T>(values: readonly T[]): T | null => (new Set(values).size === 1 ? values[0]! : null);

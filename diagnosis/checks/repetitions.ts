@@ -1,6 +1,5 @@
 import { median } from '#base/quantile.ts';
-import { MINUTE, runsOf } from '../signals/time.ts';
-import type { Moment } from '../signals/timeline.ts';
+import { MINUTE, type Moment, runsOf } from '../signals/time.ts';
 import { NOTICE_MS } from './durations.ts';
 
 export interface Repetition<T> {

@@ -1,11 +1,9 @@
 import { EXITS } from '#trace/record/nodeEvents.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import type { Cause } from '../causes/cause.ts';
-import { hasForeignText, isHearsay } from '../causes/findCause.ts';
+import { type Cause, causeOf, hasForeignText, isHearsay } from '../causes/findCause.ts';
 import { APART_MS, NOTICE_MS, STALL_MS, BRIEF_MS } from '../checks/durations.ts';
 import { nodeList, seenIn, uniqueIds, explained } from '../checks/hypothesis.ts';
 import { shareOf } from '../harm/statistics.ts';
-import { causeOf } from '../signals/causeOf.ts';
 import { type LoggedLine, loggedLines, totalOf } from '../signals/loggedLines.ts';
 import { type Report, isUntraced } from '../signals/reports.ts';
 import { between, durationValue, endOf, MINUTE, SECOND, lastUntil } from '../signals/time.ts';
@@ -69,13 +67,9 @@ function answerOf(signals: Signals, scene: Scene, alike: Lines, harmShare: numbe
   const from = scene.from - NOTICE_MS;
   const recent = between(alike, from, Infinity);
   // A message that stopped before the incident belongs to an earlier fault, unless it is from the place or from a start.
-  const nodes = uniqueIds(
-    recent.map(({ at, report }) =>
-      at >= scene.from - APART_MS || scene.place.nodes.includes(report.node) || isOfStart(timeline, report)
-        ? report.node
-        : null,
-    ),
-  );
+  const isCurrent = ({ at, report }: LoggedLine) =>
+    at >= scene.from - APART_MS || scene.place.nodes.includes(report.node) || isOfStart(timeline, report);
+  const nodes = uniqueIds(recent.filter(isCurrent).map(({ report }) => report.node));
   const lines = recent.filter(({ report }) => nodes.includes(report.node));
   if (lines.length === 0) {
     return [];
@@ -91,10 +85,8 @@ function answerOf(signals: Signals, scene: Scene, alike: Lines, harmShare: numbe
   // Calls without a trace are the harm, if there are no others.
   const share =
     isUntraced(report) && scene.transactions.length < MIN_STREAK && count >= MIN_STREAK ? 1 - 1 / count : harmShare;
-  if (
-    novelty < 0.5 ||
-    (share < 0.5 && (cause?.isRoutine === true || isUntraced(report) || hasForeignText(report.message)))
-  ) {
+  const isUsual = cause?.isRoutine === true || isUntraced(report);
+  if (novelty < 0.5 || (share < 0.5 && (isUsual || hasForeignText(report.message)))) {
     return [];
   }
   // A message that the siblings of the involved nodes log too says less about the place.

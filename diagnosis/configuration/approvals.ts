@@ -4,7 +4,7 @@ import type { FromBlock } from '#trace/topology/summaries.ts';
 import { joined, SEMICOLON } from '#trace/texts/phrases.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
-import { type ChannelEvidence, type ChannelFinding, membersOf } from './channelEvidence.ts';
+import { type ChannelEvidence, type ChannelFinding, membersOf } from './networkFinding.ts';
 
 const TEXTS = defineTexts('approvals', {
   approved: [

@@ -63,8 +63,7 @@ function changesOf(certificates: readonly Certificate[]): NetworkFinding[] {
     changes.push({ severity: severityOf(previous, next), previous, next });
     previous = next.notBefore < previous.notBefore ? previous : next;
   }
-  const renewals = changes.filter(({ severity }) => severity === 'info');
-  const others = changes.filter(({ severity }) => severity !== 'info');
+  const { info: renewals = [], warning: others = [] } = Object.groupBy(changes, ({ severity }) => severity);
   const last = renewals.at(-1);
   return [...others.map((change) => findingOf(change, 1)), ...(last ? [findingOf(last, renewals.length)] : [])];
 }

@@ -1,6 +1,6 @@
 import { enumerate, listOf } from '#trace/findings/wording.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { type ChannelEvidence, type ChannelFinding, newestDefinitions } from './channelEvidence.ts';
+import { type ChannelEvidence, type ChannelFinding, newestDefinitions } from './networkFinding.ts';
 
 const TEXTS = defineTexts('collectionLacksPeers', {
   needs: [

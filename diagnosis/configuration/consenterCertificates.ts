@@ -3,8 +3,7 @@ import { enumerate } from '#trace/findings/wording.ts';
 import { identityId } from '#trace/record/identity.ts';
 import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import type { ChannelEvidence, ChannelFinding } from './channelEvidence.ts';
-import { dayOf } from './networkFinding.ts';
+import { type ChannelEvidence, type ChannelFinding, dayOf } from './networkFinding.ts';
 import { NOTICE_DAYS } from './kinds.ts';
 
 const TEXTS = defineTexts('consenterCertificate', {
@@ -50,10 +49,9 @@ export function consenterCertificates(config: ChannelConfig, { channel, now }: C
     const { address, tls_only_for: names, not_after: notAfter } = consenter;
     const findings: ChannelFinding[] = [];
     if (names !== undefined) {
+      const place = { channel, address };
       const what =
-        names.length === 0
-          ? TEXTS.lacksNames({ channel, address })
-          : TEXTS.lacksHost({ channel, address, names: enumerate(names) });
+        names.length === 0 ? TEXTS.lacksNames(place) : TEXTS.lacksHost({ ...place, names: enumerate(names) });
       findings.push({
         code: 'consenter_wrong_name',
         ...ownerOf(consenter, consenters),

@@ -2,6 +2,8 @@ import { hash } from 'node:crypto';
 import type { Severity } from '#trace/findings/rule.ts';
 import { paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
+import type { ChaincodeDefinition, ChannelConfig } from '#trace/record/recordedNetwork.ts';
+import type { ChannelHistory, FromBlock, NodeSummary } from '#trace/topology/summaries.ts';
 import { NETWORK_FINDINGS, type NetworkFindingCode } from './kinds.ts';
 
 /** A notable fact about the network that does not concern just one transaction. */
@@ -51,3 +53,28 @@ export const dayOf = (iso: string) => iso.slice(0, 10);
 
 export const ownerValue = (role: string, id: string) =>
   role === 'peer' || role === 'orderer' ? { node: id } : { client: id };
+
+/** The input of the rules that examine one channel's configuration. */
+export interface ChannelEvidence {
+  readonly channel: string;
+  readonly history: ChannelHistory;
+  /** The nodes of all channels. */
+  readonly nodes: readonly NodeSummary[];
+  /** Milliseconds. */
+  readonly now: number;
+}
+
+/** The newest collected definition of each chaincode. */
+export const newestDefinitions = ({ definitions }: ChannelHistory): FromBlock<ChaincodeDefinition>[] => [
+  ...new Map(definitions.map((one) => [one.value.name, one])).values(),
+];
+
+export const membersOf = ({ organizations }: ChannelConfig): ChannelConfig['organizations'] =>
+  organizations.filter(({ role }) => role === 'application');
+
+/** What a rule finds. The subject defaults to the channel. */
+export interface ChannelFinding extends FindingDetails {
+  readonly code: NetworkFindingCode;
+  /** Identifies the finding, together with channel and subject. */
+  readonly key: readonly (string | number)[];
+}

@@ -1,7 +1,7 @@
 import { enumerate } from '#trace/findings/wording.ts';
 import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { type ChannelEvidence, type ChannelFinding, membersOf } from './channelEvidence.ts';
+import { type ChannelEvidence, type ChannelFinding, membersOf } from './networkFinding.ts';
 
 const TEXTS = defineTexts('noAnchorPeers', {
   none: [

@@ -1,6 +1,6 @@
 import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import type { ChannelEvidence, ChannelFinding } from './channelEvidence.ts';
+import type { ChannelEvidence, ChannelFinding } from './networkFinding.ts';
 
 const TEXTS = defineTexts('noQuorumMargin', {
   one: [
@@ -25,13 +25,8 @@ export function missingQuorumMargin(config: ChannelConfig, { channel }: ChannelE
   if (what === undefined || consenters.length >= count) {
     return [];
   }
-  return [
-    {
-      code: 'no_quorum_margin',
-      severity: consenters.length === 2 ? 'warning' : 'info',
-      sentences: [what({ channel }), TEXTS.remedy({ count })],
-      key: [consenters.length],
-      organizations: consenters.flatMap(({ msp }) => msp ?? []),
-    },
-  ];
+  const severity = consenters.length === 2 ? 'warning' : 'info';
+  const sentences = [what({ channel }), TEXTS.remedy({ count })];
+  const organizations = consenters.flatMap(({ msp }) => msp ?? []);
+  return [{ code: 'no_quorum_margin', severity, sentences, key: [consenters.length], organizations }];
 }

@@ -2,7 +2,7 @@ import type { ChaincodeDefinition, ChannelConfig, PolicyRule } from '#trace/reco
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { principalsOf, roleOf, thresholdOf } from '#trace/topology/principals.ts';
-import { type ChannelEvidence, type ChannelFinding, membersOf, newestDefinitions } from './channelEvidence.ts';
+import { type ChannelEvidence, type ChannelFinding, membersOf, newestDefinitions } from './networkFinding.ts';
 
 const TEXTS = defineTexts('policyUnsatisfiable', {
   unsatisfiable: [
@@ -52,15 +52,8 @@ export function unsatisfiablePolicies(config: ChannelConfig, evidence: ChannelEv
   });
 }
 
-interface Policy {
-  readonly rule: PolicyRule;
-  readonly expression: string;
-  /** The organisations that lack the sub-policy to which the policy refers. */
-  readonly lacking: readonly string[];
-}
-
-/** The chaincode's endorsement policy. Null if the records do not contain it. */
-function policyOf({ rule, reference, expression }: ChaincodeDefinition, config: ChannelConfig): Policy | null {
+/** The chaincode's endorsement policy, with the organisations that lack its sub-policy. Null if the records do not contain it. */
+function policyOf({ rule, reference, expression }: ChaincodeDefinition, config: ChannelConfig) {
   if (rule !== undefined) {
     return { rule, expression, lacking: [] };
   }
@@ -75,14 +68,10 @@ function policyOf({ rule, reference, expression }: ChaincodeDefinition, config: 
     return null;
   }
   const members = membersOf(config);
-  return {
-    rule: {
-      n: thresholdOf(endorsement.implicit, members.length),
-      rules: members.flatMap((one) => one.endorsement ?? []),
-    },
-    expression: endorsement.expression,
-    lacking: members.filter((one) => one.endorsement === undefined).map(({ msp }) => msp),
-  };
+  const n = thresholdOf(endorsement.implicit, members.length);
+  const rules = members.flatMap((one) => one.endorsement ?? []);
+  const lacking = members.filter((one) => one.endorsement === undefined).map(({ msp }) => msp);
+  return { rule: { n, rules }, expression: endorsement.expression, lacking };
 }
 
 const canSatisfy = (rule: PolicyRule, isPossible: (principal: string) => boolean): boolean =>

@@ -1,6 +1,5 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import { faultOf, seenAt } from '../checks/faultOf.ts';
-import type { Hypothesis } from '../checks/hypothesis.ts';
+import { faultOf, type Hypothesis, seenAt } from '../checks/hypothesis.ts';
 import { timeValue } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { MIN_EVIDENCE } from './findHarms.ts';
@@ -46,13 +45,7 @@ const takesPart = ({ starters, endorsers }: Normal, organization: string): boole
 
 const totalOf = ({ starters }: Normal): number => sum([...starters.values()]);
 
-function absenceOf(
-  timeline: Timeline,
-  channel: string,
-  organization: string,
-  slots: readonly MeasuredSlot[],
-  first: number,
-): Hypothesis | null {
+function absenceOf(timeline: Timeline, channel: string, organization: string, slots: MeasuredSlot[], first: number) {
   const { normal } = slots[first - 1]!;
   const shareAs = (role: 'starters' | 'endorsers') =>
     normal === null ? 0 : (normal[role].get(organization) ?? 0) / (totalOf(normal) + 1);

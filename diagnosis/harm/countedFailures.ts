@@ -1,7 +1,7 @@
 import { memoised } from '#base/memoised.ts';
 import { type GatewayScrape, gatewayScrapes } from '#trace/checkpoints/gatewayScrapes.ts';
 import { nodeOfTarget } from '#trace/metrics/metricLabels.ts';
-import { between, MINUTE, overlaps, type Period, runsOf, SECOND } from '../signals/time.ts';
+import { between, MINUTE, overlaps, type Period, runsBy, SECOND } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { MIN_STREAK } from './findHarms.ts';
 import { exceedsChance, steadyShare } from './normal.ts';
@@ -20,9 +20,7 @@ const ATTEMPTS_MS = 25 * SECOND;
 /** The runs of scrapes in which far more calls of a method ended with one error code than before. */
 const excessRuns = memoised((scrapes: readonly GatewayScrape[]) => {
   const failed = scrapes.filter(({ code }) => !HARMLESS.has(code));
-  const runs = [...Map.groupBy(failed, ({ method, code }) => `${method} ${code}`).values()].flatMap((alike) =>
-    runsOf(alike, (a, b) => b.at - a.at > APART_MS),
-  );
+  const runs = runsBy(failed, ['method', 'code'], (a, b) => b.at - a.at > APART_MS);
   return runs.filter((run) => {
     const [{ at, method, code }, lastAt, count] = [run[0]!, run.at(-1)!.at, countOf(run)];
     const callsIn = (from: number, to: number) => between(scrapes, from, to).filter((one) => one.method === method);

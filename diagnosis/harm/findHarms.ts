@@ -2,7 +2,7 @@ import { isChaincodeText } from '../causes/findCause.ts';
 import { consentersOf } from '../ordering/consenters.ts';
 import { isInvalidRequest, type ReadTransaction, readTransactions } from '../signals/readTransaction.ts';
 import { isUntraced } from '../signals/reports.ts';
-import { between, byTime, groupsOf, MINUTE, runsOf, SECOND } from '../signals/time.ts';
+import { between, byTime, groupedBy, groupsOf, MINUTE, runsOf, SECOND } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { DELAYED_US } from '../signals/troubledTransaction.ts';
 import { batchTimeoutsAt } from './batchTimeouts.ts';
@@ -52,9 +52,8 @@ export function findHarms(timeline: Timeline, transactions: readonly ReadTransac
   return [...harms, ...streaksOf(timeline, outcomes), ...standstills];
 }
 
-const byChaincode = (all: Iterable<ReadTransaction>): ReadTransaction[][] => [
-  ...Map.groupBy(all, ({ summary }) => `${summary.channel} ${summary.chaincode}`).values(),
-];
+const byChaincode = (all: Iterable<ReadTransaction>) =>
+  groupedBy(all, ({ summary }) => `${summary.channel} ${summary.chaincode}`);
 
 /** Finds harmed calls in a row where the traffic is too sparse for statistics. Each streak is described by its most frequent outcome. */
 function streaksOf(timeline: Timeline, outcomes: ReadonlyMap<ReadTransaction, string | null>): Harm[] {
@@ -143,10 +142,7 @@ function unharmedBeside({ evidence: { traffic } }: Timeline, located: readonly L
   const [first, last] = [located[0]!.transaction, located.at(-1)!.transaction];
   return traffic
     .calls({ channel: first.summary.channel, chaincode: null }, first.at, Math.min(last.at, first.at + IDLE_MS))
-    .filter(
-      ({ at, summary }) =>
-        summary.state !== 'in_progress' && outcomeOf(summary, traffic.normalAt(summary, at)) === null,
-    );
+    .filter((call) => call.summary.state !== 'in_progress' && traffic.isUnharmed(call));
 }
 
 const locate = (timeline: Timeline, outcome: string, run: readonly ReadTransaction[]): Located[] =>
@@ -180,10 +176,8 @@ export function harmOf(timeline: Timeline, outcome: string, located: readonly Lo
     outcome === SLOW || outcome === 'waiting' ? outcome : state === 'lost' || state === 'invalid' ? state : 'rejected';
   const moments = new Set(transactions.map(({ endedAt }) => Math.floor((endedAt - from) / FELT_MS))).size;
   const usual = median(transactions.map(({ summary }) => durationOf(summary)));
-  const isGrave =
-    effect === 'lost' ||
-    effect === 'waiting' ||
-    usual >= (transactions.length < MANY_CALLS ? SLOT_MS : DELAYED_US / 1000);
+  const graveMs = transactions.length < MANY_CALLS ? SLOT_MS : DELAYED_US / 1000;
+  const isGrave = effect === 'lost' || effect === 'waiting' || usual >= graveMs;
   const isHiccup = transactions.length < MIN_COMPARED || (moments < MIN_MOMENTS && !isGrave);
   const share = Math.min(1, transactions.length / traffic.count(first.summary, from, lastAt));
   const gateways = new Set(transactions.map(({ gateway }) => gateway));
@@ -218,7 +212,7 @@ function standstillOf(timeline: Timeline, channel: string): Harm[] {
       ({ at, summary }) =>
         (summary.state === 'in_progress' || summary.state === 'unknown') &&
         summary.block === null &&
-        summary.participants.some((id) => timeline.names.kindOf(id) === 'orderer') &&
+        summary.participants.some((id) => timeline.isOrderer(id)) &&
         traffic.normalAt(summary, at) !== null,
     );
   // Use the times of submission, not of the start, because calls that waited for a chaincode are submitted together.

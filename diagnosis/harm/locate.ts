@@ -140,10 +140,7 @@ function locateDelay(timeline: Timeline, transaction: ReadTransaction, { ms: usu
     return found('commit', [peer!], after);
   }
   const source = [...block!.times].find(
-    ([id, time]) =>
-      timeline.names.kindOf(id) === 'orderer' &&
-      time - block!.at > lag / 2 &&
-      Math.abs(time - block!.at - lag) < LATE_MS,
+    ([id, time]) => timeline.isOrderer(id) && time - block!.at > lag / 2 && Math.abs(time - block!.at - lag) < LATE_MS,
   );
   return source === undefined ? found('deliver', [peer!], lag) : found('order', [source[0]], rest + lag);
 }

@@ -55,12 +55,8 @@ export function awaitedEndorsers(located: readonly Located[]): string[] {
   const peers = commonValues(waits, ({ nodes }) => nodes, 0).toSorted();
   const isLong = sum(waits.map(({ ms }) => ms)) >= SLOT_MS && ends.at(-1)! - ends[0]! > LATE_MS;
   const isRemote = waits.every(({ nodes, transaction }) => nodes.length > 0 && !nodes.includes(transaction.gateway!));
-  return isLong &&
-    isRemote &&
-    waits.length >= located.length / 2 &&
-    new Set(peers.map((id) => mspIdOf(id) ?? id)).size === 1
-    ? peers
-    : [];
+  const isOfOne = new Set(peers.map((id) => mspIdOf(id) ?? id)).size === 1;
+  return isLong && isRemote && isOfOne && waits.length >= located.length / 2 ? peers : [];
 }
 
 /** The gateways whose own simulation was slow, while the other organisations that they asked next responded quickly. */
@@ -112,12 +108,9 @@ function overtakenGateways(timeline: Timeline, located: readonly Located[], unha
   const gateways = commonValues(all, ({ gateway }) => [gateway], 0.15);
   const isOfOne = new Set(gateways.map(mspIdOf)).size === 1;
   // Without blocks, the submissions of other gateways are the only comparison.
-  const elsewhere = unharmed.filter(
-    ({ summary: { state, participants } }) =>
-      state === 'unknown' &&
-      participants.some((id) => timeline.names.kindOf(id) === 'orderer') &&
-      !gateways.some((id) => participants.includes(id)),
-  );
+  const elsewhere = unharmed
+    .filter(({ summary }) => summary.state === 'unknown' && summary.participants.some((id) => timeline.isOrderer(id)))
+    .filter(({ summary }) => !gateways.some((id) => summary.participants.includes(id)));
   const isAlone =
     all.every(({ summary }) => summary.block === null) && elsewhere.length >= Math.max(MIN_COMPARED, all.length / 2);
   return isOfOne && (overtaken >= 0.3 || isAlone) && acceptedAtOnce(located) < 1 - NEARLY_ALL
@@ -158,7 +151,7 @@ export function onlyFailing(
     timeline.evidence.traffic
       .calls({ channel, chaincode: null }, at, Math.min(errors.at(-1)!.report.at, at + MINUTE))
       .some(({ summary }) => outcomeOf(summary, null) === null && summary.endorsers.some((id) => siblings.has(id)));
-  const isOfOne = new Set(peers.map(mspIdOf)).size === 1 && peers.every((id) => timeline.names.kindOf(id) === 'peer');
+  const isOfOne = new Set(peers.map(mspIdOf)).size === 1 && peers.every((id) => timeline.isPeer(id));
   // A gateway asks another organisation only after its own.
   const isRemote = errors.some(({ report }) => mspIdOf(report.node) !== mspIdOf(peers[0]!));
   return isOfOne && (isRemote || (named === null ? timeline.channels : [named]).some(worksOn)) ? peers : [];
@@ -209,12 +202,10 @@ function gatewaysAtFault(timeline: Timeline, located: readonly Located[], unharm
     : [];
 }
 
+type Location = Pick<Harm, 'place' | 'step' | 'function' | 'key'>;
+
 /** Locates a harm by what distinguishes the harmed transactions from the other transactions of the same period. */
-export function placeOf(
-  timeline: Timeline,
-  located: readonly Located[],
-  unharmed: readonly Call[],
-): Pick<Harm, 'place' | 'step' | 'function' | 'key'> {
+export function placeOf(timeline: Timeline, located: readonly Located[], unharmed: readonly Call[]): Location {
   const [most = null] = commonValues(located, (one) => [one.stage], 0);
   const own = located.filter((one) => one.stage === most);
   if (most === 'client') {
@@ -230,7 +221,7 @@ export function placeOf(
     return { place: { ...ofCaller, stage: most }, step: most, function: null, key: null };
   }
   // If only one organisation's logs are collected, its gateways report every failure, which is no evidence against them.
-  const peers = collectedNodes(timeline).filter((id) => timeline.names.kindOf(id) === 'peer');
+  const peers = collectedNodes(timeline).filter((id) => timeline.isPeer(id));
   const isOneSided = new Set(peers.map(mspIdOf)).size < 2;
   // An orderer that rejects an invalid request is not at fault.
   const isOfRequest = shareOf(own, ({ transaction }) => isInvalidRequest(transaction)) >= NEARLY_ALL;
@@ -239,10 +230,8 @@ export function placeOf(
   const nodes = common.length > 0 ? common : gatewaysAtFault(timeline, own, unharmed);
   const isOfLink = most === 'order' && nodes.length > common.length;
   const stage = isOfLink && own[0]!.ms > 0 ? 'deliver' : most;
-  const isSeenOfAll =
-    !isOneSided ||
-    own.every(({ transaction }) => transaction.gateway === null) ||
-    own[0]!.transaction.summary.state === 'invalid';
+  const isInvalid = own[0]?.transaction.summary.state === 'invalid';
+  const isSeenOfAll = !isOneSided || isInvalid || own.every(({ transaction }) => transaction.gateway === null);
   const clients = isSeenOfAll ? setsApart(own, unharmed, starterOf) : null;
   const [key] = commonValues(own, ({ transaction: { summary, conflictKeys } }) =>
     summary.state === 'invalid' ? conflictKeys.map((one) => JSON.stringify(one)) : [],
@@ -251,7 +240,7 @@ export function placeOf(
     ? placeAt(timeline, null, [], clients)
     : placeAt(timeline, stage, nodes, stage === 'order' ? null : clients);
   const [chaincode = null] = commonValues(own, ({ transaction }) => [transaction.summary.chaincode]);
-  const isOfCode = isOfRequest || stage === 'endorse' || own[0]!.transaction.summary.state === 'invalid';
+  const isOfCode = isOfRequest || stage === 'endorse' || isInvalid;
   return {
     place: { ...place, stage, chaincode: isOfCode ? chaincode : null },
     step: isOfLink && stage === 'order' ? 'submit' : stage,
@@ -269,8 +258,7 @@ export function placeAt(
 ): Place {
   const mspOf = (id: string) => mspIdOf(id) ?? timeline.evidence.network.resolve({ id }).msp;
   const [organization = null] = nodes.length === 0 ? [clients] : commonValues(nodes, (id) => [mspOf(id)], 1);
-  const isOrdering =
-    nodes.length === 0 ? stage === 'order' : nodes.every((id) => timeline.names.kindOf(id) === 'orderer');
+  const isOrdering = nodes.length === 0 ? stage === 'order' : nodes.every((id) => timeline.isOrderer(id));
   const collected = collectedNodes(timeline);
   const isOwn = collected.some((id) => nodes.includes(id) || (organization !== null && mspOf(id) === organization));
   const other = organization === null || collected.length === 0 ? null : 'other';

@@ -1,7 +1,7 @@
 import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { between, indexAfter, MINUTE, SECOND } from '../signals/time.ts';
-import { combine, fastestOf, isStreak, isUnusual, measure, type Normal } from './normal.ts';
+import { combine, fastestOf, isStreak, isUnusual, measure, type Normal, outcomeOf } from './normal.ts';
 import { sum } from './statistics.ts';
 
 export const SLOT_MS = 10 * SECOND;
@@ -211,10 +211,12 @@ export class Traffic {
 
   /** The baseline from the calls before this time. Null while there are too few calls. */
   normalAt(scope: Scope, at: number): Normal | null {
-    const normals = this.#series(scope)
-      .map((series) => series.normalAt(at))
-      .filter((one) => one !== null);
+    const normals = this.#series(scope).flatMap((series) => series.normalAt(at) ?? []);
     return normals.length > 1 ? combine(normals) : (normals[0] ?? null);
+  }
+
+  isUnharmed({ at, summary }: Call): boolean {
+    return outcomeOf(summary, this.normalAt(summary, at)) === null;
   }
 
   /** The slots of each chaincode. */

@@ -1,7 +1,6 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Signals } from '../checks/check.ts';
-import { faultOf } from '../checks/faultOf.ts';
-import { type Hypothesis, nodeList, uniqueIds } from '../checks/hypothesis.ts';
+import { faultOf, type Hypothesis, nodeList, uniqueIds } from '../checks/hypothesis.ts';
 import { isBeyond } from '../outages/restarts.ts';
 import { endOfAll, groupsOf, timeValue } from '../signals/time.ts';
 import { HARM } from './texts.ts';
@@ -26,7 +25,7 @@ export function unexplainedOutages(
     const nodes = uniqueIds((failed.length > 0 ? failed : group).map(({ node }) => node));
     return faultOf(timeline, nodes, {
       kind: 'node_unreachable',
-      area: nodes.every((id) => timeline.names.kindOf(id) === 'orderer') ? 'ordering' : 'peers',
+      area: nodes.every((id) => timeline.isOrderer(id)) ? 'ordering' : 'peers',
       ifHarmless: group.length === 1 && group[0]!.isBrief && group[0]!.starts.length < 2 ? 'drop' : 'warn',
       from,
       to: endOfAll(group),

@@ -1,6 +1,5 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { faultOf, seenAt } from '../checks/faultOf.ts';
-import { type Hypothesis, nodeList, seenIn, uniqueIds, explained } from '../checks/hypothesis.ts';
+import { explained, faultOf, type Hypothesis, nodeList, seenAt, seenIn, uniqueIds } from '../checks/hypothesis.ts';
 import { between, isWithin, MINUTE, runsOf, byTime, endOf, firstAfter } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { BASELINE_MS, countedFailures } from './countedFailures.ts';
@@ -101,7 +100,7 @@ export function untracedHarms(signals: Signals, stated: readonly Hypothesis[]): 
   const all = loggedLines(signals).filter(
     ({ report }) =>
       isUntraced(report) ||
-      (timeline.names.kindOf(report.node) === 'peer' && (isHandshake(report) || report.says.has('reader_refused'))),
+      (timeline.isPeer(report.node) && (isHandshake(report) || report.says.has('reader_refused'))),
   );
   // Judge each method and status by itself, so that a steady error hides no new one.
   const kinds = Map.groupBy(all, ({ report, template }) => `${report.node} ${template.split(' after ')[0]}`);

@@ -65,9 +65,8 @@ function needs(timeline: Timeline, one: Hypothesis, added: ContainerHypothesis):
 
 function mentioning(incident: Hypothesis, { proves, cause, remedy, evidence }: ContainerHypothesis): Hypothesis {
   // Every restart of a restart loop would add the same sentence.
-  const isKnown = incident.evidence.some(
-    ({ node, text }) => node === evidence[0]!.node && text.id === evidence[0]!.text.id,
-  );
+  const first = evidence[0]!;
+  const isKnown = incident.evidence.some(({ node, text }) => node === first.node && text.id === first.text.id);
   // What the platform saw says more than other nodes' errors, but less than the node's own.
   const both = 'reports' in incident ? stressing(incident.cause, cause) : paragraph(cause, incident.cause);
   return {
@@ -91,3 +90,28 @@ function explained(effects: readonly Hypothesis[], cause: Hypothesis): Hypothesi
     cause: isSymptom(latest) ? cause.cause : paragraph(cause.cause, latest.cause),
   };
 }
+
+const BY_ROLE = {
+  peer: { kind: 'node_down', area: 'peers', severity: 'error' },
+  orderer: { kind: 'node_down', area: 'ordering', severity: 'error' },
+  couchdb: { kind: 'state_database_unavailable', area: 'peers', severity: 'error' },
+  chaincode: { kind: 'chaincode_unavailable', area: 'chaincode', severity: 'warning' },
+} as const;
+
+type Particulars = Pick<ContainerHypothesis, 'from' | 'to' | 'title' | 'cause' | 'remedy' | 'evidence' | 'proves'>;
+
+/** A hypothesis about a container. By default it says that the container's program is not running. */
+export const containerFault = (
+  container: ContainerSignal,
+  fields: Particulars & Partial<ContainerHypothesis>,
+): ContainerHypothesis => ({
+  container,
+  periods: [fields],
+  ...BY_ROLE[container.role],
+  ifHarmless: fields.proves === 'nothing' ? 'drop' : null,
+  channel: null,
+  nodes: [container.node],
+  subject: container.slot,
+  fit: () => null,
+  ...fields,
+});

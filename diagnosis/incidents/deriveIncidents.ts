@@ -7,7 +7,7 @@ import { missingTraffic } from '../harm/describeHarm.ts';
 import { findHarms } from '../harm/findHarms.ts';
 import { placeAt } from '../harm/place.ts';
 import { weigh } from './weigh.ts';
-import { type Hypothesis, type Seen, uniqueIds } from '../checks/hypothesis.ts';
+import { type Hypothesis, type Seen, seenAt, uniqueIds } from '../checks/hypothesis.ts';
 import type { IncidentEvidence } from '../signals/evidence.ts';
 import { byTime, isoOf, laterEnd } from '../signals/time.ts';
 import { Timeline } from '../signals/timeline.ts';
@@ -22,7 +22,6 @@ import { withoutEarlyCalls } from '../checks/requests/deployments.ts';
 import { readTransactions } from '../signals/readTransaction.ts';
 import { affectedOf, type Ties, tieTransactions } from './tieTransactions.ts';
 import { type Examined, statementOf } from './statement.ts';
-import { seenAt } from '../checks/faultOf.ts';
 import { briefCause, partsOf } from './briefCause.ts';
 import { withCommonSuspects } from './commonSuspects.ts';
 
@@ -86,7 +85,7 @@ export function placeOf(timeline: Timeline, { harm, nodes, area, kind, element }
   const named = nodes.filter(
     (id) => timeline.names.kindOf(id) !== 'client' && timeline.nodes.some((node) => node.id === id),
   );
-  const isOrdering = area === 'ordering' && named.every((id) => timeline.names.kindOf(id) === 'orderer');
+  const isOrdering = area === 'ordering' && named.every((id) => timeline.isOrderer(id));
   const { stage = isOrdering ? 'order' : null } = harm?.place ?? {};
   // If a whole node fails, every chaincode is affected, so the incident names none.
   const isOfNode = kind.startsWith('node_') || kind.startsWith('state_database_');

@@ -1,13 +1,15 @@
 import { memoised } from '#base/memoised.ts';
 import { BEFORE_START_MS } from '#trace/topology/consensusLeaders.ts';
 import type { Hypothesis } from '../checks/hypothesis.ts';
-import { between, byTime, endOf, isoOf, lastUntil, type Period, runsOf, SECOND } from '../signals/time.ts';
-import type { Moment, NodeHistory, Timeline } from '../signals/timeline.ts';
+import { between, byTime, endOf, isoOf, lastUntil, type Moment, type Period, runsOf, SECOND } from '../signals/time.ts';
+import type { NodeHistory, Timeline } from '../signals/timeline.ts';
 import type { Incident, Lane } from './incident.ts';
 import { nodeIncident } from '../outages/nodeIncidents.ts';
 import type { Outage } from '../outages/outages.ts';
 import { consentersOf } from '../ordering/consenters.ts';
+import { isCrash } from '../signals/reports.ts';
 
+type Lanes = Pick<Incident, 'lanes' | 'blockTimes'>;
 type State = Lane['periods'][number]['state'];
 
 const MARGIN_MS = 15 * SECOND;
@@ -17,19 +19,13 @@ const MAX_BLOCKS = 200;
 const MAX_PERIODS = 500;
 
 /** What the nodes did from shortly before an incident until shortly after it. */
-export function lanesOf(
-  timeline: Timeline,
-  hypothesis: Hypothesis,
-  outages: readonly Outage[],
-): Pick<Incident, 'lanes' | 'blockTimes'> {
+export function lanesOf(timeline: Timeline, hypothesis: Hypothesis, outages: readonly Outage[]): Lanes {
   const from = hypothesis.from - MARGIN_MS;
   const to = Math.max(hypothesis.from, Math.min(endOf(hypothesis) + MARGIN_MS, timeline.at));
   const { channel, area } = hypothesis;
   const consenters = area === 'ordering' && channel !== null ? consentersOf(timeline, channel).at(from) : [];
-  const ids =
-    area === 'ordering' || area === 'peers'
-      ? [...new Set([...hypothesis.nodes, ...consenters])].slice(0, MAX_LANES).toSorted()
-      : [];
+  const shown = area === 'ordering' || area === 'peers' ? [...hypothesis.nodes, ...consenters] : [];
+  const ids = [...new Set(shown)].slice(0, MAX_LANES).toSorted();
   const blocks = channel === null ? [] : between(timeline.blocks(channel), from, to);
   const step = Math.ceil(blocks.length / MAX_BLOCKS);
   return {
@@ -39,7 +35,7 @@ export function lanesOf(
 }
 
 /** Combines the lanes of one derivation of an incident, up to a time, with the lanes of another derivation after that time. */
-export function joinLanes(earlier: Incident, later: Incident, time: string): Pick<Incident, 'lanes' | 'blockTimes'> {
+export function joinLanes(earlier: Incident, later: Incident, time: string): Lanes {
   const lanes = later.lanes.map(({ node, periods }) => {
     const before = earlier.lanes.find((one) => one.node === node)?.periods.filter(({ from }) => from < time) ?? [];
     const after = periods.filter(({ to }) => to >= time);
@@ -69,9 +65,7 @@ function findAbsences(timeline: Timeline, id: string, outages: readonly Outage[]
     .map((outage) => nodeIncident(timeline, outage))
     .filter(({ kind }) => kind !== 'peer_behind' && kind !== 'node_cut_off')
     .flatMap(({ outage, kind }) => {
-      const crash = outage.symptoms.find(
-        (one) => one.type === 'own' && ['panic', 'start_failed'].includes(one.report.kind),
-      )?.at;
+      const crash = outage.own.find(isCrash)?.at;
       const isDown = kind !== 'node_frozen' && kind !== 'node_unreachable';
       const since = crash ?? outage.from;
       const back = isDown ? outage.starts.findLast((at) => at > since) : timeline.nextLife(id, since + 2 * SECOND)?.at;
@@ -95,9 +89,8 @@ function periodsOf(
   outages: readonly Outage[],
 ): Lane['periods'] {
   const { life, starts } = timeline.node(id);
-  const ofChannel = timeline.views.filter((view) => view.channel === channel);
-  const views = ofChannel.filter(({ orderer }) => orderer === id);
-  const bftViews = ofChannel.filter(({ bftView }) => bftView !== null);
+  const views = timeline.viewsOf(channel, id);
+  const bftViews = timeline.viewsOf(channel).filter(({ bftView }) => bftView !== null);
   // A BFT orderer names a leader only when a view begins. It reports the view change before that as a problem.
   const viewChanges = (bftViews.length === 0 ? [] : timeline.reports).filter(
     (one) => one.kind === 'no_leader' && one.source === 'node' && one.node === id && one.channel === channel,

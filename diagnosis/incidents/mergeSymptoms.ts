@@ -3,10 +3,36 @@ import { absorb, certaintyOf, type Hypothesis, spanning } from '../checks/hypoth
 import { hasExactPeriod } from '../model/elements.ts';
 import { explains, isSymptom } from '../model/explains.ts';
 import { isSameFault } from './sameFault.ts';
-import { isLeaderless, withLeaderlessTime } from '../ordering/leaderlessTime.ts';
+import { isLeaderless, withFailingSubmissions, withLeaderlessTime } from '../ordering/leaderlessTime.ts';
 import { endOf, overlaps } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { withHarm } from '../harm/describeHarm.ts';
+import { wasStoppedAlone } from '../outages/tearDowns.ts';
+import { withCommonFailures, withCommonLags, withRelapses, isStarved } from '../outages/commonFaults.ts';
+import { isOfNode } from '../outages/nodeIncidents.ts';
+import { withLostQuorums } from '../ordering/quorum.ts';
+
+/** Merges consequences into their causes, so that one hypothesis remains for each cause. */
+export function withoutConsequences(timeline: Timeline, offered: readonly Hypothesis[]): Hypothesis[] {
+  // Merge starved nodes first, so that an orderer that only waits for a failed leader does not count against the quorum.
+  const all = mergeSymptoms(timeline, offered, (one, root) => isStarved(one) && isOfNode(root) && !isStarved(root));
+  const found = [...withLostQuorums(timeline, all.filter(isOfNode)), ...all.filter((one) => !isOfNode(one))];
+  const causes = withCommonFailures(timeline, withCommonLags(mergeSymptoms(timeline, found)));
+  const spared = causes.map((one) => sparingMaintenance(timeline, one));
+  return withRelapses(timeline, withFailingSubmissions(timeline, spared));
+}
+
+/**
+ * Hides a restart in progress that affects no transaction, so that it wakes nobody up. A stop that the platform confirms is still shown.
+ */
+function sparingMaintenance(timeline: Timeline, one: Hypothesis): Hypothesis {
+  if (one.ifHarmless !== 'warn') {
+    return one;
+  }
+  const isConfirmed = (node: string) => wasStoppedAlone(timeline, node, one.from);
+  const isUnderWay = one.to === null && timeline.isFollowedAt(timeline.at) && !one.nodes.some(isConfirmed);
+  return { ...one, ifHarmless: one.severity !== 'error' ? null : isUnderWay ? 'drop' : 'warn' };
+}
 
 /** Merges each hypothesis into the one that explains it, so that one remains for each faulty element. */
 export function mergeSymptoms(

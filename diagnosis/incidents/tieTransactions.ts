@@ -1,5 +1,5 @@
-import { certaintyOf, type Hypothesis, type Fit, FITS } from '../checks/hypothesis.ts';
-import { causeOf } from '../signals/causeOf.ts';
+import { certaintyOf, FITS, type Hypothesis } from '../checks/hypothesis.ts';
+import { causeOf } from '../causes/findCause.ts';
 import { endOf, MINUTE } from '../signals/time.ts';
 import { type AffectedTransaction, CERTAINTIES, EFFECTS, type RelatedTransaction } from './incident.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
@@ -18,12 +18,7 @@ export const affectedOf = ({ harmed }: Ties): AffectedTransaction[] =>
     effect: EFFECTS.find((one) => one === state) ?? 'delayed',
   }));
 
-interface Candidate {
-  readonly hypothesis: Hypothesis;
-  readonly fit: Fit;
-  readonly rank: number;
-  readonly distance: number;
-}
+type Candidate = NonNullable<ReturnType<typeof candidateOf>>;
 
 /** An incident is not matched with transactions that began more than this long before or after it. */
 const REACH_MS = 5 * MINUTE;
@@ -69,7 +64,7 @@ const isBystander = ({ kind }: Hypothesis, { errors }: ReadTransaction): boolean
   errors.length > 0 &&
   errors.every(({ message, failure }) => failure === null && causeOf(message)?.id === 'chaincode_error');
 
-function candidateOf(hypothesis: Hypothesis, transaction: ReadTransaction): Candidate | null {
+function candidateOf(hypothesis: Hypothesis, transaction: ReadTransaction) {
   const fit = hypothesis.fit(transaction);
   if (fit === null || (fit === 'by_time' && isBystander(hypothesis, transaction))) {
     return null;

@@ -12,13 +12,12 @@ import { unexplainedOutages } from '../harm/unexplainedOutages.ts';
 import { idleGateways, untracedHarms } from '../harm/untracedCalls.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 import { endOf, overlaps } from '../signals/time.ts';
-import { withoutConsequences } from './consequences.ts';
+import { mergeSymptoms, withoutConsequences } from './mergeSymptoms.ts';
 import { needsOf } from '../model/dependencies.ts';
 import { elementOfHarm, reachOf } from '../model/elements.ts';
 import { beganWith, dependenceOn, explains, isRefutedBy } from '../model/explains.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { type ContainerHypothesis, isOfContainer, withContainer } from './containerEvidence.ts';
-import { mergeSymptoms } from './mergeSymptoms.ts';
 
 const TEXTS = defineTexts('incident.weigh', {
   rival: ['The evidence fits another explanation equally well: {title}.', '证据同样符合：{title}。'],
@@ -43,12 +42,7 @@ const isDuring = (hypothesis: Hypothesis, { at, endedAt }: ReadTransaction): boo
   overlaps({ from: hypothesis.from - SLOT_MS, to: endOf(hypothesis) + SLOT_MS }, { from: at, to: endedAt });
 
 /** The fault that accounts for most of a harm. */
-function explanationOf(
-  timeline: Timeline,
-  harm: Harm,
-  hypotheses: readonly Hypothesis[],
-  hasOwnCause: boolean,
-): Hypothesis | undefined {
+function explanationOf(timeline: Timeline, harm: Harm, hypotheses: readonly Hypothesis[], hasOwnCause: boolean) {
   // Leave out blind spots, because a missing log causes no harm.
   const near = hypotheses.filter(
     (one) =>
@@ -81,10 +75,8 @@ export function weigh(signals: Signals, offered: readonly Hypothesis[]): readonl
     proofs
       .flatMap((proof) => found.filter(isOfContainer).filter(({ proves }) => proves === proof))
       .reduce((known, added) => withContainer(timeline, known, added), all);
-  const faults = withoutConsequences(
-    timeline,
-    found.filter((one) => !isOfContainer(one)),
-  );
+  const logged = found.filter((one) => !isOfContainer(one));
+  const faults = withoutConsequences(timeline, logged);
   const stated = [...withContainers([...faults, ...unexplainedOutages(signals, offered)], 'failure', 'reason')];
   // Harm with a cause of its own comes first, because it may explain the rest.
   const open = harms.toSorted(

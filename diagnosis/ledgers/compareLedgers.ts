@@ -37,11 +37,7 @@ export async function compareLedgers(
   return compared;
 }
 
-interface Known {
-  readonly id: string;
-  readonly lastBlock: number;
-  readonly lastSeenAt: string | null;
-}
+type Known = Pick<NodeSummary, 'id' | 'lastSeenAt'> & { readonly lastBlock: number };
 
 /** The result for one peer: the highest block whose commit hash it shares with the reference, or in which they differ. */
 interface Match {

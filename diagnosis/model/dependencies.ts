@@ -104,10 +104,7 @@ function nodesOf(timeline: Timeline, { nodes, channel }: Element, whose: Whose, 
   const found = {
     anyPeer: () => peer,
     anyOrderer: () => orderer,
-    leader: () => [
-      ...nodes.filter((id) => orderer.includes(id)),
-      ...(leaderOf(timeline, channel ?? '', at) ?? orderer),
-    ],
+    leader: () => nodes.filter((id) => orderer.includes(id)).concat(leaderOf(timeline, channel ?? '', at) ?? orderer),
     supplier: () => nodes.flatMap((node) => suppliersOf(timeline, node, channel ?? '', at)),
   }[whose]();
   return found.length === 0 ? null : found;
@@ -121,12 +118,7 @@ function leaderOf(timeline: Timeline, channel: string, at: number): [string] | n
 }
 
 /** The orderer from which a node gets its blocks, and the gossip leaders of its organisation unless it is one itself. */
-function suppliersOf(
-  { evidence: { network }, names, views }: Timeline,
-  node: string,
-  channel: string,
-  at: number,
-): string[] {
+function suppliersOf({ evidence: { network }, names, views }: Timeline, node: string, channel: string, at: number) {
   const time = isoOf(at + SECOND);
   const pulled = network.subscriptions(channel).findLast((one) => one.peer === node && one.from <= time)?.orderer;
   const view = views.findLast((one) => one.at <= at && one.orderer === node && one.leader !== null && !one.isRotating);

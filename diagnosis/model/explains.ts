@@ -10,7 +10,7 @@ import { elementOf, hasExactPeriod, mayCause } from './elements.ts';
 import { isStarved } from '../outages/commonFaults.ts';
 import type { Harm } from '../harm/harm.ts';
 import { shareOf } from '../harm/statistics.ts';
-import { causeOf } from '../signals/causeOf.ts';
+import { causeOf } from '../causes/findCause.ts';
 import type { TransactionError } from '../signals/readTransaction.ts';
 
 /** `certain`: the dependent element cannot work without the faulty one. `possible`: it may. */

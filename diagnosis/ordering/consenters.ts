@@ -4,7 +4,7 @@ import { nameOf } from '#trace/findings/wording.ts';
 import { nameOf as commonNameOf } from '#trace/topology/nodeGroups.ts';
 import { readMessage } from '../signals/readMessage.ts';
 import type { Report } from '../signals/reports.ts';
-import { between, SECOND } from '../signals/time.ts';
+import { SECOND } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { SETTLING_MS } from '../checks/durations.ts';
 
@@ -17,16 +17,7 @@ export interface Removal {
 }
 
 /** The orderers of a channel over time. */
-export interface Consenters {
-  readonly isBft: boolean;
-  /** Whether a configuration lists the consenters. Otherwise there may be more than the logs name. */
-  readonly isComplete: boolean;
-  readonly removals: readonly Removal[];
-  at(time: number): readonly string[];
-  isRemovedAt(orderer: string, time: number): boolean;
-  /** A channel on Kafka has no leader, and needs only one orderer. */
-  isOnKafkaAt(time: number): boolean;
-}
+export type Consenters = Readonly<ReturnType<typeof findConsenters>>;
 
 /** BFT's f: the number of faulty orderers that the channel tolerates. */
 export const toleratedFaults = (count: number): number => Math.floor((count - 1) / 3);
@@ -52,12 +43,10 @@ export const configsOf = (timeline: Timeline, channel: string) =>
     return { block, value, at: ordered?.at ?? Date.parse(at) };
   });
 
-function findConsenters(timeline: Timeline, channel: string): Consenters {
+function findConsenters(timeline: Timeline, channel: string) {
   const { names } = timeline;
   const configs = configsOf(timeline, channel).flatMap(({ block, at, value: { consenters, consensus = '' } }) => {
-    const orderers = consenters?.map(({ address, name, msp }) =>
-      names.of({ kind: 'orderer', address, ...(name !== undefined && { name }), ...(msp !== undefined && { msp }) }),
-    );
+    const orderers = consenters?.map(({ address, name, msp }) => names.of({ kind: 'orderer', address, name, msp }));
     return orderers ? { block, at, orderers, isBft: /bft/i.test(consensus), isOnKafka: consensus === 'kafka' } : [];
   });
   // Ignore removals in a log just after a start, when Raft replays old configuration changes. FTL's orderer reports no replays.
@@ -65,7 +54,7 @@ function findConsenters(timeline: Timeline, channel: string): Consenters {
     (one) =>
       one.channel === channel &&
       (one.kind === 'consenter_removed' || one.says.has('evicted')) &&
-      (one.source === 'node' || between(timeline.node(one.node).starts, one.at - SETTLING_MS, one.at).length === 0),
+      (one.source === 'node' || !timeline.hasStarted(one.node, one.at - SETTLING_MS, one.at)),
   );
   const reportsByOrderer = Map.groupBy(reported, ({ other, node }) => other ?? node);
   const removals: Removal[] = configs.flatMap(({ block, at, orderers }, index) =>
@@ -80,10 +69,8 @@ function findConsenters(timeline: Timeline, channel: string): Consenters {
   }
   const isRemovedAt = (orderer: string, time: number): boolean => {
     const removal = removals.findLast((one) => one.orderer === orderer && one.at <= time);
-    const isAddedAgain = configs.some(
-      ({ at, orderers }) => at > (removal?.at ?? 0) && at <= time && orderers.includes(orderer),
-    );
-    return removal !== undefined && !isAddedAgain;
+    const later = configs.filter(({ at }) => at > (removal?.at ?? 0) && at <= time);
+    return removal !== undefined && !later.some(({ orderers }) => orderers.includes(orderer));
   };
   const leaders = timeline.views.flatMap((view) => (view.channel === channel ? (view.leader ?? []) : []));
   const seen = timeline.nodes.filter(({ id, channels }) => names.kindOf(id) === 'orderer' && channels.has(channel));
@@ -92,11 +79,13 @@ function findConsenters(timeline: Timeline, channel: string): Consenters {
   const configAt = (time: number) => configs.findLast(({ at }) => at <= time) ?? configs[0];
   return {
     isBft: configs.at(-1)?.isBft ?? showsBft(timeline, channel),
+    /** Whether a configuration lists the consenters. Otherwise there may be more than the logs name. */
     isComplete: configs.length > 0,
     removals,
-    at: (time) => (configAt(time)?.orderers ?? named).filter((id) => !isRemovedAt(id, time)),
+    at: (time: number) => (configAt(time)?.orderers ?? named).filter((id) => !isRemovedAt(id, time)),
     isRemovedAt,
-    isOnKafkaAt: (time) => configAt(time)?.isOnKafka ?? namesKafka,
+    /** A channel on Kafka has no leader, and needs only one orderer. */
+    isOnKafkaAt: (time: number) => configAt(time)?.isOnKafka ?? namesKafka,
   };
 }
 
@@ -105,7 +94,7 @@ function findConsenters(timeline: Timeline, channel: string): Consenters {
  * twice.
  */
 function withoutSecondNames(timeline: Timeline, ids: readonly string[]): string[] {
-  const hosts = ids.filter((id) => !isSeat(id) && timeline.node(id).life.length === 0);
+  const hosts = ids.filter((id) => !isSeat(id) && !timeline.hasLog(id));
   return ids.filter((id) => !hosts.some((host) => isSeat(id) || nameOf(host).startsWith(`${commonNameOf(id) ?? id}.`)));
 }
 

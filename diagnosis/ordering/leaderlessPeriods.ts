@@ -1,15 +1,15 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { type Hypothesis, nodeList, type Seen, seenIn, uniqueIds } from '../checks/hypothesis.ts';
+import { type Hypothesis, nodeList, type Seen, seenAt, seenIn, uniqueIds } from '../checks/hypothesis.ts';
 import type { Report } from '../signals/reports.ts';
-import { between, lastUntil, MINUTE, overlaps, SECOND, timeValue } from '../signals/time.ts';
+import { between, MINUTE, overlaps, SECOND, timeValue } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { failedLinksOf } from '../reach/matrix.ts';
 import { isRequestTimeout } from '../outages/symptoms.ts';
 import { consentersOf, quorumOf } from './consenters.ts';
 import { fitOfStandstill } from './orderingFit.ts';
 import { APART_MS, IN_FLIGHT_MS, SETTLING_MS, STALL_MS, STARTUP_MS } from '../checks/durations.ts';
-import { seenAt } from '../checks/faultOf.ts';
 import type { Signals } from '../checks/check.ts';
+import type { End } from '../checks/requests/episodes.ts';
 
 const TEXTS = defineTexts('incident.noLeader', {
   title: ['Nothing can be ordered on {channel}: there is no leader', '通道 {channel} 无法排序：没有领导者'],
@@ -74,10 +74,8 @@ const isSign = ({ kind, says, isEnd }: Report): boolean =>
 export function leaderlessPeriods(signals: Signals): NoLeaderHypothesis[] {
   const { timeline } = signals;
   return timeline.channels.flatMap((channel) => {
-    const signs = timeline.reports.filter(
-      (report) =>
-        report.channel === channel && isSign(report) && !consentersOf(timeline, channel).isOnKafkaAt(report.at),
-    );
+    const { isOnKafkaAt } = consentersOf(timeline, channel);
+    const signs = timeline.reports.filter((one) => one.channel === channel && isSign(one) && !isOnKafkaAt(one.at));
     const hypotheses: NoLeaderHypothesis[] = [];
     for (let index = 0; index < signs.length; ) {
       const own = [signs[index++]!];
@@ -92,13 +90,9 @@ export function leaderlessPeriods(signals: Signals): NoLeaderHypothesis[] {
   });
 }
 
-interface End {
-  readonly at: number;
-  readonly holdsAt: number;
-  readonly seen: readonly Seen[];
-}
+type Return = End & { readonly seen: readonly Seen[] };
 
-function endOfSigns(timeline: Timeline, channel: string, signs: readonly Report[]): End | null {
+function endOfSigns(timeline: Timeline, channel: string, signs: readonly Report[]): Return | null {
   // While a request waits, the channel is not idle, and followers announce their leader again without any progress.
   const end = endAfter(timeline, channel, signs.at(-1)!.at, isRequestTimeout(signs[0]!) ? MINUTE : STALL_MS);
   const at = leaderHeardAgain(timeline, channel, signs);
@@ -109,20 +103,18 @@ function endOfSigns(timeline: Timeline, channel: string, signs: readonly Report[
  * When FTL's BFT followers heard from the same leader again, or infinity. An idle channel has no election and no block that would show
  * this.
  */
-function leaderHeardAgain({ reports, views }: Timeline, channel: string, signs: readonly Report[]): number {
+function leaderHeardAgain(timeline: Timeline, channel: string, signs: readonly Report[]): number {
   if (!signs.every(({ source, says }) => source === 'node' && says.has('heartbeat_timeout'))) {
     return Infinity;
   }
-  const endOf = (sign: Report): number =>
-    between(reports, sign.at, Infinity).find(
-      (one) => one.isEnd && one.kind === 'no_leader' && one.node === sign.node && one.channel === channel,
-    )?.at ?? Infinity;
+  const isEnd = (one: Report) => one.isEnd && one.kind === 'no_leader' && one.channel === channel;
+  const endOf = (sign: Report) => timeline.reportsBy(sign.node, sign.at).find(isEnd)?.at ?? Infinity;
   const at = Math.max(...new Map(signs.map((sign) => [sign.node, sign])).values().map(endOf));
-  return between(views, signs[0]!.at, at + SECOND).some((view) => view.channel === channel) ? Infinity : at;
+  return between(timeline.viewsOf(channel), signs[0]!.at, at + SECOND).length > 0 ? Infinity : at;
 }
 
 /** The period ends with the next block. On an idle channel, a lasting election ends it, because an election needs a quorum. */
-function endAfter(timeline: Timeline, channel: string, after: number, holdMs: number): End | null {
+function endAfter(timeline: Timeline, channel: string, after: number, holdMs: number): Return | null {
   const block = timeline.blockAfter(channel, after);
   const view = timeline.views.find(({ at, channel: own, leader }) => own === channel && leader !== null && at >= after);
   if (view?.leader === null || view === undefined) {
@@ -136,11 +128,11 @@ function endAfter(timeline: Timeline, channel: string, after: number, holdMs: nu
   return at + holdMs <= timeline.at ? { at, holdsAt: at + holdMs, seen } : null;
 }
 
-function periodOf(signals: Signals, channel: string, signs: readonly Report[], end: End | null): NoLeaderHypothesis {
+function periodOf(signals: Signals, channel: string, signs: readonly Report[], end: Return | null): NoLeaderHypothesis {
   const { timeline } = signals;
   const from = signs[0]!.at;
   const until = end?.seen[0]?.at ?? end?.at ?? timeline.at;
-  const views = timeline.views.filter((view) => view.channel === channel);
+  const views = timeline.viewsOf(channel);
   const latest = new Map(views.filter(({ at }) => at <= until - SECOND).map((view) => [view.orderer, view.leader]));
   const consenters = consentersOf(timeline, channel);
   const reporters = uniqueIds(signs.map(({ node }) => node));
@@ -149,26 +141,22 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
   const isLed = led.length >= quorumOf(consenters.at(from).length, consenters.isBft);
   // The first election belongs to the start, because Raft's first term has no leader.
   const isFirstElection = signs.some(({ says }) => says.has('first_election'));
-  const isAtStart =
-    isFirstElection ||
-    signs.every(({ node, at }) => at - (lastUntil(timeline.node(node).starts, at)?.at ?? -Infinity) < STARTUP_MS);
+  const isAtStart = isFirstElection || signs.every(({ node, at }) => at - timeline.lastStart(node, at) < STARTUP_MS);
   const isElected = views.some(({ at, leader }) => leader !== null && at >= signs.at(-1)!.at);
   // Peers do not log when an orderer has a leader again, so only their repeated reports show that the orderer still had none.
   const lasted = (isElected || signs.some(({ kind }) => kind === 'no_leader') ? until : signs.at(-1)!.at) - from;
   const usualMs = !isAtStart ? STALL_MS : isElected ? STARTUP_MS : SETTLING_MS;
   const isOpen = end === null;
-  const hasAllLogs = consenters.isComplete && consenters.at(from).every((id) => timeline.node(id).life.length > 0);
+  const hasAllLogs = consenters.isComplete && consenters.at(from).every((id) => timeline.hasLog(id));
   const hasNeverHadOne =
     isFirstElection &&
     !views.some(({ leader }) => leader !== null) &&
     timeline.blocks(channel).every(({ number }) => number === 0);
   // If only one orderer lacked a leader, the fault may be its own.
-  const orderers = uniqueIds(
-    signs.map(({ kind, node, other }) => (kind === 'delivery_refused' ? (other ?? node) : node)),
-  );
+  const orderers = uniqueIds(signs.map((one) => (one.kind === 'delivery_refused' && one.other) || one.node));
   const isOfOne =
     orderers.length === 1 &&
-    timeline.names.kindOf(orderers[0]!) === 'orderer' &&
+    timeline.isOrderer(orderers[0]!) &&
     (timeline.blockAfter(channel, from) ?? Infinity) - from < APART_MS;
   const values = { nodes: nodeList(reporters), time: timeValue(from) };
   const reported = isOfOne ? TEXTS.reportedOfOne({ ...values, orderer: nodeList(orderers) }) : TEXTS.reported(values);
@@ -198,11 +186,10 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
 
 /** Finds a BFT leader that is running but, according to its followers, does not order their requests. */
 function stalledLeader({ timeline, outages }: Signals, channel: string, signs: readonly Report[], end: End | null) {
-  const logged = signs
-    .filter(isRequestTimeout)
-    .flatMap(({ at, node, leaderSeat }) =>
-      leaderSeat === null ? [] : { at, orderer: node, leader: timeline.names.ofSeat(channel, leaderSeat) },
-    );
+  const timeouts = signs.filter(isRequestTimeout);
+  const logged = timeouts.flatMap(({ at, node, leaderSeat }) =>
+    leaderSeat === null ? [] : { at, orderer: node, leader: timeline.names.ofSeat(channel, leaderSeat) },
+  );
   // FTL's orderers record their complaints separately, at the time of the view change.
   const recorded = between(timeline.complaints, signs[0]!.at - IN_FLIGHT_MS, signs[0]!.at + IN_FLIGHT_MS);
   const complaints =
@@ -214,7 +201,7 @@ function stalledLeader({ timeline, outages }: Signals, channel: string, signs: r
   const nodes = nodeList(uniqueIds(complaints.map(({ orderer }) => orderer)));
   const values = { nodes, leader, time: timeValue(complaints[0].at) };
   const period = { from: signs[0]!.at - SETTLING_MS, to: end?.at ?? null };
-  const isOrderer = (id: string) => timeline.names.kindOf(id) === 'orderer';
+  const isOrderer = (id: string) => timeline.isOrderer(id);
   const next = between(timeline.views, period.from, end?.at ?? 0).findLast((one) => one.channel === channel)?.leader;
   // Followers complain about the leader whatever stops the ordering, so blame it only if replacing it helped and nothing else failed.
   const isAtFault =
@@ -224,9 +211,7 @@ function stalledLeader({ timeline, outages }: Signals, channel: string, signs: r
   return {
     // Blame the leader only for complaints in Go's logs. FTL's orderers report their evidence against a leader in a separate record.
     ...(logged.length > 0 && { nodes: isAtFault ? [leader.node] : [], ifHarmless: null }),
-    waitingSince: signs
-      .filter(isRequestTimeout)
-      .reduce((first, { at, waitedMs }) => Math.min(first, at - (waitedMs ?? 0)), signs[0]!.at),
+    waitingSince: timeouts.reduce((first, { at, waitedMs }) => Math.min(first, at - (waitedMs ?? 0)), signs[0]!.at),
     title: isAtFault ? TEXTS.hadStalled({ leader, channel }) : (end === null ? TEXTS.late : TEXTS.wereLate)(),
     cause: (isAtFault ? TEXTS.complained : TEXTS.waited)(values),
     ...(isAtFault && { remedy: TEXTS.askLeader({ leader }) }),

@@ -12,11 +12,8 @@ export const submittedAt = ({ at, submittedAfter }: ReadTransaction): number => 
 
 /** Whether the ordering service lost the transaction, or did not accept it although the request was valid. */
 export function didOrderingFail({ summary: { state }, errors, submittedAfter }: ReadTransaction): boolean {
-  if (state === 'lost') {
-    return true;
-  }
-  const last = errors.findLast(({ isOfOrdering }) => isOfOrdering);
-  return state === 'rejected' && submittedAfter !== null && last !== undefined && !isInvalidRequest({ errors });
+  const wasRefused = state === 'rejected' && submittedAfter !== null && errors.some(({ isOfOrdering }) => isOfOrdering);
+  return state === 'lost' || (wasRefused && !isInvalidRequest({ errors }));
 }
 
 /** Whether the transaction reached a block late, or has no outcome because an orderer holds it back or did not accept it. */

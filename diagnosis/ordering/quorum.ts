@@ -1,7 +1,7 @@
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { absorb, type Hypothesis, nodeList, seenIn, spanning, uniqueIds } from '../checks/hypothesis.ts';
+import { absorb, type Hypothesis, nodeList, seenIn, spanning, theOnly, uniqueIds } from '../checks/hypothesis.ts';
 import { between, endOf, groupsOf, isWithin, MINUTE, type Period, SECOND, timeValue } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { NodeHypothesis } from '../outages/nodeIncidents.ts';
@@ -11,7 +11,6 @@ import { isOnlyProbed, probeFailuresIn, type Symptom } from '../outages/symptoms
 import { consentersOf, quorumOf } from './consenters.ts';
 import { fitOfStandstill, withStandstill } from './orderingFit.ts';
 import { APART_MS, IN_FLIGHT_MS, NOTICE_MS, REPORT_HOLDS_MS } from '../checks/durations.ts';
-import { theOnly } from '../checks/faultOf.ts';
 import { stressing } from '../incidents/briefCause.ts';
 import { REMEDIES } from '../outages/outageTexts.ts';
 import { mutualCutsOf } from '../reach/cuts.ts';
@@ -103,10 +102,9 @@ export function withLostQuorums(timeline: Timeline, hypotheses: readonly NodeHyp
       let quorum = lostQuorum(timeline, channel, period, away);
       for (const hypothesis of away) {
         // An orderer without a collected log counts as back with the quorum, because its return may leave no record.
+        const { node, symptoms } = hypothesis.outage;
         const isOnlyHeardOf =
-          timeline.node(hypothesis.outage.node).life.length === 0 &&
-          probeFailuresIn(hypothesis.outage.symptoms).length === 0 &&
-          hypothesis.outage.symptoms.at(-1)!.at < endOf(period);
+          !timeline.hasLog(node) && probeFailuresIn(symptoms).length === 0 && symptoms.at(-1)!.at < endOf(period);
         const isBack =
           isOnlyHeardOf || endOf(hypothesis) <= endOf(period) + NOTICE_MS || timeline.at < endOf(period) + APART_MS;
         if (hypothesis.from >= period.from - NOTICE_MS && isBack && (commonReason(away) || !hasOwnCause(hypothesis))) {
@@ -248,14 +246,11 @@ export function whatFailed(faults: readonly Hypothesis[]): Text | null {
 /** An orderer without a collected log may have recovered unnoticed, so old complaints do not prove that it is still unavailable. */
 export function isAwayAt(timeline: Timeline, hypothesis: NodeHypothesis, at: number): boolean {
   const { node, symptoms } = hypothesis.outage;
-  const isKnown = (symptom: Symptom) =>
-    symptom.type !== 'complaint' ||
-    symptom.isStanding === true ||
+  const isKnown = (one: Symptom) =>
+    one.type !== 'complaint' ||
+    one.isStanding === true ||
     // A complaint about silence holds only for a minute, because no node reports when a silent orderer responds again.
-    isWithin(symptom.at, {
-      from: at - (symptom.failure === 'silent' ? MINUTE : REPORT_HOLDS_MS),
-      to: at + REPORT_HOLDS_MS,
-    });
+    isWithin(one.at, { from: at, to: at }, one.failure === 'silent' ? MINUTE : REPORT_HOLDS_MS, REPORT_HOLDS_MS);
   const { life, contacts } = timeline.node(node);
   // A contact by another node overrides the complaint, because a gateway repeats an old "connection refused" until it reconnects.
   const isReached = between(contacts, at, Math.min(at + APART_MS, symptoms.at(-1)!.at)).length > 0;
@@ -281,21 +276,14 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
     failed.length === 0 ? start : paragraph(down.length > 0 ? start : null, TEXTS.repair({ nodes: nodeList(failed) }));
   // The other orderers may never have been called, so their state may be unknown.
   const isKnown = all.every((id) => absent.includes(id) || timeline.nextLife(id, period.from + SECOND) !== null);
-  const tally = !isOpen
-    ? TEXTS.responded
-    : !isKnown
-      ? TEXTS.atMost
-      : responding === 1
-        ? TEXTS.oneResponds
-        : TEXTS.respond;
+  const current = !isKnown ? TEXTS.atMost : responding === 1 ? TEXTS.oneResponds : TEXTS.respond;
+  const tally = isOpen ? current : TEXTS.responded;
   // A node that is cut off also reports all others as unreachable. If only some refuse its connections, it did reach their hosts.
-  const witnesses = away.flatMap(({ outage }) =>
-    outage.symptoms.map((one) =>
-      one.type === 'complaint' && (one.failure !== 'refused' || nodes.length === count) ? one.by : null,
-    ),
-  );
+  const witnesses = away
+    .flatMap(({ outage }) => outage.symptoms)
+    .map((one) => (one.type === 'complaint' && (one.failure !== 'refused' || nodes.length === count) ? one.by : null));
   // The peers of one organisation often share their connection to the orderers.
-  const side = theOnly(witnesses.map((id) => (id && timeline.names.kindOf(id) === 'peer' ? (mspIdOf(id) ?? id) : id)));
+  const side = theOnly(witnesses.map((id) => (id && timeline.isPeer(id) ? (mspIdOf(id) ?? id) : id)));
   const reason = commonReason(away);
   const caveat = consenters.isComplete || side !== null ? null : TEXTS.asLogged();
   return {

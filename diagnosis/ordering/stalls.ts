@@ -1,7 +1,7 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { uniqueIds } from '../checks/hypothesis.ts';
-import { between, durationValue, isWithin, lastUntil, type Period } from '../signals/time.ts';
+import { between, durationValue, groupedBy, isWithin, lastUntil, maxBy, type Period } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { consentersOf, quorumOf } from './consenters.ts';
 import { isDuring, mutualCutsOf } from '../reach/cuts.ts';
@@ -38,9 +38,7 @@ export function stallsAfter(timeline: Timeline, cuts: readonly Link[]): Stall[] 
     const to = timeline.blockAfter(channel, at + IN_FLIGHT_MS) ?? from;
     return to - from >= STALL_MS ? [{ channel, from, to }] : [];
   });
-  return [...Map.groupBy(stalls, ({ channel }) => channel).values()].map((all) =>
-    all.reduce((a, b) => (b.to - b.from > a.to - a.from ? b : a)),
-  );
+  return groupedBy(stalls, ({ channel }) => channel).map((all) => maxBy(all, ({ from, to }) => to - from));
 }
 
 /** Whether the leader still reached enough consenters, however many others lost contact with it. */

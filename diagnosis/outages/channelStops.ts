@@ -20,16 +20,12 @@ export function isRetirement(timeline: Timeline, { at, node, kind }: Report): bo
 /** Until this time, the node's work on other channels and its responses prove nothing. */
 export function stoppedUntil(timeline: Timeline, stop: Report): number {
   const { at, node, kind, channel } = stop;
-  const { starts, work } = timeline.node(node);
-  const later = timeline.reports.filter(
-    (one) => one.at >= at && one.node === node && one.kind === kind && one.channel === channel,
-  );
+  const later = timeline.reportsBy(node, at - 1).filter((one) => one.kind === kind && one.channel === channel);
   return Math.min(
     later.find(({ isEnd }) => isEnd)?.at ??
       (stop.source === 'log' ? Infinity : (later.at(-1) ?? stop).at + REPORT_HOLDS_MS),
-    firstAfter(starts, at + BRIEF_MS)?.at ?? Infinity,
-    work.find((one) => one.at > at && one.block.channel === channel)?.at ?? Infinity,
-    timeline.views.find((one) => one.at > at && one.orderer === node && one.channel === channel && one.leader !== null)
-      ?.at ?? Infinity,
+    firstAfter(timeline.node(node).starts, at + BRIEF_MS)?.at ?? Infinity,
+    timeline.workAfter(node, channel, at)?.at ?? Infinity,
+    timeline.viewsOf(channel, node).find((one) => one.at > at && one.leader !== null)?.at ?? Infinity,
   );
 }

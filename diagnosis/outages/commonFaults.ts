@@ -1,15 +1,14 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { exitAt } from '../signals/containers.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import { type Hypothesis, nodeList, spanning, uniqueIds } from '../checks/hypothesis.ts';
+import { type Hypothesis, nodeList, spanning, theOnly, uniqueIds } from '../checks/hypothesis.ts';
 import { isOfNode, type NodeHypothesis } from './nodeIncidents.ts';
 import { whatFailed } from '../ordering/quorum.ts';
-import { isOnlyHeardOf } from './observedStates.ts';
+import { isOnlyHeardOf } from './outageCase.ts';
 import { REMEDIES } from './outageTexts.ts';
 import { isOfLag } from './symptoms.ts';
 import { NOTICE_MS, SETTLING_MS, STALL_MS } from '../checks/durations.ts';
 import { between, endOf, groupsOf, isWithin, MINUTE, overlaps, runsBy, SECOND } from '../signals/time.ts';
-import { theOnly } from '../checks/faultOf.ts';
 
 const TEXTS = defineTexts('incident.common', {
   behind: ['{nodes} are behind', '{nodes} 落后'],
@@ -82,10 +81,8 @@ export function withCommonFailures(timeline: Timeline, hypotheses: readonly Hypo
       between(timeline.node(b.outage.node).life, a.outage.from + SECOND, b.outage.from).length === 0 &&
       (a.kind === b.kind || [a.kind, b.kind].includes('node_unreachable')),
   );
-  return [
-    ...hypotheses.filter((one) => !isUnexplained(one)),
-    ...groups.map((group) => (group.length === 1 ? group[0]! : commonFailure(timeline, group))),
-  ];
+  const common = groups.map((group) => (group.length === 1 ? group[0]! : commonFailure(timeline, group)));
+  return [...hypotheses.filter((one) => !isUnexplained(one)), ...common];
 }
 
 function commonFailure(timeline: Timeline, group: readonly NodeHypothesis[]): Hypothesis {
@@ -111,10 +108,7 @@ function commonFailure(timeline: Timeline, group: readonly NodeHypothesis[]): Hy
 /** Merges repeated outages of a peer whose log is not collected. Its restarts are unknown, and other nodes only lose contact repeatedly. */
 export function withRelapses(timeline: Timeline, hypotheses: readonly Hypothesis[]): Hypothesis[] {
   const hasNoLog = (one: Hypothesis) =>
-    isOfNode(one) &&
-    one.area === 'peers' &&
-    one.ifHarmless !== 'drop' &&
-    timeline.node(one.outage.node).life.length === 0;
+    isOfNode(one) && one.area === 'peers' && one.ifHarmless !== 'drop' && !timeline.hasLog(one.outage.node);
   const runs = runsBy(hypotheses.filter(hasNoLog), ['nodes', 'kind'], (a, b) => b.from - endOf(a) > NOTICE_MS);
   return [...hypotheses.filter((one) => !hasNoLog(one)), ...runs.map((run) => run.reduce(relapsed))];
 }

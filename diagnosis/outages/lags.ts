@@ -49,9 +49,8 @@ export function backlogsOf(timeline: Timeline, { id, starts, life, work }: NodeH
         hasCaughtUp &&
         work.some((one) => one.at < start && one.block.channel === channel) &&
         !timeline.nodes.some((other) => other.id !== id && timeline.ranThrough(other.id, at, at + STALL_MS));
-      return isProved
-        ? [{ channel, first: { ...first.block, at }, last: last.block, until: last.at, isProved, isSilent: false }]
-        : [];
+      const blocks = { first: { ...first.block, at }, last: last.block };
+      return isProved ? [{ channel, ...blocks, until: last.at, isProved, isSilent: false }] : [];
     });
   });
 }
@@ -59,7 +58,7 @@ export function backlogsOf(timeline: Timeline, { id, starts, life, work }: NodeH
 /** When the node signed a block or endorsed although its log had stopped; null if nothing shows that. */
 export function workOutsideLog(timeline: Timeline, id: string, { channel, first }: Lag): number | null {
   const after = first.at + BRIEF_MS;
-  return timeline.names.kindOf(id) === 'orderer'
+  return timeline.isOrderer(id)
     ? (between(timeline.blocks(channel), after, Infinity).find(({ signers }) => signers.includes(id))?.at ?? null)
     : timeline.evidence.firstSuccess({ after, participant: id, isCommitted: true });
 }
@@ -98,18 +97,11 @@ function lagsInChannel(timeline: Timeline, node: NodeHistory, channel: string): 
       continue;
     }
     const isMissing = block.number > highest.number && (lastLife > due || timeline.isFollowedAt(block.at));
-    lag = {
-      channel,
-      first: lag?.first ?? block,
-      last: block,
-      until: at ?? null,
-      isProved: lag?.isProved === true || at !== undefined || isMissing,
-      isSilent:
-        lag?.isSilent !== false &&
-        at === undefined &&
-        (lastUntil(node.life, block.number > highest.number ? Infinity : block.at - BRIEF_MS)?.at ?? 0) <=
-          (lag?.first ?? block).at + BRIEF_MS,
-    };
+    const first: OrderedBlock = lag?.first ?? block;
+    const heardAt = timeline.lastLife(id, block.number > highest.number ? Infinity : block.at - BRIEF_MS);
+    const isProved: boolean = lag?.isProved === true || at !== undefined || isMissing;
+    const isSilent: boolean = lag?.isSilent !== false && at === undefined && heardAt <= first.at + BRIEF_MS;
+    lag = { channel, first, last: block, until: at ?? null, isProved, isSilent };
   }
   if (lag !== null) {
     // The node has caught up only if it has all blocks, including blocks that are too recent to be late.
@@ -122,11 +114,10 @@ function lagsInChannel(timeline: Timeline, node: NodeHistory, channel: string): 
  * A Go BFT orderer does not log each block that it fetches. Only its report of missed heartbeats distinguishes a freeze from a gap in its
  * log.
  */
-const missedHeartbeats = ({ reports }: Timeline, id: string, from: number, to: number): boolean =>
-  between(reports, from, to + BRIEF_MS).some(
-    ({ at, node, says, waitedMs }) =>
-      node === id && says.has('heartbeat_timeout') && at - (waitedMs ?? 0) <= from + BRIEF_MS,
-  );
+const missedHeartbeats = (timeline: Timeline, id: string, from: number, to: number): boolean =>
+  timeline
+    .reportsBy(id, from, to + BRIEF_MS)
+    .some(({ at, says, waitedMs }) => says.has('heartbeat_timeout') && at - (waitedMs ?? 0) <= from + BRIEF_MS);
 
 /** Under load, all peers lag somewhat behind the orderers, so a node is allowed to be further behind nodes of the other kind. */
 function dueOf({ names }: Timeline, block: OrderedBlock, id: string): number {

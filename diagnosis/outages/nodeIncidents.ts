@@ -1,8 +1,8 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import { memoised } from '#base/memoised.ts';
-import { causeOf } from '../signals/causeOf.ts';
+import { causeOf } from '../causes/findCause.ts';
 import { exitAt } from '../signals/containers.ts';
-import { type Fit, type Hypothesis, type Seen, uniqueIds } from '../checks/hypothesis.ts';
+import { type Fit, type Hypothesis, type Seen, seenAt, theOnly, uniqueIds } from '../checks/hypothesis.ts';
 import { isWithin, lastUntil } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { didOrderingFail, fitOfOrderer } from '../ordering/orderingFit.ts';
@@ -12,7 +12,7 @@ import { diagnose } from './diagnose.ts';
 import type { Diagnosis } from './outageCase.ts';
 import type { Outage } from './outages.ts';
 import { APART_MS, BRIEF_MS, NOTICE_MS, SETTLING_MS, STALL_MS, STARTUP_MS } from '../checks/durations.ts';
-import { seenAt, theOnly } from '../checks/faultOf.ts';
+import type { Complaint } from './symptoms.ts';
 
 const TEXTS = defineTexts('incident.proof', {
   started: ['{node} started', '{node} 已启动'],
@@ -45,7 +45,7 @@ export const nodeIncident = (timeline: Timeline, outage: Outage): NodeHypothesis
 
 function describe(timeline: Timeline, outage: Outage): NodeHypothesis {
   const { node, from, to, symptoms, isBrief } = outage;
-  const isOrderer = timeline.names.kindOf(node) === 'orderer';
+  const isOrderer = timeline.isOrderer(node);
   const led = isOrderer ? ledChannels(timeline, outage) : [];
   const diagnosis = diagnose(timeline, outage, led.length > 0);
   const lagging = uniqueIds([...outage.lags, ...outage.probes].map(({ channel }) => channel));
@@ -80,14 +80,11 @@ function mayBePlanned(timeline: Timeline, { node, from, to, starts, symptoms, ow
   const isStopped =
     own.some(({ kind, at }) => kind === 'stopped' && at - from < APART_MS) ||
     exitAt(timeline, node, from)?.manner === 'orderly';
-  const isOnlyHeardOf = timeline.node(node).life.length === 0 && symptoms.every(({ type }) => type === 'complaint');
-  const isPeer = timeline.names.kindOf(node) === 'peer';
+  const isOnlyHeardOf = !timeline.hasLog(node) && symptoms.every(({ type }) => type === 'complaint');
   // Leaders and gossip report a node's return. Otherwise, only a block or a further call would show that the node is back.
+  const isWatched = (one: Complaint) => one.isStanding === true || (timeline.isPeer(node) && one.isOfCall !== true);
   const isMissed = symptoms.some(
-    (one) =>
-      one.type === 'lag' ||
-      (starts.length === 0 &&
-        (one.type !== 'complaint' || one.isStanding === true || (isPeer && one.isOfCall !== true))),
+    (one) => one.type === 'lag' || (starts.length === 0 && (one.type !== 'complaint' || isWatched(one))),
   );
   const until = isMissed ? (to ?? timeline.at) : Math.max(symptoms.at(-1)!.at, starts.at(-1) ?? from);
   return (isStopped || isOnlyHeardOf) && until - from < STARTUP_MS;
@@ -125,10 +122,8 @@ function fitOfPeer(outage: Outage, kind: Hypothesis['kind'], transaction: ReadTr
     const isUnexplained = errors.some(
       ({ says, failure, called }) => called === null && (says.has('too_few_peers') || failure === 'silent'),
     );
-    const tailMs = outage.isBrief ? STALL_MS : NOTICE_MS;
-    return transaction.submittedAfter === null && isUnexplained && isWithin(at, outage, APART_MS, tailMs)
-      ? 'by_time'
-      : null;
+    const isInTime = isWithin(at, outage, APART_MS, outage.isBrief ? STALL_MS : NOTICE_MS);
+    return transaction.submittedAfter === null && isUnexplained && isInTime ? 'by_time' : null;
   }
   if (summary.block === null) {
     return null;

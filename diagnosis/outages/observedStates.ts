@@ -4,24 +4,14 @@ import { explained, nodeList, uniqueIds } from '../checks/hypothesis.ts';
 import { consentersOf } from '../ordering/consenters.ts';
 import { exitAt } from '../signals/containers.ts';
 import type { Report } from '../signals/reports.ts';
-import { between, durationValue, endOf, firstAfter, lastUntil, SECOND, timeValue } from '../signals/time.ts';
-import type { Timeline } from '../signals/timeline.ts';
+import { between, durationValue, endOf, firstAfter, SECOND, timeValue } from '../signals/time.ts';
 import { HARM } from '../harm/texts.ts';
 import { keptUp, type Lag, lagsOf } from './lags.ts';
-import type { Outage } from './outages.ts';
 import { CAUSES, REMEDIES, TITLES } from './outageTexts.ts';
 import { unansweredSubmissions } from './submissions.ts';
 import { isOnlyProbed, isRequestTimeout } from './symptoms.ts';
-import { afterwards, type Case, type Diagnosis, reasonOf } from './outageCase.ts';
-import {
-  APART_MS,
-  BRIEF_MS,
-  IN_FLIGHT_MS,
-  NOTICE_MS,
-  REPORT_HOLDS_MS,
-  SETTLING_MS,
-  STALL_MS,
-} from '../checks/durations.ts';
+import { afterwards, type Case, type Diagnosis, isOnlyHeardOf, mayBeBack, reasonOf } from './outageCase.ts';
+import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, SETTLING_MS, STALL_MS } from '../checks/durations.ts';
 import { PROBE_TEXTS } from '../checks/probeTexts.ts';
 
 /** Explanations based on the node's process, its blocks and the reports of other nodes. The last explanation always applies. */
@@ -34,11 +24,8 @@ function restartedInVain(known: Case): Diagnosis {
   const state = stuck({ ...known, own: own.filter(({ kind }) => kind !== 'stopped') });
   const { cause, remedy, ...rest } = state ?? unreachable(known);
   const running = CAUSES.running({ node, time: timeValue(runningSince!) });
-  return {
-    ...rest,
-    cause: paragraph(running, state && cause),
-    remedy: paragraph(REMEDIES.compareStarts({ node }), state && remedy),
-  };
+  const next = paragraph(REMEDIES.compareStarts({ node }), state && remedy);
+  return { ...rest, cause: paragraph(running, state && cause), remedy: next };
 }
 
 /** Whether the node wrote records between two signs that it was gone. It was then neither down nor frozen. */
@@ -95,19 +82,6 @@ function refusing(known: Case): Diagnosis | null {
   };
 }
 
-/** Whether only the complaints of other nodes show the outage. They prove no more than that the node is unreachable at one address. */
-export const isOnlyHeardOf = (timeline: Timeline, { node, from, symptoms, complaints }: Outage): boolean =>
-  complaints.length === symptoms.length &&
-  timeline.node(node).life.length === 0 &&
-  exitAt(timeline, node, from) === undefined;
-
-/** Says that the node may be back if the complaints about it have stopped. Nodes repeat their complaints every minute. */
-function mayBeBack({ timeline, outage, complaints, isOpen }: Case): Text | null {
-  const last = complaints.at(-1)?.seen.at ?? Infinity;
-  const hasLapsed = timeline.at - last > REPORT_HOLDS_MS && !complaints.some(({ isStanding }) => isStanding);
-  return isOpen && hasLapsed && isOnlyHeardOf(timeline, outage) ? CAUSES.mayBeBack({ time: timeValue(last) }) : null;
-}
-
 function frozen(known: Case): Diagnosis | null {
   const { timeline, outage, own, probes, complaints, next, node, subject, isOpen } = known;
   const common = { kind: 'node_frozen', basis: 'silence' } as const;
@@ -117,7 +91,7 @@ function frozen(known: Case): Diagnosis | null {
   // A BFT orderer that gets no messages logs nothing either. Unlike a resumed orderer, it does not catch up after its next record.
   const isBft = outage.lags.some(({ channel }) => consentersOf(timeline, channel).isBft);
   const isStarved = isBft && endOf(outage) > (next?.at ?? 0) + STALL_MS;
-  const isMissed = isReported || (timeline.names.kindOf(outage.node) === 'orderer' && !isStarved);
+  const isMissed = isReported || (timeline.isOrderer(outage.node) && !isStarved);
   // An orderer that reports losing the others while they report losing it is still running. Its further election attempts are not recorded.
   const view = between(timeline.views, outage.from - APART_MS, outage.from + IN_FLIGHT_MS).findLast(
     ({ orderer }) => orderer === outage.node,
@@ -130,8 +104,8 @@ function frozen(known: Case): Diagnosis | null {
     );
     // A node that is cut off logs failed calls and gets no block. Timers do not count, because they also expire after a freeze.
     const workedAt = firstAfter(work, next.at - 1)?.at ?? timeline.at;
-    const calls = between(timeline.reports, outage.from, Math.min(workedAt, endOf(outage)) - STALL_MS);
-    const hasCalled = calls.some((one) => isFailedCall(outage, one) && one.waitedMs === null);
+    const calls = timeline.reportsBy(outage.node, outage.from, Math.min(workedAt, endOf(outage)) - STALL_MS);
+    const hasCalled = calls.some((one) => isFailedCall(one) && one.waitedMs === null);
     if (isStillLate || hasCalled || own.some(({ at }) => at < next.at)) {
       return null;
     }
@@ -153,8 +127,7 @@ function frozen(known: Case): Diagnosis | null {
 }
 
 const CONNECTION_PROBLEMS = new Set(['orderer_unreachable', 'consenter_unreachable', 'no_leader']);
-const isFailedCall = ({ node }: Outage, one: Report): boolean =>
-  one.node === node && !one.isEnd && CONNECTION_PROBLEMS.has(one.kind) && !one.says.has('active_nodes');
+const isFailedCall = (one: Report) => !one.isEnd && CONNECTION_PROBLEMS.has(one.kind) && !one.says.has('active_nodes');
 
 /** Diagnoses a node that is running, but does not receive or does not commit blocks. */
 function stuck(known: Case): Diagnosis | null {
@@ -166,15 +139,13 @@ function stuck(known: Case): Diagnosis | null {
   }
   // Do not take a later stop as the reason, because it does not explain the missing blocks.
   const stated = own.find((one) => reasonOf(one) !== null) ?? own.find(({ kind }) => kind !== 'stopped');
-  const reports = between(timeline.reports, known.runningSince ?? outage.from - APART_MS, endOf(outage)).filter(
-    (one) => one.node === outage.node,
-  );
+  const reports = timeline.reportsBy(outage.node, known.runningSince ?? outage.from - APART_MS, endOf(outage));
   // A retry after a refusal of blocks is not a failed call, because the orderer was reached. The retry's line names no orderer.
   const refusals = reports.filter(({ says }) => says.has('blocks_denied') || says.has('service_unavailable'));
   const isEarlier = ({ first, until }: Lag) => first.at < outage.from - APART_MS && outage.from < (until ?? Infinity);
   const calls = reports.filter(
     (one) =>
-      isFailedCall(outage, one) &&
+      isFailedCall(one) &&
       // A slow leader also lets requests time out, and an orderer that fell behind earlier had no blocks to give.
       !isRequestTimeout(one) &&
       !(one.other !== null && lagsOf(timeline, timeline.node(one.other)).some(isEarlier)) &&
@@ -183,16 +154,15 @@ function stuck(known: Case): Diagnosis | null {
   const denial = refusals.find(({ says }) => says.has('blocks_denied'));
   const reason = stated ?? denial ?? refusals[0];
   // Unanswered submissions reveal a link that drops packets. Several orderers must be silent, because a single one may have failed.
-  const unanswered = between(
-    unansweredSubmissions(timeline),
-    outage.from,
-    lag?.first.times.get(outage.node) ?? endOf(outage),
-  ).filter((one) => one.node === outage.node && one.startedAt > outage.from);
+  const resumedAt = lag?.first.times.get(outage.node) ?? endOf(outage);
+  const unanswered = between(unansweredSubmissions(timeline), outage.from, resumedAt).filter(
+    (one) => one.node === outage.node && one.startedAt > outage.from,
+  );
   const silent = uniqueIds(unanswered.flatMap(({ orderers }) => orderers));
   const progress = lag === undefined ? null : lateBlocks(known, lag);
   if ((calls.length > 0 || silent.length > 1) && (stated === undefined || stated.kind === 'behind')) {
     const called = uniqueIds([...calls.map(({ other }) => other), ...silent]).filter((id) => id !== outage.node);
-    const isOrderer = timeline.names.kindOf(outage.node) === 'orderer';
+    const isOrderer = timeline.isOrderer(outage.node);
     const unnamed = timeline.channels.some((one) => keptUp(timeline, outage, one)) ? TITLES.another : TITLES.orderers;
     const others = called.length > 0 ? nodeList(called) : isOrderer ? unnamed() : TITLES.ordering();
     const title = (isOpen ? TITLES.cutOff : TITLES.wasCutOff)({ node: subject, others });
@@ -237,10 +207,7 @@ function lateBlocks({ timeline, outage, node }: Case, { channel, first, last, un
   if (until === null && lacking !== undefined) {
     return CAUSES.lacks({ node, channel, block: lacking.number, time: timeValue(lacking.at) });
   }
-  const delay = [first, ...blocks].reduce(
-    (most, { at, times }) => Math.max(most, (times.get(outage.node) ?? at) - at),
-    0,
-  );
+  const delay = Math.max(0, ...[first, ...blocks].map(({ at, times }) => (times.get(outage.node) ?? at) - at));
   const values = { node, channel, first: first.number, delay: durationValue(delay) };
   return first.number === last.number ? CAUSES.oneLate(values) : CAUSES.late({ ...values, last: last.number });
 }
@@ -250,8 +217,8 @@ function unreachable(known: Case): Diagnosis {
   const callers = uniqueIds(complaints.map(({ by }) => by));
   const others = callers.length === 0 && probes.length > 0 ? 'FTL' : nodeList(callers);
   const values = { node, others, time: timeValue(outage.from) };
-  const lastLife = lastUntil(timeline.node(outage.node).life, outage.from + IN_FLIGHT_MS);
-  const keptRunning = lastLife !== undefined && known.next?.isStart === false;
+  const keptRunning =
+    timeline.lastLife(outage.node, outage.from + IN_FLIGHT_MS) > -Infinity && known.next?.isStart === false;
   return {
     kind: 'node_unreachable',
     basis: 'complaints',

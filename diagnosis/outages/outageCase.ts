@@ -1,15 +1,15 @@
 import { EXITS } from '#trace/record/nodeEvents.ts';
 import type { Text } from '#trace/texts/text.ts';
-import type { Cause } from '../causes/cause.ts';
-import { causeOf } from '../signals/causeOf.ts';
-import type { Report } from '../signals/reports.ts';
+import { type Cause, causeOf } from '../causes/findCause.ts';
+import { isCrash, type Report } from '../signals/reports.ts';
 import { between, runsOf, SECOND, timeValue } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { Hypothesis } from '../checks/hypothesis.ts';
 import type { Outage } from './outages.ts';
 import { CAUSES, TITLES } from './outageTexts.ts';
 import type { Symptom } from './symptoms.ts';
-import { BRIEF_MS, IN_FLIGHT_MS, SETTLING_MS } from '../checks/durations.ts';
+import { BRIEF_MS, IN_FLIGHT_MS, REPORT_HOLDS_MS, SETTLING_MS } from '../checks/durations.ts';
+import { exitAt } from '../signals/containers.ts';
 
 /** What a diagnosis is based on, from the least direct evidence to the most direct. */
 export const BASES = ['complaints', 'blocks', 'silence', 'process', 'own_failure', 'own_reason'] as const;
@@ -28,10 +28,7 @@ export type Case = ReturnType<typeof caseOf>;
 
 export function caseOf(timeline: Timeline, outage: Outage, wasLeader: boolean) {
   const { own, starts } = outage;
-  const exits = own.filter(
-    ({ kind, message }) =>
-      kind === 'panic' || kind === 'start_failed' || causeOf(message)?.incident === 'node_not_starting',
-  );
+  const exits = own.filter((one) => isCrash(one) || causeOf(one.message)?.incident === 'node_not_starting');
   const node = { node: outage.node };
   return {
     ...outage,
@@ -71,6 +68,17 @@ function faultyStart(timeline: Timeline, { node, from, to, starts, symptoms, lag
 export function reasonOf({ message, release }: Report): Cause | null {
   const cause = causeOf(message, release);
   return cause?.isSymptom === true ? null : cause;
+}
+
+/** Whether only the complaints of other nodes show the outage. They prove no more than that the node is unreachable at one address. */
+export const isOnlyHeardOf = (timeline: Timeline, { node, from, symptoms, complaints }: Outage): boolean =>
+  complaints.length === symptoms.length && !timeline.hasLog(node) && exitAt(timeline, node, from) === undefined;
+
+/** Says that the node may be back if the complaints about it have stopped. Nodes repeat their complaints every minute. */
+export function mayBeBack({ timeline, outage, complaints, isOpen }: Case): Text | null {
+  const last = complaints.at(-1)?.seen.at ?? Infinity;
+  const hasLapsed = timeline.at - last > REPORT_HOLDS_MS && !complaints.some(({ isStanding }) => isStanding);
+  return isOpen && hasLapsed && isOnlyHeardOf(timeline, outage) ? CAUSES.mayBeBack({ time: timeValue(last) }) : null;
 }
 
 /** Reports the node's last start after a time. A start does not yet prove a recovery. */

@@ -9,6 +9,7 @@ import { decidingSymptoms, type Recovery, recoveryOf } from './recovery.ts';
 import { byOrigin, type Complaint, isOfLag, type Symptom, symptomsOf } from './symptoms.ts';
 import { APART_MS, BACKOFF_MS, NOTICE_MS, REPORT_HOLDS_MS, STARTUP_MS, STOPPING_MS } from '../checks/durations.ts';
 import { isNewFault } from '../reach/matrix.ts';
+import { isCrash } from '../signals/reports.ts';
 
 /** A period in which one node did not work, from the first symptom until the proof that it works again. */
 export interface Outage extends Period, Readonly<ReturnType<typeof byOrigin>> {
@@ -46,10 +47,6 @@ const asIsolated = (outage: Outage): Outage => ({ ...outage, isIsolated: true })
 /** Only this many complaints are kept. Long outages repeat their symptoms, and later repetitions add nothing. */
 const MAX_COMPLAINTS = 200;
 
-/** A crash proves an outage by itself. */
-const isCrash = (one: Symptom): boolean =>
-  one.type === 'own' && (one.report.kind === 'panic' || one.report.kind === 'start_failed');
-
 function outagesOfNode(timeline: Timeline, node: NodeHistory, symptoms: readonly Symptom[]): Outage[] {
   const outages: Outage[] = [];
   let current: Symptom[] = [];
@@ -69,7 +66,8 @@ function outagesOfNode(timeline: Timeline, node: NodeHistory, symptoms: readonly
       const isNew = node.life.length === 0 && 'failure' in last && 'failure' in symptom && isNewFault(last, symptom);
       const isForgotten =
         (isNew || symptom.at - last.at > REPORT_HOLDS_MS) &&
-        !deciding.some(isCrash) &&
+        // A crash proves an outage by itself.
+        !deciding.some((one) => one.type === 'own' && isCrash(one.report)) &&
         judge(timeline, current, recovery) === null;
       if (isForgotten || (recovery !== null && recovery.holdsAt < symptom.at)) {
         close();
@@ -105,7 +103,7 @@ function isOfCut(timeline: Timeline, symptom: Symptom): boolean {
   return (
     isOfLag(symptom) ||
     (symptom.type === 'complaint' && symptom.failure === 'inactive' && isLogged(starving)) ||
-    (symptom.type === 'complaint' && symptom.failure === 'silent' && timeline.names.kindOf(symptom.by) === 'peer')
+    (symptom.type === 'complaint' && symptom.failure === 'silent' && timeline.isPeer(symptom.by))
   );
 }
 
@@ -151,12 +149,8 @@ function judge(timeline: Timeline, symptoms: readonly Symptom[], recovery: Recov
  * reported it.
  */
 function isBlindSpot(timeline: Timeline, node: string, lag: Lag): boolean {
-  const { names } = timeline;
-  return (
-    lag.isSilent &&
-    ([...lag.last.times.keys()].some((id) => names.kindOf(id) === names.kindOf(node)) ||
-      workOutsideLog(timeline, node, lag) !== null)
-  );
+  const isAlike = (id: string) => timeline.names.kindOf(id) === timeline.names.kindOf(node);
+  return lag.isSilent && (lag.last.times.keys().some(isAlike) || workOutsideLog(timeline, node, lag) !== null);
 }
 
 function isOwnProof(timeline: Timeline, outage: Outage, kind: string, length: number): boolean {
@@ -165,7 +159,7 @@ function isOwnProof(timeline: Timeline, outage: Outage, kind: string, length: nu
       return hasWitness(timeline, outage, STOPPING_MS) || wasStoppedAlone(timeline, outage.node, outage.from);
     case 'block_refused':
       // A refused block matters only if the peer stays stuck, because the next orderer or peer usually sends a valid copy.
-      return outage.to === null && length >= APART_MS && timeline.names.kindOf(outage.node) === 'peer';
+      return outage.to === null && length >= APART_MS && timeline.isPeer(outage.node);
     case 'behind':
     case 'state_database_unreachable':
       return outage.to === null || length >= APART_MS;
@@ -175,12 +169,9 @@ function isOwnProof(timeline: Timeline, outage: Outage, kind: string, length: nu
 }
 
 /** Whether another node kept running while this node was away. Otherwise the whole network was stopped, or the logs end there. */
-function hasWitness(timeline: Timeline, { node, from, starts }: Outage, forMs: number): boolean {
-  if ((starts[0] ?? Infinity) < from + forMs) {
-    return false;
-  }
-  return timeline.nodes.some(({ id }) => id !== node && timeline.ranThrough(id, from + SECOND, from + forMs));
-}
+const hasWitness = (timeline: Timeline, { node, from, starts }: Outage, forMs: number): boolean =>
+  (starts[0] ?? Infinity) >= from + forMs &&
+  timeline.nodes.some(({ id }) => id !== node && timeline.ranThrough(id, from + SECOND, from + forMs));
 
 function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outage, length: number): boolean {
   const all = outage.complaints;
@@ -195,11 +186,8 @@ function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outag
   if (complaints.length === 0) {
     // The node has never been reached. That is an outage only if it has lasted longer than a start can take.
     const { at } = all.at(-1)!;
-    return (
-      all[0]!.source !== 'node' &&
-      at - outage.from >= STARTUP_MS - SECOND &&
-      between(node.life, outage.from, at).length === 0
-    );
+    const isLasting = at - outage.from >= STARTUP_MS - SECOND;
+    return all[0]!.source !== 'node' && isLasting && between(node.life, outage.from, at).length === 0;
   }
   const isWatched = hasWitness(timeline, outage, APART_MS) || timeline.isFollowedAt(outage.from);
   if (!isWatched || isNetworkStop(timeline, outage.from, complaints)) {
@@ -220,7 +208,7 @@ function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outag
     const silence = next.at - (lastUntil(node.life, complaints[0]!.at)?.at ?? outage.from);
     // If there is only one orderer, no other consenter can report it, but the peers' connection attempts keep timing out.
     const late = certain.filter(
-      ({ failure, at }) => failure === 'silent' && at >= outage.from + NOTICE_MS && at < next.at,
+      (one) => one.failure === 'silent' && one.at >= outage.from + NOTICE_MS && one.at < next.at,
     );
     return (hasLostIt || new Set(late.map(({ by }) => by)).size > 1) && silence >= MIN_SILENCE_MS;
   }
@@ -235,15 +223,13 @@ function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outag
   const staysAway = ({ at, by, failure }: Complaint) =>
     (failure === 'closed' || failure === 'silent') &&
     node.life.length > 0 &&
-    timeline.names.kindOf(node.id) === 'peer' &&
+    timeline.isPeer(node.id) &&
     length >= NOTICE_MS &&
     (timeline.isFollowedAt(at) || timeline.ranThrough(by, at, at + NOTICE_MS));
   return (
     hasLostIt ||
     certain.some(staysAway) ||
-    certain.some(
-      ({ failure, isStanding }) => (isOfLostProcess(failure) && failure !== 'closed') || isStanding === true,
-    ) ||
+    certain.some(({ failure, isStanding }) => (isOfLostProcess(failure) && failure !== 'closed') || isStanding) ||
     new Set(certain.map(({ by }) => by)).size > 1 ||
     certain.at(-1)!.at - certain[0]!.at >= APART_MS
   );
@@ -263,9 +249,7 @@ function areOnlyStreams(timeline: Timeline, { channels }: NodeHistory, complaint
 }
 
 /** Whether all nodes that complain were stopped themselves right afterwards. */
-function isNetworkStop({ reports }: Timeline, from: number, complaints: readonly Complaint[]): boolean {
-  const stopped = between(reports, from - STOPPING_MS, from + STOPPING_MS).filter(
-    ({ kind, isEnd }) => kind === 'stopped' && !isEnd,
+const isNetworkStop = (timeline: Timeline, from: number, complaints: readonly Complaint[]): boolean =>
+  complaints.every(({ by }) =>
+    timeline.reportsBy(by, from - STOPPING_MS, from + STOPPING_MS).some((one) => one.kind === 'stopped' && !one.isEnd),
   );
-  return complaints.every(({ by }) => stopped.some(({ node }) => node === by));
-}

@@ -34,8 +34,8 @@ export function recoveryOf(
   const { own, lags } = byOrigin(symptoms);
   const stop = channelStopsOf(own).at(-1);
   const isLastProcess = stop !== undefined && firstAfter(node.starts, stop.at + BRIEF_MS) === undefined;
-  const later = isLastProcess ? between(timeline.reports, stop.at, Infinity) : [];
-  const retired = later.find((one) => one.node === node.id && isRetirement(timeline, one));
+  const later = isLastProcess ? timeline.reportsBy(node.id, stop.at) : [];
+  const retired = later.find((one) => isRetirement(timeline, one));
   if (retired !== undefined) {
     return { at: retired.at, work: null, holdsAt: retired.at, isUnproved: true };
   }
@@ -74,12 +74,11 @@ export function recoveryOf(
   if (firstAfter(node.life, after) === undefined && Math.min(next, found?.at ?? Infinity) - after > STOPPING_MS) {
     // If gossip never missed the peer, any success is proof enough. At level info, a gateway does not log which peers responded.
     const wasBrief =
-      timeline.names.kindOf(node.id) === 'peer' &&
+      timeline.isPeer(node.id) &&
       symptoms.every((one) => one.type === 'complaint' && one.isOfCall) &&
       Math.min(next, timeline.at) - after > NOTICE_MS + STALL_MS;
-    const at = timeline.evidence.firstSuccess(
-      wasBrief ? { after } : { after, participant: node.id, hasResponded: true },
-    );
+    const ofNode = { participant: node.id, hasResponded: true } as const;
+    const at = timeline.evidence.firstSuccess(wasBrief ? { after } : { after, ...ofNode });
     if (at !== null && at < (found?.at ?? Infinity)) {
       return { at, work: null, holdsAt: at };
     }

@@ -1,5 +1,5 @@
 import { paragraph } from '#trace/texts/templates.ts';
-import { causeOf } from '../signals/causeOf.ts';
+import { causeOf } from '../causes/findCause.ts';
 import { explained } from '../checks/hypothesis.ts';
 import { between, byTime, firstAfter, lastUntil, SECOND, timeValue } from '../signals/time.ts';
 import { channelStopsOf } from './channelStops.ts';

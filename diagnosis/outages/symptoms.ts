@@ -1,9 +1,9 @@
 import { runsNode } from '#trace/record/containerEvent.ts';
 import type { NodeEventKind } from '#trace/record/nodeEvents.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { causeOf } from '../signals/causeOf.ts';
+import { causeOf } from '../causes/findCause.ts';
 import { containersOf } from '../signals/containers.ts';
-import { type Seen, seenIn } from '../checks/hypothesis.ts';
+import { type Seen, seenAt, seenIn } from '../checks/hypothesis.ts';
 import { type Failure, isOfLostProcess } from '../signals/failures.ts';
 import type { Report } from '../signals/reports.ts';
 import { between, byTime, firstAfter, isWithin, lastUntil, MINUTE, SECOND } from '../signals/time.ts';
@@ -15,7 +15,6 @@ import { failedCallsOf } from '../reach/matrix.ts';
 import { termBefore } from '../ordering/terms.ts';
 import { backlogsOf, type Lag, lagsOf } from './lags.ts';
 import { APART_MS, BRIEF_MS, SETTLING_MS, STARTUP_MS } from '../checks/durations.ts';
-import { seenAt } from '../checks/faultOf.ts';
 import { isRetirement } from './channelStops.ts';
 import { type ProbeFailure, probeFailuresOf } from '../signals/probeFailures.ts';
 
@@ -28,10 +27,8 @@ const TEXTS = defineTexts('incident.symptom', {
 });
 
 /** A report that another node could not reach this node. */
-export interface Complaint {
+export interface Complaint extends Sign {
   readonly type: 'complaint';
-  readonly at: number;
-  readonly node: string;
   readonly by: string;
   readonly channel: string | null;
   readonly failure: Failure;
@@ -47,7 +44,6 @@ export interface Complaint {
   readonly isOfCall?: true;
   /** The complaint is about a stream between orderers that had already ended at some earlier time. */
   readonly isOfStream?: boolean;
-  readonly seen: Seen;
 }
 
 /** A sign that a node does not work. */
@@ -55,7 +51,7 @@ export type Symptom =
   | Complaint
   | (Sign & { readonly type: 'own' | 'probe'; readonly report: Report | ProbeFailure })
   | (Sign & { readonly type: 'lag'; readonly lag: Lag });
-type Sign = Pick<Complaint, 'at' | 'node' | 'seen'>;
+type Sign = { readonly at: number; readonly node: string; readonly seen: Seen };
 
 export const byOrigin = (symptoms: readonly Symptom[]) => ({
   own: symptoms.flatMap((one) => (one.type === 'own' ? one.report : [])),
@@ -129,8 +125,7 @@ const REFUTATIONS: readonly ((timeline: Timeline, complaint: Complaint) => boole
   (timeline, { node, by, at }) => node === by || wasRemoved(timeline, node, at),
   // Missed heartbeats in Go's logs are kept, because they are the first sign of a cut.
   (timeline, { node, by, seen, failure, source }) =>
-    (failure !== 'inactive' || source !== 'log' || timeline.node(node).life.length === 0) &&
-    wereCut(timeline, [node, by], seen.at),
+    (failure !== 'inactive' || source !== 'log' || !timeline.hasLog(node)) && wereCut(timeline, [node, by], seen.at),
   hasThawed,
   showsLife,
   isIgnored,
@@ -146,15 +141,13 @@ function isWaitAtStart(timeline: Timeline, { at, node, kind, says }: Report): bo
   if (kind !== 'state_database_unreachable' || !says.has('couchdb_root')) {
     return false;
   }
-  const later = between(timeline.reports, at, at + 10 * MINUTE).filter((one) => one.node === node && !one.isEnd);
+  const later = timeline.reportsBy(node, at, at + 10 * MINUTE).filter((one) => !one.isEnd);
   const last = later.findLast((one) => one.kind === kind)?.at ?? at;
   // Also look under the peer's full name. Older peers log it only once they have started, and go by their file's name until then.
   const same = timeline.nodes.filter(({ id }) => id === node || id.replace(/^.*\//, '').startsWith(`${node}.`));
-  const next = same.flatMap(({ life }) => firstAfter(life, last)?.at ?? []).toSorted((a, b) => a - b)[0];
-  return (
-    next !== undefined &&
-    !later.some((one) => OWN.has(one.kind) && one.kind !== kind && one.kind !== 'stopped' && one.at <= next + SECOND)
-  );
+  const next = Math.min(...same.map(({ life }) => firstAfter(life, last)?.at ?? Infinity));
+  const failures = later.filter((one) => OWN.has(one.kind) && one.kind !== kind && one.kind !== 'stopped');
+  return next < Infinity && failures.every((one) => one.at > next + SECOND);
 }
 
 function* reported(timeline: Timeline): Generator<Complaint> {
@@ -200,7 +193,7 @@ function silentSince(timeline: Timeline, node: string, { at, waitedMs: waited }:
   if (waited === null) {
     return at;
   }
-  const last = lastUntil(timeline.node(node).life, at)?.at ?? -Infinity;
+  const last = timeline.lastLife(node, at);
   return last > at - waited / 2 ? last : Math.round(Math.max(at - waited, last + 0.2 * SECOND));
 }
 
@@ -224,7 +217,7 @@ function* lostLeaders(timeline: Timeline): Generator<Complaint> {
       const seen = seenAt(at, by, TEXTS.lostLeader({ node: { node: by }, leader: { node: former } }), record);
       // Date the complaint from the end of the term, where the silence began, unless the leader worked until just now.
       const ended = Date.parse(termBefore(timeline, channel, at)?.to ?? '');
-      const last = lastUntil(timeline.node(former).life, at)?.at ?? -Infinity;
+      const last = timeline.lastLife(former, at);
       const since =
         at - ended < MINUTE && at - last > BRIEF_MS ? Math.min(at, Math.max(ended, last + 0.2 * SECOND)) : at;
       yield { type: 'complaint', at: since, node: former, by, channel, failure: 'inactive', source: 'log', seen };
@@ -278,10 +271,8 @@ function showsLife(timeline: Timeline, { node, at, failure }: Complaint): boolea
  * not failed if the same process then helps to make the next block and the reporting consenter does not.
  */
 function wentOnWithout(timeline: Timeline, { node, by, channel, source, isStanding, seen }: Complaint): boolean {
-  if (source !== 'node' || !isStanding || channel === null || !consentersOf(timeline, channel).isBft) {
-    return false;
-  }
-  const block = firstAfter(timeline.blocks(channel), seen.at);
+  const isOfBft = source === 'node' && isStanding && channel !== null && consentersOf(timeline, channel).isBft;
+  const block = isOfBft ? firstAfter(timeline.blocks(channel), seen.at) : undefined;
   if (block === undefined) {
     return false;
   }
@@ -290,18 +281,14 @@ function wentOnWithout(timeline: Timeline, { node, by, channel, source, isStandi
 }
 
 /** A peer does not respond to a peer whose certificate it refuses, and logs the refusal every minute. */
-function isIgnored({ reports }: Timeline, { node, at, by, failure }: Complaint): boolean {
-  return (
-    failure === 'silent' &&
-    between(reports, at - 2 * MINUTE, at).some(
-      (one) => one.node === node && one.other === by && !one.isEnd && one.says.has('identity_refused'),
-    )
-  );
+function isIgnored(timeline: Timeline, { node, at, by, failure }: Complaint): boolean {
+  const recent = failure === 'silent' ? timeline.reportsBy(node, at - 2 * MINUTE, at) : [];
+  return recent.some(({ other, isEnd, says }) => other === by && !isEnd && says.has('identity_refused'));
 }
 
 function isEarly(timeline: Timeline, { node, at, by, source }: Complaint): boolean {
-  const start = lastUntil(timeline.node(by).starts, at)?.at;
-  if (start === undefined || at - start > STARTUP_MS || source === 'node') {
+  const start = timeline.lastStart(by, at);
+  if (at - start > STARTUP_MS || source === 'node') {
     return false;
   }
   const { life, contacts } = timeline.node(node);

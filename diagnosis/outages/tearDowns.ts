@@ -33,12 +33,9 @@ export function wasStoppedAlone(timeline: Timeline, node: string, at: number): b
   if (exit === undefined || Math.min(endOf(exit), timeline.at) < exit.at + STOPPING_MS) {
     return false;
   }
-  return starts.values().some((own) => {
-    const start = lastUntil(own, exit.at);
-    return (
-      start !== undefined &&
-      runsNode(start) &&
-      !exits.some((one) => one.slot === start.slot && one.at >= start.at && one.at <= exit.at + STOPPING_MS)
-    );
-  });
+  const to = exit.at + STOPPING_MS;
+  return [...starts.values()]
+    .flatMap((own) => lastUntil(own, exit.at) ?? [])
+    .filter(runsNode)
+    .some(({ slot, at: from }) => !exits.some((one) => one.slot === slot && isWithin(one.at, { from, to })));
 }

@@ -3,9 +3,9 @@ import { APART_MS, BACKOFF_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, SETTLING_MS, S
 import { uniqueIds } from '../checks/hypothesis.ts';
 import { consentersOf } from '../ordering/consenters.ts';
 import { lagsOf } from '../outages/lags.ts';
-import { causeOf } from '../signals/causeOf.ts';
-import { between, byTime, endOf, firstAfter, isWithin, MINUTE, SECOND } from '../signals/time.ts';
-import type { Moment, Timeline } from '../signals/timeline.ts';
+import { causeOf } from '../causes/findCause.ts';
+import { between, byTime, endOf, firstAfter, isWithin, MINUTE, type Moment, SECOND } from '../signals/time.ts';
+import type { Timeline } from '../signals/timeline.ts';
 import { byStart, failedLinksOf, type Link } from './matrix.ts';
 import { newAddressesOf } from './newAddresses.ts';
 
@@ -38,12 +38,9 @@ export const wereCut = (timeline: Timeline, nodes: readonly string[], at: number
 
 /** The last cut that can have kept blocks from the node at this time. An orderer gets no blocks from peers. */
 export const starvingCut = (timeline: Timeline, node: string, at: number): Link | undefined =>
-  cutsOf(timeline).findLast(
-    (cut) =>
-      cut.ends.includes(node) &&
-      isDuring(at, cut) &&
-      timeline.names.kindOf(cut.ends[0]) === timeline.names.kindOf(node),
-  );
+  cutsOf(timeline)
+    .filter((cut) => cut.ends.includes(node) && isDuring(at, cut))
+    .findLast(({ ends }) => timeline.names.kindOf(ends[0]) === timeline.names.kindOf(node));
 
 /** A node that fails may still write records for a moment, and the last heartbeat before a failure is earlier than the failure. */
 const failingSince = ({ reports: [first] }: Link): number => first!.at + IN_FLIGHT_MS - (first!.waitedMs ?? 0) / 2;
@@ -54,7 +51,7 @@ function signsOfLife(timeline: Timeline, id: string, from: number, to: number): 
   if (firstAfter(life, from) !== undefined) {
     return between(life, from, to);
   }
-  const endorsed = (timeline.names.kindOf(id) === 'peer' ? timeline.channels : [])
+  const endorsed = (timeline.isPeer(id) ? timeline.channels : [])
     .flatMap((channel) => timeline.evidence.traffic.calls({ channel, chaincode: null }, from, to))
     .filter(({ summary }) => summary.block !== null && summary.endorsers.includes(id));
   return [...between(contacts, from, to), ...endorsed].toSorted(byTime);
@@ -90,7 +87,7 @@ function failedWhileRunning(timeline: Timeline, link: Link): boolean {
 /** The longest time without a sign of life that ended in this period. After a restart, gossip needs time to accept the peer again. */
 function longestAbsence(timeline: Timeline, id: string, from: number, to: number): number {
   const signs = [...signsOfLife(timeline, id, from - LASTING_MS, to), { at: to }];
-  const hasStarted = between(timeline.node(id).starts, from, to - BRIEF_MS).length > 0;
+  const hasStarted = timeline.hasStarted(id, from, to - BRIEF_MS);
   return signs.reduce(
     (most, { at }, index) => (at > from ? Math.max(most, at - (signs[index - 1]?.at ?? 0)) : most),
     hasStarted ? NOTICE_MS : 0,
@@ -119,12 +116,10 @@ const hasReportedCause = (timeline: Timeline, { ends: [, called], from, failedUn
  */
 function ofLonePeers(timeline: Timeline, links: readonly Link[]): Link[] {
   const attempts = links
-    .filter(({ ends }) => timeline.names.kindOf(ends[1]) === 'orderer')
+    .filter(({ ends }) => timeline.isOrderer(ends[1]))
     .flatMap((link) => link.reports.map(({ at, node, other, channel }) => ({ at, node, other, channel, link })))
     .toSorted(byTime);
-  const ofPeers = attempts.filter(
-    ({ at, node, link }) => timeline.names.kindOf(node) === 'peer' && at === link.reports[0]!.at,
-  );
+  const ofPeers = attempts.filter(({ at, node, link }) => timeline.isPeer(node) && at === link.reports[0]!.at);
   return ofPeers.flatMap(({ at, node: peer, channel }) => {
     const lag = lagsOf(timeline, timeline.node(peer)).find(
       ({ isProved, first, until }) => isProved && isWithin(at, { from: first.at, to: until }, APART_MS),
@@ -146,12 +141,9 @@ function ofLonePeers(timeline: Timeline, links: readonly Link[]): Link[] {
 
 /** Two of FTL's BFT consenters each report the other. That proves a cut at once, even on an idle channel. */
 export const mutualCutsOf = memoised((timeline: Timeline): readonly Link[] => {
-  const silences = failedLinksOf(timeline).filter(
-    (one) =>
-      !isLogged(one) &&
-      one.reports[0]!.kind === 'consenter_unreachable' &&
-      consentersOf(timeline, one.channel ?? '').isBft,
-  );
+  const silences = failedLinksOf(timeline)
+    .filter((one) => !isLogged(one) && one.reports[0]!.kind === 'consenter_unreachable')
+    .filter(({ channel }) => consentersOf(timeline, channel ?? '').isBft);
   return [...Map.groupBy(silences, ({ channel, ends }) => [channel, ...ends.toSorted()].join('\0')).values()]
     .flatMap((all) =>
       all.flatMap((one) => all.flatMap((other) => (one.ends[0] < other.ends[0] ? mutual(timeline, one, other) : []))),

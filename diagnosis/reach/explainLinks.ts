@@ -5,7 +5,7 @@ import { shareOf } from '../harm/statistics.ts';
 import { ledChannels } from '../outages/nodeIncidents.ts';
 import type { Outage } from '../outages/outages.ts';
 import { REMEDIES, TITLES } from '../outages/outageTexts.ts';
-import { between, endOfAll, firstAfter, SECOND, timeValue } from '../signals/time.ts';
+import { endOfAll, firstAfter, SECOND, timeValue } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { cutsOf } from './cuts.ts';
 import { clearestFailure, describeLinks, halvesOf, nodesOf, reportsIn, sidesOf } from './describeLinks.ts';
@@ -77,11 +77,8 @@ function failedHandshakes(timeline: Timeline, links: readonly Link[]): Explanati
   const centre = ones.length === 1 && others.length > 1 ? ones[0] : undefined;
   const atServers = links
     .filter(({ reports }) => reports[0]!.failure === 'silent' || reports[0]!.failure === 'closed')
-    .flatMap(({ from, ends }) =>
-      between(timeline.reports, from - STALL_MS, from + STALL_MS).filter(
-        ({ node, says }) => node === ends[1] && says.has('caller_address'),
-      ),
-    );
+    .flatMap(({ from, ends }) => timeline.reportsBy(ends[1], from - STALL_MS, from + STALL_MS))
+    .filter(({ says }) => says.has('caller_address'));
   const report = [...reportsIn(links), ...atServers].find(({ says, failure }) => says.has('tls_failed') && !failure);
   // A refused connection ends before any handshake.
   if (report === undefined || shareOf(shown, ({ reports }) => reports.at(-1)!.failure === 'refused') > 0.5) {
@@ -115,7 +112,7 @@ function silentNode(timeline: Timeline, links: readonly Link[]): Explanation | n
   }
   return {
     kind: 'node_unreachable',
-    area: timeline.names.kindOf(ends[1]) === 'orderer' ? 'ordering' : 'peers',
+    area: timeline.isOrderer(ends[1]) ? 'ordering' : 'peers',
     severity: 'error',
     nodes: [ends[1]],
     title: (to === null ? TITLES.unreachable : TITLES.wasUnreachable)({ node }),

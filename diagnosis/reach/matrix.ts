@@ -54,7 +54,7 @@ export const isNewFault = (last: Attempt, { at, failure }: Attempt): boolean =>
 export const failedLinksOf = memoised((timeline: Timeline): readonly Link[] => {
   const attempts = [...timeline.reports.filter(isAttempt), ...failedCallsOf(timeline)].toSorted(byTime);
   const isOver = (a: Report, b: Report) => a.isEnd || b.at > Math.min(lapseOf(timeline, a), contactAfter(timeline, a));
-  const mayHaveRestarted = ({ source, other }: Report) => source === 'log' && timeline.node(other!).life.length === 0;
+  const mayHaveRestarted = ({ source, other }: Report) => source === 'log' && !timeline.hasLog(other!);
   // A peer that receives blocks again does not name the orderer, so this report ends all its attempts.
   return runsBy(attempts, ['node', 'kind', 'channel'], ({ isEnd, other }) => isEnd && other === null)
     .flatMap((all) => {
@@ -83,8 +83,8 @@ const isToChaincode = ({ evidence, reports }: Timeline, { ends, from, reports: [
   );
 
 /** Raft logs only the first failed send. It keeps sending until the caller follows a third orderer. */
-function raftSendsUntil({ views }: Timeline, { at, node, other, channel, says }: Report): number {
-  const own = says.has('step_failed') ? views.filter((one) => one.orderer === node && one.channel === channel) : [];
+function raftSendsUntil(timeline: Timeline, { at, node, other, channel, says }: Report): number {
+  const own = says.has('step_failed') ? timeline.viewsOf(channel, node) : [];
   const since = lastUntil(own, at)?.at;
   return since === undefined
     ? at

@@ -57,6 +57,7 @@ function conclusionOf(report: PeriodReport): Content {
   const [headline, colour] = RESULTS[result];
   const ledgers = report.ledgers[0]?.state ?? 'unknown';
   const isLagging = report.ledgers.some(({ peers }) => peers.some(({ progress }) => progress !== 'current'));
+  const agreement = ledgers === 'same' && isLagging ? 'sameSoFar' : LEDGERS[ledgers];
   const { states, answeredMs = 0 } = report.period;
   const open = report.incidents.filter(({ to }) => to === null).length;
   const sentences = [
@@ -68,15 +69,10 @@ function conclusionOf(report: PeriodReport): Content {
     // Mention failures separately, because ordering may be available while every transaction fails.
     countOf('failed', states) > 0 && say('failedShare', { share: failedShare(states) }),
     open > 0 && tag('b', say('someOpen', { count: open })),
-    tag(
-      ledgers === 'different' ? 'b.bad' : 'span',
-      say(ledgers === 'same' && isLagging ? 'sameSoFar' : LEDGERS[ledgers]),
-    ),
+    tag(ledgers === 'different' ? 'b.bad' : 'span', say(agreement)),
     report.changes.some(({ isWeakening }) => isWeakening) && tag('b.bad', say('someWeakened')),
     report.recordGaps.length > 0 && tag('b.bad', say('someGaps')),
   ].map((one) => one && [one, say('space')]);
-  return tag(`div.conclusion${colour}`, [
-    tag('p', tag('b', say(headline, { target: report.target }))),
-    tag('p', sentences),
-  ]);
+  const verdict = tag('b', say(headline, { target: report.target }));
+  return tag(`div.conclusion${colour}`, [tag('p', verdict), tag('p', sentences)]);
 }

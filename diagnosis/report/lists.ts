@@ -63,14 +63,10 @@ export const incidentList: List = (report, isWhole) => {
   const cells = rows.map((incident) => {
     const { id, from, to, title, channel, cause } = incident;
     const link = tag('a', title, { href: `/incidents/${encodeURIComponent(id)}` });
-    return [
-      [time(from), tag('div.note', to === null ? say('stillOpen') : duration(Date.parse(to) - Date.parse(from)))],
-      [
-        lines(2, [link, channel !== null && !title.includes(channel) && ` · ${channel}`]),
-        isWhole && tag('div.note', cause),
-      ],
-      lines(2, costOf(report, [incident])),
-    ];
+    const length = to === null ? say('stillOpen') : duration(Date.parse(to) - Date.parse(from));
+    const name = lines(2, [link, channel !== null && !title.includes(channel) && ` · ${channel}`]);
+    const cost = lines(2, costOf(report, [incident]));
+    return [[time(from), tag('div.note', length)], [name, isWhole && tag('div.note', cause)], cost];
   });
   return [
     table(columns({ when: 22, incident: isWhole ? 56 : 43, cost: isWhole ? 22 : 35 }), cells) ||
@@ -84,11 +80,8 @@ export const changeList: List = (report, isWhole) => {
   const { rows, rest } = shortened(report, 'changes', isWhole);
   const cells = rows.map(({ at, channel, block, message, isWeakening, author, signers }) => {
     const who = { block, author: author ?? say('unknown'), signers: signers.join(', ') || say('unknown') };
-    return [
-      time(at),
-      [lines(2, isWeakening ? tag('span.bad', message) : message), isWhole && tag('div.note', say('signed', who))],
-      lines(2, channel),
-    ];
+    const change = lines(2, isWeakening ? tag('span.bad', message) : message);
+    return [time(at), [change, isWhole && tag('div.note', say('signed', who))], lines(2, channel)];
   });
   return [
     table(columns({ when: 22, change: 62, channel: 16 }), cells) || tag('p', say('noChanges')),

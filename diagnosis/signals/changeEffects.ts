@@ -3,9 +3,8 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import type { Scene } from '../clues/clue.ts';
 import { batchTimeoutsAt } from '../harm/batchTimeouts.ts';
 import { LATE_MS } from '../harm/locate.ts';
-import { outcomeOf } from '../harm/normal.ts';
 import { NEARLY_ALL, shareOf } from '../harm/statistics.ts';
-import { causeOf } from './causeOf.ts';
+import { causeOf } from '../causes/findCause.ts';
 import { type Change, CHANGE_REACH_MS, changesOf, isNamedIn } from './changes.ts';
 import { failedPolicy, isEndorsedEnough } from './endorsements.ts';
 import type { ReadTransaction } from './readTransaction.ts';
@@ -27,8 +26,6 @@ const STAGES: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^\/Channel\/Orderer/, ['order', 'deliver']],
 ];
 
-export const hasFailed = ({ summary }: ReadTransaction) => summary.state !== 'valid' && summary.state !== 'query';
-
 /** How a call shows by itself that a change harmed it. `untested`: it failed a new policy, and its endorsers are unknown. */
 export function proofOf({ evidence: { network } }: Timeline, change: Change, { summary, errors }: ReadTransaction) {
   const { channel = summary.channel, chaincode = summary.chaincode, block = Infinity, element, node } = change;
@@ -37,9 +34,8 @@ export function proofOf({ evidence: { network } }: Timeline, change: Change, { s
   }
   if (!failedPolicy(summary)) {
     const own = errors.filter(({ by, called }) => node === undefined || by === node || called === node);
-    return own.some(({ message }) => isNamedIn(change, message) && causeOf(message)?.id !== 'chaincode_error')
-      ? 'named'
-      : null;
+    const naming = own.filter(({ message }) => isNamedIn(change, message));
+    return naming.some(({ message }) => causeOf(message)?.id !== 'chaincode_error') ? 'named' : null;
   }
   // The organisations of a channel count too, because the default policy needs a majority of them.
   if (!/\/Endorsement$|^\/Channel\/Application\/[^/]+$/.test(element) || block > summary.block!.number) {
@@ -72,12 +68,8 @@ function touches({ node, chaincode, organization, element }: Change, scene: Scen
 }
 
 /** Whether one moment follows directly on another. Where calls are rare, it does unless a call like the harmed one went well between. */
-export function follows(
-  { evidence: { traffic } }: Timeline,
-  from: number,
-  to: number,
-  harmed?: ReadTransaction,
-): boolean {
+export function follows(timeline: Timeline, from: number, to: number, harmed?: ReadTransaction): boolean {
+  const { traffic } = timeline.evidence;
   if (harmed === undefined || to - from <= EFFECT_MS) {
     return to - from <= 2 * EFFECT_MS;
   }
@@ -89,7 +81,7 @@ export function follows(
   return traffic
     .calls(like, from + CALL_MS, to - 1)
     .filter(({ summary }) => like.function === null || summary.function === like.function)
-    .every(({ at, summary }) => outcomeOf(summary, traffic.normalAt(summary, at)) !== null);
+    .every((call) => !traffic.isUnharmed(call));
 }
 
 /** Whether the calls waited for their blocks no longer than a raised batch timeout allows. */

@@ -38,12 +38,8 @@ export function channelBlocks(
   names: NodeNames,
 ): OrderedBlock[] {
   for (const { node, offset, first, last } of offsets.filter((one) => one.channel === channel)) {
-    for (const { work, times } of timed) {
-      const at = times.get(node);
-      if (at !== undefined && work.number >= first && work.number <= last) {
-        times.set(node, at - offset);
-      }
-    }
+    const skewed = timed.filter(({ work, times }) => times.has(node) && work.number >= first && work.number <= last);
+    skewed.forEach(({ times }) => times.set(node, times.get(node)! - offset));
   }
   const lastWork = memoised((blocks: typeof timed) => {
     const steps = blocks.flatMap(({ work }) => work.steps).toSorted(byTime);

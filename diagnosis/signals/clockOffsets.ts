@@ -1,24 +1,10 @@
 import { median } from '#base/quantile.ts';
 import type { BlockWork } from './blockWork.ts';
-import { between, overlaps, type Period, SECOND } from './time.ts';
+import { between, overlaps, SECOND } from './time.ts';
 import type { TroubledTransaction } from './troubledTransaction.ts';
 
 /** Consecutive blocks for which a node's times differ from the others' by the same amount. It ends with the node's next block. */
-export interface ClockOffset extends Period {
-  readonly node: string;
-  /** With only two clocks, either may be wrong. */
-  readonly comparedWith: string | null;
-  readonly channel: string;
-  /** Positive if the clock is fast. */
-  readonly offset: number;
-  readonly first: number;
-  readonly last: number;
-  readonly isZoneUnknown: boolean;
-  /** The offset held for so many blocks that they show it without other evidence. */
-  readonly isSteady: boolean;
-  /** Traces had effects before their causes on this node, which no delay explains. */
-  readonly isProved: boolean;
-}
+export type ClockOffset = Readonly<ReturnType<typeof offsetOf>>;
 
 /** A block with the time of each node, by the node's own clock. */
 export interface TimedBlock {
@@ -93,7 +79,7 @@ function offsetRuns(blocks: readonly TimedBlock[]): Run[] {
   return runs;
 }
 
-function offsetOf(channel: string, run: Run, transactions: readonly TroubledTransaction[]): ClockOffset {
+function offsetOf(channel: string, run: Run, transactions: readonly TroubledTransaction[]) {
   const { node, samples, before, next } = run;
   const [first, last] = [samples[0]!, samples.at(-1)!];
   // A delay changes gradually before or after the run. A clock jumps instead.
@@ -109,19 +95,23 @@ function offsetOf(channel: string, run: Run, transactions: readonly TroubledTran
     findings.some((one) => one.code === 'clock_skew' && one.severity === 'warning' && one.identities?.includes(node));
   return {
     node,
+    /** With only two clocks, either may be wrong. */
     comparedWith: others.length === 1 ? others[0]! : null,
     channel,
+    /** Positive if the clock is fast. */
     offset: median(offsets, 'higher')!,
     first: first.block.work.number,
     last: last.block.work.number,
     from: first.usual,
     to: next?.usual ?? null,
     isZoneUnknown: last.block.work.steps.some(({ isZoneUnknown }) => isZoneUnknown),
+    /** The offset held for so many blocks that they show it without other evidence. */
     isSteady:
       samples.length >= MIN_BLOCKS &&
       span >= (isDrifting ? MIN_SPAN_WHEN_DRIFTING_MS : MIN_SPAN_MS) &&
       // A node may have fetched all these blocks at once. A wrong clock would still advance as fast as the other clocks.
       span + last.offset - first.offset >= MIN_SPAN_MS / 2,
+    /** Traces had effects before their causes on this node, which no delay explains. */
     isProved: isStep && between(transactions, first.usual - reach, last.usual + reach).some(isSkewed),
   };
 }

@@ -3,10 +3,12 @@ import { mspIdOf } from '#trace/organizationOf.ts';
 import { CONTAINER_EXITS, type ContainerEvent, PRESSURES, runsNode } from '#trace/record/containerEvent.ts';
 import { isUnknownNode } from '#trace/record/identity.ts';
 import type { Network } from '#trace/topology/network.ts';
-import { causeOf } from './causeOf.ts';
+import { causeOf } from '../causes/findCause.ts';
 import type { Report } from './reports.ts';
-import { between, endOf, firstAfter, isWithin, MINUTE, type Period, runsBy, SECOND } from './time.ts';
+import { endOf, firstAfter, isWithin, MINUTE, type Period, runsBy, SECOND } from './time.ts';
 import type { Timeline } from './timeline.ts';
+
+type Container = Pick<ContainerEvent, 'node' | 'role' | 'workload'>;
 
 export interface ContainerSignal extends ContainerEvent {
   readonly at: number;
@@ -35,12 +37,7 @@ interface Handover extends Period {
 }
 
 /** The exit codes for success, SIGINT, SIGTERM and SIGKILL. */
-const MANNERS: Readonly<Record<number, Exit['manner']>> = {
-  0: 'orderly',
-  130: 'orderly',
-  143: 'orderly',
-  137: 'killed',
-};
+const MANNERS: Record<number, Exit['manner']> = { 0: 'orderly', 130: 'orderly', 143: 'orderly', 137: 'killed' };
 /** Kubernetes truncates its times to seconds, so two times of the same event can differ. */
 const SAME_EVENT_MS = 2 * SECOND;
 /** The longest time that a stop takes: the 30 s that Kubernetes waits for a process, and a margin. */
@@ -54,10 +51,7 @@ export const mayRun = ({ workload }: ContainerSignal, chaincode: string | null):
   chaincode === null || workload.toLowerCase().includes(chaincode.toLowerCase());
 
 /** Returns the ID of a container's node. If its settings and its certificate name it differently, it is found by its workload. */
-export function nodeOfContainer(
-  network: Network,
-  container: Pick<ContainerEvent, 'node' | 'role' | 'workload'>,
-): string {
+export function nodeOfContainer(network: Network, container: Container): string {
   const id = namedNode(network, container);
   return isUnknownNode(id) ? (nodesByWorkload(network).get(container.workload) ?? id) : id;
 }
@@ -69,7 +63,7 @@ const nodesByWorkload = memoised((network: Network) => {
   return new Map(named.filter(([, id]) => !isUnknownNode(id)));
 });
 
-function namedNode(network: Network, { node, role }: Pick<ContainerEvent, 'node' | 'role'>): string {
+function namedNode(network: Network, { node, role }: Container): string {
   const [msp, name] = [mspIdOf(node), node.slice(node.indexOf('/') + 1)];
   return network.resolve({ kind: role === 'orderer' ? role : 'peer', name, ...(msp !== null && { msp }) }).id;
 }
@@ -120,12 +114,11 @@ const isEnd = ({ stage }: ContainerSignal): boolean => stage === 'ended';
 const isSameRun = (a: ContainerSignal, b: ContainerSignal): boolean => a.slot === b.slot && a.startedAt === b.startedAt;
 
 /** Kubernetes starts the replacement of a deleted pod at once. It fails on the ledger's lock until the old process has gone. */
-function handoverOf({ reports }: Timeline, request: ContainerSignal, ends: readonly ContainerSignal[]): Handover | [] {
+function handoverOf(timeline: Timeline, request: ContainerSignal, ends: readonly ContainerSignal[]): Handover | [] {
   const from = request.at;
   const to = Math.min(ends.find((one) => isSameRun(one, request))?.at ?? Infinity, from + MAX_STOP_MS) + SAME_EVENT_MS;
-  const refusals = between(reports, from, to).filter(
-    ({ node, message }) => node === request.node && causeOf(message)?.id === 'ledger_locked',
-  );
+  const own = timeline.reportsBy(request.node, from, to);
+  const refusals = own.filter(({ message }) => causeOf(message)?.id === 'ledger_locked');
   return refusals.length === 0 ? [] : { request, from, to, refusals };
 }
 
@@ -149,18 +142,13 @@ function backAt(timeline: Timeline, { node, role, at }: ContainerSignal, reporte
   return back === Infinity ? null : Math.max(back, at);
 }
 
-function mannerOf({ reports }: Timeline, exit: ContainerSignal, requestedAt: number | undefined): Exit['manner'] {
+function mannerOf(timeline: Timeline, exit: ContainerSignal, requestedAt: number | undefined): Exit['manner'] {
   if (exit.event !== 'exited') {
     return 'failed';
   }
-  const wasAsked = between(reports, Math.max(exit.startedAt, exit.at - GRACE_MS), exit.at + SAME_EVENT_MS).some(
-    ({ node, kind }) => node === exit.node && kind === 'stopped',
-  );
-  return wasAsked || requestedAt !== undefined
-    ? 'orderly'
-    : exit.exit_code === undefined
-      ? 'unknown'
-      : (MANNERS[exit.exit_code] ?? 'failed');
+  const last = timeline.reportsBy(exit.node, Math.max(exit.startedAt, exit.at - GRACE_MS), exit.at + SAME_EVENT_MS);
+  const wasAsked = requestedAt !== undefined || last.some(({ kind }) => kind === 'stopped');
+  return wasAsked ? 'orderly' : exit.exit_code === undefined ? 'unknown' : (MANNERS[exit.exit_code] ?? 'failed');
 }
 
 /** The time until which FTL has a node's log. Lines that FTL had missed take a moment to be evaluated. */

@@ -5,7 +5,7 @@ import type { Network } from '#trace/topology/network.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { Traffic } from '../harm/traffic.ts';
 import type { BlockWork } from './blockWork.ts';
-import { causeOf } from './causeOf.ts';
+import { causeOf } from '../causes/findCause.ts';
 import type { TroubledTransaction } from './troubledTransaction.ts';
 
 /** Asks for the first transaction or query that succeeded after a time. */

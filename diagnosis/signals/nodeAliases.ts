@@ -97,10 +97,8 @@ function* consenters(network: Network, known: ReadonlySet<string>): Generator<Al
       yield [node, seat];
     }
   }
-  for (const { who, read } of ofLogs) {
-    if (read.consenterAddress !== null) {
-      yield [{ kind: 'orderer', address: read.consenterAddress }, who];
-    }
+  for (const { who, read } of ofLogs.filter((one) => one.read.consenterAddress !== null)) {
+    yield [{ kind: 'orderer', address: read.consenterAddress! }, who];
   }
   for (const { who, read } of numbered) {
     const dialled = named.findLast((one) => one.who.address === read.dialled);

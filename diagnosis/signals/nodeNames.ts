@@ -1,6 +1,7 @@
 import type { ParticipantKind, PartialIdentity } from '#trace/record/identity.ts';
 import type { Network } from '#trace/topology/network.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { nodeAliases } from './nodeAliases.ts';
 
 /**
@@ -21,16 +22,14 @@ export class NodeNames {
   }
 
   of(partial: PartialIdentity): string {
-    let id = this.#ids.get(partial);
-    if (id === undefined) {
+    return getOrMake(this.#ids, partial, () => {
       const identity = this.#network.resolve(partial);
-      id = this.#aliases.get(identity.id) ?? identity.id;
-      this.#ids.set(partial, id);
+      const id = this.#aliases.get(identity.id) ?? identity.id;
       if (!this.#kinds.has(id) || this.#kinds.get(id) === 'client') {
         this.#kinds.set(id, identity.kind);
       }
-    }
-    return id;
+      return id;
+    });
   }
 
   ofSeat(channel: string, consenter: number): string {

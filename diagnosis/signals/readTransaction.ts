@@ -13,25 +13,7 @@ export interface TransactionError extends ReadMessage, Pick<Step, 'at' | 'refuse
   readonly isOfOrdering: boolean;
 }
 
-interface ReadDetails extends Omit<TransactionDetails, 'steps'> {
-  readonly errors: readonly TransactionError[];
-  /** The peer whose commit the client waited for. */
-  readonly gateway: string | null;
-  /** The orderers that the transaction was sent to. */
-  readonly orderers: readonly string[];
-  /** Milliseconds from the transaction's start until it was first sent to an orderer; null if no record shows that. */
-  readonly submittedAfter: number | null;
-  /** When the transaction was first sent to an orderer, and how long the orderer took to accept it, if known. */
-  readonly submission: { readonly at: number; readonly ms: number | null } | null;
-  /** The time without any record before the transaction was submitted. */
-  readonly pauseMs: number;
-  /** Its gateway recorded the responses of the other endorsers. */
-  readonly hasResponses: boolean;
-  /** A lower bound for the duration of the Endorse call, if Go's access log shows a wait in it. Otherwise 0. */
-  readonly endorseCallMs: number;
-  /** How long the chaincode ran on each endorser, with its reads of the state. */
-  readonly simulations: readonly { readonly node: string; readonly at: number; readonly ms: number }[];
-}
+type ReadDetails = Readonly<ReturnType<typeof readDetails>>;
 
 /** A troubled transaction with the IDs of its nodes. */
 export interface ReadTransaction extends ReadDetails, Omit<TroubledTransaction, 'details'> {
@@ -42,6 +24,8 @@ export interface ReadTransaction extends ReadDetails, Omit<TroubledTransaction, 
 const NO_DETAILS: TransactionDetails = { steps: [], conflictKeys: [], mismatches: [] };
 
 const isOfOrdering = ({ point }: Step): boolean => point === 'gateway.submit' || point.startsWith('broadcast.');
+
+export const hasFailed = ({ summary }: ReadTransaction) => summary.state !== 'valid' && summary.state !== 'query';
 
 /** Whether the transaction succeeded late, partly because of a slow endorsement. */
 export const waitedForEndorsers = ({ state, durationUs, stages }: TraceSummary): boolean =>
@@ -57,7 +41,7 @@ export function readTransactions(transactions: readonly TroubledTransaction[], n
   });
 }
 
-function readDetails({ steps, ...rest }: TransactionDetails, names: NodeNames): ReadDetails {
+function readDetails({ steps, ...rest }: TransactionDetails, names: NodeNames) {
   const byOf = ({ by }: Step) => (by === null ? null : names.of(by));
   const calledOf = (step: Step) =>
     step.called === null ? null : names.of({ kind: isOfOrdering(step) ? 'orderer' : 'peer', ...step.called });
@@ -74,21 +58,29 @@ function readDetails({ steps, ...rest }: TransactionDetails, names: NodeNames): 
     const [by, called] = [byOf(step), calledOf(step)];
     return { ...read, failure, at, refused, record, by, called, isOfOrdering: isOfOrdering(step) };
   };
+  const errors: readonly TransactionError[] = steps.filter(({ error }) => error !== null).map(errorOf);
+  const orderers = ordering.flatMap((step) => (step.point === 'gateway.submit' ? calledOf(step) : byOf(step)) ?? []);
   return {
-    errors: steps.filter(({ error }) => error !== null).map(errorOf),
+    errors,
+    /** The peer whose commit the client waited for. */
     gateway: atGateway === undefined ? null : byOf(atGateway),
-    orderers: [
-      ...new Set(ordering.flatMap((step) => (step.point === 'gateway.submit' ? calledOf(step) : byOf(step)) ?? [])),
-    ],
+    /** The orderers that the transaction was sent to. */
+    orderers: [...new Set(orderers)],
+    /** When the transaction was first sent to an orderer, and how long the orderer took to accept it, if known. */
     submission: sent === undefined ? null : { at: sent.at, ms: accepted === undefined ? null : accepted.at - sent.at },
+    /** The time without any record before the transaction was submitted. */
     pauseMs: lastBefore === undefined ? 0 : sent!.at - lastBefore.at,
+    /** Its gateway recorded the responses of the other endorsers. */
     hasResponses: steps.some(({ point }) => point === 'endorse.result'),
+    /** A lower bound for the duration of the Endorse call, if Go's access log shows a wait in it. Otherwise 0. */
     endorseCallMs: (steps.find(({ stage }) => stage === 'gateway_call')?.durationUs ?? 0) / 1000,
+    /** How long the chaincode ran on each endorser, with its reads of the state. */
     simulations: steps.flatMap(({ point, by, at, durationUs }) =>
       point === 'chaincode.invoke' && by !== null && durationUs !== undefined
         ? { node: names.of(by), at, ms: durationUs / 1000 }
         : [],
     ),
+    /** Milliseconds from the transaction's start until it was first sent to an orderer; null if no record shows that. */
     submittedAfter: sent === undefined ? null : sent.at - steps[0]!.at,
     ...rest,
   };

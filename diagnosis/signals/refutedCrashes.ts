@@ -12,11 +12,8 @@ const lineOf = ({ node, at, message }: Report) => `${node} ${at} ${message}`;
 
 /** Removes crashes after which the same process wrote blocks, with the causes that their lines name. A client can forge such a line. */
 export function withoutRefutedCrashes(reports: readonly Report[], historyOf: (node: string) => History): Report[] {
-  const refuted = new Set(
-    reports
-      .filter(({ kind, source, node, at }) => kind === 'panic' && source === 'log' && hasSurvived(historyOf(node), at))
-      .map(lineOf),
-  );
+  const panics = reports.filter(({ kind, source }) => kind === 'panic' && source === 'log');
+  const refuted = new Set(panics.filter(({ node, at }) => hasSurvived(historyOf(node), at)).map(lineOf));
   return reports.filter((report) => refuted.size === 0 || !refuted.has(lineOf(report)));
 }
 

@@ -29,6 +29,7 @@ export interface Report extends ReadMessage {
   readonly source: 'log' | 'node' | 'probe';
 }
 
+export const isCrash = ({ kind }: Report): boolean => kind === 'panic' || kind === 'start_failed';
 export const isUntraced = ({ kind }: Report): boolean => kind === 'call_failed' || kind === 'call_slow';
 
 /** The facts of one kind that orderers recorded about a channel, sorted by time. `origin` says who recorded each, where and when. */

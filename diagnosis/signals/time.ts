@@ -6,6 +6,8 @@ import type { DurationValue, TimeValue } from '#trace/texts/text.ts';
 export const SECOND = 1000;
 export const MINUTE = 60_000;
 
+export type Moment = { readonly at: number };
+
 /** `to` is null while the period lasts. */
 export interface Period {
   readonly from: number;
@@ -32,24 +34,29 @@ export const laterEnd = (a: number | null, b: number | null): number | null =>
 export const endOfAll = (periods: readonly Period[]): number | null => periods.map(({ to }) => to).reduce(laterEnd);
 
 /** The index of the first item after a time, in a list sorted by time. */
-export const indexAfter = (items: readonly { readonly at: number }[], at: number): number =>
-  countUntil(items, (item) => item.at <= at);
+export const indexAfter = (items: readonly Moment[], at: number): number => countUntil(items, (item) => item.at <= at);
 
 /** @param facts sorted by time */
 export const countFactsUntil = (facts: readonly StoredRecord[], at: number): number =>
   countUntil(facts, ({ record }) => Date.parse(record['@timestamp']) <= at);
 
-export const firstAfter = <T extends { readonly at: number }>(items: readonly T[], at: number): T | undefined =>
+export const firstAfter = <T extends Moment>(items: readonly T[], at: number): T | undefined =>
   items[indexAfter(items, at)];
 
-export const lastUntil = <T extends { readonly at: number }>(items: readonly T[], at: number): T | undefined =>
+export const lastUntil = <T extends Moment>(items: readonly T[], at: number): T | undefined =>
   items[indexAfter(items, at) - 1];
 
 /** The items in (from, to]. */
-export const between = <T extends { readonly at: number }>(items: readonly T[], from: number, to: number): T[] =>
+export const between = <T extends Moment>(items: readonly T[], from: number, to: number): T[] =>
   items.slice(indexAfter(items, from), indexAfter(items, to));
 
-export const byTime = (a: { readonly at: number }, b: { readonly at: number }): number => a.at - b.at;
+export const byTime = (a: Moment, b: Moment): number => a.at - b.at;
+
+export const groupedBy = <T>(all: Iterable<T>, keyOf: (item: T) => unknown) => [...Map.groupBy(all, keyOf).values()];
+
+/** The first item with the greatest value. The list must not be empty. */
+export const maxBy = <T>(items: readonly T[], valueOf: (item: T) => number): T =>
+  items.reduce((best, item) => (valueOf(item) > valueOf(best) ? item : best));
 
 /** Splits a sorted list wherever `isApart` is true for two neighbours. */
 export function runsOf<T>(items: readonly T[], isApart: (before: T, next: T) => boolean): T[][] {
@@ -65,8 +72,8 @@ export function runsOf<T>(items: readonly T[], isApart: (before: T, next: T) => 
 
 /** Splits the items into runs, separately for each combination of values in `fields`. */
 export function runsBy<T>(items: readonly T[], fields: readonly (keyof T)[], isApart: (a: T, b: T) => boolean): T[][] {
-  const alike = Map.groupBy(items, (item) => fields.map((field) => String(item[field])).join('\0'));
-  return [...alike.values()].flatMap((all) => runsOf(all, isApart));
+  const alike = groupedBy(items, (item) => fields.map((field) => String(item[field])).join('\0'));
+  return alike.flatMap((all) => runsOf(all, isApart));
 }
 
 /** Puts each item of a sorted list into the first group that has an earlier item to which it belongs. */

@@ -6,12 +6,8 @@ import type { IncidentEvidence } from './evidence.ts';
 import { NodeNames } from './nodeNames.ts';
 import { withoutRefutedCrashes } from './refutedCrashes.ts';
 import { leaderComplaintsOf, type LeaderView, leaderViewsOf, type Report, reportsOf } from './reports.ts';
-import { between, byTime, firstAfter, lastUntil, SECOND } from './time.ts';
+import { between, byTime, firstAfter, lastUntil, type Moment, SECOND } from './time.ts';
 import type { Step } from './troubledTransaction.ts';
-
-export interface Moment {
-  readonly at: number;
-}
 
 /** A block that a node wrote, committed or signed. */
 export interface Work extends Moment {
@@ -65,10 +61,8 @@ export class Timeline {
     this.#addFacts();
     this.#addTransactions(steps);
     this.#addBlocks();
-    for (const node of this.#nodes.values()) {
-      for (const list of [node.starts, node.life, node.work, node.contacts]) {
-        list.sort(byTime);
-      }
+    for (const list of this.nodes.flatMap(({ starts, life, work, contacts }) => [starts, life, work, contacts])) {
+      list.sort(byTime);
     }
     this.reports = withoutRefutedCrashes(this.reports, (id) => this.node(id));
   }
@@ -87,14 +81,8 @@ export class Timeline {
   }
 
   node(id: string): NodeHistory {
-    return getOrMake(this.#nodes, id, () => ({
-      id,
-      starts: [],
-      life: [],
-      work: [],
-      contacts: [],
-      channels: new Set(),
-    }));
+    const blank = () => ({ id, starts: [], life: [], work: [], contacts: [], channels: new Set<string>() });
+    return getOrMake(this.#nodes, id, blank);
   }
 
   blocks(channel: string): readonly OrderedBlock[] {
@@ -106,6 +94,45 @@ export class Timeline {
     return firstAfter(this.blocks(channel), at)?.at ?? null;
   }
 
+  isOrderer(id: string): boolean {
+    return this.names.kindOf(id) === 'orderer';
+  }
+
+  isPeer(id: string): boolean {
+    return this.names.kindOf(id) === 'peer';
+  }
+
+  hasLog(id: string): boolean {
+    return this.node(id).life.length > 0;
+  }
+
+  /** The time of the node's last own record until `at`; -Infinity if there is none. */
+  lastLife(id: string, at: number): number {
+    return lastUntil(this.node(id).life, at)?.at ?? -Infinity;
+  }
+
+  lastStart(id: string, at: number): number {
+    return lastUntil(this.node(id).starts, at)?.at ?? -Infinity;
+  }
+
+  hasStarted(id: string, from: number, to: number): boolean {
+    return between(this.node(id).starts, from, to).length > 0;
+  }
+
+  workAfter(id: string, channel: string | null, at: number): Work | undefined {
+    return this.node(id).work.find((one) => one.at > at && one.block.channel === channel);
+  }
+
+  /** The node's reports in (from, to]. */
+  reportsBy(id: string, from: number, to = Infinity): Report[] {
+    return between(this.reports, from, to).filter(({ node }) => node === id);
+  }
+
+  /** The views of one orderer of a channel, or of all its orderers. */
+  viewsOf(channel: string | null, orderer?: string): LeaderView[] {
+    return this.views.filter((view) => view.channel === channel && view.orderer === (orderer ?? view.orderer));
+  }
+
   /** Whether a collector has followed the logs since this time, so that a node without records is silent. */
   isFollowedAt(at: number): boolean {
     return this.evidence.followedSince !== null && at >= this.evidence.followedSince;
@@ -113,16 +140,14 @@ export class Timeline {
 
   /** The node's first own record after a time. `isStart` is true if the record comes from a new process. */
   nextLife(id: string, after: number): (Moment & { readonly isStart: boolean }) | null {
-    const { life, starts } = this.node(id);
-    const next = firstAfter(life, after);
-    return next ? { at: next.at, isStart: between(starts, after, next.at + STARTING_MS).length > 0 } : null;
+    const next = firstAfter(this.node(id).life, after);
+    return next ? { at: next.at, isStart: this.hasStarted(id, after, next.at + STARTING_MS) } : null;
   }
 
   /** Whether one process of the node ran from before `from` until after `to`. */
   ranThrough(id: string, from: number, to: number): boolean {
-    const { life, starts } = this.node(id);
     const ranLater = this.nextLife(id, to)?.isStart === false;
-    return ranLater && lastUntil(life, from) !== undefined && between(starts, from, to).length === 0;
+    return ranLater && this.lastLife(id, from) > -Infinity && !this.hasStarted(id, from, to);
   }
 
   #addFacts(): void {
@@ -131,9 +156,7 @@ export class Timeline {
       const node = this.node(id);
       node.starts.push(...momentsOf(starts));
       node.life.push(...momentsOf([...starts, firstSeenAt, lastSeenAt]));
-      for (const { channel } of channels) {
-        node.channels.add(channel);
-      }
+      channels.forEach(({ channel }) => node.channels.add(channel));
     }
     for (const [name, at] of this.evidence.logEnds) {
       this.#nodes.get(this.names.of({ name }))?.life.push({ at });
@@ -165,19 +188,14 @@ export class Timeline {
       }
     }
     for (const { at, node, kind, other, isEnd, source, channel, says } of this.reports) {
-      if (isEnd && source === 'probe') {
-        this.node(node).contacts.push({ at, by: null, source });
-      } else if (isEnd && other !== null && kind.endsWith('_unreachable')) {
+      if (source !== 'probe' && isEnd && other !== null && kind.endsWith('_unreachable')) {
         // A follower's list of active nodes only relays whom the leader has reached, so it does not count as the follower's own contact.
         this.node(other).contacts.push({ at, by: says.has('active_nodes') ? null : node, source });
-      } else if (isEnd && source === 'node' && kind !== 'panic' && kind !== 'stopped') {
+      } else if (isEnd && (source === 'probe' || (source === 'node' && kind !== 'panic' && kind !== 'stopped'))) {
         this.node(node).contacts.push({ at, by: null, source });
       }
       if (channel !== null && kind === 'consenter_unreachable') {
-        this.node(node).channels.add(channel);
-        if (other !== null) {
-          this.node(other).channels.add(channel);
-        }
+        [node, other ?? node].forEach((id) => this.node(id).channels.add(channel));
       }
     }
   }

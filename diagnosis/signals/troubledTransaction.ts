@@ -80,11 +80,8 @@ export function detailsOf(records: readonly StoredRecord[]): TransactionDetails 
       const error = returned.has(logged) ? asReturned(logged!) : (logged ?? null);
       return { at, point, by, called, error, stage, status, durationUs, refused: refusedIn(record.ftl), record: id };
     });
-  return {
-    steps: steps.toSorted(byTime),
-    mismatches: own.flatMap(mismatchIn),
-    conflictKeys: conflictKeysOf(own.map(({ record }) => record.ftl)),
-  };
+  const conflictKeys = conflictKeysOf(own.map(({ record }) => record.ftl));
+  return { steps: steps.toSorted(byTime), mismatches: own.flatMap(mismatchIn), conflictKeys };
 }
 
 export const refusedIn = ({ refused_certificate: certificate }: FtlFields): string | undefined =>

@@ -1,4 +1,4 @@
-import { causeOf } from '../signals/causeOf.ts';
+import { causeOf } from '../causes/findCause.ts';
 import { readMessage } from '../signals/readMessage.ts';
 import type { FindingCode } from '#trace/findings/codes.ts';
 import { isAboutUnknownCaller } from '#trace/findings/eventSentence.ts';

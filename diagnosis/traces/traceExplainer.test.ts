@@ -5,7 +5,7 @@ import { english } from '#trace/texts/render.ts';
 import { paragraph } from '#trace/texts/templates.ts';
 import type { Trace } from '#trace/trace.ts';
 import { findCause } from '../causes/findCause.ts';
-import type { LimitedIncidentSource } from '../incidents/shownIncidents.ts';
+import type { LimitedIncidentSource } from '../incidents/readIncidents.ts';
 import { isoOf } from '../signals/time.ts';
 import { TraceExplainer } from './traceExplainer.ts';
 

@@ -9,9 +9,10 @@ import { english } from '#trace/texts/render.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { Finding, Trace } from '#trace/trace.ts';
+import { memoised } from '#base/memoised.ts';
 import { findCause } from '../causes/findCause.ts';
 import type { Effect, Incident, RelatedTransaction } from '../incidents/incident.ts';
-import { type IncidentSource, shownIncidents } from '../incidents/shownIncidents.ts';
+import { type IncidentSource, shownIncidents } from '../incidents/readIncidents.ts';
 import { citedEvents, incidentsInTheWay } from './citedEvents.ts';
 
 const TEXTS = defineTexts('traceExplainer', {
@@ -94,17 +95,12 @@ export class TraceExplainer {
 
 type Tied = Pick<Trace, 'channel' | 'txId'> & Pick<Tie, 'effect'>;
 /** Caches an index by ID, because an export looks up each of an incident's transactions, and there may be 100,000. */
-const BY_ID = new WeakMap<readonly Tied[], Map<string, Tied[]>>();
+const byId = memoised((all: readonly Tied[]) => Map.groupBy(all, (one) => one.txId));
 
 function findIn(all: readonly Tied[] | undefined, { channel, txId, txIdPrefix }: Trace): Tied | undefined {
-  if (all === undefined) {
-    return undefined;
-  }
-  const byId = BY_ID.get(all) ?? Map.groupBy(all, (one) => one.txId);
-  BY_ID.set(all, byId);
   // Do not look up the shortened ID of a trace whose ID includes a date, because without the date it names an earlier trace.
   const ids = txIdPrefix === undefined || isDated(txId, txIdPrefix) ? [txId] : [txId, txIdPrefix];
-  return ids.flatMap((id) => byId.get(id) ?? []).find((one) => one.channel === channel);
+  return ids.flatMap((id) => (all && byId(all).get(id)) ?? []).find((one) => one.channel === channel);
 }
 
 async function readContext(store: IncidentSource) {

@@ -74,11 +74,8 @@ export function judgeAreas(
       return { area, state: 'unknown', summary: TEXTS.noPeerRuns(), hint: TEXTS.callOne(), incidents: [] };
     }
     const error = errors.find(({ node, isCurrent }) => isCurrent && isMember(node));
-    const judged =
-      error === undefined
-        ? judgeArea(area, evidence)
-        : unknown(TEXTS.unrecognized({ node: { node: error.node } }), TEXTS.readItsLog());
-    return Object.assign({ area, incidents: [] }, judged);
+    const doubt = error && unknown(TEXTS.unrecognized({ node: { node: error.node } }), TEXTS.readItsLog());
+    return Object.assign({ area, incidents: [] }, doubt ?? judgeArea(area, evidence));
   });
 }
 
@@ -108,10 +105,8 @@ function judgeOrdering(evidence: VerdictEvidence): Judged {
   // Leave out channels with only a genesis block, which does not prove that ordering works.
   const ordered = ledgers.filter(({ height }) => height > 1);
   if (count > 0 && terms[0] !== undefined) {
-    return ok(
-      led.size === 1 ? TEXTS.leader({ node: { node: terms[0].node } }) : TEXTS.leaders({ count: led.size }),
-      hint,
-    );
+    const node = { node: terms[0].node };
+    return ok(led.size === 1 ? TEXTS.leader({ node }) : TEXTS.leaders({ count: led.size }), hint);
   }
   if (ordered[0] === undefined) {
     return count === 0
@@ -158,23 +153,17 @@ function judgePeers(evidence: VerdictEvidence): Judged {
   if (offline !== undefined) {
     return suspect(TEXTS.reportedOffline(offline), TEXTS.reportedOfflineHint());
   }
-  if (hasHidden) {
-    return ok(TEXTS.ownPeers({ count, total }), hint);
-  }
-  return hint === null ? ok(TEXTS.peers({ count, total })) : ok(TEXTS.peersRead({ count, total }), hint);
+  return ok((hasHidden ? TEXTS.ownPeers : hint === null ? TEXTS.peers : TEXTS.peersRead)({ count, total }), hint);
 }
 
 /** Finds a peer that has shown no sign of life since another peer failed to reach it. */
 function reportedOffline({ nodes, report }: VerdictEvidence) {
   const now = Date.parse(report.at ?? '');
   const complaints = nodes.flatMap(({ events, starts }) =>
-    events.filter(
-      ({ kind, ended, to }) =>
-        kind === 'peer_unreachable' &&
-        !ended &&
-        // Ignore reports from before or just after a start: the first calls of a new process may fail, and older calls are out of date.
-        starts.every((start) => Date.parse(to) - Date.parse(start) > SETTLING_MS),
-    ),
+    events
+      .filter(({ kind, ended }) => kind === 'peer_unreachable' && !ended)
+      // Ignore reports from before or just after a start: the first calls of a new process may fail, and older calls are out of date.
+      .filter(({ to }) => starts.every((start) => Date.parse(to) - Date.parse(start) > SETTLING_MS)),
   );
   const complaint = complaints.find(({ other, from, to }) => {
     const seenAt = Date.parse(nodes.find(({ id, observed }) => id === other && observed)?.lastSeenAt ?? '');
@@ -204,12 +193,8 @@ function judgeLedgers(evidence: VerdictEvidence): Judged {
   }
   const unsure = joined.find(({ state }) => state !== 'same');
   if (unsure === undefined) {
-    const { upTo } = joined[0];
-    return ok(
-      joined.length === 1 && upTo !== null
-        ? TEXTS.agree({ block: upTo.number })
-        : TEXTS.agreeOnChannels({ count: joined.length }),
-    );
+    const upTo = joined.length === 1 ? joined[0].upTo : null;
+    return ok(upTo === null ? TEXTS.agreeOnChannels({ count: joined.length }) : TEXTS.agree({ block: upTo.number }));
   }
   const { channel, peers, state } = unsure;
   const unread = peers.filter(({ reason }) => reason === 'commits_not_collected');

@@ -1,5 +1,5 @@
 import { isBlindSpot } from '../incidents/blindness.ts';
-import type { IncidentSource } from '../incidents/shownIncidents.ts';
+import type { IncidentSource } from '../incidents/readIncidents.ts';
 import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { TraceSummary } from '#trace/trace.ts';
@@ -15,12 +15,9 @@ export type CountProposals = (peers: readonly NodeSummary[], since: number) => P
 
 /** A call whose chaincode merely ran has an unknown result, because a Go peer does not log the response at level info. */
 function resultOf({ stages, endorsers, findings, block }: TraceSummary): Call['result'] {
-  const hasFailed = findings.some(
-    ({ code }) =>
-      code === 'endorsement_failed' ||
-      code === 'endorsements_differ' ||
-      (code === 'no_response' && stages.endorse === null),
-  );
+  const has = (code: (typeof findings)[number]['code']) => findings.some((one) => one.code === code);
+  const hasFailed =
+    has('endorsement_failed') || has('endorsements_differ') || (has('no_response') && stages.endorse === null);
   return hasFailed ? 'failed' : endorsers.length > 0 || block !== null ? 'succeeded' : 'unknown';
 }
 
@@ -31,11 +28,8 @@ export async function readCalls(store: IncidentSource): Promise<Call[]> {
     state: ['in_progress', 'canary'],
   } as const;
   const { items } = await store.traces({ not, limit: LOOKED_AT });
-  return items.flatMap((summary) =>
-    summary.chaincode === null
-      ? []
-      : { chaincode: summary.chaincode, at: summary.startedAt, result: resultOf(summary) },
-  );
+  const calls = items.filter(({ chaincode }) => chaincode !== null);
+  return calls.map((one) => ({ chaincode: one.chaincode!, at: one.startedAt, result: resultOf(one) }));
 }
 
 /** Reads the peers' metrics for the period of the calls, if the traces lack a result. */

@@ -1,6 +1,5 @@
 import { countUntil } from '#base/countUntil.ts';
-import type { Cause } from '../causes/cause.ts';
-import { findCause, isHearsay, isVague } from '../causes/findCause.ts';
+import { type Cause, findCause, isHearsay, isVague } from '../causes/findCause.ts';
 import type { NodeEvent, NodeEventKind } from '#trace/record/nodeEvents.ts';
 import { RESTART_MS } from '#trace/topology/releases.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';

@@ -120,8 +120,7 @@ const withoutRecords = ({ isAllLeftOut = false, isCollecting = false }: VerdictE
 
 const isWorking = ({ areas }: Facts): boolean =>
   areas.some(
-    ({ area, state, isFromBlocks }) =>
-      state === 'ok' && isFromBlocks !== true && (area === 'ordering' || area === 'peers'),
+    ({ area, state, isFromBlocks }) => state === 'ok' && !isFromBlocks && ['ordering', 'peers'].includes(area),
   );
 
 /** Returns null if there are no sentences. */
@@ -134,10 +133,8 @@ const mention = ({ node, to, cause: { title, cause, remedy } }: ExplainedError):
   remedy,
 ];
 
-const mentions = (errors: readonly ExplainedError[], limit = MAX_EXPLAINED): (Text | null)[] => [
-  ...errors.slice(0, limit).flatMap(mention),
-  errors.length > limit ? TEXTS.moreErrors() : null,
-];
+const mentions = (errors: readonly ExplainedError[], limit = MAX_EXPLAINED): Text[] =>
+  errors.slice(0, limit + 1).flatMap((error, n) => (n < limit ? mention(error) : TEXTS.moreErrors()));
 
 function leadWith({ node, to, message, cause }: ExplainedError, errors: readonly ExplainedError[]): Conclusion {
   const others = errors.filter((other) => other.cause.id !== cause.id);
@@ -197,9 +194,6 @@ function conclude(
     read.hasTransactions ? null : TEXTS.noTransactions(),
     silence > IDLE_MS ? TEXTS.idle({ duration: inMinutes(silence) }) : null,
   ];
-  return {
-    state: 'ok',
-    headline: read.nodes === 0 ? TEXTS.respond() : about === 'now' ? TEXTS.inOrder() : TEXTS.inOrderAtEnd(),
-    detail: detailOf(...mentions(errors), ...notes),
-  };
+  const headline = read.nodes === 0 ? TEXTS.respond() : about === 'now' ? TEXTS.inOrder() : TEXTS.inOrderAtEnd();
+  return { state: 'ok', headline, detail: detailOf(...mentions(errors), ...notes) };
 }

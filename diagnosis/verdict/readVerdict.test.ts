@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { stub } from '#test/kit/trace/exampleHarm.ts';
 import { english } from '#trace/texts/render.ts';
-import type { LimitedIncidentSource } from '../incidents/shownIncidents.ts';
+import type { LimitedIncidentSource } from '../incidents/readIncidents.ts';
 import { isoOf } from '../signals/time.ts';
 import { readVerdict } from './readVerdict.ts';
 

@@ -5,7 +5,7 @@ import { checkConfiguration } from '../configuration/checkConfiguration.ts';
 import { HEARTBEAT_PREFIX, readHeartbeats, STOPPED_AFTER_MS } from '#trace/checkpoints/heartbeats.ts';
 import { completenessOf } from '#trace/history/readCompleteness.ts';
 import { isLimited } from '#trace/reader.ts';
-import { type IncidentSource, shownIncidents } from '../incidents/shownIncidents.ts';
+import { type IncidentSource, shownIncidents } from '../incidents/readIncidents.ts';
 import { type CountProposals, readCalls, readProposals } from './chaincodeCalls.ts';
 import type { VerdictEvidence } from './evidence.ts';
 import { judgeNetwork } from './judgeNetwork.ts';

@@ -17,6 +17,8 @@ export const isInIncident = (ms: number, incidents: readonly Incident[]): boolea
       !isBlindSpot(one) && Date.parse(one.from) <= ms && (one.to === null || ms <= Date.parse(one.to) + AFTERMATH_MS),
   );
 
+const urgencyOf = ({ isLast, isCurrent }: UnrecognizedError): number => Number(isLast) + Number(isCurrent);
+
 /** @param at the time of the verdict */
 export function unrecognizedErrors(
   nodes: readonly NodeSummary[],
@@ -31,10 +33,8 @@ export function unrecognizedErrors(
     .flatMap(({ id, events, lastSeenAt }) =>
       events
         // Leave out warnings, which healthy nodes also log. The pages of the nodes show them.
-        .filter(
-          ({ kind, message }) =>
-            kind === 'unrecognised' && !readMessage(message).says.has('warning') && !hasForeignText(message),
-        )
+        .filter(({ kind, message }) => kind === 'unrecognised' && !readMessage(message).says.has('warning'))
+        .filter(({ message }) => !hasForeignText(message))
         // Leave out an error that an incident already reports, unless the node has repeated it since.
         .filter(({ records, to }) => !(records.some(isCited) && isInIncident(Date.parse(to), incidents)))
         .map(({ from, to, message, release, count = 1 }) => {
@@ -46,10 +46,5 @@ export function unrecognizedErrors(
         // Leave out causes without an incident kind, because they concern only one request.
         .filter(({ cause }) => cause?.incident !== null),
     )
-    .toSorted(
-      (a, b) =>
-        Number(b.isLast) - Number(a.isLast) ||
-        Number(b.isCurrent) - Number(a.isCurrent) ||
-        Date.parse(b.to) - Date.parse(a.to),
-    );
+    .toSorted((a, b) => urgencyOf(b) - urgencyOf(a) || Date.parse(b.to) - Date.parse(a.to));
 }

@@ -1,4 +1,5 @@
-import type { Cause } from '../causes/cause.ts';
+import type { NodeEvent } from '#trace/record/nodeEvents.ts';
+import type { Cause } from '../causes/findCause.ts';
 import type { Incident } from '../incidents/incident.ts';
 import type { Area } from '../incidents/kinds.ts';
 import type { NetworkFinding } from '../configuration/networkFinding.ts';
@@ -32,11 +33,7 @@ export interface AreaVerdict {
 }
 
 /** An error of a node for which FTL has no log rule, so that no incident is derived from it. */
-export interface UnrecognizedError {
-  readonly node: string;
-  readonly from: string;
-  readonly to: string;
-  readonly message: string;
+export interface UnrecognizedError extends Pick<NodeEvent, 'node' | 'from' | 'to' | 'message'> {
   /** What the catalogue of causes says about the message. */
   readonly cause: Cause | null;
   /** The node logged at least this many such lines. */

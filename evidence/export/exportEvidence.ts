@@ -1,7 +1,7 @@
 import { TraceExplainer } from '#diagnosis/traces/traceExplainer.ts';
 import { hasValues, recordWithoutValues, traceWithoutValues } from '#trace/contents/endorsedValues.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
-import type { IncidentSource } from '#diagnosis/incidents/shownIncidents.ts';
+import type { IncidentSource } from '#diagnosis/incidents/readIncidents.ts';
 import type { Visibility } from '#trace/visibility.ts';
 import { completenessOf } from '#trace/history/readCompleteness.ts';
 import type { Exporter } from '../exporter.ts';

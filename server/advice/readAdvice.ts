@@ -17,8 +17,8 @@ import {
   keyId,
   type OrderedTransaction,
   orderedTransaction,
-  staleReadsOf,
 } from '#diagnosis/advice/orderedTransaction.ts';
+import { staleReadsOf } from '#diagnosis/advice/staleReads.ts';
 import { reorderAdvice } from '#diagnosis/advice/reorderAdvice.ts';
 import { slowEndorsers } from '#diagnosis/advice/slowEndorser.ts';
 import { submittedQueries } from '#diagnosis/advice/submittedQueries.ts';

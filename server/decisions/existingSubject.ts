@@ -1,5 +1,5 @@
 import { ruleIdOf } from '#trace/rules/ruleFindings.ts';
-import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { requireIncident } from '../incidents/findIncidents.ts';
 import { ApiProblem } from '../http/problems.ts';

@@ -1,4 +1,4 @@
-import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import type { FindingCode } from '#trace/findings/codes.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';

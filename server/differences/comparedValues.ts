@@ -1,6 +1,6 @@
 import { inBatches } from '#base/inBatches.ts';
 import type { Compared } from '#trace/differences/compareGroups.ts';
-import { type IncidentSource, shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { type IncidentSource, shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { keyPrefix } from '#trace/keys/keyParts.ts';
 import { type KeySet, MAX_KEY_SETS } from '#trace/keys/keySet.ts';
 import { starterOf } from '#trace/organizationOf.ts';

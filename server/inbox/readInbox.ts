@@ -1,5 +1,5 @@
 import { checkConfiguration } from '#diagnosis/configuration/checkConfiguration.ts';
-import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { StoreError } from '#store/errors.ts';
 import { shownLag } from '#trace/lag.ts';
 import { messageOf } from '#trace/texts/render.ts';

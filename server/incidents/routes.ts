@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { foreignCursor, readCursor, writeCursor } from '#store/core/cursor.ts';
-import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { JournalContext } from '../journal/journal.ts';
 import { describeIncident } from './describeIncident.ts';
 import { readStatus, type StatusSources } from './describeVerdict.ts';

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { currentId } from '#diagnosis/incidents/incidentById.ts';
-import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { JournalEntry } from '#store/journal.ts';
 import { StoreError, storeTroubleText } from '#store/errors.ts';
 import type { UserStore } from '#store/traceStore.ts';

@@ -1,7 +1,7 @@
 import { hostOf } from '#base/address.ts';
 import { recovering } from '#base/tryOr.ts';
 import { isValidFor } from '#collector/blocks/networkFacts.ts';
-import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { bftQuorum } from '#fabric/channel/bftPolicy.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { encodeConfigEnvelope } from '#fabric/channel/configUpdate.ts';

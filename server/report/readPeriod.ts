@@ -1,5 +1,5 @@
 import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
-import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { type AvailabilityEvidence, availabilityOf, MAX_PAUSE_MS, timelineOf } from '#diagnosis/report/availability.ts';
 import { inIso, lengthOf, outside } from '#diagnosis/report/period.ts';
 import type { Figures } from '#diagnosis/report/periodReport.ts';

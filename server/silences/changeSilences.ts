@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { INCIDENT_KIND_NAMES } from '#diagnosis/incidents/kinds.ts';
-import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { parseDuration } from '#trace/search/writtenValues.ts';

@@ -1,5 +1,5 @@
 import type { Request } from 'express';
-import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { isBound } from '#trace/visibility.ts';
 import type { DecisionContext } from '../decisions/existingSubject.ts';

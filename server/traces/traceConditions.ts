@@ -5,7 +5,7 @@ import { FIELDS } from '#trace/search/fields.ts';
 import { namesOrganization } from '#trace/search/tokens.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { UserStore } from '#store/traceStore.ts';
-import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { requireIncident } from '../incidents/findIncidents.ts';
 import { asUtc, given } from '../http/given.ts';
 import { invalidInput } from '../http/problems.ts';

@@ -8,7 +8,7 @@ import { ruleIdOf } from '#trace/rules/ruleFindings.ts';
 import { approximateTime, formatTime } from '#base/timestamps.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { UserStore } from '#store/traceStore.ts';
-import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { VisibleDecisions } from '#store/visible/visibleStore.ts';
 import type { Visibility } from '#trace/visibility.ts';
 import { defineTexts } from '#trace/texts/templates.ts';

@@ -17,7 +17,7 @@ import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { textSeenBy } from './hideText.ts';
 import { VisibleReports } from './visibleReports.ts';
-import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { isOwn } from '#trace/search/view.ts';
 
 /** Milliseconds for which the counts of an unchanged incident are cached. Later records can make a transaction visible. */

@@ -36,7 +36,7 @@ import type {
   StatisticsQuery,
 } from '#trace/statistics.ts';
 import type { BlockDetails, BlockOverview } from '#trace/block.ts';
-import type { LimitedIncidentSource } from '#diagnosis/incidents/shownIncidents.ts';
+import type { LimitedIncidentSource } from '#diagnosis/incidents/readIncidents.ts';
 import type { ChangeOptions, Changes, FindOptions } from '#trace/reader.ts';
 import type { ChannelHistory, ChannelSummary, LeaderTerm, NodeSummary } from '#trace/topology/summaries.ts';
 import type { Page, ThinSample, TraceKey, TraceQuery } from '#trace/search/traceQuery.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { CHANNEL, O1, P01, stored, T0, TX_ID } from '#test/kit/trace/exampleNetwork.ts';
-import { causeOf } from '#diagnosis/signals/causeOf.ts';
+import { causeOf } from '#diagnosis/causes/findCause.ts';
 import type { PartialIdentity } from '../record/identity.ts';
 import type { StoredRecord } from '../record/record.ts';
 import { assemble } from '#test/kit/trace/assemble.ts';

@@ -8,7 +8,7 @@ import type { Options } from '#app/config/options.ts';
 import type { Incident } from '#diagnosis/incidents/incident.ts';
 import { NODE_EVENTS } from '#trace/record/nodeEvents.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
-import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { english } from '#trace/texts/render.ts';
 import { configuredNetworks, withStores } from '../access/storeFiles.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';

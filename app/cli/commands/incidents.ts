@@ -7,7 +7,7 @@ import { filterIncidents, requireIncident, unknownNamesOfFilter } from '#server/
 import { ACKNOWLEDGEMENTS } from '#server/journal/acknowledgements.ts';
 import { Journal } from '#server/journal/journal.ts';
 import { INCIDENT_KIND_NAMES } from '#diagnosis/incidents/kinds.ts';
-import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { OptionWithValues } from '../completion/optionWithValues.ts';
 import { drawIncident, drawIncidents, outputDrawing } from '../incidentDrawing.ts';

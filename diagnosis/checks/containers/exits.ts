@@ -5,11 +5,10 @@ import { endOf, MINUTE, runsBy, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Check } from '../check.ts';
 import { APART_MS, RECREATION_MS, STARTUP_MS } from '../durations.ts';
-import { type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
-import { faultOf } from '../faultOf.ts';
+import { faultOf, type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
 import { tearDownsOf } from '../../outages/tearDowns.ts';
 import { exitText, REMEDIES, seenOf, TEXTS } from './texts.ts';
-import { containerFault } from './containerFault.ts';
+import { containerFault } from '../../incidents/containerEvidence.ts';
 
 /** Exits this close together count as repetitions of one failure. Kubernetes waits up to 5 minutes before a restart. */
 const RELAPSE_MS = 10 * MINUTE;

@@ -4,7 +4,7 @@ import { endOf, isWithin } from '../../signals/time.ts';
 import type { Check } from '../check.ts';
 import { APART_MS, STOPPING_MS } from '../durations.ts';
 import { REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
-import { containerFault } from './containerFault.ts';
+import { containerFault } from '../../incidents/containerEvidence.ts';
 
 /** A paused container. A short pause, as during `docker commit`, is only context. */
 export const containerPause: Check = ({ timeline }) => {

@@ -9,7 +9,7 @@ import { NOTICE_MS } from '../durations.ts';
 import { delaysOf } from '../latency/peerPace.ts';
 import { ledChannels } from '../../outages/nodeIncidents.ts';
 import { REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
-import { containerFault } from './containerFault.ts';
+import { containerFault } from '../../incidents/containerEvidence.ts';
 
 /** High memory use is reported only after this time, because garbage collection may keep it near the limit for a while. */
 const LASTING_MS = 5 * MINUTE;

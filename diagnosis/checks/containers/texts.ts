@@ -2,8 +2,7 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { ContainerSignal, Exit } from '../../signals/containers.ts';
 import { timeValue } from '../../signals/time.ts';
-import type { Seen } from '../hypothesis.ts';
-import { seenAt } from '../faultOf.ts';
+import { type Seen, seenAt } from '../hypothesis.ts';
 import { declareFigures } from '../runningFigures.ts';
 
 export const TEXTS = defineTexts('incident.container', {

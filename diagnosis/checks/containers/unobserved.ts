@@ -3,8 +3,7 @@ import { containersOf } from '../../signals/containers.ts';
 import { byTime, endOf, endOfAll, groupsOf, timeValue } from '../../signals/time.ts';
 import type { Check } from '../check.ts';
 import { APART_MS, NOTICE_MS } from '../durations.ts';
-import { nodeList, uniqueIds } from '../hypothesis.ts';
-import { faultOf } from '../faultOf.ts';
+import { faultOf, nodeList, uniqueIds } from '../hypothesis.ts';
 import { seenOf } from './texts.ts';
 
 const TEXTS = defineTexts('incident.unobserved', {

@@ -8,20 +8,7 @@ import type { Check, Signals } from '../check.ts';
 import { between, indexAfter, runsOf } from '../../signals/time.ts';
 
 /** How a peer processed one block. Times are in milliseconds. */
-interface Commit {
-  readonly at: number;
-  /** The time from when the first node had the block until this peer began to commit it. */
-  readonly arrival: number;
-  /** The part of `arrival` in which the peer was not busy with the previous block. */
-  readonly idle: number;
-  readonly took: number;
-  /** The parts of `took`. Null if the peer did not record them. */
-  readonly parts: { readonly state: number; readonly blockStore: number } | null;
-  /** The time spent reading the versions of keys. This step does not wait for simulations. */
-  readonly readsMs: number;
-  /** The commit ended together with a long simulation, which holds the lock that a commit needs. */
-  readonly wasLocked: boolean;
-}
+type Commit = Readonly<ReturnType<typeof commitsOf>[number]>;
 
 export const delaysOf = ({ harms }: Signals): Harm[] =>
   harms.filter(({ effect, isBrief }) => effect === 'slow' && !isBrief);
@@ -44,10 +31,7 @@ export const delayCheck =
     });
 
 /** The commits of the affected peers during a harm. */
-function commitsOf(
-  { timeline, transactions }: Signals,
-  { channel, from, lastAt, place, transactions: harmed }: Harm,
-): Commit[] {
+function commitsOf({ timeline, transactions }: Signals, { channel, from, lastAt, place, transactions: harmed }: Harm) {
   const long = between(transactions, from - (lastAt - from), lastAt)
     .flatMap(({ simulations, isSampled }) => (isSampled ? simulations : []))
     .filter(({ ms }) => ms >= LATE_MS);
@@ -63,11 +47,16 @@ function commitsOf(
       const began = block.times.get(node)! - durationUs / 1000;
       return {
         at,
+        /** The time from when the first node had the block until this peer began to commit it. */
         arrival: began - block.at,
+        /** The part of `arrival` in which the peer was not busy with the previous block. */
         idle: began - Math.max(block.at, blocks[first + index - 1]?.times.get(node) ?? 0),
         took: durationUs / 1000,
+        /** The parts of `took`. Null if the peer did not record them. */
         parts: state === undefined ? null : { state: (mvcc + state) / 1000, blockStore: blockStore / 1000 },
+        /** The time spent reading the versions of keys. This step does not wait for simulations. */
         readsMs: mvcc / 1000,
+        /** The commit ended together with a long simulation, which holds the lock that a commit needs. */
         wasLocked:
           mvcc / 1000 < LATE_MS && long.some((one) => one.node === node && Math.abs(at - one.at) < LATE_MS / 4),
       };

@@ -1,7 +1,7 @@
 import type { MisbehaviourKind } from '#trace/record/misbehaviour.ts';
 import { paragraph } from '#trace/texts/templates.ts';
-import { type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
-import { between, durationValue, isWithin, MINUTE, runsBy, runsOf } from '../../signals/time.ts';
+import { type Hypothesis, nodeList, seenAt, uniqueIds } from '../hypothesis.ts';
+import { between, durationValue, groupedBy, isWithin, MINUTE, runsBy, runsOf } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Accusation } from '../../incidents/incident.ts';
 import type { Outage } from '../../outages/outages.ts';
@@ -12,7 +12,6 @@ import { couldHaveOrdered, waitedMs } from './leftOut.ts';
 import { ProofChecker, type Proved } from './proofs.ts';
 import { CAUSES, OBSERVATIONS, REMEDIES, TITLES } from './texts.ts';
 import type { Check, Signals } from '../check.ts';
-import { seenAt } from '../faultOf.ts';
 
 /**
  * Reports this close together belong to one incident. The incident stays open for the same time, because a view change may be over before
@@ -46,18 +45,16 @@ function incidentsOfChannel({ timeline, outages }: Signals, channel: string, all
       claim.misbehaviour.kind === 'conflicting_commits' && !checker.lacksBlocksFor(claim) ? 'refuted' : 'standing',
   );
   let runs = runsBy(standing, ['suspect'], isApart);
-  const proved = [...Map.groupBy(proofs, ({ signer }) => `${signer.node} ${signer.certificate}`).values()].map(
-    (own) => {
-      const culprit = idOf(timeline, channel, own[0]!);
-      const signed = own.flatMap(({ claims }) => claims);
-      // The complaints that follow an equivocation are its consequence.
-      const isPart = (run: readonly Claim[]) =>
-        run[0]!.suspect === culprit && signed.some(({ at }) => isWithin(at, spanOf(run), QUIET_MS, QUIET_MS));
-      const claims = [...new Set([...signed, ...runs.filter(isPart).flat()])].toSorted((a, b) => a.at - b.at);
-      runs = runs.filter((run) => !isPart(run));
-      return provedIncident(timeline, culprit, own, claims, checker.replacedAt(own.at(-1)!));
-    },
-  );
+  const proved = groupedBy(proofs, ({ signer }) => `${signer.node} ${signer.certificate}`).map((own) => {
+    const culprit = idOf(timeline, channel, own[0]!);
+    const signed = own.flatMap(({ claims }) => claims);
+    // The complaints that follow an equivocation are its consequence.
+    const isPart = (run: readonly Claim[]) =>
+      run[0]!.suspect === culprit && signed.some(({ at }) => isWithin(at, spanOf(run), QUIET_MS, QUIET_MS));
+    const claims = [...new Set([...signed, ...runs.filter(isPart).flat()])].toSorted((a, b) => a.at - b.at);
+    runs = runs.filter((run) => !isPart(run));
+    return provedIncident(timeline, culprit, own, claims, checker.replacedAt(own.at(-1)!));
+  });
   return [
     ...proved,
     ...runs.map((run) => reportedIncident(timeline, run)),
@@ -136,12 +133,10 @@ function faultsAt(timeline: Timeline, { channel, at }: Claim): number | null {
 
 /** Whether an orderer is FTL's own. A new leader can mislead Go's orderers into signing, as they do not verify all its view data. */
 const isOwnOrderer = ({ evidence, names }: Timeline, id: string): boolean =>
-  evidence.network.facts.some(
-    ({ record }) =>
-      record.ftl.point === 'node.start' &&
-      (record.ftl.source ?? 'record') === 'record' &&
-      names.ofWriter(record, record.ftl.sender) === id,
-  );
+  evidence.network
+    .factsAt('node.start')
+    .filter(({ record }) => (record.ftl.source ?? 'record') === 'record')
+    .some(({ record }) => names.ofWriter(record, record.ftl.sender) === id);
 
 function provedIncident(
   timeline: Timeline,

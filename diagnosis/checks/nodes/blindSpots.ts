@@ -6,7 +6,7 @@ import type { NodeHistory, Timeline } from '../../signals/timeline.ts';
 import type { Check } from '../check.ts';
 import { BRIEF_MS, NOTICE_MS } from '../durations.ts';
 import { type Lag, lagsOf, workOutsideLog } from '../../outages/lags.ts';
-import { faultOf, seenAt } from '../faultOf.ts';
+import { faultOf, seenAt } from '../hypothesis.ts';
 
 const TEXTS = defineTexts('incident.blindSpot', {
   title: ['Blind spot: the log of {node} is not arriving', '盲区：未收到 {node} 的日志'],

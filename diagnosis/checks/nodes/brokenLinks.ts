@@ -12,8 +12,7 @@ import { between, endOf, endOfAll, isWithin, laterEnd, MINUTE, overlaps, SECOND 
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Check, Signals } from '../check.ts';
 import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, SETTLING_MS, STALL_MS, STOPPING_MS } from '../durations.ts';
-import { theOnly } from '../faultOf.ts';
-import { absorb, type Hypothesis, seenIn, uniqueIds } from '../hypothesis.ts';
+import { absorb, type Hypothesis, seenIn, theOnly, uniqueIds } from '../hypothesis.ts';
 
 /** Finds links that fail although no outage explains it, with the blocks that they delay and the quorums that they break. */
 export const brokenLink: Check = (signals) => {
@@ -107,7 +106,7 @@ function incidentOf({ timeline, outages, transactions }: Signals, links: readonl
   const starved = outages.filter((one) => one.isIsolated && links.includes(starvingCut(timeline, one.node, one.from)!));
   const from = Math.min(links[0]!.from, isLogged(links[0]!) ? (starved[0]?.from ?? Infinity) : Infinity);
   const [all, healed] = [nodesOf(links), endOfAll(links)];
-  const consenters = nodesOf(links.filter(({ ends }) => timeline.names.kindOf(ends[0]) === 'orderer'));
+  const consenters = nodesOf(links.filter(({ ends }) => timeline.isOrderer(ends[0])));
   const named = uniqueIds(links.map(({ channel }) => channel));
   const led = consenters.flatMap((node) => ledChannels(timeline, { node, from })).filter((one) => named.includes(one));
   const fitOfCalls = fitOfLinks(links);

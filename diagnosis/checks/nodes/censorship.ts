@@ -1,12 +1,11 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import { nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
+import { faultOf, nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
 import type { Report } from '../../signals/reports.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import { between, endOf, firstAfter, laterEnd, MINUTE, overlaps, runsBy, SECOND } from '../../signals/time.ts';
+import { endOf, firstAfter, laterEnd, MINUTE, overlaps, runsBy, SECOND } from '../../signals/time.ts';
 import { isCensorship } from '../../outages/symptoms.ts';
 import { isExcused } from '../../reach/excuses.ts';
 import type { Check } from '../check.ts';
-import { faultOf } from '../faultOf.ts';
 import { NOTICE_MS } from '../durations.ts';
 import type { Outage } from '../../outages/outages.ts';
 
@@ -28,14 +27,14 @@ const waitOf = (waitedMs: number | null): number => (waitedMs === null ? NOTICE_
 
 /** A Go peer measures the delivery by the height of its ledger, so it also suspects the orderer when its own commit is stalled. */
 function hadOwnFault(timeline: Timeline, { at, node, channel, waitedMs }: Report): boolean {
-  const next = between(timeline.node(node).work, at, Infinity).find(({ block }) => block.channel === channel);
+  const next = timeline.workAfter(node, channel, at);
   const commit = next?.block.work.steps.find(({ by }) => timeline.names.of(by) === node);
-  const before = between(timeline.reports, at - waitOf(waitedMs) - NOTICE_MS, at);
+  const before = timeline.reportsBy(node, at - waitOf(waitedMs) - NOTICE_MS, at);
   return (
     // The peer already had the block, or the next orderer did not help.
     (commit !== undefined && commit.at - (commit.durationUs ?? 0) / 1000 < at) ||
     (next?.at ?? timeline.at) - at > NOTICE_MS ||
-    before.some((one) => one.node === node && /^(?:chaincode|state_database|disk)_/.test(one.kind))
+    before.some((one) => /^(?:chaincode|state_database|disk)_/.test(one.kind))
   );
 }
 

@@ -1,8 +1,7 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import { uniqueIds } from '../hypothesis.ts';
-import { durationValue, isWithin, MINUTE, overlaps, runsBy } from '../../signals/time.ts';
+import { faultOf, seenAt, uniqueIds } from '../hypothesis.ts';
+import { durationValue, isWithin, maxBy, MINUTE, overlaps, runsBy } from '../../signals/time.ts';
 import type { Check } from '../check.ts';
-import { faultOf, seenAt } from '../faultOf.ts';
 
 const TEXTS = defineTexts('incident.clock', {
   fast: ['The clock of {node} is {offset} fast', '{node} 的时钟快了 {offset}'],
@@ -39,7 +38,7 @@ export const clockSkew: Check = ({ timeline }) => {
       nodes: uniqueIds([id, comparedWith]),
       from,
       // The busiest channel ends it, because an idle channel has no next block.
-      to: run.reduce((a, b) => (b.last - b.first > a.last - a.first ? b : a)).to,
+      to: maxBy(run, (one) => one.last - one.first).to,
       title:
         comparedWith !== null
           ? TEXTS.differ({ ...values, other: { node: comparedWith } })

@@ -1,13 +1,12 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Check } from '../check.ts';
-import { explained, type Hypothesis, seenIn, uniqueIds } from '../hypothesis.ts';
+import { explained, faultOf, type Hypothesis, seenIn, uniqueIds } from '../hypothesis.ts';
 import type { Report } from '../../signals/reports.ts';
-import { between, MINUTE, runsBy } from '../../signals/time.ts';
+import { MINUTE, runsBy } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import { consentersOf } from '../../ordering/consenters.ts';
 import { NODE_QUIET_MS } from '../requests/episodes.ts';
 import { APART_MS, NOTICE_MS } from '../durations.ts';
-import { faultOf } from '../faultOf.ts';
 import { reasonOf } from '../../outages/outageCase.ts';
 
 const TEXTS = defineTexts('incident.refusal', {
@@ -35,7 +34,7 @@ export const deniedBlocks: Check = ({ timeline }) => {
 
 /** When the node next received a block of the channel. On an idle channel, a subscription that was not refused counts instead. */
 function deliveredAfter(timeline: Timeline, { node, channel, at }: Report): number | null {
-  const work = between(timeline.node(node).work, at, Infinity).find(({ block }) => block.channel === channel);
+  const work = timeline.workAfter(node, channel, at);
   const last = timeline.evidence.network.subscriptions(channel!).findLast(({ peer }) => peer === node);
   const subscribed = last === undefined ? -Infinity : Date.parse(last.from);
   // Wait longer if the subscription came within a minute of the last report, because its refusal would not have been recorded.
@@ -45,17 +44,16 @@ function deliveredAfter(timeline: Timeline, { node, channel, at }: Report): numb
 
 function refusal(timeline: Timeline, run: readonly Report[], to: number | null): Hypothesis {
   const first = run[0]!;
-  const { channel, at: from } = first;
-  const node = { node: first.node };
+  const { node, channel, at: from } = first;
   const cause = reasonOf(first);
-  return faultOf(timeline, [first.node], {
+  return faultOf(timeline, [node], {
     kind: 'misconfiguration',
     channel,
     affectedNodes: uniqueIds(run.map(({ other }) => other)),
-    subject: `${first.kind} ${first.node} ${channel}`,
+    subject: `${first.kind} ${node} ${channel}`,
     from,
     to,
-    title: (to === null ? TEXTS.blocks : TEXTS.hadNoBlocks)({ node, channel: channel! }),
+    title: (to === null ? TEXTS.blocks : TEXTS.hadNoBlocks)({ node: { node }, channel: channel! }),
     cause: explained(cause, first),
     remedy: cause?.remedy ?? TEXTS.blocksRemedy(),
     evidence: run.map(seenIn),

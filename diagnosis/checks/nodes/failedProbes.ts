@@ -4,8 +4,7 @@ import { endOfAll, groupsOf, isWithin, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Check } from '../check.ts';
 import { BACKOFF_MS, NOTICE_MS, STALL_MS } from '../durations.ts';
-import { faultOf } from '../faultOf.ts';
-import { type Hypothesis, nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
+import { faultOf, type Hypothesis, nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
 import { PROBE_TEXTS as TEXTS } from '../probeTexts.ts';
 
 const CERTIFICATE = { area: 'certificates', element: { part: 'identity' } } as const;

@@ -1,24 +1,22 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { containersOf } from '../../signals/containers.ts';
 import {
-  between,
   durationValue,
   firstAfter,
   isWithin,
-  lastUntil,
   laterEnd,
+  type Moment,
   overlaps,
   SECOND,
   timeValue,
 } from '../../signals/time.ts';
-import type { Moment, NodeHistory, Timeline } from '../../signals/timeline.ts';
+import type { NodeHistory, Timeline } from '../../signals/timeline.ts';
 import type { Check, Signals } from '../check.ts';
 import { BRIEF_MS, STALL_MS } from '../durations.ts';
-import type { Hypothesis } from '../hypothesis.ts';
+import { faultOf, type Hypothesis, theOnly } from '../hypothesis.ts';
 import { type Repetition, repetitionsOf } from '../repetitions.ts';
 import { declareFigures } from '../runningFigures.ts';
 import { nodeIncident, seenStart } from '../../outages/nodeIncidents.ts';
-import { faultOf, theOnly } from '../faultOf.ts';
 
 const TEXTS = defineTexts('incident.loop', {
   title: ['{node} is in a restart loop: {count} restarts', '{node} 反复重启：已重启 {count} 次'],
@@ -38,19 +36,19 @@ declareFigures({ count: 'total', every: 'pace' }, TEXTS.title, TEXTS.ended, TEXT
 /** Finds nodes that are restarted repeatedly, although they may work in between. */
 export const restartLoops: Check = (signals) =>
   signals.timeline.nodes.flatMap((node) =>
-    repetitionsOf(restartsOf(signals.timeline, node), signals.timeline.at).flatMap((loop) =>
-      loopOf(signals, node, loop),
-    ),
+    restartsOf(signals.timeline, node).flatMap((loop) => loopOf(signals, node, loop)),
   );
 
-/** The node's restarts. Excludes its first start, restarts of the whole network, and starts of a replacement that waits for the old pod. */
-function restartsOf(timeline: Timeline, { id, starts, life }: NodeHistory): Moment[] {
+/** The node's recurring restarts, without its first start, restarts of the whole network, and starts that wait for the old pod. */
+function restartsOf(timeline: Timeline, { id, starts }: NodeHistory): Repetition<Moment>[] {
   const others = timeline.nodes.filter((one) => one.id !== id && one.life.length > 0);
   const isOfAll = (at: number) =>
-    others.length > 0 && others.every((one) => between(one.starts, at - STALL_MS, at + STALL_MS).length > 0);
+    others.length > 0 && others.every((one) => timeline.hasStarted(one.id, at - STALL_MS, at + STALL_MS));
   const isEarly = (at: number) =>
     containersOf(timeline).handovers.some((one) => one.request.node === id && isWithin(at, one));
-  return starts.filter(({ at }) => lastUntil(life, at - BRIEF_MS) !== undefined && !isOfAll(at) && !isEarly(at));
+  const isRestart = ({ at }: Moment) =>
+    timeline.lastLife(id, at - BRIEF_MS) > -Infinity && !isOfAll(at) && !isEarly(at);
+  return repetitionsOf(starts.filter(isRestart), timeline.at);
 }
 
 function loopOf(
@@ -67,9 +65,7 @@ function loopOf(
     // The node never worked between the restarts, and its outage already gives the reason.
     return [];
   }
-  const stops = between(timeline.reports, first - everyMs, last).filter(
-    (one) => one.node === id && one.kind === 'stopped',
-  );
+  const stops = timeline.reportsBy(id, first - everyMs, last).filter(({ kind }) => kind === 'stopped');
   const to = isOpen
     ? null
     : parts.map((one) => one.to).reduce(laterEnd, Math.min(firstAfter(work, last)?.at ?? last, last + everyMs));

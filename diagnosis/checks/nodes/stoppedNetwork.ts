@@ -1,9 +1,8 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import { nodeList, seenIn } from '../hypothesis.ts';
+import { faultOf, nodeList, seenIn } from '../hypothesis.ts';
 import { between, byTime, firstAfter, timeValue } from '../../signals/time.ts';
 import { APART_MS, SETTLING_MS, STALL_MS, STOPPING_MS } from '../durations.ts';
 import type { Check } from '../check.ts';
-import { faultOf } from '../faultOf.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { absencesOf } from '../../harm/absences.ts';
 import { REMEDIES } from '../../outages/outageTexts.ts';

@@ -2,13 +2,12 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { between, durationValue, isWithin, SECOND, timeValue } from '../../signals/time.ts';
 import type { Check, Signals } from '../check.ts';
 import { NOTICE_MS, STALL_MS } from '../durations.ts';
-import { nodeList, type Seen, uniqueIds } from '../hypothesis.ts';
+import { faultOf, nodeList, type Seen, seenAt, uniqueIds } from '../hypothesis.ts';
 import { repetitionsOf } from '../repetitions.ts';
 import { consentersOf } from '../../ordering/consenters.ts';
 import { leaderlessPeriods } from '../../ordering/leaderlessPeriods.ts';
 import { fitOfStandstill } from '../../ordering/orderingFit.ts';
 import { termsOf } from '../../ordering/terms.ts';
-import { faultOf, seenAt } from '../faultOf.ts';
 import { declareFigures } from '../runningFigures.ts';
 import { isOfLostProcess } from '../../signals/failures.ts';
 
@@ -58,11 +57,7 @@ export const flappingLeaders: Check = (signals) => {
   );
 };
 
-interface Election {
-  readonly at: number;
-  readonly seen: Seen;
-  readonly former: string | null;
-}
+type Election = { readonly at: number; readonly seen: Seen; readonly former: string | null };
 
 /** The elections that neither a process exit nor a removal explains. */
 function electionsOf(signals: Signals, channel: string): Election[] {
@@ -71,9 +66,9 @@ function electionsOf(signals: Signals, channel: string): Election[] {
   const hasExited = (time: number, orderer?: string) =>
     between(timeline.reports, time - NOTICE_MS, time + STALL_MS)
       .filter(({ other, isEnd, failure }) => !isEnd && isOfLostProcess(failure) && other === (orderer ?? other))
-      .filter(({ other }) => other !== null && timeline.names.kindOf(other) === 'orderer')
+      .filter(({ other }) => other !== null && timeline.isOrderer(other))
       .some(({ at, other }) => !timeline.ranThrough(other!, at - SECOND, at + SECOND));
-  const views = timeline.views.filter((view) => view.channel === channel);
+  const views = timeline.viewsOf(channel);
   if (views.length === 0) {
     // Without orderers' logs, count the moments without a leader, which is how peers see each election.
     return leaderlessPeriods(signals)
@@ -90,7 +85,7 @@ function electionsOf(signals: Signals, channel: string): Election[] {
     const former = timeline.names.of({ id: terms[index - 1]!.node });
     const hasLeft =
       consentersOf(timeline, channel).isRemovedAt(former, at + STALL_MS) ||
-      [former, node].some((id) => between(timeline.node(id).starts, at - STALL_MS, at + STALL_MS).length > 0) ||
+      [former, node].some((id) => timeline.hasStarted(id, at - STALL_MS, at + STALL_MS)) ||
       outages.some((one) => one.node === former && one.starts.length > 0 && isWithin(at, one, 0, STALL_MS)) ||
       hasExited(at, former);
     return hasLeft ? [] : { at, seen, former };

@@ -3,17 +3,7 @@ import { consentersOf, quorumOf } from '../../ordering/consenters.ts';
 import { fitOfStandstill } from '../../ordering/orderingFit.ts';
 import { lagsOf } from '../../outages/lags.ts';
 import { acrossChannels } from '../../ordering/quorum.ts';
-import {
-  between,
-  byTime,
-  groupsOf,
-  isWithin,
-  lastUntil,
-  laterEnd,
-  runsBy,
-  SECOND,
-  timeValue,
-} from '../../signals/time.ts';
+import { between, byTime, groupsOf, isWithin, laterEnd, runsBy, SECOND, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Check, Signals } from '../check.ts';
 import { NOTICE_MS, REPORT_HOLDS_MS, SETTLING_MS, STALL_MS } from '../durations.ts';
@@ -58,9 +48,10 @@ function refusalsOf({ timeline, transactions }: Signals) {
   );
   return [...own, ...heard].filter(({ at, orderer, channel, says }) => {
     const consenters = consentersOf(timeline, channel);
+    const isInUse = timeline.blocks(channel).some((block) => block.number > 0 && block.at <= at);
     return says.has('following')
       ? !consenters.isRemovedAt(orderer, at)
-      : (lastUntil(timeline.blocks(channel), at)?.number ?? 0) > 0 && consenters.at(at + SECOND).includes(orderer);
+      : isInUse && consenters.at(at + SECOND).includes(orderer);
   });
 }
 type Refusal = ReturnType<typeof refusalsOf>[number];
@@ -69,15 +60,14 @@ const isFollowing = ({ says }: Refusal): boolean => says.has('following');
 
 /** When the orderer served the channel again or was removed. Without its log, any block after its last refusal must suffice. */
 function endAfter(timeline: Timeline, { at, orderer, channel }: Refusal, isFollower: boolean): number | null {
-  const { life, work } = timeline.node(orderer);
-  const later = between(timeline.reports, at, at + 2 * REPORT_HOLDS_MS).filter((one) => one.node === orderer);
+  const later = timeline.reportsBy(orderer, at, at + 2 * REPORT_HOLDS_MS);
   const ends = [
     later.find((one) => one.isEnd && one.kind === 'configuration' && one.channel === channel)?.at,
-    isFollower ? null : between(work, at, Infinity).find(({ block }) => block.channel === channel)?.at,
+    isFollower ? null : timeline.workAfter(orderer, channel, at)?.at,
     isFollower && timeline.at - at > 2 * REPORT_HOLDS_MS ? at : null,
-    timeline.views.find((one) => one.at > at && one.orderer === orderer && one.channel === channel)?.at,
+    timeline.viewsOf(channel, orderer).find((one) => one.at > at)?.at,
     consentersOf(timeline, channel).removals.find((one) => one.at > at && one.orderer === orderer)?.at,
-    life.length === 0 && timeline.at - at > SETTLING_MS ? timeline.blockAfter(channel, at) : null,
+    !timeline.hasLog(orderer) && timeline.at - at > SETTLING_MS ? timeline.blockAfter(channel, at) : null,
   ].flatMap((end) => end ?? []);
   // A report that only lapsed gives no time of recovery, so any other end takes precedence.
   return ends.filter((end) => end > at).toSorted((a, b) => a - b)[0] ?? ends[0] ?? null;

@@ -1,5 +1,5 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { type Hypothesis, nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
+import { faultOf, type Hypothesis, nodeList, seenAt, seenIn, uniqueIds } from '../hypothesis.ts';
 import { SECOND, timeValue } from '../../signals/time.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';
 import { consentersOf, type Removal } from '../../ordering/consenters.ts';
@@ -7,7 +7,6 @@ import { didOrderingFail, fitOfStandstill, submittedAt } from '../../ordering/or
 import type { Check, Signals } from '../check.ts';
 import { IN_FLIGHT_MS, STOPPING_MS } from '../durations.ts';
 import { ledChannels } from '../../outages/nodeIncidents.ts';
-import { faultOf, seenAt } from '../faultOf.ts';
 import { CHANGE_REACH_MS } from '../../signals/changes.ts';
 
 const TEXTS = defineTexts('incident.removal', {

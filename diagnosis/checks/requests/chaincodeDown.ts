@@ -3,15 +3,14 @@ import { mspIdOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { containersOf, type Exit, mayRun } from '../../signals/containers.ts';
 import { waitedForEndorsers } from '../../signals/readTransaction.ts';
-import { between, isWithin, lastUntil, MINUTE, overlaps, SECOND, timeValue } from '../../signals/time.ts';
+import { between, isWithin, MINUTE, overlaps, SECOND, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Signals } from '../check.ts';
 import { nodeList, uniqueIds } from '../hypothesis.ts';
 import { type End, IN_A_ROW_MS, NODE_QUIET_MS, quietEnd } from './episodes.ts';
 import { causeCheck, chaincodeOf, clearestOf, lastEnd, type Particulars, successEnd } from './namedCause.ts';
 import type { CauseEpisode, Errors, ReportedCause } from './reportedCauses.ts';
-import type { Cause } from '../../causes/cause.ts';
-import { causeOf } from '../../signals/causeOf.ts';
+import { type Cause, causeOf } from '../../causes/findCause.ts';
 import { loggedLines } from '../../signals/loggedLines.ts';
 import { onlyFailing } from '../../harm/place.ts';
 
@@ -144,7 +143,7 @@ function describe(signals: Signals, episode: CauseEpisode): Particulars | null {
   // The chaincode's peers are at fault only if transactions were endorsed without them.
   const question = { after: from, chaincode: transaction?.summary.chaincode ?? chaincode!, isCommitted: true };
   const committed = isNamed ? timeline.evidence.firstSuccess(question) : null;
-  const peerStart = lastUntil(timeline.node(report.node).starts, from)?.at ?? -Infinity;
+  const peerStart = timeline.lastStart(report.node, from);
   const isLocal = committed !== null && committed < (to ?? Infinity) && new Set(peers.map(mspIdOf)).size === 1;
   const isUncalled = errors.every((one) => lacksService(one) && one.report.says.has('launch_in_advance'));
   const addresses = new Set(errors.filter(lacksService).map((one) => one.cause!.values['address']));

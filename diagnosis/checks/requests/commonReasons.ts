@@ -1,9 +1,7 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import type { Cause } from '../../causes/cause.ts';
-import { isSpecific, rankOf } from '../../causes/findCause.ts';
+import { type Cause, causeOf, isSpecific, rankOf } from '../../causes/findCause.ts';
 import { hypothesisFor } from '../../harm/describeHarm.ts';
 import { commonValues, shareOf } from '../../harm/statistics.ts';
-import { causeOf } from '../../signals/causeOf.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';
 import type { Check } from '../check.ts';
 import { isEndorsedEnough } from '../../signals/endorsements.ts';

@@ -1,7 +1,7 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Check } from '../check.ts';
-import type { Hypothesis } from '../hypothesis.ts';
-import { durationValue, overlaps, runsOf, SECOND } from '../../signals/time.ts';
+import { type Hypothesis, seenAt } from '../hypothesis.ts';
+import { durationValue, overlaps, runsBy, SECOND } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';
 
@@ -31,8 +31,7 @@ const CALM_MS = 10 * SECOND;
 
 export const conflictStorm: Check = ({ timeline, transactions }) => {
   const all = transactions.filter(({ summary }) => summary.code === 'MVCC_READ_CONFLICT').flatMap(conflictsOf);
-  const storms = [...Map.groupBy(all, ({ subject }) => subject).values()]
-    .flatMap((alike) => runsOf(alike, (a, b) => b.at - a.at > CALM_MS))
+  const storms = runsBy(all, ['subject'], (a, b) => b.at - a.at > CALM_MS)
     .filter((run) => run.some(({ at }, index) => (run[index + MIN_CONFLICTS - 1]?.at ?? Infinity) - at <= CALM_MS))
     .map((run) => Object.assign({ run, from: run[0]!.at, to: run.at(-1)!.at }, run[0]))
     .toSorted((a, b) => b.run.length - a.run.length || (a.subject < b.subject ? -1 : 1));
@@ -56,6 +55,9 @@ function conflictsOf(call: ReadTransaction) {
     .map(({ namespace, key }) => ({ at, key, call, subject: JSON.stringify([summary.channel, namespace, key]) }));
 }
 
+const seen = ({ at, summary }: ReadTransaction, write: typeof TEXTS.first) =>
+  seenAt(at, null, write({ block: summary.block?.number ?? '?' }));
+
 function storm(timeline: Timeline, subject: string, conflicts: readonly ReadTransaction[]): Hypothesis {
   const [channel, namespace, name] = JSON.parse(subject) as [string, string, string | null];
   const [first, last] = [conflicts[0]!, conflicts.at(-1)!];
@@ -76,10 +78,7 @@ function storm(timeline: Timeline, subject: string, conflicts: readonly ReadTran
     title: name === null ? TEXTS.titleWithoutKey(values) : TEXTS.title({ ...values, key: { key: name } }),
     cause: name === null ? TEXTS.causeWithoutKey(values) : TEXTS.cause({ ...values, key: { key: name } }),
     remedy: TEXTS.remedy(),
-    evidence: [
-      { at: first.at, node: null, text: TEXTS.first({ block: first.summary.block?.number ?? '?' }), records: [] },
-      { at: last.at, node: null, text: TEXTS.last({ block: last.summary.block?.number ?? '?' }), records: [] },
-    ],
+    evidence: [seen(first, TEXTS.first), seen(last, TEXTS.last)],
     fit: (transaction) => (own.has(transaction) ? 'by_cause' : null),
   };
 }

@@ -4,9 +4,8 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { type Disagreement, disagreementsOf } from '../../signals/disagreements.ts';
 import { isWithin, runsOf } from '../../signals/time.ts';
 import type { Check } from '../check.ts';
-import { type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
+import { type Hypothesis, nodeList, seenAt, uniqueIds } from '../hypothesis.ts';
 import { CLIENT_QUIET_MS, type Episode, episodesOf, heldFor, NODE_QUIET_MS } from './episodes.ts';
-import { seenAt } from '../faultOf.ts';
 
 const TEXTS = defineTexts('incident.results', {
   seen: ['The results of {nodes} did not match at the gateway {node}', '网关 {node} 发现 {nodes} 的结果不一致'],

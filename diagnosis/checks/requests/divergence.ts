@@ -1,7 +1,6 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Check } from '../check.ts';
-import { type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
-import { seenAt } from '../faultOf.ts';
+import { type Hypothesis, nodeList, seenAt, uniqueIds } from '../hypothesis.ts';
 import type { OrderedBlock } from '../../signals/channelBlocks.ts';
 
 const TEXTS = defineTexts('incident.divergence', {

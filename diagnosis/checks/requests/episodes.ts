@@ -1,5 +1,5 @@
-import { firstAfter, MINUTE, runsOf, SECOND } from '../../signals/time.ts';
-import type { Moment, Timeline } from '../../signals/timeline.ts';
+import { firstAfter, MINUTE, type Moment, runsOf, SECOND } from '../../signals/time.ts';
+import type { Timeline } from '../../signals/timeline.ts';
 
 /** Refusals of a client end only when it stops calling. Nothing proves that it will not call again, so FTL waits this long. */
 export const CLIENT_QUIET_MS = 30 * SECOND;

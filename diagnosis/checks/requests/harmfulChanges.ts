@@ -1,17 +1,9 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { MIN_COMPARED } from '../../harm/place.ts';
-import { causeOf } from '../../signals/causeOf.ts';
-import {
-  CALL_MS,
-  CHANGE_TEXTS,
-  effectsOn,
-  follows,
-  hasFailed,
-  proofOf,
-  remedyFor,
-} from '../../signals/changeEffects.ts';
+import { causeOf } from '../../causes/findCause.ts';
+import { CALL_MS, CHANGE_TEXTS, effectsOn, follows, proofOf, remedyFor } from '../../signals/changeEffects.ts';
 import { type Change, changesOf, isNamedIn } from '../../signals/changes.ts';
-import type { ReadTransaction } from '../../signals/readTransaction.ts';
+import { hasFailed, type ReadTransaction } from '../../signals/readTransaction.ts';
 import { between, laterEnd, MINUTE, runsOf } from '../../signals/time.ts';
 import type { Check, Signals } from '../check.ts';
 import { explained, type Hypothesis, seenIn } from '../hypothesis.ts';
@@ -115,7 +107,7 @@ function incidentOf({ timeline, transactions }: Signals, blames: readonly Blame[
   const isMinor = proof === 'oldPolicy' && refused.length > calls.length;
   const said = proof === 'named' || proof === 'untested' ? report && explained(null, report) : TEXTS[proof]();
   const otherText = blames.find((one) => one.change.text !== text)?.change.text;
-  const isOfOrdering = element.startsWith('/Channel/Orderer') || timeline.names.kindOf(node ?? '') === 'orderer';
+  const isOfOrdering = element.startsWith('/Channel/Orderer') || timeline.isOrderer(node ?? '');
   return {
     kind: isOfPolicy ? 'policy_changed' : 'misconfiguration',
     area: isOfPolicy || chaincode !== undefined ? 'chaincode' : isOfOrdering ? 'ordering' : 'peers',

@@ -3,7 +3,7 @@ import { stub } from '#test/kit/trace/exampleHarm.ts';
 import { reportOf, stubTimeline } from '#test/kit/trace/stubTimeline.ts';
 import { clearestOf, refusalEnd, reportedEnd, successEnd } from './namedCause.ts';
 import type { ReportedCause } from './reportedCauses.ts';
-import { causeOf } from '../../signals/causeOf.ts';
+import { causeOf } from '../../causes/findCause.ts';
 
 const errorOf = (at: number, fields: object = {}, report: object = {}) =>
   stub<ReportedCause>({

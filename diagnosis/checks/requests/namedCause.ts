@@ -1,8 +1,8 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { between, firstAfter, isWithin, MINUTE, timeValue } from '../../signals/time.ts';
+import { firstAfter, isWithin, MINUTE, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import { explained, type Hypothesis, nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
+import { explained, type Hypothesis, nodeList, seenIn, theOnly, uniqueIds } from '../hypothesis.ts';
 import { CLIENT_QUIET_MS, type End, episodesOf, IN_A_ROW_MS, NODE_QUIET_MS, quietEnd } from './episodes.ts';
 import { type CauseEpisode, type Errors, type ReportedCause, reportedCauses } from './reportedCauses.ts';
 import { isSpecific } from '../../causes/findCause.ts';
@@ -11,7 +11,6 @@ import { onlyFailing } from '../../harm/place.ts';
 import { sum } from '../../harm/statistics.ts';
 import type { Check, Signals } from '../check.ts';
 import { APART_MS } from '../durations.ts';
-import { theOnly } from '../faultOf.ts';
 
 const TEXTS = defineTexts('incident.cause', {
   title: ['{nodes} logged the same error repeatedly', '{nodes} 反复记录同一错误'],
@@ -55,8 +54,7 @@ const hasReportedEnd = ({ report }: ReportedCause) => report.source === 'node' &
 
 export function reportedEnd(timeline: Timeline, errors: Errors): End | null {
   const ends = errors.filter(hasReportedEnd).map(({ report: { at, node, kind, other } }) => {
-    const later = between(timeline.reports, at - 1, Infinity);
-    const end = later.find((one) => one.isEnd && one.node === node && one.kind === kind && one.other === other);
+    const end = timeline.reportsBy(node, at - 1).find((one) => one.isEnd && one.kind === kind && one.other === other);
     return (end ?? firstAfter(timeline.node(node).starts, at))?.at;
   });
   return lastEnd([...ends, errors.at(-1)!.report.at]);
@@ -132,7 +130,7 @@ function namedCause(timeline: Timeline, { subject, errors, to }: CauseEpisode, k
   const values = { nodes: nodeList(reporters), time: timeValue(from) };
   return {
     kind,
-    area: reporters.every((id) => timeline.names.kindOf(id) === 'orderer') ? 'ordering' : 'peers',
+    area: reporters.every((id) => timeline.isOrderer(id)) ? 'ordering' : 'peers',
     severity: 'error',
     channel: theOnly(named.length === 0 ? timeline.channels : named),
     nodes: originOf(timeline, errors),

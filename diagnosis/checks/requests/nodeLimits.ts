@@ -40,7 +40,7 @@ function nodeOf(timeline: Timeline, error: ReportedCause): string {
   const { node, other, says } = error.report;
   const isOwn = isOfOpenFiles(error)
     ? error.transaction === null || !says.has('relayed')
-    : error.transaction === null && says.has('too_many_requests') && timeline.node(other ?? node).life.length === 0;
+    : error.transaction === null && says.has('too_many_requests') && !timeline.hasLog(other ?? node);
   return isOwn ? node : (other ?? node);
 }
 

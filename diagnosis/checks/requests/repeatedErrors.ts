@@ -8,7 +8,7 @@ import { BACKOFF_MS } from '../durations.ts';
 import { CLIENT_QUIET_MS } from './episodes.ts';
 import { causeCheck } from './namedCause.ts';
 import { type CauseEpisode, type Errors, PROVED_KINDS, type ReportedCause, reportedCauses } from './reportedCauses.ts';
-import { theOnly } from '../faultOf.ts';
+import { theOnly } from '../hypothesis.ts';
 
 const TEXTS = defineTexts('incident.repetition', {
   caller: ['The caller presented itself as {client}.', '调用方自称为 {client}。'],

@@ -1,10 +1,8 @@
 import { memoised } from '#base/memoised.ts';
 import { type ReleaseAt, releasesOf } from '#trace/topology/releases.ts';
-import type { Cause } from '../../causes/cause.ts';
-import { isChaincodeText, isHearsay, isSpecific } from '../../causes/findCause.ts';
+import { type Cause, causeOf, isChaincodeText, isHearsay, isSpecific } from '../../causes/findCause.ts';
 import { EXITS, type NodeEventKind } from '#trace/record/nodeEvents.ts';
 import { reportOfCall } from '../../signals/loggedLines.ts';
-import { causeOf } from '../../signals/causeOf.ts';
 import { isUntraced, type Report } from '../../signals/reports.ts';
 import { between, byTime } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';

@@ -4,7 +4,7 @@ import { causeCheck, refusalEnd } from './namedCause.ts';
 import { type Errors, isForbidden } from './reportedCauses.ts';
 import { isRevokedBy, type Revocation } from '#trace/topology/revocations.ts';
 import { EFFECT_MS } from '../../signals/changeEffects.ts';
-import { seenAt, theOnly } from '../faultOf.ts';
+import { seenAt, theOnly } from '../hypothesis.ts';
 
 const TEXTS = defineTexts('incident.revocation', {
   title: ['The revoked certificate of {client} was used', '使用了 {client} 已被吊销的证书'],

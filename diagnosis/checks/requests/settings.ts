@@ -76,10 +76,8 @@ function wasTransient(timeline: Timeline, errors: Errors): boolean {
   const to = from + NOTICE_MS;
   const { life, starts, work } = timeline.node(report.node);
   const mayHaveStarted = lastUntil(starts, from) === undefined && lastUntil(life, from - NOTICE_MS) === undefined;
-  const hasFoundPeer = timeline.nodes.some(
-    ({ id, contacts }) =>
-      timeline.names.kindOf(id) === 'peer' && between(contacts, at, to).some(({ by }) => by === report.node),
-  );
+  const peers = timeline.nodes.filter(({ id }) => timeline.isPeer(id));
+  const hasFoundPeer = peers.some(({ contacts }) => between(contacts, at, to).some(({ by }) => by === report.node));
   const configs = timeline.evidence.network.configs(report.channel ?? '');
   return (
     errors.every(lacksEndorsers) &&
@@ -97,12 +95,12 @@ function isOfAbsentPeer({ timeline, outages }: Signals, error: ReportedCause): b
   const hasNoAnchors = timeline.evidence.network
     .config(report.channel ?? '', Infinity)
     ?.organizations.every(({ anchor_peers: anchors = [] }) => anchors.length === 0);
-  const start = lastUntil(timeline.node(report.node).starts, at)?.at ?? -Infinity;
+  const start = timeline.lastStart(report.node, at);
   const peer = report.other ?? report.node;
   const recent = lacksEndorsers(error) ? [] : between(timeline.reports, at - MINUTE, report.at);
   return (
     (at - start < STARTUP_MS && isOfMissingPeers(error) && hasNoAnchors !== true) ||
     recent.some(({ node, says }) => node === peer && says.has('member_expired')) ||
-    outages.some((one) => timeline.names.kindOf(one.node) === 'peer' && isWithin(at, one, APART_MS, NOTICE_MS))
+    outages.some((one) => timeline.isPeer(one.node) && isWithin(at, one, APART_MS, NOTICE_MS))
   );
 }

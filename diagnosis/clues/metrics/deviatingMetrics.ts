@@ -6,7 +6,7 @@ import { nodeOfTarget, selectorOf } from '#trace/metrics/metricLabels.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { median } from '../../harm/statistics.ts';
-import { between, durationValue, endOf, MINUTE, SECOND } from '../../signals/time.ts';
+import { between, durationValue, endOf, groupedBy, MINUTE, SECOND } from '../../signals/time.ts';
 import type { Answer, Question, Scene } from '../clue.ts';
 import { BASELINE_MS, deviationOf } from './deviation.ts';
 import { countsFailures, MEANINGS, NOISE, PER_KEY, RESTATES } from './metricWords.ts';
@@ -77,11 +77,9 @@ export const deviatingMetrics: Question = ({ timeline: { evidence } }) => {
         .map((one) => answerOf(scene, one, all));
     });
     // Many series measure the same thing, so only the best of them is named.
-    const byMeaning = Map.groupBy(
-      found.toSorted((a, b) => b.answer.score - a.answer.score),
-      ({ meaning }) => meaning,
-    );
-    return Array.from(byMeaning.values(), ([best]) => best!.answer).slice(0, MAX_ANSWERS);
+    const ranked = found.toSorted((a, b) => b.answer.score - a.answer.score);
+    const byMeaning = groupedBy(ranked, ({ meaning }) => meaning);
+    return byMeaning.map(([best]) => best!.answer).slice(0, MAX_ANSWERS);
   };
 };
 

@@ -45,7 +45,6 @@ export function deviationOf(series: MetricSeries, from: number, to: number): Dev
       return { at: odd[0]!.at, usual, value: median(odd.map(({ value }) => value)), isNew, hasRecovered };
     }
   }
-  return usual !== null && during.length > 0 && !during.some(({ value }) => isHigh(value) || isLow(value))
-    ? null
-    : undefined;
+  const isAsUsual = usual !== null && during.length > 0 && !during.some(({ value }) => isHigh(value) || isLow(value));
+  return isAsUsual ? null : undefined;
 }

@@ -46,11 +46,8 @@ export class NearbyBlocks {
   /** Forgets the blocks that retention has deleted. */
   dropBefore(at: number): void {
     for (const works of this.#works.values()) {
-      for (const [number, work] of works) {
-        if (work?.steps.some((step) => step.at < at) === true) {
-          works.delete(number);
-        }
-      }
+      const deleted = works.keys().filter((number) => works.get(number)?.steps.some((step) => step.at < at));
+      deleted.forEach((number) => works.delete(number));
     }
   }
 

@@ -54,11 +54,7 @@ export class Successes {
     return isAnyFound;
   }
 
-  async #find(
-    question: SuccessQuestion,
-    from: number,
-    order: 'asc' | 'desc' = 'asc',
-  ): Promise<TraceSummary | undefined> {
+  async #find(question: SuccessQuestion, from: number, order: 'asc' | 'desc' = 'asc') {
     const { after: _after, hasResponded: _hasResponded, isCommitted, isUnknown, ...conditions } = question;
     // Also accept `unknown`, which is the state of a successful call if no blocks are collected. `hasProblem` excludes failed calls.
     const state = (['valid', 'query', 'unknown'] as const).filter(
@@ -79,10 +75,8 @@ export class Successes {
   async #firstResponse(question: SuccessQuestion): Promise<number | null> {
     const responseOf = async (summary: TraceSummary | undefined): Promise<number | null> => {
       const trace = summary === undefined ? null : await this.#store.trace(summary);
-      const calls =
-        trace?.edges.filter(
-          ({ to, point }) => to === question.participant && (point === 'broadcast' || point === 'endorse'),
-        ) ?? [];
+      const edges = trace?.edges.filter(({ to }) => to === question.participant) ?? [];
+      const calls = edges.filter(({ point }) => point === 'broadcast' || point === 'endorse');
       return calls.some((call) => !hasFailed(call) && call.status !== null) ? startOf(summary) : null;
     };
     let low = question.after;

@@ -2,19 +2,14 @@ import { inBatches } from '#base/inBatches.ts';
 import type { WholeReader } from '#trace/reader.ts';
 import { SHORTENED_ID_WINDOW_MS } from '#trace/record/shortenedId.ts';
 import type { TraceSummary } from '#trace/trace.ts';
-import { FELT_MS, outcomeOf } from '../../harm/normal.ts';
+import { FELT_MS } from '../../harm/normal.ts';
 import { Traffic } from '../../harm/traffic.ts';
 import { loadTraffic, readPages } from './loadTraffic.ts';
 import { readProblems } from './readProblems.ts';
 import { blockWorkOf } from '../../signals/blockWork.ts';
 import { type Period, SECOND } from '../../signals/time.ts';
 import { shortIdOf } from '../stored/likeness.ts';
-import {
-  detailsOf,
-  isTroubled,
-  type TransactionDetails,
-  type TroubledTransaction,
-} from '../../signals/troubledTransaction.ts';
+import { detailsOf, isTroubled, type TroubledTransaction } from '../../signals/troubledTransaction.ts';
 import { MIN_STREAK } from '../../harm/findHarms.ts';
 
 /** If there are more transactions, the latest are kept. */
@@ -36,7 +31,7 @@ const AGREEMENT = 0.9;
 
 interface Entry extends Pick<TroubledTransaction, 'at' | 'summary'> {
   readonly group: string;
-  details?: TransactionDetails;
+  details?: ReturnType<typeof detailsOf>;
 }
 
 const byId = (a: Entry, b: Entry): number => (a.summary.txId < b.summary.txId ? -1 : 1);
@@ -72,17 +67,12 @@ export class TroubledTransactions {
     const keep = (summary: TraceSummary) => this.#keep(summary, timeOf(summary));
     this.#loadedSince = (await readProblems(this.#store, incidents, keep, MAX_TRANSACTIONS)) ?? -Infinity;
     await readPages(this.#store, { minDurationUs: MAYBE_SLOW_US }, keep, MAX_TRANSACTIONS);
-    await loadTraffic(
-      this.#store,
-      (summary, coverage) => this.#add(summary, timeOf(summary), coverage),
-      [...this.#entries.values()].flat().map(({ at }) => at),
-    );
+    const times = [...this.#entries.values()].flat().map(({ at }) => at);
+    await loadTraffic(this.#store, (summary, coverage) => this.#add(summary, timeOf(summary), coverage), times);
   }
 
   update(summaries: readonly TraceSummary[]): void {
-    for (const summary of summaries) {
-      this.#add(summary, timeOf(summary));
-    }
+    summaries.forEach((summary) => this.#add(summary, timeOf(summary)));
     this.traffic.compact();
   }
 
@@ -160,20 +150,15 @@ export class TroubledTransactions {
     for (const oldest of sorted.splice(0, Math.max(0, sorted.length - MAX_TRANSACTIONS))) {
       this.#remove(keyOf(oldest.summary), (entry) => entry === oldest);
     }
-    const troubled = sorted.filter(
-      ({ at, summary }) => isTroubled(summary) || outcomeOf(summary, this.traffic.normalAt(summary, at)) !== null,
-    );
+    const troubled = sorted.filter((one) => isTroubled(one.summary) || !this.traffic.isUnharmed(one));
     const groups = [...Map.groupBy(troubled, ({ group }) => group).values()];
     const sample = sampleOf(groups);
     const unread = [...sample].filter(({ details }) => details === undefined);
     for await (const part of inBatches(unread, READ_AT_ONCE)) {
       await Promise.all(part.map(async (one) => (one.details = detailsOf(await this.#store.records(one.summary)))));
     }
-    const common = new Map(
-      groups
-        .filter((group) => group.some((one) => !sample.has(one)))
-        .map((group) => [group[0]!.group, commonDetails(group.filter((one) => sample.has(one)))]),
-    );
+    const partial = groups.filter((group) => group.some((one) => !sample.has(one)));
+    const common = new Map(partial.map((all) => [all[0]!.group, commonDetails(all.filter((one) => sample.has(one)))]));
     this.#list = troubled.map((entry) => ({
       at: entry.at,
       summary: entry.summary,
@@ -201,7 +186,7 @@ function sampleOf(groups: readonly (readonly Entry[])[]): Set<Entry> {
   return new Set(sample.filter(({ details }, index) => details !== undefined || index >= sample.length - MAX_READ));
 }
 
-function commonDetails(sample: readonly Entry[]): TransactionDetails | undefined {
+function commonDetails(sample: readonly Entry[]): Entry['details'] {
   const alike = Map.groupBy(sample, ({ details }) =>
     JSON.stringify([
       details!.conflictKeys,

@@ -123,10 +123,8 @@ const hasGainedName = ({ incident: before }: StoredIncident, { incident: now }: 
 /** With a smaller sample of its transactions, a settled incident may be derived as several separate incidents. */
 function isPartOf(part: StoredIncident, whole: StoredIncident): boolean {
   const period = periodOf(part.incident);
-  return (
-    [period.from, endOf(period)].every((at) => isWithin(at, periodOf(whole.incident), SLACK_MS, SLACK_MS)) &&
-    likeness(whole, part) > 0
-  );
+  const isInside = (at: number) => isWithin(at, periodOf(whole.incident), SLACK_MS, SLACK_MS);
+  return isInside(period.from) && isInside(endOf(period)) && likeness(whole, part) > 0;
 }
 
 /** A transaction belongs to at most one incident. */

@@ -1,6 +1,6 @@
 import type { Incident } from '#diagnosis/incidents/incident.ts';
 import type { UserStore } from '#store/traceStore.ts';
-import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { type NodeRef, nodeRefOf } from '../metricsSource.ts';

@@ -1,7 +1,7 @@
 import { type IncomingMessage, type RequestOptions, request } from 'node:http';
 import { connect } from 'node:net';
 import pino from 'pino';
-import type { LimitedIncidentSource } from '#diagnosis/incidents/shownIncidents.ts';
+import type { LimitedIncidentSource } from '#diagnosis/incidents/readIncidents.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';

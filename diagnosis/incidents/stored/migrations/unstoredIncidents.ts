@@ -9,6 +9,7 @@ import type { Incident } from '../../incident.ts';
 import type { Area, IncidentKind } from '../../kinds.ts';
 import type { WholeIncidentSource } from '../incidentStore.ts';
 import type { StoredIncident } from '../storedIncident.ts';
+import { tally } from '../../../harm/statistics.ts';
 
 const TEXTS = defineTexts('incident.unstored', {
   title: ['An incident that an earlier release of FTL reported', 'FTL 早期版本报告的故障'],
@@ -128,10 +129,8 @@ function subjectsOf(evidence: IncidentEvidence, derived: readonly StoredIncident
         JSON.stringify([channel, namespace, key]),
       ),
     );
-  for (const [key, { length }] of Map.groupBy(keys, (one) => one)) {
-    if (length >= MIN_CONFLICTS) {
-      add(key, 'conflict_storm', 'chaincode');
-    }
+  for (const [key] of [...tally(keys)].filter(([, count]) => count >= MIN_CONFLICTS)) {
+    add(key, 'conflict_storm', 'chaincode');
   }
   return subjects;
 }
