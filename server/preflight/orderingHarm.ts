@@ -93,6 +93,8 @@ export async function* endpointHarm({ before, after }: Change, probe?: Probe): A
   }
   if (working.size === 0 && endpointsOf(before).length > 0) {
     yield finding('harm', 'no_endpoint', TEXTS.noEndpoint());
+  } else if (!probe && working.size > 0 && working.isDisjointFrom(old!)) {
+    yield finding('warning', 'no_endpoint', TEXTS.noEndpoint());
   }
 }
 

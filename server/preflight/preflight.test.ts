@@ -20,6 +20,7 @@ import type { Probe } from './orderingHarm.ts';
 import { readProposal } from './proposal.ts';
 import { MAX_FILE_BYTES, Preflight } from './schemas.ts';
 import { judgeUpdate } from './update.ts';
+import { record as exampleRecord } from '#store/conformance/exampleRecords.ts';
 
 const read = (name: string) => readFileSync(vectorPath('fabric-production-faults', name));
 const blocksOf = (channel: string) => unpackBlocks(gunzipSync(read(`${channel}.blocks.gz`)));
@@ -60,7 +61,7 @@ const signedBy = (text: string) => ({
 const acl = (resource: string) => ({ mod_policy: 'Admins', value: { acls: { [resource]: { policy_ref: 'Admins' } } } });
 const BANK = 'Application.groups.Bank';
 const CONSENTERS = 'Orderer.values.ConsensusType.value.metadata.consenters';
-const ENDPOINTS = 'Orderer.groups.Orderer.values.Endpoints.value.addresses';
+const ENDPOINTS = 'Orderer.groups.Ordering.values.Endpoints.value.addresses';
 
 describe('an update', () => {
   it('names the caller that could no longer write, with its share', async () => {
@@ -71,7 +72,7 @@ describe('an update', () => {
 
   it('is judged by the earlier configuration if it was already applied', async () => {
     const result = await judge(read('updates/audit_60.pb'));
-    expect([codesOf(result, 'refusal'), codesOf(result)]).toEqual(['already_applied', 'no_endpoint']);
+    expect([codesOf(result, 'refusal'), codesOf(result, 'warning')]).toEqual(['already_applied', 'no_endpoint']);
   });
 
   it('is stale if it was computed from another configuration', async () => {
@@ -118,6 +119,7 @@ describe('an update', () => {
     ['Orderer.policies.BlockValidation.policy', signedBy("OR('BankMSP.peer')"), 'blocks_refused'],
     [CONSENTERS, (all: object[]) => all.slice(1), ''],
     [CONSENTERS, (all: object[]) => all.map((one) => Object.assign(one, { host: 'elsewhere' })), 'quorum_lost'],
+    [ENDPOINTS, ['elsewhere:7050'], 'no_endpoint'],
     [ENDPOINTS, (all: string[]) => [...all, 'elsewhere:1'], ''],
     ['Application.values.ACLs', acl('peer/Propose'), 'acl_denied'],
     ['Application.values.ACLs', acl('qscc/GetChainInfo'), ''],
@@ -194,6 +196,13 @@ it('accepts the recorded definition that requires too many peers once it is appr
   } finally {
     await Promise.all([before.stop(), after.stop()]);
   }
+});
+
+it('names a peer whose logged release lacks a new capability', async () => {
+  const name = 'peer0.bank.example.com';
+  await server.add([exampleRecord({ ms: 0, node: name, point: 'node.start', source: 'log', node_version: 'v1.4.1' })]);
+  const { findings } = await judge(edited('Application.values.Capabilities.value.capabilities.V1_4_2', {}), 'trade');
+  expect(findings.map(({ message }) => message)).toContain(`${name} runs v1.4.1, which lacks capability V1_4_2.`);
 });
 
 function upload(user: Partial<Principal>) {

@@ -86,7 +86,7 @@ export const TEXTS = defineTexts('preflight', {
   ],
   unnamed: ['No consenter’s certificate names the endpoint {address}.', '没有共识节点的证书包含端点 {address}。'],
   unknownPort: ['No orderer is known to listen at {address}.', '没有已知的排序节点监听 {address}。'],
-  unreachable: ['FTL could not connect to {address}: {reason}.', 'FTL 无法连接 {address}：{reason}。'],
+  unreachable: ['This machine could not connect to {address}: {reason}.', '本机无法连接 {address}：{reason}。'],
   noEndpoint: [
     'No orderer endpoint would remain that is known to work. Without one, peers get no blocks and gateways cannot submit.',
     '将不再有已知可用的排序端点。没有可用端点，节点收不到区块，网关也无法提交交易。',

@@ -46,6 +46,7 @@ const HEAVY = [
   'node/orderer/consensus/{bft,raft}/*/simulation.test.ts',
   'store/{core/assembleAt,sqlite/sameAnswers,sqlite/sums/sums}.test.ts',
   'test/unit/{assembleRecorded,causesInFindings,commitFuzzed,cuts,greyFailures,incidentCuts,incidentRetention,productionFaults,states,storedIncidents}.test.ts',
+  'server/preflight/preflight.test.ts',
   'trace/behaviour/observe.test.ts',
 ];
 
