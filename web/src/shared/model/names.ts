@@ -52,3 +52,12 @@ export function displayNames(ids: Iterable<string>): Map<string, string> {
   }
   return names;
 }
+
+/** Replaces the IDs and host names in a sentence with their `displayNames`. An address with a port stays whole, because people copy it. */
+export function withShortNames(sentence: string, names: ReadonlyMap<string, string>): string {
+  const byHost = Map.groupBy(names, ([id]) => commonName(id));
+  return sentence.replace(/[\w-]+(?:[./@:][\w-]+)+/g, (word) => {
+    const [only, another] = byHost.get(word) ?? [];
+    return names.get(word) ?? (only === undefined || another !== undefined ? word : only[1]);
+  });
+}
