@@ -25,7 +25,7 @@ function probing(channels: number, attempt: (address: string) => Attempt = reach
       return [{ question: 'deliver', channel: `c${at}`, outcome: node.outcome }];
     },
   }));
-  const connect = vi.fn((_options: ConnectOptions) => ({ close() {} }) as GrpcClient);
+  const connect = vi.fn<(options: ConnectOptions) => GrpcClient>(() => ({ close() {} }) as GrpcClient);
   const prober = new NodeProber(
     {
       member: { kind: 'peer', address: 'peer.test:7051' },

@@ -6,14 +6,20 @@ import { issueAuthority, issueTls } from '#fabric/crypto/issueCertificates.ts';
 import { isForbidden, tryEndpoint } from './tryEndpoint.ts';
 
 const resolving = (...ips: string[]) =>
-  vi.fn(() => Promise.resolve(ips.map((address) => ({ address, family: isIP(address) }))));
+  vi.fn<() => Promise<{ address: string; family: number }[]>>(() =>
+    Promise.resolve(ips.map((address) => ({ address, family: isIP(address) }))),
+  );
+
+const REFUSED = {
+  answers: [{ question: 'resolve', outcome: 'unknown', reason: 'forbidden_address' }],
+  connections: [],
+};
 
 /** Neither the resolver nor the socket is real, so a broken rule reaches nobody. */
-async function expectRefusal(address: string, ...ips: string[]) {
+async function tryUnconnected(address: string, ...ips: string[]) {
   const system = { resolve: resolving(...ips), connect: vi.fn<() => never>() };
   const { answers } = await tryEndpoint({ address, tlsRoots: null }, undefined, system);
-  expect(answers).toMatchObject([{ question: 'resolve', outcome: 'unknown', reason: 'forbidden_address' }]);
-  expect(system.connect).not.toHaveBeenCalled();
+  return { answers, connections: system.connect.mock.calls };
 }
 
 it.each([
@@ -31,11 +37,13 @@ it.each([
   'fd00:0ec2::0254',
   'fd20:ce::254',
   '0xa9fea9fe',
-])('refuses a name if one of its addresses is %s', (ip) => expectRefusal('peer.test:7051', '127.0.0.1', ip));
+])('refuses a name if one of its addresses is %s', (ip) =>
+  expect(tryUnconnected('peer.test:7051', '127.0.0.1', ip)).resolves.toMatchObject(REFUSED),
+);
 
 it.each(['unix:/tmp/peer.sock', 'dns:///peer.test:7051', 'ipv4:127.0.0.1:7051', 'a@peer.test:1', 'peer.test', ''])(
   'refuses the target "%s"',
-  (address) => expectRefusal(address, '127.0.0.1'),
+  (address) => expect(tryUnconnected(address, '127.0.0.1')).resolves.toMatchObject(REFUSED),
 );
 
 it('allows private, loopback and neighbouring addresses', () => {

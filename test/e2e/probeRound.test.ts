@@ -43,7 +43,9 @@ beforeAll(async () => {
     JSON.stringify({ organizations, channels: [{ name: 'mychannel' }], chaincodes: [] }),
   );
   const { status, stderr } = await runFtl(['network', 'up', '--dir', folder.path]);
-  expect(status, stderr).toBe(0);
+  if (status !== 0) {
+    throw new Error(stderr);
+  }
 });
 afterAll(async () => {
   await runFtl(['network', 'down', '--dir', folder.path]);
