@@ -7,7 +7,11 @@ const TEXTS = defineTexts('verdict.probe', {
   ordering: ['{count} of {total} probed orderers deliver blocks', '{count}/{total} 个被探测的排序节点可分发区块'],
   peers: ['{count} of {total} probed peers are up to date', '{count}/{total} 个被探测的节点已同步'],
   ledgers: ['block hashes agree on {count} of {total} probed nodes', '{count}/{total} 个被探测节点的区块哈希一致'],
-  chaincode: ['the canaries succeed on {count} of {total} peers', '金丝雀调用在 {count}/{total} 个节点上成功'],
+  chaincode: [
+    'the canaries succeed on {count} peers',
+    '金丝雀调用在 {count} 个节点上成功',
+    'the canaries succeed on 1 peer',
+  ],
   certificates: ['TLS is valid on {count} of {total} probed nodes', '{count}/{total} 个被探测节点的 TLS 有效'],
   failed: ['FTL’s probe of {nodes} fails', 'FTL 对 {nodes} 的探测失败'],
   notAllowed: ['FTL is not allowed to ask {nodes}.', 'FTL 无权询问 {nodes}。'],
@@ -37,6 +41,6 @@ export function judgeProbed(area: Area, probed: readonly ProbedNode[]) {
     return { state: 'unknown', summary: TEXTS.failed(named(failed)), hint: TEXTS.details(), isSuspect: true } as const;
   }
   const count = having('ok', proofs).length;
-  const summary = TEXTS[area]({ count, total: area === 'chaincode' ? count : nodes.length });
+  const summary = TEXTS[area]({ count, total: nodes.length });
   return count > 0 || (kind && refusing[0]) ? ({ state: count > 0 ? 'ok' : 'unknown', summary, hint } as const) : null;
 }
