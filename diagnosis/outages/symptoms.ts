@@ -249,8 +249,10 @@ function hasThawed(timeline: Timeline, { by, failure, seen: { at } }: Complaint)
 
 /** On an idle network, only probes and the platform show a freeze. */
 const wasAway = (timeline: Timeline, id: string, at: number): boolean =>
+  probeFailuresOf(timeline).some((one) => one.node === id && one.failure === 'silent' && isWithin(at, one)) ||
   timeline.reports.findLast((one) => one.at <= at && one.node === id && one.kind === 'not_answering')?.isEnd ===
-    false || containersOf(timeline).pauses.some((one) => one.node === id && runsNode(one) && isWithin(at, one));
+    false ||
+  containersOf(timeline).pauses.some((one) => one.node === id && runsNode(one) && isWithin(at, one));
 
 /** Connections stay broken for a while after a restart, so a complaint counts only if the node itself shows no sign of life. */
 function showsLife(timeline: Timeline, { node, at, failure }: Complaint): boolean {

@@ -14,6 +14,7 @@ const TEXTS = defineTexts('verdict.probe', {
   ],
   certificates: ['TLS is valid on {count} of {total} probed nodes', '{count}/{total} 个被探测节点的 TLS 有效'],
   failed: ['FTL’s probe of {nodes} fails', 'FTL 对 {nodes} 的探测失败'],
+  policy: ['the endorsement policy of {chaincode} lacks peers', '{chaincode} 的背书策略缺少节点'],
   notAllowed: ['FTL is not allowed to ask {nodes}.', 'FTL 无权询问 {nodes}。'],
   details: ['ftl doctor --probe all shows each answer.', 'ftl doctor --probe all 会显示各项回答。'],
 });
@@ -38,7 +39,11 @@ export function judgeProbed(area: Area, probed: readonly ProbedNode[]) {
   const [failed, refusing] = [having('failed', [...proofs, ...conditions]), having('not_allowed')];
   const hint = refusing.length > 0 ? TEXTS.notAllowed(named(refusing)) : TEXTS.details();
   if (failed.length > 0) {
-    return { state: 'unknown', summary: TEXTS.failed(named(failed)), hint: TEXTS.details(), isSuspect: true } as const;
+    // An outage may have absorbed the policy's incident, so the policy is named here.
+    const answers = area === 'chaincode' ? failed.flatMap((node) => node.answers) : [];
+    const { chaincode } = answers.find((one) => one.question === 'endorsers' && one.outcome === 'failed') ?? {};
+    const summary = chaincode ? TEXTS.policy({ chaincode }) : TEXTS.failed(named(failed));
+    return { state: 'unknown', summary, hint: TEXTS.details(), isSuspect: true } as const;
   }
   const count = having('ok', proofs).length;
   const summary = TEXTS[area]({ count, total: nodes.length });

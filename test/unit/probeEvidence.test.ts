@@ -222,6 +222,7 @@ test.for<[string, number, ProbeAnswer[], RegExp]>([
     [{ question: 'tls', outcome: 'ok', certificate: certificateOf(3) }],
     /peer0.org2.* expires on 2026-11-24/,
   ],
+  ['an unsatisfiable policy', 100, [{ ...POLICY, outcome: 'failed' }], /^unknown .*policy of basic lacks peers/],
   ['a stopped prober', 200, HEALTHY, /^unknown The records do not show/],
 ])('the verdict describes %s', async ([, second, answers, expected]) => {
   const { state, headline, detail, areas, configurationFindings } = await readVerdict(

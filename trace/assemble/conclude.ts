@@ -70,8 +70,7 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
     block: position,
     startedAt,
     endedAt,
-    // A duration makes its time count as available, which a canary that was not ordered must not do.
-    durationUs: state === 'canary' && !occurrence ? null : draft.durationUs,
+    durationUs: draft.durationUs,
     stages: draft.stages,
     participants,
     edges: steps.calls,

@@ -25,7 +25,8 @@ export function summaryWith(trace: Omit<TraceData, 'findings'>, findings: TraceS
     block: trace.block,
     startedAt: trace.startedAt,
     endedAt: trace.endedAt,
-    durationUs: trace.durationUs,
+    // A summary with a duration makes the minutes around it count as available. For canaries, the prober measures that time.
+    durationUs: trace.state === 'canary' ? null : trace.durationUs,
     stages: {
       endorse: stages.endorse.durationUs,
       order: stages.order.durationUs,

@@ -49,13 +49,11 @@ export function certificatesOf(
 ): readonly Certificate[] {
   const byCertificate = new Map<string, SeenAt>();
   const presented = new Map<string | undefined, SeenAt>();
-  for (const { record } of records) {
+  for (const { record } of records.toSorted((a, b) => compareText(a.record['@timestamp'], b.record['@timestamp']))) {
     const { certificate, sender } = record.ftl;
     if (certificate !== undefined) {
       const seen = { certificate, at: record['@timestamp'], by: sender && network.resolve(sender).id };
-      if (seen.at > (presented.get(seen.by)?.at ?? '')) {
-        presented.set(seen.by, seen);
-      }
+      presented.set(seen.by, seen);
       const key = `${certificate.fingerprint} ${certificate.msp} ${certificate.use}`;
       const known = byCertificate.get(key);
       byCertificate.set(key, known === undefined ? seen : better(known, seen));
