@@ -49,6 +49,8 @@ const path = fc.oneof(
     '/api/v1/blocks',
     '/api/v1/statistics',
     '/api/v1/leaders',
+    '/api/v1/node-states',
+    '/api/v1/reachability',
     '/api/v1/nodes',
     '/api/v1/certificates',
   ),

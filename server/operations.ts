@@ -35,6 +35,7 @@ import {
   getNodeMetrics,
   putLogSpec,
 } from './monitoring/routes.ts';
+import { getReachability, listNodeStates } from './map/routes.ts';
 import { listChannels, listLeaders, listNodes } from './topology/routes.ts';
 import { listNetworkFindings } from './register/networkFindingRoutes.ts';
 import { listNetworks, searchNetworks } from './fleet/routes.ts';
@@ -101,6 +102,8 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   listChanges,
   preflight,
   listLeaders,
+  listNodeStates,
+  getReachability,
   listLedgers,
   listCertificates,
   listPeerSpeeds,

@@ -88,6 +88,7 @@ export const SERVER_FEATURES: readonly string[] = [
   'preflight',
   'statistics',
   'incidents',
+  'map',
   'contents',
   'traces',
   'logs',

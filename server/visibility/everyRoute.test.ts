@@ -182,6 +182,8 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   listConfigUpdates: get(`${API}/channels/${CHANNEL}/config-updates`),
   listSources: get(`${API}/sources`),
   listLeaders: get(`${API}/leaders`),
+  listNodeStates: get(`${API}/node-states`),
+  getReachability: get(`${API}/reachability?from=2026-01-01T00:00:00Z`),
   listLedgers: get(`${API}/ledgers`),
   listCertificates: {
     ...get(`${API}/certificates`, `${API}/certificates?organization=Org2MSP`),
