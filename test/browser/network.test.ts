@@ -7,7 +7,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { z } from 'zod';
 import type { Statistics as StatisticsSchema } from '#server/statistics/schemas.ts';
 import { type StartedFtl, startFtl } from '../kit/processes/startFtl.ts';
-import { type Call, callsOf, participantsOf } from '../../web/src/callGraph/model/calls.ts';
+import { type Call, callsOf, participantsOf } from '../../web/src/shared/map/calls.ts';
 import { launchChromium } from './chromium.ts';
 import { GoNode } from './goNode.ts';
 import { openEntry } from './navigation.ts';

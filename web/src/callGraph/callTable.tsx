@@ -2,9 +2,9 @@ import { Button } from 'antd';
 import { useState } from 'react';
 import { formatShare } from '#trace/figures.ts';
 import { formatDuration } from '../shared/model/time.ts';
-import { type Call, errorTone, type Participant } from './model/calls.ts';
+import { type Call, errorTone, formatRate, type Participant } from '../shared/map/calls.ts';
 import { kindWord, pointWords } from './model/callWords.ts';
-import { networkTexts } from './texts.ts';
+import { networkTexts } from '../shared/map/texts.ts';
 import { Who } from './who.tsx';
 
 const FIRST = 25;
@@ -13,13 +13,14 @@ interface Props {
   readonly calls: readonly Call[];
   readonly participants: ReadonlyMap<string, Participant>;
   readonly names: ReadonlyMap<string, string>;
+  readonly seconds: number;
   /** Key of the selected call. */
   readonly selected: string | null;
   readonly onSelect: (key: string | null) => void;
 }
 
 /** The lines of the graph as a table, including those that the graph omits. */
-export function CallTable({ calls, participants, names, selected, onSelect }: Props) {
+export function CallTable({ calls, participants, names, seconds, selected, onSelect }: Props) {
   const text = networkTexts.useText();
   const [all, setAll] = useState(false);
   const shown = all ? calls : calls.slice(0, FIRST);
@@ -31,15 +32,11 @@ export function CallTable({ calls, participants, names, selected, onSelect }: Pr
             <th scope="col">{text('caller')}</th>
             <th scope="col">{text('type')}</th>
             <th scope="col">{text('receiver')}</th>
-            <th scope="col" className="number">
-              {text('transactions')}
-            </th>
-            <th scope="col" className="number">
-              {text('errors')}
-            </th>
-            <th scope="col" className="number">
-              {text('median')}
-            </th>
+            {(['transactions', 'rate', 'errors', 'median'] as const).map((name) => (
+              <th key={name} scope="col" className="number">
+                {text(name)}
+              </th>
+            ))}
           </tr>
         </thead>
         <tbody>
@@ -62,8 +59,9 @@ export function CallTable({ calls, participants, names, selected, onSelect }: Pr
                 <Who id={call.to} participants={participants} names={names} />
               </td>
               <td className="number">{call.count}</td>
+              <td className="number">{formatRate(call.count, seconds)}</td>
               <td className="number">
-                <Errors call={call} />
+                <CallErrors call={call} />
               </td>
               <td className="number">{call.medianUs === null ? '–' : formatDuration(call.medianUs)}</td>
             </tr>
@@ -81,7 +79,7 @@ export function CallTable({ calls, participants, names, selected, onSelect }: Pr
   );
 }
 
-function Errors({ call }: { readonly call: Call }) {
+export function CallErrors({ call }: { readonly call: Call }) {
   if (call.errors === 0) {
     return <>{call.mayHideErrors ? networkTexts.text('noneKnown') : call.errors}</>;
   }

@@ -1,8 +1,8 @@
 import { Button, Segmented, Select } from 'antd';
 import { useChannels } from '../shared/api/channels.ts';
-import { CALL_KINDS, type CallKind } from './model/calls.ts';
+import { CALL_KINDS, type CallKind } from '../shared/map/calls.ts';
 import { ALL_STEPS, type NetworkRange } from './model/networkRange.ts';
-import { networkTexts } from './texts.ts';
+import { networkTexts } from '../shared/map/texts.ts';
 
 const SHOWS = ['all', ...CALL_KINDS] as const;
 export type Show = 'all' | CallKind;

@@ -1,102 +1,67 @@
-import { formatShare } from '#trace/figures.ts';
-import type { HealthNow } from '../shared/api/monitoring.ts';
+import { useHealthNow } from '../shared/api/monitoring.ts';
+import { heightTexts, type MapFacts } from '../shared/map/boxes.ts';
 import { organisation } from '../shared/model/names.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { NodeHealthWords } from '../shared/parts/nodeHealthWords.tsx';
-import { type Call, errorTone, type Participant } from './model/calls.ts';
+import { type Call, formatRate, type Participant } from '../shared/map/calls.ts';
+import { CallErrors } from './callTable.tsx';
 import { kindWord, pointWords } from './model/callWords.ts';
-import { type Leading, leadingLines } from './model/leading.ts';
-import type { Way } from './model/networkPicture.ts';
-import { networkTexts } from './texts.ts';
-
-export type Line = Pick<Way, 'kind' | 'from' | 'to' | 'isPair'>;
+import { leadingLines } from '../shared/map/leading.ts';
+import { networkTexts } from '../shared/map/texts.ts';
 
 interface CallFactsProps {
-  /** Statistics of the selected time range; null without calls. */
-  readonly call: Call | null;
-  readonly line: Line;
+  /** Undefined if the time range has no calls. */
+  readonly call: Call | undefined;
   readonly names: ReadonlyMap<string, string>;
+  readonly seconds: number;
 }
 
-/** The details of a line. For a pair, they are listed by kind and direction. */
-export function CallFacts({ call, line, names }: CallFactsProps) {
+/** The calls of a line, by kind and direction. */
+export function CallFacts({ call: line, names, seconds }: CallFactsProps) {
   const text = networkTexts.useText();
-  if (call?.parts !== undefined) {
-    return call.parts.map((part) => <CallFacts key={part.key} call={part} line={part} names={names} />);
-  }
-  if (line.isPair === true) {
+  if (line === undefined) {
     return <p>{text('noCalls')}</p>;
   }
-  return (
-    <dl className="facts">
-      <dt>{kindWord(line.kind)}</dt>
-      <dd>
-        {names.get(line.from) ?? line.from} → {names.get(line.to) ?? line.to}
-      </dd>
-      <dt>{text('transactions')}</dt>
-      <dd>
-        {call === null
-          ? text('noneInThisRange')
-          : call.points.length === 0
-            ? call.count
-            : text('countBy', { number: call.count, points: pointWords(call.points) })}
-      </dd>
-      {call !== null && (
-        <>
-          <dt>{text('errors')}</dt>
-          <dd className={{ none: '', few: 'warn-text', many: 'bad-text' }[errorTone(call)]}>
-            {call.errors === 0
-              ? text(call.mayHideErrors ? 'noneKnown' : 'none')
-              : text('errorsWithShare', { errors: call.errors, share: formatShare(call.errors, call.count) })}
-          </dd>
-          <dt>{text('median')}</dt>
-          <dd>{call.medianUs === null ? text('unknown') : formatDuration(call.medianUs)}</dd>
-        </>
-      )}
-      {call !== null && call.invalid > 0 && (
-        <>
-          <dt>{text('invalid')}</dt>
-          <dd>{text('committedInvalid', { number: call.invalid })}</dd>
-        </>
-      )}
+  return (line.parts ?? [line]).map((call) => (
+    <dl key={call.key} className="facts">
+      <Fact name={kindWord(call.kind)} value={[call.from, call.to].map((id) => names.get(id) ?? id).join(' → ')} />
+      <Fact name={text('rate')} value={formatRate(call.count, seconds)} />
+      <Fact
+        name={text('transactions')}
+        value={text('countBy', { number: call.count, points: pointWords(call.points) })}
+      />
+      <Fact name={text('errors')} value={<CallErrors call={call} />} />
+      <Fact name={text('median')} value={call.medianUs === null ? text('unknown') : formatDuration(call.medianUs)} />
+      {call.invalid > 0 && <Fact name={text('invalid')} value={text('committedInvalid', { number: call.invalid })} />}
     </dl>
-  );
-}
-
-interface NodeFactsProps {
-  readonly participant: Participant;
-  readonly leading: readonly Leading[] | undefined;
-  readonly health: HealthNow | undefined;
+  ));
 }
 
 /** The details of a participant. */
-export function NodeFacts({ participant: { id, kind, msp, together }, leading, health }: NodeFactsProps) {
+export function NodeFacts({ participant, facts }: { readonly participant: Participant; readonly facts: MapFacts }) {
   const text = networkTexts.useText();
+  const { id, kind, msp, together } = participant;
+  const health = useHealthNow().get(id);
   const own = organisation(msp);
+  const state = facts.states.find((one) => one.id === id);
+  const clients = text('clientsOf', { number: together.length, organisation: own ?? text('unknownOrganisation') });
   return (
     <dl className="facts">
-      <dt>{text('id')}</dt>
-      <dd>
-        {together.length > 0
-          ? text('clientsOf', { number: together.length, organisation: own ?? text('unknownOrganisation') })
-          : id}
-      </dd>
-      <dt>{text('kind')}</dt>
-      <dd>{text(kind)}</dd>
-      {leadingLines(leading ?? [], own).map((line) => (
-        <div key={line} className="fact">
-          <dt>★</dt>
-          <dd>{line}</dd>
-        </div>
-      ))}
-      {kind !== 'client' && (
-        <>
-          <dt>{text('health')}</dt>
-          <dd>
-            <NodeHealthWords health={health} />
-          </dd>
-        </>
-      )}
+      <Fact name={text('id')} value={together.length > 0 ? clients : id} />
+      <Fact name={text('kind')} value={text(kind)} />
+      <Fact name="★" value={leadingLines(facts.leading.get(id) ?? [], own).join(text('separator'))} />
+      <Fact name={text('heights')} value={heightTexts(id, facts.states).join(' · ')} />
+      <Fact name={text('chaincodes')} value={state?.chaincodes.join(' · ')} />
+      {kind === 'peer' && <Fact name={text('stateDatabase')} value={state?.stateDatabase ?? text('unknown')} />}
+      {kind !== 'client' && <Fact name={text('health')} value={<NodeHealthWords health={health} />} />}
     </dl>
   );
 }
+
+const Fact = ({ name, value }: { readonly name: string; readonly value: React.ReactNode }) =>
+  value ? (
+    <>
+      <dt>{name}</dt>
+      <dd>{value}</dd>
+    </>
+  ) : null;

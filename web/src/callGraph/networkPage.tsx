@@ -1,14 +1,12 @@
-import { Button, Skeleton } from 'antd';
-import { useMemo } from 'react';
+import { Button, Segmented, Skeleton } from 'antd';
 import { useSearchParams } from 'react-router';
+import { useIncidents } from '../shared/api/incidents.ts';
 import { useLeaders } from '../shared/api/leaders.ts';
 import { useHealthNow, useNodes } from '../shared/api/monitoring.ts';
 import { useNewest } from '../shared/api/recorded.ts';
-import type { Statistics } from '../shared/api/types.ts';
 import { FoldButtons } from '../shared/graph/foldButtons.tsx';
 import { readOpen, writeOpen } from '../shared/graph/openFolds.ts';
 import { OpenIncidents } from '../shared/incidents/incidentsOf.tsx';
-import { worstHealth } from '../shared/model/health.ts';
 import { formatDateTime, isoOf } from '../shared/model/time.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { ErrorNotice, NothingYet, Notice, ParameterIssues } from '../shared/parts/states.tsx';
@@ -17,11 +15,9 @@ import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import { CallTable } from './callTable.tsx';
-import { type Call, callsOf, type Participant, participantsOf } from './model/calls.ts';
-import { type Folding, foldNetwork } from './model/folding.ts';
-import { withOrganizations } from './model/groupHealth.ts';
-import { leadingIn } from './model/leading.ts';
-import { countsText, MAX_LINES, namesOf } from './model/networkPicture.ts';
+import { type Call, callsOf, nodesOn, participantsOf } from '../shared/map/calls.ts';
+import { countsText, type Folding, foldNetwork, namesOf, openWhileFitting } from '../shared/map/folding.ts';
+import { leadingIn } from '../shared/map/leading.ts';
 import {
   firstPlayed,
   type NetworkRange,
@@ -33,29 +29,28 @@ import {
   windowOfSteps,
   writeNetworkRange,
 } from './model/networkRange.ts';
-import { drawnPairs, pairKey, pairsOf } from './model/pairs.ts';
-import { NetworkChoices, type Show, showOf } from './networkChoices.tsx';
-import { type Choice, NetworkGraph } from './networkGraph.tsx';
-import { NetworkLegend } from './networkLegend.tsx';
-import { useStatistics } from './networkQueries.ts';
+import { pairKey, pairsOf } from '../shared/map/pairs.ts';
+import { NetworkChoices, showOf } from './networkChoices.tsx';
+import { useNodeStates, useStatistics } from '../shared/map/networkQueries.ts';
+import { mapModel, openAt } from '../shared/map/mapModel.ts';
+import { type Choice, NetworkMap } from '../shared/map/networkMap.tsx';
+import { CallFacts, NodeFacts } from './networkFacts.tsx';
+import { ReachMatrix } from './reachMatrix.tsx';
 import { NetworkSide } from './networkSide.tsx';
-import { networkTexts } from './texts.ts';
+import { networkTexts } from '../shared/map/texts.ts';
 import { TimeSlider } from './timeSlider.tsx';
-import { usePicture } from './usePicture.ts';
 import { usePlay } from './usePlay.ts';
 import { SampleNote } from '../shared/parts/sampleNote.tsx';
 import { ExpiredNote } from '../shared/parts/expiredNote.tsx';
 import './network.css';
 
-/**
- * `/network?channel=…&range=1h&until=…&from=…&to=…&show=blocks&node=…`: the calls between nodes in a time range, with their number, latency
- * and share of errors; the leaders; and the current health of the nodes.
- */
+const VIEWS = ['map', 'matrix'] as const;
+
+/** `/network?channel=…&range=1h&until=…&from=…&to=…&show=blocks&node=…&view=matrix`: the calls of a time range, and the state at its end. */
 export function NetworkPage() {
   const text = networkTexts.useText();
   const [params] = useSearchParams();
   const channel = params.get('channel') || null;
-  const show = showOf(params);
   const range = readNetworkRange(params);
   const newest = useNewest(channel === null ? {} : { channel, strict: true });
   const now = useNow(5000);
@@ -88,19 +83,8 @@ export function NetworkPage() {
   // For an old recording, the range ends with its last transaction, because the last minutes before now would be empty.
   const old = newest.data !== null && newest.data < now - stepOf(range.reach) * STEPS;
   const until = range.until ?? (old && newest.data !== null ? newest.data + 1 : now);
-  return (
-    <NetworkView
-      channel={channel}
-      show={show}
-      range={range}
-      until={until}
-      ended={range.until === null && old ? newest.data : null}
-      chosen={choiceOf(params)}
-      now={now}
-      put={put}
-      open={params.get('open')}
-    />
-  );
+  const ended = range.until === null && old ? newest.data : null;
+  return <NetworkView channel={channel} range={range} until={until} ended={ended} now={now} />;
 }
 
 function choiceOf(params: URLSearchParams): Choice | null {
@@ -111,25 +95,12 @@ function choiceOf(params: URLSearchParams): Choice | null {
   return call === null ? null : { element: 'edge', id: call };
 }
 
-/** The calls of the chosen kind. A folded graph has one line for each pair of boxes. */
-function linesOf(
-  statistics: Pick<Statistics, 'edges' | 'states'> | undefined,
-  participants: readonly Participant[],
-  show: Show,
-  asPairs: boolean,
-): Call[] {
-  const calls = callsOf(statistics?.edges ?? [], participants, statistics?.states.unknown).filter(
-    ({ kind }) => show === 'all' || kind === show,
-  );
-  return asPairs ? pairsOf(calls) : calls;
-}
-
 /** Returns the box or line that contains the node or call selected in the table or the URL. */
-function markedIn(drawnAs: Folding['drawnAs'], chosen: Choice | null, foldedCalls: readonly Call[]): Choice | null {
+function markedIn(drawnAs: Folding['drawnAs'], chosen: Choice | null, calls: readonly Call[]): Choice | null {
   if (chosen?.element === 'node') {
     return { element: 'node', id: drawnAs(chosen.id) };
   }
-  const call = foldedCalls.find(({ key }) => key === chosen?.id);
+  const call = calls.find(({ key }) => key === chosen?.id);
   if (call === undefined) {
     return chosen;
   }
@@ -139,24 +110,22 @@ function markedIn(drawnAs: Folding['drawnAs'], chosen: Choice | null, foldedCall
 
 interface ViewProps {
   readonly channel: string | null;
-  readonly show: Show;
   readonly range: NetworkRange;
   /** End of the slider's range in milliseconds since 1970. */
   readonly until: number;
   /** Time of the newest transaction if the slider's range ends there instead of now; else null. */
   readonly ended: number | null;
-  readonly chosen: Choice | null;
   /** Milliseconds since 1970. */
   readonly now: number;
-  readonly put: (changes: Readonly<Record<string, string | null>>) => void;
-  /** The open organisations, as in the URL. */
-  readonly open: string | null;
 }
 
-function NetworkView({ channel, show, range, until, ended, chosen, now, put, open }: ViewProps) {
+function NetworkView({ channel, range, until, ended, now }: ViewProps) {
   const text = networkTexts.useText();
-  const { from: reachFrom, to: reachTo } = reachWindow(range.reach, until);
-  const reach = useMemo(() => ({ from: reachFrom, to: reachTo }), [reachFrom, reachTo]);
+  const [params] = useSearchParams();
+  const put = usePutAddress();
+  const [show, chosen, open] = [showOf(params), choiceOf(params), params.get('open')];
+  const view = VIEWS.find((one) => one === params.get('view')) ?? 'map';
+  const reach = reachWindow(range.reach, until);
   const [first, end] = range.steps;
   const whole = first === 0 && end === STEPS;
   const nodes = useNodes();
@@ -165,56 +134,42 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
   const all = useStatistics({ channel, window: reach, bucketMs: stepOf(range.reach) });
   const part = useStatistics({ channel, window: windowOfSteps(reach, range.steps), enabled: !whole });
   const shown = whole ? all : part;
+  const { statistics, window = reach } = shown.data ?? {};
+  // The slider's last step ends in the future.
+  const at = Math.min(window.to, now);
+  const states = useNodeStates(channel, windowOfSteps(reach, range.steps).to);
+  const incidents = useIncidents({ from: isoOf(window.from), to: isoOf(window.to), ...(channel && { channel }) });
 
-  const known = nodes.data?.items;
-  const allEdges = all.data?.statistics.edges;
-  const participants = useMemo(() => {
-    const told = (known ?? []).filter(
-      // Clients are included only if they made calls in this time range.
-      ({ kind, channels: joined }) =>
-        kind !== 'client' && (channel === null || kind !== 'peer' || joined.some((one) => one.channel === channel)),
-    );
-    // Include monitored nodes without any records, because the user may be looking for exactly such a node.
-    const others = [...health.values()].filter(({ id }) => !(known ?? []).some((one) => one.id === id));
-    return participantsOf([...told, ...others], allEdges ?? []);
-  }, [known, health, allEdges, channel]);
-  const {
-    participants: drawn,
-    organizations,
-    drawnAs,
-  } = useMemo(() => foldNetwork(participants, readOpen(open)), [participants, open]);
-  const isFolded = drawn !== participants;
-  const allCalls = linesOf(all.data?.statistics, drawn, show, isFolded);
-  const picture = usePicture(drawn, isFolded ? drawnPairs(allCalls, drawn) : allCalls);
-  const throughput = all.data?.statistics.throughput;
-  const counts = useMemo(() => stepCounts(throughput ?? [], reach), [throughput, reach]);
-  // Calls within a folded organisation count as folded, not as omitted.
-  const omitted = allCalls.filter(({ from, to }) => from !== to).length - picture.lines.length;
-  const statistics = shown.data?.statistics;
-  const calls = useMemo(() => linesOf(statistics, participants, show, false), [statistics, participants, show]);
-  const drawnCalls = useMemo(
-    () => (isFolded ? linesOf(statistics, drawn, show, true) : calls),
-    [calls, statistics, drawn, isFolded, show],
-  );
-  const drawnHealth = useMemo(() => withOrganizations(health, drawn), [health, drawn]);
-  const terms = leaders.data?.items;
-  const window = shown.data?.window ?? reach;
-  const leading = useMemo(
-    () =>
-      leadingIn(
-        (terms ?? []).filter((term) => channel === null || term.channel === channel),
-        window,
-      ),
-    [terms, window, channel],
-  );
-  const names = useMemo(() => new Map([...namesOf(drawn), ...namesOf(participants)]), [drawn, participants]);
-  const byId = useMemo(() => new Map([...drawn, ...participants].map((one) => [one.id, one])), [drawn, participants]);
+  const known = nodes.data?.items ?? [];
+  // Include monitored nodes without any records, because the user may be looking for exactly such a node.
+  const others = [...health.values()].filter(({ id }) => !known.some((one) => one.id === id));
+  const everybody = (maxClients?: number) =>
+    participantsOf([...nodesOn(known, channel), ...others], all.data?.statistics.edges ?? [], maxClients);
+  const participants = everybody();
+  const boxes = open === 'all' ? participants : everybody(1);
+  const folding = foldNetwork(boxes, open === null ? openWhileFitting(boxes) : readOpen(open));
+  const { participants: drawn, organizations, drawnAs } = folding;
+  const callsIn = (counted: typeof statistics, among = drawn) =>
+    callsOf(counted?.edges ?? [], among, counted?.states.unknown).filter(({ kind }) => show === 'all' || kind === show);
+  const calls = callsIn(statistics, participants);
+  const facts = {
+    incidents: openAt(incidents.data?.items ?? [], window.to),
+    states: states.data?.items ?? [],
+    leading: leadingIn(leaders.data?.items ?? [], window, channel),
+    health: range.until === null || window.to >= now ? health : new Map<string, never>(),
+    pairs: pairsOf(callsIn(statistics)),
+    seconds: Math.max(1, (at - window.from) / 1000),
+  };
+  const model = mapModel(folding, facts, pairsOf(callsIn(all.data?.statistics)));
+  const counts = stepCounts(all.data?.statistics.throughput ?? [], reach);
+  const names = new Map([...namesOf(drawn), ...namesOf(participants)]);
+  const byId = new Map([...drawn, ...participants].map((one) => [one.id, one]));
 
   const move = (next: Partial<NetworkRange>) => put(writeNetworkRange({ ...range, ...next }));
   // Pins the end of the range, so that the selected part does not move as time passes.
   const moveTo = (steps: readonly [number, number]) => move({ steps, until: reach.to });
 
-  const arrived = shown.data !== undefined && !shown.isPlaceholderData;
+  const arrived = [shown, states, incidents].every((one) => !one.isPending && !one.isPlaceholderData) && !shown.isError;
   const [playing, setPlaying] = usePlay(arrived ? range.steps : null, moveTo);
   const play = (on: boolean) => {
     if (on) {
@@ -227,18 +182,26 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
     }
     setPlaying(on);
   };
-  const choose = (choice: Choice | null) =>
-    put({
-      node: choice?.element === 'node' ? choice.id : null,
-      call: choice?.element === 'edge' ? choice.id : null,
-    });
+  const unfold = (groups: string | null) => put({ open: groups ?? 'none', node: null, call: null });
+  const choose = (choice: Choice | null) => {
+    const box = byId.get(choice?.id ?? '');
+    if (box?.kind === 'organization') {
+      unfold(writeOpen(organizations, box.msp ?? ''));
+    } else {
+      put({ node: box?.id ?? null, call: choice?.element === 'edge' ? choice.id : null });
+    }
+  };
+  const details = ({ id, element }: Choice) => {
+    if (element === 'edge') {
+      return <CallFacts call={facts.pairs.find(({ key }) => key === id)} names={names} seconds={facts.seconds} />;
+    }
+    const box = byId.get(id);
+    return box?.kind === 'organization' ? text('folded') : box && <NodeFacts participant={box} facts={facts} />;
+  };
 
-  const fold = (msp: string) => put({ open: writeOpen(organizations, msp), node: null, call: null });
-
-  const marked = useMemo(() => markedIn(drawnAs, chosen, isFolded ? calls : []), [drawnAs, chosen, isFolded, calls]);
-
-  const failed = [all, part, nodes, leaders].find((one) => one.isError);
-  const rows = calls.filter(({ from, to }) => chosen?.element !== 'node' || from === chosen.id || to === chosen.id);
+  const failed = [all, part, nodes, leaders, states, incidents].find((one) => one.isError);
+  const isChosen = (id: string) => chosen?.element !== 'node' || [id, drawnAs(id)].includes(chosen.id);
+  const rows = calls.filter(({ from, to }) => isChosen(from) || isChosen(to));
   return (
     <div className="network-page">
       <section className="panel pad page-head">
@@ -272,41 +235,37 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
       {(all.data !== undefined || failed === undefined) && (
         <div className="network-main" aria-busy={!arrived}>
           <section className="panel" aria-labelledby="h-calls">
-            <h2 id="h-calls" className="panel-title">
-              {text('callsBetween')} <NetworkLegend health={health.size > 0} isFolded={isFolded} />
-            </h2>
-            <FoldButtons
-              folds={organizations.map(({ id, name, isOpen, peers, clients, orderers, nodes: own }) => ({
-                id,
-                name,
-                isOpen,
-                contents: countsText({ peers, clients, orderers }),
-                health: worstHealth(own.flatMap((node) => health.get(node)?.health ?? [])),
-              }))}
-              isWhole={!isFolded}
-              onToggle={fold}
-              onAll={(on) => put({ open: on ? 'all' : null, node: null, call: null })}
-            />
-            {all.data === undefined || nodes.data === undefined ? (
+            <div className="panel-title">
+              <h2 id="h-calls">{text('asOf', { time: formatDateTime(isoOf(at)).replace(/\.\d+/, '') })}</h2>
+              <Segmented
+                size="small"
+                value={view}
+                onChange={(next) => put({ view: next === 'map' ? null : next })}
+                options={VIEWS.map((value) => ({ value, label: text(`view_${value}`) }))}
+              />
+            </div>
+            {view === 'matrix' ? (
+              <ReachMatrix channel={channel} window={window} />
+            ) : all.data === undefined || nodes.data === undefined ? (
               <Skeleton active className="pad" paragraph={{ rows: 8 }} />
             ) : (
-              <NetworkGraph
-                picture={picture}
-                calls={drawnCalls}
-                leading={leading}
-                health={drawnHealth}
-                chosen={marked}
-                onChoose={choose}
-                onFold={fold}
-              />
-            )}
-            {omitted > 0 && (
-              <p className="muted pad">
-                {text(isFolded && picture.lines.length < MAX_LINES ? 'busiestPairs' : 'busiest', {
-                  drawn: picture.lines.length,
-                  omitted,
-                })}
-              </p>
+              <>
+                <NetworkMap
+                  model={model}
+                  chosen={markedIn(drawnAs, chosen, calls)}
+                  onChoose={choose}
+                  details={details}
+                />
+                <FoldButtons
+                  folds={organizations.map((one) => Object.assign({ contents: countsText(one) }, one))}
+                  isWhole={drawn.length === participants.length && drawn === boxes}
+                  onToggle={(id) => unfold(writeOpen(organizations, id))}
+                  onAll={(on) => unfold(on ? 'all' : null)}
+                />
+                <p className="legend pad">
+                  {text('legend')} {model.omitted > 0 && text('omitted', { omitted: model.omitted })}
+                </p>
+              </>
             )}
           </section>
           <NetworkSide
@@ -314,12 +273,12 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
             window={window}
             channel={channel}
             chosen={chosen}
-            calls={isFolded ? [...drawnCalls, ...calls] : calls}
-            lines={picture.lines}
+            calls={[...facts.pairs, ...calls]}
+            lines={model.lines}
             participants={byId}
             names={names}
-            leading={leading}
-            health={health}
+            facts={facts}
+            incidents={incidents.data?.items ?? []}
           />
         </div>
       )}
@@ -334,6 +293,7 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
           {rows.length > 0 ? (
             <CallTable
               calls={rows}
+              seconds={facts.seconds}
               participants={byId}
               names={names}
               selected={chosen?.element === 'edge' ? chosen.id : null}

@@ -1,22 +1,20 @@
 import { Link } from 'react-router';
 import { type Scope, searchOf } from '#trace/figures.ts';
 import { Figure } from '../shared/parts/figure.tsx';
-import type { HealthNow } from '../shared/api/monitoring.ts';
-import type { Statistics } from '../shared/api/types.ts';
-import { countWords } from '../shared/model/countWords.ts';
-import { healthLook } from '../shared/model/health.ts';
-import { organisation } from '../shared/model/names.ts';
-import { searchPath } from '../shared/model/paths.ts';
+import type { Incident, Statistics } from '../shared/api/types.ts';
+import { incidentText } from '../shared/incidents/incidentWords.ts';
+import type { MapFacts } from '../shared/map/boxes.ts';
+import type { MapLine } from '../shared/map/mapModel.ts';
+import type { Choice } from '../shared/map/networkMap.tsx';
+import { withShortNames } from '../shared/model/names.ts';
+import { incidentPath, searchPath } from '../shared/model/paths.ts';
 import type { TimeWindow } from '../shared/model/range.ts';
 import { isoOf } from '../shared/model/time.ts';
 import { NodeAlerts } from '../shared/parts/nodeAlerts.tsx';
-import type { Call, Participant } from './model/calls.ts';
-import { type Leading, leadingLines } from './model/leading.ts';
-import type { PictureLine } from './model/networkPicture.ts';
+import type { Call, Participant } from '../shared/map/calls.ts';
 import { outcomeCounts } from '../shared/model/outcomeCounts.ts';
-import { CallFacts, type Line, NodeFacts } from './networkFacts.tsx';
-import type { Choice } from './networkGraph.tsx';
-import { networkTexts } from './texts.ts';
+import { CallFacts, NodeFacts } from './networkFacts.tsx';
+import { networkTexts } from '../shared/map/texts.ts';
 import { Who } from './who.tsx';
 
 interface Props {
@@ -26,11 +24,12 @@ interface Props {
   readonly channel: string | null;
   readonly chosen: Choice | null;
   readonly calls: readonly Call[];
-  readonly lines: readonly PictureLine[];
+  readonly lines: readonly MapLine[];
   readonly participants: ReadonlyMap<string, Participant>;
   readonly names: ReadonlyMap<string, string>;
-  readonly leading: ReadonlyMap<string, readonly Leading[]>;
-  readonly health: ReadonlyMap<string, HealthNow>;
+  readonly facts: MapFacts;
+  /** The incidents of the selected time range. */
+  readonly incidents: readonly Incident[];
 }
 
 /** The panel next to the graph, with details of the selected element or of the whole time range. */
@@ -38,7 +37,7 @@ export function NetworkSide(props: Props) {
   const { chosen, participants, lines, calls } = props;
   const node = chosen?.element === 'node' ? participants.get(chosen.id) : undefined;
   const call = calls.find(({ key }) => chosen?.element === 'edge' && key === chosen.id);
-  const line = call ?? lines.find((one) => chosen?.element === 'edge' && one.way.key === chosen.id)?.way;
+  const line = call ?? lines.find((one) => chosen?.element === 'edge' && one.key === chosen.id);
   if (node !== undefined) {
     return (
       <div className="network-side">
@@ -48,18 +47,18 @@ export function NetworkSide(props: Props) {
     );
   }
   if (line !== undefined) {
-    return <ChosenCall {...props} line={line} call={call ?? null} />;
+    return <ChosenCall {...props} line={line} call={call} />;
   }
   return <WholeTime {...props} />;
 }
 
-function ChosenNode({ node, names, leading, health, ...time }: Props & { readonly node: Participant }) {
+function ChosenNode({ node, names, facts, ...time }: Props & { readonly node: Participant }) {
   const text = networkTexts.useText();
   const name = names.get(node.id) ?? node.id;
   return (
     <section className="panel pad" aria-labelledby="h-side">
       <h2 id="h-side">{name}</h2>
-      <NodeFacts participant={node} leading={leading.get(node.id)} health={health.get(node.id)} />
+      <NodeFacts participant={node} facts={facts} />
       {node.kind !== 'client' && (
         <p>
           <Who id={node.id} participants={time.participants} names={new Map([[node.id, text('nodePage')]])} />
@@ -90,11 +89,11 @@ function ChosenNode({ node, names, leading, health, ...time }: Props & { readonl
   );
 }
 
-const MAX_NAMED = 50;
+const [MAX_NAMED, MAX_INCIDENTS] = [50, 6];
 
 interface CallProps extends Props {
-  readonly line: Line;
-  readonly call: Call | null;
+  readonly line: Pick<Call, 'from' | 'to'>;
+  readonly call: Call | undefined;
 }
 
 function ChosenCall({ line, call, names, participants, ...time }: CallProps) {
@@ -102,7 +101,7 @@ function ChosenCall({ line, call, names, participants, ...time }: CallProps) {
   const from = participants.get(line.from);
   // For a client, link to its own transactions. Otherwise, link to the called node's transactions.
   const whose = from?.kind === 'client' && from.together.length === 0 ? line.from : line.to;
-  const isPair = line.isPair === true || call?.parts !== undefined;
+  const isPair = call === undefined || call.parts !== undefined;
   const isFolded = participants.get(whose)?.kind === 'organization';
   return (
     <section className="panel pad network-side" aria-labelledby="h-side">
@@ -110,7 +109,7 @@ function ChosenCall({ line, call, names, participants, ...time }: CallProps) {
         <Who id={line.from} participants={participants} names={names} /> {isPair ? '↔' : '→'}{' '}
         <Who id={line.to} participants={participants} names={names} />
       </h2>
-      <CallFacts call={call} line={line} names={names} />
+      <CallFacts call={call} names={names} seconds={time.facts.seconds} />
       {!isFolded && (
         <p>
           <SearchLink {...time} participant={whose}>
@@ -122,11 +121,9 @@ function ChosenCall({ line, call, names, participants, ...time }: CallProps) {
   );
 }
 
-function WholeTime({ statistics, names, participants, leading, health, ...time }: Props) {
+function WholeTime({ statistics, names, incidents, facts, ...time }: Props) {
   const text = networkTexts.useText();
-  const watched = [...participants.values()].filter(({ id, kind }) => kind !== 'client' && health.has(id));
   const counts = statistics === undefined ? [] : outcomeCounts(statistics);
-  const leaders = [...leading].filter(([, offices]) => offices.length > 0);
   return (
     <section className="panel pad network-side" aria-labelledby="h-side">
       <h2 id="h-side">{text('thisRange')}</h2>
@@ -148,26 +145,14 @@ function WholeTime({ statistics, names, participants, leading, health, ...time }
           </ul>
         </>
       )}
-      {leaders.length > 0 && (
-        <>
-          <h3>{text('headLeaders')}</h3>
-          <ul>
-            {leaders.flatMap(([id, offices]) =>
-              leadingLines(offices, organisation(participants.get(id)?.msp ?? null)).map((line) => (
-                <li key={`${id} ${line}`}>
-                  <Who id={id} participants={participants} names={names} /> {line}
-                </li>
-              )),
-            )}
-          </ul>
-        </>
-      )}
-      <h3>{text('headHealth')}</h3>
-      <p>
-        {watched.length === 0
-          ? text('healthUnknown')
-          : countWords(watched.map(({ id }) => healthLook(health.get(id)?.health).word))}
-      </p>
+      {incidents.length > 0 && <h3>{text('headIncidents')}</h3>}
+      {incidents.slice(0, MAX_INCIDENTS).map((one) => (
+        <p key={one.id}>
+          {facts.incidents.some(({ id }) => id === one.id) && <b className="bad-text">✘ </b>}
+          <Link to={incidentPath(one.id)}>{withShortNames(incidentText(one, 'title'), names)}</Link>
+        </p>
+      ))}
+      {incidents.length > MAX_INCIDENTS && <p>{text('andMore', { number: incidents.length - MAX_INCIDENTS })}</p>}
     </section>
   );
 }

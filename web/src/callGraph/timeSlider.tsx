@@ -3,7 +3,7 @@ import { Button, Slider } from 'antd';
 import type { TimeWindow } from '../shared/model/range.ts';
 import { formatWhen, isoOf } from '../shared/model/time.ts';
 import { ALL_STEPS, STEPS, type StepCount, type StepRange, windowOfSteps } from './model/networkRange.ts';
-import { networkTexts } from './texts.ts';
+import { networkTexts } from '../shared/map/texts.ts';
 import { useMoved } from './useMoved.ts';
 
 interface Props {

@@ -1,5 +1,5 @@
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
-import type { Participant } from './model/calls.ts';
+import type { Participant } from '../shared/map/calls.ts';
 
 interface Props {
   readonly id: string;

@@ -1,6 +1,6 @@
 import { modelTexts } from '../../shared/model/texts.ts';
-import { networkTexts } from '../texts.ts';
-import type { Call, CallKind } from './calls.ts';
+import { networkTexts } from '../../shared/map/texts.ts';
+import type { Call, CallKind } from '../../shared/map/calls.ts';
 
 const { text } = networkTexts;
 

@@ -207,6 +207,8 @@ export const paths = {
   live: (query: LiveQuery) => `${api()}/live${search(query)}`,
   nodes: () => `${api()}/nodes`,
   sources: () => `${api()}/sources`,
+  nodeStates: (query: Record<string, string>) => `${api()}/node-states${search(query)}`,
+  reachability: (query: Record<string, string>) => `${api()}/reachability${search(query)}`,
   leaders: () => `${api()}/leaders`,
   certificates: (query: {
     readonly organization?: string;

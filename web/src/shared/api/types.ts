@@ -16,6 +16,7 @@ import type * as advice from '../../../../server/advice/routes.ts';
 import type * as peerSpeed from '../../../../server/statistics/peerSpeedRoutes.ts';
 import type * as changes from '../../../../server/changes/schemas.ts';
 import type * as channel from '../../../../server/topology/channelSchemas.ts';
+import type * as map from '../../../../server/map/schemas.ts';
 import type * as incidents from '../../../../server/incidents/schemas.ts';
 import type * as ledger from '../../../../server/blocks/ledgerRoutes.ts';
 import type * as monitoring from '../../../../server/monitoring/schemas.ts';
@@ -32,6 +33,8 @@ import type * as http from '../../../../server/http/schemas.ts';
 import type * as statistics from '../../../../server/statistics/schemas.ts';
 
 // Only this file imports from another top-level folder, and only types, so no server code is bundled.
+export type NodeState = map.NodeState;
+export type Reachability = z.infer<typeof map.Reachability>;
 export type Status = z.infer<typeof incidents.Status>;
 export type AreaStatus = Status['areas'][number];
 export type IncidentSummary = Status['open'][number];

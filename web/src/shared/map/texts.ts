@@ -1,4 +1,4 @@
-import { definePageTexts } from '../shared/i18n/pageTexts.ts';
+import { definePageTexts } from '../i18n/pageTexts.ts';
 
 export const networkTexts = definePageTexts('network', {
   // Participants and what they exchange
@@ -6,23 +6,15 @@ export const networkTexts = definePageTexts('network', {
   peer: ['peer', '节点'],
   orderer: ['orderer', '排序节点'],
   organization: ['organisation', '组织'],
-  clients: ['clients', '客户端'],
   countClients: ['{number} clients', '{number} 个客户端'],
-  boxPeers: ['{count} peers', '{count} 节点', '{count} peer'],
-  boxClients: ['{count} clients', '{count} 客户端', '{count} client'],
-  boxOrderers: ['{count} orderers', '{count} 个排序节点', '{count} orderer'],
+  box_peers: ['{count} peers', '{count} 节点', '{count} peer'],
+  box_clients: ['{count} clients', '{count} 客户端', '{count} client'],
+  box_orderers: ['{count} orderers', '{count} 个排序节点', '{count} orderer'],
   orderingBox: ['Ordering', '排序服务'],
-  errorsWithin: ['✘ {count} errors inside', '✘ 内部 {count} 个错误', '✘ {count} error inside'],
+  errorsWithin: ['⚠ {count} errors inside', '⚠ 内部 {count} 个错误', '⚠ {count} error inside'],
   folded: ['Click to show its members.', '点击以显示其成员。'],
-  pairLegend: ['12× calls, ✘ errors', '12× 调用，✘ 错误'],
-  busiestPairs: [
-    'Error-free lines not drawn: {omitted}. Open an organisation to see all of its lines.',
-    '另有 {omitted} 条没有错误的线未画出。展开一个组织可查看它的所有线。',
-  ],
-  spokenPair: ['{from} and {to}: {number} calls{errors}', '{from} 与 {to}：{number} 次调用{errors}'],
   clientsOf: ['{number} clients of {organisation}', '{organisation} 的 {number} 个客户端'],
   unknownOrganisation: ['unknown organisation', '未知组织'],
-  orderersOf: ['{organisation}, orderers', '{organisation}，排序节点'],
   proposals: ['proposals', '提案'],
   ordering: ['transactions to order', '待排序交易'],
   blocks: ['blocks', '区块'],
@@ -39,8 +31,6 @@ export const networkTexts = definePageTexts('network', {
   itsPeers: ['its organisation’s peers', '其组织的节点'],
   leads: ['leads {whom} on {channels}', '在通道 {channels} 上领导{whom}'],
   led: ['led {whom} on {channels} earlier', '此前在通道 {channels} 上领导{whom}'],
-  leadsChannels: ['★ leads {number} channels', '★ 领导 {number} 个通道'],
-  leader: ['★ {kind}, leader', '★ {kind}，领导者'],
 
   // Choices
   title: ['Network', '网络'],
@@ -69,25 +59,46 @@ export const networkTexts = definePageTexts('network', {
     'No transactions since {time}. Showing the time before that.',
     '自 {time} 起没有交易。显示的是此前的时间。',
   ],
-  callsBetween: ['Calls between participants', '参与者之间的调用'],
-  busiest: [
-    'The {drawn} busiest lines are drawn; {omitted} more are in the table below.',
-    '图中为最繁忙的 {drawn} 条线，另外 {omitted} 条见下表。',
-  ],
   callsOf: ['Calls of {name}', '{name} 的调用'],
   allCalls: ['All calls', '所有调用'],
   inThisRange: ['{number} in this time range', '此时间范围内 {number} 条'],
   loadingTable: ['Loading…', '正在加载…'],
   noCalls: ['No calls in this time range.', '此时间范围内没有调用。'],
 
-  // Legend
-  moreTransactions: ['more transactions', '交易更多'],
-  noErrors: ['no errors', '无错误'],
+  // The map and the matrix
+  view_map: ['Map', '地图'],
+  view_matrix: ['Who reaches whom', '连通性'],
+  asOf: ['State at {time}', '{time} 的状态'],
+  omitted: [
+    'Lines not drawn: {omitted}. The table below has all calls.',
+    '另有 {omitted} 条线未画出。所有调用见下表。',
+  ],
+  stateDatabase: ['state database', '状态数据库'],
+  partFault: ['{part}: {fault}', '{part}：{fault}'],
+  suspected: ['{fault} (suspected)', '{fault}（疑似）'],
+  fault_down: ['down', '已停止'],
+  fault_frozen: ['frozen', '无响应'],
+  fault_unreachable: ['unreachable', '不可达'],
+  fault_crashing: ['crashing', '反复崩溃'],
+  fault_cut_off: ['cut off', '被隔离'],
+  fault_slow: ['slow', '缓慢'],
+  fault_behind: ['behind', '落后'],
+  fault_unavailable: ['unavailable', '不可用'],
+  fault_skew: ['wrong clock', '时钟不准'],
+  fault_spot: ['no log', '缺少日志'],
+  fault_other: ['incident', '故障'],
+  matrixAxes: ['caller ↓ receiver →', '调用方 ↓ 接收方 →'],
+  reach_reached: ['reached', '已连通'],
+  reach_seen: ['listed as alive when probed', '探测时被列为存活'],
+  reach_failed: ['failed in an open incident or the last probe', '在未结束的故障或最近的探测中失败'],
+  reach_failed_earlier: ['failed earlier', '此前曾失败'],
+  probes: ['FTL’s probes', 'FTL 的探测'],
+  reach_unknown: ['no evidence', '没有证据'],
+  legend: [
+    '✔ working · ? unknown · ✘ fault or failed link · ⚠ warning or share of failed calls · dotted: no calls. Nodes show heights by channel, and chaincodes.',
+    '✔ 正常 · ? 未知 · ✘ 故障或连接失败 · ⚠ 警告或调用失败比例 · 虚线：无调用。节点内显示各通道的高度和链码。',
+  ],
   noneKnown: ['none known', '无已知错误'],
-  fewErrors: ['below 5 %', '低于 5 %'],
-  manyErrors: ['5 % or more', '5 % 及以上'],
-  gossip: ['blocks from a peer', '来自节点的区块'],
-  noCallsLegend: ['no calls', '无调用'],
   leaderLegend: ['★ leader', '★ 领导者'],
 
   // Facts
@@ -95,12 +106,13 @@ export const networkTexts = definePageTexts('network', {
   type: ['type', '类型'],
   receiver: ['receiver', '接收方'],
   transactions: ['transactions', '交易'],
+  rate: ['rate', '速率'],
+  heights: ['heights', '高度'],
+  chaincodes: ['chaincodes', '链码'],
   errors: ['errors', '错误'],
   median: ['median', '中位数'],
   showAll: ['Show all {number}', '显示全部 {number} 条'],
   errorsShare: ['✘ {errors} ({share})', '✘ {errors}（{share}）'],
-  errorsWithShare: ['✘ {errors}, {share}', '✘ {errors}，{share}'],
-  noneInThisRange: ['none in this time range', '此时间范围内没有'],
   countBy: ['{number} ({points})', '{number}（{points}）'],
   none: ['none', '无'],
   unknown: ['unknown', '未知'],
@@ -108,7 +120,7 @@ export const networkTexts = definePageTexts('network', {
   committedInvalid: ['{number} of them committed as invalid', '其中 {number} 笔提交后为无效'],
   id: ['ID', 'ID'],
   kind: ['kind', '类型'],
-  health: ['health', '健康'],
+  health: ['health now', '当前健康'],
 
   // Beside the graph
   nodePage: ['Health, metrics and log levels', '健康状况、指标和日志级别'],
@@ -117,23 +129,10 @@ export const networkTexts = definePageTexts('network', {
   andMore: ['and {number} more', '以及另外 {number} 个'],
   thisRange: ['This time range', '此时间范围'],
   loading: ['loading…', '正在加载…'],
+  headIncidents: ['Incidents', '故障'],
   headTransactions: ['Transactions', '交易'],
-  headLeaders: ['Leaders', '领导者'],
-  headHealth: ['Health', '健康状况'],
-  healthUnknown: [
-    'Unknown: no operations services are listed in --operations.',
-    '未知：--operations 中没有列出任何运维服务。',
-  ],
 
   // The graph for screen readers
-  spoken: [
-    'Network of {peers} peers, {orderers} orderers and {clients} clients, {lines} lines.',
-    '网络包含 {peers} 个节点、{orderers} 个排序节点和 {clients} 个客户端，{lines} 条线。',
-  ],
-  spokenLeaders: ['Leaders: {names}.', '领导者：{names}。'],
-  spokenHealth: ['Health: {nodes}.', '健康状况：{nodes}。'],
-  spokenCall: ['{from} to {to}: {number} {kind}{errors}{median}', '{from} 到 {to}：{kind} {number}{errors}{median}'],
-  spokenErrors: [', {share} errors', '，错误 {share}'],
-  spokenMedian: [', median {duration}', '，中位数 {duration}'],
+  spoken: ['Map of the network: {contents}', '网络地图：{contents}'],
   separator: ['; ', '；'],
 });

@@ -1,8 +1,4 @@
-import { type Call, errorTone, type Participant } from './calls.ts';
-import { isOrdering, isUnfolded } from './folding.ts';
-
-/** Enough for all pairs among six organisations. More lines between organisations could not be told apart. */
-const MAX_CROSS_ORG_PAIRS = 15;
+import type { Call } from './calls.ts';
 
 export const pairKey = (a: string, b: string): string => `pair ${[a, b].toSorted().join(' ↔ ')}`;
 
@@ -29,18 +25,4 @@ export function pairsOf(calls: readonly Call[]): Call[] {
       };
     })
     .toSorted((a, b) => b.count - a.count || (a.key < b.key ? -1 : 1));
-}
-
-/**
- * Returns the pairs to draw. Pairs with errors are always drawn. While organisations are open, their lines are drawn too. Otherwise, the
- * lines of the ordering service and the busiest lines between organisations are drawn.
- */
-export function drawnPairs(pairs: readonly Call[], participants: readonly Participant[]): Call[] {
-  const open = participants.filter(isUnfolded);
-  const focus = new Set((open.length > 0 ? open : participants.filter(isOrdering)).map(({ id }) => id));
-  const others = pairs.filter(({ from, to }) => from !== to && !focus.has(from) && !focus.has(to));
-  const omitted = new Set(
-    others.slice(open.length > 0 ? 0 : MAX_CROSS_ORG_PAIRS).filter((pair) => errorTone(pair) === 'none'),
-  );
-  return pairs.filter((pair) => !omitted.has(pair));
 }

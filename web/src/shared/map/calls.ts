@@ -1,7 +1,7 @@
 import { appendTo } from '#base/getOrMake.ts';
 import { weightedMedian } from '#base/quantile.ts';
-import type { Identity, NetworkNode, Statistics } from '../../shared/api/types.ts';
-import { commonName, mspOf, organisation } from '../../shared/model/names.ts';
+import type { Identity, NetworkNode, Statistics } from '../api/types.ts';
+import { commonName, mspOf, organisation } from '../model/names.ts';
 
 type CountedEdge = Statistics['edges'][number];
 
@@ -37,7 +37,7 @@ export interface Call {
   readonly invalid: number;
   /** Null if no duration is known. For several trace points or callers, the median of their medians, weighted by their counts. */
   readonly medianUs: number | null;
-  /** For the line of a pair in a folded graph: its calls of each kind and direction, busiest first. */
+  /** For the line between two boxes: its calls of each kind and direction, busiest first. */
   readonly parts?: readonly Call[];
 }
 
@@ -63,6 +63,13 @@ const MAX_CLIENTS = 3;
 /** ID prefix of clients that are shown as one participant. */
 const TOGETHER = 'clients of ';
 
+/** The orderers, and the peers of a channel or of all channels. */
+export const nodesOn = (nodes: readonly NetworkNode[], channel: string | null): NetworkNode[] =>
+  nodes.filter(
+    ({ kind, channels }) =>
+      kind !== 'client' && (channel === null || kind !== 'peer' || channels.some((one) => one.channel === channel)),
+  );
+
 /**
  * All participants in the graph: the known peers and orderers, and all callers. Clients are known only from their calls, and there may be
  * thousands.
@@ -70,6 +77,7 @@ const TOGETHER = 'clients of ';
 export function participantsOf(
   nodes: readonly Pick<NetworkNode, 'id' | 'kind'>[],
   edges: readonly CountedEdge[],
+  maxClients = MAX_CLIENTS,
 ): Participant[] {
   const kinds = new Map<string, Identity['kind']>(nodes.map(({ id, kind }) => [id, kind]));
   const learn = (id: string, kind: Identity['kind']) => {
@@ -118,7 +126,7 @@ export function participantsOf(
   }
   for (const [msp, ids] of clients) {
     const own = msp === '' ? null : msp;
-    if (ids.length <= MAX_CLIENTS) {
+    if (ids.length <= maxClients) {
       participants.push(...ids.map((id): Participant => ({ id, kind: 'client', msp: own, together: [] })));
     } else {
       const id = `${TOGETHER}${own === null ? 'unknown organisation' : (organisation(own) ?? own)}`;
@@ -186,3 +194,5 @@ const MANY_ERRORS = 0.05;
 export type ErrorTone = 'none' | 'few' | 'many';
 export const errorTone = ({ count, errors }: Pick<Call, 'count' | 'errors'>): ErrorTone =>
   errors === 0 ? 'none' : errors / count < MANY_ERRORS ? 'few' : 'many';
+
+export const formatRate = (count: number, seconds: number): string => `${Number((count / seconds).toPrecision(2))}/s`;

@@ -1,8 +1,9 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
-import type { Statistics } from '../shared/api/types.ts';
-import type { TimeWindow } from '../shared/model/range.ts';
-import { isoOf } from '../shared/model/time.ts';
+import { type ApiError, getJson, paths } from '../api/client.ts';
+import type { NodeState, Statistics } from '../api/types.ts';
+import { useApi } from '../api/useApi.ts';
+import type { TimeWindow } from '../model/range.ts';
+import { isoOf } from '../model/time.ts';
 
 const SOMETIMES = 10_000;
 const RARELY = 60_000;
@@ -51,5 +52,17 @@ export function useStatistics({ channel, window, bucketMs, enabled = true }: Ask
     staleTime: () => (window.to < Date.now() - SETTLED ? RARELY : SOMETIMES / 2),
     refetchInterval: ({ state: { data, isInvalidated } }) =>
       isInvalidated && window.to >= Date.now() - SETTLED ? Math.max(SOMETIMES, EASE * (data?.took ?? 0)) : false,
+  });
+}
+
+/** The interval for reloading data about a time, as long as it may change. */
+export const whileRecent = (at: number) => at >= Date.now() - SETTLED && SOMETIMES;
+
+/** The nodes as they were at a time. */
+export function useNodeStates(channel: string | null, at: number) {
+  const query = { at: isoOf(at), ...(channel !== null && { channel }) };
+  return useApi<{ items: NodeState[] }>(['nodeStates', query], () => paths.nodeStates(query), {
+    placeholderData: keepPreviousData,
+    refetchInterval: () => whileRecent(at),
   });
 }

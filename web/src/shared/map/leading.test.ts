@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { LeaderTerm } from '../../shared/api/types.ts';
+import type { LeaderTerm } from '../api/types.ts';
 import { leadingIn, leadingLines } from './leading.ts';
 
 const P0 = 'Org1MSP/peer0.org1.example.com';

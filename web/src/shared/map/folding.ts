@@ -1,6 +1,7 @@
-import type { OpenFolds } from '../../shared/graph/openFolds.ts';
-import { organisation } from '../../shared/model/names.ts';
-import { networkTexts } from '../texts.ts';
+import type { OpenFolds } from '../graph/openFolds.ts';
+import { displayNames, organisation } from '../model/names.ts';
+import { modelTexts } from '../model/texts.ts';
+import { networkTexts } from './texts.ts';
 import type { Counts, Participant } from './calls.ts';
 
 /** The ID of the orderers of all organisations, which are folded together because most lines lead to them. */
@@ -26,12 +27,12 @@ export interface Folding {
 
 const idOf = (fold: string): string => `organization ${fold}`;
 
-export const foldName = (fold: string): string =>
+const foldName = (fold: string): string =>
   fold === ORDERING ? networkTexts.text('orderingBox') : (organisation(fold) ?? fold);
 
 /** Folds each organisation that is not open. Participants without a known organisation stay. */
 export function foldNetwork(participants: readonly Participant[], open: OpenFolds): Folding {
-  const members = Map.groupBy(participants, ({ kind, msp }) => (kind === 'orderer' ? ORDERING : msp));
+  const members = Map.groupBy(participants, groupIdOf);
   const organizations = [...members]
     .flatMap(([id, own]): Foldable[] => {
       const count = (wanted: Participant['kind']) =>
@@ -40,10 +41,11 @@ export function foldNetwork(participants: readonly Participant[], open: OpenFold
       const nodes = own.flatMap((one) => (one.kind === 'client' ? [] : [one.id]));
       return id === null ? [] : [{ id, name: foldName(id), isOpen: open === 'all' || open.has(id), nodes, ...counts }];
     })
-    .toSorted((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
+    .toSorted((a, b) => a.orderers - b.orderers || a.id.localeCompare(b.id, 'en', { numeric: true }));
   const folded = organizations.filter(({ isOpen }) => !isOpen);
   const boxes = new Map(folded.flatMap(({ id }) => (members.get(id) ?? []).map((one) => [one.id, idOf(id)] as const)));
-  const drawnAs = (id: string) => boxes.get(id) ?? id;
+  const merged = new Map(participants.flatMap(({ id, together }) => together.map((one) => [one, id] as const)));
+  const drawnAs = (id: string) => boxes.get(merged.get(id) ?? id) ?? merged.get(id) ?? id;
   if (folded.length === 0) {
     return { participants, organizations, drawnAs };
   }
@@ -60,9 +62,37 @@ export function foldNetwork(participants: readonly Participant[], open: OpenFold
   };
 }
 
-export const isOrdering = ({ kind, msp }: Participant): boolean =>
-  kind === 'orderer' || (kind === 'organization' && msp === ORDERING);
+export const groupIdOf = ({ kind, msp }: Participant): string | null => (kind === 'orderer' ? ORDERING : msp);
 
-/** Whether the participant is a peer or client of an unfolded organisation. */
-export const isUnfolded = ({ kind, msp }: Participant): boolean =>
-  (kind === 'peer' || kind === 'client') && msp !== null;
+/** The number of nodes that fit a laptop's screen. */
+const MAX_NODES = 24;
+
+/** Opens all organisations if their nodes fit, and otherwise only those of the `wanted` nodes. */
+export function openWhileFitting(
+  all: readonly Participant[],
+  maxNodes = MAX_NODES,
+  wanted: readonly string[] = [],
+): OpenFolds {
+  const nodes = all.filter(({ kind }) => kind !== 'client');
+  const open = nodes.filter(({ id }) => wanted.includes(id));
+  return nodes.length <= maxNodes ? 'all' : new Set(open.flatMap((node) => groupIdOf(node) ?? []));
+}
+
+/** The shortest unique names. Clients that are shown as one participant are named by their number. */
+export function namesOf(participants: readonly Participant[]): Map<string, string> {
+  const names = displayNames(participants.filter(({ together }) => together.length === 0).map(({ id }) => id));
+  for (const { id, kind, msp, together } of participants) {
+    if (kind === 'organization') {
+      names.set(id, `▸ ${foldName(msp ?? '')}`);
+    } else if (together.length > 0) {
+      names.set(id, networkTexts.text('countClients', { number: together.length }));
+    }
+  }
+  return names;
+}
+
+/** `5 peers, 30 clients`. */
+export const countsText = (counts: Counts): string =>
+  (['orderers', 'peers', 'clients'] as const)
+    .flatMap((kind) => (counts[kind] === 0 ? [] : networkTexts.text(`box_${kind}`, { count: counts[kind] })))
+    .join(modelTexts.text('comma'));

@@ -1,7 +1,7 @@
-import type { LeaderTerm } from '../../shared/api/types.ts';
-import type { TimeWindow } from '../../shared/model/range.ts';
-import { modelTexts } from '../../shared/model/texts.ts';
-import { networkTexts } from '../texts.ts';
+import type { LeaderTerm } from '../api/types.ts';
+import type { TimeWindow } from '../model/range.ts';
+import { modelTexts } from '../model/texts.ts';
+import { networkTexts } from './texts.ts';
 
 const { text } = networkTexts;
 
@@ -18,11 +18,15 @@ export interface Leading {
  * The leaders in this time range, by node ID. If no term reaches the end of the range (a recording ends earlier), the latest one counts as
  * current. Two leaders at once are both included, because that is a problem that users need to see.
  */
-export function leadingIn(terms: readonly LeaderTerm[], { from, to }: TimeWindow): Map<string, Leading[]> {
+export function leadingIn(
+  terms: readonly LeaderTerm[],
+  { from, to }: TimeWindow,
+  channel?: string | null,
+): Map<string, Leading[]> {
   const offices = new Map<string, { term: LeaderTerm; begin: number; end: number }[]>();
   for (const term of terms) {
     const [begin, end] = [Date.parse(term.from), term.to === null ? Infinity : Date.parse(term.to)];
-    if (begin >= to || end < from) {
+    if (begin >= to || end < from || term.channel !== (channel ?? term.channel)) {
       continue;
     }
     // Each organisation has its own gossip leader, and the ordering service has one for all its organisations.
