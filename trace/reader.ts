@@ -114,6 +114,8 @@ export interface TraceSearch {
 export interface NetworkReader {
   blocks(query: {
     readonly channel?: string;
+    /** The beginning of a block hash, data hash or commit hash in lower-case hex. A page may then be empty although more follow. */
+    readonly hash?: string;
     readonly limit?: number;
     readonly cursor?: string;
   }): Promise<Page<BlockOverview>>;

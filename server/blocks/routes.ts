@@ -13,7 +13,7 @@ export const listBlocks = jsonOperation({
   tag: 'network',
   summary: 'Blocks, newest first',
   description:
-    'To get the next page, pass `next` from the response as `cursor`. A page of large blocks may contain fewer blocks than `limit`.',
+    'To get the next page, pass `next` from the response as `cursor`. A page of large blocks may contain fewer blocks than `limit`. With `hash`, a page searches 2,000 blocks, and may be empty although `next` is set.',
   query: BlockListQuery,
   answer: {
     name: 'BlockList',

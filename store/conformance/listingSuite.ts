@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { BREAKDOWNS } from '#trace/statistics.ts';
 import type { NewStore } from './storeUnderTest.ts';
+import { BLOCKS_PER_HASH_SEARCH } from '../core/listings/blockRules.ts';
 import { cursorBelow } from '../core/pages.ts';
 import { readMarkKey, writeReadMark } from '#trace/checkpoints/readMarks.ts';
 import {
@@ -23,6 +24,9 @@ import {
 import { allPages, appendAndRefresh, filledStore, refreshAll, unrefreshedStore } from './readEverything.ts';
 
 const channel = 'mychannel';
+
+const committed = (block: NonNullable<Given['block']>, commitHash = '00'.repeat(32)) =>
+  record({ channel, node: P1, point: 'gossip.commit', block, commit_hash: commitHash, source: 'log' });
 
 export function listingSuite(newStore: NewStore): void {
   describe('lists', () => {
@@ -67,6 +71,32 @@ export function listingSuite(newStore: NewStore): void {
       expect(await store.block('nowhere', 1)).toBeNull();
       await expect(store.blocks({ limit: 0 })).rejects.toMatchObject({ code: 'invalid_query' });
       await expect(store.blocks({ cursor: 'x' })).rejects.toMatchObject({ code: 'invalid_query' });
+    });
+
+    it('finds a block by the beginning of its hashes, but not the block that names it as its predecessor', async () => {
+      const [hash, dataHash, commitHash] = ['a1', 'b2', 'c3'].map((byte) => byte.repeat(32)) as [
+        string,
+        string,
+        string,
+      ];
+      const store = await unrefreshedStore(newStore, [
+        committed({ number: 1, hash, data_hash: dataHash }, commitHash),
+        committed({ number: 2, previous_hash: hash }),
+      ]);
+      for (const start of [hash, hash.slice(0, 9), dataHash, commitHash.slice(0, 8)]) {
+        expect(await store.blocks({ hash: start })).toMatchObject({ items: [{ channel, number: 1 }], next: null });
+      }
+      expect((await store.blocks({ hash: `${hash.slice(0, 8)}f` })).items).toEqual([]);
+      expect((await store.blocks({ hash, channel: 'other' })).items).toEqual([]);
+    });
+
+    it('continues the search for a hash on the next page', async () => {
+      const hash = 'a1'.repeat(32);
+      const newer = Array.from({ length: BLOCKS_PER_HASH_SEARCH }, (_, n) => committed({ number: n + 2 }));
+      const store = await unrefreshedStore(newStore, [committed({ number: 1, hash }), ...newer]);
+      const { items, next } = await store.blocks({ hash });
+      expect(items).toEqual([]);
+      expect(await store.blocks({ hash, cursor: next! })).toMatchObject({ items: [{ number: 1 }], next: null });
     });
 
     it("takes a block's transaction count from a commit when its transactions are unknown", async () => {

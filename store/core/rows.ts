@@ -71,6 +71,8 @@ export interface BlockRows {
   readonly blocksAtOnce: number;
   /** Lists the blocks that follow `after`, sorted by descending number and then by channel. */
   blockKeys(channel: string | undefined, after: BlockKey | null, limit: number): Loaded<readonly BlockKey[]>;
+  /** Numbers of the blocks from `first` to `last` that may have a hash with this beginning. No index has hashes, so this scans the records. */
+  hashCandidates(channel: string, hash: string, first: number, last: number): Loaded<readonly number[]>;
   /** Numbers of blocks from `first` on, ascending. */
   blockNumbers(channel: string, first: number, limit: number): Loaded<readonly number[]>;
   /**

@@ -1,6 +1,7 @@
 import type { StoredRecord } from '#trace/record/record.ts';
 import { NO_RECORDS } from './batchRecords.ts';
 import type { Cluster, Hit } from './cluster.ts';
+import type { BlockRows } from '../core/rows.ts';
 import { unwrap } from './recordDocument.ts';
 import { BLOCK_POINTS, kindOf } from '../core/recordKind.ts';
 import { allHits, bodyOf, partsOfPages } from './searchPages.ts';
@@ -62,4 +63,26 @@ export async function blockRecords(
     hits.forEach(add);
   }
   return found;
+}
+
+/** The last field holds a wrapped record as text. */
+const HASH_FIELDS = ['ftl.block.hash', 'ftl.block.data_hash', 'ftl.commit_hash', 'ftl_record'];
+
+/** Scans these fields in the range's records, because the mapping does not index hashes. */
+export async function hashCandidates(
+  cluster: Cluster,
+  ...[channel, hash, gte, lte]: Parameters<BlockRows['hashCandidates']>
+): Promise<number[]> {
+  const filter = [
+    { term: { 'ftl.channel': channel } },
+    { terms: { 'ftl.point': BLOCK_POINTS } },
+    { range: { 'ftl.block.number': { gte, lte } } },
+  ];
+  const body = bodyOf({ bool: { filter } }, { _source: ['ftl.block.number', ...HASH_FIELDS] });
+  const numbers: number[] = [];
+  for await (const hits of allHits(cluster, [[{ index: cluster.names.records, body }]])) {
+    const matching = hits.filter(({ source }) => JSON.stringify(source).includes(hash));
+    numbers.push(...matching.flatMap(({ source }) => (source as StoredRecord['record']).ftl.block?.number ?? []));
+  }
+  return numbers;
 }

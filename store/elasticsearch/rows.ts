@@ -2,7 +2,7 @@ import { memoised } from '#base/memoised.ts';
 import { withNormalPriority } from '#base/priority.ts';
 import { evidenceOf } from '../core/evidence.ts';
 import type { BlockKey, BlockRows, Rows, World } from '../core/rows.ts';
-import { blockRecords } from './blockRecords.ts';
+import { blockRecords, hashCandidates } from './blockRecords.ts';
 import type { Cluster } from './cluster.ts';
 import { contentsRows } from './contents.ts';
 import type { BlockDocument, HeightDocument } from './documents.ts';
@@ -68,6 +68,7 @@ export function rowsOf(parts: Parts): Rows {
 
     blocksAtOnce: blocks.blocksAtOnce,
     blockKeys: after(names.blocks, blocks.blockKeys.bind(blocks)),
+    hashCandidates: after(names.records, blocks.hashCandidates.bind(blocks)),
     blockNumbers: after(names.blocks, blocks.blockNumbers.bind(blocks)),
     firstBlockSince: after(names.blocks, blocks.firstBlockSince.bind(blocks)),
     blockRecords: async (...call) => joined.blockRecords(call),
@@ -141,6 +142,7 @@ export function blockRows(cluster: Cluster): BlockRows {
         sort: [{ number: 'desc' }, { channel: 'asc' }],
         ...(after !== null && { search_after: [after.number, after.channel] }),
       }),
+    hashCandidates: async (...call) => hashCandidates(cluster, ...call),
     async blockNumbers(channel, first, size) {
       const found = await search(channel, [{ range: { number: { gte: first } } }], { size, sort: ['number'] });
       return found.map(({ number }) => number);

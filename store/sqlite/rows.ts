@@ -54,6 +54,13 @@ export function rowsOf(parts: Parts, reader = new EvidenceReader(parts)): Rows {
 
     blocksAtOnce: 1,
     blockKeys: (channel, after, limit) => blockKeys(parts, channel, after, limit),
+    hashCandidates(channel, hash, first, last) {
+      // A record contains its hashes as bytes, or as text if it has no template.
+      const sql = `SELECT DISTINCT number FROM block CROSS JOIN block_record ON block_record.block = block.key
+        WHERE channel = ? AND number BETWEEN ? AND ? AND (instr(data, ?) OR instr(data, ?))`;
+      const found = db.all(sql, keyOf(channel), first, last, Buffer.from(hash, 'hex'), Buffer.from(hash));
+      return found.map(([number]) => number as number);
+    },
     blockNumbers(channel, first, limit) {
       const sql = 'SELECT number FROM block WHERE number >= ? AND channel = ? ORDER BY number LIMIT ?';
       return db.all(sql, first, keyOf(channel), limit).map(([number]) => number as number);

@@ -1,17 +1,16 @@
 import type { Visibility } from '#trace/visibility.ts';
 import { writeCursor } from '../core/cursor.ts';
 import { compareTerms } from '../core/order.ts';
-import { blocksOnPage, pageLimit } from '../core/pages.ts';
+import { blocksOnPage, pageLimit, readBlockCursor } from '../core/pages.ts';
+import type { BlockKey } from '../core/rows.ts';
 import type { BlockDetails, BlockOverview } from '#trace/block.ts';
 import type { Page } from '#trace/search/traceQuery.ts';
 import type { TraceStore } from '../traceStore.ts';
 import type { View } from '#trace/search/view.ts';
 
-export interface BlockQuery {
-  readonly channel?: string;
-  readonly limit?: number;
-  readonly cursor?: string;
-}
+export type BlockQuery = Parameters<TraceStore['blocks']>[0];
+
+const newestFirst = (a: BlockKey, b: BlockKey) => b.number - a.number || compareTerms(a.channel, b.channel);
 
 const PAGE = 1000;
 
@@ -49,15 +48,14 @@ export class VisibleBlocks {
     const pages = await Promise.all(
       Array.from(new Set(channels), (channel) => this.#store.blocks({ ...query, channel })),
     );
+    // The merged list must end where the first channel's page ends, because that channel's next blocks were not read.
+    const [end] = pages.flatMap(({ next }) => (next === null ? [] : readBlockCursor(next))).toSorted(newestFirst);
     const all = pages
       .flatMap(({ items }) => items)
-      .toSorted((a, b) => b.number - a.number || compareTerms(a.channel, b.channel));
-    // The merged list must end where the first channel's page ends, because that channel's next blocks were not read.
-    const ends = pages
-      .flatMap(({ items, next }) => (next === null ? [] : items.slice(-1)))
-      .map((end) => all.indexOf(end) + 1);
-    const items = all.slice(0, Math.min(pageLimit(query.limit), blocksOnPage(all), ...ends));
-    const last = ends.length > 0 || items.length < all.length ? items.at(-1) : undefined;
+      .filter((block) => end === undefined || newestFirst(block, end) <= 0)
+      .toSorted(newestFirst);
+    const items = all.slice(0, Math.min(pageLimit(query.limit), blocksOnPage(all)));
+    const last = items.length < all.length ? items.at(-1) : end;
     return {
       items: await this.#shown(items),
       next: last === undefined ? null : writeCursor([last.number, last.channel]),

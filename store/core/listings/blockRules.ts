@@ -8,19 +8,25 @@ import type { BlockKey, Rows, Rules } from '../rows.ts';
 import { load, PAUSE, type Task } from '../task.ts';
 import { describeBlock, overviewOf } from './describeBlock.ts';
 
+/** The number of blocks that one page searches for a hash, so that the cost of a request does not grow with the ledger. */
+export const BLOCKS_PER_HASH_SEARCH = 2000;
+
 export const BLOCK_RULES: Rules<Pick<WholeReader, 'blocks' | 'block' | 'blockRecords' | 'blockSince'>> = {
-  *blocks(rows, { channel, limit: asked, cursor }) {
+  *blocks(rows, { channel, hash, limit: asked, cursor }) {
     const limit = pageLimit(asked);
-    const keys = yield* load(rows.blockKeys(channel, cursor === undefined ? null : readBlockCursor(cursor), limit + 1));
-    const page = keys.slice(0, limit);
+    const size = hash === undefined ? limit : BLOCKS_PER_HASH_SEARCH;
+    const keys = yield* load(rows.blockKeys(channel, cursor === undefined ? null : readBlockCursor(cursor), size + 1));
+    const covered = keys.slice(0, size);
+    const page = hash === undefined ? covered : yield* hashCandidates(rows, covered, hash);
     const blocks: BlockOverview[] = [];
     for (let at = 0; at < page.length && blocksOnPage(blocks) === blocks.length; at += rows.blocksAtOnce) {
       // Let other requests run between batches, because a large block takes some milliseconds to describe.
       yield PAUSE;
-      blocks.push(...(yield* describe(rows, page.slice(at, at + rows.blocksAtOnce))).map(overviewOf));
+      const described = yield* describe(rows, page.slice(at, at + rows.blocksAtOnce));
+      blocks.push(...described.filter((block) => hash === undefined || hasHash(block, hash)).map(overviewOf));
     }
-    const items = blocks.slice(0, blocksOnPage(blocks));
-    const last = items.length < blocks.length ? items.at(-1) : keys.length > limit ? page.at(-1) : undefined;
+    const items = blocks.slice(0, Math.min(limit, blocksOnPage(blocks)));
+    const last = items.length < blocks.length ? items.at(-1) : keys.length > size ? covered.at(-1) : undefined;
     return { items, next: last === undefined ? null : writeCursor([last.number, last.channel]) };
   },
 
@@ -40,6 +46,19 @@ export const BLOCK_RULES: Rules<Pick<WholeReader, 'blocks' | 'block' | 'blockRec
     return yield* load(rows.firstBlockSince(channel, approximateTime(time)));
   },
 };
+
+function* hashCandidates(rows: Rows, newestFirst: readonly BlockKey[], hash: string): Task<BlockKey[]> {
+  const found = new Map<string, ReadonlySet<number>>();
+  for (const [channel, keys] of Map.groupBy(newestFirst, (key) => key.channel)) {
+    found.set(channel, new Set(yield* load(rows.hashCandidates(channel, hash, keys.at(-1)!.number, keys[0]!.number))));
+  }
+  return newestFirst.filter(({ channel, number }) => found.get(channel)!.has(number));
+}
+
+const hasHash = ({ hash, dataHash, hashes, commits }: BlockDetails, start: string): boolean =>
+  [hash, dataHash, ...hashes.map((one) => one.hash), ...commits.map(({ commitHash }) => commitHash)].some(
+    (one) => one?.startsWith(start) === true,
+  );
 
 /** Leaves out blocks that retention has deleted meanwhile. */
 function* describe(rows: Rows, keys: readonly BlockKey[]): Task<BlockDetails[]> {
