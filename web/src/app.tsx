@@ -2,7 +2,7 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { ConfigProvider, Skeleton, theme } from 'antd';
 import english from 'antd/locale/en_GB';
 import chinese from 'antd/locale/zh_CN';
-import { type ComponentType, type ReactNode, useLayoutEffect, useSyncExternalStore } from 'react';
+import { type ComponentType, useLayoutEffect, useSyncExternalStore } from 'react';
 import { BrowserRouter, Link, Navigate, Route, Routes, useLocation } from 'react-router';
 import { ComparedRangePicker } from './fleet/comparedRangePicker.tsx';
 import { WallBar } from './fleet/wall/wallBar.tsx';
@@ -207,9 +207,9 @@ function Comparison() {
       <ComparisonBar timePicker={<ComparedRangePicker />} />
       <OpenNotice />
       <main id="content" key={`${currentLanguage()} ${zone}`}>
-        <Page>
+        <Crash>
           <NetworksPage />
-        </Page>
+        </Crash>
       </main>
     </>
   );
@@ -233,7 +233,7 @@ function NetworkPages() {
         <TroubleNotice />
         <LagNotice />
         <HistoryNotice />
-        <Page>
+        <Crash>
           <WithKeptChoice>
             <Routes>
               <Route path="/" element={<Home />} />
@@ -291,7 +291,7 @@ function NetworkPages() {
               />
             </Routes>
           </WithKeptChoice>
-        </Page>
+        </Crash>
       </main>
     </KeepChoice>
   );
@@ -304,10 +304,6 @@ function SkipLink() {
       {text('skip')}
     </a>
   );
-}
-
-function Page({ children }: { readonly children: ReactNode }) {
-  return <Crash>{children}</Crash>;
 }
 
 /** The Performance page takes its time range and its channel from a search text. */

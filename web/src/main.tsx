@@ -1,6 +1,7 @@
 import { createRoot } from 'react-dom/client';
 import './shared/base.css';
 import './shared/parts/parts.css';
+import './shared/parts/plainTable.css';
 import './shared/frame/frame.css';
 import './shared/graph/graph.css';
 import './shared/metrics/metrics.css';

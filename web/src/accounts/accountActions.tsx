@@ -4,6 +4,7 @@ import { paths } from '../shared/api/client.ts';
 import type { Account } from '../shared/api/types.ts';
 import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
+import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { AccountError } from '../shared/session/accountError.tsx';
 import { fieldTexts } from '../shared/session/fieldTexts.ts';
 import { PasswordField } from '../shared/session/passwordField.tsx';
@@ -65,12 +66,9 @@ function NewPassword({ name }: { readonly name: string }) {
     return <output className="good-text">{text('passwordSet')}</output>;
   }
   return (
-    <form
+    <PlainForm
       className="account-form"
-      onSubmit={(event) => {
-        event.preventDefault();
-        change.mutate({ method: 'PUT', path: paths.accountPassword(name), body: { password } });
-      }}
+      onSubmit={() => change.mutate({ method: 'PUT', path: paths.accountPassword(name), body: { password } })}
     >
       <PasswordField label={fieldText('newPassword')} isNew value={password} onChange={setPassword} />
       {change.error !== null && <AccountError error={change.error} />}
@@ -79,6 +77,6 @@ function NewPassword({ name }: { readonly name: string }) {
           {text('setPassword')}
         </Button>
       </div>
-    </form>
+    </PlainForm>
   );
 }

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { paths } from '../shared/api/client.ts';
 import type { Account, Role } from '../shared/api/types.ts';
 import { userText } from '../shared/model/userText.ts';
+import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { AccountError } from '../shared/session/accountError.tsx';
 import { fieldTexts } from '../shared/session/fieldTexts.ts';
 import { NameField } from '../shared/session/nameField.tsx';
@@ -65,13 +66,7 @@ function AccountForm({ account, isLast, onClose }: Props) {
       ? { method: 'POST', path: paths.accounts(), body: { name: name.trim(), password, ...rights } }
       : { method: 'PUT', path: paths.account(account.name), body: { ...rights, isDisabled } };
   return (
-    <form
-      className="account-form"
-      onSubmit={(event) => {
-        event.preventDefault();
-        save.mutate(change, { onSuccess: onClose });
-      }}
-    >
+    <PlainForm className="account-form" onSubmit={() => save.mutate(change, { onSuccess: onClose })}>
       {account === null && (
         <>
           <NameField isNew value={name} onChange={setName} />
@@ -119,6 +114,6 @@ function AccountForm({ account, isLast, onClose }: Props) {
           {account !== null && <span className="muted">{text('endsSessions')}</span>}
         </div>
       )}
-    </form>
+    </PlainForm>
   );
 }

@@ -45,7 +45,7 @@ function Accounts({ ownName }: { readonly ownName: string }) {
         </Button>
       </header>
       <div className="panel">
-        <table className="account-table">
+        <table className="stacking-table">
           <thead>
             <tr>
               <th scope="col">{text('name')}</th>

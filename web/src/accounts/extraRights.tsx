@@ -25,20 +25,14 @@ export function RightTags({
   readonly of: { readonly contents: boolean; readonly rawLogs?: boolean | undefined };
 }) {
   const text = accountTexts.useText();
-  return (
-    <>
-      {of.contents && (
-        <>
+  const rights = [of.contents && text('withContents'), of.rawLogs === true && text('withRawLogs')];
+  return rights.map(
+    (right) =>
+      right && (
+        <span key={right}>
           {' '}
-          <Tag>{text('withContents')}</Tag>
-        </>
-      )}
-      {of.rawLogs === true && (
-        <>
-          {' '}
-          <Tag>{text('withRawLogs')}</Tag>
-        </>
-      )}
-    </>
+          <Tag>{right}</Tag>
+        </span>
+      ),
   );
 }

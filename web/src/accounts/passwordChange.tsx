@@ -2,6 +2,7 @@ import { Button } from 'antd';
 import { useState } from 'react';
 import { paths } from '../shared/api/client.ts';
 import { ErrorAlert } from '../shared/parts/errorAlert.tsx';
+import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { AccountError } from '../shared/session/accountError.tsx';
 import { fieldTexts } from '../shared/session/fieldTexts.ts';
 import { PasswordField } from '../shared/session/passwordField.tsx';
@@ -19,11 +20,10 @@ export function PasswordChange({ name }: { readonly name: string }) {
   return (
     <section className="panel pad account-section">
       <h2>{text('changePassword')}</h2>
-      <form
+      <PlainForm
         className="account-form"
         method="post"
-        onSubmit={(event) => {
-          event.preventDefault();
+        onSubmit={() =>
           change.mutate(
             { method: 'PUT', path: paths.ownPassword(), body: { current, password } },
             {
@@ -32,8 +32,8 @@ export function PasswordChange({ name }: { readonly name: string }) {
                 setPassword('');
               },
             },
-          );
-        }}
+          )
+        }
       >
         {/* Password managers look here for the account. */}
         <input type="text" name="username" autoComplete="username" value={name} readOnly hidden />
@@ -50,7 +50,7 @@ export function PasswordChange({ name }: { readonly name: string }) {
             {text('changePassword')}
           </Button>
         </div>
-      </form>
+      </PlainForm>
     </section>
   );
 }

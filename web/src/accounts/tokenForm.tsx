@@ -2,6 +2,7 @@ import { Button, Input, Select } from 'antd';
 import { useId, useState } from 'react';
 import { paths } from '../shared/api/client.ts';
 import type { TokenScope } from '../shared/api/types.ts';
+import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { AccountError } from '../shared/session/accountError.tsx';
 import { useChange } from './accountQueries.ts';
 import { RightCheckbox } from './extraRights.tsx';
@@ -32,10 +33,9 @@ export function TokenForm({ scopes, maySeeContents, mayReadRawLogs, onAdded, onC
   const offersRawLogs = mayReadRawLogs && scope !== 'metrics';
   const add = useChange<AddedToken>();
   return (
-    <form
+    <PlainForm
       className="account-form"
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() =>
         add.mutate(
           {
             method: 'POST',
@@ -49,8 +49,8 @@ export function TokenForm({ scopes, maySeeContents, mayReadRawLogs, onAdded, onC
             },
           },
           { onSuccess: onAdded },
-        );
-      }}
+        )
+      }
     >
       <div className="field">
         <label htmlFor={`${id}label`}>{text('label')}</label>
@@ -97,6 +97,6 @@ export function TokenForm({ scopes, maySeeContents, mayReadRawLogs, onAdded, onC
         </Button>
         <Button onClick={onClose}>{text('cancel')}</Button>
       </div>
-    </form>
+    </PlainForm>
   );
 }

@@ -4,7 +4,7 @@ import { paths } from '../shared/api/client.ts';
 import type { Token } from '../shared/api/types.ts';
 import { formatDate, formatMinute } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { InlineError, QueryError } from '../shared/parts/inlineError.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { useChange, useTokens } from './accountQueries.ts';
 import { RightTags } from './extraRights.tsx';
@@ -54,7 +54,7 @@ export function TokenSection({ owner }: Props) {
           }}
         />
       )}
-      {tokens.isError && <InlineError error={tokens.error} onRetry={() => void tokens.refetch()} />}
+      <QueryError query={tokens} />
       {tokens.isPending && <Skeleton active title={false} paragraph={{ rows: 2 }} />}
       {items?.length === 0 && <p className="muted">{text('noTokens')}</p>}
       {items !== undefined && items.length > 0 && (

@@ -3,16 +3,16 @@ import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import type { AdviceList } from '../shared/api/types.ts';
 import { formatCount } from '../shared/model/countWords.ts';
-import { commonName } from '../shared/model/names.ts';
 import { blocksPath } from '../shared/model/paths.ts';
 import { formatDuration, formatMinute } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { NothingYet } from '../shared/parts/states.tsx';
+import { TraceLink } from '../shared/parts/transactionCells.tsx';
 import { adviceTexts } from './adviceTexts.ts';
 import { type Advice, adviceWords, type BatchAdvice, type IndexAdvice, timeoutWords } from './adviceWords.ts';
 import { AnalysisPage } from './analysisPage.tsx';
-import { Example, HotKey } from './names.tsx';
+import { HotKey } from './names.tsx';
 import { useAnalysis } from './useAnalysis.ts';
 
 const KINDS = ['batch', 'deltas', 'reorder', 'submitted_queries', 'slow_endorser', 'index'] as const;
@@ -67,12 +67,6 @@ function AdviceCard({ advice }: { readonly advice: Advice }) {
   );
 }
 
-const nodeLink = (id: string) => (
-  <NodeLink key={id} id={id}>
-    {userText(commonName(id))}
-  </NodeLink>
-);
-
 function linksOf(advice: Advice): ReactNode {
   if (advice.kind === 'batch') {
     return (
@@ -83,11 +77,11 @@ function linksOf(advice: Advice): ReactNode {
   return (
     <>
       {advice.kind === 'deltas' && <HotKey name={advice} />}
-      {advice.kind === 'slow_endorser' && nodeLink(advice.node)}
-      {advice.kind === 'index' && advice.nodes.map(nodeLink)}
+      {advice.kind === 'slow_endorser' && <NodeLink id={advice.node} />}
+      {advice.kind === 'index' && advice.nodes.map((id) => <NodeLink key={id} id={id} />)}
       {example !== undefined && (
         <span>
-          {adviceTexts.rich('example', { id: <Example {...example} /> }, { channel: userText(example.channel) })}
+          {adviceTexts.rich('example', { id: <TraceLink of={example} /> }, { channel: userText(example.channel) })}
         </span>
       )}
     </>

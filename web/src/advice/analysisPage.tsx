@@ -26,7 +26,7 @@ export function AnalysisPage<Result>({ query, children }: Props<Result>) {
   const { data, error, isFetching, refetch } = query;
   const range = data?.range ?? null;
   return (
-    <div className="analysis-page">
+    <div className="stack analysis-page">
       <div className="header-line">
         {range !== null && (
           <span className="muted">

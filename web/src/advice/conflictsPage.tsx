@@ -6,11 +6,13 @@ import type { Conflicts } from '../shared/api/types.ts';
 import { formatCount, formatShare } from '../shared/model/countWords.ts';
 import { keysPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
+import { Panel } from '../shared/parts/panel.tsx';
+import { TraceLink } from '../shared/parts/transactionCells.tsx';
 import type { PageRange } from '../shared/range/pageRange.ts';
 import { searchIn } from '../shared/range/searchFor.ts';
 import { AnalysisPage } from './analysisPage.tsx';
 import { conflictTexts } from './conflictTexts.ts';
-import { calledWords, Example, HotKey } from './names.tsx';
+import { calledWords, HotKey } from './names.tsx';
 import { useAnalysis } from './useAnalysis.ts';
 
 type Counts = Pick<Conflicts['keys'][number], 'conflicts' | 'sameBlock' | 'earlierBlock' | 'example'>;
@@ -158,11 +160,10 @@ function Ranking<Row extends Counts>({ title, rows, analysed, columns }: Ranking
     },
     { title: text('sameBlock'), width: '12%', align: 'right', render: (_, row) => formatCount(row.sameBlock) },
     { title: text('earlierBlock'), width: '12%', align: 'right', render: (_, row) => formatCount(row.earlierBlock) },
-    { title: text('example'), width: '12%', render: (_, { example }) => <Example {...example} /> },
+    { title: text('example'), width: '12%', render: (_, { example }) => <TraceLink of={example} /> },
   ];
   return (
-    <section className="panel analysis-table" aria-label={title}>
-      <h2 className="pad">{title}</h2>
+    <Panel title={title} className="analysis-table">
       <Table<Row>
         size="small"
         pagination={false}
@@ -170,6 +171,6 @@ function Ranking<Row extends Counts>({ title, rows, analysed, columns }: Ranking
         dataSource={rows}
         columns={[...columns.map((column) => Object.assign({ width: '21%' }, column)), ...counts]}
       />
-    </section>
+    </Panel>
   );
 }

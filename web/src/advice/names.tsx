@@ -1,7 +1,4 @@
-import { Link } from 'react-router';
 import type { KeyName } from '../../../trace/keys/keyHistory.ts';
-import { tracePath } from '../shared/api/client.ts';
-import { shortTxId } from '../shared/model/names.ts';
 import { userText } from '../shared/model/userText.ts';
 import { KeyLink } from '../shared/parts/keyLink.tsx';
 import { conflictTexts } from './conflictTexts.ts';
@@ -18,10 +15,4 @@ export function calledWords({ chaincode, function: name }: Called): string {
 
 export const HotKey = ({ name: { channel, namespace, collection, key } }: { readonly name: KeyName }) => (
   <KeyLink channel={channel} namespace={namespace} collection={collection} name={key} />
-);
-
-export const Example = ({ channel, txId }: { readonly channel: string; readonly txId: string }) => (
-  <Link to={tracePath(channel, txId)} className="mono" title={txId}>
-    {shortTxId(txId)}
-  </Link>
 );

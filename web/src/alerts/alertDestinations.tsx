@@ -5,6 +5,7 @@ import type { AlertList } from '../shared/api/types.ts';
 import { serverText } from '../shared/model/serverText.ts';
 import { formatDateTime } from '../shared/model/time.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
+import { Panel } from '../shared/parts/panel.tsx';
 import { alertsTexts } from './texts.ts';
 
 type Destinations = NonNullable<AlertList['destinations']>;
@@ -19,8 +20,7 @@ export function AlertDestinations({ destinations }: { readonly destinations: Des
   });
   const isAccepted = test.data?.destinations.every(({ problem }) => problem === null);
   return (
-    <section className="panel pad" aria-labelledby="h-alert-destinations">
-      <h2 id="h-alert-destinations">{text('notifications')}</h2>
+    <Panel title={text('notifications')} className="pad">
       <ul className="alert-history">
         {destinations.map((destination, index) => (
           // The index is the key, because two webhooks may have the same address once their paths are removed.
@@ -33,7 +33,7 @@ export function AlertDestinations({ destinations }: { readonly destinations: Des
       </Button>{' '}
       <output>{isAccepted !== undefined && text(isAccepted ? 'testAccepted' : 'testFailed')}</output>
       {test.isError && <InlineError error={test.error} />}
-    </section>
+    </Panel>
   );
 }
 

@@ -4,7 +4,7 @@ import { useSearchParams } from 'react-router';
 import { paths } from '../shared/api/client.ts';
 import type { RegisterKind, RegisterState } from '../shared/api/types.ts';
 import { withKind } from '../shared/model/kindParameter.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { QueryError } from '../shared/parts/inlineError.tsx';
 import { PendingPage } from '../shared/parts/states.tsx';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import './audit.css';
@@ -49,7 +49,7 @@ export function AuditPage() {
   }
   return (
     <>
-      {register.isError && <InlineError error={register.error} onRetry={() => void register.refetch()} />}
+      <QueryError query={register} />
       <Head register={register.data} />
       <Lists register={register.data} />
     </>

@@ -1,5 +1,6 @@
 import { Fragment, type ReactNode, useState } from 'react';
 import { userText } from '../shared/model/userText.ts';
+import { LinkButton } from '../shared/parts/linkButton.tsx';
 import type { Registered, Unregistered } from './model/registerRows.ts';
 import { MoreRows, useShownRows } from './moreRows.tsx';
 import { auditTexts } from './texts.ts';
@@ -26,7 +27,7 @@ export function ItemTable<Row extends Registered | Unregistered>(props: Props<Ro
   }
   return (
     <>
-      <table className="audit-table">
+      <table className="stacking-table audit-table">
         <thead>
           <tr>
             {columns.map((column) => (
@@ -46,15 +47,13 @@ export function ItemTable<Row extends Registered | Unregistered>(props: Props<Ro
                   {renderCells(row)}
                   {action !== null && (
                     <td className="action">
-                      <button
-                        type="button"
-                        className="linkish"
+                      <LinkButton
                         aria-expanded={open === key}
                         aria-label={text(`${action}One`, { name: userText(row.name) })}
                         onClick={() => setOpen(open === key ? null : key)}
                       >
                         {text(action)}
-                      </button>
+                      </LinkButton>
                     </td>
                   )}
                 </tr>

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { auditTexts } from './texts.ts';
 
 /** Longer lists are shown on request, because they take long to draw. */
@@ -17,9 +18,7 @@ export function MoreRows({ count, onShowAll }: { readonly count: number; readonl
   const text = auditTexts.useText();
   return (
     <p className="pad">
-      <button type="button" className="linkish" onClick={onShowAll}>
-        {text('showAll', { count })}
-      </button>
+      <LinkButton onClick={onShowAll}>{text('showAll', { count })}</LinkButton>
     </p>
   );
 }

@@ -1,5 +1,5 @@
 import { Link, useLocation, useSearchParams } from 'react-router';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { QueryError } from '../shared/parts/inlineError.tsx';
 import { PendingPage } from '../shared/parts/states.tsx';
 import { AccountPage } from '../shared/session/accountPage.tsx';
 import './auditTrail.css';
@@ -41,10 +41,10 @@ function Entries() {
   return (
     <section className="panel">
       <TrailFilters filter={filter} />
-      {trail.isError && <InlineError error={trail.error} onRetry={() => void trail.refetch()} />}
+      <QueryError query={trail} />
       {items.length === 0 ? <p className="pad">{text('nothing')}</p> : <TrailTable entries={items} />}
       {(before !== undefined || next !== null) && (
-        <nav className="trail-pages" aria-label={text('title')}>
+        <nav className="pages" aria-label={text('title')}>
           {before !== undefined && <PageLink before={null}>{text('latest')}</PageLink>}
           {next !== null && <PageLink before={next}>{text('older')}</PageLink>}
         </nav>

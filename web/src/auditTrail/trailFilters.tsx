@@ -3,6 +3,7 @@ import { useSearchParams } from 'react-router';
 import { AUDIT_ACTIONS } from '#base/auditActions.ts';
 import { paths } from '../shared/api/client.ts';
 import type { AuditAction, AuditTrailQuery } from '../shared/api/types.ts';
+import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { auditTrailTexts } from './texts.ts';
 
@@ -12,19 +13,11 @@ export function TrailFilters({ filter }: { readonly filter: AuditTrailQuery }) {
   const put = usePutAddress();
   const [params] = useSearchParams();
   return (
-    <form
+    <PlainForm
       // The form is reset if the address changes in another way, for example by Back.
       key={params.toString()}
       className="trail-filters"
-      onSubmit={(event) => {
-        event.preventDefault();
-        const data = new FormData(event.currentTarget);
-        const valueOf = (name: string) => {
-          const value = data.get(name);
-          return typeof value === 'string' && value.trim() !== '' ? value.trim() : null;
-        };
-        put({ by: valueOf('by'), before: null });
-      }}
+      onSubmit={(field) => put({ by: field('by') || null, before: null })}
     >
       <Select<AuditAction | ''>
         aria-label={text('action')}
@@ -46,6 +39,6 @@ export function TrailFilters({ filter }: { readonly filter: AuditTrailQuery }) {
           {text('ndjson')}
         </a>
       </span>
-    </form>
+    </PlainForm>
   );
 }

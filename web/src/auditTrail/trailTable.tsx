@@ -10,7 +10,7 @@ const VIA = ['password', 'openid', 'certificate', 'token', 'command_line', 'firs
 export function TrailTable({ entries }: { readonly entries: readonly AuditEntry[] }) {
   const text = auditTrailTexts.useText();
   return (
-    <table className="account-table">
+    <table className="stacking-table">
       <TableHead columns={['time', 'who', 'action', 'what', 'client']} text={text} />
       <tbody>
         {entries.map((entry) => (

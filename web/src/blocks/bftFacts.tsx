@@ -2,6 +2,7 @@ import type { BlockDetails } from '../shared/api/types.ts';
 import { PhaseList } from '../shared/bft/phaseList.tsx';
 import { bftTexts } from '../shared/bft/texts.ts';
 import { displayNames } from '../shared/model/names.ts';
+import { Panel } from '../shared/parts/panel.tsx';
 
 /** The view and the phases of a BFT block. The header names its proposer and signers. */
 export function BftFacts({ block: { bft } }: { readonly block: BlockDetails }) {
@@ -10,8 +11,7 @@ export function BftFacts({ block: { bft } }: { readonly block: BlockDetails }) {
     return null;
   }
   return (
-    <section className="panel" aria-labelledby="h-bft">
-      <h2 id="h-bft">{text('title')}</h2>
+    <Panel title={text('title')}>
       <div className="block-bft">
         <dl className="facts">
           <dt>{text('view')}</dt>
@@ -19,6 +19,6 @@ export function BftFacts({ block: { bft } }: { readonly block: BlockDetails }) {
         </dl>
         <PhaseList agreement={bft} nameOf={(id) => displayNames([id]).get(id) ?? id} />
       </div>
-    </section>
+    </Panel>
   );
 }

@@ -3,7 +3,8 @@ import { Link, useParams } from 'react-router';
 import { useChannels } from '../shared/api/channels.ts';
 import { blockPath, blocksPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { QueryError } from '../shared/parts/inlineError.tsx';
+import { Panel } from '../shared/parts/panel.tsx';
 import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
 import { useNoneVisible } from '../shared/parts/useNoneVisible.ts';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
@@ -17,7 +18,6 @@ import { blockTexts } from './texts.ts';
 import { TransactionTable } from './transactionTable.tsx';
 import { UnknownChannel, useIsUnknown } from './unknownChannel.tsx';
 import { useUnread } from './useUnread.ts';
-import '../shared/parts/plainTable.css';
 import './blocks.css';
 
 /** `/blocks/:channel/:number`: one block with its transactions, its hashes, and its path to the peers. */
@@ -44,7 +44,7 @@ function KnownNumber({ channel, number }: { readonly channel: string; readonly n
   if (block.data === undefined) {
     if (block.error === null) {
       return (
-        <section className="block-page" aria-busy="true" aria-label={text('loading')}>
+        <section className="stack" aria-busy="true" aria-label={text('loading')}>
           <Skeleton active className="panel pad" paragraph={{ rows: 1 }} />
           <Skeleton active className="panel pad" paragraph={{ rows: 8 }} />
         </section>
@@ -59,25 +59,22 @@ function KnownNumber({ channel, number }: { readonly channel: string; readonly n
     return <ErrorNotice error={block.error} onRetry={() => void block.refetch()} />;
   }
   return (
-    <div className="block-page">
-      {block.isError && <InlineError error={block.error} onRetry={() => void block.refetch()} />}
+    <div className="stack">
+      <QueryError query={block} />
       <BlockHeader block={block.data} />
       <div className="block-main">
-        <div className="block-left">
-          <section className="panel" aria-labelledby="h-transactions">
-            <h2 id="h-transactions">{text('transactionList')}</h2>
+        <div className="stack block-left">
+          <Panel title={text('transactionList')}>
             <TransactionTable key={number} block={block.data} />
-          </section>
-          <section className="panel" aria-labelledby="h-peers">
-            <h2 id="h-peers">{text('peers')}</h2>
+          </Panel>
+          <Panel title={text('peers')}>
             <PeerTable block={block.data} />
-          </section>
+          </Panel>
           <BftFacts block={block.data} />
         </div>
-        <section className="panel" aria-labelledby="h-hashes">
-          <h2 id="h-hashes">{text('hashes')}</h2>
+        <Panel title={text('hashes')}>
           <HashFacts block={block.data} />
-        </section>
+        </Panel>
       </div>
     </div>
   );

@@ -4,21 +4,22 @@ import { useChannels } from '../shared/api/channels.ts';
 import type { Block } from '../shared/api/types.ts';
 import { formatValue } from '../shared/metrics/panel.ts';
 import { hiddenTexts } from '../shared/model/hidden.ts';
-import { displayNames } from '../shared/model/names.ts';
 import { blockPath, blocksPath } from '../shared/model/paths.ts';
-import { formatDateTime, formatDuration, formatWhen } from '../shared/model/time.ts';
+import { formatDuration } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
+import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { Notice, PendingPage } from '../shared/parts/states.tsx';
+import { DataTable } from '../shared/parts/tables.tsx';
 import { BLOCKS_PER_PAGE, useBlocks } from './blockQueries.ts';
 import { GoToBlock } from './goToBlock.tsx';
 import { contradictionsOf } from './model/contradictions.ts';
 import { outcomeCounts } from './model/txRows.ts';
+import { Moment } from './moment.tsx';
 import { OutcomeCountsView } from './outcomeCountsView.tsx';
 import { blockTexts } from './texts.ts';
 import { UnknownChannel, useIsUnknown } from './unknownChannel.tsx';
 import { useUnread } from './useUnread.ts';
-import '../shared/parts/plainTable.css';
 import './blocks.css';
 
 /** `/channels` and `/blocks`: redirects to the channel with the most transactions. */
@@ -47,7 +48,7 @@ export function BlocksPage() {
     return <UnknownChannel channel={channel} />;
   }
   return (
-    <div className="blocks-page">
+    <div className="stack">
       <div className="header-line">
         <b>{userText(channel)}</b>
         <GoToBlock channel={channel} />
@@ -77,82 +78,48 @@ function BlockTable({ channel, blocks }: { readonly channel: string; readonly bl
   const text = blockTexts.useText();
   const [now] = useState(Date.now);
   const unread = useUnread(channel);
-  const names = displayNames(blocks.flatMap(({ createdBy }) => createdBy ?? []));
+
   return (
-    <div className="table-scroll">
-      <table className="plain-table blocks">
-        <thead>
+    <DataTable
+      className="blocks"
+      rows={blocks}
+      keyOf={({ number }) => number}
+      columns={[
+        {
+          title: text('number'),
+          render: ({ number }) => (
+            <Link className="block-number" to={blockPath(channel, number)}>
+              {number}
+            </Link>
+          ),
+        },
+        { title: text('time'), render: ({ firstSeenAt }) => firstSeenAt && <Moment at={firstSeenAt} day={now} /> },
+        { title: text('transactionCounts'), render: (block) => <Transactions block={block} /> },
+        {
+          title: text('size'),
+          hint: text('sizeHint'),
+          render: ({ dataBytes }) => (dataBytes === null ? '–' : formatValue(dataBytes, 'bytes')),
+        },
+        { title: text('committedOn'), render: (block) => <Peers block={block} /> },
+        {
+          title: text('spread'),
+          // Each peer commits the first block when it joins, so the time between them has no meaning.
+          render: ({ spreadUs, number }) => (spreadUs === null || number === 0 ? '–' : formatDuration(spreadUs)),
+        },
+        { title: text('createdBy'), render: ({ createdBy }) => createdBy && <NodeLink id={createdBy} /> },
+        { title: text('blockHash'), render: ({ hash }) => hash && <code title={hash}>{hash.slice(0, 12)}…</code> },
+      ]}
+      below={({ number }, index) =>
+        blocks[index + 1]?.number !== number - 1 &&
+        unread(number - 1) !== null && (
           <tr>
-            <th>{text('number')}</th>
-            <th>{text('time')}</th>
-            <th>{text('transactionCounts')}</th>
-            <th title={text('sizeHint')}>{text('size')}</th>
-            <th>{text('committedOn')}</th>
-            <th>{text('spread')}</th>
-            <th>{text('createdBy')}</th>
-            <th>{text('blockHash')}</th>
+            <td colSpan={8} className="muted">
+              {unread(number - 1)}
+            </td>
           </tr>
-        </thead>
-        <tbody>
-          {blocks.flatMap((block, index) => [
-            <tr key={block.number} data-block={block.number}>
-              <td>
-                <Link className="block-number" to={blockPath(block.channel, block.number)}>
-                  {block.number}
-                </Link>
-              </td>
-              <td>
-                <time dateTime={block.firstSeenAt ?? ''} title={formatDateTime(block.firstSeenAt)}>
-                  {formatWhen(block.firstSeenAt, now)}
-                </time>
-              </td>
-              <td>
-                <Transactions block={block} />
-              </td>
-              <td>
-                {block.dataBytes === null ? (
-                  <span className="muted">{'–'}</span>
-                ) : (
-                  formatValue(block.dataBytes, 'bytes')
-                )}
-              </td>
-              <td>
-                <Peers block={block} />
-              </td>
-              <td>
-                {/* Each peer commits the first block when it joins, so the time between them has no meaning. */}
-                {block.spreadUs === null || block.number === 0 ? (
-                  <span className="muted">{'–'}</span>
-                ) : (
-                  formatDuration(block.spreadUs)
-                )}
-              </td>
-              <td title={block.createdBy ?? undefined}>
-                {block.createdBy === null ? (
-                  <span className="muted">{text('unknown')}</span>
-                ) : (
-                  names.get(block.createdBy)
-                )}
-              </td>
-              <td>
-                {block.hash === null ? (
-                  <span className="muted">{text('unknown')}</span>
-                ) : (
-                  <span className="mono muted" title={block.hash}>{`${block.hash.slice(0, 12)}…`}</span>
-                )}
-              </td>
-            </tr>,
-            blocks[index + 1]?.number !== block.number - 1 && unread(block.number - 1) !== null && (
-              <tr key={`below ${block.number}`}>
-                <td colSpan={8} className="muted">
-                  {unread(block.number - 1)}
-                </td>
-              </tr>
-            ),
-          ])}
-        </tbody>
-      </table>
-    </div>
+        )
+      }
+    />
   );
 }
 

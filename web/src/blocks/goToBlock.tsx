@@ -2,6 +2,7 @@ import { Button, Input } from 'antd';
 import { useId, useState } from 'react';
 import { useNavigate } from 'react-router';
 import { blockPath } from '../shared/model/paths.ts';
+import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { blockTexts } from './texts.ts';
 
 /** Opens a block by its number. */
@@ -13,10 +14,9 @@ export function GoToBlock({ channel }: { readonly channel: string }) {
   const number = /^\s*#?\d{1,15}\s*$/.test(typed) ? Number(typed.replace('#', '')) : null;
   const isWrong = typed.trim() !== '' && number === null;
   return (
-    <form
+    <PlainForm
       className="go-to-block"
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         if (number !== null) {
           setTyped('');
           void navigate(blockPath(channel, number));
@@ -36,6 +36,6 @@ export function GoToBlock({ channel }: { readonly channel: string }) {
       <Button htmlType="submit" disabled={number === null}>
         {text('go')}
       </Button>
-    </form>
+    </PlainForm>
   );
 }

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
 import type { BlockDetails } from '../shared/api/types.ts';
-import { displayNames } from '../shared/model/names.ts';
-import { formatDateTime, formatDuration, formatWhen } from '../shared/model/time.ts';
+import { formatDuration } from '../shared/model/time.ts';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
-import { TableHead } from '../shared/parts/tableHead.tsx';
+import { PlainTable } from '../shared/parts/tables.tsx';
 import { commitHashes, type Delivery, hasOneFirst, type PeerRow, peerRows } from './model/peerRows.ts';
+import { Moment } from './moment.tsx';
 import { blockTexts } from './texts.ts';
 
 /** Lists each peer of the channel with the source of its block and the time of its commit. */
@@ -12,14 +12,6 @@ export function PeerTable({ block }: { readonly block: BlockDetails }) {
   const text = blockTexts.useText();
   const rows = useMemo(() => peerRows(block), [block]);
   const written = block.ordering.filter(({ stage }) => stage === 'written');
-  const names = useMemo(
-    () =>
-      displayNames([
-        ...rows.flatMap(({ peer, sources }) => [peer, ...sources.map(({ from }) => from)]),
-        ...block.ordering.map(({ orderer }) => orderer),
-      ]),
-    [rows, block],
-  );
   const day = Date.parse(block.firstSeenAt ?? '') || 0;
   const isDivided = commitHashes(block.commits).length > 1;
   const isAloneFirst = hasOneFirst(block.commits);
@@ -31,10 +23,7 @@ export function PeerTable({ block }: { readonly block: BlockDetails }) {
           {written.map(({ orderer, at }, n) => (
             <span key={orderer}>
               {n > 0 && ', '}
-              <NodeLink id={orderer}>{names.get(orderer)}</NodeLink>{' '}
-              <span className="muted" title={formatDateTime(at)}>
-                {formatWhen(at, day)}
-              </span>
+              <NodeLink id={orderer} /> <Moment at={at} day={day} />
             </span>
           ))}
         </p>
@@ -42,47 +31,38 @@ export function PeerTable({ block }: { readonly block: BlockDetails }) {
       {rows.length === 0 ? (
         <p className="muted pad">{text('noPeers')}</p>
       ) : (
-        <div className="table-scroll">
-          <table className="plain-table peers">
-            <TableHead
-              columns={['peer', 'receivedFrom', 'received', 'committed', 'afterFirst', 'commitHash']}
-              text={text}
-            />
-            <tbody>
-              {rows.map((row) => (
-                <tr key={row.peer} data-peer={row.peer}>
-                  <td>
-                    <NodeLink id={row.peer}>{names.get(row.peer)}</NodeLink>
-                  </td>
-                  <td>
-                    <Sources row={row} names={names} />
-                  </td>
-                  <td>
-                    <Arrival sources={row.sources} day={day} />
-                  </td>
-                  <Committed
-                    row={row}
-                    day={day}
-                    isDivided={isDivided}
-                    isSettling={block.settlesAt !== null}
-                    isAloneFirst={isAloneFirst}
-                  />
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </div>
+        <PlainTable
+          className="plain-table peers"
+          columns={['peer', 'receivedFrom', 'received', 'committed', 'afterFirst', 'commitHash']}
+          text={text}
+        >
+          {rows.map((row) => (
+            <tr key={row.peer} data-peer={row.peer}>
+              <td>
+                <NodeLink id={row.peer} />
+              </td>
+              <td>
+                <Sources row={row} />
+              </td>
+              <td>
+                <Arrival sources={row.sources} day={day} />
+              </td>
+              <Committed
+                row={row}
+                day={day}
+                isDivided={isDivided}
+                isSettling={block.settlesAt !== null}
+                isAloneFirst={isAloneFirst}
+              />
+            </tr>
+          ))}
+        </PlainTable>
       )}
     </>
   );
 }
 
-interface SourcesProps {
-  readonly row: PeerRow;
-  readonly names: ReadonlyMap<string, string>;
-}
-
-function Sources({ row: { sources, copies }, names }: SourcesProps) {
+function Sources({ row: { sources, copies } }: { readonly row: PeerRow }) {
   const text = blockTexts.useText();
   return (
     <>
@@ -90,7 +70,7 @@ function Sources({ row: { sources, copies }, names }: SourcesProps) {
       {sources.map(({ from, method, source }, n) => (
         <span key={from}>
           {n > 0 && ' / '}
-          <NodeLink id={from}>{names.get(from)}</NodeLink>{' '}
+          <NodeLink id={from} />{' '}
           <small className="muted">
             {text(method ?? 'gossip')}
             {source === 'derived' && ` (${text('derived')})`}
@@ -105,13 +85,7 @@ function Sources({ row: { sources, copies }, names }: SourcesProps) {
 function Arrival({ sources, day }: { readonly sources: readonly Delivery[]; readonly day: number }) {
   const text = blockTexts.useText();
   const at = sources.length === 1 ? (sources[0]?.receivedAt ?? null) : null;
-  return at === null ? (
-    <span className="muted">{text('unknown')}</span>
-  ) : (
-    <time dateTime={at} title={formatDateTime(at)}>
-      {formatWhen(at, day)}
-    </time>
-  );
+  return at === null ? <span className="muted">{text('unknown')}</span> : <Moment at={at} day={day} />;
 }
 
 interface CommittedProps {
@@ -143,9 +117,7 @@ function Committed({ row: { commit, standing }, day, isDivided, isSettling, isAl
   return (
     <>
       <td>
-        <time dateTime={correctedAt} title={formatDateTime(correctedAt)}>
-          {formatWhen(correctedAt, day)}
-        </time>
+        <Moment at={correctedAt} day={day} />
       </td>
       <td>
         {delayUs === null ? (

@@ -1,17 +1,15 @@
 import { Button, Skeleton } from 'antd';
 import { useMemo, useState } from 'react';
-import { Link } from 'react-router';
-import { tracePath } from '../shared/api/client.ts';
 import type { BlockDetails } from '../shared/api/types.ts';
-import { calledText, hiddenTexts, isHidden } from '../shared/model/hidden.ts';
-import { commonName, displayNames, mspOf, shortTxId } from '../shared/model/names.ts';
-import { userText } from '../shared/model/userText.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
-import { IdentityLink } from '../shared/parts/identityLink.tsx';
+import { hiddenTexts } from '../shared/model/hidden.ts';
+import { displayNames } from '../shared/model/names.ts';
+import { QueryError } from '../shared/parts/inlineError.tsx';
 import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
+import { DataTable } from '../shared/parts/tables.tsx';
+import { Called, Creator, TraceLink } from '../shared/parts/transactionCells.tsx';
 import { useBlockTransactions } from './blockQueries.ts';
 import { fetchCommand } from './model/fetchCommand.ts';
-import { type TxRow, txRows } from './model/txRows.ts';
+import { txRows } from './model/txRows.ts';
 import { blockTexts } from './texts.ts';
 
 /** Rows that are shown at first, because a block may hold thousands. */
@@ -31,48 +29,27 @@ export function TransactionTable({ block }: { readonly block: BlockDetails }) {
     <>
       {block.hidden !== undefined && <p className="muted pad">{hiddenTexts.text('transactions')}</p>}
       {block.txs.length === 0 && block.hidden === undefined && <NotListed block={block} known={rows.length} />}
-      {summaries.isError && <InlineError error={summaries.error} onRetry={() => void summaries.refetch()} />}
+      <QueryError query={summaries} />
       {rows.length > 0 && (
-        <div className="table-scroll">
-          <table className="plain-table transactions">
-            <thead>
-              <tr>
-                <th className="number">{text('position')}</th>
-                <th>{text('transaction')}</th>
-                <th>{text('outcome')}</th>
-                <th>{text('function')}</th>
-                <th>{text('creator')}</th>
-              </tr>
-            </thead>
-            <tbody>
-              {(all ? rows : rows.slice(0, AT_FIRST)).map((row) => (
-                <tr key={row.position ?? row.id}>
-                  <td className="number muted">{row.position}</td>
-                  <td>
-                    <Link className="mono" to={tracePath(block.channel, row.id)} title={row.id}>
-                      {shortTxId(row.id)}
-                    </Link>
-                  </td>
-                  <td>
-                    <OutcomeTag of={row.outcome} />
-                  </td>
-                  <td>
-                    <Called row={row} />
-                  </td>
-                  <td title={row.summary?.creator ?? undefined}>
-                    {row.summary === null || row.summary.creator === null ? (
-                      <span className="muted">{summaries.isPending ? '…' : creatorWord(row)}</span>
-                    ) : row.summary.type === 'CONFIG' ? (
-                      names.get(row.summary.creator)
-                    ) : (
-                      <IdentityLink id={row.summary.creator}>{names.get(row.summary.creator)}</IdentityLink>
-                    )}
-                  </td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </div>
+        <DataTable
+          className="transactions"
+          rows={all ? rows : rows.slice(0, AT_FIRST)}
+          keyOf={(row) => row.position ?? row.id}
+          columns={[
+            { title: text('position'), isNumber: true, render: ({ position }) => position ?? '' },
+            { title: text('transaction'), render: ({ id }) => <TraceLink of={{ channel: block.channel, txId: id }} /> },
+            { title: text('outcome'), render: ({ outcome }) => <OutcomeTag of={outcome} /> },
+            {
+              title: text('function'),
+              render: ({ type, summary }) =>
+                type === 'CONFIG' ? text('configuration') : summary ? <Called row={summary} /> : type,
+            },
+            {
+              title: text('creator'),
+              render: ({ summary }) => (summaries.isPending ? '…' : summary && <Creator row={summary} names={names} />),
+            },
+          ]}
+        />
       )}
       {!all && rows.length > AT_FIRST && (
         <p className="pad">
@@ -101,35 +78,4 @@ function NotListed({ block, known }: { readonly block: BlockDetails; readonly kn
       </pre>
     </div>
   );
-}
-
-function Called({ row: { type, summary } }: { readonly row: TxRow }) {
-  const text = blockTexts.useText();
-  if (type === 'CONFIG') {
-    return text('configuration');
-  }
-  if (summary === null || summary.chaincode === null) {
-    return <span className="muted">{type ?? text('unknown')}</span>;
-  }
-  if (isHidden(summary, 'function')) {
-    return calledText({ ...summary, chaincode: summary.chaincode });
-  }
-  return (
-    <>
-      {userText(summary.chaincode)}
-      {summary.function !== null && (
-        <>
-          {'.'}
-          <b>{userText(summary.function)}</b>
-        </>
-      )}
-    </>
-  );
-}
-
-/** The label for a creator without a name, such as an anonymous creator. */
-function creatorWord({ summary }: TxRow): string {
-  const isKnown = summary !== null && isHidden(summary, 'creator');
-  const organization = mspOf(summary?.participants.find((id) => commonName(id) === 'client' && id !== 'client') ?? '');
-  return isKnown ? hiddenTexts.text('hidden') : organization ? userText(organization) : blockTexts.text('unknown');
 }

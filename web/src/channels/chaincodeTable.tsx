@@ -4,7 +4,7 @@ import { blockPath, searchPath } from '../shared/model/paths.ts';
 import { withToken } from '../shared/model/query.ts';
 import { formatDateTime } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
-import { TableHead } from '../shared/parts/tableHead.tsx';
+import { DataTable } from '../shared/parts/tables.tsx';
 import { Policy } from './policy.tsx';
 import { channelTexts } from './texts.ts';
 
@@ -20,38 +20,32 @@ export function ChaincodeTable({ channel, chaincodes, members }: Props) {
   if (chaincodes.length === 0) {
     return <p className="muted pad">{text('noChaincodes')}</p>;
   }
+  const link = (name: string) => (
+    <Link to={searchPath(withToken(withToken('', 'channel', channel), 'chaincode', name))}>{userText(name)}</Link>
+  );
   return (
-    <div className="table-scroll">
-      <table className="plain-table">
-        <TableHead columns={['chaincode', 'version', 'sequence', 'endorsementPolicy', 'since']} text={text} />
-        <tbody>
-          {chaincodes.flatMap(({ name, definitions }) =>
-            definitions.map(({ sequence, version, endorsementPolicy, block, at }, age) => (
-              <tr key={`${name} ${sequence}`} className={age === 0 ? '' : 'earlier'}>
-                <td>
-                  {age === 0 ? (
-                    <Link to={searchPath(withToken(withToken('', 'channel', channel), 'chaincode', name))}>
-                      {userText(name)}
-                    </Link>
-                  ) : (
-                    <span className="muted">{text('earlier')}</span>
-                  )}
-                </td>
-                <td>{version === null ? <span className="muted">{text('unknown')}</span> : userText(version)}</td>
-                <td>{sequence}</td>
-                <td>
-                  <Policy expression={endorsementPolicy} members={members} />
-                </td>
-                <td>
-                  <Link to={blockPath(channel, block)} title={formatDateTime(at)}>
-                    {text('block', { number: block })}
-                  </Link>
-                </td>
-              </tr>
-            )),
-          )}
-        </tbody>
-      </table>
-    </div>
+    <DataTable
+      rows={chaincodes.flatMap(({ name, definitions }) => definitions.map((one, age) => ({ ...one, name, age })))}
+      columns={[
+        {
+          title: text('chaincode'),
+          render: ({ name, age }) => (age === 0 ? link(name) : <span className="muted">{text('earlier')}</span>),
+        },
+        { title: text('version'), render: ({ version }) => version && userText(version) },
+        { title: text('sequence'), render: ({ sequence }) => sequence },
+        {
+          title: text('endorsementPolicy'),
+          render: (one) => <Policy expression={one.endorsementPolicy} members={members} />,
+        },
+        {
+          title: text('since'),
+          render: ({ block, at }) => (
+            <Link to={blockPath(channel, block)} title={formatDateTime(at)}>
+              {text('block', { number: block })}
+            </Link>
+          ),
+        },
+      ]}
+    />
   );
 }

@@ -5,7 +5,8 @@ import type { ChannelDetails } from '../shared/api/types.ts';
 import { IncidentsOf } from '../shared/incidents/incidentsOf.tsx';
 import { blockPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { QueryError } from '../shared/parts/inlineError.tsx';
+import { Panel } from '../shared/parts/panel.tsx';
 import { ErrorNotice } from '../shared/parts/states.tsx';
 import { ChaincodeTable } from './chaincodeTable.tsx';
 import { useChannel } from './channelQueries.ts';
@@ -14,7 +15,6 @@ import { ConfigurationView } from './configurationView.tsx';
 import { ledgerWords } from './ledgerWords.ts';
 import { LedgerTable } from './ledgerTable.tsx';
 import { channelTexts } from './texts.ts';
-import '../shared/parts/plainTable.css';
 import './channels.css';
 
 /** `/channels/:channel`: members, orderers, policies, chaincodes, ledgers, and how the configuration changed. */
@@ -38,7 +38,7 @@ function ChannelView({ details }: { readonly details: ChannelDetails }) {
   const own = ledgers.data?.items.find((one) => one.channel === channel);
   const members = configuration?.organizations.filter(({ role }) => role === 'application').length ?? 0;
   return (
-    <div className="channel-page">
+    <div className="stack channel-page">
       <section className="panel pad">
         <b>{userText(channel)}</b>
         {own !== undefined && (
@@ -51,26 +51,23 @@ function ChannelView({ details }: { readonly details: ChannelDetails }) {
         )}
       </section>
       <IncidentsOf channel={channel} />
-      {ledgers.isError && <InlineError error={ledgers.error} onRetry={() => void ledgers.refetch()} />}
+      <QueryError query={ledgers} />
       {configuration === null ? (
         <NoConfiguration channel={channel} />
       ) : (
         <ConfigurationView configuration={configuration} channel={channel} />
       )}
-      <section className="panel" aria-labelledby="h-chaincodes">
-        <h2 id="h-chaincodes">{text('chaincodes')}</h2>
+      <Panel title={text('chaincodes')}>
         <ChaincodeTable channel={channel} chaincodes={chaincodes} members={members} />
-      </section>
+      </Panel>
       {own !== undefined && (
-        <section className="panel" aria-labelledby="h-ledgers">
-          <h2 id="h-ledgers">{text('peers')}</h2>
+        <Panel title={text('peers')}>
           <LedgerTable ledgers={own} />
-        </section>
+        </Panel>
       )}
-      <section className="panel" aria-labelledby="h-history">
-        <h2 id="h-history">{text('history')}</h2>
+      <Panel title={text('history')}>
         <ConfigHistory channel={channel} />
-      </section>
+      </Panel>
     </div>
   );
 }

@@ -1,11 +1,11 @@
 import { Link } from 'react-router';
 import type { ChannelDetails } from '../shared/api/types.ts';
-import { commonName } from '../shared/model/names.ts';
 import { blockPath, organizationPath } from '../shared/model/paths.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
-import { TableHead } from '../shared/parts/tableHead.tsx';
+import { Panel } from '../shared/parts/panel.tsx';
+import { DataTable } from '../shared/parts/tables.tsx';
 import { Policy } from './policy.tsx';
 import { channelTexts } from './texts.ts';
 
@@ -23,28 +23,21 @@ export function ConfigurationView({ configuration, channel }: Props) {
   const members = organizations.filter(({ role }) => role === 'application');
   return (
     <div className="channel-configuration">
-      <section className="panel" aria-labelledby="h-organizations">
-        <h2 id="h-organizations">{text('organizations')}</h2>
-        <div className="table-scroll">
-          <table className="plain-table">
-            <TableHead columns={['organization', 'anchorPeers', 'endorsementPolicy']} text={text} />
-            <tbody>
-              {members.map((one) => (
-                <tr key={one.msp}>
-                  <td>
-                    <Link to={organizationPath(one.msp)}>{userText(one.msp)}</Link>
-                  </td>
-                  <td>
-                    <Names names={one.anchorPeers} />
-                  </td>
-                  <td>
-                    <Policy expression={one.endorsementPolicy} members={members.length} />
-                  </td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </div>
+      <Panel title={text('organizations')}>
+        <DataTable
+          rows={members}
+          columns={[
+            {
+              title: text('organization'),
+              render: ({ msp }) => <Link to={organizationPath(msp)}>{userText(msp)}</Link>,
+            },
+            { title: text('anchorPeers'), render: ({ anchorPeers }) => <Names names={anchorPeers} /> },
+            {
+              title: text('endorsementPolicy'),
+              render: (one) => <Policy expression={one.endorsementPolicy} members={members.length} />,
+            },
+          ]}
+        />
         <dl className="facts pad">
           <dt>{text('wholeChannel')}</dt>
           <dd>
@@ -55,7 +48,7 @@ export function ConfigurationView({ configuration, channel }: Props) {
           <Link to={blockPath(channel, block)}>{text('configFrom', { block })}</Link>{' '}
           {text('policyHow', { command: `peer channel fetch config -c ${userText(channel)}` })}
         </p>
-      </section>
+      </Panel>
       <OrderingService configuration={configuration} />
     </div>
   );
@@ -67,8 +60,7 @@ function OrderingService({ configuration }: { readonly configuration: Configurat
   const orderers = organizations.filter(({ role }) => role === 'orderer');
   const endpoints = [...new Set([...ordererAddresses, ...orderers.flatMap((one) => one.ordererEndpoints)])];
   return (
-    <section className="panel" aria-labelledby="h-ordering">
-      <h2 id="h-ordering">{text('ordering')}</h2>
+    <Panel title={text('ordering')}>
       <dl className="facts pad">
         <dt>{text('consensus')}</dt>
         <dd>
@@ -95,7 +87,7 @@ function OrderingService({ configuration }: { readonly configuration: Configurat
                   userText(address)
                 ) : (
                   <>
-                    <NodeLink id={msp === null ? name : `${msp}/${name}`}>{userText(commonName(name))}</NodeLink>{' '}
+                    <NodeLink id={msp === null ? name : `${msp}/${name}`} />{' '}
                     <span className="muted">{userText(address)}</span>
                   </>
                 )}
@@ -108,7 +100,7 @@ function OrderingService({ configuration }: { readonly configuration: Configurat
           <Names names={endpoints} />
         </dd>
       </dl>
-    </section>
+    </Panel>
   );
 }
 

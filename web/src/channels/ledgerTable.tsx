@@ -1,10 +1,9 @@
 import { Link } from 'react-router';
 import type { LedgerComparison } from '../shared/api/types.ts';
-import { displayNames } from '../shared/model/names.ts';
 import { blockPath } from '../shared/model/paths.ts';
 import { formatDateTime } from '../shared/model/time.ts';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
-import { TableHead } from '../shared/parts/tableHead.tsx';
+import { DataTable } from '../shared/parts/tables.tsx';
 import { channelTexts } from './texts.ts';
 
 type Peer = LedgerComparison['peers'][number];
@@ -13,38 +12,24 @@ type Peer = LedgerComparison['peers'][number];
 export function LedgerTable({ ledgers }: { readonly ledgers: LedgerComparison }) {
   const text = channelTexts.useText();
   const { channel, peers } = ledgers;
-  const names = displayNames(peers.map(({ id }) => id));
   if (peers.length === 0) {
     return <p className="muted pad">{text('noPeers')}</p>;
   }
   return (
-    <div className="table-scroll">
-      <table className="plain-table">
-        <TableHead columns={['peer', 'lastBlock', 'progress', 'ledger']} text={text} />
-        <tbody>
-          {peers.map((peer) => (
-            <tr key={peer.id} data-peer={peer.id}>
-              <td>
-                <NodeLink id={peer.id}>{names.get(peer.id)}</NodeLink>
-              </td>
-              <td>
-                {peer.lastBlock === null ? (
-                  <span className="muted">{text('unknown')}</span>
-                ) : (
-                  <Link to={blockPath(channel, peer.lastBlock)}>{peer.lastBlock}</Link>
-                )}
-              </td>
-              <td>
-                <Progress peer={peer} />
-              </td>
-              <td>
-                <Ledger peer={peer} ledgers={ledgers} />
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <DataTable
+      rows={peers}
+      keyOf={({ id }) => id}
+      columns={[
+        { title: text('peer'), render: ({ id }) => <NodeLink id={id} /> },
+        {
+          title: text('lastBlock'),
+          render: ({ lastBlock }) =>
+            lastBlock === null ? null : <Link to={blockPath(channel, lastBlock)}>{lastBlock}</Link>,
+        },
+        { title: text('progress'), render: (peer) => <Progress peer={peer} /> },
+        { title: text('ledger'), render: (peer) => <Ledger peer={peer} ledgers={ledgers} /> },
+      ]}
+    />
   );
 }
 

@@ -1,12 +1,12 @@
 import { queryOptions, useQueries } from '@tanstack/react-query';
 import { Button, Input, Skeleton } from 'antd';
-import { type FormEvent, useState } from 'react';
-import { Link, useSearchParams } from 'react-router';
+import { useState } from 'react';
+import { useSearchParams } from 'react-router';
 import { useApi } from '../shared/api/useApi.ts';
 import { modelTexts } from '../shared/model/texts.ts';
 import { unassignedUs } from '#trace/figures.ts';
 import { DAY_MS } from '../../../base/timeUnits.ts';
-import { type ApiError, getJson, paths, tracePath } from '../shared/api/client.ts';
+import { type ApiError, getJson, paths } from '../shared/api/client.ts';
 import type { Statistics, Trace, TraceList } from '../shared/api/types.ts';
 import { useFindingTitles } from '../shared/decisions/useFindingTitles.ts';
 import { findingTitle } from '../shared/model/findingTitles.ts';
@@ -16,7 +16,11 @@ import { displayNames, shortTxId } from '../shared/model/names.ts';
 import { formatDateTime, formatDuration, isoOf } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { InlineError, PendingPart } from '../shared/parts/inlineError.tsx';
+import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
+import { Panel } from '../shared/parts/panel.tsx';
+import { PlainForm } from '../shared/parts/plainForm.tsx';
+import { TraceLink } from '../shared/parts/transactionCells.tsx';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import {
   calledOf,
@@ -72,7 +76,7 @@ export function ComparePage() {
   ];
   const [first] = traces;
   return (
-    <div className="compare-page">
+    <div className="stack compare-page">
       <section className="panel pad page-head">
         <h1>{text('title')}</h1>
         {refs.length < MAX_COMPARED ? (
@@ -99,12 +103,11 @@ export function ComparePage() {
         <>
           <Difference traces={traces} />
           <Table traces={traces} onRemove={(trace) => put(refs.filter((_, at) => !isOf(trace, answers[at]?.data)))} />
-          <section className="panel pad" aria-labelledby="h-speed">
-            <h2 id="h-speed">{text('speed')}</h2>
+          <Panel title={text('speed')} className="pad">
             {traces.map((trace) => (
               <SpeedOf key={`${trace.channel} ${trace.txId}`} trace={trace} />
             ))}
-          </section>
+          </Panel>
         </>
       )}
     </div>
@@ -114,8 +117,7 @@ export function ComparePage() {
 function AddForm({ onAdd }: { readonly onAdd: (ref: string) => void }) {
   const text = compareTexts.useText();
   const [typed, setTyped] = useState('');
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     const { txIds, shortIds } = readPasted(typed);
     const id = txIds[0] ?? shortIds[0]?.start ?? typed.trim();
     if (id !== '') {
@@ -124,7 +126,7 @@ function AddForm({ onAdd }: { readonly onAdd: (ref: string) => void }) {
     }
   };
   return (
-    <form className="compare-add" onSubmit={submit}>
+    <PlainForm className="compare-add" onSubmit={submit}>
       <Input
         aria-label={text('add')}
         placeholder={text('addHint')}
@@ -133,7 +135,7 @@ function AddForm({ onAdd }: { readonly onAdd: (ref: string) => void }) {
         onChange={({ target }) => setTyped(target.value)}
       />
       <Button htmlType="submit">{text('addButton')}</Button>
-    </form>
+    </PlainForm>
   );
 }
 
@@ -229,17 +231,10 @@ function Table({ traces, onRemove }: TableProps) {
             </th>
             {traces.map((trace) => (
               <th key={`${trace.channel} ${trace.txId}`} scope="col">
-                <Link to={tracePath(trace.channel, trace.txId)} className="mono" title={trace.txId}>
-                  {shortTxId(trace.txId)}
-                </Link>{' '}
-                <button
-                  type="button"
-                  className="linkish"
-                  aria-label={text('remove', { id: shortTxId(trace.txId) })}
-                  onClick={() => onRemove(trace)}
-                >
+                <TraceLink of={trace} />{' '}
+                <LinkButton aria-label={text('remove', { id: shortTxId(trace.txId) })} onClick={() => onRemove(trace)}>
                   {'×'}
-                </button>
+                </LinkButton>
                 <div className="muted">{formatDateTime(trace.startedAt)}</div>
               </th>
             ))}

@@ -33,7 +33,7 @@ export function DimensionValue({ dimension, value }: { readonly dimension: Dimen
       return link(searchPath(withToken('', 'function', value.slice(value.indexOf('.') + 1))));
     case 'endorser':
     case 'orderer':
-      return <NodeLink id={value}>{userText(commonName(value))}</NodeLink>;
+      return <NodeLink id={value} />;
     case 'keyPrefix': {
       const slash = value.indexOf('/');
       const [namespace, prefix] = [value.slice(0, slash), value.slice(slash + 1)];

@@ -11,7 +11,7 @@ import { formatCount } from '../shared/model/countWords.ts';
 import { apiQuery, parseQuery } from '../shared/model/parseQuery.ts';
 import { searchPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { QueryError } from '../shared/parts/inlineError.tsx';
 import { ErrorNotice, ParameterIssues } from '../shared/parts/states.tsx';
 import { useOrganizations } from '../shared/parts/useOrganizations.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
@@ -114,7 +114,7 @@ export function LatencyPage() {
             </Button>
           </div>
           {found.isPending && <Skeleton active title={false} paragraph={{ rows: 5 }} />}
-          {found.isError && <InlineError error={found.error} onRetry={() => void found.refetch()} />}
+          <QueryError query={found} />
           {found.data !== undefined && (
             <Comparison
               found={found.data}

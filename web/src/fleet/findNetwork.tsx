@@ -4,27 +4,20 @@ import { userText } from '../shared/model/userText.ts';
 import { NetworkMatches, useNetworkSearch } from '../shared/fleet/elsewhere.tsx';
 import { networkTitle } from '../shared/fleet/networkTitle.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
+import { PlainForm } from '../shared/parts/plainForm.tsx';
+import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { networkTexts } from './texts.ts';
 
 /** Says which network has a transaction, an organisation or an identity. */
 export function FindNetwork() {
   const text = networkTexts.useText();
-  const [params, setParams] = useSearchParams();
+  const [params] = useSearchParams();
+  const put = usePutAddress('push');
   const wanted = params.get('find')?.trim() ?? '';
   return (
     <div className="panel pad find-network">
       <search>
-        <form
-          onSubmit={(event) => {
-            event.preventDefault();
-            const typed = new FormData(event.currentTarget).get('find');
-            setParams((current) => {
-              const next = new URLSearchParams(current);
-              next.set('find', typeof typed === 'string' ? typed.trim() : '');
-              return next;
-            });
-          }}
-        >
+        <PlainForm onSubmit={(field) => put({ find: field('find') })}>
           <label htmlFor="find-network">{text('find')}</label>
           <Input
             key={wanted}
@@ -36,7 +29,7 @@ export function FindNetwork() {
             maxLength={249}
             autoComplete="off"
           />
-        </form>
+        </PlainForm>
       </search>
       {wanted !== '' && <Found wanted={wanted} />}
     </div>

@@ -55,7 +55,7 @@ export function NetworksPage() {
   const known = items.flatMap(({ figures }) => figures ?? []);
   const isEmpty = range !== 'all' && known.length > 0 && known.every(({ transactions }) => transactions === 0);
   return (
-    <div className="networks">
+    <div className="stack networks">
       <div className="networks-head">
         <h1>{text('title')}</h1>
         <p className={troubled > 0 ? 'bad-text' : 'muted'}>

@@ -11,6 +11,7 @@ import { withToken } from '../shared/model/query.ts';
 import { formatMinute } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { TableHead } from '../shared/parts/tableHead.tsx';
+import { Toggle } from '../shared/parts/toggle.tsx';
 import { identitiesTexts } from './texts.ts';
 
 interface Props {
@@ -24,7 +25,7 @@ export function CertificateTable({ certificates, now }: Props) {
   const [open, setOpen] = useState<ReadonlySet<string>>(new Set());
   const toggle = (key: string) => setOpen((before) => before.symmetricDifference(new Set([key])));
   return (
-    <table className="certificates">
+    <table className="stacking-table certificates">
       <TableHead columns={['expires', 'owner', 'organization', 'issuer', 'key', 'lastUsed']} text={text} />
       <tbody>
         {certificates.map((certificate) => {
@@ -65,15 +66,7 @@ function Row({ certificate, now, isOpen, onToggle }: RowProps) {
   return (
     <tr data-certificate={certificate.fingerprint}>
       <td>
-        <button
-          type="button"
-          className="toggle"
-          aria-expanded={isOpen}
-          aria-label={text('details', { name })}
-          onClick={onToggle}
-        >
-          <span aria-hidden="true">{isOpen ? '▾' : '▸'}</span>
-        </button>
+        <Toggle label={text('details', { name })} isOpen={isOpen} onToggle={onToggle} />
         <ExpiryTag certificate={certificate} now={now} />
       </td>
       <td>

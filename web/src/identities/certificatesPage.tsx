@@ -5,8 +5,9 @@ import type { CertificateList } from '../shared/api/types.ts';
 import { certificateTexts } from '../shared/certificates/texts.ts';
 import { useCertificates } from '../shared/certificates/useCertificates.ts';
 import { withKind } from '../shared/model/kindParameter.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
 import { NetworkFindings } from '../shared/networkFindings/networkFindings.tsx';
+import { QueryError } from '../shared/parts/inlineError.tsx';
+import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { Notice, PendingPage } from '../shared/parts/states.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
@@ -31,12 +32,12 @@ export function CertificatesPage() {
   const filter = readFilter(params);
   const all = useCertificates({});
   return (
-    <div className="identities-page">
+    <div className="stack identities-page">
       {all.data === undefined ? (
         <PendingPage query={all} paragraph={{ rows: 8 }} />
       ) : (
         <>
-          {all.isError && <InlineError error={all.error} onRetry={() => void all.refetch()} />}
+          <QueryError query={all} />
           <NetworkFindings of={({ code }) => code === 'certificate_reported'} />
           {all.data.items.length === 0 ? <Nothing /> : <Certificates list={all.data} filter={filter} />}
         </>
@@ -71,20 +72,18 @@ function Certificates({ list, filter }: { readonly list: CertificateList; readon
         <p className="muted">{text('onlyBlocks')}</p>
         <Choices list={list} filter={filter} counts={counts} />
       </section>
-      {part.isError && <InlineError error={part.error} onRetry={() => void part.refetch()} />}
+      <QueryError query={part} />
       <section className="panel" aria-label={text('title')}>
         {shown.length === 0 ? (
           <p className="pad">
             {text('noMatch')}{' '}
-            <button
-              type="button"
-              className="linkish"
+            <LinkButton
               onClick={() =>
                 put({ expires: null, organization: null, kind: withKind(window.location.search, KINDS, '') })
               }
             >
               {text('showAll')}
-            </button>
+            </LinkButton>
           </p>
         ) : (
           <CertificateTable certificates={shown} now={now} />
@@ -92,9 +91,9 @@ function Certificates({ list, filter }: { readonly list: CertificateList; readon
         {total > items.length && <p className="pad muted">{text('truncated', { shown: items.length, total })}</p>}
         {renewed > 0 && filter.period === 'all' && (
           <p className="pad">
-            <button type="button" className="linkish" onClick={() => put({ renewed: filter.renewed ? null : '1' })}>
+            <LinkButton onClick={() => put({ renewed: filter.renewed ? null : '1' })}>
               {filter.renewed ? text('hideRenewed') : text('showRenewed', { count: renewed })}
-            </button>
+            </LinkButton>
           </p>
         )}
       </section>

@@ -25,7 +25,7 @@ export function IdentityPage() {
   const shown = { actor: { identity }, period: readChoice(params) };
   usePageTitle(`FTL: ${name}`);
   return (
-    <div className="behaviour-page" key={identity}>
+    <div className="stack" key={identity}>
       <section className="panel pad page-head">
         <h1>{userText(name)}</h1>
         <p className="identity-facts">

@@ -9,7 +9,7 @@ import { formatDateTime } from '../shared/model/time.ts';
 import { IdentityLink } from '../shared/parts/identityLink.tsx';
 import { TransactionLink, TransactionOutcome } from '../shared/parts/keyTransaction.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
-import { TableHead } from '../shared/parts/tableHead.tsx';
+import { PlainTable } from '../shared/parts/tables.tsx';
 import { withCode } from '../shared/parts/withCode.tsx';
 import { deedOf, type Entry, type Gap } from './model/history.ts';
 import { keyTexts } from './texts.ts';
@@ -25,30 +25,23 @@ const COLUMNS = ['block', 'submittedBy', 'transaction', 'change', 'outcome', 'en
 /** The versions of a key, the attempts that failed, and the gaps between them. */
 export function HistoryTable({ history: { channel, items, gaps }, isPrinted = false }: Props) {
   const text = keyTexts.useText();
-  const names = displayNames(
-    items.flatMap(({ creator, endorsers, lostTo }) => [creator ?? [], endorsers, lostTo?.creator ?? []].flat()),
-  );
+  const names = displayNames(items.flatMap(({ creator, lostTo }) => [creator ?? [], lostTo?.creator ?? []].flat()));
   return (
-    <div className="table-scroll">
-      <table className={isPrinted ? 'key-history' : 'plain-table key-history'}>
-        <TableHead columns={COLUMNS} text={text} />
-        <tbody>
-          {withGaps({ items, gaps }).map((row) =>
-            'kind' in row ? (
-              <GapRow key={JSON.stringify(row)} gap={row} />
-            ) : (
-              <EntryRow
-                key={`${row.block} ${row.index}`}
-                channel={channel}
-                entry={row}
-                names={names}
-                isPrinted={isPrinted}
-              />
-            ),
-          )}
-        </tbody>
-      </table>
-    </div>
+    <PlainTable className={isPrinted ? 'key-history' : 'plain-table key-history'} columns={COLUMNS} text={text}>
+      {withGaps({ items, gaps }).map((row) =>
+        'kind' in row ? (
+          <GapRow key={JSON.stringify(row)} gap={row} />
+        ) : (
+          <EntryRow
+            key={`${row.block} ${row.index}`}
+            channel={channel}
+            entry={row}
+            names={names}
+            isPrinted={isPrinted}
+          />
+        ),
+      )}
+    </PlainTable>
   );
 }
 
@@ -115,7 +108,7 @@ function EntryRow({ channel, entry, names, isPrinted }: RowProps) {
         {endorsers.map((id, n) => (
           <span key={id}>
             {n > 0 && ', '}
-            <NodeLink id={id}>{names.get(id)}</NodeLink>
+            <NodeLink id={id} />
           </span>
         ))}
       </td>

@@ -6,8 +6,9 @@ import { paths } from '../shared/api/client.ts';
 import { EvidenceButton } from '../shared/evidence/evidenceButton.tsx';
 import { channelPath, keyReportPath, keysPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { QueryError } from '../shared/parts/inlineError.tsx';
 import { KeyText } from '../shared/parts/keyLink.tsx';
+import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { HistoryTable } from './historyTable.tsx';
@@ -15,7 +16,6 @@ import { KeyError } from './keyError.tsx';
 import { keyQuery, useAddressedKey, useKeyHistory } from './keyQueries.ts';
 import { countsText, FieldTrails, KeyState } from './keyState.tsx';
 import { keyTexts } from './texts.ts';
-import '../shared/parts/plainTable.css';
 import './keys.css';
 
 const PAGE = 50;
@@ -41,8 +41,8 @@ export function KeyPage() {
     );
   }
   return (
-    <div className="keys-page">
-      <section className="panel pad key-head">
+    <div className="stack keys-page">
+      <section className="panel pad stack key-head">
         <KeyHeader name={name} block={block} />
         {versions.data === undefined ? (
           <Skeleton active title={false} paragraph={{ rows: 2 }} />
@@ -70,7 +70,7 @@ export function KeyPage() {
           <HistoryTable history={listed.data} />
         )}
         {listed.data?.items.length === 0 && <p className="pad muted">{text('noEntries')}</p>}
-        {listed.isError && <InlineError error={listed.error} onRetry={() => void listed.refetch()} />}
+        <QueryError query={listed} />
         {listed.hasNextPage && (
           <div className="pages">
             <Button loading={listed.isFetchingNextPage} onClick={() => void listed.fetchNextPage()}>
@@ -116,13 +116,9 @@ interface BlockChoiceProps {
 function BlockChoice({ block, onChoose }: BlockChoiceProps) {
   const text = keyTexts.useText();
   return (
-    <form
+    <PlainForm
       className="actions key-actions"
-      onSubmit={(event) => {
-        event.preventDefault();
-        const typed = new FormData(event.currentTarget).get('block');
-        onChoose(typeof typed === 'string' && /^\d{1,10}$/.test(typed.trim()) ? typed.trim() : null);
-      }}
+      onSubmit={(field) => onChoose(/^\d{1,10}$/.exec(field('block'))?.[0] ?? null)}
     >
       <label htmlFor="key-block">{text('valueAfterBlock')}</label>
       <InputNumber
@@ -136,6 +132,6 @@ function BlockChoice({ block, onChoose }: BlockChoiceProps) {
       />
       <Button htmlType="submit">{text('show')}</Button>
       {block !== null && <Button onClick={() => onChoose(null)}>{text('backToNow')}</Button>}
-    </form>
+    </PlainForm>
   );
 }

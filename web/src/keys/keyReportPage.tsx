@@ -10,7 +10,6 @@ import { KeyError } from './keyError.tsx';
 import { useAddressedKey, useKeyHistory } from './keyQueries.ts';
 import { countsText, FieldTrails, KeyState } from './keyState.tsx';
 import { keyTexts } from './texts.ts';
-import '../shared/parts/plainTable.css';
 import './keys.css';
 
 const LISTED = 500;

@@ -8,15 +8,14 @@ import { formatCount } from '../shared/model/countWords.ts';
 import { blockPath } from '../shared/model/paths.ts';
 import { formatDateTime } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { QueryError } from '../shared/parts/inlineError.tsx';
 import { KeyLink } from '../shared/parts/keyLink.tsx';
 import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
-import { TableHead } from '../shared/parts/tableHead.tsx';
+import { PlainTable } from '../shared/parts/tables.tsx';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import { keyTexts } from './texts.ts';
-import '../shared/parts/plainTable.css';
 import './keys.css';
 
 const PAGE = 100;
@@ -34,8 +33,8 @@ export function KeysPage() {
   const channels = useChannels().data?.items.filter(({ height }) => height > 0) ?? [];
   usePageTitle(text('listTitle'));
   return (
-    <div className="keys-page">
-      <section className="panel pad key-head">
+    <div className="stack keys-page">
+      <section className="panel pad stack key-head">
         <div className="header-line">
           <h1>{text('keys')}</h1>
           <Input.Search
@@ -88,7 +87,7 @@ export function KeysPage() {
       {keys.data !== undefined && keys.data.length > 0 && (
         <section className="panel" aria-label={text('keys')}>
           <KeyTable keys={keys.data} />
-          {keys.isError && <InlineError error={keys.error} onRetry={() => void keys.refetch()} />}
+          <QueryError query={keys} />
           {keys.hasNextPage && (
             <div className="pages">
               <Button loading={keys.isFetchingNextPage} onClick={() => void keys.fetchNextPage()}>
@@ -105,37 +104,34 @@ export function KeysPage() {
 function KeyTable({ keys }: { readonly keys: KeyList['items'] }) {
   const text = keyTexts.useText();
   return (
-    <div className="table-scroll">
-      <table className="plain-table key-list">
-        <TableHead columns={['key', 'chaincode', 'channel', 'versions', 'lastChange']} text={text} />
-        <tbody>
-          {keys.map(({ channel, namespace, collection, key, versions, lastBlock, lastAt }) => (
-            <tr key={JSON.stringify([channel, namespace, collection, key])}>
-              <td>
-                <KeyLink channel={channel} namespace={namespace} collection={collection} name={key} />
-              </td>
-              <td>
-                {userText(namespace)}
-                {collection !== undefined && text('inCollection', { collection: userText(collection) })}
-              </td>
-              <td>{userText(channel)}</td>
-              <td>
-                {versions === 0
-                  ? text('unvalidated')
-                  : `${versions >= MAX_VERSIONS ? '≥ ' : ''}${formatCount(versions)}`}
-              </td>
-              <td>
-                {lastAt !== null && `${formatDateTime(lastAt).slice(0, 19)} · `}
-                {lastBlock !== null && (
-                  <Link to={blockPath(channel, lastBlock)} className="node-link">
-                    {text('blockNumber', { block: lastBlock })}
-                  </Link>
-                )}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <PlainTable
+      className="plain-table key-list"
+      columns={['key', 'chaincode', 'channel', 'versions', 'lastChange']}
+      text={text}
+    >
+      {keys.map(({ channel, namespace, collection, key, versions, lastBlock, lastAt }) => (
+        <tr key={JSON.stringify([channel, namespace, collection, key])}>
+          <td>
+            <KeyLink channel={channel} namespace={namespace} collection={collection} name={key} />
+          </td>
+          <td>
+            {userText(namespace)}
+            {collection !== undefined && text('inCollection', { collection: userText(collection) })}
+          </td>
+          <td>{userText(channel)}</td>
+          <td>
+            {versions === 0 ? text('unvalidated') : `${versions >= MAX_VERSIONS ? '≥ ' : ''}${formatCount(versions)}`}
+          </td>
+          <td>
+            {lastAt !== null && `${formatDateTime(lastAt).slice(0, 19)} · `}
+            {lastBlock !== null && (
+              <Link to={blockPath(channel, lastBlock)} className="node-link">
+                {text('blockNumber', { block: lastBlock })}
+              </Link>
+            )}
+          </td>
+        </tr>
+      ))}
+    </PlainTable>
   );
 }

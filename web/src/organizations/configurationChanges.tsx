@@ -3,6 +3,7 @@ import { useChannels, useConfigUpdates } from '../shared/api/channels.ts';
 import { blockPath, channelPath } from '../shared/model/paths.ts';
 import { formatMinute } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
+import { Panel } from '../shared/parts/panel.tsx';
 import { organizationsTexts } from './texts.ts';
 
 /**
@@ -13,14 +14,13 @@ export function ConfigurationChanges({ msp }: { readonly msp: string }) {
   const text = organizationsTexts.useText();
   const channels = useChannels();
   return (
-    <section className="panel pad" aria-label={text('configuration')}>
-      <h2>{text('configuration')}</h2>
+    <Panel title={text('configuration')} className="pad">
       <ul>
         {channels.data?.items.map(({ channel }) => (
           <ChannelChanges key={channel} channel={channel} msp={msp} />
         ))}
       </ul>
-    </section>
+    </Panel>
   );
 }
 

@@ -6,11 +6,11 @@ import { UnusualPanel } from '../shared/behaviour/unusualPanel.tsx';
 import type { Certificate } from '../shared/api/types.ts';
 import { ExpiryTag } from '../shared/certificates/expiryTag.tsx';
 import { OpenIncidents } from '../shared/incidents/incidentsOf.tsx';
-import { commonName } from '../shared/model/names.ts';
 import { certificatesPath, identityPath, organizationReportPath } from '../shared/model/paths.ts';
 import { formatMinute } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { NetworkFindings } from '../shared/networkFindings/networkFindings.tsx';
+import { Panel } from '../shared/parts/panel.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { Notice } from '../shared/parts/states.tsx';
 import { useNoneVisible } from '../shared/parts/useNoneVisible.ts';
@@ -35,7 +35,7 @@ export function OrganizationPage() {
   const { msp = '' } = useParams();
   usePageTitle(`FTL: ${msp}`);
   return (
-    <div className="organizations-page">
+    <div className="stack organizations-page">
       <WithOrganizations>
         {(organizations, now) => {
           const organization = organizations.find((one) => one.msp === msp);
@@ -94,10 +94,10 @@ function Details({ organization, now }: { readonly organization: Organization; r
       <UnusualPanel actor={{ organization: msp }} period={period} />
       <ActivityPanels actor={{ organization: msp }} period={period} />
       <div className="organization-members">
-        <Panel title={text('nodes')} nothing={text('noNodes')}>
+        <ListPanel title={text('nodes')} nothing={text('noNodes')}>
           {nodes.map(({ id, lastSeenAt }) => (
             <li key={id}>
-              <NodeLink id={id}>{userText(commonName(id))}</NodeLink>{' '}
+              <NodeLink id={id} />{' '}
               {certificates
                 .filter(({ identity }) => identity === id)
                 .map((certificate) => (
@@ -108,7 +108,7 @@ function Details({ organization, now }: { readonly organization: Organization; r
               )}
             </li>
           ))}
-        </Panel>
+        </ListPanel>
         <Certified
           title={text('clients')}
           nothing={noneVisible ?? text('noClients')}
@@ -127,20 +127,19 @@ function Details({ organization, now }: { readonly organization: Organization; r
   );
 }
 
-interface PanelProps {
+interface ListPanelProps {
   readonly title: string;
   readonly nothing: string;
   readonly children: readonly ReactNode[];
   readonly foot?: ReactNode;
 }
 
-function Panel({ title, nothing, children, foot }: PanelProps) {
+function ListPanel({ title, nothing, children, foot }: ListPanelProps) {
   return (
-    <section className="panel pad" aria-label={title}>
-      <h2>{title}</h2>
+    <Panel title={title} className="pad">
       {children.length === 0 ? <p className="muted">{nothing}</p> : <ul>{children}</ul>}
       {foot}
-    </section>
+    </Panel>
   );
 }
 
@@ -157,7 +156,7 @@ function Certified({ title, nothing, certificates, now }: CertifiedProps) {
   const rest = certificates.length - MAX_LISTED;
   const msp = certificates[0]?.msp;
   return (
-    <Panel
+    <ListPanel
       title={title}
       nothing={nothing}
       foot={rest > 0 && <Link to={certificatesPath(msp)}>{text('more', { count: rest })}</Link>}
@@ -172,6 +171,6 @@ function Certified({ title, nothing, certificates, now }: CertifiedProps) {
           </li>
         );
       })}
-    </Panel>
+    </ListPanel>
   );
 }

@@ -4,7 +4,7 @@ import { useNodes } from '../shared/api/monitoring.ts';
 import { useNewest } from '../shared/api/recorded.ts';
 import { useCertificates } from '../shared/certificates/useCertificates.ts';
 import { formatMinute, isoOf } from '../shared/model/time.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { QueryError } from '../shared/parts/inlineError.tsx';
 import { ErrorNotice } from '../shared/parts/states.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { chosenWindow, type RangeChoice } from '../shared/range/pageRange.ts';
@@ -39,7 +39,7 @@ export function WithOrganizations({ children }: LoaderProps) {
   }
   return (
     <>
-      {certificates.isError && <InlineError error={certificates.error} onRetry={() => void certificates.refetch()} />}
+      <QueryError query={certificates} />
       {children(organizationsOf(nodes.data.items, certificates.data?.items ?? [], now), now)}
     </>
   );

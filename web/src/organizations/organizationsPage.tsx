@@ -2,9 +2,8 @@ import { Link, useSearchParams } from 'react-router';
 import { searchOf } from '#trace/figures.ts';
 import { certificatesPath, organizationPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
-import '../shared/parts/plainTable.css';
 import { Notice } from '../shared/parts/states.tsx';
-import { TableHead } from '../shared/parts/tableHead.tsx';
+import { PlainTable } from '../shared/parts/tables.tsx';
 import type { Organization } from './model/organizations.ts';
 import type { RangeChoice } from '../shared/range/pageRange.ts';
 import { readChoice, searchWith } from '../shared/range/rangeAddress.ts';
@@ -19,7 +18,7 @@ export function OrganizationsPage() {
   const [params] = useSearchParams();
   const period = readChoice(params);
   return (
-    <div className="organizations-page">
+    <div className="stack organizations-page">
       <WithOrganizations>
         {(organizations) =>
           organizations.length === 0 ? (
@@ -34,19 +33,14 @@ export function OrganizationsPage() {
                 <UnattributedFailures actor={{}} period={period} />
               </div>
               <section className="panel" aria-label={text('title')}>
-                <div className="table-scroll">
-                  <table className="plain-table">
-                    <TableHead
-                      columns={['organization', 'nodes', 'started', 'failed', 'endorsed', 'certificates']}
-                      text={text}
-                    />
-                    <tbody>
-                      {organizations.map((organization) => (
-                        <Row key={organization.msp} organization={organization} period={period} />
-                      ))}
-                    </tbody>
-                  </table>
-                </div>
+                <PlainTable
+                  columns={['organization', 'nodes', 'started', 'failed', 'endorsed', 'certificates']}
+                  text={text}
+                >
+                  {organizations.map((organization) => (
+                    <Row key={organization.msp} organization={organization} period={period} />
+                  ))}
+                </PlainTable>
               </section>
             </>
           )

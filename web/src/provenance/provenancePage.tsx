@@ -18,7 +18,6 @@ import { type Flow, flowOf, type FlowNode, MAX_NODES } from './model/flow.ts';
 import { StepTable } from './stepTable.tsx';
 import { provenanceTexts } from './texts.ts';
 import '../shared/graph/graph.css';
-import '../shared/parts/plainTable.css';
 import './provenance.css';
 
 const DIRECTIONS = ['sources', 'readers'] as const satisfies readonly Direction[];
@@ -85,7 +84,7 @@ export function ProvenancePage() {
       .map(({ transaction }) => transaction.txId);
   const isFull = DIRECTIONS.some((direction) => followed(direction).length >= MAX_FOLLOWED);
   return (
-    <div className="provenance-page" aria-busy={isLoading}>
+    <div className="stack" aria-busy={isLoading}>
       <section className="panel">
         <div className="header-line pad">
           <h1>{text('title')}</h1>

@@ -1,15 +1,13 @@
 import { Alert, Button, Space, Table, type TableColumnsType } from 'antd';
 import { useState } from 'react';
-import { Link } from 'react-router';
-import { tracePath } from '../shared/api/client.ts';
 import type { RuleFinding, RuleOutcome } from '../shared/api/rules.ts';
 import { AcknowledgeButton } from '../shared/decisions/acknowledgeButton.tsx';
 import { FollowUpButton } from '../shared/decisions/followUpButton.tsx';
-import { shortTxId } from '../shared/model/names.ts';
 import { formatDateTime, formatDuration, microsOf } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
 import { ParameterIssues } from '../shared/parts/states.tsx';
+import { TraceLink } from '../shared/parts/transactionCells.tsx';
 import { ruleTexts } from '../shared/rules/texts.ts';
 
 /** Further findings are shown on request. */
@@ -79,10 +77,8 @@ function Transactions({ finding: { count, firstAt, lastAt, transactions } }: { r
   const text = ruleTexts.useText();
   const list = transactions.map((one) => (
     <p key={`${one.channel} ${one.txId}`}>
-      <Link className="mono" to={tracePath(one.channel, one.txId)}>
-        {shortTxId(one.txId)}
-      </Link>{' '}
-      {userText([one.chaincode, one.function].filter((name) => name !== null).join('.'))} <OutcomeTag of={one} />
+      <TraceLink of={one} /> {userText([one.chaincode, one.function].filter((name) => name !== null).join('.'))}{' '}
+      <OutcomeTag of={one} />
     </p>
   ));
   if (count === 1) {

@@ -2,7 +2,7 @@ import { Button } from 'antd';
 import { useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { useRules } from '../shared/api/rules.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { QueryError } from '../shared/parts/inlineError.tsx';
 import { PendingPage } from '../shared/parts/states.tsx';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
@@ -43,7 +43,7 @@ export function RulesPage() {
           </Button>
         )}
       </div>
-      {list.isError && <InlineError error={list.error} onRetry={() => void list.refetch()} />}
+      <QueryError query={list} />
       {draft !== null && <RuleForm key={JSON.stringify(draft)} draft={draft} decider={decider} onClose={close} />}
       {items.length === 0 && draft === null && <p className="panel pad">{text('none')}</p>}
       {items.map((rule) => (

@@ -3,6 +3,7 @@ import { Button } from 'antd';
 import { useEffect, useRef, useState } from 'react';
 import { type ApiError, changeJson, paths } from '../shared/api/client.ts';
 import type { Session } from '../shared/api/types.ts';
+import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { AccountError } from '../shared/session/accountError.tsx';
 import { fieldTexts } from '../shared/session/fieldTexts.ts';
 import { NameField } from '../shared/session/nameField.tsx';
@@ -36,20 +37,13 @@ export function PasswordForm({ code, onSignedIn }: Props) {
     serverQueries,
   );
   return (
-    <form
-      ref={form}
-      method="post"
-      onSubmit={(event) => {
-        event.preventDefault();
-        signIn.mutate();
-      }}
-    >
+    <PlainForm ref={form} method="post" onSubmit={() => signIn.mutate()}>
       <NameField isNew={isNew} value={name} onChange={setName} />
       <PasswordField label={fieldText('password')} isNew={isNew} value={password} onChange={setPassword} />
       {signIn.error !== null && <AccountError error={signIn.error} />}
       <Button type="primary" size="large" htmlType="submit" loading={signIn.isPending}>
         {text(isNew ? 'create' : 'signIn')}
       </Button>
-    </form>
+    </PlainForm>
   );
 }

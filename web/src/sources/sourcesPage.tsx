@@ -7,13 +7,12 @@ import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { ConnectCommands, Notice, PendingPage } from '../shared/parts/states.tsx';
-import { TableHead } from '../shared/parts/tableHead.tsx';
+import { PlainTable } from '../shared/parts/tables.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { withCode } from '../shared/parts/withCode.tsx';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import { sourcesTexts } from './texts.ts';
-import '../shared/parts/plainTable.css';
 import './sources.css';
 
 const ASPECTS = ['log', 'blocks', 'metrics'] as const;
@@ -31,7 +30,7 @@ export function SourcesPage() {
     return <PendingPage query={{ error, refetch }} paragraph={{ rows: 8 }} />;
   }
   return (
-    <div className="sources-page">
+    <div className="stack sources-page">
       <section className="panel pad page-head">
         <h1>{text('title')}</h1>
         <p className="muted">{text('plain')}</p>
@@ -58,16 +57,11 @@ export function SourcesPage() {
         </Notice>
       ) : (
         <section className="panel">
-          <div className="table-scroll">
-            <table className="plain-table" aria-label={text('title')}>
-              <TableHead columns={COLUMNS} text={text} />
-              <tbody>
-                {data.nodes.map((node) => (
-                  <Row key={`${node.id} ${node.name}`} node={node} now={now} />
-                ))}
-              </tbody>
-            </table>
-          </div>
+          <PlainTable aria-label={text('title')} columns={COLUMNS} text={text}>
+            {data.nodes.map((node) => (
+              <Row key={`${node.id} ${node.name}`} node={node} now={now} />
+            ))}
+          </PlainTable>
         </section>
       )}
     </div>

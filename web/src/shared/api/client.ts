@@ -170,6 +170,8 @@ export const paths = {
     `${api()}/traces/${encodeURIComponent(txId)}/contents${search({ channel: channel || '-' })}`,
   blocks: (query: { readonly channel: string; readonly before: number | null; readonly limit: number }) =>
     `${api()}/blocks${search(query)}`,
+  blocksWithHash: (channel: string, hash: string, cursor: string | null) =>
+    `${api()}/blocks${search({ channel, hash, cursor })}`,
   block: (channel: string, number: number) => `${api()}/blocks/${encodeURIComponent(channel)}/${number}`,
   channels: () => `${api()}/channels`,
   channel: (channel: string) => `${api()}/channels/${encodeURIComponent(channel)}`,

@@ -12,8 +12,8 @@ export const ONCE = { retry: false, staleTime: 2000 } as const;
 /** The query `meta` for data that hardly ever changes. */
 export const SELDOM = { mayChange: (loadedAt: number) => Date.now() - loadedAt > 60_000 };
 
-export function useNodes() {
-  return useApi<NodeList>(['nodes'], paths.nodes);
+export function useNodes(options?: { readonly refetchOnMount: boolean }) {
+  return useApi<NodeList>(['nodes'], paths.nodes, options);
 }
 
 const loadMonitoring = ({ signal }: { signal: AbortSignal }) => getJson<MonitoringState>(paths.monitoring(), signal);

@@ -2,10 +2,10 @@ import { Skeleton } from 'antd';
 import { Link } from 'react-router';
 import type { Scope } from '#trace/figures.ts';
 import { Figure } from '../parts/figure.tsx';
+import { TraceLink } from '../parts/transactionCells.tsx';
 import { UnattributedFailures } from './searchCount.tsx';
-import { tracePath } from '../api/client.ts';
 import { calledText } from '../model/hidden.ts';
-import { commonName, shortTxId } from '../model/names.ts';
+import { commonName } from '../model/names.ts';
 import { formatDateTime, formatMinute } from '../model/time.ts';
 import { userText } from '../model/userText.ts';
 import { IdentityLink } from '../parts/identityLink.tsx';
@@ -167,7 +167,7 @@ function Rankings({ actor, period, activity }: Props & { readonly activity: Acti
         rows={endorsers}
         nothing={text('noEndorsers')}
         columns={[
-          { title: text('peer'), render: ({ node }) => <NodeLink id={node}>{userText(node)}</NodeLink> },
+          { title: text('peer'), render: ({ node }) => <NodeLink id={node} /> },
           counted('transactions'),
           counted('failed'),
         ]}
@@ -191,14 +191,7 @@ function Recent({ actor, period, activity: { recent } }: Props & { readonly acti
       hint={<Link to={actorPath(actor, period)}>{text('allTransactions')}</Link>}
       columns={[
         { title: text('when'), render: ({ startedAt }) => formatDateTime(startedAt).slice(0, 19) },
-        {
-          title: text('transaction'),
-          render: (row) => (
-            <Link className="mono" to={tracePath(row.channel, row.txId)}>
-              {shortTxId(row.txId)}
-            </Link>
-          ),
-        },
+        { title: text('transaction'), render: (row) => <TraceLink of={row} /> },
         {
           title: text('function'),
           render: (row) => calledWords({ ...row, isHidden: row.hidden?.includes('function') === true }),

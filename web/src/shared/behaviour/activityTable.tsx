@@ -1,13 +1,7 @@
 import type { ReactNode } from 'react';
-import '../parts/plainTable.css';
+import { type Column, DataTable } from '../parts/tables.tsx';
 import { activityTexts } from './texts.ts';
 import { formatCount } from './words.ts';
-
-export interface Column<T> {
-  readonly title: string;
-  readonly render: (row: T) => ReactNode;
-  readonly isNumber?: true;
-}
 
 interface Props<T> {
   readonly title: string;
@@ -27,32 +21,7 @@ export function ActivityTable<T>({ title, rows: { items, total }, columns, nothi
     <section className="panel behaviour-panel activity-table" aria-label={title}>
       <h2>{title}</h2>
       {hint && <p className="muted">{hint}</p>}
-      {items.length > 0 && (
-        <div className="table-scroll">
-          <table className="plain-table">
-            <thead>
-              <tr>
-                {columns.map((column) => (
-                  <th key={column.title} scope="col" className={column.isNumber && 'number'}>
-                    {column.title}
-                  </th>
-                ))}
-              </tr>
-            </thead>
-            <tbody>
-              {items.map((row) => (
-                <tr key={JSON.stringify(row)}>
-                  {columns.map((column) => (
-                    <td key={column.title} className={column.isNumber && 'number'}>
-                      {column.render(row)}
-                    </td>
-                  ))}
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </div>
-      )}
+      {items.length > 0 && <DataTable rows={items} columns={columns} />}
       {note && <p className="muted behaviour-note">{note}</p>}
     </section>
   );

@@ -3,6 +3,7 @@ import { type ReactNode, useId, useState } from 'react';
 import type { ApiError } from '../api/client.ts';
 import type { FollowUpList } from '../api/types.ts';
 import { InlineError } from '../parts/inlineError.tsx';
+import { PlainForm } from '../parts/plainForm.tsx';
 import { useTypedName } from '../parts/useTypedName.ts';
 import './decisions.css';
 import { decisionTexts } from './texts.ts';
@@ -65,9 +66,8 @@ function DecisionForm({ decider, action, isIncomplete = false, isPending, error,
   const id = useId();
   const isReady = !isIncomplete && (decider.name !== null || name.trim() !== '');
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
+    <PlainForm
+      onSubmit={() => {
         if (isReady) {
           onDecide({
             ...(note.trim() !== '' && { note: note.trim() }),
@@ -108,6 +108,6 @@ function DecisionForm({ decider, action, isIncomplete = false, isPending, error,
       <Button type="primary" htmlType="submit" loading={isPending} disabled={!isReady}>
         {action}
       </Button>
-    </form>
+    </PlainForm>
   );
 }

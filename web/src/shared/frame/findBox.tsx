@@ -1,6 +1,7 @@
 import { Input } from 'antd';
 import { useNavigate } from 'react-router';
 import { searchPath } from '../model/paths.ts';
+import { PlainForm } from '../parts/plainForm.tsx';
 import { frameTexts } from './texts.ts';
 
 /** A search box for any input: an ID, a name or an error text. */
@@ -9,15 +10,9 @@ export function FindBox() {
   const navigate = useNavigate();
   return (
     <search className="find-box">
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          const words = new FormData(event.currentTarget).get('q');
-          void navigate(searchPath(typeof words === 'string' ? words.trim() : ''));
-        }}
-      >
+      <PlainForm onSubmit={(field) => void navigate(searchPath(field('q')))}>
         <Input type="search" name="q" aria-label={text('find')} placeholder={text('findHint')} autoComplete="off" />
-      </form>
+      </PlainForm>
     </search>
   );
 }

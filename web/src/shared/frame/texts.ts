@@ -74,6 +74,6 @@ export const frameTexts = definePageTexts('frame', {
   rules: ['Rules', '自定义规则'],
   auditTrail: ['Audit trail', '审计日志'],
   find: ['Transaction ID or search', '交易 ID 或搜索'],
-  findHint: ['ID, key, name, error text …', 'ID、键、名称、错误信息…'],
+  findHint: ['ID, block, key, name, error …', 'ID、区块、键、名称、错误信息…'],
   settings: ['Settings', '设置'],
 });

@@ -21,7 +21,7 @@ import { DAY_MS } from '../../../../base/timeUnits.ts';
 import { TIME_STEPS, timeTicks } from './timeTicks.ts';
 
 const HEIGHT = 132;
-const AXIS_FONT = '11px system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", "DejaVu Sans", sans-serif';
+const AXIS_FONT = '12px system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", "DejaVu Sans", sans-serif';
 /** As a share of the chart's width. */
 const AT_THE_END = 0.07;
 

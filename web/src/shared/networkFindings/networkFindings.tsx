@@ -2,7 +2,8 @@ import { Link } from 'react-router';
 import type { NetworkFinding } from '../api/types.ts';
 import { serverText } from '../model/serverText.ts';
 import { searchPath } from '../model/paths.ts';
-import { InlineError } from '../parts/inlineError.tsx';
+import { QueryError } from '../parts/inlineError.tsx';
+import { Panel } from '../parts/panel.tsx';
 import { networkFindingWords } from './networkFindingWords.ts';
 import { ItemRow } from '../parts/itemRow.tsx';
 import { networkFindingTexts } from './texts.ts';
@@ -21,11 +22,8 @@ export function NetworkFindings({ of }: { readonly of: (finding: NetworkFinding)
     return null;
   }
   return (
-    <section className="panel" aria-labelledby="h-network-findings">
-      <h2 className="panel-title" id="h-network-findings">
-        {text('title')}
-      </h2>
-      {findings.isError && <InlineError error={findings.error} onRetry={() => void findings.refetch()} />}
+    <Panel title={text('title')}>
+      <QueryError query={findings} />
       <List findings={own.slice(0, SHOWN)} />
       {own.length > SHOWN && (
         <details>
@@ -33,13 +31,14 @@ export function NetworkFindings({ of }: { readonly of: (finding: NetworkFinding)
           <List findings={own.slice(SHOWN)} />
         </details>
       )}
-    </section>
+    </Panel>
   );
 }
 
 function List({ findings }: { readonly findings: readonly NetworkFinding[] }) {
   return findings.map((finding) => (
     <ItemRow key={finding.id} severity={finding.severity}>
+      <b>{networkFindingWords(finding).title}</b>
       <NetworkFindingText finding={finding} />
     </ItemRow>
   ));
@@ -47,11 +46,10 @@ function List({ findings }: { readonly findings: readonly NetworkFinding[] }) {
 
 export function NetworkFindingText({ finding }: { readonly finding: NetworkFinding }) {
   const text = networkFindingTexts.useText();
-  const { title, explanation } = networkFindingWords(finding);
+  const { explanation } = networkFindingWords(finding);
   const message = serverText(finding.message, finding.translations);
   return (
     <>
-      <b>{title}</b>
       <p lang={message.lang}>{message.text}</p>
       {finding.search !== null && (
         <p>

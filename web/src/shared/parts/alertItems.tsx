@@ -20,17 +20,17 @@ interface Props {
 export const AlertItems = ({ alerts, at }: Props) =>
   alerts.map((alert) => (
     <ItemRow key={JSON.stringify(alert.labels)} severity={alert.severity} data-alert={alert.name}>
+      <AlertTitle alert={alert} />
       <AlertText alert={alert} at={at} />
     </ItemRow>
   ));
 
-/** A firing alert with summary, start, location and runbook. */
+/** A firing alert's description, start, location and runbook. */
 export function AlertText({ alert, at }: Pick<Props, 'at'> & { readonly alert: Alert }) {
   const text = partsTexts.useText();
   const now = useNow(5000);
   return (
     <>
-      <AlertTitle alert={alert} />
       <AlertDescription alert={alert} />
       <p className="muted alert-facts">
         {alert.silenced && <b>{text('silenced')}</b>}
@@ -50,7 +50,7 @@ export function AlertText({ alert, at }: Pick<Props, 'at'> & { readonly alert: A
 }
 
 /** If a rule has no Chinese summary, its English summary follows below the title, because it names the values. */
-function AlertTitle({ alert }: { readonly alert: Alert }) {
+export function AlertTitle({ alert }: { readonly alert: Alert }) {
   const summary = serverText(alert.summary, alert.translations);
   const title = summary.lang === undefined ? null : alertTitle(alert.name);
   return title === null ? (

@@ -40,9 +40,9 @@ export interface PendingProps extends SkeletonProps {
 
 /** Replaces one part of a page while its query has no data. */
 export function PendingPart({ query, ...skeleton }: PendingProps) {
-  return query.error === null ? (
-    <Skeleton active title={false} {...skeleton} />
-  ) : (
-    <InlineError error={query.error} onRetry={() => void query.refetch()} />
-  );
+  return query.error === null ? <Skeleton active title={false} {...skeleton} /> : <QueryError query={query} />;
 }
+
+/** Shows the error of a query, if it has one, with a button to retry. */
+export const QueryError = ({ query }: Pick<PendingProps, 'query'>) =>
+  query.error && <InlineError error={query.error} onRetry={() => void query.refetch()} />;

@@ -4,24 +4,20 @@ import { type Severity, SEVERITY_SYMBOLS, severityWord } from '../model/outcome.
 interface Props {
   readonly id?: string;
   readonly severity: Severity;
-  /** Below the severity. */
-  readonly label?: ReactNode;
-  readonly aside?: ReactNode;
+  /** The cells that follow the severity on the first line. */
+  readonly line?: ReactNode;
   readonly children: ReactNode;
 }
 
 /** The row of an incident, an alert or a finding. */
-export function ItemRow({ severity, label, aside, children, ...attributes }: Props) {
+export function ItemRow({ severity, line, children, ...attributes }: Props) {
   return (
     <article className={`item-row ${severity}`} {...attributes}>
-      <p className="item-label">
-        <b>
-          <span aria-hidden="true">{SEVERITY_SYMBOLS[severity]}</span> {severityWord(severity)}
-        </b>{' '}
-        {label}
-      </p>
-      <div>{children}</div>
-      {aside}
+      <b className="item-label">
+        <span aria-hidden="true">{SEVERITY_SYMBOLS[severity]}</span> {severityWord(severity)}
+      </b>
+      {line}
+      <div className="item-body">{children}</div>
     </article>
   );
 }

@@ -1,6 +1,7 @@
 import { useAlerts } from '../api/monitoring.ts';
 import { AlertItems } from './alertItems.tsx';
-import { InlineError } from './inlineError.tsx';
+import { QueryError } from './inlineError.tsx';
+import { Panel } from './panel.tsx';
 import { partsTexts } from './texts.ts';
 
 interface Props {
@@ -18,12 +19,9 @@ export function NodeAlerts({ id, showsIncidents = false }: Props) {
     return null;
   }
   return (
-    <section className="panel" aria-labelledby="h-alerts">
-      <h2 id="h-alerts" className="panel-title">
-        {text('activeAlerts')}
-      </h2>
-      {alerts.isError && <InlineError error={alerts.error} onRetry={() => void alerts.refetch()} />}
+    <Panel title={text('activeAlerts')}>
+      <QueryError query={alerts} />
       {own.length > 0 && <AlertItems alerts={own} at={id} />}
-    </section>
+    </Panel>
   );
 }

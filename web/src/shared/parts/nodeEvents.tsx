@@ -2,7 +2,7 @@ import type { NodeEvent } from '../api/types.ts';
 import { eventHint, eventTime, eventWords, newestFirst } from '../model/nodeEvents.ts';
 import { modelTexts } from '../model/texts.ts';
 import { userText } from '../model/userText.ts';
-import { NodeLink } from './nodeLink.tsx';
+import { NodeLink, NodeName } from './nodeLink.tsx';
 import { useNow } from './useNow.ts';
 
 const SHOWN = 20;
@@ -26,13 +26,17 @@ export function NodeEvents({ events, names }: Props) {
               <NodeLink id={event.node}>{names.get(event.node) ?? event.node}</NodeLink>{' '}
             </>
           )}
-          <b>{eventWords(event.kind)}</b>
-          {event.other !== null && <> ({names?.get(event.other) ?? event.other})</>}{' '}
-          <span className="muted" title={eventHint(event)}>
-            {eventTime(event, now)}
-            {(event.count ?? 1) > 1 && ` · ${modelTexts.text('atLeastTimes', { number: event.count ?? 1 })}`}
-          </span>
-          <blockquote>{userText(event.message)}</blockquote>
+          <details open={names !== undefined}>
+            <summary>
+              <b>{eventWords(event.kind)}</b>
+              {event.other !== null && <> ({names?.get(event.other) ?? <NodeName id={event.other} />})</>}{' '}
+              <span className="muted" title={eventHint(event)}>
+                {eventTime(event, now)}
+                {(event.count ?? 1) > 1 && ` · ${modelTexts.text('atLeastTimes', { number: event.count ?? 1 })}`}
+              </span>
+            </summary>
+            <blockquote>{userText(event.message)}</blockquote>
+          </details>
         </li>
       ))}
       {events.length > shown.length && (

@@ -1,14 +1,17 @@
 import { createContext, type ReactNode, useContext } from 'react';
 import { Link } from 'react-router';
 import { nodePath } from '../api/client.ts';
+import { commonName } from '../model/names.ts';
+import { userText } from '../model/userText.ts';
 import { partsTexts } from './texts.ts';
+import { useNodeNames } from './useNodeNames.ts';
 
 /** False where nodes are named that this FTL may not know, such as in a file. Their names are then not links. */
 export const AreLinked = createContext(true);
 
 interface Props {
   readonly id: string;
-  /** The node's short name; by default its ID. */
+  /** By default the node's short name. */
   readonly children?: ReactNode;
 }
 
@@ -20,7 +23,9 @@ export function NodeLink({ id, children }: Props) {
   }
   return (
     <Link to={nodePath(id)} title={text('nodeHint', { id })} className="node-link">
-      {children ?? id}
+      {children ?? <NodeName id={id} />}
     </Link>
   );
 }
+
+export const NodeName = ({ id }: Pick<Props, 'id'>) => useNodeNames().get(id) ?? userText(commonName(id));

@@ -6,6 +6,8 @@ export const partsTexts = definePageTexts('parts', {
   copied: ['Copied', '已复制'],
   selected: ['Press Ctrl+C to copy it', '请按 Ctrl+C 复制'],
   outcomeHint: ['{label}. {plain}', '{label}。{plain}'],
+  functionUnknown: ['function unknown', '函数未知'],
+  onlyOrganization: ['Only the organisation is known', '仅知道其组织'],
   nodeHint: ['{id}: health, metrics, alerts', '{id}：健康状况、指标、告警'],
 
   // Alerts

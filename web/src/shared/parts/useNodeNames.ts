@@ -1,9 +1,12 @@
-import { useMemo } from 'react';
+import { memoised } from '../../../../base/memoised.ts';
 import { useNodes } from '../api/monitoring.ts';
+import type { NodeList } from '../api/types.ts';
 import { displayNames } from '../model/names.ts';
+
+const NONE: NodeList['items'] = [];
+const namesOf = memoised((nodes: NodeList['items']) => displayNames(nodes.map(({ id }) => id)));
 
 /** The short names of all nodes of the network by ID, so that a node has the same name on every page. Empty while they are loading. */
 export function useNodeNames(): ReadonlyMap<string, string> {
-  const { data } = useNodes();
-  return useMemo(() => displayNames(data?.items.map(({ id }) => id) ?? []), [data]);
+  return namesOf(useNodes({ refetchOnMount: false }).data?.items ?? NONE);
 }

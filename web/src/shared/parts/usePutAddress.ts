@@ -1,7 +1,9 @@
 import { useSearchParams } from 'react-router';
 
 /** Sets parameters in the page's URL. Null removes a parameter. */
-export function usePutAddress(): (changes: Readonly<Record<string, string | null>>) => void {
+export function usePutAddress(
+  history: 'replace' | 'push' = 'replace',
+): (changes: Readonly<Record<string, string | null>>) => void {
   const [, setParams] = useSearchParams();
   return (changes) => {
     // Starts from the current URL and not from the last render, because a recent change may not be rendered yet.
@@ -13,6 +15,6 @@ export function usePutAddress(): (changes: Readonly<Record<string, string | null
         next.set(name, value);
       }
     }
-    setParams(next, { replace: true, preventScrollReset: true });
+    setParams(next, { replace: history === 'replace', preventScrollReset: true });
   };
 }

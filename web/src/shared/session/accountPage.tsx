@@ -43,7 +43,7 @@ export function AccountPage({ title, isForAdministrators = false, children }: Pr
     return <Notice symbol="⊘" title={text('onlyAdministrators')} />;
   }
   return (
-    <div className="account-page">
+    <div className="stack account-page">
       <AccountsNav />
       {children({ ...session.data, name, role })}
     </div>

@@ -1,0 +1,60 @@
+import { Link } from 'react-router';
+import { tracePath } from '../api/client.ts';
+import type { TraceSummary } from '../api/types.ts';
+import { hiddenTexts, isHidden } from '../model/hidden.ts';
+import { commonName, mspOf, shortTxId } from '../model/names.ts';
+import { modelTexts } from '../model/texts.ts';
+import { userText } from '../model/userText.ts';
+import { IdentityLink } from './identityLink.tsx';
+import { partsTexts } from './texts.ts';
+
+interface CellProps {
+  readonly row: TraceSummary;
+}
+
+/** A transaction's shortened ID, which links to its trace. */
+export const TraceLink = ({ of: { channel, txId } }: { readonly of: Pick<TraceSummary, 'channel' | 'txId'> }) => (
+  <Link to={tracePath(channel, txId)} className="mono" title={txId}>
+    {shortTxId(txId)}
+  </Link>
+);
+
+export function Called({ row }: CellProps) {
+  if (row.chaincode === null) {
+    return <span className="muted">{row.type ?? modelTexts.text('unknown')}</span>;
+  }
+  if (isHidden(row, 'function')) {
+    return (
+      <span title={hiddenTexts.text('why')}>
+        {userText(row.chaincode)} <span className="muted">{hiddenTexts.text('hidden')}</span>
+      </span>
+    );
+  }
+  return (
+    <span title={userText(`${row.channel}: ${row.chaincode}.${row.function ?? partsTexts.text('functionUnknown')}`)}>
+      {userText(row.chaincode)}
+      {row.function !== null && <b>{`.${userText(row.function)}`}</b>}
+    </span>
+  );
+}
+
+export function Creator({ row, names }: CellProps & { readonly names: ReadonlyMap<string, string> }) {
+  const { creator, participants } = row;
+  if (creator !== null) {
+    const name = names.get(creator) ?? commonName(creator);
+    return row.type === 'CONFIG' ? (
+      <span title={creator}>{name}</span>
+    ) : (
+      <IdentityLink id={creator}>{name}</IdentityLink>
+    );
+  }
+  // Fall back to the organisation, because without the block, a log may name only the creator's organisation.
+  const client = participants.find((id) => commonName(id) === 'client' && id !== 'client');
+  return client === undefined ? (
+    <span className="muted">{isHidden(row, 'creator') ? hiddenTexts.text('hidden') : modelTexts.text('unknown')}</span>
+  ) : (
+    <span title={isHidden(row, 'creator') ? hiddenTexts.text('why') : partsTexts.text('onlyOrganization')}>
+      {userText(mspOf(client) ?? client)}
+    </span>
+  );
+}
