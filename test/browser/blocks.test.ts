@@ -52,6 +52,26 @@ test("opens a block by number, and navigates to the previous block and the chann
   expect(complaints).toEqual([]);
 });
 
+test('the search box finds a block by its number, its hash or the beginning of its hash', async () => {
+  const response = await fetch(new URL('/api/v1/blocks/mychannel/12', ftl.url));
+  const { hash } = (await response.json()) as z.infer<typeof BlockDetails>;
+  await using opened = await openPage(browser, ftl.url);
+  const { page } = opened;
+  await page.goto(new URL('/channels', ftl.url).href);
+  for (const text of ['12', hash!, hash!.slice(0, 12)]) {
+    const box = page.getByRole('searchbox', { name: 'Transaction ID or search' });
+    await box.fill(text);
+    await box.press('Enter');
+    if (text === '12') {
+      await page.locator('.choices a[href$="/blocks/mychannel/12"]').click();
+    }
+    await page.getByRole('heading', { name: 'Block 12' }).waitFor();
+    await openEntry(page, 'Ledger');
+    await page.getByRole('heading', { name: 'Block 12' }).waitFor({ state: 'detached' });
+  }
+  expect((await fetch(new URL('/api/v1/blocks?hash=xyz', ftl.url))).status).toBe(400);
+});
+
 test('links to the newest known block when a block is not found', async () => {
   await using opened = await openPage(browser, ftl.url);
   const { page } = opened;

@@ -1,7 +1,7 @@
-import { useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router';
+import { useState } from 'react';
+import { Link, Navigate } from 'react-router';
 import { keyLabel } from '../../../trace/keys/keyParts.ts';
-import { type ApiError, nodePath, tracePath } from '../shared/api/client.ts';
+import { nodePath, tracePath } from '../shared/api/client.ts';
 import { useChannels } from '../shared/api/channels.ts';
 import { useKeys } from '../shared/api/keys.ts';
 import { useNodes } from '../shared/api/monitoring.ts';
@@ -9,11 +9,13 @@ import type { TraceListQuery } from '../shared/api/types.ts';
 import { shortTxId } from '../shared/model/names.ts';
 import { parseQuery } from '../shared/model/parseQuery.ts';
 import { blockPath, keyPath, keysPath, searchPath } from '../shared/model/paths.ts';
+import { QueryError } from '../shared/parts/inlineError.tsx';
+import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { choicesOf, keyNamed, statesNamed } from './model/choices.ts';
 import { filtersFor } from './model/plainWords.ts';
 import { userText } from '../shared/model/userText.ts';
 import { readPasted, shortIdText } from '../shared/model/pasted.ts';
-import { findBlocks, SEARCHED_BLOCKS, useTotal } from './searchQueries.ts';
+import { useBlocksWithHash, useTotal } from './searchQueries.ts';
 import { searchTexts } from './texts.ts';
 import { mspIdsOf } from '../shared/model/mspIds.ts';
 
@@ -34,16 +36,9 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
   // Pages and logs shorten hashes too. A block is looked up only if no transaction ID has this prefix.
   const blockHash = pasted.blockHash ?? (isEmpty ? pasted.idStart : null);
   const isText = parseQuery(text).filter.text !== undefined;
-  const hashed = useQuery<Awaited<ReturnType<typeof findBlocks>>, ApiError>({
-    queryKey: ['blockHash', blockHash],
-    queryFn: ({ signal }) =>
-      findBlocks(
-        blockHash ?? '',
-        channels.map(({ channel }) => channel),
-        signal,
-      ),
-    enabled: blockHash !== null && channels.length > 0,
-  });
+  const [isThorough, setThorough] = useState(false);
+  const hashed = useBlocksWithHash(blockHash, isThorough);
+  const hasOlder = hashed.data?.hasOlder === true;
   const states = statesNamed(text);
   const { blocks, nodes: fitting, organizations } = choicesOf(text, pasted, { channels, nodes });
   const meant = filtersFor(text, mspIdsOf(nodes));
@@ -60,7 +55,7 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
       to: searchPath(shortIdText(id)),
       label: words('choiceIds', { id: `${id.start}…${id.end}` }),
     })),
-    ...[...blocks, ...(hashed.data ?? [])].map(({ channel, number }) => ({
+    ...[...blocks, ...(hashed.data?.items ?? [])].map(({ channel, number }) => ({
       to: blockPath(channel, number),
       label: words('choiceBlock', { channel, number }),
     })),
@@ -82,8 +77,11 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
   ];
   const isLooking = blockHash !== null && hashed.isFetching;
   // Say that no block has this hash only if the list is empty. Beside a transaction with this ID, the note would be misread.
-  const isNowhere = isEmpty && pasted.blockHash !== null && hashed.data?.length === 0;
-  if (links.length === 0 && !isLooking && !isNowhere) {
+  const isNowhere = isEmpty && hashed.data?.items.length === 0 && (pasted.blockHash !== null || hasOlder);
+  if (isEmpty && links.length === 1 && hashed.data?.items.length === 1) {
+    return <Navigate replace to={links[0]!.to} />;
+  }
+  if (links.length === 0 && !isLooking && !isNowhere && !hashed.isError) {
     return null;
   }
   return (
@@ -96,7 +94,9 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
         </Link>
       ))}
       {isLooking && <span className="muted">{words('lookingForBlock')}</span>}
-      {isNowhere && <span className="muted">{words('noBlock', { count: SEARCHED_BLOCKS })}</span>}
+      {isNowhere && <span className="muted">{words(hasOlder ? 'noNewBlock' : 'noBlock')}</span>}
+      {isNowhere && hasOlder && <LinkButton onClick={() => setThorough(true)}>{words('searchOlderBlocks')}</LinkButton>}
+      <QueryError query={hashed} />
     </nav>
   );
 }

@@ -1,11 +1,10 @@
-import { Link } from 'react-router';
-import { paths, tracePath } from '../shared/api/client.ts';
+import { paths } from '../shared/api/client.ts';
 import type { ErrorMessageList } from '../shared/api/types.ts';
 import { useApi } from '../shared/api/useApi.ts';
-import { shortTxId } from '../shared/model/names.ts';
 import { parseQuery } from '../shared/model/parseQuery.ts';
 import { formatDateTime } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
+import { TraceLink } from '../shared/parts/transactionCells.tsx';
 import { searchTexts } from './texts.ts';
 
 const MIN_TEXT_LENGTH = 4;
@@ -32,9 +31,7 @@ export function ErrorMessages({ text }: { readonly text: string }) {
       <ul>
         {data.items.map(({ trace: { channel, txId, startedAt }, message }) => (
           <li key={`${channel} ${txId}`}>
-            <Link to={tracePath(channel, txId)}>
-              <code>{shortTxId(txId)}</code>
-            </Link>{' '}
+            <TraceLink of={{ channel, txId }} />{' '}
             {startedAt !== null && <span className="muted">{formatDateTime(startedAt)}</span>} {userText(message)}
           </li>
         ))}

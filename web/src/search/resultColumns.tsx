@@ -2,13 +2,11 @@ import type { TableColumnType } from 'antd';
 import { Link } from 'react-router';
 import { tracePath } from '../shared/api/client.ts';
 import type { TraceSummary } from '../shared/api/types.ts';
-import { hiddenTexts, isHidden } from '../shared/model/hidden.ts';
-import { commonName, mspOf, shortTxId } from '../shared/model/names.ts';
+import { shortTxId } from '../shared/model/names.ts';
 import { blockPath } from '../shared/model/paths.ts';
 import { formatDateTime, formatDuration, formatWhen } from '../shared/model/time.ts';
-import { userText } from '../shared/model/userText.ts';
-import { IdentityLink } from '../shared/parts/identityLink.tsx';
 import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
+import { Called, Creator } from '../shared/parts/transactionCells.tsx';
 import { stageBarOf } from './model/stageBar.ts';
 import { Findings, Peers } from './resultCells.tsx';
 import { StageBarView } from './stageBarView.tsx';
@@ -31,11 +29,11 @@ const { text } = searchTexts;
 /** The widths fit a window of 1280 pixels. */
 export function wideColumns({ now, scaleUs, names }: RowContext): TableColumnType<TraceSummary>[] {
   return [
-    { title: text('result'), key: 'outcome', width: 214, render: (_, row) => <OutcomeTag of={row} /> },
-    { title: text('when'), key: 'startedAt', width: 134, render: (_, row) => <When row={row} now={now} /> },
-    { title: text('transaction'), key: 'tx', width: 120, render: (_, row) => <TxLink row={row} /> },
-    { title: text('called'), key: 'chaincode', width: 156, ellipsis: true, render: (_, row) => <Called row={row} /> },
-    { title: text('who'), key: 'who', width: 100, ellipsis: true, render: (_, row) => <Who row={row} names={names} /> },
+    { title: text('result'), key: 'outcome', width: 220, render: (_, row) => <OutcomeTag of={row} /> },
+    { title: text('when'), key: 'startedAt', width: 124, render: (_, row) => <When row={row} now={now} /> },
+    { title: text('transaction'), key: 'tx', width: 114, render: (_, row) => <TxLink row={row} /> },
+    { title: text('called'), key: 'chaincode', width: 166, render: (_, row) => <Called row={row} /> },
+    { title: text('who'), key: 'who', width: 110, render: (_, row) => <Creator row={row} names={names} /> },
     {
       title: text('block'),
       key: 'block',
@@ -56,13 +54,7 @@ export function wideColumns({ now, scaleUs, names }: RowContext): TableColumnTyp
     },
     { title: text('took'), key: 'durationUs', width: 80, align: 'right', render: (_, row) => <Took row={row} /> },
     { title: text('peers'), key: 'peers', width: 62, align: 'right', render: (_, row) => <Peers row={row} /> },
-    {
-      title: text('findings'),
-      key: 'findings',
-      ellipsis: true,
-      width: 156,
-      render: (_, row) => <Findings row={row} />,
-    },
+    { title: text('findings'), key: 'findings', width: 146, render: (_, row) => <Findings row={row} /> },
   ];
 }
 
@@ -78,7 +70,7 @@ export function narrowColumns({ now, names }: RowContext): TableColumnType<Trace
             <OutcomeTag of={row} /> <When row={row} now={now} />
           </span>
           <span>
-            <Called row={row} /> <Who row={row} names={names} />
+            <Called row={row} /> <Creator row={row} names={names} />
           </span>
           <span>
             <TxLink row={row} /> {row.findings.length > 0 && <Findings row={row} />}
@@ -113,46 +105,6 @@ function When({ row: { startedAt }, now }: CellProps & Pick<RowContext, 'now'>) 
     <time dateTime={startedAt} title={formatDateTime(startedAt)}>
       {when}
     </time>
-  );
-}
-
-function Called({ row }: CellProps) {
-  if (row.chaincode === null) {
-    return <span className="muted">{row.type ?? text('unknown')}</span>;
-  }
-  if (isHidden(row, 'function')) {
-    return (
-      <span title={hiddenTexts.text('why')}>
-        {userText(row.chaincode)} <span className="muted">{hiddenTexts.text('hidden')}</span>
-      </span>
-    );
-  }
-  return (
-    <span title={userText(`${row.channel}: ${row.chaincode}.${row.function ?? text('functionUnknown')}`)}>
-      {userText(row.chaincode)}
-      {row.function !== null && <b>{`.${userText(row.function)}`}</b>}
-    </span>
-  );
-}
-
-function Who({ row, names }: CellProps & Pick<RowContext, 'names'>) {
-  const { creator, participants } = row;
-  if (creator !== null) {
-    const name = names.get(creator) ?? commonName(creator);
-    return row.type === 'CONFIG' ? (
-      <span title={creator}>{name}</span>
-    ) : (
-      <IdentityLink id={creator}>{name}</IdentityLink>
-    );
-  }
-  // Fall back to the organisation, because without the block, a log may name only the creator's organisation.
-  const client = participants.find((id) => commonName(id) === 'client' && id !== 'client');
-  return client === undefined ? (
-    <span className="muted">{text('unknown')}</span>
-  ) : (
-    <span title={isHidden(row, 'creator') ? hiddenTexts.text('why') : text('onlyOrganization')}>
-      {userText(mspOf(client) ?? client)}
-    </span>
   );
 }
 

@@ -3,6 +3,7 @@ import { type UIEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { useLocation, useNavigate } from 'react-router';
 import type { TraceSummary } from '../shared/api/types.ts';
 import { displayNames } from '../shared/model/names.ts';
+import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { useWidth } from '../shared/parts/useWidth.ts';
 import { rowKey } from './model/live.ts';
 import { commonScale } from './model/stageBar.ts';
@@ -134,10 +135,7 @@ export function ResultsTable({
         {unmatched.size > 0 && text('unmatched', { count: unmatched.size })}
         {failedMore && (
           <>
-            {text('failedMore')}{' '}
-            <button type="button" className="linkish" onClick={onMore}>
-              {text('tryAgain')}
-            </button>
+            {text('failedMore')} <LinkButton onClick={onMore}>{text('tryAgain')}</LinkButton>
           </>
         )}
       </output>

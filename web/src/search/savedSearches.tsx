@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { Link } from 'react-router';
 import { searchPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
+import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { readSaved, writeSaved } from './model/saved.ts';
 import { searchTexts } from './texts.ts';
 
@@ -19,23 +20,17 @@ export function SavedSearches({ current }: { readonly current: string }) {
           {saved.map((search) => (
             <span key={search}>
               <Link to={searchPath(search)}>{userText(search)}</Link>
-              <button
-                type="button"
-                className="linkish"
+              <LinkButton
                 aria-label={text('removeSaved', { search: userText(search) })}
                 onClick={() => put(saved.filter((one) => one !== search))}
               >
                 ✘
-              </button>
+              </LinkButton>
             </span>
           ))}
         </span>
       )}
-      {current !== '' && !isSaved && (
-        <button type="button" className="linkish" onClick={() => put([...saved, current])}>
-          {text('save')}
-        </button>
-      )}
+      {current !== '' && !isSaved && <LinkButton onClick={() => put([...saved, current])}>{text('save')}</LinkButton>}
     </>
   );
 }

@@ -1,6 +1,8 @@
 import { Button, Input, type InputRef } from 'antd';
 import { useEffect, useRef, useState } from 'react';
 import { QUERY_KEYS, withToken } from '../shared/model/query.ts';
+import { LinkButton } from '../shared/parts/linkButton.tsx';
+import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { TraceFileEntry } from '../shared/traceFile/traceFileEntry.tsx';
 import { readPasted } from '../shared/model/pasted.ts';
 import { SavedSearches } from './savedSearches.tsx';
@@ -31,12 +33,7 @@ export function SearchBox({ text, onSearch }: Props) {
   }, [text]);
   return (
     <search>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          onSearch(typed);
-        }}
-      >
+      <PlainForm onSubmit={() => onSearch(typed)}>
         <div className="search-box">
           <Input
             size="large"
@@ -71,16 +68,14 @@ export function SearchBox({ text, onSearch }: Props) {
         </div>
         <div id="search-help" className="search-help">
           {EXAMPLES.map(([label, filters]) => (
-            <button
-              type="button"
-              className="linkish"
+            <LinkButton
               key={label}
               onClick={() =>
                 onSearch(Object.entries(filters).reduce((query, [key, value]) => withToken(query, key, value), typed))
               }
             >
               {words(label)}
-            </button>
+            </LinkButton>
           ))}
           <SavedSearches current={text} />
           <TraceFileEntry />
@@ -88,7 +83,7 @@ export function SearchBox({ text, onSearch }: Props) {
             {words('filters', { keys: QUERY_KEYS.map((key) => `${key}:`).join(' ') })}
           </span>
         </div>
-      </form>
+      </PlainForm>
     </search>
   );
 }

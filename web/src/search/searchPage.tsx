@@ -17,6 +17,7 @@ import { userText } from '../shared/model/userText.ts';
 import { ErrorNotice, NothingYet } from '../shared/parts/states.tsx';
 import { useOrganizations } from '../shared/parts/useOrganizations.ts';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
+import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { Choices } from './choices.tsx';
 import { ErrorExplanation } from './explanation.tsx';
 import { fitForAddress } from './model/errorText.ts';
@@ -42,7 +43,8 @@ const MAX_SEARCH_TEXT = 256;
 /** `/transactions?q=…&sort=…&order=…&live=1`: the search text defines the whole search, and the filters only change the text. */
 export function SearchPage() {
   const words = searchTexts.useText();
-  const [params, setParams] = useSearchParams();
+  const [params] = useSearchParams();
+  const [put, replace] = [usePutAddress('push'), usePutAddress()];
   const navigate = useNavigate();
   const text = params.get('q') ?? '';
   // A search by incident cannot be live, because the stream cannot select the transactions of an incident.
@@ -123,18 +125,6 @@ export function SearchPage() {
   });
   usePageTitle(text === '' ? words('pageTitle') : `FTL: ${text}`);
 
-  const put = (changes: Readonly<Record<string, string | null>>, replace = false) => {
-    // Read the parameters from the URL, not from the last render, because a recent change may not be rendered yet.
-    const next = new URLSearchParams(window.location.search);
-    for (const [name, value] of Object.entries(changes)) {
-      if (value === null || value === '') {
-        next.delete(name);
-      } else {
-        next.set(name, value);
-      }
-    }
-    setParams(next, { replace });
-  };
   const search = async (typed: string) => {
     const pasted = readPasted(typed);
     const { blockHash, txIds } = pasted;
@@ -148,7 +138,7 @@ export function SearchPage() {
     if (!hasCause && txId !== undefined && others.length === 0 && (blockHash === null || (await isTransaction(txId)))) {
       void navigate(tracePath(undefined, txId));
     } else {
-      put({ q: short === null ? fitForAddress(typed.trim()) : shortIdText(short) });
+      put({ q: short === null ? fitForAddress(typed.trim()) || null : shortIdText(short) });
     }
   };
   const sorting: Sorting = { sort, order };
@@ -161,14 +151,14 @@ export function SearchPage() {
   const showNew = () => (isNewestFirst ? setLiveState(admit) : reload());
 
   return (
-    <div className="search-page">
+    <div className="stack">
       <h1 className="visually-hidden">{words('title')}</h1>
       <section className="panel search-panel" aria-label={words('search')}>
         <SearchBox key={text} text={text} onSearch={(typed) => void search(typed)} />
         <div className="filter-row">
           <SearchFilters
             text={text}
-            onChange={(next) => put({ q: next })}
+            onChange={(next) => put({ q: next || null })}
             organizations={organizations ?? []}
             channels={channels.data?.items.map((item) => item.channel) ?? []}
             findings={catalogue.data?.items ?? []}
@@ -178,7 +168,7 @@ export function SearchPage() {
               size="small"
               checked={live}
               disabled={!canBeLive}
-              onChange={(on) => put({ live: on ? '1' : null }, true)}
+              onChange={(on) => replace({ live: on ? '1' : null })}
               aria-label={words('liveSwitch')}
             />
             <span className={`live-state ${connection}`}>{words(LIVE_WORDS[connection])}</span>
@@ -195,7 +185,7 @@ export function SearchPage() {
         )}
         {/* Hide the notices about unknown names once live rows arrive, because such a row may be the first use of a name. */}
         {liveState.admitted.length === 0 && <NameNotices notices={list.data?.[0]?.notices} />}
-        {explanation === null && <Choices text={text} isEmpty={hasNoMatch} />}
+        {explanation === null && <Choices key={`choices ${text}`} text={text} isEmpty={hasNoMatch} />}
         {missing.length > 0 && (
           <p className="missing-ids">{words('missingIds', { ids: missing.map(shortTxId).join(', ') })}</p>
         )}

@@ -1,5 +1,6 @@
 import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useEffect, useEffectEvent } from 'react';
+import { useChannels } from '../shared/api/channels.ts';
 import { ApiError, getJson, paths } from '../shared/api/client.ts';
 import type { Block, BlockList, Explanation, TraceList, TraceListQuery, TraceSummary } from '../shared/api/types.ts';
 import { fitForAddress, mayBeError } from './model/errorText.ts';
@@ -47,34 +48,28 @@ export function useTotal(conditions: TraceListQuery) {
   });
 }
 
-/** Number of blocks per channel that are searched for a hash, which the store cannot look up. */
-export const SEARCHED_BLOCKS = 500;
-const BLOCKS = 100;
-
-/** Whether the block's header hash, data hash or commit hash equals this hash or begins with it. */
-const hasHash = ({ hash, dataHash, hashes, commits }: Block, start: string): boolean =>
-  [hash, dataHash, ...hashes.map((one) => one.hash), ...commits.map(({ commitHash }) => commitHash)].some(
-    (one) => one?.startsWith(start) === true,
-  );
-
-/** Blocks with this hash among the newest of each channel. */
-export async function findBlocks(
-  hash: string,
-  channels: readonly string[],
-  signal: AbortSignal,
-): Promise<readonly Pick<Block, 'channel' | 'number'>[]> {
-  for (const channel of channels.filter((name) => name !== '')) {
-    let before: number | null = null;
-    for (let searched = 0; searched < SEARCHED_BLOCKS && before !== 0; searched += BLOCKS) {
-      const { items }: BlockList = await getJson<BlockList>(paths.blocks({ channel, before, limit: BLOCKS }), signal);
-      const found = items.filter((block) => hasHash(block, hash));
-      if (found.length > 0) {
-        return found;
+/** Searches the newest blocks of each channel for a hash, or all blocks if `isThorough`, which may take many requests. */
+export function useBlocksWithHash(hash: string | null, isThorough: boolean) {
+  const channels = useChannels().data?.items.flatMap(({ channel }) => channel || []) ?? [];
+  return useQuery<{ readonly items: readonly Block[]; readonly hasOlder: boolean }, ApiError>({
+    queryKey: ['blockHash', hash, isThorough],
+    enabled: hash !== null && channels.length > 0,
+    async queryFn({ signal }) {
+      let hasOlder = false;
+      for (const channel of channels) {
+        let cursor: string | null = null;
+        do {
+          const { items, next }: BlockList = await getJson(paths.blocksWithHash(channel, hash!, cursor), signal);
+          if (items.length > 0) {
+            return { items, hasOlder: false };
+          }
+          hasOlder ||= next !== null && !isThorough;
+          cursor = isThorough ? next : null;
+        } while (cursor !== null);
       }
-      before = items.at(-1)?.number ?? 0;
-    }
-  }
-  return [];
+      return { items: [], hasOlder };
+    },
+  });
 }
 
 /** Whether there is a transaction with this ID, or an error that its page explains. */
