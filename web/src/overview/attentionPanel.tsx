@@ -1,4 +1,10 @@
+import type { ReactNode } from 'react';
 import { Link } from 'react-router';
+import type { ApiError } from '../shared/api/client.ts';
+import { expiryOf, WARNED_DAYS } from '../shared/certificates/expiry.ts';
+import { ExpiryTag } from '../shared/certificates/expiryTag.tsx';
+import { useCertificates } from '../shared/certificates/useCertificates.ts';
+import { certificatesPath } from '../shared/model/paths.ts';
 import { Figure } from '../shared/parts/figure.tsx';
 import { useAlerts } from '../shared/api/monitoring.ts';
 import type { LedgerComparison, Status } from '../shared/api/types.ts';
@@ -8,21 +14,21 @@ import { useFindingTitles } from '../shared/decisions/useFindingTitles.ts';
 import { formatSecond } from '../shared/incidents/incidentWords.ts';
 import { formatCount } from '../shared/model/countWords.ts';
 import { alertTitle } from '../shared/model/alertTitles.ts';
-import { ALERT_SYMBOLS } from '../shared/model/alerts.ts';
 import { serverText } from '../shared/model/serverText.ts';
 import { findingTitle } from '../shared/model/findingTitles.ts';
-import { commonName, displayNames } from '../shared/model/names.ts';
-import { SEVERITY_SYMBOLS } from '../shared/model/outcome.ts';
-import { formatWhen } from '../shared/model/time.ts';
+import { commonName } from '../shared/model/names.ts';
+import { type Severity, SEVERITY_SYMBOLS } from '../shared/model/outcome.ts';
+import { formatWhen, isoOf } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { networkFindingPath } from '../shared/networkFindings/networkFindingPath.ts';
 import { networkFindingWords } from '../shared/networkFindings/networkFindingWords.ts';
 import { useNetworkFindings } from '../shared/networkFindings/useNetworkFindings.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
-import { NodeLink } from '../shared/parts/nodeLink.tsx';
+import { NodeLink, NodeName } from '../shared/parts/nodeLink.tsx';
+import { Panel } from '../shared/parts/panel.tsx';
+import { useNodeNames } from '../shared/parts/useNodeNames.ts';
 import { searchIn } from '../shared/range/searchFor.ts';
-import type { PageRange } from '../shared/range/pageRange.ts';
-import { ExpiringCertificates } from './expiringCertificates.tsx';
+import { DAY_MS } from '../../../base/timeUnits.ts';
 import { attentionOrder } from './model/attentionOrder.ts';
 import { isLoud } from './model/isLoud.ts';
 import type { RangeStatistics } from './overviewQueries.ts';
@@ -39,52 +45,88 @@ interface Props {
 }
 
 /** Shows the problems that the verdict does not mention. Only the verdict may say that something is in order. */
-export function AttentionPanel({ current: { statistics, range }, status, ledgers, now }: Props) {
+export function AttentionPanel({ current, status, ledgers, now }: Props) {
   const text = overviewTexts.useText();
   return (
-    <section className="panel overview-panel attention" aria-label={text('attention')}>
-      <header>
-        <h2>{text('attention')}</h2>
-      </header>
+    <Panel title={text('attention')} className="overview-panel attention">
       <Alerts />
       <Behind ledgers={ledgers} now={now} />
-      <Unrecognized errors={status.unrecognized} range={range} now={now} />
+      <Unrecognized status={status} current={current} now={now} />
       <OfNetwork checks={status.checks} />
       <ExpiringCertificates now={now} />
-      <Findings findings={statistics.findings} range={range} />
-    </section>
+      <Findings {...current} />
+    </Panel>
   );
 }
 
-function Alerts() {
-  const text = overviewTexts.useText();
-  const alerts = useAlerts();
-  if (alerts.isError) {
-    return <InlineError error={alerts.error} />;
-  }
-  const loud = alerts.data?.items.filter(isLoud) ?? [];
-  if (loud.length === 0) {
-    return null;
+interface ListProps {
+  readonly title: string;
+  readonly error?: ApiError | null;
+  readonly most?: number;
+  /** A link to the page with all items. */
+  readonly more?: ReactNode;
+  readonly children: readonly ReactNode[];
+}
+
+/** Renders nothing without items, because an empty list would suggest that all is in order. */
+function List({ title, error, most = MAX_LISTED, more, children }: ListProps) {
+  if (error || children.length === 0) {
+    return error && <InlineError error={error} />;
   }
   return (
     <>
-      <h3>{text('alerts')}</h3>
+      <h3>{title}</h3>
       <ul className="attention-list">
-        {loud.slice(0, MAX_LISTED).map(({ labels, name, severity, summary, translations }) => (
-          <li key={JSON.stringify(labels)} className={severity}>
-            <span aria-hidden="true">{ALERT_SYMBOLS[severity]}</span>
-            <Link to="/alerts">
-              {translations === undefined ? (alertTitle(name) ?? summary) : serverText(summary, translations).text}
-            </Link>
-          </li>
-        ))}
-        {loud.length > MAX_LISTED && (
-          <li>
-            <Link to="/alerts">{text('more', { count: loud.length })}</Link>
-          </li>
-        )}
+        {children.slice(0, most)}
+        {more && <li data-symbol="→">{more}</li>}
       </ul>
     </>
+  );
+}
+
+const marked = (severity: Severity) => ({ className: severity, 'data-symbol': SEVERITY_SYMBOLS[severity] });
+
+function Alerts() {
+  const text = overviewTexts.useText();
+  const { data, error } = useAlerts();
+  const loud = data?.items.filter(isLoud) ?? [];
+  const more = loud.length > MAX_LISTED && <Link to="/alerts">{text('more', { count: loud.length })}</Link>;
+  return (
+    <List title={text('alerts')} error={error} more={more}>
+      {loud.map(({ labels, name, severity, summary, translations }) => (
+        <li key={JSON.stringify(labels)} {...marked(severity)}>
+          <Link to="/alerts">
+            {translations === undefined ? (alertTitle(name) ?? summary) : serverText(summary, translations).text}
+          </Link>
+        </li>
+      ))}
+    </List>
+  );
+}
+
+/** Certificates that have expired or expire soon, unless they were renewed. */
+function ExpiringCertificates({ now }: Pick<Props, 'now'>) {
+  const text = overviewTexts.useText();
+  // Changes once a day, so that the list is not requested again and again.
+  const expiresBefore = isoOf((Math.floor(now / DAY_MS) + WARNED_DAYS + 1) * DAY_MS);
+  const { data, error } = useCertificates({ expiresBefore });
+  const expiring =
+    data?.items.filter((one) => !['later', 'renewed', 'revoked'].includes(expiryOf(one, now).state)) ?? [];
+  const more = (
+    <>
+      <Link to={`${certificatesPath()}?expires=${WARNED_DAYS}`}>{text('allCertificates', { days: WARNED_DAYS })}</Link>
+      <b>{expiring.length}</b>
+    </>
+  );
+  return (
+    <List title={text('certificates')} error={error} most={3} more={more}>
+      {expiring.map((certificate) => (
+        <li key={certificate.fingerprint} className="certificate">
+          <Link to={certificatesPath(certificate.msp)}>{userText(certificate.name ?? certificate.subject)}</Link>
+          <ExpiryTag certificate={certificate} now={now} />
+        </li>
+      ))}
+    </List>
   );
 }
 
@@ -95,67 +137,44 @@ function Behind({ ledgers, now }: Pick<Props, 'ledgers' | 'now'>) {
       .filter(({ progress, lastBlock }) => progress !== 'current' && lastBlock !== null)
       .map((peer) => ({ channel, peer })),
   );
-  if (late.length === 0) {
-    return null;
-  }
-  const names = displayNames(late.map(({ peer }) => peer.id));
+  const names = useNodeNames();
   return (
-    <>
-      <h3>{text('peers')}</h3>
-      <ul className="attention-list">
-        {late.slice(0, MAX_LISTED).map(({ channel, peer: { id, lastBlock, progress, blocksBehind, lacksSince } }) => (
-          <li key={`${channel} ${id}`} className={progress === 'behind' ? 'warning' : 'info'}>
-            <span aria-hidden="true">{progress === 'behind' ? SEVERITY_SYMBOLS.warning : '?'}</span>
-            <NodeLink id={id}>
-              {ledgers.length > 1 && `${channel}: `}
-              {progress === 'behind'
-                ? text('behind', {
-                    peer: names.get(id) ?? id,
-                    count: blocksBehind,
-                    time: formatWhen(lacksSince, now).replace(/\.\d+$/, ''),
-                  })
-                : text('silent', { peer: names.get(id) ?? id, block: lastBlock ?? 0 })}
-            </NodeLink>
-          </li>
-        ))}
-      </ul>
-    </>
+    <List title={text('peers')}>
+      {late.map(({ channel, peer: { id, lastBlock, progress, blocksBehind, lacksSince } }) => (
+        <li key={`${channel} ${id}`} {...(progress === 'behind' ? marked('warning') : { 'data-symbol': '?' })}>
+          <NodeLink id={id}>
+            {ledgers.length > 1 && `${channel}: `}
+            {progress === 'behind'
+              ? text('behind', {
+                  peer: names.get(id) ?? id,
+                  count: blocksBehind,
+                  time: formatWhen(lacksSince, now).replace(/\.\d+$/, ''),
+                })
+              : text('silent', { peer: names.get(id) ?? id, block: lastBlock ?? 0 })}
+          </NodeLink>
+        </li>
+      ))}
+    </List>
   );
 }
 
-interface FindingsProps {
-  readonly findings: RangeStatistics['statistics']['findings'];
-  readonly range: PageRange;
-}
-
-function Findings({ findings, range }: FindingsProps) {
+function Findings({ statistics: { findings }, range }: RangeStatistics) {
   const text = overviewTexts.useText();
   const titles = useFindingTitles();
   const reviewed = useOpenFindings(range).data?.items.filter(({ open }) => open === 0) ?? [];
   const acknowledged = new Set<string>(reviewed.map(({ code }) => code));
-  if (findings.length === 0) {
-    return null;
-  }
   return (
-    <>
-      <h3>{text('findings')}</h3>
-      <ul className="attention-list">
-        {attentionOrder(findings, acknowledged).map(({ code, severity, count }) => (
-          <li key={`${code} ${severity}`} className={severity}>
-            <span aria-hidden="true">{SEVERITY_SYMBOLS[severity]}</span>
-            <Figure count={count} search={searchIn(range, { finding: code })}>
-              {findingTitle(code, titles.get(code) ?? code)}
-            </Figure>
-            {acknowledged.has(code) && <span className="muted">{text('acknowledged')}</span>}
-            <b>{formatCount(count)}</b>
-          </li>
-        ))}
-        <li>
-          <span aria-hidden="true">→</span>
-          <Link to={findingsPath()}>{text('allFindings')}</Link>
+    <List title={text('findings')} most={Infinity} more={<Link to={findingsPath()}>{text('allFindings')}</Link>}>
+      {attentionOrder(findings, acknowledged).map(({ code, severity, count }) => (
+        <li key={`${code} ${severity}`} {...marked(severity)}>
+          <Figure count={count} search={searchIn(range, { finding: code })}>
+            {findingTitle(code, titles.get(code) ?? code)}
+          </Figure>
+          {acknowledged.has(code) && <span className="muted">{text('acknowledged')}</span>}
+          <b>{formatCount(count)}</b>
         </li>
-      </ul>
-    </>
+      ))}
+    </List>
   );
 }
 
@@ -165,61 +184,37 @@ function OfNetwork({ checks }: Pick<Status, 'checks'>) {
   const { data, error } = useNetworkFindings();
   const grave =
     data?.items.filter(({ id, severity }) => severity !== 'info' && !checks.some((check) => check.id === id)) ?? [];
-  if (grave.length === 0) {
-    return error === null ? null : <InlineError error={error} />;
-  }
+  const rest = grave.length - MAX_LISTED;
+  const more = rest > 0 && <Link to="/findings">{text('andMore', { count: rest })}</Link>;
   return (
-    <>
-      <h3>{text('ofNetwork')}</h3>
-      <ul className="attention-list">
-        {grave.slice(0, MAX_LISTED).map((finding) => (
-          <li key={finding.id} className={finding.severity}>
-            <span aria-hidden="true">{SEVERITY_SYMBOLS[finding.severity]}</span>
-            <Link to={networkFindingPath(finding)} title={serverText(finding.message, finding.translations).text}>
-              {networkFindingWords(finding).title}: {userText(commonName(finding.subject))}
-            </Link>
-          </li>
-        ))}
-        {grave.length > MAX_LISTED && (
-          <li>
-            <Link to="/findings">{text('andMore', { count: grave.length - MAX_LISTED })}</Link>
-          </li>
-        )}
-      </ul>
-    </>
+    <List title={text('ofNetwork')} error={error} more={more}>
+      {grave.map((finding) => (
+        <li key={finding.id} {...marked(finding.severity)}>
+          <Link to={networkFindingPath(finding)} title={serverText(finding.message, finding.translations).text}>
+            {networkFindingWords(finding).title}: {userText(commonName(finding.subject))}
+          </Link>
+        </li>
+      ))}
+    </List>
   );
 }
 
-interface UnrecognizedProps {
-  readonly errors: Status['unrecognized'];
-  readonly range: PageRange;
-  readonly now: number;
-}
-
-function Unrecognized({ errors, range, now }: UnrecognizedProps) {
+function Unrecognized({ status, current: { range }, now }: Omit<Props, 'ledgers'>) {
   const text = overviewTexts.useText();
-  const shown = errors
-    .filter(({ from, to, isCurrent }) => isCurrent || (Date.parse(to) >= range.from && Date.parse(from) < range.to))
-    .slice(0, MAX_LISTED);
-  if (shown.length === 0) {
-    return null;
-  }
-  const names = displayNames(shown.map(({ node }) => node));
+  const shown = status.unrecognized.filter(
+    ({ from, to, isCurrent }) => isCurrent || (Date.parse(to) >= range.from && Date.parse(from) < range.to),
+  );
   return (
-    <>
-      <h3>{text('unrecognized')}</h3>
-      <ul className="attention-list">
-        {shown.map(({ node, from, to, message }) => (
-          <li key={`${node} ${from} ${message}`} className="warning">
-            <span aria-hidden="true">{SEVERITY_SYMBOLS.warning}</span>
-            <NodeLink id={node}>
-              {names.get(node) ?? node}: <span lang="en">{userText(message.slice(0, MAX_QUOTED))}</span>
-              {message.length > MAX_QUOTED && '…'}
-            </NodeLink>
-            <time className="muted">{formatSecond(to, now)}</time>
-          </li>
-        ))}
-      </ul>
-    </>
+    <List title={text('unrecognized')}>
+      {shown.map(({ node, from, to, message }) => (
+        <li key={`${node} ${from} ${message}`} {...marked('warning')}>
+          <NodeLink id={node}>
+            <NodeName id={node} />: <span lang="en">{userText(message.slice(0, MAX_QUOTED))}</span>
+            {message.length > MAX_QUOTED && '…'}
+          </NodeLink>
+          <time className="muted">{formatSecond(to, now)}</time>
+        </li>
+      ))}
+    </List>
   );
 }

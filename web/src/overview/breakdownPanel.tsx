@@ -3,12 +3,13 @@ import { type ReactNode, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { type CountName, figureOf, type Scope } from '#trace/figures.ts';
 import { Figure } from '../shared/parts/figure.tsx';
+import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { TableHead } from '../shared/parts/tableHead.tsx';
 import { searchTimes } from '../shared/range/rangeAddress.ts';
 import type { Statistics } from '../shared/api/types.ts';
 import { hiddenTexts } from '../shared/model/hidden.ts';
 import { formatCount, formatShare } from '../shared/model/countWords.ts';
-import { displayNames, organisation } from '../shared/model/names.ts';
+import { organisation } from '../shared/model/names.ts';
 import { organizationPath } from '../shared/model/paths.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
@@ -18,7 +19,7 @@ import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { longerThan } from './figureTiles.tsx';
 import { searchFor } from '../shared/range/searchFor.ts';
 import type { PageRange } from '../shared/range/pageRange.ts';
-import { groupOrder } from './model/groupOrder.ts';
+import { groupOrder, isUnnamed } from './model/groupOrder.ts';
 import { failsMore, isSlower } from './model/standsOut.ts';
 import type { RangeStatistics } from './overviewQueries.ts';
 import { overviewTexts } from './texts.ts';
@@ -51,9 +52,7 @@ export function BreakdownPanel({ current: { statistics, range } }: { readonly cu
           onChange={(value) => put({ by: value === 'function' ? null : value })}
         />
         {rows.length > SHOWN && !isWhole && (
-          <button type="button" className="linkish" onClick={() => setWhole(true)}>
-            {text('more', { count: rows.length })}
-          </button>
+          <LinkButton onClick={() => setWhole(true)}>{text('more', { count: rows.length })}</LinkButton>
         )}
       </header>
       <div className="scrolled">
@@ -69,7 +68,10 @@ export function BreakdownPanel({ current: { statistics, range } }: { readonly cu
           {text('knownCalls')} <Link to="/nodes">{text('allPeers')}</Link>
         </p>
       )}
-      {rows.length > 0 && <p className="muted rule">{text('rule')}</p>}
+      {rows.some((row) => 'failed' in row && row.failed > 0 && isUnnamed(row)) && (
+        <p className="muted rule">{text('unnamedFailures')}</p>
+      )}
+      {rows.length > 0 && <p className="muted rule marks-rule">{text('rule')}</p>}
     </section>
   );
 }
@@ -83,8 +85,9 @@ interface GroupsProps {
 
 function GroupTable({ kind, groups, most, range }: GroupsProps) {
   const text = overviewTexts.useText();
-  const count = groups.reduce((sum, one) => sum + one.submitted, 0);
-  const failed = groups.reduce((sum, one) => sum + one.failed, 0);
+  const named = groups.filter((one) => !isUnnamed(one));
+  const count = named.reduce((sum, one) => sum + one.submitted, 0);
+  const failed = named.reduce((sum, one) => sum + one.failed, 0);
   const medians = groups.map(({ latency }) => latency.total);
   return (
     <table className="groups">
@@ -105,10 +108,13 @@ function GroupTable({ kind, groups, most, range }: GroupsProps) {
                   <GroupName group={group} range={range} />
                 </th>
                 <Marked
-                  isMarked={failsMore({ count: group.submitted, failed: group.failed }, { count, failed })}
+                  isMarked={
+                    !isUnnamed(group) && failsMore({ count: group.submitted, failed: group.failed }, { count, failed })
+                  }
                   why={text('failsMore')}
                 >
-                  {group.submitted === 0 ? '–' : figure('failed')} <Share part={group.failed} all={group.submitted} />
+                  {group.submitted === 0 ? '–' : figure('failed')}{' '}
+                  <Share part={isUnnamed(group) ? 0 : group.failed} all={group.submitted} />
                 </Marked>
                 <td>{figure('decided')}</td>
                 <td>{figure('open')}</td>
@@ -187,7 +193,6 @@ interface NodesProps {
 
 function NodeTable({ nodes }: NodesProps) {
   const text = overviewTexts.useText();
-  const names = displayNames(nodes.map(({ node }) => node));
   const all = {
     count: nodes.reduce((sum, { endorse }) => sum + endorse.count, 0),
     failed: nodes.reduce((sum, { endorse }) => sum + endorse.errors, 0),
@@ -200,7 +205,7 @@ function NodeTable({ nodes }: NodesProps) {
         {nodes.map(({ node, endorse, commit }) => (
           <tr key={node}>
             <th scope="row">
-              <NodeLink id={node}>{names.get(node) ?? node}</NodeLink>
+              <NodeLink id={node} />
             </th>
             <Marked isMarked={failsMore({ count: endorse.count, failed: endorse.errors }, all)} why={text('failsMore')}>
               {formatCount(endorse.errors)} <Share part={endorse.errors} all={endorse.count} />

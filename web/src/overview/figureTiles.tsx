@@ -2,6 +2,7 @@ import type { ReactElement } from 'react';
 import { Link } from 'react-router';
 import { type CountName, countOf, failedShare, figureOf } from '#trace/figures.ts';
 import { Figure } from '../shared/parts/figure.tsx';
+import { Panel } from '../shared/parts/panel.tsx';
 import { searchTimes } from '../shared/range/rangeAddress.ts';
 import { formatValue } from '../shared/metrics/panel.ts';
 import type { TimeWindow } from '../shared/model/range.ts';
@@ -41,8 +42,7 @@ export function FigureTiles({ current: { statistics, range }, before, against, o
   const earlierFigure = (name: CountName) => figureOf(name, earlier ?? {}, searchTimes(before?.range ?? range));
   return (
     <>
-      <section className="panel tile" aria-label={text('transactions')}>
-        <h2>{text('transactions')}</h2>
+      <Panel title={text('transactions')} className="tile">
         <Figure className="figure" {...figure('total')} />
         <p>{text('perSecond', { rate: formatRate(rateOf(statistics, range, observed)) })}</p>
         <p className="muted before">
@@ -50,7 +50,7 @@ export function FigureTiles({ current: { statistics, range }, before, against, o
             ? text('beforeNone', { when: text(against) })
             : than(<Figure {...earlierFigure('total')} />)}
         </p>
-      </section>
+      </Panel>
       <section className={`panel tile${failed.count > 0 ? ' has-failed' : ''}`} aria-label={text('failed')}>
         <h2 title={text('withoutQueries')}>{text('failed')}</h2>
         <Figure className="figure" {...failed}>
@@ -67,8 +67,7 @@ export function FigureTiles({ current: { statistics, range }, before, against, o
           {than(<Figure {...earlierFigure('failed')}>{failedShare(earlier ?? {})}</Figure>)}
         </p>
       </section>
-      <section className="panel tile" aria-label={text('duration')}>
-        <h2 title={text('ofCommitted')}>{text('duration')}</h2>
+      <Panel title={text('duration')} className="tile">
         <Link className="figure" to={searchFor(range, total.p50 === null ? {} : { duration: longerThan(total.p50) })}>
           {total.p50 === null ? '–' : formatDuration(total.p50)}
         </Link>
@@ -77,7 +76,7 @@ export function FigureTiles({ current: { statistics, range }, before, against, o
           {total.p95 === null && decided.count + countOf('open', statistics.states) > 0 && text('noneCommitted')}
         </p>
         <p className="muted before">{than(<span>{formatDuration(before?.statistics.latency.total.p50)}</span>)}</p>
-      </section>
+      </Panel>
     </>
   );
 }

@@ -92,11 +92,11 @@ export function Figures({ status, now, isWall }: Props) {
         <FigureTiles {...shown} hasIncident={status.state === 'incident'} />
       </div>
       <div className="overview-grid">
-        <div className="overview-column">
+        <div className="stack overview-column">
           <ThroughputPanel {...shown} now={now} isWall={isWall} />
           {!isWall && <BreakdownPanel current={figures} />}
         </div>
-        <div className="overview-column overview-side">
+        <div className="stack overview-column overview-side">
           {!isWall && <StagePanel {...shown} />}
           {attention}
         </div>

@@ -101,6 +101,10 @@ export const overviewTexts = definePageTexts('overview', {
   ],
   allPeers: ['Compare the speed of all peers', '比较所有节点的速度'],
   noFunction: ['(function unknown)', '（函数未知）'],
+  unnamedFailures: [
+    'Go Fabric rarely logs the function or creator of a rejected call, so the named rows may have more failures.',
+    'Go Fabric 很少记录被拒绝调用的函数或创建者，因此具名各行的实际失败数可能更多。',
+  ],
   noChaincode: ['(configuration or unknown)', '（配置或未知）'],
   noOrganization: ['(unknown)', '（未知）'],
   failsMore: ['Fails more than twice as often as the others', '失败率超过其他的两倍'],

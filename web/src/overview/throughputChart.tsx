@@ -69,7 +69,7 @@ export function ThroughputChart({ columns, before, range, label, fontSize, child
     }
     const font = `${fontSize}px system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", "DejaVu Sans", sans-serif`;
     const axis = { font, stroke: palette.muted, ticks: { show: false }, grid: { stroke: palette.grid, width: 1 } };
-    const bars = uPlot.paths.bars?.({ size: [0.86, 60], align: 1 });
+    const bars = uPlot.paths.bars?.({ size: [0.86], align: 1 });
     const bar = (fill: string) => ({ fill, width: 0, points: { show: false }, ...(bars && { paths: bars }) });
     const steps = uPlot.paths.stepped?.({ align: 1 });
     const made = new uPlot(

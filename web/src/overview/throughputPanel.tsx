@@ -1,13 +1,15 @@
+import { useSearchParams } from 'react-router';
 import { outcomeCounts } from '../shared/model/outcomeCounts.ts';
 import { countOf } from '#trace/figures.ts';
 import { Figure } from '../shared/parts/figure.tsx';
 import { formatCount } from '../shared/model/countWords.ts';
 import type { TimeWindow } from '../shared/model/range.ts';
+import { readChoice } from '../shared/range/rangeAddress.ts';
 import { AxisMarks } from './axisMarks.tsx';
 import { formatRate } from './figureTiles.tsx';
 import { searchIn } from '../shared/range/searchFor.ts';
-import { AGAINST, type Against } from '../shared/range/pageRange.ts';
-import { columnsOf, totalOf } from './model/throughput.ts';
+import { AGAINST, type Against, isChosen } from '../shared/range/pageRange.ts';
+import { columnsOf, observedPart, totalOf } from './model/throughput.ts';
 import type { RangeStatistics } from './overviewQueries.ts';
 import { ThroughputChart } from './throughputChart.tsx';
 import { overviewTexts } from './texts.ts';
@@ -24,6 +26,7 @@ interface Props {
 /** Transactions a second, and their outcomes as the legend. */
 export function ThroughputPanel({ current: { statistics, range }, before, against, observed, now, isWall }: Props) {
   const text = overviewTexts.useText();
+  const axis = isChosen(readChoice(useSearchParams()[0])) ? range : observedPart(range, observed);
   const columns = columnsOf(statistics.throughput, range, observed, now);
   // A bar that is wider than the comparison offset has no earlier bar to compare with.
   const earlier =
@@ -50,11 +53,11 @@ export function ThroughputPanel({ current: { statistics, range }, before, agains
       <ThroughputChart
         columns={columns}
         before={earlier}
-        range={range}
-        fontSize={isWall ? Math.round(window.innerWidth / 75) : 11}
+        range={axis}
+        fontSize={isWall ? Math.round(window.innerWidth / 75) : 12}
         label={label}
       >
-        <AxisMarks axis={range} now={now} />
+        <AxisMarks axis={axis} now={now} />
       </ThroughputChart>
       <ul className="outcome-counts" aria-label={text('outcomes')}>
         {outcomeCounts(statistics).map(({ look, count, token: [key, value] }) => (

@@ -7,3 +7,12 @@ test('lists the chaincodes of applications before system chaincodes, unless the 
   const groups = [group('_lifecycle', 7), group(null, 3), group('basic', 1), group('qscc', 2, 1)];
   expect(groupOrder(groups).map(({ chaincode }) => chaincode)).toEqual(['qscc', 'basic', '_lifecycle', null]);
 });
+
+test('lists the failures of unknown functions after those of known functions, and before functions without failures', () => {
+  const groups = [
+    { ...group('basic', 90, 90), function: null },
+    { ...group('basic', 50), function: 'Read' },
+    { ...group('basic', 50, 2), function: 'Update' },
+  ];
+  expect(groupOrder(groups).map((one) => one.function)).toEqual(['Update', null, 'Read']);
+});

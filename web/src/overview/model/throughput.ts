@@ -21,6 +21,14 @@ const MIN_BUCKET_SHARE = 0.25;
 const observedMs = ({ from, to }: TimeWindow, observed: TimeWindow): number =>
   Math.min(to, observed.to) - Math.max(from, observed.from);
 
+/** Narrows a range to the bars in which FTL observed the network. Observed time without transactions stays, because it may be an outage. */
+export function observedPart(range: PageRange, observed: TimeWindow): PageRange {
+  const { bucketMs } = range;
+  const from = Math.max(range.from, firstBucketOf({ from: observed.from, bucketMs }));
+  const to = Math.min(range.to, firstBucketOf({ from: observed.to, bucketMs }) + bucketMs);
+  return from < to ? { ...range, from, to } : range;
+}
+
 /** Returns one column per bucket, including buckets without transactions. */
 export function columnsOf(
   throughput: Statistics['throughput'],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { earlier, rangeOf, readRecorded } from './pageRange.ts';
 import { readAgainst, readChoice, searchTimes } from './rangeAddress.ts';
-import { columnsOf, STACKED, rateOf } from '../../overview/model/throughput.ts';
+import { columnsOf, observedPart, STACKED, rateOf } from '../../overview/model/throughput.ts';
 
 const NOW = Date.parse('2026-11-21T12:00:30Z');
 const iso = (millis: number) => new Date(millis).toISOString();
@@ -91,4 +91,11 @@ test.each([
   ['2023-10-01', 30],
 ])('a range from %s to October 2026 has bars of %d days', (from, days) => {
   expect(rangeOf(read(`from=${from}T00:00:00Z&to=2026-10-01T00:00:00Z`), null, NOW).bucketMs).toBe(days * 86_400_000);
+});
+
+test("narrows the chart's axis to the bars in which the network was observed", () => {
+  const range = { from: 0, to: 600, bucketMs: 10, kind: 'live', span: null } as const;
+  expect(observedPart(range, { from: 105, to: 300 })).toMatchObject({ from: 100, to: 310 });
+  expect(observedPart(range, { from: -50, to: 900 })).toEqual(range);
+  expect(observedPart(range, { from: 700, to: 900 })).toEqual(range);
 });
