@@ -2,7 +2,9 @@ import { Button, Input, Select, Skeleton } from 'antd';
 import { useId, useState } from 'react';
 import type { LogSpecState, NodeHealth } from '../shared/api/types.ts';
 import { formatDateTime } from '../shared/model/time.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { InlineError, QueryError } from '../shared/parts/inlineError.tsx';
+import { LinkButton } from '../shared/parts/linkButton.tsx';
+import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { logSpecTexts } from './logSpecTexts.ts';
 import { changeWords, costsMuch, LOG_SPEC_CHOICES, MINUTES } from './model/logSpec.ts';
@@ -13,8 +15,7 @@ const EXAMPLE = 'gossip=debug:info';
 interface Props {
   readonly id: string;
   readonly kind: 'peer' | 'orderer';
-  /** Health of the node; null if it is not monitored, undefined while loading. */
-  readonly health: NodeHealth['health'] | null | undefined;
+  readonly health: NodeHealth['health'];
   /** The log specification that FTL has set temporarily. The node itself does not confirm it. */
   readonly change: LogSpecState['change'];
   /** Undefined while loading. */
@@ -34,15 +35,12 @@ export function LogSpecControl({ id, kind, health, change, mayChange }: Props) {
       </div>
     );
   }
-  if (health === null) {
-    return <p className="muted">{logSpecTexts.rich('notListed', { code: <code /> })}</p>;
-  }
   if (state.isPending) {
     return <Skeleton active title={false} paragraph={{ rows: 2 }} />;
   }
   return (
     <div className="log-spec">
-      {state.isError && <InlineError error={state.error} onRetry={() => void state.refetch()} />}
+      <QueryError query={state} />
       {state.data && <Current id={id} state={state.data} mayChange={mayChange === true} />}
       {state.data && mayChange === true && <ChangeForm id={id} kind={kind} />}
       {mayChange === false && <p className="muted">{text('onlyOperators')}</p>}
@@ -86,10 +84,9 @@ function ChangeForm({ id, kind }: { readonly id: string; readonly kind: 'peer' |
   const [minutes, setMinutes] = useState<number>(MINUTES[1]);
   const cost = useId();
   return (
-    <form
+    <PlainForm
       className="log-spec-form"
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         if (spec.trim() !== '') {
           change.mutate({ spec: spec.trim(), minutes }, { onSuccess: () => setSpec('') });
         }
@@ -100,9 +97,7 @@ function ChangeForm({ id, kind }: { readonly id: string; readonly kind: 'peer' |
         {LOG_SPEC_CHOICES[kind].map(({ label, spec: choice }, index) => (
           <span key={choice}>
             {index > 0 && text('comma')}
-            <button type="button" className="linkish" onClick={() => setSpec(choice)}>
-              {text(label)}
-            </button>
+            <LinkButton onClick={() => setSpec(choice)}>{text(label)}</LinkButton>
           </span>
         ))}
         {text('orOwn')}
@@ -137,6 +132,6 @@ function ChangeForm({ id, kind }: { readonly id: string; readonly kind: 'peer' |
         <span aria-hidden="true">{'⚠ '}</span>
         {text('cost')}
       </p>
-    </form>
+    </PlainForm>
   );
 }

@@ -2,10 +2,6 @@ import { definePageTexts } from '../shared/i18n/pageTexts.ts';
 
 export const logSpecTexts = definePageTexts('logSpec', {
   unreachable: ['Unknown while the node is unreachable.', '节点无法访问，配置未知。'],
-  notListed: [
-    'Unknown: this node’s operations service is not listed in <code>--operations</code>.',
-    '未知：该节点的运维服务未在 <code>--operations</code> 中列出。',
-  ],
   onlyOperators: [
     'Only operators can change it. By default, clients are operators if FTL listens on a loopback address.',
     '只有运维人员可以更改。默认情况下，如果 FTL 监听环回地址，则客户端即为运维人员。',

@@ -32,6 +32,11 @@ export function NodeMetrics({ id, range, monitoring }: Props) {
   const text = nodesTexts.useText();
   const chosen = isChosen(range) ? range : USUAL;
   const metrics = useNodeMetrics(id, JSON.stringify(chosen), () => chosenWindow(chosen, Date.now())!);
+  const hasSource = monitoring?.metrics === 'prometheus' || monitoring?.items.some((one) => one.id === id) === true;
+  // The head of the page already says how to add the missing source.
+  if (!hasSource && !metrics.isError && !metrics.data?.panels.some(({ lines }) => lines.some(hasValues))) {
+    return null;
+  }
   return (
     <section className="panel pad metrics" aria-labelledby="h-metrics">
       <div className="metrics-head">

@@ -15,9 +15,10 @@ import { problemText } from '../shared/model/serverText.ts';
 import { formatClock, formatDateTime, isoOf } from '../shared/model/time.ts';
 import { NetworkFindings } from '../shared/networkFindings/networkFindings.tsx';
 import { ErrorAlert } from '../shared/parts/errorAlert.tsx';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { QueryError } from '../shared/parts/inlineError.tsx';
 import { NodeAlerts } from '../shared/parts/nodeAlerts.tsx';
 import { NodeEvents } from '../shared/parts/nodeEvents.tsx';
+import { Panel } from '../shared/parts/panel.tsx';
 import { Notice } from '../shared/parts/states.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { useNoneVisible } from '../shared/parts/useNoneVisible.ts';
@@ -26,11 +27,10 @@ import { readChoice } from '../shared/range/rangeAddress.ts';
 import { HealthTag } from './healthTag.tsx';
 import { LogSpecControl } from './logSpecControl.tsx';
 import { heightMeasure, heightNotes } from './model/heights.ts';
-import { NodeAddresses, NodeCertificates } from './nodeIdentity.tsx';
+import { NodeIdentity } from './nodeIdentity.tsx';
 import { NodeMetrics } from './nodeMetrics.tsx';
 import { useNodeHealth } from './nodeQueries.ts';
 import { SpeedTable } from './speedTable.tsx';
-import { speedTexts } from './speedTexts.ts';
 import { StreamBreaks } from './streamBreaks.tsx';
 import { nodesTexts } from './texts.ts';
 import './nodes.css';
@@ -45,7 +45,6 @@ export function NodePage() {
 
 function NodeView({ id }: { readonly id: string }) {
   const text = nodesTexts.useText();
-  const speedText = speedTexts.useText();
   const [params] = useSearchParams();
   const { own } = readChoice(params);
   const health = useNodeHealth(id);
@@ -55,6 +54,7 @@ function NodeView({ id }: { readonly id: string }) {
   const isHidden = isMonitoringHidden(node);
   // Wait for the list of nodes, because only that list distinguishes hidden nodes from nodes that are not monitored.
   const known = nodes.isPending ? undefined : health.data;
+  const isMonitored = known != null && !isHidden;
   const noneVisible = useNoneVisible();
   const kind = health.data?.kind ?? (node?.kind === 'orderer' ? 'orderer' : 'peer');
   if (
@@ -70,65 +70,40 @@ function NodeView({ id }: { readonly id: string }) {
     );
   }
   return (
-    <div className="node-page">
+    <div className="stack">
       <Head id={id} kind={kind} health={known} isHidden={isHidden} />
-      {health.isError && <InlineError error={health.error} onRetry={() => void health.refetch()} />}
+      <QueryError query={health} />
       {health.data && <Reasons health={health.data} />}
       <IncidentsOf node={id} />
       <NodeAlerts id={id} showsIncidents />
       <NetworkFindings of={({ identities }) => identities.includes(id)} />
+      <QueryError query={nodes} />
       <div className="node-facts">
-        {kind === 'peer' && (
-          <section className="panel pad" aria-labelledby="h-speed">
-            <h2 id="h-speed">{speedText('title')}</h2>
-            <SpeedTable id={id} />
-          </section>
-        )}
-        <section className="panel pad" aria-labelledby="h-certificates">
-          <h2 id="h-certificates">{speedText('certificates')}</h2>
-          {isHidden ? <p className="muted">{speedText('hidden')}</p> : <NodeCertificates id={id} />}
-          <h2 id="h-addresses">{speedText('addresses')}</h2>
-          {nodes.data !== undefined && <NodeAddresses addresses={node?.addresses ?? []} />}
-        </section>
+        <Panel title={text('heights')} className="pad">
+          {nodes.isPending ? <Skeleton active title={false} /> : <Heights node={node} health={health.data} />}
+        </Panel>
+        {kind === 'peer' && <SpeedTable id={id} />}
+        <NodeIdentity id={id} addresses={node?.addresses ?? []} />
       </div>
       {!isHidden && <NodeMetrics id={id} range={readChoice(params)} monitoring={monitoring.data} />}
+      {node !== undefined && node.events.length > 0 && (
+        <Panel title={text('events')} className="pad">
+          <NodeEvents events={node.events} />
+        </Panel>
+      )}
+      {!isHidden && node !== undefined && <StreamBreaks node={node} />}
       {!isHidden && <RawLogs node={id} at={own === null ? undefined : isoOf(own.from)} />}
-      <div className="node-facts">
-        {!isHidden && (
-          <section className="panel pad" aria-labelledby="h-logspec">
-            <h2 id="h-logspec">{text('logSpec')}</h2>
-            <LogSpecControl
-              id={id}
-              kind={kind}
-              health={known === null ? null : known?.health}
-              change={health.data?.logSpecChange ?? null}
-              mayChange={monitoring.data?.mayChange}
-            />
-          </section>
-        )}
-        <section className="panel pad" aria-labelledby="h-ledgers">
-          <h2 id="h-ledgers">{text('heights')}</h2>
-          {nodes.isPending ? (
-            <Skeleton active title={false} paragraph={{ rows: 2 }} />
-          ) : (
-            <Heights node={node} health={health.data} />
-          )}
-        </section>
-        {(node?.events.length ?? 0) > 0 && (
-          <section className="panel pad" aria-labelledby="h-events">
-            <h2 id="h-events">{text('events')}</h2>
-            <NodeEvents events={node?.events ?? []} />
-          </section>
-        )}
-        {!isHidden && (
-          <section className="panel pad" aria-labelledby="h-stream">
-            <h2 id="h-stream">{text('stream')}</h2>
-            {nodes.isPending && <Skeleton active title={false} paragraph={{ rows: 2 }} />}
-            {nodes.isError && <InlineError error={nodes.error} onRetry={() => void nodes.refetch()} />}
-            {nodes.isSuccess && <StreamBreaks node={node ?? { observed: false, streamBreaks: [] }} />}
-          </section>
-        )}
-      </div>
+      {isMonitored && (
+        <Panel title={text('logSpec')} className="pad">
+          <LogSpecControl
+            id={id}
+            kind={kind}
+            health={known.health}
+            change={known.logSpecChange ?? null}
+            mayChange={monitoring.data?.mayChange}
+          />
+        </Panel>
+      )}
     </div>
   );
 }
@@ -165,13 +140,7 @@ function Head({ id, kind, health, isHidden }: HeadProps) {
       </div>
       {health === null && (
         <p className="hint">
-          {isHidden ? (
-            healthLook('hidden').plain
-          ) : (
-            <>
-              {healthLook(null).plain} {nodesTexts.rich('startWith', { code: <code /> })}
-            </>
-          )}
+          {isHidden ? healthLook('hidden').plain : nodesTexts.rich('listOperations', { code: <code /> })}
         </p>
       )}
     </section>
@@ -212,6 +181,10 @@ function Heights({ node, health }: HeightsProps) {
   const ledgers = useLedgers().data?.items;
   const { channels, items } = useMonitoring().data ?? {};
   const heights = heightMeasure({ ledgers, channels, health: items })(node, health);
+  const times = [
+    ['lastRecord', node?.lastSeenAt],
+    ['lastStart', node?.starts.at(-1)],
+  ] as const;
   const problem = problemText(health?.heightsProblem, health?.heightsProblemTranslations);
   return (
     <>
@@ -236,28 +209,17 @@ function Heights({ node, health }: HeightsProps) {
             </dd>
           </div>
         ))}
-        {node !== undefined && <Seen node={node} />}
+        {times.map(
+          ([name, at]) =>
+            at && (
+              <div key={name} className="fact">
+                <dt>{text(name)}</dt>
+                <dd>{formatDateTime(at)}</dd>
+              </div>
+            ),
+        )}
       </dl>
-    </>
-  );
-}
-
-function Seen({ node }: { readonly node: NetworkNode }) {
-  const text = nodesTexts.useText();
-  return (
-    <>
-      {node.lastSeenAt !== null && (
-        <div className="fact">
-          <dt>{text('lastRecord')}</dt>
-          <dd>{formatDateTime(node.lastSeenAt)}</dd>
-        </div>
-      )}
-      {node.starts.length > 0 && (
-        <div className="fact">
-          <dt>{text('lastStart')}</dt>
-          <dd>{formatDateTime(node.starts.at(-1))}</dd>
-        </div>
-      )}
+      {node?.observed !== true && !isMonitoringHidden(node) && <p className="muted">{text('noRecords')}</p>}
     </>
   );
 }

@@ -10,7 +10,7 @@ import { healthLook, reasonsOf } from '../shared/model/health.ts';
 import { channelPath } from '../shared/model/paths.ts';
 import { problemText } from '../shared/model/serverText.ts';
 import { AlertItems } from '../shared/parts/alertItems.tsx';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { QueryError } from '../shared/parts/inlineError.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { ErrorNotice, Notice, SourcesLink } from '../shared/parts/states.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
@@ -50,7 +50,7 @@ export function NodesPage() {
   }
   const all = organisations.flatMap((one) => one.nodes);
   return (
-    <div className="nodes-page">
+    <div className="stack">
       <div>
         <p className="muted">
           {all.length === 0
@@ -64,8 +64,8 @@ export function NodesPage() {
         )}
         <SourcesLink />
       </div>
-      {monitoring.isError && <InlineError error={monitoring.error} onRetry={() => void monitoring.refetch()} />}
-      {alerts.isError && <InlineError error={alerts.error} onRetry={() => void alerts.refetch()} />}
+      <QueryError query={monitoring} />
+      <QueryError query={alerts} />
       {all.length === 0 && (
         <Notice symbol="∅" title={text('noNodes')}>
           <p>{nodesTexts.rich('noNodesPlain', { code: <code /> })}</p>
@@ -109,7 +109,7 @@ function Row({ row, speed, pending, now }: RowProps) {
   return (
     <li className="node-row" data-node={row.id}>
       <span className="node-name">
-        <NodeLink id={row.id}>{row.name}</NodeLink> <span className="muted">{text(row.kind)}</span>
+        <NodeLink id={row.id} /> <span className="muted">{text(row.kind)}</span>
       </span>
       <span className="node-health">
         {pending ? <span className="muted">{text('loading')}</span> : <HealthTag health={shownHealth(row)} />}

@@ -1,8 +1,8 @@
 import type { PeerSpeed } from '../shared/api/types.ts';
-import { displayNames } from '../shared/model/names.ts';
 import { formatDuration, formatMinute } from '../shared/model/time.ts';
 import { PendingPart } from '../shared/parts/inlineError.tsx';
-import { NodeLink } from '../shared/parts/nodeLink.tsx';
+import { NodeLink, NodeName } from '../shared/parts/nodeLink.tsx';
+import { Panel } from '../shared/parts/panel.tsx';
 import { TableHead } from '../shared/parts/tableHead.tsx';
 import { usePeerSpeeds } from './nodeQueries.ts';
 import { speedTexts } from './speedTexts.ts';
@@ -17,22 +17,21 @@ export function SpeedTable({ id }: { readonly id: string }) {
   const { items, blocks, from } = speeds.data;
   const own = items.find(({ node }) => node === id);
   if (items.length === 0) {
-    return <p className="muted">{text('nothing')}</p>;
+    return null;
   }
-  const names = displayNames(items.map(({ node }) => node));
   const longest = {
     endorse: Math.max(...items.map(({ endorse }) => endorse.medianUs ?? 0)),
     commitDelay: Math.max(...items.map(({ commitDelay }) => commitDelay.medianUs ?? 0)),
   };
   return (
-    <>
+    <Panel title={text('title')} className="pad">
       {own !== undefined && own.slow.length > 0 && <SlowWords speed={own} />}
       <table className="speeds">
         <TableHead columns={['peer', 'endorse', 'commit']} text={text} />
         <tbody>
           {items.map(({ node, endorse, commitDelay, slow }) => (
             <tr key={node} className={node === id ? 'own' : undefined} aria-current={node === id ? 'true' : undefined}>
-              <th scope="row">{node === id ? names.get(node) : <NodeLink id={node}>{names.get(node)}</NodeLink>}</th>
+              <th scope="row">{node === id ? <NodeName id={node} /> : <NodeLink id={node} />}</th>
               <Figure measured={endorse} longest={longest.endorse} isSlow={slow.includes('endorse')} />
               <Figure
                 measured={commitDelay}
@@ -48,7 +47,7 @@ export function SpeedTable({ id }: { readonly id: string }) {
         {own !== undefined && own.catchUps > 0 && `${text('catchUps', { count: own.catchUps })} `}
         {text('chaincodeNote')}
       </p>
-    </>
+    </Panel>
   );
 }
 

@@ -10,7 +10,6 @@ export const speedTexts = definePageTexts('peerSpeed', {
     'The time to endorse also depends on the chaincode functions that are called.',
     '背书用时也取决于所调用的链码函数。',
   ],
-  nothing: ['Unknown: no blocks have been collected.', '未知：尚未收集到区块。'],
   none: ['none', '无'],
   first: ['first', '最先'],
   unknown: ['unknown', '未知'],
@@ -30,14 +29,7 @@ export const speedTexts = definePageTexts('peerSpeed', {
     '{count} block was committed while catching up and does not count.',
   ],
   samples: ['median of {count}', '{count} 个的中位数'],
-  certificates: ['Certificates', '证书'],
-  noCertificate: [
-    'No block contains a certificate of this node. Import blocks to see it.',
-    '没有区块包含该节点的证书。导入区块后即可查看。',
-  ],
-  hidden: ['Hidden from you.', '对您隐藏。'],
-  addresses: ['Addresses', '地址'],
-  noAddress: ['Unknown: no record contains an address at which it listened.', '未知：没有记录包含其监听地址。'],
+  identity: ['Certificates and addresses', '证书和地址'],
   fromTo: ['{from} to {to}', '{from} 至 {to}'],
   at: ['seen {at}', '见于 {at}'],
 });

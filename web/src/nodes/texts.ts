@@ -37,10 +37,6 @@ export const nodesTexts = definePageTexts('nodes', {
   kindOf: ['{kind} of {msp}', '{msp} 的{kind}'],
   checkedAt: ['checked at {time}', '检查于 {time}'],
   transactions: ['Transactions', '交易'],
-  startWith: [
-    'Start FTL with <code>--operations FILE</code>, a list in the format of Prometheus’ file-based discovery.',
-    '请使用 <code>--operations FILE</code> 启动 FTL，其格式与 Prometheus 的文件服务发现相同。',
-  ],
   problems: ['Problems', '问题'],
   logSpec: ['Log specification', '日志级别配置'],
   heights: ['Heights', '高度'],
@@ -62,10 +58,6 @@ export const nodesTexts = definePageTexts('nodes', {
 
   // Record stream
   noRecords: ['No records of this node are collected.', '未收集该节点的记录。'],
-  noBreaks: [
-    'No missing or altered records were found. Only records of FTL’s own nodes can be checked.',
-    '未发现缺失或被篡改的记录。只能检查 FTL 自身节点的记录。',
-  ],
   altered: ['altered', '被篡改'],
   dropped: ['dropped', '被丢弃'],
   missing: ['missing', '缺失'],
