@@ -204,6 +204,28 @@ test("the inbox shows each incident's organisation, and omits the findings that 
   await page.getByRole('heading', { name: '需要处理 · 1' }).waitFor();
 });
 
+test('an ended incident is one line of the inbox, and only an open incident shows its remedy', async () => {
+  await using opened = await openPage(browser, recovered.url);
+  const { page } = opened;
+  await page.goto(at(recovered, '/incidents'));
+  const row = page.locator('[data-group="over"]', { hasText: quorum.title });
+  await row.waitFor();
+  expect(await row.locator('.item-body').innerText()).toBe('');
+  await row.getByRole('button', { name: 'Details' }).click();
+  await row.getByText(/1 of 3 orderers responded/).waitFor();
+  expect(await row.getByText('What to do').count()).toBe(0);
+  await page.goto(at(crashing, '/incidents'));
+  await page.locator('[data-group="needed"]').getByText('What to do').waitFor();
+});
+
+test("a node's page names a missing source once, and has no panels for it", async () => {
+  await using opened = await openPage(browser, recovered.url);
+  const { page } = opened;
+  await page.goto(at(recovered, '/nodes/OrdererMSP/orderer1.example.com'), { waitUntil: 'networkidle' });
+  await expect.poll(() => page.getByText('--operations').count()).toBe(1);
+  expect(await page.getByRole('heading', { name: /Metrics|Log specification/ }).count()).toBe(0);
+});
+
 test('shows a failed check and its incident as one inbox row, with the organisations that the check names', async () => {
   const ftl = await startFtl({ imports: [inVectors('broken-networks/no-anchor-peers')], command: 'serve' });
   onTestFinished(() => ftl.stop());
@@ -212,7 +234,7 @@ test('shows a failed check and its incident as one inbox row, with the organisat
   const rows = opened.page.locator('.inbox-rows > [data-group="needed"]');
   await expect
     .poll(() => rows.allInnerTexts())
-    .toEqual([expect.stringMatching(/no anchor peer.*Other reports of this fault: 1.*Whose: BakeryMSP, MillMSP/s)]);
+    .toEqual([expect.stringMatching(/no anchor peer.*Whose:\s+BakeryMSP, MillMSP.*Other reports of this fault: 1/s)]);
 });
 
 test('the badge keeps counting an open incident while FTL is behind', async () => {
@@ -247,7 +269,7 @@ test('an acknowledged incident stays open, and is one row of the inbox with its 
   await page.getByRole('button', { name: 'Follow up Open' }).waitFor();
   await openEntry(page, 'Incidents');
   await page.getByRole('article').getByRole('button', { name: 'Follow up Open' }).waitFor();
-  await page.getByRole('link', { name: /^orderer3\.harbour\.example crash/ }).waitFor();
+  await page.getByRole('link', { name: /^orderer3\S* crash/ }).waitFor();
   await openEntry(page, 'Overview');
   await verdictOf(page)
     .getByText(/acknowledged/)

@@ -149,7 +149,11 @@ test('lists ended incidents on the alerts page', async () => {
     .getByRole('link', { name: /chaincode assets was unavailable/ })
     .first()
     .waitFor();
-  await expect.poll(() => page.locator('.item-row:not([data-group="over"], .warning) .incident-facts').count()).toBe(0);
+  await expect
+    .poll(() =>
+      page.locator('.item-row:not([data-group="over"], .warning) .inbox-title a[href*="/incidents/"]').count(),
+    )
+    .toBe(0);
 });
 
 test('names a frozen orderer, and shows the transaction as valid once it resumes', async () => {

@@ -77,7 +77,7 @@ export function InboxPage({ children }: { readonly children: ReactNode }) {
   const shown = { range, openAt: millisOf(at), isExpanded: filter !== 'incidents' };
   const isWhole = filter === 'incidents' && name === undefined;
   return (
-    <div className="inbox">
+    <div className="stack">
       <div className="header-line">
         <h1>{text('title')}</h1>
         <Select

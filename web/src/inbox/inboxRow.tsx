@@ -1,24 +1,31 @@
-import { Link } from 'react-router';
+import { useState } from 'react';
+import { Link, useLocation } from 'react-router';
 import type { Report } from '../shared/api/inbox.ts';
 import type { FollowUp } from '../shared/api/types.ts';
 import { AcknowledgeButton } from '../shared/decisions/acknowledgeButton.tsx';
 import { DecidedBy } from '../shared/decisions/decisionHistory.tsx';
 import { FollowUpButton } from '../shared/decisions/followUpButton.tsx';
 import { decisionTexts } from '../shared/decisions/texts.ts';
+import { useFindingTitles } from '../shared/decisions/useFindingTitles.ts';
 import { useSubjectWords } from '../shared/decisions/useSubjectWords.ts';
-import { IncidentCost, IncidentHead } from '../shared/incidents/incidentParts.tsx';
-import { effectsOf, incidentText } from '../shared/incidents/incidentWords.ts';
+import { IncidentCost } from '../shared/incidents/incidentParts.tsx';
+import { effectsOf, formatLength, formatSecond, incidentText, periodWords } from '../shared/incidents/incidentWords.ts';
 import { incidentTexts } from '../shared/incidents/texts.ts';
-import { mspOf } from '../shared/model/names.ts';
-import { rulePath } from '../shared/model/paths.ts';
+import { findingTitle } from '../shared/model/findingTitles.ts';
+import { mspOf, organisation, withShortNames } from '../shared/model/names.ts';
+import { incidentPath, rulePath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
+import { networkFindingWords } from '../shared/networkFindings/networkFindingWords.ts';
 import { NetworkFindingText } from '../shared/networkFindings/networkFindings.tsx';
-import { AlertText } from '../shared/parts/alertItems.tsx';
+import { AlertText, AlertTitle } from '../shared/parts/alertItems.tsx';
 import { ItemRow } from '../shared/parts/itemRow.tsx';
+import { Toggle } from '../shared/parts/toggle.tsx';
+import { useNodeNames } from '../shared/parts/useNodeNames.ts';
+import { useNow } from '../shared/parts/useNow.ts';
 import { withCode } from '../shared/parts/withCode.tsx';
 import type { PageRange } from '../shared/range/pageRange.ts';
 import { IncidentSilence } from '../shared/silences/silenceButton.tsx';
-import { KindText } from './kindParts.tsx';
+import { KindCount, KindFacts } from './kindParts.tsx';
 import { inboxTexts } from './texts.ts';
 
 interface Props {
@@ -29,69 +36,116 @@ interface Props {
   readonly isExpanded: boolean;
 }
 
-/** Shows a fault, the organisation or node that it belongs to, and the decisions about it. */
-export function InboxRow({ item, ...shown }: Props) {
+/** One line with severity, title, owner, time and cost. A row that needs attention is open, and shows its remedy. */
+export function InboxRow(props: Props) {
   const text = inboxTexts.useText();
-  const { id, group, severity, incident, alert, finding, kind, rule, acknowledgement, followUp, repeats = [] } = item;
-  const { range, openAt, isExpanded } = shown;
-  const source = incident ? 'incident' : alert ? 'alert' : rule ? 'rule' : (finding ?? kind) ? 'finding' : 'followUp';
-  const decisions = [
-    ['acknowledged', acknowledgement],
-    ['followUp', followUp?.history.find(({ note }) => note !== null) ?? followUp?.history[0]],
-  ] as const;
+  const { item, range, isExpanded } = props;
+  const { id, group, severity, incident, alert, kind, followUp } = item;
+  const { hash } = useLocation();
+  const [toggled, setToggled] = useState<boolean | null>(null);
+  const isOpen = toggled ?? (group === 'needed' || hash === `#${id}` || (isExpanded && !incident));
+  const line = (
+    <>
+      <div className="inbox-title">
+        <Title item={item} />
+      </div>
+      <p>
+        <span className={kind || item.rule ? 'muted' : 'visually-hidden'}>
+          {text(kind || item.rule ? 'concerns' : 'whose')}
+        </span>{' '}
+        {userText(ownersOf(item).join(', ')) || <span className="muted">{text('unknown')}</span>}
+      </p>
+      <p className="muted">{whenOf(props, useNow(60_000))}</p>
+      <p className="muted inbox-cost">
+        {incident && effectsOf(incident).length > 0 && <IncidentCost incident={incident} />}
+        {kind && range && <KindCount kind={kind} range={range} />}
+      </p>
+      <Toggle label={text('details')} isOpen={isOpen} onToggle={() => setToggled(!isOpen)} />
+    </>
+  );
   return (
-    <ItemRow
-      id={id}
-      severity={severity}
-      label={text(source)}
-      aside={<Aside item={item} />}
-      data-group={group}
-      data-alert={alert?.name}
-    >
-      {incident && (
-        <>
-          <IncidentHead incident={incident} openAt={openAt} />
-          <p>{withCode(incidentText(incident, 'cause'))}</p>
-          {incident.to === null && (
-            <p>
-              <b>{incidentTexts.text('whatToDo')}</b> {withCode(incidentText(incident, 'remedy'))}
-            </p>
-          )}
-          {effectsOf(incident).length > 0 && <IncidentCost incident={incident} />}
-        </>
+    <ItemRow id={id} severity={severity} line={line} data-group={group} data-alert={alert?.name}>
+      {isOpen && <Details {...props} />}
+      {/* Hidden instead of removed, so that an open dialog survives when the row closes. */}
+      <div hidden={!isOpen && group !== 'handled' && !(isExpanded && followUp)}>
+        <Decisions item={item} />
+      </div>
+    </ItemRow>
+  );
+}
+
+function Title({ item: { id, incident, alert, finding, kind, rule, followUp } }: Pick<Props, 'item'>) {
+  const text = inboxTexts.useText();
+  const names = useNodeNames();
+  const titles = useFindingTitles();
+  if (incident) {
+    const { channel, certainty } = incident;
+    const title = withShortNames(incidentText(incident, 'title'), names);
+    const notes = [
+      channel !== null && !title.includes(channel) && userText(channel),
+      certainty !== 'established' && incidentTexts.text(certainty),
+    ];
+    return (
+      <>
+        <Link to={incidentPath(id)}>{title}</Link> <small className="muted">{notes.filter(Boolean).join(' · ')}</small>
+      </>
+    );
+  }
+  if (rule) {
+    return (
+      <>
+        <Link to={rulePath(id)}>{userText(rule.name)}</Link>{' '}
+        {rule.outcome === null || rule.hasFailed
+          ? text('ruleUnknown')
+          : text('ruleCounts', { total: rule.outcome.total, open: rule.outcome.open })}
+      </>
+    );
+  }
+  if (alert) {
+    return <AlertTitle alert={alert} />;
+  }
+  const title = finding
+    ? networkFindingWords(finding).title
+    : kind && findingTitle(kind.code, titles.get(kind.code) ?? kind.code);
+  return title ? <b>{title}</b> : followUp && <Followed subject={followUp.subject} />;
+}
+
+function whenOf({ item: { incident, alert, kind }, openAt }: Props, now: number): string | null {
+  if (incident) {
+    const { from, to } = incident;
+    return to === null
+      ? periodWords(incident, openAt, now)
+      : `${formatSecond(from, now)}, ${formatLength(from, Date.parse(to))}`;
+  }
+  if (alert?.since) {
+    return periodWords({ from: alert.since, to: null }, null, now);
+  }
+  const last = kind?.latest[0]?.startedAt;
+  return last ? inboxTexts.text('lastAt', { time: formatSecond(last, now) }) : null;
+}
+
+function Details({ item: { incident, alert, finding, kind, repeats = [] }, ...shown }: Props) {
+  const text = inboxTexts.useText();
+  return (
+    <>
+      {incident && <p>{withCode(incidentText(incident, 'cause'))}</p>}
+      {incident?.to === null && (
+        <p>
+          <b>{incidentTexts.text('whatToDo')}</b> {withCode(incidentText(incident, 'remedy'))}
+        </p>
       )}
       {alert && <AlertText alert={alert} />}
       {finding && <NetworkFindingText finding={finding} />}
-      {kind && range && <KindText kind={kind} range={range} isExpanded={isExpanded} />}
-      {rule && (
-        <p>
-          <Link className="incident-title" to={rulePath(id)}>
-            {userText(rule.name)}
-          </Link>{' '}
-          {rule.outcome === null || rule.hasFailed
-            ? text('ruleUnknown')
-            : text('ruleCounts', { total: rule.outcome.total, open: rule.outcome.open })}
-        </p>
-      )}
-      {source === 'followUp' && followUp && <Followed subject={followUp.subject} />}
-      {decisions.map(
-        ([name, entry]) =>
-          entry && (
-            <p key={name} className="decision-note">
-              {decisionTexts.text(name)} · <DecidedBy entry={entry} />
-              {entry.note !== null && ` · ${userText(entry.note)}`}
-            </p>
-          ),
-      )}
+      {kind && shown.range && <KindFacts kind={kind} range={shown.range} />}
       {repeats.length > 0 && (
-        <details open={isExpanded}>
+        <details open={shown.isExpanded}>
           <summary>{text('repeats', { count: repeats.length })}</summary>
           {repeats.map((one) => (
-            <InboxRow key={one.id} item={one} {...shown} />
+            <InboxRow key={one.id} item={one} {...shown} isExpanded />
           ))}
         </details>
       )}
-    </ItemRow>
+    </>
   );
 }
 
@@ -104,22 +158,30 @@ function Followed({ subject }: Pick<FollowUp, 'subject'>) {
   );
 }
 
-function Aside({ item }: Pick<Props, 'item'>) {
-  const text = inboxTexts.useText();
+function Decisions({ item }: Pick<Props, 'item'>) {
+  const text = decisionTexts.useText();
   const { subject, kind, acknowledgement, followUp } = item;
   const followed = subject ?? followUp?.subject;
   const until = kind?.latest[0]?.startedAt;
   const isCovered = kind ? kind.open === 0 : acknowledgement !== null;
-  const owners = ownersOf(item);
+  const decisions = [
+    ['acknowledged', acknowledgement],
+    ['followUp', followUp?.history.find(({ note }) => note !== null) ?? followUp?.history[0]],
+  ] as const;
   return (
-    <div className="inbox-aside">
-      <p>
-        <span className="muted">{text(kind || item.rule ? 'concerns' : 'whose')}</span>{' '}
-        {owners.length === 0 ? text('unknown') : <b>{userText(owners.join(', '))}</b>}
-      </p>
+    <div className="inbox-decisions">
       {subject && <AcknowledgeButton subject={subject} isCovered={isCovered} {...(until != null && { until })} />}
       {followed && <FollowUpButton subject={followed} />}
       {item.incident?.to === null && <IncidentSilence id={item.id} />}
+      {decisions.map(
+        ([name, entry]) =>
+          entry && (
+            <p key={name} className="decision-note">
+              {text(name)} · <DecidedBy entry={entry} />
+              {entry.note !== null && ` · ${userText(entry.note)}`}
+            </p>
+          ),
+      )}
     </div>
   );
 }
@@ -140,5 +202,5 @@ function ownersOf({ incident, alert, finding, kind, rule, followUp, repeats = []
     [channel && text('channel', { name: channel })],
   ];
   const names = candidates.find((some) => some.some(Boolean)) ?? [];
-  return [...new Set(names.flatMap((name) => (name ? (mspOf(name) ?? name) : [])))];
+  return [...new Set(names.flatMap((name) => (name ? organisation(mspOf(name) ?? name)! : [])))];
 }

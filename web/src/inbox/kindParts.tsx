@@ -1,14 +1,11 @@
-import { useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
-import { useFindingCatalogue } from '../shared/api/findings.ts';
-import { tracePath } from '../shared/api/client.ts';
 import { formatCount } from '../shared/model/countWords.ts';
-import { findingExplanation, findingTitle } from '../shared/model/findingTitles.ts';
-import { displayNames, shortTxId } from '../shared/model/names.ts';
+import { findingExplanation } from '../shared/model/findingTitles.ts';
 import { conflictsPath } from '../shared/model/paths.ts';
 import { formatDateTime } from '../shared/model/time.ts';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { partsTexts } from '../shared/parts/texts.ts';
+import { TraceLink } from '../shared/parts/transactionCells.tsx';
 import { earlier, type PageRange } from '../shared/range/pageRange.ts';
 import { readAgainst } from '../shared/range/rangeAddress.ts';
 import type { FindingKind } from '../shared/api/inbox.ts';
@@ -27,54 +24,30 @@ interface Props {
   readonly range: PageRange;
 }
 
-/** One kind of finding with the number of its transactions. */
-export function KindText({ kind, range, isExpanded }: Props & { readonly isExpanded: boolean }) {
+/** The number of transactions with one kind of finding. */
+export function KindCount({ kind: { code, count, explained }, range }: Props) {
   const text = inboxTexts.useText();
-  const { code, count, open, explained, search = null } = kind;
-  const [isOpen, setOpen] = useState(isExpanded);
-  const known = useFindingCatalogue().data?.items.find((one) => one.code === code);
   return (
     <>
-      <p className="alert-facts">
-        <b>{findingTitle(code, known?.title ?? code)}</b>
-        <Figure count={count} search={searchIn(range, { finding: code })}>
-          {formatCount(count)} {text('transactions', { count })}
-        </Figure>
-        {explained > 0 && <span className="muted">{text('explained', { count: explained })}</span>}
-        {open > 0 && open < count && (
-          <span>
-            <Figure count={open} search={search}>
-              {text('open', { count: open })}
-            </Figure>
-          </span>
-        )}
-      </p>
-      <details open={isExpanded} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-        <summary>{text('details')}</summary>
-        <p>
-          {withCode(findingExplanation(code))} <code>{code}</code>{' '}
-          {(code === 'mvcc_conflict' || code === 'phantom_read') && (
-            <Link to={conflictsPath(null)}>{partsTexts.text('toConflicts')}</Link>
-          )}
-        </p>
-        {isOpen && <KindFacts kind={kind} range={range} />}
-      </details>
+      <Figure count={count} search={searchIn(range, { finding: code })}>
+        {formatCount(count)} {text('transactions', { count })}
+      </Figure>
+      {explained > 0 && ` (${text('explained', { count: explained })})`}
     </>
   );
 }
 
-function KindFacts({ kind, range }: Props) {
+export function KindFacts({ kind, range }: Props) {
   const text = inboxTexts.useText();
-  const { code, identities, organizations, latest, severity } = kind;
+  const { code, identities, organizations, latest, severity, open, search = null } = kind;
   const against = readAgainst(useSearchParams()[0], range);
   const ofCode = ({ findings }: RangeFindings) => findings.filter((one) => one.code === code);
   const current = useRangeFindings(range).data;
   const before = useRangeFindings(range.kind === 'recording' ? null : earlier(range, against)).data;
-  const names = displayNames(identities.map(({ id }) => id));
   const lists = {
     nodes: identities.map(({ id, count }) => (
       <dd key={id}>
-        <NodeLink id={id}>{names.get(id) ?? id}</NodeLink> {formatCount(count)}
+        <NodeLink id={id} /> {formatCount(count)}
       </dd>
     )),
     startedBy: organizations.map(({ msp, count }) => (
@@ -86,15 +59,23 @@ function KindFacts({ kind, range }: Props) {
     )),
     latest: latest.map(({ channel, txId, startedAt }) => (
       <dd key={`${channel} ${txId}`}>
-        <Link to={tracePath(channel, txId)} className="mono" title={txId}>
-          {shortTxId(txId)}
-        </Link>{' '}
-        {formatDateTime(startedAt).slice(0, 19)}
+        <TraceLink of={{ channel, txId }} /> {formatDateTime(startedAt).slice(0, 19)}
       </dd>
     )),
   };
   return (
     <>
+      <p>
+        {withCode(findingExplanation(code))} <code>{code}</code>{' '}
+        {(code === 'mvcc_conflict' || code === 'phantom_read') && (
+          <Link to={conflictsPath(null)}>{partsTexts.text('toConflicts')}</Link>
+        )}
+      </p>
+      {open > 0 && open < kind.count && (
+        <Figure count={open} search={search}>
+          {text('open', { count: open })}
+        </Figure>
+      )}
       {current && (
         <Bars
           layers={[{ severity, bars: barsOf(ofCode(current), current.range) }]}
