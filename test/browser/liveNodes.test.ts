@@ -152,7 +152,7 @@ test('shows the alert for a killed peer in the header, in the alert list and on 
   await page.getByRole('heading', { name: 'FtlPeerDown' }).waitFor();
   await page.getByRole('heading', { name: 'Remediation' }).waitFor();
   await page.goBack();
-  await alert.getByRole('link', { name: 'peer0.org2.example.com' }).click();
+  await alert.getByRole('link', { name: 'peer0.org2' }).click();
   await page.waitForURL((url) => url.pathname === `/nodes/${PEER2}`);
   await page.locator('[data-alert="FtlPeerDown"]').waitFor();
   expect(opened.complaints).toEqual([]);

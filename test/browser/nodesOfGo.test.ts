@@ -171,7 +171,7 @@ describe('Go nodes that FTL scrapes itself', () => {
     const alert = page.locator('[data-alert="FtlNodeUnhealthy"]');
     await alert.getByText('couchdb: no route to host').waitFor();
     expect(await alert.textContent()).toMatch(/critical.*since \d{4}-/s);
-    await alert.getByRole('link', { name: 'peer0.org1.example.com' }).click();
+    await alert.getByRole('link', { name: 'peer0.org1' }).click();
     await page.getByRole('heading', { name: 'peer0.org1.example.com' }).waitFor();
     await page.getByLabel('Problems').getByText('couchdb: no route to host', { exact: true }).waitFor();
     await page.locator('[data-alert="FtlNodeUnhealthy"]').waitFor();
@@ -328,7 +328,7 @@ describe(`Go nodes that a real Prometheus scrapes`, () => {
     await row.locator('.node-link').click();
     await page.locator('[data-alert="OrdererWatched"]').getByText('somebody watches it').waitFor();
     await page.goto(at(ftl, '/alerts'));
-    await page.locator('[data-alert="OrdererWatched"]').getByRole('link', { name: 'orderer1.example.com' }).click();
+    await page.locator('[data-alert="OrdererWatched"]').getByRole('link', { name: 'orderer1' }).click();
     await page.waitForURL((url) => url.pathname === `/nodes/${ORDERER}`);
     expect(opened.complaints).toEqual([]);
   });

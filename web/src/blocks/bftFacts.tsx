@@ -1,12 +1,13 @@
 import type { BlockDetails } from '../shared/api/types.ts';
 import { PhaseList } from '../shared/bft/phaseList.tsx';
 import { bftTexts } from '../shared/bft/texts.ts';
-import { displayNames } from '../shared/model/names.ts';
+import { useNodeName } from '../shared/parts/useNodeNames.ts';
 import { Panel } from '../shared/parts/panel.tsx';
 
 /** The view and the phases of a BFT block. The header names its proposer and signers. */
 export function BftFacts({ block: { bft } }: { readonly block: BlockDetails }) {
   const text = bftTexts.useText();
+  const nameOf = useNodeName();
   if (bft === undefined || (bft.view === null && bft.phases.length === 0)) {
     return null;
   }
@@ -17,7 +18,7 @@ export function BftFacts({ block: { bft } }: { readonly block: BlockDetails }) {
           <dt>{text('view')}</dt>
           <dd>{bft.view ?? text('unknown')}</dd>
         </dl>
-        <PhaseList agreement={bft} nameOf={(id) => displayNames([id]).get(id) ?? id} />
+        <PhaseList agreement={bft} nameOf={nameOf} />
       </div>
     </Panel>
   );

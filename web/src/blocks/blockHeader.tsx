@@ -5,7 +5,7 @@ import { useChannels } from '../shared/api/channels.ts';
 import type { BlockDetails } from '../shared/api/types.ts';
 import { formatValue } from '../shared/metrics/panel.ts';
 import { hiddenTexts } from '../shared/model/hidden.ts';
-import { displayNames } from '../shared/model/names.ts';
+import { useNodeName } from '../shared/parts/useNodeNames.ts';
 import { blockPath, blocksPath, channelPath } from '../shared/model/paths.ts';
 import { formatDateTime, formatDuration } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
@@ -17,10 +17,15 @@ import { outcomeCounts } from './model/txRows.ts';
 import { OutcomeCountsView } from './outcomeCountsView.tsx';
 import { blockTexts } from './texts.ts';
 
+const { text } = blockTexts;
+
 /** The block's number, its result in one sentence, and links to other blocks. */
 export function BlockHeader({ block }: { readonly block: BlockDetails }) {
-  const text = blockTexts.useText();
-  const { channel, number, txCount, hidden } = block;
+  const { channel, number, txCount, hidden, signedBy, missing } = block;
+  const nameOf = useNodeName();
+  const namesOf = (ids: readonly string[]) => ids.map(nameOf).join(', ');
+  const signers = signedBy.length === 0 ? [] : [text('signedBy', { orderers: namesOf(signedBy) })];
+  const lacking = { peers: namesOf(missing), count: missing.length };
   // Link to the search only if it finds all transactions. It omits those that no record names, and finds a duplicate ID only in its first
   // block.
   const isListed = useBlockTransactions(channel, number).data?.length === txCount;
@@ -48,17 +53,17 @@ export function BlockHeader({ block }: { readonly block: BlockDetails }) {
         <BlockNavigation channel={channel} number={number} />
       </div>
       <p className="conclusion">
-        {[creationOf(block, text), ...signersOf(block, text), ...commitsOf(block, text)].join(text('betweenSentences'))}
+        {[creationOf(block, namesOf), ...signers, ...commitsOf(block)].join(text('betweenSentences'))}
       </p>
       {block.discarded.map(({ orderer, at }) => (
         <p key={`${orderer} ${at}`} className="conclusion muted">
-          {text('discarded', { orderer: namesOf([orderer]), time: formatDateTime(at), number })}
+          {text('discarded', { orderer: nameOf(orderer), time: formatDateTime(at), number })}
         </p>
       ))}
-      {block.missing.length > 0 && block.settlesAt === null && (
+      {missing.length > 0 && block.settlesAt === null && (
         <p className="conclusion bad-text">
           <span aria-hidden="true">{'⚠ '}</span>
-          <b>{missingOn(block.missing, text)}</b>
+          <b>{text(missing.length <= 3 ? 'missingOnPeers' : 'missingOn', lacking)}</b>
         </p>
       )}
       {contradictionsOf(block).map((one) => (
@@ -71,48 +76,31 @@ export function BlockHeader({ block }: { readonly block: BlockDetails }) {
   );
 }
 
-type Text = ReturnType<typeof blockTexts.useText>;
-
-const namesOf = (ids: readonly string[]): string => [...displayNames(ids).values()].join(', ');
-
-function signersOf({ signedBy }: BlockDetails, text: Text): string[] {
-  return signedBy.length === 0 ? [] : [text('signedBy', { orderers: namesOf(signedBy) })];
-}
-
 const PROPOSED = { block: 'proposedInView', leader: 'proposedByLeader', record: 'proposedAsRecorded' } as const;
 
-function creationOf(block: BlockDetails, text: Text): string {
+function creationOf(block: BlockDetails, namesOf: (ids: readonly string[]) => string): string {
   const { number, ordering, firstSeenAt, createdBy, createdBySource, bft } = block;
   // A single BFT orderer's record does not override the block itself or the other orderers' records.
   const created = ordering.filter(
     ({ stage, orderer }) => stage === 'created' && (bft === undefined || orderer === createdBy),
   );
-  const names = displayNames(created.map(({ orderer }) => orderer));
+  const creators = [...new Set(created.map(({ orderer }) => orderer))];
   const [only] = created;
   if (only === undefined && createdBy !== null) {
-    const proposed = text(PROPOSED[createdBySource ?? 'leader'], {
-      orderer: namesOf([createdBy]),
-    });
+    const proposed = text(PROPOSED[createdBySource ?? 'leader'], { orderer: namesOf([createdBy]) });
     return `${formatDateTime(firstSeenAt)}. ${proposed}`;
   }
   if (only === undefined) {
     return number === 0 ? text('genesis') : `${formatDateTime(firstSeenAt)}. ${text('creatorUnknown')}`;
   }
-  if (names.size > 1) {
-    return text('createdBySeveral', { orderers: [...names.values()].join(', ') });
+  if (creators.length > 1) {
+    return text('createdBySeveral', { orderers: namesOf(creators) });
   }
-  return text('createdAt', { orderer: names.get(only.orderer) ?? only.orderer, time: formatDateTime(only.at) });
-}
-
-/** Names the peers that lack the block, if they are few. */
-function missingOn(missing: readonly string[], text: Text): string {
-  return missing.length <= 3
-    ? text('missingOnPeers', { peers: namesOf(missing) })
-    : text('missingOn', { count: missing.length });
+  return text('createdAt', { orderer: namesOf(creators), time: formatDateTime(only.at) });
 }
 
 /** Says that all peers committed the block only if that is known of every known peer. */
-function commitsOf({ commits, missing, unobserved, spreadUs, number }: BlockDetails, text: Text): string[] {
+function commitsOf({ commits, missing, unobserved, spreadUs, number }: BlockDetails): string[] {
   const committed = commits.length;
   const count = committed + missing.length + unobserved.length;
   if (committed === 0) {
@@ -133,7 +121,6 @@ function commitsOf({ commits, missing, unobserved, spreadUs, number }: BlockDeta
 
 /** Links to the previous and the next block. The arrow keys open them too. */
 export function BlockNavigation({ channel, number }: { readonly channel: string; readonly number: number }) {
-  const text = blockTexts.useText();
   const navigate = useNavigate();
   const channels = useChannels();
   const height = channels.data?.items.find((one) => one.channel === channel)?.height;

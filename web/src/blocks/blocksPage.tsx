@@ -7,7 +7,7 @@ import { hiddenTexts } from '../shared/model/hidden.ts';
 import { blockPath, blocksPath } from '../shared/model/paths.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { QueryError } from '../shared/parts/inlineError.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { Notice, PendingPage } from '../shared/parts/states.tsx';
 import { DataTable } from '../shared/parts/tables.tsx';
@@ -53,9 +53,7 @@ export function BlocksPage() {
         <b>{userText(channel)}</b>
         <GoToBlock channel={channel} />
       </div>
-      {blocks.isError && blocks.data !== undefined && (
-        <InlineError error={blocks.error} onRetry={() => void blocks.refetch()} />
-      )}
+      {blocks.data && <QueryError query={blocks} />}
       {blocks.data === undefined ? (
         <PendingPage query={blocks} title={false} paragraph={{ rows: 12, width: '100%' }} />
       ) : blocks.data.items.length === 0 ? (
@@ -109,16 +107,7 @@ function BlockTable({ channel, blocks }: { readonly channel: string; readonly bl
         { title: text('createdBy'), render: ({ createdBy }) => createdBy && <NodeLink id={createdBy} /> },
         { title: text('blockHash'), render: ({ hash }) => hash && <code title={hash}>{hash.slice(0, 12)}…</code> },
       ]}
-      below={({ number }, index) =>
-        blocks[index + 1]?.number !== number - 1 &&
-        unread(number - 1) !== null && (
-          <tr>
-            <td colSpan={8} className="muted">
-              {unread(number - 1)}
-            </td>
-          </tr>
-        )
-      }
+      noteBelow={({ number }, index) => (blocks[index + 1]?.number === number - 1 ? null : unread(number - 1))}
     />
   );
 }

@@ -3,7 +3,7 @@ import { Button } from 'antd';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import type { BlockDetails } from '../shared/api/types.ts';
-import { displayNames } from '../shared/model/names.ts';
+import { useNodeName } from '../shared/parts/useNodeNames.ts';
 import { blockPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
 import { commitHashes } from './model/peerRows.ts';
@@ -81,12 +81,7 @@ function BlockHashCheck({ block: { hashes, collected } }: { readonly block: Bloc
     return (
       <>
         <Check tone="bad">{text('hashConflict')}</Check>
-        <Sides
-          sides={hashes.map(({ hash, nodes }) => [
-            hash,
-            nodes.length === 0 ? [text('collectedBlock')] : [...displayNames(nodes).values()],
-          ])}
-        />
+        <Sides sides={hashes.map(({ hash, nodes }) => [hash, nodes])} />
       </>
     );
   }
@@ -107,7 +102,7 @@ function CommitHashCheck({ hashes }: { readonly hashes: readonly [string, readon
     return (
       <>
         <Check tone="bad">{text('commitDiffers')}</Check>
-        <Sides sides={hashes.map(([hash, peers]) => [hash, [...displayNames(peers).values()]])} />
+        <Sides sides={hashes} />
       </>
     );
   }
@@ -118,11 +113,15 @@ function CommitHashCheck({ hashes }: { readonly hashes: readonly [string, readon
 /** Lists conflicting hashes, each with the nodes that report it. */
 function Sides({ sides }: { readonly sides: readonly (readonly [hash: string, nodes: readonly string[]])[] }) {
   const text = blockTexts.useText();
+  const nameOf = useNodeName();
   return (
     <ul className="sides">
       {sides.map(([hash, nodes]) => (
         <li key={hash} title={hash}>
-          {text('hashOf', { hash: `${hash.slice(0, 16)}…`, nodes: nodes.join(', ') })}
+          {text('hashOf', {
+            hash: `${hash.slice(0, 16)}…`,
+            nodes: nodes.map(nameOf).join(', ') || text('collectedBlock'),
+          })}
         </li>
       ))}
     </ul>

@@ -8,7 +8,6 @@ import { unassignedUs } from '#trace/figures.ts';
 import { DAY_MS } from '../../../base/timeUnits.ts';
 import { type ApiError, getJson, paths } from '../shared/api/client.ts';
 import type { Statistics, Trace, TraceList } from '../shared/api/types.ts';
-import { useFindingTitles } from '../shared/decisions/useFindingTitles.ts';
 import { findingTitle } from '../shared/model/findingTitles.ts';
 import { outcomeOf } from '../shared/model/outcome.ts';
 import { readPasted } from '../shared/model/pasted.ts';
@@ -168,7 +167,6 @@ function Similar({ to, onAdd }: { readonly to: Trace; readonly onAdd: (ref: stri
 
 function Difference({ traces }: { readonly traces: readonly Trace[] }) {
   const text = compareTexts.useText();
-  const titles = useFindingTitles();
   if (traces.length < 2) {
     return null;
   }
@@ -176,7 +174,7 @@ function Difference({ traces }: { readonly traces: readonly Trace[] }) {
   if (row === null) {
     return <p className="panel pad compare-difference">{text('same')}</p>;
   }
-  const values = [...new Set(traces.map((trace) => wordOf(trace, row, titles)))].join(text('versus'));
+  const values = [...new Set(traces.map((trace) => wordOf(trace, row)))].join(text('versus'));
   return (
     <p className="panel pad compare-difference">
       {text('firstDifference', { what: text('differs', { name: text(row), values }) })}
@@ -184,8 +182,7 @@ function Difference({ traces }: { readonly traces: readonly Trace[] }) {
   );
 }
 
-/** @param titles of the findings, in English */
-function wordOf(trace: Trace, row: RowName, titles?: ReadonlyMap<string, string>): string {
+function wordOf(trace: Trace, row: RowName): string {
   const { text } = compareTexts;
   if (isStage(row)) {
     const us = durationOf(trace, row);
@@ -197,7 +194,7 @@ function wordOf(trace: Trace, row: RowName, titles?: ReadonlyMap<string, string>
   }
   if (row === 'findings') {
     const codes = [...new Set(trace.findings.map(({ code }) => code))].toSorted();
-    return codes.map((code) => findingTitle(code, titles?.get(code) ?? code)).join('; ') || text('none');
+    return codes.map((code) => findingTitle(code)).join('; ') || text('none');
   }
   if (row === 'endorsers') {
     const names = displayNames(trace.endorsers);
@@ -219,7 +216,6 @@ interface TableProps {
 
 function Table({ traces, onRemove }: TableProps) {
   const text = compareTexts.useText();
-  const titles = useFindingTitles();
   const longest = Math.max(1, ...traces.map(({ durationUs }) => durationUs ?? 0));
   return (
     <section className="panel compare-table" aria-label={text('title')}>
@@ -246,7 +242,7 @@ function Table({ traces, onRemove }: TableProps) {
               <th scope="row">{text(row)}</th>
               {traces.map((trace) => (
                 <td key={`${trace.channel} ${trace.txId}`}>
-                  {row === 'outcome' ? <OutcomeTag of={trace} /> : wordOf(trace, row, titles)}
+                  {row === 'outcome' ? <OutcomeTag of={trace} /> : wordOf(trace, row)}
                   {row === 'total' && <span className="muted">{restOf(trace)}</span>}
                   {isStage(row) && (
                     <span

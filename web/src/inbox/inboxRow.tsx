@@ -6,7 +6,6 @@ import { AcknowledgeButton } from '../shared/decisions/acknowledgeButton.tsx';
 import { DecidedBy } from '../shared/decisions/decisionHistory.tsx';
 import { FollowUpButton } from '../shared/decisions/followUpButton.tsx';
 import { decisionTexts } from '../shared/decisions/texts.ts';
-import { useFindingTitles } from '../shared/decisions/useFindingTitles.ts';
 import { useSubjectWords } from '../shared/decisions/useSubjectWords.ts';
 import { IncidentCost } from '../shared/incidents/incidentParts.tsx';
 import { effectsOf, formatLength, formatSecond, incidentText, periodWords } from '../shared/incidents/incidentWords.ts';
@@ -77,13 +76,12 @@ export function InboxRow(props: Props) {
 function Title({ item: { id, incident, alert, finding, kind, rule, followUp } }: Pick<Props, 'item'>) {
   const text = inboxTexts.useText();
   const names = useNodeNames();
-  const titles = useFindingTitles();
   if (incident) {
     const { channel, certainty } = incident;
     const title = withShortNames(incidentText(incident, 'title'), names);
     const notes = [
       channel !== null && !title.includes(channel) && userText(channel),
-      certainty !== 'established' && incidentTexts.text(certainty),
+      certainty !== 'established' && !incident.title.startsWith('Suspected:') && incidentTexts.text(certainty),
     ];
     return (
       <>
@@ -104,9 +102,7 @@ function Title({ item: { id, incident, alert, finding, kind, rule, followUp } }:
   if (alert) {
     return <AlertTitle alert={alert} />;
   }
-  const title = finding
-    ? networkFindingWords(finding).title
-    : kind && findingTitle(kind.code, titles.get(kind.code) ?? kind.code);
+  const title = finding ? networkFindingWords(finding).title : kind && findingTitle(kind.code);
   return title ? <b>{title}</b> : followUp && <Followed subject={followUp.subject} />;
 }
 
@@ -124,7 +120,7 @@ function whenOf({ item: { incident, alert, kind }, openAt }: Props, now: number)
   return last ? inboxTexts.text('lastAt', { time: formatSecond(last, now) }) : null;
 }
 
-function Details({ item: { incident, alert, finding, kind, repeats = [] }, ...shown }: Props) {
+function Details({ item: { incident, alert, finding, kind, repeats }, ...shown }: Props) {
   const text = inboxTexts.useText();
   return (
     <>
@@ -137,7 +133,7 @@ function Details({ item: { incident, alert, finding, kind, repeats = [] }, ...sh
       {alert && <AlertText alert={alert} />}
       {finding && <NetworkFindingText finding={finding} />}
       {kind && shown.range && <KindFacts kind={kind} range={shown.range} />}
-      {repeats.length > 0 && (
+      {repeats !== undefined && repeats.length > 0 && (
         <details open={shown.isExpanded}>
           <summary>{text('repeats', { count: repeats.length })}</summary>
           {repeats.map((one) => (

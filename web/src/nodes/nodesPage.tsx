@@ -1,4 +1,3 @@
-import { Skeleton } from 'antd';
 import { useMemo } from 'react';
 import { Link } from 'react-router';
 import { useLedgers } from '../shared/api/ledgers.ts';
@@ -12,7 +11,7 @@ import { problemText } from '../shared/model/serverText.ts';
 import { AlertItems } from '../shared/parts/alertItems.tsx';
 import { QueryError } from '../shared/parts/inlineError.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
-import { ErrorNotice, Notice, SourcesLink } from '../shared/parts/states.tsx';
+import { Notice, PendingPage, SourcesLink } from '../shared/parts/states.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { HealthTag } from './healthTag.tsx';
 import { heightNotes } from './model/heights.ts';
@@ -43,10 +42,7 @@ export function NodesPage() {
     [nodes.data, monitoring.data, ledgers.data, alerts.data],
   );
   if (nodes.data === undefined) {
-    if (nodes.isError) {
-      return <ErrorNotice error={nodes.error} onRetry={() => void nodes.refetch()} />;
-    }
-    return <Skeleton active className="panel pad" paragraph={{ rows: 8 }} />;
+    return <PendingPage query={nodes} paragraph={{ rows: 8 }} />;
   }
   const all = organisations.flatMap((one) => one.nodes);
   return (

@@ -1,11 +1,10 @@
-import { Skeleton } from 'antd';
 import type { ReactNode } from 'react';
 import { useNodes } from '../shared/api/monitoring.ts';
 import { useNewest } from '../shared/api/recorded.ts';
 import { useCertificates } from '../shared/certificates/useCertificates.ts';
 import { formatMinute, isoOf } from '../shared/model/time.ts';
 import { QueryError } from '../shared/parts/inlineError.tsx';
-import { ErrorNotice } from '../shared/parts/states.tsx';
+import { PendingPage } from '../shared/parts/states.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { chosenWindow, type RangeChoice } from '../shared/range/pageRange.ts';
 import { type Organization, organizationsOf } from './model/organizations.ts';
@@ -30,12 +29,9 @@ export function WithOrganizations({ children }: LoaderProps) {
   const nodes = useNodes();
   const certificates = useCertificates({});
   const now = useNow(60_000);
-  if (nodes.data === undefined && nodes.isError) {
-    return <ErrorNotice error={nodes.error} onRetry={() => void nodes.refetch()} />;
-  }
   // Wait for the certificates too, because an organisation may be known only from certificates.
   if (nodes.data === undefined || certificates.isPending) {
-    return <Skeleton active className="panel pad" paragraph={{ rows: 8 }} />;
+    return <PendingPage query={nodes} paragraph={{ rows: 8 }} />;
   }
   return (
     <>

@@ -10,7 +10,6 @@ import { useAlerts } from '../shared/api/monitoring.ts';
 import type { LedgerComparison, Status } from '../shared/api/types.ts';
 import { findingsPath } from '../shared/decisions/subjects.ts';
 import { useOpenFindings } from '../shared/decisions/useDecisions.ts';
-import { useFindingTitles } from '../shared/decisions/useFindingTitles.ts';
 import { formatSecond } from '../shared/incidents/incidentWords.ts';
 import { formatCount } from '../shared/model/countWords.ts';
 import { alertTitle } from '../shared/model/alertTitles.ts';
@@ -26,7 +25,7 @@ import { useNetworkFindings } from '../shared/networkFindings/useNetworkFindings
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { NodeLink, NodeName } from '../shared/parts/nodeLink.tsx';
 import { Panel } from '../shared/parts/panel.tsx';
-import { useNodeNames } from '../shared/parts/useNodeNames.ts';
+import { useNodeName } from '../shared/parts/useNodeNames.ts';
 import { searchIn } from '../shared/range/searchFor.ts';
 import { DAY_MS } from '../../../base/timeUnits.ts';
 import { attentionOrder } from './model/attentionOrder.ts';
@@ -137,7 +136,7 @@ function Behind({ ledgers, now }: Pick<Props, 'ledgers' | 'now'>) {
       .filter(({ progress, lastBlock }) => progress !== 'current' && lastBlock !== null)
       .map((peer) => ({ channel, peer })),
   );
-  const names = useNodeNames();
+  const nameOf = useNodeName();
   return (
     <List title={text('peers')}>
       {late.map(({ channel, peer: { id, lastBlock, progress, blocksBehind, lacksSince } }) => (
@@ -146,11 +145,11 @@ function Behind({ ledgers, now }: Pick<Props, 'ledgers' | 'now'>) {
             {ledgers.length > 1 && `${channel}: `}
             {progress === 'behind'
               ? text('behind', {
-                  peer: names.get(id) ?? id,
+                  peer: nameOf(id),
                   count: blocksBehind,
                   time: formatWhen(lacksSince, now).replace(/\.\d+$/, ''),
                 })
-              : text('silent', { peer: names.get(id) ?? id, block: lastBlock ?? 0 })}
+              : text('silent', { peer: nameOf(id), block: lastBlock ?? 0 })}
           </NodeLink>
         </li>
       ))}
@@ -160,7 +159,6 @@ function Behind({ ledgers, now }: Pick<Props, 'ledgers' | 'now'>) {
 
 function Findings({ statistics: { findings }, range }: RangeStatistics) {
   const text = overviewTexts.useText();
-  const titles = useFindingTitles();
   const reviewed = useOpenFindings(range).data?.items.filter(({ open }) => open === 0) ?? [];
   const acknowledged = new Set<string>(reviewed.map(({ code }) => code));
   return (
@@ -168,7 +166,7 @@ function Findings({ statistics: { findings }, range }: RangeStatistics) {
       {attentionOrder(findings, acknowledged).map(({ code, severity, count }) => (
         <li key={`${code} ${severity}`} {...marked(severity)}>
           <Figure count={count} search={searchIn(range, { finding: code })}>
-            {findingTitle(code, titles.get(code) ?? code)}
+            {findingTitle(code)}
           </Figure>
           {acknowledged.has(code) && <span className="muted">{text('acknowledged')}</span>}
           <b>{formatCount(count)}</b>

@@ -1,7 +1,7 @@
 import { Link } from 'react-router';
 import type { LedgerComparison } from '../shared/api/types.ts';
 import { formatSecond } from '../shared/incidents/incidentWords.ts';
-import { commonName, displayNames } from '../shared/model/names.ts';
+import { useNodeName } from '../shared/parts/useNodeNames.ts';
 import { blockPath, channelPath } from '../shared/model/paths.ts';
 import { overviewTexts } from './texts.ts';
 
@@ -29,11 +29,10 @@ export function LedgerConflicts({ items, now }: { readonly items: readonly Ledge
 function Conflict({ ledger, now }: { readonly ledger: LedgerComparison; readonly now: number }) {
   const text = overviewTexts.useText();
   const { channel, conflict, upTo, peers } = ledger;
+  const nameOf = useNodeName();
   if (conflict === null) {
     return null;
   }
-  const names = displayNames(peers.map(({ id }) => id));
-  const nameOf = (id: string) => names.get(id) ?? commonName(id);
   return (
     <li data-channel={channel}>
       <Link to={channelPath(channel)}>{channel}</Link>{' '}

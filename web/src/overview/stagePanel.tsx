@@ -4,6 +4,7 @@ import { STAGES, unassignedUs } from '#trace/figures.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { SampleNote } from '../shared/parts/sampleNote.tsx';
 import { longerThan } from './figureTiles.tsx';
+import { Panel } from '../shared/parts/panel.tsx';
 import { searchFor } from '../shared/range/searchFor.ts';
 import type { Against } from '../shared/range/pageRange.ts';
 import { changeOf } from './model/standsOut.ts';
@@ -28,10 +29,7 @@ export function StagePanel({ current: { statistics, range }, before, against }: 
   const rest = { stage: 'unassigned', p50: restOf(latency), p95: null, was: earlier && restOf(earlier) } as const;
   const rows = [...STAGES.map(rowOf), rest, rowOf('total')];
   return (
-    <section className="panel overview-panel stages" aria-label={text('stages')}>
-      <header>
-        <h2>{text('stages')}</h2>
-      </header>
+    <Panel title={text('stages')} className="overview-panel stages">
       {latency.total.count + latency.endorse.count === 0 ? (
         <p className="muted">{text('noLatency')}</p>
       ) : (
@@ -78,7 +76,7 @@ export function StagePanel({ current: { statistics, range }, before, against }: 
           <SampleNote of={Object.values(latency)} />
         </>
       )}
-    </section>
+    </Panel>
   );
 }
 

@@ -28,7 +28,6 @@ export const overviewTexts = definePageTexts('overview', {
   p95: ['95 % within {time}', '95% 在 {time} 以内'],
   perSecond: ['{rate} per second', '每秒 {rate} 笔'],
   withoutQueries: ['Queries and unknown outcomes are not counted', '不计查询和结果未知的交易'],
-  ofCommitted: ['Of committed transactions, from the proposal to the commit', '已提交的交易从提案到提交的用时'],
   ofAll: ['<failed/> of <all/> with a known outcome', '结果已知的 <all/> 笔中有 <failed/> 笔'],
   ofAllUnknown: [
     '<failed/> of <all/> with a known outcome, <unknown/> unknown',

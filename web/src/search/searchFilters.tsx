@@ -1,5 +1,5 @@
 import { Select } from 'antd';
-import type { FindingCatalogue } from '../shared/api/types.ts';
+import { FINDING_CODES } from '#trace/findings/codes.ts';
 import { findingTitle } from '../shared/model/findingTitles.ts';
 import { parseQuery } from '../shared/model/parseQuery.ts';
 import { tokenValues, withToken } from '../shared/model/query.ts';
@@ -11,16 +11,15 @@ interface Props {
   readonly onChange: (text: string) => void;
   readonly organizations: readonly string[];
   readonly channels: readonly string[];
-  readonly findings: FindingCatalogue['items'];
 }
 
 /** The common filters as select lists. Each only adds its token to the search text. */
-export function SearchFilters({ text, onChange, organizations, channels, findings }: Props) {
+export function SearchFilters({ text, onChange, organizations, channels }: Props) {
   const words = searchTexts.useText();
   const { filter } = parseQuery(text, { organizations });
   const titleOf = (code: string) => {
-    const item = findings.find((one) => one.code === code);
-    return item === undefined ? code : findingTitle(item.code, item.title);
+    const item = FINDING_CODES.find((one) => one === code);
+    return item === undefined ? code : findingTitle(item);
   };
   return (
     <div className="filters">
@@ -42,7 +41,7 @@ export function SearchFilters({ text, onChange, organizations, channels, finding
       <NameFilter
         label={words('finding')}
         placeholder={words('anyFinding')}
-        options={findings.map((item) => item.code)}
+        options={FINDING_CODES}
         values={tokenValues(text, 'finding')}
         titleOf={titleOf}
         onChange={(value) => onChange(withToken(text, 'finding', value))}

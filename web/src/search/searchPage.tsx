@@ -5,7 +5,7 @@ import { useNavigate, useSearchParams } from 'react-router';
 import { problemText } from '../../../trace/search/problems.ts';
 import { useChannels } from '../shared/api/channels.ts';
 import { tracePath } from '../shared/api/client.ts';
-import { useFindingCatalogue } from '../shared/api/findings.ts';
+import { FINDING_CODES } from '#trace/findings/codes.ts';
 import type { TraceSummary } from '../shared/api/types.ts';
 import { useTraceEvents } from '../shared/live/useTraceEvents.ts';
 import { currentLanguage } from '../shared/i18n/i18n.ts';
@@ -54,12 +54,10 @@ export function SearchPage() {
   const order = params.get('order') === 'asc' ? 'asc' : 'desc';
 
   const channels = useChannels();
-  const catalogue = useFindingCatalogue();
-  const findingCodes = useMemo(() => catalogue.data?.items.map((item) => item.code) ?? [], [catalogue.data]);
   const organizations = useOrganizations(text);
   const parsed = useMemo(
-    () => parseQuery(text, { findings: findingCodes, organizations: organizations ?? [] }),
-    [text, findingCodes, organizations],
+    () => parseQuery(text, { findings: FINDING_CODES, organizations: organizations ?? [] }),
+    [text, organizations],
   );
 
   const key = [text, sort, order, timeZone()];
@@ -161,7 +159,6 @@ export function SearchPage() {
             onChange={(next) => put({ q: next || null })}
             organizations={organizations ?? []}
             channels={channels.data?.items.map((item) => item.channel) ?? []}
-            findings={catalogue.data?.items ?? []}
           />
           <div className="live">
             <Switch

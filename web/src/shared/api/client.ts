@@ -189,7 +189,6 @@ export const paths = {
   incidents: (query: IncidentListQuery) => `${api()}/incidents${search(query)}`,
   incident: (id: string) => `${api()}/incidents/${encodeURIComponent(id)}`,
   ledgers: () => `${api()}/ledgers`,
-  findings: () => `${api()}/findings`,
   register: () => `${api()}/register`,
   registerCsv: () => `${api()}/register.csv`,
   registerChanges: () => `${api()}/register/changes`,

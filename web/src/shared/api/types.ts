@@ -96,7 +96,6 @@ export type ChannelDetails = z.infer<typeof channel.ChannelDetails>;
 export type { Preflight } from '../../../../server/preflight/schemas.ts';
 export type ChangeList = z.infer<typeof changes.ChangeList>;
 export type ConfigUpdateList = z.infer<typeof channel.ConfigUpdateList>;
-export type FindingCatalogue = z.infer<typeof traces.FindingCatalogue>;
 export type Problem = z.infer<typeof http.Problem>;
 export type NodeList = z.infer<typeof topology.NodeList>;
 export type NetworkNode = NodeList['items'][number];

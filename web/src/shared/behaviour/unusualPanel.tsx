@@ -1,11 +1,11 @@
-import { Pagination, Segmented, Skeleton, Tag } from 'antd';
+import { Pagination, Segmented, Tag } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import { HOUR_MS } from '../../../../base/timeUnits.ts';
 import { tracePath } from '../api/client.ts';
 import { formatDate, formatMinute } from '../model/time.ts';
 import { IdentityLink } from '../parts/identityLink.tsx';
-import { InlineError } from '../parts/inlineError.tsx';
+import { PendingPart } from '../parts/inlineError.tsx';
 import { isChosen, type RangeChoice } from '../range/pageRange.ts';
 import { actorPath, during } from './actorSearch.ts';
 import './behaviour.css';
@@ -23,11 +23,8 @@ interface Props {
 export function Observations({ actor, period, pageSize }: Props) {
   const text = unusualTexts.useText();
   const { data, error, refetch } = useUnusual(actor, period);
-  if (error !== null) {
-    return <InlineError error={error} onRetry={() => void refetch()} />;
-  }
-  if (data === undefined) {
-    return <Skeleton active title={false} />;
+  if (error !== null || data === undefined) {
+    return <PendingPart query={{ error, refetch }} />;
   }
   if (!data.isComplete) {
     return <output>{text('reading', { n: formatCount(data.read.transactions) })}</output>;

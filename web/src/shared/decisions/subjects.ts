@@ -23,18 +23,13 @@ export interface SubjectWords {
 
 /** The data from which the texts of findings are built. */
 export interface Known {
-  /** English titles by code. */
-  readonly titles: ReadonlyMap<string, string>;
   readonly networkFindings: readonly NetworkFinding[];
   readonly incidents: readonly IncidentSummary[];
   readonly nodes: readonly Pick<NetworkNode, 'id' | 'kind'>[];
   readonly rules: readonly ListedRule[];
 }
 
-export function subjectWords(
-  subject: Subject,
-  { titles, networkFindings, incidents, nodes, rules }: Known,
-): SubjectWords {
+export function subjectWords(subject: Subject, { networkFindings, incidents, nodes, rules }: Known): SubjectWords {
   const { text } = decisionTexts;
   const kind = text(subject.type);
   switch (subject.type) {
@@ -50,19 +45,11 @@ export function subjectWords(
       return { kind, title: subject.id, path };
     }
     case 'finding': {
-      const title = findingTitle(subject.code, titles.get(subject.code) ?? subject.code);
-      return {
-        kind,
-        title: text('findingOf', { title, tx: shortTxId(subject.txId) }),
-        path: tracePath(subject.channel, subject.txId),
-      };
+      const title = text('findingOf', { title: findingTitle(subject.code), tx: shortTxId(subject.txId) });
+      return { kind, title, path: tracePath(subject.channel, subject.txId) };
     }
     case 'finding_kind':
-      return {
-        kind,
-        title: findingTitle(subject.code, titles.get(subject.code) ?? subject.code),
-        path: findingsPath(subject.code),
-      };
+      return { kind, title: findingTitle(subject.code), path: findingsPath(subject.code) };
     case 'incident': {
       const incident = incidents.find(({ id }) => id === subject.id);
       const title = incident === undefined ? subject.id : incidentText(incident, 'title');

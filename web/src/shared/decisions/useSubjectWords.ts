@@ -4,14 +4,12 @@ import { useRules } from '../api/rules.ts';
 import type { Subject } from '../api/types.ts';
 import { useNetworkFindings } from '../networkFindings/useNetworkFindings.ts';
 import { type SubjectWords, subjectWords } from './subjects.ts';
-import { useFindingTitles } from './useFindingTitles.ts';
 
 /** Returns a function that gives the display name and link of each of these subjects. */
 export function useSubjectWords(subjects: readonly Subject[]): (subject: Subject) => SubjectWords {
-  const titles = useFindingTitles();
   const networkFindings = useNetworkFindings().data?.items ?? [];
   const incidents = useIncidents({}).data?.items ?? [];
   const nodes = useNodes().data?.items ?? [];
   const rules = useRules(subjects.some(({ type }) => type === 'rule_finding')).data?.items ?? [];
-  return (subject) => subjectWords(subject, { titles, networkFindings, incidents, nodes, rules });
+  return (subject) => subjectWords(subject, { networkFindings, incidents, nodes, rules });
 }

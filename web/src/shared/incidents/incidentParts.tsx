@@ -3,8 +3,10 @@ import { Link } from 'react-router';
 import { Figure } from '../parts/figure.tsx';
 import type { IncidentSummary } from '../api/types.ts';
 import { formatCount } from '../model/countWords.ts';
+import { withShortNames } from '../model/names.ts';
 import { incidentPath } from '../model/paths.ts';
 import { userText } from '../model/userText.ts';
+import { useNodeNames } from '../parts/useNodeNames.ts';
 import { useNow } from '../parts/useNow.ts';
 import './incidents.css';
 import { affectedSearch, effectsOf, incidentText, periodWords } from './incidentWords.ts';
@@ -60,27 +62,24 @@ export function IncidentState({ incident: { to, severity } }: Pick<Props, 'incid
   );
 }
 
-export const IncidentHead = ({ incident, openAt }: Props) => (
-  <p>
-    <Link className="incident-title" to={incidentPath(incident.id)}>
-      {incidentText(incident, 'title')}
-    </Link>{' '}
-    <IncidentFacts incident={incident} openAt={openAt} />
-  </p>
-);
-
 interface ListProps extends Pick<Props, 'openAt'> {
   readonly incidents: readonly IncidentSummary[];
 }
 
 /** Incidents as rows. Only open ones have a colour. */
 export function IncidentList({ incidents, openAt }: ListProps) {
+  const names = useNodeNames();
   return (
     <ul className="incident-list">
       {incidents.map((incident) => (
         <li key={incident.id} data-kind={incident.kind}>
           <IncidentState incident={incident} />
-          <IncidentHead incident={incident} openAt={openAt} />
+          <p>
+            <Link className="incident-title" to={incidentPath(incident.id)}>
+              {withShortNames(incidentText(incident, 'title'), names)}
+            </Link>{' '}
+            <IncidentFacts incident={incident} openAt={openAt} />
+          </p>
           {effectsOf(incident).length > 0 && <IncidentCost incident={incident} />}
         </li>
       ))}

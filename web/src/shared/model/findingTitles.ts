@@ -4,9 +4,9 @@ import { translated } from './serverText.ts';
 
 /**
  * A finding's title in the current language.
- * @param english the title of the API's catalogue, or the message of the finding
+ * @param english replaces the English title, for example with the message of the finding
  */
-export const findingTitle = (code: Finding['code'], english: string): string =>
+export const findingTitle = (code: Finding['code'], english: string = FINDINGS[code]?.title[0] ?? code): string =>
   translated(english, FINDINGS[code]?.title);
 
 /** In the current language. Empty for a code of a newer server. */

@@ -2,7 +2,6 @@ import { Link } from 'react-router';
 import type { Alert } from '../api/types.ts';
 import { alertTitle, hasRunbook } from '../model/alertTitles.ts';
 import { firingFor } from '../model/alerts.ts';
-import { commonName } from '../model/names.ts';
 import { conflictsPath, rulePath } from '../model/paths.ts';
 import { serverText } from '../model/serverText.ts';
 import { formatDateTime, formatDuration } from '../model/time.ts';
@@ -80,11 +79,7 @@ function Where({ alert: { nodes, node, msp } }: { readonly alert: Alert }) {
   if (nodes.length === 0) {
     return where === null ? null : <span>{where}</span>;
   }
-  return nodes.map((id) => (
-    <NodeLink key={id} id={id}>
-      {nodes.length === 1 ? (node ?? commonName(id)) : id}
-    </NodeLink>
-  ));
+  return nodes.map((id) => <NodeLink key={id} id={id} />);
 }
 
 /** The rule's own runbook has priority over FTL's. */

@@ -21,11 +21,7 @@ export function NodeEvents({ events, names }: Props) {
     <ul className="node-events">
       {shown.map((event) => (
         <li key={event.records[0] ?? `${event.node} ${event.kind} ${event.from}`} data-event={event.kind}>
-          {names !== undefined && (
-            <>
-              <NodeLink id={event.node}>{names.get(event.node) ?? event.node}</NodeLink>{' '}
-            </>
-          )}
+          {names && <NodeLink id={event.node}>{names.get(event.node)}</NodeLink>}
           <details open={names !== undefined}>
             <summary>
               <b>{eventWords(event.kind)}</b>

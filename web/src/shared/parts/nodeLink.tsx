@@ -1,10 +1,8 @@
 import { createContext, type ReactNode, useContext } from 'react';
 import { Link } from 'react-router';
 import { nodePath } from '../api/client.ts';
-import { commonName } from '../model/names.ts';
-import { userText } from '../model/userText.ts';
 import { partsTexts } from './texts.ts';
-import { useNodeNames } from './useNodeNames.ts';
+import { useNodeName } from './useNodeNames.ts';
 
 /** False where nodes are named that this FTL may not know, such as in a file. Their names are then not links. */
 export const AreLinked = createContext(true);
@@ -28,4 +26,4 @@ export function NodeLink({ id, children }: Props) {
   );
 }
 
-export const NodeName = ({ id }: Pick<Props, 'id'>) => useNodeNames().get(id) ?? userText(commonName(id));
+export const NodeName = ({ id }: Pick<Props, 'id'>) => useNodeName()(id);

@@ -16,12 +16,12 @@ interface Props<Row> {
   readonly className?: string;
   /** The default is the row's content, which suits rows that do not change. */
   readonly keyOf?: (row: Row) => string | number;
-  /** Returns a further row to show below a row. */
-  readonly below?: (row: Row, index: number) => ReactNode;
+  /** Returns a note to show below a row. */
+  readonly noteBelow?: (row: Row, index: number) => ReactNode;
 }
 
 /** A table with one cell for each row and column. */
-export function DataTable<Row>({ rows, columns, className = '', keyOf = JSON.stringify, below }: Props<Row>) {
+export function DataTable<Row>({ rows, columns, className = '', keyOf = JSON.stringify, noteBelow }: Props<Row>) {
   const text = modelTexts.useText();
   return (
     <div className="table-scroll">
@@ -45,7 +45,13 @@ export function DataTable<Row>({ rows, columns, className = '', keyOf = JSON.str
                   </td>
                 ))}
               </tr>
-              {below?.(row, index)}
+              {noteBelow?.(row, index) && (
+                <tr>
+                  <td colSpan={columns.length} className="muted">
+                    {noteBelow(row, index)}
+                  </td>
+                </tr>
+              )}
             </Fragment>
           ))}
         </tbody>

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { TimeWindow } from '../model/range.ts';
 import { userText } from '../model/userText.ts';
+import { PlainForm } from '../parts/plainForm.tsx';
 import { Popup } from '../parts/popup.tsx';
 import { useNow } from '../parts/useNow.ts';
 import { fieldsOf, readFields, windowWords } from './ownRange.ts';
@@ -79,15 +80,11 @@ function OwnRange({ choice, onShow }: OwnProps) {
   const [now] = useState(Date.now);
   const fields = fieldsOf(rangeOf(choice, recorded.data ?? null, now));
   return (
-    <form
+    <PlainForm
       className="own-range"
-      onSubmit={(event) => {
-        event.preventDefault();
-        const data = new FormData(event.currentTarget);
-        const [fromDay = '', fromTime = '', toDay = '', toTime = ''] = [...data.values()].filter(
-          (value) => typeof value === 'string',
-        );
-        const read = readFields({ fromDay, fromTime, toDay, toTime });
+      onSubmit={(field) => {
+        const [fromDay, toDay] = [field('fromDay'), field('toDay')];
+        const read = readFields({ fromDay, fromTime: field('fromTime'), toDay, toTime: field('toTime') });
         if (read === null) {
           setReversed(true);
         } else {
@@ -122,6 +119,6 @@ function OwnRange({ choice, onShow }: OwnProps) {
         <p className="muted">{text('wholeDays')}</p>
       )}
       <button type="submit">{text('show')}</button>
-    </form>
+    </PlainForm>
   );
 }
