@@ -196,7 +196,7 @@ test("the inbox shows each incident's organisation, and omits the findings that 
     .getByText(/incidents explain/)
     .waitFor();
   await openEntry(page, 'Incidents');
-  await page.locator('[data-group="over"]', { hasText: quorum.title }).getByText('Whose: OrdererMSP').waitFor();
+  await page.locator('[data-group="over"]', { hasText: quorum.title }).getByText('Whose: Orderer').waitFor();
   await page.locator('#mvcc_conflict', { hasText: '21 transactions' }).getByText('incidents explain 20').waitFor();
   await expect.poll(() => page.locator('#rejected_by_orderer').count()).toBe(0);
   await page.getByRole('link', { name: 'Incidents 1 needs attention' }).waitFor();
@@ -234,7 +234,7 @@ test('shows a failed check and its incident as one inbox row, with the organisat
   const rows = opened.page.locator('.inbox-rows > [data-group="needed"]');
   await expect
     .poll(() => rows.allInnerTexts())
-    .toEqual([expect.stringMatching(/no anchor peer.*Whose:\s+BakeryMSP, MillMSP.*Other reports of this fault: 1/s)]);
+    .toEqual([expect.stringMatching(/no anchor peer.*Whose:\s+Bakery, Mill.*Other reports of this fault: 1/s)]);
 });
 
 test('the badge keeps counting an open incident while FTL is behind', async () => {
