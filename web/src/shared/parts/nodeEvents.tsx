@@ -21,11 +21,13 @@ export function NodeEvents({ events, names }: Props) {
     <ul className="node-events">
       {shown.map((event) => (
         <li key={event.records[0] ?? `${event.node} ${event.kind} ${event.from}`} data-event={event.kind}>
-          {names && <NodeLink id={event.node}>{names.get(event.node)}</NodeLink>}
+          {names && <NodeLink id={event.node}>{names.get(event.node) ?? event.node}</NodeLink>}
           <details open={names !== undefined}>
             <summary>
               <b>{eventWords(event.kind)}</b>
-              {event.other !== null && <> ({names?.get(event.other) ?? <NodeName id={event.other} />})</>}{' '}
+              {event.other !== null && (
+                <> ({names ? (names.get(event.other) ?? event.other) : <NodeName id={event.other} />})</>
+              )}{' '}
               <span className="muted" title={eventHint(event)}>
                 {eventTime(event, now)}
                 {(event.count ?? 1) > 1 && ` · ${modelTexts.text('atLeastTimes', { number: event.count ?? 1 })}`}
