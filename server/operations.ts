@@ -24,6 +24,7 @@ import { listLedgers } from './blocks/ledgerRoutes.ts';
 import { listCertificates } from './topology/certificateRoutes.ts';
 import { getInbox } from './inbox/routes.ts';
 import { getIncident, getStatus, listIncidents } from './incidents/routes.ts';
+import { getIncidentTimeline } from './incidents/timelineRoute.ts';
 import { exportKeyHistory, getKeyHistory, getKeyValue, getProvenance, listKeys } from './keys/routes.ts';
 import { listLogLines } from './logs/routes.ts';
 import { live } from './live/routes.ts';
@@ -68,6 +69,7 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   getInbox,
   listIncidents,
   getIncident,
+  getIncidentTimeline,
   getReport,
   exportReport,
   searchTraces,

@@ -7,6 +7,7 @@ import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
 import { O1, orderer, P1, P2, peer, record, txIdOf } from '#store/conformance/exampleRecords.ts';
 import type { Principal } from '../http/principal.ts';
 import { Incident, IncidentList, Status } from './schemas.ts';
+import type { IncidentTimeline } from './timelineRoute.ts';
 import { Trace, TraceList } from '../traces/schemas.ts';
 
 const [PEER1, PEER2, ORDERER] = [`Org1MSP/${P1}`, `Org2MSP/${P2}`, `OrdererMSP/${O1}`];
@@ -105,8 +106,19 @@ const listed = async (query: string, user?: string) =>
 const affected = async (query: string, user?: string) =>
   (await expectAnswer(await get(`/traces?incident=${query}`, user), TraceList)).items.map(({ txId }) => txId);
 const incidentsOf = async (id: string) => (await expectAnswer(await get(`/traces/${id}`), Trace)).incidents;
+const timeline = async (user: string) =>
+  (await get('/incidents/quorum/timeline', user)).json() as Promise<IncidentTimeline>;
+const marks = async (user: string) =>
+  Object.fromEntries((await timeline(user)).calls.map((one) => [one.txId, one.isAffected]));
 
 describe('incidents', () => {
+  it('charts only the calls that an account may see, and states no usual duration without evidence', async () => {
+    report = { ...REPORT, incidents: [{ ...QUORUM, from: RECORDS.at(-1)!.record['@timestamp'] }] };
+    expect(await marks('all')).toEqual({ [OF_ORG1]: true, [OF_ORG2]: true, [UNAFFECTED]: false });
+    expect(await marks('org1')).toEqual({ [OF_ORG1]: true, [UNAFFECTED]: false });
+    expect(await timeline('all')).toMatchObject({ usualUs: null, isSampled: false });
+  });
+
   it.for<[string, string[]]>([
     ['open=true', ['quorum', 'elsewhere']],
     ['open=false', ['peer1', 'peer2']],

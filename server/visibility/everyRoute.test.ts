@@ -129,6 +129,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   getStatus: get(`${API}/status`),
   getInbox: get(...VIEWS.map((view) => `${API}/inbox?view=${view}`)),
   listIncidents: get(`${API}/incidents`),
+  getIncidentTimeline: { ...get(`${API}/incidents/none/timeline`), others: [404] },
   getIncident: { ...get(`${API}/incidents/none`), others: [404] },
   searchTraces: { ...traces(''), others: [400] },
   exportTracesAsCsv: { ...traces('.csv'), others: [400] },

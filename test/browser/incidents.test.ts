@@ -57,6 +57,8 @@ test('an ended incident leads from the overview to its cause, its transactions a
 
   await page.getByRole('heading', { level: 1, name: quorum.title }).waitFor();
   await page.getByText(/1 of 3 orderers responded, and 2 are needed/).waitFor();
+  const failed = quorum.transactions.lost + quorum.transactions.rejected + quorum.transactions.invalid;
+  await expect.poll(() => page.locator('.lane-call.failed.affected').count()).toBe(failed);
   expect(await page.locator('.lane-name.at-fault').allTextContents()).toEqual(['orderer1', 'orderer3']);
   expect(await page.locator('.lane-period[data-state="down"]').count()).toBe(2);
   expect(await page.getByRole('table').count()).toBe(0);
@@ -80,6 +82,23 @@ test('an ended incident leads from the overview to its cause, its transactions a
   expect(complaints).toEqual([]);
 });
 
+test("the marks of an incident's chart lead to the log, a transaction and the difference", async () => {
+  await using opened = await openPage(browser, recovered.url);
+  const { page, complaints } = opened;
+  await page.goto(at(recovered, `/incidents/${quorum.id}`));
+  await page.getByRole('link', { name: 'The node’s log at this time' }).click();
+  await page.locator('.clue-list details[open]').waitFor();
+  await page.locator('.lane-call.failed').last().click();
+  await page.waitForURL(/\/trace\/trade\//);
+
+  const revoked = incidents.find(({ kind }) => kind === 'certificate_revoked')!;
+  await page.goto(at(recovered, `/incidents/${revoked.id}`));
+  await page.locator('.lane-change').first().click();
+  await page.waitForURL(/\/changes\?/);
+  await page.getByRole('link', { name: /107/ }).first().waitFor();
+  expect(complaints).toEqual([]);
+});
+
 test('incidents are in the reports, and on the pages of their nodes and channels', async () => {
   await using opened = await openPage(browser, recovered.url);
   const { page, complaints } = opened;
@@ -92,6 +111,8 @@ test('incidents are in the reports, and on the pages of their nodes and channels
   await page.getByRole('link', { name: quorum.title }).click();
   await page.getByRole('link', { name: 'Report', exact: true }).click();
   await page.getByRole('heading', { name: 'Incident report' }).waitFor();
+  await page.locator('.lane-call.affected').first().waitFor();
+  await page.locator('.network-map [data-fitted="true"]').waitFor();
   await page.getByRole('cell', { name: 'lost', exact: true }).first().waitFor();
   expect(await page.getByRole('cell', { name: 'lost', exact: true }).count()).toBe(quorum.transactions.lost);
 

@@ -76,7 +76,7 @@ try {
   const { id } = await firstOf('incidents?open=true&kind=node_down');
   await firstOf(`traces?incident=${id}`);
   await take('overview', '/', '.band', 860);
-  await take('incident', `/incidents/${id}`, '#h-lanes', 600);
+  await take('incident', `/incidents/${id}`, '.lane-call', 800);
 
   await runNextCommand();
   await firstOf('incidents?open=false&kind=node_down');

@@ -106,6 +106,7 @@ const QUERIES: Readonly<Record<string, readonly string[]>> = {
   '/live': [],
   // These routes are not measured, because the ledger has no incident and its signatures are not valid as evidence.
   '/incidents/{id}': [],
+  '/incidents/{id}/timeline': [],
   '/evidence.zip': [],
 };
 

@@ -13,8 +13,8 @@ export function ClueList({ clues, hasLogs }: Pick<Incident, 'clues'> & { readonl
     <>
       <p className="muted">{text('cluesNote')}</p>
       <ol className="clue-list">
-        {clues.map(({ type, at, node, records, ...clue }) => (
-          <li key={`${type} ${at} ${node} ${records[0] ?? clue.message}`}>
+        {clues.map(({ type, at, node, records, ...clue }, index) => (
+          <li id={`clue-${index + 1}`} key={`${type} ${at} ${node} ${records[0] ?? clue.message}`}>
             <div className="incident-links">
               <b>{text(`clue_${type}`)}</b>
               <span className="muted">{formatDateTime(at)}</span>

@@ -10,10 +10,12 @@ import { IncidentCost, IncidentFacts, IncidentState } from '../shared/incidents/
 import { affectedSearch, effectsOf, incidentText, placeWords } from '../shared/incidents/incidentWords.ts';
 import { incidentTexts } from '../shared/incidents/texts.ts';
 import { RawLogs } from '../shared/logs/rawLogs.tsx';
+import { withShortNames } from '../shared/model/names.ts';
 import { conflictsPath, incidentReportPath, searchPath } from '../shared/model/paths.ts';
 import { timeZone } from '../shared/model/timeZone.ts';
 import { userText } from '../shared/model/userText.ts';
 import { partsTexts } from '../shared/parts/texts.ts';
+import { useNodeNames } from '../shared/parts/useNodeNames.ts';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { withCode } from '../shared/parts/withCode.tsx';
 import { PartialNote } from '../shared/session/partialNote.tsx';
@@ -22,7 +24,7 @@ import { namedNodes, NodeLinks, Proof } from './accusation.tsx';
 import { ClueList } from './clueList.tsx';
 import { EvidenceTable, evidenceWords } from './evidenceTable.tsx';
 import './incidentPages.css';
-import { Lanes } from './lanes.tsx';
+import { IncidentPicture } from './incidentPicture.tsx';
 import { incidentsTexts } from './texts.ts';
 import { type ShownIncident, WithIncident } from './withIncident.tsx';
 
@@ -37,8 +39,9 @@ export function IncidentPage() {
 
 function IncidentView({ incident, openAt }: ShownIncident) {
   const text = incidentsTexts.useText();
-  const { id, accusation, lanes, blockTimes, evidence, acknowledgement } = incident;
-  const title = incidentText(incident, 'title');
+  const { id, accusation, evidence, acknowledgement } = incident;
+  const names = useNodeNames();
+  const title = withShortNames(incidentText(incident, 'title'), names);
   usePageTitle(`FTL: ${title}`);
   const place = placeWords(incident);
   const subject = { type: 'incident', id } as const;
@@ -105,6 +108,9 @@ function IncidentView({ incident, openAt }: ShownIncident) {
         </dl>
         <PartialNote />
       </section>
+      <section className="panel pad" aria-label={text('picture')}>
+        <IncidentPicture incident={incident} />
+      </section>
       {incident.clues.length > 0 && (
         <section className="panel pad" aria-labelledby="h-clues">
           <h2 id="h-clues">{text('clues')}</h2>
@@ -115,12 +121,6 @@ function IncidentView({ incident, openAt }: ShownIncident) {
         <section className="panel pad" aria-labelledby="h-proof">
           <h2 id="h-proof">{text('proof')}</h2>
           <Proof proof={accusation.proof} />
-        </section>
-      )}
-      {lanes.length + blockTimes.length > 0 && (
-        <section className="panel pad" aria-labelledby="h-lanes">
-          <h2 id="h-lanes">{text('lanes')}</h2>
-          <Lanes incident={incident} openAt={openAt} />
         </section>
       )}
       {evidence.length > 0 && (

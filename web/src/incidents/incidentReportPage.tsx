@@ -19,7 +19,7 @@ import { namedNodes, Proof } from './accusation.tsx';
 import { ClueList } from './clueList.tsx';
 import { EvidenceTable } from './evidenceTable.tsx';
 import './incidentPages.css';
-import { Lanes } from './lanes.tsx';
+import { IncidentPicture } from './incidentPicture.tsx';
 import { incidentsTexts } from './texts.ts';
 import { type ShownIncident, WithIncident } from './withIncident.tsx';
 
@@ -86,6 +86,9 @@ function Report({ incident, openAt }: ShownIncident) {
       <ReportPart title={incidentTexts.text('whatToDo')}>
         <p>{withCode(incidentText(incident, 'remedy'))}</p>
       </ReportPart>
+      <ReportPart title={text('picture')}>
+        <IncidentPicture incident={incident} />
+      </ReportPart>
       {incident.clues.length > 0 && (
         <ReportPart title={text('clues')}>
           <ClueList clues={incident.clues} hasLogs={false} />
@@ -94,11 +97,6 @@ function Report({ incident, openAt }: ShownIncident) {
       {accusation?.proof && (
         <ReportPart title={text('proof')}>
           <Proof proof={accusation.proof} />
-        </ReportPart>
-      )}
-      {incident.lanes.length > 0 && (
-        <ReportPart title={text('lanes')}>
-          <Lanes incident={incident} openAt={openAt} />
         </ReportPart>
       )}
       <ReportPart title={text('evidence')}>
