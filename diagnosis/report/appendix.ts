@@ -1,5 +1,5 @@
 import { countOf } from '#trace/figures.ts';
-import { changeList, incidentList, ledgerList, MAX_ROWS, organizationList, unseenList } from './lists.ts';
+import { changeList, channelList, incidentList, ledgerList, MAX_ROWS, organizationList, unseenList } from './lists.ts';
 import { type Content, section, table, tag } from './markup.ts';
 import type { Appendix, PeriodReport } from './periodReport.ts';
 import { formatCount, UNKNOWN, wordingOf } from './wording.ts';
@@ -18,6 +18,7 @@ const wholeLists: Part = (report) => {
   const { say } = wordingOf(report);
   const hasMore = report.organizations.length > MAX_ROWS.organizations;
   return [
+    report.channels.length > MAX_ROWS.channels && part(report, say('availability'), channelList(report, true)),
     part(report, say('incidents'), incidentList(report, true)),
     part(report, say('changes'), changeList(report, true)),
     hasMore && part(report, say('organizations'), organizationList(report, true)),

@@ -14,7 +14,7 @@ const MIN_SHARE = 0.1;
 /** A bar for each slice of the period. */
 export function availabilityChart(report: PeriodReport): Content {
   const { say, time } = wordingOf(report);
-  const bars = report.slices.map((slice, n) => {
+  const bars = report.slices.map(({ commits: slice }, n) => {
     const whole = slice.availableMs + slice.unavailableMs + slice.unseenMs;
     const shares = PARTS.map(([name]) => slice[`${name}Ms`] && Math.max(MIN_SHARE, slice[`${name}Ms`] / whole));
     const above = (count: number) => shares.slice(0, count).reduce((sum, share) => sum + share, 0);

@@ -2,7 +2,15 @@ import { countOf, failedShare, formatShare } from '#trace/figures.ts';
 import { appendixOf } from './appendix.ts';
 import { availabilityChart } from './chart.ts';
 import { comparisonTable } from './figureTables.ts';
-import { changeList, incidentList, ledgerList, organizationList, unseenList } from './lists.ts';
+import {
+  changeList,
+  channelList,
+  incidentList,
+  isNewWeakening,
+  ledgerList,
+  organizationList,
+  unseenList,
+} from './lists.ts';
 import { type Content, section, type Tag, tag } from './markup.ts';
 import type { PeriodReport } from './periodReport.ts';
 import { wordingOf } from './wording.ts';
@@ -24,6 +32,7 @@ export function documentOf(report: PeriodReport): Tag {
       conclusionOf(report),
       comparisonTable(report),
       availabilityChart(report),
+      channelList(report, false),
       tag('p.note', say('definition', { pause: duration(report.maxPauseMs) })),
       tag('p.note', say('signs')),
       section(say('organizations'), organizationList(report, false)),
@@ -53,7 +62,7 @@ function headOf(report: PeriodReport): Content {
 
 function conclusionOf(report: PeriodReport): Content {
   const { say, duration } = wordingOf(report);
-  const { result, availableMs, unavailableMs, unseenMs, allowedMs } = report.period.availability;
+  const { result, availableMs, unavailableMs, unseenMs, allowedMs } = report.period.commitAvailability;
   const [headline, colour] = RESULTS[result];
   const ledgers = report.ledgers[0]?.state ?? 'unknown';
   const isLagging = report.ledgers.some(({ peers }) => peers.some(({ progress }) => progress !== 'current'));
@@ -70,7 +79,7 @@ function conclusionOf(report: PeriodReport): Content {
     countOf('failed', states) > 0 && say('failedShare', { share: failedShare(states) }),
     open > 0 && tag('b', say('someOpen', { count: open })),
     tag(ledgers === 'different' ? 'b.bad' : 'span', say(agreement)),
-    report.changes.some(({ isWeakening }) => isWeakening) && tag('b.bad', say('someWeakened')),
+    report.changes.some(isNewWeakening) && tag('b.bad', say('someWeakened')),
     report.recordGaps.length > 0 && tag('b.bad', say('someGaps')),
   ].map((one) => one && [one, say('space')]);
   const verdict = tag('b', say(headline, { target: report.target }));

@@ -35,7 +35,7 @@ export function comparisonTable(report: PeriodReport): Content {
   const { say, span, duration } = wordingOf(report);
   const rowsOf = (period: Figures): (readonly [string, Content])[] => {
     const { count, failed, latency } = cellsOf(report, period);
-    const { percent, availableMs, unavailableMs, unseenMs } = period.availability;
+    const { percent, availableMs, unavailableMs, unseenMs } = period.commitAvailability;
     const ofSeen = say('ofSeen', { time: duration(availableMs + unavailableMs) });
     return [
       [say('availability'), percent === null ? UNKNOWN : [tag('b', `${percent} %`), ofSeen]],

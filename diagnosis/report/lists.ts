@@ -6,7 +6,7 @@ import type { PeriodReport } from './periodReport.ts';
 import { formatCount, UNKNOWN, wordingOf } from './wording.ts';
 
 /** The number of rows that fit on two A4 pages when every row has its maximum height. */
-export const MAX_ROWS = { organizations: 10, ledgers: 4, incidents: 7, changes: 6 } as const;
+export const MAX_ROWS = { channels: 3, organizations: 8, ledgers: 4, incidents: 7, changes: 6 } as const;
 
 /** The summary has the first rows of a list. The appendix has all rows, with details. */
 export type List = (report: PeriodReport, isWhole: boolean) => Content;
@@ -16,6 +16,20 @@ function shortened<Name extends keyof typeof MAX_ROWS>(report: PeriodReport, nam
   const count = report[name].length - rows.length;
   return { rows, rest: count > 0 && tag('p.note', wordingOf(report).say('more', { count })) };
 }
+
+export const channelList: List = (report, isWhole) => {
+  const { say, duration } = wordingOf(report);
+  const { rows, rest } = shortened(report, 'channels', isWhole);
+  const each = rows.map(({ channel, percent, unavailableMs, unseenMs }) => {
+    const times = { down: duration(unavailableMs), unseen: duration(unseenMs) };
+    return lines(1, [
+      tag('b', channel),
+      ' · ',
+      percent === null ? say('unseen') : say('ofChannel', { percent: `${percent}`, ...times }),
+    ]);
+  });
+  return report.channels.length > 1 && [each, rest];
+};
 
 export const organizationList: List = (report, isWhole) => {
   const { rows, rest } = shortened(report, 'organizations', isWhole);
@@ -47,7 +61,7 @@ export const ledgerList: List = (report, isWhole) => {
 
 function costOf(report: PeriodReport, incidents: PeriodReport['incidents']): string {
   const { say, duration } = wordingOf(report);
-  const downMs = incidents.reduce((sum, one) => sum + one.unavailableMs, 0);
+  const downMs = incidents.reduce((sum, one) => sum + one.withoutCommitsMs, 0);
   const effects = EFFECTS.flatMap((effect) => {
     const count = incidents.reduce((sum, one) => sum + one.transactions[effect], 0);
     return count === 0 ? [] : say('affected', { count: formatCount(count), effect: say(effect) });
@@ -56,15 +70,17 @@ function costOf(report: PeriodReport, incidents: PeriodReport['incidents']): str
   return [...down, ...effects].join(say('comma')) || say('noCost');
 }
 
+const linkTo = ({ id, title }: { id: string; title: string }) =>
+  tag('a', title, { href: `/incidents/${encodeURIComponent(id)}` });
+
 export const incidentList: List = (report, isWhole) => {
   const { say, time, duration, columns } = wordingOf(report);
   const { rows } = shortened(report, 'incidents', isWhole);
   const rest = report.incidents.slice(rows.length);
   const cells = rows.map((incident) => {
-    const { id, from, to, title, channel, cause } = incident;
-    const link = tag('a', title, { href: `/incidents/${encodeURIComponent(id)}` });
+    const { from, to, title, channel, cause } = incident;
     const length = to === null ? say('stillOpen') : duration(Date.parse(to) - Date.parse(from));
-    const name = lines(2, [link, channel !== null && !title.includes(channel) && ` · ${channel}`]);
+    const name = lines(2, [linkTo(incident), channel !== null && !title.includes(channel) && ` · ${channel}`]);
     const cost = lines(2, costOf(report, [incident]));
     return [[time(from), tag('div.note', length)], [name, isWhole && tag('div.note', cause)], cost];
   });
@@ -75,13 +91,21 @@ export const incidentList: List = (report, isWhole) => {
   ];
 };
 
+export const isNewWeakening = (one: PeriodReport['changes'][number]) => one.isWeakening && one.undoes === undefined;
+
 export const changeList: List = (report, isWhole) => {
   const { say, time, columns } = wordingOf(report);
   const { rows, rest } = shortened(report, 'changes', isWhole);
-  const cells = rows.map(({ at, channel, block, message, isWeakening, author, signers }) => {
+  const cells = rows.map((one) => {
+    const { at, channel, block, message, undoes, incident, author, signers } = one;
     const who = { block, author: author ?? say('unknown'), signers: signers.join(', ') || say('unknown') };
-    const change = lines(2, isWeakening ? tag('span.bad', message) : message);
-    return [time(at), [change, isWhole && tag('div.note', say('signed', who))], lines(2, channel)];
+    const undo = undoes !== undefined && tag('b', say('undoes', { block: `${undoes}` }));
+    const change = [
+      lines(2, [undo, isNewWeakening(one) ? tag('span.bad', message) : message]),
+      incident !== undefined && lines(1, [say('ledTo'), linkTo(incident)]),
+    ];
+    const when = [time(at), tag('div.note', `${say('block')} ${block}`)];
+    return [when, [change, isWhole && tag('div.note', say('signed', who))], lines(2, channel)];
   });
   return [
     table(columns({ when: 22, change: 62, channel: 16 }), cells) || tag('p', say('noChanges')),

@@ -13,7 +13,8 @@ import { ApiProblem } from '../http/problems.ts';
 import { updateOf } from '../topology/channelRoutes.ts';
 import { ChangeList, ChangeQuery } from './schemas.ts';
 
-type Item = z.output<typeof ChangeList>['items'][number];
+type Listed = z.output<typeof ChangeList>['items'][number];
+type Item = Omit<Listed, 'changes'> & { readonly changes: readonly RuleChange[] };
 
 /** A change before its transaction is loaded. */
 interface Entry {
@@ -70,11 +71,16 @@ export const listChanges = jsonOperation({
   },
 });
 
+export async function readChanges(store: UserStore, query: z.output<typeof ChangeQuery>) {
+  const list = await readUpdates(store, query);
+  return { ...list, items: Array.from(list.items, (one): Listed => ({ ...one, changes: one.changes.map(inWords) })) };
+}
+
 /** @throws ApiProblem `channel_not_found` */
-export async function readChanges(
+export async function readUpdates(
   store: UserStore,
   { channel: asked, from, to, limit = PAGE, cursor }: z.output<typeof ChangeQuery>,
-): Promise<z.output<typeof ChangeList>> {
+) {
   const channels =
     asked === undefined ? (await store.channels()).map(({ channel }) => channel).filter(Boolean) : [asked];
   const histories = await Promise.all(channels.map((channel) => store.channelHistory(channel)));
@@ -131,7 +137,7 @@ async function configItem(
     revocations,
     holderOf: (revocation) => known.find((one) => isRevokedBy(one, revocation))?.name ?? null,
   });
-  return { channel, block, at, chaincode: null, txId, author, signers, approvedBy: [], changes: found.map(inWords) };
+  return { channel, block, at, chaincode: null, txId, author, signers, approvedBy: [], changes: found };
 }
 
 async function definitionItem(
@@ -162,11 +168,11 @@ async function definitionItem(
     author: trace?.creator ?? null,
     signers: [...(trace?.endorsers ?? [])],
     approvedBy: approversOf(definition, history),
-    changes: definitionChanges(definition, history).map(inWords),
+    changes: definitionChanges(definition, history),
   };
 }
 
-export const inWords = ({ text, ...change }: RuleChange): Item['changes'][number] => ({
+export const inWords = ({ text, ...change }: RuleChange): Listed['changes'][number] => ({
   ...change,
   ...messageOf(text),
 });

@@ -12,7 +12,8 @@ const figures = (from: string, to: string): Figures => {
   const ms = Date.parse(to) - Date.parse(from);
   const times = { availableMs: ms - 72_000, unavailableMs: 72_000, unseenMs: 0, allowedMs: ms / 1000 };
   const availability = { ...times, percent: 99.997, result: 'met' } as const;
-  return { from, to, ...TRAFFIC, withoutCreator: {}, availability, incidents: 1, hasExpired: false, isComplete: true };
+  const both = { availability, commitAvailability: availability };
+  return { from, to, ...TRAFFIC, withoutCreator: {}, ...both, incidents: 1, hasExpired: false, isComplete: true };
 };
 
 export const REPORT_EXAMPLE: PeriodReport = {
@@ -27,7 +28,8 @@ export const REPORT_EXAMPLE: PeriodReport = {
   limitedTo: null,
   period: figures(NOVEMBER, DECEMBER),
   before: figures(OCTOBER, NOVEMBER),
-  slices: [{ from: NOVEMBER, to: '2026-11-02T00:00:00.000Z', ...DAY }],
+  slices: [{ from: NOVEMBER, to: '2026-11-02T00:00:00.000Z', ...DAY, commits: DAY }],
+  channels: [{ channel: 'mychannel', ...figures(NOVEMBER, DECEMBER).commitAvailability }],
   unseen: [],
   organizations: [{ msp: 'Org1MSP', ...TRAFFIC, incidents: 0 }],
   incidents: [
@@ -39,6 +41,7 @@ export const REPORT_EXAMPLE: PeriodReport = {
       title: 'Nothing could be ordered on mychannel',
       cause: '1 of 3 orderers responded, and 2 are needed.',
       unavailableMs: 72_000,
+      withoutCommitsMs: 72_000,
       transactions: { lost: 17, rejected: 0, invalid: 0, delayed: 3 },
     },
   ],

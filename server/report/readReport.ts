@@ -2,34 +2,22 @@ import { DAY_MS } from '#base/timeUnits.ts';
 import { isFaultOf } from '#diagnosis/incidents/isFaultOf.ts';
 import { compareLedgers } from '#diagnosis/ledgers/compareLedgers.ts';
 import type { LedgerComparison } from '#diagnosis/ledgers/ledgerComparison.ts';
-import { MAX_PAUSE_MS, type Timeline, timesIn } from '#diagnosis/report/availability.ts';
+import { MAX_PAUSE_MS, type Timeline, timesIn } from './availability.ts';
 import { daysIn, inIso, lengthOf, type Period, periodBefore } from '#diagnosis/report/period.ts';
 import { type PeriodReport, UNSEEN_REASONS } from '#diagnosis/report/periodReport.ts';
 import type { UserStore } from '#store/traceStore.ts';
-import type { RuleChange } from '#trace/changes/ruleChange.ts';
 import { countOf } from '#trace/figures.ts';
 import type { Statistics } from '#trace/statistics.ts';
-import { readChanges } from '../changes/routes.ts';
 import { type AppendixSources, readAppendix } from './readAppendix.ts';
 import { type Basis, readBasis, readPeriod, trafficOf } from './readPeriod.ts';
+import { reportedChanges } from './reportedChanges.ts';
 import { incidentsIn } from './reportedIncidents.ts';
 import { type ReportQuery, type ReportRequest, resolveQuery } from './reportQuery.ts';
 import { isDuring } from './selection.ts';
 
-const MAX_UPDATES = 1000;
 const MAX_UNSEEN_PERIODS = 20;
 const EQUAL_SLICES = 48;
 const WORST_FIRST: readonly LedgerComparison['state'][] = ['different', 'unknown', 'partly_known', 'same'];
-const RANKS: Readonly<Record<RuleChange['kind'], number>> = {
-  member: 0,
-  policy: 1,
-  chaincode: 1,
-  revocation: 1,
-  consenter: 2,
-  collection: 2,
-  unknown: 3,
-  setting: 4,
-};
 
 /** The one computation behind the page, the API and `ftl report`. @throws ApiProblem `invalid_request` */
 export async function readReport(
@@ -41,7 +29,7 @@ export async function readReport(
   const request = await resolveQuery(store, query, now);
   const { period, channel, organization, timeZone, language, target } = request;
   const basis = await readBasis(store);
-  const { figures, timeline, incidents, statistics } = await readPeriod(store, basis, request);
+  const { figures, ordering, commits, byChannel, incidents, statistics } = await readPeriod(store, basis, request);
   const earlier = { from: Math.max(0, periodBefore(period, timeZone).from), to: period.from };
   const ledgers = await compareLedgers(store, channel);
   const { visibility } = store;
@@ -57,11 +45,14 @@ export async function readReport(
     limitedTo: visibility === undefined ? null : [...(visibility.organizations ?? []), ...(visibility.channels ?? [])],
     period: figures,
     before: (await readPeriod(store, basis, { ...request, period: earlier })).figures,
-    slices: slicesOf(period, timeZone).map((slice) => Object.assign(inIso(slice), timesIn(timeline, slice))),
-    unseen: unseenOf(timeline),
+    slices: slicesOf(period, timeZone).map((slice) =>
+      Object.assign(inIso(slice), timesIn(ordering, slice), { commits: timesIn(commits, slice) }),
+    ),
+    channels: await byChannel(),
+    unseen: unseenOf(commits),
     organizations: await organizationsOf(store, basis, statistics, request),
     incidents,
-    ...(await changesOf(store, request)),
+    ...(await reportedChanges(store, basis.diagnosis.incidents, request)),
     ledgers: ledgers.map(ledgerOf).toSorted((a, b) => WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state)),
     ...lackingOf(basis, request),
     ...(query.appendix === 'true' && { appendix: await readAppendix(sources, request, statistics, ledgers) }),
@@ -113,27 +104,6 @@ async function membersOf(store: UserStore, request: ReportRequest): Promise<stri
     )
     .flatMap(({ value }) => value.organizations.map(({ msp }) => msp))
     .toSorted();
-}
-
-async function changesOf(store: UserStore, { period, channel: asked, language }: ReportRequest) {
-  const list = await readChanges(store, { ...inIso(period), channel: asked, limit: MAX_UPDATES });
-  const changes = list.items.toReversed().flatMap(({ at, channel, block, author, signers, changes: all }) =>
-    all.map(({ kind, message, translations, strength }) => ({
-      at,
-      channel,
-      block,
-      kind,
-      message: (language === 'zh' && translations?.['zh-CN']) || message,
-      isWeakening: strength === 'weakened',
-      author,
-      signers,
-    })),
-  );
-  return {
-    changes: changes.toSorted((a, b) => Number(b.isWeakening) - Number(a.isWeakening) || RANKS[a.kind] - RANKS[b.kind]),
-    omittedUpdates: list.total - list.items.length,
-    channelsWithoutBlocks: list.channelsWithoutBlocks,
-  };
 }
 
 const ledgerOf = ({ channel, state, height, upTo, conflict, peers }: LedgerComparison) => ({

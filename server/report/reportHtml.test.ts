@@ -23,7 +23,7 @@ test('concludes with failures and open incidents, even if the target was met', (
   const period = { ...REPORT_EXAMPLE.period, states: { valid: 59, rejected: 41 } };
   const incidents = [{ ...REPORT_EXAMPLE.incidents[0]!, to: null }];
   expect(wordsOf({ period, incidents })).toMatch(
-    /Ordering met.*41 % of the transactions with a known outcome failed. Open incidents: 1/,
+    /The network met.*41 % of the transactions with a known outcome failed. Open incidents: 1/,
   );
 });
 

@@ -1,7 +1,7 @@
 import { EFFECTS, type Incident, type IncidentReport } from '#diagnosis/incidents/incident.ts';
 import { isFaultOf } from '#diagnosis/incidents/isFaultOf.ts';
-import { outageOf } from '#diagnosis/report/availability.ts';
-import { inIso, lengthOf, within } from '#diagnosis/report/period.ts';
+import { outageOf, type Stall } from './availability.ts';
+import { inIso, lengthOf, outside, within } from '#diagnosis/report/period.ts';
 import type { PeriodReport } from '#diagnosis/report/periodReport.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { filterIncidents } from '../incidents/findIncidents.ts';
@@ -31,22 +31,26 @@ export async function reportedIncidents(
   store: UserStore,
   all: IncidentReport,
   request: ReportRequest,
+  stalls: readonly Stall[],
 ): Promise<Reported[]> {
   const { period, organization } = request;
   const reported: Reported[] = [];
   for (const incident of incidentsIn(all, request)) {
     const { id, from, to, channel } = incident;
     const transactions = await costOf(store, all, incident, request);
+    const own = stalls.filter((one) => one.incident === id);
     const unavailableMs = lengthOf(within(outageOf(incident, diagnosedUntil(all)), period));
-    const hasCost = unavailableMs > 0 || EFFECTS.some((effect) => transactions[effect] > 0);
+    const working = outside([...outageOf(incident, diagnosedUntil(all), own), ...own], period);
+    const withoutCommitsMs = lengthOf([period]) - lengthOf(working);
+    const hasCost = withoutCommitsMs > 0 || EFFECTS.some((effect) => transactions[effect] > 0);
     if (organization === undefined || hasCost || isFaultOf(incident, organization)) {
       const [title, cause] = [sentenceOf(request, incident.title), sentenceOf(request, incident.cause)];
-      reported.push({ id, from, to, channel, title, cause, unavailableMs, transactions });
+      reported.push({ id, from, to, channel, title, cause, unavailableMs, withoutCommitsMs, transactions });
     }
   }
   return reported.toSorted(
     (a, b) =>
-      b.unavailableMs - a.unavailableMs ||
+      b.withoutCommitsMs - a.withoutCommitsMs ||
       failedBy(b) - failedBy(a) ||
       b.transactions.delayed - a.transactions.delayed ||
       a.from.localeCompare(b.from),

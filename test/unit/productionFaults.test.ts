@@ -7,7 +7,12 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { importAll } from '#collector/importAll.ts';
 import type { Incident } from '#diagnosis/incidents/incident.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
+import type { PeriodReport } from '#diagnosis/report/periodReport.ts';
+import { Journal } from '#server/journal/journal.ts';
+import { readReport } from '#server/report/readReport.ts';
+import { reportHtml } from '#server/report/reportHtml.ts';
 import { openStore } from '#store/openStore.ts';
+import type { UserStore } from '#store/traceStore.ts';
 import { english } from '#trace/texts/render.ts';
 import { unpackBlocks } from '../kit/blocks/packedBlocks.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
@@ -17,7 +22,10 @@ import type { Fault } from '../perf/faults/recording.ts';
 const pathOf = (name: string) => vectorPath('fabric-production-faults', name);
 const FAULTS = JSON.parse(readFileSync(pathOf('incidents.json'), 'utf8')) as Fault[];
 
-async function incidentsIn(paths: readonly string[]): Promise<Incident[]> {
+async function incidentsIn(
+  paths: readonly string[],
+  inspect?: (store: UserStore) => Promise<void>,
+): Promise<Incident[]> {
   const [folder, store] = [temporaryFolder(), await openStore('sqlite::memory:')];
   try {
     for (const channel of ['trade', 'audit']) {
@@ -31,6 +39,7 @@ async function incidentsIn(paths: readonly string[]): Promise<Incident[]> {
     );
     const { incidents, failedChecks } = await readIncidents(store);
     expect(failedChecks).toBeUndefined();
+    await inspect?.(store);
     return incidents.filter(({ severity }) => severity !== 'warning').toSorted((a, b) => a.from.localeCompare(b.from));
   } finally {
     await store.close().finally(folder.remove);
@@ -42,9 +51,13 @@ const faultAt = (incident: Incident) =>
   FAULTS.findLast(({ from }) => Date.parse(from) - 10_000 <= Date.parse(incident.from))!;
 
 const views = { all: [] as Incident[], bank: [] as Incident[] };
+let report: PeriodReport;
 
 beforeAll(async () => {
-  views.all = await incidentsIn([pathOf('logs'), pathOf('metrics.om.gz')]);
+  views.all = await incidentsIn([pathOf('logs'), pathOf('metrics.om.gz')], async (store) => {
+    const sources = { store, journal: new Journal(store), ruleStates: async () => [], version: '1' };
+    report = await readReport(sources, { from: FAULTS[0]!.from, to: '2026-12-31T02:01:00Z' }, Date.parse('2027'));
+  });
   views.bank = await incidentsIn(globSync(pathOf('logs/*bank*')));
 });
 
@@ -106,4 +119,27 @@ test('reports no fault twice if metrics also cover the gateways whose logs are m
   const faults = (await incidentsIn([...globSync(pathOf('logs/*bank*')), pathOf('metrics.om.gz')])).map(faultAt);
   expect(faults).toEqual(FAULTS.filter((one) => one.harm && faults.includes(one)));
   expect(faults).toEqual(expect.arrayContaining(views.bank.map(faultAt)));
+});
+
+test('reports by channel how long clients could not commit, and keeps the figure of ordering', () => {
+  expect(report.period.availability.unavailableMs).toBe(15_682);
+  const seconds = report.channels.map(({ channel, unavailableMs }) => [channel, unavailableMs / 1000]);
+  // The clients' notes show pauses of 17 s and 65 s on audit, and of 12 s and 21 s on trade.
+  expect(seconds).toEqual([
+    ['audit', expect.closeTo(82, -1)],
+    ['trade', expect.closeTo(33, -1)],
+  ]);
+  expect(report.incidents.filter((one) => one.withoutCommitsMs > 0).map(({ title }) => title)).toEqual([
+    expect.stringContaining('Endpoints'),
+    expect.stringContaining('Leader orderer3'),
+  ]);
+});
+
+test('reports harmful changes with their incidents, and a restored policy as an undo', () => {
+  const blamed = report.changes.filter(({ incident }) => incident !== undefined);
+  expect(new Set(blamed.map(({ block }) => block))).toEqual(new Set([127, 150, 60]));
+  const words = reportHtml(report).replace(/<[^>]+>/g, '');
+  expect(words).toMatch(/Writers was strengthened[^.]+\.\s*Incident: Failed calls after a change of \S+Writers/);
+  expect(words).toMatch(/Undoes block 127: The policy \S+Writers was restored/);
+  expect(words).not.toContain('weakened');
 });

@@ -32,7 +32,7 @@ export function reportCommand(): Command {
 Examples:
   ftl report --month 2026-11
   ftl report --quarter 2026-Q4 --language zh --time-zone Asia/Shanghai --appendix
-  ftl report --from 2026-11-02 --to 2026-11-08 --json | jq .period.availability
+  ftl report --from 2026-11-02 --to 2026-11-08 --json | jq .period.commitAvailability
 
 The command reads the store, and does not need a running server. For a PDF, print the file in a browser.
 

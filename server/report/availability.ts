@@ -1,14 +1,17 @@
 import { MINUTE_MS } from '#base/timeUnits.ts';
-import { standstillMs } from '../ordering/leaderlessTime.ts';
-import { isBlindSpot } from '../incidents/blindness.ts';
-import type { Incident } from '../incidents/incident.ts';
-import { lengthOf, outside, type Period, within } from './period.ts';
-import type { Availability, UNSEEN_REASONS } from './periodReport.ts';
+import { standstillMs } from '#diagnosis/ordering/leaderlessTime.ts';
+import { isBlindSpot } from '#diagnosis/incidents/blindness.ts';
+import type { Incident } from '#diagnosis/incidents/incident.ts';
+import { lengthOf, outside, type Period, within } from '#diagnosis/report/period.ts';
+import type { Availability, UNSEEN_REASONS } from '#diagnosis/report/periodReport.ts';
 import { paragraph } from '#trace/texts/templates.ts';
-import { PROBE_TEXTS } from '../checks/probeTexts.ts';
+import { PROBE_TEXTS } from '#diagnosis/checks/probeTexts.ts';
 
 /** A longer time without a logged transaction counts as not observed, because an idle network and a lost log leave the same records. */
 export const MAX_PAUSE_MS = 5 * MINUTE_MS;
+
+/** A time in which clients tried to commit on a channel, and none succeeded. */
+export type Stall = Period & { readonly channel: string; readonly incident: string };
 
 /** Times in milliseconds. A limit is `-Infinity` if no data is missing. */
 export interface AvailabilityEvidence {
@@ -17,6 +20,8 @@ export interface AvailabilityEvidence {
   readonly logged: readonly Period[];
   /** The periods in which the canary's transactions were committed. */
   readonly ordered?: readonly Period[];
+  /** Without stalls, the timeline is that of ordering alone. */
+  readonly stalls?: readonly Stall[];
   readonly incidents: readonly Incident[];
   /** Open incidents are known to last until this time. */
   readonly diagnosedUntil: number;
@@ -36,7 +41,7 @@ const spanOf = ({ from, to }: Incident, until: number): Period => ({
 });
 
 /** The time for which an incident stopped ordering, if it did. */
-export function outageOf(incident: Incident, diagnosedUntil: number): Period[] {
+export function outageOf(incident: Incident, diagnosedUntil: number, stalls: readonly Stall[] = []): Period[] {
   const { kind, severity, relapses, cause, evidence } = incident;
   if (kind === 'ledgers_diverge' || (severity !== 'critical' && kind !== 'network_stopped')) {
     return [];
@@ -47,6 +52,10 @@ export function outageOf(incident: Incident, diagnosedUntil: number): Period[] {
     relapses === 0 && kind !== 'quorum_lost'
       ? (standstillMs(cause) ?? standstillMs(paragraph(...evidence.map(({ text }) => text))))
       : null;
+  // The text does not say when the standstill began. A stall that is as long replaces it, so that it is not counted twice.
+  if (stated !== null && stalls.some((one) => one.incident === incident.id && one.to - one.from >= stated)) {
+    return [];
+  }
   return [{ from, to: stated === null ? to : Math.min(to, from + stated) }];
 }
 
@@ -60,8 +69,9 @@ export function timelineOf(period: Period, evidence: AvailabilityEvidence): Time
   // The first state that applies wins, so a moment is available only if no other state applies.
   const claims: readonly (readonly [State, readonly Period[]])[] = [
     ['future', [{ from: now, to: Infinity }]],
-    ['unavailable', incidents.flatMap((one) => outageOf(one, diagnosedUntil))],
+    ['unavailable', incidents.flatMap((one) => outageOf(one, diagnosedUntil, evidence.stalls))],
     ['available', within(evidence.ordered ?? [], { from: evidence.keptFrom, to: now })],
+    ['unavailable', evidence.stalls ?? []],
     ['deleted', before(evidence.keptFrom)],
     ['unread', before(evidence.readFrom)],
     ['before_logs', before(evidence.firstLogAt)],

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
-import { HOUR_MS } from '#base/timeUnits.ts';
 import { sampleIncident } from '#test/kit/server/sampleIncident.ts';
 import { paragraph } from '#trace/texts/templates.ts';
-import { orderedNothing } from '../ordering/stalls.ts';
-import type { Incident } from '../incidents/incident.ts';
+import { orderedNothing } from '#diagnosis/ordering/stalls.ts';
+import type { Incident } from '#diagnosis/incidents/incident.ts';
 import { type AvailabilityEvidence, availabilityOf, timelineOf } from './availability.ts';
-import { daysIn, inIso, lastUnit, lengthOf, periodBefore, periodOf } from './period.ts';
+import { inIso, lengthOf } from '#diagnosis/report/period.ts';
 
 const PERIOD = { from: 0, to: 1_000_000 };
 const ALL_SEEN: AvailabilityEvidence = {
@@ -57,13 +56,8 @@ test.for([
   expect(judged({ incidents, diagnosedUntil: 900 }).unavailableMs).toBe(ms);
 });
 
-test('periods follow the calendar of the time zone across a change of its clocks', () => {
-  const zone = 'Europe/Berlin';
-  const october = lastUnit('month', Date.parse('2026-10-31T23:30Z'), zone);
-  expect(october).toEqual(periodOf({ from: '2026-09-30T22:00Z', to: '2026-10-31T23:00Z' }));
-  expect(periodBefore(october, zone).from).toBe(Date.parse('2026-08-31T22:00Z'));
-  const days = daysIn(october, zone);
-  expect([days.length, lengthOf([days[24]!])]).toEqual([31, 25 * HOUR_MS]);
-  expect(periodBefore(days[25]!, zone)).toEqual(days[24]);
-  expect(lastUnit('quarter', Date.parse('2027-02-01'), 'UTC')).toEqual(periodOf({ from: '2026-10', to: '2027-01' }));
+test('counts a standstill once, at the time when clients experienced it', () => {
+  const cutOff = incident(0, 900, { cause: paragraph(orderedNothing('a', 12)) });
+  const stalls = [{ channel: 'a', incident: cutOff.id, from: 500, to: 520 }];
+  expect(timeline({ incidents: [cutOff], stalls }).get('unavailable')).toEqual([{ from: 500, to: 520 }]);
 });
