@@ -143,8 +143,13 @@ class Place {
     ];
     const child = spawn(process.execPath, [join(root, 'node_modules/vitest/vitest.mjs'), ...args, ...some], {
       cwd: this.root,
-      // Keep temporary files inside the copy, because tests that are cut off leave their files behind.
-      env: { ...process.env, TMPDIR: join(this.root, 'temporary') },
+      env: {
+        ...process.env,
+        // Keep temporary files inside the copy, because tests that are cut off leave their files behind.
+        TMPDIR: join(this.root, 'temporary'),
+        // Without this cache, each run spends most of its time on stripping types. Node notices when a file has changed.
+        NODE_COMPILE_CACHE: join(this.root, '.cache/compiled'),
+      },
       stdio: 'ignore',
       detached: true,
     });
