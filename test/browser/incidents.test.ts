@@ -141,7 +141,7 @@ test('keeps the time range from page to page, even across a page that has no tim
   await page.getByRole('alert').getByText('The end must be after the start.').waitFor();
   await page.getByLabel('End time').fill('22:13:30');
   await page.getByRole('button', { name: 'Show', exact: true }).click();
-  await expect.poll(() => page.locator('.incident-title').allTextContents()).toEqual([quorum.title]);
+  await expect.poll(() => page.locator('.inbox-title a').allTextContents()).toEqual([quorum.title]);
 
   await openEntry(page, 'Ledger');
   await page.waitForURL((url) => url.pathname === '/blocks/trade');
