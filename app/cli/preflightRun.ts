@@ -65,7 +65,8 @@ async function reading<T>(what: string, read: () => T | Promise<T>): Promise<T> 
   try {
     return await read();
   } catch (cause) {
-    throw new ConfigError(`${what}: ${cause instanceof z.ZodError ? z.prettifyError(cause) : textOfError(cause)}`);
+    const reason = cause instanceof z.ZodError ? z.prettifyError(cause) : textOfError(cause);
+    throw new ConfigError(`${what}: ${reason.startsWith('EISDIR') ? 'This is a folder. Give a file.' : reason}`);
   }
 }
 
@@ -80,7 +81,7 @@ async function definitionOf(flags: Partial<Record<string, string>>, channelId?: 
   } = flags;
   if (!channelId || !name || !version || sequence === undefined) {
     throw new ConfigError(
-      'Give the file of an update, or --channelID, --name, --version and --sequence of a definition.',
+      'Give the file of an update before the options, or --channelID, --name, --version and --sequence of a definition.',
     );
   }
   const read = () =>

@@ -68,8 +68,13 @@ export const probeFailuresOf = memoised((timeline: Timeline): ProbeFailure[] => 
       return Object.assign({ topic, answer: last.answer } as const, { ...read, ...report }, period);
     });
   });
+  // An orderer that lacks a leader confirms that the silent orderers are missed by others too.
+  const leaderless = failures.filter((one) => one.topic === 'deliver' && one.answer.reason === 'unavailable');
+  const isMissed = ({ node, from }: ProbeFailure) =>
+    timeline.names.kindOf(node) === 'orderer' &&
+    leaderless.some((one) => Math.abs(one.from - from) < NOTICE_MS && (one.to ?? Infinity) - one.from > NOTICE_MS);
   return failures
-    .filter(({ topic, answer }) => !answer.never_reached || (topic !== 'silence' && topic !== 'own_link'))
+    .filter((one) => !one.answer.never_reached || !['silence', 'own_link'].includes(one.topic) || isMissed(one))
     .filter((one) => !isRetired(timeline, one))
     .toSorted((a, b) => a.from - b.from);
 });

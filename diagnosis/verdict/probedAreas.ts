@@ -6,7 +6,7 @@ import type { Area } from '../incidents/kinds.ts';
 const TEXTS = defineTexts('verdict.probe', {
   ordering: ['{count} of {total} probed orderers deliver blocks', '{count}/{total} 个被探测的排序节点可分发区块'],
   peers: ['{count} of {total} probed peers are up to date', '{count}/{total} 个被探测的节点已同步'],
-  ledgers: ['block hashes agree on {count} of {total} probed nodes', '{count}/{total} 个被探测节点的区块哈希一致'],
+  ledgers: ['block hashes agree on the {count} compared nodes', '已比较的 {count} 个节点的区块哈希一致'],
   chaincode: [
     'the canaries succeed on {count} peers',
     '金丝雀调用在 {count} 个节点上成功',
@@ -16,7 +16,7 @@ const TEXTS = defineTexts('verdict.probe', {
   failed: ['FTL’s probe of {nodes} fails', 'FTL 对 {nodes} 的探测失败'],
   policy: ['the endorsement policy of {chaincode} lacks peers', '{chaincode} 的背书策略缺少节点'],
   notAllowed: ['FTL is not allowed to ask {nodes}.', 'FTL 无权询问 {nodes}。'],
-  details: ['ftl doctor --probe all shows each answer.', 'ftl doctor --probe all 会显示各项回答。'],
+  details: ['The probe table of ftl doctor shows each answer.', 'ftl doctor 的探测表会显示各项回答。'],
 });
 
 /** The questions whose answers show that an area works, and further questions that must not fail. */
@@ -37,7 +37,7 @@ export function judgeProbed(area: Area, probed: readonly ProbedNode[]) {
   const having = (outcome: string, questions = [...proofs, ...conditions, 'deliver']) =>
     nodes.filter(({ answers }) => answers.some((one) => one.outcome === outcome && questions.includes(one.question)));
   const [failed, refusing] = [having('failed', [...proofs, ...conditions]), having('not_allowed')];
-  const hint = refusing.length > 0 ? TEXTS.notAllowed(named(refusing)) : TEXTS.details();
+  const hint = refusing.length > 0 ? TEXTS.notAllowed(named(refusing)) : null;
   if (failed.length > 0) {
     // An outage may have absorbed the policy's incident, so the policy is named here.
     const answers = area === 'chaincode' ? failed.flatMap((node) => node.answers) : [];

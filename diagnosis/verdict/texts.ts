@@ -3,7 +3,7 @@ import { defineTexts } from '#trace/texts/templates.ts';
 export const HEADLINES = defineTexts('verdict', {
   inOrder: ['The network is in order', '网络运行正常'],
   respond: ['The probes find no fault', '探测未发现故障'],
-  onlyProbes: ['A node that answers does not prove that ordering works.', '节点有响应并不能证明排序正常。'],
+  onlyProbes: ['A node that answers does not prove that ordering works now.', '节点有响应并不能证明当前排序正常。'],
   inOrderAtEnd: ['No open incident at the end of the logs', '日志结束时没有未结束的故障'],
   starting: ['The demonstration network is starting', '演示网络正在启动'],
   startingDetail: [
@@ -82,7 +82,7 @@ export const AREA_TEXTS = defineTexts('verdict.area', {
   noOrdererLogs: ['no logs of orderers', '没有排序节点的日志'],
   addOrdererLogs: ['Add the logs of the orderers.', '请添加排序节点的日志。'],
   blocksProve: [
-    'The blocks prove that ordering works. Only the logs of the orderers show whether each orderer works.',
+    'The blocks prove that ordering worked. Only the logs of the orderers show whether each orderer works.',
     '区块可以证明这一点。只有排序节点的日志才能表明每个排序节点是否正常。',
   ],
   commitsProve: [

@@ -1,4 +1,4 @@
-import { median } from '#base/quantile.ts';
+import { median, quantile } from '#base/quantile.ts';
 import { recovering, tryOr } from '#base/tryOr.ts';
 import { CHANNEL_DEFAULTS } from '#fabric/channel/aclResources.ts';
 import { parseGoDuration } from '#fabric/channel/goDuration.ts';
@@ -12,6 +12,8 @@ import { TEXTS } from './texts.ts';
 
 /** A wait that grows by no more than this counts as tuning. */
 const HARMFUL_DELAY_US = 3_000_000;
+/** How long Fabric's `peer` command waits for a commit. */
+const CLIENT_DEADLINE_NS = 30e9;
 
 export const isSystemCall = ({ chaincode }: Call) => /^(?:_lifecycle|[clq]scc)$/.test(chaincode!);
 
@@ -61,14 +63,16 @@ const bftOptionsOf = ({ bundle }: Rules) => tryOr(() => bundle.orderer!.bftOptio
 export const sizeLimitOf = (rules: Rules): number =>
   Math.min(rules.bundle.orderer!.batchSize.absoluteMaxBytes, bftOptionsOf(rules)?.getRequestMaxBytes() || Infinity);
 
-/** The median time from the first transaction of a batch until the batch is full or times out. */
+/** The 95th percentile of the time from the first transaction of a batch until the batch is full or times out. */
 function batchWaitOf(rules: Rules, calls: readonly Call[]) {
   const { batchSize, batchTimeoutNs } = rules.bundle.orderer!;
   const timeoutNs = parseGoDuration(bftOptionsOf(rules)?.getRequestBatchMaxInterval() ?? '') ?? batchTimeoutNs;
   const bytes = median(calls.flatMap(({ keys }) => keys?.bytes ?? [])) ?? 1;
   const count = Math.min(batchSize.maxMessageCount, Math.ceil(batchSize.preferredMaxBytes / bytes));
   const times = calls.map(({ startedAt }) => Date.parse(startedAt!) * 1000);
-  const fillUs = median(times.slice(count - 1).map((time, first) => time - times[first]!)) ?? Infinity;
+  const fills = times.slice(count - 1).map((time, first) => time - times[first]!);
+  // With a timeout beyond the clients' deadline, even a busy channel fails calls at its first pause.
+  const fillUs = count > 1 && timeoutNs >= CLIENT_DEADLINE_NS ? Infinity : (quantile(fills, 0.95) ?? Infinity);
   return { durationUs: Math.min(fillUs, Number(timeoutNs) / 1000) };
 }
 

@@ -58,9 +58,13 @@ function deadPolicies({ bundle }: Rules): Set<string> {
 /** The administrators that blocks show or an MSP lists. An organisation without any is assumed to have one. */
 function administratorsOf({ members }: Change, { bundle }: Rules): Member[] {
   return bundle.mspManager.msps.flatMap(({ mspId: msp, admins }) => {
-    const listed = admins.map(({ idBytes }) => ({ msp, role: 'admin', certificate: IdentityView.of(msp, idBytes) }));
+    const listed: Member[] = admins.map(({ idBytes }) => ({
+      msp,
+      role: 'admin',
+      certificate: IdentityView.of(msp, idBytes),
+    }));
     const seen = [...members.values()].filter((one) => one.msp === msp && one.role === 'admin');
-    return [...listed, ...(seen.length > 0 ? seen : [{ msp, role: 'admin' }])];
+    return listed.concat(seen.length > 0 ? seen : [{ msp, role: 'admin' }]);
   });
 }
 

@@ -54,7 +54,7 @@ export async function judgeDefinition(store: UserStore, request: DefinitionReque
   if (policy && !isSatisfiable(bundle, path)) {
     findings.push(finding('refusal', 'refused', TEXTS.impossible({ path })));
   } else if (!isReady) {
-    findings.push(finding('info', 'needs_signatures', TEXTS.missing({ path, policy: policy ?? 'MAJORITY', names })));
+    findings.push(finding('info', 'needs_signatures', TEXTS.toApprove({ path, policy: policy ?? 'MAJORITY', names })));
   } else if (lacking.length > 0) {
     findings.push(finding('warning', 'not_approved', TEXTS.unapproved({ names })));
   }

@@ -42,7 +42,8 @@ export async function readEvidence(store: UserStore, channel: string, until = In
   };
   const bundle = bundleAt(history.configs.at(-1)?.value.sequence);
   if (bundle === null) {
-    throw new ApiProblem('channel_not_found', { detail: TEXTS.noConfig({ channel }) });
+    const known = (await store.channels()).flatMap((one) => one.channel || []).join(', ') || '–';
+    throw new ApiProblem('channel_not_found', { detail: TEXTS.noConfig({ channel, known }) });
   }
   const definitions = new Map<string, ChaincodeDefinition>();
   for (const [name, number] of new Map(history.definitions.map(({ block, value }) => [value.name, block]))) {

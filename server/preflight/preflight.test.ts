@@ -100,6 +100,16 @@ describe('an update', () => {
     await expect(judge(config)).rejects.toThrow('names no channel');
   });
 
+  it('expects the whole wait of a timeout that clients do not outlast, however fast batches fill', async () => {
+    const { findings } = await judge(edited('Orderer.values.BatchTimeout.value.timeout', '45s'), 'trade');
+    expect(findings.at(-1)?.message).toMatch(/cut after 45/);
+  });
+
+  it('is a rollback if it is an earlier configuration without edits', async () => {
+    expect((await judge(blocksOf('trade')[0]!)).acceptance).toBe('refused');
+    expect((await judge(blocksOf('audit')[0]!)).changes).toMatchObject([{ before: expect.stringContaining('dc2') }]);
+  });
+
   it('says what is wrong with other files', () => {
     for (const file of ['', '{}', '{"payload":', 'hello', LIMITS_WRITERS.subarray(0, 900), blocksOf('trade')[50]!]) {
       expect(() => readProposal(Buffer.from(file))).toThrow('is not a configuration update');

@@ -23,7 +23,8 @@ export function report(of: Evidence | Change, changes: readonly RuleChange[], ow
   const doubt = DOUBTS.find((code) => all.some((one) => one.code === code));
   const acceptance = having('refusal').length > 0 ? 'refused' : (doubt ?? 'accepted');
   const isHarmful = having('harm').length > 0;
-  const harm = isHarmful ? TEXTS.harm() : acceptance === 'refused' ? null : TEXTS.noHarm();
+  const mildest = having('warning').length > 0 ? TEXTS.mayHarm() : TEXTS.noHarm();
+  const harm = isHarmful ? TEXTS.harm() : acceptance === 'refused' ? null : mildest;
   const [block, day] = [before.history.configs.at(-1)!.block, calls.at(-1)?.startedAt?.slice(0, 10)];
   const gaps = [
     day ? TEXTS.basis({ block, count: calls.length, day }) : TEXTS.noTraffic(),

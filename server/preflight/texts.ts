@@ -9,8 +9,8 @@ export const TEXTS = defineTexts('preflight', {
   tooLarge: ['The file is larger than the limit of 8 MiB.', '文件超过 8 MiB 的上限。'],
   whichChannel: ['The file names no channel. Choose one (--channel).', '文件未指明通道。请选择通道（--channel）。'],
   noConfig: [
-    'The whole configuration of channel {channel} is not available. Check the name, or give FTL the blocks of the channel (ftl import). Blocks that an earlier release has read must be read again.',
-    '无法获得通道 {channel} 的完整配置。请检查名称，或向 FTL 提供该通道的区块（ftl import）。旧版本读取过的区块需要重新读取。',
+    'The whole configuration of channel {channel} is not available. Check the name (known: {known}), or give FTL the blocks of the channel (ftl import). Blocks that an earlier release has read must be read again.',
+    '无法获得通道 {channel} 的完整配置。请检查名称（已知：{known}），或向 FTL 提供该通道的区块（ftl import）。旧版本读取过的区块需要重新读取。',
   ],
 
   accepted: ['Channel {channel} would accept this change.', '通道 {channel} 会接受此变更。'],
@@ -18,6 +18,7 @@ export const TEXTS = defineTexts('preflight', {
   refused: ['Channel {channel} would refuse this change.', '通道 {channel} 会拒绝此变更。'],
   unknown: ['FTL cannot tell whether {channel} would accept this change.', 'FTL 无法判断 {channel} 是否接受此变更。'],
   harm: ['The change is harmful.', '此变更会造成损害。'],
+  mayHarm: ['FTL found no certain harm, but read the warnings.', 'FTL 未发现确定的损害，但请阅读警告。'],
   noHarm: ['FTL found no harm.', 'FTL 未发现损害。'],
   reason: ['Reason: {reason}.', '原因：{reason}。'],
   applied: [
@@ -31,6 +32,7 @@ export const TEXTS = defineTexts('preflight', {
   sender: ['The signer of the envelope may not send it: {reason}.', '信封的签名者无权发送它：{reason}。'],
   signed: ['Signed by {names}.', '已由 {names} 签名。'],
   missing: ['{path} requires {policy}. Not yet signed: {names}.', '{path} 要求 {policy}。尚未签名：{names}。'],
+  toApprove: ['{path} requires {policy}. Not yet approved by {names}.', '{path} 要求 {policy}。{names} 尚未批准。'],
   ignored: ['A signature does not count: {reason}.', '一个签名无效：{reason}。'],
   impossible: ['Nobody can satisfy {path}.', '没有人能满足 {path}。'],
   unapproved: [
@@ -46,8 +48,8 @@ export const TEXTS = defineTexts('preflight', {
   maintenance: ['In maintenance mode, orderers refuse all transactions.', '在维护模式下，排序节点拒绝所有交易。'],
   oversized: ['Orderers would refuse transactions above {limit} bytes.', '排序节点将拒绝超过 {limit} 字节的交易。'],
   slower: [
-    'At the recent rate, a block would be cut after {after} instead of {before}.',
-    '按最近的交易速率，出块等待时间将从 {before} 变为 {after}。',
+    'In quiet moments, a block would be cut after {after} instead of {before}.',
+    '交易较少时，出块等待时间将从 {before} 变为 {after}。',
   ],
   noEndorsers: ['The known peers could no longer endorse {name}.', '已知节点将无法再为 {name} 背书。'],
   outdated: ['Endorsements by {names} would no longer suffice for {name}.', '{names} 的背书将不再满足 {name}。'],

@@ -74,9 +74,11 @@ function envelopeOf(proposal: Proposal, { channel, before, bundleAt }: Evidence)
   if ('update' in proposal) {
     return proposal.envelope?.bytes ?? unsignedEnvelope(encodeConfigUpdateEnvelope(proposal.update));
   }
-  // Compare with the configuration that was edited. Otherwise, the update would undo all changes since.
-  const { config } = bundleAt(proposal.config.sequence) ?? before.bundle;
-  const update = computeUpdate(channel, decodeConfig(reencoded(config)), decodeConfig(reencoded(proposal.config)));
+  // Compare with the configuration that was edited, so that later changes stay. An earlier one without edits is a rollback.
+  const wanted = reencoded(proposal.config);
+  const original = reencoded((bundleAt(proposal.config.sequence) ?? before.bundle).config);
+  const base = sameBytes(original, wanted) ? reencoded(before.bundle.config) : original;
+  const update = computeUpdate(channel, decodeConfig(base), decodeConfig(wanted));
   return unsignedEnvelope(encodeConfigUpdateEnvelope({ configUpdate: encodeConfigUpdate(update), signatures: [] }));
 }
 

@@ -68,7 +68,7 @@ test('shows what an uploaded update would change, and who must sign it', async (
   };
   const buffer = Buffer.from(JSON.stringify({ channel_id: 'mychannel', ...sets }));
   await page.locator('.preflight input').setInputFiles({ name: 'update.json', mimeType: 'application/json', buffer });
-  expect(await page.locator('.preflight [role=status]').textContent()).toMatch(
+  expect(await page.locator('.preflight > div:has(h2)').textContent()).toMatch(
     /Not yet signed: OrdererMSP.admin.*77ms/,
   );
   expect(complaints).toEqual([]);

@@ -147,6 +147,12 @@ test.for<[string, string, ExampleNode[], ...StoredRecord[][]]>([
 
 test.for<[string, string[], ...StoredRecord[][]]>([
   ['a node that was never reached', [], failing(P02, { ...KILLED, never_reached: true })],
+  [
+    'unreached orderers while the third has no leader',
+    ['quorum_lost'],
+    ...[O1, O2].map((node) => failing(node, { ...KILLED, never_reached: true })),
+    failing(O3, NO_LEADER),
+  ],
   ['a brief election', [], failing(O1, NO_LEADER, 10, 18)],
   ['a peer without the channel', [], failing(P02, { ...NO_LEADER, reason: 'no_channel' })],
   ['a peer that others keep seeing', ['blind_spot'], failing(P02, { ...FROZEN, sees: [P01.id] })],

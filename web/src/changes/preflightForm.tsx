@@ -47,7 +47,7 @@ export function PreflightForm() {
       <p className="muted">{text('sendsNothing')}</p>
       {error && <InlineError error={error} />}
       {data && (
-        <div role="status">
+        <div aria-live="polite">
           <b className={data.isHarmful || data.acceptance === 'refused' ? 'bad-text' : ''}>{words(data.summary)}</b>
           {data.findings.map((one) => (
             <p key={one.message}>
