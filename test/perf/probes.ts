@@ -1,27 +1,29 @@
-// Measures what probing costs the nodes of a Go network. With `--healthy`, it counts the notifications about a healthy network.
+// Probes a healthy Go network, counts the notifications, and measures what probing costs the nodes.
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import type { DeliverTarget } from '#collector/deliver/targets.ts';
+import { ProbeSource } from '#collector/probe/probeSource.ts';
+import { HOST } from '#localnet/ports.ts';
+import { buildNetwork } from '#trace/topology/buildNetwork.ts';
 import { GoTools } from '../interop/goTools.ts';
 import { isWarning, NODES, startAsClient, watchLogs } from '../interop/probedNetwork.ts';
 import { AlertWebhook } from '../kit/monitoring/alertWebhook.ts';
 import { Clients } from './faults/clients.ts';
 import { FaultNetwork } from './faults/network.ts';
-import { PEERS } from './faults/topology.ts';
+import { CHANNEL, PEERS } from './faults/topology.ts';
 import { processUse, totalOf } from './processUse.ts';
 
-const USAGE = 'FABRIC_BIN=FOLDER node test/perf/probes.ts [--seconds N] [--rate N] [--healthy MINUTES]';
-const PROBING = ['--probe', 'all'];
-const WARM_UP_SECONDS = 15;
-/** Whether FTL probes in each phase. This order cancels a steady drift. */
-const PHASES = [false, true, true, false];
+const USAGE = 'FABRIC_BIN=FOLDER node test/perf/probes.ts [--minutes N] [--rate N]';
+const WARM_UP_SECONDS = 30;
+/** Handshakes and Go's garbage collection repeat after this time. */
+const PHASE_SECONDS = 120;
+/** The cost of one prober is below the noise, so this many run at once. */
+const PROBERS = 20;
+/** The further probers in each phase. This order cancels a steady drift. */
+const PHASES = [0, PROBERS, PROBERS, 0];
 
 const { values } = parseArgs({
-  options: {
-    // Go collects garbage at least every two minutes, so shorter phases differ by chance.
-    seconds: { type: 'string', default: '120' },
-    rate: { type: 'string', default: '2' },
-    healthy: { type: 'string' },
-  },
+  options: { minutes: { type: 'string', default: '30' }, rate: { type: 'string', default: '2' } },
 });
 const [go] = await GoTools.all();
 if (go === undefined || !Object.values(values).every((text) => /^\d+$/.test(text))) {
@@ -32,7 +34,12 @@ if (go === undefined || !Object.values(values).every((text) => /^\d+$/.test(text
 await using stack = new AsyncDisposableStack();
 const network = await FaultNetwork.start({ go, proxiedPeers: [], couchDbPeer: null, production: null }, stack);
 const clients = stack.use(new Clients(network.context.connections));
-await (values.healthy === undefined ? compareCpu(Number(values.seconds)) : watchHealthy(Number(values.healthy)));
+const [webhook, heartbeats] = [stack.use(await AlertWebhook.start()), stack.use(await AlertWebhook.start())];
+// The heartbeats prove that FTL could have notified somebody.
+const alerts = ['--alert-push', webhook.url, '--alert-heartbeat', heartbeats.url];
+const ftl = await startAsClient(network, ['--probe', 'all', ...alerts], stack);
+console.log(`FTL is at ${ftl.url}, the network in ${network.context.folder.path}`);
+await Promise.all([watch(Number(values.minutes)), compareCpu().catch(console.error)]);
 await clients.stop();
 const valid = clients.calls.filter(({ client }) => client.saw === 'VALID');
 console.log(`${valid.length} of ${clients.calls.length} transactions were valid`);
@@ -50,56 +57,74 @@ function cpuMs(): Promise<number[]> {
   return Promise.all(NODES.map(async (host) => totalOf(processUse((await network.processes.pid(host))!))));
 }
 
-/** FTL reads the blocks in all phases, so that only probing makes the difference. */
-async function compareCpu(seconds: number): Promise<void> {
-  const phases: number[][] = [];
-  for (const isProbing of PHASES) {
-    await using phase = new AsyncDisposableStack();
-    await startAsClient(network, isProbing ? PROBING : [], phase);
-    await load(WARM_UP_SECONDS);
-    const before = await cpuMs();
-    await load(seconds);
-    phases.push((await cpuMs()).map((ms, node) => (ms - before[node]!) / seconds));
+/** A prober that asks like FTL's, and discards the answers. */
+function createProber(): ProbeSource {
+  const { connections, folder } = network.context;
+  const organization = connections.organization('Org1');
+  const client: DeliverTarget = {
+    service: 'peer',
+    address: `${HOST}:${organization.peers[0]!.port}`,
+    tlsRoots: folder.organization(organization).tlsCaCertificate,
+    mspId: organization.mspId,
+    msp: connections.signer(organization, 'User1'),
+    channels: [CHANNEL],
+    from: 'newest',
+  };
+  const known = Promise.resolve(buildNetwork([]));
+  const modules = {
+    sources: [{ routes: () => [{ ...client, client }] }],
+    network: () => known,
+    pipeline: { addRecords() {} },
+    checkpoints: new Map(),
+    logger: console,
+  };
+  return new ProbeSource('', { scope: 'all', canaries: [] }, modules as never);
+}
+
+/** Returns each node's milliseconds of CPU per second under load. */
+async function measure(probers: number): Promise<number[]> {
+  await using phase = new AsyncDisposableStack();
+  const warmUp = load(WARM_UP_SECONDS);
+  for (let count = 0; count < probers; count++) {
+    phase.adopt(createProber(), (prober) => prober.stop()).start();
+    await delay(430);
   }
-  console.log('Milliseconds of CPU per second. The two values in a cell show the noise.');
+  await warmUp;
+  const before = await cpuMs();
+  await load(PHASE_SECONDS);
+  return (await cpuMs()).map((ms, node) => (ms - before[node]!) / PHASE_SECONDS);
+}
+
+async function compareCpu(): Promise<void> {
+  const phases: number[][] = [];
+  for (const probers of PHASES) {
+    phases.push(await measure(probers));
+  }
   console.table(
     NODES.map((host, node) => {
-      const use = (isProbing: boolean) => phases.filter((_, at) => PHASES[at] === isProbing).map((all) => all[node]!);
-      const added = mean(use(true)) - mean(use(false));
+      const use = phases.map((all) => all[node]!);
+      const [base, probed] = [(use[0]! + use[3]!) / 2, (use[1]! + use[2]!) / 2];
+      const added = (probed - base) / PROBERS;
       return {
         node: host,
-        without: use(false)
-          .map((ms) => ms.toFixed(2))
-          .join(' '),
-        probed: use(true)
-          .map((ms) => ms.toFixed(2))
-          .join(' '),
-        'added, % of its CPU': ((100 * added) / mean(use(false))).toFixed(1),
-        'added, % of a core': (added / 10).toFixed(3),
+        'ms/s in each phase': use.map((ms) => ms.toFixed(2)).join(' '),
+        'ms/s for one prober': added.toFixed(3),
+        // FTL's own prober runs in all phases.
+        '% of its CPU': ((100 * added) / (base - added)).toFixed(1),
       };
     }),
   );
 }
 
-function mean(numbers: readonly number[]): number {
-  return numbers.reduce((sum, one) => sum + one, 0) / numbers.length;
-}
-
-/** The network is idle, except in every fifth minute. */
-async function watchHealthy(minutes: number): Promise<void> {
-  const [webhook, heartbeats] = [stack.use(await AlertWebhook.start()), stack.use(await AlertWebhook.start())];
-  // The heartbeats prove that FTL could have notified somebody.
-  const alerts = ['--alert-push', webhook.url, '--alert-heartbeat', heartbeats.url];
-  const ftl = await startAsClient(network, [...PROBING, ...alerts], stack);
+/** The network is idle once the CPU has been measured. */
+async function watch(minutes: number): Promise<void> {
   const logged = watchLogs(network);
-  console.log(`FTL is at ${ftl.url}`);
   for (let minute = 1; minute <= minutes; minute++) {
-    await (minute % 5 === 3 ? load(60) : delay(60_000));
+    await delay(60_000);
     const { state, open, ended } = await ftl.status();
     const counts = `${open.length + ended.length} incidents, ${webhook.told.length} notifications`;
-    console.log(`minute ${minute}: ${state}, ${counts}, ${heartbeats.told.length} heartbeats`);
+    const warnings = `${logged().filter(isWarning).length} warnings in the nodes' logs`;
+    console.log(`minute ${minute}: ${state}, ${counts}, ${heartbeats.told.length} heartbeats, ${warnings}`);
   }
-  const warnings = logged().filter(isWarning);
-  console.log(`${warnings.length} warnings in the nodes' logs`, warnings.slice(0, 10));
   console.log(`${webhook.told.length} notifications in ${minutes} minutes`, webhook.told);
 }
