@@ -8,6 +8,7 @@ import { textOfError } from '#base/errorText.ts';
 import { readText } from '#base/readText.ts';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
 import { tryEndpoint } from '#collector/probe/tryEndpoint.ts';
+import { fileProblem } from '#evidence/fileProblem.ts';
 import type { DefinitionRequest } from '#fabric/client/systemChaincodes.ts';
 import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
 import { collectionConfig, CollectionInput, policyMessage } from '#fabric/definitions/collectionInput.ts';
@@ -66,29 +67,19 @@ async function reading<T>(what: string, read: () => T | Promise<T>): Promise<T> 
     return await read();
   } catch (cause) {
     const reason = cause instanceof z.ZodError ? z.prettifyError(cause) : textOfError(cause);
-    throw new ConfigError(`${what}: ${reason.startsWith('EISDIR') ? 'This is a folder. Give a file.' : reason}`);
+    throw new ConfigError(fileProblem(what, cause) ?? `${what}: ${reason}`);
   }
 }
 
 async function definitionOf(flags: Partial<Record<string, string>>, channelId?: string): Promise<DefinitionRequest> {
-  const {
-    name,
-    version,
-    sequence,
-    collectionsConfig: file = '',
-    endorsementPlugin = '',
-    validationPlugin = '',
-  } = flags;
+  const { name, version, sequence, endorsementPlugin = '', validationPlugin = '' } = flags;
   if (!channelId || !name || !version || sequence === undefined) {
     throw new ConfigError(
       'Give the file of an update before the options, or --channelID, --name, --version and --sequence of a definition.',
     );
   }
-  const read = () =>
-    CollectionInput.array()
-      .parse(JSON.parse(readText(file), withKnownCase))
-      .map(collectionConfig);
-  const collections = CollectionConfigPackage.of(file ? await reading(file, read) : []);
+  const file = flags.collectionsConfig;
+  const collections = CollectionConfigPackage.of(file ? await reading(file, () => readCollections(file)) : []);
   const validationParameter = await reading('--signature-policy', () => policyMessage(flags).serializeBinary());
   const fields = { version, endorsementPlugin, validationPlugin, validationParameter, collections };
   return {
@@ -96,6 +87,11 @@ async function definitionOf(flags: Partial<Record<string, string>>, channelId?: 
     name,
     definition: { ...fields, sequence: Number(sequence), initRequired: 'initRequired' in flags },
   };
+}
+
+function readCollections(file: string) {
+  const json: unknown = JSON.parse(readText(file), withKnownCase);
+  return CollectionInput.array().parse(json).map(collectionConfig);
 }
 
 const FIELDS = [...Object.keys(CollectionInput.shape), 'signaturePolicy', 'channelConfigPolicy'];

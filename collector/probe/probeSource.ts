@@ -130,11 +130,8 @@ export class ProbeSource implements Source {
     const isWanted = ({ member: { msp }, route }: ProbeTarget) =>
       this.#options.scope === 'all' ||
       routes.some(({ client }) => client && client.mspId === (msp ?? route.client?.mspId));
-    const targets = new Map(
-      probeTargets(located, new Map(known))
-        .entries()
-        .filter(([, target]) => isWanted(target)),
-    );
+    const all = probeTargets(located, new Map(known));
+    const targets = new Map(all.entries().filter(([, target]) => isWanted(target)));
     for (const [key, target] of targets) {
       const node: Node = getOrMake(this.#nodes, key, () => ({
         prober: new NodeProber(target, () =>
@@ -231,15 +228,12 @@ export class ProbeSource implements Source {
       this.#responded.add(id);
       this.#hasContact = true;
     }
-    for (const [channel, { tips }] of views
-      .entries()
-      .filter(([name, view]) => channels.has(name) && view.tips.length > 0)) {
-      const { at } = tips.at(-1)!;
-      answers.push(
-        ...compareLedger(tips, this.#channel(channel).ledgers).map((one) =>
-          Object.assign(one, { channel, at, since: at }),
-        ),
-      );
+    for (const [channel, { tips }] of views) {
+      const at = tips.at(-1)?.at;
+      if (at !== undefined && channels.has(channel)) {
+        const compared = compareLedger(tips, this.#channel(channel).ledgers);
+        answers.push(...compared.map((one) => Object.assign(one, { channel, at, since: at })));
+      }
     }
     const hasResponded = this.#responded.has(id);
     for (const answer of answers) {
@@ -281,14 +275,8 @@ export class ProbeSource implements Source {
     }
     if (records.length > 0 || endsRound || now - this.#savedAt >= PROBE_SAVE_MS - TICK_MS) {
       this.#savedAt = now;
-      const state: ProbeState = {
-        scope: this.#options.scope,
-        savedAt: now,
-        covered: this.#journal.covered,
-        ordered: this.#journal.ordered,
-        nodes,
-        problems,
-      };
+      const { covered, ordered } = this.#journal;
+      const state: ProbeState = { scope: this.#options.scope, savedAt: now, covered, ordered, nodes, problems };
       pipeline.addRecords(records, [this.#key, JSON.stringify(state)]);
     }
   }

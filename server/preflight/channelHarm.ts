@@ -58,13 +58,9 @@ function deadPolicies({ bundle }: Rules): Set<string> {
 /** The administrators that blocks show or an MSP lists. An organisation without any is assumed to have one. */
 function administratorsOf({ members }: Change, { bundle }: Rules): Member[] {
   return bundle.mspManager.msps.flatMap(({ mspId: msp, admins }) => {
-    const listed: Member[] = admins.map(({ idBytes }) => ({
-      msp,
-      role: 'admin',
-      certificate: IdentityView.of(msp, idBytes),
-    }));
+    const listed = admins.map(({ idBytes }) => ({ msp, role: 'admin', certificate: IdentityView.of(msp, idBytes) }));
     const seen = [...members.values()].filter((one) => one.msp === msp && one.role === 'admin');
-    return listed.concat(seen.length > 0 ? seen : [{ msp, role: 'admin' }]);
+    return [listed, seen.length > 0 ? seen : [{ msp, role: 'admin' }]].flat();
   });
 }
 
@@ -97,7 +93,7 @@ export function* newFlaws(change: Change): Generator<Finding> {
   const [old, flaws] = [before, after].map(({ history }) => {
     const evidence = { channel, history, nodes, now: Date.now() };
     const ofConfig = CONFIG_RULES.flatMap((rule) => rule(history.configs.at(-1)!.value, evidence));
-    return [...ofConfig, ...collectionsLackingPeers(evidence)];
+    return ofConfig.concat(collectionsLackingPeers(evidence));
   });
   for (const { code, subject, severity, sentences } of flaws!) {
     const isWritten = calls.some(({ keys }) => keys?.writes.some(({ collection }) => collection === subject));
@@ -109,11 +105,8 @@ export function* newFlaws(change: Change): Generator<Finding> {
   // Those checks follow no reference to a policy other than the default one.
   for (const name of after.definitions.keys().filter((one) => !flaws!.some(({ subject }) => subject === one))) {
     if (breaks(change, (rules) => mayEndorse(rules, { namespace: name }, anybody(rules.bundle)))) {
-      yield finding(
-        'harm',
-        'policy_unsatisfiable',
-        TEXTS.impossible({ path: CHANGE_TEXTS.policy({ chaincode: name }) }),
-      );
+      const path = CHANGE_TEXTS.policy({ chaincode: name });
+      yield finding('harm', 'policy_unsatisfiable', TEXTS.impossible({ path }));
     }
   }
   if (before.definitions.size > 0 && breaks(change, ({ bundle }) => bundle.applicationCapabilities.lifecycleV20)) {

@@ -1,4 +1,5 @@
 import { peer } from '@hyperledger/fabric-protos';
+import { inBatches } from '#base/inBatches.ts';
 import { DAY_MS } from '#base/timeUnits.ts';
 import { encodedBytes } from '#collector/blocks/encodedField.ts';
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
@@ -57,9 +58,8 @@ export async function readEvidence(store: UserStore, channel: string, until = In
   const pems = new Map(facts.map(({ certificate, encoded }) => [certificate?.fingerprint, encoded]));
   // Only the latest certificate of an identity counts, because revoking one that was replaced hurts nobody.
   const members = new Map<string | null, Member>();
-  for (const { identity: id, msp, role, fingerprint } of certificates.toSorted((a, b) =>
-    a.seenAt.localeCompare(b.seenAt),
-  )) {
+  const oldestFirst = certificates.toSorted((a, b) => a.seenAt.localeCompare(b.seenAt));
+  for (const { identity: id, msp, role, fingerprint } of oldestFirst) {
     if (id !== null && pems.has(fingerprint)) {
       members.set(id, { id, msp, role, certificate: IdentityView.of(msp, encodedBytes(pems.get(fingerprint))) });
     }
@@ -88,8 +88,8 @@ async function readCalls(store: UserStore, channel: string, to?: string): Promis
   const from = new Date((last ? Date.parse(last.startedAt!) : Date.now()) - 7 * DAY_MS).toISOString();
   const traces = (await sampleTraces(store, { ...query, from }, MAX_CALLS)).traces.filter(({ chaincode }) => chaincode);
   const keys = new Map<string, KeySet>();
-  for (let at = 0; at < traces.length; at += MAX_KEY_SETS) {
-    (await store.keySets(traces.slice(at, at + MAX_KEY_SETS))).forEach((set) => keys.set(set.txId, set));
+  for await (const some of inBatches(traces, MAX_KEY_SETS)) {
+    (await store.keySets(some)).forEach((set) => keys.set(set.txId, set));
   }
   const calls = traces.map((one) => Object.assign({ keys: keys.get(one.txId) }, one));
   return calls.toSorted((a, b) => a.startedAt!.localeCompare(b.startedAt!));

@@ -230,7 +230,7 @@ describe('an upload', () => {
   it('names a caller only to accounts that may see it', async () => {
     expect(Preflight.parse(await (await upload(memberOf('BankMSP'))).json()).isHarmful).toBe(true);
     const text = await (await upload(memberOf('MakerMSP'))).text();
-    expect(text).toContain('Only what your account may see');
+    expect(Preflight.parse(JSON.parse(text)).summary.message).toContain('Only what your account may see');
     expect(text).not.toContain('User1@bank');
   });
 

@@ -23,8 +23,10 @@ export function report(of: Evidence | Change, changes: readonly RuleChange[], ow
   const doubt = DOUBTS.find((code) => all.some((one) => one.code === code));
   const acceptance = having('refusal').length > 0 ? 'refused' : (doubt ?? 'accepted');
   const isHarmful = having('harm').length > 0;
-  const mildest = having('warning').length > 0 ? TEXTS.mayHarm() : TEXTS.noHarm();
-  const harm = isHarmful ? TEXTS.harm() : acceptance === 'refused' ? null : mildest;
+  // Without these caveats, "no harm" would read as a proof.
+  const caveat = store.visibility ? TEXTS.limited() : calls.length === 0 ? TEXTS.noTraffic() : null;
+  const noHarm = paragraph(having('warning').length > 0 ? TEXTS.mayHarm() : TEXTS.noHarm(), caveat);
+  const harm = isHarmful ? TEXTS.harm() : 'after' in of ? noHarm : null;
   const [block, day] = [before.history.configs.at(-1)!.block, calls.at(-1)?.startedAt?.slice(0, 10)];
   const gaps = [
     day ? TEXTS.basis({ block, count: calls.length, day }) : TEXTS.noTraffic(),
@@ -32,20 +34,12 @@ export function report(of: Evidence | Change, changes: readonly RuleChange[], ow
     ...(store.visibility ? [TEXTS.limited()] : []),
     ...having('unknown').map(({ text }) => text),
   ];
-  const findings = Preflight.shape.findings.element.shape.severity.options.flatMap((severity) =>
+  const bySeverity = Preflight.shape.findings.element.shape.severity.options.flatMap((severity) =>
     having(severity).map(({ code, text }) => Object.assign({ code, severity }, messageOf(text))),
   );
   const summary = messageOf(paragraph(TEXTS[acceptance]({ channel }), harm));
-  const notJudged = once(gaps.map(messageOf));
-  return {
-    channel,
-    acceptance,
-    isHarmful,
-    summary,
-    changes: changes.map(inWords),
-    findings: once(findings),
-    notJudged,
-  };
+  const [findings, notJudged] = [once(bySeverity), once(gaps.map(messageOf))];
+  return { channel, acceptance, isHarmful, summary, changes: changes.map(inWords), findings, notJudged };
 }
 
 const once = <T extends { message: string }>(all: T[]) => [...new Map(all.map((one) => [one.message, one])).values()];

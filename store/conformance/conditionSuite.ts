@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { distinct } from '#trace/findings/wording.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { type Searched, SHAPE_ATTRIBUTES } from '#trace/search/attributes.ts';
@@ -13,7 +14,6 @@ import { keyUsesOf } from '../core/keyUses.ts';
 import { filledStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
-const distinct = <T>(values: readonly T[]) => [...new Set(values)];
 const oneOf = <T>(values: readonly T[]) => fc.constantFrom(...distinct(values));
 const some = <T>(values: fc.Arbitrary<T>) => fc.array(values, { maxLength: 3 });
 const combine = (parts: fc.Arbitrary<Expression<object>>) =>

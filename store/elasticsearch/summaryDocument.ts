@@ -1,5 +1,6 @@
 import type { Outline } from '#trace/assemble/outline.ts';
 import { dependenceOf } from '#trace/assemble/dependence.ts';
+import { distinct } from '#trace/findings/wording.ts';
 import { SHAPE_ATTRIBUTES } from '#trace/search/attributes.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { handleKey } from '../core/factEffects.ts';
@@ -111,8 +112,4 @@ function timeOf(time: string | null): number {
 
 function microsOf(duration: number | null): number {
   return duration === null ? NONE : Math.max(0, Math.round(duration));
-}
-
-function distinct<T>(values: readonly T[]): T[] {
-  return [...new Set(values)];
 }

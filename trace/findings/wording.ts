@@ -57,7 +57,7 @@ export const reasonGiven = (text: string | undefined, by?: string | null): TextV
   text === undefined || text === '' ? '' : TEXTS.reason({ reason: quoted(text, by) });
 
 /** Without duplicates, in the original order. */
-export const distinct = (ids: readonly string[]): string[] => [...new Set(ids)];
+export const distinct = <T>(values: readonly T[]): T[] => [...new Set(values)];
 
 /** Returns a sentence if the creator named in the transaction did not sign it. */
 export function invalidCreatorOf({ claimedCreator }: { readonly claimedCreator?: string | null }): Text[] {
