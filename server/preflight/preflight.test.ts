@@ -79,6 +79,14 @@ describe('an update', () => {
     expect(codesOf(await judge(read('updates/trade_139.pb')), 'refusal')).toBe('stale');
   });
 
+  it('asks for an orderer’s block if the file is based on a later consensus state', async () => {
+    const writes = { groups: { Orderer: { values: { ConsensusType: { version: '2' } } } } };
+    const update = JSON.stringify({ channel_id: 'trade', write_set: writes });
+    for (const file of [update, edited('Orderer.values.ConsensusType.version', '1')]) {
+      await expect(judge(file, 'trade')).rejects.toThrow('from an orderer');
+    }
+  });
+
   const signed = updateOfEnvelope(LIMITS_WRITERS);
   it.for([
     ['Envelope', LIMITS_WRITERS],

@@ -12,6 +12,10 @@ export const TEXTS = defineTexts('preflight', {
     'The whole configuration of channel {channel} is not available. Check the name (known: {known}), or give FTL the blocks of the channel (ftl import). Blocks that an earlier release has read must be read again.',
     '无法获得通道 {channel} 的完整配置。请检查名称（已知：{known}），或向 FTL 提供该通道的区块（ftl import）。旧版本读取过的区块需要重新读取。',
   ],
+  laterConfig: [
+    'The file is based on a later configuration of {channel} than FTL has. Peers get no blocks in maintenance mode, so fetch the configuration block from an orderer and give it to FTL.',
+    '该文件基于的 {channel} 配置比 FTL 已有的更新。维护模式下节点收不到区块，请从排序节点获取配置区块并提供给 FTL。',
+  ],
 
   accepted: ['Channel {channel} would accept this change.', '通道 {channel} 会接受此变更。'],
   needs_signatures: ['This change of {channel} needs more signatures.', '{channel} 的此变更还需要更多签名。'],
@@ -26,8 +30,8 @@ export const TEXTS = defineTexts('preflight', {
     '它已在区块 {block} 中生效。FTL 按该区块之前的通道状态进行判断。',
   ],
   stale: [
-    'It does not fit the current configuration ({reason}). Fetch the configuration, compute the update again, and collect new signatures.',
-    '它与当前配置不符（{reason}）。请获取配置，重新计算更新，并重新收集签名。',
+    'It does not fit the latest configuration that FTL has ({reason}). Unless FTL lacks blocks, fetch the configuration, compute the update again, and collect new signatures.',
+    '它与 FTL 已有的最新配置不符（{reason}）。如果 FTL 不缺区块，请获取配置，重新计算更新，并重新收集签名。',
   ],
   sender: ['The signer of the envelope may not send it: {reason}.', '信封的签名者无权发送它：{reason}。'],
   signed: ['Signed by {names}.', '已由 {names} 签名。'],

@@ -6,7 +6,7 @@ import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { ChannelError } from '#fabric/channel/channelError.ts';
 import { computeUpdate } from '#fabric/channel/computeUpdate.ts';
 import { type Config, decodeConfig, encodeConfig } from '#fabric/channel/configGroup.ts';
-import { encodeConfigUpdate, encodeConfigUpdateEnvelope } from '#fabric/channel/configUpdate.ts';
+import { decodeConfigUpdate, encodeConfigUpdate, encodeConfigUpdateEnvelope } from '#fabric/channel/configUpdate.ts';
 import { decodeToJson, encodeFromJson } from '#fabric/channel/json/protolator.ts';
 import { asOrdererError } from '#fabric/ordering/ordererError.ts';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
@@ -37,6 +37,7 @@ export async function judgeUpdate(store: UserStore, proposal: Proposal, options:
     throw new ApiProblem('invalid_request', { detail: TEXTS.whichChannel() });
   }
   let evidence = await readEvidence(store, channel);
+  requireConsensusState(proposal, evidence);
   let changes: RuleChange[] = [];
   const findings: Finding[] = [];
   try {
@@ -61,6 +62,20 @@ export async function judgeUpdate(store: UserStore, proposal: Proposal, options:
     const isStale = code === 'stale_read_set' || code === 'wrong_version';
     const refusal = finding('refusal', isStale ? 'stale' : 'refused', TEXTS[isStale ? 'stale' : 'reason']({ reason }));
     return report(evidence, changes, [refusal, ...findings]);
+  }
+}
+
+const consensusVersionOf = (root: Config['channelGroup']) =>
+  root?.groups.get('Orderer')?.values.get('ConsensusType')?.version ?? 0;
+
+/** Peers do not receive the block that begins maintenance mode, so their configuration would make a valid update look stale. */
+function requireConsensusState(proposal: Proposal, { channel, before }: Evidence): void {
+  const assumed =
+    'update' in proposal
+      ? consensusVersionOf(decodeConfigUpdate(proposal.update.configUpdate).writeSet) - 1
+      : consensusVersionOf(proposal.config.channelGroup);
+  if ((proposal.channel || channel) === channel && assumed > consensusVersionOf(before.bundle.config.channelGroup)) {
+    throw new ApiProblem('channel_not_found', { detail: TEXTS.laterConfig({ channel }) });
   }
 }
 

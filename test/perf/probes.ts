@@ -18,8 +18,8 @@ const WARM_UP_SECONDS = 30;
 /** Handshakes and Go's garbage collection repeat after this time. */
 const PHASE_SECONDS = 120;
 /** The cost of one prober is below the noise, so this many run at once. */
-const PROBERS = 20;
-/** The further probers in each phase. This order cancels a steady drift. */
+const PROBERS = 6;
+/** The further probers in each phase. The network is idle then, because load adds noise. This order cancels a steady drift. */
 const PHASES = [0, PROBERS, PROBERS, 0];
 
 const { values } = parseArgs({
@@ -45,7 +45,7 @@ const valid = clients.calls.filter(({ client }) => client.saw === 'VALID');
 console.log(`${valid.length} of ${clients.calls.length} transactions were valid`);
 
 /** Submits transactions at an even pace, so that all phases do the same work. */
-async function load(seconds: number, rate = Number(values.rate)): Promise<void> {
+async function load(seconds: number, rate: number): Promise<void> {
   const calls = Array.from({ length: seconds * rate }, async (_, index) => {
     await delay((1000 * index) / rate);
     void clients.call(PEERS[index % PEERS.length]!, 'CreateAsset', `item${clients.calls.length}`);
@@ -81,24 +81,25 @@ function createProber(): ProbeSource {
   return new ProbeSource('', { scope: 'all', canaries: [] }, modules as never);
 }
 
-/** Returns each node's milliseconds of CPU per second under load. */
-async function measure(probers: number): Promise<number[]> {
+/** Returns each node's milliseconds of CPU per second. */
+async function measure(probers: number, rate: number): Promise<number[]> {
   await using phase = new AsyncDisposableStack();
-  const warmUp = load(WARM_UP_SECONDS);
+  const warmUp = load(WARM_UP_SECONDS, rate);
   for (let count = 0; count < probers; count++) {
     phase.adopt(createProber(), (prober) => prober.stop()).start();
-    await delay(430);
+    await delay(2500);
   }
   await warmUp;
   const before = await cpuMs();
-  await load(PHASE_SECONDS);
+  await load(PHASE_SECONDS, rate);
   return (await cpuMs()).map((ms, node) => (ms - before[node]!) / PHASE_SECONDS);
 }
 
 async function compareCpu(): Promise<void> {
+  const loaded = await measure(0, Number(values.rate));
   const phases: number[][] = [];
   for (const probers of PHASES) {
-    phases.push(await measure(probers));
+    phases.push(await measure(probers, 0));
   }
   console.table(
     NODES.map((host, node) => {
@@ -107,16 +108,16 @@ async function compareCpu(): Promise<void> {
       const added = (probed - base) / PROBERS;
       return {
         node: host,
+        'ms/s under load': loaded[node]!.toFixed(2),
         'ms/s in each phase': use.map((ms) => ms.toFixed(2)).join(' '),
         'ms/s for one prober': added.toFixed(3),
         // FTL's own prober runs in all phases.
-        '% of its CPU': ((100 * added) / (base - added)).toFixed(1),
+        '% of its CPU': ((100 * added) / (loaded[node]! - added)).toFixed(1),
       };
     }),
   );
 }
 
-/** The network is idle once the CPU has been measured. */
 async function watch(minutes: number): Promise<void> {
   const logged = watchLogs(network);
   for (let minute = 1; minute <= minutes; minute++) {
