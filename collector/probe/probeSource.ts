@@ -240,15 +240,8 @@ export class ProbeSource implements Source {
       answer.sees &&= answer.sees.filter((other) => other !== id);
       answer.never_reached = hasResponded ? undefined : true;
     }
-    return {
-      id,
-      kind: member.kind,
-      msp,
-      address: printable(member.address),
-      channels: [...channels.keys()],
-      hasResponded,
-      answers,
-    };
+    const address = printable(member.address);
+    return { id, kind: member.kind, msp, address, channels: [...channels.keys()], hasResponded, answers };
   }
 
   #save(now: number): void {

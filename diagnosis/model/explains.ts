@@ -3,6 +3,7 @@ import { BACKOFF_MS, NOTICE_MS, SETTLING_MS, STALL_MS, APART_MS } from '../check
 import { certaintyOf, type Hypothesis } from '../checks/hypothesis.ts';
 import { isOfNode } from '../outages/nodeIncidents.ts';
 import { beganWithStop } from '../outages/outages.ts';
+import { isOnlyProbed } from '../outages/symptoms.ts';
 import { between, endOf, isWithin, type Period, SECOND } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { type Need, needsOf, type Part } from './dependencies.ts';
@@ -60,9 +61,10 @@ export const isSymptom = (one: Hypothesis): boolean => certaintyOf(one) === 'unk
 
 /** How well the fault of one element explains the fault of another. Happening at the same time is not enough. */
 export function explains(timeline: Timeline, root: Hypothesis, symptom: Hypothesis): Dependence {
-  const outlasts =
-    Math.min(endOf(symptom), timeline.at) >
-    endOf(root) + (isSymptom(symptom) && symptom.harm === undefined ? BACKOFF_MS : NOTICE_MS);
+  // Probes measure a lag directly, so another peer that has recovered must not hide it.
+  const isMeasured = root.area === 'peers' && isStarved(symptom) && isOnlyProbed(symptom.outage.symptoms);
+  const aftermathMs = isSymptom(symptom) && symptom.harm === undefined ? BACKOFF_MS : NOTICE_MS;
+  const outlasts = Math.min(endOf(symptom), timeline.at) > endOf(root) + (isMeasured ? STALL_MS : aftermathMs);
   // An outage ends with proof that the node works. A later outage is a new fault, and a brief restart must not hide a longer fault.
   const hasRecovered =
     isOfNode(root) &&

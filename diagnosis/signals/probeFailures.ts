@@ -52,17 +52,7 @@ export const probeFailuresOf = memoised((timeline: Timeline): ProbeFailure[] => 
       const topic = isRunning ? 'own_link' : topicOf(first);
       const kind = topic === 'height' ? 'behind' : 'not_answering';
       const failure = first.reason === 'timeout' ? 'silent' : first.reason === 'refused' ? 'refused' : null;
-      const report = {
-        at,
-        node,
-        kind,
-        channel,
-        failure,
-        record,
-        other: null,
-        isEnd: false,
-        source: 'probe',
-      } as const;
+      const report = { at, node, kind, channel, failure, record, other: null, isEnd: false, source: 'probe' } as const;
       const period = { from: at, to: (starts[n + 1] ?? end)?.at ?? lapsed, isMended: end?.answer.outcome === 'ok' };
       const read = readMessage(first.error ?? first.reason ?? first.question);
       return Object.assign({ topic, answer: last.answer } as const, { ...read, ...report }, period);

@@ -153,6 +153,12 @@ test.for<[string, string[], ...StoredRecord[][]]>([
     ...[O1, O2].map((node) => failing(node, { ...KILLED, never_reached: true })),
     failing(O3, NO_LEADER),
   ],
+  [
+    'a lag soon after another peer’s freeze',
+    ['peer_behind'],
+    failing(P01, FROZEN, 105, 120),
+    failing(P02, BEHIND, 132),
+  ],
   ['a brief election', [], failing(O1, NO_LEADER, 10, 18)],
   ['a peer without the channel', [], failing(P02, { ...NO_LEADER, reason: 'no_channel' })],
   ['a peer that others keep seeing', ['blind_spot'], failing(P02, { ...FROZEN, sees: [P01.id] })],
