@@ -6,7 +6,7 @@ import { FINDINGS } from '#trace/findings/kinds.ts';
 import { findingsPage } from './findingsPage.ts';
 import { CLOCK_SKEW_US, CLOCK_SKEW_WARNING_US } from '#trace/findings/clockSkew.ts';
 import { FINDING_CODES } from '#trace/findings/codes.ts';
-import { SLOW_STAGE_US } from '#trace/findings/slowStage.ts';
+import { SLOW_STAGE_US } from '#trace/figures.ts';
 import { NETWORK_FINDING_CODES } from '#diagnosis/configuration/kinds.ts';
 
 const committedPage = (): string => readFileSync(new URL('../docs/reference/findings.md', import.meta.url), 'utf8');

@@ -69,6 +69,14 @@ export function failedShare(states: StateCounts): string {
 export const STAGES = ['endorse', 'order', 'deliver', 'commit'] as const;
 export type StageName = (typeof STAGES)[number];
 
+/** A stage that takes longer is slow. */
+export const SLOW_STAGE_US: Readonly<Record<StageName, number>> = {
+  endorse: 1_000_000,
+  order: 5_000_000,
+  deliver: 1_000_000,
+  commit: 2_000_000,
+};
+
 /** The microseconds of a duration that no known stage covers: pauses of the client, and stages whose records are missing. */
 export const unassignedUs = (totalUs: number | null, usOf: (stage: StageName) => number | null): number | null =>
   totalUs === null

@@ -1,5 +1,5 @@
 import { memoised } from '#base/memoised.ts';
-import { SLOW_STAGE_US } from '#trace/findings/slowStage.ts';
+import { SLOW_STAGE_US } from '#trace/figures.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import type { NodeNames } from './nodeNames.ts';
 import { type ReadMessage, readMessage } from './readMessage.ts';

@@ -9,6 +9,7 @@ import { type OpenIdServer, openIdServer } from '#test/kit/server/openIdServer.t
 import { type PrefixProxy, prefixProxy } from '#test/kit/server/prefixProxy.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { launchChromium } from './chromium.ts';
+import { openTraceMenu } from './navigation.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
 const RECORDING = fileURLToPath(new URL('../vectors/fabric-v2.5.9', import.meta.url));
@@ -182,6 +183,8 @@ test('keeps pages, links, downloads and other networks under the base path', asy
   };
   await page.goto(`${proxy.url}/transactions`);
   await visit(page.locator('main a[href*="/trace/"]').first(), page.locator('main canvas').first());
+  await openTraceMenu(page);
+  addresses.push(...(await addressesIn(page)));
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('link', { name: 'JSON', exact: true }).click(),

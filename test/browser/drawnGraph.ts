@@ -7,7 +7,14 @@ interface Shape {
 }
 interface Box {
   readonly id: string;
-  readonly style: { readonly x: number; readonly y: number; readonly iconText: string; readonly labelText: string };
+  readonly data?: { readonly name?: string; readonly caption?: string };
+  readonly style: {
+    readonly x: number;
+    readonly y: number;
+    readonly size: [number, number];
+    readonly iconText: string;
+    readonly labelText: string;
+  };
 }
 declare const window: {
   __ftlGraph?: {
@@ -36,23 +43,25 @@ export async function drawnGraph(page: Page): Promise<{ boxes: string[]; lines: 
       nodeName === 'text' && style.text ? [Number(style.fontSize)] : [],
     );
     return {
-      boxes: graph.getNodeData().map(({ style }) => `${style.iconText}: ${style.labelText}`),
+      boxes: graph
+        .getNodeData()
+        .map(({ data, style }) => `${data?.name ?? style.iconText}: ${data?.caption ?? style.labelText}`),
       lines: graph.getEdgeData().length,
       smallestText: sizes.length === 0 ? 0 : Math.round(Math.min(...sizes) * graph.getZoom() * 100) / 100,
     };
   });
 }
 
-/** The middle of the box with this name, in pixels from the corner of the canvas. */
+/** The title of the box with this name, in pixels from the corner of the canvas. */
 export async function placeOfBox(page: Page, name: string): Promise<{ x: number; y: number }> {
   await page.locator('.graph [role="img"]').scrollIntoViewIfNeeded();
   const [x = 0, y = 0] = await page.evaluate((wanted) => {
     const graph = window['__ftlGraph'];
-    const box = graph?.getNodeData().find(({ style }) => style.iconText === wanted);
+    const box = graph?.getNodeData().find(({ data, style }) => (data?.name ?? style.iconText) === wanted);
     if (graph === undefined || box === undefined) {
       throw new Error(`no box is named ${wanted}`);
     }
-    return graph.getViewportByCanvas([box.style.x, box.style.y]);
+    return graph.getViewportByCanvas([box.style.x, box.style.y - box.style.size[1] / 2 + 10]);
   }, name);
   return { x, y };
 }

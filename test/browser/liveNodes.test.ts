@@ -120,9 +120,9 @@ test('changes a log specification temporarily and restores it', async () => {
 test('shows a killed peer as unreachable in the graph, on its page and in the node list', async () => {
   await openTrace();
   await expect.poll(() => drawnAs(PEER2)).toContain('health-ok');
-  await page.locator('.legend').getByText('unreachable').waitFor();
   await network.kill('peer0.org2.example.com');
   await expect.poll(() => drawnAs(PEER2)).toContain('health-unreachable');
+  await page.locator('.legend').getByText('unreachable').waitFor();
   await expect.poll(() => drawnAs(PEER1)).toContain('health-ok');
   const picture = page.locator('.graph').getByRole('img');
   await expect

@@ -20,3 +20,8 @@ export async function pickRange(page: Page, range: string): Promise<void> {
 }
 
 export const verdictOf = (page: Page) => page.getByRole('region', { name: 'Verdict' });
+
+/** Opens the menu of a transaction's page, which has its reports and files. */
+export async function openTraceMenu(page: Page): Promise<void> {
+  await page.locator('.trace-menu > button').click();
+}

@@ -10,6 +10,8 @@ import { spawnServing } from '#test/kit/processes/servingFtl.ts';
 import { consortiumChannel, consortiumRecords, consortiumTxId } from '#test/kit/web/consortium.ts';
 import { launchChromium } from './chromium.ts';
 import { clickBox, drawnGraph, placeOfBox } from './drawnGraph.ts';
+import { misplacedTexts } from './misplacedTexts.ts';
+import { openTraceMenu } from './navigation.ts';
 import { openPage } from './watchedPage.ts';
 
 const LAPTOP = { width: 1280, height: 800 };
@@ -25,7 +27,7 @@ const CASES = [
     locale: 'en-GB',
     creator: 'created by User1@org1.example.com (Org1)',
     bar: '1 endorse 8 ms',
-    boxes: ['peer0.org4: endorser', '▸ Org1: ✔ 3 peers: valid', '▸ Org5: ✔ 2 peers: valid', 'peer2.org5: ⚠ late +7 s'],
+    boxes: ['peer0.org4: ', '▸ Org1: ✔ 3 peers: valid', '▸ Org5: ✔ 2 peers: valid', 'peer2.org5: ⚠ late +7 s'],
     // One line for each pair of organisations, and one from each organisation to the ordering service.
     lines: 15 + 6,
   },
@@ -84,16 +86,21 @@ test.for(CASES)(
     await page.goto(`${url}/trace/${path}`);
     const graph = await readableWith(page, boxes[0], `trace-${organisations}`);
     expect(graph.boxes).toEqual(expect.arrayContaining([...boxes]));
+    expect(await misplacedTexts(page)).toEqual([]);
+    expect(await page.locator('.trace-header + section h2').textContent()).toMatch(/Trajectory|轨迹/);
+    expect(await page.locator('.trace-header .actions').locator('a, button').count()).toBeLessThanOrEqual(3);
     expect(await page.locator('.trace-header time').textContent()).toContain('2026-01-01 00:00:00.000');
     expect(await page.locator('.trace-header .creator').textContent()).toBe(creator);
     expect(await page.locator('.bar[data-seq="1"] text').textContent()).toBe(bar);
 
+    await openTraceMenu(page);
     const [saved] = await Promise.all([
       page.waitForEvent('download'),
       page.getByRole('button', { name: 'SVG' }).click(),
     ]);
     expect(printedPoints(readFileSync(await saved.path(), 'utf8'), PRINTED_WIDTH)).toBeGreaterThanOrEqual(8);
 
+    await page.keyboard.press('Escape');
     await clickBox(page, organisations === 6 ? '▸ Org2' : '20 个组织');
     await readableWith(page, organisations === 6 ? 'peer1.org2: ✔ valid' : '▸ Org20', `trace-${organisations}-open`);
 

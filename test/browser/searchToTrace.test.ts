@@ -9,14 +9,14 @@ import { exampleSpan, traceId } from '#store/conformance/exampleSpans.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import type { z } from 'zod';
 import { launchChromium } from './chromium.ts';
-import { openEntry } from './navigation.ts';
+import { openEntry, openTraceMenu } from './navigation.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
 /** The page's globals that the test uses. They are declared here to keep the DOM's types out of the backend code. */
 interface GraphView {
   readonly rendered: boolean;
   readonly destroyed: boolean;
-  getNodeData(): { id: string }[];
+  getNodeData(): { id: string; data?: { members?: string[] } }[];
   getEdgeData(): { id?: string; source: string; target: string; data?: Record<string, unknown> }[];
   getElementRenderBounds(id: string): { min: number[]; max: number[] };
   getClientByCanvas(point: [number, number]): [number, number];
@@ -70,9 +70,18 @@ async function graphModel() {
     if (graph === undefined) {
       throw new Error('no graph');
     }
+    // A peer that endorses and commits has two nodes.
+    const members = new Map(graph.getNodeData().map(({ id, data }) => [id, data?.members ?? []]));
     return {
-      nodes: graph.getNodeData().map((node) => node.id),
-      edges: graph.getEdgeData().map((edge) => Object.assign({ source: edge.source, target: edge.target }, edge.data)),
+      nodes: [...new Set([...members.values()].flat())],
+      edges: graph
+        .getEdgeData()
+        .map((edge) =>
+          Object.assign(
+            { source: members.get(edge.source)?.join(), target: members.get(edge.target)?.join() },
+            edge.data,
+          ),
+        ),
       // The positions are in window pixels, so that the test can click them.
       places: graph.getEdgeData().map((edge) => {
         const { min, max } = graph.getElementRenderBounds(edge.id ?? '');
@@ -168,7 +177,7 @@ test('selects a step by a click on its edge, and clears the selection by a click
   const trace = await richTrace();
   await page.goto(`${ftl.url.replace(/\/$/, '')}/trace/${trace.txId}`);
   await page.waitForURL(new RegExp(`/trace/${trace.channel}/${trace.txId}`));
-  // A docked commit is a short horizontal edge, so the centre of its bounds lies on it.
+  // A commit is a label without a line of its own, so the centre of its bounds lies on it.
   const commit = trace.edges.find((edge) => edge.point === 'commit');
   if (commit === undefined) {
     throw new Error('there is no commit');
@@ -258,6 +267,7 @@ test('offers a replay command to copy, which fits a narrow screen', async () => 
 test('compares two transactions side by side', async () => {
   const trace = await richTrace();
   await page.goto(`${ftl.url.replace(/\/$/, '')}/trace/${trace.txId}`);
+  await openTraceMenu(page);
   await page.getByRole('link', { name: 'Compare' }).click();
   await page.getByRole('button', { name: /^Add the latest valid transaction of/ }).click();
   await page.getByText(/^First difference: |^No difference is known/).waitFor();
@@ -273,6 +283,7 @@ test('compares two transactions side by side', async () => {
 test('opens a printable report of a transaction', async () => {
   const trace = await richTrace();
   await page.goto(`${ftl.url.replace(/\/$/, '')}/trace/${trace.txId}`);
+  await openTraceMenu(page);
   await page.getByRole('link', { name: 'Report' }).click();
   await page.getByRole('heading', { name: 'Transaction report' }).waitFor();
   await page.getByRole('heading', { name: 'Integrity of the records' }).waitFor();

@@ -8,6 +8,7 @@ import { spawnServing } from '#test/kit/processes/servingFtl.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { accessibilityProblems } from './accessibility.ts';
 import { launchChromium } from './chromium.ts';
+import { openTraceMenu } from './navigation.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
 declare const window: { __ftlGraph?: { getElementState(id: string): string[] } };
@@ -73,6 +74,7 @@ test('selects steps with the arrow keys in the list, the graph, the timeline and
 test('opens a saved trace file, without links if the store does not have the transaction', async () => {
   await page.goto(at(`/trace/${txId}`));
   await page.locator('.graph[data-fitted="true"]').waitFor();
+  await openTraceMenu(page);
   const png = await save('PNG');
   expect(
     readFileSync(await png.path())
@@ -107,6 +109,7 @@ test('says before the download that the evidence file lacks its block, and how t
   let downloads = 0;
   page.on('download', () => downloads++);
   await page.goto(at(`/trace/${txId}`));
+  await openTraceMenu(page);
   await page.getByRole('button', { name: 'Evidence file' }).click();
   const dialog = page.getByRole('dialog', { name: 'The evidence file would be incomplete' });
   await dialog.getByText('Blocks that the server cannot find: 1.').waitFor();
@@ -125,6 +128,7 @@ test('saves an evidence file with its block at once if `ftl serve` has --blocks'
   try {
     await using other = await openPage(browser, await served.url);
     await other.page.goto(new URL(`/trace/${txId}`, await served.url).href);
+    await openTraceMenu(other.page);
     const [download] = await Promise.all([
       other.page.waitForEvent('download'),
       other.page.getByRole('button', { name: 'Evidence file' }).click(),

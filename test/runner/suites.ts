@@ -48,6 +48,7 @@ const HEAVY = [
   'test/unit/{assembleRecorded,causesInFindings,commitFuzzed,cuts,greyFailures,incidentCuts,incidentRetention,productionFaults,states,storedIncidents}.test.ts',
   'server/preflight/preflight.test.ts',
   'trace/behaviour/observe.test.ts',
+  'web/src/trace/model/graphGeometry.test.ts',
 ];
 
 /** Unit tests that take long and depend on timing, so they cannot run in the background. */

@@ -1,5 +1,6 @@
 import { parseMicros } from '../assemble/time.ts';
 import { allEdges, type TraceWithoutFindings } from '../assemble/traceWithoutFindings.ts';
+import { SLOW_STAGE_US } from '../figures.ts';
 import { type Edge, STAGE_NAMES } from '../trace.ts';
 import { sentenceOf } from '../texts/phrases.ts';
 import { defineTexts } from '../texts/templates.ts';
@@ -20,14 +21,6 @@ const TEXTS = defineTexts('slowStage', {
   ],
   own: ['{node} took {duration}', '{node} 用时 {duration}'],
 });
-
-/** Microseconds. */
-export const SLOW_STAGE_US: Readonly<Record<(typeof STAGE_NAMES)[number], number>> = {
-  endorse: 1_000_000,
-  order: 5_000_000,
-  deliver: 1_000_000,
-  commit: 2_000_000,
-};
 
 type Stage = (typeof STAGE_NAMES)[number];
 

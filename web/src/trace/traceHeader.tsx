@@ -2,12 +2,15 @@ import { CopyOutlined } from '@ant-design/icons';
 import { Button } from 'antd';
 import { useContext, useState } from 'react';
 import { Link } from 'react-router';
+import { tracePath } from '../shared/api/client.ts';
 import type { Trace } from '../shared/api/types.ts';
 import { FollowUpButton } from '../shared/decisions/followUpButton.tsx';
 import { currentLanguage } from '../shared/i18n/i18n.ts';
+import { incidentText } from '../shared/incidents/incidentWords.ts';
+import { incidentTexts } from '../shared/incidents/texts.ts';
 import { completenessOf } from '../shared/model/completeness.ts';
 import { hiddenNote, isHidden } from '../shared/model/hidden.ts';
-import { commonName, mspOf, organisation, shortTxId } from '../shared/model/names.ts';
+import { commonName, mspOf, organisation, shortTxId, withShortNames } from '../shared/model/names.ts';
 import { blockPath, channelPath, comparePath, provenancePath, reportPath } from '../shared/model/paths.ts';
 import { serverText } from '../shared/model/serverText.ts';
 import { formatDateTime, formatDuration, ordinal } from '../shared/model/time.ts';
@@ -15,9 +18,11 @@ import { userText } from '../shared/model/userText.ts';
 import { IdentityLink } from '../shared/parts/identityLink.tsx';
 import { AreLinked } from '../shared/parts/nodeLink.tsx';
 import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
+import { Popup } from '../shared/parts/popup.tsx';
+import { useNodeNames } from '../shared/parts/useNodeNames.ts';
 import { OpenedFile } from './file/openedFile.ts';
 import { policyLook } from './model/policy.ts';
-import { conclusionOf } from './model/sentences.ts';
+import { conclusionOf, namesOf } from './model/sentences.ts';
 import { sentenceTexts } from './model/sentenceTexts.ts';
 import { calledOf } from './model/terms.ts';
 import { anonymousText } from './anonymousText.ts';
@@ -47,6 +52,7 @@ export function TraceHeader({ trace }: { readonly trace: Trace }) {
   return (
     <section className="panel trace-header" aria-label={text('transaction')}>
       <div className="header-line">
+        <OutcomeTag of={trace} />
         <h1 className="mono" title={trace.txId}>
           {shortTxId(trace.txId)}
         </h1>
@@ -63,29 +69,37 @@ export function TraceHeader({ trace }: { readonly trace: Trace }) {
           )}{' '}
           · {calledOf(trace)}
         </span>
-        <OutcomeTag of={trace} />
-        {trace.block === null || !linked ? (
-          <span>{placeOf(trace, size)}</span>
-        ) : (
-          <Link to={blockPath(trace.channel, trace.block.number)}>{placeOf(trace, size)}</Link>
-        )}
         {trace.durationUs !== null && <span>{formatDuration(trace.durationUs)}</span>}
-        {ordered && (
-          <span className={peers.lacking ? 'bad-text' : ''} title={peers.plain}>
-            <Pie committed={peers.committed} known={peers.known} /> {peers.label}
-            {!peers.complete && peers.unobserved > 0 && text('peersUnknown', { count: peers.unobserved })}
-          </span>
-        )}
-        {(trace.policy.satisfied !== null || trace.policy.expression !== null) && (
-          <span
-            title={serverText(trace.policy.reason ?? '', trace.policy.translations).text}
-            className={policy.tone === 'bad' ? 'bad-text' : ''}
-          >
-            {policy.words}
-          </span>
-        )}
+        <div className="actions">
+          {file === null && (
+            <>
+              <Button size="small" onClick={() => copy('link')}>
+                {copied === 'link' ? text('copied') : text('copyLink')}
+              </Button>
+              <FollowUpButton subject={{ type: 'transaction', channel: trace.channel, txId: trace.txId }} />
+            </>
+          )}
+          <Popup className="trace-menu" button={`${text('more')} ▾`}>
+            {() => (
+              <>
+                {file === null && (
+                  <>
+                    <Link to={reportPath(trace.channel, trace.txId)}>{text('report')}</Link>
+                    <Link to={comparePath(trace.channel, trace.txId)}>{text('compare')}</Link>
+                    {trace.readWriteSets.length > 0 && trace.block !== null && (
+                      <Link to={provenancePath(trace.channel, trace.txId)}>{text('provenance')}</Link>
+                    )}
+                  </>
+                )}
+                <SaveButtons trace={trace} />
+              </>
+            )}
+          </Popup>
+        </div>
       </div>
-      <div className="header-line">
+      <p className="conclusion">{conclusionOf(trace)}</p>
+      <Causes trace={trace} />
+      <div className="header-line trace-facts">
         {trace.startedAt === null ? (
           <span className="muted">{text('timeUnknown')}</span>
         ) : (
@@ -98,26 +112,28 @@ export function TraceHeader({ trace }: { readonly trace: Trace }) {
             <IdentityLink id={trace.creator}>{creatorOf(trace)}</IdentityLink>
           )}
         </span>
-        <span className="actions">
-          {file === null && (
-            <>
-              <Button size="small" onClick={() => copy('link')}>
-                {copied === 'link' ? text('copied') : text('copyLink')}
-              </Button>
-              <FollowUpButton subject={{ type: 'transaction', channel: trace.channel, txId: trace.txId }} />
-              {trace.readWriteSets.length > 0 && trace.block !== null && (
-                <Link to={provenancePath(trace.channel, trace.txId)}>{text('provenance')}</Link>
-              )}
-              <Link to={comparePath(trace.channel, trace.txId)}>{text('compare')}</Link>
-              <Link to={reportPath(trace.channel, trace.txId)}>{text('report')}</Link>
-            </>
-          )}
-          <SaveButtons trace={trace} />
-        </span>
+        {trace.block === null || !linked ? (
+          <span>{placeOf(trace, size)}</span>
+        ) : (
+          <Link to={blockPath(trace.channel, trace.block.number)}>{placeOf(trace, size)}</Link>
+        )}
+        {ordered && (
+          <span className={peers.lacking ? 'bad-text' : ''} title={peers.plain}>
+            {peers.label}
+            {!peers.complete && peers.unobserved > 0 && text('peersUnknown', { count: peers.unobserved })}
+          </span>
+        )}
+        {(trace.policy.satisfied !== null || trace.policy.expression !== null) && (
+          <span
+            title={serverText(trace.policy.reason ?? '', trace.policy.translations).text}
+            className={policy.tone === 'bad' ? 'bad-text' : ''}
+          >
+            {policy.words}
+          </span>
+        )}
       </div>
-      <p className="conclusion">{conclusionOf(trace)}</p>
-      {note !== null && <p className="conclusion muted">{note}</p>}
-      {trace.txIdPrefix && <p className="conclusion muted">{text('onlyPrefix', { prefix: trace.txIdPrefix })}</p>}
+      {note !== null && <p className="muted">{note}</p>}
+      {trace.txIdPrefix && <p className="muted">{text('onlyPrefix', { prefix: trace.txIdPrefix })}</p>}
     </section>
   );
 }
@@ -150,19 +166,31 @@ function placeOf({ block, state }: Trace, size: number | undefined): string {
     : text('blockPlaceOf', { number: block.number, place, size });
 }
 
-/** The share of the known peers as a small pie chart, with its text next to it. */
-function Pie({ committed, known }: { readonly committed: number; readonly known: number }) {
-  const share = known === 0 ? 0 : committed / known;
-  const angle = share * 2 * Math.PI;
-  const end = [8 + 7 * Math.sin(angle), 8 - 7 * Math.cos(angle)];
+/** Names the causes above the picture. The panels below it have the details. */
+function Causes({ trace }: { readonly trace: Trace }) {
+  const { channel, findings, conflictingWrites = [], incidents = [] } = trace;
+  const names = new Map([...useNodeNames(), ...namesOf(trace)]);
+  const slow = findings.find(({ code }) => code === 'slow_stage');
+  const linked = useContext(AreLinked);
+  const [write] = conflictingWrites;
   return (
-    <svg className="pie" width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
-      <circle cx="8" cy="8" r="7" className="pie-rest" />
-      {share >= 1 ? (
-        <circle cx="8" cy="8" r="7" className="pie-share" />
-      ) : (
-        share > 0 && <path className="pie-share" d={`M8 8 L8 1 A7 7 0 ${share > 0.5 ? 1 : 0} 1 ${end.join(' ')} Z`} />
+    <>
+      {write !== undefined && (
+        <p>
+          {traceTexts.rich(
+            'changedFirst',
+            { tx: linked ? <Link to={tracePath(channel, write.txId)} /> : <span /> },
+            { id: shortTxId(write.txId), key: userText(write.key) },
+          )}
+        </p>
       )}
-    </svg>
+      {slow !== undefined && <p>{withShortNames(serverText(slow.message, slow.translations).text, names)}</p>}
+      {incidents.map((incident) => (
+        <p key={incident.id}>
+          {incidentTexts.text(`ofTrace_${incident.effect}`)} ·{' '}
+          <b>{withShortNames(incidentText(incident, 'title'), names)}</b>
+        </p>
+      ))}
+    </>
   );
 }

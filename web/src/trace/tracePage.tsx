@@ -47,10 +47,7 @@ function TraceSkeleton() {
   return (
     <section className="trace-page" aria-busy="true" aria-label={text('loading')}>
       <Skeleton active className="panel pad" title={{ width: 300 }} paragraph={{ rows: 1 }} />
-      <div className="trace-main">
-        <Skeleton active className="panel pad trace-left" paragraph={{ rows: 12 }} />
-        <Skeleton active className="panel pad trace-right" paragraph={{ rows: 8 }} />
-      </div>
+      <Skeleton active className="panel pad" paragraph={{ rows: 12 }} />
     </section>
   );
 }

@@ -3,7 +3,7 @@ import { useNavigate, useSearchParams } from 'react-router';
 import { nodePath } from '../shared/api/client.ts';
 import { type HealthNow, useHealthNow } from '../shared/api/monitoring.ts';
 import type { Trace } from '../shared/api/types.ts';
-import { HealthSigns } from '../shared/graph/healthSigns.tsx';
+import { healthLook } from '../shared/model/health.ts';
 import { shortTxId } from '../shared/model/names.ts';
 import { outcomeOf } from '../shared/model/outcome.ts';
 import { NodeEvents } from '../shared/parts/nodeEvents.tsx';
@@ -15,8 +15,10 @@ import { ContentsPanel, MissingContents } from './contents/contentsPanel.tsx';
 import { FileFindings } from './file/fileFindings.tsx';
 import { OpenedFile } from './file/openedFile.ts';
 import { Findings } from './findings.tsx';
+import { DASHES, errorsOf } from './model/graphModel.ts';
 import { selectedEdge } from './model/selection.ts';
 import { namesOf } from './model/sentences.ts';
+import { timeSummary } from './model/timeSpent.ts';
 import { PolicyView } from './policyView.tsx';
 import { ReplayOffer } from './replayOffer.tsx';
 import { SentenceList } from './sentenceList.tsx';
@@ -28,6 +30,7 @@ import { TraceHeader } from './traceHeader.tsx';
 import { TraceIncidents } from './traceIncidents.tsx';
 import { TABS, TraceTabs } from './traceTabs.tsx';
 import { TrajectoryGraph } from './trajectoryGraph.tsx';
+import { MARKED_HEALTH } from './trajectoryOptions.ts';
 import './trace.css';
 
 const NO_HEALTH: ReadonlyMap<string, HealthNow> = new Map();
@@ -77,27 +80,30 @@ export function TraceView({ trace }: { readonly trace: Trace }) {
   return (
     <div className="trace-page">
       <TraceHeader trace={trace} />
+      <section className="panel trajectory" aria-labelledby="h-trajectory">
+        <div className="trajectory-head">
+          <h2 id="h-trajectory">{text('trajectory')}</h2>
+          <p>{timeSummary(trace)}</p>
+          <StepControls trace={trace} selected={selected} walk={walk} />
+        </div>
+        <TrajectoryGraph
+          trace={trace}
+          selected={selected}
+          until={until}
+          onSelect={select}
+          health={health}
+          onNode={(id) => {
+            if (linked) {
+              void navigate(nodePath(id));
+            }
+          }}
+        />
+        <Legend trace={trace} health={health} />
+        <Errors trace={trace} />
+      </section>
       <ContentsPanel trace={trace} />
       <div className="trace-main">
         <div className="trace-left">
-          <section className="panel" aria-labelledby="h-trajectory">
-            <h2 id="h-trajectory">
-              {text('trajectory')} <Legend health={health.size > 0} />
-            </h2>
-            <StepControls trace={trace} selected={selected} walk={walk} />
-            <TrajectoryGraph
-              trace={trace}
-              selected={selected}
-              until={until}
-              onSelect={select}
-              health={health}
-              onNode={(id) => {
-                if (linked) {
-                  void navigate(nodePath(id));
-                }
-              }}
-            />
-          </section>
           <section className="panel" aria-labelledby="h-timeline">
             <h2 id="h-timeline">{text('timeline')}</h2>
             {isRestShown && <TimelineView trace={trace} selected={selected} until={until} onSelect={select} />}
@@ -147,39 +153,44 @@ export function TraceView({ trace }: { readonly trace: Trace }) {
   );
 }
 
-function Legend({ health }: { readonly health: boolean }) {
+/** Only the first message is open, because retries repeat it with small differences. */
+function Errors({ trace }: { readonly trace: Trace }) {
   const text = traceTexts.useText();
+  const [first, ...others] = errorsOf(trace);
+  return first === undefined ? null : (
+    <div className="trajectory-errors">
+      <p className="bad-text">{first}</p>
+      {others.length > 0 && (
+        <details>
+          <summary>{text('moreErrors', { count: others.length })}</summary>
+          {others.map((error) => (
+            <p key={error}>{error}</p>
+          ))}
+        </details>
+      )}
+    </div>
+  );
+}
+
+function Legend({ trace, health }: { readonly trace: Trace; readonly health: ReadonlyMap<string, HealthNow> }) {
+  const text = traceTexts.useText();
+  const marks = MARKED_HEALTH.filter((state) => [...health.values()].some((one) => one.health === state));
   return (
-    <span className="legend" aria-hidden="true">
-      <span>
-        <svg width="26" height="8">
-          <line x1="0" x2="26" y1="4" y2="4" strokeWidth="2" />
-        </svg>
-        {text('legendRequest')}
-      </span>
-      <span>
-        <svg width="26" height="8">
-          <line x1="0" x2="26" y1="4" y2="4" strokeWidth="4" />
-        </svg>
-        {text('legendDelivery')}
-      </span>
-      <span>
-        <svg width="26" height="8">
-          <line x1="0" x2="26" y1="4" y2="4" strokeWidth="2" strokeDasharray="8 5" />
-        </svg>
-        {text('legendGossip')}
-      </span>
-      <span>
-        <svg width="26" height="8">
-          <line x1="0" x2="26" y1="4" y2="4" strokeWidth="2" strokeDasharray="2 5" />
-        </svg>
-        {text('legendDerived')}
-      </span>
-      <span>
-        <i className="hollow" />
-        {text('legendNoCommit')}
-      </span>
-      {health && <HealthSigns />}
-    </span>
+    <p className="legend" aria-hidden="true">
+      {(['recorded', 'gossip', 'derived'] as const).map((kind) => (
+        <span key={kind}>
+          <svg width="26" height="8">
+            <line x1="0" x2="26" y1="4" y2="4" strokeWidth="1.5" strokeDasharray={DASHES[kind].join(' ')} />
+          </svg>
+          {text(`legend_${kind}`)}
+        </span>
+      ))}
+      {trace.commits.length > 1 && <span>{text('legendDelay')}</span>}
+      {marks.map((state) => (
+        <span key={state}>
+          {text('legendHealth', { symbol: healthLook(state).symbol, word: healthLook(state).word })}
+        </span>
+      ))}
+    </p>
   );
 }

@@ -1,123 +1,100 @@
 import type { EdgeData, GraphOptions, NodeData } from '@antv/g6';
-import { FONT, faceStyle, hullData, nodeStates, routeStyle, STILL } from '../shared/graph/graphElements.ts';
-import { LABEL_SIZE } from '../shared/graph/nodeSize.ts';
+import { FONT, STILL } from '../shared/graph/graphElements.ts';
+import { healthLook } from '../shared/model/health.ts';
 import type { Palette } from '../shared/theme.ts';
-import { type GraphModel, hullId, type ModelEdge, type ModelNode } from './model/graphModel.ts';
+import type { Drawing, DrawnEdge } from './model/graphLayout.ts';
+import { pathOf } from './model/graphRoutes.ts';
+import type { RectShape, Shape } from './picture/shapes.ts';
 
-/** The nodes, hulls and edges of a trace for G6, with their positions. */
-export function trajectoryOptions(model: GraphModel, palette: Palette): GraphOptions {
+/** A healthy node has no mark, because a tick would read as the outcome of its calls. */
+export const MARKED_HEALTH = ['failing', 'unreachable'] as const;
+/** Elements after the current step. Each element sets its own opacity too, because G6 does not restore a property that it lacks. */
+const LATER = { opacity: 0.3 };
+
+/** The drawing of a trace as nodes and edges of G6. */
+export function trajectoryOptions({ backdrop, nodes, edges, width, height }: Drawing, palette: Palette): GraphOptions {
+  const ground: RectShape = { x: 0, y: 0, width, height, radius: 0, fill: 'panel' };
+  const cards = nodes.map(
+    ({ id, name, caption, members, stage, frame, shapes }): NodeData => ({
+      id,
+      data: { name, caption, members },
+      style: { ...nodeStyle(frame, shapes, palette, stage === 'client' ? 'default' : 'pointer'), zIndex: 1 },
+    }),
+  );
+  const marks = MARKED_HEALTH.map((health) => {
+    const { symbol, tone } = healthLook(health);
+    const look = { fill: palette.panel, backgroundFill: palette[tone], fontSize: 12, padding: [0, 4] };
+    return [`health-${health}`, { badge: true, badges: [{ text: symbol, placement: 'right-top', ...look }] }] as const;
+  });
+  const highlighted = (tint: number) => ({
+    stroke: palette.accent,
+    lineWidth: 2.5,
+    halo: true,
+    haloLineWidth: 8,
+    shapes: ({ id }: EdgeData) => labelStyles(edges.find((edge) => edge.id === id)!, tint, palette),
+  });
+  const selected = { stroke: palette.accent, lineWidth: 2, halo: false };
   return {
     ...STILL,
     data: {
-      nodes: model.nodes.map((node) => nodeData(node, palette)),
-      edges: model.edges.map((edge) => edgeData(edge, palette)),
-      combos: model.hulls.map((hull, index) => hullData(hull, index, palette)),
+      nodes: [
+        { id: 'ftl backdrop', style: { ...nodeStyle(ground, backdrop, palette, 'default'), zIndex: 0 } },
+        ...cards,
+      ],
+      edges: edges.map((edge) => edgeData(edge, palette)),
     },
-    node: { type: 'rect', state: { ...nodeStates(palette), later: LATER_NODE } },
-    edge: {
-      type: 'ftl-route',
-      state: {
-        later: LATER_EDGE,
-        active: { halo: true, haloStrokeOpacity: 0.18 },
-        selected: {
-          halo: true,
-          haloStroke: palette.accent,
-          haloStrokeOpacity: 0.35,
-          haloLineWidth: 14,
-          labelFontSize: LABEL_SIZE,
-          labelFontWeight: (edge: EdgeData) => (edge.data?.['tone'] === 'bad' ? 600 : 400),
-          labelBackgroundStroke: palette.accent,
-          labelBackgroundLineWidth: 1.5,
-          badgeBackgroundFill: palette.accent,
-        },
-      },
-    },
+    node: { type: 'ftl-shapes', state: { ...Object.fromEntries<object>(marks), later: LATER, selected } },
+    edge: { type: 'ftl-shapes', state: { later: LATER, active: highlighted(0.1), selected: highlighted(0.2) } },
   };
 }
 
-/** The opacity of the elements after the current step, in step-by-step mode. */
-const LATER = 0.22;
-const LATER_NODE = { strokeOpacity: LATER, iconFillOpacity: 0.45, labelFillOpacity: 0.45 };
-const LATER_EDGE = {
-  strokeOpacity: LATER,
-  labelFillOpacity: 0.45,
-  badgeFillOpacity: 0.8,
-  badgeBackgroundFillOpacity: 0.3,
-};
-
-/** The normal opacities, set explicitly because G6 does not restore a property that an element's own style lacks. */
-const NODE_SHOWN = { strokeOpacity: 1, iconFillOpacity: 1, labelFillOpacity: 1 };
-const EDGE_SHOWN = { labelFillOpacity: 1, badgeFillOpacity: 1, badgeBackgroundFillOpacity: 1 };
-
-function nodeData(node: ModelNode, palette: Palette): NodeData {
-  const { name, caption, x, y, state, tone } = node;
-  const result = tone === undefined ? undefined : palette[tone];
-  const hollow = state !== 'seen';
-  const colour = state === 'missing' ? palette.bad : hollow ? palette.unknown : palette.text;
-  return {
-    id: node.id,
-    ...(node.msp === null ? {} : { combo: hullId(node.msp) }),
-    data: { kind: node.identity.kind, state, hollow },
-    style: {
-      ...faceStyle({ name, caption, kind: node.identity.kind, x, y, colour }, palette),
-      ...NODE_SHOWN,
-      fillOpacity: hollow ? 0 : 1,
-      stroke: hollow ? colour : (result ?? palette.line),
-      lineWidth: hollow ? 2 : 1.5,
-      lineDash: hollow ? [5, 4] : 0,
-      labelFill: hollow ? colour : (result ?? palette.muted),
-    },
-  };
+/** G6 places a node by its centre, and the node's shapes relative to it. */
+function nodeStyle(frame: RectShape, shapes: readonly Shape[], palette: Palette, cursor: 'default' | 'pointer') {
+  const [x, y] = [frame.x + frame.width / 2, frame.y + frame.height / 2];
+  const own = shapes.map((shape) => shapeStyle({ ...shape, x: shape.x - x, y: shape.y - y }, palette, cursor));
+  const size: [number, number] = [frame.width, frame.height];
+  return { ...shapeStyle(frame, palette, cursor), x, y, size, opacity: 1, badge: false, shapes: own };
 }
 
-const WIDTHS: Partial<Record<ModelEdge['edge']['point'], number>> = { deliver: 4, commit: 5 };
+function shapeStyle(shape: Shape, palette: Palette, cursor: string): object {
+  const { x, y, width, height } = shape;
+  const common = { x, fill: palette[shape.fill], cursor };
+  if ('text' in shape) {
+    const font = { fontSize: shape.size, fontWeight: shape.weight, fontFamily: FONT };
+    return { ...common, ...font, y: y + height / 2, text: shape.text, textBaseline: 'middle' };
+  }
+  const { radius, tint = 1, stroke, dashes = [0] } = shape;
+  const border = { stroke: palette[stroke ?? 'panel'], lineWidth: stroke === undefined ? 0 : 1.25, lineDash: dashes };
+  return { ...common, ...border, y, width, height, radius, fillOpacity: tint };
+}
 
-function edgeData({ id, edge, route, tone, label }: ModelEdge, palette: Palette): EdgeData {
-  const colour = palette[tone === 'unknown' ? 'unknown' : tone];
-  const dock = route.shape === 'dock';
-  const derived = edge.source !== 'record';
-  const style = {
-    ...routeStyle(route, palette),
-    ...EDGE_SHOWN,
-    stroke: colour,
-    strokeOpacity: dock ? 0.35 : 1,
-    lineWidth: WIDTHS[edge.point] ?? 2,
-    lineCap: edge.point === 'gossip' || derived ? 'butt' : 'round',
-    lineDash: derived && !dock ? [2, 5] : edge.point === 'gossip' ? [8, 5] : 0,
-    haloStroke: colour,
-    endArrow: !dock,
-    endArrowSize: edge.point === 'deliver' ? 12 : 10,
-    labelText: label,
-    labelFill: tone === 'bad' ? palette.bad : palette.text,
-    labelFontWeight: tone === 'bad' ? 600 : 400,
-    labelOffsetX: 10 + route.labelShift[0],
-    labelOffsetY: route.labelShift[1],
-    badge: true,
-    badgeText: String(edge.seq),
-    badgePlacement: 'prefix',
-    badgeFill: palette.panel,
-    badgeFontSize: LABEL_SIZE,
-    badgeFontWeight: 700,
-    badgeFontFamily: FONT,
-    badgeBackgroundFill: colour,
-    badgePadding: [1, 5, 1, 5],
-    badgeCursor: 'pointer',
-    zIndex: dock ? 4 : 2 + route.height,
-  };
+const labelStyles = ({ frame, shapes }: DrawnEdge, tint: number, palette: Palette) =>
+  [{ ...frame, tint }, ...shapes].map((shape) => shapeStyle(shape, palette, 'pointer'));
+
+function edgeData(drawn: DrawnEdge, palette: Palette): EdgeData {
+  const { id, edge, points, frame, ink, dashes, tone } = drawn;
+  const { seq, point, from, to, status, source } = edge;
   return {
     id,
-    // G6 needs a source, so a commit whose block has an unknown sender starts at its own peer. `data.from` is null then.
-    source: edge.from ?? edge.to,
-    target: edge.to,
-    data: {
-      seq: edge.seq,
-      point: edge.point,
-      tone,
-      from: edge.from,
-      to: edge.to,
-      status: edge.status,
-      evidence: edge.source,
+    // G6 needs a source and a path, even if the sender is unknown or the label has no line of its own.
+    source: drawn.from ?? drawn.to,
+    target: drawn.to,
+    data: { seq, point, tone, from, to, status, evidence: source },
+    style: {
+      route: points.length > 0 ? pathOf(points) : `M${frame.x + 10} ${frame.y + 9} h1`,
+      shapes: labelStyles(drawn, 0, palette),
+      stroke: palette[ink],
+      lineWidth: 1.5,
+      lineDash: [...dashes],
+      opacity: 1,
+      loop: false,
+      endArrow: points.length > 0,
+      endArrowType: 'triangle',
+      endArrowSize: 7,
+      increasedLineWidthForHitTesting: 8,
+      cursor: 'pointer',
+      // Calls share their first stretch, which is red only if all of them failed.
+      zIndex: ink === 'bad' ? 2 : 3,
     },
-    style: style as EdgeData['style'] & object,
   };
 }

@@ -14,12 +14,7 @@ void loadLibrary().catch(() => {});
 
 declare global {
   interface Window {
-    /**
-     * The G6 graph on the page, for tests and debugging. `getNodeData()` returns one node per participant (`id`: its identity ID),
-     * `getEdgeData()` the lines, and `getComboData()` the organisations. In a trace, a line is one call (`id`: `edge-<seq>`, `data`: `{seq,
-     * point, from, to, status, tone, evidence}`). In the network, it is all calls of one kind between two participants (`data`: a `Call`).
-     * When the page is closed, the graph is destroyed and this property removed.
-     */
+    /** The G6 graph on the page, for tests and debugging. It is removed when the page is closed. */
     __ftlGraph?: Graph;
   }
 }

@@ -1,4 +1,4 @@
-import { BaseEdge, type BaseEdgeStyleProps, ExtensionCategory, register } from '@antv/g6';
+import { BaseEdge, type BaseEdgeStyleProps, ExtensionCategory, Rect, register } from '@antv/g6';
 import { Graphin } from '@antv/graphin';
 import type { Point } from './edgeRoutes.ts';
 
@@ -39,6 +39,45 @@ class RouteEdge extends BaseEdge {
   }
 }
 register(ExtensionCategory.EDGE, 'ftl-route', RouteEdge);
+
+/** The style of an element that the page has laid out itself. */
+interface LaidOut {
+  /** Styles of texts and rectangles. */
+  readonly shapes: readonly object[];
+  readonly opacity: number;
+  /** An edge's line, as an SVG path. */
+  readonly route: ReturnType<BaseEdge['getKeyPath']>;
+}
+
+/** Draws an element's shapes, and removes those that are left from its previous drawing. */
+function drawShapes(element: ShapesNode | ShapesEdge, attributes: object): void {
+  const { shapes, opacity } = attributes as LaidOut;
+  for (let index = 0; index < shapes.length || element.getShape(`shape-${index}`) !== undefined; index++) {
+    const shape = shapes[index];
+    const kind = shape !== undefined && 'text' in shape ? 'text' : 'rect';
+    element['upsert'](`shape-${index}`, kind, shape !== undefined && { ...shape, opacity }, element);
+  }
+}
+
+class ShapesNode extends Rect {
+  override render(attributes = this.parsedAttributes): void {
+    super.render(attributes, this);
+    drawShapes(this, attributes);
+  }
+}
+register(ExtensionCategory.NODE, 'ftl-shapes', ShapesNode);
+
+class ShapesEdge extends BaseEdge {
+  protected override getKeyPath(attributes: object): LaidOut['route'] {
+    return (attributes as LaidOut).route;
+  }
+
+  override render(attributes = this.parsedAttributes): void {
+    super.render(attributes, this);
+    drawShapes(this, attributes);
+  }
+}
+register(ExtensionCategory.EDGE, 'ftl-shapes', ShapesEdge);
 
 /** The graph library with the elements that it lacks. It is two thirds of the page's code. */
 export { Graphin };

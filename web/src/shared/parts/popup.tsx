@@ -18,7 +18,10 @@ export function Popup({ className, button, title, isDisabled = false, children }
     if (!isOpen) {
       return undefined;
     }
-    const leave = (event: Event) => setOpen(box.current !== null && event.composedPath().includes(box.current));
+    // A dialog that the form has opened is elsewhere in the document, and would disappear with the form.
+    const isOwn = (part: EventTarget) =>
+      part === box.current || (part instanceof Element && part.matches('.ant-modal-root'));
+    const leave = (event: Event) => setOpen(event.composedPath().some(isOwn));
     const escape = ({ key }: KeyboardEvent) => {
       if (key === 'Escape') {
         setOpen(false);

@@ -3,7 +3,7 @@ import { withLineNames } from '../../shared/metrics/containerPanels.ts';
 import { type ChartLine, type ChartPanel, hasValues, LINE_COLOURS } from '../../shared/metrics/panel.ts';
 import type { TimeWindow } from '../../shared/model/range.ts';
 import { microsOf } from '../../shared/model/time.ts';
-import { identitiesOf } from './graphLayout.ts';
+import { identitiesOf } from './participants.ts';
 
 /** Milliseconds shown before and after the transaction. */
 const MARGIN_MS = 5 * 60_000;

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { fixtures, validMissingPeer } from '../../../../test/kit/web/fixtures.ts';
 import type { Edge, Trace } from '../../shared/api/types.ts';
-import { NODE_HEIGHT, NODE_WIDTH } from '../../shared/graph/nodeSize.ts';
 import { foldTrace, shownFolded } from './foldTrace.ts';
 import { graphModelOf } from './graphModel.ts';
 
@@ -49,15 +48,15 @@ const finding = (code: Trace['findings'][number]['code']) => ({
 });
 
 test.each(fixtures)('$txId: a trace of three organisations starts unfolded', (trace) => {
-  expect(shownFolded(trace, new Set())).toBeNull();
+  expect(shownFolded(trace, new Set()).boxes.filter(({ folded }) => folded)).toEqual([]);
 });
 
 test('a folded trace shows the endorsers, one box for an organisation’s peers with the same result, and the exceptions', () => {
   expect(boxesOf(large(4))).toEqual([
-    'User1@org1: client',
-    'peer0.org1: endorser, gateway',
-    'peer1.org2: endorser',
-    'orderer1: orderer',
+    'User1@org1: ',
+    'peer0.org1: gateway',
+    'peer1.org2: ',
+    'orderer1: ',
     ...[0, 1, 2, 3].map((org) => `▸ Big${org}: ✔ 5 peers: valid`),
     '▸ Org1: ✔ 2 peers: valid',
     '▸ Org2: ✔ 2 peers: valid',
@@ -71,7 +70,7 @@ test('many organisations with the same result are one box, which unfolds into or
   expect(boxesOf(trace)).toContain('20 organisations: ✔ 94 peers: valid');
   expect(boxesOf(trace, 'result valid VALID')).toContain('▸ Big3: ✔ 5 peers: valid');
   expect(boxesOf(trace, 'result valid VALID', 'peers of Big3MSP')).toContain('peer2.big3: ✔ valid');
-  expect(shownFolded(trace, 'all')).toBeNull();
+  expect(shownFolded(trace, 'all').boxes.filter(({ folded }) => folded)).toEqual([]);
 });
 
 test('a URL with an unfolded organisation shows its peers, even among many organisations', () => {
@@ -107,25 +106,14 @@ test('folds many endorsers into one box, unless an endorser failed or their resp
     ...(org === 3 && { status: 500, error: 'no' }),
   }));
   const endorsed = { ...trace, edges: [...trace.edges, ...endorsements] };
-  expect(boxesOf(endorsed)).toEqual(
-    expect.arrayContaining(['▸ 12 endorsers: 12 organisations', 'peer0.big3: endorser']),
-  );
-  expect(boxesOf({ ...endorsed, ...finding('endorsements_differ') })).toContain('peer0.big7: endorser');
+  expect(boxesOf(endorsed)).toEqual(expect.arrayContaining(['▸ 12 endorsers: 12 organisations', 'peer0.big3: ']));
+  expect(boxesOf({ ...endorsed, ...finding('endorsements_differ') })).toContain('peer0.big7: ');
 });
 
-test.each([...fixtures, large(4), large(18)])(
-  'folded trace %#: boxes do not overlap, and both ends of every call are in boxes',
-  (trace) => {
-    const folded = foldTrace(trace);
-    const { nodes, edges } = graphModelOf(trace, folded);
-    for (const [index, a] of nodes.entries()) {
-      const covered = nodes
-        .slice(index + 1)
-        .filter((b) => Math.abs(a.x - b.x) < NODE_WIDTH && Math.abs(a.y - b.y) < NODE_HEIGHT);
-      expect(covered).toEqual([]);
-    }
-    const ends = trace.edges.map(folded.endsOf).flatMap(({ from, to }) => (from === null ? [to] : [from, to]));
-    expect(nodes.map(({ id }) => id)).toEqual(expect.arrayContaining(ends));
-    expect(edges.flatMap(({ steps }) => steps)).toEqual(expect.arrayContaining([1, 2]));
-  },
-);
+test.each([...fixtures, large(4), large(18)])('folded trace %#: both ends of every call are in boxes', (trace) => {
+  const folded = foldTrace(trace);
+  const { nodes, edges } = graphModelOf(trace, folded);
+  const ends = trace.edges.map(folded.endsOf).flatMap(({ from, to }) => (from === null ? [to] : [from, to]));
+  expect(nodes.map(({ id }) => id)).toEqual(expect.arrayContaining(ends));
+  expect(edges.flatMap(({ steps }) => steps)).toEqual(expect.arrayContaining([1, 2]));
+});

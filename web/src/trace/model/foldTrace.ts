@@ -5,8 +5,9 @@ import { organisation } from '../../shared/model/names.ts';
 import { toneOfEdge } from '../../shared/model/outcome.ts';
 import { userText } from '../../shared/model/userText.ts';
 import { traceTexts } from '../texts.ts';
-import { identitiesOf, rolesOf } from './graphLayout.ts';
+import { identitiesOf, isGateway } from './participants.ts';
 import { type PeerResult, peerResults, resultWords } from './peerResults.ts';
+import { stepsOf } from './steps.ts';
 
 const { text } = traceTexts;
 
@@ -16,10 +17,13 @@ const MAX_PARTICIPANTS = 12;
 /** If more endorsers or organisations than this have the same result, they become one box. */
 const MAX_UNFOLDED = 6;
 
+/** The columns of the picture, from left to right. */
+export const COLUMNS = ['client', 'endorser', 'orderer', 'block'] as const;
+
 /** One participant, or several with the same result. A peer that endorsed also appears in a box of the stage `block`. */
 export interface Box {
   readonly id: string;
-  readonly stage: 'sender' | 'endorser' | 'orderer' | 'block';
+  readonly stage: (typeof COLUMNS)[number];
   readonly members: readonly [Identity, ...Identity[]];
   /** For several members: their texts, and the ID of the group that a click unfolds. */
   readonly folded?: { readonly name: string; readonly caption: string; readonly group: string };
@@ -39,10 +43,8 @@ export interface Group {
 export interface FoldedTrace {
   readonly boxes: readonly Box[];
   readonly groups: readonly Group[];
-  /** The edges between boxes. One edge stands for all calls of a kind with the same result, and has the first call's details. */
-  readonly edges: readonly Edge[];
-  /** The calls that each edge represents, by the edge's number. */
-  readonly calls: ReadonlyMap<number, readonly Edge[]>;
+  /** The calls of each edge. In a folded trace, these are all calls of a kind between two boxes with the same result. */
+  readonly calls: readonly (readonly Edge[])[];
   /** The IDs of the boxes at the ends of a call. */
   readonly endsOf: (call: Edge) => { readonly from: string | null; readonly to: string };
 }
@@ -54,17 +56,20 @@ export function isLarge(trace: Trace): boolean {
   return all.length > MAX_PARTICIPANTS || organisations.size > MAX_ORGANISATIONS;
 }
 
-/** The trace as the page shows it; null if that is every node and call. */
-export const shownFolded = (trace: Trace, open: OpenFolds): FoldedTrace | null =>
-  open === 'all' || !isLarge(trace) ? null : foldTrace(trace, open);
+/** The trace as the page shows it. */
+export const shownFolded = (trace: Trace, open: OpenFolds): FoldedTrace =>
+  foldTrace(trace, isLarge(trace) ? open : 'all');
 
 /** @param open IDs of the groups that are unfolded */
-export function foldTrace(trace: Trace, open: ReadonlySet<string> = new Set()): FoldedTrace {
+export function foldTrace(trace: Trace, open: OpenFolds = new Set()): FoldedTrace {
   const identities = [...identitiesOf(trace).values()].toSorted((a, b) =>
     a.id.localeCompare(b.id, 'en', { numeric: true }),
   );
   const groups = new Map<string, Group>();
   const unfolds: Unfolds = (id, name, contents) => {
+    if (open === 'all') {
+      return true;
+    }
     groups.set(id, { id, name, contents, isOpen: open.has(id) });
     return open.has(id);
   };
@@ -77,7 +82,8 @@ export function foldTrace(trace: Trace, open: ReadonlySet<string> = new Set()): 
     const boxOf = (id: string) => first.get(id) ?? second.get(id) ?? id;
     return { from: call.from === null ? null : boxOf(call.from), to: boxOf(call.to) };
   };
-  return { boxes: [...before, ...after], groups: [...groups.values()], ...mergedCalls(trace, endsOf), endsOf };
+  const calls = open === 'all' ? stepsOf(trace).map((call) => [call]) : mergedCalls(trace, endsOf);
+  return { boxes: [...before, ...after], groups: [...groups.values()], calls, endsOf };
 }
 
 /** Notes a group, and says whether it is unfolded. */
@@ -88,7 +94,7 @@ const boxIds = (boxes: readonly Box[]) =>
 const single =
   (stage: Box['stage']) =>
   (one: Identity): Box => ({ id: one.id, stage, members: [one] });
-const nameOf = (msp: string | null) =>
+export const organisationName = (msp: string | null): string =>
   msp === null ? text('groupNoOrganisation') : userText(organisation(msp) ?? msp);
 const peersOf = (msp: string | null) => `peers of ${msp ?? ''}`;
 /** Groups of `Map.groupBy` are never empty. */
@@ -101,14 +107,13 @@ function submissionBoxes(
   results: ReadonlyMap<string, PeerResult>,
   unfolds: Unfolds,
 ): Box[] {
-  const roles = rolesOf(trace);
   const calls = trace.edges.filter((edge) => !isOfBlock(edge));
   const involved = new Set(calls.flatMap(({ from, to }) => [from, to]));
-  const stages = Map.groupBy(identities, ({ id, kind }) => {
-    if (kind === 'client' || roles.get(id)?.has('gateway') === true) {
-      return kind === 'client' ? 'client' : 'gateway';
+  const stages = Map.groupBy(identities, (one) => {
+    if (one.kind === 'client' || one.kind === 'orderer') {
+      return one.kind;
     }
-    return kind === 'orderer' ? 'orderer' : involved.has(id) || !results.has(id) ? 'endorser' : 'none';
+    return isGateway(one, trace) ? 'gateway' : involved.has(one.id) || !results.has(one.id) ? 'endorser' : 'none';
   });
   const of = (stage: 'client' | 'gateway' | 'orderer' | 'endorser') => stages.get(stage) ?? [];
 
@@ -129,7 +134,7 @@ function submissionBoxes(
       .flatMap(({ from, to }) => [from, to]),
   );
   const calm = of('orderer').filter(({ id }) => !troubled.has(id));
-  const [group, name, caption] = ['orderers', text('groupOrderers', { of: calm.length }), text('groupOrdering')];
+  const [group, name, caption] = ['orderers', text('groupOrderers', { of: calm.length }), ''];
   const orderers: Box[] =
     calm.length < 2 || unfolds(group, name, '')
       ? of('orderer').map(single('orderer'))
@@ -139,7 +144,7 @@ function submissionBoxes(
             .map(single('orderer')),
           { id: group, stage: 'orderer', members: membersOf(calm), folded: { name: `▸ ${name}`, caption, group } },
         ];
-  return [...[...of('client'), ...of('gateway')].map(single('sender')), ...endorsers, ...orderers];
+  return [...of('client').map(single('client')), ...of('gateway').map(single('endorser')), ...endorsers, ...orderers];
 }
 
 /**
@@ -150,7 +155,7 @@ function blockBoxes(
   identities: readonly Identity[],
   results: ReadonlyMap<string, PeerResult>,
   taken: ReadonlySet<string>,
-  open: ReadonlySet<string>,
+  open: OpenFolds,
   unfolds: Unfolds,
 ): Box[] {
   const peers = identities.filter(({ id }) => results.has(id));
@@ -158,7 +163,7 @@ function blockBoxes(
   const together: Box[] = [];
   const apart = new Set(peers);
   // An unfolded organisation is not folded with others.
-  const closed = peers.filter(({ msp }) => !open.has(peersOf(msp)));
+  const closed = peers.filter(({ msp }) => open !== 'all' && !open.has(peersOf(msp)));
   for (const [key, alike] of Map.groupBy(closed, (peer) => resultOf(peer).key)) {
     const [members, count, group] = [membersOf(alike), countOrganisations(alike), `result ${key}`];
     const result = resultOf(members[0]);
@@ -172,8 +177,8 @@ function blockBoxes(
     [...Map.groupBy(all, (peer) => resultOf(peer).key)].flatMap(([key, alike]): Box[] => {
       const [members, group] = [membersOf(alike), peersOf(msp)];
       const result = resultOf(members[0]);
-      if (alike.length > 1 && !unfolds(group, nameOf(msp), text('groupPeers', { of: all.length }))) {
-        const folded = { name: `▸ ${nameOf(msp)}`, caption: resultWords(result, alike.length), group };
+      if (alike.length > 1 && !unfolds(group, organisationName(msp), text('groupPeers', { of: all.length }))) {
+        const folded = { name: `▸ ${organisationName(msp)}`, caption: resultWords(result, alike.length), group };
         return [{ id: `${group} ${key}`, stage: 'block', members, result, folded }];
       }
       return alike.map((peer) => {
@@ -185,9 +190,8 @@ function blockBoxes(
   return [...own, ...together];
 }
 
-function mergedCalls(trace: Trace, endsOf: FoldedTrace['endsOf']): Pick<FoldedTrace, 'edges' | 'calls'> {
-  const between = trace.edges
-    .filter(({ redundant }) => redundant !== true)
+function mergedCalls(trace: Trace, endsOf: FoldedTrace['endsOf']): Edge[][] {
+  const between = stepsOf(trace)
     .map((call) => Object.assign({ call }, endsOf(call)))
     // Calls within a box appear in its caption. A gateway that calls itself is one node, and keeps its call.
     .filter(({ call, from, to }) => (from !== to || call.from === call.to) && (from !== null || !isOfBlock(call)));
@@ -203,15 +207,5 @@ function mergedCalls(trace: Trace, endsOf: FoldedTrace['endsOf']): Pick<FoldedTr
   const alike = Map.groupBy(drawn, ({ call, from, to }) =>
     JSON.stringify([call.point, from, to, call.status, call.source === 'record', call.error, call.repeated, call.held]),
   );
-  const edges: Edge[] = [];
-  const calls = new Map<number, Edge[]>();
-  for (const all of alike.values()) {
-    const { call, from, to } = all[0]!;
-    edges.push({ ...call, from, to });
-    calls.set(
-      call.seq,
-      all.map((one) => one.call),
-    );
-  }
-  return { edges, calls };
+  return Array.from(alike.values(), (all) => all.map(({ call }) => call));
 }

@@ -1,210 +1,163 @@
-import type { Identity, Trace } from '../../shared/api/types.ts';
-import { completenessOf } from '../../shared/model/completeness.ts';
-import { mspOf } from '../../shared/model/names.ts';
+import { type Area, type Ink, LINE_HEIGHT, type Measure, type Shape, TextFlow } from '../picture/shapes.ts';
+import { COLUMNS } from './foldTrace.ts';
+import { type Card, cardOf, headShapes, type Label, PADDING } from './graphCards.ts';
+import type { GraphModel, ModelEdge, ModelNode } from './graphModel.ts';
+import { LANE_PITCH, needsLane, type Point, routeLinks } from './graphRoutes.ts';
 
-/** In pixels at zoom 1. */
-const COLUMN_PITCH = 204;
-const ROW_PITCH = 100;
-const BAND_GAP = 34;
-const WRAP_AFTER = 6;
-interface Placed {
-  readonly identity: Identity;
-  readonly own: ReadonlySet<string>;
+/** The narrowest drawing, in pixels. It fits A4 with texts of 8 pt. */
+export const PAPER_WIDTH = 756;
+const GAP = 6;
+/** The length of a line whose sender is unknown. */
+const STUB = 16;
+/** A gutter's share of the drawing's width, and each column's share of the rest. */
+const GUTTER_SHARE = 0.055;
+const COLUMN_SHARES = [0.18, 0.26, 0.26, 0.3];
+
+export interface DrawnEdge extends Label {
+  /** Empty for a commit, if the line of its block's delivery already shows the sender. */
+  readonly points: readonly Point[];
+  readonly ink: Ink;
 }
-/** Gateways first, then by name. */
-const byRank = (a: Placed, b: Placed) =>
-  Number(b.own.has('gateway')) - Number(a.own.has('gateway')) || (a.identity.id < b.identity.id ? -1 : 1);
-const wrap = (count: number) => Math.max(1, Math.ceil(count / WRAP_AFTER));
-
-/** Left to right, in the order of a transaction's steps. */
-export const COLUMNS = ['client', 'endorser', 'orderer', 'leader', 'peer'] as const;
-export type Column = (typeof COLUMNS)[number];
-/** `awaited`: it lacks the block, but may get it at any moment; `missing`: a finding reports that it lacks the block. */
-export type NodeState = 'seen' | 'awaited' | 'missing' | 'unobserved';
-
-export interface GraphNode {
-  readonly id: string;
-  readonly identity: Identity;
-  readonly column: Column;
-  /** Organisation whose hull contains it; null without a known MSP. */
-  readonly msp: string | null;
-  readonly state: NodeState;
-  /** Its roles in this trace: `client`, `gateway`, `endorser`, `orderer`, `leader`, `peer`. */
-  readonly roles: readonly string[];
-  /** Centre. */
-  readonly x: number;
-  readonly y: number;
+export interface Drawing {
+  /** Headings and rows. */
+  readonly backdrop: readonly Shape[];
+  readonly nodes: readonly Card[];
+  readonly edges: readonly DrawnEdge[];
+  readonly width: number;
+  readonly height: number;
 }
+
+const bottomOf = (areas: readonly Area[], top: number) => Math.max(top, ...areas.map(({ y, height }) => y + height));
 
 /**
- * Positions of the participants: columns by their first role, and one horizontal band per organisation, with the creator's at the top and
- * the ordering service's in the middle. Each participant appears once, including missing and unobserved peers. The same trace always gets
- * the same positions.
+ * Draws a trace from left to right, with a column for each stage and a row for each organisation. The ordering service serves all
+ * organisations, so it lies across their rows.
  */
-export function layoutNodes(trace: Trace): GraphNode[] {
-  const identities = identitiesOf(trace);
-  const roles = rolesOf(trace);
-  const { lacking } = completenessOf(trace);
-  const placed = [...identities.values()].map((identity) => {
-    const own = roles.get(identity.id) ?? new Set<string>();
-    return { identity, own, column: columnOf(identity, own) };
-  });
-  const present = COLUMNS.filter((column) => placed.some((one) => one.column === column));
-  const bands = bandsOf(
-    trace,
-    placed.map((one) => one.identity),
-  );
+export function layOut(model: GraphModel, width: number, measure: Measure): Drawing {
+  const columnOf = new Map(model.nodes.map(({ id, stage }) => [id, COLUMNS.indexOf(stage)]));
+  const callsTo = Map.groupBy(model.edges, ({ to }) => to);
+  const hasLine = ({ edge, from, to }: ModelEdge) =>
+    edge.point !== 'commit' ||
+    !callsTo.get(to)!.some((one) => one.edge.point !== 'commit' && (from === null || one.from === from));
+  const links = model.edges
+    .filter(hasLine)
+    .flatMap(({ id, from, to }) =>
+      from === null ? [] : { id, caller: from, from: columnOf.get(from)!, to: columnOf.get(to)! },
+    );
+  const gutter = Math.round(width * GUTTER_SHARE);
+  const columns = columnsOf(width - (links.some(({ from }) => COLUMNS[from] === 'block') ? gutter : GAP), gutter);
+  const cardAt = (node: ModelNode, y: number) =>
+    cardOf(node, callsTo.get(node.id) ?? [], { ...columns[columnOf.get(node.id)!]!, y }, measure);
 
-  // Each cell contains the participants of one band and column, gateways first. A long column wraps into several.
-  const cells = Map.groupBy(placed.toSorted(byRank), (one) => `${bandOf(one.identity)}|${one.column}`);
-  const cell = (band: string, column: Column) => cells.get(`${band}|${column}`) ?? [];
-  const idle = (one: { identity: Identity }) =>
-    trace.missing.includes(one.identity.id) || trace.unobserved.includes(one.identity.id);
-  // Peers without any records also use the leaders' column if their organisation has no leader, because no lines lead to them.
-  const spills = (band: string, column: Column) =>
-    column === 'peer' &&
-    present.includes('leader') &&
-    cell(band, 'leader').length === 0 &&
-    cell(band, 'peer').length > 1 &&
-    cell(band, 'peer').every(idle);
-
-  const left = new Map<Column, number>();
-  let width = 0;
-  // If the orderers have their own bands, they need no column, and the graph stays narrow enough to read.
-  const hasOwnBands = bands.every(
-    (band) =>
-      cell(band, 'orderer').length === 0 || present.every((one) => one === 'orderer' || cell(band, one).length === 0),
-  );
-  for (const column of present) {
-    if (column === 'orderer' && hasOwnBands) {
-      left.set(column, Math.max(0, width - 0.4));
-      continue;
+  const backdrop = headShapes(model.heads, columns, measure);
+  const lanesTop = bottomOf(backdrop, 0) + GAP;
+  const top = lanesTop + LANE_PITCH * new Set(links.filter(needsLane).map(({ caller }) => caller)).size;
+  const { rows, orderers } = arrange(model);
+  const cards = new Map<string, Card>();
+  let bottom = top;
+  for (const [organisation, own] of rows) {
+    const title = new TextFlow(GAP + 2, bottom + GAP, columns[0]!.width, measure).write(organisation, {
+      fill: 'muted',
+      weight: 600,
+    });
+    const next = COLUMNS.map((stage) => (stage === 'client' ? title.y : bottom + GAP));
+    for (const node of own) {
+      const card = cardAt(node, next[columnOf.get(node.id)!]!);
+      cards.set(node.id, card);
+      next[columnOf.get(node.id)!]! += card.frame.height + GAP;
     }
-    left.set(column, width);
-    width += Math.max(...bands.map((band) => wrap(cell(band, column).length)));
+    const height = Math.max(...next) - bottom;
+    backdrop.push({ x: 0, y: bottom, width, height, radius: 8, fill: 'muted', tint: 0.08 }, ...title.shapes);
+    bottom += height + GAP / 2;
   }
+  if (orderers.length + model.ordering.length > 0) {
+    backdrop.push(...placeOrderers());
+  }
+  return { backdrop, nodes: [...cards.values()], edges: connect(), width, height: bottomOf(backdrop, top) };
 
-  const nodes: GraphNode[] = [];
-  let top = 0;
-  for (const band of bands) {
-    const columnsOf = (column: Column) => (spills(band, column) ? 1 : 0) + wrap(cell(band, column).length);
-    const rows = Math.max(1, ...present.map((column) => Math.ceil(cell(band, column).length / columnsOf(column))));
-    for (const column of present) {
-      const members = cell(band, column);
-      const columns = columnsOf(column);
-      const first = (left.get(column) ?? 0) - (spills(band, column) ? 1 : 0);
-      const perColumn = Math.ceil(members.length / columns);
-      members.forEach(({ identity, own }, index) => {
-        // A short column is centred in its band, but the line to it stays horizontal.
-        const lift = column === 'client' || column === 'endorser' ? 0 : (rows - perColumn) / 2;
-        nodes.push({
-          id: identity.id,
-          identity,
-          column,
-          msp: identity.msp,
-          state: stateOf(identity.id),
-          roles: [...own],
-          x: (first + Math.floor(index / perColumn)) * COLUMN_PITCH,
-          y: top + (lift + (index % perColumn)) * ROW_PITCH,
-        });
+  /** Puts each orderer level with the first peer that it served, if there is room. Returns the frame around them, with its texts. */
+  function placeOrderers(): Shape[] {
+    const { x, width: inner } = columns[COLUMNS.indexOf('orderer')]!;
+    const owners = new Set(
+      orderers.flatMap(({ identity, organisation }) => (identity.msp === null ? [] : organisation)),
+    );
+    const footAt = (y: number) => {
+      const flow = new TextFlow(x + PADDING, y, inner - 2 * PADDING, measure).write([...owners].join(', '), {
+        fill: 'muted',
+        weight: 600,
       });
+      model.ordering.forEach((line) => flow.write(line));
+      return flow;
+    };
+    let next = top + GAP;
+    const footTop = bottom - 1.5 * GAP - footAt(0).y;
+    let slack = Math.max(
+      0,
+      orderers.reduce((rest, node) => rest - cardAt(node, 0).frame.height - GAP, footTop - next),
+    );
+    for (const node of orderers) {
+      const served = [...cards.values()].find(({ labels }) => labels.some(({ from }) => from === node.id));
+      const wanted = (served?.frame.y ?? 0) + (callsTo.has(node.id) ? 0 : LINE_HEIGHT);
+      const shift = Math.max(0, Math.min(slack, wanted - next));
+      const card = cardAt(node, next + shift);
+      cards.set(node.id, card);
+      slack -= shift;
+      next += shift + card.frame.height + GAP;
     }
-    top += rows * ROW_PITCH + BAND_GAP;
-  }
-  return nodes;
-
-  function stateOf(id: string): NodeState {
-    if (trace.missing.includes(id)) {
-      return lacking ? 'missing' : 'awaited';
-    }
-    return trace.unobserved.includes(id) ? 'unobserved' : 'seen';
+    const foot = footAt(Math.max(next, footTop));
+    const area = { x: x - GAP, y: top, width: inner + 2 * GAP, height: foot.y + GAP - top, radius: 8 };
+    return [{ ...area, fill: 'panel' }, { ...area, fill: 'muted', tint: 0.14, stroke: 'panel' }, ...foot.shapes];
   }
 
-  function bandOf(identity: Identity): string {
-    // Participants without an MSP (a client known only by its address) are next to the first organisation, outside its hull.
-    return identity.msp ?? bands[0] ?? '';
-  }
-}
-
-/** All nodes in the trace, each once: participants, ends of edges, missing and unobserved peers. */
-export function identitiesOf(trace: Trace): Map<string, Identity> {
-  const found = new Map(trace.participants.map((participant) => [participant.id, participant]));
-  const orderers = new Set(
-    trace.edges.flatMap((edge) =>
-      edge.point === 'broadcast' ? [edge.to] : edge.point === 'deliver' && edge.from !== null ? [edge.from] : [],
-    ),
-  );
-  const others = [
-    ...trace.edges.flatMap((edge) => (edge.from === null ? [edge.to] : [edge.from, edge.to])),
-    ...trace.missing,
-    ...trace.unobserved,
-  ];
-  for (const id of others) {
-    if (found.has(id)) {
-      continue;
-    }
-    found.set(id, {
-      id,
-      kind: orderers.has(id) ? 'orderer' : 'peer',
-      msp: mspOf(id),
+  function connect(): DrawnEdge[] {
+    const labels = new Map([...cards.values()].flatMap((card) => card.labels.map((label) => [label.id, label])));
+    const levelOf = (id: string) => labels.get(id)!.frame.y + LINE_HEIGHT / 2;
+    const ends = links.map(({ id, caller, from, to }) => ({
+      source: cards.get(caller)!.frame,
+      from,
+      to,
+      y: levelOf(id),
+    }));
+    const routes = routeLinks(
+      ends,
+      columns.map((column) => column.x + column.width),
+      gutter,
+      lanesTop,
+    );
+    const routeOf = new Map(links.map(({ id }, index) => [id, routes[index]]));
+    return model.edges.map((call) => {
+      const { x } = cards.get(call.to)!.frame;
+      const stub = hasLine(call) ? [Math.max(0, x - STUB), x].map((at): Point => [at, levelOf(call.id)]) : [];
+      // A peer that found the transaction invalid has still received its block.
+      const ink: Ink = call.tone === 'bad' && call.edge.point !== 'commit' ? 'bad' : 'muted';
+      return Object.assign({ points: routeOf.get(call.id) ?? stub, ink }, labels.get(call.id)!);
     });
   }
-  return found;
 }
 
-export function rolesOf(trace: Trace): Map<string, Set<string>> {
-  const roles = new Map<string, Set<string>>();
-  const add = (id: string | null, role: string) => {
-    if (id === null) {
-      return;
-    }
-    const own = roles.get(id) ?? new Set<string>();
-    roles.set(id, own.add(role));
+function columnsOf(right: number, gutter: number): Pick<Area, 'x' | 'width'>[] {
+  let x = GAP;
+  return COLUMN_SHARES.map((share) => {
+    const column = { x, width: Math.floor((right - GAP - gutter * (COLUMNS.length - 1)) * share) };
+    x += column.width + gutter;
+    return column;
+  });
+}
+
+/** Sorts the nodes from top to bottom, so that the client comes first and few lines cross. */
+function arrange({ nodes, edges }: GraphModel): { rows: Map<string, ModelNode[]>; orderers: ModelNode[] } {
+  const rows = Map.groupBy(
+    nodes.filter(({ stage }) => stage !== 'orderer'),
+    ({ organisation }) => organisation,
+  );
+  const rowOf = new Map([...rows.values()].flatMap((row, index) => row.map(({ id }) => [id, index])));
+  const meanRow = ({ id }: ModelNode) => {
+    const served = edges.flatMap(({ from, to }) => (from === id ? (rowOf.get(to) ?? []) : []));
+    return served.length === 0 ? -1 : served.reduce((a, b) => a + b) / served.length;
   };
-  const clients = new Set(trace.participants.filter((one) => one.kind === 'client').map((one) => one.id));
-  for (const edge of trace.edges) {
-    if (edge.point === 'gateway') {
-      add(edge.to, 'gateway');
-    }
-    if ((edge.point === 'endorse' || edge.point === 'broadcast') && edge.from !== null && !clients.has(edge.from)) {
-      add(edge.from, 'gateway');
-    }
-    if (edge.point === 'endorse') {
-      add(edge.to, 'endorser');
-    }
-    if (edge.point === 'deliver') {
-      add(edge.to, 'leader');
-    }
-  }
-  return roles;
-}
-
-function columnOf(identity: Identity, roles: ReadonlySet<string>): Column {
-  if (identity.kind === 'client') {
-    return 'client';
-  }
-  if (identity.kind === 'orderer') {
-    return 'orderer';
-  }
-  if (identity.kind === 'chaincode' || roles.has('gateway') || roles.has('endorser')) {
-    return 'endorser';
-  }
-  return roles.has('leader') ? 'leader' : 'peer';
-}
-
-function bandsOf(trace: Trace, identities: readonly Identity[]): string[] {
-  const ordering = new Set<string>();
-  const others = new Set<string>();
-  for (const identity of identities) {
-    if (identity.msp === null) {
-      continue;
-    }
-    (identity.kind === 'orderer' ? ordering : others).add(identity.msp);
-  }
-  const creator = identities.find((identity) => identity.id === trace.creator)?.msp ?? null;
-  const first = (a: string, b: string) => Number(b === creator) - Number(a === creator) || (a < b ? -1 : 1);
-  const list = [...others].toSorted(first);
-  const middle = [...ordering].filter((msp) => !others.has(msp)).toSorted(first);
-  const bands = list.toSpliced(Math.max(1, Math.floor(list.length / 2)), 0, ...middle);
-  return bands.length === 0 ? [''] : bands;
+  const orderers = nodes.filter(({ stage }) => stage === 'orderer').toSorted((a, b) => meanRow(a) - meanRow(b));
+  const senders = new Map(edges.map(({ from, to }) => [to, orderers.findIndex(({ id }) => id === from)]));
+  const rank = ({ id }: ModelNode) => ((senders.get(id) ?? -1) < 0 ? orderers.length : senders.get(id)!);
+  rows.forEach((row) => row.sort((a, b) => rank(a) - rank(b)));
+  return { rows, orderers };
 }

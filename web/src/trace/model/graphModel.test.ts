@@ -3,33 +3,36 @@ import { expect, test } from 'vitest';
 import type { Edge, Trace } from '../../shared/api/types.ts';
 import { runs } from '../../../../test/kit/setup/testRuns.ts';
 import { endorsementFailed, fixtures, mvccConflict, validMissingPeer } from '../../../../test/kit/web/fixtures.ts';
-import { layoutFolded } from './foldedLayout.ts';
+import { measure } from '../../../../test/kit/web/textMeasure.ts';
 import { foldTrace } from './foldTrace.ts';
-import { graphModelOf, labelOf } from './graphModel.ts';
+import { layOut, PAPER_WIDTH } from './graphLayout.ts';
+import { errorsOf, graphModelOf } from './graphModel.ts';
 import { edgesOfRecord, nextEdgeOfRecord, selectedEdge } from './selection.ts';
 import { sentencesOf, conclusionOf } from './sentences.ts';
 import { timelineOf } from './timeline.ts';
 
-test.each(fixtures)('$txId: has one node per participant and one edge per call', (trace) => {
+test.each(fixtures)('$txId: shows every participant, and has one edge per call', (trace) => {
   const model = graphModelOf(trace);
   const ids = [...trace.participants.map((one) => one.id), ...trace.missing, ...trace.unobserved];
-  expect(model.nodes.map((node) => node.id).toSorted()).toEqual(ids.toSorted());
+  expect(new Set(model.nodes.flatMap((node) => node.members))).toEqual(new Set(ids));
   expect(model.edges.map((edge) => edge.id)).toEqual(trace.edges.map((edge) => `edge-${edge.seq}`));
 });
 
 test('labels nodes and edges with words that repeat the meaning of colours and dashes', () => {
   const model = graphModelOf(validMissingPeer);
   expect(model.nodes.map((node) => [node.name, node.caption].join(': ')).toSorted()).toEqual([
-    'User1@org1: client',
-    'orderer1: orderer',
-    'peer0.org1: endorser, gateway',
-    'peer0.org2: peer',
-    'peer0.org3: ✘ block missing',
-    'peer1.org1: peer, from orderer',
-    'peer1.org2: endorser',
-    'peer1.org3: ? log not seen',
+    'User1@org1: ',
+    'orderer1: ',
+    'peer0.org1: gateway',
+    'peer0.org1: ✔ valid +2.1 ms',
+    'peer0.org2: ✔ valid +35 ms',
+    'peer0.org3: ✘ no block',
+    'peer1.org1: ✔ valid',
+    'peer1.org2: ',
+    'peer1.org2: ✔ valid +3.9 ms',
+    'peer1.org3: ? no log',
   ]);
-  expect(validMissingPeer.edges.map((edge) => labelOf(edge, validMissingPeer))).toEqual([
+  expect(model.edges.map(({ label }) => label)).toEqual([
     'endorse 96.4 ms',
     'endorse 44.4 ms',
     'broadcast 3.8 ms',
@@ -42,9 +45,9 @@ test('labels nodes and edges with words that repeat the meaning of colours and d
     '✔ valid +3.9 ms',
     '✔ valid +35 ms',
   ]);
-  expect(endorsementFailed.edges.map((edge) => labelOf(edge, endorsementFailed))[1]).toBe(
-    '✘ endorse 500 18.1 ms\nchaincode response 500, the…',
-  );
+  const failed = graphModelOf(endorsementFailed);
+  expect(failed.edges[1]?.label).toBe('✘ endorse (500) 18.1 ms');
+  expect(errorsOf(endorsementFailed).join()).toContain(endorsementFailed.edges[1]?.error);
 });
 
 test('an edge is selected by its number in the URL, and by the records that show it', () => {
@@ -87,13 +90,11 @@ test('gives every call a route, a sentence and, if its time is known, a bar, for
       };
       const model = graphModelOf(trace);
       expect(model.edges).toHaveLength(list.length);
-      expect(new Set(model.nodes.map((node) => `${node.x} ${node.y}`)).size).toBe(model.nodes.length);
-      for (const { route } of model.edges) {
-        expect([...route.start, ...route.control1, ...route.end].every(Number.isFinite)).toBe(true);
+      for (const shown of [model, graphModelOf(trace, foldTrace(trace))]) {
+        const drawing = layOut(shown, PAPER_WIDTH, measure);
+        expect(new Set(drawing.nodes.map(({ frame }) => `${frame.x} ${frame.y}`)).size).toBe(shown.nodes.length);
+        expect(drawing.edges.flatMap(({ points }) => points.flat()).every(Number.isFinite)).toBe(true);
       }
-      const boxes = layoutFolded(foldTrace(trace));
-      expect(new Set(boxes.map(({ box }) => box.id)).size).toBe(boxes.length);
-      expect(new Set(boxes.map(({ x, y }) => `${x} ${y}`)).size).toBe(boxes.length);
       expect(sentencesOf(trace).filter((sentence) => sentence.seq !== null)).toHaveLength(list.length);
       expect(conclusionOf(trace)).not.toBe('');
       const { rows, untimed } = timelineOf(trace);
@@ -115,5 +116,5 @@ test('lays out three hundred calls', () => {
     from: `Org${index % 7}MSP/p${index % 50}`,
     to: `Org${(index * 3) % 7}MSP/q${index % 60}`,
   }));
-  expect(graphModelOf({ ...mvccConflict, edges: many }).edges).toHaveLength(300);
+  expect(layOut(graphModelOf({ ...mvccConflict, edges: many }), PAPER_WIDTH, measure).edges).toHaveLength(300);
 });

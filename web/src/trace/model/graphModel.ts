@@ -1,193 +1,168 @@
-import type { Edge, Trace } from '../../shared/api/types.ts';
-import { type Route, routeEdges } from '../../shared/graph/edgeRoutes.ts';
-import { graphSize } from '../../shared/graph/graphSize.ts';
-import { organisation } from '../../shared/model/names.ts';
+import type { Edge, Identity, Trace } from '../../shared/api/types.ts';
+import { isHidden } from '../../shared/model/hidden.ts';
 import { isLostAt, type Tone, toneInTrace, toneOfEdge } from '../../shared/model/outcome.ts';
 import { formatDuration } from '../../shared/model/time.ts';
 import { userText } from '../../shared/model/userText.ts';
 import { traceTexts } from '../texts.ts';
 import { methodWords } from './blockPath.ts';
-import { layoutFolded } from './foldedLayout.ts';
-import type { FoldedTrace } from './foldTrace.ts';
-import { type GraphNode, layoutNodes, rolesOf } from './graphLayout.ts';
+import { type Box, type FoldedTrace, foldTrace, organisationName } from './foldTrace.ts';
+import { isGateway } from './participants.ts';
 import { type ResultTone, resultWords } from './peerResults.ts';
-import { namesOf } from './sentences.ts';
-import { pointWord, roleWord } from './terms.ts';
+import { isUnanswered, namesOf } from './sentences.ts';
+import { sentenceTexts } from './sentenceTexts.ts';
+import { type StageHead, stageHeads } from './stageHeads.ts';
+import { stepsOf } from './steps.ts';
+import { pointWord } from './terms.ts';
+import { isSlow } from './timeSpent.ts';
 
-export interface ModelNode extends Omit<GraphNode, 'column' | 'roles'> {
+export interface ModelNode extends Pick<Box, 'id' | 'stage'> {
   readonly name: string;
-  /** Second line of text: its role, or that it did nothing. */
+  /** Its special role, or what it did with the block. */
   readonly caption: string;
-  /** The colour of a caption that says what peers did with the block. */
-  readonly tone?: ResultTone | undefined;
+  /** The title of its row. */
+  readonly organisation: string;
+  /** The colour of what peers did with the block. */
+  readonly tone: ResultTone | undefined;
+  /** It should have the block, and no commit is known. */
+  readonly isHollow: boolean;
+  readonly identity: Identity;
   /** IDs of the participants that the node represents; `identity` is the first. */
   readonly members: readonly string[];
   /** The group that a click unfolds. */
-  readonly group?: string | undefined;
+  readonly group: string | undefined;
 }
 export interface ModelEdge {
   readonly id: string;
+  /** The first of its calls. */
   readonly edge: Edge;
+  /** IDs of nodes. */
+  readonly from: string | null;
+  readonly to: string;
   /** Numbers of the steps that it shows: one, or several in a folded graph. */
   readonly steps: readonly number[];
-  readonly route: Route;
   readonly tone: Tone;
   readonly label: string;
+  readonly isSlow: boolean;
+  readonly dashes: readonly number[];
 }
-export interface ModelHull {
-  readonly id: string;
-  readonly label: string;
-}
-/** Everything that the canvas draws for a trace, with all positions and texts. Redundant copies of the block are not drawn. */
+/** What the picture of a trace says, without positions. Redundant copies of the block are left out. */
 export interface GraphModel {
+  readonly heads: readonly StageHead[];
   readonly nodes: readonly ModelNode[];
   readonly edges: readonly ModelEdge[];
-  readonly hulls: readonly ModelHull[];
-  /** Pixels at zoom 1. */
-  readonly width: number;
-  readonly height: number;
+  /** What the ordering service did as a whole. */
+  readonly ordering: readonly string[];
 }
 
 const { text } = traceTexts;
-const LONGEST_ERROR = 28;
+const STAGE_OF = {
+  endorse: 'endorse',
+  broadcast: 'order',
+  forward: 'order',
+  deliver: 'deliver',
+  gossip: 'deliver',
+  commit: 'commit',
+} as const;
+export const DASHES = { recorded: [0], gossip: [7, 4], derived: [2, 3] } as const;
 
 /** ID of an edge in the graph. */
 export const edgeId = (seq: number): string => `edge-${seq}`;
-/** ID of an organisation's hull in the graph. */
-export const hullId = (msp: string): string => `org:${msp}`;
 
-/** @param folded the same trace, folded, if the graph is to be smaller */
-export function graphModelOf(trace: Trace, folded: FoldedTrace | null = null): GraphModel {
-  const nodes = folded === null ? allNodes(trace) : foldedNodes(trace, folded);
-  const drawn = folded?.edges ?? trace.edges.filter((edge) => edge.redundant !== true);
-  const callsOf = (edge: Edge) => folded?.calls.get(edge.seq) ?? [edge];
-  const labels = new Map(drawn.map((edge) => [edge.seq, labelOfAll(callsOf(edge), trace)]));
-  const deliveries =
-    folded === null ? [] : drawn.filter((edge) => edge.point === 'deliver' && toneOfEdge(edge) !== 'bad');
-  const isTree = deliveries.length > 1 && new Set(deliveries.map(({ from }) => from)).size === 1;
-  const routed = drawn.map(({ seq, point, from, to }, index) => ({
-    seq,
-    point,
-    from,
-    to,
-    isBranch: isTree && deliveries.includes(drawn[index]!),
-  }));
-  const routes = new Map(routeEdges(nodes, routed, labels).map((route) => [route.seq, route]));
-  const edges = drawn.flatMap((edge): ModelEdge[] => {
-    const route = routes.get(edge.seq);
-    if (route === undefined) {
-      return [];
-    }
-    const tone = toneInTrace(edge, trace);
-    const steps = callsOf(edge).map(({ seq }) => seq);
-    return [{ id: edgeId(edge.seq), edge, steps, route, tone, label: labels.get(edge.seq) ?? '' }];
-  });
-  const msps = [...new Set(nodes.flatMap((node) => (node.msp === null ? [] : [node.msp])))];
-  const hulls = msps.map((msp) => ({ id: hullId(msp), label: organisation(msp) ?? msp }));
-  return { nodes, edges, hulls, ...graphSize(nodes, [...routes.values()]) };
-}
-
-const leaderOf = ({ edges, bft }: Trace) =>
-  bft?.proposer ?? edges.findLast(({ consensus }) => consensus !== undefined)?.consensus?.leader;
-
-const leaderCaption = ({ bft }: Trace): string => text(bft?.proposer == null ? 'raftLeader' : 'bftProposer');
-
-function allNodes(trace: Trace): ModelNode[] {
-  const names = namesOf(trace);
-  const committed = new Set(trace.commits.map((commit) => commit.peer));
-  const leader = leaderOf(trace);
-  return layoutNodes(trace).map((node) =>
-    Object.assign(node, { name: names.get(node.id) ?? node.id, caption: captionOf(node), members: [node.id] }),
-  );
-
-  function captionOf(node: GraphNode): string {
-    if (node.state !== 'seen') {
-      return text(({ missing: 'blockMissing', awaited: 'noCommitYet', unobserved: 'logNotSeen' } as const)[node.state]);
-    }
-    if (node.column === 'leader') {
-      const isCommitter = trace.commits.some(({ peer, role }) => peer === node.id && role === 'committer');
-      return text(isCommitter ? 'role_committer' : 'peerFromOrderer');
-    }
-    if (node.id === leader) {
-      return leaderCaption(trace);
-    }
-    const roles = rolesText(node.roles, node.identity.kind);
-    const silent = node.identity.kind === 'peer' && trace.block !== null && !committed.has(node.id);
-    return silent && trace.settlesAt === null && node.column === 'endorser' && node.roles.length > 0
-      ? text('noCommitSeen', { roles })
-      : roles;
-  }
-}
-
-function rolesText(roles: readonly string[], kind: string): string {
-  const own = roles.filter((role) => role !== 'leader');
-  return (own.length === 0 ? [kind] : own).map(roleWord).join(', ');
-}
-
-function foldedNodes(trace: Trace, folded: FoldedTrace): ModelNode[] {
-  const [names, roles, leader] = [namesOf(trace), rolesOf(trace), leaderOf(trace)];
-  return layoutFolded(folded).map(({ box: { id, members, folded: several, result }, x, y }): ModelNode => {
-    const [identity] = members;
-    const role = id === leader ? leaderCaption(trace) : rolesText([...(roles.get(id) ?? [])], identity.kind);
+export function graphModelOf(trace: Trace, folded: FoldedTrace = foldTrace(trace, 'all')): GraphModel {
+  const edges = folded.calls.map((calls): ModelEdge => {
+    const edge = calls[0]!;
+    const [{ from, to }, tone, label] = [folded.endsOf(edge), toneInTrace(edge, trace), labelOf(calls, trace)];
+    const counted = calls.length === 1 ? label : text('severalCalls', { count: calls.length, label });
     return {
-      id,
-      identity,
-      members: members.map((member) => member.id),
-      msp: null,
-      x,
-      y,
-      state: result?.state ?? 'seen',
-      name: several?.name ?? names.get(identity.id) ?? id,
-      caption: several?.caption ?? (result === undefined ? role : resultWords(result, 1)),
-      tone: result?.tone,
-      group: several?.group,
+      id: edgeId(edge.seq),
+      edge,
+      from,
+      to,
+      steps: calls.map(({ seq }) => seq),
+      tone,
+      label: from === null && edge.point !== 'commit' ? text('edgeNoSender', { label: counted }) : counted,
+      isSlow: calls.some(
+        ({ point, durationUs }) =>
+          point !== 'gateway' && isSlow({ stage: STAGE_OF[point], us: durationUs ?? 0 }, trace),
+      ),
+      dashes:
+        DASHES[edge.source !== 'record' || from === null ? 'derived' : edge.point === 'gossip' ? 'gossip' : 'recorded'],
     };
   });
+  const nodes = folded.boxes.map((box) => nodeOf(box, trace));
+  return { heads: stageHeads(trace, folded.boxes), nodes, edges, ordering: orderingOf(trace) };
 }
 
-/** The label of several calls: their number, and only the details that they have in common. */
-function labelOfAll(calls: readonly Edge[], trace: Trace): string {
-  const first = calls[0]!;
-  if (calls.length === 1) {
-    return labelOf(first, trace);
-  }
-  const { method, ...rest } = first;
-  const common = {
-    ...rest,
-    durationUs: null,
-    ...(method !== undefined && calls.every((call) => call.method === method) && { method }),
+/** Each error message once, with the numbers of its steps. */
+export function errorsOf(trace: Trace): string[] {
+  const failed = Map.groupBy(
+    stepsOf(trace).filter(({ error }) => error),
+    ({ error }) => userText(error ?? '').replaceAll(/\s+/g, ' '),
+  );
+  return Array.from(failed, ([error, all]) =>
+    text('edgeError', { count: all.length, steps: all.map(({ seq }) => seq).join(', '), error }),
+  );
+}
+
+function nodeOf({ id, stage, members, folded, result }: Box, trace: Trace): ModelNode {
+  const [identity] = members;
+  const isMixed = members.some(({ msp }) => msp !== identity.msp);
+  return {
+    id,
+    stage,
+    identity,
+    members: members.map((member) => member.id),
+    name: folded?.name ?? namesOf(trace).get(identity.id) ?? id,
+    caption: folded?.caption ?? (result === undefined ? roleOf(identity, trace) : resultWords(result, 1)),
+    organisation: isMixed ? text('severalOrganisations') : organisationName(identity.msp),
+    tone: result?.tone,
+    isHollow: result !== undefined && !trace.commits.some(({ peer }) => peer === identity.id),
+    group: folded?.group,
   };
-  return text('severalCalls', { count: calls.length, label: labelOf(common, { ...trace, commits: [] }) });
 }
 
-/** Label of an edge: the trace point, or how gossip delivered the block, and its duration; for a failed call, status and message; for a commit, the validation code. */
-export function labelOf(edge: Edge, trace: Pick<Trace, 'commits'> & Partial<Trace>): string {
+/** Only roles that the column does not imply. */
+function roleOf(identity: Identity, trace: Trace): string {
+  const { bft, edges } = trace;
+  if (identity.id === (bft?.proposer ?? edges.findLast(({ consensus }) => consensus)?.consensus?.leader)) {
+    return `★ ${text(bft?.proposer == null ? 'raftLeader' : 'bftProposer')}`;
+  }
+  if (identity.kind === 'client' && isHidden(trace, 'creator')) {
+    return text('creatorHidden');
+  }
+  return isGateway(identity, trace) ? text('roleGateway') : '';
+}
+
+function orderingOf({ block, bft, duplicates, leaderChanges = [] }: Trace): string[] {
+  const hasNewLeader = leaderChanges.some(({ kind }) => kind === 'consensus') || (bft?.viewChanges.length ?? 0) > 0;
+  return [
+    ...(hasNewLeader ? [text('leaderChanged')] : []),
+    ...(block === null ? [] : [sentenceTexts.text('block', { number: block.number })]),
+    ...(bft?.signers.length ? [text('signedBy', { count: bft.signers.length })] : []),
+    ...duplicates.map((one) => text('orderedAgain', { block: one.block, code: one.code ?? text('result_committed') })),
+  ];
+}
+
+/** The kind and duration of calls with the same result, and the status if they failed. */
+function labelOf(calls: readonly Edge[], trace: Trace): string {
+  const edge = calls[0]!;
+  const { point, method, held, status } = edge;
   if (isLostAt(edge, trace)) {
     return text('edgeLost');
   }
-  const tone = toneOfEdge(edge);
-  if (edge.point === 'commit') {
-    const commit = trace.commits.find(({ peer }) => peer === edge.to);
-    const delay = commit?.delayUs ?? null;
-    const outcome = text(tone === 'good' ? 'edgeValid' : tone === 'bad' ? 'edgeInvalid' : 'edgeCommitted');
-    if (commit?.catchUp === true) {
-      return text('edgeCatchUp', { outcome });
-    }
-    return delay === null
-      ? outcome
-      : delay === 0
-        ? text('edgeFirst', { outcome })
-        : `${outcome} +${formatDuration(delay)}`;
+  if (held !== undefined && held.reason !== 'restart') {
+    return text('edgeHeld', { label: pointWord(point), duration: formatDuration(held.durationUs) });
   }
-  if (edge.held !== undefined && edge.held.reason !== 'restart') {
-    return text('edgeHeld', { label: pointWord(edge.point), duration: formatDuration(edge.held.durationUs) });
+  let what =
+    method !== undefined && calls.every((call) => call.method === method) ? methodWords(method) : pointWord(point);
+  if (isUnanswered(edge)) {
+    what = `✘ ${what}${sentenceTexts.text('unanswered', { took: '' })}`;
+  } else if (toneOfEdge(edge) === 'bad') {
+    what = point === 'commit' ? text('commitAsInvalid') : `✘ ${what}${status === null ? '' : ` (${status})`}`;
   }
-  const duration = edge.durationUs === null ? '' : ` ${formatDuration(edge.durationUs)}`;
-  if (tone !== 'bad') {
-    return `${edge.method === undefined ? pointWord(edge.point) : methodWords(edge.method)}${duration}`;
+  if (calls.some(({ durationUs }) => durationUs === null)) {
+    return what;
   }
-  const error = userText(edge.error ?? '').replaceAll(/\s+/g, ' ');
-  const message = error.length > LONGEST_ERROR ? `${error.slice(0, LONGEST_ERROR - 1)}…` : error;
-  const head = `✘ ${pointWord(edge.point)}${edge.status === null ? '' : ` ${edge.status}`}${duration}`;
-  return message === '' ? head : `${head}\n${message}`;
+  const duration = formatDuration(Math.max(...calls.map(({ durationUs }) => durationUs ?? 0)));
+  return `${what} ${calls.length === 1 ? duration : text('edgeUpTo', { duration })}`;
 }

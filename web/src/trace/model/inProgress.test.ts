@@ -24,7 +24,7 @@ test('shows no warning for a transaction in progress', () => {
     expect(outcomeOf(trace).tone).not.toBe('bad');
     expect(completenessOf(trace).lacking).toBe(false);
     expect(sentencesOf(trace).filter(({ seq, tone }) => seq === null && tone !== 'calm')).toEqual([]);
-    expect(graphModelOf(trace).nodes.map(({ state }) => state)).not.toContain('missing');
+    expect(graphModelOf(trace).nodes.map(({ tone }) => tone)).not.toContain('bad');
     expect(policyLook(trace).tone).not.toBe('bad');
   }
   expect(conclusionOf(beingCommitted)).toBe('Valid: its changes are in the ledger. Committed by 2 peers so far.');

@@ -4,23 +4,22 @@ import { completenessOf } from '../../shared/model/completeness.ts';
 import { isDisputed } from '../../shared/model/outcome.ts';
 import { formatDuration } from '../../shared/model/time.ts';
 import { traceTexts } from '../texts.ts';
-import type { NodeState } from './graphLayout.ts';
 
 const LOOKS = {
-  valid: { symbol: '✔', tone: 'good', state: 'seen' },
-  invalid: { symbol: '✘', tone: 'bad', state: 'seen' },
+  valid: { symbol: '✔', tone: 'good' },
+  invalid: { symbol: '✘', tone: 'bad' },
   /** Without a known validation code. */
-  committed: { symbol: '?', tone: 'unknown', state: 'seen' },
-  late: { symbol: '⚠', tone: 'warn', state: 'seen' },
+  committed: { symbol: '?', tone: 'unknown' },
+  late: { symbol: '⚠', tone: 'warn' },
   /** The peer got the block after it started or joined, and no finding reports it as late. */
-  catchUp: { symbol: '↻', tone: 'unknown', state: 'seen' },
-  diverging: { symbol: '‼', tone: 'bad', state: 'seen' },
+  catchUp: { symbol: '↻', tone: 'unknown' },
+  diverging: { symbol: '‼', tone: 'bad' },
   /** The block was sent to the peer, and no commit is known. */
-  uncommitted: { symbol: '?', tone: 'unknown', state: 'seen' },
-  missing: { symbol: '✘', tone: 'bad', state: 'missing' },
-  awaited: { symbol: '…', tone: 'unknown', state: 'awaited' },
-  unobserved: { symbol: '?', tone: 'unknown', state: 'unobserved' },
-} as const satisfies Record<string, { symbol: string; tone: string; state: NodeState }>;
+  uncommitted: { symbol: '?', tone: 'unknown' },
+  missing: { symbol: '✘', tone: 'bad' },
+  awaited: { symbol: '…', tone: 'unknown' },
+  unobserved: { symbol: '?', tone: 'unknown' },
+} as const;
 
 export type ResultTone = (typeof LOOKS)[keyof typeof LOOKS]['tone'];
 
@@ -30,7 +29,6 @@ export interface PeerResult {
   readonly key: string;
   readonly kind: keyof typeof LOOKS;
   readonly tone: ResultTone;
-  readonly state: NodeState;
   /** The delay after the first commit; null if unknown. */
   readonly delayUs: number | null;
 }
@@ -42,15 +40,12 @@ export function peerResults(trace: Trace): Map<string, PeerResult> {
   const [late, diverging] = [named('late_commit'), named('block_hash_diverges')];
   const results = new Map<string, PeerResult>();
   const set = (peer: string, kind: PeerResult['kind'], detail = '', delayUs: number | null = null) =>
-    results.set(peer, {
-      key: `${kind} ${detail}`.trim(),
-      kind,
-      tone: LOOKS[kind].tone,
-      state: LOOKS[kind].state,
-      delayUs,
-    });
-  for (const { to } of trace.edges.filter(isOfBlock)) {
+    results.set(peer, { key: `${kind} ${detail}`.trim(), kind, tone: LOOKS[kind].tone, delayUs });
+  for (const { point, from, to } of trace.edges.filter(isOfBlock)) {
     set(to, 'uncommitted');
+    if (point === 'gossip' && from !== null) {
+      set(from, 'uncommitted');
+    }
   }
   const { lacking } = completenessOf(trace);
   trace.unobserved.forEach((peer) => set(peer, 'unobserved'));

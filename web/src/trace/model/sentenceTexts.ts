@@ -77,6 +77,7 @@ export const sentenceTexts = definePageTexts('traceSentences', {
   ],
   rejected: [': rejected{took}', '：被拒绝{took}'],
   rejectedWith: [': rejected with status {status}{took}', '：被拒绝，状态 {status}{took}'],
+  unanswered: [': no response{took}', '：无响应{took}'],
   quoted: [': “{error}”', '：“{error}”'],
   noResponse: [': no response was recorded', '：没有响应记录'],
   responded: [': responded{took}', '：已响应{took}'],
@@ -124,6 +125,7 @@ export const sentenceTexts = definePageTexts('traceSentences', {
   ],
   queryNotOrdered: ['Queries are not ordered, so it is not in a block.', '查询不经排序，因此不在任何区块中。'],
   notFound: ['Not found in any collected block.', '在已收集的区块中均未找到。'],
+  didNotRespond: ['{name} did not respond.', '{name} 未响应。'],
   rejectedProposal: ['{name} rejected the proposal.', '{name} 拒绝了提案。'],
   rejectedTransaction: ['{name} rejected the transaction.', '{name} 拒绝了交易。'],
 });

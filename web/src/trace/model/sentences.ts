@@ -1,3 +1,4 @@
+import { isWithoutResponse, wasNeverSent } from '#trace/assemble/failures.ts';
 import type { Commit, Edge, LeaderChange, Trace } from '../../shared/api/types.ts';
 import { completenessOf } from '../../shared/model/completeness.ts';
 import { displayNames, organisation } from '../../shared/model/names.ts';
@@ -223,11 +224,15 @@ function outsideBlocks({ state, edges }: Trace): string | null {
   return null;
 }
 
+/** Whether the error is the caller's own, because it timed out or could not connect. */
+export const isUnanswered = ({ point, status, error }: Edge): boolean =>
+  point !== 'gateway' && status === null && (isWithoutResponse(error) || wasNeverSent(error));
+
 function answerOf(edge: Edge, took: string): string {
   const rejected = () =>
     edge.status === null ? text('rejected', { took }) : text('rejectedWith', { status: edge.status, took });
   if (edge.error) {
-    return `${rejected()}${text('quoted', { error: userText(edge.error) })}`;
+    return `${isUnanswered(edge) ? text('unanswered', { took }) : rejected()}${text('quoted', { error: userText(edge.error) })}`;
   }
   if (edge.status === null) {
     return edge.respondedAt === null ? text('noResponse') : text('responded', { took });
@@ -251,7 +256,8 @@ export function conclusionOf(trace: Trace): string {
   const parts = [outcome.plain];
   if (trace.state === 'rejected' && refused) {
     const name = namesOf(trace).get(refused.to) ?? refused.to;
-    parts.push(text(refused.point === 'endorse' ? 'rejectedProposal' : 'rejectedTransaction', { name }));
+    const rejected = refused.point === 'endorse' ? 'rejectedProposal' : 'rejectedTransaction';
+    parts.push(text(isUnanswered(refused) ? 'didNotRespond' : rejected, { name }));
   }
   if (trace.block !== null || trace.commits.length > 0) {
     parts.push(completenessOf(trace).plain);

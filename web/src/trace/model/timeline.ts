@@ -4,7 +4,10 @@ import { type Tone, toneInTrace, toneOfEdge } from '../../shared/model/outcome.t
 import { formatDuration, microsOf } from '../../shared/model/time.ts';
 import { traceTexts } from '../texts.ts';
 import { barWords, type LabelSide, Lanes, placeLabel, shareOf } from './barLabels.ts';
-import { identitiesOf, layoutNodes } from './graphLayout.ts';
+import { identitiesOf } from './participants.ts';
+
+/** Rows follow the transaction's life, by the first of these calls that each node received. */
+const ROW_ORDER = ['gateway', 'endorse', 'broadcast', 'forward', 'deliver'] as const;
 
 export interface Bar {
   readonly seq: number;
@@ -110,10 +113,7 @@ export function timelineOf(trace: Trace, others: readonly Period[] = [], pixels 
   const critical = criticalPath(trace);
 
   const identities = identitiesOf(trace);
-  const rowOrder = layoutNodes(trace)
-    .filter((node) => node.identity.kind !== 'client')
-    .toSorted((a, b) => a.x - b.x || a.y - b.y)
-    .map((node) => node.id);
+  const rowOrder = ROW_ORDER.flatMap((point) => trace.edges.flatMap((edge) => (edge.point === point ? edge.to : [])));
   const rows = [...new Set([...rowOrder, ...identities.keys()])]
     .filter((id) => spans.some((span) => span.edge.to === id))
     .map((id): Row => {

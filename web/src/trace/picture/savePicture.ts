@@ -1,13 +1,16 @@
 import type { Trace } from '../../shared/api/types.ts';
+import { FONT } from '../../shared/graph/graphElements.ts';
 import { outcomeOf } from '../../shared/model/outcome.ts';
 import { saveFile } from '../../shared/model/saveFile.ts';
 import { userText } from '../../shared/model/userText.ts';
 import { PALETTES } from '../../shared/theme.ts';
 import type { FoldedTrace } from '../model/foldTrace.ts';
-import { graphModelOf } from '../model/graphModel.ts';
+import { layOut, PAPER_WIDTH } from '../model/graphLayout.ts';
+import { errorsOf, graphModelOf } from '../model/graphModel.ts';
 import { calledOf } from '../model/terms.ts';
 import { traceTexts } from '../texts.ts';
-import { FONT, type Measure, type Picture, pictureSvg } from './pictureSvg.ts';
+import { type Picture, pictureSvg } from './pictureSvg.ts';
+import type { Measure } from './shapes.ts';
 import { pictureTexts } from './texts.ts';
 
 const { text } = pictureTexts;
@@ -16,9 +19,16 @@ const PNG_SCALE = 2;
 /** The largest side of an image that all browsers draw, pixels. */
 const LARGEST_SIDE = 16_000;
 
-/** Saves the whole graph of a trace, folded as on the page, in light colours because it may be printed. */
-export async function savePicture(trace: Trace, folded: FoldedTrace | null, format: 'svg' | 'png'): Promise<void> {
-  const picture = pictureSvg(graphModelOf(trace, folded), captionOf(trace), PALETTES.light, measureText());
+/** The picture of a trace in light colours, and narrow enough to be printed. */
+export function pictureOf(trace: Trace, folded: FoldedTrace, caption: readonly string[]): Picture {
+  const measure = measureText();
+  const drawing = layOut(graphModelOf(trace, folded), PAPER_WIDTH, measure);
+  return pictureSvg(drawing, { errors: errorsOf(trace), caption }, PALETTES.light, measure);
+}
+
+/** Saves the whole graph of a trace, folded as on the page. */
+export async function savePicture(trace: Trace, folded: FoldedTrace, format: 'svg' | 'png'): Promise<void> {
+  const picture = pictureOf(trace, folded, captionOf(trace));
   const svg = new Blob([picture.svg], { type: 'image/svg+xml' });
   saveFile(format === 'svg' ? svg : await pngOf(picture, svg), `${trace.txId.slice(0, 16)}.${format}`);
 }

@@ -15,12 +15,11 @@ export function wrapText(text: string, most: number, widthOf: (text: string) => 
     line += part;
     width += wide;
   };
+  const fits = (part: string) => widthOf(part.trimEnd()) <= most;
   for (const [word] of text.trim().matchAll(WORDS)) {
-    if (widthOf(word.trimEnd()) <= most) {
-      add(word);
-    } else {
-      Array.from(word).forEach(add);
-    }
+    // A name that is too long breaks after its punctuation, and only then anywhere.
+    const parts = fits(word) ? [word] : word.split(/(?<=[.@_/])/);
+    parts.flatMap((part) => (fits(part) ? part : Array.from(part))).forEach(add);
   }
   return line === '' ? lines : [...lines, line.trimEnd()];
 }
