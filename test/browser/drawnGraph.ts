@@ -12,8 +12,6 @@ interface Box {
     readonly x: number;
     readonly y: number;
     readonly size: [number, number];
-    readonly iconText: string;
-    readonly labelText: string;
   };
 }
 declare const window: {
@@ -43,9 +41,7 @@ export async function drawnGraph(page: Page): Promise<{ boxes: string[]; lines: 
       nodeName === 'text' && style.text ? [Number(style.fontSize)] : [],
     );
     return {
-      boxes: graph
-        .getNodeData()
-        .map(({ data, style }) => `${data?.name ?? style.iconText}: ${data?.caption ?? style.labelText}`),
+      boxes: graph.getNodeData().map(({ data }) => `${data?.name}: ${data?.caption}`),
       lines: graph.getEdgeData().length,
       smallestText: sizes.length === 0 ? 0 : Math.round(Math.min(...sizes) * graph.getZoom() * 100) / 100,
     };
@@ -57,7 +53,7 @@ export async function placeOfBox(page: Page, name: string): Promise<{ x: number;
   await page.locator('.graph [role="img"]').scrollIntoViewIfNeeded();
   const [x = 0, y = 0] = await page.evaluate((wanted) => {
     const graph = window['__ftlGraph'];
-    const box = graph?.getNodeData().find(({ data, style }) => (data?.name ?? style.iconText) === wanted);
+    const box = graph?.getNodeData().find(({ data }) => data?.name === wanted);
     if (graph === undefined || box === undefined) {
       throw new Error(`no box is named ${wanted}`);
     }

@@ -82,7 +82,7 @@ function nodeData(node: FlowNode, [x, y]: Point, names: ReadonlyMap<string, stri
       zIndex: 3,
       size: [...BOX],
       radius: 8,
-      fill: direction === null ? (palette.hulls[0] ?? palette.panel) : palette.panel,
+      fill: direction === null ? palette.highlight : palette.panel,
       stroke: direction === null ? palette.accent : code === 'VALID' ? palette.line : colour,
       lineWidth: direction === null ? 3 : 1.5,
       lineDash: code === 'VALID' ? 0 : [5, 4],

@@ -29,7 +29,7 @@ export interface Palette {
   readonly rejected: string;
   readonly lost: string;
   readonly inProgress: string;
-  readonly hulls: readonly string[];
+  readonly highlight: string;
   /** Grid lines of a chart. */
   readonly grid: string;
   /** Line colours of a chart, in order. Each has a contrast of 3:1 with the panel. */
@@ -49,7 +49,7 @@ export const PALETTES: Readonly<Record<'light' | 'dark', Palette>> = {
     rejected: '#946300',
     lost: '#8a3fc0',
     inProgress: '#0b7285',
-    hulls: ['#e9effb', '#f3ecfa', '#e6f4f1', '#fbf1e0', '#fae9ee', '#edf1e2'],
+    highlight: '#e9effb',
     grid: '#e8ecf1',
     lines: ['#2257c9', '#b4501a', '#187a60', '#8a3fc0', '#a06a00', '#b8336f'],
   },
@@ -66,7 +66,7 @@ export const PALETTES: Readonly<Record<'light' | 'dark', Palette>> = {
     rejected: '#e2b04a',
     lost: '#c69bf5',
     inProgress: '#5ccfe0',
-    hulls: ['#1c2740', '#2a2140', '#16302f', '#33291a', '#351f29', '#272e1c'],
+    highlight: '#1c2740',
     grid: '#263140',
     lines: ['#82adff', '#f29a62', '#4fc5a2', '#c69bf5', '#e2b04a', '#f58ab8'],
   },

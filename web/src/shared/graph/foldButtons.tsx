@@ -1,6 +1,4 @@
 import { Button } from 'antd';
-import type { NodeHealth } from '../api/types.ts';
-import { healthLook } from '../model/health.ts';
 import { graphTexts } from './texts.ts';
 
 export interface Fold {
@@ -9,8 +7,6 @@ export interface Fold {
   readonly isOpen: boolean;
   /** The contents of the box, such as `5 peers`. */
   readonly contents: string;
-  /** The worst health of the nodes in the box; undefined if none is known. */
-  readonly health?: NodeHealth['health'] | undefined;
 }
 
 interface Props {
@@ -29,28 +25,19 @@ export function FoldButtons({ folds, isWhole, onToggle, onAll }: Props) {
   const text = graphTexts.useText();
   return (
     <section className="folds" aria-label={text('groups')}>
-      {folds.map(({ id, name, isOpen, contents, health }) => {
-        const look = health === undefined ? null : healthLook(health);
-        return (
-          <Button
-            key={id}
-            size="small"
-            shape="round"
-            title={contents}
-            aria-expanded={isOpen}
-            onClick={() => onToggle(id)}
-          >
-            <span aria-hidden="true">{isOpen ? '▾' : '▸'}</span> {name}
-            {folds.length <= MAX_DETAILED_BUTTONS && <span className="muted">{contents}</span>}
-            {look !== null && (
-              <span className={`${look.tone}-text`} title={look.word}>
-                {` ${look.symbol}`}
-                <span className="visually-hidden">{look.word}</span>
-              </span>
-            )}
-          </Button>
-        );
-      })}
+      {folds.map(({ id, name, isOpen, contents }) => (
+        <Button
+          key={id}
+          size="small"
+          shape="round"
+          title={contents}
+          aria-expanded={isOpen}
+          onClick={() => onToggle(id)}
+        >
+          <span aria-hidden="true">{isOpen ? '▾' : '▸'}</span> {name}
+          {folds.length <= MAX_DETAILED_BUTTONS && <span className="muted">{contents}</span>}
+        </Button>
+      ))}
       <Button size="small" shape="round" onClick={() => onAll(!isWhole)}>
         {text(isWhole ? 'foldAll' : 'unfoldAll')}
       </Button>

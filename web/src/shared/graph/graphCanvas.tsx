@@ -52,7 +52,7 @@ interface Props {
   readonly states: Readonly<Record<string, string[]>>;
   /** Appearance of the elements, which may change while their positions stay. */
   readonly data?: GraphData;
-  /** Called when an element is clicked; null for the background or an organisation. */
+  /** Called when an element is clicked; null for the background. */
   readonly onChoose: (id: string | null, element: 'node' | 'edge' | null) => void;
   readonly onHover: (hovered: Hovered | null) => void;
   readonly children?: ReactNode;
@@ -99,7 +99,6 @@ export function GraphCanvas(props: Props) {
       );
     }
     graph.on('canvas:click', empty);
-    graph.on('combo:click', empty);
     return () => {
       if (!graph.destroyed) {
         graph.off();

@@ -1,9 +1,5 @@
-import { BaseEdge, type BaseEdgeStyleProps, ExtensionCategory, Rect, register } from '@antv/g6';
+import { BaseEdge, type BaseEdgeStyleProps, ExtensionCategory, type Point, Rect, register } from '@antv/g6';
 import { Graphin } from '@antv/graphin';
-import type { Point } from './edgeRoutes.ts';
-
-/** From a label's left edge to the centre of its number, pixels. */
-const badgeRoom = (number: string) => 5 + 4 * number.length;
 
 interface RouteStyle extends BaseEdgeStyleProps {
   routeStart: Point;
@@ -20,22 +16,6 @@ class RouteEdge extends BaseEdge {
       ['M', routeStart[0], routeStart[1]],
       ['C', routeControl1[0], routeControl1[1], routeControl2[0], routeControl2[1], routeEnd[0], routeEnd[1]],
     ];
-  }
-
-  /** The number stays upright in front of the label, whatever the line's direction. */
-  protected override getBadgeStyle(attributes: Required<BaseEdgeStyleProps>): ReturnType<BaseEdge['getBadgeStyle']> {
-    const style = super.getBadgeStyle(attributes);
-    const label = this.shapeMap['label'];
-    if (style === false || label === undefined) {
-      return style;
-    }
-    const { min, center } = label.getBounds();
-    return {
-      ...style,
-      textAlign: 'center',
-      textBaseline: 'middle',
-      transform: [['translate', min[0] - badgeRoom(String(attributes.badgeText)), center[1]]],
-    };
   }
 }
 register(ExtensionCategory.EDGE, 'ftl-route', RouteEdge);
@@ -55,7 +35,8 @@ function drawShapes(element: ShapesNode | ShapesEdge, attributes: object): void 
   for (let index = 0; index < shapes.length || element.getShape(`shape-${index}`) !== undefined; index++) {
     const shape = shapes[index];
     const kind = shape !== undefined && 'text' in shape ? 'text' : 'rect';
-    element['upsert'](`shape-${index}`, kind, shape !== undefined && { ...shape, opacity }, element);
+    // A shape that replaces one of another kind is added last, so the order has to be explicit.
+    element['upsert'](`shape-${index}`, kind, shape !== undefined && { ...shape, opacity, zIndex: index }, element);
   }
 }
 

@@ -158,6 +158,11 @@ function arrange({ nodes, edges }: GraphModel): { rows: Map<string, ModelNode[]>
   const orderers = nodes.filter(({ stage }) => stage === 'orderer').toSorted((a, b) => meanRow(a) - meanRow(b));
   const senders = new Map(edges.map(({ from, to }) => [to, orderers.findIndex(({ id }) => id === from)]));
   const rank = ({ id }: ModelNode) => ((senders.get(id) ?? -1) < 0 ? orderers.length : senders.get(id)!);
-  rows.forEach((row) => row.sort((a, b) => rank(a) - rank(b)));
+  rows.forEach((row, organisation) =>
+    rows.set(
+      organisation,
+      row.toSorted((a, b) => rank(a) - rank(b)),
+    ),
+  );
   return { rows, orderers };
 }

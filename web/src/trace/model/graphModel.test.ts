@@ -40,10 +40,10 @@ test('labels nodes and edges with words that repeat the meaning of colours and d
     'deliver',
     'gossip 1.2 ms',
     'gossip 6.6 ms',
-    '✔ valid, first',
-    '✔ valid +2.1 ms',
-    '✔ valid +3.9 ms',
-    '✔ valid +35 ms',
+    'commit',
+    'commit',
+    'commit',
+    'commit',
   ]);
   const failed = graphModelOf(endorsementFailed);
   expect(failed.edges[1]?.label).toBe('✘ endorse (500) 18.1 ms');

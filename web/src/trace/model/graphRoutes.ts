@@ -66,10 +66,10 @@ export function routeLinks(
     const exit = exits.get(first)!;
     const start: Point = [gutters[link.from]!, exit];
     const end: Point = [gutters[last.gutter]! + (link.to > link.from ? gutterWidth : 0), link.y];
-    const detour = first === last ? [] : [first, last].map(({ x }): Point => [x, lane]);
-    return first === last && exit === link.y
-      ? [start, end]
-      : [start, [first.x, exit], ...detour, [last.x, link.y], end];
+    if (first !== last) {
+      return [start, [first.x, exit], [first.x, lane], [last.x, lane], [last.x, link.y], end];
+    }
+    return exit === link.y ? [start, end] : [start, [first.x, exit], [last.x, link.y], end];
   });
 }
 
