@@ -131,15 +131,16 @@ test.for(CASES)(
 );
 
 test('a graph that is too large for the window opens cropped with 9 px text, pans when a box is dragged, and "fit" shows all of it', async () => {
-  await using opened = await openPage(browser, url, { viewport: LAPTOP });
+  await using opened = await openPage(browser, url, { viewport: { ...LAPTOP, width: 500 } });
   const { page, complaints } = opened;
-  await page.goto(`${url}/network?channel=${consortiumChannel(6)}&open=all`);
+  const path = `/trace/${consortiumChannel(6)}/${consortiumTxId(6, 0)}`;
+  await page.goto(`${url}${path}`);
   const hint = page.getByText('Only part of the graph is shown');
   await hint.waitFor();
   await expect.poll(async () => (await drawnGraph(page)).smallestText).toBe(9);
 
   const canvas = page.locator('.graph [role="img"]');
-  const start = await placeOfBox(page, 'orderer1');
+  const start = await placeOfBox(page, 'peer0.org1');
   await canvas.hover({ position: start });
   const corner = (await canvas.boundingBox())!;
   await page.mouse.down();
@@ -147,8 +148,8 @@ test('a graph that is too large for the window opens cropped with 9 px text, pan
   await page.waitForTimeout(200);
   await page.mouse.move(corner.x + start.x - 100, corner.y + start.y, { steps: 4 });
   await page.mouse.up();
-  await expect.poll(async () => (await placeOfBox(page, 'orderer1')).x).toBeLessThan(start.x - 20);
-  expect(new URL(page.url()).pathname).toBe('/network');
+  await expect.poll(async () => (await placeOfBox(page, 'peer0.org1')).x).toBeLessThan(start.x - 20);
+  expect(new URL(page.url()).pathname).toBe(path);
 
   await page.getByRole('button', { name: 'Fit to view' }).click();
   await hint.waitFor({ state: 'detached' });
