@@ -13,14 +13,15 @@ interface Props {
   readonly channels: readonly string[];
 }
 
+function titleOf(code: string): string {
+  const known = FINDING_CODES.find((one) => one === code);
+  return known === undefined ? code : findingTitle(known);
+}
+
 /** The common filters as select lists. Each only adds its token to the search text. */
 export function SearchFilters({ text, onChange, organizations, channels }: Props) {
   const words = searchTexts.useText();
   const { filter } = parseQuery(text, { organizations });
-  const titleOf = (code: string) => {
-    const item = FINDING_CODES.find((one) => one === code);
-    return item === undefined ? code : findingTitle(item);
-  };
   return (
     <div className="filters">
       <NameFilter
