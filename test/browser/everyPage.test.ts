@@ -7,6 +7,7 @@ import { IS_LONG, sampled } from '#test/kit/setup/testRuns.ts';
 import { accessibilityProblems } from './accessibility.ts';
 import { interceptApi } from './apiRequests.ts';
 import { launchChromium } from './chromium.ts';
+import { textProblems } from './readableText.ts';
 import { openPage } from './watchedPage.ts';
 
 declare const document: {
@@ -98,12 +99,42 @@ test('covers every route of the app with a test address', () => {
   );
 });
 
+/** Tables and charts take a new width a moment later, so a problem counts only if it stays. */
+async function settledTextProblems(page: Page): Promise<string[]> {
+  let problems = await textProblems(page);
+  for (let tries = 0; tries < 20 && problems.length > 0; tries++) {
+    await page.waitForTimeout(250);
+    problems = await textProblems(page);
+  }
+  return problems;
+}
+
+test('the check of texts finds small, cut and overflowing text, and accepts text that scrolls down', async () => {
+  await using opened = await openPage(browser, ftl.url);
+  await opened.page.setContent(`
+    <p style="font-size: 11px">small</p>
+    <svg width="50" height="50" viewBox="0 0 100 100"><text y="50">scaled</text></svg>
+    <p style="width: 20px; overflow: hidden; text-overflow: ellipsis">shortened</p>
+    <div style="width: 20px; overflow: auto">sideways</div>
+    <h2 style="height: 8px; overflow: hidden">halved</h2>
+    <p class="panel" style="width: 20px">overflowing</p>
+    <p class="panel" style="height: 20px; overflow: auto">first<br>second<br>third</p>`);
+  expect(await textProblems(opened.page)).toEqual([
+    'body > p has 11.0 px: "small"',
+    'svg > text has 8.0 px: "scaled"',
+    'body > p is cut: "shortened"',
+    'body > div is cut: "sideways"',
+    'body > h2 is cut: "halved"',
+    'body > p.panel leaves its card: "overflowing"',
+  ]);
+});
+
 test.concurrent.for([
   // Accessibility is checked at the last width. In the short form, each page is opened in only one of the two locales.
   { locale: 'en-GB', colorScheme: 'light', widths: [1920, 1280, 390], half: 0 },
   { locale: 'zh-CN', colorScheme: 'dark', widths: [1920, 390, 1280], half: 1 },
 ] as const)(
-  'each page fits and is accessible in $locale, $colorScheme',
+  'each page fits, is readable and is accessible in $locale, $colorScheme',
   { timeout: 600_000 },
   async ({ locale, colorScheme, widths, half }) => {
     await using opened = await openPage(browser, ftl.url, { locale, colorScheme });
@@ -119,6 +150,7 @@ test.concurrent.for([
       await page.goto(new URL(path, ftl.url).href);
       await page.locator('main :is(h1, h2)').first().waitFor();
       await page.waitForLoadState('networkidle');
+      await page.locator('main .ant-skeleton').first().waitFor({ state: 'detached' });
       expect(await page.evaluate(() => document.documentElement.lang)).toMatch(locale.slice(0, 2));
       for (const width of widths) {
         await page.setViewportSize({ width, height: 900 });
@@ -128,6 +160,9 @@ test.concurrent.for([
             timeout: 20_000,
           })
           .catch(() => problems.push(`${path} is wider than ${width} px`));
+        if (width === 1280) {
+          problems.push(...(await settledTextProblems(page)).map((problem) => `${path}: ${problem}`));
+        }
       }
       problems.push(...(await accessibilityProblems(page)).map((problem) => `${path}: ${problem}`));
       // No element may have a positive tabindex, because it would come before the link that skips the menu.
