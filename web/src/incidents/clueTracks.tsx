@@ -71,7 +71,8 @@ export function ClueTracks({ incident: { clues, channel }, timeline: { updates, 
       )}
       {message && (
         <Track axis={axis} name={text('clue_message')} caption={captionOf(wordsOf(message))} kind="series">
-          <a href={anchorOf(message)} onClick={() => open(message)} aria-label={text('clueLog')}>
+          <a href={anchorOf(message)} onClick={() => open(message)}>
+            <span className="visually-hidden">{text('clueLog')}</span>
             {countBars(message, axis)}
           </a>
           <small>{text('perStep', { seconds: STEP_MS / 1000 })}</small>
