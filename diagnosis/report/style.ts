@@ -33,7 +33,8 @@ export const REPORT_STYLE = `
 @media print {
   body { margin: 0; }
   .doc-report { --text: initial; --muted: initial; --line: initial; --good: initial; --bad: initial; max-width: none;
-    font-size: 9pt; line-height: 1.25; }
+    font-size: 9pt; line-height: 1.2; }
+  .doc-report :is(th, td) { padding-block: 0.1em; }
   .doc-report a { color: inherit; text-decoration: none; }
   .doc-summary :is(.doc-lines1, .doc-lines2) { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }
   .doc-summary .doc-lines1 { -webkit-line-clamp: 1; word-break: break-all; }
