@@ -31,7 +31,7 @@ export function ClueTracks({ incident: { clues, channel }, timeline: { updates, 
   const anchorOf = (clue: Clue) => `#clue-${clues.indexOf(clue) + 1}`;
   const open = (clue: Clue) => document.querySelector(`${anchorOf(clue)} details`)?.setAttribute('open', '');
   const { change = [], message: [message] = [], metric: [metric] = [] } = Object.groupBy(clues, ({ type }) => type);
-  const marks = updates.map(({ at, block, changes }) => ({
+  const marks = updates.toReversed().map(({ at, block, changes }) => ({
     at,
     isClue: change.some((one) => changedBlocks(one.text).includes(block)),
     words: changes.map((one) => serverText(one.message, one.translations).text).join(' '),
