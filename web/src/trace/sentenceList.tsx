@@ -55,7 +55,7 @@ export function SentenceList({ trace, selected, until, playing, onSelect }: Prop
     if (selected === null || current.current === null) {
       return;
     }
-    if (stepping) {
+    if (stepping || !current.current.contains(document.activeElement)) {
       // Scroll only the list, not the page, because the reader may be looking at the graph.
       list.current?.scrollTo({
         top: current.current.offsetTop - list.current.offsetTop - list.current.clientHeight / 3,

@@ -30,6 +30,7 @@ export function trajectoryOptions({ backdrop, nodes, edges, width, height }: Dra
     stroke: palette.accent,
     lineWidth: 2.5,
     halo: true,
+    zIndex: 4,
     haloLineWidth: 8,
     shapes: ({ id }: EdgeData) => labelStyles(edges.find((edge) => edge.id === id)!, tint, palette),
   });
@@ -44,7 +45,13 @@ export function trajectoryOptions({ backdrop, nodes, edges, width, height }: Dra
       edges: edges.map((edge) => edgeData(edge, palette)),
     },
     node: { type: 'ftl-shapes', state: { ...Object.fromEntries<object>(marks), later: LATER, selected } },
-    edge: { type: 'ftl-shapes', state: { later: LATER, active: highlighted(0.1), selected: highlighted(0.2) } },
+    edge: {
+      type: 'ftl-shapes',
+      // G6 resets the `zIndex` in an edge's data whenever its state changes, which would hide the label behind its card.
+      // Failed calls lie lower, so that a shared stretch is red only if all of its calls failed.
+      style: { zIndex: ({ data }: EdgeData) => (data?.['tone'] === 'bad' ? 2 : 3) },
+      state: { later: LATER, active: highlighted(0.1), selected: highlighted(0.2) },
+    },
   };
 }
 
@@ -87,14 +94,13 @@ function edgeData(drawn: DrawnEdge, palette: Palette): EdgeData {
       lineWidth: 1.5,
       lineDash: [...dashes],
       opacity: 1,
+      halo: false,
       loop: false,
       endArrow: points.length > 0,
       endArrowType: 'triangle',
       endArrowSize: 7,
       increasedLineWidthForHitTesting: 8,
       cursor: 'pointer',
-      // Calls share their first stretch, which is red only if all of them failed.
-      zIndex: ink === 'bad' ? 2 : 3,
     },
   };
 }
