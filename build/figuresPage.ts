@@ -24,7 +24,7 @@ ${TX_STATES.map((state) => row(state, STATES[state], searchOf(state))).join('\n'
 | blocks behind | The channel's greatest known height minus the node's height. The rules for Prometheus subtract from the height of a minute ago, so their number can be lower. |
 | outside known stages | The duration minus endorsement, ordering, delivery and commit: pauses of the client, and stages without records. Medians do not add up, so on the overview it includes that difference too. |
 | rate of a node | From its metrics. A node that does not respond has none. |
-| colour of a line in the network graph | The share of its calls that failed: green for none, amber below 5 %, otherwise red. A client's proposals are grey if unknown outcomes could make them red. |
+| colour of a line in the map | Red if the link failed in an open incident. Amber if at least 5 % of one kind of its calls failed. Otherwise grey, which does not prove success. |
 
 ## Counts without a list
 

@@ -17,8 +17,8 @@ type Statistics = z.infer<typeof StatisticsSchema>;
 
 interface GraphView {
   readonly rendered: boolean;
-  getNodeData(): { id: string; data?: { quiet?: boolean; caption?: string }; style?: { x?: number; y?: number } }[];
-  getEdgeData(): { id?: string; source: string; target: string; data?: Call; style?: { lineWidth?: number } }[];
+  getNodeData(): { id: string; data?: { tone?: string; caption?: string }; style?: { x?: number; y?: number } }[];
+  getEdgeData(): { id?: string; source: string; target: string; data: { state: string; parts: Call[] } }[];
   getElementState(id: string): string[];
   getElementRenderBounds(id: string): { min: number[]; max: number[] };
   getClientByCanvas(at: number[]): number[];
@@ -91,13 +91,11 @@ const graph = () =>
   page.evaluate(() => {
     const view = window['__ftlGraph'];
     return {
-      nodes: view?.getNodeData().map(({ id, data }) => ({ id, quiet: data?.quiet, caption: data?.caption })) ?? [],
-      edges:
-        view
-          ?.getEdgeData()
-          .map(({ source, target, data, style }) => ({ source, target, data, width: style?.lineWidth })) ?? [],
+      nodes: view?.getNodeData().map(({ id, data }) => ({ id, tone: data?.tone, caption: data?.caption })) ?? [],
+      edges: view?.getEdgeData().map(({ data }) => data) ?? [],
     };
   });
+const nodeOf = async (id: string) => (await graph()).nodes.find((one) => one.id === id);
 const stateOf = (id: string) => page.evaluate((one) => window['__ftlGraph']?.getElementState(one) ?? [], id);
 
 /** The middle of an element, in the window's pixels. */
@@ -130,24 +128,30 @@ async function drawsWhatTheApiTells(): Promise<void> {
   await expect
     .poll(async () => {
       const { edges } = await graph();
-      const told = new Map((await callsByApi(await shownTime())).map((call) => [call.key, call]));
-      const drawn = edges.filter(({ data }) => (data?.count ?? 0) > 0);
+      const told = new Map(
+        (await callsByApi(await shownTime())).filter(({ from, to }) => from !== to).map((call) => [call.key, call]),
+      );
+      const drawn = edges.flatMap(({ parts }) => parts);
       return (
         drawn.length === told.size &&
-        drawn.every(({ data }) => {
-          const call = told.get(data?.key ?? '');
-          return data?.count === call?.count && data?.errors === call?.errors && data?.medianUs === call?.medianUs;
+        drawn.every((data) => {
+          const call = told.get(data.key);
+          return data.count === call?.count && data.errors === call.errors && data.medianUs === call.medianUs;
         })
       );
     })
     .toBe(true);
 }
 
-const captions = async () =>
-  Object.fromEntries((await graph()).nodes.map(({ id, caption }) => [id.split('/')[1], caption]));
+const leaderMarks = async () =>
+  Object.fromEntries(
+    (await graph()).nodes.map(({ id, caption }) => [id.split('/')[1], /★ leads \w+|☆/.exec(caption ?? '')?.[0] ?? '']),
+  );
 
 async function drawsOnly(kind: string): Promise<void> {
-  await expect.poll(async () => [...new Set((await graph()).edges.map(({ data }) => data?.kind))]).toEqual([kind]);
+  await expect
+    .poll(async () => [...new Set((await graph()).edges.flatMap(({ parts }) => parts.map((call) => call.kind)))])
+    .toEqual([kind]);
 }
 
 describe('the network', () => {
@@ -157,27 +161,21 @@ describe('the network', () => {
     await page.goto(ftl.url);
     await openEntry(page, 'Network');
     await page.locator('.graph[data-fitted="true"]').waitFor();
-    await expect.poll(() => stateOf('organization Org9MSP')).toEqual(['health-unreachable']);
+    await expect.poll(() => nodeOf(STRANGER)).toMatchObject({ tone: 'bad' });
     await page.getByRole('button', { name: 'unfold all' }).click();
     await drawsWhatTheApiTells();
     await drawnWithEveryNode();
-    const { nodes, edges } = await graph();
+    const { nodes } = await graph();
     const known = (await (await fetch(at('/api/v1/nodes'))).json()) as { items: { id: string; kind: string }[] };
     // The node at the unreachable address is listed too, once FTL has recorded it.
     const everybody = known.items.filter(({ id, kind }) => kind !== 'client' && id !== STRANGER).map(({ id }) => id);
     expect(everybody).toHaveLength(8);
     expect(nodes.map(({ id }) => id)).toEqual(expect.arrayContaining([...everybody, 'Org1MSP/User1@org1.example.com']));
 
-    // A line with more transactions must be wider.
-    const byCount = edges.toSorted((a, b) => (a.data?.count ?? 0) - (b.data?.count ?? 0));
-    const widths = byCount.map(({ width }) => width ?? 0);
-    expect(widths).toEqual(widths.toSorted((a, b) => a - b));
-    expect(widths.at(-1)).toBeGreaterThan(3 * (widths[0] ?? 0));
-
     // The graph's label and the table give the same information as text.
     await expect
       .poll(() => page.locator('.graph').getByRole('img').getAttribute('aria-label'))
-      .toMatch(/^Network of 6 peers, 3 orderers and 7 clients, \d+ lines\. Leaders: /);
+      .toMatch(/^Map of the network: Org1; .* peer0\.org1 [^;]*basic[^;]* height: mychannel \d+/);
     const [busiest] = await callsByApi(await shownTime());
     const row = page.locator(`[data-call="${busiest?.key}"]`);
     expect(await row.locator('.number').first().textContent()).toBe(String(busiest?.count));
@@ -187,17 +185,15 @@ describe('the network', () => {
   test('colours nodes by their health, and updates the colour when it changes', async () => {
     peer.failed = [];
     await open();
-    await expect.poll(() => stateOf(PEER)).toContain('health-ok');
-    await expect.poll(() => stateOf(ORDERER)).toContain('health-ok');
-    await expect.poll(() => stateOf(STRANGER)).toEqual(['health-unreachable']);
-    expect(await stateOf('Org3MSP/peer0.org3.example.com')).toEqual([]);
-    await page.locator('.legend').getByText('unhealthy').waitFor();
-    await page.locator('.network-side').getByText('2 healthy, 1 unreachable').waitFor();
+    await expect.poll(() => nodeOf(PEER)).toMatchObject({ tone: 'good' });
+    await expect.poll(() => nodeOf(ORDERER)).toMatchObject({ tone: 'good' });
+    await expect.poll(() => nodeOf(STRANGER)).toMatchObject({ tone: 'bad', caption: '✘ peer0.org9 unreachable' });
     peer.failed = [{ component: 'couchdb', reason: 'no route to host' }];
-    await expect.poll(() => stateOf(PEER)).toContain('health-failing');
+    await expect.poll(() => nodeOf(PEER)).toMatchObject({ tone: 'bad' });
     expect(await page.locator('.graph').getByRole('img').getAttribute('aria-label')).toContain('peer0.org1 unhealthy');
 
     // Clicking a node in the graph shows its problems, leadership, alerts and calls, and a link to its page.
+    await drawnWithEveryNode();
     const { x, y } = await middleOf(PEER);
     await page.mouse.click(x, y);
     await page.waitForURL((url) => url.searchParams.get('node') === PEER);
@@ -219,20 +215,20 @@ describe('the network', () => {
   test('marks the nodes that were leaders in the selected time range', async () => {
     // The recording's orderer2 led first, then it was stopped, and orderer3 took over.
     await open('?until=2026-11-21T00:23:15.000Z&from=2026-11-21T00:20:30.000Z&to=2026-11-21T00:21:15.000Z');
-    await expect.poll(captions).toMatchObject({
-      'orderer2.example.com': '★ orderer, leader',
-      'orderer3.example.com': 'orderer',
-      'peer1.org1.example.com': '★ peer, leader',
-      'peer0.org1.example.com': 'peer',
+    await expect.poll(leaderMarks).toMatchObject({
+      'orderer2.example.com': '★ leads mychannel',
+      'orderer3.example.com': '',
+      'peer1.org1.example.com': '☆',
+      'peer0.org1.example.com': '',
     });
     await page.goto(
       at('/network?open=all&until=2026-11-21T00:23:15.000Z&from=2026-11-21T00:22:45.000Z&to=2026-11-21T00:23:15.000Z'),
     );
-    await expect.poll(captions).toMatchObject({
-      'orderer2.example.com': 'orderer',
-      'orderer3.example.com': '★ orderer, leader',
-      'peer1.org1.example.com': 'peer',
-      'peer0.org1.example.com': '★ peer, leader',
+    await expect.poll(leaderMarks).toMatchObject({
+      'orderer2.example.com': '',
+      'orderer3.example.com': '★ leads mychannel',
+      'peer1.org1.example.com': '',
+      'peer0.org1.example.com': '☆',
     });
   });
 });
@@ -257,7 +253,7 @@ describe('time', () => {
     await drawsWhatTheApiTells();
     // Nodes without calls in this range stay in the graph.
     expect((await graph()).nodes).toHaveLength(before);
-    expect((await graph()).nodes.some(({ quiet }) => quiet === true)).toBe(true);
+    expect((await graph()).edges.some(({ state }) => state === 'quiet')).toBe(true);
 
     // If the slider is at the end, playback starts at the first activity.
     await page.getByRole('button', { name: 'back to latest' }).click();
@@ -304,9 +300,9 @@ describe('calls', () => {
     expect(call?.errors).toBeGreaterThan(0);
     await page.locator(`[data-call="${key}"] button`).click();
     await page.waitForURL((url) => url.searchParams.get('call') === key);
-    await expect.poll(() => stateOf(key)).toEqual(['selected']);
+    await expect.poll(() => stateOf(`pair Org1MSP/client ↔ ${PEER}`)).toEqual(['selected']);
     const side = page.locator('.network-side');
-    await side.getByText(`✘ ${call?.errors}, 21 %`).waitFor();
+    await side.getByText(`✘ ${call?.errors} (21`).waitFor();
     await side.getByRole('link', { name: 'Transactions of client in this time range' }).click();
     await page.waitForURL((url) => url.pathname === '/transactions' && url.searchParams.has('q'));
     await page.locator('a.mono').first().waitFor();

@@ -28,8 +28,6 @@ const CASES = [
     creator: 'created by User1@org1.example.com (Org1)',
     bar: '1 endorse 8 ms',
     boxes: ['peer0.org4: ', '▸ Org1: ✔ 3 peers: valid', '▸ Org5: ✔ 2 peers: valid', 'peer2.org5: ⚠ late +7 s'],
-    // One line for each pair of organisations, and one from each organisation to the ordering service.
-    lines: 15 + 6,
   },
   {
     organisations: 20,
@@ -37,8 +35,6 @@ const CASES = [
     creator: '创建者 User1@org1.example.com（Org1）',
     bar: '1 背书 8 ms',
     boxes: ['▸ 10 个背书节点: 10 个组织', '20 个组织: ✔ 59 节点：有效', 'peer2.org5: ⚠ 延迟 +7 s'],
-    // One line for each of the busiest pairs, and one from each organisation to the ordering service.
-    lines: 15 + 20,
   },
 ] as const;
 
@@ -110,22 +106,6 @@ test.for(CASES)(
     const picture = page.locator('.report-picture');
     const svg = decodeURIComponent((await picture.getAttribute('src')) ?? '');
     expect(printedPoints(svg, (await picture.boundingBox())?.width ?? 0)).toBeGreaterThanOrEqual(8);
-    expect(complaints).toEqual([]);
-  },
-);
-
-test.for(CASES)(
-  'draws one box for each of $organisations organisations with 12 px text on a laptop, and opens a box on click ($locale)',
-  async ({ organisations, locale, lines }) => {
-    await using opened = await openPage(browser, url, { viewport: LAPTOP, locale });
-    const { page, complaints } = opened;
-    await page.goto(`${url}/network?channel=${consortiumChannel(organisations)}`);
-    const graph = await readableWith(page, `▸ Org${organisations}`, `network-${organisations}`);
-    expect(graph.boxes).toHaveLength(organisations + 1);
-    expect(graph.lines).toBe(lines);
-    await clickBox(page, '▸ Org2');
-    const { boxes } = await readableWith(page, 'peer2.org2', `network-${organisations}-open`);
-    expect(boxes).toHaveLength(organisations + 4);
     expect(complaints).toEqual([]);
   },
 );

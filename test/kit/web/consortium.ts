@@ -69,5 +69,19 @@ export function consortiumRecords(organisations: number): StoredRecord[] {
       write(at, receiver, { point: 'gossip.commit', block, sender, receiver, txs, duration_us: 9000 });
     }
   }
-  return records.map((record) => ({ id: hash('sha256', JSON.stringify(record)).slice(0, 16), record }));
+  return records.map(stored);
+}
+
+const stored = (record: TraceRecord) => ({ id: hash('sha256', JSON.stringify(record)).slice(0, 16), record });
+
+/** The starts of the consortium's nodes, which put them in the list of nodes. */
+export function consortiumStarts(organisations: number): StoredRecord[] {
+  const peers = numbers(organisations).flatMap((org) => numbers(PEERS_EACH).map((peer) => peerOf(org, peer)));
+  return [...peers, ...ORDERERS].map((sender) =>
+    stored({
+      '@timestamp': '2025-12-31T23:59:59.000000Z',
+      'service.node.name': sender.name,
+      ftl: { version: 1, point: 'node.start', sender },
+    }),
+  );
 }

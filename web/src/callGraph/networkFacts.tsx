@@ -11,18 +11,18 @@ import { networkTexts } from '../shared/map/texts.ts';
 
 interface CallFactsProps {
   /** Undefined if the time range has no calls. */
-  readonly call: Call | undefined;
+  readonly calls: readonly Call[] | undefined;
   readonly names: ReadonlyMap<string, string>;
   readonly seconds: number;
 }
 
 /** The calls of a line, by kind and direction. */
-export function CallFacts({ call: line, names, seconds }: CallFactsProps) {
+export function CallFacts({ calls, names, seconds }: CallFactsProps) {
   const text = networkTexts.useText();
-  if (line === undefined) {
+  if (calls === undefined) {
     return <p>{text('noCalls')}</p>;
   }
-  return (line.parts ?? [line]).map((call) => (
+  return calls.map((call) => (
     <dl key={call.key} className="facts">
       <Fact name={kindWord(call.kind)} value={[call.from, call.to].map((id) => names.get(id) ?? id).join(' → ')} />
       <Fact name={text('rate')} value={formatRate(call.count, seconds)} />

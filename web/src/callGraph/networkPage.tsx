@@ -193,7 +193,8 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
   };
   const details = ({ id, element }: Choice) => {
     if (element === 'edge') {
-      return <CallFacts call={facts.pairs.find(({ key }) => key === id)} names={names} seconds={facts.seconds} />;
+      const pair = facts.pairs.find(({ key }) => key === id);
+      return <CallFacts calls={pair?.parts} names={names} seconds={facts.seconds} />;
     }
     const box = byId.get(id);
     return box?.kind === 'organization' ? text('folded') : box && <NodeFacts participant={box} facts={facts} />;
@@ -246,7 +247,7 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
             </div>
             {view === 'matrix' ? (
               <ReachMatrix channel={channel} window={window} />
-            ) : all.data === undefined || nodes.data === undefined ? (
+            ) : [all, shown, nodes, leaders, states, incidents].some((one) => one.isPending) ? (
               <Skeleton active className="pad" paragraph={{ rows: 8 }} />
             ) : (
               <>
@@ -258,7 +259,7 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
                 />
                 <FoldButtons
                   folds={organizations.map((one) => Object.assign({ contents: countsText(one) }, one))}
-                  isWhole={drawn.length === participants.length && drawn === boxes}
+                  isWhole={drawn.length === participants.length && organizations.every(({ isOpen }) => isOpen)}
                   onToggle={(id) => unfold(writeOpen(organizations, id))}
                   onAll={(on) => unfold(on ? 'all' : null)}
                 />
@@ -273,7 +274,7 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
             window={window}
             channel={channel}
             chosen={chosen}
-            calls={[...facts.pairs, ...calls]}
+            calls={calls}
             lines={model.lines}
             participants={byId}
             names={names}

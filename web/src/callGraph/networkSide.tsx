@@ -9,7 +9,7 @@ import type { Choice } from '../shared/map/networkMap.tsx';
 import { withShortNames } from '../shared/model/names.ts';
 import { incidentPath, searchPath } from '../shared/model/paths.ts';
 import type { TimeWindow } from '../shared/model/range.ts';
-import { isoOf } from '../shared/model/time.ts';
+import { formatClock, isoOf } from '../shared/model/time.ts';
 import { NodeAlerts } from '../shared/parts/nodeAlerts.tsx';
 import type { Call, Participant } from '../shared/map/calls.ts';
 import { outcomeCounts } from '../shared/model/outcomeCounts.ts';
@@ -92,7 +92,7 @@ function ChosenNode({ node, names, facts, ...time }: Props & { readonly node: Pa
 const [MAX_NAMED, MAX_INCIDENTS] = [50, 6];
 
 interface CallProps extends Props {
-  readonly line: Pick<Call, 'from' | 'to'>;
+  readonly line: Pick<Call, 'from' | 'to'> & Partial<Pick<MapLine, 'call'>>;
   readonly call: Call | undefined;
 }
 
@@ -101,15 +101,15 @@ function ChosenCall({ line, call, names, participants, ...time }: CallProps) {
   const from = participants.get(line.from);
   // For a client, link to its own transactions. Otherwise, link to the called node's transactions.
   const whose = from?.kind === 'client' && from.together.length === 0 ? line.from : line.to;
-  const isPair = call === undefined || call.parts !== undefined;
-  const isFolded = participants.get(whose)?.kind === 'organization';
+  const isPair = call === undefined;
+  const isFolded = participants.get(whose)?.together.length !== 0;
   return (
     <section className="panel pad network-side" aria-labelledby="h-side">
       <h2 id="h-side">
         <Who id={line.from} participants={participants} names={names} /> {isPair ? '↔' : '→'}{' '}
         <Who id={line.to} participants={participants} names={names} />
       </h2>
-      <CallFacts call={call} names={names} seconds={time.facts.seconds} />
+      <CallFacts calls={call ? [call] : line.call?.parts} names={names} seconds={time.facts.seconds} />
       {!isFolded && (
         <p>
           <SearchLink {...time} participant={whose}>
@@ -149,7 +149,8 @@ function WholeTime({ statistics, names, incidents, facts, ...time }: Props) {
       {incidents.slice(0, MAX_INCIDENTS).map((one) => (
         <p key={one.id}>
           {facts.incidents.some(({ id }) => id === one.id) && <b className="bad-text">✘ </b>}
-          <Link to={incidentPath(one.id)}>{withShortNames(incidentText(one, 'title'), names)}</Link>
+          <Link to={incidentPath(one.id)}>{withShortNames(incidentText(one, 'title'), names)}</Link>{' '}
+          <span className="muted">{text('began', { time: formatClock(one.from).slice(0, 8) })}</span>
         </p>
       ))}
       {incidents.length > MAX_INCIDENTS && <p>{text('andMore', { number: incidents.length - MAX_INCIDENTS })}</p>}

@@ -37,8 +37,6 @@ export interface Call {
   readonly invalid: number;
   /** Null if no duration is known. For several trace points or callers, the median of their medians, weighted by their counts. */
   readonly medianUs: number | null;
-  /** For the line between two boxes: its calls of each kind and direction, busiest first. */
-  readonly parts?: readonly Call[];
 }
 
 export interface Counts {
@@ -121,7 +119,7 @@ export function participantsOf(
     if (kind === 'peer' || kind === 'orderer') {
       participants.push({ id, kind, msp, together: [] });
     } else if (kind === 'client') {
-      clients.set(msp ?? '', [...(clients.get(msp ?? '') ?? []), id]);
+      appendTo(clients, msp ?? '', id);
     }
   }
   for (const [msp, ids] of clients) {
@@ -140,46 +138,26 @@ export function participantsOf(
 export function callsOf(edges: readonly CountedEdge[], participants: readonly Participant[], unknown = 0): Call[] {
   const nodes = new Set(edges.map(({ to }) => to));
   const stands = new Map(participants.flatMap(({ id, together }) => together.map((one) => [one, id] as const)));
-  const groups = new Map<string, CountedEdge[]>();
-  for (const edge of edges) {
+  const known = edges.flatMap((edge) => {
+    const [from, to] = [stands.get(edge.from) ?? edge.from, stands.get(edge.to) ?? edge.to];
     const kind = KINDS.get(edge.point);
-    if (kind === undefined) {
-      continue;
-    }
-    const key = callKey(kind, stands.get(edge.from) ?? edge.from, stands.get(edge.to) ?? edge.to);
-    appendTo(groups, key, edge);
-  }
-  return [...groups]
-    .flatMap(([key, group]): Call[] => {
-      const [first] = group;
-      if (first === undefined) {
-        return [];
-      }
+    return kind === undefined ? [] : { ...edge, kind, from, to, isOfClient: !nodes.has(edge.from) };
+  });
+  return [...Map.groupBy(known, ({ kind, from, to }) => `${kind} ${from} → ${to}`)]
+    .map(([key, group]): Call => {
+      const { kind, from, to } = group[0]!;
       const handed = group.filter(({ point }) => point !== 'commit');
       const commits = group.filter(({ point }) => point === 'commit');
       // A line's commits concern the same blocks as its deliveries, so commits are counted only if no delivery was recorded.
       const counted = handed.length > 0 ? handed : commits;
-      const proposals = handed.filter(({ point, from }) => point === 'endorse' && !nodes.has(from));
-      const mayHideErrors = proposals.length > 0 && unknown >= MANY_ERRORS * sum(proposals, 'count');
-      return [
-        {
-          key,
-          kind: KINDS.get(first.point) ?? 'blocks',
-          from: stands.get(first.from) ?? first.from,
-          to: stands.get(first.to) ?? first.to,
-          points: [...new Set(counted.map(({ point }) => point))].toSorted(),
-          count: sum(counted, 'count'),
-          errors: sum(handed, 'errors'),
-          ...(mayHideErrors && { mayHideErrors }),
-          invalid: sum(commits, 'errors'),
-          medianUs: middle(handed),
-        },
-      ];
+      const proposals = handed.filter(({ point, isOfClient }) => point === 'endorse' && isOfClient);
+      const mayHideErrors = (proposals.length > 0 && unknown >= MANY_ERRORS * sum(proposals, 'count')) || undefined;
+      const points = [...new Set(counted.map(({ point }) => point))].toSorted();
+      const [count, errors, invalid] = [sum(counted, 'count'), sum(handed, 'errors'), sum(commits, 'errors')];
+      return { key, kind, from, to, points, count, errors, mayHideErrors, invalid, medianUs: middle(handed) };
     })
     .toSorted((a, b) => b.count - a.count || (a.key < b.key ? -1 : 1));
 }
-
-export const callKey = (kind: CallKind, from: string, to: string): string => `${kind} ${from} → ${to}`;
 
 const sum = (edges: readonly CountedEdge[], what: 'count' | 'errors') =>
   edges.reduce((total, edge) => total + edge[what], 0);

@@ -33,7 +33,7 @@ test('folds each closed organisation into one box, and all orderers into another
   expect(participants.find(({ msp }) => msp === 'Org1MSP')?.together).toHaveLength(9);
   expect(participants).toHaveLength(30 + 3);
   expect(['Org1MSP/peer1', 'Org2MSP/peer1'].map(drawnAs)).toEqual(['organization Org1MSP', 'Org2MSP/peer1']);
-  expect(foldNetwork(large, 'all').participants).toBe(large);
+  expect(foldNetwork(large, 'all').participants).toEqual(large);
 });
 
 test('folds organisations only if their nodes do not fit, and keeps the wanted nodes visible', () => {

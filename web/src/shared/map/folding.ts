@@ -1,5 +1,5 @@
 import type { OpenFolds } from '../graph/openFolds.ts';
-import { displayNames, organisation } from '../model/names.ts';
+import { commonName, displayNames, organisation } from '../model/names.ts';
 import { modelTexts } from '../model/texts.ts';
 import { networkTexts } from './texts.ts';
 import type { Counts, Participant } from './calls.ts';
@@ -44,11 +44,12 @@ export function foldNetwork(participants: readonly Participant[], open: OpenFold
     .toSorted((a, b) => a.orderers - b.orderers || a.id.localeCompare(b.id, 'en', { numeric: true }));
   const folded = organizations.filter(({ isOpen }) => !isOpen);
   const boxes = new Map(folded.flatMap(({ id }) => (members.get(id) ?? []).map((one) => [one.id, idOf(id)] as const)));
-  const merged = new Map(participants.flatMap(({ id, together }) => together.map((one) => [one, id] as const)));
-  const drawnAs = (id: string) => boxes.get(merged.get(id) ?? id) ?? merged.get(id) ?? id;
-  if (folded.length === 0) {
-    return { participants, organizations, drawnAs };
-  }
+  const merged = new Map(participants.flatMap(({ id, together }) => together.concat(id).map((one) => [one, id])));
+  const drawnAs = (id: string) => {
+    // The diagnosis may know the organisation of a node that calls name only by its host.
+    const own = merged.get(id) ?? merged.get(commonName(id)) ?? id;
+    return boxes.get(own) ?? own;
+  };
   return {
     participants: [
       ...participants.filter(({ id }) => !boxes.has(id)),

@@ -54,16 +54,13 @@ export function leadingIn(
  */
 export function leadingLines(leading: readonly Leading[], organisation: string | null): string[] {
   const peers = organisation === null ? text('itsPeers') : text('peersOf', { organisation });
-  return [...Map.groupBy(leading, ({ kind, last }) => `${kind} ${last}`).values()].flatMap((terms) => {
-    const [first] = terms;
-    if (first === undefined) {
-      return [];
-    }
+  return [...Map.groupBy(leading, ({ kind, last }) => `${kind} ${last}`).values()].map((terms) => {
+    const first = terms[0]!;
     const whom = first.kind === 'gossip' ? peers : text('theOrderingService');
     const channels = terms
       .map(({ channel }) => channel)
       .toSorted()
       .join(modelTexts.text('comma'));
-    return [text(first.last ? 'leads' : 'led', { whom, channels })];
+    return text(first.last ? 'leads' : 'led', { whom, channels });
   });
 }

@@ -66,7 +66,7 @@ export const networkTexts = definePageTexts('network', {
   noCalls: ['No calls in this time range.', '此时间范围内没有调用。'],
 
   // The map and the matrix
-  view_map: ['Map', '地图'],
+  view_map: ['Map', '拓扑图'],
   view_matrix: ['Who reaches whom', '连通性'],
   asOf: ['State at {time}', '{time} 的状态'],
   omitted: [
@@ -80,12 +80,12 @@ export const networkTexts = definePageTexts('network', {
   fault_frozen: ['frozen', '无响应'],
   fault_unreachable: ['unreachable', '不可达'],
   fault_crashing: ['crashing', '反复崩溃'],
-  fault_cut_off: ['cut off', '被隔离'],
+  fault_off: ['cut off', '被隔离'],
   fault_slow: ['slow', '缓慢'],
   fault_behind: ['behind', '落后'],
   fault_unavailable: ['unavailable', '不可用'],
   fault_skew: ['wrong clock', '时钟不准'],
-  fault_spot: ['no log', '缺少日志'],
+  noLog: ['no log', '缺少日志'],
   fault_other: ['incident', '故障'],
   matrixAxes: ['caller ↓ receiver →', '调用方 ↓ 接收方 →'],
   reach_reached: ['reached', '已连通'],
@@ -95,11 +95,14 @@ export const networkTexts = definePageTexts('network', {
   probes: ['FTL’s probes', 'FTL 的探测'],
   reach_unknown: ['no evidence', '没有证据'],
   legend: [
-    '✔ working · ? unknown · ✘ fault or failed link · ⚠ warning or share of failed calls · dotted: no calls. Nodes show heights by channel, and chaincodes.',
-    '✔ 正常 · ? 未知 · ✘ 故障或连接失败 · ⚠ 警告或调用失败比例 · 虚线：无调用。节点内显示各通道的高度和链码。',
+    '✔ working · ? unknown · ✘ fault or failed link · ⚠ warning or share of failed calls · ☆ leader peer · dotted: no calls',
+    '✔ 正常 · ? 未知 · ✘ 故障或连接失败 · ⚠ 警告或调用失败比例 · ☆ 领导节点 · 虚线：无调用',
   ],
   noneKnown: ['none known', '无已知错误'],
-  leaderLegend: ['★ leader', '★ 领导者'],
+  leadsChannel: ['★ leads {channel}', '★ 领导 {channel}'],
+  heightsIn: ['height: {heights}', '高度：{heights}'],
+  addresses: ['Not reached', '未连通'],
+  began: ['began {time}', '始于 {time}'],
 
   // Facts
   caller: ['caller', '调用方'],
@@ -133,6 +136,6 @@ export const networkTexts = definePageTexts('network', {
   headTransactions: ['Transactions', '交易'],
 
   // The graph for screen readers
-  spoken: ['Map of the network: {contents}', '网络地图：{contents}'],
+  spoken: ['Map of the network: {contents}', '网络拓扑图：{contents}'],
   separator: ['; ', '；'],
 });

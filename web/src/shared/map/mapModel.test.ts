@@ -1,0 +1,108 @@
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { type CountedEdge, countedEdge as edge } from '../../../../test/kit/web/fixtures.ts';
+import type { Incident } from '../api/types.ts';
+import type { OpenFolds } from '../graph/openFolds.ts';
+import { callsOf, participantsOf } from './calls.ts';
+import { foldNetwork } from './folding.ts';
+import { layoutMap, pointAt, type Rect } from './layout.ts';
+import { type MapModel, mapModel } from './mapModel.ts';
+import { pairsOf } from './pairs.ts';
+
+const [PEER, ORDERER] = ['Org1MSP/peer0', 'OrdererMSP/orderer0'];
+const DELIVERY = edge('deliver', ORDERER, PEER, { count: 990 });
+const PLACE = { nodes: [], chaincode: null, organization: null, party: null };
+
+function modelOf(edges: readonly CountedEdge[], faults: readonly object[] = [], open: OpenFolds = 'all') {
+  const folding = foldNetwork(participantsOf([], edges), open);
+  const usual = { kind: 'node_cut_off', severity: 'error', nodes: [PEER], place: PLACE, clues: [] };
+  const incidents = faults.map((fault) => Object.assign({}, usual, fault) as unknown as Incident);
+  const pairs = pairsOf(callsOf(edges, folding.participants));
+  return mapModel(folding, { incidents, states: [], leading: new Map(), health: new Map(), pairs, seconds: 10 });
+}
+const captions = ({ groups }: MapModel) =>
+  groups.flatMap(({ boxes }) => boxes.map(({ tags }) => tags.map(({ text }) => text).join(' ')));
+
+test('shows a node without evidence as unknown, a client with its rate, and a healthy line without a label', () => {
+  const model = modelOf([edge('endorse', 'Org1MSP/ann', PEER, { count: 25 })]);
+  expect(captions(model)).toEqual(['ann 2.5/s', '? peer0']);
+  expect(model.lines).toMatchObject([{ state: 'used', label: '' }]);
+});
+
+test.for([
+  [{}, '✘ peer0 cut off'],
+  [
+    { kind: 'chaincode_slow', certainty: 'suspected', place: { ...PLACE, chaincode: 'cc' } },
+    '✘ peer0 cc: slow (suspected)',
+  ],
+  [{ kind: 'state_database_slow', severity: 'warning' }, '⚠ peer0 state database: slow'],
+  [{ kind: 'blind_spot' }, '? peer0 no log'],
+  [{ nodes: [], accusation: {}, place: { ...PLACE, nodes: [PEER] } }, '? peer0'],
+] as const)('marks the incident %j as %s', ([fault, caption]) => {
+  expect(captions(modelOf([DELIVERY], [fault]))).toEqual([caption, '? orderer0']);
+});
+
+test('draws a failed link to an address that belongs to no node', () => {
+  const { lines } = modelOf([DELIVERY], [{ clues: [{ links: [{ from: PEER, to: 'wrong:7050' }] }] }]);
+  expect(lines).toMatchObject([{ state: 'broken', called: ['wrong:7050'] }, { state: 'used' }]);
+});
+
+test('marks a node and its link if calls name it without its organisation', () => {
+  const fault = { nodes: [ORDERER], clues: [{ links: [{ from: PEER, to: ORDERER }] }] };
+  const model = modelOf([edge('broadcast', PEER, 'orderer0')], [fault]);
+  expect(captions(model)).toContain('✘ orderer0 cut off');
+  expect(model.lines).toMatchObject([{ state: 'broken', called: ['orderer0'] }]);
+});
+
+test('hides neither faults nor failed calls when organisations are folded', () => {
+  const failing = { count: 10, errors: 5 };
+  const edges = [DELIVERY, edge('broadcast', PEER, ORDERER, failing), edge('endorse', 'Org1MSP/ann', PEER, failing)];
+  const model = modelOf(edges, [{}], new Set());
+  expect(captions(model)[0]).toBe('✘ ▸ Org1 1 peer, 1 client cut off ⚠ 5 errors inside');
+  expect(model.lines).toMatchObject([{ state: 'failing', label: expect.stringMatching(/^⚠ 50/) }]);
+});
+
+test('omits the least busy lines of a large network, but not a failing line', () => {
+  const edges = Array.from({ length: 70 }, (_, n) =>
+    edge('endorse', PEER, `Org2MSP/p${n}`, { count: n + 1, errors: n === 0 ? 1 : 0 }),
+  );
+  const { lines, omitted } = modelOf(edges);
+  expect([lines[0]?.state, lines.at(-1)?.call?.count, omitted]).toEqual(['failing', 11, 9]);
+});
+
+const overlap = (a: Rect, b: Rect) =>
+  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+const overlapping = (all: readonly Rect[]) => all.filter((a, n) => all.slice(0, n).some((b) => overlap(a, b)));
+
+test('keeps lines out of boxes, and texts apart and inside their boxes, for up to 12 organisations at any width', () => {
+  const id = fc
+    .tuple(fc.nat(11), fc.constantFrom('a', 'b', 'long'.repeat(20)))
+    .map(([org, name]) => `Org${org}MSP/${name}${org}`);
+  const call = fc
+    .tuple(fc.constantFrom('endorse', 'gossip', 'broadcast'), id, id, fc.nat(1))
+    .map(([point, from, to, errors]) => edge(point, from, to, { count: 3, errors }));
+  const calls = fc.array(call, { minLength: 1, maxLength: 40, size: 'max' });
+  const folds = fc.constantFrom<OpenFolds>('all', new Set(['Org1MSP']));
+  fc.assert(
+    fc.property(calls, folds, fc.integer({ min: 250, max: 1240 }), (edges, open, width) => {
+      const model = modelOf(edges, [{ nodes: [edges[0]!.to] }], open);
+      const { boxes, lines } = layoutMap(model.groups, model.lines, width, ({ text }) => 8 * text.length);
+      const solid = boxes.flatMap((box): Rect[] =>
+        box.kind === 'frame'
+          ? box.tags.map((tag) => Object.assign({}, tag, { x: box.x + tag.x, y: box.y + tag.y }))
+          : [box],
+      );
+      const points = lines.flatMap(({ curve }) => Array.from({ length: 19 }, (_, n) => pointAt(curve, (n + 1) / 20)));
+      expect(
+        points.filter(([x, y]) => x > width || solid.some((box) => overlap(box, { x, y, width: 0, height: 0 }))),
+      ).toEqual([]);
+      expect(overlapping([...solid, ...lines.flatMap(({ labelAt }) => labelAt ?? [])])).toEqual([]);
+      expect(boxes.flatMap(({ tags }) => overlapping(tags))).toEqual([]);
+      expect(
+        boxes.flatMap((box) =>
+          box.tags.filter((tag) => tag.x + tag.width > box.width || tag.y + tag.height > box.height),
+        ),
+      ).toEqual([]);
+    }),
+  );
+});
