@@ -177,7 +177,7 @@ describe('the network', () => {
       .poll(() => page.locator('.graph').getByRole('img').getAttribute('aria-label'))
       .toMatch(/^Map of the network: Org1; .* peer0\.org1 [^;]*basic[^;]* height: mychannel \d+/);
     const [busiest] = await callsByApi(await shownTime());
-    const row = page.locator(`[data-call="${busiest?.key}"]`);
+    const row = page.locator(`tr:has([data-call="${busiest?.key}"])`);
     expect(await row.locator('.number').first().textContent()).toBe(String(busiest?.count));
     expect(opened.complaints).toEqual([]);
   });
@@ -298,7 +298,7 @@ describe('calls', () => {
     const key = 'proposals Org1MSP/client → Org1MSP/peer0.org1.example.com';
     const call = (await callsByApi(await shownTime())).find((one) => one.key === key);
     expect(call?.errors).toBeGreaterThan(0);
-    await page.locator(`[data-call="${key}"] button`).click();
+    await page.locator(`[data-call="${key}"]`).click();
     await page.waitForURL((url) => url.searchParams.get('call') === key);
     await expect.poll(() => stateOf(`pair Org1MSP/client ↔ ${PEER}`)).toEqual(['selected']);
     const side = page.locator('.network-side');

@@ -3,7 +3,9 @@ import { useState } from 'react';
 import { formatShare } from '#trace/figures.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { type Call, errorTone, formatRate, type Participant } from '../shared/map/calls.ts';
-import { kindWord, pointWords } from './model/callWords.ts';
+import { LinkButton } from '../shared/parts/linkButton.tsx';
+import { type Column, DataTable } from '../shared/parts/tables.tsx';
+import { pointWords } from './model/callWords.ts';
 import { networkTexts } from '../shared/map/texts.ts';
 import { Who } from './who.tsx';
 
@@ -24,50 +26,28 @@ export function CallTable({ calls, participants, names, seconds, selected, onSel
   const text = networkTexts.useText();
   const [all, setAll] = useState(false);
   const shown = all ? calls : calls.slice(0, FIRST);
+  const button = ({ key, kind, points }: Call) => (
+    <LinkButton
+      data-call={key}
+      aria-pressed={key === selected}
+      title={pointWords(points)}
+      onClick={() => onSelect(key === selected ? null : key)}
+    >
+      {text(kind)}
+    </LinkButton>
+  );
+  const columns: Column<Call>[] = [
+    { title: text('caller'), render: ({ from }) => <Who id={from} participants={participants} names={names} /> },
+    { title: text('type'), render: button },
+    { title: text('receiver'), render: ({ to }) => <Who id={to} participants={participants} names={names} /> },
+    { title: text('transactions'), isNumber: true, render: ({ count }) => count },
+    { title: text('rate'), isNumber: true, render: ({ count }) => formatRate(count, seconds) },
+    { title: text('errors'), isNumber: true, render: (call) => <CallErrors call={call} /> },
+    { title: text('median'), isNumber: true, render: ({ medianUs: us }) => (us === null ? '–' : formatDuration(us)) },
+  ];
   return (
     <div className="call-table">
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">{text('caller')}</th>
-            <th scope="col">{text('type')}</th>
-            <th scope="col">{text('receiver')}</th>
-            {(['transactions', 'rate', 'errors', 'median'] as const).map((name) => (
-              <th key={name} scope="col" className="number">
-                {text(name)}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {shown.map((call) => (
-            <tr key={call.key} data-call={call.key} className={call.key === selected ? 'selected' : ''}>
-              <td>
-                <Who id={call.from} participants={participants} names={names} />
-              </td>
-              <td>
-                <button
-                  type="button"
-                  aria-pressed={call.key === selected}
-                  title={pointWords(call.points)}
-                  onClick={() => onSelect(call.key === selected ? null : call.key)}
-                >
-                  {kindWord(call.kind)}
-                </button>
-              </td>
-              <td>
-                <Who id={call.to} participants={participants} names={names} />
-              </td>
-              <td className="number">{call.count}</td>
-              <td className="number">{formatRate(call.count, seconds)}</td>
-              <td className="number">
-                <CallErrors call={call} />
-              </td>
-              <td className="number">{call.medianUs === null ? '–' : formatDuration(call.medianUs)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <DataTable rows={shown} columns={columns} keyOf={({ key }) => key} />
       {calls.length > shown.length && (
         <p className="more-calls">
           <Button size="small" onClick={() => setAll(true)}>

@@ -5,7 +5,7 @@ import { formatDuration } from '../shared/model/time.ts';
 import { NodeHealthWords } from '../shared/parts/nodeHealthWords.tsx';
 import { type Call, formatRate, type Participant } from '../shared/map/calls.ts';
 import { CallErrors } from './callTable.tsx';
-import { kindWord, pointWords } from './model/callWords.ts';
+import { pointWords } from './model/callWords.ts';
 import { leadingLines } from '../shared/map/leading.ts';
 import { networkTexts } from '../shared/map/texts.ts';
 
@@ -24,7 +24,7 @@ export function CallFacts({ calls, names, seconds }: CallFactsProps) {
   }
   return calls.map((call) => (
     <dl key={call.key} className="facts">
-      <Fact name={kindWord(call.kind)} value={[call.from, call.to].map((id) => names.get(id) ?? id).join(' → ')} />
+      <Fact name={text(call.kind)} value={[call.from, call.to].map((id) => names.get(id) ?? id).join(' → ')} />
       <Fact name={text('rate')} value={formatRate(call.count, seconds)} />
       <Fact
         name={text('transactions')}

@@ -8,7 +8,7 @@ import { FoldButtons } from '../shared/graph/foldButtons.tsx';
 import { readOpen, writeOpen } from '../shared/graph/openFolds.ts';
 import { OpenIncidents } from '../shared/incidents/incidentsOf.tsx';
 import { formatDateTime, isoOf } from '../shared/model/time.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { QueryError } from '../shared/parts/inlineError.tsx';
 import { ErrorNotice, NothingYet, Notice, ParameterIssues } from '../shared/parts/states.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
@@ -31,7 +31,7 @@ import {
 } from './model/networkRange.ts';
 import { pairKey, pairsOf } from '../shared/map/pairs.ts';
 import { NetworkChoices, showOf } from './networkChoices.tsx';
-import { useNodeStates, useStatistics } from '../shared/map/networkQueries.ts';
+import { rangeQuery, useNodeStates, useStatistics } from '../shared/map/networkQueries.ts';
 import { mapModel, openAt } from '../shared/map/mapModel.ts';
 import { type Choice, NetworkMap } from '../shared/map/networkMap.tsx';
 import { CallFacts, NodeFacts } from './networkFacts.tsx';
@@ -138,7 +138,7 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
   // The slider's last step ends in the future.
   const at = Math.min(window.to, now);
   const states = useNodeStates(channel, windowOfSteps(reach, range.steps).to);
-  const incidents = useIncidents({ from: isoOf(window.from), to: isoOf(window.to), ...(channel && { channel }) });
+  const incidents = useIncidents(rangeQuery(channel, window));
 
   const known = nodes.data?.items ?? [];
   // Include monitored nodes without any records, because the user may be looking for exactly such a node.
@@ -171,14 +171,14 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
 
   const arrived = [shown, states, incidents].every((one) => !one.isPending && !one.isPlaceholderData) && !shown.isError;
   const [playing, setPlaying] = usePlay(arrived ? range.steps : null, moveTo);
+  const stopAt = (next: Partial<NetworkRange>) => {
+    setPlaying(false);
+    move(next);
+  };
   const play = (on: boolean) => {
     if (on) {
-      moveTo(
-        firstPlayed(
-          range.steps,
-          counts.map((count) => count.all),
-        ),
-      );
+      const totals = counts.map((count) => count.all);
+      moveTo(firstPlayed(range.steps, totals));
     }
     setPlaying(on);
   };
@@ -206,23 +206,11 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
   return (
     <div className="network-page">
       <section className="panel pad page-head">
-        <NetworkChoices
-          channel={channel}
-          show={show}
-          range={range}
-          put={put}
-          onRange={(next) => {
-            setPlaying(false);
-            move(next);
-          }}
-        />
+        <NetworkChoices channel={channel} show={show} range={range} put={put} onRange={stopAt} />
         <TimeSlider
           reach={reach}
           steps={range.steps}
-          onSteps={(steps) => {
-            setPlaying(false);
-            moveTo(steps);
-          }}
+          onSteps={(steps) => stopAt({ steps, until: reach.to })}
           counts={counts}
           playing={playing}
           onPlay={play}
@@ -232,7 +220,7 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
         <PartialNote />
       </section>
       <OpenIncidents />
-      {failed?.error && <InlineError error={failed.error} onRetry={() => void failed.refetch()} />}
+      {failed && <QueryError query={failed} />}
       {(all.data !== undefined || failed === undefined) && (
         <div className="network-main" aria-busy={!arrived}>
           <section className="panel" aria-labelledby="h-calls">
@@ -301,7 +289,7 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
               onSelect={(key) => choose(key === null ? null : { element: 'edge', id: key })}
             />
           ) : (
-            <p className="muted pad">{text(shown.data === undefined ? 'loadingTable' : 'noCalls')}</p>
+            <p className="muted pad">{text(shown.data === undefined ? 'loading' : 'noCalls')}</p>
           )}
         </section>
       )}

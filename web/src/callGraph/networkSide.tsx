@@ -46,45 +46,31 @@ export function NetworkSide(props: Props) {
       </div>
     );
   }
-  if (line !== undefined) {
-    return <ChosenCall {...props} line={line} call={call} />;
-  }
-  return <WholeTime {...props} />;
+  return line === undefined ? <WholeTime {...props} /> : <ChosenCall {...props} line={line} call={call} />;
 }
 
 function ChosenNode({ node, names, facts, ...time }: Props & { readonly node: Participant }) {
   const text = networkTexts.useText();
-  const name = names.get(node.id) ?? node.id;
+  const ids = node.together.length > 0 ? node.together : [node.id];
   return (
     <section className="panel pad" aria-labelledby="h-side">
-      <h2 id="h-side">{name}</h2>
+      <h2 id="h-side">{names.get(node.id) ?? node.id}</h2>
       <NodeFacts participant={node} facts={facts} />
       {node.kind !== 'client' && (
         <p>
           <Who id={node.id} participants={time.participants} names={new Map([[node.id, text('nodePage')]])} />
         </p>
       )}
-      {node.together.length === 0 && (
-        <p>
-          <SearchLink {...time} participant={node.id}>
-            {text('itsTransactions')}
-          </SearchLink>
-        </p>
-      )}
-      {node.together.length > 0 && (
-        <ul className="together">
-          {node.together.slice(0, MAX_NAMED).map((id) => (
-            <li key={id}>
-              <SearchLink {...time} participant={id}>
-                {id}
-              </SearchLink>
-            </li>
-          ))}
-          {node.together.length > MAX_NAMED && (
-            <li className="muted">{text('andMore', { number: node.together.length - MAX_NAMED })}</li>
-          )}
-        </ul>
-      )}
+      <ul className="together">
+        {ids.slice(0, MAX_NAMED).map((id) => (
+          <li key={id}>
+            <SearchLink {...time} participant={id}>
+              {id === node.id ? text('itsTransactions') : id}
+            </SearchLink>
+          </li>
+        ))}
+        {ids.length > MAX_NAMED && <li className="muted">{text('andMore', { number: ids.length - MAX_NAMED })}</li>}
+      </ul>
     </section>
   );
 }
@@ -101,12 +87,11 @@ function ChosenCall({ line, call, names, participants, ...time }: CallProps) {
   const from = participants.get(line.from);
   // For a client, link to its own transactions. Otherwise, link to the called node's transactions.
   const whose = from?.kind === 'client' && from.together.length === 0 ? line.from : line.to;
-  const isPair = call === undefined;
   const isFolded = participants.get(whose)?.together.length !== 0;
   return (
     <section className="panel pad network-side" aria-labelledby="h-side">
       <h2 id="h-side">
-        <Who id={line.from} participants={participants} names={names} /> {isPair ? '↔' : '→'}{' '}
+        <Who id={line.from} participants={participants} names={names} /> {call ? '→' : '↔'}{' '}
         <Who id={line.to} participants={participants} names={names} />
       </h2>
       <CallFacts calls={call ? [call] : line.call?.parts} names={names} seconds={time.facts.seconds} />
@@ -127,24 +112,18 @@ function WholeTime({ statistics, names, incidents, facts, ...time }: Props) {
   return (
     <section className="panel pad network-side" aria-labelledby="h-side">
       <h2 id="h-side">{text('thisRange')}</h2>
-      {statistics === undefined ? (
-        <p className="muted">{text('loading')}</p>
-      ) : (
-        <>
-          <h3>{text('headTransactions')}</h3>
-          <ul className="call-outcomes">
-            {counts.map(({ look, count, token }) => (
-              <li key={look.label}>
-                <Figure count={count} search={searchOfTime(time, { [token[0]]: token[1] })} />{' '}
-                <span className="state-text" data-outcome={look.state} title={look.plain}>
-                  {look.symbol} {look.label}
-                </span>
-              </li>
-            ))}
-            {counts.length === 0 && <li className="muted">{text('none')}</li>}
-          </ul>
-        </>
-      )}
+      <h3>{text('headTransactions')}</h3>
+      <ul className="call-outcomes">
+        {counts.map(({ look, count, token }) => (
+          <li key={look.label}>
+            <Figure count={count} search={searchOfTime(time, { [token[0]]: token[1] })} />{' '}
+            <span className="state-text" data-outcome={look.state} title={look.plain}>
+              {look.symbol} {look.label}
+            </span>
+          </li>
+        ))}
+        {counts.length === 0 && <li className="muted">{text(statistics ? 'none' : 'loading')}</li>}
+      </ul>
       {incidents.length > 0 && <h3>{text('headIncidents')}</h3>}
       {incidents.slice(0, MAX_INCIDENTS).map((one) => (
         <p key={one.id}>

@@ -28,6 +28,10 @@ export function TimeSlider({ reach, steps, onSteps, counts, playing, onPlay, now
   const timeOf = (step: number) => formatWhen(isoOf(windowOfSteps(reach, [0, step]).to), now).replace(/\.\d+$/, '');
   const shown = windowOfSteps(reach, [first, end]);
   const whole = first === ALL_STEPS[0] && end === ALL_STEPS[1];
+  const barOf = (step: number, count: number) => {
+    const height = count === 0 ? 0 : Math.max(1.5, (count / most) * HEIGHT);
+    return { x: step + 0.1, y: HEIGHT - height, width: 0.8, height };
+  };
   return (
     <div className="time-slider">
       <Button
@@ -45,23 +49,13 @@ export function TimeSlider({ reach, steps, onSteps, counts, playing, onPlay, now
           role="img"
           aria-label={text('overTime', { number: counts.reduce((sum, { all }) => sum + all, 0) })}
         >
-          {counts.map(({ all, invalid }, step) => {
-            const chosen = step >= first && step < end;
-            const height = (count: number) => (count === 0 ? 0 : Math.max(1.5, (count / most) * HEIGHT));
-            return (
-              // oxlint-disable-next-line react/no-array-index-key -- The index is the step, which identifies the bar.
-              <g key={step} className={chosen ? 'chosen' : ''}>
-                <rect x={step + 0.1} width={0.8} y={HEIGHT - height(all)} height={height(all)} className="bar" />
-                <rect
-                  x={step + 0.1}
-                  width={0.8}
-                  y={HEIGHT - height(invalid)}
-                  height={height(invalid)}
-                  className="invalid"
-                />
-              </g>
-            );
-          })}
+          {counts.map(({ all, invalid }, step) => (
+            // oxlint-disable-next-line react/no-array-index-key -- The index is the step, which identifies the bar.
+            <g key={step} className={step >= first && step < end ? 'chosen' : ''}>
+              <rect {...barOf(step, all)} className="bar" />
+              <rect {...barOf(step, invalid)} className="invalid" />
+            </g>
+          ))}
         </svg>
         <Slider
           range={{ draggableTrack: true }}

@@ -1,11 +1,8 @@
 import { modelTexts } from '../../shared/model/texts.ts';
 import { networkTexts } from '../../shared/map/texts.ts';
-import type { Call, CallKind } from '../../shared/map/calls.ts';
+import type { Call } from '../../shared/map/calls.ts';
 
 const { text } = networkTexts;
-
-/** What the call transfers. */
-export const kindWord = (kind: CallKind): string => text(kind);
 
 const POINTS = ['gateway', 'endorse', 'broadcast', 'deliver', 'gossip', 'commit'] as const;
 

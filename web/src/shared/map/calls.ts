@@ -1,4 +1,3 @@
-import { appendTo } from '#base/getOrMake.ts';
 import { weightedMedian } from '#base/quantile.ts';
 import type { Identity, NetworkNode, Statistics } from '../api/types.ts';
 import { commonName, mspOf, organisation } from '../model/names.ts';
@@ -112,26 +111,15 @@ export function participantsOf(
     }
   }
 
-  const clients = new Map<string, string[]>();
-  const participants: Participant[] = [];
-  for (const [id, kind] of [...kinds].toSorted(([a], [b]) => (a < b ? -1 : 1))) {
-    const msp = mspOf(id);
-    if (kind === 'peer' || kind === 'orderer') {
-      participants.push({ id, kind, msp, together: [] });
-    } else if (kind === 'client') {
-      appendTo(clients, msp ?? '', id);
-    }
-  }
-  for (const [msp, ids] of clients) {
-    const own = msp === '' ? null : msp;
-    if (ids.length <= maxClients) {
-      participants.push(...ids.map((id): Participant => ({ id, kind: 'client', msp: own, together: [] })));
-    } else {
-      const id = `${TOGETHER}${own === null ? 'unknown organisation' : (organisation(own) ?? own)}`;
-      participants.push({ id, kind: 'client', msp: own, together: ids });
-    }
-  }
-  return participants;
+  const all = [...kinds]
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .flatMap(([id, kind]): Participant[] => (kind === 'chaincode' ? [] : [{ id, kind, msp: mspOf(id), together: [] }]));
+  const clients = all.filter(({ kind }) => kind === 'client');
+  const merged = [...Map.groupBy(clients, ({ msp }) => msp)].flatMap(([msp, own]): Participant[] => {
+    const id = `${TOGETHER}${organisation(msp) ?? 'unknown organisation'}`;
+    return own.length <= maxClients ? own : [{ id, kind: 'client', msp, together: own.map((one) => one.id) }];
+  });
+  return [...all.filter(({ kind }) => kind !== 'client'), ...merged];
 }
 
 /** Groups the counted edges into calls, busiest first. @param unknown number of transactions with an unknown outcome */

@@ -1,3 +1,4 @@
+import { appendTo } from '#base/getOrMake.ts';
 import type { LeaderTerm } from '../api/types.ts';
 import type { TimeWindow } from '../model/range.ts';
 import { modelTexts } from '../model/texts.ts';
@@ -23,26 +24,17 @@ export function leadingIn(
   { from, to }: TimeWindow,
   channel?: string | null,
 ): Map<string, Leading[]> {
-  const offices = new Map<string, { term: LeaderTerm; begin: number; end: number }[]>();
-  for (const term of terms) {
-    const [begin, end] = [Date.parse(term.from), term.to === null ? Infinity : Date.parse(term.to)];
-    if (begin >= to || end < from || term.channel !== (channel ?? term.channel)) {
-      continue;
-    }
-    // Each organisation has its own gossip leader, and the ordering service has one for all its organisations.
-    const office = `${term.channel} ${term.kind} ${term.kind === 'gossip' ? term.msp : ''}`;
-    offices.set(office, [...(offices.get(office) ?? []), { term, begin, end }]);
-  }
+  const endOf = (term: LeaderTerm) => Math.min(to, term.to === null ? Infinity : Date.parse(term.to));
+  const within = terms.filter(
+    (term) => Date.parse(term.from) < to && endOf(term) >= from && term.channel === (channel ?? term.channel),
+  );
+  // Each organisation has its own gossip leader, and the ordering service has one for all its organisations.
+  const offices = Map.groupBy(within, (one) => `${one.channel} ${one.kind} ${one.kind === 'gossip' ? one.msp : ''}`);
   const leading = new Map<string, Leading[]>();
   for (const held of offices.values()) {
-    const latest = Math.min(to, Math.max(...held.map(({ end }) => end)));
-    const byNode = new Map<string, Leading>();
-    for (const { term, end } of held) {
-      const last = end >= latest || (byNode.get(term.node)?.last ?? false);
-      byNode.set(term.node, { channel: term.channel, kind: term.kind, last });
-    }
-    for (const [node, one] of byNode) {
-      leading.set(node, [...(leading.get(node) ?? []), one]);
+    const latest = Math.max(...held.map(endOf));
+    for (const [node, own] of Map.groupBy(held, (term) => term.node)) {
+      appendTo(leading, node, { channel: own[0]!.channel, kind: own[0]!.kind, last: own.map(endOf).includes(latest) });
     }
   }
   return leading;

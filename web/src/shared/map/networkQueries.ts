@@ -27,6 +27,10 @@ interface Asked {
   readonly enabled?: boolean;
 }
 
+export function rangeQuery(channel: string | null, { from, to }: TimeWindow) {
+  return { from: isoOf(from), to: isoOf(to), ...(channel !== null && { channel }) };
+}
+
 /**
  * Outcomes, throughput and calls of a time range. While another range is loading, the previous data stays, with its own `window`. Data that
  * may still change is loaded again automatically.
@@ -36,15 +40,8 @@ export function useStatistics({ channel, window, bucketMs, enabled = true }: Ask
     queryKey: ['statistics', channel, window.from, window.to, bucketMs ?? null],
     queryFn: async ({ signal }) => {
       const began = performance.now();
-      const statistics = await getJson<Statistics>(
-        paths.statistics({
-          from: isoOf(window.from),
-          to: isoOf(window.to),
-          ...(channel === null ? {} : { channel }),
-          ...(bucketMs === undefined ? {} : { bucketUs: bucketMs * 1000 }),
-        }),
-        signal,
-      );
+      const query = { ...rangeQuery(channel, window), ...(bucketMs !== undefined && { bucketUs: bucketMs * 1000 }) };
+      const statistics = await getJson<Statistics>(paths.statistics(query), signal);
       return { statistics, took: performance.now() - began, window };
     },
     enabled,

@@ -62,7 +62,7 @@ export const networkTexts = definePageTexts('network', {
   callsOf: ['Calls of {name}', '{name} 的调用'],
   allCalls: ['All calls', '所有调用'],
   inThisRange: ['{number} in this time range', '此时间范围内 {number} 条'],
-  loadingTable: ['Loading…', '正在加载…'],
+  loading: ['Loading…', '正在加载…'],
   noCalls: ['No calls in this time range.', '此时间范围内没有调用。'],
 
   // The map and the matrix
@@ -131,7 +131,6 @@ export const networkTexts = definePageTexts('network', {
   transactionsOf: ['Transactions of {name} in this time range', '{name} 在此时间范围内的交易'],
   andMore: ['and {number} more', '以及另外 {number} 个'],
   thisRange: ['This time range', '此时间范围'],
-  loading: ['loading…', '正在加载…'],
   headIncidents: ['Incidents', '故障'],
   headTransactions: ['Transactions', '交易'],
 
