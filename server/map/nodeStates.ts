@@ -57,7 +57,7 @@ export async function readNodeStates(store: UserStore, time: string, channel: st
   const report = await shownIncidents(store);
   const at = Math.min(Date.parse(time), Date.now());
   const to = new Date(at).toISOString();
-  const faulty = new Set(filterIncidents(report.incidents, { from: to, to }).flatMap((one) => one.nodes));
+  const open = filterIncidents(report.incidents, { from: to, to });
   const nodes = (await store.nodes()).filter(({ kind }) => kind === 'peer' || kind === 'orderer');
   const channels = (await store.channels()).filter((one) => one.channel === (channel ?? one.channel));
   const found = await Promise.all(channels.slice(0, MAX_CHANNELS).map((one) => heightsOn(store, one, nodes, at)));
@@ -65,12 +65,14 @@ export async function readNodeStates(store: UserStore, time: string, channel: st
   const databases = isLimited(store) ? undefined : stateDatabases(await store.network(), at);
   const probed = await probedOn(store, channel);
   return nodes.map(({ id, events }): NodeState => {
-    const own = found.flat().filter((one) => one.id === id);
+    const faults = open.flatMap((one) => (one.nodes.includes(id) ? one.kind : []));
+    // The times of a node with a wrong clock do not say which blocks it had.
+    const own = faults.includes('clock_skew') ? [] : found.flat().filter((one) => one.id === id);
     const endorsed = sample.items.flatMap((one) => (one.endorsers.includes(id) ? (one.chaincode ?? []) : []));
     const hasCouchDb = events.some(({ kind, message }) => kind.startsWith('state_database') && /couch/i.test(message));
     const answers = probed.flatMap((node) => (node.id === id ? answersIn(node, at - RECENT_MS, at) : []));
     const delivers = answers.some(({ question, outcome }) => question === 'deliver' && outcome === 'ok');
-    const hasFault = faulty.has(id) || answers.some(({ outcome }) => outcome === 'failed');
+    const hasFault = faults.length > 0 || answers.some(({ outcome }) => outcome === 'failed');
     return {
       id,
       isWorking: (delivers || own.some(({ isRecent }) => isRecent)) && !hasFault,

@@ -17,6 +17,7 @@ const CUT = exampleIncident('cut', {
   to: time(20),
   clues: [{ type: 'link', at: time(10), node: ONE, text: said(''), records: [], links: [{ from: ONE, to: TWO }] }],
 });
+const SKEW = exampleIncident('skew', { kind: 'clock_skew', nodes: [THREE], from: time(10), to: time(20) });
 const LIMITED = { visibility: { organizations: ['Org1MSP'], channels: null } };
 
 let server: TestServer;
@@ -24,7 +25,7 @@ beforeAll(async () => {
   server = await testServer(
     { authorize: ({ headers }) => ({ name: 'Ann', role: 'operator', ...(headers['x-limited'] && LIMITED) }) },
     [...consortiumStarts(6), ...consortiumRecords(6)],
-    replacing({ incidents: async () => exampleReport([CUT]) }),
+    replacing({ incidents: async () => exampleReport([CUT, SKEW]) }),
   );
   const probes = probeCheckpoint(START + 600_000, {
     [ONE]: [
@@ -72,6 +73,10 @@ it.for([
   [25, 'failed_earlier'],
 ] as const)('reports a link after %i s as %s', async ([end, state]) => {
   expect((await linksIn(0, end)).filter(({ from, to }) => from === ONE && to === TWO)).toMatchObject([{ state }]);
+});
+
+it('gives no heights while a node’s clock is wrong', async () => {
+  expect(await stateOf(THREE, 15)).toMatchObject({ heights: [] });
 });
 
 it('lists the answers to probes only for their time, and a refused identity not as a failure', async () => {

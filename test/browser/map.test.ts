@@ -96,7 +96,7 @@ test('shows a partition in the map and the matrix, and the earlier state when th
   const { url } = own.adopt(await serving(FAULTS), (ftl) => ftl.stop());
   const { page, complaints } = own.use(await openPage(browser, url, { viewport: LAPTOP }));
   await page.goto(`${url}/network?until=2026-12-31T01:48:30Z`);
-  const { lines } = await readableWith(page, /✘ peer0\.maker cut off .*orders LevelDB height: trade 107/);
+  const { lines } = await readableWith(page, /✘ peer0\.maker cut off orders LevelDB height: trade 107/);
   const broken = lines.filter(({ state }) => state === 'broken');
   expect(broken.map(({ id }) => id.includes('peer0.maker'))).toEqual([true, true, true]);
 
