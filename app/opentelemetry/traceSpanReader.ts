@@ -7,6 +7,7 @@ import type { Trace } from '#trace/trace.ts';
 import { applicationLinks } from './applicationLinks.ts';
 import { Resources } from './resources.ts';
 import { type SpanSettings, spansOf } from './spansOf.ts';
+import { tracePath } from '#trace/pagePaths.ts';
 
 /** How a network appears in spans. */
 export interface NetworkSettings {
@@ -34,8 +35,7 @@ export class TraceSpanReader {
       publicUrl === null ? null : `${publicUrl.replace(/\/+$/, '')}${network === null ? '' : `/networks/${network}`}`;
     this.#settings = {
       resources: new Resources(network),
-      pageOf: ({ channel, txId }) =>
-        base === null ? null : `${base}/trace/${encodeURIComponent(channel || '-')}/${encodeURIComponent(txId)}`,
+      pageOf: ({ channel, txId }) => (base === null ? null : base + tracePath(channel, txId)),
     };
   }
 

@@ -3,6 +3,7 @@ import { changeList, channelList, incidentList, ledgerList, MAX_ROWS, organizati
 import { type Content, section, table, tag } from './markup.ts';
 import type { Appendix, PeriodReport } from './periodReport.ts';
 import { formatCount, UNKNOWN, wordingOf } from './wording.ts';
+import { tracePath } from '#trace/pagePaths.ts';
 
 type Part = (report: PeriodReport, appendix: Appendix) => Content;
 
@@ -98,7 +99,7 @@ const certificates: Part = (report, appendix) => {
 const failures: Part = (report, appendix) => {
   const { say, time, columns } = wordingOf(report);
   const rows = appendix.failures.map(({ channel, txId, startedAt, called, creator, state, reasons }) => {
-    const href = `/trace/${encodeURIComponent(channel || '-')}/${encodeURIComponent(txId)}`;
+    const href = tracePath(channel, txId);
     return [
       [startedAt === null ? UNKNOWN : time(startedAt), tag('div.note', channel)],
       [tag('a', tag('code', txId), { href }), tag('div.note', [called, creator].filter(Boolean).join(' · '))],

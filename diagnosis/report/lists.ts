@@ -4,6 +4,7 @@ import { organizationTable } from './figureTables.ts';
 import { type Content, lines, table, tag } from './markup.ts';
 import type { PeriodReport } from './periodReport.ts';
 import { formatCount, UNKNOWN, wordingOf } from './wording.ts';
+import { incidentPath } from '#trace/pagePaths.ts';
 
 /** The number of rows that fit on two A4 pages when every row has its maximum height. */
 export const MAX_ROWS = { channels: 3, organizations: 8, ledgers: 4, incidents: 7, changes: 6 } as const;
@@ -70,8 +71,7 @@ function costOf(report: PeriodReport, incidents: PeriodReport['incidents']): str
   return [...down, ...effects].join(say('comma')) || say('noCost');
 }
 
-const linkTo = ({ id, title }: { id: string; title: string }) =>
-  tag('a', title, { href: `/incidents/${encodeURIComponent(id)}` });
+const linkTo = ({ id, title }: { id: string; title: string }) => tag('a', title, { href: incidentPath(id) });
 
 export const incidentList: List = (report, isWhole) => {
   const { say, time, duration, columns } = wordingOf(report);

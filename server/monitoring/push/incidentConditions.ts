@@ -4,6 +4,7 @@ import { alertLabels, describeAsAlert } from '../alerts/incidentAlerts.ts';
 import { isPending, outlastedDelay, type ReportWithLag, TRANSIENT_KINDS } from '../alerts/notificationDelay.ts';
 import { type AlertEnd, type AlertState, type Condition, NotifiedIncident } from './alertState.ts';
 import { type Evaluation, isBehind } from './evaluation.ts';
+import { incidentPath } from '#trace/pagePaths.ts';
 
 /** Without a collector, records this recent come from probes. Older records are historical data and must not page anybody. */
 export const RECENT_MS = 120_000;
@@ -76,7 +77,7 @@ const conditionOf = (incident: Incident, notified: Pick<AlertState, 'labels' | '
     labels: notified.labels,
     annotations: describeAsAlert(incident).annotations,
     startsAt: Date.parse(incident.from),
-    path: `/incidents/${encodeURIComponent(incident.id)}`,
+    path: incidentPath(incident.id),
   },
   incident: notified.incident,
 });

@@ -255,9 +255,4 @@ export function nodeIdOf(msp: string, name: string): string {
   return msp === '-' ? name : `${msp}/${name}`;
 }
 
-/** The page of one trace; `-` replaces a missing channel, as for `JoinChain`. */
-export function tracePath(channel: string | undefined, txId: string): string {
-  return channel === undefined
-    ? `/trace/${encodeURIComponent(txId)}`
-    : `/trace/${encodeURIComponent(channel || '-')}/${encodeURIComponent(txId)}`;
-}
+export { tracePath } from '../../../../trace/pagePaths.ts';

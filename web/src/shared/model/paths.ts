@@ -1,11 +1,9 @@
 import type { KeyName } from '../../../../trace/keys/keyHistory.ts';
+import { incidentPath, keyPath, searchPath } from '../../../../trace/pagePaths.ts';
 
 /** Addresses of pages, for links between them. Those of transactions and nodes are in `api/client.ts`. */
 
-/** @param text as in the search box, such as `state:invalid since:1h` */
-export function searchPath(text = ''): string {
-  return text === '' ? '/transactions' : `/transactions?q=${encodeURIComponent(text)}`;
-}
+export { incidentPath, keyPath, searchPath };
 
 /** The heat map of a search, with its matches or the slowest of them compared with the rest. */
 export const latencyPath = (text: string, select: 'search' | 'slowest'): string =>
@@ -38,7 +36,6 @@ export function certificatesPath(msp?: string): string {
 }
 
 export const incidentsPath = (): string => '/incidents';
-export const incidentPath = (id: string): string => `/incidents/${encodeURIComponent(id)}`;
 
 /** An incident as a document to print. */
 export const incidentReportPath = (id: string): string => `/reports/incidents/${encodeURIComponent(id)}`;
@@ -92,15 +89,8 @@ export function comparePath(channel: string, txId: string): string {
   return `/compare?tx=${encodeURIComponent(`${channel || '-'}/${txId}`)}`;
 }
 
-/** The key is a parameter, because browsers and proxies change `/`, `\` and `..` in a path. */
-const keyAddress = ({ channel, namespace, collection, key }: KeyName): string =>
-  `${encodeURIComponent(channel)}/${encodeURIComponent(namespace)}?${new URLSearchParams({ ...(collection !== undefined && { collection }), key })}`;
-
-/** The history of a key. */
-export const keyPath = (name: KeyName): string => `/keys/${keyAddress(name)}`;
-
 /** The history of a key as a document to print. */
-export const keyReportPath = (name: KeyName): string => `/reports/keys/${keyAddress(name)}`;
+export const keyReportPath = (name: KeyName): string => `/reports${keyPath(name)}`;
 
 /** The list of keys, optionally limited to a prefix. */
 export function keysPath(among: Partial<Record<'channel' | 'namespace' | 'prefix', string>> = {}): string {
