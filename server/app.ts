@@ -6,7 +6,7 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { certificateRoutes } from './access/certificate/certificateSignIn.ts';
 import { accessControl } from './access/accessControl.ts';
 import { recordRequests } from './access/recordRequests.ts';
-import { operationsRouter } from './http/mount.ts';
+import { operationsRouter, refuseMethods } from './http/mount.ts';
 import { ContentsAccess } from './contents/contentsAccess.ts';
 import type { ApiContext, ServerContext } from './context.ts';
 import { OPERATIONS } from './operations.ts';
@@ -22,7 +22,9 @@ import { webPage } from './page/webPage.ts';
 import { authorization, everybody, principalOf, VISITOR } from './http/principal.ts';
 import { clientConcurrencyLimit, clientRateLimit } from './http/transport/clientLimits.ts';
 import { ApiProblem, sendProblem } from './http/problems.ts';
-import { asProblem } from './asProblem.ts';
+import { loggedProblem } from './asProblem.ts';
+import { MCP_PATH } from './http/mcpPath.ts';
+import { mcpEndpoint } from './mcpEndpoint.ts';
 
 const TEXTS = defineTexts('app', {
   seeDocs: ['/api/docs lists all addresses.', '所有地址见 /api/docs。'],
@@ -86,6 +88,7 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
       limited(request, response, next);
     }
   });
+  app.route(MCP_PATH).post(limited, mcpEndpoint(context, networks)).all(refuseMethods('POST'));
   const operations = OPERATIONS.map((operation) => (operation === healthz ? healthzOfNetworks : operation));
   app.use(
     operationsRouter(operations, ({ scope, coversEverything = false, isPublic = false }, principal, request) => {
@@ -136,11 +139,9 @@ function networkOperations(
       ? { ...networks.running(name).context, networks, contents }
       : { ...visible.context, networks: seen, contents };
   });
-  router.use('/api', (request, response) => {
+  router.use('/api', (request, response, next) => {
     networks.seenBy(principalOf(response.locals)).running(networkIn(request.baseUrl));
-    throw new ApiProblem('not_found', {
-      detail: TEXTS.seeDocs(),
-    });
+    return unknownAddress(request, response, next);
   });
   return (request, response, next) => {
     response.locals['routePrefix'] = '/networks/{network}';
@@ -166,14 +167,7 @@ const networkIn = (path: string): string => path.split('/')[2] ?? '';
 /** Sends an error as a problem document, and logs the cause of server errors. */
 function answerProblem(logger: Logger): ErrorRequestHandler {
   return (error: unknown, _request, response, _next) => {
-    const problem = asProblem(error);
-    response.locals['problem'] = problem.code;
-    if (problem.status >= 500 && problem.details.cause !== undefined) {
-      logger.error(
-        { err: problem.details.cause, 'http.request.id': response.locals['requestId'] as string },
-        'request failed',
-      );
-    }
+    const problem = loggedProblem(error, logger, response.locals);
     // The response has begun, so closing the connection is the only way to show that it is incomplete.
     if (response.headersSent) {
       response.destroy();

@@ -1,3 +1,4 @@
+import type { Logger } from 'pino';
 import { StoreError } from '#store/errors.ts';
 import { sentenceOf } from '#trace/texts/phrases.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
@@ -9,10 +10,20 @@ const TEXTS = defineTexts('problems', {
   undecodable: ['The URL cannot be decoded.', '无法解码该 URL。'],
 });
 
+/** Converts an error, notes it in the `locals` of its request, and logs the cause of a server error. */
+export function loggedProblem(error: unknown, logger: Logger, locals: Record<string, unknown> = {}): ApiProblem {
+  const problem = asProblem(error);
+  locals['problem'] = problem.code;
+  if (problem.status >= 500 && problem.details.cause !== undefined) {
+    logger.error({ err: problem.details.cause, 'http.request.id': locals['requestId'] }, 'request failed');
+  }
+  return problem;
+}
+
 /**
  * Converts any error to a problem. Unexpected errors become `internal`, and only the log contains their text.
  */
-export function asProblem(error: unknown): ApiProblem {
+function asProblem(error: unknown): ApiProblem {
   if (error instanceof ApiProblem) {
     return error;
   }

@@ -10,9 +10,7 @@ export function tracePath(channel: string | undefined, txId: string): string {
 }
 
 /** @param text as in the search box, such as `state:invalid since:1h` */
-export function searchPath(text = ''): string {
-  return text === '' ? '/transactions' : `/transactions?q=${encodeURIComponent(text)}`;
-}
+export const searchPath = (text = ''): string => `/transactions${text && `?q=${encodeURIComponent(text)}`}`;
 
 export const incidentPath = (id: string): string => `/incidents/${encodeURIComponent(id)}`;
 

@@ -20,6 +20,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   traces: async () => (await import('./commands/traces.ts')).tracesCommand(),
   key: async () => (await import('./commands/key.ts')).keyCommand(),
   explain: async () => (await import('./commands/explain.ts')).explainCommand(),
+  mcp: async () => (await import('./commands/mcp.ts')).mcpCommand(),
   preflight: async () => (await import('./commands/preflight.ts')).preflightCommand(),
   replay: async () => (await import('./commands/replay.ts')).replayCommand(),
   import: async () => (await import('./commands/import.ts')).importCommand(),
@@ -38,7 +39,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
 };
 
 /** These commands give advice about the settings of the running FTL. Other commands give advice about their own flags. */
-const ABOUT_THE_SERVICE = new Set(['start', 'status', 'inbox', 'incidents', 'report', 'trace', 'traces', 'key']);
+const ABOUT_THE_SERVICE = new Set(['start', 'status', 'inbox', 'incidents', 'report', 'trace', 'traces', 'key', 'mcp']);
 
 /** Loads only the named command, because loading all takes longer than most commands run. Help and completion load all. */
 function loadCommands(name = ''): Promise<Command[]> {

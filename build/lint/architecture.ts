@@ -102,6 +102,7 @@ export const SERVER_FEATURES: readonly string[] = [
   'evidence',
   'behaviour',
   'report',
+  'mcp',
   'live',
   'traceMetrics',
   'visibility',

@@ -1,5 +1,6 @@
 import type { Request, RequestHandler } from 'express';
 import { defineTexts } from '#trace/texts/templates.ts';
+import { MCP_PATH } from '../http/mcpPath.ts';
 import { type Authorize, type Principal, VISITOR } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { type Access, isMetricsPath } from './access.ts';
@@ -12,7 +13,7 @@ const TEXTS = defineTexts('accessControl', {
 });
 
 /** The first segments of protected paths. The page's files are public: they contain no data, and are needed to sign in. */
-export const PROTECTED_ROOTS = ['api', 'healthz', 'livez', 'metrics', 'readyz', 'version'] as const;
+export const PROTECTED_ROOTS = ['api', 'healthz', 'livez', 'mcp', 'metrics', 'readyz', 'version'] as const;
 const DATA = new RegExp(`^/(networks/[^/]+/)?(${PROTECTED_ROOTS.join('|')})(/|$)`, 'i');
 const READING = new Set(['GET', 'HEAD']);
 export interface AccessRules {
@@ -67,7 +68,7 @@ function principalOf(access: Access, request: Request, isPublic: boolean): Princ
       detail: TEXTS.onlyMetrics(),
     });
   }
-  if (signedIn.scope === 'read' && !READING.has(request.method)) {
+  if (signedIn.scope === 'read' && !READING.has(request.method) && !MCP_PATH.test(request.path)) {
     throw new ApiProblem('forbidden', {
       detail: TEXTS.onlyReading(),
     });

@@ -12,7 +12,10 @@ const recent = new WeakMap<Access, LRUCache<string, number>>();
  * Records in the audit trail, once per request, that the request is about to use contents. Reading them for a download is an export.
  * @throws ApiProblem `audit_trail_unavailable`
  */
-export function recordContents(access: Access | null, request: Request, use: ContentsUse): void {
+export function recordContents(access: Access | null, request: Request | null, use: ContentsUse): void {
+  if (request === null) {
+    return;
+  }
   const response = request.res as Response;
   const action = use === 'contents_viewed' && response.hasHeader('Content-Disposition') ? 'contents_exported' : use;
   const uses = contentsUses(response);
@@ -32,7 +35,8 @@ function recordUnlessRepeated(access: Access, request: Request, action: Contents
   if (method === 'GET' && action !== 'contents_exported' && elapsed >= 0 && elapsed < REPEATED_MS) {
     return;
   }
-  const query = withoutSought(request.query, true);
+  const call = request.res?.locals['toolCall'] as { name: string; input: object } | undefined;
+  const query = withoutSought(call === undefined ? request.query : { tool: call.name, ...call.input }, true);
   const detail = Object.keys(query).length === 0 ? null : JSON.stringify(query).slice(0, LONGEST_DETAIL);
   access.recordBefore({ ...actor, action, subject: `${method} ${(baseUrl + path).slice(0, 500)}`, detail });
   times.set(key, access.now());

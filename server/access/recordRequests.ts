@@ -1,4 +1,5 @@
 import type { Request, RequestHandler, Response } from 'express';
+import { MCP_PATH } from '../http/mcpPath.ts';
 import { contentsUses, withoutSought } from '../http/soughtContents.ts';
 import type { Access } from './access.ts';
 import type { AuditAction } from './auditTrail.ts';
@@ -19,6 +20,7 @@ export function recordRequests(access: Access, selfRecorded: ReadonlySet<string>
   return (request, response, next) => {
     // The path is captured now, because the router rewrites it.
     const subject = `${request.method.slice(0, 16)} ${request.path.slice(0, 500)}`;
+    const isMcp = MCP_PATH.test(request.path);
     beforeDownload(response, () => {
       const uses = contentsUses(response);
       const query = withoutSought(request.query, uses.has('contents_searched'));
@@ -33,7 +35,7 @@ export function recordRequests(access: Access, selfRecorded: ReadonlySet<string>
     response.setMaxListeners(response.getMaxListeners() + 1);
     response.once('close', () => {
       const action = actionOf(request, response, selfRecorded);
-      if (action !== null) {
+      if (action === 'refused' || (action !== null && !isMcp)) {
         // Contains no secrets, because operations with passwords record themselves. A search in contents is left out.
         const hasBody = action === 'change' && !contentsUses(response).has('contents_searched');
         const detail = detailOf(response, hasBody ? response.locals['body'] : undefined);
@@ -59,13 +61,16 @@ function beforeDownload(response: Response, record: () => void): void {
   };
 }
 
+/** The refusal of an MCP tool is sent with status 200. */
+const statusOf = ({ locals, statusCode }: Response): number => (locals['problem'] === 'forbidden' ? 403 : statusCode);
+
 /** @param input what was changed or exported */
-function detailOf({ statusCode }: Response, input: unknown): string {
-  return `status ${statusCode}${input === undefined ? '' : `, ${JSON.stringify(input).slice(0, LONGEST_INPUT)}`}`;
+function detailOf(response: Response, input: unknown): string {
+  return `status ${statusOf(response)}${input === undefined ? '' : `, ${JSON.stringify(input).slice(0, LONGEST_INPUT)}`}`;
 }
 
 function actionOf(request: Request, response: Response, selfRecorded: ReadonlySet<string>): AuditAction | null {
-  const { statusCode: status } = response;
+  const status = statusOf(response);
   if (status === 403 || (status === 401 && sentToken(request))) {
     return 'refused';
   }

@@ -24,10 +24,11 @@ export class ContentsAccess {
   /** Whether the user has the right to see contents. */
   readonly isAllowed: boolean;
   readonly #principal: Principal;
-  readonly #request: Request;
+  readonly #request: Request | null;
   readonly #access: Access | null;
 
-  constructor(principal: Principal, request: Request, access: Access | null) {
+  /** @param request null in a command, which has no audit trail */
+  constructor(principal: Principal, request: Request | null, access: Access | null) {
     this.isAllowed = principal.contents === true;
     this.#principal = principal;
     this.#request = request;
@@ -106,7 +107,7 @@ export class ContentsAccess {
   async admitBlocks(store: ContentsLookup): Promise<void> {
     if (await store.hasContents()) {
       this.require();
-      contentsUses(this.#request.res as Response).add('contents_viewed');
+      contentsUses(this.#request?.res as Response).add('contents_viewed');
     }
   }
 

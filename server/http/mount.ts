@@ -2,14 +2,16 @@ import { createHash } from 'node:crypto';
 import { type Request, type RequestHandler, type Response, Router } from 'express';
 import type { z } from 'zod';
 import { withLowPriority, withNormalPriority } from '#base/priority.ts';
+import type { Completeness } from '#trace/history/completeness.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { COMPLETE_FROM, completenessFor, withCompleteness } from './completeFrom.ts';
 import { type Principal, principalOf } from './principal.ts';
 import { ApiProblem, invalidInput } from './problems.ts';
 import { errorSeenBy } from './limitedProblem.ts';
-import { methodOf, type Operation, type Reply, type RequestContext } from './operation.ts';
+import { type JsonOperation, methodOf, type Operation, type Reply, type RequestContext } from './operation.ts';
 import { parseInput } from './parseInput.ts';
 import { readJson } from './requestBody.ts';
+import { given } from './given.ts';
 
 const TEXTS = defineTexts('mount', {
   method: ['This address does not support {method}.', '此地址不支持 {method}。'],
@@ -45,7 +47,7 @@ function allowed(operations: readonly Operation[]): string {
 }
 
 /** @param possible as the header `Allow` lists them */
-function refuseMethods(possible: string): RequestHandler {
+export function refuseMethods(possible: string): RequestHandler {
   return (request) => {
     throw new ApiProblem('method_not_allowed', {
       detail: TEXTS.method({
@@ -58,9 +60,16 @@ function refuseMethods(possible: string): RequestHandler {
 
 export const readOnly: RequestHandler = refuseMethods('GET, HEAD');
 
+async function run<T>({ tag }: Operation, principal: Principal, known: Completeness | null, handle: () => Promise<T>) {
+  try {
+    // Queries about transactions run at low priority, because they may cover the whole history.
+    return await (tag === 'traces' ? withLowPriority : withNormalPriority)(handle);
+  } catch (error) {
+    throw withCompleteness(errorSeenBy(principal, error), known);
+  }
+}
+
 function handlerOf<C extends RequestContext>(operation: Operation<C>, contextOf: ContextOf<C>): RequestHandler {
-  // Queries about transactions run at low priority, because they may cover the whole history.
-  const withPriority = operation.tag === 'traces' ? withLowPriority : withNormalPriority;
   return async (request, response) => {
     response.locals['route'] = ((response.locals['routePrefix'] as string | undefined) ?? '') + operation.path;
     const principal = principalOf(response.locals);
@@ -81,16 +90,33 @@ function handlerOf<C extends RequestContext>(operation: Operation<C>, contextOf:
     if (completeness !== null) {
       response.setHeader(COMPLETE_FROM, completeness.from);
     }
-    try {
-      if (operation.kind === 'raw') {
-        await withPriority(async () => operation.handle(input, context, response));
-      } else {
-        sendJson(request, response, await withPriority(async () => operation.handle(input, context)));
-      }
-    } catch (error) {
-      throw withCompleteness(errorSeenBy(principal, error), completeness);
+    if (operation.kind === 'raw') {
+      await run(operation, principal, completeness, async () => operation.handle(input, context, response));
+    } else {
+      const reply = await run(operation, principal, completeness, async () => operation.handle(input, context));
+      sendJson(request, response, reply);
     }
   };
+}
+
+/** Calls a reading operation without HTTP, with the same validation and errors. */
+export async function callOperation<Answer, C extends RequestContext>(
+  operation: JsonOperation<C>,
+  { params, query, principal }: { readonly params: object; readonly query: object; readonly principal: Principal },
+  context: C,
+): Promise<Answer> {
+  const asInUrl = Object.entries(given(query)).map(([name, value]) => [name, String(value)] as const);
+  const input = {
+    params: parse(operation.params, params, 'path'),
+    query: parse(operation.query, Object.fromEntries(asInUrl), 'query'),
+    body: undefined,
+    principal,
+    get request(): never {
+      throw new TypeError(`${operation.id} needs an HTTP request`);
+    },
+  };
+  const completeness = await completenessFor(operation, context);
+  return (await run(operation, principal, completeness, () => operation.handle(input, context))).body as Answer;
 }
 
 /** @throws ApiProblem `invalid_request` with an issue for each invalid parameter */

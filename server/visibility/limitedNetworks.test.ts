@@ -1,6 +1,7 @@
 import pino from 'pino';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { expectAnswer, expectProblem } from '#test/kit/server/answers.ts';
+import { callTool, mcpOverHttp } from '#test/kit/server/mcpClient.ts';
 import { CHANNEL, OTHER_CHANNEL, sampleRecords } from '#test/kit/server/sampleRecords.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
@@ -72,4 +73,11 @@ test('hides other channels from a user limited to some channels', async () => {
   expect(blocks.length).toBeGreaterThan(0);
   expect(blocks.every(({ hidden }) => hidden === undefined)).toBe(true);
   await expectProblem(await get('channel', `${at}/channels/${OTHER_CHANNEL}`), 404, 'channel_not_found');
+});
+
+test('serves MCP only for the networks that a user may see, with links to their pages', async () => {
+  const connect = (name: string) => mcpOverHttp(`${server.url}/networks/${name}/mcp`, { 'x-user': 'trader' }, 'legacy');
+  await using client = await connect('trade');
+  expect((await callTool(client, 'get_status')).data['link']).toBe(`${server.url}/networks/trade/`);
+  await expect(connect('food')).rejects.toThrow('network_not_found');
 });

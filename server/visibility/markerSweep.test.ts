@@ -5,6 +5,7 @@ import { type Answer, markedServer, WATCHED_PEER } from '#test/kit/markers/marke
 import { OF_ORG1, OF_ORG2 } from '#test/kit/markers/markedTransactions.ts';
 import { type Marker, MARKERS, OPEN_CHANNEL, STRANGER_MARKERS } from '#test/kit/markers/markers.ts';
 import { type Call, callsOf } from '#test/kit/server/everyCall.ts';
+import { callTool, mcpOverHttp, TOOL_NAMES } from '#test/kit/server/mcpClient.ts';
 import { until } from '#test/kit/server/monitoredServers.ts';
 import { FINDING_CODES } from '#trace/findings/codes.ts';
 import { INCIDENT_KIND_NAMES } from '#diagnosis/incidents/kinds.ts';
@@ -155,6 +156,43 @@ async function sweep(principal: Principal, isWanted: (call: Call) => boolean): P
   return answers;
 }
 
+/** Calls each tool of `/mcp`, and asks for a transaction with each finding and an incident of each kind. */
+async function sweepTools(principal: Principal): Promise<Answer[]> {
+  const { incidents } = await readIncidents(server.store);
+  const ofEachKind = new Map(
+    incidents.map(({ kind, channel, id }) => [`${kind} ${channel === null}`, { id, limit: 50 }]),
+  );
+  const asked = new Set([
+    ...FINDING_CODES.flatMap((code) => withFinding(code, OPEN_CHANNEL).slice(0, 1)),
+    ...['mvcc_conflict', 'endorsements_differ', 'endorsement_failed'].map(
+      (code) => withFinding(code, HIDDEN_CHANNEL)[0]!,
+    ),
+  ]);
+  const inputs: Readonly<Record<string, object[]>> = {
+    list_incidents: [{ limit: 50 }, { channel: 'marked' }],
+    get_incident: [...ofEachKind.values()],
+    get_network: ['nodes', 'ledgers', 'leaders', 'certificates'].map((part) => ({ part, limit: 50 })),
+    search_traces: [{ state: 'failed', limit: 50 }, { state: 'query' }, { q: 'marked' }, { q: 'function:marked' }],
+    get_trace: [...asked].map(({ txId, channel }) => ({ txId, channel })),
+    get_statistics: ['function', 'organization', 'node'].map((by) => ({ by })),
+    get_key_history: [
+      { channel: HIDDEN_CHANNEL, chaincode: MARKERS.chaincode, key: MARKERS.key },
+      { channel: OPEN_CHANNEL, chaincode: 'basic', key: OF_ORG1.key },
+    ],
+    explain_error: [...asked].slice(-3).map(({ txId }) => ({ text: `transaction ${txId} failed` })),
+  };
+  await using client = await mcpOverHttp(`${server.url}/mcp`, { 'x-principal': JSON.stringify(principal) });
+  const answers: Answer[] = [];
+  for (const { name } of (await client.listTools()).tools) {
+    for (const body of inputs[name] ?? [{}]) {
+      const { text, isError, data } = await callTool(client, name, body);
+      const call = { operation: name, method: 'POST', path: '/mcp', body };
+      answers.push({ call, text, status: isError ? Number(data['status']) : 200 });
+    }
+  }
+  return answers;
+}
+
 const isRead = ({ method }: Call) => method === 'GET';
 /** This operation runs last, because it ends the findings about unexpected participants. */
 const isLast = ({ operation }: Call) => operation === 'registerSeen';
@@ -228,6 +266,22 @@ it.each(ACCOUNTS)('shows no hidden marker to an account %s', async (_, principal
   expect(answers.some(({ call, status }) => call.operation === 'getTrace' && status === 200)).toBe(true);
 });
 
+it('shows markers to an unlimited account at /mcp, where every tool succeeds', async () => {
+  const answers = (await sweepTools(UNLIMITED)).filter(({ status }) => status === 200);
+  expect(new Set(answers.map(({ call }) => call.operation))).toEqual(new Set(TOOL_NAMES));
+  const seen = new Set(Object.keys(placesOf(answers, ALL)).flatMap((place) => place.split(' ')));
+  // No tool returns the spans of applications.
+  expect(ALL.filter((marker) => marker !== 'span' && !seen.has(marker))).toEqual([]);
+});
+
+it.each(ACCOUNTS)('shows no hidden marker at /mcp to an account %s', async (_, principal, hidden) => {
+  const answers = await sweepTools(principal);
+  expect(placesOf(answers, hidden)).toEqual({});
+  expect(answers.filter(({ status }) => status === 500)).toEqual([]);
+  expect(answers.filter(({ call, status }) => call.operation === 'get_network' && status !== 200)).toEqual([]);
+  expect(answers.some(({ call, status }) => call.operation === 'get_trace' && status === 200)).toBe(true);
+});
+
 it.each([
   `traces?text=${MARKERS.key}`,
   `traces?key=${MARKERS.key}`,
@@ -299,7 +353,8 @@ describe('with an organisation that is only on hidden channels', () => {
     ['of other channels', null],
     ['of other channels and organisations', ['Org1MSP', 'OrdererMSP']],
   ])('hides an organisation that is only on hidden channels from an account %s', async (_, organizations) => {
-    const answers = await sweep(limited(organizations, network.openChannels), (call) => wanted.has(call));
+    const principal = limited(organizations, network.openChannels);
+    const answers = [...(await sweep(principal, (call) => wanted.has(call))), ...(await sweepTools(principal))];
     expect(placesOf(answers, [...ofStranger, 'channel', 'chaincode'])).toEqual({});
     expect(answers.some(({ call, status }) => call.operation === 'getIncident' && status === 200)).toBe(true);
     expect(answers.filter(({ status }) => status === 500)).toEqual([]);

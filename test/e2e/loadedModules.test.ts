@@ -19,7 +19,7 @@ const ROOT = new URL('../../', import.meta.url).href;
 const RECORDER = `${ROOT}test/kit/processes/recordModules.ts`;
 /** `hsmError.ts` only declares the class of an error. */
 const NOT_FOR_TRACING =
-  /^(?:node|localnet)\/|^fabric\/hsm\/(?!hsmError\.ts)|node_modules\/(?:@platformatic|@aws-sdk|@noble|pkcs11js)\//;
+  /^(?:node|localnet)\/|^fabric\/hsm\/(?!hsmError\.ts)|node_modules\/(?:@platformatic|@aws-sdk|@noble|@modelcontextprotocol|pkcs11js)\//;
 
 const LOG = join(bundledRecording()!, 'logs/orderer1.log.gz');
 const BLOCKS = join(bundledRecording()!, 'blocks');
@@ -86,7 +86,7 @@ it('notices the modules of node/ that ftl peer loads', async () => {
   expect(unwanted(await modulesOfCommand('peer', '--help'))).toContain('node/settings/coreKeys.ts');
 });
 
-describe('tracing an outside network loads no module of node/ and no library for Kafka, S3, Idemix or PKCS#11', () => {
+describe('tracing an outside network loads no module of node/ and no library for Kafka, S3, Idemix, MCP or PKCS#11', () => {
   let ofImport: string[];
   beforeAll(async () => {
     ofImport = await modulesOfCommand('import', LOG, BLOCKS);

@@ -56,6 +56,7 @@ export async function markedServer({ records, endsAt }: ReturnType<typeof marked
   const owned = stack.move();
   return {
     store: server.store,
+    url: server.url,
     async ask(principal: Principal, call: Call): Promise<Answer> {
       const { operation, method, path, body } = call;
       const response = await fetch(

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { PORTS_VARIABLE } from '#localnet/ports.ts';
 
-const BIN = fileURLToPath(new URL('../../../bin/ftl.js', import.meta.url));
+export const BIN = fileURLToPath(new URL('../../../bin/ftl.js', import.meta.url));
 
 export interface Finished {
   readonly status: number | null;

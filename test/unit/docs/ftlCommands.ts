@@ -11,9 +11,11 @@ import { inboxCommand } from '#app/cli/commands/inbox.ts';
 import { incidentsCommand } from '#app/cli/commands/incidents.ts';
 import { keyCommand } from '#app/cli/commands/key.ts';
 import { ledgerCommand } from '#app/cli/commands/ledger.ts';
+import { mcpCommand } from '#app/cli/commands/mcp.ts';
 import { networkCommand } from '#app/cli/commands/network.ts';
 import { ordererCommand } from '#app/cli/commands/orderer.ts';
 import { peerCommand } from '#app/cli/commands/peer.ts';
+import { preflightCommand } from '#app/cli/commands/preflight.ts';
 import { replayCommand } from '#app/cli/commands/replay.ts';
 import { reportCommand } from '#app/cli/commands/report.ts';
 import { silenceCommand } from '#app/cli/commands/silence.ts';
@@ -39,9 +41,11 @@ const COMMANDS = [
   incidentsCommand,
   keyCommand,
   ledgerCommand,
+  mcpCommand,
   networkCommand,
   ordererCommand,
   peerCommand,
+  preflightCommand,
   reportCommand,
   serveCommand,
   silenceCommand,

@@ -1,0 +1,80 @@
+import { z } from 'zod';
+import { keyPath, searchPath, tracePath } from '#trace/pagePaths.ts';
+import { TRACE_SORTS } from '#trace/search/traceQuery.ts';
+import type { Trace, TraceSummary } from '#trace/trace.ts';
+import { getKeyHistory } from '../keys/routes.ts';
+import { type KeyHistoryPage, KeyHistoryQuery } from '../keys/schemas.ts';
+import { getStatistics } from '../statistics/routes.ts';
+import type { Statistics } from '../statistics/schemas.ts';
+import { explainError } from '../traces/explainRoutes.ts';
+import { getTrace, searchTraces } from '../traces/routes.ts';
+import { CHANNEL, omit, optionalText, paging, TIME_RANGE, tool } from './tool.ts';
+
+const briefTrace = (trace: TraceSummary) => ({
+  ...omit(trace, 'type', 'endedAt', 'stages', 'participants', 'endorsers', 'committed', 'missing', 'unobserved'),
+  block: trace.block?.number,
+  findings: trace.findings.map(({ code }) => code),
+  link: tracePath(trace.channel, trace.txId),
+});
+
+/** Returns the same search as the page's search box takes it. */
+function searchText({ q = '', ...filters }: Record<string, string | undefined>): string {
+  const terms = Object.entries(filters).map(([name, value = '']) => `${name}:${value}`);
+  return [q.includes(' OR ') ? `(${q})` : q, ...terms].join(' ').trim();
+}
+
+export const TRANSACTION_TOOLS = {
+  search_traces: tool(
+    'Which transactions match, and how many? `total` counts all matches. get_trace says why one failed. A filter cannot match an unknown value, and the creator and function of calls outside blocks are often unknown.',
+    {
+      q: optionalText(
+        'Words and filters, with OR, NOT and brackets: org:Org1MSP (the creator), client:NAME, peer:NAME, endorsedby:Org1MSP, chaincode:NAME, function:NAME, key:NAME, code:MVCC_READ_CONFLICT, finding:CODE, block:7, duration:>2s',
+      ),
+      state: optionalText('valid, invalid, rejected, lost, query, unknown, or failed for invalid, rejected and lost'),
+      incident: optionalText('ID of the incident that affected them'),
+      ...CHANNEL,
+      ...TIME_RANGE,
+      sort: z.enum(TRACE_SORTS).default('startedAt'),
+      order: z.enum(['asc', 'desc']).default('desc'),
+      ...paging(10),
+    },
+    async ({ sort, order, limit, cursor, ...filters }, ask) => {
+      const query = { ...filters, sort, order, limit, cursor, count: true };
+      const page = await ask<{ items: TraceSummary[] }>(searchTraces, query);
+      return { ...page, items: page.items.map(briefTrace), link: searchPath(searchText(filters)) };
+    },
+  ),
+  get_trace: tool(
+    'What became of one transaction, and why? Gives its creator, outcome, findings, incidents, calls to endorsers and orderers, keys, commits and the time of each stage.',
+    { txId: z.string().describe('The transaction ID, or at least its first 8 characters'), ...CHANNEL },
+    async ({ txId, channel }, ask) => {
+      const trace = await ask<Trace>(getTrace, { channel }, { txId });
+      const calls = trace.edges.filter(({ point }) => point === 'endorse' || point === 'broadcast');
+      return { ...omit(trace, 'edges', 'participants'), calls, link: tracePath(trace.channel, trace.txId) };
+    },
+  ),
+  get_statistics: tool(
+    'How many transactions, from whom, and how fast? Counts by state, validation code and finding, and percentiles of each stage in microseconds. `by` adds the figures of each function, sending organisation or node.',
+    { ...TIME_RANGE, ...CHANNEL, by: z.enum(['function', 'organization', 'node']).optional() },
+    async (input, ask) => {
+      const statistics = await ask<z.output<typeof Statistics>>(getStatistics, input);
+      return { ...omit(statistics, 'bucketUs', 'throughput', 'edges'), link: '/latency' };
+    },
+  ),
+  get_key_history: tool(
+    'Who changed a key, and when? Versions and failed attempts, the latest first. `gaps` says where versions may be missing, and `contents` why values are absent. search_traces with key:NAME finds the chaincode.',
+    { ...KeyHistoryQuery.shape, ...paging(10) },
+    async (input, ask) => {
+      const history = await ask<z.output<typeof KeyHistoryPage>>(getKeyHistory, input);
+      return { ...history, link: keyPath(history) };
+    },
+  ),
+  explain_error: tool(
+    'What does an error of Fabric mean, and what is the remedy? Also finds the transactions that it names. `nearest` lists only similar errors.',
+    { text: z.string().describe('The message as a client or node printed it') },
+    async (input, ask) => {
+      const explanation = await ask<{ traces: TraceSummary[] }>(explainError, input);
+      return { ...explanation, traces: explanation.traces.map(briefTrace), link: searchPath(input.text) };
+    },
+  ),
+};
