@@ -24,6 +24,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
   'node/': { contains: 'peer and orderer, with their settings', imports: ['fabric/', 'trace/record/'] },
   'localnet/': { contains: 'local networks, Fabcoin, and the recording of the demonstration', imports: ['node/'] },
   'elk/': { contains: 'files of the Elastic stack, and their set-up', imports: ['fabric/'] },
+  'client/': { contains: 'a package of its own, which records the calls of applications as spans', imports: [] },
   'bin/': { contains: "the launcher: finds a fitting Node and sets V8's flags", imports: [] },
   'app/': {
     contains: 'the command line, options, export of spans, and the wiring',
@@ -38,7 +39,7 @@ export const reaches = (part: string, other: string): boolean =>
 export const TOP_FOLDERS: readonly string[] = [...new Set(Object.keys(PARTS).map((part) => part.split('/')[0]!))];
 
 /** The folders whose TypeScript the command `ftl` runs. */
-export const BACKEND_FOLDERS = TOP_FOLDERS.filter((folder) => !['bin', 'elk', 'web'].includes(folder));
+export const BACKEND_FOLDERS = TOP_FOLDERS.filter((folder) => !['bin', 'client', 'elk', 'web'].includes(folder));
 
 /** Folders inside a part that must not import certain others. */
 export const INNER_RULES: readonly { readonly folder: string; readonly never: RegExp; readonly why: string }[] = [
