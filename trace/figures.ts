@@ -7,7 +7,8 @@ export const COUNTS = {
   total: {
     states: TX_STATES,
     filter: '',
-    meaning: 'All transactions, including queries. Canaries are listed, but not counted.',
+    meaning:
+      'All transactions, including queries. Canaries and calls that only applications reported are listed, but not counted.',
   },
   decided: {
     states: ['valid', ...FAILED_STATES],

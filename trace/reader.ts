@@ -66,7 +66,7 @@ export interface TraceLookup {
    * - that its client sent with it (`traceparent`), - in which a span names its ID, and its channel if it names one, - with the trace ID
    * that FTL derives (`traceIdOf`).
    *
-   * They are claims of the applications, so they do not change the trace.
+   * They are claims of the applications, so they change no conclusion of the trace.
    */
   spans(key: TraceKey): Promise<SpanList>;
 }

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { BftOrdering } from './bftOrdering.ts';
 import { FINDING_CODES } from './findings/codes.ts';
+import { ApplicationReport } from './record/clientCall.ts';
 import { AnonymousMember, Identity } from './record/identity.ts';
 import { NodeEvent } from './record/nodeEvents.ts';
 import { RichQuery } from './record/richQuery.ts';
@@ -200,6 +201,7 @@ const TraceHead = z.object({
 export const Trace = TraceHead.extend({
   /** Present if the creator used an anonymous credential (Idemix). `creator` is then null. The tracer does not verify the credential. */
   anonymousCreator: AnonymousMember.optional(),
+  application: ApplicationReport.optional(),
   stages: Stages,
   participants: z.array(Identity),
   edges: z.array(Edge),

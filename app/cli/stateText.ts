@@ -7,6 +7,7 @@ const WORDS: Readonly<Record<TxState, string>> = {
   rejected: 'rejected',
   lost: 'lost',
   canary: 'canary',
+  reported: 'reported',
   query: 'query',
   unknown: 'unknown',
 };

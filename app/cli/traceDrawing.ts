@@ -8,6 +8,7 @@ import { NODE_EVENTS } from '#trace/record/nodeEvents.ts';
 import type { ForwardReason } from '#trace/record/record.ts';
 import type { TxState } from '#trace/states.ts';
 import { type Edge, STAGE_NAMES, type Trace } from '#trace/trace.ts';
+import { applicationLines } from './applicationDrawing.ts';
 import { bftLines } from './bftDrawing.ts';
 import { queryLines } from './queryDrawing.ts';
 import { stateText } from './stateText.ts';
@@ -42,6 +43,7 @@ const STATES: Readonly<Record<TxState, readonly [symbol: string, style: Style]>>
   rejected: ['✖', 'red'],
   lost: ['✖', 'red'],
   canary: ['◇', 'cyan'],
+  reported: ['△', 'yellow'],
   query: ['○', 'cyan'],
   unknown: ['?', 'yellow'],
 };
@@ -62,6 +64,7 @@ export function drawTrace(
   return [
     header(trace, paint),
     ...anonymousLines(trace),
+    ...(trace.application === undefined ? [] : applicationLines(trace.application)),
     ...(trace.incidents ?? []).flatMap((incident) => incidentLines(incident, paint)),
     '',
     ...edgeLines(trace, names, options, paint),

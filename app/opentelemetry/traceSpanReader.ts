@@ -39,10 +39,10 @@ export class TraceSpanReader {
     };
   }
 
-  /** Null if the store does not contain the trace any more. */
+  /** Null if the store does not contain the trace any more, or if only the application's own spans show it. */
   async read(key: TraceKey): Promise<TraceSpans | null> {
     const trace = await this.#store.trace(key);
-    if (trace === null) {
+    if (trace === null || trace.state === 'reported') {
       return null;
     }
     const [records, { items }] = await Promise.all([this.#store.records(key), this.#store.spans(key)]);

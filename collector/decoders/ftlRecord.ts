@@ -43,7 +43,9 @@ const MAX_RECORD = 4_000_000;
 function decodeLine(text: string): Decoded {
   const decoded = decodeRecord(text);
   const point = decoded.records[0]?.ftl.point;
-  return ['stream.check', 'container.event', 'probe.event', 'probe.canary', CONTENTS_POINT].includes(point ?? '')
+  return ['stream.check', 'container.event', 'probe.event', 'probe.canary', 'client.call', CONTENTS_POINT].includes(
+    point ?? '',
+  )
     ? undecodable('bad_record', `${point} records are created by collectors and not accepted as input`)
     : decoded;
 }
@@ -267,6 +269,7 @@ function isFtlField(key: string, value: unknown): boolean {
     case 'refused_certificate':
     case 'misbehaviour':
     case 'container':
+    case 'client_call':
     case 'check':
     case 'unchecked':
       return false;

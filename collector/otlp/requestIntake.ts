@@ -12,6 +12,8 @@ import { decompress } from './requestBody.ts';
 import { RequestLines } from './requestLines.ts';
 import { RequestRecords } from './requestRecords.ts';
 import { sentLogRecords, sentSpans } from './sentSpans.ts';
+import { clientCallRecord } from './clientCallRecord.ts';
+import { CLIENT_CALLS_MARK } from '#trace/record/clientCall.ts';
 
 export interface RequestIntakeModules {
   readonly pipeline: Pick<RecordPipeline, 'addRecords' | 'room' | 'written'>;
@@ -97,7 +99,9 @@ export class RequestIntake {
   #addSpans(found: RequestRecords): void {
     const { pipeline, metrics } = this.#modules;
     for (let at = 0; at < found.records.length; at += RECORDS_AT_ONCE) {
-      pipeline.addRecords(found.records.slice(at, at + RECORDS_AT_ONCE));
+      const spans = found.records.slice(at, at + RECORDS_AT_ONCE);
+      const calls = spans.flatMap((span) => clientCallRecord(span) ?? []);
+      pipeline.addRecords(spans.concat(calls), calls.length === 0 ? undefined : [CLIENT_CALLS_MARK, 'true']);
     }
     for (const [reason, count] of found.rejected) {
       metrics.rejected.inc({ reason }, count);

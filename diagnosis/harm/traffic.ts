@@ -3,6 +3,7 @@ import type { TraceSummary } from '#trace/trace.ts';
 import { between, indexAfter, MINUTE, SECOND } from '../signals/time.ts';
 import { combine, fastestOf, isStreak, isUnusual, measure, type Normal, outcomeOf } from './normal.ts';
 import { sum } from './statistics.ts';
+import { isCounted } from '#trace/states.ts';
 
 export const SLOT_MS = 10 * SECOND;
 /** The maximum number of sampled calls for one chaincode in one slot. */
@@ -153,7 +154,7 @@ export class Traffic {
       former[0].open(former[1]).calls.delete(rank);
       this.#kept.delete(rank);
     }
-    if (Number.isNaN(at) || summary.state === 'canary' || SYSTEM_CHAINCODES.has(chaincode ?? undefined)) {
+    if (Number.isNaN(at) || !isCounted(summary.state) || SYSTEM_CHAINCODES.has(chaincode ?? undefined)) {
       return;
     }
     const all = this.#channels.get(channel) ?? this.#channels.set(channel, new Map()).get(channel)!;

@@ -24,6 +24,8 @@ import { affectedOf, type Ties, tieTransactions } from './tieTransactions.ts';
 import { type Examined, statementOf } from './statement.ts';
 import { briefCause, partsOf } from './briefCause.ts';
 import { withCommonSuspects } from './commonSuspects.ts';
+import { isOnlyReported } from '../signals/troubledTransaction.ts';
+import { unreachableGateways } from './unreachableGateways.ts';
 
 const TEXTS = defineTexts('incident.remedy', {
   resubmit: ['Submit the lost transactions again.', '请重新提交丢失的交易。'],
@@ -41,8 +43,9 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
       return null;
     }
   }
-  const timeline = new Timeline(evidence);
-  const read = readTransactions(evidence.transactions, timeline.names);
+  const confirmed = evidence.transactions.filter((one) => !isOnlyReported(one));
+  const timeline = new Timeline({ ...evidence, transactions: confirmed });
+  const read = readTransactions(confirmed, timeline.names);
   const transactions = attempt('deployments', () => withoutEarlyCalls(timeline, read)) ?? read;
 
   const signals = {
@@ -67,10 +70,12 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
         return { hypothesis, ties, clues: rankClues(questions.flatMap((ask) => ask(scene))) };
       });
   const examined = attempt('weigh', () => withCommonSuspects(examine(weigh(signals, offered)))) ?? [];
+  const found = examined.flatMap((one) => attempt(one.hypothesis.kind, () => incidentOf(signals, one)) ?? []);
+  const [reported, ofNodes] = [evidence.transactions.filter(isOnlyReported), found.map(({ incident }) => incident)];
   return {
     at: isoOf(evidence.at),
     isLive: evidence.followedSince !== null,
-    ...listsOf(examined.flatMap((one) => attempt(one.hypothesis.kind, () => incidentOf(signals, one)) ?? [])),
+    ...listsOf(found.concat(attempt('gateways', () => unreachableGateways(timeline, reported, ofNodes)) ?? [])),
     ...(failedChecks.size > 0 && { failedChecks }),
   };
 }

@@ -51,6 +51,7 @@ export const INCIDENT_KINDS = {
   policy_changed: 'Transactions fail after an endorsement policy changed.',
   ledgers_diverge: 'Peers have different blocks or validation codes.',
   misconfiguration: 'Calls fail because of a setting of the channel, a node or a chaincode.',
+  gateway_unreachable: 'An application reports that its gateway does not respond. No node confirms it.',
 } as const;
 
 export type IncidentKind = keyof typeof INCIDENT_KINDS;

@@ -6,6 +6,9 @@ import { FAILED_STATES, type TxState } from '#trace/states.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { byTime } from './time.ts';
 import { writerOf } from './writer.ts';
+import { unansweredCall } from '#trace/findings/callUnanswered.ts';
+import { isClientCall, type ReportedCall } from '#trace/record/clientCall.ts';
+import { reportedCalls } from '#trace/spans/reportedCalls.ts';
 
 /** A client notices a wait of this length, in microseconds. */
 export const DELAYED_US = 5_000_000;
@@ -44,6 +47,8 @@ export interface TransactionDetails {
   /** For a read conflict: the key that a peer named, otherwise the keys that the transaction read and wrote. */
   readonly conflictKeys: readonly StateKey[];
   readonly mismatches: readonly Mismatch[];
+  /** For a transaction that only an application reported: its call that got no response. */
+  readonly unanswered?: ReportedCall;
 }
 
 /** A transaction that failed, was slow or has a warning. */
@@ -63,15 +68,19 @@ export const isTroubled = ({ state, findings, durationUs }: TraceSummary): boole
   findings.some(({ severity }) => severity !== 'info') ||
   (durationUs ?? 0) >= DELAYED_US;
 
+export const isOnlyReported = ({ summary }: Pick<TroubledTransaction, 'summary'>): boolean =>
+  summary.state === 'reported';
+
 const CALLS = new Set<Point>(['gateway.submit', 'gateway.evaluate', 'endorse.caller', 'endorse.result']);
 
 const BY_SENDER = new Set<Point>(['chaincode.invoke', 'endorse.mismatch', 'order.forward']);
 
 export function detailsOf(records: readonly StoredRecord[]): TransactionDetails {
+  const unanswered = records.every(isClientCall) ? unansweredCall(reportedCalls(records)) : null;
   const own = records.filter(({ record: { ftl } }) => ftl.tx_id !== undefined || ftl.tx_id_prefix !== undefined);
   const returned = returnedErrors(own.map(({ record }) => record));
   const steps = own
-    .filter(({ record }) => record.ftl.source !== 'block')
+    .filter((one) => one.record.ftl.source !== 'block' && !isClientCall(one))
     .map(({ id, record }): Step => {
       const { point, sender, receiver, stage, status, error: logged, duration_us: durationUs } = record.ftl;
       const at = Date.parse(record['@timestamp']);
@@ -81,7 +90,12 @@ export function detailsOf(records: readonly StoredRecord[]): TransactionDetails 
       return { at, point, by, called, error, stage, status, durationUs, refused: refusedIn(record.ftl), record: id };
     });
   const conflictKeys = conflictKeysOf(own.map(({ record }) => record.ftl));
-  return { steps: steps.toSorted(byTime), mismatches: own.flatMap(mismatchIn), conflictKeys };
+  return {
+    steps: steps.toSorted(byTime),
+    mismatches: own.flatMap(mismatchIn),
+    conflictKeys,
+    ...(unanswered && { unanswered }),
+  };
 }
 
 export const refusedIn = ({ refused_certificate: certificate }: FtlFields): string | undefined =>

@@ -6,6 +6,7 @@ import type { TraceSummary } from '#trace/trace.ts';
 import { getOrMake } from '#base/getOrMake.ts';
 import type { Call, ProposalCounts, VerdictEvidence } from './evidence.ts';
 import { AFTERMATH_MS } from './unrecognizedErrors.ts';
+import { UNCOUNTED_STATES } from '#trace/states.ts';
 
 /** Number of the latest transactions by which chaincodes are judged. */
 const LOOKED_AT = 50;
@@ -25,7 +26,7 @@ function resultOf({ stages, endorsers, findings, block }: TraceSummary): Call['r
 export async function readCalls(store: IncidentSource): Promise<Call[]> {
   const not = {
     chaincode: [...SYSTEM_CHAINCODES].filter((name) => name !== undefined),
-    state: ['in_progress', 'canary'],
+    state: ['in_progress', ...UNCOUNTED_STATES],
   } as const;
   const { items } = await store.traces({ not, limit: LOOKED_AT });
   const calls = items.filter(({ chaincode }) => chaincode !== null);

@@ -8,6 +8,8 @@ import { EvidenceFiles } from '#test/kit/evidence/changedEvidence.ts';
 import { recordedEvidence } from '#test/kit/evidence/recordedEvidence.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { verifyEvidence } from '../verify/verifyEvidence.ts';
+import { at, record } from '#store/conformance/exampleRecords.ts';
+import { callFields } from '#test/kit/trace/callFields.ts';
 
 const folder = temporaryFolder();
 afterAll(folder.remove);
@@ -70,6 +72,16 @@ describe('an export', () => {
       verdict: 'failed',
       code: 'other_subject',
     });
+  });
+
+  it('contains nothing that an application reported', async () => {
+    await using recorded = await recordedEvidence('v3.1.5', folder.path);
+    const ms = Date.parse((await recorded.store.trace(subject))!.startedAt!) - Date.parse(at(0));
+    await recorded.store.append([record({ ms, channel: 'mychannel', ...callFields(txId, { service: 'invented' }) })]);
+    expect(await recorded.store.trace(subject)).toHaveProperty('application');
+    const { path, manifest } = await recorded.write('reported.zip', { subject });
+    const files = await EvidenceFiles.read(path);
+    expect(manifest.parts.filter((part) => files.get(part.path)!.includes('invented'))).toEqual([]);
   });
 
   it('reports missing blocks if the export contains no blocks', async () => {

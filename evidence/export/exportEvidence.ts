@@ -15,6 +15,7 @@ import type { PlacedTransaction } from './findTransactions.ts';
 import { readme } from './readme.ts';
 import { StreamSegments, type WrittenRecord } from './streamSegments.ts';
 import { stateByCode } from '#trace/states.ts';
+import { isClientCall } from '#trace/record/clientCall.ts';
 
 export interface ExportOptions extends PlanOptions {
   /** Version of FTL. */
@@ -106,10 +107,12 @@ class Export {
     const explainer = new TraceExplainer(store);
     for (const [index, key] of keys.entries()) {
       onProgress?.('transactions', index, keys.length);
-      const trace = await store.trace(key);
-      if (trace === null) {
+      const found = await store.trace(key);
+      if (found === null) {
         continue;
       }
+      // What applications report is not evidence.
+      const { application: _application, ...trace } = found;
       for (const { record } of await store.records(key)) {
         this.#segments.need(record);
       }
@@ -187,7 +190,7 @@ class Export {
     for (const key of keys) {
       for (const one of await this.#modules.store.records(key)) {
         const name = isSame ? one.id : `${one.id}\0${key.txId}`;
-        if (!written.has(name) && !this.#segments.covers(one.record)) {
+        if (!written.has(name) && !isClientCall(one) && !this.#segments.covers(one.record)) {
           written.add(name);
           yield `${JSON.stringify(this.#shown(one, recordWithoutValues))}\n`;
         }

@@ -22,11 +22,15 @@ export async function findTransactions(
     if (trace === null) {
       throw new EvidenceError('not_found', `Transaction ${key.txId} is not in the store.`);
     }
+    if (trace.state === 'reported') {
+      throw new EvidenceError('not_found', `Only an application reported ${key.txId}, and spans are not evidence.`);
+    }
     return [{ ...key, block: trace.block }];
   }
   const { from, to, channel } = subject;
   const period: TraceQuery = {
     order: 'asc',
+    not: { state: ['reported'] },
     ...(from === undefined ? {} : { from }),
     ...(to === undefined ? {} : { to }),
     ...(channel === undefined ? {} : { channel }),

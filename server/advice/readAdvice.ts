@@ -25,6 +25,7 @@ import { submittedQueries } from '#diagnosis/advice/submittedQueries.ts';
 import type { TraceConditions } from '#trace/search/traceQuery.ts';
 import type { ContentsAccess } from '../contents/contentsAccess.ts';
 import { mapTraces, newestTraces } from './scope.ts';
+import { UNCOUNTED_STATES } from '#trace/states.ts';
 
 export const MAX_TRANSACTIONS = 10_000;
 /** Trace summaries lack the duration of each endorser, so up to this many full traces are assembled. */
@@ -48,7 +49,7 @@ export async function readAdvice(
   const newestFirst: OrderedTransaction[] = [];
   const { scanned, isCut } = await scanTransactions(
     store,
-    { ...scope, not: { state: ['query', 'canary', 'rejected', 'lost'] }, sort: 'startedAt', order: 'desc' },
+    { ...scope, not: { state: ['query', ...UNCOUNTED_STATES, 'rejected', 'lost'] }, sort: 'startedAt', order: 'desc' },
     { max: MAX_TRANSACTIONS },
     (page) => void newestFirst.push(...page.flatMap(({ summary, keys }) => orderedTransaction(summary, keys) ?? [])),
   );
@@ -108,7 +109,7 @@ async function withKindOfValue(
 async function slowEndorsersOf(store: UserStore, scope: TraceConditions): Promise<AdviceResult<'slow_endorser'>> {
   const items = await newestTraces(
     store,
-    { ...scope, not: { state: ['query', 'canary', 'rejected', 'in_progress'] } },
+    { ...scope, not: { state: ['query', ...UNCOUNTED_STATES, 'rejected', 'in_progress'] } },
     MAX_ENDORSED,
   );
   return slowEndorsers(await mapTraces(store, items, ({ channel, txId, edges }) => ({ channel, txId, edges })));

@@ -10,6 +10,7 @@ import { jsonOperation } from '../http/operation.ts';
 import { INCIDENT_EXAMPLE } from './examples.ts';
 import { requireIncident } from './findIncidents.ts';
 import { harmedCalls } from './harmedCalls.ts';
+import { UNCOUNTED_STATES } from '#trace/states.ts';
 
 const MIN_MARGIN_MS = 30_000;
 const MAX_SAMPLE = 400;
@@ -53,7 +54,7 @@ export const getIncidentTimeline = jsonOperation({
     const isOfQueries = harmed.filter(({ state }) => state === 'query').length > harmed.length / 2;
     const scope = {
       ...(channel !== null && { channel }),
-      not: { state: ['canary', isOfQueries ? 'valid' : 'query'] },
+      not: { state: [...UNCOUNTED_STATES, isOfQueries ? 'valid' : 'query'] },
     } as const;
     const { traces, total } = await sampleTraces(store, { ...scope, ...range }, MAX_SAMPLE, estimatorOf(store));
     const past = inIso({ from: Math.max(0, start - PAST_MS), to: start });

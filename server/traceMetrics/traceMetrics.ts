@@ -16,6 +16,7 @@ import { SampleBudget } from './sampleBudget.ts';
 import { Settling } from './settling.ts';
 import { stageTimes } from './stageTimes.ts';
 import { distinctFindings, factsOf, findingBit, HAS_CODE, HAS_STATE } from './traceFacts.ts';
+import { isCounted } from '#trace/states.ts';
 
 export const TRACE_METRICS = {
   /** Milliseconds between reads of the store's changes. */
@@ -213,8 +214,8 @@ export class TraceMetrics {
   #count(summary: TraceSummary): boolean {
     const { traceId, channel, code, state, startedAt } = summary;
     this.#setOpen(summary);
-    // A trace in progress is not counted yet. The store reports it again when it has settled. Canaries are never counted.
-    if (state === 'in_progress' || state === 'canary') {
+    // A trace in progress is not counted yet. The store reports it again when it has settled.
+    if (state === 'in_progress' || !isCounted(state)) {
       return false;
     }
     const before = this.#counted.get(traceId);

@@ -22,6 +22,7 @@ import {
 import { pageOf, totalOf } from './partialSearch.ts';
 import { readTraceQuery } from './traceConditions.ts';
 import { resolveKey, traceNotFound } from './traceKeys.ts';
+import { withReportedNames } from './withReportedNames.ts';
 
 export const TX_ID_DESCRIPTION = `\`txId\` is a full transaction ID or at least its first 8 characters. If several transactions match, the response is 409 with the
 candidates. \`channel\` restricts the search to one channel. \`exact=true\` selects a transaction whose records contain only this shortened ID.`;
@@ -58,7 +59,8 @@ For a user with the right to see contents, the words of \`text\` are also search
     const ofContents = asked.cursor === undefined ? await contentsNotices(store, asked, { contents, isEmpty }) : [];
     // A word that looks like an unknown field is not an error even with `strict`, because it may be a key.
     noticesOf([...unknown, ...ofContents.filter(({ path }) => path !== 'text')], query.strict);
-    const page = { ...found, ...noticesOf([...unknown, ...ofContents], false) };
+    const items = await withReportedNames(store, found.items);
+    const page = { ...found, items, ...noticesOf([...unknown, ...ofContents], false) };
     if (!isCounted) {
       return { body: page };
     }

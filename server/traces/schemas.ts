@@ -2,11 +2,13 @@ import { z } from 'zod';
 import { FINDING_CODES } from '#trace/findings/codes.ts';
 import { TRACE_SORTS } from '#trace/search/traceQuery.ts';
 import { SpanList } from '#trace/spans/span.ts';
-import { SEVERITIES, Trace as AssembledTrace, TraceSummary } from '#trace/trace.ts';
+import { SEVERITIES, Trace as AssembledTrace, TraceSummary as StoredSummary } from '#trace/trace.ts';
 import { Limit, page } from '../http/schemas.ts';
 import { IncidentOfTrace } from '../incidents/schemas.ts';
 import { NAME_NOTICES, STRICT } from '../names/nameNotices.ts';
 import { ChannelOrNone, FIELD_SCHEMAS } from './fieldSchemas.ts';
+import { ApplicationReport } from '#trace/record/clientCall.ts';
+export type ListedTrace = z.infer<typeof TraceSummary>;
 
 export const TraceListQuery = z.strictObject({
   ...FIELD_SCHEMAS,
@@ -41,6 +43,11 @@ export const TraceQuery = TraceRefQuery.extend({ records: z.enum(['true', 'false
 
 /** Larger totals are reported as this number, with `isExact` false. */
 export const MAX_COUNTED = 10_000;
+export const ReportedNames = ApplicationReport.pick({ creator: true, chaincode: true, function: true });
+export const TraceSummary = StoredSummary.extend({
+  application: ReportedNames.describe('Reported by the application, if the creator is unknown').optional(),
+});
+
 export const TraceList = page(TraceSummary).extend({
   /** Number of matching transactions on all pages, if `count=true`. */
   total: z.object({ count: z.int().max(MAX_COUNTED), isExact: z.boolean() }).optional(),
@@ -52,7 +59,6 @@ export const TraceList = page(TraceSummary).extend({
     .optional(),
   ...NAME_NOTICES,
 });
-export { TraceSummary };
 export const Trace = AssembledTrace.extend({
   incidents: z.array(IncidentOfTrace).describe('The incidents that affected the transaction'),
 });

@@ -6,6 +6,7 @@ import { at, blockRecords, client, IDS, O1, orderer, P1, peer, record, txIdOf, v
 import { exampleSpan, spanId, traceId } from './exampleSpans.ts';
 import { filledStore, readEverything, unrefreshedStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
+import { reportedCallSuite } from '#test/kit/trace/reportedCallSuite.ts';
 
 const channel = 'mychannel';
 const key = { channel, txId: IDS.plain };
@@ -25,6 +26,7 @@ const names = async (store: TraceStore, asked = key) => (await store.spans(asked
 
 export function spanSuite(newStore: NewStore): void {
   describe('spans', () => {
+    reportedCallSuite(newStore);
     it('links spans to the transaction that their trace names, in either order of arrival', async () => {
       const records = [
         // The client's trace context.

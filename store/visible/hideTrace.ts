@@ -35,7 +35,11 @@ export function traceSeenBy(view: View, trace: Trace): Trace | null {
     return null;
   }
   const isWhole = isOwn(view, starterOf(summarise(trace)));
-  return withoutOthersProblems(view, isWhole ? trace : withoutContents(view, trace));
+  // A span's creator is only a claim, so it can hide a report but never reveal one.
+  const { application, ...confirmed } = trace;
+  const isOwnReport = application?.calls.every(({ creator = '' }) => isOwn(view, mspIdOf(creator))) !== false;
+  const whole = isOwnReport ? trace : confirmed;
+  return withoutOthersProblems(view, isWhole ? whole : withoutContents(view, confirmed));
 }
 
 /** Removes the gaps in the records of other organisations' nodes. */

@@ -53,6 +53,7 @@ import { isOwn, orderersOf, seenBy, type View } from '#trace/search/view.ts';
 import type { ProbeState } from '#trace/record/probe.ts';
 import { readProbes } from '#trace/checkpoints/probeStates.ts';
 import { probesSeenBy } from './visibleProbes.ts';
+import { isClientCall } from '#trace/record/clientCall.ts';
 
 type Journal = Pick<JournalStore, 'journal'>;
 
@@ -160,7 +161,10 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
       return [];
     }
     const hide = this.#isOwn(trace) ? withoutOthers : withoutContents;
-    const records = (await this.#store.records(key)).map((record) => hide(record, trace.txId));
+    const shownCalls = new Set(trace.application?.calls.map(({ record }) => record));
+    const records = (await this.#store.records(key))
+      .filter((one) => !isClientCall(one) || shownCalls.has(one.id))
+      .map((record) => hide(record, trace.txId));
     return this.visibility.organizations === null ? records : records.map(withoutPhantomKey);
   }
 

@@ -3,6 +3,7 @@ import type { Point } from '../record/points.ts';
 import type { StoredRecord } from '../record/record.ts';
 import type { BareTrace } from '../trace.ts';
 import { findAll } from '../findings/catalogue.ts';
+import { applicationReport } from './applicationReport.ts';
 import { bftOrderingOf } from './bftOrderingOf.ts';
 import { BlockEvidence } from './blockEvidence.ts';
 import { validationRecords } from './commits.ts';
@@ -34,6 +35,7 @@ export function assembleBare(records: readonly StoredRecord[], context: Assemble
   });
   const { configUpdate } = draft.contents;
   const leaderChanges = leaderChangesDuring(trace, network);
+  const application = applicationReport(draft);
   const bft = bftOrderingOf(draft);
   const differences = differencesOf(trace);
   return {
@@ -46,6 +48,7 @@ export function assembleBare(records: readonly StoredRecord[], context: Assemble
     function: trace.function,
     creator: trace.creator,
     ...(trace.anonymousCreator !== undefined && { anonymousCreator: trace.anonymousCreator }),
+    ...(application !== null && { application }),
     code: trace.code,
     state: trace.state,
     settlesAt: trace.settlesAt,

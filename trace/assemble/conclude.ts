@@ -88,6 +88,7 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
     clockOffsets,
     recordCount: evidence.tx.length + block.items.length + evidence.ambiguous.length,
     events: [],
+    reported: evidence.reported,
     codeWitnesses: witnesses.codeWitnesses,
     hashWitnesses: block.witnesses.hashes,
     unsignedBlocks: block.witnesses.unsigned,

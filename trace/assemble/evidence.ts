@@ -5,6 +5,8 @@ import type { Point } from '../record/points.ts';
 import type { FtlFields, StoredRecord } from '../record/record.ts';
 import type { AssembleContext } from './context.ts';
 import { parseMicros } from './time.ts';
+import type { ReportedCall } from '../record/clientCall.ts';
+import { reportedCalls } from '../spans/reportedCalls.ts';
 
 /** A record with its time as a number and its participants resolved. */
 export interface Item {
@@ -37,6 +39,10 @@ export interface Evidence extends Scope {
   readonly txId: string;
   /** Records with the transaction's ID, or with an unambiguous shortened ID. */
   readonly tx: readonly Item[];
+  /** The calls that applications reported. They are not in `tx`, so that no conclusion rests on them. */
+  readonly reported: readonly ReportedCall[];
+  /** No node or block shows the transaction. */
+  readonly isOnlyReported: boolean;
   /** Records with an ambiguous shortened ID. */
   readonly ambiguous: readonly string[];
   readonly isAmbiguous: boolean;
@@ -100,9 +106,12 @@ export function collectEvidence(
 ): Evidence {
   const isOwn = ({ record: { ftl } }: StoredRecord) =>
     ftl.tx_id === undefined ? ftl.tx_id_prefix !== undefined && txId.startsWith(ftl.tx_id_prefix) : ftl.tx_id === txId;
-  const items = readItems(records.filter(isOwn), { channel, network });
+  const own = records.filter(isOwn);
+  const items = readItems(own, { channel, network }).filter(({ point }) => point !== 'client.call');
+  const reported = reportedCalls(own, txId);
+  const isOnlyReported = reported.length > 0 && items.length === 0 && !listed.has(txId);
   let hasFullId = false;
-  let prefix: string | null = null;
+  let prefix = isOnlyReported ? (own[0]!.record.ftl.tx_id_prefix ?? null) : null;
   for (const { ftl } of items) {
     if (ftl.tx_id !== undefined) {
       hasFullId = true;
@@ -120,6 +129,8 @@ export function collectEvidence(
     tx: isAmbiguous ? items.filter(({ ftl }) => ftl.tx_id !== undefined) : items,
     ambiguous: isAmbiguous ? items.filter(({ ftl }) => ftl.tx_id === undefined).map(({ id }) => id) : [],
     isAmbiguous,
+    reported,
+    isOnlyReported,
     prefix: hasFullId || listed.has(txId) ? null : prefix,
   };
 }

@@ -27,6 +27,9 @@ export function judgeState(question: StateQuestion): TxState {
   if (isCanary(question.evidence)) {
     return 'canary';
   }
+  if (question.evidence.isOnlyReported) {
+    return 'reported';
+  }
   if (code !== null) {
     return code === 'VALID' ? 'valid' : 'invalid';
   }

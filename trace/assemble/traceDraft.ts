@@ -26,6 +26,7 @@ import { NO_VALIDATION_CODES, type ValidationCodes, validationCodesOf } from './
 import { type Witnesses, witnessesOf } from './witnesses.ts';
 import { correctedTime, timeEdges, type TimedEdge } from './writeEdges.ts';
 import type { Zones } from './zones.ts';
+import { parseMicros } from './time.ts';
 
 /** Everything that the records show about a transaction. Nothing in it depends on the current time. */
 export interface TraceDraft {
@@ -100,7 +101,7 @@ export function draftTrace(own: readonly StoredRecord[], blocks: BlockEvidence, 
     ? validationCodesOf(evidence, block.witnesses.validations, occurrence, withOwnCodes(block.commits, occurrence))
     : NO_VALIDATION_CODES;
   const contents = contentsOf(evidence, occurrence, endorsements);
-  const from = whole.from ?? contents.seenAt;
+  const from = evidence.isOnlyReported ? parseMicros(evidence.reported[0]!.startedAt) : (whole.from ?? contents.seenAt);
   const others = [actors.clientKnown || actors.anonymous !== undefined ? actors.client : null, ...contents.endorsers];
   const isQuery =
     broadcasts.length === 0 &&

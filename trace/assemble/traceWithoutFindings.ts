@@ -10,6 +10,7 @@ import type { Reason } from './reason.ts';
 import type { CodeWitness } from './selectBlock.ts';
 import type { RevokedCreator } from './revokedCreator.ts';
 import type { Zones } from './zones.ts';
+import type { ReportedCall } from '../record/clientCall.ts';
 
 export interface UncheckedRecord {
   /** Identity ID of the node that wrote the record. */
@@ -38,6 +39,7 @@ export interface TraceWithoutFindings extends Omit<BareTrace, 'findings'> {
   readonly edges: Edge[];
   /** The deliveries and commits of its block. Few rules need them, and a large network has hundreds. */
   readonly blockEdges: readonly Edge[];
+  readonly reported?: readonly ReportedCall[];
   readonly codeWitnesses: readonly CodeWitness[];
   readonly hashWitnesses: readonly HashWitness[];
   /** Collected copies of the block whose signatures are invalid. */

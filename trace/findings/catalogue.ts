@@ -4,6 +4,7 @@ import { paragraph } from '../texts/templates.ts';
 import { ambiguousTxId } from './ambiguousTxId.ts';
 import { blockSignatureInvalid } from './blockSignatureInvalid.ts';
 import { blockHashDiverges } from './blockHashDiverges.ts';
+import { callUnanswered } from './callUnanswered.ts';
 import { clockSkew } from './clockSkew.ts';
 import { codesDiverge } from './codesDiverge.ts';
 import { FINDING_CODES, type FindingCode } from './codes.ts';
@@ -58,9 +59,12 @@ export const RULES = {
   records_contradict_ledger: recordsContradictLedger,
   block_signature_invalid: blockSignatureInvalid,
   unindexed_query: unindexedQuery,
+  call_unanswered: callUnanswered,
 } as const satisfies Record<FindingCode, FindingRule>;
 
 const ALL = FINDING_CODES.map((code) => ({ code, rule: RULES[code] }));
+/** The other rules are about nodes, against which a span proves nothing. */
+const OF_REPORTS = ALL.filter(({ rule }) => rule === callUnanswered);
 
 /** These findings report that something is missing, which may still arrive while the transaction is in progress. */
 const ABOUT_ABSENCE = [neverOrdered, outcomeUnknown, notCommittedBy, noResponse];
@@ -92,7 +96,7 @@ function applyRules<T>(half: TraceWithoutFindings, describe: (code: FindingCode,
   if (half.state === 'in_progress') {
     return findings;
   }
-  for (const { code, rule } of ALL) {
+  for (const { code, rule } of half.state === 'reported' ? OF_REPORTS : ALL) {
     const found = half.settlesAt !== null && ABOUT_ABSENCE.includes(rule) ? null : rule(half);
     // The prober reports a canary's failure. A critical finding is about the ledger, whichever transaction reveals it.
     if (found && (half.state !== 'canary' || found.severity === 'critical')) {

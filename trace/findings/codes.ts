@@ -26,5 +26,6 @@ export const FINDING_CODES = [
   'records_contradict_ledger',
   'block_signature_invalid',
   'unindexed_query',
+  'call_unanswered',
 ] as const;
 export type FindingCode = (typeof FINDING_CODES)[number];

@@ -220,4 +220,12 @@ export const FINDINGS: Readonly<Record<FindingCode, FindingKind>> = {
       '没有适合链码某个富查询的索引。此时 CouchDB 会读取其全部文档，状态数据越多越慢，并且拒绝排序。请添加此发现所给出的索引文件，然后升级链码。只有 FTL 自己的节点会记录富查询。',
     ],
   },
+  call_unanswered: {
+    severity: 'warning',
+    title: ['The application reports no response', '应用程序报告没有响应'],
+    explanation: [
+      'An application reports that its gateway did not respond, and no collected log shows the call. Check the connection from the application to the gateway, and whether the gateway is running.',
+      '应用程序报告其网关没有响应，已收集的日志中也没有这次调用。请检查应用程序到网关的连接，以及网关是否在运行。',
+    ],
+  },
 };

@@ -332,6 +332,12 @@ export const POINTS = {
     hop: '(none)',
     meaning: 'FTL itself sends this proposal as a canary. `stage`: `query` or `transaction`.',
   },
+  'client.call': {
+    scope: 'tx',
+    writtenBy: 'collector',
+    hop: 'client → gateway peer',
+    meaning: 'An application reported a call to its gateway in a span (`client_call`). The record is a claim.',
+  },
   span: {
     scope: 'span',
     writtenBy: 'application or instrumented node',

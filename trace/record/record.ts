@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import { z } from 'zod';
+import { ClientCall } from './clientCall.ts';
 import { ContainerEvent } from './containerEvent.ts';
 import { RecordedContents } from './contents.ts';
 import { PartialIdentity } from './identity.ts';
@@ -271,6 +272,8 @@ export const FtlFields = z.looseObject({
   probe: ProbeAnswer.optional(),
   /** For `span`: the application's OpenTelemetry span. */
   span: RecordedSpan.optional(),
+  /** For `client.call`: the call as the application reported it. */
+  client_call: ClientCall.optional(),
   /** Source: `record` (one of FTL's own nodes), `log` (a Go node's log), `block` (a block), `otlp` (a span). Defaults to `record`. */
   source: z.enum(['record', 'log', 'block', 'otlp']).optional(),
   seq: z.int().min(0).optional(),

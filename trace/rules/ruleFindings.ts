@@ -27,11 +27,11 @@ export interface RuleFinding {
   readonly matches: readonly RuleMatch[];
 }
 
-/** Null for a transaction without a time. */
+/** Null for a transaction without a time, or that only an application reported. */
 export function matchOf(trace: TraceSummary): RuleMatch | null {
   const { channel, txId, chaincode, function: called, state, code, block, startedAt, creator: client } = trace;
   const organization = starterOf(trace);
-  return startedAt === null
+  return startedAt === null || state === 'reported'
     ? null
     : {
         channel,

@@ -1,6 +1,7 @@
 import { traceIdOf, type StoredRecord } from '../record/record.ts';
 import { distinct, inTimeOrder } from '../record/recordLists.ts';
 import { MAX_SPANS, type Span, type SpanList } from './span.ts';
+import { reportedCalls } from './reportedCalls.ts';
 
 /** A W3C trace context: version, trace ID, parent, flags. */
 const TRACEPARENT = /^[0-9a-f]{2}-([0-9a-f]{32})-[0-9a-f]{16}-/;
@@ -15,7 +16,7 @@ interface Key {
  * and the traces that its client sent with it.
  */
 export function traceIdsIn(records: readonly StoredRecord[], { channel, txId }: Key): Set<string> {
-  const ids = new Set([traceIdOf(channel, txId)]);
+  const ids = new Set([traceIdOf(channel, txId), ...reportedCalls(records, txId).map(({ trace }) => trace)]);
   for (const { record } of records) {
     const { tx_id: own, point, traceparent } = record.ftl;
     // Ignore the trace context of a status request, because any client can ask for the status of any transaction.

@@ -11,7 +11,7 @@ import type { Changes } from '#trace/reader.ts';
 import { BackfillFilter } from '#trace/history/backfillFilter.ts';
 import { deriveIncidents } from '../deriveIncidents.ts';
 import { type IncidentEvidence, reportsExpiry } from '../../signals/evidence.ts';
-import type { TroubledTransaction } from '../../signals/troubledTransaction.ts';
+import { isOnlyReported, type TroubledTransaction } from '../../signals/troubledTransaction.ts';
 import type { IncidentReport } from '../incident.ts';
 import { blocksForProofs } from '../../checks/misbehaviour/proofs.ts';
 import { IncidentHistory } from '../stored/incidentHistory.ts';
@@ -115,11 +115,15 @@ export class IncidentReader {
       return this.#last.report;
     }
     const look = await this.#horizon.look({ network, nodes, transactions }, async (part) => {
-      const problems = problemTimes(part.network, part.transactions);
+      const problems = problemTimes(
+        part.network,
+        part.transactions.filter((one) => !isOnlyReported(one)),
+      );
       const blocks = await this.#blocks.read(nodes, problems, blocksForProofs(part.network));
       const requested = [...blocks.values()].map((works) => works.at(-1)?.requestedAt ?? -Infinity);
+      const last = transactions.findLast((one) => !isOnlyReported(one));
       // Prefer the collector's time, because a node's clock may be fast.
-      const at = heartbeat?.until ?? Math.max(seen, ...requested, transactions.at(-1)?.at ?? -Infinity);
+      const at = heartbeat?.until ?? Math.max(seen, ...requested, last?.at ?? -Infinity);
       this.#needsCertificates ||= hasRevocations(part.network) || reportsExpiry(part.network, part.transactions);
       const evidence: IncidentEvidence = {
         ...part,

@@ -7,9 +7,9 @@ import { Traffic } from '../../harm/traffic.ts';
 import { loadTraffic, readPages } from './loadTraffic.ts';
 import { readProblems } from './readProblems.ts';
 import { blockWorkOf } from '../../signals/blockWork.ts';
-import { type Period, SECOND } from '../../signals/time.ts';
+import { groupedBy, type Period, SECOND } from '../../signals/time.ts';
 import { shortIdOf } from '../stored/likeness.ts';
-import { detailsOf, isTroubled, type TroubledTransaction } from '../../signals/troubledTransaction.ts';
+import { detailsOf, isOnlyReported, isTroubled, type TroubledTransaction } from '../../signals/troubledTransaction.ts';
 import { MIN_STREAK } from '../../harm/findHarms.ts';
 
 /** If there are more transactions, the latest are kept. */
@@ -152,7 +152,9 @@ export class TroubledTransactions {
     }
     const troubled = sorted.filter((one) => isTroubled(one.summary) || !this.traffic.isUnharmed(one));
     const groups = [...Map.groupBy(troubled, ({ group }) => group).values()];
-    const sample = sampleOf(groups);
+    // Applications' reports have their own budget, so that they do not change which of the nodes' records are read.
+    const bySource = groupedBy(groups, ([first]) => isOnlyReported(first!));
+    const sample = new Set(bySource.flatMap((own) => Array.from(sampleOf(own))));
     const unread = [...sample].filter(({ details }) => details === undefined);
     for await (const part of inBatches(unread, READ_AT_ONCE)) {
       await Promise.all(part.map(async (one) => (one.details = detailsOf(await this.#store.records(one.summary)))));
@@ -190,6 +192,7 @@ function commonDetails(sample: readonly Entry[]): Entry['details'] {
   const alike = Map.groupBy(sample, ({ details }) =>
     JSON.stringify([
       details!.conflictKeys,
+      details!.unanswered?.address,
       details!.steps.findLast(({ error }) => error !== null)?.error?.replace(/[0-9a-f]{8,}|\d+/g, ''),
     ]),
   );

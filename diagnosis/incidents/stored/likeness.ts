@@ -13,6 +13,10 @@ export function likeness(stored: StoredIncident, derived: StoredIncident): numbe
   if (first.from > endOf(second) + SLACK_MS || second.from > endOf(first) + SLACK_MS) {
     return 0;
   }
+  // An application's report must not take over the ID of a node's incident, and with it people's decisions.
+  if ((a.kind === 'gateway_unreachable') !== (b.kind === 'gateway_unreachable')) {
+    return 0;
+  }
   const transactions = shareInCommon(stored.affected.map(shortIdOf), derived.affected.map(shortIdOf));
   const records = shareInCommon(recordsOf(a), recordsOf(b));
   const hosts = [hostsOf(a), hostsOf(b)] as const;

@@ -4,7 +4,7 @@ import { isOfBlock } from '#trace/assemble/edgeOutcome.ts';
 import { formatTime } from '#base/timestamps.ts';
 import type { FindingCode } from '#trace/findings/codes.ts';
 import { isOwn } from '#trace/search/view.ts';
-import { type TxState } from '#trace/states.ts';
+import { UNCOUNTED_STATES, type TxState } from '#trace/states.ts';
 import {
   type FindingFigures,
   type FunctionFigures,
@@ -92,7 +92,7 @@ function functionsOf(loaded: Loaded, view: StatisticsQuery['view']): FunctionFig
 function groupsOf<Names extends object>({ counts, durations }: Loaded, groupOf: (origin: Origin) => Names) {
   const keyOf = (origin: string) => JSON.stringify(groupOf(JSON.parse(origin) as Origin));
   const groups = new CountTable<string, TxState>().addAll(counts.origins, keyOf);
-  groups.rows.forEach((states) => states.delete('canary'));
+  groups.rows.forEach((states) => UNCOUNTED_STATES.forEach((state) => states.delete(state)));
   const origins = Map.groupBy(counts.origins.rows.keys(), keyOf);
   return largest(sizesOf(groups)).map(([key, count]) => {
     const states = recordOf(groups.row(key));

@@ -1,4 +1,4 @@
-import { TX_STATES, type TxState } from '#trace/states.ts';
+import { isCounted, TX_STATES, type TxState } from '#trace/states.ts';
 import type { Statistics } from '#trace/statistics.ts';
 
 const COMMITTED: readonly TxState[] = ['valid', 'invalid'];
@@ -8,7 +8,7 @@ const COMMITTED: readonly TxState[] = ['valid', 'invalid'];
  * the total when a network fails. Endorsement counts in more states, because for most transactions, logs without blocks show no other stage.
  */
 export const TIMED_STATES: Readonly<Record<keyof Statistics['latency'], readonly TxState[]>> = {
-  endorse: TX_STATES.filter((state) => state !== 'query' && state !== 'canary'),
+  endorse: TX_STATES.filter((state) => state !== 'query' && isCounted(state)),
   order: COMMITTED,
   deliver: COMMITTED,
   commit: COMMITTED,

@@ -1,6 +1,6 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { starterOf } from '#trace/organizationOf.ts';
-import type { TxState } from '#trace/states.ts';
+import { isCounted, UNCOUNTED_STATES, type TxState } from '#trace/states.ts';
 import type { Finding, TraceSummary } from '#trace/trace.ts';
 
 /** The index of a bucket of time, counted from 1970. Null is the bucket of traces without a start time. */
@@ -89,7 +89,7 @@ export class TraceCounts {
   isOutdated = false;
 
   addOutcome(bucket: Bucket, { code, state }: Pick<TraceKind, 'code' | 'state'>, count: number): void {
-    if (state !== 'canary') {
+    if (isCounted(state)) {
       this.outcomes.add(bucket, code ?? NO_CODE, count);
       this.states.add(bucket, state, count);
     }
@@ -119,7 +119,8 @@ export class TraceCounts {
   }
 
   get traces(): number {
-    return sumOf(this.states.totals()) + (this.origins.totals().get('canary') ?? 0);
+    const all = this.origins.totals();
+    return UNCOUNTED_STATES.reduce((sum, state) => sum + (all.get(state) ?? 0), sumOf(this.states.totals()));
   }
 
   /** The number of separate counts. Each row counts as three more, to allow for its memory. */

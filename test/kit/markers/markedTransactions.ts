@@ -18,6 +18,7 @@ import {
 } from '../trace/exampleNetwork.ts';
 import { Scenario } from '../trace/scenario.ts';
 import { MARKERS } from './markers.ts';
+import { callFields } from '../trace/callFields.ts';
 
 /** A client of Org2, and the marker words that its transactions contain. */
 export const OF_ORG2 = {
@@ -127,6 +128,10 @@ export function everyFinding(by: Starter): StoredRecord[] {
   };
   all.step(0, null, { point: 'block.contents', block: block(), tx_index: 0, contents });
   all.records.push(exampleSpan({ trace: traceIdOf(CHANNEL, all.id), id: 1, txId: all.id, name: by.span }));
+  const call = { creator: by.creator.id, function: by.function, service: by.span, error };
+  for (const id of [all.id, ...[1, 2, 3].map((n) => hex(`unanswered ${n} ${key}`))]) {
+    all.after(0, null, callFields(id, call));
+  }
   all.commit({ code: 'DUPLICATE_TXID' });
   next().answer({ status: 500, error });
   next().report(all.second, P02, 'state_database_unreachable', 'connection refused');

@@ -1,6 +1,6 @@
 import { Link } from 'react-router';
 import { searchOf } from '#trace/figures.ts';
-import { isFailed } from '#trace/states.ts';
+import { isFailed, type TxState } from '#trace/states.ts';
 import { tracePath } from '../shared/api/client.ts';
 import { stateLook } from '../shared/model/outcome.ts';
 import { searchPath } from '../shared/model/paths.ts';
@@ -8,13 +8,16 @@ import { formatClock, formatDuration } from '../shared/model/time.ts';
 import { incidentsTexts } from './texts.ts';
 import { type Charted, isOn, leftOf, Track } from './track.tsx';
 
+/** The chart has a reported call only if that call got no response. */
+const isFailure = (state: TxState): boolean => isFailed(state) || state === 'reported';
+
 /** The harm against normal. A failed call has its own row, because a quick refusal would look like a good duration. */
 export function CallTracks({ incident: { channel }, timeline, axis }: Charted) {
   const text = incidentsTexts.useText();
   const { usualUs, from: since, to: until } = timeline;
   const calls = timeline.calls.filter(({ startedAt }) => isOn(axis, Date.parse(startedAt ?? '')));
   const rows = Object.groupBy(calls, ({ state, durationUs }) =>
-    isFailed(state) ? 'failures' : durationUs === null ? 'untimed' : 'durations',
+    isFailure(state) ? 'failures' : durationUs === null ? 'untimed' : 'durations',
   );
   const topUs = Math.max(1, 3 * (usualUs ?? 0), ...(rows.durations ?? []).map(({ durationUs }) => durationUs!));
   const height = (us: number | null) => `${us === null ? 50 : (100 * us) / topUs}%`;
@@ -25,8 +28,8 @@ export function CallTracks({ incident: { channel }, timeline, axis }: Charted) {
       to={tracePath(key.channel, key.txId)}
       tabIndex={-1}
       aria-hidden="true"
-      className={`lane-call ${isFailed(state) ? 'failed' : ''} ${isAffected ? 'affected' : ''}`}
-      style={{ ...leftOf(startedAt!, axis), bottom: height(isFailed(state) ? null : durationUs) }}
+      className={`lane-call ${isFailure(state) ? 'failed' : ''} ${isAffected ? 'affected' : ''}`}
+      style={{ ...leftOf(startedAt!, axis), bottom: height(isFailure(state) ? null : durationUs) }}
       title={`${formatClock(startedAt)} · ${stateLook(state).label} · ${formatDuration(durationUs)}`}
     />
   );

@@ -79,6 +79,7 @@ export const stateColours = (palette: Palette): Readonly<Record<TxState, string>
   rejected: palette.rejected,
   lost: palette.lost,
   canary: palette.accent,
+  reported: palette.unknown,
   query: palette.accent,
   in_progress: palette.inProgress,
   unknown: palette.unknown,

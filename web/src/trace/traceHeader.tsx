@@ -29,6 +29,7 @@ import { anonymousText } from './anonymousText.ts';
 import { SaveButtons } from './picture/saveButtons.tsx';
 import { traceTexts } from './texts.ts';
 import { useBlockSize } from './traceQueries.ts';
+import { spanTexts } from './spans/texts.ts';
 
 /** The transaction, its outcome, how many peers have committed it, when it began and who created it. */
 export function TraceHeader({ trace }: { readonly trace: Trace }) {
@@ -48,7 +49,7 @@ export function TraceHeader({ trace }: { readonly trace: Trace }) {
   };
   const policy = policyLook(trace);
   const note = hiddenNote(trace);
-  const ordered = trace.state !== 'rejected' && trace.state !== 'lost' && trace.state !== 'query';
+  const ordered = !['rejected', 'lost', 'query', 'reported'].includes(trace.state);
   return (
     <section className="panel trace-header" aria-label={text('transaction')}>
       <div className="header-line">
@@ -143,6 +144,9 @@ function creatorOf(trace: Trace): string {
   if (isHidden(trace, 'creator')) {
     return text('creatorHidden');
   }
+  if (trace.creator === null && trace.anonymousCreator === undefined && trace.application?.creator != null) {
+    return spanTexts.text('reportedCreator', { name: userText(trace.application.creator) });
+  }
   if (trace.creator === null) {
     const member = anonymousText(trace);
     return member === null ? text('creatorUnknown') : text('createdByAnonymous', { member });
@@ -155,7 +159,8 @@ function creatorOf(trace: Trace): string {
 function placeOf({ block, state }: Trace, size: number | undefined): string {
   const { text } = traceTexts;
   if (block === null) {
-    return text(state === 'in_progress' ? 'notInBlockYet' : state === 'unknown' ? 'notInAnyBlock' : 'notInBlock');
+    const isOpen = state === 'unknown' || state === 'reported';
+    return text(state === 'in_progress' ? 'notInBlockYet' : isOpen ? 'notInAnyBlock' : 'notInBlock');
   }
   if (block.index === null) {
     return sentenceTexts.text('block', { number: block.number });

@@ -31,6 +31,9 @@ import { TraceIncidents } from './traceIncidents.tsx';
 import { TABS, TraceTabs } from './traceTabs.tsx';
 import { TrajectoryGraph } from './trajectoryGraph.tsx';
 import { MARKED_HEALTH } from './trajectoryOptions.ts';
+import { Panel } from '../shared/parts/panel.tsx';
+import { ReportedCalls } from './spans/reportedCalls.tsx';
+import { spanTexts } from './spans/texts.ts';
 import './trace.css';
 
 const NO_HEALTH: ReadonlyMap<string, HealthNow> = new Map();
@@ -80,27 +83,34 @@ export function TraceView({ trace }: { readonly trace: Trace }) {
   return (
     <div className="trace-page">
       <TraceHeader trace={trace} />
-      <section className="panel trajectory" aria-labelledby="h-trajectory">
-        <div className="trajectory-head">
-          <h2 id="h-trajectory">{text('trajectory')}</h2>
-          <p>{timeSummary(trace)}</p>
-          <StepControls trace={trace} selected={selected} walk={walk} />
-        </div>
-        <TrajectoryGraph
-          trace={trace}
-          selected={selected}
-          until={until}
-          onSelect={select}
-          health={health}
-          onNode={(id) => {
-            if (linked) {
-              void navigate(nodePath(id));
-            }
-          }}
-        />
-        <Legend trace={trace} health={health} />
-        <Errors trace={trace} />
-      </section>
+      {trace.state !== 'reported' && (
+        <section className="panel trajectory" aria-labelledby="h-trajectory">
+          <div className="trajectory-head">
+            <h2 id="h-trajectory">{text('trajectory')}</h2>
+            <p>{timeSummary(trace)}</p>
+            <StepControls trace={trace} selected={selected} walk={walk} />
+          </div>
+          <TrajectoryGraph
+            trace={trace}
+            selected={selected}
+            until={until}
+            onSelect={select}
+            health={health}
+            onNode={(id) => {
+              if (linked) {
+                void navigate(nodePath(id));
+              }
+            }}
+          />
+          <Legend trace={trace} health={health} />
+          <Errors trace={trace} />
+        </section>
+      )}
+      {trace.application !== undefined && (
+        <Panel title={spanTexts.text('reportedTitle')}>
+          <ReportedCalls report={trace.application} />
+        </Panel>
+      )}
       <ContentsPanel trace={trace} />
       <div className="trace-main">
         <div className="trace-left">

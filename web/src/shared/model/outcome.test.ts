@@ -11,6 +11,7 @@ test('gives each state its own word, so that colour is never the only indicator'
     'lost',
     'query',
     'canary',
+    'reported',
     'unknown',
   ]);
   expect(outcomeOf(mvccConflict)).toMatchObject({ tone: 'bad', label: 'invalid (MVCC_READ_CONFLICT)' });

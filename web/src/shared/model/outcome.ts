@@ -29,6 +29,7 @@ const STATE_LOOKS: Readonly<Record<TxState, Pick<Outcome, 'tone' | 'symbol'>>> =
   lost: { tone: 'bad', symbol: '⚠' },
   query: { tone: 'calm', symbol: '○' },
   canary: { tone: 'calm', symbol: '◇' },
+  reported: { tone: 'unknown', symbol: '△' },
   unknown: { tone: 'unknown', symbol: '?' },
 };
 export const TX_STATES = Object.keys(STATE_LOOKS) as readonly TxState[];

@@ -23,6 +23,12 @@ export const modelTexts = definePageTexts('model', {
   ],
   canary: ['canary', '金丝雀'],
   canary_plain: ['Canary: FTL sent it as a probe. Figures leave it out.', '金丝雀：由 FTL 为探测而发送，不计入统计。'],
+  reported: ['reported', '应用报告'],
+  reported_plain: [
+    'Only the application reported it. No collected log or block shows it.',
+    '仅由应用程序报告。已收集的日志和区块中均没有该交易。',
+  ],
+  asReported: ['{name} (reported)', '{name}（应用报告）'],
   query: ['query', '查询'],
   query_plain: ['Query: it was not submitted for ordering.', '查询：未提交排序。'],
   unknown: ['unknown', '未知'],

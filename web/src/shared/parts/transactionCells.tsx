@@ -19,7 +19,14 @@ export const TraceLink = ({ of: { channel, txId } }: { readonly of: Pick<TraceSu
   </Link>
 );
 
+const Reported = ({ name }: { readonly name: string }) => (
+  <i>{modelTexts.text('asReported', { name: userText(name) })}</i>
+);
+
 export function Called({ row }: CellProps) {
+  if (row.function === null && row.application?.function != null) {
+    return <Reported name={`${row.application.chaincode ?? ''}.${row.application.function}`} />;
+  }
   if (row.chaincode === null) {
     return <span className="muted">{row.type ?? modelTexts.text('unknown')}</span>;
   }
@@ -47,6 +54,9 @@ export function Creator({ row, names }: CellProps & { readonly names: ReadonlyMa
     ) : (
       <IdentityLink id={creator}>{name}</IdentityLink>
     );
+  }
+  if (row.application?.creator != null) {
+    return <Reported name={commonName(row.application.creator)} />;
   }
   // Fall back to the organisation, because without the block, a log may name only the creator's organisation.
   const client = participants.find((id) => commonName(id) === 'client' && id !== 'client');

@@ -45,6 +45,18 @@ const edge = z.looseObject({
 });
 
 const attributes = z.record(z.string(), z.union([text, z.number(), z.boolean()]));
+const reportedNames = { creator: z.nullable(text), chaincode: z.nullable(text), function: z.nullable(text) };
+const reportedCall = z.looseObject({
+  operation: z.enum(['evaluate', 'endorse', 'submit', 'commit_status']),
+  address: text,
+  gateway: z.optional(text),
+  durationUs: z.number(),
+  status: text,
+  code: z.optional(text),
+  error: z.optional(text),
+  details: z.array(z.object({ address: text, msp: text, message: text })),
+});
+
 const spanList = z.looseObject({
   items: z.array(
     z.looseObject({
@@ -84,7 +96,9 @@ const trace = z.looseObject({
   anonymousCreator: z.optional(z.object({ msp: text, role: text, unit: text })),
   hidden: z.optional(ids),
   code: z.nullable(text),
-  state: z.optional(z.enum(['in_progress', 'valid', 'invalid', 'rejected', 'lost', 'query', 'canary', 'unknown'])),
+  state: z.optional(
+    z.enum(['in_progress', 'valid', 'invalid', 'rejected', 'lost', 'query', 'canary', 'reported', 'unknown']),
+  ),
   settlesAt: withDefault(time, null),
   block: z.nullable(z.object({ number: z.int(), hash: z.nullable(text), index: z.nullable(z.int()) })),
   startedAt: time,
@@ -198,6 +212,7 @@ const trace = z.looseObject({
       }),
     ),
   ),
+  application: z.optional(z.looseObject({ ...reportedNames, waitedUs: z.number(), calls: z.array(reportedCall) })),
   bft: z.optional(
     z.looseObject({
       view: z.nullable(z.int()),

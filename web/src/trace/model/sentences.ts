@@ -214,6 +214,7 @@ function outsideBlocks({ state, edges }: Trace): string | null {
       return text('acceptedNotOrdered');
     case 'query':
       return text('queryNotOrdered');
+    case 'reported':
     case 'unknown':
       return text('notFound');
     case 'canary':

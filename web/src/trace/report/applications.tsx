@@ -6,6 +6,7 @@ import { InlineError } from '../../shared/parts/inlineError.tsx';
 import { TableHead } from '../../shared/parts/tableHead.tsx';
 import { ReportPart } from '../../shared/report/reportHead.tsx';
 import { foldSpans } from '../spans/foldSpans.ts';
+import { ReportedCalls } from '../spans/reportedCalls.tsx';
 import { spanTexts } from '../spans/texts.ts';
 import { useSpans } from '../traceQueries.ts';
 
@@ -25,8 +26,9 @@ export function Applications({ trace }: { readonly trace: Trace }) {
   const nodes = foldSpans(spanTree(data.items), trace.txId, MAX_SPANS);
   return (
     <ReportPart title={text('title')}>
+      {trace.application !== undefined && <ReportedCalls report={trace.application} />}
       <p>
-        {text('claims')}{' '}
+        {trace.application === undefined && text('claims')}{' '}
         {nodes.length < data.items.length && text('some', { shown: nodes.length, count: data.items.length })}
       </p>
       <table>
