@@ -52,7 +52,7 @@ async function findErrorMessages(
 ): Promise<z.output<typeof ErrorMessageList>> {
   const wanted = plain(text);
   const { items: candidates, next } = await store.traces({ hasProblem: true, limit: MAX_SEARCHED });
-  const items: { trace: TraceSummary; message: string }[] = [];
+  const items: z.output<typeof ErrorMessageList>['items'] = [];
   const explainer = new TraceExplainer(store);
   let searched = 0;
   const end = performance.now() + LONGEST_MS;

@@ -70,7 +70,9 @@ const contains = (a: Bounds, b: Bounds) => AXES.every((n) => a.min[n] <= b.min[n
 /** Lists the lines through boxes, and the texts that overlap, are cut, leave their box or are smaller than 12 px. */
 export function mapProblems({ boxes, lines, canvas }: Awaited<ReturnType<typeof drawnMap>>): string[] {
   const all = [...boxes, ...lines].flatMap(({ texts }) => texts);
-  const obstacles = boxes.flatMap((box) => (box.kind === 'frame' ? box.texts : [{ ...box, text: box.caption }]));
+  const obstacles = boxes.flatMap((box): (Bounds & { text: string })[] =>
+    box.kind === 'frame' ? box.texts : [{ ...box, text: box.caption }],
+  );
   return [
     ...all.filter(({ size }) => size < 11.995).map(({ text, size }) => `${text} has ${size} px`),
     ...all.filter((one) => one.isCut || !contains(canvas, one)).map(({ text }) => `${text} is cut`),

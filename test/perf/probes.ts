@@ -68,7 +68,7 @@ function createProber(): ProbeSource {
     mspId: organization.mspId,
     msp: connections.signer(organization, 'User1'),
     channels: [CHANNEL],
-    from: 'newest',
+    from: 0,
   };
   const known = Promise.resolve(buildNetwork([]));
   const modules = {

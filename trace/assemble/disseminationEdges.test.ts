@@ -51,6 +51,8 @@ function edges(...items: Item[]): string[] {
     tx: [],
     ambiguous: [],
     isAmbiguous: false,
+    reported: [],
+    isOnlyReported: false,
     prefix: null,
   };
   return disseminationEdges(evidence, items, BLOCK).map((draft) => {
