@@ -104,7 +104,7 @@ function describe(timeline: Timeline, run: readonly Failure[], others: readonly 
 function recoveryOf({ evidence, at: now }: Timeline, run: readonly Failure[]): number | null {
   const { at, channel, creator } = run.at(-1)!;
   const usualPause = (at - run[0]!.at) / (run.length - 1);
-  if (creator === undefined || now - at < Math.max(MIN_PAUSE_MS, 2 * usualPause)) {
+  if (creator === undefined || (evidence.followedSince !== null && now - at < Math.max(MIN_PAUSE_MS, 2 * usualPause))) {
     return null;
   }
   const success = evidence.firstSuccess({ after: at, channel, participant: creator });

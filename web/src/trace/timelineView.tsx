@@ -132,7 +132,7 @@ export function TimelineView({ trace, selected, until, onSelect }: SteppedViewPr
         </>
       )}
       {timeline.rows.length === 0 ? (
-        <p className="muted pad">{text('noTimes')}</p>
+        <p className="muted pad">{text(trace.state === 'reported' ? 'timeUnknown' : 'noTimes')}</p>
       ) : (
         <>
           <svg

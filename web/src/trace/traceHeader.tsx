@@ -134,7 +134,9 @@ export function TraceHeader({ trace }: { readonly trace: Trace }) {
         )}
       </div>
       {note !== null && <p className="muted">{note}</p>}
-      {trace.txIdPrefix && <p className="muted">{text('onlyPrefix', { prefix: trace.txIdPrefix })}</p>}
+      {trace.txIdPrefix && trace.state !== 'reported' && (
+        <p className="muted">{text('onlyPrefix', { prefix: trace.txIdPrefix })}</p>
+      )}
     </section>
   );
 }

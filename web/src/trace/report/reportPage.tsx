@@ -102,7 +102,7 @@ function Facts({ trace }: { readonly trace: Trace }) {
     [
       text('id'),
       <code key="id">
-        {trace.txId} {trace.txIdPrefix !== undefined && text('onlyPrefix')}
+        {trace.txId} {trace.txIdPrefix !== undefined && trace.state !== 'reported' && text('onlyPrefix')}
       </code>,
     ],
     [text('channel'), trace.channel === '' ? text('none') : userText(trace.channel)],

@@ -13,7 +13,7 @@ export function ReportedCalls({ report }: { readonly report: NonNullable<Trace['
     duration: formatDuration(report.waitedUs),
   };
   return (
-    <div className="reported-calls">
+    <div className="reported-calls pad">
       <p>{report.isContradicted ? text('contradicted') : text('calledAndWaited', values)}</p>
       <ul>
         {report.calls.map(({ record, operation, address, gateway, durationUs, status, code, error, details }) => (

@@ -46,7 +46,7 @@ export function SpanRow({ node, txId, axis, isOpen, onOpen }: RowProps) {
   const service = span.service === null ? text('unnamed') : userText(span.service);
   const beyond = beyondAxis({ start, end }, axis);
   const name = `${isFailed ? '✘ ' : ''}${userText(span.name)}`;
-  const isOther = span.txId !== undefined && span.txId !== txId;
+  const isOther = span.txId !== undefined && !span.txId.startsWith(txId);
   const other = isOther ? text('transaction') : null;
   const label = [beyond.before, name, formatDuration(span.durationUs), other, beyond.after]
     .filter((part) => part !== null)
