@@ -164,7 +164,7 @@ async function sweepTools(principal: Principal): Promise<Answer[]> {
   );
   const asked = new Set([
     ...FINDING_CODES.flatMap((code) => withFinding(code, OPEN_CHANNEL).slice(0, 1)),
-    ...['mvcc_conflict', 'endorsements_differ', 'endorsement_failed'].map(
+    ...['mvcc_conflict', 'unindexed_query', 'endorsements_differ', 'endorsement_failed'].map(
       (code) => withFinding(code, HIDDEN_CHANNEL)[0]!,
     ),
   ]);
