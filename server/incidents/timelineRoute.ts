@@ -62,9 +62,15 @@ export const getIncidentTimeline = jsonOperation({
     const durations = earlier.items.flatMap(({ durationUs }) => durationUs ?? []);
     const ids = new Set(affected.map(({ txId }) => txId));
     const unique = new Map([...traces, ...harmed].map((one) => [`${one.channel} ${one.txId}`, one]));
-    const calls = Array.from(unique.values(), (one) => ({ ...Call.parse(one), isAffected: ids.has(one.txId) }));
+    const calls = Array.from(unique.values(), (one) => ({
+      ...Call.parse(one),
+      // Without an outcome, the time until the last record is only a lower bound.
+      ...((one.state === 'unknown' || one.state === 'in_progress') && { durationUs: null }),
+      isAffected: ids.has(one.txId),
+    }));
     const usualUs = durations.length < MIN_COMPARED ? null : median(durations);
-    const updates = (await readChanges(store, range)).items.filter((one) => one.channel === (channel ?? one.channel));
+    const hasBlocks = channel === null || (await store.channelHistory(channel)) !== null;
+    const updates = hasBlocks ? (await readChanges(store, { ...range, channel: channel ?? undefined })).items : [];
     return { body: { ...range, calls, isSampled: total > traces.length, usualUs, updates } };
   },
 });

@@ -45,6 +45,7 @@ export async function drawnMap(page: Page) {
     };
     const boxes = graph
       .getNodeData()
+      .filter(({ data }) => data.kind !== 'labels')
       .map(({ id, data }) =>
         Object.assign(boundsOf(elementOf(id).getShape('key')), data, { texts: textsIn(elementOf(id)) }),
       );
@@ -54,11 +55,11 @@ export async function drawnMap(page: Page) {
       return {
         id,
         state,
-        texts: textsIn(elementOf(id)),
         points: points.map(({ x, y }) => graph.getViewportByCanvas([x, y])),
       };
     });
-    return { boxes, lines, canvas: { min: [0, 0], max: graph.getSize() } satisfies Bounds };
+    const labels = textsIn(elementOf('ftl labels'));
+    return { boxes, lines, labels, canvas: { min: [0, 0], max: graph.getSize() } satisfies Bounds };
   });
 }
 
@@ -68,8 +69,8 @@ const overlap = (a: Bounds, b: Bounds) => AXES.every((n) => a.min[n] < b.max[n] 
 const contains = (a: Bounds, b: Bounds) => AXES.every((n) => a.min[n] <= b.min[n] && b.max[n] <= a.max[n]);
 
 /** Lists the lines through boxes, and the texts that overlap, are cut, leave their box or are smaller than 12 px. */
-export function mapProblems({ boxes, lines, canvas }: Awaited<ReturnType<typeof drawnMap>>): string[] {
-  const all = [...boxes, ...lines].flatMap(({ texts }) => texts);
+export function mapProblems({ boxes, lines, labels, canvas }: Awaited<ReturnType<typeof drawnMap>>): string[] {
+  const all = [...boxes.flatMap(({ texts }) => texts), ...labels];
   const obstacles = boxes.flatMap((box): (Bounds & { text: string })[] =>
     box.kind === 'frame' ? box.texts : [{ ...box, text: box.caption }],
   );

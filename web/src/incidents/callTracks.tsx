@@ -16,9 +16,14 @@ export function CallTracks({ incident: { channel }, timeline, axis }: Charted) {
   const text = incidentsTexts.useText();
   const { usualUs, from: since, to: until } = timeline;
   const calls = timeline.calls.filter(({ startedAt }) => isOn(axis, Date.parse(startedAt ?? '')));
-  const rows = Object.groupBy(calls, ({ state, durationUs }) =>
-    isFailure(state) ? 'failures' : durationUs === null ? 'untimed' : 'durations',
-  );
+  // Even a delayed query may be faster than a transaction, which waits for its block, so they do not share a scale.
+  const isOfTransactions = calls.some(({ state, isAffected }) => state === 'valid' && !isAffected);
+  const rows = Object.groupBy(calls, ({ state, durationUs }) => {
+    if (state === 'query' && isOfTransactions) {
+      return 'queries';
+    }
+    return isFailure(state) ? 'failures' : durationUs === null ? 'untimed' : 'durations';
+  });
   const topUs = Math.max(1, 3 * (usualUs ?? 0), ...(rows.durations ?? []).map(({ durationUs }) => durationUs!));
   const height = (us: number | null) => `${us === null ? 50 : (100 * us) / topUs}%`;
   // The marks are hidden from the keyboard and from screen readers, for which the row's name leads to a list.
@@ -29,7 +34,10 @@ export function CallTracks({ incident: { channel }, timeline, axis }: Charted) {
       tabIndex={-1}
       aria-hidden="true"
       className={`lane-call ${isFailure(state) ? 'failed' : ''} ${isAffected ? 'affected' : ''}`}
-      style={{ ...leftOf(startedAt!, axis), bottom: height(isFailure(state) ? null : durationUs) }}
+      style={{
+        ...leftOf(startedAt!, axis),
+        bottom: height(isFailure(state) || (state === 'query' && isOfTransactions) ? null : durationUs),
+      }}
       title={`${formatClock(startedAt)} · ${stateLook(state).label} · ${formatDuration(durationUs)}`}
     />
   );
@@ -52,7 +60,7 @@ export function CallTracks({ incident: { channel }, timeline, axis }: Charted) {
           {rows.durations.map(mark)}
         </Track>
       )}
-      {(['untimed', 'failures'] as const).map(
+      {(['queries', 'untimed', 'failures'] as const).map(
         (row) =>
           rows[row] && (
             <Track key={row} axis={axis} name={name(row)}>

@@ -23,6 +23,14 @@ function captionOf(words: string): string {
   return first.length > MAX_CAPTION ? `${first.slice(0, MAX_CAPTION).replace(/ \S{0,40}$/, '')} …` : first;
 }
 
+/** A series may count only a part of what its metric's name says, such as one validation code. */
+function metricCaption(words: string): string {
+  const selector = /`\w+\{(.+?)\}`/.exec(words)?.[1] ?? '';
+  const labels = selector.match(/\b(?!channel=)\w+="(?!unknown")[^"]+"/g)?.join(', ');
+  const caption = captionOf(words);
+  return labels === undefined ? caption : incidentsTexts.text('ofSeries', { caption, labels });
+}
+
 /** The changes as marks, and the best log message and metric over time. */
 export function ClueTracks({ incident: { clues, channel }, timeline: { updates, from, to }, axis }: Charted) {
   const text = incidentsTexts.useText();
@@ -46,14 +54,14 @@ export function ClueTracks({ incident: { clues, channel }, timeline: { updates, 
       path: block && channel ? blockPath(channel, block) : anchorOf(clue),
     });
   }
+  const captions = [
+    ...(change[0] ? [`▲ ${captionOf(wordsOf(change[0]))}`] : []),
+    ...(marks.every(({ isClue }) => isClue) ? [] : [text('otherChanges')]),
+  ];
   return (
     <>
       {marks.length > 0 && (
-        <Track
-          axis={axis}
-          name={text('clue_change')}
-          caption={change[0] ? captionOf(wordsOf(change[0])) : text('otherChanges')}
-        >
+        <Track axis={axis} name={text('clue_change')} caption={captions.join(' ')}>
           {marks.map(({ at, words, path, isClue }) => (
             <Link
               key={at + words}
@@ -79,7 +87,7 @@ export function ClueTracks({ incident: { clues, channel }, timeline: { updates, 
         </Track>
       )}
       {metric?.node && (
-        <Track axis={axis} name={text('clue_metric')} caption={captionOf(wordsOf(metric))} kind="series">
+        <Track axis={axis} name={text('clue_metric')} caption={metricCaption(wordsOf(metric))} kind="series">
           <Link to={`${nodePath(metric.node)}?from=${from}&to=${to}`} aria-label={wordsOf(metric)}>
             <svg viewBox="0 -5 100 110" preserveAspectRatio="none" aria-hidden="true">
               {metricLines(metric, axis)}

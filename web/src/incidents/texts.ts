@@ -35,6 +35,7 @@ export const incidentsTexts = definePageTexts('incidents', {
   picture: ['Timeline and map', '时间线与拓扑图'],
   durations: ['Duration of calls', '调用耗时'],
   failures: ['Failed calls', '失败的调用'],
+  queries: ['Slow or retried queries', '缓慢或重试的查询'],
   untimed: ['Duration unknown', '耗时未知'],
   usual: ['before: {duration}', '此前：{duration}'],
   noCalls: [
@@ -42,7 +43,8 @@ export const incidentsTexts = definePageTexts('incidents', {
     '没有存储此时段的交易，或您无权查看。',
   ],
   sampled: ['The calls are a sample that favours the affected ones.', '图中的调用为抽样，受影响的调用优先。'],
-  otherChanges: ['Not among this incident’s clues', '不属于本故障的线索'],
+  otherChanges: ['△ a change with no known link to this incident', '△ 与本故障没有已知关联的变更'],
+  ofSeries: ['{caption} (only {labels})', '{caption}（仅限 {labels}）'],
   perStep: ['per {seconds} s', '每 {seconds} 秒'],
   siblings: ['┄ other nodes', '┄ 其他节点'],
   blocks: ['Blocks', '区块'],

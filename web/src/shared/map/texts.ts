@@ -98,6 +98,10 @@ export const networkTexts = definePageTexts('network', {
     '✔ working · ? unknown · ✘ fault or failed link · ⚠ warning or share of failed calls · ☆ leader peer · dotted: no calls',
     '✔ 正常 · ? 未知 · ✘ 故障或连接失败 · ⚠ 警告或调用失败比例 · ☆ 领导节点 · 虚线：无调用',
   ],
+  incidentLegend: [
+    '✔ working · ? state unknown · ✘ fault or failed link · ⚠ % of calls failed',
+    '✔ 正常 · ? 状态未知 · ✘ 故障或连接失败 · ⚠ % 调用失败比例',
+  ],
   noneKnown: ['none known', '无已知错误'],
   leadsChannel: ['★ leads {channel}', '★ 领导 {channel}'],
   heightsIn: ['height: {heights}', '高度：{heights}'],
