@@ -46,7 +46,7 @@ export function EdgeFacts({ trace, edge }: { readonly trace: Trace; readonly edg
           </dd>
         </>
       )}
-      {edge.durationUs !== null && (
+      {edge.durationUs !== null && edge.durationUs > 0 && (
         <>
           <dt>{text('factTook')}</dt>
           <dd>{formatDuration(edge.durationUs)}</dd>

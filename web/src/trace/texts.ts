@@ -78,6 +78,11 @@ export const traceTexts = definePageTexts('trace', {
   stageSkipped: ['did not take place', '未进行'],
   stageUnseen: ['no records', '没有记录'],
   timeLongest: ['Longest stage: {stage}, {duration} of {total}.', '最长阶段：{stage}，{duration}（共 {total}）。'],
+  timeForBlock: [
+    'Longest stage: {stage}, {duration} of {total}, mostly the wait until its block was cut and agreed.',
+    '最长阶段：{stage}，{duration}（共 {total}），主要是等待切块并达成共识。',
+  ],
+  timeRest: ['{summary} Outside the stages: {share}.', '{summary}各阶段之外：{share}。'],
   timeBetween: [
     'It waited {duration} of {total} between {after} and {stage}.',
     '在{after}与{stage}之间等待了 {duration}（共 {total}）。',
@@ -179,7 +184,8 @@ export const traceTexts = definePageTexts('trace', {
   clockCorrected: ['clock {offset} corrected', '时钟已校正 {offset}'],
   waitingForBlock: ['waiting for the block, {duration}', '等待区块，{duration}'],
   waitingForLeader: ['waiting for a leader, {duration}', '等待领导者，{duration}'],
-  edgeLost: ['⚠ accepted, then lost', '⚠ 已接受，随后丢失'],
+  edgeLost: ['accepted the transaction', '已接受该交易'],
+  edgeReturnedError: ['✘ returned an error', '✘ 返回了错误'],
   edgeHeld: ['{label} after {duration}', '{duration} 后{label}'],
   raftLeader: ['Raft leader', 'Raft 领导者'],
   bftProposer: ['BFT proposer', 'BFT 提议者'],

@@ -102,13 +102,20 @@ export function toneOfEdge(edge: Pick<Edge, 'point' | 'status' | 'error' | 'sour
   return tone === 'unknown' && (arrived || (edge.point === 'forward' && edge.repeated !== true)) ? 'good' : tone;
 }
 
-/** Whether an orderer accepted the call, and then lost the transaction. */
+/** Whether an orderer accepted a transaction that was lost. Another orderer may have lost it. */
 export const isLostAt = (edge: Edge, { state }: Partial<Trace>): boolean =>
   state === 'lost' && edge.point === 'broadcast' && toneOfEdge(edge) === 'good';
 
+/** Whether this is the client's call to a gateway peer that returned an error, while no endorser is known to have failed. */
+export const isFailedAtGateway = (edge: Edge, { state, edges, findings }: Trace): boolean =>
+  state === 'rejected' &&
+  toneOfEdge(edge) === 'unknown' &&
+  findings.some(({ code, identities }) => code === 'endorsement_failed' && identities?.includes(edge.to)) &&
+  edges.every((one) => toneOfEdge(one) !== 'bad' && one.to !== edge.from);
+
 /** The colour of an edge. In a failed transaction, calls are green only if some other call is shown as the failure. */
 export function toneInTrace(edge: Edge, trace: Trace): Tone {
-  const tone = isLostAt(edge, trace) ? 'bad' : toneOfEdge(edge);
+  const tone = isFailedAtGateway(edge, trace) ? 'bad' : toneOfEdge(edge);
   const hidesFailure = isFailed(trace.state) && trace.edges.every((one) => toneOfEdge(one) !== 'bad');
   return tone === 'good' && hidesFailure ? 'unknown' : tone;
 }

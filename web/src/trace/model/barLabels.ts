@@ -21,7 +21,7 @@ export function barWords(edge: Edge): string {
   if (edge.point === 'commit') {
     return tone === 'unknown' ? step : `${step} ${traceTexts.text(tone === 'good' ? 'edgeValid' : 'edgeInvalid')}`;
   }
-  const timed = edge.durationUs === null ? step : `${step} ${formatDuration(edge.durationUs)}`;
+  const timed = edge.durationUs ? `${step} ${formatDuration(edge.durationUs)}` : step;
   return tone === 'bad' ? `${timed} ${traceTexts.text('barFailed')}` : timed;
 }
 

@@ -118,3 +118,20 @@ test('lays out three hundred calls', () => {
   }));
   expect(layOut(graphModelOf({ ...mvccConflict, edges: many }), PAPER_WIDTH, measure).edges).toHaveLength(300);
 });
+
+test('shows a gateway’s error on the client’s call, without a duration of zero', () => {
+  const edge = { ...mvccConflict.edges[0]!, status: null, durationUs: 0 };
+  const message = 'It failed: “no asset”. Remedy: Check the arguments.';
+  const trace: Trace = {
+    ...endorsementFailed,
+    edges: [edge],
+    findings: [{ code: 'endorsement_failed', severity: 'error', message, records: [], identities: [edge.to] }],
+  };
+  expect(graphModelOf(trace).edges).toMatchObject([{ tone: 'bad', label: '✘ returned an error' }]);
+  expect(errorsOf(trace)).toEqual(['✘ It failed: “no asset”']);
+});
+
+test('does not blame the orderer that accepted a lost transaction', () => {
+  const trace: Trace = { ...validMissingPeer, state: 'lost', edges: validMissingPeer.edges.slice(0, 3) };
+  expect(graphModelOf(trace).edges[2]).toMatchObject({ tone: 'unknown', label: 'accepted the transaction' });
+});

@@ -1,6 +1,7 @@
 import type { Edge, Identity, Trace } from '../../shared/api/types.ts';
 import { isHidden } from '../../shared/model/hidden.ts';
-import { isLostAt, type Tone, toneInTrace, toneOfEdge } from '../../shared/model/outcome.ts';
+import { isFailedAtGateway, isLostAt, type Tone, toneInTrace, toneOfEdge } from '../../shared/model/outcome.ts';
+import { serverText } from '../../shared/model/serverText.ts';
 import { formatDuration } from '../../shared/model/time.ts';
 import { userText } from '../../shared/model/userText.ts';
 import { traceTexts } from '../texts.ts';
@@ -99,6 +100,12 @@ export function errorsOf(trace: Trace): string[] {
     stepsOf(trace).filter(({ error }) => error),
     ({ error }) => userText(error ?? '').replaceAll(/\s+/g, ' '),
   );
+  if (failed.size === 0 && trace.state === 'rejected') {
+    // A gateway's error belongs to no step. Its finding quotes it, and then goes on with advice.
+    return trace.findings
+      .filter(({ code }) => code === 'endorsement_failed' || code === 'rejected_by_orderer')
+      .map(({ message, translations }) => `✘ ${serverText(message, translations).text.split(/(?<=”)[.。]/)[0]}`);
+  }
   return Array.from(failed, ([error, all]) =>
     text('edgeError', { count: all.length, steps: all.map(({ seq }) => seq).join(', '), error }),
   );
@@ -157,10 +164,13 @@ function labelOf(calls: readonly Edge[], trace: Trace): string {
     method !== undefined && calls.every((call) => call.method === method) ? methodWords(method) : pointWord(point);
   if (isUnanswered(edge)) {
     what = `✘ ${what}${sentenceTexts.text('unanswered', { took: '' })}`;
+  } else if (isFailedAtGateway(edge, trace)) {
+    what = text('edgeReturnedError');
   } else if (toneOfEdge(edge) === 'bad') {
     what = point === 'commit' ? text('commitAsInvalid') : `✘ ${what}${status === null ? '' : ` (${status})`}`;
   }
-  if (calls.some(({ durationUs }) => durationUs === null)) {
+  // A duration of zero means that the log's times are too coarse to measure the call.
+  if (calls.some(({ durationUs }) => durationUs === null) || calls.every(({ durationUs }) => durationUs === 0)) {
     return what;
   }
   const duration = formatDuration(Math.max(...calls.map(({ durationUs }) => durationUs ?? 0)));

@@ -188,7 +188,7 @@ function acceptanceOf({ to, consensus }: Edge) {
 }
 
 function tookOf({ durationUs }: Edge, how: 'after' | 'in'): string {
-  return durationUs === null ? '' : text(how, { duration: formatDuration(durationUs) });
+  return durationUs ? text(how, { duration: formatDuration(durationUs) }) : '';
 }
 
 /** Describes a commit's delay. Catch-up commits are worded differently, because their delay is not part of the transaction's time. */

@@ -70,3 +70,10 @@ test('does not say that a node rejected a call to which it did not respond', () 
   expect(sentencesOf(trace)[1]?.text).toContain(': no response after 18.1 ms');
   expect(graphModelOf(trace).edges[1]?.label).toBe('✘ endorse: no response 18.1 ms');
 });
+
+test('names the time outside the stages, and the wait for the block only if an orderer logged the block', () => {
+  const broadcast = validMissingPeer.edges.find(({ point }) => point === 'broadcast')!;
+  const [edges, order] = [[{ ...broadcast, respondedAt: new Date(1700).toISOString() }], stage(1600, 9900)];
+  expect(timeSummary({ ...timed({ order }), edges })).toMatch(/of 10 s\. Outside the stages: 15\s%\.$/);
+  expect(timeSummary({ ...timed({ order, deliver: stage(9900, 9900) }), edges })).toContain('until its block was cut');
+});

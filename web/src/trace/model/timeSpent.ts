@@ -1,12 +1,15 @@
-import { SLOW_STAGE_US, STAGES, type StageName, unassignedUs } from '#trace/figures.ts';
+import { formatShare, SLOW_STAGE_US, STAGES, type StageName, unassignedUs } from '#trace/figures.ts';
 import type { Trace } from '../../shared/api/types.ts';
+import { toneOfEdge } from '../../shared/model/outcome.ts';
 import { formatDuration, microsOf } from '../../shared/model/time.ts';
 import { traceTexts } from '../texts.ts';
 
 const { text } = traceTexts;
 
-/** Time outside the stages is mentioned from this share of the transaction's duration. */
+/** A wait between two stages is shown from this share of the transaction's duration. */
 const NOTABLE_SHARE = 0.2;
+/** Below this share, the time outside the stages looks like rounding. */
+const MIN_REST_SHARE = 0.02;
 
 /** A stage whose duration is known, or the wait before it. */
 export interface TimeSpent {
@@ -51,9 +54,22 @@ export function timeSummary(trace: Trace): string {
     return text('timeOutside', { duration: formatDuration(rest), total });
   }
   const values = { stage: nameOf(longest.stage), duration: formatDuration(longest.us), total };
-  return longest.after === undefined
-    ? text('timeLongest', values)
-    : text('timeBetween', { ...values, after: nameOf(longest.after) });
+  const isForBlock = longest.stage === 'order' && blockWaitUs(trace) > longest.us / 2;
+  const summary =
+    longest.after === undefined
+      ? text(isForBlock ? 'timeForBlock' : 'timeLongest', values)
+      : text('timeBetween', { ...values, after: nameOf(longest.after) });
+  const share = rest / trace.durationUs;
+  return share < MIN_REST_SHARE ? summary : text('timeRest', { summary, share: formatShare(share) });
+}
+
+/** From the last time that an orderer took the transaction until an orderer had its block. Zero if either is unknown. */
+function blockWaitUs({ edges, stages }: Trace): number {
+  const taken = edges
+    .filter((edge) => (edge.point === 'broadcast' || edge.point === 'forward') && toneOfEdge(edge) === 'good')
+    .flatMap(({ respondedAt, at }) => microsOf(respondedAt ?? at) ?? []);
+  const written = microsOf(stages.deliver.startedAt);
+  return written === null || taken.length === 0 ? 0 : written - Math.max(...taken);
 }
 
 export const sumOf = (parts: readonly TimeSpent[]): number => parts.reduce((sum, { us }) => sum + us, 0);

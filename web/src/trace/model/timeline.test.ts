@@ -92,3 +92,14 @@ test('labels each bar on the side that has room for the text', () => {
   const failed = timelineOf(endorsementFailed).rows.flatMap((row) => row.bars);
   expect(failed.map(({ words }) => words)).toContain('2 endorse 18.1 ms ✘ failed');
 });
+
+test('folds neither a running call nor the whole axis', () => {
+  const edge = endorsementFailed.edges[0]!;
+  const late = new Date(Date.parse(edge.at!) + 60_000).toISOString();
+  for (const edges of [
+    endorsementFailed.edges.with(0, { ...edge, respondedAt: late }),
+    [{ ...edge, at: late, respondedAt: null }],
+  ]) {
+    expect(timelineOf({ ...endorsementFailed, edges }).folds).toEqual([]);
+  }
+});

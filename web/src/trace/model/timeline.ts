@@ -109,7 +109,8 @@ export function timelineOf(trace: Trace, others: readonly Period[] = [], pixels 
 
   const first = Math.min(...moments);
   const durationUs = Math.max(1, Math.max(...moments) - first);
-  const { place, folds } = scaleOf(moments, first, durationUs);
+  const calls = spans.filter(({ edge }) => edge.point === 'endorse' || edge.point === 'broadcast');
+  const { place, folds } = scaleOf(moments, calls, first, durationUs);
   const critical = criticalPath(trace);
 
   const identities = identitiesOf(trace);
@@ -197,13 +198,14 @@ function withinReach(periods: readonly Period[], moments: readonly number[]): nu
   );
 }
 
-/** A linear scale. If one period without events is longer than four fifths of the whole, it is folded and labelled. */
-function scaleOf(moments: readonly number[], first: number, durationUs: number) {
+/** A linear scale. A period without events or running calls is folded if it takes over four fifths of the axis, but not all of it. */
+function scaleOf(moments: readonly number[], calls: readonly Period[], first: number, durationUs: number) {
   const sorted = [...new Set(moments)].toSorted((a, b) => a - b);
   let gap: { start: number; end: number } | null = null;
   for (let index = 1; index < sorted.length; index++) {
     const [start, end] = [sorted[index - 1] ?? 0, sorted[index] ?? 0];
-    if (end - start > FOLD_SHARE * durationUs) {
+    const isLong = end - start > FOLD_SHARE * durationUs && end - start < durationUs;
+    if (isLong && !calls.some((call) => call.start <= start && call.end >= end)) {
       gap = { start, end };
     }
   }
