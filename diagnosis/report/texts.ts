@@ -9,8 +9,8 @@ export const TEXTS = defineTexts('periodReport', {
   allChannels: ['All channels', '全部通道'],
   oneChannel: ['Channel {channel}', '通道 {channel}'],
   limited: [
-    'This report shows and counts only the data that the requesting account may see: {names}.',
-    '本报告仅显示和统计生成它的账户可查看的内容：{names}。',
+    'This report shows and counts only the data that the requesting account may see: {names}. Hidden transactions may have been committed in time that counts as unavailable.',
+    '本报告仅显示和统计生成它的账户可查看的内容：{names}。在计为不可用的时间内，隐藏的交易仍可能已提交。',
   ],
   ofOrganization: [
     'This report covers the transactions that the organisation started, its own incidents and the incidents that affected it. All other sections cover the whole network.',

@@ -64,7 +64,7 @@ export async function readNodeStates(store: UserStore, time: string, channel: st
   const sample = await store.traces(given({ channel, to, state: 'valid' as const, limit: SAMPLE }));
   const databases = isLimited(store) ? undefined : stateDatabases(await store.network(), at);
   const probed = await probedOn(store, channel);
-  return nodes.map(({ id, events }): NodeState => {
+  return nodes.map(({ id, events, hidden, kind: role }): NodeState => {
     const faults = open.flatMap((one) => (one.nodes.includes(id) ? one.kind : []));
     // The times of a node with a wrong clock do not say which blocks it had.
     const own = faults.includes('clock_skew') ? [] : found.flat().filter((one) => one.id === id);
@@ -73,9 +73,11 @@ export async function readNodeStates(store: UserStore, time: string, channel: st
     const answers = probed.flatMap((node) => (node.id === id ? answersIn(node, at - RECENT_MS, at) : []));
     const delivers = answers.some(({ question, outcome }) => question === 'deliver' && outcome === 'ok');
     const hasFault = faults.length > 0 || answers.some(({ outcome }) => outcome === 'failed');
+    // The incidents and probes of another organisation's peer are hidden, so their absence proves nothing.
+    const mayHideFault = role === 'peer' && hidden !== undefined;
     return {
       id,
-      isWorking: (delivers || own.some(({ isRecent }) => isRecent)) && !hasFault,
+      isWorking: (delivers || own.some(({ isRecent }) => isRecent)) && !hasFault && !mayHideFault,
       heights: own.map((one) => ({ channel: one.channel, height: one.height })),
       chaincodes: [...new Set(endorsed)].filter((name) => name !== '_lifecycle').toSorted(),
       stateDatabase: hasCouchDb ? 'CouchDB' : (databases?.get(id) ?? null),

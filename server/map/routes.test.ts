@@ -97,3 +97,10 @@ it('hides the probes of other organisations’ peers from a limited account', as
 it.for(['node-states?at=noon', 'reachability?from=noon'])('refuses %s', async (path) => {
   expect((await server.get(`/api/v1/${path}`)).status).toBe(400);
 });
+
+it('does not tell a limited account that a peer works if its faults are hidden', async () => {
+  const response = await server.get(`/api/v1/node-states?at=${time(5)}`, { 'x-limited': '1' });
+  const working = (await expectAnswer(response, NodeStateList)).items.flatMap((one) => (one.isWorking ? one.id : []));
+  expect(working).toContain(ONE);
+  expect(working).not.toContain(TWO);
+});
