@@ -167,7 +167,7 @@ test('shows an open incident first on the overview and the wall screen of a netw
   for (const path of ['/?wall=1', '/']) {
     await page.goto(at(crashing, path));
     const verdict = verdictOf(page);
-    await verdict.getByRole('heading', { name: /^orderer3\.harbour\.example crash/ }).waitFor();
+    await verdict.getByRole('heading', { name: /^orderer3(\.harbour)? crash/ }).waitFor();
     expect(await verdict.getAttribute('data-state')).toBe('incident');
     expect(await verdict.innerText()).toMatch(/lost its Raft log.*What to do\s+Restart the leader/s);
     expect(await verdict.locator('[data-area="peers"][data-state="unknown"]').innerText()).toContain('Add the logs');

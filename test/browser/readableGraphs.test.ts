@@ -110,14 +110,14 @@ test.for(CASES)(
   },
 );
 
-test('a graph that is too large for the window opens cropped with 9 px text, pans when a box is dragged, and "fit" shows all of it', async () => {
+test('a graph that is too large for the window opens cropped with 12 px text, pans when a box is dragged, and "fit" shows all of it', async () => {
   await using opened = await openPage(browser, url, { viewport: { ...LAPTOP, width: 500 } });
   const { page, complaints } = opened;
   const path = `/trace/${consortiumChannel(6)}/${consortiumTxId(6, 0)}`;
   await page.goto(`${url}${path}`);
   const hint = page.getByText('Only part of the graph is shown');
   await hint.waitFor();
-  await expect.poll(async () => (await drawnGraph(page)).smallestText).toBe(9);
+  await expect.poll(async () => (await drawnGraph(page)).smallestText).toBe(12);
 
   const canvas = page.locator('.graph [role="img"]');
   const start = await placeOfBox(page, 'peer0.org1');

@@ -115,12 +115,12 @@ async function alertsOfIncidents() {
 }
 
 test.each([
-  [`kill leader ${CHANNEL} Org2`, /peer0\.org2\S+ is down/],
-  ['kill orderer', /orderer\S+ is down/],
+  [`kill leader ${CHANNEL} Org2`, /peer0\.org2\S* is down/],
+  ['kill orderer', /orderer\S* is down/],
   ['kill assets', /chaincode assets is unavailable/],
-  ['pause peer0.org1', /peer0\.org1\S+ is frozen/],
+  ['pause peer0.org1', /peer0\.org1\S* is frozen/],
   ['cut peer0.org1 peer0.org2', /peer0\S+ is cut off from peer0/],
-  ['cut peer0.org1 orderer', /peer0\.org1\S+ is cut off from orderer/],
+  ['cut peer0.org1 orderer', /peer0\.org1\S* is cut off from orderer/],
 ])(
   'the verdict names the cause after `chaos %s`, and is green after `heal`',
   async (action, cause) => {

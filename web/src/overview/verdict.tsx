@@ -6,9 +6,11 @@ import { IncidentCost, IncidentFacts } from '../shared/incidents/incidentParts.t
 import { formatSecond, incidentText, millisOf, VERDICT_SYMBOLS } from '../shared/incidents/incidentWords.ts';
 import { localSentence } from '../shared/incidents/localSentence.ts';
 import { incidentTexts } from '../shared/incidents/texts.ts';
+import { withShortNames } from '../shared/model/names.ts';
 import { certificatesPath, checksPath, incidentPath, incidentsPath, searchPath } from '../shared/model/paths.ts';
 import { problemWords } from '../shared/model/problemWords.ts';
 import { isoOf } from '../shared/model/time.ts';
+import { useNodeNames } from '../shared/parts/useNodeNames.ts';
 import { withCode } from '../shared/parts/withCode.tsx';
 import { isLoud } from './model/isLoud.ts';
 import { verdictTexts } from './verdictTexts.ts';
@@ -30,6 +32,7 @@ interface Props {
 export function Verdict({ status, now, isWall }: Props) {
   const text = verdictTexts.useText();
   const { state, about, at, open, areas, checks, detail, translations, texts } = status;
+  const names = useNodeNames();
   const [first, ...others] = open;
   const openAt = millisOf(at);
   const shown = others.slice(0, isWall ? 1 : SHOWN - 1);
@@ -43,7 +46,7 @@ export function Verdict({ status, now, isWall }: Props) {
             <span className="verdict-symbol" aria-hidden="true">
               {VERDICT_SYMBOLS[state]}
             </span>{' '}
-            {headlineOf(status)}
+            {withShortNames(headlineOf(status), names)}
           </h2>
           {first !== undefined && <IncidentFacts incident={first} openAt={openAt} />}
           {about === 'end_of_logs' && at !== null && (
@@ -61,7 +64,7 @@ export function Verdict({ status, now, isWall }: Props) {
                 <span className="verdict-symbol" aria-hidden="true">
                   {VERDICT_SYMBOLS.incident}
                 </span>{' '}
-                {incidentText(incident, 'title')}
+                {withShortNames(incidentText(incident, 'title'), names)}
               </h3>
               <IncidentFacts incident={incident} openAt={openAt} />
             </div>

@@ -69,7 +69,7 @@ export function GraphCanvas(props: Props) {
   const [ready, setReady] = useState(0);
   const [fitted, setFitted] = useState(false);
   const [isPartial, setPartial] = useState(false);
-  const zoom = Math.min(1, Math.max(MIN_READABLE_ZOOM, width / size.width));
+  const zoom = width < MIN_READABLE_ZOOM * size.width ? 1 : Math.min(1, width / size.width);
   const paperZoom = Math.min(1, PAPER_WIDTH / Math.max(1, Math.min(width, size.width) - PAPER_SLACK));
   const height = Math.round(Math.min(maxHeight, Math.max(minHeight, size.height * zoom)));
 

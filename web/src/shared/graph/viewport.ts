@@ -1,7 +1,7 @@
 import type { Graph } from '@antv/g6';
 import { STILL } from './graphElements.ts';
 
-/** Labels are 9 px at this zoom. A graph that would need a smaller zoom to fit is shown in part, and can be dragged. */
+/** Labels are 9 px at this zoom. A graph that would need a smaller zoom to fit is shown in part at its full size, and can be dragged. */
 export const MIN_READABLE_ZOOM = 0.75;
 
 /** Fits the whole graph into the view, without enlarging it. */
@@ -25,7 +25,7 @@ export async function fitReadably(graph: Graph): Promise<boolean> {
   if (graph.destroyed || graph.getZoom() >= MIN_READABLE_ZOOM) {
     return false;
   }
-  await graph.zoomTo(MIN_READABLE_ZOOM);
+  await graph.zoomTo(1);
   if (!graph.destroyed) {
     await graph.translateBy(shiftToStart(graph));
   }
