@@ -12,6 +12,7 @@ import { jsonOperation } from '../http/operation.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { updateOf } from '../topology/channelRoutes.ts';
 import { ChangeList, ChangeQuery } from './schemas.ts';
+import { confirmedChannels } from '../topology/confirmedChannels.ts';
 
 type Listed = z.output<typeof ChangeList>['items'][number];
 type Item = Omit<Listed, 'changes'> & { readonly changes: readonly RuleChange[] };
@@ -81,8 +82,7 @@ export async function readUpdates(
   store: UserStore,
   { channel: asked, from, to, limit = PAGE, cursor }: z.output<typeof ChangeQuery>,
 ) {
-  const channels =
-    asked === undefined ? (await store.channels()).map(({ channel }) => channel).filter(Boolean) : [asked];
+  const channels = asked === undefined ? await confirmedChannels(store) : [asked];
   const histories = await Promise.all(channels.map((channel) => store.channelHistory(channel)));
   if (asked !== undefined && histories[0] === null && !(await store.channels()).some((one) => one.channel === asked)) {
     throw new ApiProblem('channel_not_found');

@@ -14,6 +14,7 @@ import { commitStalls } from './commitStalls.ts';
 import { diagnosedUntil, incidentsIn, reportedIncidents } from './reportedIncidents.ts';
 import type { ReportRequest } from './reportQuery.ts';
 import { readProbes } from '#trace/checkpoints/probeStates.ts';
+import { confirmedChannels } from '../topology/confirmedChannels.ts';
 
 /** The data that is the same for every period. */
 export interface Basis extends Pick<AvailabilityEvidence, 'keptFrom' | 'readFrom' | 'firstLogAt'> {
@@ -51,7 +52,7 @@ export async function readPeriod(store: UserStore, basis: Basis, request: Report
   // Transactions just outside the period show whether logs cover its start and its end.
   const around = inIso({ from: Math.max(0, period.from - MAX_PAUSE_MS), to: period.to + MAX_PAUSE_MS });
   const probes = await readProbes(store);
-  const channels = channel === undefined ? (await store.channels()).map((one) => one.channel) : [channel];
+  const channels = channel === undefined ? await confirmedChannels(store) : [channel];
   // A probe says nothing about other channels, so a time counts only if it is covered on all channels of the report.
   const probed = (what: 'covered' | 'ordered', names = channels) => {
     const all = probes.flatMap((state) => Object.entries(state[what] ?? {}));

@@ -1,11 +1,12 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { MINUTE_MS } from '#base/timeUnits.ts';
 import { PeriodReport } from '#diagnosis/report/periodReport.ts';
-import { at, blockRecords, START, txIdOf, unloggedBlock } from '#store/conformance/exampleRecords.ts';
+import { at, blockRecords, record, START, txIdOf, unloggedBlock } from '#store/conformance/exampleRecords.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { VisibleStore } from '#store/visible/visibleStore.ts';
 import { replacing, type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { reportOf, sampleIncident } from '#test/kit/server/sampleIncident.ts';
+import { callFields } from '#test/kit/trace/callFields.ts';
 import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
 import { Journal } from '../journal/journal.ts';
 import { visibleDecisions } from '../visibility/visibleDecisions.ts';
@@ -39,6 +40,13 @@ test('counts the transactions of blocks without logs, and reports the time witho
   expect(period.availability).toMatchObject({ result: 'unknown', unavailableMs: 0 });
   expect(period.availability.unseenMs / MINUTE_MS).toBeCloseTo(12, 1);
   expect(before.availability).toMatchObject({ percent: null, unseenMs: 30 * MINUTE_MS });
+});
+
+test('ignores a channel that only an application names', async () => {
+  const other = await testServer({}, [...RECORDS, record({ channel: 'typo', ...callFields(txIdOf('typo')) })]);
+  onTestFinished(() => other.stop());
+  expect(await other.store.channels()).toHaveLength(2);
+  expect(await read(other.store)).toEqual(await read(server.store));
 });
 
 test('counts only the part of an incident that falls within the period', async () => {
