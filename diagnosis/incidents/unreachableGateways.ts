@@ -48,7 +48,7 @@ export function unreachableGateways(
   others: readonly Incident[],
 ): TiedIncident[] {
   // A report from the future would keep an incident open until then.
-  const latest = timeline.evidence.followedSince === null ? Infinity : timeline.at + MINUTE;
+  const latest = (timeline.evidence.followedSince === null ? Date.now() : timeline.at) + MINUTE;
   const failures = reported.flatMap(({ at, summary: { channel, txId }, details }) =>
     details?.unanswered === undefined || at > latest ? [] : { ...details.unanswered, at, channel, txId },
   );

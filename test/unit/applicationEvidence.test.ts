@@ -1,5 +1,5 @@
 // What FTL concludes from the calls that applications report. Times are seconds.
-import { expect, onTestFinished, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { IncidentReader } from '#diagnosis/incidents/reading/incidentReader.ts';
 import { findTransactions } from '#evidence/export/findTransactions.ts';
 import { callFields } from '#test/kit/trace/callFields.ts';
@@ -11,6 +11,9 @@ import { Scenario } from '#test/kit/trace/scenario.ts';
 import type { ClientCall } from '#trace/record/clientCall.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { english } from '#trace/texts/render.ts';
+
+vi.setSystemTime(T0 / 1000 + 3_600_000);
+afterAll(() => vi.useRealTimers());
 
 const calls = (seconds: readonly number[], call: Partial<ClientCall> = {}) =>
   seconds.map((second) =>
@@ -50,6 +53,7 @@ test('places unanswered calls before a working gateway, and blames nobody', asyn
 test.each([
   ['two calls', calls([30, 35])],
   ['errors from the gateway', calls([30, 35, 40], { responded: true })],
+  ['calls in the future', calls([7200, 7205, 7210])],
   ['cancelled calls', calls([30, 35, 40], { status: 'CANCELLED' })],
   ['submits, which may have been ordered', calls([30, 35, 40], { operation: 'submit' })],
 ])('opens no incident for %s', async (_, records) => {
