@@ -59,6 +59,12 @@ it('shows contents only with the right, and records their use and refusals witho
   expect(JSON.stringify([items, server.log])).not.toContain('Zoe');
 });
 
+it('explains a message that was cut in the middle of a character', async () => {
+  await using client = await connect();
+  const { data } = await callTool(client, 'explain_error', { text: 'refused \uD83D' });
+  expect(data['link']).toContain('q=refused');
+});
+
 it('links to the pages below the public URL', async () => {
   await using client = await connect();
   const { data } = await callTool(client, 'get_key_history', CAR);

@@ -10,7 +10,8 @@ export function tracePath(channel: string | undefined, txId: string): string {
 }
 
 /** @param text as in the search box, such as `state:invalid since:1h` */
-export const searchPath = (text = ''): string => `/transactions${text && `?q=${encodeURIComponent(text)}`}`;
+export const searchPath = (text = ''): string =>
+  `/transactions${text && `?q=${encodeURIComponent(text.toWellFormed())}`}`;
 
 export const incidentPath = (id: string): string => `/incidents/${encodeURIComponent(id)}`;
 

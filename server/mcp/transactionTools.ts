@@ -30,7 +30,9 @@ export const TRANSACTION_TOOLS = {
       q: optionalText(
         'Words and filters, with OR, NOT and brackets: org:Org1MSP (the creator), client:NAME, peer:NAME, endorsedby:Org1MSP, chaincode:NAME, function:NAME, key:NAME, code:MVCC_READ_CONFLICT, finding:CODE, block:7, duration:>2s',
       ),
-      state: optionalText('valid, invalid, rejected, lost, query, unknown, or failed for invalid, rejected and lost'),
+      state: optionalText(
+        'valid, invalid, rejected, lost, query, unknown, reported (only by an application), or failed for invalid, rejected and lost',
+      ),
       incident: optionalText('ID of the incident that affected them'),
       ...CHANNEL,
       ...TIME_RANGE,
