@@ -6,9 +6,9 @@ export const STATES = {
   rejected: 'Endorsers or the ordering service rejected it, or the gateway returned an error, and it is in no block.',
   lost: 'An orderer accepted it, but no block contains it, and the ordering service can no longer hold it.',
   query: 'A query that did not fail at a gateway, or a call of a system chaincode that is never ordered.',
+  unknown: 'The outcome is unknown. The findings say what is known and what to collect.',
   canary: 'FTL sent it as a probe. Figures leave it out. `code` contains its validation code if it was ordered.',
   reported: 'Only an application reported it. Figures leave it out, because spans may be sampled or invented.',
-  unknown: 'The outcome is unknown. The findings say what is known and what to collect.',
 } as const;
 
 export type TxState = keyof typeof STATES;
