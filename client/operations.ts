@@ -11,8 +11,8 @@ export interface Operation {
 
 /** By gRPC method. */
 export const OPERATIONS: ReadonlyMap<unknown, Operation> = new Map([
-  ['/gateway.Gateway/Evaluate', { name: 'evaluate', describe: describeProposal }],
-  ['/gateway.Gateway/Endorse', { name: 'endorse', describe: describeProposal }],
+  ['/gateway.Gateway/Evaluate', { name: 'evaluate', describe: describeEvaluate }],
+  ['/gateway.Gateway/Endorse', { name: 'endorse', describe: describeEndorse }],
   ['/gateway.Gateway/Submit', { name: 'submit', describe: describeSubmit }],
   ['/gateway.Gateway/CommitStatus', { name: 'commit_status', describe: describeCommitStatus }],
 ]);
@@ -21,30 +21,32 @@ export const OPERATIONS: ReadonlyMap<unknown, Operation> = new Map([
 const FUNCTION_NAME = /^[\p{L}\p{N}_$.:/-]{1,128}$/u;
 const UTF8 = new TextDecoder();
 
-/** The chaincode and function by transaction ID, because a request for the commit status does not contain them. */
-const submitted = new RecentMap<Attributes>();
+/**
+ * The creator, chaincode and function by transaction ID. They are costly to decode from a submitted transaction, and a request for the
+ * commit status does not contain the last two.
+ */
+const endorsed = new RecentMap<Attributes>();
 
-function describeProposal(request: gateway.EvaluateRequest | gateway.EndorseRequest, span: Span): void {
+function describeEvaluate(request: gateway.EvaluateRequest, span: Span): void {
   span.setAttributes(transactionOf(request));
-  const proposal = peer.Proposal.deserializeBinary(request.getProposedTransaction()!.getProposalBytes_asU8());
-  span.setAttributes(signerOf(common.Header.deserializeBinary(proposal.getHeader_asU8())));
-  span.setAttributes(invocationOf(proposal.getPayload_asU8()));
+  span.setAttributes(namesOfProposal(request));
+}
+
+function describeEndorse(request: gateway.EndorseRequest, span: Span): void {
+  span.setAttributes(transactionOf(request));
+  span.setAttributes(endorsed.remember(request.getTransactionId(), namesOfProposal(request)));
 }
 
 function describeSubmit(request: gateway.SubmitRequest, span: Span): void {
+  const txId = request.getTransactionId();
   span.setAttributes(transactionOf(request));
-  const payload = common.Payload.deserializeBinary(request.getPreparedTransaction()!.getPayload_asU8());
-  span.setAttributes(signerOf(payload.getHeader()!));
-  const [first] = peer.Transaction.deserializeBinary(payload.getData_asU8()).getActionsList();
-  const action = peer.ChaincodeActionPayload.deserializeBinary(first!.getPayload_asU8());
-  const invocation = invocationOf(action.getChaincodeProposalPayload_asU8());
-  span.setAttributes(submitted.remember(request.getTransactionId(), invocation));
+  span.setAttributes(endorsed.get(txId) ?? endorsed.remember(txId, namesOfTransaction(request)));
 }
 
 function describeCommitStatus(signed: gateway.SignedCommitStatusRequest, span: Span): void {
   const request = gateway.CommitStatusRequest.deserializeBinary(signed.getRequest_asU8());
   span.setAttributes(transactionOf(request));
-  span.setAttributes(submitted.get(request.getTransactionId()) ?? {});
+  span.setAttributes(endorsed.get(request.getTransactionId()) ?? {});
   span.setAttributes(creatorOf(request.getIdentity_asU8()));
 }
 
@@ -52,6 +54,19 @@ const transactionOf = (request: Pick<gateway.SubmitRequest, 'getTransactionId' |
   'fabric.transaction.id': request.getTransactionId(),
   'fabric.channel': request.getChannelId(),
 });
+
+function namesOfProposal(request: gateway.EvaluateRequest | gateway.EndorseRequest): Attributes {
+  const proposal = peer.Proposal.deserializeBinary(request.getProposedTransaction()!.getProposalBytes_asU8());
+  const header = common.Header.deserializeBinary(proposal.getHeader_asU8());
+  return Object.assign(invocationOf(proposal.getPayload_asU8()), signerOf(header));
+}
+
+function namesOfTransaction(request: gateway.SubmitRequest): Attributes {
+  const payload = common.Payload.deserializeBinary(request.getPreparedTransaction()!.getPayload_asU8());
+  const [first] = peer.Transaction.deserializeBinary(payload.getData_asU8()).getActionsList();
+  const action = peer.ChaincodeActionPayload.deserializeBinary(first!.getPayload_asU8());
+  return Object.assign(invocationOf(action.getChaincodeProposalPayload_asU8()), signerOf(payload.getHeader()!));
+}
 
 const signerOf = (header: common.Header): Attributes =>
   creatorOf(common.SignatureHeader.deserializeBinary(header.getSignatureHeader_asU8()).getCreator_asU8());

@@ -55,7 +55,17 @@ async function application() {
   });
   const connection = connect({ client, identity, signer: (digest) => Promise.resolve(digest) });
   const contract = connection.getNetwork('mychannel').getContract('basic');
-  return { client, contract, server, processor, port, spans: () => exporter.getFinishedSpans() };
+  const call = (method: string, request: { serializeBinary(): Uint8Array }, read: (bytes: Buffer) => unknown) =>
+    new Promise((resolve) => {
+      client.makeUnaryRequest(
+        `/gateway.Gateway/${method}`,
+        () => Buffer.from(request.serializeBinary()),
+        read,
+        request,
+        resolve,
+      );
+    });
+  return { call, contract, server, processor, port, spans: () => exporter.getFinishedSpans() };
 }
 
 it('tells FTL the creator, function and errors of a refused call, but none of its data', async () => {
@@ -101,17 +111,7 @@ it.each(['onStart', 'onEnd'] as const)('completes a call although the SDK throws
 });
 
 it('passes on requests that it cannot decode, and records the validation code', async () => {
-  const { client, spans } = await application();
-  const call = (method: string, request: { serializeBinary(): Uint8Array }, read: (bytes: Buffer) => unknown) =>
-    new Promise((resolve) => {
-      client.makeUnaryRequest(
-        `/gateway.Gateway/${method}`,
-        () => Buffer.from(request.serializeBinary()),
-        read,
-        request,
-        resolve,
-      );
-    });
+  const { call, spans } = await application();
   const empty = built(new gateway.SubmitRequest(), (one) => one.setPreparedTransaction(new common.Envelope()));
   expect(await call('Submit', empty, (bytes) => bytes)).toBeNull();
   await call('CommitStatus', new gateway.SignedCommitStatusRequest(), (bytes) =>
@@ -121,4 +121,16 @@ it('passes on requests that it cannot decode, and records the validation code', 
     undefined,
     'MVCC_READ_CONFLICT',
   ]);
+});
+
+it('gives a submission the names of its proposal without decoding the transaction', async () => {
+  const { call, contract, spans } = await application();
+  const proposal = contract.newProposal('Transfer');
+  await expect(proposal.endorse()).rejects.toThrow('failed to endorse');
+  const request = built(new gateway.SubmitRequest(), (one) => one.setTransactionId(proposal.getTransactionId()));
+  await call('Submit', request, (bytes) => bytes);
+  expect(spans()[1]!.attributes).toMatchObject({
+    'fabric.transaction.creator': 'Org1MSP/client',
+    'fabric.chaincode.function': 'Transfer',
+  });
 });
