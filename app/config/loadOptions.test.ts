@@ -92,6 +92,8 @@ const fromEverySource = (key: OptionKey, text: string) =>
 
 const ENTRIES: Partial<Record<OptionKey, string[]>> = {
   beatsVersions: ['2', '1'],
+  canary: ['trade/orders/Find/red, green', 'audit/journal/Read'],
+  canarySubmit: ['trade/orders/Touch', 'audit/journal/Add/[1,2]'],
   trustedProxies: ['10.0.0.0/8', 'fd00::1'],
   alertPush: ['http://127.0.0.1:9093/a', 'http://127.0.0.1:9094'],
   networks: ['trade=sqlite:a.db', 'food'],

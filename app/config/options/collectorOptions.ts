@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { DeliverTarget } from '#base/settings/deliverTarget.ts';
 import { splitWords } from '#base/settings/typedList.ts';
 import type { Source } from '#collector/source.ts';
-import { splitMasks, splitPaths } from './listSyntax.ts';
+import { CALL_START, splitCalls, splitMasks, splitPaths } from './listSyntax.ts';
 import { Duration, fileOption, option, type OptionSpec, Strings, type ValuesOf } from './optionSpec.ts';
 
 /** JSONPath's `$`, `*` and positions are refused, because such a mask would match nothing. */
@@ -18,11 +18,10 @@ const source = <T>(spec: OptionSpec<T> & SourceSpec): OptionSpec<T> & SourceSpec
 
 const canaryOption = (meaning: string) =>
   option({
-    type: z.array(z.string().regex(/^[a-z][a-z\d.-]*\/[\w-]+\/[^/]/, 'must be CHANNEL/CHAINCODE/FUNCTION[/ARGUMENT…]')),
+    type: z.array(z.string().regex(CALL_START, 'must be CHANNEL/CHAINCODE/FUNCTION[/ARGUMENT…]')),
     fallback: [] as string[],
     placeholder: '<call>',
-    // An argument may contain commas and spaces.
-    list: (text) => text.split('\n').filter((line) => line.trim() !== ''),
+    list: splitCalls,
     meaning,
   });
 

@@ -57,3 +57,10 @@ export const splitNetworks = (text: string): string[] =>
 
 /** Normalises only the `*:` prefix of a mask, because names of fields can contain spaces and full-width characters. */
 export const splitMasks = (text: string): string[] => splitList(text).map((mask) => mask.replace(/^[*＊][:：]/, '*:'));
+
+/** The start of `CHANNEL/CHAINCODE/FUNCTION`. */
+export const CALL_START = /^[a-z][a-z\d.-]*\/[\w-]+\/[^/]/;
+
+/** Splits only at the end of a line and before the next call, because an argument can contain separators. */
+export const splitCalls = (text: string): string[] =>
+  splitExcept(text, (_entry, separator, rest) => separator !== '\n' && !CALL_START.test(rest.trimStart()));
