@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { IRouter } from 'express';
 import pino from 'pino';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { MCP_PATH } from '../http/mcpPath.ts';
 import { buildApp } from '../app.ts';
 import { Warnings } from '../http/warnings.ts';
 import { createMetrics } from '../http/metrics.ts';
@@ -70,7 +71,9 @@ describe('the OpenAPI contract', () => {
       openId: null,
       warnings: new Warnings(),
     });
-    const answeredPaths = routesOf(app.router as unknown as IRouter).map((path) => path.replaceAll(/:(\w+)/g, '{$1}'));
+    // The Model Context Protocol is not part of the HTTP API, and describes its tools itself.
+    const routes = routesOf(app.router as unknown as IRouter).filter((path: unknown) => path !== MCP_PATH);
+    const answeredPaths = routes.map((path) => path.replaceAll(/:(\w+)/g, '{$1}'));
     expect(answeredPaths.toSorted()).toEqual(Object.keys(document.paths).toSorted());
   });
 

@@ -94,7 +94,7 @@ describe('validation of filter values', () => {
     ['traces?chanel=a', 'chanel', 'Did you mean channel?'],
     ['traces?colour=a', 'colour', 'Known: from, to, channel'],
     ['traces?finding=mvcc_conflicts', 'finding', 'Did you mean mvcc_conflict?'],
-    ['traces?state=committed', 'state', 'Known: in_progress, valid, invalid, rejected, lost, query, canary, unknown'],
+    ['traces?state=committed', 'state', 'Known: in_progress, valid, invalid, rejected, lost, query, unknown, canary'],
     ['traces?state=valid,inprogress', 'state', 'Did you mean in_progress?'],
     ['traces?state=valid&state=done', 'state', '“done” is unknown'],
     ['traces?minSeverity=fatal', 'minSeverity', 'Known: info, warning, error, critical'],
