@@ -17,4 +17,4 @@ export const incidentPath = (id: string): string => `/incidents/${encodeURICompo
 
 /** The history of a key. The key is a parameter, because browsers and proxies change `/`, `\` and `..` in a path. */
 export const keyPath = ({ channel, namespace, collection, key }: KeyName): string =>
-  `/keys/${encodeURIComponent(channel)}/${encodeURIComponent(namespace)}?${new URLSearchParams({ ...(collection !== undefined && { collection }), key })}`;
+  `/keys/${encodeURIComponent(channel)}/${encodeURIComponent(namespace)}?${new URLSearchParams({ ...(collection !== undefined && { collection }), key }).toString()}`;

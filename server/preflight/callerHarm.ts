@@ -47,9 +47,12 @@ export function* callerHarm(change: Change): Generator<Finding> {
       calls.some(({ block }) => block) &&
       breaks(change, ({ bundle }) => allows(bundle, POLICY_PATHS.channelWriters, caller))
     ) {
-      const validate = () => void change.after.bundle.mspManager.identityOf(caller.certificate!).validate();
+      const validate = () => {
+        change.after.bundle.mspManager.identityOf(caller.certificate!).validate();
+        return null;
+      };
       const why = recovering(MspError, validate, ({ message }) => TEXTS.reason({ reason: message }));
-      yield finding('harm', 'caller_denied', TEXTS.cannotWrite({ who }), sent, why ?? null);
+      yield finding('harm', 'caller_denied', TEXTS.cannotWrite({ who }), sent, why);
     } else if (lost.length > 0) {
       const isNeeded = needed.length > 0;
       const what = TEXTS.cannotUse({ who, resources: enumerate(isNeeded ? needed : lost.toReversed()) });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { StoredRecord } from '#trace/record/record.ts';
+import type { BlockRef, StoredRecord } from '#trace/record/record.ts';
 import { BREAKDOWNS } from '#trace/statistics.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import { BLOCKS_PER_HASH_SEARCH } from '../core/listings/blockRules.ts';
@@ -25,7 +25,7 @@ import { allPages, appendAndRefresh, filledStore, refreshAll, unrefreshedStore }
 
 const channel = 'mychannel';
 
-const committed = (block: NonNullable<Given['block']>, commitHash = '00'.repeat(32)) =>
+const committed = (block: BlockRef, commitHash = '00'.repeat(32)) =>
   record({ channel, node: P1, point: 'gossip.commit', block, commit_hash: commitHash, source: 'log' });
 
 export function listingSuite(newStore: NewStore): void {

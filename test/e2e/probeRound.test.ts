@@ -88,7 +88,11 @@ it.concurrent('finds all nodes from one container and a wallet', async () => {
       { logs: [], kubernetes: true, wallet, probe: { scope: 'all', canaries: [] } },
       { store, platform, logger: pino({ level: 'silent' }), registry: new Registry() },
     );
-    await collector.untilCaughtUp().finally(() => collector.stop());
+    try {
+      await collector.untilCaughtUp();
+    } finally {
+      await collector.stop();
+    }
     const [saved] = (await store.checkpoints(PROBE_PREFIX)).values();
     expect(agreeing(ProbeState.parse(JSON.parse(saved!)).nodes)).toEqual(ALL);
   });

@@ -28,6 +28,9 @@ type Known = ProbeFailure & { readonly topic: keyof typeof FAULTS };
 
 const keyOf = ({ topic, channel, answer }: Known) => [channel, answer.chaincode ?? topic].join();
 
+const areOne = (a: Known, b: Known) =>
+  keyOf(a) === keyOf(b) && isWithin(b.from, a, 0, STALL_MS) && (a.channel !== null || b.from - a.from < NOTICE_MS);
+
 /** Finds the faults that the answers to `--probe` show, apart from the outages of nodes. */
 export const failedProbes: Check = ({ timeline }) => {
   const failures = probeFailuresOf(timeline)
@@ -36,8 +39,6 @@ export const failedProbes: Check = ({ timeline }) => {
     .filter(({ topic, node }) => topic !== 'deliver' || timeline.names.kindOf(node) === 'orderer')
     // Elections, and peers that have just started, fail these questions for some seconds.
     .filter((one) => !needsOthers(one) || (one.to ?? timeline.at) - one.from > STALL_MS);
-  const areOne = (a: Known, b: Known) =>
-    keyOf(a) === keyOf(b) && isWithin(b.from, a, 0, STALL_MS) && (a.channel !== null || b.from - a.from < NOTICE_MS);
   return groupsOf(failures, areOne).map((group) => describe(timeline, group));
 };
 

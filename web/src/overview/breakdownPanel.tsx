@@ -64,14 +64,14 @@ export function BreakdownPanel({ current: { statistics, range } }: { readonly cu
       </div>
       <SampleNote of={rows.flatMap((row) => ('node' in row ? [row.endorse, row.commit] : [row.latency.total]))} />
       {kind === 'node' && (
-        <p className="muted rule">
+        <p className="muted breakdown-note">
           {text('knownCalls')} <Link to="/nodes">{text('allPeers')}</Link>
         </p>
       )}
       {rows.some((row) => 'failed' in row && row.failed > 0 && isUnnamed(row)) && (
-        <p className="muted rule">{text('unnamedFailures')}</p>
+        <p className="muted breakdown-note">{text('unnamedFailures')}</p>
       )}
-      {rows.length > 0 && <p className="muted rule marks-rule">{text('rule')}</p>}
+      {rows.length > 0 && <p className="muted breakdown-note marks-rule">{text('rule')}</p>}
     </section>
   );
 }

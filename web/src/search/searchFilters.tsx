@@ -13,7 +13,7 @@ interface Props {
   readonly channels: readonly string[];
 }
 
-function titleOf(code: string): string {
+function titleOfCode(code: string): string {
   const known = FINDING_CODES.find((one) => one === code);
   return known === undefined ? code : findingTitle(known);
 }
@@ -44,7 +44,7 @@ export function SearchFilters({ text, onChange, organizations, channels }: Props
         placeholder={words('anyFinding')}
         options={FINDING_CODES}
         values={tokenValues(text, 'finding')}
-        titleOf={titleOf}
+        titleOf={titleOfCode}
         onChange={(value) => onChange(withToken(text, 'finding', value))}
       />
     </div>
