@@ -7,6 +7,7 @@ import { type Marker, MARKERS, OPEN_CHANNEL, STRANGER_MARKERS } from '#test/kit/
 import { type Call, callsOf } from '#test/kit/server/everyCall.ts';
 import { callTool, mcpOverHttp, TOOL_NAMES } from '#test/kit/server/mcpClient.ts';
 import { until } from '#test/kit/server/monitoredServers.ts';
+import { lockingOutClients } from '#test/kit/server/wholeConfig.ts';
 import { FINDING_CODES } from '#trace/findings/codes.ts';
 import { INCIDENT_KIND_NAMES } from '#diagnosis/incidents/kinds.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
@@ -118,6 +119,7 @@ async function everyCall(): Promise<Call[]> {
     addSilence: silence,
     endSilence: { id: bodyOf(silenced)['id'] },
     addRule: rule,
+    preflight: lockingOutClients(HIDDEN_CHANNEL),
     removeRule: { id: bodyOf(added)['id'] },
     addRegisterItems: {
       items: [
@@ -255,7 +257,7 @@ it('shows an unlimited account clues with markers of channels, chaincodes and ot
 
 it('shows every marker to an unlimited account, and markers in each export and stream', () => {
   const seen = new Set(Object.keys(placesOf(unlimited, ALL)).flatMap((place) => place.split(' ')));
-  const outputs = ['live', ...SWEPT.map(({ id }) => id).filter((id) => id.startsWith('export'))];
+  const outputs = ['live', 'preflight', ...SWEPT.map(({ id }) => id).filter((id) => id.startsWith('export'))];
   expect([...ALL, ...outputs].filter((name) => !seen.has(name))).toEqual([]);
 });
 

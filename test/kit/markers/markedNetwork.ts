@@ -19,6 +19,7 @@ import {
   stored,
   T0,
 } from '../trace/exampleNetwork.ts';
+import { WHOLE_CONFIG } from '../server/wholeConfig.ts';
 import { Scenario } from '../trace/scenario.ts';
 import { everyIncident } from './markedIncidents.ts';
 import { everyFinding, OF_ORG1, OF_ORG2, Transactions } from './markedTransactions.ts';
@@ -119,6 +120,9 @@ function marked(records: readonly StoredRecord[], n: number, channel = `${MARKER
         .replaceAll(/2026-11-21T[\d:.]+Z/g, (time) => formatTime(parseMicros(time) + n * EPISODE_US)),
     ) as TraceRecord;
     const { ftl } = record;
+    if (ftl.point === 'channel.config' && n === 0) {
+      ftl.encoded = WHOLE_CONFIG.encoded;
+    }
     if (ftl.point === 'node.event' || ftl.point === 'consensus.misbehaviour') {
       const isOfOrg2 = record['service.node.name']?.includes('.org2.') === true;
       const marks = [isOfOrg2 && MARKERS.nodeLog, !isOpen && ftl.channel !== undefined && MARKERS.channelLog];

@@ -12,6 +12,7 @@ import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { withMetrics } from '#trace/checkpoints/metricHistory.ts';
 import { ChunkBuilder, STEP_MS } from '#trace/metrics/metricChunk.ts';
+import { PROBE_PREFIX, type ProbeState } from '#trace/record/probe.ts';
 import { EvidenceFiles } from '../evidence/changedEvidence.ts';
 import { operationsService } from '../monitoring/operationsService.ts';
 import type { Call } from '../server/everyCall.ts';
@@ -53,6 +54,7 @@ export async function markedServer({ records, endsAt }: ReturnType<typeof marked
   );
   stack.defer(() => server.stop());
   await addMetrics(server.store);
+  await addProbes(server.store);
   const owned = stack.move();
   return {
     store: server.store,
@@ -93,6 +95,38 @@ async function addMetrics(store: TraceStore): Promise<void> {
     }
   }
   await store.append([], await withMetrics(store, builder.chunks));
+}
+
+/** A peer of Org2 on a hidden channel presents a certificate that is about to expire, and fails a canary. */
+async function addProbes(store: TraceStore): Promise<void> {
+  const { id, msp } = (await store.nodes()).find(
+    (one) => one.kind === 'peer' && one.msp !== 'Org1MSP' && one.id.includes('.e0.'),
+  )!;
+  const [now, channel, name] = [Date.now(), `${MARKERS.channel}0`, MARKERS.nodeLog];
+  const certificate = {
+    fingerprint: 'ab'.repeat(32),
+    msp: msp!,
+    name,
+    role: 'peer',
+    use: 'tls',
+    subject: `CN=${name}`,
+    issuer: 'CN=ca',
+    serial: '01',
+    not_before: '2025-01-01T00:00:00.000Z',
+    not_after: new Date(now + 60_000).toISOString(),
+  } as const;
+  const times = { at: now, since: now };
+  const answers: ProbeState['nodes'][number]['answers'] = [
+    { question: 'tls', outcome: 'ok', certificate, ...times },
+    { question: 'query', outcome: 'failed', channel, chaincode: MARKERS.chaincode, error: MARKERS.error, ...times },
+  ];
+  const state: ProbeState = {
+    scope: 'all',
+    savedAt: now,
+    covered: { [channel]: [[now - 60_000, now]] },
+    nodes: [{ id, msp, kind: 'peer', address: '127.0.0.1:9051', channels: [channel], hasResponded: true, answers }],
+  };
+  await store.append([], new Map([[`${PROBE_PREFIX}marked`, JSON.stringify(state)]]));
 }
 
 function evidenceWithoutBlocks(folder: string): EvidenceExport {

@@ -14,7 +14,7 @@ import { NetworksServer } from '#server/networksServer.ts';
 import { OPERATIONS } from '#server/operations.ts';
 import { SILENCE_ADDED } from '#server/silences/savedSilences.ts';
 import { RULE_SAVED } from '#server/rules/savedRules.ts';
-import { P1, START } from '#store/conformance/exampleRecords.ts';
+import { P1, record, START } from '#store/conformance/exampleRecords.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
@@ -25,6 +25,7 @@ import { temporaryFolder } from '../temporaryFolder.ts';
 import { type Call, callsOf } from './everyCall.ts';
 import { CHANNEL, type LedgerTransaction, ledgerWithContents, txIdAt } from './ledgerWithContents.ts';
 import { targetAt } from './nodeTargets.ts';
+import { lockingOutClients, WHOLE_CONFIG } from './wholeConfig.ts';
 
 /**
  * Two servers have the networks `trade` and `food`, and differ only in the contents of Org2's transactions in `trade`. A user calls the
@@ -137,6 +138,7 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
   const bodies: Readonly<Record<string, readonly object[]>> = {
     addAcknowledgement: decisions,
     addFollowUp: decisions,
+    preflight: [lockingOutClients(CHANNEL)],
     addSilence: [{ match: { rule: [KEPT_RULE] }, duration: '1h', note: word }],
     endSilence: [{ id: SILENCE, note: word }],
     removeRule: [{ id: user === 'holder' ? REMOVED_RULE : KEPT_RULE }],
@@ -193,11 +195,9 @@ export async function sweptServers(storeOfTrade = () => openStore('sqlite::memor
   const accounts = join(stack.use(temporaryFolder()).path, 'accounts.db');
   const tokens = await addUsers(accounts);
   const served: (SweptServers['planted'] & { readonly url: string })[] = [];
-  for (const [n, trade] of [ledger('planted', 987_654), ledger('another', 110)].entries()) {
-    const accountsFile = `${accounts}.${n}`;
-    copyFileSync(accounts, accountsFile);
-    const log: string[] = [];
-    const logger = pino({ level: 'debug' }, { write: (line: string) => void log.push(line) });
+  // Fill all stores first. That blocks the thread, so a scrape by the first server could time out, and the servers would differ.
+  const filled = [];
+  for (const trade of [ledger('planted', 987_654), ledger('another', 110)]) {
     const networks = [
       { name: 'trade', title: 'Trade', transactions: trade, store: await storeOfTrade() },
       {
@@ -207,13 +207,26 @@ export async function sweptServers(storeOfTrade = () => openStore('sqlite::memor
         store: await openStore('sqlite::memory:'),
       },
     ] as const;
+    for (const { transactions, store } of networks) {
+      stack.defer(() => store.close());
+      await store.append([record(WHOLE_CONFIG), ...ledgerWithContents(transactions, DAY_MS)]);
+      while ((await store.refresh()).remaining > 0) {}
+    }
+    filled.push(networks);
+  }
+  for (const [n, networks] of filled.entries()) {
+    const accountsFile = `${accounts}.${n}`;
+    copyFileSync(accounts, accountsFile);
+    const log: string[] = [];
+    const logger = pino({ level: 'debug' }, { write: (line: string) => void log.push(line) });
     const server = new NetworksServer({ port: 0, version: '1', access: { file: accountsFile } }, networks, logger);
     const targets = [targetAt(stack.use(await operationsService()).url, P1)];
     for (const { name, transactions, store } of networks) {
-      stack.defer(() => store.close());
-      await store.append(ledgerWithContents(transactions, DAY_MS));
-      while ((await store.refresh()).remaining > 0) {}
-      const monitoring = { targets: () => targets, scraper: { intervalMs: 3_600_000 } };
+      const monitoring = {
+        targets: () => targets,
+        scraper: { intervalMs: 3_600_000 },
+        probes: { timeoutMs: 3_600_000 },
+      };
       await server.open(name, { traceMetrics: {}, evidence: blocksOf(transactions), monitoring }, { store, logger });
     }
     await saveRules(networks[0].store);
