@@ -61,7 +61,7 @@ export async function markedServer({ records, endsAt }: ReturnType<typeof marked
     url: server.url,
     async ask(principal: Principal, call: Call): Promise<Answer> {
       const { operation, method, path, body } = call;
-      const response = await fetch(
+      const response = await fetchAgainIfReset(
         server.url + path + (operation === 'live' ? `&after=0&events=${LIVE_EVENTS.join()}` : ''),
         {
           method,
@@ -78,6 +78,21 @@ export async function markedServer({ records, endsAt }: ReturnType<typeof marked
     },
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };
+}
+
+/**
+ * The server shares the test's thread. On a busy machine, a long request can block it beyond the keep-alive timeout, and the server then
+ * closes an idle connection just as the client uses it.
+ */
+async function fetchAgainIfReset(url: string, request: RequestInit): Promise<Response> {
+  try {
+    return await fetch(url, request);
+  } catch (error) {
+    if ((error as { cause?: { code?: string } }).cause?.code !== 'ECONNRESET') {
+      throw error;
+    }
+    return fetch(url, request);
+  }
 }
 
 /** A peer's launches fail at the start of each incident. Org2's metrics, and the metrics of hidden channels, have markers. */
