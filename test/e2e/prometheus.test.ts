@@ -60,7 +60,7 @@ describe('a real Prometheus and Alertmanager', () => {
   beforeAll(async () => {
     network = stack.use(await LiveNetwork.start({ steady: true, peers: { 'chaincode.executetimeout': '3s' } }));
     const { folder } = network;
-    ftl = await startFtl({ imports: [], arguments: following(folder) });
+    ftl = await startFtl({ imports: [], arguments: [...following(folder), '--probe', 'all'] });
     stack.defer(() => ftl.stop());
     ({ prometheus, webhook } = stack.use(
       await Alerting.start({
