@@ -7,6 +7,9 @@ import type { Area, IncidentKind } from './kinds.ts';
 export const EFFECTS = ['lost', 'rejected', 'invalid', 'delayed'] as const;
 export type Effect = (typeof EFFECTS)[number];
 
+/** An incident's lanes and block times begin this long before it, and end this long after it. */
+export const LANE_MARGIN_MS = 15_000;
+
 /** Something that a node reported, or that a block shows. */
 export interface Observation {
   readonly at: string;

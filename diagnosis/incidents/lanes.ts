@@ -3,7 +3,7 @@ import { BEFORE_START_MS } from '#trace/topology/consensusLeaders.ts';
 import type { Hypothesis } from '../checks/hypothesis.ts';
 import { between, byTime, endOf, isoOf, lastUntil, type Moment, type Period, runsOf, SECOND } from '../signals/time.ts';
 import type { NodeHistory, Timeline } from '../signals/timeline.ts';
-import type { Incident, Lane } from './incident.ts';
+import { type Incident, type Lane, LANE_MARGIN_MS } from './incident.ts';
 import { nodeIncident } from '../outages/nodeIncidents.ts';
 import type { Outage } from '../outages/outages.ts';
 import { consentersOf } from '../ordering/consenters.ts';
@@ -12,7 +12,6 @@ import { isCrash } from '../signals/reports.ts';
 type Lanes = Pick<Incident, 'lanes' | 'blockTimes'>;
 type State = Lane['periods'][number]['state'];
 
-const MARGIN_MS = 15 * SECOND;
 const MAX_LANES = 12;
 const MAX_BLOCKS = 200;
 /** A lane keeps only this many of its latest periods. */
@@ -20,8 +19,8 @@ const MAX_PERIODS = 500;
 
 /** What the nodes did from shortly before an incident until shortly after it. */
 export function lanesOf(timeline: Timeline, hypothesis: Hypothesis, outages: readonly Outage[]): Lanes {
-  const from = hypothesis.from - MARGIN_MS;
-  const to = Math.max(hypothesis.from, Math.min(endOf(hypothesis) + MARGIN_MS, timeline.at));
+  const from = hypothesis.from - LANE_MARGIN_MS;
+  const to = Math.max(hypothesis.from, Math.min(endOf(hypothesis) + LANE_MARGIN_MS, timeline.at));
   const { channel, area } = hypothesis;
   const consenters = area === 'ordering' && channel !== null ? consentersOf(timeline, channel).at(from) : [];
   const shown = area === 'ordering' || area === 'peers' ? [...hypothesis.nodes, ...consenters] : [];

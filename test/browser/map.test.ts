@@ -52,6 +52,18 @@ async function readableWith(page: Page, text: RegExp) {
   return map;
 }
 
+test('divides the rates of calls by the observed time, not by the whole time range', async () => {
+  await using opened = await openPage(browser, generated);
+  const ratesIn = async (range: string) => {
+    await opened.page.goto(`${generated}/network?channel=${consortiumChannel(6)}&range=${range}`);
+    await opened.page.locator('.graph[data-fitted="true"]').waitFor();
+    return opened.page.locator('.call-table td:nth-child(5)').allTextContents();
+  };
+  const rates = await ratesIn('1h');
+  expect(rates[0]).toMatch(/^[\d.]+\/s$/);
+  expect(await ratesIn('24h')).toEqual(rates);
+});
+
 test.for([
   { organisations: 6, query: '', width: 1280, locale: 'en-GB' },
   { organisations: 6, query: '', width: 390, locale: 'zh-CN' },

@@ -1,6 +1,6 @@
 import { Button, Segmented, Skeleton } from 'antd';
 import { useSearchParams } from 'react-router';
-import { useIncidents } from '../shared/api/incidents.ts';
+import { useIncidents, useStatus } from '../shared/api/incidents.ts';
 import { useLeaders } from '../shared/api/leaders.ts';
 import { useHealthNow, useNodes } from '../shared/api/monitoring.ts';
 import { useNewest } from '../shared/api/recorded.ts';
@@ -13,6 +13,8 @@ import { ErrorNotice, NothingYet, Notice, ParameterIssues } from '../shared/part
 import { useNow } from '../shared/parts/useNow.ts';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
+import { observedMs, observedTime } from '../shared/range/observedTime.ts';
+import { useRecorded } from '../shared/range/useRecorded.ts';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import { CallTable } from './callTable.tsx';
 import { type Call, callsOf, nodesOn, participantsOf } from '../shared/map/calls.ts';
@@ -32,7 +34,7 @@ import {
 import { pairKey, pairsOf } from '../shared/map/pairs.ts';
 import { NetworkChoices, showOf } from './networkChoices.tsx';
 import { rangeQuery, useNodeStates, useStatistics } from '../shared/map/networkQueries.ts';
-import { mapModel, openAt } from '../shared/map/mapModel.ts';
+import { laterPeers, mapModel, openAt } from '../shared/map/mapModel.ts';
 import { type Choice, NetworkMap } from '../shared/map/networkMap.tsx';
 import { CallFacts, NodeFacts } from './networkFacts.tsx';
 import { ReachMatrix } from './reachMatrix.tsx';
@@ -139,26 +141,33 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
   const at = Math.min(window.to, now);
   const states = useNodeStates(channel, windowOfSteps(reach, range.steps).to);
   const incidents = useIncidents(rangeQuery(channel, window));
+  const [recorded, status] = [useRecorded(), useStatus()];
+  const observed =
+    recorded.data && observedTime(recorded.data, status.data ?? { about: 'now', at: null }, now, [statistics]);
+  const openIncidents = openAt(incidents.data?.items ?? [], window.to);
 
   const known = nodes.data?.items ?? [];
   // Include monitored nodes without any records, because the user may be looking for exactly such a node.
   const others = [...health.values()].filter(({ id }) => !known.some((one) => one.id === id));
+  const isLatest = range.until === null || window.to >= now;
+  const later = laterPeers(isLatest ? [] : known, window.to, statistics?.edges ?? [], openIncidents);
   const everybody = (maxClients?: number) =>
     participantsOf([...nodesOn(known, channel), ...others], all.data?.statistics.edges ?? [], maxClients);
   const participants = everybody();
-  const boxes = open === 'all' ? participants : everybody(1);
+  const existed = ({ id }: { readonly id: string }) => !later.has(id);
+  const boxes = (open === 'all' ? participants : everybody(1)).filter(existed);
   const folding = foldNetwork(boxes, open === null ? openWhileFitting(boxes) : readOpen(open));
   const { participants: drawn, organizations, drawnAs } = folding;
   const callsIn = (counted: typeof statistics, among = drawn) =>
     callsOf(counted?.edges ?? [], among, counted?.states.unknown).filter(({ kind }) => show === 'all' || kind === show);
   const calls = callsIn(statistics, participants);
   const facts = {
-    incidents: openAt(incidents.data?.items ?? [], window.to),
+    incidents: openIncidents,
     states: states.data?.items ?? [],
     leading: leadingIn(leaders.data?.items ?? [], window, channel),
-    health: range.until === null || window.to >= now ? health : new Map<string, never>(),
+    health: isLatest ? health : new Map<string, never>(),
     pairs: pairsOf(callsIn(statistics)),
-    seconds: Math.max(1, (at - window.from) / 1000),
+    seconds: Math.max(1, observedMs(window, observed ?? { from: window.from, to: at }) / 1000),
   };
   const model = mapModel(folding, facts, pairsOf(callsIn(all.data?.statistics)));
   const counts = stepCounts(all.data?.statistics.throughput ?? [], reach);
@@ -235,7 +244,7 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
             </div>
             {view === 'matrix' ? (
               <ReachMatrix channel={channel} window={window} />
-            ) : [all, shown, nodes, leaders, states, incidents].some((one) => one.isPending) ? (
+            ) : [all, shown, nodes, leaders, states, incidents, recorded, status].some((one) => one.isPending) ? (
               <Skeleton active className="pad" paragraph={{ rows: 8 }} />
             ) : (
               <>
@@ -247,7 +256,9 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
                 />
                 <FoldButtons
                   folds={organizations.map((one) => Object.assign({ contents: countsText(one) }, one))}
-                  isWhole={drawn.length === participants.length && organizations.every(({ isOpen }) => isOpen)}
+                  isWhole={
+                    drawn.length === participants.filter(existed).length && organizations.every(({ isOpen }) => isOpen)
+                  }
                   onToggle={(id) => unfold(writeOpen(organizations, id))}
                   onAll={(on) => unfold(on ? 'all' : null)}
                 />

@@ -1,3 +1,4 @@
+import { LANE_MARGIN_MS } from '#diagnosis/incidents/incident.ts';
 import type { Incident } from '../shared/api/types.ts';
 import { periodWords } from '../shared/incidents/incidentWords.ts';
 import { stretchOf } from '../shared/incidents/timeAxis.ts';
@@ -24,15 +25,24 @@ export function Lanes({ incident, axis }: { readonly incident: Incident; readonl
     );
   };
   const name = (node: string) => <NodeLink id={node}>{names.get(node)}</NodeLink>;
+  // An empty lane would read as a time without blocks, so the time that an incident does not store is hatched.
+  const omitted = [
+    { from: axis.from, to: axis.period.from - LANE_MARGIN_MS },
+    { from: axis.period.to + LANE_MARGIN_MS, to: axis.to },
+  ]
+    .filter(({ from, to }) => from < to)
+    .map((part) => <i key={part.from} className="lane-omitted" style={stretchOf(part, axis)} />);
   return (
     <>
       {lanes.map(({ node, periods }) => (
         <Track key={node} axis={axis} name={name(node)} kind={nodes.includes(node) ? 'at-fault' : undefined}>
+          {omitted}
           {periods.map(bar)}
         </Track>
       ))}
       {blockTimes.length > 0 && (
         <Track axis={axis} name={text('blocks')}>
+          {omitted}
           {[...new Set(blockTimes)].map((at) => (
             <i key={at} className="lane-block" style={leftOf(at, axis)} title={formatClock(at)} />
           ))}

@@ -55,8 +55,8 @@ export const incidentsTexts = definePageTexts('incidents', {
   silent: ['silent', '无响应'],
   down: ['down', '已停止'],
   lanesHint: [
-    'Shaded: the incident. It delayed (◆) or failed (✘) the coloured calls. A gap may mean missing data.',
-    '阴影为故障时段。彩色标记是因此延迟（◆）或失败（✘）的调用。空白处可能缺少数据。',
+    'Shaded: the incident. It delayed (◆) or failed (✘) the coloured calls. A gap may mean missing data. Hatched: not shown.',
+    '阴影为故障时段。彩色标记是因此延迟（◆）或失败（✘）的调用。空白处可能缺少数据，斜线处未显示。',
   ],
   clues: ['Clues', '线索'],
   cluesNote: [

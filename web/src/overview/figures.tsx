@@ -12,6 +12,7 @@ import { AgainstChoice } from '../shared/range/againstChoice.tsx';
 import { windowWords } from '../shared/range/ownRange.ts';
 import { earlier, type PageRange, type Recorded, rangeOf } from '../shared/range/pageRange.ts';
 import { readAgainst, readChoice } from '../shared/range/rangeAddress.ts';
+import { observedTime } from '../shared/range/observedTime.ts';
 import { useRecorded } from '../shared/range/useRecorded.ts';
 import { AttentionPanel } from './attentionPanel.tsx';
 import { BreakdownPanel } from './breakdownPanel.tsx';
@@ -62,12 +63,7 @@ export function Figures({ status, now, isWall }: Props) {
       </>
     );
   }
-  const { oldest, newest } = recorded.data;
-  const counted = [figures, before.data].flatMap((one) => one?.statistics.expired ?? []);
-  const observed = {
-    from: Math.min(oldest, ...counted.map(({ from }) => Date.parse(from))),
-    to: status.about === 'now' ? now : Math.max(newest, Date.parse(status.at ?? '') || 0),
-  };
+  const observed = observedTime(recorded.data, status, now, [figures.statistics, before.data?.statistics]);
   const shown = { current: figures, before: before.data, against, observed };
   const isEmpty = Object.keys(figures.statistics.states).length === 0;
   return (

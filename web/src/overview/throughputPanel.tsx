@@ -45,8 +45,9 @@ export function ThroughputPanel({ current: { statistics, range }, before, agains
         {earlier.length > 0 && <span className="muted before-key">{text(against)}</span>}
         {!isWall && (
           <span className="muted marks-key" aria-hidden="true">
-            <i className="band-key" /> {text('incidentKey')} <i className="change-key" /> {text('changeKey')}{' '}
-            <i className="change-key weakened-key" /> {text('weakenedKey')}
+            <i className="band-key open-key" /> {text('openKey')} <i className="band-key" /> {text('incidentKey')}{' '}
+            <i className="change-key" /> {text('changeKey')} <i className="change-key weakened-key" />{' '}
+            {text('weakenedKey')}
           </span>
         )}
       </header>

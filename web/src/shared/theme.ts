@@ -27,6 +27,7 @@ export interface Palette {
   readonly unknown: string;
   readonly accent: string;
   readonly rejected: string;
+  readonly query: string;
   readonly lost: string;
   readonly inProgress: string;
   readonly highlight: string;
@@ -46,7 +47,8 @@ export const PALETTES: Readonly<Record<'light' | 'dark', Palette>> = {
     bad: '#c42b2b',
     unknown: '#5f6a79',
     accent: '#2257c9',
-    rejected: '#946300',
+    rejected: '#7d1f3c',
+    query: '#24365e',
     lost: '#8a3fc0',
     inProgress: '#0b7285',
     highlight: '#e9effb',
@@ -63,7 +65,8 @@ export const PALETTES: Readonly<Record<'light' | 'dark', Palette>> = {
     bad: '#ff7f77',
     unknown: '#9ca8b8',
     accent: '#82adff',
-    rejected: '#e2b04a',
+    rejected: '#f9c2d0',
+    query: '#c9d8f7',
     lost: '#c69bf5',
     inProgress: '#5ccfe0',
     highlight: '#1c2740',
@@ -78,9 +81,9 @@ export const stateColours = (palette: Palette): Readonly<Record<TxState, string>
   invalid: palette.bad,
   rejected: palette.rejected,
   lost: palette.lost,
-  canary: palette.accent,
+  canary: palette.query,
   reported: palette.unknown,
-  query: palette.accent,
+  query: palette.query,
   in_progress: palette.inProgress,
   unknown: palette.unknown,
 });

@@ -1,6 +1,7 @@
 import { countOf } from '#trace/figures.ts';
 import type { Statistics, TxState } from '../../shared/api/types.ts';
 import type { TimeWindow } from '../../shared/model/range.ts';
+import { observedMs } from '../../shared/range/observedTime.ts';
 import { firstBucketOf, type PageRange } from '../../shared/range/pageRange.ts';
 
 /** Transactions a second in one bar of the chart. */
@@ -16,10 +17,6 @@ export const STACKED: readonly TxState[] = ['lost', 'rejected', 'invalid', 'vali
 
 /** A bar that covers less than this share of its bucket would show a meaningless rate. */
 const MIN_BUCKET_SHARE = 0.25;
-
-/** The part of a time range in which FTL observed the network, in milliseconds. Rates divide by it, because the rest is unknown, not idle. */
-const observedMs = ({ from, to }: TimeWindow, observed: TimeWindow): number =>
-  Math.min(to, observed.to) - Math.max(from, observed.from);
 
 /** Narrows a range to the bars in which FTL observed the network. Observed time without transactions stays, because it may be an outage. */
 export function observedPart(range: PageRange, observed: TimeWindow): PageRange {

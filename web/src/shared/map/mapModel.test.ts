@@ -6,19 +6,24 @@ import type { OpenFolds } from '../graph/openFolds.ts';
 import { callsOf, participantsOf } from './calls.ts';
 import { foldNetwork } from './folding.ts';
 import { layoutMap, pointAt, type Rect } from './layout.ts';
-import { type MapModel, mapModel } from './mapModel.ts';
+import { laterPeers, type MapModel, mapModel } from './mapModel.ts';
 import { pairsOf } from './pairs.ts';
 
 const [PEER, ORDERER] = ['Org1MSP/peer0', 'OrdererMSP/orderer0'];
 const DELIVERY = edge('deliver', ORDERER, PEER, { count: 990 });
 const PLACE = { nodes: [], chaincode: null, organization: null, party: null };
 
-function modelOf(edges: readonly CountedEdge[], faults: readonly object[] = [], open: OpenFolds = 'all') {
+function modelOf(
+  edges: readonly CountedEdge[],
+  faults: readonly object[] = [],
+  open: OpenFolds = 'all',
+  leading = new Map(),
+) {
   const folding = foldNetwork(participantsOf([], edges), open);
   const usual = { kind: 'node_cut_off', severity: 'error', nodes: [PEER], place: PLACE, clues: [] };
   const incidents = faults.map((fault) => Object.assign({}, usual, fault) as unknown as Incident);
   const pairs = pairsOf(callsOf(edges, folding.participants));
-  return mapModel(folding, { incidents, states: [], leading: new Map(), health: new Map(), pairs, seconds: 10 });
+  return mapModel(folding, { incidents, states: [], leading, health: new Map(), pairs, seconds: 10 });
 }
 const captions = ({ groups }: MapModel) =>
   groups.flatMap(({ boxes }) => boxes.map(({ tags }) => tags.map(({ text }) => text).join(' ')));
@@ -40,6 +45,25 @@ test.for([
   [{ nodes: [], accusation: {}, place: { ...PLACE, nodes: [PEER] } }, '? peer0'],
 ] as const)('marks the incident %j as %s', ([fault, caption]) => {
   expect(captions(modelOf([DELIVERY], [fault]))).toEqual([caption, '? orderer0']);
+});
+
+test.for([
+  ['node_down', '✘ orderer0 down led trade before'],
+  ['clock_skew', expect.stringContaining('★ leads trade')],
+])('says that an orderer leads only while it may be running: %s', ([kind, caption]) => {
+  const leading = new Map([[ORDERER, [{ channel: 'trade', kind: 'consensus', last: true }]]]);
+  expect(captions(modelOf([DELIVERY], [{ kind, nodes: [ORDERER] }], 'all', leading))[1]).toEqual(caption);
+});
+
+test('labels a line with counts instead of a percentage if it has few calls', () => {
+  expect(modelOf([edge('broadcast', PEER, ORDERER, { count: 1, errors: 1 })]).lines[0]?.label).toBe('⚠ 1/1');
+});
+
+test('leaves out a peer that was first seen later, unless it endorsed in the time range', () => {
+  const nodes = [{ id: PEER, kind: 'peer', firstSeenAt: new Date(2000).toISOString() }] as const;
+  expect([...laterPeers(nodes, 1000, [DELIVERY], [])]).toEqual([PEER]);
+  expect([...laterPeers(nodes, 3000, [DELIVERY], [])]).toEqual([]);
+  expect([...laterPeers(nodes, 1000, [edge('endorse', 'Org1MSP/ann', PEER)], [])]).toEqual([]);
 });
 
 test('draws a failed link to an address that belongs to no node', () => {
