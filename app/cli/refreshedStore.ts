@@ -11,6 +11,7 @@ import { readCompleteness } from '#trace/history/readCompleteness.ts';
 import { waitingOfPresent } from '#trace/lag.ts';
 import { english } from '#trace/texts/render.ts';
 import { openStoreToRead, sqliteFileOf } from '#app/store/configuredStore.ts';
+import { withStoredReport } from '#app/store/storedReport.ts';
 
 const LOOK_MS = 250;
 
@@ -30,7 +31,7 @@ export async function withStore<T>(options: Options, use: (store: TraceStore) =>
     for (const deletion of await announcedDeletions(store)) {
       process.stderr.write(`Warning: ${english(deletion)}.\n`);
     }
-    return await use(store);
+    return await use(withStoredReport(store, options));
   } finally {
     await store.close();
   }

@@ -1,3 +1,4 @@
+import { DERIVATION_CHECKPOINT } from '#app/store/storedReport.ts';
 import { sleep } from '#base/clock.ts';
 import { type RunningCollector, startCollector } from '#collector/collector.ts';
 import { type CollectorOptions, readsStdin } from '#collector/openSources.ts';
@@ -164,9 +165,9 @@ export class StoreCollector implements RunningCollector {
   }
 }
 
-/** The checkpoints without the server's notes about sign-in, alerts and metrics, which it also writes to a new store. */
+/** The prefixes of checkpoints that are not read positions. The server and commands also write them to a new store. */
+const NOTES = [SIGN_IN_CHECKPOINT, ALERT_PREFIX, METRIC_PREFIX, DERIVATION_CHECKPOINT];
+
 async function positionsIn(store: Pick<TraceStore, 'checkpoints'>): Promise<[string, string][]> {
-  return [...(await store.checkpoints())].filter(
-    ([name]) => name !== SIGN_IN_CHECKPOINT && !name.startsWith(ALERT_PREFIX) && !name.startsWith(METRIC_PREFIX),
-  );
+  return [...(await store.checkpoints())].filter(([name]) => !NOTES.some((prefix) => name.startsWith(prefix)));
 }

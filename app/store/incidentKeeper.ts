@@ -1,6 +1,7 @@
 import type { Logger } from 'pino';
 import type { Incident } from '#diagnosis/incidents/incident.ts';
-import { incidentReaderOf, readIncidents } from '#diagnosis/incidents/readIncidents.ts';
+import { incidentReaderOf } from '#diagnosis/incidents/reading/incidentReader.ts';
+import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { dropLinesBefore, pinIncidents } from '#store/lines/expiry.ts';
 import { withLinesFile } from '#store/lines/linesFile.ts';
 import type { TraceStore } from '#store/traceStore.ts';

@@ -104,7 +104,10 @@ describe('tracing an outside network loads no module of node/ and no library for
     ['key', 'basic', 'item22'],
     ['explain', 'no space left on device'],
   ])('ftl %s loads no unneeded modules', async (...args) => {
-    expect(unwanted(await modulesOfCommand(...args))).toEqual([]);
+    const modules = await modulesOfCommand(...args);
+    expect(unwanted(modules)).toEqual([]);
+    // The import has stored the incidents.
+    expect(modules).not.toContain('diagnosis/incidents/deriveIncidents.ts');
   });
 
   it('ftl evidence and its verification thread load no unneeded modules', async () => {

@@ -48,6 +48,7 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
         '#app/collecting/collectorOptions.ts'
       );
       const { readStatus } = await import('#server/incidents/describeVerdict.ts');
+      const { withStoredReport } = await import('#app/store/storedReport.ts');
       const { drawStatus, outputDrawing } = await import('../incidentDrawing.ts');
       const { findRecreation } = await import('#app/recreation/findRecreation.ts');
       const store = await openConfiguredStore(options).catch((error: unknown) => {
@@ -84,7 +85,7 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
         const status =
           !hasRead || abort.signal.aborted
             ? null
-            : await readStatus({ store }).catch((error: Error) => {
+            : await readStatus({ store: withStoredReport(store, options) }).catch((error: Error) => {
                 process.stderr.write(`No verdict about the network: ${terminalText(error.message)}\n`);
                 return null;
               });

@@ -69,7 +69,7 @@ test.for([
   [5000, 90_000, 'timed_out', 1000],
   [5000, 90_000, 'not_connected', 1000],
 ] as const)(
-  'prefers a later reason only if it held longest, over 10 s, and is no timeout (%#)',
+  'prefers a later reason only if it held longest, over 10 s, and is not a timeout (%#)',
   ([from, to, says, expected]) => {
     const cause = causeOf('certification chain: The certificate has been revoked')!;
     const later = [from, to].map((at) => errorOf(at, { cause }, { says: new Set([says]) }));

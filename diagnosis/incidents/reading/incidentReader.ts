@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
+import { memoised } from '#base/memoised.ts';
 import { withNormalPriority } from '#base/priority.ts';
 import { readLag } from '#trace/lag.ts';
 import type { Network } from '#trace/topology/network.ts';
@@ -193,6 +194,8 @@ export class IncidentReader {
     }
   }
 }
+
+export const incidentReaderOf = memoised((store: WholeIncidentSource) => new IncidentReader(store));
 
 const hasRevocations = ({ facts }: Network): boolean =>
   facts.some(({ record }) => record.ftl.config?.organizations.some(({ revoked }) => revoked !== undefined));

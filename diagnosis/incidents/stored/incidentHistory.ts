@@ -3,14 +3,14 @@ import { KEPT_MS } from '#trace/metrics/metricChunk.ts';
 import { BASELINE_MS } from '../../clues/metrics/deviation.ts';
 import { isoOf } from '../../signals/time.ts';
 import { holdsDespiteLag, isNewSilence } from '../blindness.ts';
-import type { Clue, Incident, IncidentReport, RetiredIncident } from '../incident.ts';
+import type { Clue, Incident, IncidentReport } from '../incident.ts';
 import type { Look } from '../reading/horizon.ts';
 import type { IncidentStore, WholeIncidentSource } from './incidentStore.ts';
 import { IncidentTable } from './incidentTable.ts';
 import { recoverUnstoredIncidents } from './migrations/unstoredIncidents.ts';
 import { type BasisChange, basisReader, changeOf } from './periodBasis.ts';
 import { reconcile } from './reconcile.ts';
-import { endedAtOf, listsOf, type StoredIncident, tiedIncidents } from './storedIncident.ts';
+import { endedAtOf, type StoredIncident, storedListsOf, tiedIncidents } from './storedIncident.ts';
 
 type Store = IncidentStore & Pick<WholeIncidentSource, 'journal'>;
 
@@ -68,8 +68,7 @@ export class IncidentHistory {
     const next = reconcile({ stored, derived, settled, basisOf, endOfWithdrawn, isIrreplaceable });
     this.table.update(report.failedChecks ? provisional(next, stored) : next, report.isLive);
     const kept = this.table.all.values().filter((one) => !isDeleted(one));
-    const { listed = [], retired = [] } = Object.groupBy(kept, (one) => (one.retired ? 'retired' : 'listed'));
-    return { ...report, ...listsOf(listed), retired: new Map(retired.map(retiredEntry)) };
+    return { ...report, ...storedListsOf(kept) };
   }
 }
 
@@ -96,8 +95,3 @@ const hasRecords = ({ incident: { from, to, evidence }, affected }: StoredIncide
   affected.length > 0 ||
   // Evidence of the end does not count, because the oldest remaining block would prove the end of every earlier incident.
   evidence.some(({ at }) => Date.parse(at) >= keptSince && (to === null || at < to));
-
-const retiredEntry = ({ incident, affected, retired }: StoredIncident): [string, RetiredIncident] => [
-  incident.id,
-  { incident: { ...incident, to: incident.to ?? retired!.endedAt }, affected, successor: retired!.successor },
-];

@@ -3,7 +3,13 @@ import { compareText } from '#base/compareText.ts';
 import { adoptTemplate, type Template, templateOf } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { Period } from '../../signals/time.ts';
-import type { AffectedTransaction, Incident, IncidentReport, RelatedTransaction } from '../incident.ts';
+import type {
+  AffectedTransaction,
+  Incident,
+  IncidentReport,
+  RelatedTransaction,
+  RetiredIncident,
+} from '../incident.ts';
 import { INCIDENT_KIND_NAMES } from '../kinds.ts';
 import type { IncidentRow } from './incidentStore.ts';
 import type { PeriodBasis } from './periodBasis.ts';
@@ -42,6 +48,17 @@ export const listsOf = (all: readonly TiedIncident[]): Pick<IncidentReport, 'inc
   affected: new Map(all.map(({ incident, affected }) => [incident.id, affected])),
   related: new Map(all.map(({ incident, related }) => [incident.id, related])),
 });
+
+/** Like `listsOf`, with the merged and withdrawn incidents apart from the others. */
+export function storedListsOf(all: Iterable<StoredIncident>): Omit<IncidentReport, 'at' | 'isLive'> {
+  const { listed = [], retired = [] } = Object.groupBy(all, (one) => (one.retired ? 'retired' : 'listed'));
+  return { ...listsOf(listed), retired: new Map(retired.map(retiredEntry)) };
+}
+
+const retiredEntry = ({ incident, affected, retired }: StoredIncident): [string, RetiredIncident] => [
+  incident.id,
+  { incident: { ...incident, to: incident.to ?? retired!.endedAt }, affected, successor: retired!.successor },
+];
 
 export function countEffects(affected: readonly AffectedTransaction[]): Incident['transactions'] {
   const counts = { lost: 0, rejected: 0, invalid: 0, delayed: 0 };

@@ -41,7 +41,7 @@ done
 const FTL = `#!/bin/sh
 case " $* " in *" elasticsearch:"*|" identity "*) exit 0 ;; esac
 # The folders of test/kit/setup/compileCaches.ts.
-case "$1" in peer|orderer) own="ftl-$1" ;; *) own=ftl ;; esac
+case "$1" in peer|orderer|import) own="ftl-$1" ;; *) own=ftl ;; esac
 export NODE_COMPILE_CACHE="$NODE_COMPILE_CACHE/$own"
 # Whatever a page sets, no command reaches an engine or a cluster.
 unset DOCKER_CONTEXT CONTAINER_HOST KUBERNETES_SERVICE_HOST

@@ -1,7 +1,7 @@
 import { ChildProcess } from 'node:child_process';
 
 const VARIABLE = 'NODE_COMPILE_CACHE=';
-const OWN_FOLDER = /\/ftl(?:-peer|-orderer)?$/;
+const OWN_FOLDER = /\/ftl(?:-peer|-orderer|-import)?$/;
 
 interface SpawnOptions {
   readonly args?: readonly string[];
@@ -12,7 +12,7 @@ let isSeparating = false;
 
 /**
  * V8 rejects code that was compiled under other flags, and Node then replaces it. `bin/ftl.js` sets its flags after Node has opened the
- * folder of NODE_COMPILE_CACHE. So from now on, the peers, orderers and other commands that this process starts each get their own folder.
+ * folder of NODE_COMPILE_CACHE. So from now on, each set of flags among the commands that this process starts gets its own folder.
  */
 export function separateCompileCaches(): void {
   if (isSeparating) {
@@ -35,5 +35,5 @@ function folderOf(args: readonly string[]): string {
     return '';
   }
   const command = args[program + 1];
-  return command === 'peer' || command === 'orderer' ? `/ftl-${command}` : '/ftl';
+  return ['peer', 'orderer', 'import'].includes(command ?? '') ? `/ftl-${command}` : '/ftl';
 }

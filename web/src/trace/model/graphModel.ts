@@ -101,7 +101,7 @@ export function errorsOf(trace: Trace): string[] {
     ({ error }) => userText(error ?? '').replaceAll(/\s+/g, ' '),
   );
   if (failed.size === 0 && trace.state === 'rejected') {
-    // A gateway's error belongs to no step. Its finding quotes it, and then goes on with advice.
+    // A gateway's error belongs to no step. Its finding quotes it, and then gives advice.
     return trace.findings
       .filter(({ code }) => code === 'endorsement_failed' || code === 'rejected_by_orderer')
       .map(({ message, translations }) => `✘ ${serverText(message, translations).text.split(/(?<=”)[.。]/)[0]}`);

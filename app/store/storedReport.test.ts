@@ -1,0 +1,62 @@
+import { globSync } from 'node:fs';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
+import { incidentReaderOf } from '#diagnosis/incidents/reading/incidentReader.ts';
+import { refreshAll } from '#store/conformance/readEverything.ts';
+import { StoreError } from '#store/errors.ts';
+import { openStore } from '#store/openStore.ts';
+import type { TraceStore } from '#store/traceStore.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
+import { logRecords } from '#test/unit/assembleRecorded.ts';
+import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
+import { DERIVATION_CHECKPOINT, withStoredReport } from './storedReport.ts';
+
+const RECORDS = logRecords(globSync(vectorPath('fabric-incidents', 'logs/orderer1*'))[0]!, 'all');
+const URL = 'sqlite::memory:';
+
+async function filledStore() {
+  const store = withStoredReport(await openStore(URL), { store: URL });
+  onTestFinished(() => store.close());
+  await store.append(RECORDS.slice(0, -1));
+  await refreshAll(store);
+  return { store, derive: vi.spyOn(incidentReaderOf(store), 'read') };
+}
+
+const setCheckpoint = (store: TraceStore, key: string, value: string) => store.append([], new Map([[key, value]]));
+
+async function damageIncident(store: TraceStore): Promise<void> {
+  const [id = ''] = (await store.incidentVersions()).keys();
+  await store.saveIncidents([{ id, endedAt: null, json: '{' }]);
+}
+
+test.for<[string, (store: TraceStore) => Promise<unknown>]>([
+  ['a record is added', (store) => store.append(RECORDS.slice(-1))],
+  ['a checkpoint changes', (store) => setCheckpoint(store, 'file:peer0.log', '1')],
+  ['an incident is damaged', damageIncident],
+  ['the digests are damaged', (store) => setCheckpoint(store, DERIVATION_CHECKPOINT, '{')],
+])('shows the stored incidents without a derivation until %s', async ([, change]) => {
+  const { store, derive } = await filledStore();
+  const report = await shownIncidents(store);
+  expect(report.incidents).not.toEqual([]);
+  expect(await shownIncidents(store)).toEqual(report);
+  expect(derive).toHaveBeenCalledTimes(1);
+  await change(store);
+  await shownIncidents(store);
+  expect(derive).toHaveBeenCalledTimes(2);
+});
+
+test('derives the incidents each time while a collector runs', async () => {
+  const { store, derive } = await filledStore();
+  await setCheckpoint(store, `${HEARTBEAT_PREFIX}a`, JSON.stringify({ since: 0, until: Date.now() + 600_000 }));
+  await shownIncidents(store);
+  expect(await shownIncidents(store)).toMatchObject({ isLive: true });
+  expect(derive).toHaveBeenCalledTimes(2);
+});
+
+test.for(['saveIncidents', 'append'] as const)('shows every incident although %s fails', async (write) => {
+  const { store } = await filledStore();
+  vi.spyOn(store, write).mockRejectedValue(new StoreError('disk_full', 'full'));
+  const report = await shownIncidents(store);
+  expect(report.incidents).not.toEqual([]);
+  expect(await shownIncidents(store)).toEqual(report);
+});
