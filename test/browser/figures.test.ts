@@ -130,7 +130,11 @@ test('the trace of a lost transaction has no green step, and shows the finding o
   const { page } = opened;
   await page.goto(`${troubled.url}/trace/${(await listed(troubled, 'state:lost')).items[0]!.txId}`);
   await expect.poll(() => page.locator('.findings a[href^="/rules"]').allTextContents()).toEqual(['All lost']);
-  await page.locator('.timeline .bar.bad').first().waitFor();
+  // The stage carries the mark, because the orderer that accepted the transaction is not known to be at fault.
+  await expect
+    .poll(() => page.evaluate('JSON.stringify(window.__ftlGraph?.getNodeData() ?? [])'))
+    .toContain('stopped here: lost');
+  await page.locator('.timeline .bar').first().waitFor({ state: 'attached' });
   expect(await page.locator('.sentence.good, .bar.good').count()).toBe(0);
 });
 
