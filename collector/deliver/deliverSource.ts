@@ -206,22 +206,27 @@ export class DeliverSource implements Source {
 
 function readFrom(subscription: Subscription, watches: readonly NodeWatch[]): void {
   const { follower, watches: before } = subscription;
-  if (watches.length === before.length && watches.every((watch, at) => watch === before[at])) {
+  const [first, ...others] = watches.map(({ target }) => target);
+  subscription.watches = watches;
+  if (first !== undefined) {
+    follower.targets = [first, ...others];
+  }
+  // New fallbacks leave a faultless connection open, because Go logs an error if a client breaks off a handshake.
+  const isReading = before.length > 0 && follower.status.fault === null;
+  if ((isReading || watches.length === before.length) && before.every((watch, at) => watch === watches[at])) {
     return;
   }
   subscription.stop.abort();
   subscription.stop = new AbortController();
-  subscription.watches = watches;
   const { signal } = subscription.stop;
-  const [first, ...others] = watches.map(({ target }) => target);
   if (first !== undefined) {
-    subscription.running = subscription.running.then(() => follower.run([first, ...others], signal));
+    subscription.running = subscription.running.then(() => follower.run(signal));
   }
 }
 
 class ChannelFollower {
   /** The configured node first, then its fallbacks. */
-  #targets: Nodes;
+  targets: Nodes;
   #target: DeliverTarget;
   /** Number of connections that failed since the last block. */
   #failures = 0;
@@ -248,8 +253,8 @@ class ChannelFollower {
     options: Pick<DeliverSourceOptions, 'retryMs' | 'maxRetryMs'>,
     modules: BlockSourceModules,
   ) {
-    this.#targets = alternativesOf(target);
-    this.#target = this.#targets[0];
+    this.targets = alternativesOf(target);
+    this.#target = this.targets[0];
     this.#channel = channel;
     this.#options = options;
     this.#modules = modules;
@@ -266,15 +271,14 @@ class ChannelFollower {
 
   get caughtUp(): boolean {
     return (
-      this.#failures >= this.#targets.length || (this.#newest !== null && (this.#last?.block ?? -1) >= this.#newest)
+      this.#failures >= this.targets.length || (this.#newest !== null && (this.#last?.block ?? -1) >= this.#newest)
     );
   }
 
   /** Runs until the signal aborts. Never rejects. */
-  async run(targets: Nodes, signal: AbortSignal): Promise<void> {
+  async run(signal: AbortSignal): Promise<void> {
     const { logger, metrics } = this.#modules;
-    this.#targets = targets;
-    this.#target = targets[0];
+    this.#target = this.targets[0];
     this.#keyPair = new ClientKeyPair(this.#target, logger);
     this.#failures = 0;
     let retry = 0;
@@ -296,9 +300,9 @@ class ChannelFollower {
         this.#faultAddress = this.#target.address;
         this.#failures++;
         // Treat any fault of a fallback as temporary at first, because a fallback may be behind for a moment.
-        const isNormal = PASSING.has(fault.code) || this.#target !== this.#targets[0];
+        const isNormal = PASSING.has(fault.code) || this.#target !== this.targets[0];
         const isPassing = isNormal && Date.now() - this.#faultSince < PATIENCE_MS;
-        this.#target = this.#targets[this.#targets.indexOf(this.#target) + 1] ?? this.#targets[0];
+        this.#target = this.targets[this.targets.indexOf(this.#target) + 1] ?? this.targets[0];
         // Log each error only once, and temporary errors only if they persist.
         if (!isPassing && this.#told !== fault.message) {
           this.#told = fault.message;
@@ -382,7 +386,7 @@ class ChannelFollower {
   /** Starts over if no node continues the chain, and this node has a genesis block that was created after the chain's end. */
   async #takeNewGenesis(connection: BlockConnection, signal: AbortSignal): Promise<void> {
     const endedAt = this.#last?.at;
-    if (endedAt === undefined || this.#failures < this.#targets.length) {
+    if (endedAt === undefined || this.#failures < this.targets.length) {
       return;
     }
     const first = { channel: this.#channel, from: 0, to: 0, headersOnly: false, signal };
