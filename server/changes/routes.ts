@@ -12,6 +12,7 @@ import { jsonOperation } from '../http/operation.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { updateOf } from '../topology/channelRoutes.ts';
 import { ChangeList, ChangeQuery } from './schemas.ts';
+import { withUndos } from './undos.ts';
 import { confirmedChannels } from '../topology/confirmedChannels.ts';
 
 type Listed = z.output<typeof ChangeList>['items'][number];
@@ -100,7 +101,7 @@ export async function readUpdates(
   }
   const next = left.length > limit ? (left[limit - 1]?.key ?? null) : null;
   const channelsWithoutBlocks = channels.filter((_, at) => histories[at] === null);
-  return { items, total: entries.length, next, channelsWithoutBlocks };
+  return { items: withUndos(items), total: entries.length, next, channelsWithoutBlocks };
 }
 
 function entriesOf(store: UserStore, channel: string, history: ChannelHistory): Entry[] {

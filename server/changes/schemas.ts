@@ -24,6 +24,7 @@ export const Change = z.object({
   strength: z.enum(STRENGTHS).describe('For a policy that replaced another').optional(),
   before: z.string().describe('A policy or a setting in Fabric’s notation').optional(),
   after: z.string().optional(),
+  undoes: z.int().describe('The block on the same page whose change it reversed within an hour').optional(),
 });
 
 export const ChangeList = z.object({

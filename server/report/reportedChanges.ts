@@ -3,7 +3,6 @@ import { isNewWeakening } from '#diagnosis/report/lists.ts';
 import { inIso } from '#diagnosis/report/period.ts';
 import type { PeriodReport } from '#diagnosis/report/periodReport.ts';
 import { TEXTS } from '#diagnosis/report/texts.ts';
-import { CHANGE_REACH_MS } from '#diagnosis/signals/changes.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { changedBlocks } from '#trace/changes/changedBlocks.ts';
 import type { RuleChange } from '#trace/changes/ruleChange.ts';
@@ -35,7 +34,6 @@ function rankOf(change: Reported): number {
 export async function reportedChanges(store: UserStore, incidents: readonly Incident[], request: ReportRequest) {
   const list = await readUpdates(store, { ...inIso(request.period), channel: request.channel, limit: MAX_UPDATES });
   const blamed = new Map(incidents.flatMap((one) => changedBlocks(one.cause).map((n) => [`${one.channel} ${n}`, one])));
-  const latest = new Map<string, { readonly reverse: string; readonly block: number; readonly until: number }>();
   const changes: Reported[] = [];
   for (const { at, channel, block, author, signers, changes: all } of list.items.toReversed()) {
     const harm = blamed.get(`${channel} ${block}`);
@@ -47,25 +45,15 @@ export async function reportedChanges(store: UserStore, incidents: readonly Inci
       signers,
       incident: harm && { id: harm.id, title: sentenceOf(request, harm.title) },
     };
-    for (const { kind, text, strength, ...stated } of all) {
-      const { before, after, policy, ...names }: Partial<typeof text.values> = { ...text.values, ...stated };
-      const element = JSON.stringify([channel, policy ?? [text.id, names]]);
-      const last = latest.get(element);
-      const isUndo =
-        before !== after && last?.reverse === JSON.stringify([before, after]) && Date.parse(at) < last.until;
-      // To undo an undo is to make the change again.
-      latest.set(element, {
-        reverse: JSON.stringify([after, before]),
-        block,
-        until: isUndo ? 0 : Date.parse(at) + CHANGE_REACH_MS,
-      });
+    for (const { kind, text, strength, undoes } of all) {
+      const [isUndo, { policy }] = [undoes !== undefined, text.values];
       const message = sentenceOf(request, isUndo && policy !== undefined ? TEXTS.restored({ policy }) : text);
       changes.push({
         ...update,
         kind,
         message,
         isWeakening: strength === 'weakened',
-        ...(isUndo && { undoes: last.block }),
+        ...(isUndo && { undoes }),
       });
     }
   }

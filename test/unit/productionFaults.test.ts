@@ -8,6 +8,7 @@ import { importAll } from '#collector/importAll.ts';
 import type { Incident } from '#diagnosis/incidents/incident.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { PeriodReport } from '#diagnosis/report/periodReport.ts';
+import { readChanges } from '#server/changes/routes.ts';
 import { Journal } from '#server/journal/journal.ts';
 import { readReport } from '#server/report/readReport.ts';
 import { reportHtml } from '#server/report/reportHtml.ts';
@@ -52,11 +53,13 @@ const faultAt = (incident: Incident) =>
 
 const views = { all: [] as Incident[], bank: [] as Incident[] };
 let report: PeriodReport;
+let updates: Awaited<ReturnType<typeof readChanges>>;
 
 beforeAll(async () => {
   views.all = await incidentsIn([pathOf('logs'), pathOf('metrics.om.gz')], async (store) => {
     const sources = { store, journal: new Journal(store), ruleStates: async () => [], version: '1' };
     report = await readReport(sources, { from: FAULTS[0]!.from, to: '2026-12-31T02:01:00Z' }, Date.parse('2027'));
+    updates = await readChanges(store, { channel: 'trade' });
   });
   views.bank = await incidentsIn(globSync(pathOf('logs/*bank*')));
 });
@@ -142,4 +145,10 @@ test('reports harmful changes with their incidents, and a restored policy as an 
   expect(words).toMatch(/Writers was strengthened[^.]+\.\s*Incident: Failed calls after a change of \S+Writers/);
   expect(words).toMatch(/Undoes block 127: The policy \S+Writers was restored/);
   expect(words).not.toContain('weakened');
+});
+
+test('marks a restored policy as an undo in the list of changes, and keeps its strength', () => {
+  const changesOf = (number: number) => updates.items.find(({ block }) => block === number)?.changes;
+  expect(changesOf(139)).toMatchObject([{ strength: 'weakened', undoes: 127 }]);
+  expect(changesOf(127)?.map(({ undoes }) => undoes)).toEqual([undefined]);
 });

@@ -22,4 +22,6 @@ export interface RuleChange {
   /** A policy or setting in Fabric's notation. */
   readonly before?: string;
   readonly after?: string;
+  /** The block whose change this change reversed. */
+  readonly undoes?: number;
 }

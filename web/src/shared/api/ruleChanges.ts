@@ -27,5 +27,6 @@ export function useRuleChanges(range: { readonly from?: string; readonly to?: st
   });
 }
 
-export const isWeakening = ({ changes }: RuleUpdate): boolean =>
-  changes.some(({ strength }) => strength === 'weakened');
+/** An undo does not count, because it restores the rule that held shortly before. */
+export const isWeakening = ({ changes }: Pick<RuleUpdate, 'changes'>): boolean =>
+  changes.some(({ strength, undoes }) => strength === 'weakened' && undoes === undefined);

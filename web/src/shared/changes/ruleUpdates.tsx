@@ -61,10 +61,11 @@ export function RuleUpdates({ updates }: { readonly updates: readonly RuleUpdate
 
 export function Change({ change }: { readonly change: RuleUpdate['changes'][number] }) {
   const text = changesTexts.useText();
-  const { kind, message, translations, strength, before, after } = change;
+  const { kind, message, translations, undoes, before, after } = change;
   return (
     <div className={kind === 'unknown' ? 'muted' : undefined}>
-      {strength === 'weakened' && <Tag className="weakened-tag">{`⚠ ${text('weakened')}`}</Tag>}
+      {undoes !== undefined && <b>{text('undoes', { block: undoes })}</b>}
+      {isWeakening({ changes: [change] }) && <Tag className="weakened-tag">{`⚠ ${text('weakened')}`}</Tag>}
       {serverText(message, translations).text}
       {before !== undefined && <Value label={text('before')} value={before} />}
       {after !== undefined && (

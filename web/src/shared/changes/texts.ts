@@ -41,6 +41,7 @@ export const changesTexts = definePageTexts('changes', {
   revocation: ['Revocations', '吊销'],
   collection: ['Collections', '私有数据集合'],
   setting: ['Settings', '设置'],
+  undoes: ['Undoes block {block}: ', '撤销区块 {block} 的变更：'],
   weakened: ['Weakened', '已放宽'],
   block: ['block {block} of {channel}', '{channel} 的区块 {block}'],
   transaction: ['transaction', '交易'],
