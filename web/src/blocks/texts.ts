@@ -84,7 +84,7 @@ export const blockTexts = definePageTexts('blocks', {
   state_transfer: ['state transfer', '状态传输'],
   committer: ['validated by its committer', '已由其提交节点验证'],
   gossip: ['gossip', 'Gossip'],
-  derived: ['derived from other records', '由其他记录推导'],
+  derived: ['derived', '推导'],
   sourceUnknown: ['unknown', '未知'],
   moreCopies: ['{count} more copies', '另有 {count} 份副本', '{count} more copy'],
   first: ['first', '首个'],

@@ -53,6 +53,7 @@ function Chart({ incident, timeline }: Omit<Charted, 'axis'>) {
   const axis = { from, to, period: { from: Date.parse(incident.from), to: Date.parse(incident.to ?? timeline.to) } };
   const step = TIME_STEPS.find((one) => (to - from) / one <= MAX_TICKS) ?? TIME_STEPS.at(-1)!;
   const ticks = timeTicks(from, to, step).filter((tick) => Math.abs(placeOf(tick, axis) - 50) < 50 - EDGE);
+  const hasLanes = incident.lanes.length > 0 || timeline.calls.length === 0;
   return (
     <div className="lanes">
       <div className="lane-times" aria-hidden="true">
@@ -64,9 +65,9 @@ function Chart({ incident, timeline }: Omit<Charted, 'axis'>) {
       </div>
       <CallTracks incident={incident} timeline={timeline} axis={axis} />
       <ClueTracks incident={incident} timeline={timeline} axis={axis} />
-      {(incident.lanes.length > 0 || timeline.calls.length === 0) && <Lanes incident={incident} axis={axis} />}
+      {hasLanes && <Lanes incident={incident} axis={axis} />}
       <p className="muted lanes-hint">
-        {text('lanesHint')} {timeline.isSampled && text('sampled')}
+        {text('lanesHint')} {hasLanes && text('hatched')} {timeline.isSampled && text('sampled')}
       </p>
     </div>
   );

@@ -54,9 +54,10 @@ export const incidentsTexts = definePageTexts('incidents', {
   running: ['running', '运行中'],
   silent: ['silent', '无响应'],
   down: ['down', '已停止'],
+  hatched: ['Hatched: not shown.', '斜线处未显示。'],
   lanesHint: [
-    'Shaded: the incident. It delayed (◆) or failed (✘) the coloured calls. A gap may mean missing data. Hatched: not shown.',
-    '阴影为故障时段。彩色标记是因此延迟（◆）或失败（✘）的调用。空白处可能缺少数据，斜线处未显示。',
+    'Shaded: the incident. It delayed (◆) or failed (✘) the coloured calls. A gap may mean missing data.',
+    '阴影为故障时段。彩色标记是因此延迟（◆）或失败（✘）的调用。空白处可能缺少数据。',
   ],
   clues: ['Clues', '线索'],
   cluesNote: [

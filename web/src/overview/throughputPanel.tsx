@@ -45,9 +45,18 @@ export function ThroughputPanel({ current: { statistics, range }, before, agains
         {earlier.length > 0 && <span className="muted before-key">{text(against)}</span>}
         {!isWall && (
           <span className="muted marks-key" aria-hidden="true">
-            <i className="band-key open-key" /> {text('openKey')} <i className="band-key" /> {text('incidentKey')}{' '}
-            <i className="change-key" /> {text('changeKey')} <i className="change-key weakened-key" />{' '}
-            {text('weakenedKey')}
+            <span>
+              <i className="band-key open-key" /> {text('openKey')}
+            </span>{' '}
+            <span>
+              <i className="band-key" /> {text('incidentKey')}
+            </span>{' '}
+            <span>
+              <i className="change-key" /> {text('changeKey')}
+            </span>{' '}
+            <span>
+              <i className="change-key weakened-key" /> {text('weakenedKey')}
+            </span>
           </span>
         )}
       </header>

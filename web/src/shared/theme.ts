@@ -1,14 +1,16 @@
 import { useSyncExternalStore } from 'react';
 import type { TxState } from './api/types.ts';
 
-const dark = window.matchMedia('(prefers-color-scheme: dark)');
+const DARK = '(prefers-color-scheme: dark)';
+/** Chromium omits the event of a change if `matches` is read first, so the listeners have their own object. */
+const [dark, watched] = [window.matchMedia(DARK), window.matchMedia(DARK)];
 
 /** Whether the user's system prefers dark mode, including later changes. */
 export function useDark(): boolean {
   return useSyncExternalStore(
     (changed) => {
-      dark.addEventListener('change', changed);
-      return () => dark.removeEventListener('change', changed);
+      watched.addEventListener('change', changed);
+      return () => watched.removeEventListener('change', changed);
     },
     () => dark.matches,
   );
