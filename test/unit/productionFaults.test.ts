@@ -148,7 +148,7 @@ test('reports harmful changes with their incidents, and a restored policy as an 
 });
 
 test('marks a restored policy as an undo in the list of changes, and keeps its strength', () => {
-  const changesOf = (number: number) => updates.items.find(({ block }) => block === number)?.changes;
-  expect(changesOf(139)).toMatchObject([{ strength: 'weakened', undoes: 127 }]);
-  expect(changesOf(127)?.map(({ undoes }) => undoes)).toEqual([undefined]);
+  const byBlock = new Map(updates.items.map(({ block, changes }) => [block, changes]));
+  expect(byBlock.get(139)).toMatchObject([{ strength: 'weakened', undoes: 127 }]);
+  expect(byBlock.get(127)?.map(({ undoes }) => undoes)).toEqual([undefined]);
 });
