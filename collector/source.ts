@@ -24,6 +24,8 @@ export interface Source {
   inventories?(): readonly Inventory[] | null;
   /** Returns how the source reaches nodes, and with which identities. Probing calls it every second. */
   routes?(): readonly Route[];
+  /** The number of routes that `routes` has begun to look up, and does not return yet. */
+  readonly pendingRoutes?: number;
   /** Looks for new input now, ahead of its interval. */
   readAll?(): void;
   /** Resolves at the end of the input. Set only for finite input. */

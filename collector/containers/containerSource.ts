@@ -35,6 +35,7 @@ export class ContainerSource implements Source {
   readonly #followed = new Map<string, FollowedContainer>();
   readonly #leaving = new Map<FollowedContainer, Promise<unknown>>();
   readonly #machines = new Map<Container['machine'], Machine>();
+  pendingRoutes = 0;
   readonly #routes = new WeakMap<object, { basis?: string; route?: Route; channels?: readonly string[] }>();
   readonly #stop = new AbortController();
   #context: ContainerContext | undefined;
@@ -170,10 +171,11 @@ export class ContainerSource implements Source {
         const basis = `${startOf(host)} ${host.isIdentified} ${Math.floor(Date.now() / 60_000)}`;
         if (known.basis !== basis) {
           known.basis = basis;
-          containerRoute(host, node, this.#context!).then(
-            (route) => (known.route = route),
-            () => {},
-          );
+          this.pendingRoutes++;
+          containerRoute(host, node, this.#context!)
+            .then((route) => (known.route = route))
+            .finally(() => this.pendingRoutes--)
+            .catch(() => {});
         }
         const { channels: read = [], isCut } =
           withBlocks?.(node, host.found(node, this.#outageOf(host.container))) ?? {};

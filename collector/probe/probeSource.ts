@@ -98,9 +98,11 @@ export class ProbeSource implements Source {
       try {
         this.#network = await network();
         const routes = sources.flatMap((source) => source.routes?.() ?? []);
+        // This is read together with the routes, because a search that ends a moment later is not part of them.
+        const isSearching = !this.caughtUp && sources.some((one) => one.pendingRoutes || one.inventories?.() === null);
         await this.#plan(routes.toSorted((a, b) => Number('client' in b) - Number('client' in a)));
         this.#nodes.forEach(({ prober }) => prober.tick());
-        this.#save(Date.now());
+        this.#save(Date.now(), isSearching);
       } catch (error) {
         logger.warn({ err: error }, 'failed to probe, retrying');
         await sleep(ROUND_MS, signal);
@@ -244,7 +246,7 @@ export class ProbeSource implements Source {
     return { id, kind: member.kind, msp, address, channels: [...channels.keys()], hasResponded, answers };
   }
 
-  #save(now: number): void {
+  #save(now: number, isSearching: boolean): void {
     const { pipeline, logger } = this.#modules;
     const nodes = Array.from(this.#nodes.values(), (node) => this.#describe(node));
     if (this.#silences.weigh(nodes, now)) {
@@ -253,7 +255,7 @@ export class ProbeSource implements Source {
     const facts = Array.from(this.#nodes.values(), ({ prober }) => prober.target.member)
       .filter(({ fingerprint, address }) => fingerprint && address)
       .map((sender) => probeRecord('node.identity', { sender }));
-    const endsRound = !this.caughtUp && this.#isRoundOver(now);
+    const endsRound = !this.caughtUp && this.#isRoundOver(now, isSearching);
     this.caughtUp ||= endsRound;
     // While no node has responded, the network may be starting together with FTL.
     const isStarting = !this.#hasContact && now - this.#startedAt < MAX_FIRST_ROUND_MS;
@@ -274,8 +276,7 @@ export class ProbeSource implements Source {
     }
   }
 
-  #isRoundOver(now: number): boolean {
-    const isSearching = this.#modules.sources.some((source) => source.inventories?.() === null);
+  #isRoundOver(now: number, isSearching: boolean): boolean {
     if (isSearching || this.#nodes.values().some(({ prober }) => !prober.isSettled)) {
       this.#unsettledAt = now;
     }

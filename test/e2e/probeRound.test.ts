@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -76,7 +77,9 @@ it.concurrent("prints only the identity's organisation with own, and reports a c
 it.concurrent('finds all nodes from one container and a wallet', async () => {
   const { address, tlsRoots } = profileTargets({ profile: [profile], wallet })[0]!;
   const platform = new MemoryPlatform('kubernetes');
-  platform.addressOf = () => Promise.resolve(address);
+  // The first call is for the blocks. The route for probes comes much later, as with a slow port forwarding.
+  let calls = 0;
+  platform.addressOf = () => delay(calls++ === 0 ? 0 : 2000, address);
   const env = {
     CORE_PEER_ID: 'peer0.org1.example.com',
     CORE_PEER_LOCALMSPID: 'Org1MSP',
