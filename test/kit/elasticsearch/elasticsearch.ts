@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { chownSync, closeSync, copyFileSync, openSync } from 'node:fs';
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { request as httpRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { tmpdir } from 'node:os';
@@ -132,6 +132,12 @@ export class ElasticsearchNode {
     this.#child = null;
     await this.#guard?.kill();
     this.#guard = null;
+  }
+
+  /** Empties the disk of the stopped node. */
+  async deleteData(): Promise<void> {
+    const data = join(this.#folder, 'data');
+    await Promise.all((await readdir(data)).map((name) => rm(join(data, name), { recursive: true })));
   }
 
   /** Freezes the node until `resume`. */

@@ -19,7 +19,7 @@ export function fabricCaFolder(): string | null {
   );
 }
 
-/** The only reasons for which a test may be skipped: things that no registry provides. The test runner fails any other skip. */
+/** The only reasons for which a test may be skipped: things that no registry provides, and time. The test runner fails any other skip. */
 const NEEDS = {
   FABRIC_BIN: variable('FABRIC_BIN', "the folder with Go Fabric's programs, or several as in PATH"),
   FABRIC_SAMPLES: variable('FABRIC_SAMPLES', 'a checkout of fabric-samples'),
@@ -30,6 +30,7 @@ const NEEDS = {
   JAEGER_BIN: variable('JAEGER_BIN', 'the path of Jaeger 2'),
   containers: { isMet: canRunContainers, reason: 'this machine cannot run containers' },
   TEST_RECORDINGS: variable('TEST_RECORDINGS', 'the folder with the whole recordings'),
+  TEST_RUNS: variable('TEST_RUNS', 'any number, for the tests that take many minutes'),
   linux: { isMet: () => process.platform === 'linux', reason: 'this is not Linux' },
   posix: { isMet: () => process.platform !== 'win32', reason: 'this is Windows' },
 } as const;

@@ -1,0 +1,110 @@
+import { globSync } from 'node:fs';
+import { setTimeout as delay } from 'node:timers/promises';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
+import { openStore } from '#store/openStore.ts';
+import type { TraceStore } from '#store/traceStore.ts';
+import type { ElasticsearchNode } from '../kit/elasticsearch/elasticsearch.ts';
+import { startCluster } from '../kit/elasticsearch/elasticsearchCluster.ts';
+import { Summarisers } from '../kit/elasticsearch/summarisers.ts';
+import { needs } from '../kit/setup/needs.ts';
+import { vectorPath } from '../kit/setup/vectorPath.ts';
+import { contentsOf } from './contents.ts';
+import { importInto } from './ownLogs.ts';
+
+/** Longer than FTL waits for a response. */
+const FREEZE_MS = 40_000;
+
+const stack = new AsyncDisposableStack();
+let nodes: Map<string, ElasticsearchNode>;
+let store: TraceStore;
+let sqlite: TraceStore;
+
+async function ask<T>(path: string, body?: object): Promise<T> {
+  const response = await fetch(`${[...nodes.values()][0]!.url}/${path}`, {
+    ...(body !== undefined && { method: 'PUT', body: JSON.stringify(body) }),
+    headers: { 'content-type': 'application/json' },
+  });
+  return (await response.json()) as T;
+}
+
+async function untilGreen(): Promise<void> {
+  await expect
+    .poll(() => ask('_cluster/health'), { interval: 1000 })
+    .toMatchObject({ status: 'green', number_of_nodes: 3 });
+}
+
+const recordShards = () => ask<{ node: string; prirep: string }[]>('_cat/shards/ftl-records?format=json');
+
+async function restart(node: ElasticsearchNode): Promise<void> {
+  await node.kill();
+  await node.restart();
+  await untilGreen();
+}
+
+type Disturbance = (targets: Readonly<Record<'master' | 'primary' | 'replica', ElasticsearchNode>>) => Promise<void>;
+
+const freezePrimary: Disturbance = async ({ primary }) => {
+  primary.pause();
+  await delay(FREEZE_MS);
+  primary.resume();
+};
+
+const restartInTurn: Disturbance = async () => {
+  for (const node of nodes.values()) {
+    await restart(node);
+  }
+};
+
+const loseReplica: Disturbance = async ({ replica }) => {
+  await replica.kill();
+  await replica.deleteData();
+  await replica.restart();
+};
+
+describe('four processes on a cluster of three nodes, with two shards and a replica', needs('TEST_RUNS'), () => {
+  beforeAll(async () => {
+    nodes = await startCluster(stack);
+    await ask('_component_template/ftl-custom', { template: { settings: { number_of_shards: 2 } } });
+    const url = `elasticsearch:${Array.from(nodes.values(), (node) => node.url).join()}`;
+    store = stack.adopt(await openStore(url), (one) => one.close());
+    sqlite = stack.adopt(await openStore('sqlite::memory:'), (one) => one.close());
+    const others = stack.use(new Summarisers(url));
+    await Promise.all([others.add(), others.add(), others.add()]);
+  });
+  afterAll(() => stack.disposeAsync());
+
+  test.for<[string, string, Disturbance]>([
+    ['the master is killed', 'blocks', ({ master }) => restart(master)],
+    ['the node of a primary shard is frozen', 'logs/orderer*', freezePrimary],
+    ['each node is killed and restarted in turn', 'logs/peer*org1*', restartInTurn],
+    ['the node of a replica loses its disk', 'logs/peer*org[!1]*', loseReplica],
+  ])('stores the same records and traces as SQLite while %s', async ([, files, disturb]) => {
+    await untilGreen();
+    const shards = await recordShards();
+    expect(shards.map(({ prirep }) => prirep).toSorted()).toEqual(['p', 'p', 'r', 'r']);
+    const holderOf = (role: string) => nodes.get(shards.find(({ prirep }) => prirep === role)!.node)!;
+    const [master] = await ask<[{ node: string }]>('_cat/master?format=json');
+    const targets = { master: nodes.get(master.node)!, primary: holderOf('p'), replica: holderOf('r') };
+
+    let disturbed: Promise<void> | undefined;
+    const append = store.append.bind(store);
+    using _ = vi.spyOn(store, 'append').mockImplementation((records, checkpoints) => {
+      const appending = append(records, checkpoints);
+      disturbed ??= records.length > 0 ? disturb(targets) : undefined;
+      return appending;
+    });
+    const paths = globSync(vectorPath('fabric-incidents', files)).toSorted();
+    await importInto(sqlite, paths);
+    await importInto(store, paths).finally(() => disturbed);
+    expect(disturbed).toBeDefined();
+    await untilGreen();
+    expect(await contentsOf(store)).toEqual(await contentsOf(sqlite));
+  });
+
+  test('derives the same incidents as SQLite afterwards', async () => {
+    const { incidents } = await readIncidents(sqlite);
+    expect(incidents.length).toBeGreaterThan(5);
+    expect((await readIncidents(store)).incidents).toEqual(incidents);
+  });
+});
