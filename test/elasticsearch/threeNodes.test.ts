@@ -96,7 +96,11 @@ describe('four processes on a cluster of three nodes, with two shards and a repl
     });
     const paths = globSync(vectorPath('fabric-incidents', files)).toSorted();
     await importInto(sqlite, paths);
-    await importInto(store, paths).finally(() => disturbed);
+    try {
+      await importInto(store, paths);
+    } finally {
+      await disturbed;
+    }
     expect(disturbed).toBeDefined();
     await untilGreen();
     expect(await contentsOf(store)).toEqual(await contentsOf(sqlite));
