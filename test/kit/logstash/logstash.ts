@@ -19,8 +19,8 @@ import { freePort } from '../../chaincode/freePort.ts';
 import { OrphanGuard } from '../processes/orphanGuard.ts';
 
 const SHIPPED = fileURLToPath(new URL('../../../elk/logstash', import.meta.url));
-/** Most of the start is spent in JRuby's compiler, which a process that lives for minutes does not need. */
-const JAVA_OPTIONS = '-Xms512m -Xmx512m -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djruby.compile.invokedynamic=false';
+/** A process that lives for minutes does not need the JVM's optimising compiler. */
+const JAVA_OPTIONS = '-Xms512m -Xmx512m -XX:TieredStopAtLevel=1 -XX:-UsePerfData';
 
 export interface LogstashOptions {
   /** The folder that the container has at `/certs`. */
