@@ -3,6 +3,7 @@
 import './debuggerGuard.js';
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { currentBundle } from './commandBundle.js';
 import { keepCompiledCode } from './compileCache.js';
 import { installedNode, isFitting, NODE_NEEDED } from './fittingNode.js';
 import { heapFlags, restartWithFlags } from './startFlags.js';
@@ -31,7 +32,7 @@ async function run() {
   keepCompiledCode();
   let cli;
   try {
-    cli = await import(entry.href);
+    cli = await import((currentBundle(entry, process.argv[2]) ?? entry).href);
   } catch (error) {
     if (error.code !== 'ERR_MODULE_NOT_FOUND' || !error.message.startsWith('Cannot find package')) {
       throw error;

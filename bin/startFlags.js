@@ -82,8 +82,7 @@ export function restartWithFlags() {
     [...process.argv, ...Object.values(process.env)].some((value) => value.includes('/fd/')) ||
     hasInheritedFiles();
   // The signal of a profiler would kill the new process, a debugger would lose it, and preloaded modules would run twice.
-  const isWatched = /-(prof|inspect|require|import)\b|(^| )-r /.test(nodeFlags());
-  if (needsDescriptors || isWatched) {
+  if (needsDescriptors || isWatched()) {
     return;
   }
   try {
@@ -96,6 +95,9 @@ export function restartWithFlags() {
     // The system or Node's permissions do not allow it. That costs only some memory and CPU time.
   }
 }
+
+/** Whether a profiler, a debugger or a preloaded module watches this process. */
+export const isWatched = () => /-(prof|inspect|require|import)\b|(^| )-r /.test(nodeFlags());
 
 function nodeFlags() {
   return [...process.execArgv, process.env.NODE_OPTIONS].join(' ');

@@ -1,7 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { bundleCommands } from './bundleCommands.ts';
 import { compileSources } from './compileSources.ts';
 import { writeDeclarations } from './declarations.ts';
 
@@ -12,7 +13,7 @@ import { writeDeclarations } from './declarations.ts';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const dist = join(root, 'dist');
 
-// This file is written last, so that the output of a failed build cannot run.
+// This file is written after the modules, so that the output of a failed build cannot run.
 rmSync(join(dist, 'package.json'), { force: true });
 const web = spawnSync(process.execPath, [join(root, 'build/web.ts'), '--if-stale'], { stdio: 'inherit' });
 if (web.status !== 0) {
@@ -26,17 +27,7 @@ for (const folder of readdirSync(dist).filter((name) => name !== 'web')) {
 const modules = compileSources(root, dist);
 writeDeclarations(root, dist);
 
-mkdirSync(join(dist, 'bin'), { recursive: true });
-for (const file of [
-  'ftl.js',
-  'compileCache.js',
-  'debuggerGuard.js',
-  'fittingNode.js',
-  'underNode.js',
-  'startFlags.js',
-]) {
-  copyFileSync(join(root, 'bin', file), join(dist, 'bin', file));
-}
+cpSync(join(root, 'bin'), join(dist, 'bin'), { recursive: true, filter: (path) => !path.endsWith('.ts') });
 cpSync(join(root, 'localnet/recording'), join(dist, 'localnet/recording'), { recursive: true });
 // The chaincode of the local network: JavaScript as it is, with a package.json of its own.
 cpSync(join(root, 'localnet/sample'), join(dist, 'localnet/sample'), { recursive: true });
@@ -60,4 +51,5 @@ const scope = {
   ),
 };
 writeFileSync(join(dist, 'package.json'), `${JSON.stringify(scope, null, 2)}\n`);
+await bundleCommands(new URL('../dist/app/cli/main.js', import.meta.url));
 process.stdout.write(`dist/ holds fabric-ftl ${manifest.version}: ${modules} modules and the page.\n`);

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 
 /**
  * npm's `prepare`. Builds where the package is packed, or installed elsewhere from its sources (`npm install git+https://…`). After
- * `npm ci` in a checkout there is nothing to do: sources run as they are, and `ftl start` builds the page.
+ * `npm ci` in a checkout it only bundles some commands: sources run as they are, and `ftl start` builds the page.
  */
 const { npm_command: command = '', npm_config_local_prefix: prefix } = process.env;
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -22,4 +22,8 @@ if (!isOwnInstall || command === 'pack' || command === 'publish') {
   }
   await import('../bin/requireNode.js');
   await import('./build.ts');
+} else {
+  // Without the bundler or a fitting Node, these commands run from their sources too, only slower.
+  const bundler = await import('./bundleCommands.ts').catch(() => null);
+  await bundler?.bundleCommands(new URL('../app/cli/main.ts', import.meta.url));
 }

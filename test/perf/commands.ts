@@ -1,6 +1,7 @@
 /** The CPU time of an import and of the commands that read its store, against `ftl --version`: `node test/perf/commands.ts FILE…`. */
 import { resolve } from 'node:path';
 import { median } from '#base/quantile.ts';
+import { bundleCommands } from '../../build/bundleCommands.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
 import { endedChildrenMs } from './processUse.ts';
@@ -19,6 +20,8 @@ async function run(...args: string[]) {
   return { stdout, ms: endedChildrenMs() - before };
 }
 
+// As `npm ci` does. The baseline is not bundled, so it still costs what it did in earlier releases.
+await bundleCommands(new URL('../../app/cli/main.ts', import.meta.url));
 // The first import also fills the cache of compiled code.
 await run('import', ...files);
 const imported = await run('import', ...files, '--store', 'sqlite:second.db');
