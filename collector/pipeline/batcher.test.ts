@@ -48,6 +48,30 @@ describe('Batcher', () => {
     ]);
   });
 
+  it.for([
+    ['a successful step and a mark wait for the next block', {}, 2800],
+    ['the next block is written after the short delay', { block: { number: 2 } }, 200],
+    ['a failure does not wait for the next block', { error: 'refused' }, 200],
+    ['an event of a node does not wait for the next block', { point: 'node.event' }, 200],
+  ] as const)('after a block, %s', async ([, fields, waitMs]) => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const batcher = new Batcher({ maxRecords: 5000, maxDelayMs: 200, maxQueued: 2 });
+    const write = async (more: object) => {
+      const [began, last] = [Date.now(), record(9)];
+      feed(batcher, new Stream('a'), 1);
+      batcher.add({ ...last, record: { ...last.record, ftl: { ...last.record.ftl, ...more } } });
+      batcher.mark(new Stream('heartbeat'));
+      vi.advanceTimersToNextTimer();
+      const { records, checkpoints } = (await batcher.take())!;
+      return [Date.now() - began, records.length, ...checkpoints.keys()];
+    };
+    expect(await write({ block: { number: 1 } })).toEqual([200, 2, 'a', 'heartbeat']);
+    expect(await write(fields)).toEqual([waitMs, 2, 'a', 'heartbeat']);
+    vi.advanceTimersByTime(3000);
+    expect(await write({})).toEqual([200, 2, 'a', 'heartbeat']);
+  });
+
   it('waits longer after a large batch, but not after a small batch', async () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());

@@ -117,11 +117,7 @@ export class RecordPipeline {
 
   /** Writes the checkpoint of `source` after all earlier records. */
   mark(source: CheckpointSource): void {
-    this.#batcher.lineDone(source);
-    // Seal the batch immediately, so that `idle` does not wait for more records.
-    if (this.#batcher.room() === undefined) {
-      this.#batcher.seal();
-    }
+    this.#batcher.mark(source);
   }
 
   /** Returns a promise only if the caller must wait for the store. */

@@ -229,7 +229,10 @@ export class TailStream {
         );
       }
       this.#splitter.push(buffer, bytesRead);
-      await this.#measure(handle);
+      this.#size = Math.max(this.#size, this.#splitter.readOffset);
+      if (bytesRead === buffer.length) {
+        await this.#measure(handle);
+      }
       return 'moved';
     } finally {
       this.#modules.buffers.release(buffer);
@@ -238,7 +241,6 @@ export class TailStream {
 
   /** Updates the file size for the lag metric, at most once per second. */
   async #measure(handle: FileHandle): Promise<void> {
-    this.#size = Math.max(this.#size, this.#splitter.readOffset);
     const now = this.#modules.clock();
     if (now - this.#measuredAt < 1000) {
       return;

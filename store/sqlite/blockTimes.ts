@@ -30,8 +30,9 @@ export class BlockTimes {
   firstSince(channel: number, time: number): number | null {
     let low = 0;
     let high = (this.#neighbour(channel, Infinity, '<')?.number ?? -1) + 1;
-    while (low < high) {
-      const middle = Math.floor((low + high) / 2);
+    // It begins with growing steps back from the newest block, because most searches are for a transaction in progress.
+    for (let step = 1; low < high; step *= 8) {
+      const middle = Math.max(high - step, Math.floor((low + high) / 2));
       const block = this.#neighbour(channel, middle - 1, '>');
       if (block !== null && block.roughTime < time) {
         low = block.number + 1;
