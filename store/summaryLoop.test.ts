@@ -84,6 +84,16 @@ it('under load, postpones transactions without a block despite one-second gaps, 
   expect([passes, loop.idle]).toEqual([[100, 400], true]);
 });
 
+it('under load, refreshes a shared store every two seconds, although records come every second', async () => {
+  const refresh = vi.fn<SummaryLoopModules['store']['refresh']>(async () => ({ refreshed: 200, remaining: 0 }));
+  const { loop } = start({ refresh }, { pollMs: 1000 });
+  for (let batch = 0; batch < 19; batch++) {
+    loop.wake();
+    await vi.advanceTimersByTimeAsync(1000);
+  }
+  expect(refresh).toHaveBeenCalledTimes(10);
+});
+
 it('summarises records that other processes append to a shared store', async () => {
   vi.useRealTimers();
   const store = await openStore('sqlite::memory:');

@@ -32,10 +32,10 @@ export interface SummaryLoopModules {
 const STEP = 500;
 /**
  * A transaction's records arrive over about a second, and each pass in that time summarises it again. The pause between passes therefore
- * grows with the number of traces in the last pass. A shared store cannot postpone single traces (`quietMs`), so its maximum pause is
- * longer.
+ * grows with the number of traces in the last pass. A shared store cannot postpone single traces (`quietMs`), and each of its passes
+ * refreshes several indices, so its pauses are longer.
  */
-const SPACING_MS = { perTrace: 4, min: 30, max: 1000, maxShared: 2000 } as const;
+const SPACING_MS = { own: { perTrace: 4, min: 30, max: 1000 }, shared: { perTrace: 10, min: 30, max: 2000 } } as const;
 /** A pass with more traces than this indicates load. Under load, the store postpones traces that are still getting records. */
 const LOAD_TRACES = 50;
 /** Without records for this long, a transaction in a block is probably complete. */
@@ -123,7 +123,9 @@ export class SummaryLoop implements Summaries {
       return;
     }
     const regular = Math.max(this.#spacedUntil, this.#isWoken ? 0 : this.#dueAt);
-    const lull = this.#wokenAt + (this.#passedAt < this.#wokenAt + LULL_MS ? LULL_MS : LOAD_ENDS_MS);
+    // Under load, a short lull follows each batch of records. It would undo the longer pause of a shared store.
+    const isSpaced = this.#isUnderLoad && this.#options.pollMs !== undefined;
+    const lull = this.#wokenAt + (!isSpaced && this.#passedAt < this.#wokenAt + LULL_MS ? LULL_MS : LOAD_ENDS_MS);
     const at = Math.min(regular, this.#isWoken || this.#hasHeldBack ? lull : Infinity);
     if (at !== Infinity) {
       this.#timer = setTimeout(() => void this.#pass(), Math.max(0, at - performance.now())).unref();
@@ -163,8 +165,8 @@ export class SummaryLoop implements Summaries {
     // Once records have stopped arriving, traces are still held back only if the store asks for another refresh soon.
     this.#hasHeldBack &&= began < this.#wokenAt + LULL_MS || dueInMs <= LOAD_ENDS_MS;
     this.#isUnderLoad ||= refreshed > LOAD_TRACES;
-    const { perTrace, min, max, maxShared } = SPACING_MS;
-    this.#spacedUntil = began + Math.min(pollMs === Infinity ? max : maxShared, Math.max(min, refreshed * perTrace));
+    const { perTrace, min, max } = SPACING_MS[pollMs === Infinity ? 'own' : 'shared'];
+    this.#spacedUntil = began + Math.min(max, Math.max(min, refreshed * perTrace));
     const due = remaining > 0 ? 0 : dueInMs;
     const pause = due === Infinity ? due : Math.min(PAUSE_MS.max, Math.max(PAUSE_MS.min, due));
     const isReading = began < Math.max(this.#startedAt, this.#wokenAt) + READING_MS;

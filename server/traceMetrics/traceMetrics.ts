@@ -19,8 +19,8 @@ import { distinctFindings, factsOf, findingBit, HAS_CODE, HAS_STATE } from './tr
 import { isCounted } from '#trace/states.ts';
 
 export const TRACE_METRICS = {
-  /** Milliseconds between reads of the store's changes. */
-  pollMs: 1000,
+  /** Milliseconds between reads of the store's changes. Each read of whole traces makes Elasticsearch refresh its indices. */
+  pollMs: 2500,
   /** Milliseconds without a change after which a trace is counted. */
   settleMs: 5000,
   /** Maximum number of traces per read of the store. */
@@ -151,7 +151,7 @@ export class TraceMetrics {
     this.#changes.leave(this.#follower);
   }
 
-  /** Logs once per outage, because the loops run every second. */
+  /** Logs once per outage, because the loops run every few seconds. */
   #readFailed(error: unknown, isFirst: boolean): void {
     this.#gauges.pollErrors.inc();
     if (isFirst) {
@@ -257,12 +257,11 @@ export class TraceMetrics {
     if (summaries.length > chosen.length) {
       this.#gauges.uncounted.inc({ reason: 'sampled' }, summaries.length - chosen.length);
     }
-    for (const { channel, txId, traceId } of chosen) {
-      if (this.#stop.signal.aborted) {
-        return;
-      }
-      const trace = await this.#store.trace({ channel, txId });
-      if (trace === null) {
+    // Elasticsearch answers concurrent reads with the same few searches.
+    const traces = await Promise.all(chosen.map(({ channel, txId }) => this.#store.trace({ channel, txId })));
+    for (const [at, { channel, txId, traceId }] of chosen.entries()) {
+      const trace = traces[at];
+      if (!trace) {
         continue;
       }
       this.#budget.spend(trace.edges.length);

@@ -7,7 +7,7 @@ import { treeCpuMs, treeResidentMb } from '../processUse.ts';
 import type { Source } from './sources.ts';
 
 /** Longer than the delay after which the metrics count a trace, so that this work is included. */
-const REST_SECONDS = 7;
+const REST_SECONDS = 11;
 /** A process counts as idle if it uses at most this many milliseconds of CPU per second. */
 const RESTING_MS = 60;
 const MAX_RESTS = 20;
