@@ -2,6 +2,7 @@ import { globSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { incidentReaderOf } from '#diagnosis/incidents/reading/incidentReader.ts';
+import { TraceExplainer } from '#diagnosis/traces/traceExplainer.ts';
 import { refreshAll } from '#store/conformance/readEverything.ts';
 import { StoreError } from '#store/errors.ts';
 import { openStore } from '#store/openStore.ts';
@@ -9,7 +10,7 @@ import type { TraceStore } from '#store/traceStore.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { logRecords } from '#test/unit/assembleRecorded.ts';
 import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
-import { DERIVATION_CHECKPOINT, withStoredReport } from './storedReport.ts';
+import { DERIVATION_CHECKPOINT, storedReportFor, withStoredReport } from './storedReport.ts';
 
 const RECORDS = logRecords(globSync(vectorPath('fabric-incidents', 'logs/orderer1*'))[0]!, 'all');
 const URL = 'sqlite::memory:';
@@ -59,4 +60,27 @@ test.for(['saveIncidents', 'append'] as const)('shows every incident although %s
   const report = await shownIncidents(store);
   expect(report.incidents).not.toEqual([]);
   expect(await shownIncidents(store)).toEqual(report);
+});
+
+test('explains a trace from the stored incidents only if a derivation gives the same', async () => {
+  const { store } = await filledStore();
+  await store.append(logRecords(globSync(vectorPath('fabric-incidents', 'logs/peer0*org1*'))[0]!, 'all'));
+  await refreshAll(store);
+  const { items } = await store.traces({ limit: 500 });
+  const traces = await Promise.all(items.map(async (key) => (await store.trace(key))!));
+  const withReports = async () => {
+    const all = await Promise.all(
+      traces.map(async (trace) => ({ trace, report: await storedReportFor(store, trace) })),
+    );
+    return all.filter(({ report }) => report !== undefined);
+  };
+  // Nothing is stored yet, as with a collector that has not derived the latest incidents.
+  const early = await withReports();
+  const derived = new TraceExplainer(store, await shownIncidents(store));
+  const late = await withReports();
+  expect(early).not.toEqual([]);
+  expect(late.length).toBeGreaterThan(early.length);
+  for (const { trace, report } of [...early, ...late]) {
+    expect(await new TraceExplainer(store, report).explain(trace)).toEqual(await derived.explain(trace));
+  }
 });

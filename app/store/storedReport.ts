@@ -8,9 +8,11 @@ import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { IncidentTable } from '#diagnosis/incidents/stored/incidentTable.ts';
 import { storedListsOf, tiedIncidents } from '#diagnosis/incidents/stored/storedIncident.ts';
+import { isExplainedBy } from '#diagnosis/traces/traceExplainer.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { HEARTBEAT_PREFIX, joinHeartbeats } from '#trace/checkpoints/heartbeats.ts';
 import { readLag } from '#trace/lag.ts';
+import type { Trace } from '#trace/trace.ts';
 import { isSharedStore } from './configuredStore.ts';
 
 /** This checkpoint holds digests of the evidence and of the incidents of the last derivation. Without it, incidents are derived again. */
@@ -33,9 +35,7 @@ async function storedOrDerived(store: TraceStore): Promise<IncidentReport> {
   const others = [...checkpoints].filter(([key]) => key !== DERIVATION_CHECKPOINT);
   const evidence = digestOf([FTL_VERSION, await store.revision(), (await store.info()).records, ...others]);
   if (last?.evidence === evidence) {
-    const table = new IncidentTable(store, Date.now);
-    await table.load();
-    const stored = { at: last.at, isLive: false, ...storedListsOf(table.all.values()) };
+    const stored = await readStored(store, last.at);
     // The rows differ if they could not be written, or if another process has changed them.
     if (digestOfIncidents(stored) === last.incidents) {
       return stored;
@@ -48,6 +48,19 @@ async function storedOrDerived(store: TraceStore): Promise<IncidentReport> {
     await store.append([], new Map([[DERIVATION_CHECKPOINT, derivation]])).catch(() => {});
   }
   return report;
+}
+
+/** The stored incidents, if they suffice to explain a trace. Unlike `withStoredReport`, this also works while the store changes. */
+export async function storedReportFor(store: TraceStore, trace: Trace): Promise<IncidentReport | undefined> {
+  // A trace is shown even if its incidents cannot be read.
+  const report = await readStored(store, null).catch(() => undefined);
+  return report && isExplainedBy(report, trace) ? report : undefined;
+}
+
+async function readStored(store: TraceStore, at: string | null): Promise<IncidentReport> {
+  const table = new IncidentTable(store, Date.now);
+  await table.load();
+  return { at, isLive: false, ...storedListsOf(table.all.values()) };
 }
 
 const digestOfIncidents = (report: IncidentReport): string =>

@@ -3,7 +3,7 @@ import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { Point } from '#trace/record/points.ts';
 import type { FtlFields, ResultDifference, StoredRecord } from '#trace/record/record.ts';
 import { FAILED_STATES, type TxState } from '#trace/states.ts';
-import type { TraceSummary } from '#trace/trace.ts';
+import type { Trace, TraceSummary } from '#trace/trace.ts';
 import { byTime } from './time.ts';
 import { writerOf } from './writer.ts';
 import { unansweredCall } from '#trace/findings/callUnanswered.ts';
@@ -63,7 +63,7 @@ export interface TroubledTransaction {
 }
 
 /** Selects the same transactions as a search with `hasProblem` or `minDurationUs`. */
-export const isTroubled = ({ state, findings, durationUs }: TraceSummary): boolean =>
+export const isTroubled = ({ state, findings, durationUs }: Trace | TraceSummary): boolean =>
   (FAILED_STATES as readonly TxState[]).includes(state) ||
   findings.some(({ severity }) => severity !== 'info') ||
   (durationUs ?? 0) >= DELAYED_US;

@@ -11,8 +11,9 @@ import type { Text } from '#trace/texts/text.ts';
 import type { Finding, Trace } from '#trace/trace.ts';
 import { memoised } from '#base/memoised.ts';
 import { findCause } from '../causes/findCause.ts';
-import type { Effect, Incident, RelatedTransaction } from '../incidents/incident.ts';
+import type { Effect, Incident, IncidentReport, RelatedTransaction } from '../incidents/incident.ts';
 import { type IncidentSource, shownIncidents } from '../incidents/readIncidents.ts';
+import { isTroubled } from '../signals/troubledTransaction.ts';
 import { citedEvents, incidentsInTheWay } from './citedEvents.ts';
 
 const TEXTS = defineTexts('traceExplainer', {
@@ -43,8 +44,10 @@ export class TraceExplainer {
   #report: ReturnType<typeof shownIncidents> | undefined;
   #context: ReturnType<typeof readContext> | undefined;
 
-  constructor(store: IncidentSource) {
+  /** @param report replaces the incidents that the store shows */
+  constructor(store: IncidentSource, report?: IncidentReport) {
     this.#store = store;
+    this.#report = report && Promise.resolve(report);
   }
 
   /** Returns the incidents of a trace, and the trace with the nodes' reports about them added to `events` and to a finding. */
@@ -54,10 +57,7 @@ export class TraceExplainer {
     if (report === null) {
       return { trace, ties: [] };
     }
-    const ties = report.incidents.flatMap((incident) => {
-      const found = findIn(report.affected.get(incident.id), trace) ?? findIn(report.related?.get(incident.id), trace);
-      return found === undefined ? [] : [{ incident, effect: found.effect }];
-    });
+    const ties = tiesOf(trace, report);
     if (findingAbout(trace, []) === undefined) {
       return { trace, ties };
     }
@@ -91,6 +91,20 @@ export class TraceExplainer {
     const sentences = incidents.map(({ title, cause, remedy }) => TEXTS.incident({ title, cause, remedy }));
     return withSentences(trace, findingAbout(trace, incidents) ?? trace.findings[0]!, sentences);
   }
+}
+
+const tiesOf = (trace: Trace, { incidents, affected, related }: IncidentReport): Tie[] =>
+  incidents.flatMap((incident) => {
+    const found = findIn(affected.get(incident.id), trace) ?? findIn(related?.get(incident.id), trace);
+    return found === undefined ? [] : [{ incident, effect: found.effect }];
+  });
+
+/** Whether an earlier report suffices for a trace, because the trace's incidents have ended, or because no incident can concern it. */
+export function isExplainedBy(report: IncidentReport, trace: Trace): boolean {
+  const ties = tiesOf(trace, report);
+  return ties.length > 0
+    ? ties.every(({ incident }) => incident.to !== null)
+    : !isTroubled(trace) && findingAbout(trace, []) === undefined;
 }
 
 type Tied = Pick<Trace, 'channel' | 'txId'> & Pick<Tie, 'effect'>;

@@ -59,7 +59,8 @@ export function requireIncident(report: IncidentReport, id: string): Incident {
 export async function withIncidents(
   store: UserStore,
   trace: Trace,
+  report?: IncidentReport,
 ): Promise<Trace & { readonly incidents: IncidentOfTraceJson[] }> {
-  const { trace: explained, ties } = await new TraceExplainer(store).explain(trace);
+  const { trace: explained, ties } = await new TraceExplainer(store, report).explain(trace);
   return { ...explained, incidents: ties.map(({ incident, effect }) => describeEffect(incident, effect)) };
 }

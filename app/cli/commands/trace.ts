@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { storedReportFor } from '#app/store/storedReport.ts';
 import { maskedTrace } from '#trace/contents/endorsedValues.ts';
 import { transactionContents } from '#server/contents/transactionContents.ts';
 import { withIncidents } from '#server/incidents/findIncidents.ts';
@@ -35,7 +36,7 @@ Exit status: 0 if found, 1 if not found or ambiguous.`,
         if (found === null) {
           return;
         }
-        const trace = await withIncidents(store, await maskedTrace(store, found));
+        const trace = await withIncidents(store, await maskedTrace(store, found), await storedReportFor(store, found));
         const spans = await store.spans(trace);
         const { contents, missing } = await transactionContents(store, (keys) => store.contents(keys), trace);
         if (command.opts().json === true) {
