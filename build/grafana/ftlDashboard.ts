@@ -96,6 +96,17 @@ export const FTL_ITSELF: DashboardSpec = {
         about: 'With --probe: the height of each node, by channel.',
         queries: [['ftl_probe_height', '{{node}} {{channel}}']],
       },
+      {
+        title: 'Probe response time',
+        about: 'With --probe: the slowest of the latest answers of each node.',
+        queries: [['max by (node) (ftl_probe_duration_seconds)', '{{node}}']],
+        unit: 's',
+      },
+      {
+        title: 'Spare organisations',
+        about: 'With --probe: how many organisations can fail before the endorsement policy cannot be satisfied.',
+        queries: [['min by (channel, chaincode) (ftl_probe_spare_organizations)', '{{channel}} {{chaincode}}']],
+      },
     ],
     Server: [
       {

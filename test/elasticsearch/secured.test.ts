@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { parse } from 'yaml';
 import { type Issued, issueAuthority, issueTls } from '#fabric/crypto/issueCertificates.ts';
 import { exampleRecords } from '#store/conformance/exampleRecords.ts';
 import { refreshAll } from '#store/conformance/readEverything.ts';
@@ -13,8 +14,10 @@ import { SUMMARY_MAPPING } from '#store/elasticsearch/mappings.ts';
 import { openStore } from '#store/openStore.ts';
 import { GRAFANA_ROLE } from '../../elk/setup/security.ts';
 import { ElasticsearchNode } from '../kit/elasticsearch/elasticsearch.ts';
+import { GRAFANA } from '../kit/monitoring/ruleFiles.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
 import { T0, TX_ID } from '../kit/trace/exampleNetwork.ts';
+import { importInto, writeOwnLogs } from './ownLogs.ts';
 
 /** The test uses no API keys, because the minimal distribution lacks an analyser that they need. */
 const PASSWORD = 'open sesame, please';
@@ -137,6 +140,51 @@ test("lets Grafana's role check the cluster's health and read the records, but n
       index,
     ).rejects.toThrow('lack the required privileges');
   }
+});
+
+interface DataSource {
+  readonly jsonData: Record<'index' | 'timeField' | 'logMessageField' | 'logLevelField', string> & {
+    readonly dataLinks: readonly [{ readonly field: string }];
+  };
+}
+
+test("answers a query for logs with the role and the fields of Grafana's data source", async () => {
+  const file = readFileSync(join(GRAFANA, 'provisioning/datasources/elasticsearch.yaml'), 'utf8');
+  const [{ jsonData }] = (parse(file) as { datasources: [DataSource] }).datasources;
+  const {
+    index,
+    timeField,
+    logMessageField,
+    logLevelField,
+    dataLinks: [link],
+  } = jsonData;
+  const url = `elasticsearch:${node.url}`;
+  const access = { password: PASSWORD, ca: authority.certificatePem };
+  const store = await openStore(url, { elasticsearch: { ...access, user: 'ftl' } });
+  onTestFinished(() => store.close());
+  await importInto(store, writeOwnLogs(join(folder, 'grafana'), 200));
+  const grafana = new Connection(parseElasticsearchUrl(url), { ...access, user: 'grafana' });
+  onTestFinished(() => grafana.close());
+
+  const range = { [timeField]: { gte: 0, lte: 4e12, format: 'epoch_millis' } };
+  const volume = { date_histogram: { field: timeField, fixed_interval: '1h', min_doc_count: 1 } };
+  const search = {
+    query: { bool: { filter: [{ range }, { query_string: { query: `${link.field}:* AND ${logLevelField}:info` } }] } },
+    sort: [{ [timeField]: 'desc' as const }],
+    fields: [timeField, link.field, { field: logMessageField, include_unmapped: true }],
+    aggs: { levels: { terms: { field: logLevelField }, aggs: { volume } } },
+    size: 1,
+  };
+  const { responses } = await grafana.run((client) => client.msearch({ searches: [{ index }, search] }));
+  const text = [expect.any(String)];
+  expect(responses).toMatchObject([
+    {
+      hits: { hits: [{ fields: { [timeField]: text, [link.field]: text, [logMessageField]: text } }] },
+      aggregations: {
+        levels: { buckets: [{ key: 'info', volume: { buckets: expect.arrayContaining([expect.anything()]) } }] },
+      },
+    },
+  ]);
 });
 
 test.for(['reader', 'observer'])(

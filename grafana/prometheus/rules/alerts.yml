@@ -75,6 +75,31 @@ groups:
           description_zh: 'Prometheus 没有带 `kind` 标签（peer 或 orderer）的目标，因此有关节点的告警无法触发。请检查 prometheus.yml 中的目标文件，以及 Prometheus 的 Targets 页面。'
           runbook_url: http://localhost:3850/runbooks/FtlNoNodes
 
+  # Both compare with the last day, because FTL may have no route to a node, and a policy may always need every organisation.
+  - name: ftl-probes
+    rules:
+      - alert: FtlProbeFails
+        expr: ftl_probe_success == 0 and max_over_time(ftl_probe_success[1d]) == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.node }} fails the probe {{ $labels.question }} {{ $labels.channel }} {{ $labels.chaincode }}'
+          summary_zh: '{{ $labels.node }} 未通过探测 {{ $labels.question }} {{ $labels.channel }} {{ $labels.chaincode }}'
+          description: 'The node passed this probe within the last day. Read the error on its page in FTL. If all nodes fail, check the connection of FTL’s machine.'
+          description_zh: '该节点在过去一天内曾通过此探测。请在 FTL 的节点页面查看错误。如果所有节点都未通过，请检查 FTL 所在机器的网络连接。'
+          runbook_url: http://localhost:3850/runbooks/FtlProbeFails
+
+      - alert: FtlNoSpareEndorser
+        expr: ftl_probe_spare_organizations == 0 and max_over_time(ftl_probe_spare_organizations[1d]) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.node }} sees no spare endorsing organisation for {{ $labels.chaincode }} on {{ $labels.channel }}'
+          summary_zh: '{{ $labels.node }} 发现通道 {{ $labels.channel }} 上的 {{ $labels.chaincode }} 没有备用的背书组织'
+          description: 'It saw one within the last day. One more failing organisation can stop endorsements. Check which peers are missing, and whether the policy has changed.'
+          description_zh: '过去一天内曾有备用组织。再有一个组织发生故障，背书就可能中断。请检查缺少哪些节点，以及背书策略是否已更改。'
+          runbook_url: http://localhost:3850/runbooks/FtlNoSpareEndorser
+
   - name: ftl-height
     rules:
       - alert: FtlPeerBehind

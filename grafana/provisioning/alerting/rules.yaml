@@ -205,6 +205,75 @@ groups:
           runbook_url: http://localhost:3850/runbooks/FtlNoNodes
         isPaused: false
   - orgId: 1
+    name: ftl-probes
+    folder: FTL
+    interval: 1m
+    rules:
+      - uid: d14e5e53fe277e28
+        title: FtlProbeFails
+        condition: B
+        data:
+          - refId: A
+            relativeTimeRange:
+              from: 600
+              to: 0
+            datasourceUid: ftl-prometheus
+            model:
+              refId: A
+              expr: ftl_probe_success == 0 and max_over_time(ftl_probe_success[1d]) == 1
+              instant: true
+              range: false
+          - refId: B
+            datasourceUid: __expr__
+            model:
+              refId: B
+              type: math
+              expression: is_number($A)
+        noDataState: OK
+        execErrState: Error
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} fails the probe {{ $labels.question }} {{ $labels.channel }} {{ $labels.chaincode }}"
+          summary_zh: "{{ $labels.node }} 未通过探测 {{ $labels.question }} {{ $labels.channel }} {{ $labels.chaincode }}"
+          description: The node passed this probe within the last day. Read the error on its page in FTL. If all nodes fail, check the connection of FTL’s machine.
+          description_zh: 该节点在过去一天内曾通过此探测。请在 FTL 的节点页面查看错误。如果所有节点都未通过，请检查 FTL 所在机器的网络连接。
+          runbook_url: http://localhost:3850/runbooks/FtlProbeFails
+        isPaused: false
+      - uid: 86595cba34e7e911
+        title: FtlNoSpareEndorser
+        condition: B
+        data:
+          - refId: A
+            relativeTimeRange:
+              from: 600
+              to: 0
+            datasourceUid: ftl-prometheus
+            model:
+              refId: A
+              expr: ftl_probe_spare_organizations == 0 and max_over_time(ftl_probe_spare_organizations[1d]) > 0
+              instant: true
+              range: false
+          - refId: B
+            datasourceUid: __expr__
+            model:
+              refId: B
+              type: math
+              expression: is_number($A)
+        noDataState: OK
+        execErrState: Error
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} sees no spare endorsing organisation for {{ $labels.chaincode }} on {{ $labels.channel }}"
+          summary_zh: "{{ $labels.node }} 发现通道 {{ $labels.channel }} 上的 {{ $labels.chaincode }} 没有备用的背书组织"
+          description: It saw one within the last day. One more failing organisation can stop endorsements. Check which peers are missing, and whether the policy has changed.
+          description_zh: 过去一天内曾有备用组织。再有一个组织发生故障，背书就可能中断。请检查缺少哪些节点，以及背书策略是否已更改。
+          runbook_url: http://localhost:3850/runbooks/FtlNoSpareEndorser
+        isPaused: false
+  - orgId: 1
     name: ftl-height
     folder: FTL
     interval: 1m

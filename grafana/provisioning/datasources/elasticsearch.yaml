@@ -19,7 +19,8 @@ datasources:
       index: ftl-records
       timeField: '@timestamp'
       tlsAuthWithCACert: true
-      logMessageField: message
+      # Records from Go's logs and from blocks have no `message`.
+      logMessageField: ftl.point
       logLevelField: log.level
       # In Explore: from a record to its transaction's page.
       dataLinks:

@@ -45,6 +45,7 @@ export const SAME_FAULT: readonly SameFault[] = [
   // Alerts that report the same fault as an incident.
   [NODE_FAULTS, ['FtlPeerDown', 'FtlOrdererDown', 'FtlPeerSilentInGossip'], NODE],
   [['peer_behind', ...NODE_FAULTS, ...COMMIT_FAULTS], ['FtlPeerBehind', 'FtlPeerStuck', 'FtlPeerBehindInTraces'], NODE],
+  [['peer_behind', 'certificate_expired', ...NODE_FAULTS, ...COMMIT_FAULTS], ['FtlProbeFails'], NODE],
   [COMMIT_FAULTS, ['FtlNodeUnhealthy'], NODE],
   [['disk_full'], ['FtlDiskFull'], NODE],
   [['certificate_expired'], ['FtlCertificateExpires7d'], NODE],
