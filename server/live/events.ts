@@ -60,8 +60,9 @@ export function heartbeat(): string {
   return ': heartbeat\n\n';
 }
 
-export function noticeEvent(notice: Notice): string {
-  return event(notice, '{}');
+/** A browser cannot ask about a store that hangs, because waiting requests soon occupy all its connections. So `store` has the answer. */
+export function noticeEvent(notice: Notice, seen: string): string {
+  return event(notice, notice === 'store' ? seen : '{}');
 }
 
 export function gapEvent(from: number, to: number, reason: GapReason): string {

@@ -319,6 +319,22 @@ describe('change notices', () => {
     expect([await next(), await next()].toSorted()).toEqual(['health', 'statistics']);
   });
 
+  it('reports a store that hangs, while other notices wait for it, and its recovery', async () => {
+    let answer = Promise.resolve(1);
+    const options = { live: { noticeMs: 5, storeMs: 5 }, limits: { healthMs: 5 } };
+    const server = await testServer(options, [], replacing({ revision: () => answer }));
+    stops.push(() => server.stop());
+    await listen(server, {}, '?events=statistics');
+    const reader = await listen(server, {}, '?events=store');
+    const next = async () => (await reader.next())?.data;
+    expect(await next()).toEqual({ responds: true });
+    const hanging = Promise.withResolvers<number>();
+    answer = hanging.promise;
+    expect(await next()).toEqual({ responds: false });
+    hanging.resolve(1);
+    expect(await next()).toEqual({ responds: true });
+  });
+
   it('sends no notices to listeners that did not subscribe to them', async () => {
     const server = await running({ live: { noticeMs: 5 } });
     const reader = await listen(server);

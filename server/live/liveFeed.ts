@@ -10,7 +10,7 @@ import { Audience, type Known, type Subject } from './audience.ts';
 import { type LiveEvent, type Notice, NOTICES } from './eventNames.ts';
 import { BatchEvents } from './events.ts';
 import { LiveListener } from './liveListener.ts';
-import { type Look, Notices } from './notices.ts';
+import { type Look, NoticePoll } from './notices.ts';
 import type { ChangeFollower, StoreChanges } from './storeChanges.ts';
 import type { TraceConditions } from './traceFilter.ts';
 
@@ -43,7 +43,7 @@ export class LiveFeed {
   readonly #listeners = new Set<LiveListener>();
   /** Keyed by the events, filter and visibility that their listeners share. */
   readonly #audiences = new Map<string, Audience>();
-  readonly #notices: Notices;
+  readonly #notices: readonly (readonly [Notice, NoticePoll])[];
   readonly #follower: ChangeFollower;
   /** Streams being opened; they count towards the limit. */
   #opening = 0;
@@ -52,7 +52,10 @@ export class LiveFeed {
   constructor(options: LiveOptions, modules: FeedModules) {
     this.#options = options;
     this.#modules = modules;
-    this.#notices = new Notices(options.noticeMs, modules.looks);
+    this.#notices = NOTICES.map((notice) => [
+      notice,
+      new NoticePoll(notice === 'store' ? options.storeMs : options.noticeMs, modules.looks[notice]),
+    ]);
     this.#follower = {
       everyMs: options.pollMs,
       receive: (changes) => this.#broadcast(changes),
@@ -99,12 +102,10 @@ export class LiveFeed {
       return;
     }
     const listener = this.#open(response, after ?? newest);
-    const reader = {
-      wanted: new Set(NOTICES.filter((notice) => events.includes(notice))),
-      tell: (notice: Notice) => listener.notify(notice),
-    };
-    this.#notices.join(reader);
-    response.once('close', () => this.#notices.leave(reader));
+    const subscriptions = this.#notices
+      .filter(([notice]) => events.includes(notice))
+      .map(([notice, poll]) => poll.subscribe((seen) => listener.notify(notice, seen)));
+    response.once('close', () => subscriptions.forEach((end) => end()));
     const subject = { traces: events.includes('trace'), blocks: events.includes('block'), conditions, visible };
     if (!subject.traces && !subject.blocks) {
       return;
@@ -224,7 +225,7 @@ export class LiveFeed {
   /** Ends every stream. Browsers reconnect by themselves when the server is back. */
   close(): void {
     this.#isClosed = true;
-    this.#notices.close();
+    this.#notices.forEach(([, poll]) => poll.close());
     this.#modules.changes.leave(this.#follower);
     for (const listener of this.#listeners) {
       listener.end();

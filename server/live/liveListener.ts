@@ -66,10 +66,10 @@ export class LiveListener {
     this.revision = revision;
   }
 
-  /** Skips a slow client, because it gets a `gap` event anyway, which makes it reload everything. */
-  notify(notice: Notice): void {
-    if (this.open && !this.#waiting) {
-      this.#response.write(noticeEvent(notice));
+  /** Skips a slow client, because it gets a `gap` event anyway, which makes it reload everything. Only `store` cannot be reloaded. */
+  notify(notice: Notice, seen: string): void {
+    if (this.open && (!this.#waiting || notice === 'store')) {
+      this.#response.write(noticeEvent(notice, seen));
     }
   }
 

@@ -1,44 +1,34 @@
 import { sleep } from '#base/clock.ts';
-import type { Notice } from './eventNames.ts';
 
 /** Reads the current API response, as a text that changes whenever the response changes. */
 export type Look = () => Promise<string>;
 
-interface Reader {
-  readonly wanted: ReadonlySet<Notice>;
-  tell(notice: Notice): void;
-}
+type Subscriber = (seen: string) => void;
 
 /**
- * Polls API responses for changes, once for all subscribers, and only while there are any. A new subscriber is notified of each response
- * after the next poll, because the response may have changed since the subscriber read it.
+ * Polls one API response for changes, once for all subscribers, and only while there are any. A new subscriber is notified after the next
+ * poll, because the response may have changed since it was read. Each notice has its own poll, so that a hanging read delays no other.
  */
-export class Notices {
+export class NoticePoll {
   readonly #everyMs: number;
-  readonly #looks: Readonly<Record<Notice, Look>>;
-  readonly #seen = new Map<Notice, string>();
-  /** For each reader, whether it has received anything yet. */
-  readonly #readers = new Map<Reader, boolean>();
+  readonly #look: Look;
+  /** The response of which each subscriber was last notified. */
+  readonly #subscribers = new Map<Subscriber, string | null>();
   readonly #stop = new AbortController();
   #isRunning = false;
 
-  constructor(everyMs: number, looks: Readonly<Record<Notice, Look>>) {
+  constructor(everyMs: number, look: Look) {
     this.#everyMs = everyMs;
-    this.#looks = looks;
+    this.#look = look;
   }
 
-  join(reader: Reader): void {
-    if (reader.wanted.size === 0) {
-      return;
-    }
-    this.#readers.set(reader, false);
+  /** Returns a function that ends the subscription. */
+  subscribe(subscriber: Subscriber): () => void {
+    this.#subscribers.set(subscriber, null);
     if (!this.#isRunning) {
       void this.#run();
     }
-  }
-
-  leave(reader: Reader): void {
-    this.#readers.delete(reader);
+    return () => void this.#subscribers.delete(subscriber);
   }
 
   close(): void {
@@ -48,40 +38,19 @@ export class Notices {
   async #run(): Promise<void> {
     const { signal } = this.#stop;
     this.#isRunning = true;
-    while (this.#readers.size > 0 && !signal.aborted) {
-      await sleep(this.#everyMs, signal);
-      if (!signal.aborted) {
-        await this.#look();
+    await sleep(this.#everyMs, signal);
+    while (this.#subscribers.size > 0 && !signal.aborted) {
+      const joined = [...this.#subscribers];
+      // A read error also counts as a change of the response.
+      const seen = await this.#look().catch(String);
+      for (const [subscriber, last] of joined) {
+        if (last !== seen && this.#subscribers.has(subscriber)) {
+          this.#subscribers.set(subscriber, seen);
+          subscriber(seen);
+        }
       }
+      await sleep(this.#everyMs, signal);
     }
     this.#isRunning = false;
-  }
-
-  async #look(): Promise<void> {
-    const joined = [...this.#readers.keys()];
-    const wanted = new Set(joined.flatMap((reader) => [...reader.wanted]));
-    const changed = new Set<Notice>();
-    await Promise.all(
-      Array.from(wanted, async (notice) => {
-        // A read error also counts as a change of the response.
-        const now = await this.#looks[notice]().catch(String);
-        if (this.#seen.get(notice) !== now) {
-          changed.add(notice);
-        }
-        this.#seen.set(notice, now);
-      }),
-    );
-    for (const reader of joined) {
-      const isTold = this.#readers.get(reader);
-      if (isTold === undefined) {
-        continue;
-      }
-      this.#readers.set(reader, true);
-      for (const notice of reader.wanted) {
-        if (!isTold || changed.has(notice)) {
-          reader.tell(notice);
-        }
-      }
-    }
   }
 }

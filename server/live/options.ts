@@ -3,6 +3,8 @@ export const LIVE = {
   pollMs: 300,
   /** Milliseconds between checks of other data, such as the state of the nodes, while a client listens for them. */
   noticeMs: 5000,
+  /** Milliseconds between checks of whether the store responds. */
+  storeMs: 1000,
   heartbeatMs: 15_000,
   /** Milliseconds after which a browser reconnects. */
   retryMs: 2000,

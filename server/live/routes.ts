@@ -40,6 +40,7 @@ matches. The client may not have received it before. With \`channel\`, only bloc
 \`events\` selects other events, which have no data. They mean that responses may have changed: \`nodes\` for \`/nodes\`, \`/monitoring\`, health and
 log specifications, \`alerts\` for \`/alerts\`, \`metrics\` for the metrics of nodes, \`statistics\` for \`/statistics\`, \`/channels\` and \`/leaders\`,
 \`health\` for \`/healthz\`, \`incidents\` for \`/status\` and \`/incidents\`. Each is sent at most every five seconds, and once soon after the stream starts.
+\`store\` has the data \`{"responds": false}\` once a read of the store fails or takes three seconds, and \`true\` when it responds.
 
 \`id\` is the store's revision. A stream that resumes with it, by \`Last-Event-ID\` as browsers do or by \`after\`, sends all changes since then.
 Events can be repeated: use the latest. Comments keep the connection open.

@@ -67,7 +67,8 @@ export class Connection {
    * @throws StoreError
    */
   async run<T>(work: (client: Client) => Promise<T>): Promise<T> {
-    const start = performance.now();
+    let start = performance.now();
+    let mayFailOver = this.#client.connectionPool.size > 1;
     for (let attempt = 0; ; attempt++) {
       if (this.closed) {
         throw closedError();
@@ -82,6 +83,10 @@ export class Connection {
         }
         // An error response counts as an answer, because it shows that the node is reachable.
         this.#hasAnswered ||= error instanceof errors.ResponseError;
+        // A frozen node uses up the whole retry period, so the other nodes get a period of their own.
+        if (mayFailOver && error instanceof errors.TimeoutError) {
+          [start, mayFailOver] = [performance.now(), false];
+        }
         if (!isPassing(error) || !(await this.waitToRetry(attempt, start))) {
           throw asStoreError(error, this.location, this.#secrets);
         }

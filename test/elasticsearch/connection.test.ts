@@ -119,6 +119,13 @@ describe('the connection to a cluster', () => {
     }
   });
 
+  it('fails over to another node when one is frozen for longer than retryMs', async () => {
+    const frozen = await gateway(() => true);
+    const other = await gateway((_, response) => refuse(response, 400, 'answer_of_the_other_node'));
+    const connection = connect(`${frozen},${other}`, { requestTimeoutMs: 5000, retryMs: 2000 });
+    await expect(connection.run(health)).rejects.toThrow('answer_of_the_other_node');
+  });
+
   it('fails with busy after the request timeout', async () => {
     const url = await gateway(() => true);
     await expect(connect(url, { requestTimeoutMs: 100, retryMs: 50 }).run(health)).rejects.toMatchObject({

@@ -3,13 +3,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { exampleRecords } from '#store/conformance/exampleRecords.ts';
+import { refreshAll } from '#store/conformance/readEverything.ts';
 import { StoreError } from '#store/errors.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 import { ElasticsearchNode } from '../kit/elasticsearch/elasticsearch.ts';
+import { askCluster } from './askCluster.ts';
 import { contentsOf } from './contents.ts';
 import { expectedContents, importInto, writeOwnLogs } from './ownLogs.ts';
+import { expectPageToOutlast } from './pageInOutage.ts';
 
 const KILLS = IS_LONG ? 2 : 1;
 const folder = mkdtempSync(join(tmpdir(), 'ftl-disturbed-'));
@@ -43,16 +47,7 @@ function watermarks(free: string): Record<string, string> {
   );
 }
 
-async function ask<T>(path: string, body?: object): Promise<T> {
-  const response = await fetch(`${node.url}${path}`, {
-    ...(body !== undefined && { method: 'PUT', body: JSON.stringify(body) }),
-    headers: { 'content-type': 'application/json' },
-  });
-  if (!response.ok) {
-    throw new Error(await response.text());
-  }
-  return (await response.json()) as T;
-}
+const ask = <T>(path: string, body?: object) => askCluster<T>(body ? 'PUT' : 'GET', node.url + path, body);
 
 /** Whether the flood stage has made the records' index read-only. */
 async function isBlocked(prefix: string): Promise<boolean> {
@@ -150,4 +145,13 @@ test('completes concurrent imports when the cluster rejects writes with 429', as
   expect(Object.values(nodes)[0]?.thread_pool.write.rejected).toBeGreaterThan(0);
   expect(await contentsOf(store)).toEqual(await expectedContents(logs));
   await store.close();
+});
+
+test('a page reports a frozen cluster, keeps its rows, and recovers', async () => {
+  const url = `elasticsearch:${node.url}/page`;
+  const store = await openStore(url);
+  await store.append(exampleRecords());
+  await refreshAll(store);
+  await store.close();
+  await expectPageToOutlast(url, { begin: () => node.pause(), end: () => node.resume() });
 });

@@ -9,24 +9,22 @@ import { startCluster } from '../kit/elasticsearch/elasticsearchCluster.ts';
 import { Summarisers } from '../kit/elasticsearch/summarisers.ts';
 import { needs } from '../kit/setup/needs.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
+import { askCluster } from './askCluster.ts';
 import { contentsOf } from './contents.ts';
 import { importInto } from './ownLogs.ts';
+import { expectPageToOutlast } from './pageInOutage.ts';
 
 /** Longer than FTL waits for a response. */
 const FREEZE_MS = 40_000;
 
 const stack = new AsyncDisposableStack();
 let nodes: Map<string, ElasticsearchNode>;
+let url: string;
 let store: TraceStore;
 let sqlite: TraceStore;
 
-async function ask<T>(path: string, body?: object): Promise<T> {
-  const response = await fetch(`${[...nodes.values()][0]!.url}/${path}`, {
-    ...(body !== undefined && { method: 'PUT', body: JSON.stringify(body) }),
-    headers: { 'content-type': 'application/json' },
-  });
-  return (await response.json()) as T;
-}
+const ask = <T>(path: string, body?: object) =>
+  askCluster<T>(body ? 'PUT' : 'GET', `${[...nodes.values()][0]!.url}/${path}`, body);
 
 async function untilGreen(): Promise<void> {
   await expect
@@ -66,7 +64,7 @@ describe('four processes on a cluster of three nodes, with two shards and a repl
   beforeAll(async () => {
     nodes = await startCluster(stack);
     await ask('_component_template/ftl-custom', { template: { settings: { number_of_shards: 2 } } });
-    const url = `elasticsearch:${Array.from(nodes.values(), (node) => node.url).join()}`;
+    url = `elasticsearch:${Array.from(nodes.values(), (node) => node.url).join()}`;
     store = stack.adopt(await openStore(url), (one) => one.close());
     sqlite = stack.adopt(await openStore('sqlite::memory:'), (one) => one.close());
     const others = stack.use(new Summarisers(url));
@@ -104,6 +102,20 @@ describe('four processes on a cluster of three nodes, with two shards and a repl
     expect(disturbed).toBeDefined();
     await untilGreen();
     expect(await contentsOf(store)).toEqual(await contentsOf(sqlite));
+  });
+
+  test('a page reports that the master is killed and another node frozen, and keeps its rows', async () => {
+    const [{ node }] = await ask<[{ node: string }]>('_cat/master?format=json');
+    const master = nodes.get(node)!;
+    const frozen = nodes.values().find((one) => one !== master)!;
+    await expectPageToOutlast(url, {
+      begin: () => master.kill().then(() => frozen.pause()),
+      async end() {
+        frozen.resume();
+        await master.restart();
+        await untilGreen();
+      },
+    });
   });
 
   test('derives the same incidents as SQLite afterwards', async () => {

@@ -93,7 +93,7 @@ export const OTHER_SUITES: readonly Suite[] = [
   inFolder('tools'),
   { ...inFolder('e2e'), timeoutMs: 600_000, exclude: SMOKE, workers: 3, servesPage: true },
   { ...inFolder('browser'), exclude: SMOKE, servesPage: true },
-  { ...inFolder('elasticsearch'), timeoutMs: 600_000, workers: 3, sharesServer: true },
+  { ...inFolder('elasticsearch'), timeoutMs: 600_000, workers: 3, sharesServer: true, servesPage: true },
   { ...inFolder('container'), timeoutMs: 1_800_000, need: 'containers', isBackground: true },
   { ...inFolder('kafka'), timeoutMs: 400_000, workers: 3, sharesServer: true },
   inFolder('s3'),

@@ -1,4 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
+import { useSyncExternalStore } from 'react';
+import { liveStream } from '../live/liveStream.ts';
 import { paths } from './client.ts';
 import type { Health } from './types.ts';
 
@@ -8,6 +10,8 @@ interface ServerHealth {
   /** Whether the server has responded to this page, and no longer does. */
   readonly isGone: boolean;
 }
+
+export const useStoreResponds = (): boolean => useSyncExternalStore(liveStream.watch, () => liveStream.storeResponds);
 
 /** Read again every few seconds while the server does not respond. */
 export function useServerHealth(): ServerHealth {

@@ -33,6 +33,7 @@ export const frameTexts = definePageTexts('frame', {
   ],
   reload: ['Reload', '重新加载'],
   gone: ['The FTL server no longer responds.', 'FTL 服务器已停止响应。'],
+  storeSilent: ['FTL’s store does not respond.', 'FTL 的存储没有响应。'],
   outdated: ['This page may be out of date.', '本页内容可能已过时。'],
   unhealthy: ['FTL is unhealthy.', 'FTL 不健康。'],
   troublesOnly: ['{troubles}.', '{troubles}。'],

@@ -1,5 +1,5 @@
 import { Alert } from 'antd';
-import { useServerHealth } from '../api/health.ts';
+import { useServerHealth, useStoreResponds } from '../api/health.ts';
 import { serverText } from '../model/serverText.ts';
 import { ErrorAlert } from '../parts/errorAlert.tsx';
 import { frameTexts } from './texts.ts';
@@ -23,10 +23,12 @@ const NOTICES = new Set(['configuration', 'contents-mask', 'genesis-block', 'new
 export function TroubleNotice() {
   const text = frameTexts.useText();
   const { troubles, isGone } = useServerHealth();
-  if (isGone) {
+  const storeResponds = useStoreResponds();
+  // The health check comes later, but it may know the reason.
+  if (isGone || !(storeResponds || troubles.some(({ component }) => component === 'store'))) {
     return (
       <ErrorAlert>
-        <b>{text('gone')}</b> <span>{text('outdated')}</span>
+        <b>{text(isGone ? 'gone' : 'storeSilent')}</b> <span>{text('outdated')}</span>
       </ErrorAlert>
     );
   }

@@ -34,7 +34,8 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-const NOTICES = 'events=nodes&events=alerts&events=metrics&events=statistics&events=health&events=incidents';
+const NOTICES =
+  'events=nodes&events=alerts&events=metrics&events=statistics&events=health&events=incidents&events=store';
 const ALL = `events=trace&${NOTICES}`;
 const urls = () => Source.open.map(({ url }) => url);
 
@@ -87,4 +88,16 @@ test('retries a stream that the server refuses', () => {
   expect(stream.connection).toBe('connecting');
   vi.runOnlyPendingTimers();
   expect(Source.open).toHaveLength(2);
+});
+
+test('remembers a silent store while the next stream opens, and reloads everything when the store responds', () => {
+  const stream = new LiveStream();
+  const heard: string[] = [];
+  stream.listen((notice) => heard.push(notice));
+  Source.open[0]?.tell('store', { responds: true });
+  Source.open[0]?.tell('store', { responds: false });
+  stream.follow({ traces: {}, onTrace: () => {}, onGap: () => {} });
+  expect([stream.storeResponds, heard.includes('all')]).toEqual([false, false]);
+  Source.open[0]?.tell('store', { responds: true });
+  expect([stream.storeResponds, heard.includes('all')]).toEqual([true, true]);
 });

@@ -2,7 +2,15 @@ import { paths } from '../api/client.ts';
 import type { LiveNotice, LiveQuery, TraceSummary } from '../api/types.ts';
 import { checkSession } from '../session/sessionCheck.ts';
 
-export const NOTICES: readonly LiveNotice[] = ['nodes', 'alerts', 'metrics', 'statistics', 'health', 'incidents'];
+export const NOTICES: readonly LiveNotice[] = [
+  'nodes',
+  'alerts',
+  'metrics',
+  'statistics',
+  'health',
+  'incidents',
+  'store',
+];
 
 export type LiveConnection = 'off' | 'connecting' | 'open';
 
@@ -39,6 +47,12 @@ export class LiveStream {
   /** Last event ID, from which the followed transactions resume. */
   #lastId = '';
   #isVisible = true;
+  /** The server's last word. It outlasts a stream, because no new stream opens while the store does not respond. */
+  #storeResponds = true;
+
+  get storeResponds(): boolean {
+    return this.#storeResponds;
+  }
 
   get connection(): LiveConnection {
     return this.#connection;
@@ -90,6 +104,7 @@ export class LiveStream {
     if (!isUsed) {
       // Forget the last event ID, because the next page may belong to another network, which has different IDs.
       this.#lastId = '';
+      this.#storeResponds = true;
     }
     const events = traces === undefined ? NOTICES : (['trace', ...NOTICES] as const);
     const url = isNeeded ? paths.live({ ...traces, events: [...events] }) : null;
@@ -128,6 +143,15 @@ export class LiveStream {
       this.#lastId = event.lastEventId;
       this.#followers.at(-1)?.onGap();
       this.#notify('all');
+    });
+    source.addEventListener('store', (event: MessageEvent<string>) => {
+      const { responds } = JSON.parse(event.data) as { responds: boolean };
+      const hasRecovered = responds && !this.#storeResponds;
+      this.#storeResponds = responds;
+      this.#watchers.forEach((changed) => changed());
+      if (hasRecovered) {
+        this.#notify('all');
+      }
     });
     for (const notice of NOTICES) {
       source.addEventListener(notice, (event: MessageEvent<string>) => {

@@ -1,0 +1,39 @@
+import { expect } from 'vitest';
+import { launchChromium } from '../browser/chromium.ts';
+import { openPage } from '../browser/watchedPage.ts';
+import { spawnServing } from '../kit/processes/servingFtl.ts';
+import { temporaryFolder } from '../kit/temporaryFolder.ts';
+
+/** Opens the list of transactions of a real `ftl serve`. It must report the outage, keep its rows, and recover by itself. */
+export async function expectPageToOutlast(
+  store: string,
+  outage: Record<'begin' | 'end', () => unknown>,
+): Promise<void> {
+  await using stack = new AsyncDisposableStack();
+  const folder = stack.adopt(temporaryFolder(), ({ remove }) => remove());
+  const ftl = stack.adopt(
+    spawnServing(['serve', '--store', store], { cwd: folder.path }),
+    async (one) => void (await one.end()),
+  );
+  const browser = stack.use(await launchChromium());
+  const { page } = stack.use(await openPage(browser, await ftl.url));
+  const stream = page.waitForResponse(/\/live\?/);
+  await page.goto(`${await ftl.url}/transactions`);
+  const rows = page.locator('main a[href*="/trace/"]');
+  await Promise.all([stream, rows.first().waitFor()]);
+  const notice = page.getByRole('alert').filter({ hasText: /store does not respond|FTL is unhealthy/ });
+  await notice.waitFor({ state: 'detached' });
+  const first = await rows.first().innerText();
+
+  await outage.begin();
+  try {
+    const began = performance.now();
+    await notice.waitFor();
+    console.log(`The page reported the outage after ${Math.round(performance.now() - began)} ms.`);
+    expect(await rows.first().innerText()).toBe(first);
+  } finally {
+    await outage.end();
+  }
+  await notice.waitFor({ state: 'detached', timeout: 180_000 });
+  expect(await rows.first().innerText()).toBe(first);
+}
