@@ -12,7 +12,7 @@ import { jsonOperation } from '../http/operation.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { updateOf } from '../topology/channelRoutes.ts';
 import { ChangeList, ChangeQuery } from './schemas.ts';
-import { withUndos } from './undos.ts';
+import { leadingUpTo, withUndos } from './undos.ts';
 import { confirmedChannels } from '../topology/confirmedChannels.ts';
 
 type Listed = z.output<typeof ChangeList>['items'][number];
@@ -89,19 +89,20 @@ export async function readUpdates(
     throw new ApiProblem('channel_not_found');
   }
   const [start, end] = [from ? Date.parse(from) : -Infinity, to ? Date.parse(to) : Infinity];
-  const entries = channels
+  const all = channels
     .flatMap((channel, at) => (histories[at] ? entriesOf(store, channel, histories[at]) : []))
-    .filter(({ millis }) => millis >= start && millis < end)
     .toSorted((a, b) => (a.key < b.key ? 1 : -1));
+  const entries = all.filter(({ millis }) => millis >= start && millis < end);
   const left = entries.filter(({ key }) => cursor === undefined || key < cursor);
   let certificates: Promise<readonly Certificate[]> | undefined;
   const items: Item[] = [];
-  for (const { load } of left.slice(0, limit)) {
+  const page = left.slice(0, limit);
+  for (const { load } of [...page, ...leadingUpTo(page.at(-1), all).slice(0, PAGE)]) {
     items.push(await load(() => (certificates ??= store.certificates())));
   }
   const next = left.length > limit ? (left[limit - 1]?.key ?? null) : null;
   const channelsWithoutBlocks = channels.filter((_, at) => histories[at] === null);
-  return { items: withUndos(items), total: entries.length, next, channelsWithoutBlocks };
+  return { items: withUndos(items).slice(0, page.length), total: entries.length, next, channelsWithoutBlocks };
 }
 
 function entriesOf(store: UserStore, channel: string, history: ChannelHistory): Entry[] {

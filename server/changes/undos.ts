@@ -27,3 +27,14 @@ export function withUndos<U extends Update>(updates: readonly U[]): U[] {
     changes: update.changes.map((change) => marked(update, change)),
   })).toReversed();
 }
+
+/**
+ * The earlier updates on which the marks of a page depend: those up to the first long pause. Without them, a change that was made again
+ * would read as the undo of its undo.
+ * @param all newest first
+ */
+export function leadingUpTo<E extends { readonly millis: number }>(oldest: E | undefined, all: readonly E[]): E[] {
+  const rest = oldest === undefined ? [] : all.slice(all.indexOf(oldest));
+  const pause = rest.findIndex(({ millis }, at) => millis - (rest[at + 1]?.millis ?? -Infinity) >= CHANGE_REACH_MS);
+  return rest.slice(1, pause + 1);
+}
