@@ -5,7 +5,7 @@ import { build, type Plugin } from 'rolldown';
 import { BUNDLED_COMMANDS, bundleFolderOf } from '#bin/commandBundle.js';
 
 /** Every command loads these libraries, which consist of many modules. All other libraries stay outside the bundle. */
-const LIBRARIES = ['commander', 'yaml', 'zod'];
+const LIBRARIES = ['commander', 'fdir', 'picomatch', 'tinyglobby', 'yaml', 'zod'];
 /** These commands share one file. The rest of the bundle is loaded on demand, as in the sources. */
 const LOOKUPS = ['trace', 'status', 'incidents'];
 

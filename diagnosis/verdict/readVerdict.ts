@@ -59,13 +59,17 @@ export async function readVerdict(
 const hasLeftOutBlocks = async (store: IncidentSource): Promise<boolean> =>
   (await completenessOf(store))?.unread.some(({ leftOut }) => leftOut === 'since') === true;
 
+const isPeerError = (error = ''): boolean => readMessage(error).says.has('peer_error');
+
 /** The latest failed endorsement, if the peer itself caused it. Other failures are the application's own, or are also node events. */
 async function readLastFailure(store: IncidentSource): Promise<VerdictEvidence['lastFailure']> {
   const [failed] = (await store.traces({ finding: ['endorsement_failed'], limit: 1 })).items;
-  const trace = failed === undefined ? null : await store.trace(failed);
-  const edge = trace?.edges.findLast(
-    ({ point, error = '' }) => point === 'endorse' && readMessage(error).says.has('peer_error'),
-  );
+  // Such errors are rare, and reading the records costs far less than assembling their trace.
+  if (failed === undefined || !(await store.records(failed)).some(({ record }) => isPeerError(record.ftl.error))) {
+    return null;
+  }
+  const trace = await store.trace(failed);
+  const edge = trace?.edges.findLast(({ point, error }) => point === 'endorse' && isPeerError(error));
   const to = edge?.respondedAt ?? edge?.at ?? null;
   return edge?.error === undefined || to === null ? null : { node: edge.to, to, message: edge.error };
 }

@@ -13,7 +13,7 @@ import { ElasticsearchNode } from '../kit/elasticsearch/elasticsearch.ts';
 import { askCluster } from './askCluster.ts';
 import { contentsOf } from './contents.ts';
 import { expectedContents, importInto, writeOwnLogs } from './ownLogs.ts';
-import { expectPageToOutlast } from './pageInOutage.ts';
+import { firstRowsAround } from './pageInOutage.ts';
 
 const KILLS = IS_LONG ? 2 : 1;
 const folder = mkdtempSync(join(tmpdir(), 'ftl-disturbed-'));
@@ -153,5 +153,6 @@ test('a page reports a frozen cluster, keeps its rows, and recovers', async () =
   await store.append(exampleRecords());
   await refreshAll(store);
   await store.close();
-  await expectPageToOutlast(url, { begin: () => node.pause(), end: () => node.resume() });
+  const [before, ...later] = await firstRowsAround(url, { begin: () => node.pause(), end: () => node.resume() });
+  expect(later).toEqual([before, before]);
 });

@@ -1,14 +1,16 @@
-import { expect } from 'vitest';
 import { launchChromium } from '../browser/chromium.ts';
 import { openPage } from '../browser/watchedPage.ts';
 import { spawnServing } from '../kit/processes/servingFtl.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
 
-/** Opens the list of transactions of a real `ftl serve`. It must report the outage, keep its rows, and recover by itself. */
-export async function expectPageToOutlast(
+/**
+ * Opens the list of transactions of a real `ftl serve`, and waits until it reports an outage, and until it recovers by itself.
+ * @returns the first row before, during and after the outage
+ */
+export async function firstRowsAround(
   store: string,
   outage: Record<'begin' | 'end', () => unknown>,
-): Promise<void> {
+): Promise<string[]> {
   await using stack = new AsyncDisposableStack();
   const folder = stack.adopt(temporaryFolder(), ({ remove }) => remove());
   const ftl = stack.adopt(
@@ -23,17 +25,17 @@ export async function expectPageToOutlast(
   await Promise.all([stream, rows.first().waitFor()]);
   const notice = page.getByRole('alert').filter({ hasText: /store does not respond|FTL is unhealthy/ });
   await notice.waitFor({ state: 'detached' });
-  const first = await rows.first().innerText();
+  const seen = [await rows.first().innerText()];
 
   await outage.begin();
   try {
     const began = performance.now();
     await notice.waitFor();
     console.log(`The page reported the outage after ${Math.round(performance.now() - began)} ms.`);
-    expect(await rows.first().innerText()).toBe(first);
+    seen.push(await rows.first().innerText());
   } finally {
     await outage.end();
   }
   await notice.waitFor({ state: 'detached', timeout: 180_000 });
-  expect(await rows.first().innerText()).toBe(first);
+  return [...seen, await rows.first().innerText()];
 }

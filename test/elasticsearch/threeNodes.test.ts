@@ -12,7 +12,7 @@ import { vectorPath } from '../kit/setup/vectorPath.ts';
 import { askCluster } from './askCluster.ts';
 import { contentsOf } from './contents.ts';
 import { importInto } from './ownLogs.ts';
-import { expectPageToOutlast } from './pageInOutage.ts';
+import { firstRowsAround } from './pageInOutage.ts';
 
 /** Longer than FTL waits for a response. */
 const FREEZE_MS = 40_000;
@@ -108,7 +108,7 @@ describe('four processes on a cluster of three nodes, with two shards and a repl
     const [{ node }] = await ask<[{ node: string }]>('_cat/master?format=json');
     const master = nodes.get(node)!;
     const frozen = nodes.values().find((one) => one !== master)!;
-    await expectPageToOutlast(url, {
+    const [before, ...later] = await firstRowsAround(url, {
       begin: () => master.kill().then(() => frozen.pause()),
       async end() {
         frozen.resume();
@@ -116,6 +116,7 @@ describe('four processes on a cluster of three nodes, with two shards and a repl
         await untilGreen();
       },
     });
+    expect(later).toEqual([before, before]);
   });
 
   test('derives the same incidents as SQLite afterwards', async () => {

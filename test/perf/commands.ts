@@ -6,7 +6,7 @@ import { runFtl } from '../kit/processes/ftlProcess.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
 import { endedChildrenMs } from './processUse.ts';
 
-const RUNS = 5;
+const RUNS = 15;
 const files = process.argv.slice(2).map((path) => resolve(path));
 using stack = new DisposableStack();
 const folder = stack.adopt(temporaryFolder(), ({ remove }) => remove());
@@ -24,7 +24,7 @@ async function run(...args: string[]) {
 await bundleCommands(new URL('../../app/cli/main.ts', import.meta.url));
 // The first import also fills the cache of compiled code.
 await run('import', ...files);
-const imported = await run('import', ...files, '--store', 'sqlite:second.db');
+const imports: number[] = [];
 const { txId } = JSON.parse((await run('traces', '--json', '--limit', '1')).stdout) as { txId: string };
 
 const commands = [['--version'], ['trace', txId], ['status'], ['incidents']].map((args) => ({
@@ -36,8 +36,11 @@ for (let round = 0; round < RUNS; round++) {
   for (const { args, all } of commands) {
     all.push((await run(...args)).ms);
   }
+  if (round % 5 === 0) {
+    imports.push((await run('import', ...files, '--store', `sqlite:${round}.db`)).ms);
+  }
 }
 const baseline = median(commands[0]!.all)!;
-for (const { args, all } of [...commands, { args: ['import'], all: [imported.ms] }]) {
+for (const { args, all } of [...commands, { args: ['import'], all: imports }]) {
   console.log(`ftl ${args[0]}: ${median(all)} ms of CPU, ${(median(all)! / baseline).toFixed(1)} ×`);
 }
