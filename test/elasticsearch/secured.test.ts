@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse } from 'yaml';
@@ -16,8 +16,9 @@ import { GRAFANA_ROLE } from '../../elk/setup/security.ts';
 import { ElasticsearchNode } from '../kit/elasticsearch/elasticsearch.ts';
 import { GRAFANA } from '../kit/monitoring/ruleFiles.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
+import { vectorPath } from '../kit/setup/vectorPath.ts';
 import { T0, TX_ID } from '../kit/trace/exampleNetwork.ts';
-import { importInto, writeOwnLogs } from './ownLogs.ts';
+import { importInto } from './ownLogs.ts';
 
 /** The test uses no API keys, because the minimal distribution lacks an analyser that they need. */
 const PASSWORD = 'open sesame, please';
@@ -162,7 +163,7 @@ test("answers a query for logs with the role and the fields of Grafana's data so
   const access = { password: PASSWORD, ca: authority.certificatePem };
   const store = await openStore(url, { elasticsearch: { ...access, user: 'ftl' } });
   onTestFinished(() => store.close());
-  await importInto(store, writeOwnLogs(join(folder, 'grafana'), 200));
+  await importInto(store, globSync(vectorPath('fabric-incidents', 'logs/peer0*org1*')));
   const grafana = new Connection(parseElasticsearchUrl(url), { ...access, user: 'grafana' });
   onTestFinished(() => grafana.close());
 
