@@ -3,6 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { incidentReaderOf } from '#diagnosis/incidents/reading/incidentReader.ts';
 import { TraceExplainer } from '#diagnosis/traces/traceExplainer.ts';
+import { exampleRecords } from '#store/conformance/exampleRecords.ts';
 import { refreshAll } from '#store/conformance/readEverything.ts';
 import { StoreError } from '#store/errors.ts';
 import { openStore } from '#store/openStore.ts';
@@ -83,4 +84,14 @@ test('explains a trace from the stored incidents only if a derivation gives the 
   for (const { trace, report } of [...early, ...late]) {
     expect(await new TraceExplainer(store, report).explain(trace)).toEqual(await derived.explain(trace));
   }
+});
+
+test('derives the incidents for a trace without findings that took some seconds', async () => {
+  const { store } = await filledStore();
+  await store.append(exampleRecords());
+  await refreshAll(store);
+  const [valid] = (await store.traces({ state: ['valid'], limit: 1 })).items;
+  const trace = { ...(await store.trace(valid!))!, findings: [] };
+  expect(await storedReportFor(store, { ...trace, durationUs: 500_000 })).toBeDefined();
+  expect(await storedReportFor(store, { ...trace, durationUs: 4_600_000 })).toBeUndefined();
 });

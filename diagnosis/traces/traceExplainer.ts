@@ -11,9 +11,9 @@ import type { Text } from '#trace/texts/text.ts';
 import type { Finding, Trace } from '#trace/trace.ts';
 import { memoised } from '#base/memoised.ts';
 import { findCause } from '../causes/findCause.ts';
+import { mayBeHarmed } from '../harm/mayBeHarmed.ts';
 import type { Effect, Incident, IncidentReport, RelatedTransaction } from '../incidents/incident.ts';
 import { type IncidentSource, shownIncidents } from '../incidents/readIncidents.ts';
-import { isTroubled } from '../signals/troubledTransaction.ts';
 import { citedEvents, incidentsInTheWay } from './citedEvents.ts';
 
 const TEXTS = defineTexts('traceExplainer', {
@@ -104,7 +104,7 @@ export function isExplainedBy(report: IncidentReport, trace: Trace): boolean {
   const ties = tiesOf(trace, report);
   return ties.length > 0
     ? ties.every(({ incident }) => incident.to !== null)
-    : !isTroubled(trace) && findingAbout(trace, []) === undefined;
+    : !mayBeHarmed(trace, trace.stages.order.durationUs, () => true) && findingAbout(trace, []) === undefined;
 }
 
 type Tied = Pick<Trace, 'channel' | 'txId'> & Pick<Tie, 'effect'>;

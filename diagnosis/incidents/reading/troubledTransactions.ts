@@ -2,7 +2,7 @@ import { inBatches } from '#base/inBatches.ts';
 import type { WholeReader } from '#trace/reader.ts';
 import { SHORTENED_ID_WINDOW_MS } from '#trace/record/shortenedId.ts';
 import type { TraceSummary } from '#trace/trace.ts';
-import { FELT_MS } from '../../harm/normal.ts';
+import { MAYBE_SLOW_US, mayBeHarmed } from '../../harm/mayBeHarmed.ts';
 import { Traffic } from '../../harm/traffic.ts';
 import { loadTraffic, readPages } from './loadTraffic.ts';
 import { readProblems } from './readProblems.ts';
@@ -14,8 +14,6 @@ import { MIN_STREAK } from '../../harm/findHarms.ts';
 
 /** If there are more transactions, the latest are kept. */
 export const MAX_TRANSACTIONS = 100_000;
-/** A faster call is slow only in sparse traffic. The margin excludes calls that only waited for the default batch timeout. */
-const MAYBE_SLOW_US = 1.25 * FELT_MS * 1000;
 /** The records of this many transactions are read at once. After that, only a few are read each second. */
 const READ_BURST = 3000;
 const READS_PER_SECOND = 5;
@@ -111,10 +109,8 @@ export class TroubledTransactions {
     for (const id of [key, shortIdOf(summary)]) {
       this.#remove(id, isReplaced);
     }
-    const us = summary.durationUs ?? 0;
-    const isLate = () =>
-      us - (summary.stages.order ?? 0) > 1000 * SECOND && this.traffic.countAround(summary, at, at) <= MIN_STREAK;
-    if (!Number.isNaN(at) && (isTroubled(summary) || us >= MAYBE_SLOW_US || isLate())) {
+    const isSparse = () => this.traffic.countAround(summary, at, at) <= MIN_STREAK;
+    if (!Number.isNaN(at) && mayBeHarmed(summary, summary.stages.order, isSparse)) {
       const alike = [Math.floor(at / GROUP_MS), channel, state, code, chaincode, summary.function];
       const group = [...alike, ...findings.map((one) => one.code)].join();
       this.#entries.set(key, [...(this.#entries.get(key) ?? []), { at, summary, group }]);
