@@ -1,5 +1,6 @@
 import { Link } from 'react-router';
 import type { ApiError } from '../shared/api/client.ts';
+import { useServerHealth, useStoreResponds } from '../shared/api/health.ts';
 import { useAlerts } from '../shared/api/monitoring.ts';
 import type { AreaStatus, IncidentSummary, Status } from '../shared/api/types.ts';
 import { IncidentCost, IncidentFacts } from '../shared/incidents/incidentParts.tsx';
@@ -147,6 +148,8 @@ interface NoVerdictProps {
 /** Shown instead of a verdict that may be outdated. */
 export function NoVerdict({ error, last, now }: NoVerdictProps) {
   const text = verdictTexts.useText();
+  const [storeResponds, { isGone }] = [useStoreResponds(), useServerHealth()];
+  const silence = storeResponds || isGone ? 'noResponse' : 'storeSilent';
   const problem = error === null || error.status === 0 ? null : problemWords(error.problem);
   return (
     <section className="network-verdict" aria-label={text('verdict')} data-state="unknown">
@@ -157,7 +160,7 @@ export function NoVerdict({ error, last, now }: NoVerdictProps) {
           </span>{' '}
           {text('noVerdict')}
         </h2>
-        <p className="verdict-text">{problem === null ? text('noResponse') : (problem.detail ?? problem.title)}</p>
+        <p className="verdict-text">{problem === null ? text(silence) : (problem.detail ?? problem.title)}</p>
         {last?.status.state === 'incident' && (
           <p className="verdict-text">
             {text('last', {
