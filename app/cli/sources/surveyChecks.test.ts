@@ -20,3 +20,8 @@ it('notes the missing log of a peer, but not of a chaincode, whose log a survey 
     'FTL lacks the log of peer. Add it.',
   ]);
 });
+
+it.each([true, false])('fails for unread nodes unless blocks were read (%s)', (hasBlocks) => {
+  const checks = surveyChecks({ inventories: [], nodes: [withoutLog('peer')], status: { read: { hasBlocks } } });
+  expect(checks.some(({ verdict }) => verdict === 'bad')).toBe(!hasBlocks);
+});

@@ -14,9 +14,15 @@ export function surveyChecks({
   inventories,
   nodes,
   probes,
-}: Pick<Survey, 'inventories' | 'nodes' | 'probes'>): Check[] {
+  status,
+}: Pick<Survey, 'inventories' | 'nodes' | 'probes'> & {
+  readonly status?: { readonly read: { readonly hasBlocks: boolean } } | null;
+}): Check[] {
+  // Blocks from a deliver list belong to no node, because such a list has only addresses.
   const isUnread =
-    nodes.length > 0 && nodes.every(({ log, blocks }) => log.state !== 'read' && blocks.state !== 'read');
+    status?.read.hasBlocks !== true &&
+    nodes.length > 0 &&
+    nodes.every(({ log, blocks }) => log.state !== 'read' && blocks.state !== 'read');
   return [
     ...inventories.flatMap(sourceChecks),
     ...nodes.filter(({ isExternal }) => !isExternal).flatMap(nodeChecks),
