@@ -26,6 +26,7 @@ const ERROR = 'GET_STATE failed: transaction ID: 5e0c: private data matching pub
 const failing = (...edges: object[]) => ({
   countTraces: 1,
   traces: { items: [{ chaincode: null }] },
+  records: [{ record: { ftl: { error: ERROR } } }],
   trace: {
     edges: edges.map((edge, n) => Object.assign({ point: 'endorse', to: `p${n}`, at: isoOf(NOW), error: ERROR }, edge)),
   },
