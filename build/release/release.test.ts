@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { brokenLinks } from './brokenLinks.ts';
-import { datedChangelog } from './changelog.ts';
+import { datedChangelog, versionsIn } from './changelog.ts';
 import { VERSIONED_FILES, withVersion } from './imageVersion.ts';
 import { publishedManifest } from './publishedManifest.ts';
 
@@ -23,6 +23,20 @@ test('a release gives the unreleased changes a heading with its version and date
   expect(dated).toBe('# Changelog\n\n## 0.2.0 (2026-03-04)\n\n- New.\n\n## 0.1.0 (2026-01-02)\n');
   expect(datedChangelog('## 0.1.0 (unreleased)\n', '0.1.0', '2026-03-04')).toBe('## 0.1.0 (2026-03-04)\n');
   expect(() => datedChangelog(dated, '0.3.0', '2026-03-05')).toThrow('no section of unreleased changes');
+});
+
+test('a release refuses a version that was released before', () => {
+  const text = '## 0.2.0 (unreleased)\n\n## 0.1.0 (2026-01-02)\n';
+  expect(() => datedChangelog(text, '0.1.0', '2026-03-04')).toThrow('0.1.0 is already released');
+});
+
+test("each section of the changelog has its own version, and the first has the package's", () => {
+  const { version } = JSON.parse(readFileSync(`${ROOT}/package.json`, 'utf8')) as { readonly version: string };
+  const changelog = readFileSync(`${ROOT}/CHANGELOG.md`, 'utf8');
+  const versions = versionsIn(changelog);
+  // Stored incidents are reused while the version is the same, so changed code needs a new number.
+  expect(versions[0]).toBe(version);
+  expect(new Set(versions).size).toBe(changelog.match(/^## /gm)?.length);
 });
 
 test("only the release's manifest is publishable, and it names a repository only if a URL is given", () => {

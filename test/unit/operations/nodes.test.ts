@@ -4,6 +4,7 @@ import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { FTL_VERSION } from '#app/version.ts';
 import { CORE_KEYS } from '#node/settings/coreKeys.ts';
 import { FabricConfig } from '#node/settings/fabricConfig.ts';
 import { ORDERER_KEYS } from '#node/settings/ordererKeys.ts';
@@ -127,7 +128,7 @@ describe('a peer', () => {
     const told = metricsCatalogue().filter(({ nodes }) => nodes.includes('peer'));
     expect(typesOf(text)).toEqual(new Map(told.map(({ name, type }) => [name, type])));
     for (const line of [
-      'fabric_version{version="ftl-0.1.0 (Fabric 3.1)"} 1',
+      `fabric_version{version="ftl-${FTL_VERSION} (Fabric 3.1)"} 1`,
       'ledger_blockchain_height{channel="mychannel"} 1',
       'gossip_state_height{channel="mychannel"} 1',
       'gossip_leader_election_leader{channel="mychannel"} 1',
