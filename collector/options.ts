@@ -19,7 +19,7 @@ export interface CommonOptions {
   readonly format?: StreamFormat;
   /** Records per batch (5,000). */
   readonly batchRecords?: number;
-  /** Maximum time that a record waits for a full batch, in milliseconds (200). */
+  /** Maximum time that a record waits for a full batch, in milliseconds (200). Under load, it waits up to five times as long. */
   readonly batchMs?: number;
   /** Maximum number of queued batches (2). */
   readonly queueBatches?: number;

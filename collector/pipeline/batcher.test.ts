@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { StoredRecord } from '#trace/record/record.ts';
-import { Batcher, type CheckpointSource } from './batcher.ts';
+import { BATCHER_DEFAULTS, Batcher, type CheckpointSource } from './batcher.ts';
 
 const record = (id: number): StoredRecord => ({
   id: id.toString(16).padStart(16, '0'),
@@ -49,27 +49,38 @@ describe('Batcher', () => {
   });
 
   it.for([
-    ['a successful step and a mark wait for the next block', {}, 2800],
-    ['the next block is written after the short delay', { block: { number: 2 } }, 200],
-    ['a failure does not wait for the next block', { error: 'refused' }, 200],
-    ['an event of a node does not wait for the next block', { point: 'node.event' }, 200],
-  ] as const)('after a block, %s', async ([, fields, waitMs]) => {
+    ['an endorsement', { point: 'endorse.response', status: 200 }],
+    ['a submission', { point: 'broadcast.response', status: 200 }],
+    ['the next block', { block: { number: 2 } }],
+    ['a failure', { error: 'refused' }],
+    ['an event of a node', { point: 'node.event' }],
+  ] as const)('writes %s within the short delay after a block, so that a lookup finds it', async ([, fields]) => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
-    const batcher = new Batcher({ maxRecords: 5000, maxDelayMs: 200, maxQueued: 2 });
-    const write = async (more: object) => {
-      const [began, last] = [Date.now(), record(9)];
-      feed(batcher, new Stream('a'), 1);
-      batcher.add({ ...last, record: { ...last.record, ftl: { ...last.record.ftl, ...more } } });
-      batcher.mark(new Stream('heartbeat'));
+    const batcher = new Batcher(BATCHER_DEFAULTS);
+    const waitOf = async (more: Partial<StoredRecord['record']['ftl']>): Promise<number> => {
+      const [began, { id, record: plain }] = [Date.now(), record(1)];
+      batcher.add({ id, record: { ...plain, ftl: { ...plain.ftl, ...more } } });
+      batcher.lineDone(new Stream('a'));
       vi.advanceTimersToNextTimer();
-      const { records, checkpoints } = (await batcher.take())!;
-      return [Date.now() - began, records.length, ...checkpoints.keys()];
+      expect((await batcher.take())?.records).toHaveLength(1);
+      return Date.now() - began;
     };
-    expect(await write({ block: { number: 1 } })).toEqual([200, 2, 'a', 'heartbeat']);
-    expect(await write(fields)).toEqual([waitMs, 2, 'a', 'heartbeat']);
-    vi.advanceTimersByTime(3000);
-    expect(await write({})).toEqual([200, 2, 'a', 'heartbeat']);
+    expect(await waitOf({ block: { number: 1 } })).toBe(200);
+    expect(await waitOf(fields)).toBe(200);
+  });
+
+  it('writes a mark together with the waiting records, without delaying them', async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const batcher = new Batcher(BATCHER_DEFAULTS);
+    feed(batcher, new Stream('a'), 1);
+    vi.advanceTimersByTime(150);
+    batcher.mark(new Stream('heartbeat'));
+    vi.advanceTimersByTime(50);
+    expect(vi.getTimerCount()).toBe(0);
+    const { records, checkpoints } = (await batcher.take())!;
+    expect([records.length, ...checkpoints.keys()]).toEqual([1, 'a', 'heartbeat']);
   });
 
   it('waits longer after a large batch, but not after a small batch', async () => {

@@ -1,4 +1,3 @@
-import { POINTS } from '#trace/record/points.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 
 /** Records, and the checkpoints that are stored atomically with them. */
@@ -16,7 +15,10 @@ export interface CheckpointSource {
 export interface BatcherOptions {
   /** Number of records per batch (5,000). The records of a line are never split, so a batch may be slightly larger. */
   readonly maxRecords: number;
-  /** Maximum time that a record waits for a full batch on a quiet network, in milliseconds (200). */
+  /**
+   * Maximum time that a record waits for a full batch, in milliseconds (200). Under load, it waits up to five times as long. A lookup by ID
+   * finds nothing until the batch is written, so no kind of record may wait longer to save writes.
+   */
   readonly maxDelayMs: number;
   /** Maximum number of queued batches (2). Above it, the streams wait. */
   readonly maxQueued: number;
@@ -30,11 +32,6 @@ export const BATCHER_DEFAULTS: BatcherOptions = { maxRecords: 5000, maxDelayMs: 
 const LONG_DELAY_FACTOR = 5;
 /** A batch with this many records indicates load, which is then assumed to last for one long delay. */
 const LOAD_RECORDS = 100;
-/**
- * For this long after a block, successful steps of transactions wait for the next block, which Fabric's default timeout cuts in time. Most
- * transactions are then written and summarised once, instead of after each step.
- */
-const NEXT_BLOCK_MS = 3000;
 /** Maximum number of streams per batch, because all their checkpoints are created synchronously. */
 const MAX_STREAMS = 250;
 
@@ -50,13 +47,8 @@ export class Batcher {
   readonly #moved = new Set<CheckpointSource>();
   readonly #queue: Batch[] = [];
   #timer: NodeJS.Timeout | undefined;
-  #timerUrgency = 0;
-  /** When the open batch is due. */
-  #dueAt = Infinity;
-  /** The index of the open batch's first record that must not wait for the next block. */
-  #firstUrgent: number | null = null;
-  /** When the last record about a block was added. */
-  #blockAt = -Infinity;
+  /** The delay for which the timer was set. */
+  #timerDelay = 0;
   /** When the batcher was last under load, from `performance.now`. */
   #loadedAt = -Infinity;
   /** Whether the open batch is due, but the queue was full. */
@@ -91,13 +83,6 @@ export class Batcher {
   }
 
   add(record: StoredRecord): void {
-    const { block, error, point } = record.record.ftl;
-    if (block !== undefined) {
-      this.#blockAt = performance.now();
-    }
-    if (block !== undefined || error !== undefined || POINTS[point]?.scope !== 'tx') {
-      this.#firstUrgent ??= this.#records.length;
-    }
     this.#records.push(record);
   }
 
@@ -123,7 +108,6 @@ export class Batcher {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#overdue = false;
-    this.#dueAt = Infinity;
     if (this.#records.length === 0 && this.#moved.size === 0) {
       return;
     }
@@ -145,12 +129,10 @@ export class Batcher {
       }
       this.#answerWaiters();
     }
-    // Records that waited for a block do not indicate load.
-    if (this.#records.length - (this.#firstUrgent ?? 0) >= LOAD_RECORDS) {
+    if (this.#records.length >= LOAD_RECORDS) {
       this.#loadedAt = performance.now();
     }
     this.#records = [];
-    this.#firstUrgent = null;
     this.#taker?.resolve();
   }
 
@@ -251,27 +233,20 @@ export class Batcher {
   #schedule(): void {
     const long = this.#options.maxDelayMs * LONG_DELAY_FACTOR;
     const delay = this.#records.length > 0 ? this.#options.maxDelayMs : long;
-    const isUrgent = this.#firstUrgent !== null;
-    const urgency = Number(this.#records.length > 0) + Number(isUrgent);
-    if (this.#timer !== undefined && urgency <= this.#timerUrgency) {
+    if (this.#timer !== undefined && delay >= this.#timerDelay) {
       return;
     }
     clearTimeout(this.#timer);
-    this.#timerUrgency = urgency;
-    const earliest = Math.max(this.#loadedAt + long, isUrgent ? 0 : this.#blockAt + NEXT_BLOCK_MS);
-    const now = performance.now();
-    this.#dueAt = Math.min(this.#dueAt, Math.max(now + delay, earliest));
-    this.#timer = setTimeout(
-      () => {
-        this.#timer = undefined;
-        if (this.#full()) {
-          this.#overdue = true;
-        } else {
-          this.seal();
-        }
-      },
-      Math.max(0, this.#dueAt - now),
-    );
+    this.#timerDelay = delay;
+    const wait = Math.max(delay, this.#loadedAt + long - performance.now());
+    this.#timer = setTimeout(() => {
+      this.#timer = undefined;
+      if (this.#full()) {
+        this.#overdue = true;
+      } else {
+        this.seal();
+      }
+    }, wait);
   }
 
   #answerWaiters(): void {
