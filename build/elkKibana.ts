@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Point } from '#trace/record/points.ts';
+import { FAILED_STATES } from '#trace/states.ts';
 import { behind, indexNames } from '#store/elasticsearch/indices.ts';
 
 const { records, network, traces } = indexNames();
@@ -52,7 +53,9 @@ export interface SavedSearch {
   readonly order: 'asc' | 'desc';
 }
 
-const at = (...points: readonly Point[]) => `ftl.point: (${points.map((point) => `"${point}"`).join(' or ')})`;
+const oneOf = (field: string, values: readonly string[]): string =>
+  `${field}: (${values.map((value) => `"${value}"`).join(' or ')})`;
+const at = (...points: readonly Point[]): string => oneOf('ftl.point', points);
 const WHO = ['service.node.name', 'ftl.sender.id', 'ftl.receiver.id'];
 
 export const SEARCHES: readonly SavedSearch[] = [
@@ -60,9 +63,10 @@ export const SEARCHES: readonly SavedSearch[] = [
     view: TRACE_VIEW,
     id: 'ftl-traces-failed',
     title: 'FTL: transactions that failed',
-    description: 'Committed as invalid, or never committed (NONE), with what was found about them.',
-    query: 'not code: "VALID"',
-    columns: ['code', 'channel', 'chaincode', 'function', 'creator', 'duration', 'block', 'findings', 'txId'],
+    description: 'Invalid, rejected and lost transactions, as with `state:failed` in FTL, and their findings.',
+    // The oldest summaries have no state. As in the store's own search, their validation code decides.
+    query: `${oneOf('state', FAILED_STATES)} or (not state: * and not ${oneOf('code', ['VALID', 'NONE'])})`,
+    columns: ['state', 'code', 'channel', 'chaincode', 'function', 'creator', 'duration', 'block', 'findings', 'txId'],
     order: 'desc',
   },
   {
@@ -78,8 +82,8 @@ export const SEARCHES: readonly SavedSearch[] = [
     view: RECORD_VIEW,
     id: 'ftl-endorsements-refused',
     title: 'FTL: endorsements refused',
-    description: 'What peers answered with an error, and to whom.',
-    query: `${at('endorse.response', 'chaincode.invoke')} and ftl.status >= 400`,
+    description: 'Errors with which peers answered proposals, as the peer or the gateway logged them.',
+    query: `${at('endorse.response', 'endorse.result', 'chaincode.invoke')} and ftl.status >= 400`,
     columns: [...WHO, 'ftl.status', 'ftl.error', 'ftl.chaincode', 'ftl.function', 'ftl.tx_id'],
     order: 'desc',
   },
@@ -87,8 +91,8 @@ export const SEARCHES: readonly SavedSearch[] = [
     view: RECORD_VIEW,
     id: 'ftl-broadcasts-refused',
     title: 'FTL: refused by orderers',
-    description: 'Transactions that an orderer did not take.',
-    query: `${at('broadcast.response')} and ftl.status >= 400`,
+    description: 'Errors with which orderers answered transactions, as the orderer or the gateway logged them.',
+    query: `${at('broadcast.response', 'gateway.submit')} and ftl.status >= 400`,
     columns: [...WHO, 'ftl.status', 'ftl.error', 'ftl.tx_type', 'ftl.tx_id'],
     order: 'desc',
   },

@@ -1,8 +1,13 @@
-import { describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { kibanaObjects, RECORD_VIEW, SEARCHES, TRACE_VIEW } from '../../../build/elkKibana.ts';
+import type { TraceQuery } from '#trace/search/traceQuery.ts';
+import type { TraceSummary } from '#trace/trace.ts';
 import { POINTS } from '#trace/record/points.ts';
 import { recordMapping, SUMMARY_MAPPING } from '#store/elasticsearch/mappings.ts';
+import type { TraceStore } from '#store/traceStore.ts';
+import { importedRecording } from '#test/kit/collector/importedRecording.ts';
 import { read } from './elkFiles.ts';
+import { kqlFilter } from './kql.ts';
 import { schemaFields } from './schemaFields.ts';
 
 interface SavedObject {
@@ -78,5 +83,56 @@ describe("Kibana's saved objects", () => {
     for (const field of Object.keys(formats)) {
       expect(FIELDS[id]!.held).toContain(field);
     }
+  });
+});
+
+describe("Kibana's searches on a recording with incidents", () => {
+  let store: TraceStore;
+  beforeAll(async () => {
+    store = await importedRecording('fabric-incidents');
+  });
+  afterAll(() => store.close());
+
+  const filterOf = (id: string) => kqlFilter(SEARCHES.find((search) => search.id === id)!.query);
+  const traces = async (query: TraceQuery = {}) => (await store.traces({ ...query, limit: 1000 })).items;
+
+  it("lists as failed what FTL's `state:failed` lists, and no queries", async () => {
+    const isFailed = filterOf('ftl-traces-failed');
+    const found = (await traces()).filter(({ state, code }) => isFailed({ state, code: code ?? 'NONE' }));
+    expect(found).toEqual(await traces({ state: 'failed' }));
+    expect([found.length, (await traces({ state: 'query' })).length]).toEqual([103, 27]);
+  });
+
+  it('lists an old summary without a state as failed only if its code says so', () => {
+    const documents = ['VALID', 'NONE', 'MVCC_READ_CONFLICT'].map((code) => ({ code }));
+    expect(documents.filter(filterOf('ftl-traces-failed'))).toEqual([{ code: 'MVCC_READ_CONFLICT' }]);
+    expect(filterOf('ftl-traces-failed')({ state: 'canary', code: 'MVCC_READ_CONFLICT' })).toBe(false);
+  });
+
+  /** The transactions of which a search of records lists at least one record. */
+  async function withRecordsIn(id: string): Promise<TraceSummary[]> {
+    const [all, matches] = [await traces(), filterOf(id)];
+    const records = await Promise.all(all.map((summary) => store.records(summary)));
+    return all.filter((_, at) => records[at]!.some(({ record }) => matches(record)));
+  }
+
+  it('lists refused endorsements of exactly the transactions with the finding `endorsement_failed`', async () => {
+    const found = await withRecordsIn('ftl-endorsements-refused');
+    expect(found).toEqual(await traces({ finding: 'endorsement_failed' }));
+    expect(found).toHaveLength(23);
+  });
+
+  it("lists the refusals of Go's orderers, which only the gateway's log names, even if another orderer accepted", async () => {
+    const states = Object.groupBy(await withRecordsIn('ftl-broadcasts-refused'), ({ state }) => state);
+    expect(Object.fromEntries(Object.entries(states).map(([state, { length }]) => [state, length]))).toEqual({
+      rejected: 31,
+      lost: 3,
+      valid: 1,
+    });
+    expect(await traces({ finding: 'rejected_by_orderer' })).toEqual(expect.arrayContaining(states.rejected!));
+  });
+
+  it("lists a refused endorsement that only the gateway's log shows", () => {
+    expect(filterOf('ftl-endorsements-refused')({ ftl: { point: 'endorse.result', status: 500 } })).toBe(true);
   });
 });
