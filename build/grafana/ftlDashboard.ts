@@ -104,7 +104,8 @@ export const FTL_ITSELF: DashboardSpec = {
       },
       {
         title: 'Spare organisations',
-        about: 'With --probe: how many organisations can fail before the endorsement policy cannot be satisfied.',
+        about:
+          'With --probe: how many organisations can fail before the endorsement policy cannot be satisfied, as seen by the given peer that sees the fewest.',
         queries: [['min by (channel, chaincode) (ftl_probe_spare_organizations)', '{{channel}} {{chaincode}}']],
       },
     ],

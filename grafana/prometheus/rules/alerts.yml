@@ -75,29 +75,29 @@ groups:
           description_zh: 'Prometheus 没有带 `kind` 标签（peer 或 orderer）的目标，因此有关节点的告警无法触发。请检查 prometheus.yml 中的目标文件，以及 Prometheus 的 Targets 页面。'
           runbook_url: http://localhost:3850/runbooks/FtlNoNodes
 
-  # Both compare with the last day, because FTL may have no route to a node, and a policy may always need every organisation.
+  # Both require that it was better before, because FTL may have no route to a node, and a policy may always need every organisation.
   - name: ftl-probes
     rules:
       - alert: FtlProbeFails
-        expr: ftl_probe_success == 0 and max_over_time(ftl_probe_success[1d]) == 1
+        expr: ftl_probe_success == 0 and node_question:ftl_probe_success:passed
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.node }} fails the probe {{ $labels.question }} {{ $labels.channel }} {{ $labels.chaincode }}'
           summary_zh: '{{ $labels.node }} 未通过探测 {{ $labels.question }} {{ $labels.channel }} {{ $labels.chaincode }}'
-          description: 'The node passed this probe within the last day. Read the error on its page in FTL. If all nodes fail, check the connection of FTL’s machine.'
-          description_zh: '该节点在过去一天内曾通过此探测。请在 FTL 的节点页面查看错误。如果所有节点都未通过，请检查 FTL 所在机器的网络连接。'
+          description: 'The node passed this probe before. Read the error on its page in FTL. If all nodes fail, check the connection of FTL’s machine.'
+          description_zh: '该节点此前曾通过此探测。请在 FTL 的节点页面查看错误。如果所有节点都未通过，请检查 FTL 所在机器的网络连接。'
           runbook_url: http://localhost:3850/runbooks/FtlProbeFails
 
       - alert: FtlNoSpareEndorser
-        expr: ftl_probe_spare_organizations == 0 and max_over_time(ftl_probe_spare_organizations[1d]) > 0
+        expr: ftl_probe_spare_organizations == 0 and node_chaincode:ftl_probe_spare_organizations:seen
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.node }} sees no spare endorsing organisation for {{ $labels.chaincode }} on {{ $labels.channel }}'
-          summary_zh: '{{ $labels.node }} 发现通道 {{ $labels.channel }} 上的 {{ $labels.chaincode }} 没有备用的背书组织'
-          description: 'It saw one within the last day. One more failing organisation can stop endorsements. Check which peers are missing, and whether the policy has changed.'
-          description_zh: '过去一天内曾有备用组织。再有一个组织发生故障，背书就可能中断。请检查缺少哪些节点，以及背书策略是否已更改。'
+          summary_zh: '{{ $labels.node }} 看不到通道 {{ $labels.channel }} 上 {{ $labels.chaincode }} 的备用背书组织'
+          description: 'It saw one before. If it loses sight of one more organisation, its gateway may find too few endorsers. Other peers may see more. Check which peers it does not see, whether they are running, and whether the policy has changed.'
+          description_zh: '它此前曾看到备用组织。如果再有一个组织不可见，其网关可能找不到足够的背书节点。其他节点看到的可能更多。请检查它看不到哪些节点、这些节点是否在运行，以及背书策略是否已更改。'
           runbook_url: http://localhost:3850/runbooks/FtlNoSpareEndorser
 
   - name: ftl-height
@@ -151,14 +151,14 @@ groups:
           runbook_url: http://localhost:3850/runbooks/FtlPeerSilentInGossip
 
       - alert: FtlGossipPeersLost
-        expr: max_over_time(gossip_membership_total_peers_known[1h]) - gossip_membership_total_peers_known > 0
+        expr: node_channel:gossip_membership_total_peers_known:expected - gossip_membership_total_peers_known > 0
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.node }} has lost contact with {{ $value }} peers on {{ $labels.channel }}'
           summary_zh: '{{ $labels.node }} 在通道 {{ $labels.channel }} 上与 {{ $value }} 个节点失去联系'
-          description: 'It knew more peers within the last hour. Peers are down, or the network is partitioned. Check whether peers are down. If none is, compare the peers that each one knows: those in the same partition know each other.'
-          description_zh: '在过去一小时内，它曾看到更多节点。可能有节点已停止，或网络发生了分区。请检查是否有节点停止运行。如果没有，请比较各节点所看到的节点：同一分区中的节点能看到彼此。'
+          description: 'It knew more peers before. Peers are down, or the network is partitioned. Check whether peers are down. If none is, compare the peers that each one knows: those in the same partition know each other.'
+          description_zh: '它此前曾看到更多节点。可能有节点已停止，或网络发生了分区。请检查是否有节点停止运行。如果没有，请比较各节点所看到的节点：同一分区中的节点能看到彼此。'
           runbook_url: http://localhost:3850/runbooks/FtlGossipPeersLost
 
       - alert: FtlOrganisationWithoutLeader
@@ -166,10 +166,10 @@ groups:
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: '{{ $labels.msp }} has no gossip leader on {{ $labels.channel }}'
-          summary_zh: '{{ $labels.msp }} 在通道 {{ $labels.channel }} 上没有 gossip 领导者'
-          description: 'No peer of the organisation receives blocks from the ordering service. Check whether its peers can reach each other, then whether peer.gossip.useLeaderElection and peer.gossip.orgLeader are consistent on all peers.'
-          description_zh: '该组织没有节点从排序服务接收区块。请检查其节点能否相互访问，然后检查所有节点上的 peer.gossip.useLeaderElection 和 peer.gossip.orgLeader 是否一致。'
+          summary: 'No monitored peer of {{ $labels.msp }} is gossip leader on {{ $labels.channel }}'
+          summary_zh: '{{ $labels.msp }} 受监控的节点都不是通道 {{ $labels.channel }} 的 gossip 领导者'
+          description: 'Unless the leader is a peer that Prometheus does not scrape, no peer of the organisation receives blocks from the ordering service. Check whether its peers can reach each other, then whether peer.gossip.useLeaderElection and peer.gossip.orgLeader are consistent on all peers.'
+          description_zh: '除非领导者是 Prometheus 未抓取的节点，否则该组织没有节点从排序服务接收区块。请检查其节点能否相互访问，然后检查所有节点上的 peer.gossip.useLeaderElection 和 peer.gossip.orgLeader 是否一致。'
           runbook_url: http://localhost:3850/runbooks/FtlOrganisationWithoutLeader
 
       # Peers that do not gossip each receive blocks from the orderers and report that they are leader.
@@ -186,7 +186,7 @@ groups:
 
   - name: ftl-ordering
     rules:
-      # Only if every consenter of the channel was scraped within a day, because otherwise the leader may be one that is not a target. BFT
+      # Only if every consenter of the channel is a target, because otherwise the leader may be one that Prometheus does not scrape. BFT
       # orderers update the leader metric only when they write a block, so for BFT the rule checks whether a quorum is left.
       - alert: FtlOrdererWithoutLeader
         expr: |
@@ -203,11 +203,7 @@ groups:
           (
             max by (channel) (consensus_etcdraft_cluster_size or consensus_BFT_cluster_size)
               <= on (channel)
-            count by (channel) (
-              (last_over_time(consensus_etcdraft_is_leader[1d]) or last_over_time(consensus_BFT_is_leader[1d]))
-                and on (node, msp)
-              up{kind="orderer"}
-            )
+            count by (channel) (node_channel:consensus_is_leader:last)
           )
         for: 1m
         labels: { severity: critical }
