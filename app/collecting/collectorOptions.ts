@@ -86,7 +86,7 @@ export function probeOptions(options: CollectorSettings): CollectorOptions['prob
       '--probe needs a client identity. Add --profile or --deliver, or --wallet with --docker or --kubernetes.',
     );
   }
-  return scope === 'off' ? undefined : { scope, canaries };
+  return scope === 'off' ? undefined : { scope, canaries, allowedAddress: options.probeAllowAddress || undefined };
 }
 
 /** All nodes that whole blocks can be pulled from. @throws ConfigError, CollectorError */

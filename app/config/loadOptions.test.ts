@@ -71,6 +71,18 @@ test.each(['6M', '6 m', '6', 6, '0.5y', '1Y'])(
   },
 );
 
+const allowing = (probeAllowAddress: string) =>
+  loadOptions({ flags: { probeAllowAddress }, environment: {}, configFile: '' }).options.probeAllowAddress;
+
+test("lets the operator allow probes of Podman's host", () => {
+  expect(allowing('169.254.1.2')).toBe('169.254.1.2');
+});
+
+test.each(['169.254.169.254', '169.254.0.0/16', '169.254.1.2,169.254.1.3', 'host.containers.internal'])(
+  'refuses to allow probes of %s',
+  (address) => expect(() => allowing(address)).toThrow('must be one link-local IPv4 address'),
+);
+
 test('converts durations with units to milliseconds', () => {
   expect([durationMs('250ms'), durationMs('2m'), durationMs('30d')]).toEqual([250, 120_000, 2_592_000_000]);
 });

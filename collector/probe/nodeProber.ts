@@ -17,7 +17,7 @@ const GAP_MS = 3000;
 export const ROUND_MS = 8000;
 const HANDSHAKE_MS = 120_000;
 /** A node logs a warning for each refusal. */
-const AFTER_REFUSAL_MS = 600_000;
+export const AFTER_REFUSAL_MS = 600_000;
 const MAX_ANSWER_BYTES = 16 * 2 ** 20;
 const CONNECTION = 'connection';
 const UNANSWERED = { failures: 0, failingSince: 0, answers: [] };
@@ -149,14 +149,15 @@ export class NodeProber {
 
   async #connect(): Promise<void> {
     this.#disconnect();
-    const { route, member, client, roots } = this.target;
+    const { route, member, client, roots, allowedAddress } = this.target;
     const clientCertificate = new ClientKeyPair(client).read();
     const given = route.tlsRoots && readMaterial(route.tlsRoots, 'tlsRoots');
     // The configuration does not say whether nodes use TLS, so FTL assumes that they do as the user's own node does.
     const tlsRoots = given ?? (client.tlsRoots === undefined ? null : [...roots].join(''));
     const serverName = route.serverName ?? expectedName({ address: (given ? route : member).address, tlsRoots });
     const options = { tlsRoots, serverName, ...(clientCertificate && { clientCertificate }) };
-    const tryAt = (address: string) => this.#network.tryEndpoint({ ...options, address }, this.#stop.signal);
+    const tryAt = (address: string) =>
+      this.#network.tryEndpoint({ ...options, address, allowedAddress }, this.#stop.signal);
     const local = route.address.replace(/^.*:/, '127.0.0.1:');
     let attempt = await tryAt(this.#isOnLocalhost ? local : (route.via ?? route.address));
     // As with the SDKs' `asLocalhost`, the port may be published on this machine. Only the certificate shows that it is the same node.

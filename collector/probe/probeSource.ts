@@ -4,6 +4,7 @@ import { tryParseJson } from '#base/json.ts';
 import { readSigner } from '#fabric/msp/mspFolder.ts';
 import type { ConfigView } from '#fabric/protos/configView.ts';
 import { PROBE_SAVE_MS, type ProbeAnswer, type ProbedNode, ProbeState } from '#trace/record/probe.ts';
+import { messageOf } from '#trace/texts/render.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { printable } from '../blocks/printable.ts';
 import type { Route } from '../deliver/targets.ts';
@@ -11,6 +12,7 @@ import type { Source } from '../source.ts';
 import type { BlockSourceModules } from '../sources/blockFiles.ts';
 import { compareLedger, GRACE_MS, heightAt, type Ledger } from './comparisons.ts';
 import { NodeProber, type ProbeRequest, ROUND_MS } from './nodeProber.ts';
+import { type ChannelSearch, probeGaps } from './probeGaps.ts';
 import { ProbeJournal, probeRecord } from './probeJournal.ts';
 import { configuredMembers, type Member, type ProbeTarget, probeTargets, routeKey } from './probeTargets.ts';
 import { type Call, type Canary, ChannelQuestions, MAX_PEERS, sendCanary } from './questions.ts';
@@ -25,6 +27,8 @@ const FORGET_MS = 24 * 3_600_000;
 export interface ProbeOptions {
   readonly scope: ProbeState['scope'];
   readonly canaries: readonly Canary[];
+  /** The one link-local IP address at which the sources' own routes may end. */
+  readonly allowedAddress?: string | undefined;
 }
 
 interface Modules extends Pick<BlockSourceModules, 'pipeline' | 'logger' | 'checkpoints'> {
@@ -39,6 +43,8 @@ interface Node {
 
 interface Channel {
   config?: ConfigView | undefined;
+  /** Whether it has more members than FTL probes. */
+  isTruncated?: boolean;
   /** By address. */
   readonly peers: Map<string, { readonly member: Member; readonly listedAt: number }>;
   /** The heights that the other sources have read. They show in which of many channels a node must be asked first. */
@@ -63,6 +69,8 @@ export class ProbeSource implements Source {
   readonly #startedAt = Date.now();
   #network!: Network;
   #facts = new Set<string>();
+  #routes: readonly Route[] = [];
+  #loggedGaps = new Set<string>();
   #running: Promise<void> | undefined;
   #unsettledAt = Date.now();
   #savedAt = 0;
@@ -100,7 +108,8 @@ export class ProbeSource implements Source {
         const routes = sources.flatMap((source) => source.routes?.() ?? []);
         // This is read together with the routes, because a search that ends a moment later is not part of them.
         const isSearching = !this.caughtUp && sources.some((one) => one.pendingRoutes || one.inventories?.() === null);
-        await this.#plan(routes.toSorted((a, b) => Number('client' in b) - Number('client' in a)));
+        this.#routes = routes.toSorted((a, b) => Number('client' in b) - Number('client' in a));
+        await this.#plan();
         this.#nodes.forEach(({ prober }) => prober.tick());
         this.#save(Date.now(), isSearching);
       } catch (error) {
@@ -115,24 +124,35 @@ export class ProbeSource implements Source {
     return getOrMake(this.#channels, name, () => ({ peers: new Map(), followed: [], ledgers: [] }));
   }
 
+  /** The channels of the nodes for which the user gave an identity. */
+  get #channelNames(): string[] {
+    return [...new Set(this.#routes.flatMap(({ client }) => client?.channels ?? []))];
+  }
+
+  #isInScope(msp: string | undefined): boolean {
+    return this.#options.scope === 'all' || this.#routes.some(({ client }) => client && client.mspId === msp);
+  }
+
   /** Updates the list of nodes from the latest answers. */
-  async #plan(routes: readonly Route[]): Promise<void> {
-    const known = [...new Set(routes.flatMap(({ client }) => client?.channels ?? []))].flatMap((name) => {
-      const { config, peers } = this.#learn(name, Math.max(...routes.map(({ heights }) => heights?.get(name) ?? 0)));
-      const listed = peers.values().map(({ member }) => member);
-      return config
-        ? [[name, { config, members: [...configuredMembers(config), ...listed].slice(0, MAX_PEERS) }] as const]
-        : [];
+  async #plan(): Promise<void> {
+    const routes = this.#routes;
+    const known = this.#channelNames.flatMap((name) => {
+      const channel = this.#learn(name, Math.max(...routes.map(({ heights }) => heights?.get(name) ?? 0)));
+      const { config, peers } = channel;
+      if (config === undefined) {
+        return [];
+      }
+      const members = [...configuredMembers(config), ...peers.values().map(({ member }) => member)];
+      channel.isTruncated = members.length > MAX_PEERS;
+      return [[name, { config, members: members.slice(0, MAX_PEERS) }] as const];
     });
     const located = routes.map((route) => {
       const views = [...(this.#nodes.get(routeKey(route))?.channels.values() ?? [])];
       const self = views.map(({ peers }) => peers.filter((one) => one.isUnsigned)).find(({ length }) => length === 1);
       return Object.assign({ advertised: route.client && self?.[0]?.address }, route);
     });
-    const isWanted = ({ member: { msp }, route }: ProbeTarget) =>
-      this.#options.scope === 'all' ||
-      routes.some(({ client }) => client && client.mspId === (msp ?? route.client?.mspId));
-    const all = probeTargets(located, new Map(known));
+    const isWanted = ({ member, route }: ProbeTarget) => this.#isInScope(member.msp ?? route.client?.mspId);
+    const all = probeTargets(located, new Map(known), this.#options.allowedAddress);
     const targets = new Map(all.entries().filter(([, target]) => isWanted(target)));
     for (const [key, target] of targets) {
       const node: Node = getOrMake(this.#nodes, key, () => ({
@@ -246,6 +266,27 @@ export class ProbeSource implements Source {
     return { id, kind: member.kind, msp, address, channels: [...channels.keys()], hasResponded, answers };
   }
 
+  #search(channel: string): ChannelSearch {
+    const { config, isTruncated = false } = this.#channel(channel);
+    const given = [...this.#nodes.values()]
+      .filter(({ prober: { target } }) => 'client' in target.route && target.channels.has(channel))
+      .map(({ prober, channels }) => ({ prober, view: channels.get(channel) }));
+    return {
+      channel,
+      given: given.map(({ prober, view }) => ({
+        kind: prober.target.member.kind,
+        answers: prober.answers,
+        configError: view?.configError,
+      })),
+      hasConfig: config !== undefined,
+      isTruncated,
+      withoutAddress: given
+        .flatMap(({ view }) => view?.peers ?? [])
+        .filter(({ address, msp }) => address === '' && this.#isInScope(msp))
+        .map(({ identity }) => this.#network.resolve(identity).id),
+    };
+  }
+
   #save(now: number, isSearching: boolean): void {
     const { pipeline, logger } = this.#modules;
     const nodes = Array.from(this.#nodes.values(), (node) => this.#describe(node));
@@ -268,10 +309,17 @@ export class ProbeSource implements Source {
     if (endsRound && (this.#hasContact || nodes.length === 0)) {
       problems.forEach((problem) => logger.warn(problem));
     }
+    const searches = this.#channelNames.map((channel) => this.#search(channel));
+    const gaps = this.caughtUp ? probeGaps(nodes, searches).map(messageOf) : [];
+    if (!isStarting) {
+      const messages = new Set(gaps.map(({ message }) => message));
+      messages.difference(this.#loggedGaps).forEach((message) => logger.warn(message));
+      this.#loggedGaps = messages;
+    }
     if (records.length > 0 || endsRound || now - this.#savedAt >= PROBE_SAVE_MS - TICK_MS) {
       this.#savedAt = now;
       const { covered, ordered } = this.#journal;
-      const state: ProbeState = { scope: this.#options.scope, savedAt: now, covered, ordered, nodes, problems };
+      const state: ProbeState = { scope: this.#options.scope, savedAt: now, covered, ordered, nodes, problems, gaps };
       pipeline.addRecords(records, [this.#key, JSON.stringify(state)]);
     }
   }

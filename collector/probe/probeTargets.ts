@@ -17,6 +17,8 @@ export interface ProbeTarget {
   readonly channels: Map<string, DeliverTarget>;
   /** PEM, from the channels' configurations. */
   readonly roots: Set<string>;
+  /** The link-local IP address at which FTL may reach it. */
+  readonly allowedAddress?: string | undefined;
 }
 
 /** The orderers and anchor peers of a channel. */
@@ -47,10 +49,14 @@ function memberAt(members: readonly Member[], addresses: (string | undefined)[],
   return exact ?? (named.length === 1 ? named[0] : undefined);
 }
 
-/** Joins the channels' members with the routes that the sources know, so that each node is one target. */
+/**
+ * Joins the channels' members with the routes that the sources know, so that each node is one target.
+ * @param allowedAddress applies only to those routes, so that a channel's members cannot direct FTL at other ports of that address
+ */
 export function probeTargets(
   routes: readonly Route[],
   channels: ReadonlyMap<string, { readonly config: ConfigView; readonly members: readonly Member[] }>,
+  allowedAddress?: string,
 ): Map<string, ProbeTarget> {
   const targets = new Map<string, ProbeTarget>();
   const add = (member: Member, route: Route, client: DeliverTarget) =>
@@ -60,6 +66,7 @@ export function probeTargets(
       client,
       channels: new Map(),
       roots: new Set<string>(),
+      allowedAddress: routes.includes(route) ? allowedAddress : undefined,
     }));
   for (const route of routes) {
     const { client, service: kind, address, node } = route;

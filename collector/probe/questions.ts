@@ -1,21 +1,25 @@
 import { hex } from '#base/bytes.ts';
 import { textOfError } from '#base/errorText.ts';
+import { encodeConfigEnvelope } from '#fabric/channel/configUpdate.ts';
+import { ClientError } from '#fabric/client/clientError.ts';
 import { DeliverError, deliverBlocks } from '#fabric/client/deliverClient.ts';
 import { evaluate } from '#fabric/client/endorse.ts';
 import { GatewayClient } from '#fabric/client/gateway.ts';
 import { createProposal, signProposal } from '#fabric/client/proposal.ts';
+import { channelConfig } from '#fabric/client/systemChaincodes.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import type { GrpcClient } from '#fabric/grpc/client.ts';
 import { RpcError } from '#fabric/grpc/rpcError.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { configurationNumber } from '#fabric/protos/configurationNumber.ts';
-import type { ConfigView } from '#fabric/protos/configView.ts';
+import { ConfigView } from '#fabric/protos/configView.ts';
 import { evaluatePolicy } from '#trace/assemble/policyResult.ts';
 import type { ProbeAnswer } from '#trace/record/probe.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { printable } from '../blocks/printable.ts';
-import { askPeers, type ChannelPeer } from '../deliver/peerQueries.ts';
+import { askChannels, askPeers, type ChannelPeer } from '../deliver/peerQueries.ts';
 import { type Ledger, spareOrganizations } from './comparisons.ts';
+import { AFTER_REFUSAL_MS } from './nodeProber.ts';
 import { type Result, TIMEOUT_MS } from './tryEndpoint.ts';
 
 const KEPT_TIPS = 32;
@@ -28,6 +32,9 @@ export interface Call {
   readonly signal: AbortSignal;
 }
 
+/** The number of a configuration block, or `state` for a peer that delivers no block. */
+type ConfigPlace = number | 'state';
+
 export interface Canary {
   readonly question: 'query' | 'transaction';
   readonly channel: string;
@@ -36,15 +43,20 @@ export interface Canary {
   readonly args: readonly string[];
 }
 
-/** Asks one node about one channel, and remembers what it said. Only canaries send proposals, so nothing else looks like a transaction. */
+/**
+ * Asks one node about one channel, and remembers what it said. Proposals look like transactions in the node's log, so they are sent only
+ * for canaries, and for a configuration that the node cannot deliver.
+ */
 export class ChannelQuestions {
   tips: Ledger['tips'] = [];
   peers: readonly ChannelPeer[] = [];
   config: ConfigView | undefined;
-  /** The number of the configuration block, while it is still to be read. */
-  unreadConfig: number | undefined;
+  /** Why the last attempt to read the configuration failed. */
+  configError: string | undefined;
   hasJoined = false;
-  #configNumber: number | undefined;
+  #wantedConfig: ConfigPlace | undefined;
+  #isConfigRead = false;
+  #configDueAt = 0;
   readonly #channel: string;
   readonly #service: 'peer' | 'orderer';
 
@@ -53,27 +65,82 @@ export class ChannelQuestions {
     this.#service = service;
   }
 
+  /** Where the configuration is, while it is to be read. */
+  get unreadConfig(): ConfigPlace | undefined {
+    return this.#isConfigRead || Date.now() < this.#configDueAt ? undefined : this.#wantedConfig;
+  }
+
   async newest(call: Call): Promise<ProbeAnswer[]> {
     const at = Date.now();
+    const subject = { question: 'deliver', channel: this.#channel } as const;
     const result = await this.#block(call, 'newest').then((block): Result => {
-      if (this.tips.length === 0 || configurationNumber(block) !== this.#configNumber) {
-        this.unreadConfig = this.#configNumber = configurationNumber(block);
-      }
+      this.#want(configurationNumber(block));
       this.tips = [...this.tips, { at, height: block.number + 1, hash: hex(block.hash) }].slice(-KEPT_TIPS);
       return { outcome: 'ok', duration_us: (Date.now() - at) * 1000 };
     }, refusal);
-    this.hasJoined = result.reason !== 'no_channel';
     this.tips = result.outcome === 'ok' ? this.tips : [];
-    // A peer may leave a channel, but an orderer that the configuration lists must serve it.
-    const outcome = !this.hasJoined && this.#service === 'peer' ? 'unknown' : result.outcome;
-    return [{ question: 'deliver', channel: this.#channel, ...result, outcome }];
+    // An orderer that the configuration lists must serve the channel.
+    if (result.reason !== 'no_channel' || this.#service === 'orderer') {
+      this.hasJoined = result.reason !== 'no_channel';
+      return [{ ...subject, ...result }];
+    }
+    // A peer gives the same answer if it has left the channel, and if it has received no block since it joined from a snapshot.
+    this.#want('state');
+    this.hasJoined = this.#isConfigRead;
+    return this.hasJoined
+      ? [{ ...subject, outcome: 'unknown', error: 'the peer has received no block since it joined from a snapshot' }]
+      : [{ ...subject, ...result, outcome: 'unknown' }];
+  }
+
+  #want(place: ConfigPlace): void {
+    if (place !== this.#wantedConfig) {
+      this.#wantedConfig = place;
+      this.#isConfigRead = false;
+      this.#configDueAt = 0;
+    }
   }
 
   async configuration(call: Call): Promise<ProbeAnswer[]> {
-    const read = this.#block(call, this.unreadConfig ?? 0).then((block) => (this.config = block.envelopes[0]?.config));
-    await read.catch(refusal);
-    this.unreadConfig = undefined;
+    try {
+      this.config = await this.#readConfig(call, this.#wantedConfig ?? 0);
+      this.configError = undefined;
+      this.#isConfigRead = true;
+      this.hasJoined = true;
+    } catch (error) {
+      this.configError = printable(textOfError(error));
+      throwIfUnanswered(error instanceof ClientError ? error.cause : error);
+      this.#configDueAt = Date.now() + AFTER_REFUSAL_MS;
+    }
     return [];
+  }
+
+  async #readConfig(call: Call, place: ConfigPlace): Promise<ConfigView> {
+    if (place === 'state') {
+      // A peer logs a warning if a proposal names a channel that it lacks. It lists its channels only for its own organisation.
+      const channels = await askChannels(call.client, call.signer, call.signal).catch(() => null);
+      if (channels?.includes(this.#channel) === false) {
+        throw new Error('the peer has not joined the channel');
+      }
+      return this.#configInState(call);
+    }
+    try {
+      const config = (await this.#block(call, place)).envelopes[0]?.config;
+      if (config === undefined) {
+        throw new Error(`block ${place} is not a configuration block`);
+      }
+      return config;
+    } catch (error) {
+      if (this.#service === 'peer' && error instanceof DeliverError && error.status === 'NOT_FOUND') {
+        return this.#configInState(call);
+      }
+      throw error;
+    }
+  }
+
+  /** A peer that joined from a snapshot lacks the blocks before it, but its state contains the current configuration. */
+  async #configInState({ client, signer, signal }: Call): Promise<ConfigView> {
+    const config = await channelConfig(client, this.#channel, signer, { signal, timeoutMs: TIMEOUT_MS });
+    return ConfigView.fromBytes(encodeConfigEnvelope({ config, lastUpdate: null }));
   }
 
   async members({ client, signer, signal }: Call, network: Network, judgesPolicies: boolean): Promise<ProbeAnswer[]> {
@@ -115,7 +182,9 @@ export class ChannelQuestions {
     setTimeout(() => late.abort(new RpcError('DEADLINE_EXCEEDED', 'timeout')), TIMEOUT_MS).unref();
     const signal = AbortSignal.any([stop, late.signal]);
     const seek = { channelId: this.#channel, from, to: from, headersOnly: true, tlsCertHash: client.certificateHash };
-    const blocks = deliverBlocks({ ...seek, client, signer, signal, service: this.#service });
+    // A peer without a block since its snapshot would wait for the next one, which looks like a frozen peer.
+    const failIfNotReady = this.#service === 'peer';
+    const blocks = deliverBlocks({ ...seek, failIfNotReady, client, signer, signal, service: this.#service });
     const [first, second] = [await blocks.next(), await blocks.next(), await blocks.return()];
     if (first.done || !second.done) {
       throw new Error('the node did not send exactly one block');
@@ -132,11 +201,15 @@ const STATUS_RESULTS: Readonly<Record<string, Result>> = {
   SERVICE_UNAVAILABLE: { outcome: 'failed', reason: 'unavailable' },
 };
 
-/** Describes a response that lacks what was asked for. @throws the error if there was no response */
-function refusal(error: unknown): Result {
+function throwIfUnanswered(error: unknown): void {
   if (error instanceof RpcError && ['UNAVAILABLE', 'DEADLINE_EXCEEDED', 'CANCELLED'].includes(error.status)) {
     throw error;
   }
+}
+
+/** Describes a response that lacks what was asked for. @throws the error if there was no response */
+function refusal(error: unknown): Result {
+  throwIfUnanswered(error);
   const known = error instanceof DeliverError ? STATUS_RESULTS[error.status ?? ''] : undefined;
   return { outcome: 'unknown', ...known, error: printable(textOfError(error)) };
 }

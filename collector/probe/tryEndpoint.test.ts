@@ -3,7 +3,8 @@ import { type AddressInfo, connect, isIP } from 'node:net';
 import { createServer, type TlsOptions } from 'node:tls';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { issueAuthority, issueTls } from '#fabric/crypto/issueCertificates.ts';
-import { isForbidden, tryEndpoint } from './tryEndpoint.ts';
+import { forbiddenKind } from './addressGuard.ts';
+import { tryEndpoint } from './tryEndpoint.ts';
 
 const resolving = (...ips: string[]) =>
   vi.fn<() => Promise<{ address: string; family: number }[]>>(() =>
@@ -47,7 +48,27 @@ it.each(['unix:/tmp/peer.sock', 'dns:///peer.test:7051', 'ipv4:127.0.0.1:7051', 
 );
 
 it('allows private, loopback and neighbouring addresses', () => {
-  expect(['10.0.0.1', '127.0.0.1', '::1', '169.255.0.0', '100.100.100.201', 'fd00::1'].filter(isForbidden)).toEqual([]);
+  const addresses = ['10.0.0.1', '127.0.0.1', '::1', '169.255.0.0', '100.100.100.201', 'fd00::1'];
+  expect(addresses.filter((ip) => forbiddenKind(ip) !== null)).toEqual([]);
+});
+
+it('names the address that it refuses, and its kind', async () => {
+  const { answers } = await tryUnconnected('host.containers.internal:7051', '169.254.1.2');
+  expect(answers[0]?.error).toBe(
+    'FTL does not connect to host.containers.internal:7051, because 169.254.1.2 is a link-local address',
+  );
+});
+
+it.each([
+  [['169.254.1.2'], 1],
+  [['169.254.1.2', '169.254.1.3'], 0],
+])('with 169.254.1.2 allowed, asks for a socket to a name of %j %i times', async (ips, count) => {
+  const noSocket = vi.fn<() => never>(() => {
+    throw new Error('this test has no sockets');
+  });
+  const options = { address: 'peer.test:7051', tlsRoots: null, allowedAddress: '169.254.1.2' };
+  await tryEndpoint(options, undefined, { resolve: resolving(...ips), connect: noSocket });
+  expect(noSocket).toHaveBeenCalledTimes(count);
 });
 
 const authority = issueAuthority('ca', 'test', new Date());

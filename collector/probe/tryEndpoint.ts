@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
-import { BlockList, connect, isIP, type Socket } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { joinHostPort } from '#base/address.ts';
 import { textOfError } from '#base/errorText.ts';
@@ -11,32 +11,11 @@ import { CertificateView } from '#fabric/protos/serializedIdentity.ts';
 import type { ProbeAnswer, ProbeQuestion } from '#trace/record/probe.ts';
 import { isValidFor } from '../blocks/networkFacts.ts';
 import { printable } from '../blocks/printable.ts';
+import { forbiddenKind } from './addressGuard.ts';
 
 export const TIMEOUT_MS = 5000;
 /** HTTP/2's preface and empty settings. Only the reply shows that a server with TLS 1.3 accepts the client's certificate. */
 const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\u0004\0\0\0\0\0';
-
-const FORBIDDEN = new BlockList();
-// The link-local range, and the metadata services of Alibaba, Azure and Oracle. IPv6 can embed an IPv4 address in several ways.
-for (const range of ['169.254.0.0/16', '100.100.100.200/32', '168.63.129.16/32', '192.0.0.192/32']) {
-  const [ip, bits] = range.split('/');
-  ['::ffff:', '::', '64:ff9b::'].forEach((prefix) => FORBIDDEN.addSubnet(prefix + ip, 96 + Number(bits), 'ipv6'));
-}
-FORBIDDEN.addSubnet('fe80::', 10, 'ipv6');
-// The metadata services of AWS, Google, Oracle, Akamai and Scaleway.
-for (const ip of [
-  'fd00:ec2::254',
-  'fd00:ec2::23',
-  'fd20:ce::254',
-  'fd00:c1::a9fe:a9fe',
-  'fd00:a9fe:a9fe::1',
-  'fd00:42::42',
-]) {
-  FORBIDDEN.addAddress(ip, 'ipv6');
-}
-
-export const isForbidden = (ip: string): boolean =>
-  isIP(ip) === 0 || ip.includes('%') || FORBIDDEN.check(isIP(ip) === 4 ? `::ffff:${ip}` : ip, 'ipv6');
 
 export type Result = Omit<ProbeAnswer, 'question'>;
 
@@ -65,10 +44,15 @@ export interface Attempt {
   certificate?: CertificateView | null;
 }
 
+export interface EndpointOptions extends ConnectOptions {
+  /** The link-local IP address that the operator has allowed. Set it only for an address that the operator's own sources name. */
+  readonly allowedAddress?: string | undefined;
+}
+
 const SYSTEM = { resolve: (host: string) => lookup(host, { all: true }), connect };
 
 /** Resolves an address that somebody else chose, connects unless it is forbidden, and checks the TLS certificate. Never rejects. */
-export async function tryEndpoint(options: ConnectOptions, stop?: AbortSignal, system = SYSTEM): Promise<Attempt> {
+export async function tryEndpoint(options: EndpointOptions, stop?: AbortSignal, system = SYSTEM): Promise<Attempt> {
   const timeout = AbortSignal.timeout(TIMEOUT_MS);
   const inTime = <T>(work: Promise<T>) => orAborted(orAborted(work, timeout), stop);
   const attempt: Attempt = { answers: [] };
@@ -78,8 +62,14 @@ export async function tryEndpoint(options: ConnectOptions, stop?: AbortSignal, s
     const secureContext = secureContextOf(options);
     const [, ip, host = ip, port] = /^(?:\[([\da-f:.]+)\]|([\w.-]+)):(\d{1,5})$/i.exec(options.address) ?? [];
     const found = host === undefined ? [] : await inTime(system.resolve(host));
-    if (found.length === 0 || found.some(({ address }) => isForbidden(address))) {
-      throw new Error(`FTL does not connect to ${options.address}, a link-local, metadata or malformed address`);
+    if (found.length === 0) {
+      throw new Error(`FTL does not connect to ${options.address}, because it is not HOST:PORT`);
+    }
+    for (const { address } of found) {
+      const kind = forbiddenKind(address, options.allowedAddress);
+      if (kind !== null) {
+        throw new Error(`FTL does not connect to ${options.address}, because ${address} is a ${kind} address`);
+      }
     }
     attempt.answers.push({ question, outcome: 'ok' });
 

@@ -10,7 +10,7 @@ import type { Trouble } from '../monitoring/monitoringError.ts';
 import { blockCoverage, goneCoverage, type KnownNode, logCoverage, metricsCoverage, NONE } from './coverage.ts';
 import { lastExits } from './lastExits.ts';
 import type { NodeSources, SourceList } from './schemas.ts';
-import { readProbedNodes } from '#trace/checkpoints/probeStates.ts';
+import { probedNodes, readRunningProbes } from '#trace/checkpoints/probeStates.ts';
 
 export interface SourceEvidence {
   readonly store: AnyReader;
@@ -30,7 +30,9 @@ export async function readSources({ store, inventories, targets, metrics }: Sour
   const known = knownNodes(mergeFoundNodes(inventories), targets, summaries);
   const troubles = await metrics(known.filter(isFabricNode).map(({ id, kind, msp }) => nodeRefOf(id, kind, msp)));
   const collected = await collectedChannels(store, known);
-  const probed = await readProbedNodes(store);
+  const probes = await readRunningProbes(store);
+  const probed = probedNodes(probes);
+  const probeGaps = probes.flatMap(({ gaps = [] }) => gaps);
   const listsContainers = inventories.some(({ source }) => source === 'docker' || source === 'kubernetes');
   const exits = listsContainers ? await lastExits(store) : undefined;
   const isAttached = ({ id, container, channels, summary }: KnownNode): boolean =>
@@ -74,6 +76,7 @@ export async function readSources({ store, inventories, targets, metrics }: Sour
       : inventories.map(({ source, name, problems }) => ({ source, name, problems: problems.map(messageOf) })),
     nodes: known.map(describe).toSorted(inListOrder),
     ...(probed.length > 0 && { probed }),
+    ...(probeGaps.length > 0 && { probeGaps }),
   };
 }
 

@@ -14,6 +14,12 @@ export const SourceList = z.object({
     .array(z.object({ source: z.string(), name: z.string(), problems: z.array(Sentence) }))
     .describe('The sources of the running collectors that discover nodes. Empty for limited accounts'),
   probed: ProbeState.shape.nodes.describe('The latest answers to `--probe`. Absent if no node is probed').optional(),
+  probeGaps: z
+    .array(Sentence)
+    .describe(
+      'Which nodes `--probe` leaves out or may not have found, and why. Absent if none, and for limited accounts',
+    )
+    .optional(),
   nodes: z.array(
     z.object({
       id: z.string(),

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { pino } from 'pino';
@@ -105,4 +105,24 @@ it.concurrent('finds all nodes from one container and a wallet', async () => {
 it.concurrent('says that probing needs an identity', async () => {
   const { status, stderr } = await runFtl(['status', '--probe', 'all'], { cwd: base.path });
   expect([status, stderr]).toEqual([2, expect.stringContaining('--probe needs a client identity')]);
+});
+
+// This test changes the network, so it comes last.
+it('finds all nodes through a peer that has received no block since it joined from a snapshot', async () => {
+  const { data } = folder.node('peer0.org1.example.com');
+  const [ledgers, snapshot] = [join(data, 'ledgersData'), join(base.path, 'snapshot')];
+  const succeed = async (...args: string[]) => expect(await runFtl(args)).toMatchObject({ status: 0 });
+  await succeed('network', 'down', '--dir', folder.path);
+  await succeed('ledger', 'snapshot', '--ledger', data, snapshot);
+  rmSync(ledgers, { recursive: true });
+  await succeed('ledger', 'snapshot', '--ledger', ledgers, '--join', snapshot);
+  await succeed('network', 'up', '--dir', folder.path);
+
+  const { stdout } = await doctor('--profile', profile, '--wallet', wallet, '--probe', 'all', '--json');
+  const { probes } = JSON.parse(stdout) as { probes: ProbedNode[] };
+  expect(probes.map(({ id }) => id).toSorted()).toEqual(ALL);
+  expect(probes.flatMap(({ answers }) => answers).filter(({ outcome }) => outcome === 'failed')).toEqual([]);
+  expect(probes.find(({ id }) => id === OWN)?.answers).toContainEqual(
+    expect.objectContaining({ question: 'deliver', error: expect.stringContaining('joined from a snapshot') }),
+  );
 });

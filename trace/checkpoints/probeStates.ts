@@ -12,8 +12,16 @@ export async function readProbes(store: ProbeReader): Promise<ProbeState[]> {
   return 'probes' in store ? store.probes() : [...(await store.checkpoints(PROBE_PREFIX)).values()].flatMap(parse);
 }
 
-/** The nodes that are probed now. The answers that a stopped prober has left say nothing about the present. */
-export async function readProbedNodes(store: ProbeReader): Promise<ProbedNode[]> {
-  const running = (await readProbes(store)).filter(({ savedAt }) => Date.now() - savedAt < STOPPED_AFTER_MS);
+/** The answers that a stopped prober has left say nothing about the present. */
+export async function readRunningProbes(store: ProbeReader): Promise<ProbeState[]> {
+  return (await readProbes(store)).filter(({ savedAt }) => Date.now() - savedAt < STOPPED_AFTER_MS);
+}
+
+/** The nodes that are probed now. */
+export const readProbedNodes = async (store: ProbeReader): Promise<ProbedNode[]> =>
+  probedNodes(await readRunningProbes(store));
+
+/** Each node once, even if several probers ask it. */
+export function probedNodes(running: readonly ProbeState[]): ProbedNode[] {
   return [...new Map(running.flatMap(({ nodes }) => nodes).map((node) => [node.id, node])).values()];
 }

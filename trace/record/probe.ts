@@ -76,6 +76,8 @@ export const ProbeState = z.object({
   savedAt: z.number(),
   /** Mistakes in the options, for the terminal. */
   problems: z.array(z.string()).optional(),
+  /** Which nodes the probes leave out or may not have found, why, and what to do. */
+  gaps: z.array(z.object({ message: z.string(), translations: z.object({ 'zh-CN': z.string() }) })).optional(),
   /** By channel: the periods in which an orderer delivered, oldest first, including those of earlier runs. */
   covered: z.record(z.string(), z.array(z.tuple([z.number(), z.number()]))),
   /** By channel: the periods in which the canary's transactions were committed. */

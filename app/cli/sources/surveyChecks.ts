@@ -27,6 +27,7 @@ export function surveyChecks({
     ...inventories.flatMap(sourceChecks),
     ...nodes.filter(({ isExternal }) => !isExternal).flatMap(nodeChecks),
     ...(probes?.problems ?? []).map((problem) => check('bad', problem)),
+    ...(probes?.gaps ?? []).map(({ message }) => check('note', message)),
     ...(isUnread ? [check('bad', 'FTL can read neither the log nor the blocks of any node.')] : []),
   ];
 }

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { DeliverTarget } from '#base/settings/deliverTarget.ts';
 import { splitWords } from '#base/settings/typedList.ts';
+import { isAllowable } from '#collector/probe/addressGuard.ts';
 import type { Source } from '#collector/source.ts';
 import { CALL_START, splitCalls, splitMasks, splitPaths } from './listSyntax.ts';
 import { Duration, fileOption, option, type OptionSpec, Strings, type ValuesOf } from './optionSpec.ts';
@@ -115,6 +116,18 @@ export const COLLECTOR_OPTIONS = {
     fallback: 'off' as const,
     placeholder: '<scope>',
     meaning: "Regularly ask peers and orderers, as a client: `own` for those of the identity's organisation, or `all`.",
+  }),
+  probeAllowAddress: option({
+    type: z
+      .string()
+      .refine(
+        (ip) => ip === '' || isAllowable(ip),
+        'must be one link-local IPv4 address, such as 169.254.1.2, and not that of a cloud metadata service',
+      ),
+    fallback: '',
+    placeholder: '<ip>',
+    meaning:
+      "One link-local IPv4 address at which `probe` may reach the nodes that your own sources name, such as Podman's host, 169.254.1.2.",
   }),
   canary: canaryOption('A query that `probe` sends to each endorser: `CHANNEL/CHAINCODE/FUNCTION[/ARGUMENT…]`.'),
   canarySubmit: canaryOption('Like `canary`, but submitted as a transaction each minute. It stays in the ledger.'),

@@ -47,6 +47,11 @@ export function SourcesPage() {
         <p className="muted">
           {withCode(data.probed ? text('probing', { count: data.probed.length }) : text('suggestProbe'))}
         </p>
+        {data.probeGaps?.map((gap) => (
+          <p key={gap.message} className="hint">
+            <Sentence of={gap} />
+          </p>
+        ))}
       </section>
       <PartialNote />
       {error !== null && <InlineError error={error} onRetry={() => void refetch()} />}
