@@ -12,18 +12,16 @@ import { jsonOperation } from '../http/operation.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { updateOf } from '../topology/channelRoutes.ts';
 import { ChangeList, ChangeQuery } from './schemas.ts';
-import { leadingUpTo, withUndos } from './undos.ts';
+import { leadingUpTo, type UnloadedUpdate, withUndos } from './undos.ts';
 import { confirmedChannels } from '../topology/confirmedChannels.ts';
 
 type Listed = z.output<typeof ChangeList>['items'][number];
 type Item = Omit<Listed, 'changes'> & { readonly changes: readonly RuleChange[] };
 
 /** A change before its transaction is loaded. */
-interface Entry {
+interface Entry extends UnloadedUpdate<Item> {
   /** Sorts by time, and is the cursor. */
   readonly key: string;
-  readonly millis: number;
-  readonly load: (certificates: () => Promise<readonly Certificate[]>) => Promise<Item>;
 }
 
 const PAGE = 50;
@@ -89,32 +87,42 @@ export async function readUpdates(
     throw new ApiProblem('channel_not_found');
   }
   const [start, end] = [from ? Date.parse(from) : -Infinity, to ? Date.parse(to) : Infinity];
+  let known: Promise<readonly Certificate[]> | undefined;
+  const certificates = () => (known ??= store.certificates());
   const all = channels
-    .flatMap((channel, at) => (histories[at] ? entriesOf(store, channel, histories[at]) : []))
+    .flatMap((channel, at) => (histories[at] ? entriesOf(store, channel, histories[at], certificates) : []))
     .toSorted((a, b) => (a.key < b.key ? 1 : -1));
   const entries = all.filter(({ millis }) => millis >= start && millis < end);
   const left = entries.filter(({ key }) => cursor === undefined || key < cursor);
-  let certificates: Promise<readonly Certificate[]> | undefined;
   const items: Item[] = [];
   const page = left.slice(0, limit);
-  for (const { load } of [...page, ...leadingUpTo(page.at(-1), all).slice(0, PAGE)]) {
-    items.push(await load(() => (certificates ??= store.certificates())));
+  for (const { load } of page) {
+    items.push(await load());
   }
+  const earlier = await leadingUpTo(items, all.slice(all.findLastIndex((one) => one === page.at(-1)) + 1));
   const next = left.length > limit ? (left[limit - 1]?.key ?? null) : null;
   const channelsWithoutBlocks = channels.filter((_, at) => histories[at] === null);
-  return { items: withUndos(items).slice(0, page.length), total: entries.length, next, channelsWithoutBlocks };
+  return {
+    items: withUndos([...items, ...earlier]).slice(0, page.length),
+    total: entries.length,
+    next,
+    channelsWithoutBlocks,
+  };
 }
 
-function entriesOf(store: UserStore, channel: string, history: ChannelHistory): Entry[] {
+function entriesOf(
+  store: UserStore,
+  channel: string,
+  history: ChannelHistory,
+  certificates: () => Promise<readonly Certificate[]>,
+): Entry[] {
   const entry = ({ at, block }: FromBlock<unknown>, name: string, load: Entry['load']): Entry => ({
     key: `${at} ${channel} ${String(block).padStart(16, '0')} ${name}`,
     millis: Date.parse(at),
     load,
   });
   const entries = [
-    ...history.configs.map((one) =>
-      entry(one, '', (certificates) => configItem(store, channel, history, one, certificates)),
-    ),
+    ...history.configs.map((one) => entry(one, '', () => configItem(store, channel, history, one, certificates))),
     ...history.definitions.map((one) => entry(one, one.value.name, () => definitionItem(store, channel, history, one))),
   ];
   // Remove duplicates, because copies of a block can yield the same fact twice.

@@ -8,13 +8,33 @@ interface Update {
   readonly changes: readonly RuleChange[];
 }
 
+/** An update whose changes are not read yet. */
+export interface UnloadedUpdate<U> {
+  readonly millis: number;
+  readonly load: () => Promise<U>;
+}
+
+interface Transition {
+  /** Identifies the policy or setting that changed. */
+  readonly element: string;
+  readonly before: unknown;
+  readonly after: unknown;
+}
+
+function transitionOf(channel: string, change: RuleChange): Transition {
+  const { kind: _kind, strength: _strength, text, ...stated } = change;
+  const { before, after, policy, ...names }: Partial<typeof text.values> = { ...text.values, ...stated };
+  return { element: JSON.stringify([channel, policy ?? [text.id, names]]), before, after };
+}
+
+const elementsOf = ({ channel, changes }: Update): string[] =>
+  changes.map((change) => transitionOf(channel, change).element);
+
 /** Marks each change that soon reversed another change of the list. @param updates newest first */
 export function withUndos<U extends Update>(updates: readonly U[]): U[] {
   const latest = new Map<string, { readonly reverse: string; readonly block: number; readonly until: number }>();
   const marked = ({ at, channel, block }: Update, change: RuleChange): RuleChange => {
-    const { kind: _kind, strength: _strength, text, ...stated } = change;
-    const { before, after, policy, ...names }: Partial<typeof text.values> = { ...text.values, ...stated };
-    const element = JSON.stringify([channel, policy ?? [text.id, names]]);
+    const { element, before, after } = transitionOf(channel, change);
     const last = latest.get(element);
     const isUndo = before !== after && last?.reverse === JSON.stringify([before, after]) && Date.parse(at) < last.until;
     // To undo an undo is to make the change again.
@@ -29,12 +49,31 @@ export function withUndos<U extends Update>(updates: readonly U[]): U[] {
 }
 
 /**
- * The earlier updates on which the marks of a page depend: those up to the first long pause. Without them, a change that was made again
- * would read as the undo of its undo.
- * @param all newest first
+ * Loads the earlier updates on which the marks of a page depend. It follows each element of the page back to its first long pause, because
+ * a change that was made again would otherwise read as the undo of its undo.
+ * @param page newest first
+ * @param earlier all updates before the page, newest first
  */
-export function leadingUpTo<E extends { readonly millis: number }>(oldest: E | undefined, all: readonly E[]): E[] {
-  const rest = oldest === undefined ? [] : all.slice(all.indexOf(oldest));
-  const pause = rest.findIndex(({ millis }, at) => millis - (rest[at + 1]?.millis ?? -Infinity) >= CHANGE_REACH_MS);
-  return rest.slice(1, pause + 1);
+export async function leadingUpTo<U extends Update>(
+  page: readonly U[],
+  earlier: readonly UnloadedUpdate<U>[],
+): Promise<U[]> {
+  const oldest = page.findLast(({ changes }) => changes.length > 0);
+  if (oldest === undefined) {
+    return [];
+  }
+  const elements = new Set(page.flatMap(elementsOf));
+  const loaded: U[] = [];
+  let since = Date.parse(oldest.at) - CHANGE_REACH_MS;
+  for (const { millis, load } of earlier) {
+    if (millis <= since) {
+      break;
+    }
+    const update = await load();
+    loaded.push(update);
+    if (elementsOf(update).some((element) => elements.has(element))) {
+      since = millis - CHANGE_REACH_MS;
+    }
+  }
+  return loaded;
 }
