@@ -51,9 +51,17 @@ export function logCoverage({ container, lacks, summary }: KnownNode): NodeSourc
   return { ...(isRead ? READ : lacking(lacks.log ?? TEXTS.log())), lastRecordAt: summary?.lastSeenAt ?? null };
 }
 
-/** @param collected the channels whose blocks FTL reads from any node */
-export function blockCoverage(node: KnownNode, collected: ReadonlySet<string>): NodeSources['blocks'] {
-  const joined = new Set([...node.channels, ...(node.summary?.channels ?? []).map(({ channel }) => channel)]);
+/**
+ * @param collected the channels whose blocks FTL reads from any node
+ * @param inBlocks further channels, whose blocks name the node
+ */
+export function blockCoverage(
+  node: KnownNode,
+  collected: ReadonlySet<string>,
+  inBlocks: readonly string[],
+): NodeSources['blocks'] {
+  const logged = (node.summary?.channels ?? []).map(({ channel }) => channel);
+  const joined = new Set([...node.channels, ...logged, ...inBlocks]);
   const channels = [...joined.intersection(collected)].toSorted();
   const missing = [...joined.difference(collected)].toSorted();
   const lack = node.lacks.blocks ?? (missing.length > 0 ? TEXTS.blocks({ channels: { list: missing } }) : null);

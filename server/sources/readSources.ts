@@ -7,6 +7,7 @@ import type { NodeSummary } from '#trace/topology/summaries.ts';
 import { isBound } from '#trace/visibility.ts';
 import { type NodeRef, nodeRefOf, nodeRefsOf } from '../monitoring/metricsSource.ts';
 import type { Trouble } from '../monitoring/monitoringError.ts';
+import { channelsInBlocks } from './channelsInBlocks.ts';
 import { blockCoverage, goneCoverage, type KnownNode, logCoverage, metricsCoverage, NONE } from './coverage.ts';
 import { lastExits } from './lastExits.ts';
 import type { NodeSources, SourceList } from './schemas.ts';
@@ -47,8 +48,8 @@ export async function readSources({ store, inventories, targets, metrics }: Sour
       .map(({ msp }) => msp),
   );
 
-  const describe = (node: KnownNode): NodeSources => {
-    const { id, name, msp, kind, container = null, lacks } = node;
+  const describe = async (node: KnownNode): Promise<NodeSources> => {
+    const { id, name, msp, kind, container = null, lacks, summary } = node;
     const isExternal =
       isFabricNode(node) &&
       msp !== null &&
@@ -57,6 +58,8 @@ export async function readSources({ store, inventories, targets, metrics }: Sour
       !attached.has(msp) &&
       !attached.has(null);
     const isTraced = isFabricNode(node) && !isExternal;
+    const isOnlyInBlocks = isTraced && summary?.observed === false && node.channels.length === 0;
+    const inBlocks = isOnlyInBlocks ? await channelsInBlocks(store, summary, collected) : [];
     return {
       id,
       name,
@@ -64,7 +67,7 @@ export async function readSources({ store, inventories, targets, metrics }: Sour
       kind,
       isExternal,
       log: isExternal ? { ...NONE, lastRecordAt: null } : logCoverage(node),
-      blocks: isTraced ? blockCoverage(node, collected) : { ...NONE, channels: [] },
+      blocks: isTraced ? blockCoverage(node, collected, inBlocks) : { ...NONE, channels: [] },
       metrics: isTraced ? metricsCoverage(node, troubles.get(id)) : NONE,
       ...(isTraced && goneCoverage(node, exits?.get(id))),
       container,
@@ -74,7 +77,7 @@ export async function readSources({ store, inventories, targets, metrics }: Sour
     sources: isBound(store.visibility)
       ? []
       : inventories.map(({ source, name, problems }) => ({ source, name, problems: problems.map(messageOf) })),
-    nodes: known.map(describe).toSorted(inListOrder),
+    nodes: (await Promise.all(known.map(describe))).toSorted(inListOrder),
     ...(probed.length > 0 && { probed }),
     ...(probeGaps.length > 0 && { probeGaps }),
   };

@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest';
+import { BlockSource } from '#collector/blocks/blockSource.ts';
+import { readSources } from '#server/sources/readSources.ts';
 import type { NodeSources } from '#server/sources/schemas.ts';
+import { vendoredBlocks } from '#test/kit/blocks/recordedBlocks.ts';
+import { withMemoryStore } from '../withFiles.ts';
 import { surveyChecks } from './surveyChecks.ts';
 
 const withoutLog = (kind: NodeSources['kind']): NodeSources => ({
@@ -21,7 +25,24 @@ it('notes the missing log of a peer, but not of a chaincode, whose log a survey 
   ]);
 });
 
-it.each([true, false])('fails for unread nodes unless blocks were read (%s)', (hasBlocks) => {
-  const checks = surveyChecks({ inventories: [], nodes: [withoutLog('peer')], status: { read: { hasBlocks } } });
-  expect(checks.some(({ verdict }) => verdict === 'bad')).toBe(!hasBlocks);
+it('fails if neither the log nor the blocks of any node were read', () => {
+  const checks = surveyChecks({ inventories: [], nodes: [withoutLog('peer')] });
+  expect(checks.some(({ verdict }) => verdict === 'bad')).toBe(true);
 });
+
+it.each([
+  ['the whole ledger', 0, Infinity, 5],
+  ['only the genesis block', 0, 1, 1],
+  ['no configuration block', 8, 12, 4],
+])('counts the blocks of a deliver list for the nodes that they name, with %s', (_, from, to, count) =>
+  withMemoryStore(async (store) => {
+    const source = new BlockSource();
+    const { blocks } = vendoredBlocks('v2.5.9');
+    await store.append(blocks.slice(from, to).flatMap(({ bytes }) => source.decode(bytes)));
+    await store.refresh();
+    const { nodes } = await readSources({ store, inventories: [], targets: [], metrics: async () => new Map() });
+    const checks = surveyChecks({ inventories: [], nodes });
+    expect(checks.filter(({ verdict }) => verdict === 'bad')).toEqual([]);
+    expect(checks.filter(({ text }) => text.endsWith(': blocks (mychannel)'))).toHaveLength(count);
+  }),
+);

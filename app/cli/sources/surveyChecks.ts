@@ -14,15 +14,9 @@ export function surveyChecks({
   inventories,
   nodes,
   probes,
-  status,
-}: Pick<Survey, 'inventories' | 'nodes' | 'probes'> & {
-  readonly status?: { readonly read: { readonly hasBlocks: boolean } } | null;
-}): Check[] {
-  // Blocks from a deliver list belong to no node, because such a list has only addresses.
+}: Pick<Survey, 'inventories' | 'nodes' | 'probes'>): Check[] {
   const isUnread =
-    status?.read.hasBlocks !== true &&
-    nodes.length > 0 &&
-    nodes.every(({ log, blocks }) => log.state !== 'read' && blocks.state !== 'read');
+    nodes.length > 0 && nodes.every(({ log, blocks }) => log.state !== 'read' && blocks.state !== 'read');
   return [
     ...inventories.flatMap(sourceChecks),
     ...nodes.filter(({ isExternal }) => !isExternal).flatMap(nodeChecks),
