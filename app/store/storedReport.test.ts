@@ -1,16 +1,20 @@
 import { globSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
+import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
+import { readIncidents, shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { incidentReaderOf } from '#diagnosis/incidents/reading/incidentReader.ts';
 import { TraceExplainer } from '#diagnosis/traces/traceExplainer.ts';
 import { exampleRecords } from '#store/conformance/exampleRecords.ts';
-import { refreshAll } from '#store/conformance/readEverything.ts';
+import { appendAndRefresh, refreshAll } from '#store/conformance/readEverything.ts';
 import { StoreError } from '#store/errors.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
+import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { logRecords } from '#test/unit/assembleRecorded.ts';
 import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
+import type { Trace } from '#trace/trace.ts';
 import { DERIVATION_CHECKPOINT, storedReportFor, withStoredReport } from './storedReport.ts';
 
 const RECORDS = logRecords(globSync(vectorPath('fabric-incidents', 'logs/orderer1*'))[0]!, 'all');
@@ -80,10 +84,53 @@ test('explains a trace from the stored incidents only if a derivation gives the 
   const derived = new TraceExplainer(store, await shownIncidents(store));
   const late = await withReports();
   expect(early).not.toEqual([]);
-  expect(late.length).toBeGreaterThan(early.length);
+  expect(late).toHaveLength(early.length);
+  expect(early.length).toBeLessThan(traces.length);
   for (const { trace, report } of [...early, ...late]) {
     expect(await new TraceExplainer(store, report).explain(trace)).toEqual(await derived.explain(trace));
   }
+});
+
+/** What `ftl trace` shows. */
+const explained = async (store: TraceStore, trace: Trace) =>
+  new TraceExplainer(store, await storedReportFor(store, trace)).explain(trace);
+
+test('does not trust an ended incident after later evidence has arrived, and reads each stored incident once', async () => {
+  using folder = temporaryFolder();
+  const url = `sqlite:${join(folder.path, 'ftl.db')}`;
+  const command = async <T>(use: (store: TraceStore) => Promise<T>): Promise<T> => {
+    const store = withStoredReport(await openStore(url), { store: url });
+    try {
+      return await use(store);
+    } finally {
+      await store.close();
+    }
+  };
+  const earlier = await command(async (store) => {
+    await appendAndRefresh(store, logRecords(globSync(vectorPath('fabric-incidents', 'logs/peer0*org1*'))[0]!, 'all'));
+    const report = await shownIncidents(store);
+    await appendAndRefresh(store, RECORDS);
+    return report;
+  });
+  const ended = earlier.incidents.filter(({ to }) => to !== null);
+  const keys = ended.flatMap(({ id }) => earlier.affected.get(id)?.slice(0, 1) ?? []);
+  await command(async (store) => {
+    const traces = (await Promise.all(keys.map((key) => store.trace(key)))).filter((one) => one !== null);
+    const shown = [];
+    for (const trace of traces) {
+      shown.push(await explained(store, trace));
+    }
+    const explainedBy = (report: IncidentReport) =>
+      Promise.all(traces.map((trace) => new TraceExplainer(store, report).explain(trace)));
+    expect(shown).toEqual(await explainedBy(await readIncidents(store)));
+    expect(shown).not.toEqual(await explainedBy(earlier));
+  });
+  await command(async (store) => {
+    const rows = vi.spyOn(store, 'incidentRows');
+    await explained(store, (await store.trace(keys[0]!))!);
+    const ids = rows.mock.calls.flatMap(([batch]) => batch);
+    expect(ids.toSorted()).toEqual([...(await store.incidentVersions()).keys()].toSorted());
+  });
 });
 
 test('derives the incidents for a trace without findings that took some seconds', async () => {

@@ -6,9 +6,9 @@ import { compareText } from '#base/compareText.ts';
 import { tryOr } from '#base/tryOr.ts';
 import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
-import { IncidentTable } from '#diagnosis/incidents/stored/incidentTable.ts';
+import { incidentTableOf } from '#diagnosis/incidents/stored/incidentTable.ts';
 import { storedListsOf, tiedIncidents } from '#diagnosis/incidents/stored/storedIncident.ts';
-import { isExplainedBy } from '#diagnosis/traces/traceExplainer.ts';
+import { isUnaffected } from '#diagnosis/traces/traceExplainer.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { HEARTBEAT_PREFIX, joinHeartbeats } from '#trace/checkpoints/heartbeats.ts';
 import { readLag } from '#trace/lag.ts';
@@ -50,15 +50,15 @@ async function storedOrDerived(store: TraceStore): Promise<IncidentReport> {
   return report;
 }
 
-/** The stored incidents, if they suffice to explain a trace. Unlike `withStoredReport`, this also works while the store changes. */
+/** The stored incidents, if no incident can concern a trace. Unlike `withStoredReport`, this also works while the store changes. */
 export async function storedReportFor(store: TraceStore, trace: Trace): Promise<IncidentReport | undefined> {
   // A trace is shown even if its incidents cannot be read.
   const report = await readStored(store, null).catch(() => undefined);
-  return report && isExplainedBy(report, trace) ? report : undefined;
+  return report && isUnaffected(report, trace) ? report : undefined;
 }
 
 async function readStored(store: TraceStore, at: string | null): Promise<IncidentReport> {
-  const table = new IncidentTable(store, Date.now);
+  const table = incidentTableOf(store);
   await table.load();
   return { at, isLive: false, ...storedListsOf(table.all.values()) };
 }

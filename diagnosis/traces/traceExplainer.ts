@@ -99,12 +99,16 @@ const tiesOf = (trace: Trace, { incidents, affected, related }: IncidentReport):
     return found === undefined ? [] : [{ incident, effect: found.effect }];
   });
 
-/** Whether an earlier report suffices for a trace, because the trace's incidents have ended, or because no incident can concern it. */
-export function isExplainedBy(report: IncidentReport, trace: Trace): boolean {
-  const ties = tiesOf(trace, report);
-  return ties.length > 0
-    ? ties.every(({ incident }) => incident.to !== null)
-    : !mayBeHarmed(trace, trace.stages.order.durationUs, () => true) && findingAbout(trace, []) === undefined;
+/**
+ * Whether no incident can concern a trace, so that an earlier report suffices for it. An incident that has ended does not suffice, because
+ * later evidence may revise it.
+ */
+export function isUnaffected(report: IncidentReport, trace: Trace): boolean {
+  return (
+    !mayBeHarmed(trace, trace.stages.order.durationUs, () => true) &&
+    findingAbout(trace, []) === undefined &&
+    tiesOf(trace, report).length === 0
+  );
 }
 
 type Tied = Pick<Trace, 'channel' | 'txId'> & Pick<Tie, 'effect'>;

@@ -17,6 +17,7 @@ import type { IncidentReport } from '../incident.ts';
 import { blocksForProofs } from '../../checks/misbehaviour/proofs.ts';
 import { IncidentHistory } from '../stored/incidentHistory.ts';
 import type { WholeIncidentSource } from '../stored/incidentStore.ts';
+import { type IncidentTable, incidentTableOf } from '../stored/incidentTable.ts';
 import { periodOf } from '../stored/storedIncident.ts';
 import { Horizon } from './horizon.ts';
 import { LedgerChanges } from './ledgerChanges.ts';
@@ -56,7 +57,7 @@ export class IncidentReader {
   #last: { readonly report: IncidentReport; readonly inputs: readonly unknown[]; readonly until: number } | null = null;
   #reading: Promise<IncidentReport> | null = null;
 
-  constructor(store: WholeIncidentSource, now: () => number = Date.now) {
+  constructor(store: WholeIncidentSource, now: () => number = Date.now, table?: IncidentTable) {
     this.#store = store;
     this.#now = now;
     this.#transactions = new TroubledTransactions(store);
@@ -64,7 +65,7 @@ export class IncidentReader {
     this.#successes = new Successes(store);
     this.#changes = new LedgerChanges(store);
     this.#backfill = new BackfillFilter(store, now);
-    this.#history = new IncidentHistory(store, now);
+    this.#history = new IncidentHistory(store, now, table);
   }
 
   read(): Promise<IncidentReport> {
@@ -195,7 +196,9 @@ export class IncidentReader {
   }
 }
 
-export const incidentReaderOf = memoised((store: WholeIncidentSource) => new IncidentReader(store));
+export const incidentReaderOf = memoised(
+  (store: WholeIncidentSource) => new IncidentReader(store, Date.now, incidentTableOf(store)),
+);
 
 const hasRevocations = ({ facts }: Network): boolean =>
   facts.some(({ record }) => record.ftl.config?.organizations.some(({ revoked }) => revoked !== undefined));

@@ -29,10 +29,10 @@ export class IncidentHistory {
   readonly table: IncidentTable;
   #isFirst = true;
 
-  constructor(store: Store, now: () => number) {
+  constructor(store: Store, now: () => number, table = new IncidentTable(store, now)) {
     this.#store = store;
     this.#now = now;
-    this.table = new IncidentTable(store, now);
+    this.table = table;
   }
 
   async advance({ report, evidence, lag, keptSince, readSince, cut }: Derivation): Promise<IncidentReport> {

@@ -1,5 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { inBatches } from '#base/inBatches.ts';
+import { memoised } from '#base/memoised.ts';
 import { SECOND } from '../../signals/time.ts';
 import { type IncidentStore, ROWS_AT_ONCE } from './incidentStore.ts';
 import { isOfEarlierRelease } from './migrations/unstoredIncidents.ts';
@@ -108,6 +109,9 @@ export class IncidentTable {
     }
   }
 }
+
+/** The table that a process shares for a store, so that it reads each stored incident once. */
+export const incidentTableOf = memoised((store: IncidentStore) => new IncidentTable(store, Date.now));
 
 const headOf = ({ incident: { kind, nodes, to }, retired }: StoredIncident): string =>
   JSON.stringify([kind, nodes, to, retired]);
