@@ -8,7 +8,7 @@ import { BlockOverview } from '#trace/block.ts';
 import { PROBLEM_TYPE, type ProblemCode, problemDocument, ApiProblem } from '../http/problems.ts';
 import { Incident, IncidentSummary } from '../incidents/schemas.ts';
 import { methodOf, type Operation } from '../http/operation.ts';
-import { LiveBlock, LiveGap } from '../live/schemas.ts';
+import { LiveBlock, LiveGap, LiveStoreState } from '../live/schemas.ts';
 import { Problem } from '../http/schemas.ts';
 import { TraceSummary } from '../traces/schemas.ts';
 import { API_VERSION } from '../service/routes.ts';
@@ -95,6 +95,7 @@ const SHARED = {
   Leader: LeaderTerm,
   LiveBlock,
   LiveGap,
+  LiveStoreState,
   Problem,
 };
 

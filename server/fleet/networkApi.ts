@@ -9,6 +9,7 @@ import { createBacklogMetrics } from '../health/backlogMetrics.ts';
 import { Journal } from '../journal/journal.ts';
 import { LiveFeed } from '../live/liveFeed.ts';
 import { looksAt } from '../live/looks.ts';
+import { lookAtStore } from '../live/storeState.ts';
 import { StoreChanges } from '../live/storeChanges.ts';
 import type { ServerMetrics } from '../http/metrics.ts';
 import { Monitoring } from '../monitoring/monitoring.ts';
@@ -80,7 +81,8 @@ export class NetworkApi implements SeenNetwork {
     });
     const all = { ...server.options, ...options };
     const looks = looksAt({ store, journal, rules, logger, monitoring, options: all, limits });
-    const feed = new LiveFeed(live, { store, changes, looks, logger, metrics });
+    const storeState = lookAtStore(store, limits.healthMs);
+    const feed = new LiveFeed(live, { store, changes, looks, storeState, logger, metrics });
     this.context = { ...server, store, journal, rules, logger, feed, metrics, monitoring, options: all };
     this.#store = store;
     this.#feed = feed;

@@ -60,9 +60,13 @@ export function heartbeat(): string {
   return ': heartbeat\n\n';
 }
 
-/** A browser cannot ask about a store that hangs, because waiting requests soon occupy all its connections. So `store` has the answer. */
-export function noticeEvent(notice: Notice, seen: string): string {
-  return event(notice, notice === 'store' ? seen : '{}');
+export function noticeEvent(notice: Notice): string {
+  return event(notice, '{}');
+}
+
+/** @param state a `LiveStoreState` as JSON */
+export function storeEvent(state: string): string {
+  return event('store', state);
 }
 
 export function gapEvent(from: number, to: number, reason: GapReason): string {

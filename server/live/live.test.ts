@@ -1,6 +1,7 @@
 import { connect, type Socket } from 'node:net';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { SUMMARY_EXAMPLE } from '../traces/examples.ts';
+import { StoreError } from '#store/errors.ts';
 import { LiveBlock, LiveGap } from './schemas.ts';
 import { TraceSummary } from '../traces/schemas.ts';
 import type { ServerOptions } from '../httpServer.ts';
@@ -330,9 +331,20 @@ describe('change notices', () => {
     expect(await next()).toEqual({ responds: true });
     const hanging = Promise.withResolvers<number>();
     answer = hanging.promise;
-    expect(await next()).toEqual({ responds: false });
+    expect(await next()).toEqual({ responds: false, reason: 'timeout' });
     hanging.resolve(1);
     expect(await next()).toEqual({ responds: true });
+  });
+
+  it('reports a store that refuses reads as failing, and not as slow', async () => {
+    let isRefusing = false;
+    const revision = async () => (isRefusing ? Promise.reject(new StoreError('cannot_open', 'refused')) : 1);
+    const server = await testServer({ live: { storeMs: 5 } }, [], replacing({ revision }));
+    stops.push(() => server.stop());
+    const reader = await listen(server, {}, '?events=store');
+    expect((await reader.next())?.data).toEqual({ responds: true });
+    isRefusing = true;
+    expect((await reader.next())?.data).toEqual({ responds: false, reason: 'error' });
   });
 
   it('sends no notices to listeners that did not subscribe to them', async () => {

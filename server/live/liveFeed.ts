@@ -10,7 +10,7 @@ import { Audience, type Known, type Subject } from './audience.ts';
 import { type LiveEvent, type Notice, NOTICES } from './eventNames.ts';
 import { BatchEvents } from './events.ts';
 import { LiveListener } from './liveListener.ts';
-import { type Look, NoticePoll } from './notices.ts';
+import { type Look, Poll } from './poll.ts';
 import type { ChangeFollower, StoreChanges } from './storeChanges.ts';
 import type { TraceConditions } from './traceFilter.ts';
 
@@ -18,6 +18,7 @@ interface FeedModules {
   readonly store: TraceStore;
   readonly changes: StoreChanges;
   readonly looks: Readonly<Record<Notice, Look>>;
+  readonly storeState: Look;
   readonly logger: Logger;
   readonly metrics: ServerMetrics;
 }
@@ -43,7 +44,8 @@ export class LiveFeed {
   readonly #listeners = new Set<LiveListener>();
   /** Keyed by the events, filter and visibility that their listeners share. */
   readonly #audiences = new Map<string, Audience>();
-  readonly #notices: readonly (readonly [Notice, NoticePoll])[];
+  readonly #notices: readonly (readonly [Notice, Poll])[];
+  readonly #storeState: Poll;
   readonly #follower: ChangeFollower;
   /** Streams being opened; they count towards the limit. */
   #opening = 0;
@@ -52,10 +54,8 @@ export class LiveFeed {
   constructor(options: LiveOptions, modules: FeedModules) {
     this.#options = options;
     this.#modules = modules;
-    this.#notices = NOTICES.map((notice) => [
-      notice,
-      new NoticePoll(notice === 'store' ? options.storeMs : options.noticeMs, modules.looks[notice]),
-    ]);
+    this.#notices = NOTICES.map((notice) => [notice, new Poll(options.noticeMs, modules.looks[notice])]);
+    this.#storeState = new Poll(options.storeMs, modules.storeState);
     this.#follower = {
       everyMs: options.pollMs,
       receive: (changes) => this.#broadcast(changes),
@@ -104,7 +104,10 @@ export class LiveFeed {
     const listener = this.#open(response, after ?? newest);
     const subscriptions = this.#notices
       .filter(([notice]) => events.includes(notice))
-      .map(([notice, poll]) => poll.subscribe((seen) => listener.notify(notice, seen)));
+      .map(([notice, poll]) => poll.subscribe(() => listener.notify(notice)));
+    if (events.includes('store')) {
+      subscriptions.push(this.#storeState.subscribe((state) => listener.sendStoreState(state)));
+    }
     response.once('close', () => subscriptions.forEach((end) => end()));
     const subject = { traces: events.includes('trace'), blocks: events.includes('block'), conditions, visible };
     if (!subject.traces && !subject.blocks) {
@@ -226,6 +229,7 @@ export class LiveFeed {
   close(): void {
     this.#isClosed = true;
     this.#notices.forEach(([, poll]) => poll.close());
+    this.#storeState.close();
     this.#modules.changes.leave(this.#follower);
     for (const listener of this.#listeners) {
       listener.end();

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import { type Notice } from './eventNames.ts';
-import { type GapReason, gapEvent, greeting, heartbeat, noticeEvent } from './events.ts';
+import { type GapReason, gapEvent, greeting, heartbeat, noticeEvent, storeEvent } from './events.ts';
 
 /**
  * One open stream. Unsent data stays below `maxBufferedBytes` plus one batch. Beyond that, the reader counts as slow. Nothing more is
@@ -66,10 +66,17 @@ export class LiveListener {
     this.revision = revision;
   }
 
-  /** Skips a slow client, because it gets a `gap` event anyway, which makes it reload everything. Only `store` cannot be reloaded. */
-  notify(notice: Notice, seen: string): void {
-    if (this.open && (!this.#waiting || notice === 'store')) {
-      this.#response.write(noticeEvent(notice, seen));
+  /** Skips a slow client, because it gets a `gap` event anyway, which makes it reload everything. */
+  notify(notice: Notice): void {
+    if (this.open && !this.#waiting) {
+      this.#response.write(noticeEvent(notice));
+    }
+  }
+
+  /** A slow client gets this event too, because it cannot reload the store's state. */
+  sendStoreState(state: string): void {
+    if (this.open) {
+      this.#response.write(storeEvent(state));
     }
   }
 

@@ -1,5 +1,4 @@
 import type { Logger } from 'pino';
-import { orTimeout } from '#base/race.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { checkHealth, type HealthOptions } from '../health/health.ts';
 import type { Demonstration } from '../incidents/demonstration.ts';
@@ -10,7 +9,7 @@ import type { MonitoringView } from '../monitoring/monitoring.ts';
 import type { ServerLimits } from '../http/limits.ts';
 import type { OwnRules } from '../rules/ownRules.ts';
 import type { Notice } from './eventNames.ts';
-import type { Look } from './notices.ts';
+import type { Look } from './poll.ts';
 
 interface Looked {
   readonly store: UserStore;
@@ -29,19 +28,7 @@ const withoutTimes = (key: string, value: unknown): unknown => (TIMES.has(key) ?
 /** Returns, for each notice, a function that reads the API's current response. */
 export function looksAt(modules: Looked): Readonly<Record<Notice, Look>> {
   const { store, monitoring } = modules;
-  let reading: Promise<boolean> | undefined;
   return {
-    /** Keeps waiting for a read that hangs, because a new read might reach a healthy node while the page's requests still wait. */
-    async store() {
-      reading ??= store
-        .revision()
-        .then(
-          () => true,
-          () => false,
-        )
-        .finally(() => (reading = undefined));
-      return JSON.stringify({ responds: await orTimeout(reading, modules.limits.healthMs, () => false) });
-    },
     async nodes() {
       const [known, states, { nodes, minuteAgo }, changes] = await Promise.all([
         store.nodes(),

@@ -37,10 +37,10 @@ export const live = rawOperation({
 The parameters of a search (\`/traces\`), except \`incident\`, select transactions. \`unmatched\` carries the TraceSummary of a transaction that has changed and no longer
 matches. The client may not have received it before. With \`channel\`, only blocks of that channel are sent.
 
-\`events\` selects other events, which have no data. They mean that responses may have changed: \`nodes\` for \`/nodes\`, \`/monitoring\`, health and
+\`events\` selects other events. Notices have no data, and mean that responses may have changed: \`nodes\` for \`/nodes\`, \`/monitoring\`, health and
 log specifications, \`alerts\` for \`/alerts\`, \`metrics\` for the metrics of nodes, \`statistics\` for \`/statistics\`, \`/channels\` and \`/leaders\`,
 \`health\` for \`/healthz\`, \`incidents\` for \`/status\` and \`/incidents\`. Each is sent at most every five seconds, and once soon after the stream starts.
-\`store\` has the data \`{"responds": false}\` once a read of the store fails or takes three seconds, and \`true\` when it responds.
+\`store\` (LiveStoreState) says whether the store can be read. It is sent soon after the stream starts, and whenever that changes.
 
 \`id\` is the store's revision. A stream that resumes with it, by \`Last-Event-ID\` as browsers do or by \`after\`, sends all changes since then.
 Events can be repeated: use the latest. Comments keep the connection open.

@@ -21,6 +21,16 @@ export const LiveQuery = TraceListQuery.omit({
 });
 /** Data of the live event `block`. */
 export const LiveBlock = z.object({ channel: z.string(), number: z.int() });
+/** Data of the live event `store`. */
+export const LiveStoreState = z.object({
+  responds: z.boolean().describe('Whether the last read of the store succeeded in time'),
+  reason: z
+    .enum(['timeout', 'error'])
+    .describe(
+      'Present if `responds` is false. `timeout`: the read has not ended after three seconds. `error`: the read failed',
+    )
+    .optional(),
+});
 /** Data of the live event `gap`: changes in the revisions (from, to] were not sent, so the client must reload its lists. */
 export const LiveGap = z.object({
   from: z.int(),

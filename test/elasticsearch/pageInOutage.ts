@@ -23,7 +23,9 @@ export async function firstRowsAround(
   await page.goto(`${await ftl.url}/transactions`);
   const rows = page.locator('main a[href*="/trace/"]');
   await Promise.all([stream, rows.first().waitFor()]);
-  const notice = page.getByRole('alert').filter({ hasText: /store does not respond|FTL is unhealthy/ });
+  const notice = page
+    .getByRole('alert')
+    .filter({ hasText: /store is slow or does not respond|cannot read its store|FTL is unhealthy/ });
   await notice.waitFor({ state: 'detached' });
   const seen = [await rows.first().innerText()];
 

@@ -1,6 +1,6 @@
 import { Link } from 'react-router';
 import type { ApiError } from '../shared/api/client.ts';
-import { useServerHealth, useStoreResponds } from '../shared/api/health.ts';
+import { useServerHealth, useStoreFault } from '../shared/api/health.ts';
 import { useAlerts } from '../shared/api/monitoring.ts';
 import type { AreaStatus, IncidentSummary, Status } from '../shared/api/types.ts';
 import { IncidentCost, IncidentFacts } from '../shared/incidents/incidentParts.tsx';
@@ -148,8 +148,9 @@ interface NoVerdictProps {
 /** Shown instead of a verdict that may be outdated. */
 export function NoVerdict({ error, last, now }: NoVerdictProps) {
   const text = verdictTexts.useText();
-  const [storeResponds, { isGone }] = [useStoreResponds(), useServerHealth()];
-  const silence = storeResponds || isGone ? 'noResponse' : 'storeSilent';
+  const [storeFault, { isGone }] = [useStoreFault(), useServerHealth()];
+  const silence =
+    storeFault === null || isGone ? 'noResponse' : storeFault === 'timeout' ? 'storeTimeout' : 'storeError';
   const problem = error === null || error.status === 0 ? null : problemWords(error.problem);
   return (
     <section className="network-verdict" aria-label={text('verdict')} data-state="unknown">

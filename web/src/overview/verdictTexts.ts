@@ -20,7 +20,11 @@ export const verdictTexts = definePageTexts('verdict', {
     'This page gets no response from the FTL server. Check that it is running. The page keeps trying.',
     '本页没有收到 FTL 服务器的响应。请检查其是否正在运行。本页会继续重试。',
   ],
-  storeSilent: ['FTL cannot read its store. The page keeps trying.', 'FTL 无法读取其存储。本页会继续重试。'],
+  storeTimeout: [
+    'FTL’s store is slow or does not respond. The page keeps trying.',
+    'FTL 的存储响应缓慢或没有响应。本页会继续重试。',
+  ],
+  storeError: ['FTL cannot read its store. The page keeps trying.', 'FTL 无法读取其存储。本页会继续重试。'],
   last: ['At {time}: {headline}', '{time} 时：{headline}'],
   alerts: ['{count} alerts are active', '{count} 条活动告警', '{count} alert is active'],
 });

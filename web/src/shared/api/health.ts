@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useSyncExternalStore } from 'react';
-import { liveStream } from '../live/liveStream.ts';
+import { liveStream, type StoreFault } from '../live/liveStream.ts';
 import { paths } from './client.ts';
 import type { Health } from './types.ts';
 
@@ -11,7 +11,7 @@ interface ServerHealth {
   readonly isGone: boolean;
 }
 
-export const useStoreResponds = (): boolean => useSyncExternalStore(liveStream.watch, () => liveStream.storeResponds);
+export const useStoreFault = (): StoreFault => useSyncExternalStore(liveStream.watch, () => liveStream.storeFault);
 
 /** Read again every few seconds while the server does not respond. */
 export function useServerHealth(): ServerHealth {

@@ -67,7 +67,11 @@ type Parameters<Query> = {
 export type TraceListQuery = Parameters<z.infer<typeof traces.TraceListQuery>>;
 export type LiveQuery = Parameters<z.infer<typeof live.LiveQuery>>;
 /** An event that reports a possible change of some API responses. */
-export type LiveNotice = Exclude<NonNullable<z.infer<typeof live.LiveQuery>['events']>[number], 'trace' | 'block'>;
+export type LiveNotice = Exclude<
+  NonNullable<z.infer<typeof live.LiveQuery>['events']>[number],
+  'trace' | 'block' | 'store'
+>;
+export type LiveStoreState = z.infer<typeof live.LiveStoreState>;
 export type RecordList = z.infer<typeof traces.RecordList>;
 export type StoredRecord = RecordList['items'][number];
 export type SpanList = z.infer<typeof span.SpanList>;

@@ -1,5 +1,5 @@
 import { Alert } from 'antd';
-import { useServerHealth, useStoreResponds } from '../api/health.ts';
+import { useServerHealth, useStoreFault } from '../api/health.ts';
 import { serverText } from '../model/serverText.ts';
 import { ErrorAlert } from '../parts/errorAlert.tsx';
 import { frameTexts } from './texts.ts';
@@ -23,12 +23,13 @@ const NOTICES = new Set(['configuration', 'contents-mask', 'genesis-block', 'new
 export function TroubleNotice() {
   const text = frameTexts.useText();
   const { troubles, isGone } = useServerHealth();
-  const storeResponds = useStoreResponds();
+  const storeFault = useStoreFault();
   // The health check comes later, but it may know the reason.
-  if (isGone || !(storeResponds || troubles.some(({ component }) => component === 'store'))) {
+  if (isGone || !(storeFault === null || troubles.some(({ component }) => component === 'store'))) {
     return (
       <ErrorAlert>
-        <b>{text(isGone ? 'gone' : 'storeSilent')}</b> <span>{text('outdated')}</span>
+        <b>{text(isGone ? 'gone' : storeFault === 'timeout' ? 'storeTimeout' : 'storeError')}</b>{' '}
+        <span>{text('outdated')}</span>
       </ErrorAlert>
     );
   }

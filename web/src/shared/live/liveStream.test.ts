@@ -95,9 +95,11 @@ test('remembers a silent store while the next stream opens, and reloads everythi
   const heard: string[] = [];
   stream.listen((notice) => heard.push(notice));
   Source.open[0]?.tell('store', { responds: true });
-  Source.open[0]?.tell('store', { responds: false });
+  Source.open[0]?.tell('store', { responds: false, reason: 'timeout' });
   stream.follow({ traces: {}, onTrace: () => {}, onGap: () => {} });
-  expect([stream.storeResponds, heard.includes('all')]).toEqual([false, false]);
+  expect([stream.storeFault, heard.includes('all')]).toEqual(['timeout', false]);
+  Source.open[0]?.tell('store', { responds: false, reason: 'error' });
+  expect([stream.storeFault, heard.includes('all')]).toEqual(['error', false]);
   Source.open[0]?.tell('store', { responds: true });
-  expect([stream.storeResponds, heard.includes('all')]).toEqual([true, true]);
+  expect([stream.storeFault, heard.includes('all')]).toEqual([null, true]);
 });

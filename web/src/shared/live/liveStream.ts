@@ -1,18 +1,13 @@
 import { paths } from '../api/client.ts';
-import type { LiveNotice, LiveQuery, TraceSummary } from '../api/types.ts';
+import type { LiveNotice, LiveQuery, LiveStoreState, TraceSummary } from '../api/types.ts';
 import { checkSession } from '../session/sessionCheck.ts';
 
-export const NOTICES: readonly LiveNotice[] = [
-  'nodes',
-  'alerts',
-  'metrics',
-  'statistics',
-  'health',
-  'incidents',
-  'store',
-];
+export const NOTICES: readonly LiveNotice[] = ['nodes', 'alerts', 'metrics', 'statistics', 'health', 'incidents'];
 
 export type LiveConnection = 'off' | 'connecting' | 'open';
+
+/** Why the server cannot read its store; null if it can. */
+export type StoreFault = NonNullable<LiveStoreState['reason']> | null;
 
 /** The transactions that a component follows. */
 export type FollowedTraces = Omit<LiveQuery, 'after' | 'events'>;
@@ -48,10 +43,10 @@ export class LiveStream {
   #lastId = '';
   #isVisible = true;
   /** The server's last word. It outlasts a stream, because no new stream opens while the store does not respond. */
-  #storeResponds = true;
+  #storeFault: StoreFault = null;
 
-  get storeResponds(): boolean {
-    return this.#storeResponds;
+  get storeFault(): StoreFault {
+    return this.#storeFault;
   }
 
   get connection(): LiveConnection {
@@ -104,10 +99,10 @@ export class LiveStream {
     if (!isUsed) {
       // Forget the last event ID, because the next page may belong to another network, which has different IDs.
       this.#lastId = '';
-      this.#storeResponds = true;
+      this.#storeFault = null;
     }
-    const events = traces === undefined ? NOTICES : (['trace', ...NOTICES] as const);
-    const url = isNeeded ? paths.live({ ...traces, events: [...events] }) : null;
+    const events = [...(traces === undefined ? [] : (['trace'] as const)), ...NOTICES, 'store' as const];
+    const url = isNeeded ? paths.live({ ...traces, events }) : null;
     if (url === this.#url) {
       return;
     }
@@ -145,9 +140,9 @@ export class LiveStream {
       this.#notify('all');
     });
     source.addEventListener('store', (event: MessageEvent<string>) => {
-      const { responds } = JSON.parse(event.data) as { responds: boolean };
-      const hasRecovered = responds && !this.#storeResponds;
-      this.#storeResponds = responds;
+      const { responds, reason = null } = JSON.parse(event.data) as LiveStoreState;
+      const hasRecovered = responds && this.#storeFault !== null;
+      this.#storeFault = reason;
       this.#watchers.forEach((changed) => changed());
       if (hasRecovered) {
         this.#notify('all');

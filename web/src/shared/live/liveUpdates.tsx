@@ -25,7 +25,6 @@ const CONCERNED: Readonly<Record<LiveNotice, readonly string[]>> = {
     'register',
   ],
   health: ['healthz'],
-  store: [],
 };
 /** Milliseconds between two refetches of everything while there is no stream. */
 const WITHOUT_STREAM_MS = 10_000;

@@ -7,9 +7,9 @@ type Subscriber = (seen: string) => void;
 
 /**
  * Polls one API response for changes, once for all subscribers, and only while there are any. A new subscriber is notified after the next
- * poll, because the response may have changed since it was read. Each notice has its own poll, so that a hanging read delays no other.
+ * poll, because the response may have changed since it was read. Each kind of event has its own poll, so that a hanging read delays no other.
  */
-export class NoticePoll {
+export class Poll {
   readonly #everyMs: number;
   readonly #look: Look;
   /** The response of which each subscriber was last notified. */
