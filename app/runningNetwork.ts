@@ -6,6 +6,7 @@ import { createBacklogMetrics } from '#server/health/backlogMetrics.ts';
 import type { NetworkServerOptions } from '#server/options.ts';
 import type { Warning } from '#server/http/warnings.ts';
 import { StoreError } from '#store/errors.ts';
+import { olderFormatText } from '#store/olderFormat.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { collectorPlan } from './collecting/collectorOptions.ts';
 import { watchMasks } from './collecting/maskWarnings.ts';
@@ -23,6 +24,7 @@ import {
   sqliteFileOf,
   storeAccess,
 } from './store/configuredStore.ts';
+import { CopyWatch } from './store/copyWatch.ts';
 import { IncidentKeeper } from './store/incidentKeeper.ts';
 import { keepsLines, linesPath } from './store/rawLogs.ts';
 import { guardRetention } from './store/retentionGuard.ts';
@@ -79,7 +81,15 @@ export async function startNetwork(
   }
   const retention = retentionOptions(options);
   let collector: MovableCollector | null = null;
-  const store = await openConfiguredStore(options, { readOnly: isReadOnly, onReopened: () => collector?.restart() });
+  const copy = new CopyWatch();
+  const store = await openConfiguredStore(options, {
+    readOnly: isReadOnly,
+    onReopened: () => collector?.restart(),
+    onOlderFormat(older) {
+      logger.warn(olderFormatText(older));
+      copy.opened(older);
+    },
+  });
   const registry = new Registry();
   registry.setDefaultLabels(name === null ? {} : { network: name });
   if (!roles.serve) {
@@ -125,7 +135,12 @@ export async function startNetwork(
   const rules = { ...retention, mayDelete, masks: options.contentsMask };
   const endEarlierUpkeep =
     isFile && !isReadOnly ? startEarlierStoresUpkeep(sqliteFileOf(options)!, rules, logger) : null;
-  const warnings = () => [...(otlpExport?.warnings() ?? []), ...masks.warnings(), ...recreation.warnings()];
+  const warnings = () => [
+    ...(otlpExport?.warnings() ?? []),
+    ...masks.warnings(),
+    ...recreation.warnings(),
+    ...copy.warnings(),
+  ];
   const endWatch = sqliteFileOf(options) === null ? () => {} : watchStore(store, logger);
   const work: MovableWork = {
     takeWritten() {

@@ -2,10 +2,11 @@ import { existsSync } from 'node:fs';
 import type { ElasticsearchAccess } from './elasticsearch/connection.ts';
 import type { Rollover } from './elasticsearch/rollover.ts';
 import { StoreError } from './errors.ts';
+import type { OlderFormatOptions } from './olderFormat.ts';
 import { openSqliteStore } from './sqlite/sqliteStore.ts';
 import type { TraceStore } from './traceStore.ts';
 
-export interface OpenStoreOptions {
+export interface OpenStoreOptions extends OlderFormatOptions {
   /** Opens an existing store read-only. */
   readonly readOnly?: boolean;
   /** Rejects with `cannot_open` instead of creating a new store. */
@@ -48,9 +49,11 @@ export async function openStore(url: string, options: OpenStoreOptions = {}): Pr
   if (options.mustExist === true && path !== ':memory:' && !existsSync(path)) {
     throw new StoreError('cannot_open', `There is no store at ${path}.`);
   }
-  const { readOnly = false, clock, onReopened } = options;
+  const { readOnly = false, keepsFormat = false, clock, onReopened, onOlderFormat } = options;
   return openSqliteStore(path, {
     readOnly,
+    keepsFormat,
+    onOlderFormat,
     ...(clock !== undefined && { clock }),
     ...(onReopened !== undefined && { onReopened }),
   });
@@ -64,10 +67,12 @@ async function openElasticsearch(url: string, options: OpenStoreOptions): Promis
     import('./elasticsearch/elasticsearchStore.ts'),
   ]);
   const connection = new Connection(parseElasticsearchUrl(url), options.elasticsearch);
-  const { readOnly = false, mustExist = false, rollover, clock } = options;
+  const { readOnly = false, mustExist = false, keepsFormat = false, onOlderFormat, rollover, clock } = options;
   const how = {
     readOnly,
     mustExist,
+    keepsFormat,
+    onOlderFormat,
     ...(rollover !== undefined && { rollover }),
     ...(clock !== undefined && { clock }),
   };

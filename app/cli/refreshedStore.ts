@@ -10,18 +10,32 @@ import { completenessText } from '#trace/history/completenessText.ts';
 import { readCompleteness } from '#trace/history/readCompleteness.ts';
 import { waitingOfPresent } from '#trace/lag.ts';
 import { english } from '#trace/texts/render.ts';
-import { openStoreToRead, sqliteFileOf } from '#app/store/configuredStore.ts';
+import { isReadOnlyFile, openConfiguredStore, openStoreToRead, sqliteFileOf } from '#app/store/configuredStore.ts';
 import { withStoredReport } from '#app/store/storedReport.ts';
 
 const LOOK_MS = 250;
 
 /**
  * Opens the configured store, updates its summaries, warns if they are incomplete, and closes it after use. A store without write
- * permission is opened read-only.
+ * permission is opened read-only, and so is a store of an older format.
  */
-export async function withStore<T>(options: Options, use: (store: TraceStore) => Promise<T>): Promise<T> {
+export function withStore<T>(options: Options, use: (store: TraceStore) => Promise<T>): Promise<T> {
+  return withOpened(options, () => openStoreToRead(options), use);
+}
+
+/** Like `withStore`, for a command that saves something. It converts a store of an older format. */
+export function withStoreToWrite<T>(options: Options, use: (store: TraceStore) => Promise<T>): Promise<T> {
+  const open = () => openConfiguredStore(options, { mustExist: true, readOnly: isReadOnlyFile(options) });
+  return withOpened(options, open, use);
+}
+
+async function withOpened<T>(
+  options: Options,
+  open: () => Promise<TraceStore>,
+  use: (store: TraceStore) => Promise<T>,
+): Promise<T> {
   await waitForSeparation(options);
-  const store = await openStoreToRead(options);
+  const store = await open();
   try {
     await summarise(store).catch(noteRefusal);
     const completeness = await readCompleteness(store);

@@ -22,7 +22,7 @@ import type { TraceStore } from '#store/traceStore.ts';
 import { withAccounts } from './access/openAccounts.ts';
 import { optionsOf, STORE_OPTIONS } from './commandOptions.ts';
 import { flagOf, issueText } from './issueText.ts';
-import { askStore, withStore } from './refreshedStore.ts';
+import { askStore, withStoreToWrite } from './refreshedStore.ts';
 import { textTable } from './textTable.ts';
 
 /** FTL has not authenticated the user of the machine, so the name is recorded as not verified. */
@@ -78,7 +78,7 @@ async function change(
   const { options } = optionsOf(command, [...STORE_OPTIONS, 'accounts', 'rules']);
   try {
     await withAccounts(command, ({ file, trail, actor }) =>
-      withStore(options, async (store) => {
+      withStoreToWrite(options, async (store) => {
         // Refuse the change if the audit trail is missing. That happens with a named network, whose store is not beside the accounts file.
         if (file.read(() => true) === null && (await isServedWithSignIn(store))) {
           throw new ConfigError(

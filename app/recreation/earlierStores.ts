@@ -6,6 +6,7 @@ import { repeatEvery } from '#base/repeatEvery.ts';
 import { ROWS_AT_ONCE } from '#diagnosis/incidents/stored/incidentStore.ts';
 import { dropLinesBefore, pinIncidents } from '#store/lines/expiry.ts';
 import { linesFileOf, withLinesFile } from '#store/lines/linesFile.ts';
+import { olderFormatText } from '#store/olderFormat.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { MASK_MARK_PREFIX, maskMark } from '#trace/checkpoints/maskMarks.ts';
@@ -78,7 +79,10 @@ export async function applyToEarlierStores(
 
 async function applyTo(archive: string, rules: DataRules, logger: Logger, signal: AbortSignal): Promise<void> {
   const { keepMs } = rules;
-  const store = await openStore(`sqlite:${archive}`, { mustExist: true });
+  const store = await openStore(`sqlite:${archive}`, {
+    mustExist: true,
+    onOlderFormat: (older) => logger.warn(olderFormatText(older)),
+  });
   // Closing the store aborts a long deletion.
   const close = () => void store.close();
   signal.addEventListener('abort', close);

@@ -4,9 +4,9 @@ import type { StoreSettings, Options } from '#app/config/options.ts';
 import { folderOfStore, sqliteFile } from '#app/config/storeUrl.ts';
 import { readElasticsearch } from '#app/config/readElasticsearch.ts';
 import { durationMs } from '#base/settings/durations.ts';
-import { StoreError } from '#store/errors.ts';
 import { openStore, type OpenStoreOptions } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
+import { noteOlderFormat } from './noteOlderFormat.ts';
 
 /** The settings needed to open a store, as plain data that can be sent to a thread. */
 export interface StoreAccess extends Pick<OpenStoreOptions, 'rollover' | 'elasticsearch'> {
@@ -22,31 +22,24 @@ export function storeAccess(options: StoreSettings): StoreAccess {
 }
 
 /**
- * Opens the configured store with the configured credentials.
+ * Opens the configured store with the configured credentials. By default, a note on standard error reports an older format.
  * @throws ConfigError, StoreError
  */
 export function openConfiguredStore(
   options: StoreSettings,
-  how: Pick<OpenStoreOptions, 'readOnly' | 'mustExist' | 'onReopened'> = {},
+  how: Omit<OpenStoreOptions, keyof StoreAccess> = {},
 ): Promise<TraceStore> {
   const { url, ...access } = storeAccess(options);
-  return openStore(url, { ...how, ...access });
+  return openStore(url, { onOlderFormat: noteOlderFormat, ...how, ...access });
 }
 
 /**
- * Opens the existing store for a command that reads it. It is opened for writing if possible, so that the command can update summaries.
+ * Opens the existing store for a command that reads it. A store of the current format is opened for writing if possible, so that the
+ * command can update summaries. An older store is never changed, because the installed service may be of the earlier release.
  * @throws ConfigError, StoreError
  */
-export async function openStoreToRead(options: StoreSettings): Promise<TraceStore> {
-  try {
-    return await openConfiguredStore(options, { mustExist: true, readOnly: isReadOnlyFile(options) });
-  } catch (error) {
-    // A store cannot be converted while an older FTL uses it, but it can be read.
-    if (error instanceof StoreError && error.code === 'busy') {
-      return openConfiguredStore(options, { mustExist: true, readOnly: true });
-    }
-    throw error;
-  }
+export function openStoreToRead(options: StoreSettings): Promise<TraceStore> {
+  return openConfiguredStore(options, { mustExist: true, keepsFormat: true, readOnly: isReadOnlyFile(options) });
 }
 
 /** Returns the path of an SQLite store; null for any other store. */

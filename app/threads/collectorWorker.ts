@@ -6,6 +6,7 @@ import { nameOptions } from '#trace/texts/optionNames.ts';
 import { chartValues } from '../config/chartValues.ts';
 import { type CollectorPlan, startRun } from '../collecting/collectorRun.ts';
 import type { StoreAccess } from '../store/configuredStore.ts';
+import { noteOlderFormat } from '../store/noteOlderFormat.ts';
 import { type CopiedError, copyError, emit, serve } from './thread.ts';
 
 /** The thread that collects. Records go from its sources to its own connection to the store, and never to another thread. */
@@ -23,7 +24,10 @@ const collectors = new Map<number, Awaited<ReturnType<typeof startRun>>>();
 const api = {
   async open(network: number, { url, ...options }: StoreAccess): Promise<void> {
     const onReopened = () => collectors.get(network)?.collector.restart();
-    stores.set(network, await openStore(url, { ...options, mustExist: true, onReopened }));
+    stores.set(
+      network,
+      await openStore(url, { ...options, mustExist: true, onReopened, onOlderFormat: noteOlderFormat }),
+    );
   },
   async start(network: number, plan: CollectorPlan, level: string): Promise<void> {
     const tell = (event: CollectorEvent): void => emit(port, network, event);

@@ -2,6 +2,7 @@ import { parentPort } from 'node:worker_threads';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { StoreAccess } from '../store/configuredStore.ts';
+import { noteOlderFormat } from '../store/noteOlderFormat.ts';
 import { serve } from './thread.ts';
 
 /** The thread that summarises and deletes. It loads only the store; the main thread decides when it works. */
@@ -9,7 +10,7 @@ const stores = new Map<number, TraceStore>();
 
 const api = {
   async open(network: number, { url, ...options }: StoreAccess): Promise<void> {
-    stores.set(network, await openStore(url, { ...options, mustExist: true }));
+    stores.set(network, await openStore(url, { ...options, mustExist: true, onOlderFormat: noteOlderFormat }));
   },
   refresh: async (network: number, ...values: Parameters<TraceStore['refresh']>) =>
     stores.get(network)!.refresh(...values),

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Request, Response } from 'express';
 import type { Logger } from 'pino';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#base/timeUnits.ts';
+import { olderFormatText } from '#store/olderFormat.ts';
 import { waitText } from '#trace/checkpoints/retentionWaits.ts';
 import { english } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
@@ -117,7 +118,10 @@ export class Access {
     this.#options = options;
     this.#logger = logger;
     this.others = options.others ?? [];
-    this.#file = new AccountsFile(options.file, options.busyTimeoutMs);
+    this.#file = new AccountsFile(options.file, {
+      busyTimeoutMs: options.busyTimeoutMs,
+      onConverted: (older) => logger.warn(olderFormatText(older)),
+    });
     this.accounts = new Accounts(this.#file, this.now);
     this.sessions = new Sessions(this.#file, this.now);
     this.tokens = new Tokens(this.#file, this.now);

@@ -4,6 +4,7 @@ import { catching } from '#base/tryOr.ts';
 import { asStoreError, Database } from '#store/sqlite/database.ts';
 import { type FileFormat, formatOf, isCurrent, migrate, openConvertedCopy } from '#store/sqlite/fileFormat.ts';
 import { StoreError } from '#store/errors.ts';
+import type { OlderFormatListener } from '#store/olderFormat.ts';
 import { AccountsFileError } from './accountsFileError.ts';
 import { format1 } from './migrations/format1.ts';
 import { format2 } from './migrations/format2.ts';
@@ -21,6 +22,13 @@ const MAX_CACHE_ENTRIES = 1000;
 const BUSY_TIMEOUT_MS = 5000;
 const BRIEF_WAIT_MS = 50;
 
+export interface AccountsFileOptions {
+  /** How long to wait for another process that has locked the file. */
+  readonly busyTimeoutMs?: number | undefined;
+  /** Called after a write has converted an older file. */
+  readonly onConverted?: OlderFormatListener;
+}
+
 /** The file with accounts, sessions, tokens and the audit trail. Several processes may use it. It is created by the first change. */
 export class AccountsFile {
   readonly path: string;
@@ -29,16 +37,17 @@ export class AccountsFile {
   #keptOf = '';
   #open: { readonly db: Database; readonly file: Stats; readonly id: string } | null = null;
   readonly #busyTimeoutMs: number;
+  readonly #onConverted: OlderFormatListener | undefined;
   #isClosed = false;
   /** Whether the file was ever opened. From then on, a missing or empty file means that its content was lost. */
   #wasOpened = false;
   /** The last error, until a write succeeds. */
   #failure: AccountsFileError | null = null;
 
-  /** @param busyTimeoutMs how long to wait for another process that has locked the file */
-  constructor(path: string, busyTimeoutMs = BUSY_TIMEOUT_MS) {
+  constructor(path: string, { busyTimeoutMs = BUSY_TIMEOUT_MS, onConverted }: AccountsFileOptions = {}) {
     this.path = resolve(path);
     this.#busyTimeoutMs = busyTimeoutMs;
+    this.#onConverted = onConverted;
   }
 
   /**
@@ -197,7 +206,7 @@ export class AccountsFile {
       return null;
     }
     this.#disconnect();
-    const db = openAccounts(this.path, this.#waitMs, toWrite);
+    const db = openAccounts(this.path, this.#waitMs, toWrite, this.#onConverted);
     const id = db.get("SELECT value FROM meta WHERE name = 'id'")?.[0] as string;
     this.#open = { db, file: file ?? statSync(this.path), id };
     this.#wasOpened = true;
@@ -213,7 +222,12 @@ const isOutdated = (open: { readonly db: Database; readonly file: Stats }, file:
  * An older file is converted by the first write. Until then it is read through a converted copy, so that a command such as `ftl user list`
  * does not lock out an older FTL that still uses the file.
  */
-function openAccounts(path: string, busyTimeoutMs: number, toWrite: boolean): Database {
+function openAccounts(
+  path: string,
+  busyTimeoutMs: number,
+  toWrite: boolean,
+  onConverted?: OlderFormatListener,
+): Database {
   createPrivately(path);
   // The file has no write-ahead log, because the log would be applied to a backup that replaces the file.
   using closing = new DisposableStack();
@@ -222,7 +236,7 @@ function openAccounts(path: string, busyTimeoutMs: number, toWrite: boolean): Da
     if (!toWrite && formatOf(db, ACCOUNTS_FORMAT) > 0) {
       return openConvertedCopy(path, ACCOUNTS_FORMAT);
     }
-    migrate(db, ACCOUNTS_FORMAT);
+    migrate(db, ACCOUNTS_FORMAT, onConverted);
   }
   closing.move();
   return db;

@@ -7,6 +7,7 @@ import { type Backend, storeOver } from '../core/answers.ts';
 import type { Rows } from '../core/rows.ts';
 import { runAsync, type Task } from '../core/task.ts';
 import { StoreError } from '../errors.ts';
+import type { OlderFormatOptions } from '../olderFormat.ts';
 import type { Inbox } from '../inbox.ts';
 import type { JournalEntry, NewJournalEntry } from '../journal.ts';
 import type {
@@ -52,7 +53,7 @@ import { countTraces, searchTraces, thinSample } from './searchTraces.ts';
 import { behaviourPeriods, behaviourSums } from './sums/readBehaviour.ts';
 import { SumWriter } from './sums/sumWriter.ts';
 
-export interface ElasticsearchStoreOptions {
+export interface ElasticsearchStoreOptions extends OlderFormatOptions {
   /** Rejects writes. */
   readonly readOnly?: boolean;
   /** Rejects with `cannot_open` instead of creating templates and indices. */
@@ -86,7 +87,7 @@ export async function openElasticsearchStore(
   const parts = new Parts(connection, options.clock);
   try {
     const { readOnly = false, mustExist = false } = options;
-    const refusal = await prepare(parts.cluster, { mustExist: mustExist || readOnly, readOnly });
+    const refusal = await prepare(parts.cluster, { ...options, mustExist: mustExist || readOnly, readOnly });
     return storeOver(new ElasticsearchBackend(parts, options, refusal === null));
   } catch (error) {
     await connection.close();
@@ -101,7 +102,8 @@ class ElasticsearchBackend implements Backend {
   readonly #backlog: BacklogReader;
   readonly #sums: SumWriter;
   readonly #readOnly: boolean;
-  /** False while the cluster refuses to convert the store. */
+  readonly #olderFormat: OlderFormatOptions;
+  /** False while the store must keep its older format, or the cluster refuses to convert it. */
   #isPrepared: boolean;
 
   constructor(parts: Parts, options: ElasticsearchStoreOptions, isPrepared: boolean) {
@@ -112,6 +114,7 @@ class ElasticsearchBackend implements Backend {
     this.#backlog = new BacklogReader(parts);
     this.#sums = new SumWriter(parts, options.tracesPerPeriod);
     this.#readOnly = options.readOnly === true;
+    this.#olderFormat = options;
   }
 
   async append(records: readonly StoredRecord[], checkpoints?: ReadonlyMap<string, string>): Promise<AppendResult> {
@@ -284,7 +287,9 @@ class ElasticsearchBackend implements Backend {
   /** Retries a format conversion that the cluster refused, because older indices lack fields that new documents need. */
   async #beforeWrite(): Promise<void> {
     const { cluster } = this.#writable();
-    const refusal = this.#isPrepared ? null : await prepare(cluster, { mustExist: true, readOnly: false });
+    const refusal = this.#isPrepared
+      ? null
+      : await prepare(cluster, { ...this.#olderFormat, mustExist: true, readOnly: false });
     if (refusal !== null) {
       throw refusal;
     }

@@ -1,4 +1,5 @@
 import type { StoreInfo } from '../traceStore.ts';
+import { readFollower } from './follower.ts';
 import { behind, SCHEMA_VERSION } from './indices.ts';
 import type { Parts } from './parts.ts';
 import { SETTLED } from './validity.ts';
@@ -36,7 +37,7 @@ export async function readInfo(parts: Parts): Promise<StoreInfo> {
   return {
     kind: 'elasticsearch',
     location: connection.location,
-    schemaVersion: SCHEMA_VERSION,
+    schemaVersion: (await readFollower(cluster))?.schemaVersion ?? SCHEMA_VERSION,
     records: (records?.total ?? 0) + (network?.total ?? 0) + (contents?.total ?? 0),
     traces: traces?.total ?? 0,
     bytes: all?.total?.store?.size_in_bytes ?? 0,

@@ -1,4 +1,5 @@
 import { isWriteRefused, StoreError } from '../errors.ts';
+import { keptFormatText, type OlderFormatOptions } from '../olderFormat.ts';
 import { highestRevision } from './changes.ts';
 import type { Cluster } from './cluster.ts';
 import type { FollowerDocument } from './documents.ts';
@@ -8,7 +9,7 @@ import { templatesOf } from './mappings.ts';
 import { writeMarks } from './marks.ts';
 import { migrate } from './migrations/migrate.ts';
 
-interface PrepareOptions {
+interface PrepareOptions extends OlderFormatOptions {
   /** Fails instead of creating a store, or the parts that it has lost. */
   readonly mustExist: boolean;
   readonly readOnly: boolean;
@@ -24,10 +25,11 @@ interface MissingParts {
 
 /**
  * Creates a store, restores its deleted parts, and converts it from an older format. Several processes can do this at the same time.
- * @returns null, or the reason why the cluster refused to update a complete store. That store can be read, but must not be written yet.
+ * @returns null, or the reason why a complete store was not updated. That store can be read, but must not be written yet.
  * @throws StoreError `newer_version`, `cannot_open`, `not_a_store`
  */
-export async function prepare(cluster: Cluster, { mustExist, readOnly }: PrepareOptions): Promise<StoreError | null> {
+export async function prepare(cluster: Cluster, options: PrepareOptions): Promise<StoreError | null> {
+  const { mustExist, readOnly, keepsFormat = false, onOlderFormat } = options;
   const { location } = cluster.connection;
   const follower = await readFollower(cluster);
   if (follower === null && mustExist) {
@@ -48,6 +50,11 @@ export async function prepare(cluster: Cluster, { mustExist, readOnly }: Prepare
       `${location} is not a complete store: ${lost.join(', ')} cannot be found. Start a process that writes to the store, and it will create the missing parts.`,
     );
   }
+  const older = { location, format, currentFormat: SCHEMA_VERSION };
+  if (format < SCHEMA_VERSION && (readOnly || keepsFormat)) {
+    onOlderFormat?.({ ...older, handling: 'unconverted' });
+    return new StoreError('read_only', keptFormatText(location));
+  }
   const isComplete = follower !== null && lost.length === 0;
   if (readOnly || (isComplete && missing.optional.length === 0 && format === SCHEMA_VERSION)) {
     return null;
@@ -60,6 +67,7 @@ export async function prepare(cluster: Cluster, { mustExist, readOnly }: Prepare
     }
     if (format < SCHEMA_VERSION) {
       await migrate(cluster, format);
+      onOlderFormat?.({ ...older, handling: 'converted' });
     }
     return null;
   } catch (error) {

@@ -4,7 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { backup, DatabaseSync } from 'node:sqlite';
 import { makeFolder } from '#base/makeFolder.ts';
 import { StoreError } from '../errors.ts';
-import { asStoreError, BUSY_TIMEOUT_MS, readableLocation } from './database.ts';
+import { asStoreError, BUSY_TIMEOUT_MS, readableLocation, removeUnusedLog } from './database.ts';
 import { formatOfStore } from './openDatabase.ts';
 
 /** Pages per step (16 MB). Progress is reported after each step. */
@@ -56,6 +56,7 @@ export async function copyStoreFile(
     throw asStoreError(error, target);
   } finally {
     db?.close();
+    removeUnusedLog(source);
   }
 }
 

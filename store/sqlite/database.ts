@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { DatabaseSync, type SQLInputValue, type StatementSync } from 'node:sqlite';
@@ -49,6 +49,7 @@ export class Database {
   /** Whether the file was opened as immutable, which a read-only medium requires. */
   readonly immutable: boolean;
   readonly #db: DatabaseSync;
+  readonly #isFileWritten: boolean;
   readonly #statements = new BoundedMap<string, StatementSync>(500);
   readonly #busyTimeoutMs: number;
   /** When the current run of writes began and when its last write ended (`performance.now`). */
@@ -65,14 +66,14 @@ export class Database {
     this.isCopy = asCopy;
     this.#refusal = readOnly ? new StoreError('read_only', `${this.path} was opened read-only.`) : null;
     this.#busyTimeoutMs = options.busyTimeoutMs ?? BUSY_TIMEOUT_MS;
-    const isFileWritten = !readOnly && !asCopy;
-    if (path !== ':memory:' && isFileWritten) {
+    this.#isFileWritten = !readOnly && !asCopy;
+    if (path !== ':memory:' && this.#isFileWritten) {
       makeFolderOf(this.path);
     }
     const how = { readOnly, timeout: this.#busyTimeoutMs, returnArrays: true };
     const url = pathToFileURL(this.path).href;
     try {
-      const file = isFileWritten ? this.path : readableLocation(this.path, this.#busyTimeoutMs);
+      const file = this.#isFileWritten ? this.path : readableLocation(this.path, this.#busyTimeoutMs);
       this.immutable = file !== this.path;
       // An empty name opens a temporary database.
       this.#db = new DatabaseSync(asCopy ? '' : file, how);
@@ -231,6 +232,9 @@ export class Database {
     this.#closed = true;
     this.#statements.clear();
     this.#db.close();
+    if (!this.#isFileWritten) {
+      removeUnusedLog(this.path);
+    }
   }
 
   #logBytes(): number {
@@ -310,6 +314,21 @@ export class Database {
 }
 
 const logBytesOf = (path: string): number => statSync(`${path}-wal`, { throwIfNoEntry: false })?.size ?? 0;
+
+/**
+ * A read-only connection creates an empty write-ahead log and its index, but cannot delete them. If they belong to another user, they
+ * keep the service from writing. A writable connection deletes both when it closes, unless another connection uses them.
+ */
+export function removeUnusedLog(path: string): void {
+  try {
+    if (existsSync(`${path}-wal`) && logBytesOf(path) === 0) {
+      using db = new DatabaseSync(`${pathToFileURL(path).href}?mode=rw`);
+      db.exec('PRAGMA schema_version');
+    }
+  } catch {
+    // The file is in use, gone or not writable. The next writer deletes the log.
+  }
+}
 
 /** Turns the limit into an expression, because SQLite plans with the value of a plain `LIMIT ?`, and recompiles at each call. */
 const hideLimit = (sql: string): string => sql.replaceAll('LIMIT ?', 'LIMIT +?');

@@ -1,6 +1,7 @@
 import { accessSync, constants, statfsSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { StoreError } from '../errors.ts';
+import type { OlderFormatListener } from '../olderFormat.ts';
 import { asStoreError, CACHE_KIB, Database } from './database.ts';
 
 /** The numbered formats of one kind of SQLite file: the store, its raw logs, or the accounts. */
@@ -36,14 +37,20 @@ export const isCurrent = (db: Database, format: FileFormat): boolean =>
   formatOf(db, format) === format.migrations.length;
 
 /** Creates or converts the file in one transaction, so an interruption leaves it unchanged. */
-export function migrate(db: Database, format: FileFormat): void {
-  db.write(() => {
+export function migrate(db: Database, format: FileFormat, onConverted?: OlderFormatListener): void {
+  const currentFormat = format.migrations.length;
+  const previous = db.write(() => {
     // The format is read inside the transaction, because another process may have converted the file meanwhile.
-    for (const migration of format.migrations.slice(formatOf(db, format))) {
+    const found = formatOf(db, format);
+    for (const migration of format.migrations.slice(found)) {
       migration(db);
     }
-    db.exec(`PRAGMA application_id = ${format.applicationId}; PRAGMA user_version = ${format.migrations.length}`);
+    db.exec(`PRAGMA application_id = ${format.applicationId}; PRAGMA user_version = ${currentFormat}`);
+    return found;
   });
+  if (previous > 0 && previous < currentFormat) {
+    onConverted?.({ location: db.path, format: previous, currentFormat, handling: 'converted' });
+  }
 }
 
 /** A conversion adds tables and indexes, and the copy should not fill a disk that a running FTL needs too. */
@@ -59,7 +66,7 @@ export function openConvertedCopy(path: string, format: FileFormat, finish?: (co
   const noRoom = (cause?: unknown) =>
     new StoreError(
       'disk_full',
-      `${path} has an older format, so FTL reads it through a converted temporary copy. There is no room for that copy. Set TMPDIR to a writable folder with ${Math.ceil(bytes / 1e6)} MB of free space.`,
+      `${path} has an older format, so FTL reads it through a converted temporary copy. There is no room for that copy. Set TMPDIR to a writable folder with ${Math.ceil(bytes / 1e6)} MB of free space, or convert it with \`ftl start\` or \`ftl serve\`.`,
       { cause },
     );
   // SQLite keeps a copy in memory as long as it fits into the cache.

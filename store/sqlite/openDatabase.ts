@@ -1,10 +1,11 @@
 import { StoreError } from '../errors.ts';
+import type { OlderFormatListener, OlderFormatOptions } from '../olderFormat.ts';
 import { asStoreError, Database, type DatabaseOptions, LOG_BYTES } from './database.ts';
 import { formatOf, isCurrent, migrate } from './fileFormat.ts';
 import { openStoreCopy } from './migrations/convertedCopy.ts';
 import { STORE_FORMAT } from './migrations/storeFormat.ts';
 
-export interface StoreFileOptions extends Omit<DatabaseOptions, 'asCopy'> {
+export interface StoreFileOptions extends Omit<DatabaseOptions, 'asCopy'>, OlderFormatOptions {
   /** Maximum size of the file in pages of 4 KiB. When it is reached, the store reports `disk_full`. */
   readonly maxPages?: number;
   /** Milliseconds since 1970 (`Date.now`). */
@@ -17,12 +18,19 @@ const CURRENT_FORMAT = STORE_FORMAT.migrations.length;
 const CONVERSION = { attempts: 20, maxPauseMs: 100 };
 
 /**
- * Opens a store's file in the current format. It creates a new store and converts an older one. If an older store is opened read-only, it
- * returns a converted temporary copy.
+ * Opens a store's file in the current format. It creates a new store and converts an older one. If an older store is opened read-only or
+ * must keep its format, it returns a converted temporary copy.
  * @throws StoreError `busy` if the store must be converted while another process has it open, and others
  */
 export function openDatabase(path: string, options: StoreFileOptions = {}): Database {
-  return options.readOnly === true ? openForReading(path, options) : openForWriting(path, options);
+  const { readOnly = false, keepsFormat = false } = options;
+  const format = readOnly || (keepsFormat && path !== ':memory:') ? formatOfStore(path) : CURRENT_FORMAT;
+  if (format < CURRENT_FORMAT) {
+    const copy = openStoreCopy(path, format, options.clock);
+    options.onOlderFormat?.({ location: copy.path, format, currentFormat: CURRENT_FORMAT, handling: 'copied' });
+    return copy;
+  }
+  return readOnly ? new Database(path, options) : openForWriting(path, options);
 }
 
 /** Returns the format of a store without changing or copying the store. @throws StoreError */
@@ -40,19 +48,17 @@ export function formatOfStore(path: string): number {
   }
 }
 
-/** A copy does not show later writes, so the file itself is opened as soon as another process has converted it. */
-export const isOutdatedCopy = (db: Database): boolean => db.isCopy && formatOfStore(db.path) === CURRENT_FORMAT;
+/** @throws StoreError */
+export const hasOlderFormat = (path: string): boolean => formatOfStore(path) < CURRENT_FORMAT;
 
-function openForReading(path: string, options: StoreFileOptions): Database {
-  const format = formatOfStore(path);
-  return format < CURRENT_FORMAT ? openStoreCopy(path, format, options.clock) : new Database(path, options);
-}
+/** A copy does not show later writes, so the file itself is opened as soon as another process has converted it. */
+export const isOutdatedCopy = (db: Database): boolean => db.isCopy && !hasOlderFormat(db.path);
 
 function openForWriting(path: string, options: StoreFileOptions): Database {
   for (let attempt = 1; ; attempt++) {
     const db = new Database(path, options);
     try {
-      if (prepare(db)) {
+      if (prepare(db, options.onOlderFormat)) {
         if (options.maxPages !== undefined) {
           db.exec(`PRAGMA max_page_count = ${Math.trunc(options.maxPages)}`);
         }
@@ -74,7 +80,7 @@ function openForWriting(path: string, options: StoreFileOptions): Database {
 }
 
 /** Sets up a connection for writing. Returns false if another connection keeps it from converting the store. */
-function prepare(db: Database): boolean {
+function prepare(db: Database, onConverted?: OlderFormatListener): boolean {
   const isNew = formatOf(db, STORE_FORMAT) === 0;
   // Both pragmas take effect only before the first table is created.
   if (isNew) {
@@ -90,5 +96,5 @@ function prepare(db: Database): boolean {
     migrate(db, STORE_FORMAT);
   }
   // An older FTL checks the format only when it opens the store. If it were running, it would keep writing rows of its own format.
-  return isCurrent(db, STORE_FORMAT) || db.exclusively(() => migrate(db, STORE_FORMAT));
+  return isCurrent(db, STORE_FORMAT) || db.exclusively(() => migrate(db, STORE_FORMAT, onConverted));
 }

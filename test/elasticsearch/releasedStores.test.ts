@@ -2,9 +2,11 @@ import { expect, onTestFinished, test } from 'vitest';
 import { record } from '#store/conformance/exampleRecords.ts';
 import { refreshAll } from '#store/conformance/readEverything.ts';
 import { markId, SCHEMA_VERSION } from '#store/elasticsearch/indices.ts';
+import type { OlderFormat } from '#store/olderFormat.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { TraceSummary } from '#trace/trace.ts';
+import { runFtl } from '../kit/processes/ftlProcess.ts';
 import { endorsersIn, SHARING_PEERS } from '../kit/trace/sharedNames.ts';
 import { askCluster } from './askCluster.ts';
 import { contentsOf } from './contents.ts';
@@ -100,6 +102,35 @@ test.each([
   await expectEverythingIn(store);
   expect(await answersOf(store)).toEqual(await answersOf(await copyOf(store)));
   expect(await (await place.open()).refresh()).toMatchObject({ refreshed: 0, remaining: 0 });
+});
+
+test('leaves an older store unchanged for commands that only read, and says when a writer converts it', async () => {
+  const { place, summaries } = await released(7);
+  const { txId } = summaries[0]!;
+  const stateOfCluster = async () => {
+    await askCluster('POST', `${place.prefix}-*/_refresh`);
+    return Promise.all([
+      askCluster('GET', `${place.prefix}-*/_mapping`),
+      askCluster('GET', `${place.prefix}-*/_stats?level=indices&filter_path=indices.*.primaries.indexing.*_total`),
+      askCluster('GET', `_index_template/${place.prefix}-*`),
+    ]);
+  };
+  const before = await stateOfCluster();
+  for (const args of [['traces'], ['trace', txId], ['incidents'], ['inbox']]) {
+    const { status, stderr } = await runFtl([...args, '--store', place.url]);
+    expect([status, stderr]).toEqual([0, expect.stringContaining('has the older format 7 and stays unchanged')]);
+  }
+  expect(await stateOfCluster()).toEqual(before);
+
+  const reader = await openStore(place.url, { mustExist: true, keepsFormat: true });
+  onTestFinished(() => reader.close());
+  const records = [record({ node: 'peer9', point: 'node.start' })];
+  await expect(reader.append(records)).rejects.toMatchObject({ code: 'read_only' });
+  expect(await reader.info()).toMatchObject({ schemaVersion: 7 });
+  const reports: OlderFormat[] = [];
+  await (await openStore(place.url, { onOlderFormat: (older) => void reports.push(older) })).close();
+  expect(reports).toMatchObject([{ format: 7, currentFormat: SCHEMA_VERSION, handling: 'converted' }]);
+  expect(await reader.append(records)).toMatchObject({ added: 1 });
 });
 
 test('reports the progress of a conversion without a lag, and lets another process finish it', async () => {

@@ -9,6 +9,7 @@ import { type Actor, AuditTrail } from '#server/access/auditTrail.ts';
 import { Sessions } from '#server/access/sessions.ts';
 import { Tokens } from '#server/access/tokens.ts';
 import { accountsFileOf } from '#app/serving/accessOptions.ts';
+import { noteOlderFormat } from '#app/store/noteOlderFormat.ts';
 import { optionsOf } from '../commandOptions.ts';
 
 export interface OpenAccounts {
@@ -31,7 +32,7 @@ export async function withAccounts(command: Command, run: (open: OpenAccounts) =
   if (accounts === '' && !isStoreUrl(store)) {
     throw new ConfigError(`"${store}" is not a store: write sqlite:PATH or elasticsearch:http://HOST:9200.`);
   }
-  const file = new AccountsFile(accountsFileOf(loaded.options));
+  const file = new AccountsFile(accountsFileOf(loaded.options), { onConverted: noteOlderFormat });
   try {
     await run({
       loaded,

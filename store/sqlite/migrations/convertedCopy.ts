@@ -1,4 +1,5 @@
 import { StoreError } from '../../errors.ts';
+import { keptFormatText } from '../../olderFormat.ts';
 import type { Database } from '../database.ts';
 import { openConvertedCopy } from '../fileFormat.ts';
 import { Parts } from '../parts.ts';
@@ -18,12 +19,7 @@ export function openStoreCopy(path: string, formatOfFile: number, clock?: () => 
   const copy = openConvertedCopy(path, STORE_FORMAT, (db) => catchUp(new Parts(db, clock)));
   // The copy keeps the file's format number, because `ftl doctor` reports it, and users expect the format of their file.
   copy.exec(`PRAGMA user_version = ${formatOfFile}`);
-  copy.refuseWrites(
-    new StoreError(
-      'read_only',
-      `${path} has an older format, and FTL cannot convert it. Stop any older FTL that uses it, and check that the file is writable.`,
-    ),
-  );
+  copy.refuseWrites(new StoreError('read_only', keptFormatText(path)));
   return copy;
 }
 

@@ -1,5 +1,13 @@
 import { hash } from 'node:crypto';
-import { chmodSync, createWriteStream, readdirSync, readFileSync, statfsSync, truncateSync } from 'node:fs';
+import {
+  chmodSync,
+  createWriteStream,
+  readdirSync,
+  readFileSync,
+  statfsSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -16,6 +24,7 @@ import { downgradeStore, unpackStore, WITHOUT_SUMS } from '#test/kit/trace/older
 import { unprivileged } from '#test/kit/unprivileged.ts';
 import { exampleRecords } from '../../conformance/exampleRecords.ts';
 import { readEverything } from '../../conformance/readEverything.ts';
+import type { OlderFormat } from '../../olderFormat.ts';
 import type { TraceStore } from '../../traceStore.ts';
 import { copyStoreFile } from '../copyFile.ts';
 import { Database } from '../database.ts';
@@ -90,6 +99,22 @@ describe.each(RELEASES)('a store of $commit', ({ vector, format, digest }) => {
   let written: Buffer;
   beforeEach(() => {
     written = unpackStore(vector, path);
+  });
+
+  test('is converted only if it need not keep its format, and reports how it was opened', async () => {
+    const reports: OlderFormat[] = [];
+    const onOlderFormat = (older: OlderFormat) => void reports.push(older);
+    const reader = await open({ keepsFormat: true, onOlderFormat });
+    await expect(reader.append(exampleRecords())).rejects.toMatchObject({ code: 'read_only' });
+    await reader.close();
+    expect([readdirSync(folder.path), readFileSync(path).equals(written)]).toEqual([['ftl.db'], true]);
+    await open({ onOlderFormat });
+    await (await open({ keepsFormat: true, onOlderFormat })).append(exampleRecords());
+    const older = { location: path, format, currentFormat: formatOfStore(path) };
+    expect(reports).toEqual([
+      { ...older, handling: 'copied' },
+      { ...older, handling: 'converted' },
+    ]);
   });
 
   test('gives the same answers as a new store with the same records when read-only, converted, or interrupted', async () => {
@@ -216,6 +241,12 @@ describe('an older store that an older FTL has open', () => {
     expect(await store.info()).toMatchObject({ location: path, schemaVersion: 8 });
     expect(formatOfStore(path)).toBe(8);
   });
+});
+
+test('does not create a store in an empty file for a reader, because an older release would refuse that store', async () => {
+  writeFileSync(path, '');
+  await expect(open({ keepsFormat: true })).rejects.toMatchObject({ code: 'not_a_store' });
+  expect(readFileSync(path)).toHaveLength(0);
 });
 
 test('lets other connections write as soon as it has converted a store', async () => {

@@ -64,6 +64,15 @@ function flagsOf({ options, commands }: Command): string[] {
   return options.map(({ long }) => long ?? '').concat(commands.flatMap(flagsOf));
 }
 
+/** The names of the commands that have an option, such as `user token list`. */
+export function commandsWithOption(flag: string): string[] {
+  const namesOf = (command: Command): string[] => [
+    ...(command.options.some(({ long }) => long === flag) ? [command.name()] : []),
+    ...command.commands.flatMap(namesOf).map((name) => `${command.name()} ${name}`),
+  ];
+  return COMMANDS.flatMap((make) => namesOf(make()));
+}
+
 /**
  * Returns the reason why `ftl` would refuse these arguments, or null if it accepts them. Nothing is run.
  * @param lenient whether arguments may be missing, as when a sentence names a command
