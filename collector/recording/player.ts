@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { appendTo } from '#base/getOrMake.ts';
-import { readRecording, type Recording, shiftLine } from './recording.ts';
+import { expiryNotice, readRecording, type Recording, shiftLine } from './recording.ts';
 
 export interface PlayerOptions {
   /** Folder of the recording, with `logs/` and `blocks/`. */
@@ -16,6 +16,8 @@ export interface Player {
   /** Sources for a collector. */
   readonly logs: string;
   readonly blocks: string;
+  /** What the user must know about the recording's certificates, once they are near their expiry. */
+  readonly notice: string | null;
   /** Resolves when the last line is written or the player is stopped. */
   readonly finished: Promise<void>;
   stop(): void;
@@ -72,7 +74,7 @@ export function playRecording(options: PlayerOptions): Player {
     clearInterval(timer);
     resolve();
   };
-  return { logs: join(logs, '*.log'), blocks, finished, stop };
+  return { logs: join(logs, '*.log'), blocks, notice: expiryNotice(recording, began), finished, stop };
 }
 
 function writeBlock(number: number, recording: Recording, folder: string, written: Set<number>): void {

@@ -1,5 +1,8 @@
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { shiftLine, timeOf } from './recording.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
+import { expiryNotice, shiftLine, timeOf } from './recording.ts';
 
 test("shifts only a JSON line's own timestamp", () => {
   const line = '{"level":"info","ts":1795220443.0055852,"name":"x","grpc.request_deadline":1795220462.996947}';
@@ -15,4 +18,11 @@ test("shifts a console line's timestamp, and keeps its colours", () => {
     '\u001b[34m2026-11-22 01:24:48.082 UTC 0001 INFO\u001b[0m [nodeCmd] serve -> Starting peer:',
   );
   expect(timeOf(' Version: 2.5.9')).toBeNull();
+});
+
+test('explains the warnings about certificates once the replay causes them', () => {
+  const blocks = new Map([[0, gunzipSync(readFileSync(vectorPath('fabric-v3.1.5', 'blocks', 'mychannel_0.pb.gz')))]]);
+  const notices = ['2036-08-01', '2036-09-01', '2040-01-01'].map((day) => expiryNotice({ blocks }, Date.parse(day)));
+  const notice: unknown = expect.stringContaining('valid only until 2036-11-17');
+  expect(notices).toEqual([null, notice, notice]);
 });

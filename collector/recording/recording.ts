@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { DAY_MS } from '#base/timeUnits.ts';
+import { BlockView } from '#fabric/protos/blockView.ts';
 
 /** A log line of a recorded node. */
 export interface RecordedLine {
@@ -72,6 +74,25 @@ export function shiftLine(line: string, shift: number): string {
     const moved = new Date(Date.parse(`${date}T${time}Z`) + shift).toISOString();
     return `${moved.slice(0, 10)} ${moved.slice(11, 23)} UTC`;
   });
+}
+
+/** The page warns this long before a certificate expires. */
+const WARNING_MS = 90 * DAY_MS;
+
+/**
+ * A replay moves the logs to the present, but it cannot move the signed certificates. Explains the warnings that result from this, or
+ * returns null while there are none.
+ */
+export function expiryNotice({ blocks }: Pick<Recording, 'blocks'>, now: number): string | null {
+  const genesis = blocks.get(0);
+  const organizations = (genesis && BlockView.fromBytes(genesis).envelopes[0]?.config?.organizations) ?? [];
+  const authorities = organizations.flatMap(({ rootCertificates }) => rootCertificates);
+  const end = Math.min(...authorities.map(({ x509 }) => x509.validToDate.getTime()));
+  if (end - now > WARNING_MS) {
+    return null;
+  }
+  const day = new Date(end).toISOString().slice(0, 10);
+  return `The recording's certificates are valid only until ${day}, and the replay moves its logs to the present. Ignore the warnings about their expiry: they were valid when the network was recorded.`;
 }
 
 function unpack(path: string): Buffer {

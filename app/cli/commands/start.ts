@@ -185,6 +185,9 @@ async function withRecording(options: Options): Promise<Plan> {
   const folder = mkdtempSync(join(tmpdir(), 'ftl-recording-'));
   process.stdout.write('Replaying a recorded Fabric 3.1.5 network (3 organisations, 5 peers, 3 orderers).\n');
   const player = playRecording({ recording, into: folder, headStart: HEAD_START_MS });
+  if (player.notice !== null) {
+    print(player.notice);
+  }
   return {
     options: {
       ...options,
