@@ -74,6 +74,8 @@ export class ChannelQuestions {
     const at = Date.now();
     const subject = { question: 'deliver', channel: this.#channel } as const;
     const result = await this.#block(call, 'newest').then((block): Result => {
+      // A node that was unreachable may belong to a new network, whose configuration has the same number.
+      this.#isConfigRead &&= this.tips.length > 0;
       this.#want(configurationNumber(block));
       this.tips = [...this.tips, { at, height: block.number + 1, hash: hex(block.hash) }].slice(-KEPT_TIPS);
       return { outcome: 'ok', duration_us: (Date.now() - at) * 1000 };

@@ -29,6 +29,7 @@ const folder = new NetworkFolder(join(base.path, 'network'));
 const profile = `${folder.connectionProfile('Org1')}.json`;
 const wallet = folder.cryptoConfig;
 const doctor = (...args: string[]) => runFtl(['doctor', ...args], { cwd: base.path });
+const succeed = async (...args: string[]) => expect(await runFtl(args)).toMatchObject({ status: 0 });
 const agreeing = (nodes: readonly ProbedNode[]) =>
   nodes
     .map(({ id, answers }) =>
@@ -111,7 +112,6 @@ it.concurrent('says that probing needs an identity', async () => {
 it('finds all nodes through a peer that has received no block since it joined from a snapshot', async () => {
   const { data } = folder.node('peer0.org1.example.com');
   const [ledgers, snapshot] = [join(data, 'ledgersData'), join(base.path, 'snapshot')];
-  const succeed = async (...args: string[]) => expect(await runFtl(args)).toMatchObject({ status: 0 });
   await succeed('network', 'down', '--dir', folder.path);
   await succeed('ledger', 'snapshot', '--ledger', data, snapshot);
   rmSync(ledgers, { recursive: true });

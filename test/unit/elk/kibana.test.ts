@@ -86,6 +86,8 @@ describe("Kibana's saved objects", () => {
   });
 });
 
+const filterOf = (id: string) => kqlFilter(SEARCHES.find((search) => search.id === id)!.query);
+
 describe("Kibana's searches on a recording with incidents", () => {
   let store: TraceStore;
   beforeAll(async () => {
@@ -93,7 +95,6 @@ describe("Kibana's searches on a recording with incidents", () => {
   });
   afterAll(() => store.close());
 
-  const filterOf = (id: string) => kqlFilter(SEARCHES.find((search) => search.id === id)!.query);
   const traces = async (query: TraceQuery = {}) => (await store.traces({ ...query, limit: 1000 })).items;
 
   it("lists as failed what FTL's `state:failed` lists, and no queries", async () => {

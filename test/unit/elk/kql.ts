@@ -2,9 +2,10 @@ type Filter = (document: object) => boolean;
 
 const TOKEN = /"[^"]*"|>=|[():*]|[^\s():*"]+/g;
 
+const step = (inner: unknown, name: string): unknown => (inner as Record<string, unknown> | undefined)?.[name];
+
 /** The value of a field. A document may write the name with dots, or nest it. */
 function valueAt(document: object, field: string): unknown {
-  const step = (inner: unknown, name: string): unknown => (inner as Record<string, unknown> | undefined)?.[name];
   return step(document, field) ?? field.split('.').reduce(step, document);
 }
 
