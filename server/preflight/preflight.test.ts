@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { BlockSource } from '#collector/blocks/blockSource.ts';
 import { encodeConfig } from '#fabric/channel/configGroup.ts';
 import { encodeConfigUpdateEnvelope, updateOfEnvelope } from '#fabric/channel/configUpdate.ts';
@@ -25,17 +25,23 @@ import { record as exampleRecord } from '#store/conformance/exampleRecords.ts';
 const read = (name: string) => readFileSync(vectorPath('fabric-production-faults', name));
 const blocksOf = (channel: string) => unpackBlocks(gunzipSync(read(`${channel}.blocks.gz`)));
 const LIMITS_WRITERS = read('updates/trade_127.pb');
+const AFTER_RECORDING = new Date('2027-01-01T00:00:00Z');
 
 let server: TestServer;
 let rules: Rules;
 let principal: Principal;
 beforeAll(async () => {
+  // Preflight judges an update as if it were sent now, and the recording's certificates expire.
+  vi.useFakeTimers({ toFake: ['Date'], now: AFTER_RECORDING });
   const source = new BlockSource();
   const records = [...blocksOf('trade').slice(0, 127), ...blocksOf('audit')].flatMap((bytes) => source.decode(bytes));
   server = await testServer({ authorize: () => principal }, records);
   rules = (await readEvidence(server.store, 'trade')).before;
 });
-afterAll(() => server.stop());
+afterAll(async () => {
+  vi.useRealTimers();
+  await server.stop();
+});
 
 const judge = (file: Uint8Array | string, channel?: string, probe?: Probe) =>
   judgeUpdate(server.store, readProposal(Buffer.from(file)), { channel, probe });
@@ -68,6 +74,12 @@ describe('an update', () => {
     const result = await judge(LIMITS_WRITERS);
     expect(result).toMatchObject({ acceptance: 'accepted', isHarmful: true, changes: [{ kind: 'policy' }] });
     expect(JSON.stringify(result.findings)).toMatch(/User1@bank\S* could no longer write. It sent 5\d %/);
+  });
+
+  it("is refused once its sender's certificate has expired", async () => {
+    vi.setSystemTime('2040-01-01T00:00:00Z');
+    onTestFinished(() => void vi.setSystemTime(AFTER_RECORDING));
+    expect(codesOf(await judge(LIMITS_WRITERS), 'refusal')).toBe('sender_denied');
   });
 
   it('is judged by the earlier configuration if it was already applied', async () => {
