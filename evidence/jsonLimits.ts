@@ -1,4 +1,4 @@
-import { countJsonParts } from '#base/json.ts';
+import { countJsonParts } from '#base/decodeLimits.ts';
 
 /**
  * Limits objects and lists, because each needs about 60 bytes of memory even if its JSON has only two. A manifest has one for each

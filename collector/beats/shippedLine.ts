@@ -1,6 +1,7 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { isObject } from '#base/json.ts';
 import { BoundedMap } from '#base/boundedMap.ts';
+import { isTooWide, MAX_LINE_VALUES } from '../decoders/lineLimits.ts';
 import type { DeadLetter } from '../decoders/decoder.ts';
 import { streamNameOf, streamPathOf } from '../sources/rotation.ts';
 import { recordLine, stockLine } from './decodedFields.ts';
@@ -37,6 +38,9 @@ const MAX_NAME = 512;
 
 /** Parses an event from Filebeat (version 6 or later) or Logstash. The line is in `message`, or in fields from a JSON parser. */
 export function readEvent(text: string): ShippedLine | { readonly dead: DeadLetter } {
+  if (isTooWide(text)) {
+    return dead('bad_event', `the event has more than ${MAX_LINE_VALUES} JSON values`);
+  }
   let event: unknown;
   try {
     event = JSON.parse(text);

@@ -58,13 +58,14 @@ export class AttributeReader {
   /** Attributes that are lists or objects become JSON. */
   read(list: readonly KeyValue[], budget: TextBudget): Attributes {
     const entries: [string, string | number | boolean][] = [];
+    // The limit includes the names of the objects around a value. Otherwise one long name would be compared again for each of its parts.
+    const isStored = (name: string): boolean => {
+      budget.truncated ||= name.length > MAX_NAME;
+      return name.length <= MAX_NAME && this.#isStored(name);
+    };
     for (const { key, value } of this.limited(list, budget)) {
       const name = key ?? '';
-      if (name.length > MAX_NAME) {
-        budget.truncated = true;
-        continue;
-      }
-      const plain = this.#isStored(name) ? plainValue(value, name, (part) => this.#isStored(part)) : null;
+      const plain = isStored(name) ? plainValue(value, name, isStored) : null;
       if (plain === null) {
         continue;
       }
@@ -94,8 +95,8 @@ export class AttributeReader {
       return known;
     }
     // The option splits a name such as `card number` into a list of words, so omit the attribute if any of its words matches.
-    const isStored = ![name, ...splitWords(name.slice(0, MAX_NAME))].some((one) => this.#omitted.test(one));
-    if (this.#known.size < MAX_KNOWN && name.length <= MAX_NAME) {
+    const isStored = ![name, ...splitWords(name)].some((one) => this.#omitted.test(one));
+    if (this.#known.size < MAX_KNOWN) {
       this.#known.set(name, isStored);
     }
     return isStored;

@@ -33,3 +33,8 @@ it('refuses a resource of more than 1 MiB in protobuf', () => {
 it('does not count brackets and commas within texts, also after an escaped quote', () => {
   expect(count(withSpan(JSON.stringify({ name: `\\"${'[,'.repeat(1_100_000)}\\` })), 'json')).toBe(1);
 });
+
+it('refuses more than a million messages in protobuf, although each span is small enough', () => {
+  const { body } = wideRequests(1_100_000).find(({ name }) => name === 'protobuf: events of many spans')!;
+  expect(() => count(body(), 'protobuf')).toThrow('too many attributes, events and links');
+});

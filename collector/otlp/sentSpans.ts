@@ -25,6 +25,11 @@ type Kind = keyof typeof FORMS;
 const MAX_SPAN_BYTES = 1024 * 1024;
 /** The limit for all resources, scopes and spans of a request: ten times the span limit, because even an empty part takes time. */
 const MAX_PARTS = 200_000;
+/**
+ * The limit for all messages within the spans and resources of a protobuf request. An attribute has two, so it allows as many attributes as
+ * the limit for JSON. They are counted after each span is decoded, because a scan without the schema would take texts for messages.
+ */
+const MAX_MESSAGES = 1_000_000;
 
 /** Counts the parts of one request. @throws OtlpError `too_large` */
 type Limit = <T>(parts: Iterable<T>) => Iterable<T>;
@@ -60,18 +65,32 @@ function* sentItems<T>(kind: Kind, body: Buffer, encoding: Encoding): Generator<
 /** The field numbers are those of `ExportTraceServiceRequest`, `ResourceSpans` and `ScopeSpans`. */
 function* itemsInProtobuf<T>(kind: Kind, body: Buffer, limited: Limit): Generator<WithSource<T>> {
   const lastIn = (bytes: Uint8Array) => [...limited(messagesIn(bytes, 1))].at(-1) ?? new Uint8Array();
+  let messages = 0;
+  const counted = <Decoded>(decoded: Decoded): Decoded => {
+    messages += countMessages(decoded);
+    if (messages > MAX_MESSAGES) {
+      throw new OtlpError('too_large', 'The request has too many attributes, events and links. Send smaller batches');
+    }
+    return decoded;
+  };
   for (const resourceSpans of limited(messagesIn(body, 1))) {
     // The resource is decoded at its first span, after which the caller can pause.
     let resource: SentResource | undefined;
     for (const scopeSpans of limited(messagesIn(resourceSpans, 2))) {
       const { name: scope } = PROTOBUF.scope.decode(lastIn(scopeSpans)) as { readonly name?: string };
       for (const item of limited(messagesIn(scopeSpans, 2))) {
-        resource ??= decodeResource(lastIn(resourceSpans));
+        resource ??= counted(decodeResource(lastIn(resourceSpans)));
         const isLarge = item.length > MAX_SPAN_BYTES;
-        yield { item: isLarge ? null : (PROTOBUF[kind].decode(item) as T), resource, scope: scope ?? '' };
+        yield { item: isLarge ? null : counted(PROTOBUF[kind].decode(item) as T), resource, scope: scope ?? '' };
       }
     }
   }
+}
+
+function countMessages(value: unknown): number {
+  const isMessage = value instanceof protobuf.Message;
+  const parts: readonly unknown[] = isMessage ? Object.values(value) : Array.isArray(value) ? value : [];
+  return parts.reduce<number>((sum, part) => sum + countMessages(part), Number(isMessage));
 }
 
 function decodeResource(bytes: Uint8Array): SentResource {

@@ -113,3 +113,11 @@ it('omits an attribute whose name has a space or a separator, although the optio
   const own = new AttributeReader({ ...OTLP_DEFAULTS, omittedAttributes });
   expect(own.read(sent, new TextBudget(1000))).toEqual({ shop: 'x' });
 });
+
+const objectOf = (key: string, value: object) => ({ kvlistValue: { values: [{ key, value }] } });
+
+it('leaves out the parts of an object whose name is too long together with theirs', () => {
+  const budget = new TextBudget(1000);
+  const value = objectOf('k'.repeat(300), objectOf('part', { boolValue: true }));
+  expect([reader.read([{ key: 'order', value }], budget), budget.truncated]).toEqual([{ order: '{}' }, true]);
+});

@@ -235,18 +235,25 @@ it('names a peer whose logged release lacks a new capability', async () => {
   expect(findings.map(({ message }) => message)).toContain(`${name} runs v1.4.1, which lacks capability V1_4_2.`);
 });
 
+const post = (body: string) =>
+  fetch(`${server.url}/api/v1/preflight`, { method: 'POST', headers: { 'content-type': 'application/json' }, body });
+
 function upload(user: Partial<Principal>) {
   principal = { name: 'somebody', ...user };
-  const body = JSON.stringify({ file: LIMITS_WRITERS.toString('base64') });
-  return fetch(`${server.url}/api/v1/preflight`, {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body,
-  });
+  return post(JSON.stringify({ file: LIMITS_WRITERS.toString('base64') }));
 }
 const memberOf = (msp: string) => ({ visibility: { organizations: [msp], channels: null } });
 
 describe('an upload', () => {
+  it.for([
+    ['wide', `[${'{},'.repeat(60_000)}{}]`],
+    ['deep', '['.repeat(65) + ']'.repeat(65)],
+  ])('is refused before it is parsed if its JSON is too %s', async ([, file]) => {
+    principal = { name: 'somebody' };
+    const response = await post(`{"file":${file}}`);
+    expect([response.status, await response.text()]).toEqual([413, expect.stringContaining('100000 JSON values')]);
+  });
+
   it('names a caller only to accounts that may see it', async () => {
     expect(Preflight.parse(await (await upload(memberOf('BankMSP'))).json()).isHarmful).toBe(true);
     const text = await (await upload(memberOf('MakerMSP'))).text();

@@ -7,6 +7,22 @@ export const TEXTS = defineTexts('preflight', {
     '该文件不是配置更新、配置或配置区块（{reason}）。请提供 protobuf、base64 或 configtxlator 的 JSON。',
   ],
   tooLarge: ['The file is larger than the limit of 8 MiB.', '文件超过 8 MiB 的上限。'],
+  tooWide: [
+    'The file has more than {count} fields, which is the limit. Give only the update, or split it into smaller updates.',
+    '文件的字段数超过 {count} 的上限。请只提供配置更新，或将其拆分为较小的更新。',
+  ],
+  tooDeep: [
+    'The file has more than {count} levels of nesting, which is the limit. Simplify its policies.',
+    '文件的嵌套层数超过 {count} 的上限。请简化其中的策略。',
+  ],
+  tooManySignatures: [
+    'The update has more than {count} signatures, which is the limit for its size. Give it with fewer signatures.',
+    '该更新的签名数超过 {count}，这是此大小的更新的上限。请减少签名后再提供。',
+  ],
+  largeMsps: [
+    'The file exceeds a limit for MSPs: {msps} MSPs, {certificatesOfMsp} certificates in one MSP, {certificates} in all, and {crlMebibytes} MiB of revocation lists. Give only the update, or split it into smaller updates.',
+    '文件超出了 MSP 的上限：{msps} 个 MSP、单个 MSP {certificatesOfMsp} 张证书、总计 {certificates} 张证书，以及 {crlMebibytes} MiB 的吊销列表。请只提供配置更新，或将其拆分为较小的更新。',
+  ],
   whichChannel: ['The file names no channel. Choose one (--channel).', '文件未指明通道。请选择通道（--channel）。'],
   noConfig: [
     'The whole configuration of channel {channel} is not available. Check the name (known: {known}), or give FTL the blocks of the channel (ftl import). Blocks that an earlier release has read must be read again.',

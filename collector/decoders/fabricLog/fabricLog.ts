@@ -10,6 +10,7 @@ import {
   NOTHING,
   undecodable,
 } from '../decoder.ts';
+import { isTooWide } from '../lineLimits.ts';
 import { firstLines } from '../firstLines.ts';
 import { consoleHead, isFatalConsole, locateConsole, parseConsole } from './consoleLine.ts';
 import { MAX_LINE, type Entry, type Located } from './entry.ts';
@@ -176,6 +177,9 @@ class FabricLogDecoder implements StreamDecoder {
     const located = locateJson(text);
     // Report truncated entries of all loggers, because the following lines may be missing as well.
     if (located === undefined || !text.endsWith('}')) {
+      if (isTooWide(text)) {
+        return tooLong(text);
+      }
       return isJson(text) ? NOTHING : undecodable('bad_json', 'incomplete log entry');
     }
     const rule =

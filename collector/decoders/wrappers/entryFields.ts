@@ -1,5 +1,6 @@
 import { isObject } from '#base/json.ts';
 import { tryOr } from '#base/tryOr.ts';
+import { isTooWide } from '../lineLimits.ts';
 
 /**
  * Detects JSON entries by their members in any order, because jq, log shippers and log services change the spaces and the order, and add
@@ -82,7 +83,7 @@ export function entryLine(value: Json): string | undefined {
 
 /** Parses a JSON object and preserves the digits of numbers; undefined for other text. */
 export function parseObject(text: string): Json | undefined {
-  const value: unknown = tryOr(() => JSON.parse(text, withDigits), undefined);
+  const value: unknown = isTooWide(text) ? undefined : tryOr(() => JSON.parse(text, withDigits), undefined);
   return isObject(value) ? value : undefined;
 }
 

@@ -1,4 +1,5 @@
 import { tryParseJson } from '#base/json.ts';
+import { isTooWide } from '../lineLimits.ts';
 import type { Wrapper } from './wrapper.ts';
 
 /**
@@ -33,7 +34,7 @@ export const dockerFile: Wrapper = {
     if (!line.startsWith('{"log":"')) {
       return undefined;
     }
-    const value = tryParseJson(line);
+    const value = isTooWide(line) ? undefined : tryParseJson(line);
     if (value === undefined) {
       return { text: line, dead: { code: 'bad_json', reason: "invalid line of Docker's json-file driver" } };
     }
