@@ -1,9 +1,9 @@
 import { ECS_VERSION, RECORD_VERSION, type RecordedSpan, SPAN_KINDS, type StoredRecord } from '#trace/record/record.ts';
+import { transactionOf } from '#trace/spans/transactionAttributes.ts';
 import { contentId } from '../pipeline/recordId.ts';
 import { type AttributeReader, type Attributes, TextBudget } from './attributes.ts';
 import { unsignedOf } from './attributeValue.ts';
 import type { Int64, SentEvent, SentId, SentLink, SentResource, SentSpan } from './definitions.ts';
-import { transactionOf } from './transactionAttributes.ts';
 
 /** The service that sent a span. */
 export interface SpanResource {

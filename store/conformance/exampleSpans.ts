@@ -13,6 +13,7 @@ interface ExampleSpan {
   readonly channel?: string;
   readonly name?: string;
   readonly service?: string;
+  readonly attributes?: Readonly<Record<string, string>>;
 }
 
 /** A span of 1.5 ms. */
@@ -33,7 +34,7 @@ export function exampleSpan(span: ExampleSpan): StoredRecord {
       kind: 'client',
       status: 'ok',
       service,
-      attributes: { 'http.route': '/orders', retries: 2 },
+      attributes: { 'http.route': '/orders', retries: 2, ...span.attributes },
     },
   });
 }

@@ -174,7 +174,7 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
     if (trace === null || found.items.length === 0) {
       return found;
     }
-    return this.#isOwn(trace) ? spansSeenBy(this.visibility, this.#store, found) : HIDDEN_SPANS;
+    return this.#isOwn(trace) ? spansSeenBy(this.visibility, this.#store, trace, found) : HIDDEN_SPANS;
   }
 
   async contents(keys: readonly TraceKey[]): Promise<readonly Contents[]> {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { BEATS_DEFAULTS } from '#collector/beats/beatsOptions.ts';
 import { OTLP_DEFAULTS } from '#collector/otlp/otlpOptions.ts';
-import { TRANSACTION_ATTRIBUTES } from '#collector/otlp/transactionAttributes.ts';
+import { TRANSACTION_ATTRIBUTES } from '#trace/spans/transactionAttributes.ts';
 import { FILE_TAIL_DEFAULTS } from '#collector/sources/fileTail.ts';
 import { MAX_TARGETS } from '#server/monitoring/nodes/nodeTarget.ts';
 import { LIMITS } from '#server/http/limits.ts';
