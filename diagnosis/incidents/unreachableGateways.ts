@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import type { ReportedCall } from '#trace/record/clientCall.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { between, isoOf, MINUTE, overlaps, runsBy, SECOND } from '../signals/time.ts';
+import { between, isoOf, MINUTE, overlaps, runsBy, runsOf, SECOND } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { TroubledTransaction } from '../signals/troubledTransaction.ts';
 import type { Incident, Observation } from './incident.ts';
@@ -24,6 +24,15 @@ const TEXTS = defineTexts('incident.gateway', {
     'From the application’s host, check the address, DNS, firewalls, proxies and TLS settings for {address}.',
     '请在应用程序所在主机上检查 {address} 的地址、DNS、防火墙、代理和 TLS 设置。',
   ],
+  manyTitle: ['Applications report that they cannot reach further gateways', '应用程序报告无法访问更多网关'],
+  manyCause: [
+    'Applications report unanswered calls to more than {count} gateways at the same time, and no collected log shows these calls. This incident combines the gateways that have no incident of their own.',
+    '应用程序报告同一时间对超过 {count} 个网关的调用没有得到响应，已收集的日志中也没有这些调用。此故障汇总了没有单独故障记录的网关。',
+  ],
+  manyRemedy: [
+    'Open the affected transactions to see the addresses. If they are not yours, find the sender of these spans, and require a token (--otlp-token-file).',
+    '请打开受影响的交易查看地址。如果这些地址不属于您，请找出这些 span 的发送方，并要求使用令牌（--otlp-token-file）。',
+  ],
   seen: ['The application {service} reported: “{error}”', '应用程序 {service} 报告：“{error}”'],
 });
 
@@ -32,8 +41,15 @@ const MIN_CALLS = 3;
 const SILENCE_MS = 5 * MINUTE;
 /** A success ends the incident only after a pause in the failures, because several applications may share an identity. */
 const MIN_PAUSE_MS = 30 * SECOND;
+/**
+ * Spans can name any number of gateways and channels. At one time, this many known peers and this many other gateways have their own
+ * incident, so that invented names do not displace a real peer. All others share one incident.
+ */
+const MAX_GATEWAYS = 10;
 
 type Failure = ReportedCall & { readonly at: number; readonly channel: string; readonly txId: string };
+/** Failures in order of time, without a long pause between them. */
+type Run = readonly Failure[];
 
 /**
  * Finds the applications that cannot reach their gateway. This is not a check, because spans can be invented or sampled: they must not
@@ -52,16 +68,42 @@ export function unreachableGateways(
   const failures = reported.flatMap(({ at, summary: { channel, txId }, details }) =>
     details?.unanswered === undefined || at > latest ? [] : { ...details.unanswered, at, channel, txId },
   );
-  return runsBy(failures, ['channel', 'address', 'gateway'], (a, b) => b.at - a.at > SILENCE_MS)
+  const runs = runsBy(failures, ['channel', 'address', 'gateway'], isApart)
     .filter(({ length }) => length >= MIN_CALLS)
-    .map((run) => describe(timeline, run, others));
+    .toSorted((a, b) => a[0]!.at - b[0]!.at);
+  const classes = Map.groupBy(runs, ([first]) => peerOf(timeline, first!).peer !== undefined);
+  const surplus = new Set<Run>(classes.values().flatMap(beyondLimit));
+  const combined = [...surplus].flat().toSorted((a, b) => a.at - b.at);
+  return [
+    ...runs.filter((run) => !surplus.has(run)).map((run) => describe(timeline, run, others)),
+    ...runsOf(combined, isApart).map((run) => describeCombined(timeline, run)),
+  ];
 }
 
-function describe(timeline: Timeline, run: readonly Failure[], others: readonly Incident[]): TiedIncident {
+const isApart = (earlier: Failure, later: Failure): boolean => later.at - earlier.at > SILENCE_MS;
+
+/** The runs that begin while `MAX_GATEWAYS` others last. @param runs sorted by start */
+function* beyondLimit(runs: readonly Run[]): Generator<Run> {
+  let lasting: Run[] = [];
+  for (const run of runs) {
+    lasting = lasting.filter((earlier) => !isApart(earlier.at(-1)!, run[0]!));
+    if (lasting.length < MAX_GATEWAYS) {
+      lasting.push(run);
+    } else {
+      yield run;
+    }
+  }
+}
+
+function peerOf({ evidence, nodes }: Timeline, { address, gateway: name }: Failure) {
+  const { id } = evidence.network.resolve({ kind: 'peer', ...(name === undefined ? { address } : { name }) });
+  return { id, peer: nodes.find((node) => node.id === id) };
+}
+
+function describe(timeline: Timeline, run: Run, others: readonly Incident[]): TiedIncident {
   const [first, last] = [run[0]!, run.at(-1)!];
   const { channel, address, gateway: name, at: from } = first;
-  const { id } = timeline.evidence.network.resolve({ kind: 'peer', ...(name === undefined ? { address } : { name }) });
-  const peer = timeline.nodes.find((node) => node.id === id);
+  const { id, peer } = peerOf(timeline, first);
   const isFaulty = others.some(
     (one) => one.severity !== 'warning' && one.nodes.includes(id) && overlaps(periodOf(one), { from, to: last.at }),
   );
@@ -70,20 +112,11 @@ function describe(timeline: Timeline, run: readonly Failure[], others: readonly 
   const isSilent = recoveredAt === null && timeline.at - last.at > SILENCE_MS;
   const to = isSilent ? last.at : recoveredAt;
   const gateway = peer === undefined ? { quote: name ?? address } : { node: id };
-  const affected = run.map(({ txId }) => ({ channel, txId, effect: 'rejected' as const }));
-  const incident: Incident = {
-    id: hash('sha256', JSON.stringify([channel, address, name, from])).slice(0, 12),
-    kind: 'gateway_unreachable',
-    area: 'peers',
+  return incidentOf(run, [channel, address, name], to, {
     // The gateway's own incident already alerts somebody.
     severity: isFaulty ? 'warning' : 'error',
     channel,
-    nodes: [],
-    certainty: 'unknown',
-    place: { stage: null, party: null, organization: null, nodes: peer === undefined ? [] : [id], chaincode: null },
-    from: isoOf(from),
-    to: to === null ? null : isoOf(to),
-    relapses: 0,
+    place: { ...NOWHERE, nodes: peer === undefined ? [] : [id] },
     title: TEXTS.title({ gateway }),
     cause: paragraph(
       TEXTS.cause({ count: run.length, address: { quote: address } }),
@@ -91,6 +124,44 @@ function describe(timeline: Timeline, run: readonly Failure[], others: readonly 
       isSilent ? TEXTS.silent() : null,
     ),
     remedy: TEXTS.remedy({ address: { quote: address } }),
+  });
+}
+
+/** Its texts neither name nor count the gateways, because some may be on channels that a reader cannot see. */
+function describeCombined(timeline: Timeline, run: Run): TiedIncident {
+  const { at, channel } = run.at(-1)!;
+  const isSilent = timeline.at - at > SILENCE_MS;
+  return incidentOf(run, [], isSilent ? at : null, {
+    severity: 'error',
+    channel: run.every((failure) => failure.channel === channel) ? channel : null,
+    place: NOWHERE,
+    title: TEXTS.manyTitle(),
+    cause: paragraph(TEXTS.manyCause({ count: MAX_GATEWAYS }), isSilent ? TEXTS.silent() : null),
+    remedy: TEXTS.manyRemedy(),
+  });
+}
+
+const NOWHERE: Incident['place'] = { stage: null, party: null, organization: null, nodes: [], chaincode: null };
+
+/** @param subject determines the ID, together with the start */
+function incidentOf(
+  run: Run,
+  subject: readonly (string | undefined)[],
+  to: number | null,
+  description: Pick<Incident, 'severity' | 'channel' | 'place' | 'title' | 'cause' | 'remedy'>,
+): TiedIncident {
+  const [first, last] = [run[0]!, run.at(-1)!];
+  const affected = run.map(({ channel, txId }) => ({ channel, txId, effect: 'rejected' as const }));
+  const incident: Incident = {
+    id: hash('sha256', JSON.stringify([...subject, first.at])).slice(0, 12),
+    kind: 'gateway_unreachable',
+    area: 'peers',
+    nodes: [],
+    certainty: 'unknown',
+    from: isoOf(first.at),
+    to: to === null ? null : isoOf(to),
+    relapses: 0,
+    ...description,
     transactions: countEffects(affected),
     evidence: [first, last].map(observationOf),
     clues: [],
@@ -101,7 +172,7 @@ function describe(timeline: Timeline, run: readonly Failure[], others: readonly 
 }
 
 /** The start of the creator's next successful transaction according to blocks or logs; null if there is none yet. */
-function recoveryOf({ evidence, at: now }: Timeline, run: readonly Failure[]): number | null {
+function recoveryOf({ evidence, at: now }: Timeline, run: Run): number | null {
   const { at, channel, creator } = run.at(-1)!;
   const usualPause = (at - run[0]!.at) / (run.length - 1);
   if (creator === undefined || (evidence.followedSince !== null && now - at < Math.max(MIN_PAUSE_MS, 2 * usualPause))) {

@@ -5,6 +5,7 @@ import { findTransactions } from '#evidence/export/findTransactions.ts';
 import { callFields } from '#test/kit/trace/callFields.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import { traceSeenBy } from '#store/visible/hideTrace.ts';
+import { VisibleStore } from '#store/visible/visibleStore.ts';
 import { OF_ORG1, Transactions } from '#test/kit/markers/markedTransactions.ts';
 import { CHANNEL as channel, CLIENT, hex, P01, stored, T0 } from '#test/kit/trace/exampleNetwork.ts';
 import { Scenario } from '#test/kit/trace/scenario.ts';
@@ -75,6 +76,43 @@ test('leaves the incident of a crashed gateway as it is, and only warns', async 
     ...(await incidentsOf(records)),
     expect.objectContaining({ kind: 'gateway_unreachable', severity: 'warning' }),
   ]);
+});
+
+/** Three unanswered calls to each of 40 invented gateways, which all begin before second 30. */
+const invented = (channelOf: (n: number) => string) =>
+  Array.from({ length: 120 }, (_, n) =>
+    stored(T0 + (20 + n / 20) * 1e6, null, {
+      channel: channelOf(n % 40),
+      ...callFields(hex(`invented ${n}`), { address: `gateway${n % 40}:7051`, creator: 'Org9MSP/eve' }),
+    }),
+  );
+
+test.each([
+  ['one channel', () => channel, channel],
+  ['a channel each', (n: number) => `channel${n}`, null],
+])('combines all but ten invented gateways on %s, and keeps the incident of a real peer', async (_, channelOf, of) => {
+  const incidents = await incidentsOf(working(), invented(channelOf), calls([30, 35, 40]));
+  expect(incidents).toHaveLength(12);
+  expect(incidents.filter(({ place }) => place.nodes.includes(P01.full.id))).toHaveLength(1);
+  expect(incidents.filter(({ title }) => english(title).includes('further gateways'))).toMatchObject([
+    { channel: of, to: null, transactions: { rejected: 90 } },
+  ]);
+});
+
+test('names no gateway of a hidden channel in the combined incident', async () => {
+  const store = await storeOf(
+    working(),
+    invented((n) => `channel${n}`),
+  );
+  const seenOn = async (visible: string) => {
+    const decisions = { shown: async () => [], check: async () => {} };
+    return (await new VisibleStore(store, { organizations: null, channels: [visible] }, decisions).incidents())
+      .incidents;
+  };
+  const incidents = await seenOn('channel20');
+  expect(incidents).toMatchObject([{ channel: null, transactions: { rejected: 3 } }]);
+  expect(JSON.stringify(incidents)).not.toMatch(/gateway\d|channel\d|UNAVAILABLE/);
+  expect(await seenOn(channel)).toEqual([]);
 });
 
 test('finds no evidence to export in reported calls', async () => {
