@@ -1,5 +1,6 @@
 import type { Logger } from 'pino';
 import type { Registry } from 'prom-client';
+import type { DeadLetters } from '../pipeline/deadLetters.ts';
 import { RejectionLog } from '../rejectionLog.ts';
 import type { Source } from '../source.ts';
 import { LogStreams, type LogStreamsModules } from './logStreams.ts';
@@ -10,6 +11,7 @@ import { Receiver } from './receiver.ts';
 import { RequestIntake } from './requestIntake.ts';
 
 export interface OtlpSourceModules extends LogStreamsModules {
+  readonly deadLetters: Pick<DeadLetters, 'add'>;
   readonly registry: Registry;
   readonly logger: Logger;
 }

@@ -1,7 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
 import { orTimeout } from '#base/race.ts';
+import type { DeadLetters } from '../pipeline/deadLetters.ts';
 import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
 import { AttributeReader } from './attributes.ts';
+import { CalledChannels } from './calledChannels.ts';
 import type { Encoding, PartialSuccess } from './encoding.ts';
 import type { Message } from './exchange.ts';
 import type { LogStreams } from './logStreams.ts';
@@ -17,6 +19,7 @@ import { CLIENT_CALLS_MARK } from '#trace/record/clientCall.ts';
 
 export interface RequestIntakeModules {
   readonly pipeline: Pick<RecordPipeline, 'addRecords' | 'room' | 'written'>;
+  readonly deadLetters: Pick<DeadLetters, 'add'>;
   readonly logs: LogStreams;
   readonly metrics: OtlpMetrics;
 }
@@ -32,6 +35,7 @@ export class RequestIntake {
   readonly #options: OtlpOptions;
   readonly #modules: RequestIntakeModules;
   readonly #reader: AttributeReader;
+  readonly #channels = new CalledChannels();
   #turn: Promise<unknown> = Promise.resolve();
 
   constructor(options: OtlpOptions, modules: RequestIntakeModules) {
@@ -45,11 +49,11 @@ export class RequestIntake {
    * @throws OtlpError `busy` if that takes too long. The spans may still be stored later; if they are sent again, they are stored once.
    */
   async storeSpans(message: Message, encoding: Encoding): Promise<PartialSuccess | null> {
-    const found = new RequestRecords(this.#options.maxSpans, this.#reader);
+    const found = new RequestRecords(this.#options.maxSpans, this.#reader, this.#channels);
     await this.#store(message, async (body) => {
       await withPauses(sentSpans(body, encoding), (span) => found.add(span));
       this.#addSpans(found);
-      return found.records.length > 0;
+      return found.records.length + found.deadLetters.length > 0;
     });
     this.#modules.metrics.spans.inc(found.records.length);
     return found.partialSuccess;
@@ -97,7 +101,8 @@ export class RequestIntake {
   }
 
   #addSpans(found: RequestRecords): void {
-    const { pipeline, metrics } = this.#modules;
+    const { pipeline, deadLetters, metrics } = this.#modules;
+    found.deadLetters.forEach((letter) => deadLetters.add(letter));
     for (let at = 0; at < found.records.length; at += RECORDS_AT_ONCE) {
       const spans = found.records.slice(at, at + RECORDS_AT_ONCE);
       const calls = spans.flatMap((span) => clientCallRecord(span) ?? []);

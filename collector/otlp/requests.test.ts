@@ -100,6 +100,25 @@ it('spans without an ID or a time are rejected, and the others of the request ar
   expect((await rig.store.info()).records).toBe(records + 1);
 });
 
+it('spans with an implausible time become dead letters, and old spans are stored', async () => {
+  const { records } = await rig.store.info();
+  const [now, day] = [Date.now(), 86_400_000];
+  const during = (start: number, end = start) =>
+    span({ name: `at ${start}`, startTimeUnixNano: `${start}000000`, endTimeUnixNano: `${end}000000` });
+  const inOtherUnits = [1e-3, 1, 1e3].map((factor) => span({ startTimeUnixNano: String(Math.floor(now * factor)) }));
+  const implausible = [...inOtherUnits, during(now + 2 * day), during(now, now + 2 * day)];
+  const response = await rig.post(json(...implausible, during(Date.UTC(2017, 6)), during(now + day / 2)), JSON_TYPE);
+  expect(await response.json()).toEqual({
+    partialSuccess: {
+      rejectedSpans: '5',
+      errorMessage: expect.stringMatching(/3 with a start before 2015.*nanoseconds.*; 2 with a time more than a day/),
+    },
+  });
+  expect(await rig.metric('spans_rejected_total')).toMatchObject({ too_early: 3, too_late: 2 });
+  expect(await rig.registry.metrics()).toContain('dead_letters_total{code="implausible_span"} 5');
+  expect((await rig.store.info()).records).toBe(records + 2);
+});
+
 it('more spans than a request may have are rejected', async () => {
   const spans = Array.from({ length: 15 }, (_, n) => span({ name: `one of many: ${n}` }));
   const response = await rig.post(json(...spans), JSON_TYPE);

@@ -5,6 +5,7 @@ import { OPTIONS } from '#app/config/options.ts';
 import { recordSpans } from '#test/kit/collector/otlpRig.ts';
 import { TraceRecord } from '#trace/record/record.ts';
 import { AttributeReader, TextBudget } from './attributes.ts';
+import { CalledChannels, MAX_CALLED_CHANNELS } from './calledChannels.ts';
 import { OTLP_DEFAULTS } from './otlpOptions.ts';
 import { RequestRecords } from './requestRecords.ts';
 import { sentSpans } from './sentSpans.ts';
@@ -13,7 +14,7 @@ const reader = new AttributeReader({ ...OTLP_DEFAULTS, omittedAttributes: OPTION
 
 /** Returns the `ftl` fields of the records for the spans that an application creates. */
 async function recorded(record: (tracer: Tracer) => void, resource: Record<string, string> = {}) {
-  const found = new RequestRecords(OTLP_DEFAULTS.maxSpans, reader);
+  const found = new RequestRecords(OTLP_DEFAULTS.maxSpans, reader, new CalledChannels());
   const request = JsonTraceSerializer.serializeRequest(await recordSpans(record, { resource })) ?? new Uint8Array();
   for (const span of sentSpans(Buffer.from(request), 'json')) {
     found.add(span);
@@ -120,4 +121,24 @@ it('leaves out the parts of an object whose name is too long together with their
   const budget = new TextBudget(1000);
   const value = objectOf('k'.repeat(300), objectOf('part', { boolValue: true }));
   expect([reader.read([{ key: 'order', value }], budget), budget.truncated]).toEqual([{ order: '{}' }, true]);
+});
+
+it('rejects calls on further channels at the limit, but not calls on earlier channels or other spans', async () => {
+  const call = {
+    'fabric.gateway.operation': 'endorse',
+    'fabric.gateway.address': 'peer:7051',
+    'rpc.response.status_code': 'OK',
+  };
+  const spans = await recorded((tracer) => {
+    const send = (channel: string, more: Attributes) => {
+      const attributes = { 'fabric.transaction.id': 'ab'.repeat(32), 'fabric.channel': channel, ...more };
+      tracer.startSpan('x', { attributes }).end();
+    };
+    for (let n = 0; n <= MAX_CALLED_CHANNELS; n++) {
+      send(`c${n}`, call);
+    }
+    send('c0', call);
+    send('other', {});
+  });
+  expect(spans.slice(MAX_CALLED_CHANNELS - 1).map(({ channel }) => channel)).toEqual(['c999', 'c0', 'other']);
 });

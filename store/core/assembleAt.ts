@@ -45,8 +45,9 @@ export function* traceAt(evidence: Evidence, now: number, read: ReadMark | null)
 
 /** The outline of a trace at a time, and after it has settled. Parameters as for `traceAt`. */
 export function* outlinesAt(evidence: Evidence, now: number, read: ReadMark | null): NeedingBlocks<Outlines> {
-  const outline = outlineAt(draftTrace(evidence.own, blockEvidenceOf(evidence), evidence.context));
-  const { result: current, readNeeded = null } = yield* completed(contextAt(evidence, now, read), outline);
+  const context = contextAt(evidence, now, read);
+  const outline = outlineAt(draftTrace(evidence.own, blockEvidenceOf(evidence), context));
+  const { result: current, readNeeded = null } = yield* completed(context, outline);
   const { settlesAt, block } = current.summary;
   const readBasis =
     readNeeded === null ? null : readBasisOf(block === null ? 'absence' : 'commits', readNeeded, read, now);

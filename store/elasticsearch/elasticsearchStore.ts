@@ -42,6 +42,7 @@ import { readInfo } from './info.ts';
 import { dropIncidents, incidentRows, incidentStamp, incidentVersions, saveIncidents } from './incidents.ts';
 import { addToJournal, readJournal } from './journal.ts';
 import { restOfRebuild } from './migrations/rebuild.ts';
+import { markMisdated } from './misdated.ts';
 import { Parts } from './parts.ts';
 import { prepare } from './prepare.ts';
 import { problemOutcomes } from './problemOutcomes.ts';
@@ -105,6 +106,7 @@ class ElasticsearchBackend implements Backend {
   readonly #olderFormat: OlderFormatOptions;
   /** False while the store must keep its older format, or the cluster refuses to convert it. */
   #isPrepared: boolean;
+  #hasMarkedMisdated = false;
 
   constructor(parts: Parts, options: ElasticsearchStoreOptions, isPrepared: boolean) {
     this.#parts = parts;
@@ -133,6 +135,10 @@ class ElasticsearchBackend implements Backend {
       return { refreshed: 0, remaining: 0 };
     }
     await this.#beforeWrite();
+    if (!this.#hasMarkedMisdated) {
+      await markMisdated(this.#parts, this);
+      this.#hasMarkedMisdated = true;
+    }
     const result = await this.#refresher.refresh(options);
     if (result.remaining > 0) {
       return { ...result, remaining: result.remaining + (await restOfRebuild(cluster)).count };

@@ -45,6 +45,7 @@ import { addToJournal, readJournal } from './journal.ts';
 import { FollowedFile } from './followedFile.ts';
 import { IdScan } from './idScan.ts';
 import { continueBackfills } from './migrations/continueBackfills.ts';
+import { markMisdated } from './misdated.ts';
 import { Parts } from './parts.ts';
 import { dueInMs, readBacklog, refreshChunk, settleChunk } from './refresh.ts';
 import { Retention } from './retention.ts';
@@ -97,6 +98,7 @@ class SqliteBackend implements Backend {
   readonly #file: FollowedFile;
   readonly #clock: (() => number) | undefined;
   #made: OfDatabase | null = null;
+  #hasMarkedMisdated = false;
   #counting: Promise<unknown> | null = null;
 
   constructor(path: string, options: SqliteStoreOptions = {}) {
@@ -164,6 +166,10 @@ class SqliteBackend implements Backend {
 
   /** Refreshes in chunks of 500 traces with short transactions, so that other work can run in between. */
   async refresh({ limit = Infinity, quietMs = 0, isBulk }: RefreshOptions = {}): Promise<RefreshResult> {
+    if (!this.#hasMarkedMisdated) {
+      this.#do(() => markMisdated(this.#parts));
+      this.#hasMarkedMisdated = true;
+    }
     // Settle traces first, because they may have to be assembled again: their state depends on how far the network has been read since.
     if (limit > 0) {
       while (this.#do(() => settleChunk(this.#parts)) > 0) {

@@ -1,3 +1,4 @@
+import { isPlausibleTime } from '../spans/plausibleTime.ts';
 import { formatTime } from '#base/timestamps.ts';
 import type { Identity } from '../record/identity.ts';
 import { traceIdOf, type StoredRecord } from '../record/record.ts';
@@ -101,7 +102,7 @@ export function draftTrace(own: readonly StoredRecord[], blocks: BlockEvidence, 
     ? validationCodesOf(evidence, block.witnesses.validations, occurrence, withOwnCodes(block.commits, occurrence))
     : NO_VALIDATION_CODES;
   const contents = contentsOf(evidence, occurrence, endorsements);
-  const from = evidence.isOnlyReported ? parseMicros(evidence.reported[0]!.startedAt) : (whole.from ?? contents.seenAt);
+  const from = evidence.isOnlyReported ? reportedStart(evidence, context) : (whole.from ?? contents.seenAt);
   const others = [actors.clientKnown || actors.anonymous !== undefined ? actors.client : null, ...contents.endorsers];
   const isQuery =
     broadcasts.length === 0 &&
@@ -137,6 +138,11 @@ export function draftTrace(own: readonly StoredRecord[], blocks: BlockEvidence, 
     codes,
     witnesses: witnessesOf(evidence, block.witnesses, mentions, occurrence, codes.dissenters),
   };
+}
+
+/** The receiver refuses implausible times, but earlier releases have stored them. Such a transaction has no start. */
+function reportedStart({ reported }: Evidence, { now }: AssembleContext): number | null {
+  return reported.map(({ startedAt }) => parseMicros(startedAt)).find((at) => isPlausibleTime(at, now)) ?? null;
 }
 
 /** Null if only one moment is known, because no transaction takes zero time. */

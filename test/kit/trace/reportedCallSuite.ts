@@ -29,4 +29,17 @@ export function reportedCallSuite(newStore: NewStore): void {
     expect((await store.trace(key))?.application).toMatchObject({ creator: client.id, waitedUs: 1500 });
     expect(await store.countStates({})).toEqual({});
   });
+
+  it('gives no start to a stored call with an implausible time, so that it stretches no statistics', async () => {
+    const misdated = ['1970-01-01T00:29:58.761600Z', '2200-01-01T00:00:00.000000Z'].map((time, n) => {
+      const call = record({ channel, ...callFields(String(n + 7).repeat(64)) });
+      return { id: call.id, record: { ...call.record, '@timestamp': time } };
+    });
+    const { from, to } = await (await filledStore(newStore, exampleRecords())).statistics({});
+    const store = await filledStore(newStore, [...exampleRecords(), ...misdated]);
+    expect(await store.statistics({})).toMatchObject({ from, to });
+    const { items } = await store.traces({ order: 'desc' });
+    expect(items[0]?.state).not.toBe('reported');
+    expect(items.filter(({ state }) => state === 'reported')).toMatchObject([{ startedAt: null }, { startedAt: null }]);
+  });
 }
