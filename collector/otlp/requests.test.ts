@@ -100,11 +100,12 @@ it('spans without an ID or a time are rejected, and the others of the request ar
   expect((await rig.store.info()).records).toBe(records + 1);
 });
 
+const during = (start: number, end = start) =>
+  span({ name: `at ${start}`, startTimeUnixNano: `${start}000000`, endTimeUnixNano: `${end}000000` });
+
 it('spans with an implausible time become dead letters, and old spans are stored', async () => {
   const { records } = await rig.store.info();
   const [now, day] = [Date.now(), 86_400_000];
-  const during = (start: number, end = start) =>
-    span({ name: `at ${start}`, startTimeUnixNano: `${start}000000`, endTimeUnixNano: `${end}000000` });
   const inOtherUnits = [1e-3, 1, 1e3].map((factor) => span({ startTimeUnixNano: String(Math.floor(now * factor)) }));
   const implausible = [...inOtherUnits, during(now + 2 * day), during(now, now + 2 * day)];
   const response = await rig.post(json(...implausible, during(Date.UTC(2017, 6)), during(now + day / 2)), JSON_TYPE);

@@ -93,7 +93,7 @@ test.each([
 ])('combines all but ten invented gateways on %s, and keeps the incident of a real peer', async (_, channelOf, of) => {
   const incidents = await incidentsOf(working(), invented(channelOf), calls([30, 35, 40]));
   expect(incidents).toHaveLength(12);
-  expect(incidents.filter(({ place }) => place.nodes.includes(P01.full.id))).toHaveLength(1);
+  expect(incidents.filter(({ place }) => place.nodes.includes(P01.full.id!))).toHaveLength(1);
   expect(incidents.filter(({ title }) => english(title).includes('further gateways'))).toMatchObject([
     { channel: of, to: null, transactions: { rejected: 90 } },
   ]);
