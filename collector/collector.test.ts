@@ -6,6 +6,7 @@ import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { HEARTBEAT_PREFIX, readHeartbeats } from '#trace/checkpoints/heartbeats.ts';
+import { joinReadMarks, READ_MARK_PREFIX } from '#trace/checkpoints/readMarks.ts';
 import { StoreError } from '#store/errors.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import { startCollector } from './collector.ts';
@@ -43,6 +44,25 @@ describe('block files', () => {
     await rig.start({ blocks: [rig.path('blocks')] });
     await rig.collector.untilCaughtUp();
     expect(await rig.metric('ftl_collector_block_files_total')).toBe(0);
+  });
+
+  it('holds a lease from its start until the block files are stored, although the logs are read earlier', async () => {
+    mkdirSync(rig.path('blocks'));
+    copyFileSync(`${BLOCKS}mychannel_1.pb`, rig.path('blocks', 'mychannel_1.pb'));
+    writeFileSync(rig.path('peer.log'), ownLines(0, 3));
+    const hasLease = () => {
+      const marks = [...rig.store.saved].filter(([key]) => key.startsWith(READ_MARK_PREFIX));
+      return joinReadMarks(marks.map(([, text]) => text))?.backlogUntil !== undefined;
+    };
+    const leases: boolean[] = [];
+    rig.store.before = (records) => {
+      if (records.some(({ record }) => record.ftl.point === 'block.header')) {
+        leases.push(hasLease());
+      }
+    };
+    await rig.start({ blocks: [rig.path('blocks')] });
+    await rig.collector.untilCaughtUp();
+    expect([...leases, hasLease()]).toEqual([true, false]);
   });
 
   it('finds JSON and protobuf block files in subfolders', async () => {

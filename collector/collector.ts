@@ -13,7 +13,7 @@ import type { CollectorModules } from './options.ts';
 import type { OtlpStatus } from './otlp/otlpSource.ts';
 import { HEARTBEAT_PREFIX, HEARTBEAT_MS, type Heartbeat } from '#trace/checkpoints/heartbeats.ts';
 import type { Inventory } from '#trace/checkpoints/inventory.ts';
-import { READ_MARK_MS } from '#trace/checkpoints/readMarks.ts';
+import { READ_MARK_MS, READ_MARK_PREFIX } from '#trace/checkpoints/readMarks.ts';
 import { UnreadMarker, UNREAD_MARK_MS } from './pipeline/unreadMarker.ts';
 import { InventoryWriter, INVENTORY_MS } from './pipeline/inventoryWriter.ts';
 import { ReadMarker } from './pipeline/readMark.ts';
@@ -99,6 +99,7 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
   const stopSources = () => Promise.all(sources.map((source) => source.stop()));
 
   const heartbeats = await store.checkpoints(HEARTBEAT_PREFIX);
+  const marks = await store.checkpoints(READ_MARK_PREFIX);
   const unmatched: UnmatchedPattern[] = [];
   let byKind: Sources;
   try {
@@ -137,8 +138,6 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
   };
   // This timer also keeps the process alive while no source does.
   const maskTimer = setInterval(settleMasks, MASK_POLL_MS);
-  const caughtUp = () =>
-    sources.every((source) => source.caughtUp) && backfill.caughtUp && history.caughtUp && pipeline.idle;
   const scopes = sources.flatMap((source) => source.scope ?? []);
   const id = hash('sha256', JSON.stringify([hostname(), options.logs, options.blocks, nodes, ...scopes])).slice(0, 16);
   const since = modules.followedSince ?? clock();
@@ -153,10 +152,26 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
   const marking = { id, clock, write: (mark: CheckpointSource) => pipeline.mark(mark) };
   const marker = new ReadMarker({
     ...marking,
+    marks,
+    sources,
     readUntil: () => earliestRead(sources, null),
-    hasLiveBlocks: () => sources.some((source) => source.hasLiveBlocks === true),
     records: () => pipeline.totals.added,
+    onLease: () => pipeline.summariseWhenWritten(),
   });
+  // The marker ticks more often while there is a backlog, because transactions stay in progress until it notices the end.
+  const watchBacklog = async () => {
+    while (marker.hasBacklog && !stopping.signal.aborted) {
+      marker.tick();
+      await sleep(CAUGHT_UP_POLL_MS, stopping.signal);
+    }
+  };
+  void watchBacklog();
+  const caughtUp = () =>
+    sources.every((source) => source.caughtUp) &&
+    !marker.hasBacklog &&
+    backfill.caughtUp &&
+    history.caughtUp &&
+    pipeline.idle;
   const isRelief = modules.followedSince !== undefined;
   const unread = new UnreadMarker({ ...marking, heartbeats, isRelief, lags, hasOldBlocks });
   const inventories = () => sources.flatMap((source) => source.inventories?.() ?? []);
@@ -195,6 +210,7 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
       settleMasks();
       markTimers.forEach(clearInterval);
       inventory.stop();
+      marker.stop();
       // Stop the sources first, then drain the pipeline.
       stopping.abort();
       await Promise.all([stopSources(), backfill.stop(), history.stop()]);

@@ -33,6 +33,11 @@ export interface Source {
 
   /** Whether the source has read all input that it has found. */
   readonly caughtUp: boolean;
+  /**
+   * Whether input that existed at the start may still be unread. Only the first `false` counts. A source that fails must not stay true, and
+   * a source that cannot tell leaves it out, because transactions with an unknown outcome stay in progress meanwhile.
+   */
+  readonly hasBacklog?: boolean;
   /** How far the source is behind. Entries with a `file` also become metrics. */
   lags?(): Iterable<FileLag | Omit<FileLag, 'file'>>;
   /** Time up to which its logs have been read, in milliseconds; null before it has reached their end; undefined if it cannot tell. */

@@ -26,7 +26,11 @@ const ids = () => inventory()?.nodes.map(({ id }) => id);
 const problems = () => inventory()?.problems.map((text) => english(text)) ?? [];
 const lack = () => inventory()?.nodes[0]?.lacks.log?.id;
 const untilLines = (count: number) => rig.until(() => linesIn(rig).length >= count);
-const readMarks = () => [...rig.store.saved].filter(([key]) => key.startsWith(READ_MARK_PREFIX));
+/** The marks with a position, which a collector does not have while it reads its first backlog. */
+const readMarks = () =>
+  [...rig.store.saved].filter(
+    ([key, text]) => key.startsWith(READ_MARK_PREFIX) && (joinReadMarks([text])?.until ?? 0) > 0,
+  );
 
 describe.each(['docker', 'kubernetes'] as const)('on %s', (kind) => {
   sourceCompliance("a container's log", (own) => {

@@ -91,6 +91,10 @@ export class ContainerSource implements Source {
     return this.#blocks?.hasOldBlocks ?? this.#failure.count === 0;
   }
 
+  get hasBacklog(): boolean {
+    return !this.caughtUp;
+  }
+
   get hasLiveBlocks(): boolean {
     return this.#blocks?.hasLiveBlocks === true && !this.#isPartlyBlind;
   }

@@ -155,6 +155,10 @@ export class DeliverSource implements Source {
     return this.hasSearched && this.#followers.every((follower) => follower.caughtUp);
   }
 
+  get hasBacklog(): boolean {
+    return !this.caughtUp;
+  }
+
   get hasLiveBlocks(): boolean {
     return this.caughtUp && this.#followers.length > 0;
   }

@@ -27,6 +27,7 @@ const MAX_PAUSE_MS = 10_000;
  */
 export class InboxSource implements Source {
   readonly carries = 'logs';
+  hasBacklog = true;
   readonly #pollMs: number;
   readonly #modules: InboxSourceModules & { readonly streams: BeatsStreams };
   readonly #metrics: InboxMetrics;
@@ -95,6 +96,7 @@ export class InboxSource implements Source {
         logger[failures++ === 0 ? 'warn' : 'debug']({ err: error }, 'failed to read the inbox, retrying');
         pause = backoffDelay(failures, { firstMs: this.#pollMs, maxMs: MAX_PAUSE_MS });
       }
+      this.hasBacklog = false;
       await sleep(pause, signal);
     }
     if (failures === 0) {

@@ -120,6 +120,11 @@ export class RecordPipeline {
     this.#batcher.mark(source);
   }
 
+  /** Writes the waiting checkpoints without delay, and then updates the summaries. For checkpoints that change summaries. */
+  summariseWhenWritten(): void {
+    void this.#batcher.written().then(() => this.#modules.summaries.wake());
+  }
+
   /** Returns a promise only if the caller must wait for the store. */
   room(): Promise<void> | undefined {
     return this.#batcher.room() ?? this.#modules.deadLetters.room();

@@ -84,6 +84,10 @@ export class BlockFiles implements Source {
     return !this.#settled && this.#looks < 2;
   }
 
+  get hasBacklog(): boolean {
+    return this.hasOldBlocks;
+  }
+
   /** The lag is the time spent on the files of the current scan, and 0 between scans. Bytes are not counted. */
   lags(): Omit<FileLag, 'file'>[] {
     return [{ bytes: 0, seconds: this.#readingSince === null ? 0 : (performance.now() - this.#readingSince) / 1000 }];

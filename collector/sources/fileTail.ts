@@ -126,6 +126,11 @@ export class FileTail implements Source {
     return this.#discovered && this.#scheduler.isIdle;
   }
 
+  /** Under load, the streams are rarely all idle, so it is enough that each has reached its end once. */
+  get hasBacklog(): boolean {
+    return !this.caughtUp && this.readUntil === null;
+  }
+
   /** Reads all streams now. `caughtUp` reflects only the changes that the last check has seen. */
   readAll(): void {
     this.#scheduler.wakeAll();

@@ -1,12 +1,31 @@
 import { describe, expect, it } from 'vitest';
-import { blockRecords, CHANNEL, networkFacts, P01, P02, stored, T0, TX_ID } from '#test/kit/trace/exampleNetwork.ts';
+import {
+  blockRecords,
+  CHANNEL,
+  networkFacts,
+  O1,
+  P01,
+  P02,
+  stored,
+  T0,
+  TX_ID,
+} from '#test/kit/trace/exampleNetwork.ts';
 import { summarise } from '#trace/assemble/summarise.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
-import { accepted, committed, endorsed, listed, mark, SECOND } from './undecidedRecords.ts';
+import { accepted, committed, endorsed, listed, mark, SECOND, startingMark } from './undecidedRecords.ts';
 import { refreshAll } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const refused = stored(T0, P01, { ...endorsed.record.ftl, status: 500 });
+const ordered = stored(T0 + SECOND / 2, O1, {
+  point: 'order.block',
+  stage: 'created',
+  channel: CHANNEL,
+  block: { number: 2 },
+  txs: [{ id: TX_ID }],
+});
+const UNKNOWN = { state: 'unknown', findings: [{ code: 'outcome_unknown' }] };
+const WAITING = { state: 'in_progress', findings: [] };
 
 /** A store that is reopened for every step, as by a new process. Times are seconds after the transaction. */
 async function restarting(newStore: NewStore) {
@@ -46,6 +65,31 @@ export function readPositionSuite(newStore: NewStore): void {
         expect(await at(26, [], mark(26, true))).toMatchObject(decided);
       },
     );
+
+    it.for([
+      ['a submitted transaction', [endorsed, accepted]],
+      ['a transaction in a block without its validation code', [endorsed, accepted, ordered]],
+    ] as const)('keeps %s in progress while a restarted collector reads its backlog', async ([, records]) => {
+      const at = await restarting(newStore);
+      await at(1, [...listed(1, -5), ...records], mark(1, true));
+      expect(await at(100, [])).toMatchObject(UNKNOWN);
+      expect(await at(101, [], startingMark(1, 161))).toMatchObject(WAITING);
+      await at(131, [], startingMark(1, 191));
+      expect(await at(170, [])).toMatchObject(WAITING);
+      // The lease expires because the collector was killed again.
+      expect(await at(192, [])).toMatchObject(UNKNOWN);
+      expect(await at(200, [], startingMark(1, 260))).toMatchObject(WAITING);
+      expect(await at(201, [], mark(201, false))).toMatchObject(UNKNOWN);
+    });
+
+    it.for([
+      ['stored blocks prove', [endorsed, ...listed(2, 10)], 1, { findings: [{ code: 'never_ordered' }] }],
+      ['the previous run had read past', [refused], 20, { state: 'rejected' }],
+    ] as const)('does not wait for a backlog with an outcome that %s', async ([, records, position, decided]) => {
+      const at = await restarting(newStore);
+      await at(20, [...listed(1, -5), ...records], mark(position, true));
+      expect(await at(100, [], startingMark(position, 160))).toMatchObject({ ...decided, settlesAt: null });
+    });
 
     it("keeps the summary equal to the trace for a refused proposal that was stored before the collector's first read position", async () => {
       const at = await restarting(newStore);

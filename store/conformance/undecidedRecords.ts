@@ -33,3 +33,9 @@ export const committed = (one: ExampleNode, block: number, seconds: number) =>
 
 export const mark = (seconds: number, hasLiveBlocks: boolean) =>
   new Map([[readMarkKey('one'), writeReadMark({ until: T0 + seconds * SECOND, hasLiveBlocks })]]);
+
+/** The mark of a collector that has read up to `seconds` in an earlier run, and now reads its backlog with a lease until `leaseSeconds`. */
+export function startingMark(seconds: number, leaseSeconds: number): Map<string, string> {
+  const starting = { until: T0 + seconds * SECOND, hasLiveBlocks: true, backlogUntil: T0 + leaseSeconds * SECOND };
+  return new Map([[readMarkKey('one'), writeReadMark(starting)]]);
+}

@@ -1,4 +1,4 @@
-import { isFollowed, type ReadMark } from '#trace/checkpoints/readMarks.ts';
+import { awaitedUntil, isFollowed, type ReadMark } from '#trace/checkpoints/readMarks.ts';
 
 /**
  * Some traces depend on how far the collectors have read, which changes without a new record. Their summaries are stored with a read basis:
@@ -31,7 +31,10 @@ function progressOf(position: number, read: ReadMark | null, now: number): strin
   if (read.until >= position) {
     return 'read';
   }
-  return isFollowed(read, now) ? 'reading' : 'stopped';
+  const progress = isFollowed(read, now) ? 'reading' : 'stopped';
+  // A summary that waits for a collector's backlog settles when the lease expires, so each renewal outdates it.
+  const lease = awaitedUntil(read, position);
+  return lease === null ? progress : `${progress}:${lease}`;
 }
 
 /** Both ends are exclusive. */

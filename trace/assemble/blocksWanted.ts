@@ -27,19 +27,21 @@ export const wantedBlocks = (from: number, until: number, hold: number): WantedB
 /** Null if no blocks would change the trace. */
 export function blocksWanted(
   trace: Omit<BareTrace, 'findings'>,
-  { network, now }: AssembleContext,
+  { network, now, read }: AssembleContext,
 ): WantedBlocks | null {
   const { block, state, settlesAt, edges, channel } = trace;
-  if (now === undefined || network === undefined || settlesAt !== null) {
+  if (now === undefined || network === undefined || block !== null || edges.length === 0 || channel === '') {
     return null;
   }
-  if (block !== null || edges.length === 0 || channel === '' || (state !== 'unknown' && state !== 'rejected')) {
+  // The stored blocks may already decide a transaction that is in progress only because it waits for a collector's backlog.
+  const mayAwaitBacklog = state === 'in_progress' && now < (read?.backlogUntil ?? 0);
+  if (!mayAwaitBacklog && (settlesAt !== null || (state !== 'unknown' && state !== 'rejected'))) {
     return null;
   }
   const from = trace.startedAt ?? trace.endedAt;
   const last = trace.endedAt ?? from;
   const until = last === null ? null : settledAt(network, channel, parseMicros(last));
-  return from === null || until === null
+  return from === null || until === null || (mayAwaitBacklog && now < until)
     ? null
     : wantedBlocks(parseMicros(from), until, holdTimeOf(network, channel, edges, until));
 }

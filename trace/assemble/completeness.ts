@@ -129,9 +129,8 @@ export function completenessOf(
   return { missing, unobserved: unobserved.length > absent.unobserved.length ? unobserved.toSorted() : unobserved };
 }
 
-/** The read position from which the block counts as missing on the peers that are behind; null if there are none. */
-export const readNeededFor = ({ behind, at }: AbsentPeers): number | null =>
-  behind.length === 0 ? null : at + USUAL_COMMIT_TIME_US;
+/** When the peers should have committed the block. From this read position on, it counts as missing on the peers that are behind. */
+export const commitDeadlineOf = ({ at }: AbsentPeers): number => at + USUAL_COMMIT_TIME_US;
 
 /** Time of the first commit of the block, otherwise of its first record. */
 function timeOf(items: readonly Item[], commits: readonly CommitDraft[]): number {

@@ -2,7 +2,7 @@ import { returnedErrors } from '../record/returnedErrors.ts';
 import type { Commit, Edge } from '../trace.ts';
 import { isFollowingBlocks } from './absence.ts';
 import { breaksDuring } from './breaksDuring.ts';
-import { completenessOf, readNeededFor } from './completeness.ts';
+import { commitDeadlineOf, completenessOf } from './completeness.ts';
 import type { AssembleContext } from './context.ts';
 import { executionErrorsOf } from './endorseEdges.ts';
 import { dropsOf } from './forwards.ts';
@@ -37,6 +37,7 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
   const { missing, unobserved } = absent
     ? completenessOf(absent, network, context, draft.calls)
     : { missing: [], unobserved: [] };
+  const committedBy = absent && commitDeadlineOf(absent);
   const { state, settlesAt, isAbsenceProved, lacksFirstBlocks, keepers, isHeldBack, readNeeded } = standingOf(
     {
       code,
@@ -51,6 +52,7 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
     context,
     steps.calls,
     draft.span,
+    committedBy,
   );
   const position = occurrence && { number: occurrence.block, hash: block.hash, index: occurrence.index };
   // Build the object as one literal without spreads, because this runs for every transaction.
@@ -116,7 +118,7 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
     lacksFirstBlocks,
     keepers,
     isHeldBack,
-    readNeeded: absent ? readNeededFor(absent) : readNeeded,
+    readNeeded: absent !== null && absent.behind.length > 0 ? committedBy : readNeeded,
     isInBftBlock: block.isBft,
     drops: occurrence ? undefined : dropsOf(evidence),
     hasLiveBlocks: isFollowingBlocks(evidence, context),

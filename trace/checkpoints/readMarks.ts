@@ -7,6 +7,11 @@ export const ReadMark = z.object({
   until: z.int(),
   /** Whether the collector receives new blocks immediately. */
   hasLiveBlocks: z.boolean(),
+  /**
+   * Microseconds. Set while a collector reads the backlog that its sources held at its start. It is a lease, which the collector renews, so
+   * that it expires if the collector is killed.
+   */
+  backlogUntil: z.int().optional(),
 });
 export type ReadMark = z.infer<typeof ReadMark>;
 
@@ -22,6 +27,13 @@ export const READ_MARK_MS = { every: 1000, aftermath: 30_000 } as const;
 /** @param now microseconds */
 export const isFollowed = ({ until }: ReadMark, now: number): boolean => now - until < FOLLOWED_US;
 
+/**
+ * The time until which a trace waits for a starting collector; null if no collector reads a backlog, or if the position is already read.
+ * @param position microseconds
+ */
+export const awaitedUntil = (read: ReadMark | null | undefined, position: number): number | null =>
+  read?.backlogUntil !== undefined && read.until < position ? read.backlogUntil : null;
+
 export const readMarkKey = (collector: string): string => READ_MARK_PREFIX + collector;
 export const writeReadMark = (mark: ReadMark): string => JSON.stringify(mark);
 
@@ -33,8 +45,11 @@ export function joinReadMarks(texts: Iterable<string>): ReadMark | null {
   if (present.length === 0) {
     return null;
   }
+  // A collector that has just started may have an old position, or none, so every lease counts.
+  const leases = marks.flatMap(({ backlogUntil }) => backlogUntil ?? []);
   return {
     until: Math.min(...present.map(({ until }) => until)),
     hasLiveBlocks: present.some(({ hasLiveBlocks }) => hasLiveBlocks),
+    ...(leases.length > 0 && { backlogUntil: Math.max(...leases) }),
   };
 }

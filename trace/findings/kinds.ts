@@ -80,8 +80,8 @@ export const FINDINGS: Readonly<Record<FindingCode, FindingKind>> = {
     severity: 'info',
     title: ['The outcome is unknown', '结果未知'],
     explanation: [
-      'The collected logs and blocks do not show whether the transaction was committed, or with which validation code. The message says what to collect. This is a warning if a gateway failed to submit the transaction to one orderer and no other orderer is known to have accepted it. It is also a warning if one of FTL’s own orderers still holds the transaction, for example because that orderer is down, while the channel produces blocks without it.',
-      '已收集的日志和区块不能表明交易是否已提交，或者其验证码是什么。消息说明需要收集什么。',
+      'The collected logs and blocks do not show whether the transaction was committed, or with which validation code. The message says what to collect. After FTL starts, the transaction stays in progress until FTL has read what the nodes wrote in the meantime. The finding is a warning if a gateway failed to submit the transaction to one orderer and no other orderer is known to have accepted it. It is also a warning if one of FTL’s own orderers still holds the transaction, for example because that orderer is down, while the channel produces blocks without it.',
+      '已收集的日志和区块不能表明交易是否已提交，或者其验证码是什么。消息说明需要收集什么。FTL 启动后，在读完各节点在此期间写入的内容之前，该交易保持为进行中。',
     ],
   },
   rejected_by_orderer: {
