@@ -10,6 +10,7 @@ import { NOTHING_SENT } from '#app/opentelemetry/exportFigures.ts';
 import { createBacklogMetrics } from '#server/health/backlogMetrics.ts';
 import { createMetrics, createNetworkGauge } from '#server/http/metrics.ts';
 import { createIncidentGauge } from '#server/monitoring/alerts/incidentMetric.ts';
+import { createDroppedSeriesCounter } from '#server/monitoring/metricRecorder.ts';
 import { NodeClient } from '#server/monitoring/nodes/nodeClient.ts';
 import { createPushGauge } from '#server/monitoring/push/alertPush.ts';
 import { Scraper } from '#server/monitoring/scraping/scraper.ts';
@@ -66,6 +67,11 @@ const PARTS: readonly (readonly [title: string, about: string, declare: (registr
     'Networks',
     'If [several networks](../operate/several-networks.md) have names. All metrics about one of them have the label `network` too.',
     (registry) => createNetworkGauge(registry, async () => []),
+  ],
+  [
+    'Stored metrics of nodes',
+    'The metrics that FTL stores for [clues](../operate/incidents.md#clues).',
+    createDroppedSeriesCounter,
   ],
   [
     'Scrapes',

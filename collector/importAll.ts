@@ -4,12 +4,12 @@ import { removeCollectorMetrics } from './metrics.ts';
 import { type NodeEntry, nodeRecords, selfOf } from './nodesFile.ts';
 import { type CollectorModules, type ImportOptions, pick } from './options.ts';
 import { LOG_END_PREFIX, logEndKey, readLogEnds } from '#trace/checkpoints/logEnds.ts';
-import { withMetrics } from '#trace/checkpoints/metricHistory.ts';
 import { WRITER_DEFAULTS } from './pipeline/storeWriter.ts';
 import { FILE_TAIL_DEFAULTS } from './sources/fileTail.ts';
 import { type ImportedFiles, importFiles } from './sources/importFiles.ts';
 import { listFiles } from './sources/listFiles.ts';
 import { streamPathOf } from './sources/rotation.ts';
+import { storeMetricDump } from './sources/storeMetricDump.ts';
 import { summariseAll } from './summariseAll.ts';
 
 export interface ImportResult extends ImportedFiles {
@@ -58,7 +58,7 @@ export async function importAll(options: ImportOptions, modules: CollectorModule
         paths: options.paths,
         ignore: context.ignore,
         selfOf: (path) => owners.get(path),
-        onMetrics: async (chunks) => void (await modules.store.append([], await withMetrics(modules.store, chunks))),
+        storeMetrics: (dump) => storeMetricDump(modules.store, dump),
         onLogEnd: (writer, at) => {
           ends.set(writer, Math.max(at, ends.get(writer) ?? at));
           pipeline.mark({ checkpoint: () => [logEndKey(writer), new Date(ends.get(writer)!).toISOString()] });

@@ -5,8 +5,9 @@ import { terminalText } from '#base/terminalText.ts';
 const SHOWN_ALIKE = 5;
 
 /**
- * Returns one line for each file that was read, followed by its unrecognised errors. It is marked ✔ only if all its lines were understood.
- * Returns one line for each reason why files were not read, because a folder may contain a thousand certificates.
+ * Returns one line for each file that was read, followed by its unrecognised errors. It is marked ✔ only if all its lines were understood
+ * and nothing was lost. Returns one line for each reason why files were not read, because a folder may contain a thousand
+ * certificates.
  */
 export function linesOfReports(reports: readonly FileReport[]): { readonly read: string[]; readonly unread: string[] } {
   const unread = Map.groupBy(
@@ -18,7 +19,7 @@ export function linesOfReports(reports: readonly FileReport[]): { readonly read:
       .filter(({ isRead }) => isRead)
       .map((report) => {
         const { file, summary, unrecognised = [] } = report;
-        const mark = hasLostLines(report) ? '•' : '✔';
+        const mark = hasLostLines(report) || report.hasLoss === true ? '•' : '✔';
         return [`${mark} ${file}: ${summary}`, ...unrecognised].map(terminalText).join('\n    ');
       }),
     unread: [...unread].map(([summary, alike]) => terminalText(`${namesOf(alike)}: ${summary}`)),

@@ -12,6 +12,8 @@ export interface FileReport {
   readonly lines?: number;
   /** Number of lines that are an entry or continue one, whether or not they give a record. */
   readonly linesUnderstood?: number;
+  /** Metrics of a dump were left out, or replaced stored ones. The summary says which. */
+  readonly hasLoss?: true;
   /** Number of places with missing or altered records. */
   readonly breaks?: number;
   /** Content of the file, or the reason why it was not read, with advice. */

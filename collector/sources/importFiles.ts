@@ -1,4 +1,3 @@
-import type { MetricChunk } from '#trace/metrics/metricChunk.ts';
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { BlockSource } from '../blocks/blockSource.ts';
 import { CollectorError, codeOf } from '../errors.ts';
@@ -17,7 +16,8 @@ import { contentHead, type ContentReader, openContent } from './contentReader.ts
 import { documentLines } from './documentLines.ts';
 import { HEAD_BYTES } from './fileIdentity.ts';
 import { findFiles, type FoundFile, readErrorReason } from './findFiles.ts';
-import { readMetricDump } from './metricDump.ts';
+import { type MetricDump, readMetricDump } from './metricDump.ts';
+import type { DumpReport } from './storeMetricDump.ts';
 import { skipReason } from './recogniseFile.ts';
 import { groupByStream, streamPathOf } from './rotation.ts';
 import { oldestFirst } from './rotationOrder.ts';
@@ -42,7 +42,7 @@ export interface ImportFilesOptions {
   readonly onProgress?: (progress: ImportProgress) => void;
   /** The time of a log's last line in milliseconds. `writer` is empty for a log of several nodes. */
   readonly onLogEnd?: (writer: string, at: number) => void;
-  readonly onMetrics?: (chunks: ReadonlyMap<number, MetricChunk>) => Promise<void>;
+  readonly storeMetrics: (dump: MetricDump) => Promise<DumpReport>;
   readonly signal?: AbortSignal;
   readonly ignore: (path: string) => boolean;
   /** Returns the node that writes a file, if configured in `nodes.yaml`. */
@@ -249,8 +249,7 @@ class ImportRun {
       this.#fail(file.name, codeOf(error) ?? 'unreadable_file', readErrorReason(error));
     });
     if (dump !== undefined) {
-      await this.#options.onMetrics?.(dump.chunks);
-      this.#reports.push({ file: file.name, isRead: true, summary: dump.summary });
+      this.#reports.push({ file: file.name, ...(await this.#options.storeMetrics(dump)) });
     }
     this.#fileDone(file);
   }

@@ -52,30 +52,85 @@ test.for([
   expect(await storedValues()).toEqual([[0, 1, 2]]);
 });
 
+/** A whole dump with a sample at each of these seconds after `START`. The seconds are also its value. */
+const dumpOf = (seconds: readonly number[]) =>
+  `${seconds.map((second) => `${SERIES} ${second} ${START + second}\n`).join('')}# EOF\n`;
+/** The seconds of one sample in each chunk of five minutes, from chunk `from` up to `to`. */
+const chunks = (from: number, to: number) => Array.from({ length: to - from }, (_, n) => (from + n) * 300);
+const DAY = 86_400;
+
 test('joins overlapping dumps, and counts malformed lines', async () => {
   await imported(DUMP);
-  const { reports } = await imported(`${SERIES} 2 ${START + 30}\n${SERIES} 7 ${START + 45}\ngossip_{`);
-  expect(reports[0]?.summary).toContain('Malformed lines: 1');
+  const malformed = ['gossip_{', `${SERIES} many ${START + 60}`, `gossip_size{node=1} 1 ${START}`];
+  const { reports } = await imported(
+    [`${SERIES} 2 ${START + 30}`, `${SERIES} 7 ${START + 45}`, ...malformed, '# EOF'].join('\n'),
+  );
+  expect(reports).toMatchObject([
+    { hasLoss: true, summary: expect.stringContaining('Malformed lines: 3, the first is line 3') },
+  ]);
   expect(await storedValues()).toEqual([[0, 1, 2, 7]]);
 });
 
 test.for([
-  ['no metrics of peers', `go_goroutines{job="other"} 1 ${START}\n`],
-  ['label node or instance', `gossip_size 1 ${START}\n`],
+  [
+    'the same hour of two days',
+    [chunks(0, 3), chunks(0, 3).map((at) => at + DAY)],
+    [0, 300, 600, DAY, DAY + 300, DAY + 600],
+  ],
+  ['dumps that end within a step', [[0, 5, 10], [5, 10, 15], [20]], [5, 15, 20]],
+  [
+    'more than six hours',
+    [chunks(0, 40), chunks(30, 100), chunks(300, 310)],
+    [...chunks(38, 100), ...chunks(300, 310)],
+  ],
+] as const)('stores the same samples in any order of %s', async ([, dumps, expected]) => {
+  const results: unknown[] = [];
+  for (const order of [dumps, dumps.toReversed(), [...dumps.slice(1), ...dumps], [dumps.flat()]]) {
+    await store.close();
+    store = await openStore('sqlite::memory:');
+    for (const seconds of order) {
+      await imported(dumpOf(seconds));
+    }
+    expect(await storedValues()).toEqual([expected]);
+    results.push((await readMetrics(store)).map(({ from, packed }) => [from, packed]));
+  }
+  expect(results).toEqual(results.map(() => results[0]));
+});
+
+test("accepts Prometheus' text format without an end marker, and says that it may be incomplete", async () => {
+  const { reports } = await imported(`${SERIES} 4 ${START}000\n`);
+  expect(reports).toMatchObject([{ isRead: true, summary: expect.stringContaining('has no end marker') }]);
+  expect(await storedValues()).toEqual([[4]]);
+});
+
+test.for([
+  ['no metrics of peers', `go_goroutines{job="other"} 1 ${START}\n# EOF\n`],
+  ['label node or instance', `gossip_size 1 ${START}\n# EOF\n`],
   ['more than 10000 series', lines(10_001, (n) => `gossip_size{node="${n}"} 1 ${START}`)],
+  ['does not end with "# EOF"', DUMP.replace('# EOF\n', '')],
+  ['it is incomplete', `${DUMP}${SERIES} 1 ${START + 60}\n`],
+  ['Dump or copy it again', `${SERIES} 1 ${START}000\n${SERIES} 1 180`],
   ['incomplete or damaged', gzipSync(DUMP.repeat(500)).subarray(0, -10)],
 ] as const)('stores nothing and reports "%s"', async ([reason, content]) => {
   expect((await imported(content)).errors).toMatchObject([{ reason: expect.stringContaining(reason) }]);
   expect(await storedValues()).toEqual([]);
 });
 
-test('keeps the last six hours until retention deletes them', async () => {
-  const { reports } = await imported(lines(9, (n) => `${SERIES} ${n} ${START + n * 3600}`));
-  expect(reports[0]?.summary).toContain('only the last 6 hours');
-  await imported(`${SERIES} 9 ${START + 9 * 3600}\n`);
-  expect(await storedValues()).toEqual([[4, 5, 6, 7, 8, 9]]);
-  await applyRetention(store, new Date((START + 9 * 3600) * 1000).toISOString());
-  expect(await storedValues()).toEqual([[9]]);
+test('keeps the latest six hours until retention deletes them, and reports what it leaves out or deletes', async () => {
+  const reportOf = async (seconds: readonly number[]) => (await imported(dumpOf(seconds))).reports[0]!;
+  const long = await reportOf(chunks(0, 75));
+  expect(long.summary).toContain(
+    'Left out: up to 15 minutes of metrics, 2027-01-15 08:00:00 to 2027-01-15 08:15:00 UTC',
+  );
+  expect(long.summary).toContain('only the latest 6 hours');
+  const later = await reportOf([DAY]);
+  expect(later.summary).toContain('Deleted from the store: up to 5 minutes of metrics, 2027-01-15 08:15:00 to');
+  const earlier = await reportOf([-DAY]);
+  expect(earlier.summary).toMatch(/^no metrics were stored\. Left out: up to 5 minutes .* another store/);
+  expect([long, later, earlier]).toMatchObject([{ hasLoss: true }, { hasLoss: true }, { isRead: false }]);
+  expect(await storedValues()).toEqual([[...chunks(4, 75), DAY]]);
+  await applyRetention(store, new Date((START + DAY) * 1000).toISOString());
+  expect(await storedValues()).toEqual([[DAY]]);
   expect([...(await store.checkpoints(METRIC_PREFIX)).values()].filter(Boolean)).toHaveLength(2);
 });
 
@@ -90,6 +145,7 @@ test('adds clues to a stored incident, and keeps them after a restart without th
   const expected = [{ id, clues: expect.arrayContaining([expect.objectContaining({ type: 'metric' })]) }];
   await imported(dumpAt(Date.parse(from)));
   expect((await reader.read()).incidents).toMatchObject(expected);
-  await imported(dumpAt(Date.parse(from) + 6 * 3_600_000));
+  await imported(lines(72, (n) => `${series} 3 ${Date.parse(from) + 3_600_000 + n * 300_000}`));
+  expect((await readMetrics(store))[0]!.from).toBeGreaterThan(Date.parse(from));
   expect((await new IncidentReader(store).read()).incidents).toMatchObject(expected);
 });

@@ -1,6 +1,6 @@
 import { DIAGNOSED_METRICS } from '#trace/metrics/fabricMetrics.ts';
-import { ChunkBuilder, isFabricNode, KEPT_HOURS, MAX_SERIES, type MetricChunk } from '#trace/metrics/metricChunk.ts';
-import { parseSamples } from '#trace/metrics/prometheusText.ts';
+import { ChunkBuilder, isFabricNode, MAX_SERIES, type MetricChunk } from '#trace/metrics/metricChunk.ts';
+import { parseSamples, sampleValueOf } from '#trace/metrics/prometheusText.ts';
 import { CollectorError } from '../errors.ts';
 import { linesOf } from './linesOf.ts';
 
@@ -12,57 +12,86 @@ const isContent = (line: string) => line.trim() !== '' && !line.startsWith('#');
 /** Whether a file begins like the output of `promtool tsdb dump-openmetrics`. */
 export const isMetricDump = (lines: readonly string[]): boolean => SAMPLE.test(lines.find(isContent) ?? '');
 
+/** The samples of a dump that FTL uses. Times are in milliseconds. */
+export interface MetricDump {
+  readonly chunks: ReadonlyMap<number, MetricChunk>;
+  /** The start times of the chunks that were left out, because the dump is longer than FTL keeps. */
+  readonly droppedChunks: ReadonlySet<number>;
+  readonly malformedLines: number;
+  /** The number of the first malformed line, from 1. */
+  readonly firstMalformed: number | null;
+  /** Whether `# EOF` follows the last sample. */
+  readonly hasEnd: boolean;
+}
+
+/** Returns false if the series is malformed. */
+type AddSample = (at: number, value: number) => boolean;
+
 /**
  * Reads a dump whole or not at all. A dump is sorted by metric, so a part of it would lack metrics without showing that.
  * @throws CollectorError
  */
-export async function readMetricDump(
-  path: string,
-  checkAbort: () => void,
-): Promise<{ readonly chunks: ReadonlyMap<number, MetricChunk>; readonly summary: string }> {
+export async function readMetricDump(path: string, checkAbort: () => void): Promise<MetricDump> {
   const builder = new ChunkBuilder();
   let current = { series: '', add: openSeries(builder, '') };
-  let [first, last, malformed] = [Infinity, -Infinity, 0];
+  let [lineNumber, malformedLines] = [0, 0];
+  let firstMalformed: number | null = null;
+  let hasEnd = false;
+  // OpenMetrics must end with `# EOF`. Prometheus' text format has no such marker, so only a broken last line shows that it was cut.
+  let isCut = false;
   for await (const line of linesOf(path)) {
-    const [, series, value, seconds, millis] = SAMPLE.exec(line) ?? [];
-    if (series === undefined) {
-      malformed += Number(isContent(line));
+    lineNumber++;
+    if (!isContent(line)) {
+      hasEnd ||= line.trim() === '# EOF';
       continue;
     }
-    if (series !== current.series) {
+    const [, series, text = '', seconds, millis] = SAMPLE.exec(line) ?? [];
+    if (series !== undefined && series !== current.series) {
       checkAbort();
       current = { series, add: openSeries(builder, series) };
     }
-    if (current.add !== undefined) {
-      const at = Number(millis ?? Math.round(Number(seconds) * 1000));
-      current.add(at, Number(value));
-      [first, last] = [Math.min(first, at), Math.max(last, at)];
+    const value = sampleValueOf(text);
+    const at = Number(millis ?? Math.round(Number(seconds) * 1000));
+    if (value === null || !current.add(at, value)) {
+      malformedLines++;
+      firstMalformed ??= lineNumber;
     }
+    hasEnd = false;
+    isCut = millis === undefined;
   }
-  const { chunks } = builder;
-  const nodes = new Set(
-    chunks.values().flatMap((chunk) => Object.keys(chunk).filter((one) => isFabricNode(chunk[one]!))),
-  );
+  if (isCut && !hasEnd) {
+    const reason =
+      'it is incomplete, because it does not end with "# EOF". Nothing of it was imported. Dump or copy it again. If you shortened it on purpose, append that line';
+    throw new CollectorError('bad_metrics', reason);
+  }
+  const { chunks, droppedChunks } = builder;
+  const nodes = nodesIn(chunks.values());
   if (nodes.size === 0 || nodes.has('{}')) {
     throw new CollectorError('bad_metrics', 'it has no metrics of peers or orderers with the label node or instance');
   }
-  const since = Math.max(first, Math.min(...chunks.keys()));
-  const period = [since, last].map((at) => new Date(at).toISOString().slice(0, 19).replace('T', ' ')).join(' to ');
-  const sentences = [
-    `metrics of ${nodes.size} ${nodes.size === 1 ? 'node' : 'nodes'}, ${period} UTC`,
-    since > first && `FTL keeps only the last ${KEPT_HOURS} hours. Select earlier hours with promtool's --max-time`,
-    malformed > 0 && `Malformed lines: ${malformed}`,
-  ];
-  return { chunks, summary: sentences.filter(Boolean).join('. ') };
+  return { chunks, droppedChunks, malformedLines, firstMalformed, hasEnd };
 }
 
-/** Undefined for a series that FTL does not keep. */
-function openSeries(builder: ChunkBuilder, series: string) {
+function openSeries(builder: ChunkBuilder, series: string): AddSample {
+  const [name = ''] = series.split('{', 1);
+  if (!DIAGNOSED_METRICS.has(name)) {
+    return () => true;
+  }
   const [sample] = parseSamples(`${series} 0`, DIAGNOSED_METRICS);
-  const add = sample && builder.series(sample);
+  if (sample === undefined) {
+    return () => false;
+  }
+  const add = builder.series(sample);
   if (add === null) {
     const reason = `it has more than ${MAX_SERIES} series, or very long labels. Select fewer with promtool's --match`;
     throw new CollectorError('bad_metrics', reason);
   }
-  return add;
+  return (at, value) => {
+    add(at, value);
+    return true;
+  };
 }
+
+/** The labels of the peers and orderers in these chunks. */
+export const nodesIn = (chunks: Iterable<MetricChunk>): Set<string> =>
+  new Set([...chunks].flatMap((chunk) => Object.keys(chunk).filter((one) => isFabricNode(chunk[one]!))));

@@ -35,7 +35,7 @@ async function harmsOf({ failed = { 29: 2, 30: 2 }, ok = 5, jobs = ['a'], stated
       }
     }
   }
-  const saved = await withMetrics({ checkpoints: async () => new Map() }, builder.chunks);
+  const { checkpoints: saved } = await withMetrics({ checkpoints: async () => new Map() }, builder.chunks);
   const metrics = await readMetrics({ checkpoints: async () => saved });
   const timeline = stubTimeline({ at: 0, ...given, evidence: { metrics, ...given.evidence } });
   return untracedHarms(stub({ timeline, transactions: [] }), stated);

@@ -79,7 +79,8 @@ export class NetworkApi implements SeenNetwork {
       silencer: new Silencer(journal),
       isRunning: () => (server.options.demonstration?.phase() ?? 'running') === 'running',
     });
-    const all = { ...server.options, ...options };
+    const networkWarnings = () => [...(options.networkWarnings?.() ?? []), ...monitoring.warnings()];
+    const all = { ...server.options, ...options, networkWarnings };
     const looks = looksAt({ store, journal, rules, logger, monitoring, options: all, limits });
     const storeState = lookAtStore(store, limits.healthMs);
     const feed = new LiveFeed(live, { store, changes, looks, storeState, logger, metrics });

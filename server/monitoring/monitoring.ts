@@ -13,6 +13,7 @@ import type { ReportWithLag } from './alerts/notificationDelay.ts';
 import type { RuleAlerts } from './alerts/ruleAlerts.ts';
 import type { ClientTls } from './nodes/ask.ts';
 import { DiscoveredTargets } from './nodes/discoveredTargets.ts';
+import type { Warning } from '../http/warnings.ts';
 import { withContainerPanels } from './containerPanels.ts';
 import type { Heights } from './heights.ts';
 import { LogSpecFolder, InMemoryLogSpecs } from './logSpecs/savedLogSpecs.ts';
@@ -124,7 +125,7 @@ export class Monitoring {
         ? null
         : new NodeProbes(options.probes ?? {}, { store, logger, targets, client, prometheus: asked, isRunning });
     if (store !== undefined) {
-      this.#recorder = new MetricRecorder({ store, logger, targets, prometheus: asked });
+      this.#recorder = new MetricRecorder({ store, logger, registry, targets, prometheus: asked });
       const incidents = async () => {
         // The lag is read first. Otherwise FTL could catch up in between, and outdated incidents would seem current.
         const lag = await readLag(store);
@@ -178,6 +179,11 @@ export class Monitoring {
   /** The nodes and containers that the running collectors have discovered. */
   inventories(): readonly Inventory[] {
     return this.#discovered?.inventories() ?? [];
+  }
+
+  /** Says which limits make FTL drop metrics of nodes. */
+  warnings(): Warning[] {
+    return [this.#recorder?.warning, this.#scraper?.warning].flatMap((warning) => warning ?? []);
   }
 
   /** Block heights of all targets. */

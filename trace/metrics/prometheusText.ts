@@ -69,7 +69,7 @@ function parseRest(name: string, text: string): MetricSample | null {
     at = close.lastIndex;
   }
   const [number = ''] = rest.slice(at).trim().split(/\s+/, 1);
-  const value = numberOf(number);
+  const value = sampleValueOf(number);
   return value === null ? null : { name, labels, value };
 }
 
@@ -79,8 +79,8 @@ function unescaped(text: string): string {
     : text;
 }
 
-/** Case-insensitive like Go, because prom-client writes `Nan`. */
-function numberOf(text: string): number | null {
+/** Null if the text is not a number. Case-insensitive like Go, because prom-client writes `Nan`. */
+export function sampleValueOf(text: string): number | null {
   const [, sign, word] = /^([+-]?)(nan|inf|infinity)$/i.exec(text) ?? [];
   if (word !== undefined) {
     return word.toLowerCase() === 'nan' ? Number.NaN : sign === '-' ? -Infinity : Infinity;

@@ -33,7 +33,7 @@ async function answers(all: readonly Series[], scene: Partial<Scene> = {}) {
       add(FROM + step * STEP_MS, valueAt(step));
     }
   }
-  const saved = await withMetrics({ checkpoints: async () => new Map() }, builder.chunks);
+  const { checkpoints: saved } = await withMetrics({ checkpoints: async () => new Map() }, builder.chunks);
   const evidence = { metrics: await readMetrics({ checkpoints: async () => saved }), nodes: [] };
   const ask = deviatingMetrics({ timeline: { evidence } } as unknown as Signals);
   const base = {

@@ -205,7 +205,9 @@ describe('the scraper', () => {
     const lines = Array.from({ length: 300 }, (_, index) => `ledger_blockchain_height{channel="c${index}"} 1`);
     const target = await node(() => (_, response) => void response.end(`# TYPE x gauge\n${lines.join('\n')}\n`));
     const few = watch(() => [target], { maxSeries: 10 });
+    expect(few.scraper.warning).toBeNull();
     await few.round();
+    expect(few.scraper.warning?.reason).toContain('and 10 in all');
     expect(await few.counted('ftl_server_scraped_samples_cut_total')).toEqual({ '': 290 });
     expect(await few.lines(target, 'height')).toHaveLength(10);
   });

@@ -13,12 +13,17 @@ import type { NodeClient } from '../nodes/nodeClient.ts';
 import type { NodeTarget } from '../nodes/nodeTarget.ts';
 import { PANELS, panelsOf } from '#diagnosis/metricPanels.ts';
 import { parseSamples } from '#trace/metrics/prometheusText.ts';
-import { MAX_SERIES, SampleHistory, samplesOf, SeriesBudget } from './sampleHistory.ts';
+import { type Warning, warningOf } from '../../http/warnings.ts';
+import { MAX_NODE_SERIES, MAX_SERIES, SampleHistory, samplesOf, SeriesBudget } from './sampleHistory.ts';
 
 const TEXTS = defineTexts('scraper', {
   unknownTarget: [
     'FTL does not know its operations service. Add it to the file that you pass with --operations',
     'FTL 不知道其运维服务。请将它添加到通过 --operations 传入的文件中',
+  ],
+  tooManySeries: [
+    'The charts of some nodes lack lines, because FTL keeps at most {perNode} series of a node and {limit} in all, and none with a very long label. Let Prometheus scrape the nodes, and pass its address with --prometheus',
+    '部分节点的图表缺少曲线，因为 FTL 对每个节点最多保留 {perNode} 个序列，总共最多 {limit} 个，且不保留标签过长的序列。请让 Prometheus 抓取这些节点，并通过 --prometheus 传入其地址',
   ],
   unreadable: ['{node} could not be read', '无法读取 {node}'],
 });
@@ -62,6 +67,8 @@ export class Scraper implements MetricsSource {
   readonly #nodes = new Map<string, Scraped>();
   readonly #scrapes: Counter<'result'>;
   readonly #cut: Counter;
+  /** The nodes whose last scrape had samples that were dropped. */
+  readonly #cutNodes = new Set<string>();
   readonly #stop = new AbortController();
   #targets: ReadonlySet<string> = new Set();
   #silent: Promise<void> | null = null;
@@ -84,6 +91,12 @@ export class Scraper implements MetricsSource {
       help: 'Dropped samples, because there are too many series.',
       registers,
     });
+  }
+
+  get warning(): Warning | null {
+    return this.#cutNodes.isDisjointFrom(this.#targets)
+      ? null
+      : warningOf('metrics', TEXTS.tooManySeries({ perNode: MAX_NODE_SERIES, limit: this.#options.maxSeries }));
   }
 
   start(): void {
@@ -198,7 +211,13 @@ export class Scraper implements MetricsSource {
       if (!this.#targets.has(id)) {
         return;
       }
-      this.#cut.inc(history.add(this.#now(), withProposalSeries(parseSamples(text, this.#wanted))));
+      const cut = history.add(this.#now(), withProposalSeries(parseSamples(text, this.#wanted)));
+      this.#cut.inc(cut);
+      if (cut > 0) {
+        this.#cutNodes.add(id);
+      } else {
+        this.#cutNodes.delete(id);
+      }
       this.#nodes.set(id, { target, history, failure: null });
       this.#modules.onScrape?.(id, this.#now(), text);
     } catch (error) {

@@ -109,7 +109,7 @@ async function addMetrics(store: TraceStore): Promise<void> {
       }
     }
   }
-  await store.append([], await withMetrics(store, builder.chunks));
+  await store.append([], (await withMetrics(store, builder.chunks)).checkpoints);
 }
 
 /** A peer of Org2 on a hidden channel presents a certificate that is about to expire, and fails a canary. */
