@@ -57,6 +57,7 @@ const dumpOf = (seconds: readonly number[]) =>
   `${seconds.map((second) => `${SERIES} ${second} ${START + second}\n`).join('')}# EOF\n`;
 /** The seconds of one sample in each chunk of five minutes, from chunk `from` up to `to`. */
 const chunks = (from: number, to: number) => Array.from({ length: to - from }, (_, n) => (from + n) * 300);
+const reportOf = async (seconds: readonly number[]) => (await imported(dumpOf(seconds))).reports[0]!;
 const DAY = 86_400;
 
 test('joins overlapping dumps, and counts malformed lines', async () => {
@@ -117,7 +118,6 @@ test.for([
 });
 
 test('keeps the latest six hours until retention deletes them, and reports what it leaves out or deletes', async () => {
-  const reportOf = async (seconds: readonly number[]) => (await imported(dumpOf(seconds))).reports[0]!;
   const long = await reportOf(chunks(0, 75));
   expect(long.summary).toContain(
     'Left out: up to 15 minutes of metrics, 2027-01-15 08:00:00 to 2027-01-15 08:15:00 UTC',

@@ -4,7 +4,7 @@ import { outdatedBases, readBasisOf } from './readBasis.ts';
 const T = 1_800_000_000_000_000;
 const marks = [-1, 0, T - 1, T, T + 1].flatMap((until) =>
   [true, false].flatMap((hasLiveBlocks) =>
-    [{}, { backlogUntil: T + 5 }, { backlogUntil: T + 50 }].map((lease) => ({ until, hasLiveBlocks, ...lease })),
+    [undefined, T + 5, T + 50].map((backlogUntil) => ({ until, hasLiveBlocks, backlogUntil })),
   ),
 );
 const moments = [null, ...marks].flatMap((read) => [T, T + 60_000_000].map((now) => [read, now] as const));

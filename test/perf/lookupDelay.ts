@@ -41,6 +41,11 @@ function write(records: readonly TraceRecord[]): void {
   }
 }
 
+const withFirstTransaction = ({ ftl, ...record }: TraceRecord): TraceRecord => ({
+  ...record,
+  ftl: { ...ftl, ...(ftl.txs && { txs: ftl.txs.slice(0, 1), tx_count: 1 }) },
+});
+
 /** Resolves with the milliseconds until the server finds the transaction. */
 async function untilFound(url: string, txId: string): Promise<number> {
   const began = performance.now();
@@ -75,14 +80,7 @@ for (let block = 1; block <= WARM_UP_BLOCKS + Number(values.blocks); block++) {
   write(records.filter(({ ftl }) => ftl.tx_id === txId));
   const found = Promise.all(urls.map((url) => untilFound(url, txId)));
   await delay(BATCH_TIMEOUT_MS);
-  write(
-    records
-      .filter(({ ftl }) => ftl.block !== undefined)
-      .map(({ ftl, ...record }) => ({
-        ...record,
-        ftl: { ...ftl, ...(ftl.txs && { txs: ftl.txs.slice(0, 1), tx_count: 1 }) },
-      })),
-  );
+  write(records.filter(({ ftl }) => ftl.block !== undefined).map(withFirstTransaction));
   await delay(PAUSE_MS.min + Math.random() * (PAUSE_MS.max - PAUSE_MS.min));
   delays.push(await found);
 }
