@@ -47,8 +47,8 @@ describe('a store that fails', () => {
 
   it('aborts a stop while the store fails, and writes the remaining records in the next run', async () => {
     let appended = 0;
-    rig.store.before = () => {
-      if (++appended > 3) {
+    rig.store.before = (records) => {
+      if (records.length > 0 && ++appended > 3) {
         throw new StoreError('io', 'gone');
       }
     };

@@ -543,8 +543,8 @@ describe.each(WAYS)('compressed files, $name', ({ openFiles }) => {
   it('resumes in the middle of a compressed file', async () => {
     writeFileSync(rig.path('peer0.log.gz'), gzipSync(ownLines(0, 3000)));
     let appended = 0;
-    rig.store.before = () => {
-      if (++appended > 2) {
+    rig.store.before = (records) => {
+      if (records.length > 0 && ++appended > 2) {
         throw new Error('no');
       }
     };
