@@ -1,3 +1,5 @@
+import { redact } from './redaction.ts';
+
 /**
  * Shortens an error message. First shortens long IDs, then omits the middle, because Go appends the cause at the end (`outer: inner`).
  */
@@ -5,7 +7,8 @@ export function excerptOf(error: string, maxLength: number): string {
   if (error.length <= maxLength) {
     return error;
   }
-  const text = error.replaceAll(LONG_ID, '$1…');
+  // A cut could separate a secret from the name by which it is found.
+  const text = redact(error).replaceAll(LONG_ID, '$1…');
   if (text.length <= maxLength) {
     return text;
   }

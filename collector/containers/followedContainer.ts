@@ -68,7 +68,7 @@ export class FollowedContainer {
     this.#isDecodable = saved?.isDecodable;
     this.writers = new LogWriters(nodes, saved?.writers);
     this.log = new LogFollower(container, saved?.position ?? start, context);
-    context.pipeline.lines?.secrets.add(SECRET_VARIABLES.map((name) => container.variable(name)));
+    context.pipeline.secrets.add(SECRET_VARIABLES.map((name) => container.variable(name)));
     const { kind } = nodes[0]!;
     this.#sink =
       kind === 'peer' || kind === 'orderer'

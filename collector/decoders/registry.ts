@@ -11,6 +11,7 @@ import {
   NOTHING,
 } from './decoder.ts';
 import { BoundedMap } from '#base/boundedMap.ts';
+import { redactQuote } from '#trace/record/redactQuote.ts';
 import { lineTime } from '../lines/lineTime.ts';
 import { withoutColour } from './fabricLog/consoleLine.ts';
 import { fabricLog } from './fabricLog/fabricLog.ts';
@@ -173,7 +174,7 @@ class AnyDecoder implements StreamDecoder {
       return decoded;
     }
     if (this.#stray.count++ === 0) {
-      this.#stray.first = withoutColour(text).slice(0, MAX_EXAMPLE);
+      this.#stray.first = redactQuote(withoutColour(text)).slice(0, MAX_EXAMPLE);
     }
     if (!this.#unwrapper.hasEntry && this.#earlyLength + text.length <= MAX_EARLY) {
       this.#early.push(text);
@@ -358,7 +359,7 @@ class NodeDecoder {
     if (isHttpServerLine(text)) {
       return NOTHING;
     }
-    const example = withoutColour(text).slice(0, MAX_FORGED_EXAMPLE);
+    const example = redactQuote(withoutColour(text)).slice(0, MAX_FORGED_EXAMPLE);
     const reason = `text of a request or a chaincode imitates a log entry (set FABRIC_LOGGING_FORMAT=json): ${example}`;
     return { ...this.#fabric.line(`> ${text}`), dead: { code: 'forged_line', reason } };
   }

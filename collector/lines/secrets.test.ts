@@ -63,6 +63,14 @@ it('removes known secret values anywhere, and still finds other secrets if a kno
   );
 });
 
+it('removes a known value from a record unless it is a plain word', () => {
+  const secrets = new Secrets();
+  secrets.add(['kiwi-garden-7', 'couchdb']);
+  const ftl = { version: 1, point: 'node.event', error: 'couchdb refused kiwi-garden-7' } as const;
+  const { record } = secrets.removeFromRecord({ id: '1', record: { '@timestamp': '2026-01-01T00:00:00Z', ftl } });
+  expect(record.ftl.error).toBe('couchdb refused (removed)');
+});
+
 const PEM = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   .privateKey.export({ type: 'sec1', format: 'pem' })
 

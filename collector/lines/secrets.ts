@@ -1,47 +1,15 @@
-import { URL_PASSWORD } from '#base/urlPassword.ts';
-
-export const REMOVED = '(removed)';
+import { mayHaveSecret, redact, REMOVED } from '#base/redaction.ts';
+import type { StoredRecord } from '#trace/record/record.ts';
+import { redactQuote } from '#trace/record/redactQuote.ts';
+import { hasQuote, redactStored } from '#trace/record/redactRecord.ts';
 
 /** Shorter secrets are not searched for, because they occur in too many ordinary words. */
 const MIN_SECRET = 4;
 const MAX_SECRETS = 1000;
+/** Matches words, numbers and short values, any of which can also be a part of a name or an ID. */
+const ORDINARY_WORD = /^(?:[a-z]+|\d+|.{0,7})$/i;
 
-/** A prefilter that matches a part of every rule. Few lines match it, so most lines are scanned only once. */
-const HINT =
-  /pass|pwd|secret|token|pin\b|auth[os]|api.?key|private.?key|bearer|:\/\/|eyJ| -[bu] |--boot|--user|@tcp|LS0tLS1|ftl_/i;
-
-/** Matches the start of a word, also inside a name in camel case. */
-const WORD_START = '(?:(?<![a-z])|(?-i:(?=[A-Z][a-z])))';
-const NAME = String.raw`(?:pass(?:word|wd|phrase)|secret(?:_?(?:access_?)?key)?|token|authsession|authorization|(?:api|private)[_-]?key(?:_?pem)?|pwd|${WORD_START}(?:pin|pass))`;
-const ASSIGNED = String.raw`\s{0,40}(?:=>|:=|[:=])`;
-/** Matches one character within a line, also if the line is inside a JSON string. */
-const IN_LINE = String.raw`(?:\\[^n]|[^\\]|\\$)`;
-const QUOTED = String.raw`\\{3}".*?(?:(?<!\\)\\{3}"|$)|\\"(?:\\\\\\"|(?!\\").)*(?:\\")?|"(?:\\.|[^"\\])*"?|'[^']*'?|\[[^\]]*\]?|\{[^}]*\}?|<Buffer [^>]*>?`;
-const VALUE = String.raw`(?:${QUOTED}|(?:(?:Basic|Bearer|Token|ApiKey|Negotiate) )?(?:(?![\s"])${IN_LINE})+)`;
-
-/** The first group of each rule is kept. */
-const RULES: readonly RegExp[] = [
-  /(-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----)(?:(?!-----END).)+/g,
-  // Private keys in Base64, as in Microfab's identities and in Kubernetes' Secrets: PKCS #8, EC and RSA.
-  /()LS0tLS1CRUdJTiB(?:QUklWQVRF|FQyBQUklW|SU0EgUFJJ)[\w+/=-]+/g,
-  // A line of YAML or of an environment, whose value may contain spaces.
-  new RegExp(String.raw`(^\s*(?:- |export )?[\w.-]{0,100}${NAME} ?[:=] ?)\S.*`, 'gi'),
-  new RegExp(String.raw`(\\n(?: |\\t)*[\w.-]{0,100}${NAME} ?[:=] ?)(?:(?!")${IN_LINE})+`, 'gi'),
-  new RegExp(String.raw`(${NAME}\\{0,3}["']?${ASSIGNED}\s*)${VALUE}`, 'gi'),
-  new RegExp(String.raw`(<[\w:.-]{0,40}${NAME}>)[^<]+(?=</)`, 'gi'),
-  new RegExp(String.raw`(--[\w.-]{0,40}${NAME}(?: +|\\?["'], ?))${VALUE}`, 'gi'),
-  URL_PASSWORD,
-  // The MySQL database of a Fabric CA.
-  /(\w:)[^\s"]{1,200}(?=@tcp\()/g,
-  // The first administrator of a Fabric CA, and the user of curl.
-  /((?: -[bu]|--boot|--user)[ =]"?[^\s:]{1,200}:)(?!\/\/)[^\s"]+/g,
-  /(\bBearer )[\w.~+/=-]{8,}/gi,
-  /()(?<![\w-])eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*/g,
-  // Matches FTL's own tokens. A capital letter is required, so that metric names with the same prefix do not match.
-  /(\bftl_)(?=[\w-]{0,42}[A-Z])[\w-]{40,}/g,
-];
-
-/** Removes secrets from lines, both by their form and by known values. */
+/** Removes secrets from lines and records, both by their form and by known values. */
 export class Secrets {
   readonly #values = new Set<string>();
   #known: RegExp | null = null;
@@ -60,17 +28,27 @@ export class Secrets {
   }
 
   mayBeIn(text: string): boolean {
-    return HINT.test(text) || (this.#known !== null && text.search(this.#known) !== -1);
+    return mayHaveSecret(text) || (this.#known !== null && text.search(this.#known) !== -1);
   }
 
   removeFrom(text: string): string {
     // Remove known values that are plain words only after the rules have run, because a rule may need such a word, like `password`.
-    const known = (line: string, keep: RegExp | null) =>
-      this.#known === null ? line : line.replace(this.#known, (value) => (keep?.test(value) ? value : REMOVED));
-    return known(
-      RULES.reduce((line, rule) => line.replace(rule, `$1${REMOVED}`), known(text, /^\w+$/)),
-      null,
-    );
+    return this.#withoutKnown(redact(this.#withoutKnown(text, /^\w+$/)), null);
+  }
+
+  /**
+   * Removes secrets before a record is stored, because Kibana and Grafana read the store directly. A record with a hash stays as its node
+   * wrote it. A known value that is a plain word stays too, because causes are recognised by words such as `couchdb` and `password`.
+   */
+  removeFromRecord(stored: StoredRecord): StoredRecord {
+    const { ftl } = stored.record;
+    return hasQuote(ftl) && ftl.chain === undefined
+      ? redactStored(stored, (text) => this.#withoutKnown(redactQuote(text), ORDINARY_WORD))
+      : stored;
+  }
+
+  #withoutKnown(text: string, keep: RegExp | null): string {
+    return this.#known === null ? text : text.replace(this.#known, (value) => (keep?.test(value) ? value : REMOVED));
   }
 }
 

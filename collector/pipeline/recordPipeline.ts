@@ -2,6 +2,7 @@ import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { StreamDecoder, StreamOptions } from '../decoders/decoder.ts';
 import type { LineKeeper } from '../lines/lineKeeper.ts';
+import { Secrets } from '../lines/secrets.ts';
 import { BATCHER_DEFAULTS, Batcher, type BatcherOptions, type CheckpointSource } from './batcher.ts';
 import { type DecodedObserver, observed } from './observedDecoder.ts';
 import {
@@ -20,7 +21,7 @@ export const PIPELINE_DEFAULTS: PipelineOptions = { ...BATCHER_DEFAULTS, ...WRIT
 /** Shared by all records without a checkpoint, because a batch is also sealed once it has too many distinct sources. */
 const NO_CHECKPOINT: CheckpointSource = { checkpoint: () => null };
 
-export interface PipelineModules extends Omit<WriterModules, 'batcher' | 'signal'> {
+export interface PipelineModules extends Omit<WriterModules, 'batcher' | 'secrets' | 'signal'> {
   readonly createDecoder: (options: StreamOptions, snapshot?: unknown) => StreamDecoder;
   readonly clock: () => number;
 }
@@ -44,6 +45,8 @@ export interface StreamRequest extends IntakeOptions {
  * All steps up to the batcher are synchronous, so that a batch always ends between two lines.
  */
 export class RecordPipeline {
+  /** Add the secrets of a container before its lines. */
+  readonly secrets: Secrets;
   readonly #modules: PipelineModules;
   readonly #batcher: Batcher;
   readonly #writer: StoreWriter;
@@ -54,7 +57,13 @@ export class RecordPipeline {
   constructor(options: PipelineOptions, modules: PipelineModules) {
     this.#modules = modules;
     this.#batcher = new Batcher(options);
-    this.#writer = new StoreWriter(options, { ...modules, batcher: this.#batcher, signal: this.#abort.signal });
+    this.secrets = modules.lines?.secrets ?? new Secrets();
+    this.#writer = new StoreWriter(options, {
+      ...modules,
+      batcher: this.#batcher,
+      secrets: this.secrets,
+      signal: this.#abort.signal,
+    });
     this.#running = this.#writer.run();
     // `drain` reports the error. Discard the queue now, so that no source keeps waiting for a writer that has stopped.
     this.#running.catch((error: Error) => {

@@ -10,6 +10,7 @@ import type { AppendResult, TraceStore } from '#store/traceStore.ts';
 import { formatMillis } from '#base/duration.ts';
 import { CollectorError } from '../errors.ts';
 import type { LineKeeper } from '../lines/lineKeeper.ts';
+import type { Secrets } from '../lines/secrets.ts';
 import type { CollectorMetrics } from '../metrics.ts';
 import type { Batch, Batcher } from './batcher.ts';
 import type { DeadLetters } from './deadLetters.ts';
@@ -37,6 +38,7 @@ export interface WriterModules {
   readonly batcher: Batcher;
   readonly deadLetters: DeadLetters;
   readonly lines?: LineKeeper | undefined;
+  readonly secrets: Secrets;
   readonly metrics: CollectorMetrics;
   readonly logger: Logger;
   /** Stops immediately. The next run writes the remaining records. */
@@ -89,7 +91,8 @@ export class StoreWriter {
   async #write(batch: Batch): Promise<void> {
     await this.#modules.deadLetters.flush();
     this.#modules.lines?.flush();
-    const result = await this.#append(batch.records, batch.checkpoints);
+    const records = batch.records.map((stored) => this.#modules.secrets.removeFromRecord(stored));
+    const result = await this.#append(records, batch.checkpoints);
     this.totals.added += result.added;
     this.totals.known += result.known;
     this.#modules.metrics.records.inc(result.added);

@@ -1,6 +1,7 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { eventKey, NODE_EVENTS, type NodeEventKind, wordsWithoutNumbers } from '#trace/record/nodeEvents.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
+import { redactFields } from '#trace/record/redactRecord.ts';
 import { clockOf, spanOf } from './clock.ts';
 
 /** Events of one kind from a node, whose messages only differ in numbers. */
@@ -28,7 +29,7 @@ export class EventFacts {
   add(node: string, kind: NodeEventKind, record: TraceRecord): void {
     const key = `${node}\0${kind}`;
     const tellings = getOrMake(this.#tellings, key, () => []);
-    const { channel, receiver, stage, error } = record.ftl;
+    const { channel, receiver, stage, error } = redactFields(record.ftl);
     const subject = eventKey(kind, channel, receiver?.address ?? receiver?.name);
     const time = record['@timestamp'];
     if (stage === 'ended') {

@@ -1,6 +1,7 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { COUNTED } from '#trace/record/nodeEvents.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
+import { redact } from '#base/redaction.ts';
 import type { Decoded, StrayLines, StreamDecoder } from '../decoders/decoder.ts';
 import { describeLastWords, isLastWords } from '../sources/lastWords.ts';
 import { spanOf } from './clock.ts';
@@ -85,7 +86,7 @@ export class LogFacts {
     const { dead, records } = decoded;
     if (dead !== undefined) {
       this.#dead++;
-      this.#whyDead ||= dead.reason;
+      this.#whyDead ||= redact(dead.reason);
     }
     if (decoded.repeated !== undefined) {
       this.#unrecognised.add(decoded.repeated);

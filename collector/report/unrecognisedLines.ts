@@ -3,6 +3,7 @@ import { excerptOf } from '#base/excerpt.ts';
 import { wordsWithoutNumbers } from '#trace/record/nodeEvents.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import { render } from '#trace/texts/render.ts';
+import { redactQuote } from '#trace/record/redactQuote.ts';
 import { clockOf, spanOf } from './clock.ts';
 import { countOf } from './tally.ts';
 
@@ -33,7 +34,7 @@ export class UnrecognisedLines {
 
   add(record: TraceRecord): void {
     const { '@timestamp': to, 'service.node.name': node = '', 'log.level': level, ftl } = record;
-    const message = ftl.error ?? '';
+    const message = redactQuote(ftl.error ?? '');
     const key = `${node}\0${wordsWithoutNumbers(message)}`;
     const { from = to, count = 0 } = this.#groups.get(key) ?? {};
     this.#lines++;

@@ -5,6 +5,7 @@ import { POSSIBLE_TX_ID } from '#trace/possibleTxId.ts';
 import type { TraceReader } from '#trace/reader.ts';
 import { render } from '#trace/texts/render.ts';
 import { Text } from '#trace/texts/text.ts';
+import { redact } from '#base/redaction.ts';
 import { errorsIn, type FoundError } from './errorsIn.ts';
 import { nearestCauses } from './nearestCauses.ts';
 import { plainMessage } from './plainMessage.ts';
@@ -40,7 +41,8 @@ export const ExplainedText = z.object({
 export type ExplainedText = z.infer<typeof ExplainedText>;
 
 /** The causes of the errors in a text that somebody pasted, in sentences. */
-export function explainText(text: string): ExplainedText {
+export function explainText(pasted: string): ExplainedText {
+  const text = redact(pasted);
   const { errors, unexplained } = errorsIn(text);
   const unknown = unexplained ?? (errors.length === 0 ? text : null);
   const nearest = unknown === null ? [] : nearestCauses(unknown).map((cause) => explained({ cause, line: null }));

@@ -16,6 +16,8 @@ import { readme } from './readme.ts';
 import { StreamSegments, type WrittenRecord } from './streamSegments.ts';
 import { stateByCode } from '#trace/states.ts';
 import { isClientCall } from '#trace/record/clientCall.ts';
+import type { TraceRecord } from '#trace/record/record.ts';
+import { redactRecord } from '#trace/record/redactRecord.ts';
 
 export interface ExportOptions extends PlanOptions {
   /** Version of FTL. */
@@ -69,7 +71,14 @@ class Export {
     this.#options = options;
     this.#modules = modules;
     this.#writer = writer;
-    this.#segments = new StreamSegments((record) => options.withoutEndorsedValues === true && hasValues(record));
+    this.#segments = new StreamSegments((record) => this.#withheldIn(record));
+  }
+
+  #withheldIn(record: TraceRecord): string | null {
+    if (this.#options.withoutEndorsedValues === true && hasValues(record)) {
+      return 'values that the exporter may not see';
+    }
+    return redactRecord(record) === record ? null : 'a text that may contain a secret';
   }
 
   async run(plan: ExportPlan): Promise<Manifest> {

@@ -22,7 +22,8 @@ interface Range {
 
 interface Line extends ChainedRecord {
   readonly line: string;
-  readonly isWithheld: boolean;
+  /** What the record contains that must not be exported; null if it may be exported. */
+  readonly withheld: string | null;
 }
 
 /** The part of a node's stream that is needed. */
@@ -67,11 +68,11 @@ class Stream {
 export class StreamSegments {
   readonly #streams = new Map<string, Stream>();
   readonly #covered = new Set<string>();
-  readonly #isWithheld: (record: TraceRecord) => boolean;
+  readonly #withheldIn: (record: TraceRecord) => string | null;
 
   /** A record cannot be changed or skipped without breaking the chain, so a part with a withheld record is left out. */
-  constructor(isWithheld: (record: TraceRecord) => boolean) {
-    this.#isWithheld = isWithheld;
+  constructor(withheldIn: (record: TraceRecord) => string | null) {
+    this.#withheldIn = withheldIn;
   }
 
   /** Notes a record of a transaction, if its node numbers and hashes its records. */
@@ -107,7 +108,7 @@ export class StreamSegments {
       stream.certificate = chained.seal.certificate ?? stream.certificate;
     }
     if (stream.isNear(chained.seq)) {
-      stream.lines.set(chained.seq, { ...chained, line: line(), isWithheld: this.#isWithheld(record) });
+      stream.lines.set(chained.seq, { ...chained, line: line(), withheld: this.#withheldIn(record) });
     }
   }
 
@@ -133,10 +134,11 @@ export class StreamSegments {
     const intact = start < 0 || before === null ? [] : intactLines(found.slice(start), before);
     const seal = intact.findIndex((one) => one.seal !== null && one.seal.seq >= last);
     const lines = seal < 0 ? intact : intact.slice(0, seal + 1);
-    if (lines.some(({ isWithheld }) => isWithheld)) {
+    const withheld = lines.find((line) => line.withheld !== null)?.withheld ?? null;
+    if (withheld !== null) {
       writer.miss(
         'records',
-        `The records ${first} to ${last} of ${stream.node} are not shown as the node wrote them, because they are hashed together with values that the exporter may not see.`,
+        `The records ${first} to ${last} of ${stream.node} are not shown as the node wrote them, because they are hashed together with ${withheld}.`,
       );
       return;
     }

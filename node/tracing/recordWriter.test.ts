@@ -324,3 +324,12 @@ describe('seals', () => {
     expect(readRecords(path)).toEqual([]);
   });
 });
+
+it('removes secrets from an error before it chains the record', async () => {
+  const writer = RecordWriter.open(options(), { signer });
+  writer.write({ point: 'endorse.response', tx_id: 'tx0', error: 'fetching https://build:hunter@repo failed' });
+  await writer.close();
+  const text = readFileSync(path, 'utf8');
+  expect(text).toContain('fetching https://build:(removed)@repo failed');
+  expect(checkStream(recordsOf(text))).toEqual(INTACT);
+});

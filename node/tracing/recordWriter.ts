@@ -10,6 +10,7 @@ import { RecordChain, type StreamEnd } from '#trace/record/recordChain.ts';
 import { type RecordFields, RecordLines } from './recordLines.ts';
 import { RotatingFile, type RotatingFileOptions } from './rotatingFile.ts';
 import { sealedText } from '#trace/record/seal.ts';
+import { hasQuote, redactFields } from '#trace/record/redactRecord.ts';
 import { StandardOutput } from './standardOutput.ts';
 import type { TraceStatistics } from './traceMetrics.ts';
 import { type RecordClock, ANCHORED_CLOCK } from './wallClock.ts';
@@ -241,7 +242,8 @@ export class RecordWriter implements AsyncDisposable {
     try {
       const { fields, traceId } = make();
       this.#tellDropped();
-      this.#line(fields, traceId, micros);
+      // A secret cannot be removed later without breaking the chain.
+      this.#line(hasQuote(fields) ? redactFields(fields) : fields, traceId, micros);
     } catch {
       // A block or an identity that the record needs cannot be read. This counts as a dropped record.
       this.#drop();

@@ -5,6 +5,7 @@ import type { Database } from '#store/sqlite/database.ts';
 import { SHORTENED_ID_WINDOW_MS } from '#trace/record/shortenedId.ts';
 import type { Network } from '#trace/topology/network.ts';
 import type { Trace } from '#trace/trace.ts';
+import { redact } from '#base/redaction.ts';
 import type { LogPage, LogQuery } from './schemas.ts';
 
 /** A margin for a container's output, which gets its timestamp only when the container engine reads it. */
@@ -94,7 +95,7 @@ export function logPage(
     matches: (text, writer, time) =>
       (only !== 'id' || isNamed(text, time)) &&
       (only !== 'chaincode' || chaincodeOf(writers.get(writer)!, text) !== undefined) &&
-      (search === undefined || withoutColour(text).toLowerCase().includes(search)),
+      (search === undefined || isFoundIn(text, search)),
   });
   return {
     items: lines.map(({ position, writer, text }) => {
@@ -106,7 +107,7 @@ export function logPage(
         kind: chaincode === undefined ? writers.get(writer)!.kind : 'chaincode',
         chaincode,
         tie: isNamed(text, position[0]) ? 'id' : 'time',
-        text: withoutColour(text).trimEnd(),
+        text: shown(text),
       };
     }),
     next: next?.join('_') ?? null,
@@ -116,3 +117,10 @@ export function logPage(
     isOn: true,
   };
 }
+
+/** Lines are redacted before they are stored, but an earlier release knew fewer forms of secrets. */
+const shown = (text: string): string => redact(withoutColour(text)).trimEnd();
+
+/** A search must not confirm a guess of a secret. The stored line is tested first, because that is much faster. */
+const isFoundIn = (text: string, search: string): boolean =>
+  withoutColour(text).toLowerCase().includes(search) && shown(text).toLowerCase().includes(search);

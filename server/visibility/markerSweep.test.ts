@@ -3,7 +3,7 @@ import { TraceSpanReader } from '#app/opentelemetry/traceSpanReader.ts';
 import { markedNetwork } from '#test/kit/markers/markedNetwork.ts';
 import { type Answer, markedServer, WATCHED_PEER } from '#test/kit/markers/markedServer.ts';
 import { OF_ORG1, OF_ORG2 } from '#test/kit/markers/markedTransactions.ts';
-import { type Marker, MARKERS, OPEN_CHANNEL, STRANGER_MARKERS } from '#test/kit/markers/markers.ts';
+import { type Marker, MARKERS, OPEN_CHANNEL, SECRET, STRANGER_MARKERS } from '#test/kit/markers/markers.ts';
 import { type Call, callsOf } from '#test/kit/server/everyCall.ts';
 import { callTool, mcpOverHttp, TOOL_NAMES } from '#test/kit/server/mcpClient.ts';
 import { until } from '#test/kit/server/monitoredServers.ts';
@@ -15,6 +15,7 @@ import { NODE_EVENT_KINDS } from '#trace/record/nodeEvents.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { NETWORK_FINDING_CODES } from '#diagnosis/configuration/kinds.ts';
 import type { Principal } from '../http/principal.ts';
+import { describeAsAlert } from '../monitoring/alerts/incidentAlerts.ts';
 import { OPERATIONS } from '../operations.ts';
 
 /** Calls every operation on a network with every kind of finding and incident, and searches the answers for markers of hidden things. */
@@ -29,7 +30,7 @@ const limited = (organizations: string[] | null, channels: string[] | null): Pri
 const ORG1 = limited(['Org1MSP'], null);
 const WITHOUT_CONTENTS = { ...UNLIMITED, contents: false };
 
-const WORDS = { ...MARKERS, ...STRANGER_MARKERS };
+const WORDS = { ...MARKERS, ...STRANGER_MARKERS, secret: SECRET };
 const ALL = Object.keys(MARKERS) as Marker[];
 const OF_OTHER_ORGANISATION: Marker[] = ['nodeLog', 'client', 'function', 'key', 'error', 'query', 'span', 'value'];
 /** Each account with the markers that it must not see. */
@@ -261,9 +262,36 @@ it('shows every marker to an unlimited account, and markers in each export and s
   expect([...ALL, ...outputs].filter((name) => !seen.has(name))).toEqual([]);
 });
 
+it('shows no secret even to an unlimited account, although the store has them, as after an upgrade', async () => {
+  expect(JSON.stringify(await server.store.exportRecords(null))).toContain(SECRET);
+  expect(placesOf(unlimited, ['secret'])).toEqual({});
+  const quoting = unlimited.filter(({ text }) => text.includes('build:(removed)@')).map(({ call }) => call.operation);
+  expect([...new Set(quoting)]).toEqual(
+    expect.arrayContaining(['getStatus', 'getInbox', 'getIncident', 'listNodes', 'getTrace']),
+  );
+});
+
+it('finds errors by their words, but not by a secret', async () => {
+  expect(bodyOf(await get(UNLIMITED, 'error-messages?text=build:'))['items']).not.toHaveLength(0);
+  for (const route of ['error-messages', 'traces']) {
+    expect(bodyOf(await get(UNLIMITED, `${route}?text=${SECRET.slice(0, 4)}`))['items']).toHaveLength(0);
+  }
+});
+
+it('keeps secrets out of notifications and OTLP', async () => {
+  const { incidents } = await readIncidents(server.store);
+  const reader = new TraceSpanReader(server.store, { network: null, publicUrl: null });
+  const read = await reader.read(withFinding('endorsement_failed', HIDDEN_CHANNEL)[0]!);
+  const spans = read?.spans.map(({ attributes, events, status }) => [attributes, events, status]);
+  for (const sent of [JSON.stringify(incidents.map(describeAsAlert)), JSON.stringify(spans)]) {
+    expect(sent).toContain('build:(removed)@');
+    expect(sent).not.toContain(SECRET);
+  }
+});
+
 it.each(ACCOUNTS)('shows no hidden marker to an account %s', async (_, principal, hidden) => {
   const answers = await sweep(principal, isRead);
-  expect(placesOf(answers, hidden)).toEqual({});
+  expect(placesOf(answers, [...hidden, 'secret'])).toEqual({});
   expect(answers.filter(({ status }) => status === 500)).toEqual([]);
   expect(answers.some(({ call, status }) => call.operation === 'getTrace' && status === 200)).toBe(true);
 });
@@ -272,13 +300,14 @@ it('shows markers to an unlimited account at /mcp, where every tool succeeds', a
   const answers = (await sweepTools(UNLIMITED)).filter(({ status }) => status === 200);
   expect(new Set(answers.map(({ call }) => call.operation))).toEqual(new Set(TOOL_NAMES));
   const seen = new Set(Object.keys(placesOf(answers, ALL)).flatMap((place) => place.split(' ')));
+  expect(placesOf(answers, ['secret'])).toEqual({});
   // No tool returns the spans of applications.
   expect(ALL.filter((marker) => marker !== 'span' && !seen.has(marker))).toEqual([]);
 });
 
 it.each(ACCOUNTS)('shows no hidden marker at /mcp to an account %s', async (_, principal, hidden) => {
   const answers = await sweepTools(principal);
-  expect(placesOf(answers, hidden)).toEqual({});
+  expect(placesOf(answers, [...hidden, 'secret'])).toEqual({});
   expect(answers.filter(({ status }) => status === 500)).toEqual([]);
   expect(answers.filter(({ call, status }) => call.operation === 'get_network' && status !== 200)).toEqual([]);
   expect(answers.some(({ call, status }) => call.operation === 'get_trace' && status === 200)).toBe(true);

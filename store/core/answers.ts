@@ -4,6 +4,7 @@ import { KEY_RULES } from './keys/keyRules.ts';
 import { BLOCK_RULES } from './listings/blockRules.ts';
 import { NETWORK_RULES } from './listings/networkRules.ts';
 import { LOOKUP_RULES } from './lookup.ts';
+import { redactedRows } from './redactedRows.ts';
 import type { Rows } from './rows.ts';
 import type { Task } from './task.ts';
 
@@ -20,7 +21,7 @@ export function storeOver(backend: Backend): TraceStore {
   const rules: Readonly<Record<string, (rows: Rows, ...args: never[]) => Task<unknown>>> = RULES;
   const methods = Object.entries(rules).map(([name, rule]) => [
     name,
-    async (...args: never[]) => backend.ask((rows) => rule(rows, ...args)),
+    async (...args: never[]) => backend.ask((rows) => rule(redactedRows(rows), ...args)),
   ]);
   return Object.assign(backend, Object.fromEntries(methods) as Pick<TraceStore, keyof typeof RULES>);
 }

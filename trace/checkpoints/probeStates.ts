@@ -1,11 +1,16 @@
 import { tryOr } from '#base/tryOr.ts';
+import { mapStrings } from '#base/mapStrings.ts';
 import type { LimitedReader, WholeReader } from '../reader.ts';
 import { PROBE_PREFIX, type ProbedNode, ProbeState } from '../record/probe.ts';
+import { redactQuote } from '../record/redactQuote.ts';
 import { STOPPED_AFTER_MS } from './heartbeats.ts';
 
 export type ProbeReader = Pick<WholeReader, 'checkpoints'> | Pick<LimitedReader, 'probes'>;
 
-const parse = (text: string) => tryOr(() => [ProbeState.parse(JSON.parse(text))], []);
+const parse = (text: string) => tryOr(() => [redactErrors(ProbeState.parse(JSON.parse(text)))], []);
+
+const redactErrors = (state: ProbeState): ProbeState =>
+  mapStrings(state, (text, name) => (name === 'error' ? redactQuote(text) : text));
 
 /** The state of each prober that has ever run, as far as the reader may see it. */
 export async function readProbes(store: ProbeReader): Promise<ProbeState[]> {

@@ -1,5 +1,6 @@
 import { countUntil } from '#base/countUntil.ts';
 import { compareText } from '#base/compareText.ts';
+import { redactAll } from '../record/redactRecord.ts';
 import type { Identity } from '../record/identity.ts';
 import type { StoredRecord } from '../record/record.ts';
 import type { ChaincodeDefinition, ChannelConfig } from '../record/recordedNetwork.ts';
@@ -20,10 +21,10 @@ import { memberChangesIn, refusedSignersIn, type Resolve, subscriptionsIn } from
 
 /**
  * Builds the network from its records: identities behind names, addresses and PKI-IDs, leaders, block subscriptions and policies. Pure; the
- * order of the records and duplicates do not matter.
+ * order of the records and duplicates do not matter. The network has no secrets, even if the records do.
  */
 export function buildNetwork(facts: readonly StoredRecord[]): Network {
-  return networkOf(sortDistinct(facts), new Folds(), () => true);
+  return networkOf(sortDistinct(redactAll(facts)), new Folds(), () => true);
 }
 
 function extend(network: Network, used: UsedIdentities, fresh: readonly StoredRecord[]): Network {
@@ -33,7 +34,7 @@ function extend(network: Network, used: UsedIdentities, fresh: readonly StoredRe
   const { facts, folds } = network;
   const since = fresh.map(({ record }) => record['@timestamp']).reduce((a, b) => (a < b ? a : b));
   const kept = countUntil(facts, ({ record }) => record['@timestamp'] < since);
-  const sorted = facts.slice(0, kept).concat(sortDistinct(facts.slice(kept).concat(fresh)));
+  const sorted = facts.slice(0, kept).concat(sortDistinct(facts.slice(kept).concat(redactAll(fresh))));
   return networkOf(sorted, folds.continued(since), (next) => next.adopt(used, since));
 }
 

@@ -14,7 +14,8 @@ import { HEARTBEAT_PREFIX, joinHeartbeats } from '#trace/checkpoints/heartbeats.
 import type { Inventory } from '#trace/checkpoints/inventory.ts';
 import { withTracedIds } from '#trace/checkpoints/tracedIds.ts';
 import { readLag } from '#trace/lag.ts';
-import { PROBE_PREFIX, ProbeState } from '#trace/record/probe.ts';
+import { readProbes } from '#trace/checkpoints/probeStates.ts';
+import type { ProbeState } from '#trace/record/probe.ts';
 import { contactNodes } from './contactNodes.ts';
 
 const READ_MS = 120_000;
@@ -49,7 +50,7 @@ export async function surveyNetwork(options: Options, store: TraceStore): Promis
     const monitoring = { targets: () => (contacts.every(({ hasResponded }) => hasResponded) ? targets : []), source };
     const status = isRead ? await refreshPass(store).then(() => readStatus({ store, monitoring })) : null;
     const { nodes } = await readSources({ store, inventories, targets, metrics: () => Promise.resolve(troubles) });
-    const [probes] = (await store.checkpoints(PROBE_PREFIX)).values().map((text) => ProbeState.parse(JSON.parse(text)));
+    const [probes] = await readProbes(store);
     return { status, inventories, nodes, probes, unmatched: collector.unmatched };
   } finally {
     await collector.stop();

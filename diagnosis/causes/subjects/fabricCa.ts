@@ -35,8 +35,8 @@ export const FABRIC_CA: Subject = {
     title: ['The identity is already registered', '该身份已注册'],
     cause: ['The CA already has {name}, even if the wallet no longer does.', 'CA 中已有 {name}，即使钱包中已没有。'],
     remedy: [
-      'Enrol the identity with its secret. If the secret is lost, set a new one with `fabric-ca-client identity modify NAME --secret SECRET`.',
-      '请使用其密码登记。若密码已丢失，请用 `fabric-ca-client identity modify NAME --secret SECRET` 设置新密码。',
+      'Enrol the identity with its secret. If the secret is lost, set a new one with the option `--secret` of `fabric-ca-client identity modify NAME`.',
+      '请使用其密码登记。若密码已丢失，请用 `fabric-ca-client identity modify NAME` 的 `--secret` 选项设置新密码。',
     ],
   },
   ca_affiliation_missing: {

@@ -12,6 +12,7 @@ import type {
 } from '../incident.ts';
 import { INCIDENT_KIND_NAMES } from '../kinds.ts';
 import type { IncidentRow } from './incidentStore.ts';
+import { redactIncident } from './migrations/unredactedIncidents.ts';
 import type { PeriodBasis } from './periodBasis.ts';
 
 /** A stored format: releases add optional fields, and never change the meaning of existing ones. */
@@ -79,7 +80,14 @@ export const endedAtOf = ({ incident, retired }: StoredIncident): string | null 
 /** Texts are stored unrendered, so they can be filtered for limited accounts, and with templates, which a later release may lack. */
 export function encodeIncident(stored: StoredIncident): IncidentRow {
   const templates = Object.fromEntries(textsIn(stored.incident).map(({ id }) => [id, templateOf(id)]));
-  return { id: stored.incident.id, endedAt: endedAtOf(stored), json: JSON.stringify({ ...stored, templates }) };
+  const json = JSON.stringify({ ...stored, templates, isRedacted: true });
+  return { id: stored.incident.id, endedAt: endedAtOf(stored), json };
+}
+
+interface EncodedIncident extends StoredIncident {
+  readonly templates: Readonly<Record<string, Template>>;
+  /** Set if the incident was derived from records without secrets. */
+  readonly isRedacted?: boolean;
 }
 
 const List = z.custom(Array.isArray);
@@ -95,12 +103,12 @@ export function decodeIncident(json: string): StoredIncident | null {
   try {
     const parsed: unknown = JSON.parse(json);
     Readable.parse(parsed);
-    const { templates, ...stored } = parsed as StoredIncident & { templates: Record<string, Template> };
+    const { templates, isRedacted = false, ...stored } = parsed as EncodedIncident;
     for (const text of textsIn(stored.incident)) {
       const template = templates[text.id];
       Object.assign(text, template && { id: adoptTemplate(text.id, template) });
     }
-    return stored;
+    return isRedacted ? stored : { ...stored, incident: redactIncident(stored.incident) };
   } catch {
     return null;
   }

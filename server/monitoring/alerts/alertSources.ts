@@ -1,8 +1,10 @@
 import { z } from 'zod';
 import { type Alert, alertOf, type AlertSource } from './alerts.ts';
 import { PrometheusClient, type PrometheusOptions } from '../prometheus/prometheusClient.ts';
+import { redactQuote } from '#trace/record/redactQuote.ts';
 
-const Texts = z.record(z.string(), z.string());
+/** Other rules can quote log lines, and an alert that an earlier release of FTL pushed can come back from Alertmanager. */
+const Texts = z.record(z.string(), z.string().transform(redactQuote));
 
 const ManagerAlerts = z.array(
   z.object({

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
+import { redact } from '#base/redaction.ts';
 import { type Answer, ask, type ClientTls, type Question } from './ask.ts';
 import { MonitoringError } from '../monitoringError.ts';
 import type { NodeTarget } from './nodeTarget.ts';
@@ -68,12 +69,12 @@ export class NodeClient {
     const answer = await this.#ask(target, '/healthz', [200, 503], untilAborted(signal));
     const { status, failed_checks: told } = parse(Health, answer, target);
     const failed = (told ?? []).slice(0, MAX_CHECKS).map(({ component, reason }) => ({
-      component: component.slice(0, SHORT),
-      reason: reason.slice(0, SHORT),
+      component: quoted(component),
+      reason: quoted(reason),
     }));
     // If an unhealthy node gives no reason, report its status as the failed check.
     const isHealthy = answer.status === 200 && status === 'OK';
-    return failed.length > 0 || isHealthy ? failed : [{ component: 'healthz', reason: status.slice(0, SHORT) }];
+    return failed.length > 0 || isHealthy ? failed : [{ component: 'healthz', reason: quoted(status) }];
   }
 
   /** @throws MonitoringError */
@@ -99,7 +100,7 @@ export class NodeClient {
     if (answer.status !== 400) {
       return;
     }
-    throw new MonitoringError('refused', parse(Refusal, answer, target).error.slice(0, SHORT));
+    throw new MonitoringError('refused', quoted(parse(Refusal, answer, target).error));
   }
 
   /** Metrics in Prometheus' text format. @throws MonitoringError */
@@ -152,6 +153,9 @@ export class NodeClient {
     return said;
   }
 }
+
+/** A failed health check of a peer can quote the URL of its CouchDB. */
+const quoted = (text: string): string => redact(text).slice(0, SHORT);
 
 function untilAborted(signal: AbortSignal | undefined): Pick<Question, 'signal'> {
   return signal === undefined ? {} : { signal };

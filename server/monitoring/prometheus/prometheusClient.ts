@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { defineTexts } from '#trace/texts/templates.ts';
+import { redact } from '#base/redaction.ts';
 import { ask, type ClientTls } from '../nodes/ask.ts';
 import { MonitoringError } from '../monitoringError.ts';
 
@@ -92,7 +93,7 @@ export class PrometheusClient {
     }
     const said = Failure.safeParse(body);
     if (said.success) {
-      const reason = said.data.error.slice(0, 300);
+      const reason = redact(said.data.error).slice(0, 300);
       const message = TEXTS.error({ who, reason });
       throw new MonitoringError('bad_answer', message);
     }

@@ -1,12 +1,16 @@
 import { z } from 'zod';
 import { CERTAINTIES } from '#diagnosis/incidents/incident.ts';
 import type { IncidentKind } from '#diagnosis/incidents/kinds.ts';
+import { redactEarlierQuote } from '#trace/record/redactQuote.ts';
 import type { PageAlert } from '../alerts/ruleAlerts.ts';
 
 export const StringMap = z.record(z.string(), z.string()).readonly();
 export type Labels = z.infer<typeof StringMap>;
 
-export const AlertEnd = z.object({ annotations: StringMap, endsAt: z.number() });
+/** Saved annotations are redacted when they are loaded, because an earlier release may have left them in the outbox. */
+export const Annotations = z.record(z.string(), z.string().transform(redactEarlierQuote)).readonly();
+
+export const AlertEnd = z.object({ annotations: Annotations, endsAt: z.number() });
 export type AlertEnd = z.infer<typeof AlertEnd>;
 
 /** The incident as it was at its last notification. */

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { AlertEnd, type Labels, StringMap, subjectKey } from './alertState.ts';
+import { AlertEnd, Annotations, type Labels, StringMap, subjectKey } from './alertState.ts';
 import type { EndedAlert } from './alertStateMachine.ts';
 import { fingerprintOf, type PushedAlert, type Receiver } from './receivers/receiver.ts';
 
@@ -18,7 +18,7 @@ const REPLACED = {
   description_zh: '本告警已由之后的告警取代，其原因仍然存在。',
 };
 
-const Firing = z.object({ labels: StringMap, annotations: StringMap, startsAt: z.number(), link: z.string() });
+const Firing = z.object({ labels: StringMap, annotations: Annotations, startsAt: z.number(), link: z.string() });
 export type Firing = z.infer<typeof Firing>;
 
 /** An alert stays in the outbox until the receiver has accepted its resolution. */

@@ -23,7 +23,7 @@ import { WHOLE_CONFIG } from '../server/wholeConfig.ts';
 import { Scenario } from '../trace/scenario.ts';
 import { everyIncident } from './markedIncidents.ts';
 import { everyFinding, OF_ORG1, OF_ORG2, Transactions } from './markedTransactions.ts';
-import { MARKERS, OPEN_CHANNEL, STRANGER_MARKERS } from './markers.ts';
+import { MARKERS, OPEN_CHANNEL, STRANGER_MARKERS, WITH_SECRETS } from './markers.ts';
 
 const EPISODE_US = 1200e6;
 
@@ -96,7 +96,7 @@ function misconfigured(): StoredRecord[] {
   return all.report(40, O1, 'request_refused', refusal).records;
 }
 
-/** Gives an episode its own time, nodes and channel, so that it does not explain another episode, and adds markers to its log lines. */
+/** Gives an episode its own time, nodes and channel, so that it does not explain another episode, and adds markers and secrets to its log lines. */
 function marked(records: readonly StoredRecord[], n: number, channel = `${MARKERS.channel}${n}`): StoredRecord[] {
   const isOpen = channel === OPEN_CHANNEL;
   // Join the peers to the open channel, so that an account that sees only that channel sees them too.
@@ -114,6 +114,8 @@ function marked(records: readonly StoredRecord[], n: number, channel = `${MARKER
       JSON.stringify(original)
         .replaceAll(CHANNEL, channel)
         .replaceAll('basic', isOpen ? 'basic' : MARKERS.chaincode)
+        .replaceAll(MARKERS.error, `${MARKERS.error} ${WITH_SECRETS}`)
+        .replaceAll(MARKERS.span, `${MARKERS.span} ${WITH_SECRETS}`)
         .replaceAll('.example.com', `.e${n}.example.com`)
         .replaceAll(/127\.0\.0\.1|localhost/g, `10.0.${n}.1`)
         .replaceAll(/(?<="[\da-f]{62})[\da-f]{2}(?=")/g, String(n).padStart(2, '0'))
@@ -126,7 +128,7 @@ function marked(records: readonly StoredRecord[], n: number, channel = `${MARKER
     if (ftl.point === 'node.event' || ftl.point === 'consensus.misbehaviour') {
       const isOfOrg2 = record['service.node.name']?.includes('.org2.') === true;
       const marks = [isOfOrg2 && MARKERS.nodeLog, !isOpen && ftl.channel !== undefined && MARKERS.channelLog];
-      ftl.error = [ftl.error, ...marks].filter(Boolean).join(' ');
+      ftl.error = [ftl.error, ...marks, WITH_SECRETS].filter(Boolean).join(' ');
     }
     return withId({ ...record, message: ftl.error ?? ftl.difference?.initial ?? ftl.point });
   });

@@ -20,7 +20,7 @@ import { targetAt } from '../server/nodeTargets.ts';
 import { testServer } from '../server/runningServer.ts';
 import { temporaryFolder } from '../temporaryFolder.ts';
 import type { markedNetwork } from './markedNetwork.ts';
-import { MARKERS } from './markers.ts';
+import { MARKERS, WITH_SECRETS } from './markers.ts';
 
 /** A peer of Org1 whose health check names a marked channel. */
 export const WATCHED_PEER = 'peer0.org1.e0.example.com';
@@ -40,7 +40,7 @@ export async function markedServer({ records, endsAt }: ReturnType<typeof marked
   const folder = stack.use(temporaryFolder()).path;
   const node = stack.use(await operationsService());
   node.operations.health.register('channels', () => [
-    { component: 'channels', reason: `${MARKERS.channel}0 has stopped: ${MARKERS.channelLog}` },
+    { component: 'channels', reason: `${MARKERS.channel}0 has stopped: ${MARKERS.channelLog} ${WITH_SECRETS}` },
     { component: `${MARKERS.channel}1`, reason: MARKERS.channelLog },
   ]);
   const targets = [targetAt(node.url, WATCHED_PEER)];
@@ -130,10 +130,11 @@ async function addProbes(store: TraceStore): Promise<void> {
     not_before: '2025-01-01T00:00:00.000Z',
     not_after: new Date(now + 60_000).toISOString(),
   } as const;
+  const error = `${MARKERS.error} ${WITH_SECRETS}`;
   const times = { at: now, since: now };
   const answers: ProbeState['nodes'][number]['answers'] = [
     { question: 'tls', outcome: 'ok', certificate, ...times },
-    { question: 'query', outcome: 'failed', channel, chaincode: MARKERS.chaincode, error: MARKERS.error, ...times },
+    { question: 'query', outcome: 'failed', channel, chaincode: MARKERS.chaincode, error, ...times },
   ];
   const state: ProbeState = {
     scope: 'all',

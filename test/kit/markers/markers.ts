@@ -32,3 +32,7 @@ export const STRANGER_MARKERS = {
 } as const;
 
 export const OPEN_CHANNEL = 'open';
+
+/** A word that no account may see, in the forms in which logs contain secrets. */
+export const SECRET = 'Zq7Xw9Kv3Jm5';
+export const WITH_SECRETS = `https://build:${SECRET}@repo password=${SECRET} Bearer ${SECRET}`;
