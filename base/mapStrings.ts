@@ -1,11 +1,20 @@
-/** Changes each string in JSON data. Returns the same object if nothing changes. @param change gets the name of the member too */
-export function mapStrings<T>(value: T, change: (text: string, name: string) => string, name = ''): T {
+/** No real data is nested deeper, and a hostile record must not overflow the stack. */
+const MAX_DEPTH = 200;
+
+/**
+ * Changes each string in JSON data, and replaces data that is nested too deeply with null. Returns the same object if nothing changes.
+ * @param change gets the name of the member too
+ */
+export function mapStrings<T>(value: T, change: (text: string, name: string) => string, name = '', depth = 0): T {
   if (typeof value === 'string') {
     return change(value, name) as T;
   }
-  return typeof value === 'object' && value !== null
-    ? mapMembers(value, (member, memberName) => mapStrings(member, change, memberName))
-    : value;
+  if (typeof value !== 'object' || value === null) {
+    return value;
+  }
+  return depth < MAX_DEPTH
+    ? mapMembers(value, (member, memberName) => mapStrings(member, change, memberName, depth + 1))
+    : (null as T);
 }
 
 /** Copies an object or an array only if a member changes, and keeps the order of its members. */

@@ -267,7 +267,15 @@ it('shows no secret even to an unlimited account, although the store has them, a
   expect(placesOf(unlimited, ['secret'])).toEqual({});
   const quoting = unlimited.filter(({ text }) => text.includes('build:(removed)@')).map(({ call }) => call.operation);
   expect([...new Set(quoting)]).toEqual(
-    expect.arrayContaining(['getStatus', 'getInbox', 'getIncident', 'listNodes', 'getTrace']),
+    expect.arrayContaining([
+      'getStatus',
+      'getInbox',
+      'getIncident',
+      'listNodes',
+      'getTrace',
+      'listRecords',
+      'listSpans',
+    ]),
   );
 });
 

@@ -45,3 +45,8 @@ it('removes the word after the cut in a long error, because the name of a secret
   const head = 'failed '.repeat(100);
   expect(redactQuote(`${head}…hunter was refused`)).toBe(`${head}…(removed) was refused`);
 });
+
+it('neither fails nor shows a secret if a field is nested very deeply', () => {
+  const deep: unknown = JSON.parse(`${'['.repeat(20_000)}"password=hunter"${']'.repeat(20_000)}`);
+  expect(JSON.stringify(redactRecord(recordWith({}, { deep })))).not.toContain('hunter');
+});
