@@ -5,7 +5,9 @@ import { MonitoredServers, NODE } from '#test/kit/server/monitoredServers.ts';
 import type { TestServer } from '#test/kit/server/runningServer.ts';
 import { answers, rawStandIn, standIn } from '#test/kit/server/standIn.ts';
 import { stored } from '#test/kit/trace/exampleNetwork.ts';
+import { PROBE_PREFIX, type ProbeState } from '#trace/record/probe.ts';
 import { verbatim } from '#trace/texts/phrases.ts';
+import { messageOf } from '#trace/texts/render.ts';
 import { SourceList } from './schemas.ts';
 
 const sourcesOf = async (server: TestServer) => expectAnswer(await server.get('/api/v1/sources'), SourceList);
@@ -73,4 +75,23 @@ it('shows no coverage for a node whose container is gone, unless the node has wr
   await expect
     .poll(peer)
     .toMatchObject({ log: lacking('no longer finds it'), blocks: { state: 'none' }, metrics: { state: 'none' } });
+});
+
+it.each([
+  ['says which nodes the probes may miss', undefined, true],
+  [
+    'hides from a limited account which nodes the probes may miss',
+    { organizations: ['Org1MSP'], channels: ['mychannel'] },
+    false,
+  ],
+])('%s', async (_, visibility, isShown) => {
+  await using servers = new MonitoredServers();
+  const server = await servers.serve(
+    {},
+    { authorize: () => ({ name: 'ann', role: 'reader', ...(visibility && { visibility }) }) },
+  );
+  const gaps = [messageOf(verbatim('FTL may miss peers of secret'))];
+  const state: ProbeState = { scope: 'all', savedAt: Date.now(), covered: {}, nodes: [], gaps };
+  await server.store.append([], new Map([[`${PROBE_PREFIX}test`, JSON.stringify(state)]]));
+  expect((await sourcesOf(server)).probeGaps).toEqual(isShown ? gaps : undefined);
 });

@@ -46,3 +46,9 @@ it.each([
     expect(checks.filter(({ text }) => text.endsWith(': blocks (mychannel)'))).toHaveLength(count);
   }),
 );
+
+it('notes which nodes the probes may miss, without failing', () => {
+  const gaps = [{ message: 'FTL may miss peers', translations: { 'zh-CN': 'FTL 可能遗漏节点' } }];
+  const probes = { scope: 'all' as const, savedAt: 0, covered: {}, nodes: [], gaps };
+  expect(surveyChecks({ inventories: [], nodes: [], probes })).toEqual([{ verdict: 'note', text: gaps[0]!.message }]);
+});
