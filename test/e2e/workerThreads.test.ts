@@ -9,6 +9,7 @@ import { Threads } from '#app/threads/threads.ts';
 import { loadOptions } from '#app/config/loadOptions.ts';
 import { networksOf } from '#app/config/networks.ts';
 import { openStore } from '#store/openStore.ts';
+import { HEARTBEAT_PREFIX, readHeartbeats } from '#trace/checkpoints/heartbeats.ts';
 import { ownLines } from '#test/kit/collector/collectorRig.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 
@@ -49,6 +50,8 @@ async function start(configure: (folder: string) => string, { serve = true } = {
     setLoad: (to: Load) => void (load = to),
     lines: () => lines,
     get: (path: string) => fetch(`${service.server?.url}${path}`),
+    heartbeats: async () =>
+      readHeartbeats((await service.networks()[0]!.network!.store.checkpoints(HEARTBEAT_PREFIX)).values()),
     summarised: async () =>
       Promise.all(service.networks().map(async ({ network }) => (await network!.store.info()).traces)),
     /** Writes continuously, so that lines are in flight while the work moves to the threads. */
@@ -71,6 +74,8 @@ async function metric(ftl: Awaited<ReturnType<typeof start>>, name: string): Pro
 
 it('moves the work into two threads and back without losing or repeating a line, and keeps its counters', async () => {
   const ftl = await start((folder) => `${single(folder)}from: end\n`);
+  // The collector skips what is written before it has found the end of the log. Its first heartbeat follows that.
+  await expect.poll(ftl.heartbeats).toHaveLength(1);
   await expect.poll(() => metric(ftl, 'ftl_collector_batches_total')).toBeGreaterThan(0);
   expect(ftl.workers.size).toBe(0);
   await ftl.moveOut(2);
