@@ -9,10 +9,10 @@ export const REMOVED = '(removed)';
 
 /** A prefilter that matches a part of every rule. Few texts match it, so most texts are scanned only once. */
 const HINT =
-  /pass|pwd|secret|token|pin\b|auth[os]|(?:api|private).?key|bearer|basic |:\/\/|eyJ| -[bu] |--boot|--user|@tcp|LS0tLS1|ftl_/i;
+  /pass|pwd|secret|token|pin\b|auth[os]|_auth|(?:api|private).?key|bearer|basic |:\/\/|eyJ| -[bu] |--boot|--user|@tcp|LS0tLS1|ftl_/i;
 
-/** The end of a name whose value is a secret. */
-const NAME = String.raw`pass(?:word|wd|phrase)?|pwd|pin|secret(?:[_-]?(?:access[_-]?)?key)?|token|authsession|authorization|api[ _-]?key|private[_-]?key(?:_?pem)?`;
+/** The end of a name whose value is a secret. `_auth` holds npm's credentials, but `client_auth` is a setting. */
+const NAME = String.raw`pass(?:word|wd|phrase)?|pwd|pin|secret(?:[_-]?(?:access[_-]?)?key)?|token|(?<![a-z\d])_auth|authsession|authorization|api[ _-]?key|private[_-]?key(?:_?pem)?`;
 const ENDS_WITH_NAME = new RegExp(`(?:${NAME})$`, 'i');
 /** A name and what leads to its value: an assignment, the end of an XML tag, or the gap after a flag. */
 const NAMED = new RegExp(
@@ -24,9 +24,11 @@ const CONTEXT = 120;
 
 /** Matches one character within a line, also if the line is inside a JSON string. */
 const IN_LINE = String.raw`(?:\\[^n]|[^\\\n]|\\$)`;
-const QUOTED = String.raw`\\{3}".*?(?:(?<!\\)\\{3}"|$)|\\"(?:\\\\\\"|(?!\\").)*(?:\\")?|"(?:\\.|[^"\\])*"?|'[^']*'?|(?:\[\]string)?\{[^}]*\}?|\[[^\]]*\]?|<Buffer [^>]*>?`;
+/** A closing bracket does not end a password such as `{noop}abc`. */
+const AFTER_BRACKET = String.raw`(?:\w[^\s"”\\]*)?`;
+const QUOTED = String.raw`\\{3}".*?(?:(?<!\\)\\{3}"|$)|\\"(?:\\\\\\"|(?!\\").)*(?:\\")?|"(?:\\.|[^"\\])*"?|'[^']*'?|(?:\[\]string)?\{[^}]*\}?${AFTER_BRACKET}|\[[^\]]*\]?${AFTER_BRACKET}|<Buffer [^>]*>?`;
 const VALUE = new RegExp(
-  String.raw`${QUOTED}|(?:(?:Basic|Bearer|Token|ApiKey|Negotiate) )?(?:(?![\s"”])${IN_LINE})+`,
+  String.raw`${QUOTED}|(?:(?:Basic|Bearer|Token|ApiKey|Negotiate|NTLM|OAuth) )?(?:(?![\s"”])${IN_LINE})+`,
   'imy',
 );
 const REST_OF_LINE = /.+/y;
@@ -44,8 +46,10 @@ const START_OF_CAUSE =
 const CREDENTIAL_TOKEN = /(?:access|auth|api|bearer|refresh|session|security|vault|jwt|oauth|(?<![a-z])id)[_.-]?$/i;
 /** A number, a version, a port, or the hash in the ID of a package. */
 const NUMBER_OR_HASH = /^\\*["']?(?:v?\d{1,10}(?:\.\d+){0,3}|[\da-f]{64}|[\da-f]{8}…)(?![\w+/=-])/;
-/** At least 12 characters that are not only a word. */
-const RANDOM_TEXT = /^\\*["']?(?![A-Z]?[a-z]+(?![\w+/=-]))[\w.~+/=-]{12}/;
+/** What precedes the end of a chaincode's name or label, such as `Pass` in `chaincode boardingPass:1.0`. */
+const IN_CHAINCODE_NAME = /\bchaincode [('"]?[\w.+-]*$/;
+/** At least 12 characters that are not only a word, or a code such as `MVCC_READ_CONFLICT`. */
+const RANDOM_TEXT = /^\\*["']?(?!(?:[A-Z]?[a-z]+|[A-Z]+(?:_[A-Z]+)+)(?![\w+/=-]))[\w.~+/=-]{12}/;
 
 /** The first group of each rule is kept. */
 const KEY_RULES: readonly RegExp[] = [
@@ -65,6 +69,8 @@ const FORM_RULES: readonly RegExp[] = [
   /((?: -[bu]|--boot|--user)[ =]"?[^\s:]{1,200}:)(?!\/\/)[^\s"”]+/g,
   // The scheme of a header without its name. `bearer instrument` and the chaincode `basic` are ordinary words.
   /(\b(?:Bearer|BEARER) |\bbearer (?![a-z]{8,15}\b))(?!authentication|authorization)[\w.~+/=-]{8,}/g,
+  // In looser spellings, such as `bearer token: …`, only a value with a digit counts as a token.
+  /(\bbearer(?: token)?(?:[:= \t]|%20)[ \t]{0,3}\\?["']?)(?=[\w.~+/=|-]{0,100}\d)[\w.~+/=|-]{8,}/gi,
   /(\bBasic )(?![A-Z]?[a-z]+\b)(?:[A-Za-z\d+/]{4}){2,250}(?:[A-Za-z\d+/]{2}==|[A-Za-z\d+/]{3}=)?(?![\w+/=])/g,
   /()(?<![\w-])eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*/g,
   // Matches FTL's own tokens. A capital letter is required, so that metric names with the same prefix do not match.
@@ -147,8 +153,11 @@ function patternOfAssigned(before: string, index: number): RegExp {
 
 /** @param before the text up to the name, including the first part of a longer name */
 function isSecret(before: string, name: string, assignment: string, value: string): boolean {
-  const isProse = /^:[ \t]/.test(assignment);
+  const isProse = /^\\*["']?:[ \t]/.test(assignment);
   if (value === '' || NO_SECRET.test(value) || (isProse && START_OF_CAUSE.test(value))) {
+    return false;
+  }
+  if (assignment === ':' && IN_CHAINCODE_NAME.test(before) && NUMBER_OR_HASH.test(value)) {
     return false;
   }
   if (/^(?:pin|pass)$/i.test(name)) {

@@ -5,11 +5,11 @@ const IN_URL = String.raw`(?:(?!://)[^\s"])`;
 const PORT_AND_PATH = String.raw`(?:80|443|\d{4,5})/(?!${IN_URL}{0,500}@[\w.-]{1,255}:\d)`;
 
 /**
- * For collected text, which should stay readable. Also finds a password whose special characters are not percent-encoded. The first group
- * is what precedes it.
+ * For collected text, which should stay readable. Also finds a password whose special characters are not percent-encoded, and that of a
+ * user such as `ann@org1`. The first group is what precedes it.
  */
 export const URL_PASSWORD = new RegExp(
-  String.raw`(://[^\s:/@"[]{0,200}:)(?!${PORT_AND_PATH})${IN_URL}{1,500}(?=@)`,
+  String.raw`(://[^\s:/"[]{0,200}:)(?!${PORT_AND_PATH})${IN_URL}{1,500}(?=@)`,
   'g',
 );
 
