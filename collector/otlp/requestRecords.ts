@@ -1,7 +1,7 @@
 import { approximateTime } from '#base/timestamps.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { OWN_SCOPE } from '#trace/spans/ownScope.ts';
-import { EARLIEST_SPAN_US, latestSpanUs } from '#trace/spans/plausibleTime.ts';
+import { EARLIEST_SPAN_US, latestPlausibleUs } from '#trace/spans/plausibleTime.ts';
 import type { DeadLetterEntry } from '../pipeline/deadLetters.ts';
 import type { AttributeReader } from './attributes.ts';
 import { type CalledChannels, MAX_CALLED_CHANNELS } from './calledChannels.ts';
@@ -89,5 +89,5 @@ function doubtOfTimes({ record }: StoredRecord, nowUs: number): Doubt | null {
   if (start < EARLIEST_SPAN_US) {
     return 'too_early';
   }
-  return start + (record.ftl.duration_us ?? 0) > latestSpanUs(nowUs) ? 'too_late' : null;
+  return start + (record.ftl.duration_us ?? 0) > latestPlausibleUs(nowUs) ? 'too_late' : null;
 }

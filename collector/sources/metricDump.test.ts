@@ -16,7 +16,7 @@ import { METRIC_PREFIX, readMetrics, unpack } from '#trace/checkpoints/metricHis
 import { seriesIn } from '#trace/metrics/metricSeries.ts';
 import { importAll } from '../importAll.ts';
 
-const START = 1_800_000_000;
+const START = Date.UTC(2026, 0, 15, 8) / 1000;
 const SERIES = 'gossip_membership_total_peers_known{instance="peer0:9443",job="fabric"}';
 const lines = (length: number, line: (n: number) => string) =>
   Array.from({ length }, (_, n) => `${line(n)}\n`).join('');
@@ -47,8 +47,16 @@ test.for([
   ['types and milliseconds', `# TYPE up gauge\n${DUMP.replaceAll('.000', '000')}`],
 ] as const)('stores only the series of Fabric from a dump (%s)', async ([, content]) => {
   expect((await imported(content)).reports).toMatchObject([
-    { isRead: true, summary: 'metrics of 1 node, 2027-01-15 08:00:00 to 2027-01-15 08:00:30 UTC' },
+    { isRead: true, summary: 'metrics of 1 node, 2026-01-15 08:00:00 to 2026-01-15 08:00:30 UTC' },
   ]);
+  expect(await storedValues()).toEqual([[0, 1, 2]]);
+});
+
+test('refuses a dump from the future, which would displace the stored metrics', async () => {
+  await imported(DUMP);
+  const future = Math.floor(Date.now() / 1000) + 2 * 86_400;
+  const { errors } = await imported(`${lines(100, (n) => `${SERIES} 7 ${future + 300 * n}`)}# EOF\n`);
+  expect(JSON.stringify(errors)).toMatch(/line 1 is dated \d{4}-\d\d-\d\d, which is in the future/);
   expect(await storedValues()).toEqual([[0, 1, 2]]);
 });
 
@@ -105,7 +113,7 @@ test("accepts Prometheus' text format without an end marker, and says that it ma
 });
 
 test.for([
-  ['no metrics of peers', `go_goroutines{job="other"} 1 ${START}\n# EOF\n`],
+  ['none of the metrics that FTL uses', `go_goroutines{job="other"} 1 ${START}\n# EOF\n`],
   ['label node or instance', `gossip_size 1 ${START}\n# EOF\n`],
   ['more than 10000 series', lines(10_001, (n) => `gossip_size{node="${n}"} 1 ${START}`)],
   ['does not end with "# EOF"', DUMP.replace('# EOF\n', '')],
@@ -120,11 +128,11 @@ test.for([
 test('keeps the latest six hours until retention deletes them, and reports what it leaves out or deletes', async () => {
   const long = await reportOf(chunks(0, 75));
   expect(long.summary).toContain(
-    'Left out: up to 15 minutes of metrics, 2027-01-15 08:00:00 to 2027-01-15 08:15:00 UTC',
+    'Left out: up to 15 minutes of metrics, 2026-01-15 08:00:00 to 2026-01-15 08:15:00 UTC',
   );
   expect(long.summary).toContain('only the latest 6 hours');
   const later = await reportOf([DAY]);
-  expect(later.summary).toContain('Deleted from the store: up to 5 minutes of metrics, 2027-01-15 08:15:00 to');
+  expect(later.summary).toContain('Deleted from the store: up to 5 minutes of metrics, 2026-01-15 08:15:00 to');
   const earlier = await reportOf([-DAY]);
   expect(earlier.summary).toMatch(/^no metrics were stored\. Left out: up to 5 minutes .* another store/);
   expect([long, later, earlier]).toMatchObject([{ hasLoss: true }, { hasLoss: true }, { isRead: false }]);

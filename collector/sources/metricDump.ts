@@ -1,6 +1,7 @@
 import { DIAGNOSED_METRICS } from '#trace/metrics/fabricMetrics.ts';
 import { ChunkBuilder, isFabricNode, MAX_SERIES, type MetricChunk } from '#trace/metrics/metricChunk.ts';
 import { parseSamples, sampleValueOf } from '#trace/metrics/prometheusText.ts';
+import { latestPlausibleUs } from '#trace/spans/plausibleTime.ts';
 import { CollectorError } from '../errors.ts';
 import { linesOf } from './linesOf.ts';
 
@@ -39,6 +40,7 @@ export async function readMetricDump(path: string, checkAbort: () => void): Prom
   let hasEnd = false;
   // OpenMetrics must end with `# EOF`. Prometheus' text format has no such marker, so only a broken last line shows that it was cut.
   let isCut = false;
+  const latest = latestPlausibleUs(Date.now() * 1000) / 1000;
   for await (const line of linesOf(path)) {
     lineNumber++;
     if (!isContent(line)) {
@@ -52,6 +54,11 @@ export async function readMetricDump(path: string, checkAbort: () => void): Prom
     }
     const value = sampleValueOf(text);
     const at = Number(millis ?? Math.round(Number(seconds) * 1000));
+    // A store keeps the latest hours, so samples from the future would displace all real ones.
+    if (at > latest) {
+      const reason = `line ${lineNumber} is dated ${new Date(at).toISOString().slice(0, 10)}, which is in the future. Nothing of it was imported. Check the clocks of Prometheus and of this machine`;
+      throw new CollectorError('bad_metrics', reason);
+    }
     if (value === null || !current.add(at, value)) {
       malformedLines++;
       firstMalformed ??= lineNumber;
@@ -67,7 +74,9 @@ export async function readMetricDump(path: string, checkAbort: () => void): Prom
   const { chunks, droppedChunks } = builder;
   const nodes = nodesIn(chunks.values());
   if (nodes.size === 0 || nodes.has('{}')) {
-    throw new CollectorError('bad_metrics', 'it has no metrics of peers or orderers with the label node or instance');
+    const reason =
+      'it has none of the metrics that FTL uses to explain incidents, or they lack the label node or instance. Dump all metrics of the peers and orderers';
+    throw new CollectorError('bad_metrics', reason);
   }
   return { chunks, droppedChunks, malformedLines, firstMalformed, hasEnd };
 }

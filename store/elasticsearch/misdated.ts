@@ -1,13 +1,16 @@
 import { formatTime } from '#base/timestamps.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
-import { EARLIEST_SPAN_US, latestSpanUs } from '#trace/spans/plausibleTime.ts';
+import { EARLIEST_SPAN_US, latestPlausibleUs } from '#trace/spans/plausibleTime.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { writeMarks } from './marks.ts';
 import type { Parts } from './parts.ts';
 
 /** Marks the summaries to which an earlier release gave the implausible time of a span. */
 export async function markMisdated(parts: Parts, store: Pick<TraceStore, 'traces'>): Promise<void> {
-  for (const range of [{ to: formatTime(EARLIEST_SPAN_US) }, { from: formatTime(latestSpanUs(parts.now()) + 1) }]) {
+  for (const range of [
+    { to: formatTime(EARLIEST_SPAN_US) },
+    { from: formatTime(latestPlausibleUs(parts.now()) + 1) },
+  ]) {
     let cursor: string | null = null;
     do {
       const query: TraceQuery = { ...range, state: ['reported'], limit: 1000, ...(cursor !== null && { cursor }) };

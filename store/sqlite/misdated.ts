@@ -1,4 +1,4 @@
-import { EARLIEST_SPAN_US, latestSpanUs } from '#trace/spans/plausibleTime.ts';
+import { EARLIEST_SPAN_US, latestPlausibleUs } from '#trace/spans/plausibleTime.ts';
 import { markSelected, NORMAL } from './dirty.ts';
 import type { Parts } from './parts.ts';
 
@@ -12,7 +12,7 @@ export function markMisdated(parts: Parts): void {
   const now = parts.now();
   const ranges = [
     [0, EARLIEST_SPAN_US],
-    [latestSpanUs(now) + 1, Number.MAX_VALUE],
+    [latestPlausibleUs(now) + 1, Number.MAX_VALUE],
   ];
   for (const range of db.readOnly ? [] : ranges) {
     if (db.get(`${MISDATED} LIMIT 1`, ...range) !== undefined) {

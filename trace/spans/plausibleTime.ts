@@ -7,8 +7,8 @@ import { DAY_US } from '#base/timeUnits.ts';
 export const EARLIEST_SPAN_US = Date.UTC(2015, 0) * 1000;
 
 /** A day allows for a sender whose clock is set to local time. */
-export const latestSpanUs = (nowUs: number): number => nowUs + DAY_US;
+export const latestPlausibleUs = (nowUs: number): number => nowUs + DAY_US;
 
 /** Whether a time that an application reported can be true. Both times are in microseconds. */
 export const isPlausibleTime = (atUs: number, nowUs = Infinity): boolean =>
-  atUs >= EARLIEST_SPAN_US && atUs <= latestSpanUs(nowUs);
+  atUs >= EARLIEST_SPAN_US && atUs <= latestPlausibleUs(nowUs);
