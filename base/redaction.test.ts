@@ -17,6 +17,8 @@ it.each([
   'refused Bearer "«abc123def4»" today',
   'refused Bearer «12|abcdefgh» today',
   `got &{User:ann Secret:«${HASH}» TTL:5}`,
+  String.raw`{"url":"https:\/\/ann:«pw»@repo.example.com\/cc"}`,
+  'building with HTTPS_PROXY=ann:«pw»@proxy:3128 failed',
   'dial redis://:«pw»@cache:6379 failed',
   'cloning https://«ghp_16C7e42F292c6912E7710c838347Ae178B4a»@github.com/acme/cc failed',
   'fetching https://build:«SEC»',

@@ -9,7 +9,7 @@ export const REMOVED = '(removed)';
 
 /** A prefilter that matches a part of every rule. Few texts match it, so most texts are scanned only once. */
 const HINT =
-  /pass|pwd|secret|token|pin\b|auth[os]|_auth|(?:api|private).?key|bearer|basic |:\/\/|eyJ| -[bu] |--boot|--user|@tcp|LS0tLS1|ftl_/i;
+  /pass|pwd|secret|token|pin\b|auth[os]|_auth|(?:api|private).?key|bearer|basic |:\\?\/\\?\/|proxy=|eyJ| -[bu] |--boot|--user|@tcp|LS0tLS1|ftl_/i;
 
 /** The end of a name whose value is a secret. `_auth` holds npm's credentials, but `client_auth` is a setting. */
 const NAME = String.raw`pass(?:word|wd|phrase)?|pwd|pin|secret(?:[_-]?(?:access[_-]?)?key)?|token|(?<![a-z\d])_auth|authsession|authorization|api[ _-]?key|private[_-]?key(?:_?pem)?`;
@@ -61,6 +61,10 @@ const FORM_RULES: readonly RegExp[] = [
   URL_PASSWORD,
   // A URL that was cut off before its `@`. A number is a port.
   /(:\/\/[^\s:/@"[]{0,200}:)(?!(?:\d+|port|PORT)(?![\w%])|\*{3}|\(removed\))(?:(?!:\/\/)[^\s"”@…]){1,200}(?=…|$)/g,
+  // A URL with escaped slashes, as PHP and some Java libraries write it in JSON.
+  /(:\\\/\\\/[^\s:/"]{0,200}:)[^\s"/]{1,200}(?=@)/g,
+  // A proxy may be named without a scheme.
+  /(proxy="?[^\s:/"]{1,200}:)(?!\/\/)[^\s"]{1,200}(?=@)/gi,
   // An access token in place of the user, as Git hosts accept it.
   /(:\/\/)[\w%.~-]{20,500}(?=(?::\(removed\))?@)/g,
   // The MySQL database of a Fabric CA.
