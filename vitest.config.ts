@@ -18,7 +18,7 @@ function projectOf(suite: Suite, index: number): TestProjectInlineConfiguration 
       name,
       include: [...include],
       exclude: ['**/node_modules/**', ...exclude],
-      setupFiles: ['test/kit/setup/loopbackSetup.ts', 'test/kit/setup/seedSetup.ts', 'test/kit/setup/portsSetup.ts'],
+      setupFiles: ['folders', 'loopback', 'seed', 'ports'].map((one) => `test/kit/setup/${one}Setup.ts`),
       globalSetup: sharesServer ? [`test/${name}/globalSetup.ts`] : [],
       testTimeout: timeoutMs,
       hookTimeout: timeoutMs,

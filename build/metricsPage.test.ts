@@ -3,8 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { metricsCatalogue } from '#node/operations/metricsCatalogue.ts';
 import { ABSENT, type FabricMetric, metricsPage, missingReason } from './metricsPage.ts';
 import { statsdName } from '#node/operations/statsdName.ts';
+import { inCheckout, vectorPath } from '#test/kit/setup/vectorPath.ts';
 
-const fabric = JSON.parse(readFileSync('test/vectors/fabric-metrics/metrics.json', 'utf8')) as FabricMetric[];
+const fabric = JSON.parse(readFileSync(vectorPath('fabric-metrics/metrics.json'), 'utf8')) as FabricMetric[];
 const theirs = new Map(fabric.map((one) => [one.name, one]));
 const ours = metricsCatalogue();
 
@@ -49,6 +50,6 @@ describe('metrics', () => {
   });
 
   it('keeps the metrics page in docs equal to the generated one', () => {
-    expect(readFileSync('docs/reference/metrics.md', 'utf8')).toBe(metricsPage(fabric));
+    expect(readFileSync(inCheckout('docs/reference/metrics.md'), 'utf8')).toBe(metricsPage(fabric));
   });
 });

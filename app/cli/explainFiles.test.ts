@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { explainFiles } from './explainFiles.ts';
 
-const FOLDER = 'test/vectors/broken-networks/concurrency-limit';
+const FOLDER = vectorPath('broken-networks/concurrency-limit');
 
 test('explains the errors in a client’s output, and skips folders and missing files', async () => {
   expect(await explainFiles([`${FOLDER}/client.txt`], 120)).toMatch(/client\.txt.*concurrency limit is reached/s);

@@ -6,10 +6,11 @@ import { refreshAll } from '#store/conformance/readEverything.ts';
 import { openStore } from '#store/openStore.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { logRecords } from '#test/unit/assembleRecorded.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { startNetwork } from '../runningNetwork.ts';
 import { KEEP_EVERY_MS } from './incidentKeeper.ts';
 
-const RECORDS = logRecords('test/vectors/fabric-incidents/logs/orderer2.log.gz', 'all');
+const RECORDS = logRecords(vectorPath('fabric-incidents/logs/orderer2.log.gz'), 'all');
 /** A time at which the ordering service has no quorum. */
 const CUT = '2026-12-25T22:13:40.000Z';
 

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { errorsIn } from './errorsIn.ts';
 
 const idsIn = (text: string) => errorsIn(text).errors.map(({ cause }) => cause.id);
-const log = (path: string) => readFileSync(`test/vectors/broken-networks/${path}`, 'utf8');
+const log = (path: string) => readFileSync(vectorPath(`broken-networks/${path}`), 'utf8');
 const entry = (level: string, message: string) => `2026-03-01 08:00:00.000 UTC 0001 ${level} [x] f -> ${message}`;
 
 it('gives the different causes in the details of a gateway error', () => {

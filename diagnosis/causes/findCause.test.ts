@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { render } from '#trace/texts/render.ts';
+import { inCheckout, vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { CAUSE_ENTRIES } from './catalogue.ts';
 import { findCause } from './findCause.ts';
 import { CAUSES_OF_REQUESTS } from './requestText.ts';
 
-const vector = (path: string) => readFileSync(`test/vectors/broken-networks/${path}`, 'utf8');
+const vector = (path: string) => readFileSync(vectorPath(`broken-networks/${path}`), 'utf8');
 const namesIn = (words: string) => new Set(words.match(/\{\w+\}/g));
 
 describe('the catalogue of causes', () => {
@@ -97,7 +98,9 @@ describe('findCause', () => {
 });
 
 it("recognises each message in the manual's table of failures of FTL's orderer", () => {
-  const [, table = ''] = readFileSync('docs/nodes/ordering-cluster.md', 'utf8').split(/^## (?:Failures|Monitor)$/m);
+  const [, table = ''] = readFileSync(inCheckout('docs/nodes/ordering-cluster.md'), 'utf8').split(
+    /^## (?:Failures|Monitor)$/m,
+  );
   const messages = [...table.matchAll(/^\| (`.*?) \|/gm)]
     .flatMap(([, cell]) => cell!.match(/(?<=^`| `)[^`]+ [^`]+(?=`)/g) ?? [])
     .map((message) => message.replace(/\bN\b/, '7').replace('…', 'in /data/wal'));

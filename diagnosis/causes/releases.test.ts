@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { render } from '#trace/texts/render.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { CAUSE_ENTRIES } from './catalogue.ts';
 import { explainText } from './explanation.ts';
 import { findCause } from './findCause.ts';
 import { defectTexts, isAffected } from './releases.ts';
 
-const WAL = readFileSync('test/vectors/reported-faults/wal-entry-limit/error.txt', 'utf8');
+const WAL = readFileSync(vectorPath('reported-faults/wal-entry-limit/error.txt'), 'utf8');
 
 it.each([
   ['v2.5.3', /^This is a known defect of Fabric 2\.5\.3,/],

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { CLUSTER_DEFAULTS } from '#node/orderer/cluster/grpcCluster.ts';
+import { inCheckout } from '#test/kit/setup/vectorPath.ts';
 import { CORE_KEYS } from './coreKeys.ts';
 import { FabricConfig } from './fabricConfig.ts';
 import { nodeConfigurationPage } from '../../build/nodeConfigurationPage.ts';
@@ -398,6 +399,6 @@ describe('cluster settings', () => {
 
 describe('the reference of node configuration keys', () => {
   it('keeps docs/reference/node-configuration.md up to date', () => {
-    expect(readFileSync('docs/reference/node-configuration.md', 'utf8')).toBe(nodeConfigurationPage());
+    expect(readFileSync(inCheckout('docs/reference/node-configuration.md'), 'utf8')).toBe(nodeConfigurationPage());
   });
 });

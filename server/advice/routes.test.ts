@@ -5,11 +5,12 @@ import { expectAnswer, expectProblem } from '#test/kit/server/answers.ts';
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { logRecords, recordsOf } from '#test/unit/assembleRecorded.ts';
 import { contentsRecord } from '#trace/contents/contentsRecord.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import type { Principal } from '../http/principal.ts';
 import { MAX_CONFLICTS } from './readConflicts.ts';
 import { AdviceList, Conflicts } from './routes.ts';
 
-const RECORDING = 'test/vectors/fabric-incidents';
+const RECORDING = vectorPath('fabric-incidents');
 
 interface Noted {
   readonly creator: string;
@@ -110,7 +111,7 @@ const update = (block: number, index: number, sender = client) => ({
 describe('conflicts and advice of other records', () => {
   it('proposes an index from the warning in the log of a Go peer', async () => {
     await using server = await serve(
-      logRecords('test/vectors/broken-networks/microfab-couchdb-query/microfab.log', 'all'),
+      logRecords(vectorPath('broken-networks/microfab-couchdb-query/microfab.log'), 'all'),
     );
     expect((await adviceOf(server)).items).toMatchObject([{ kind: 'index', fields: ['owner'] }]);
   });

@@ -3,6 +3,7 @@ import { recordsOf } from '#test/unit/assembleRecorded.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { TraceSummary } from '#trace/trace.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { type TraceConditions, TraceFilter } from './traceFilter.ts';
 
 let store: TraceStore;
@@ -10,7 +11,7 @@ let all: readonly TraceSummary[];
 
 beforeAll(async () => {
   store = await openSqliteStore(':memory:');
-  await store.append(recordsOf('localnet/recording', 'all', true));
+  await store.append(recordsOf(vectorPath('fabric-v3.1.5'), 'all', true));
   while ((await store.refresh()).remaining > 0) {}
   all = (await store.changes(0, { limit: 10_000 })).traces;
 });

@@ -11,6 +11,7 @@ import { VIEWS } from '../inbox/schemas.ts';
 import { OPERATIONS } from '../operations.ts';
 import type { Principal } from '../http/principal.ts';
 import type { Role } from '#base/settings/roles.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 
 /** Calls every operation as every kind of user, and searches the responses for names that members of Org1 must not see. */
 
@@ -73,7 +74,7 @@ function ofOrg2(txId: string, node: string, ms: number) {
 }
 
 const RECORDS = [
-  ...recordsOf('test/vectors/fabric-v2.5.9', 'all', true),
+  ...recordsOf(vectorPath('fabric-v2.5.9'), 'all', true),
   ...blockRecords({ number: 900, txs: { [SHARED]: 'MVCC_READ_CONFLICT', [PRIVATE]: 'MVCC_READ_CONFLICT' } }).filter(
     ({ record: { ftl } }) => ftl.tx_id === undefined,
   ),

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { incidentById } from '#diagnosis/incidents/incidentById.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { refreshAll } from '#store/conformance/readEverything.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { logRecords } from '../unit/assembleRecorded.ts';
 import { newPlace } from './freshStore.ts';
 
@@ -9,7 +10,7 @@ test('keeps the IDs of stored incidents when another process adds a log', async 
   const place = newPlace();
   const afterImport = async (node: string) => {
     const store = await place.open();
-    await store.append(logRecords(`test/vectors/fabric-incidents/logs/${node}.log.gz`, 'all'));
+    await store.append(logRecords(vectorPath(`fabric-incidents/logs/${node}.log.gz`), 'all'));
     await refreshAll(store);
     return readIncidents(store);
   };

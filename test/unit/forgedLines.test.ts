@@ -10,6 +10,7 @@ import { type IntakeModules, StreamIntake } from '#collector/pipeline/streamInta
 import { BeatsRig, LOG } from '#test/kit/collector/beatsRig.ts';
 import { filebeatEvents } from '#test/kit/collector/lumberjackClient.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { incidentsOf } from '../truth/incidents/incidentsOf.ts';
 
 const create = (snapshot?: unknown) => createStreamDecoder('auto', { fallbackName: 'peer0' }, snapshot);
@@ -45,7 +46,7 @@ it('finds no incident and one start of each node in a Go network whose client fo
   const records = ['orderer1', 'peer0.org1', 'peer0.org2'].flatMap(
     (node) =>
       decode(
-        gunzipSync(readFileSync(`test/vectors/forged-lines/${node}.log.gz`))
+        gunzipSync(readFileSync(vectorPath(`forged-lines/${node}.log.gz`)))
           .toString()
           .split('\n'),
       ).records,
@@ -132,7 +133,7 @@ const byTime = (lines: readonly string[]) => lines.toSorted((a, b) => clockOf(a)
 
 describe('genuine lines are not mistaken for forged lines', () => {
   const logs = ['orderer1', 'orderer2', 'orderer3'].map((node) =>
-    gunzipSync(readFileSync(`test/vectors/fabric-incidents-v2.5/logs/${node}.log.gz`))
+    gunzipSync(readFileSync(vectorPath(`fabric-incidents-v2.5/logs/${node}.log.gz`)))
       .toString()
       .split('\n')
       .slice(0, 500),

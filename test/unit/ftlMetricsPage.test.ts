@@ -5,8 +5,9 @@ import { ftlMetricsPage } from '../../build/ftlMetricsPage.ts';
 import { familiesOf } from '#test/kit/monitoring/operationsBodies.ts';
 import { RULES } from '#test/kit/monitoring/ruleFiles.ts';
 import { selectorsOf } from '#test/kit/monitoring/promql.ts';
+import { inCheckout } from '#test/kit/setup/vectorPath.ts';
 
-const page = readFileSync('docs/reference/ftl-metrics.md', 'utf8');
+const page = readFileSync(inCheckout('docs/reference/ftl-metrics.md'), 'utf8');
 const named = new Set([...page.matchAll(/^\| `(\w+)`/gm)].map(([, name]) => name!));
 
 describe('the page of FTL’s own metrics', () => {
@@ -32,7 +33,7 @@ describe('the page of FTL’s own metrics', () => {
   });
 
   it('this page and the nodes’ page together list every FTL metric that the rules use', () => {
-    const nodes = readFileSync('docs/reference/metrics.md', 'utf8');
+    const nodes = readFileSync(inCheckout('docs/reference/metrics.md'), 'utf8');
     const asked = RULES.flatMap(({ expr }) => selectorsOf(expr)).map(({ name }) => name);
     const ours = asked.filter((name) => name.startsWith('ftl_'));
     expect(ours.length).toBeGreaterThan(5);

@@ -1,11 +1,12 @@
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { EventEmitter, once } from 'node:events';
 import { expect, it } from 'vitest';
 import { connectArguments, isLoopback, isMachineEngine } from '../kit/setup/loopback.ts';
 import {
   guardChildren,
   guardConnections,
   guardDatagrams,
+  guardListening,
   guardLookUps,
   guardReplacement,
 } from '../kit/setup/loopbackGuard.ts';
@@ -67,6 +68,18 @@ it('refuses a connection to another address, names it, and does not pass it on',
   expect(refused).toEqual(['192.0.2.1:7051']);
   expect(reached).toMatchObject([[{ host: 'refused' }, undefined]]);
   expect(JSON.stringify(reached)).not.toContain('192.0.2.1');
+});
+
+it('treats a fixed port as taken, and passes on free ports and socket files', async () => {
+  const reached: unknown[] = [];
+  const methods: Record<string, (...args: unknown[]) => unknown> = { listen: (target) => reached.push(target) };
+  guardListening(methods);
+  const server = new EventEmitter();
+  for (const target of [0, 21_000, '/run/a.sock', { port: 7051 }]) {
+    methods['listen']?.call(server, target);
+  }
+  expect(await once(server, 'error')).toMatchObject([{ code: 'EADDRINUSE', port: 7051 }]);
+  expect(reached).toEqual([0, 21_000, '/run/a.sock']);
 });
 
 it('refuses datagrams to other hosts, and passes on datagrams to this machine', async () => {

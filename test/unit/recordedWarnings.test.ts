@@ -6,6 +6,7 @@ import { locateJson } from '#collector/decoders/fabricLog/jsonLine.ts';
 import { isIgnored } from '#collector/decoders/fabricLog/rules/ignoredLines.ts';
 import { findCause } from '#diagnosis/causes/findCause.ts';
 import { wordsWithoutNumbers } from '#trace/record/nodeEvents.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 
 function warningsIn(file: string): string[] {
   const bytes = readFileSync(file);
@@ -14,7 +15,7 @@ function warningsIn(file: string): string[] {
 }
 
 test('the catalogue explains every warning and error in the recordings that is not ignored on purpose', () => {
-  const files = globSync('test/vectors/{fabric-*,field-*,broken-networks}/**/*.{log,log.gz}');
+  const files = globSync(vectorPath('{fabric-*,field-*,broken-networks}/**/*.{log,log.gz}'));
   const messages = files.flatMap(warningsIn).flatMap((line) => {
     const head = consoleHead(line);
     const located = line.startsWith('{') ? locateJson(line) : head === -1 ? undefined : locateConsole(line, head);

@@ -14,9 +14,10 @@ import type { TraceStore } from '#store/traceStore.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { downgradeStore } from '#test/kit/trace/olderStore.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { logRecords, recordsOf } from './assembleRecorded.ts';
 
-const FOLDER = 'test/vectors/fabric-incidents';
+const FOLDER = vectorPath('fabric-incidents');
 const LOGS = readdirSync(`${FOLDER}/logs`).map((file) => logRecords(`${FOLDER}/logs/${file}`, 'all'));
 const PARTS = [...LOGS, recordsOf(FOLDER, null, true)];
 

@@ -1,9 +1,9 @@
 import { execFile } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
-import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { inCheckout } from '../setup/vectorPath.ts';
 import { findProgram, TOOLS_FOLDER } from './program.ts';
 
 export const OLDEST_JAVA = 21;
@@ -14,7 +14,9 @@ const DOWNLOAD_MS = 600_000;
 
 /** Downloads from Maven Central with a goal of Maven's dependency plugin. */
 export async function mavenDependency(goal: string, args: readonly string[]): Promise<void> {
-  const command = ['--batch-mode', '--quiet', `${DEPENDENCY_PLUGIN}:${goal}`, ...args];
+  // Maven would fill a repository in the user's home folder, whatever HOME says.
+  const repository = `-Dmaven.repo.local=${join(cacheFolder(), 'maven')}`;
+  const command = ['--batch-mode', '--quiet', repository, `${DEPENDENCY_PLUGIN}:${goal}`, ...args];
   await promisify(execFile)('mvn', command, { timeout: DOWNLOAD_MS });
 }
 
@@ -42,17 +44,9 @@ export async function cached(home: string, make: (work: string) => Promise<strin
   }
 }
 
-/** Returns FTL_CACHE or the user's cache folder. Root gets the system's, because Elasticsearch must run as another user. */
+/** Returns FTL_CACHE or the checkout's cache folder. Root gets the system's, because Elasticsearch must run as another user. */
 export function cacheFolder(): string {
-  const asked = process.env['FTL_CACHE'] ?? '';
-  if (asked !== '') {
-    return asked;
-  }
-  if (process.getuid?.() === 0) {
-    return '/var/cache/fabric-ftl';
-  }
-  const user = process.env['XDG_CACHE_HOME'] ?? '';
-  return join(user === '' ? join(homedir(), '.cache') : user, 'fabric-ftl');
+  return process.env['FTL_CACHE'] || (process.getuid?.() === 0 ? '/var/cache/fabric-ftl' : inCheckout('.cache/java'));
 }
 
 export function findJdk(): string | null {

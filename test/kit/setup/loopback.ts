@@ -16,6 +16,11 @@ export function isLoopback(host: string): boolean {
   return LOOPBACK.check(host.replace(/%.*/s, ''), family === 4 ? 'ipv4' : 'ipv6');
 }
 
+/** Tests get their ports from here upwards, or from the system. */
+export const LOWEST_FREE_PORT = 20_000;
+
+export const isFixedPort = (port: number): boolean => port > 0 && port < LOWEST_FREE_PORT;
+
 /** Whether a path is the socket of the machine's own Docker or Podman. Fabric's sample files name that socket. */
 export function isMachineEngine(path: string): boolean {
   return /^(?:\/host)?(?:\/var)?\/run\/(?:user\/\d+\/)?(?:docker|podman\/podman)\.sock$|\/\.docker\/run\//.test(path);

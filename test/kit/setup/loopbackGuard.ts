@@ -3,7 +3,7 @@ import dgram from 'node:dgram';
 import dns from 'node:dns';
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
-import { type ConnectOptions, connectArguments, isLoopback, isMachineEngine } from './loopback.ts';
+import { type ConnectOptions, connectArguments, isFixedPort, isLoopback, isMachineEngine } from './loopback.ts';
 
 type Any = (...args: unknown[]) => unknown;
 type Methods = Record<string, Any>;
@@ -23,6 +23,7 @@ export function guardLoopback(report: Report, nodeOptions: string): void {
   }
   isGuarding = true;
   guardConnections(net.Socket.prototype as unknown as Methods, report);
+  guardListening(net.Server.prototype as unknown as Methods);
   guardDatagrams(dgram.Socket.prototype as unknown as Methods, report);
   guardLookUps(dns as unknown as Methods, report);
   guardLookUps(dns.promises as unknown as Methods, report);
@@ -73,6 +74,23 @@ function judged(lookUp: LookUp | undefined, report: Report): LookUp {
         found(refuse(report, 'connect', `${host} (${foreign})`));
       }
     });
+  };
+}
+
+/**
+ * A fixed port, such as 3850 or 7051, behaves as if the developer's own FTL or network were using it. So a local network takes free ports,
+ * and a test that needs a fixed port fails on every machine.
+ */
+export function guardListening(server: Methods): void {
+  const listen = server['listen'] as Any;
+  server['listen'] = function guarded(this: Pick<net.Server, 'emit'>, ...args: unknown[]) {
+    const port = Number(connectArguments(args)[0].port);
+    if (!isFixedPort(port)) {
+      return listen.apply(this, args);
+    }
+    const error = new Error(`listen EADDRINUSE: address already in use :${port}. Tests listen only on free ports`);
+    process.nextTick(() => this.emit('error', Object.assign(error, { code: 'EADDRINUSE', syscall: 'listen', port })));
+    return this;
   };
 }
 

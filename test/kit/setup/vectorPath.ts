@@ -1,8 +1,11 @@
 import { join } from 'node:path';
 
-export const VECTORS = join(import.meta.dirname, '../../vectors');
+/** The path of a file of the checkout. Tests run in an empty working folder, so a relative path would not find it. */
+export const inCheckout = (path: string): string => join(import.meta.dirname, '../../..', path);
+
+export const VECTORS = inCheckout('test/vectors');
 /** The recording `fabric-v3.1.5` is part of the product, which plays it for `ftl start --recording`. */
-export const SHIPPED_RECORDING = join(import.meta.dirname, '../../../localnet/recording');
+export const SHIPPED_RECORDING = inCheckout('localnet/recording');
 
 /** The path of a file or folder of recorded data, such as `fabric-v3.1.5/logs`. */
 export function vectorPath(...parts: readonly string[]): string {

@@ -2,10 +2,11 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { decodeFabric } from '#test/kit/logs/recordedLogs.ts';
 import { buildNetwork } from '#trace/topology/buildNetwork.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { LogFacts } from '../../../report/logFacts.ts';
 import { fabricLog } from '../fabricLog.ts';
 
-const vector = (path: string) => readFileSync(`test/vectors/broken-networks/${path}`, 'utf8').split('\n');
+const vector = (path: string) => readFileSync(vectorPath(`broken-networks/${path}`), 'utf8').split('\n');
 const eventsOf = (lines: readonly string[]) =>
   decodeFabric(lines).records.flatMap(({ ftl }) => (ftl.point === 'node.event' ? [ftl] : []));
 const kindsOf = (lines: readonly string[]) => eventsOf(lines).map(({ event, stage }) => `${event} ${stage}`);
