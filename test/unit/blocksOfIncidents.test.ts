@@ -1,9 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { pino } from 'pino';
-import { Registry } from 'prom-client';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
-import { importAll } from '#collector/importAll.ts';
-import { importedRecording } from '#test/kit/collector/importedRecording.ts';
+import { importedRecording, importedVectors } from '#test/kit/collector/importedRecording.ts';
 import { allTraces } from '#test/truth/measure.ts';
 import { assemble } from '#test/kit/trace/assemble.ts';
 import { compareLedgers } from '#diagnosis/ledgers/compareLedgers.ts';
@@ -34,14 +31,7 @@ afterAll(() => Promise.all([...stores.values()].map(async (store) => (await stor
 
 /** Imports files of the vectors, once for all tests. */
 function storeOf(...files: readonly string[]): Promise<TraceStore> {
-  const load = async () => {
-    const store = await openStore('sqlite::memory:');
-    const modules = { store, logger: pino({ level: 'silent' }), registry: new Registry() };
-    const { errors } = await importAll({ paths: files.map((file) => vectorPath(file)) }, modules);
-    expect(errors).toEqual([]);
-    return store;
-  };
-  const store = stores.get(files.join()) ?? load();
+  const store = stores.get(files.join()) ?? importedVectors(files.map((file) => vectorPath(file)));
   stores.set(files.join(), store);
   return store;
 }

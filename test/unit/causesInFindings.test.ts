@@ -1,13 +1,9 @@
-import { globSync, readFileSync } from 'node:fs';
-import { pino } from 'pino';
-import { Registry } from 'prom-client';
+import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { TraceExplainer } from '#diagnosis/traces/traceExplainer.ts';
 import { withIncidents } from '#server/incidents/findIncidents.ts';
-import { importAll } from '#collector/importAll.ts';
 import { importedRecording } from '#test/kit/collector/importedRecording.ts';
 import { allTraces } from '#test/truth/measure.ts';
-import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { Trace } from '#trace/trace.ts';
 import { unattributedFailures } from '#app/cli/unattributedFailures.ts';
@@ -17,10 +13,8 @@ const stores: TraceStore[] = [];
 afterAll(() => Promise.all(stores.map((store) => store.close())));
 
 async function imported(folder: string): Promise<TraceStore> {
-  const store = await openStore('sqlite::memory:');
+  const store = await importedRecording(folder);
   stores.push(store);
-  const paths = globSync(['*.log', 'logs', 'blocks'].map((pattern) => vectorPath(folder, pattern)));
-  await importAll({ paths }, { store, logger: pino({ level: 'silent' }), registry: new Registry() });
   return store;
 }
 

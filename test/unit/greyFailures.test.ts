@@ -1,19 +1,12 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
-import { pino } from 'pino';
-import { Registry } from 'prom-client';
+import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { importAll } from '#collector/importAll.ts';
 import type { Incident } from '#diagnosis/incidents/incident.ts';
-import { openStore } from '#store/openStore.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 import { withChecks } from '#test/truth/incidents/withChecks.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { render } from '#trace/texts/render.ts';
+import { importedRecording } from '#test/kit/collector/importedRecording.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
-import { temporaryFolder } from '../kit/temporaryFolder.ts';
-import { unpackBlocks } from '../kit/blocks/packedBlocks.ts';
 
 interface Truth {
   readonly kind: string;
@@ -30,15 +23,8 @@ const errorsOf = (incidents: readonly Incident[]) =>
 const records: StoredRecord[] = [];
 
 beforeAll(async () => {
-  const [folder, store] = [temporaryFolder(), await openStore('sqlite::memory:')];
+  const store = await importedRecording('fabric-grey-failures');
   try {
-    for (const [number, block] of unpackBlocks(gunzipSync(readFileSync(pathOf('blocks.gz')))).entries()) {
-      writeFileSync(join(folder.path, `supply_${number}.block`), block);
-    }
-    await importAll(
-      { paths: [pathOf('logs'), folder.path] },
-      { store, registry: new Registry(), logger: pino({ level: 'silent' }) },
-    );
     let cursor = null as string | null;
     do {
       const page = await store.exportRecords(cursor);
@@ -46,7 +32,7 @@ beforeAll(async () => {
       cursor = page.next;
     } while (cursor !== null);
   } finally {
-    await store.close().finally(folder.remove);
+    await store.close();
   }
 });
 

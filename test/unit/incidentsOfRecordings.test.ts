@@ -1,9 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { pino } from 'pino';
-import { Registry } from 'prom-client';
 import { describe, expect, test } from 'vitest';
-import { importAll } from '#collector/importAll.ts';
-import { importedRecording } from '#test/kit/collector/importedRecording.ts';
+import { importedVectors } from '#test/kit/collector/importedRecording.ts';
 import { INCIDENT_RECORDINGS } from '#test/truth/cuts/recording.ts';
 import { incidentsOf, settle } from '#test/truth/incidents/incidentsOf.ts';
 import type { Incident, IncidentReport } from '#diagnosis/incidents/incident.ts';
@@ -26,16 +23,9 @@ const imports = new Map<string, Promise<Imported>>();
 function imported(folder: string, files?: readonly string[]): Promise<Imported> {
   const names = files ?? readdirSync(vectorPath(folder)).filter((name) => /^(logs|blocks)$|\.log$/.test(name));
   const key = `${folder} ${names.join()}`;
-  const isWhole = names.includes('logs') && names.includes('blocks');
-  const open = () => (isWhole ? importedRecording(folder) : importFiles(names.map((name) => vectorPath(folder, name))));
+  const open = () => importedVectors(names.map((name) => vectorPath(folder, name)));
   imports.set(key, imports.get(key) ?? open().then(readAndClose));
   return imports.get(key)!;
-}
-
-async function importFiles(paths: readonly string[]): Promise<TraceStore> {
-  const store = await openStore('sqlite::memory:');
-  await importAll({ paths }, { store, registry: new Registry(), logger: pino({ level: 'silent' }) });
-  return store;
 }
 
 async function readAndClose(store: TraceStore): Promise<Imported> {

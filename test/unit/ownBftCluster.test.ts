@@ -1,20 +1,15 @@
-import { pino } from 'pino';
-import { Registry } from 'prom-client';
 import { expect, test } from 'vitest';
-import { importAll } from '#collector/importAll.ts';
-import { openStore } from '#store/openStore.ts';
 import { settle } from '#test/truth/incidents/incidentsOf.ts';
 import type { Incident } from '#diagnosis/incidents/incident.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { render } from '#trace/texts/render.ts';
+import { importedVectors } from '#test/kit/collector/importedRecording.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 
 /** Returns the incidents of a recording, oldest first. */
 async function incidentsIn(path: string): Promise<Incident[]> {
-  const store = await openStore('sqlite::memory:');
+  const store = await importedVectors([vectorPath(`own-bft/${path}`)]);
   try {
-    const modules = { store, registry: new Registry(), logger: pino({ level: 'silent' }) };
-    await importAll({ paths: [vectorPath(`own-bft/${path}`)] }, modules);
     await settle(store);
     return (await readIncidents(store)).incidents.toSorted((a, b) => a.from.localeCompare(b.from));
   } finally {

@@ -1,25 +1,20 @@
-import { pino } from 'pino';
-import { Registry } from 'prom-client';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { drawTrace } from '#app/cli/traceDrawing.ts';
-import { importAll } from '#collector/importAll.ts';
 import { Resources } from '#app/opentelemetry/resources.ts';
 import { spansOf } from '#app/opentelemetry/spansOf.ts';
-import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { incidentsOf, settle } from '#test/truth/incidents/incidentsOf.ts';
 import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { render } from '#trace/texts/render.ts';
 import type { Trace } from '#trace/trace.ts';
+import { importedVectors } from '#test/kit/collector/importedRecording.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 
 let store: TraceStore;
 
 beforeAll(async () => {
-  store = await openStore('sqlite::memory:');
-  const modules = { store, registry: new Registry(), logger: pino({ level: 'silent' }) };
-  await importAll({ paths: [vectorPath('own-raft')] }, modules);
+  store = await importedVectors([vectorPath('own-raft')]);
   await settle(store);
 });
 afterAll(() => store.close());

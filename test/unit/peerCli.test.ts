@@ -1,25 +1,21 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pino } from 'pino';
-import { Registry } from 'prom-client';
 import { afterAll, expect, test } from 'vitest';
-import { importAll } from '#collector/importAll.ts';
 import { readCalls, readProposals } from '#diagnosis/verdict/chaincodeCalls.ts';
 import type { Incident } from '#diagnosis/incidents/incident.ts';
 import { readStatus } from '#server/incidents/describeVerdict.ts';
 import { proposalsIn } from '#server/monitoring/scraping/scrapedProposals.ts';
 import { refreshAll } from '#store/conformance/readEverything.ts';
-import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 import { codesOf, importCase, messagesOf } from '#test/truth/fieldCases/importCase.ts';
 import { countOf } from '#trace/figures.ts';
+import { importedVectors } from '#test/kit/collector/importedRecording.ts';
 
 /** test/vectors/README.md lists the commands. */
 const FILES = ['peer0.org1.log', 'peer0.org2.log', 'blockfile_000000'].map((name) => vectorPath('peer-cli', name));
-const store = await openSqliteStore(':memory:');
+const store = await importedVectors(FILES);
 afterAll(() => store.close());
-await importAll({ paths: FILES }, { store, registry: new Registry(), logger: pino({ level: 'silent' }) });
 await refreshAll(store);
 const found = await importCase(FILES);
 

@@ -1,10 +1,5 @@
-import { globSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
-import { pino } from 'pino';
-import { Registry } from 'prom-client';
+import { globSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { importAll } from '#collector/importAll.ts';
 import type { Incident } from '#diagnosis/incidents/incident.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { PeriodReport } from '#diagnosis/report/periodReport.ts';
@@ -12,12 +7,10 @@ import { readChanges } from '#server/changes/routes.ts';
 import { Journal } from '#server/journal/journal.ts';
 import { readReport } from '#server/report/readReport.ts';
 import { reportHtml } from '#server/report/reportHtml.ts';
-import { openStore } from '#store/openStore.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { english } from '#trace/texts/render.ts';
-import { unpackBlocks } from '../kit/blocks/packedBlocks.ts';
+import { importedVectors } from '#test/kit/collector/importedRecording.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
-import { temporaryFolder } from '../kit/temporaryFolder.ts';
 import type { Fault } from '../perf/faults/recording.ts';
 
 const pathOf = (name: string) => vectorPath('fabric-production-faults', name);
@@ -27,23 +20,14 @@ async function incidentsIn(
   paths: readonly string[],
   inspect?: (store: UserStore) => Promise<void>,
 ): Promise<Incident[]> {
-  const [folder, store] = [temporaryFolder(), await openStore('sqlite::memory:')];
+  const store = await importedVectors([...paths, pathOf('trade.blocks.gz'), pathOf('audit.blocks.gz')]);
   try {
-    for (const channel of ['trade', 'audit']) {
-      for (const [number, block] of unpackBlocks(gunzipSync(readFileSync(pathOf(`${channel}.blocks.gz`)))).entries()) {
-        writeFileSync(join(folder.path, `${channel}_${number}.block`), block);
-      }
-    }
-    await importAll(
-      { paths: [...paths, folder.path] },
-      { store, registry: new Registry(), logger: pino({ level: 'silent' }) },
-    );
     const { incidents, failedChecks } = await readIncidents(store);
     expect(failedChecks).toBeUndefined();
     await inspect?.(store);
     return incidents.filter(({ severity }) => severity !== 'warning').toSorted((a, b) => a.from.localeCompare(b.from));
   } finally {
-    await store.close().finally(folder.remove);
+    await store.close();
   }
 }
 

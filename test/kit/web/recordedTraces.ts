@@ -1,16 +1,8 @@
-import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
-import { pino } from 'pino';
-import { Registry } from 'prom-client';
-import { importAll } from '#collector/importAll.ts';
-import { openStore } from '#store/openStore.ts';
+import { existsSync, globSync } from 'node:fs';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { Trace, TraceSummary } from '#trace/trace.ts';
-import { unpackBlocks } from '../blocks/packedBlocks.ts';
-import { importedRecording } from '../collector/importedRecording.ts';
+import { importedRecording, importedVectors } from '../collector/importedRecording.ts';
 import { VECTORS, vectorPath } from '../setup/vectorPath.ts';
-import { temporaryFolder } from '../temporaryFolder.ts';
 
 /** Folders that hold one recording each. */
 const NETWORKS = [
@@ -48,19 +40,10 @@ export async function recordedTraces(name: string, most: number): Promise<Trace[
 const kindOf = (one: TraceSummary) =>
   JSON.stringify([one.function, one.state, one.code, one.findings.map(({ code }) => code)]);
 
-async function imported(name: string): Promise<TraceStore> {
-  if (NETWORKS.includes(name) && existsSync(vectorPath(name, 'blocks'))) {
-    return importedRecording(name);
-  }
-  using folder = temporaryFolder();
-  const blocks = globSync(vectorPath(name, '*blocks.gz')).flatMap((path) =>
-    unpackBlocks(gunzipSync(readFileSync(path))),
-  );
-  blocks.forEach((block, index) => writeFileSync(join(folder.path, `${index}.block`), block));
-  const paths = blocks.length === 0 ? [vectorPath(name)] : [vectorPath(name, 'logs'), folder.path];
-  const store = await openStore('sqlite::memory:');
-  await importAll({ paths }, { store, registry: new Registry(), logger: pino({ level: 'silent' }) });
-  return store;
+function imported(name: string): Promise<TraceStore> {
+  const hasBlocks = globSync(['blocks', '*blocks.gz'].map((part) => vectorPath(name, part))).length > 0;
+  const isNetwork = hasBlocks && existsSync(vectorPath(name, 'logs'));
+  return isNetwork ? importedRecording(name) : importedVectors([vectorPath(name)]);
 }
 
 async function summariesIn(store: TraceStore): Promise<TraceSummary[]> {
