@@ -8,7 +8,8 @@ import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { type OpenIdServer, openIdServer } from '#test/kit/server/openIdServer.ts';
 import { type PrefixProxy, prefixProxy } from '#test/kit/server/prefixProxy.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
+import { savedPath } from './downloads.ts';
 import { openTraceMenu } from './navigation.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
@@ -42,7 +43,7 @@ let visitor: WatchedPage;
 beforeAll(async () => {
   [ftl, browser] = await Promise.all([
     startFtl({ imports: [RECORDING], arguments: ['--sign-in', 'required'] }),
-    launchChromium(),
+    openChromium(),
   ]);
   [administrator, reader] = await Promise.all([openPage(browser, ftl.url), openPage(browser, ftl.url)]);
 });
@@ -189,7 +190,7 @@ test('keeps pages, links, downloads and other networks under the base path', asy
     page.waitForEvent('download'),
     page.getByRole('link', { name: 'JSON', exact: true }).click(),
   ]);
-  expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toHaveProperty('records');
+  expect(JSON.parse(readFileSync(await savedPath(download), 'utf8'))).toHaveProperty('records');
   await page.goto(`${proxy.url}/networks`);
   const food = page.getByRole('rowheader').getByRole('link', { name: 'food' });
   await food.waitFor();

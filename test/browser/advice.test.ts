@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
 const inVectors = (path: string) => fileURLToPath(new URL(`../vectors/${path}`, import.meta.url));
@@ -12,7 +12,7 @@ let browser: Browser;
 
 beforeAll(async () => {
   const imports = [inVectors('fabric-incidents/logs'), inVectors('fabric-incidents/blocks')];
-  [ftl, browser] = await Promise.all([startFtl({ imports, command: 'serve' }), launchChromium()]);
+  [ftl, browser] = await Promise.all([startFtl({ imports, command: 'serve' }), openChromium()]);
 });
 afterAll(async () => {
   await browser?.close();

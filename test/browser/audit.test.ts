@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openEntry } from './navigation.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
@@ -15,7 +15,7 @@ let opened: WatchedPage;
 let page: Page;
 
 beforeAll(async () => {
-  [ftl, browser] = await Promise.all([startFtl({ imports: [RECORDING] }), launchChromium()]);
+  [ftl, browser] = await Promise.all([startFtl({ imports: [RECORDING] }), openChromium()]);
 });
 afterAll(async () => {
   await browser?.close();

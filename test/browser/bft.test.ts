@@ -4,7 +4,7 @@ import type { IncidentJson } from '#server/incidents/describeIncident.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { accessibilityProblems } from './accessibility.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
 /** This transaction waited for the frozen leader `orderer0`, and is in block 3. */
@@ -19,7 +19,7 @@ const phasesIn = (panel: Locator) => panel.locator('.bft-phases li > :first-chil
 beforeAll(async () => {
   [ftl, browser] = await Promise.all([
     startFtl({ imports: [vectorPath('own-bft', 'lies')], command: 'serve' }),
-    launchChromium(),
+    openChromium(),
   ]);
 });
 afterAll(async () => {

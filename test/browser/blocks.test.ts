@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { z } from 'zod';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import type { BlockDetails } from '#trace/block.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openEntry } from './navigation.ts';
 import { openPage } from './watchedPage.ts';
 
@@ -13,7 +13,7 @@ const RECORDING = fileURLToPath(new URL('../../localnet/recording', import.meta.
 let ftl: StartedFtl;
 let browser: Browser;
 beforeAll(async () => {
-  [ftl, browser] = await Promise.all([startFtl({ imports: [RECORDING] }), launchChromium()]);
+  [ftl, browser] = await Promise.all([startFtl({ imports: [RECORDING] }), openChromium()]);
 });
 afterAll(async () => {
   await browser?.close();

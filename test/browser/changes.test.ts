@@ -2,13 +2,13 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { SHIPPED_RECORDING } from '#test/kit/setup/vectorPath.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
 let ftl: StartedFtl;
 let browser: Browser;
 beforeAll(async () => {
-  [ftl, browser] = await Promise.all([startFtl({ imports: [SHIPPED_RECORDING], command: 'serve' }), launchChromium()]);
+  [ftl, browser] = await Promise.all([startFtl({ imports: [SHIPPED_RECORDING], command: 'serve' }), openChromium()]);
 });
 afterAll(async () => {
   await browser?.close();

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { findChromium, launchChromium } from './chromium.ts';
+import { findChromium, openChromium } from './chromium.ts';
 
 test('names a browser that does not start, and says what to install', async () => {
-  await expect(launchChromium({ CHROMIUM_PATH: process.execPath })).rejects.toThrow(
+  await expect(openChromium({ CHROMIUM_PATH: process.execPath })).rejects.toThrow(
     /does not start.*apt-get install chromium/,
   );
 });

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { type Browser, chromium } from 'playwright-core';
+import { type Browser, type BrowserServer, chromium, type LaunchOptions } from 'playwright-core';
 import { bundledChromium, type Executable } from './bundledChromium.ts';
 
 const SYSTEM = [
@@ -42,15 +42,27 @@ export async function findChromium(environment: NodeJS.ProcessEnv = process.env)
   return { path, environment: {} };
 }
 
-/** Launches a real Chromium with a fresh profile, which is removed when it closes. */
-export async function launchChromium(environment: NodeJS.ProcessEnv = process.env): Promise<Browser> {
+/** The variable with the address of the Chromium that all files of a suite share. */
+export const SHARED_CHROMIUM = 'TEST_CHROMIUM_URL';
+
+/**
+ * Returns the suite's Chromium, or else launches one with a fresh profile. Either way the caller sees only its own contexts, and closing the
+ * browser closes them.
+ */
+export async function openChromium(environment: NodeJS.ProcessEnv = process.env): Promise<Browser> {
+  const shared = environment[SHARED_CHROMIUM];
+  return shared === undefined ? launched((options) => chromium.launch(options), environment) : chromium.connect(shared);
+}
+
+/** Launches a Chromium to which other processes can connect. */
+export function launchSharedChromium(environment: NodeJS.ProcessEnv): Promise<BrowserServer> {
+  return launched((options) => chromium.launchServer({ ...options, host: '127.0.0.1' }), environment);
+}
+
+async function launched<T>(launch: (options: LaunchOptions) => Promise<T>, environment: NodeJS.ProcessEnv): Promise<T> {
   const found = await findChromium(environment);
   try {
-    return await chromium.launch({
-      executablePath: found.path,
-      args: FLAGS,
-      env: { ...environment, ...found.environment },
-    });
+    return await launch({ executablePath: found.path, args: FLAGS, env: { ...environment, ...found.environment } });
   } catch (cause) {
     throw new Error(`${found.path} does not start. ${ADVICE} It said:\n${String(cause)}`, { cause });
   }

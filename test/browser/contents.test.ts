@@ -6,7 +6,7 @@ import { type ServingFtl, spawnServing } from '#test/kit/processes/servingFtl.ts
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { accessibilityProblems } from './accessibility.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
 /** In the recording, block 81 transfers item22 from Ann to Zoe, and block 40 has a transfer that lost a conflict. */
@@ -22,7 +22,7 @@ let browser: Browser;
 
 beforeAll(async () => {
   const imported = runFtl(['import', ...store, '--contents', 'basic', vectorPath('fabric-v3.1.5/blocks')]);
-  [browser] = await Promise.all([launchChromium(), imported]);
+  [browser] = await Promise.all([openChromium(), imported]);
   ftl = spawnServing(['serve', ...store]);
   url = await ftl.url;
 });

@@ -3,7 +3,8 @@ import { fileURLToPath } from 'node:url';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
+import { savedPath } from './downloads.ts';
 import { openPage } from './watchedPage.ts';
 
 const RECORDING = fileURLToPath(new URL('../vectors/fabric-v2.5.9', import.meta.url));
@@ -11,7 +12,7 @@ const RECORDING = fileURLToPath(new URL('../vectors/fabric-v2.5.9', import.meta.
 let ftl: StartedFtl;
 let browser: Browser;
 beforeAll(async () => {
-  [ftl, browser] = await Promise.all([startFtl({ imports: [RECORDING] }), launchChromium()]);
+  [ftl, browser] = await Promise.all([startFtl({ imports: [RECORDING] }), openChromium()]);
 });
 afterAll(async () => {
   await browser?.close();
@@ -60,7 +61,7 @@ test("stores the acknowledgement and the follow-up of a finding with the user's 
     page.waitForEvent('download'),
     page.getByRole('link', { name: 'Export as CSV' }).click(),
   ]);
-  expect(await readFile(await download.path(), 'utf8')).toContain(",'=2+2,");
+  expect(await readFile(await savedPath(download), 'utf8')).toContain(",'=2+2,");
   // The browser also reports the expected rejection.
   expect(complaints.filter((complaint) => !complaint.includes('409'))).toEqual([]);
 });

@@ -1,20 +1,18 @@
 import { globSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { IS_LONG, sampled } from '#test/kit/setup/testRuns.ts';
+import { inCheckout } from '../kit/setup/vectorPath.ts';
 import { accessibilityProblems } from './accessibility.ts';
 import { interceptApi } from './apiRequests.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { textProblems } from './readableText.ts';
 import { openPage } from './watchedPage.ts';
 
 declare const document: {
   readonly documentElement: { readonly lang: string; readonly scrollWidth: number; readonly clientWidth: number };
 };
-
-const inRepository = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
 /** An address for each route of the page. */
 const ADDRESSES: Readonly<Record<string, (example: Example) => string>> = {
@@ -78,8 +76,8 @@ let browser: Browser;
 let example: Example;
 
 beforeAll(async () => {
-  const imports = [inRepository('localnet/recording')];
-  [ftl, browser] = await Promise.all([startFtl({ imports }), launchChromium()]);
+  const imports = [inCheckout('localnet/recording')];
+  [ftl, browser] = await Promise.all([startFtl({ imports }), openChromium()]);
   // Transactions with problems have the longest texts.
   const answer = await fetch(`${ftl.url}/api/v1/traces?code=MVCC_READ_CONFLICT&limit=2`);
   const { items } = (await answer.json()) as { readonly items: readonly { readonly txId: string }[] };
@@ -93,7 +91,7 @@ afterAll(async () => {
 });
 
 test('covers every route of the app with a test address', () => {
-  const routes = readFileSync(inRepository('web/src/app.tsx'), 'utf8').matchAll(/<Route\s+path="(?<path>[^"]+)"/g);
+  const routes = readFileSync(inCheckout('web/src/app.tsx'), 'utf8').matchAll(/<Route\s+path="(?<path>[^"]+)"/g);
   expect(Object.keys(ADDRESSES).toSorted()).toEqual(
     Array.from(routes, ({ groups }) => groups?.['path'] ?? '').toSorted(),
   );
@@ -240,7 +238,7 @@ const WITHOUT_DATA = new Set([...WITHOUT_SERVER, '/account', '/accounts', '/audi
 test('shows a placeholder on every page while the server is slow, then renders the data of a single log', {
   timeout: 300_000,
 }, async () => {
-  const partial = await startFtl({ imports: globSync(inRepository('localnet/recording/logs/peer0.org1.*')) });
+  const partial = await startFtl({ imports: globSync(inCheckout('localnet/recording/logs/peer0.org1.*')) });
   try {
     const problems: string[] = [];
     await visitAll(partial.url, 2, async (page, path, route) => {

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { getOrMake } from '#base/getOrMake.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { VECTORS } from '#test/kit/setup/vectorPath.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { expectFigure, listed } from './listed.ts';
 import { openPage } from './watchedPage.ts';
 
@@ -44,7 +44,7 @@ beforeAll(async () => {
   [troubled, twoChannels, browser] = await Promise.all([
     serve('fabric-incidents'),
     serve('field-two-channels'),
-    launchChromium(),
+    openChromium(),
   ]);
 });
 afterAll(async () => {

@@ -5,7 +5,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { DAY_MS } from '#base/timeUnits.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openEntry } from './navigation.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
@@ -67,7 +67,7 @@ beforeAll(async () => {
   );
   const commits = join(folder, 'commits.ndjson');
   writeFileSync(commits, commitsWithSlowPeer());
-  [ftl, browser] = await Promise.all([startFtl({ imports: [RECORDING, records, commits] }), launchChromium()]);
+  [ftl, browser] = await Promise.all([startFtl({ imports: [RECORDING, records, commits] }), openChromium()]);
 });
 afterAll(async () => {
   await browser?.close();

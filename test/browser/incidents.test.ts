@@ -7,7 +7,8 @@ import { openStore } from '#store/openStore.ts';
 import { unreadMarkKey } from '#trace/checkpoints/unreadMarks.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { accessibilityProblems } from './accessibility.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
+import { savedPath } from './downloads.ts';
 import { openEntry, pickRange, timePicker, verdictOf } from './navigation.ts';
 import { openPage } from './watchedPage.ts';
 
@@ -36,7 +37,7 @@ beforeAll(async () => {
   [recovered, crashing, browser] = await Promise.all([
     startFtl({ imports: [inVectors('fabric-incidents/logs'), inVectors('fabric-incidents/blocks')], command: 'serve' }),
     startFtl({ imports: globSync(inVectors('broken-networks/raft-log-lost/*.log')) }),
-    launchChromium(),
+    openChromium(),
   ]);
   ({ items: incidents } = (await (await fetch(at(recovered, '/api/v1/incidents'))).json()) as { items: Listed[] });
   quorum = incidents.find(({ kind }) => kind === 'quorum_lost')!;
@@ -70,7 +71,7 @@ test('an ended incident leads from the overview to its cause, its transactions a
     page.waitForEvent('download'),
     page.getByRole('link', { name: 'CSV' }).click(),
   ]);
-  const lines = (await readFile(await download.path(), 'utf8')).trim().split('\n');
+  const lines = (await readFile(await savedPath(download), 'utf8')).trim().split('\n');
   expect(lines.length - 1).toBe(Object.values(quorum.transactions).reduce((sum, count) => sum + count));
 
   await page.getByRole('link', { name: `${quorum.transactions.lost} lost` }).click();

@@ -3,7 +3,8 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { SHIPPED_RECORDING } from '#test/kit/setup/vectorPath.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
+import { savedPath } from './downloads.ts';
 import { openPage } from './watchedPage.ts';
 
 declare const window: { readonly __ftlGraph?: { getNodeData(): unknown[] } };
@@ -13,7 +14,7 @@ let browser: Browser;
 beforeAll(async () => {
   [ftl, browser] = await Promise.all([
     startFtl({ imports: ['--contents', 'basic', SHIPPED_RECORDING], command: 'serve' }),
-    launchChromium(),
+    openChromium(),
   ]);
 });
 afterAll(async () => {
@@ -127,7 +128,7 @@ test('leads from the trace of a conflict to its key, with the winner, the value 
     page.waitForEvent('download'),
     page.getByRole('link', { name: 'CSV' }).click(),
   ]);
-  expect(readFileSync(await download.path(), 'utf8')).toContain(txId);
+  expect(readFileSync(await savedPath(download), 'utf8')).toContain(txId);
 
   await page.getByLabel('Value after block').fill('1');
   await page.keyboard.press('Enter');

@@ -3,7 +3,7 @@ import type { StoredRecord } from '#trace/record/record.ts';
 import { blockRecords, client, orderer, P1, peer, record, txIdOf } from '#store/conformance/exampleRecords.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import { startFtl } from '#test/kit/processes/startFtl.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
 const CHANNEL = 'mychannel';
@@ -25,7 +25,7 @@ const ordererSilence = (stage: 'began' | 'ended', ms: number) =>
 test('the open page of a settled transaction shows a cause that is found later, and its end', async () => {
   await using stack = new AsyncDisposableStack();
   const ftl = stack.adopt(await startFtl({ imports: [] }), (started) => started.stop());
-  const browser = stack.adopt(await launchChromium(), (launched) => launched.close());
+  const browser = stack.adopt(await openChromium(), (launched) => launched.close());
   const store = stack.adopt(await openSqliteStore(ftl.store.slice('sqlite:'.length)), (opened) => opened.close());
   const { page, complaints } = stack.use(await openPage(browser, ftl.url));
   const finding = (words: RegExp) => page.locator('.findings li').filter({ hasText: words });

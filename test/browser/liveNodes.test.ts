@@ -7,7 +7,7 @@ import { LiveNetwork } from '#test/kit/processes/liveNetwork.ts';
 import { RunningPrometheus, type Target } from '#test/kit/monitoring/prometheus.ts';
 import { following } from '#test/kit/processes/servingFtl.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { scraped } from './scraped.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
@@ -42,7 +42,7 @@ beforeAll(async () => {
     arguments: [...following(folder), '--operations', folder.prometheusTargets, ...watched],
   });
   stack.defer(() => ftl.stop());
-  browser = await launchChromium();
+  browser = await openChromium();
   stack.defer(() => browser.close());
   const endorsed = await network.endorse(['put', 'a', '1']);
   ({ txId } = endorsed.proposal);

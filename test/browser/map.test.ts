@@ -11,7 +11,7 @@ import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 import { VECTORS, vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { consortiumChannel, consortiumRecords, consortiumStarts } from '#test/kit/web/consortium.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { drawnMap, mapProblems } from './drawnMap.ts';
 import { openPage } from './watchedPage.ts';
 
@@ -36,7 +36,7 @@ beforeAll(async () => {
   await store.refresh({ limit: 100 });
   await store.close();
   const ftl = stack.adopt(spawnServing(['serve', '--store', storeIn(path)]), async (one) => void (await one.end()));
-  browser = stack.use(await launchChromium());
+  browser = stack.use(await openChromium());
   generated = await ftl.url;
 });
 afterAll(() => stack.disposeAsync());

@@ -8,7 +8,7 @@ import type { z } from 'zod';
 import type { Statistics as StatisticsSchema } from '#server/statistics/schemas.ts';
 import { type StartedFtl, startFtl } from '../kit/processes/startFtl.ts';
 import { type Call, callsOf, participantsOf } from '../../web/src/shared/map/calls.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { GoNode } from './goNode.ts';
 import { openEntry } from './navigation.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
@@ -60,7 +60,7 @@ beforeAll(async () => {
       targetOf(nobody, STRANGER, 'peer'),
     ]),
   );
-  browser = await launchChromium();
+  browser = await openChromium();
   stack.defer(() => browser.close());
   ftl = await startFtl({ imports: [RECORDING], arguments: ['--operations', operations] });
   stack.defer(() => ftl.stop());

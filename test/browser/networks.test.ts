@@ -9,7 +9,7 @@ import { runFtl } from '#test/kit/processes/ftlProcess.ts';
 import { type ServingFtl, spawnServing } from '#test/kit/processes/servingFtl.ts';
 import { exampleRecords } from '#store/conformance/exampleRecords.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { expectFigure } from './listed.ts';
 import { pickRange } from './navigation.ts';
 import { openPage } from './watchedPage.ts';
@@ -40,7 +40,7 @@ beforeAll(async () => {
   const networks = { trade: { title: '贸易联盟', store: stores.trade }, food: { store: stores.food } };
   writeFileSync(config, JSON.stringify({ networks }));
   ftl = spawnServing(['serve', '--config', config]);
-  [browser, url] = await Promise.all([launchChromium(), ftl.url]);
+  [browser, url] = await Promise.all([openChromium(), ftl.url]);
   url = url.replace(/\/networks$/, '');
 });
 afterAll(async () => {

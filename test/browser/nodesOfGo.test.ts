@@ -11,7 +11,7 @@ import { nodeTargets } from '#server/monitoring/nodes/nodeTarget.ts';
 import { testServer } from '../kit/server/runningServer.ts';
 import { RunningPrometheus } from '../kit/monitoring/prometheus.ts';
 import { type StartedFtl, startFtl } from '../kit/processes/startFtl.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { GoNode } from './goNode.ts';
 import { scraped } from './scraped.ts';
 import { openEntry, pickRange } from './navigation.ts';
@@ -66,7 +66,7 @@ beforeAll(async () => {
   stack.defer(() => rmSync(folder, { recursive: true, force: true }));
   operations = join(folder, 'targets.json');
   writeFileSync(operations, JSON.stringify(targets()));
-  browser = await launchChromium();
+  browser = await openChromium();
   stack.defer(() => browser.close());
 });
 afterAll(() => stack.disposeAsync());

@@ -7,7 +7,7 @@ import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { blockRecords, START, stored, txIdOf } from '#store/conformance/exampleRecords.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { expectFigure } from './listed.ts';
 import { verdictOf } from './navigation.ts';
 import { openPage } from './watchedPage.ts';
@@ -23,7 +23,7 @@ beforeAll(async () => {
   const records = [...dayOf(1, today - DAY_MS, 0), ...dayOf(BLOCKS + 1, today, 700)];
   const file = join(folder.path, 'records.jsonl');
   writeFileSync(file, records.map(({ record }) => `${JSON.stringify(record)}\n`).join(''));
-  [ftl, browser] = await Promise.all([startFtl({ imports: [file] }), launchChromium()]);
+  [ftl, browser] = await Promise.all([startFtl({ imports: [file] }), openChromium()]);
 });
 afterAll(async () => {
   await browser?.close();

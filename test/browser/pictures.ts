@@ -13,7 +13,7 @@ import { runFtl } from '#test/kit/processes/ftlProcess.ts';
 import { spawnServing } from '#test/kit/processes/servingFtl.ts';
 import { codeBlocks, commandsOf } from '../unit/docs/codeBlocks.ts';
 import { ROOT } from '../unit/docs/pages.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
 const ENGLISH = { locale: 'en-GB', images: 'docs/images' };
@@ -26,7 +26,7 @@ const commands = codeBlocks('docs/tutorial.md').flatMap(({ language, text }) =>
 );
 
 using folder = mkdtempDisposableSync(join(tmpdir(), 'ftl-pictures-'));
-await using browser = await launchChromium();
+await using browser = await openChromium();
 const ftl = spawnServing(['start'], { cwd: folder.path });
 
 async function runNextCommand(): Promise<void> {

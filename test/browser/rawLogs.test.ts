@@ -6,7 +6,7 @@ import { spawnServing } from '#test/kit/processes/servingFtl.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { accessibilityProblems } from './accessibility.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
 const TRANSFER = '71695a8e';
@@ -24,7 +24,7 @@ test("a transaction's page shows the nodes' log lines around it, until a mask is
   const ftl = spawnServing(['serve', ...store]);
   onTestFinished(async () => void (await ftl.end()));
   const url = await ftl.url;
-  await using browser = await launchChromium();
+  await using browser = await openChromium();
   await using watched = await openPage(browser, url);
   const { page, complaints } = watched;
   const open = () => page.getByText('Raw logs', { exact: true }).click();

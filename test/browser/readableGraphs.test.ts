@@ -8,7 +8,8 @@ import { openStore } from '#store/openStore.ts';
 import { storeIn } from '#test/kit/processes/importedStore.ts';
 import { spawnServing } from '#test/kit/processes/servingFtl.ts';
 import { consortiumChannel, consortiumRecords, consortiumTxId } from '#test/kit/web/consortium.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
+import { savedPath } from './downloads.ts';
 import { clickBox, drawnGraph, placeOfBox } from './drawnGraph.ts';
 import { misplacedTexts } from './misplacedTexts.ts';
 import { openTraceMenu } from './navigation.ts';
@@ -52,7 +53,7 @@ beforeAll(async () => {
   await store.close();
   const ftl = spawnServing(['serve', '--store', storeIn(folder)]);
   stack.defer(async () => void (await ftl.end()));
-  browser = await launchChromium();
+  browser = await openChromium();
   stack.defer(() => browser.close());
   url = await ftl.url;
 });
@@ -94,7 +95,7 @@ test.for(CASES)(
       page.waitForEvent('download'),
       page.getByRole('button', { name: 'SVG' }).click(),
     ]);
-    expect(printedPoints(readFileSync(await saved.path(), 'utf8'), PRINTED_WIDTH)).toBeGreaterThanOrEqual(8);
+    expect(printedPoints(readFileSync(await savedPath(saved), 'utf8'), PRINTED_WIDTH)).toBeGreaterThanOrEqual(8);
 
     await page.keyboard.press('Escape');
     await clickBox(page, organisations === 6 ? '▸ Org2' : '20 个组织');

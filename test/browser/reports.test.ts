@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { reportHtml } from '#server/report/reportHtml.ts';
 import { crowdedReport } from '#test/kit/server/crowdedReport.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
 const RECORDING = fileURLToPath(new URL('../../localnet/recording', import.meta.url));
@@ -17,7 +17,7 @@ const PRINTED_WIDTH = 680;
 let ftl: StartedFtl;
 let browser: Browser;
 beforeAll(async () => {
-  [ftl, browser] = await Promise.all([startFtl({ imports: [RECORDING] }), launchChromium()]);
+  [ftl, browser] = await Promise.all([startFtl({ imports: [RECORDING] }), openChromium()]);
 });
 afterAll(async () => {
   await browser?.close();

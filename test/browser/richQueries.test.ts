@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { startFtl } from '#test/kit/processes/startFtl.ts';
 import { OWNER_INDEX_FILE, QUERY_TX, queryRecords } from '#test/kit/queries/queryRecords.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
 test('the advice gives the index file for a rich query, and its transaction lists the queries', async () => {
@@ -16,7 +16,7 @@ test('the advice gives the index file for a rich query, and its transaction list
   );
   const own = await startFtl({ imports: [file], command: 'serve' });
   onTestFinished(() => own.stop());
-  const browser = await launchChromium();
+  const browser = await openChromium();
   onTestFinished(() => browser.close());
   await using opened = await openPage(browser, own.url);
   const { page, complaints } = opened;

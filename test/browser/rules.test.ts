@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
 const RECORDING = fileURLToPath(new URL('../vectors/fabric-v2.5.9', import.meta.url));
@@ -11,7 +11,7 @@ let ftl: StartedFtl;
 let browser: Browser;
 beforeAll(async () => {
   const imports = [RECORDING, '--contents', '*'];
-  [ftl, browser] = await Promise.all([startFtl({ imports, command: 'serve' }), launchChromium()]);
+  [ftl, browser] = await Promise.all([startFtl({ imports, command: 'serve' }), openChromium()]);
 });
 afterAll(async () => {
   await browser?.close();

@@ -5,7 +5,8 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest
 import { TraceList } from '#server/traces/schemas.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { accessibilityProblems } from './accessibility.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
+import { savedPath } from './downloads.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
 const RECORDING = fileURLToPath(new URL('../../localnet/recording', import.meta.url));
@@ -18,7 +19,7 @@ let page: Page;
 let now: Date;
 
 beforeAll(async () => {
-  [ftl, browser] = await Promise.all([startFtl({ imports: [RECORDING] }), launchChromium()]);
+  [ftl, browser] = await Promise.all([startFtl({ imports: [RECORDING] }), openChromium()]);
   const { items } = await search('limit=1');
   now = new Date(Date.parse(items[0]?.startedAt ?? '') + 300_000);
 });
@@ -93,11 +94,11 @@ test('lists the failures of today in one click, and downloads them as CSV and ND
   const count = await expectTotal(`hasProblem=true&from=${now.toISOString().slice(0, 10)}T00:00:00Z`);
   const download = page.waitForEvent('download');
   await page.getByRole('link', { name: 'Download CSV' }).click();
-  const table = await readFile(await (await download).path(), 'utf8');
+  const table = await readFile(await savedPath(await download), 'utf8');
   expect(table.trimEnd().split('\r\n')).toHaveLength(count + 1);
   const forPrograms = page.waitForEvent('download');
   await page.getByRole('link', { name: 'NDJSON' }).click();
-  const lines = await readFile(await (await forPrograms).path(), 'utf8');
+  const lines = await readFile(await savedPath(await forPrograms), 'utf8');
   expect(
     lines
       .trimEnd()

@@ -1,5 +1,4 @@
 import { mkdirSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, afterEach, expect, test } from 'vitest';
 import type { TraceList as TraceListSchema, Trace as TraceSchema } from '#server/traces/schemas.ts';
@@ -8,7 +7,8 @@ import { START } from '#store/conformance/exampleRecords.ts';
 import { exampleSpan, traceId } from '#store/conformance/exampleSpans.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import type { z } from 'zod';
-import { launchChromium } from './chromium.ts';
+import { inCheckout } from '../kit/setup/vectorPath.ts';
+import { openChromium } from './chromium.ts';
 import { openEntry, openTraceMenu } from './navigation.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
@@ -27,10 +27,9 @@ declare const window: { __ftlGraph?: GraphView; kept?: GraphView | undefined };
 type Trace = z.infer<typeof TraceSchema>;
 type TraceList = z.infer<typeof TraceListSchema>;
 
-const inRepository = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
-const RECORDING = inRepository('localnet/recording');
+const RECORDING = inCheckout('localnet/recording');
 /** Screenshots for the README and for debugging the test. */
-const PICTURES = inRepository('dist/pictures');
+const PICTURES = inCheckout('dist/pictures');
 
 let ftl: StartedFtl;
 let browser: Browser;
@@ -41,7 +40,7 @@ let complaints: string[];
 
 beforeAll(async () => {
   mkdirSync(PICTURES, { recursive: true });
-  [ftl, browser] = await Promise.all([startFtl({ imports: [RECORDING] }), launchChromium()]);
+  [ftl, browser] = await Promise.all([startFtl({ imports: [RECORDING] }), openChromium()]);
 });
 afterAll(async () => {
   await browser?.close();

@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { startFtl } from '#test/kit/processes/startFtl.ts';
 import { accessibilityProblems } from './accessibility.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
 const LOGS = globSync(join(import.meta.dirname, '../vectors/broken-networks/raft-log-lost/*.log'));
 
 test('an operator silences an incident, plans a maintenance window in the zone of the page, and ends the silence', async () => {
-  const [ftl, browser] = await Promise.all([startFtl({ imports: LOGS }), launchChromium()]);
+  const [ftl, browser] = await Promise.all([startFtl({ imports: LOGS }), openChromium()]);
   onTestFinished(async () => void (await Promise.all([browser.close(), ftl.stop()])));
   await using opened = await openPage(browser, ftl.url);
   const { page, complaints } = opened;

@@ -3,7 +3,7 @@ import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
 import { spawnServing } from '#test/kit/processes/servingFtl.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openEntry } from './navigation.ts';
 import { openPage } from './watchedPage.ts';
 
@@ -18,7 +18,7 @@ test('the sources page names an unreachable engine, and what is missing for a no
   });
   onTestFinished(async () => void (await ftl.end()));
   const url = await ftl.url;
-  const browser = await launchChromium();
+  const browser = await openChromium();
   onTestFinished(() => browser.close());
   const { page } = await openPage(browser, url);
   const link = page.getByRole('link', { name: 'See what FTL reads' });

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { openStore } from '#store/openStore.ts';
 import { unreadMarkKey } from '#trace/checkpoints/unreadMarks.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openEntry, verdictOf } from './navigation.ts';
 import { openPage } from './watchedPage.ts';
 
@@ -14,7 +14,7 @@ const BLOCKS = fileURLToPath(new URL('../../localnet/recording/blocks', import.m
 let ftl: StartedFtl;
 let browser: Browser;
 beforeAll(async () => {
-  [ftl, browser] = await Promise.all([startFtl({ imports: [BLOCKS] }), launchChromium()]);
+  [ftl, browser] = await Promise.all([startFtl({ imports: [BLOCKS] }), openChromium()]);
 });
 afterAll(async () => {
   await browser?.close();

@@ -7,7 +7,8 @@ import { verifyEvidence } from '#evidence/verify/verifyEvidence.ts';
 import { spawnServing } from '#test/kit/processes/servingFtl.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { accessibilityProblems } from './accessibility.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
+import { savedPath } from './downloads.ts';
 import { openTraceMenu } from './navigation.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
@@ -25,7 +26,7 @@ beforeAll(async () => {
   // The copy is deleted after the import, so that evidence files lack their blocks.
   using copy = temporaryFolder();
   cpSync(RECORDING, copy.path, { recursive: true });
-  [ftl, browser] = await Promise.all([startFtl({ imports: [copy.path] }), launchChromium()]);
+  [ftl, browser] = await Promise.all([startFtl({ imports: [copy.path] }), openChromium()]);
   const answer = await fetch(at('/api/v1/traces?code=VALID&chaincode=basic&limit=1'));
   txId = ((await answer.json()) as { items: { txId: string }[] }).items[0]?.txId ?? '';
 });
@@ -77,13 +78,13 @@ test('opens a saved trace file, without links if the store does not have the tra
   await openTraceMenu(page);
   const png = await save('PNG');
   expect(
-    readFileSync(await png.path())
+    readFileSync(await savedPath(png))
       .subarray(1, 4)
       .toString(),
   ).toBe('PNG');
-  const svg = readFileSync(await (await save('SVG')).path(), 'utf8');
+  const svg = readFileSync(await savedPath(await save('SVG')), 'utf8');
   expect(svg).toContain(`Transaction ${txId}`);
-  const json = await (await save('JSON')).path();
+  const json = await savedPath(await save('JSON'));
 
   await page.goto(at('/transactions'));
   await page.getByRole('link', { name: 'open a trace file' }).click();
@@ -119,7 +120,7 @@ test('says before the download that the evidence file lacks its block, and how t
     page.waitForEvent('download'),
     dialog.getByRole('button', { name: 'Save incomplete file' }).click(),
   ]);
-  expect((await verifyEvidence(await download.path())).result).toBe('incomplete');
+  expect((await verifyEvidence(await savedPath(download))).result).toBe('incomplete');
   expect(opened.complaints).toEqual([]);
 });
 
@@ -133,7 +134,7 @@ test('saves an evidence file with its block at once if `ftl serve` has --blocks'
       other.page.waitForEvent('download'),
       other.page.getByRole('button', { name: 'Evidence file' }).click(),
     ]);
-    const { result, statements } = await verifyEvidence(await download.path());
+    const { result, statements } = await verifyEvidence(await savedPath(download));
     expect(result).toBe('correct');
     expect(statements).toContainEqual(expect.objectContaining({ verdict: 'proved', code: 'in_block' }));
   } finally {

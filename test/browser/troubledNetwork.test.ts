@@ -10,7 +10,7 @@ import { CHANNEL, LiveNetwork, STEADY } from '#test/kit/processes/liveNetwork.ts
 import { following } from '#test/kit/processes/servingFtl.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { SteadyClient } from '#test/kit/processes/steadyClient.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
 type Summary = z.infer<typeof TraceList>['items'][number];
@@ -36,7 +36,7 @@ beforeAll(async () => {
   const { folder } = network;
   ftl = await startFtl({ imports: [], arguments: [...following(folder), '--operations', folder.prometheusTargets] });
   stack.defer(() => ftl.stop());
-  browser = await launchChromium();
+  browser = await openChromium();
   stack.defer(() => browser.close());
 });
 afterAll(() => stack.disposeAsync());

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { spawnServing } from '#test/kit/processes/servingFtl.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
 const BLOCKS = fileURLToPath(new URL('../vectors/fabric-v2.5.9/blocks', import.meta.url));
@@ -14,7 +14,7 @@ test('a misspelt mask is named in the terminal, and the page warns while FTL sta
   const ftl = spawnServing(['start', '--store', `sqlite:${folder.path}/ftl.db`, '--blocks', BLOCKS, ...contents]);
   onTestFinished(async () => void (await ftl.end()));
   const url = await ftl.url;
-  const browser = await launchChromium();
+  const browser = await openChromium();
   onTestFinished(() => browser.close());
   await expect
     .poll(async () => (await fetch(`${url}/healthz`)).json())

@@ -3,7 +3,7 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { HABITS, recordsOfAll, SURPRISES } from '#test/kit/behaviour/habitRecords.ts';
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
-import { launchChromium } from './chromium.ts';
+import { openChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
 let server: TestServer;
@@ -13,7 +13,7 @@ beforeAll(async () => {
   const webRoot = join(import.meta.dirname, '../../dist/web');
   [server, browser] = await Promise.all([
     testServer({ webRoot }, recordsOfAll([...HABITS, ...SURPRISES])),
-    launchChromium(),
+    openChromium(),
   ]);
 });
 afterAll(async () => {

@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TraceList } from '#server/traces/schemas.ts';
+import { openChromium } from '../browser/chromium.ts';
+import { openPage } from '../browser/watchedPage.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
 import { type ServingFtl, spawnServing } from '../kit/processes/servingFtl.ts';
 
@@ -30,6 +32,7 @@ async function start(cwd = folder) {
   running.push(ftl);
   const url = await ftl.url;
   return {
+    url,
     printed: () => ftl.printed(),
     async traces() {
       const answer = await fetch(`${url}/api/v1/traces?sort=startedAt&order=desc&limit=1000`);
@@ -65,6 +68,20 @@ async function lowest(): Promise<number> {
   return there.length < 4 ? 0 : Math.min(...there);
 }
 
+/** Pastes an ID into the search box, and returns the text of the page once the transaction's graph is drawn. */
+async function shownAfterSearch(url: string, txId: string): Promise<string> {
+  await using browser = await openChromium();
+  await using opened = await openPage(browser, url);
+  const { page } = opened;
+  await page.goto(url);
+  const box = page.getByLabel('Transaction ID or search');
+  await box.fill(txId);
+  await box.press('Enter');
+  await page.waitForURL(new RegExp(`/trace/mychannel/${txId}`));
+  await page.locator('.graph[data-fitted="true"]').waitFor();
+  return await page.locator('main').innerText();
+}
+
 describe('ftl start with no argument', () => {
   let before = 0;
 
@@ -73,14 +90,16 @@ describe('ftl start with no argument', () => {
     await runFtl(['network', 'create', '--layout', 'layout.yaml'], { cwd: folder });
   });
 
-  it('runs a network and shows transactions that all four peers committed', async () => {
+  it('runs a network and shows transactions that all four peers committed, also in the browser', async () => {
     const ftl = await start();
     const whole = async () =>
       (await ftl.traces()).filter(
         ({ code, committed, missing, chaincode }) =>
           code === 'VALID' && chaincode === 'assets' && committed === 4 && missing === 0,
-      ).length;
-    await expect.poll(whole, { interval: 500 }).toBeGreaterThan(3);
+      );
+    await expect.poll(async () => (await whole()).length, { interval: 500 }).toBeGreaterThan(3);
+    const [{ txId } = { txId: '' }] = await whole();
+    expect(await shownAfterSearch(ftl.url, txId)).toMatch(/assets.*peer1\.org2/s);
     const { nodes } = await status();
     expect(nodes.map(({ state }) => state)).toEqual(Array.from({ length: 6 }, () => 'answers'));
     before = Math.max(...heights({ nodes }));

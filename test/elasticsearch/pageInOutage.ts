@@ -1,4 +1,4 @@
-import { launchChromium } from '../browser/chromium.ts';
+import { openChromium } from '../browser/chromium.ts';
 import { openPage } from '../browser/watchedPage.ts';
 import { spawnServing } from '../kit/processes/servingFtl.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
@@ -17,7 +17,7 @@ export async function firstRowsAround(
     spawnServing(['serve', '--store', store], { cwd: folder.path }),
     async (one) => void (await one.end()),
   );
-  const browser = stack.use(await launchChromium());
+  const browser = stack.use(await openChromium());
   const { page } = stack.use(await openPage(browser, await ftl.url));
   const stream = page.waitForResponse(/\/live\?/);
   await page.goto(`${await ftl.url}/transactions`);

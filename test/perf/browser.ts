@@ -18,7 +18,7 @@ import { startServer } from '#server/httpServer.ts';
 import { webBundle } from '#server/page/webBundle.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { openStore } from '#store/openStore.ts';
-import { launchChromium } from '../browser/chromium.ts';
+import { openChromium } from '../browser/chromium.ts';
 import { LARGE_CHANNEL, largeNetworkRecords, largeTxId } from './largeNetwork.ts';
 import { untilShown } from './untilShown.ts';
 
@@ -61,7 +61,7 @@ if (webRoot === null) {
   throw new Error('build the page first: node build/web.ts');
 }
 const server = await startServer({ port: 0, version: 'perf', webRoot }, { store, logger: pino({ level: 'silent' }) });
-const browser = await launchChromium();
+const browser = await openChromium();
 try {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
   const page = await context.newPage();

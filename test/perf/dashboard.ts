@@ -17,7 +17,7 @@ import type { Browser } from 'playwright-core';
 import { median } from '#base/quantile.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { openStore } from '#store/openStore.ts';
-import { launchChromium } from '../browser/chromium.ts';
+import { openChromium } from '../browser/chromium.ts';
 import { openPage } from '../browser/watchedPage.ts';
 import { ElasticsearchNode } from '../kit/elasticsearch/elasticsearch.ts';
 import { elasticsearchPlace } from '../kit/elasticsearch/elasticsearchDistribution.ts';
@@ -169,7 +169,7 @@ try {
       console.log(name.padEnd(40) + (await ask(url, path)));
     }
     console.log('\nin a browser with an empty cache');
-    const browser = await launchChromium();
+    const browser = await openChromium();
     try {
       for (const [name, page] of Object.entries(PAGES)) {
         console.log(name.padEnd(40) + (await load(browser, url, page)));

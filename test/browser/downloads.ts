@@ -1,0 +1,10 @@
+import { randomUUID } from 'node:crypto';
+import { resolve } from 'node:path';
+import type { Download } from 'playwright-core';
+
+/** Saves a download in the test file's working folder, and returns its path. A shared Chromium does not reveal where it keeps the file. */
+export async function savedPath(download: Download): Promise<string> {
+  const path = resolve(`download-${randomUUID()}`);
+  await download.saveAs(path);
+  return path;
+}
