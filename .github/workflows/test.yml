@@ -4,25 +4,31 @@ on:
   push:
     branches: [main]
   pull_request:
+  # The long run: more cases than on a push, and other cases each time.
+  schedule:
+    - cron: '17 2 * * 6'
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
   quick:
-    name: npm test
+    name: npm start, npm test and checks
     runs-on: ubuntu-24.04
-    timeout-minutes: 15
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with: { node-version: 24, cache: npm }
       - run: npm ci
+      - run: npm run test:start
       - run: npm test
+      - run: npm run check
 
   suite:
     name: ${{ matrix.suite }}
@@ -32,7 +38,7 @@ jobs:
       fail-fast: false
       matrix:
         # The last three print what they skip, unless the runner has TEST_RECORDINGS, LOGSTASH_HOME or FABRIC_BIN.
-        suite: [node, heavy, tools, e2e, browser, elasticsearch, kafka, s3, couchdb, kubernetes, slow, container, recordings, logstash, interop]
+        suite: [oldest-node, heavy, tools, e2e, browser, elasticsearch, kafka, s3, couchdb, kubernetes, slow, container, recordings, logstash, interop]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -40,6 +46,29 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/install ${{ matrix.suite }}
         # A login shell has micromamba.
+        shell: bash -el {0}
+      - run: npm ci
+      - run: npm run test:all -- ${{ matrix.suite }}
+
+  long:
+    name: long form of ${{ matrix.suite }}
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [unit, heavy, tools, e2e, browser, elasticsearch, couchdb, slow]
+    env:
+      TEST_RUNS: 200
+      # The log shows the seed, so that a failure can be repeated.
+      TEST_SEED: ${{ github.run_number }}
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 24, cache: npm }
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/install ${{ matrix.suite }}
         shell: bash -el {0}
       - run: npm ci
       - run: npm run test:all -- ${{ matrix.suite }}

@@ -125,7 +125,7 @@ class Place {
     const output = join(this.root, 'mutation-report.json');
     rmSync(output, { force: true });
     const needsCluster = some.some((file) => file.startsWith('test/elasticsearch/'));
-    const projects = ['unit', 'node', 'heavy', 'slow', ...(needsCluster ? ['elasticsearch'] : [])];
+    const projects = ['unit', 'heavy', 'slow', ...(needsCluster ? ['elasticsearch'] : [])];
     const args = [
       'run',
       ...projects.flatMap((name) => ['--project', name]),

@@ -5,11 +5,11 @@ import { fileURLToPath } from 'node:url';
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
-/** Runs Node in the checkout. @returns whether it exited with 0 */
-export type Launch = (args: readonly string[], environment?: NodeJS.ProcessEnv) => Promise<boolean>;
+/** Runs Node in the checkout, by default the Node of this process. @returns whether it exited with 0 */
+export type Launch = (args: readonly string[], environment?: NodeJS.ProcessEnv, program?: string) => Promise<boolean>;
 
-export const inForeground: Launch = async (args, environment = {}) => {
-  const child = spawn(process.execPath, args, { cwd: ROOT, env: { ...process.env, ...environment }, stdio: 'inherit' });
+export const inForeground: Launch = async (args, environment = {}, program = process.execPath) => {
+  const child = spawn(program, args, { cwd: ROOT, env: { ...process.env, ...environment }, stdio: 'inherit' });
   return (await once(child, 'close'))[0] === 0;
 };
 
@@ -18,9 +18,9 @@ export const inForeground: Launch = async (args, environment = {}) => {
  * longer than Vitest waits for a worker.
  */
 export function inBackground(onOutput: (text: string) => void): Launch {
-  return async (args, environment = {}) => {
+  return async (args, environment = {}, program = process.execPath) => {
     const env = { ...process.env, ...environment };
-    const child = spawn(process.execPath, args, { cwd: ROOT, env, stdio: ['ignore', 'pipe', 'pipe'] });
+    const child = spawn(program, args, { cwd: ROOT, env, stdio: ['ignore', 'pipe', 'pipe'] });
     if (child.pid !== undefined) {
       setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL);
     }

@@ -1,5 +1,5 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { skipReason } from '../kit/setup/needs.ts';
 import { type Launch, ROOT } from './launch.ts';
 import { scratchFolder } from './scratchFolder.ts';
@@ -45,7 +45,7 @@ export const suiteStage = (suite: Suite): Stage => ({
 });
 
 async function runSuite(
-  { name, include, need, servesPage }: Suite,
+  { name, include, need, servesPage, program = process.execPath }: Suite,
   args: readonly string[],
   node: Launch,
 ): Promise<StageResult> {
@@ -54,20 +54,27 @@ async function runSuite(
     const files = globSync([...include], { cwd: ROOT }).toSorted();
     return { ...NOTHING, skips: files.map((file) => `${file}: ${reason}`) };
   }
+  if (!existsSync(program)) {
+    return failed(`${program} is missing. Run .ci/install ${name}`);
+  }
   if (servesPage && !(await node(['build/web.ts', '--if-stale']))) {
     return failed('the page does not build');
   }
   using folder = scratchFolder();
   const report = join(folder.path, 'outcomes.json');
-  const reporters = ['--reporter=default', '--reporter=./test/runner/outcomeReporter.ts'];
+  const reporters = ['progress', 'outcome'].map((one) => `--reporter=./test/runner/${one}Reporter.ts`);
   const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--project', name, '--allowOnly=false', ...reporters];
-  const hasPassed = await node([...vitest, ...args], {
+  const environment = {
+    // Chaincode and scripts look for Node on the PATH.
+    PATH: `${dirname(program)}${delimiter}${process.env['PATH'] ?? ''}`,
     TEST_OUTCOMES: report,
-    TEST_SCRATCH: folder.path,
     TMPDIR: folder.path,
+    // Vitest itself would keep a file in the home folder.
+    XDG_DATA_HOME: folder.path,
     // Share a compile cache, because tests start thousands of processes, each of which would compile the same modules.
     NODE_COMPILE_CACHE: join(ROOT, '.cache/compiled'),
-  });
+  };
+  const hasPassed = await node([...vitest, ...args], environment, program);
   if (!existsSync(report)) {
     return failed('the suite did not finish');
   }

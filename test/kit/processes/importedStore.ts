@@ -13,10 +13,10 @@ async function runImport(folder: string, files: readonly string[]): Promise<void
   }
 }
 
-/** Fills a new store as `ftl import` does. A suite imports each recording once, and each test file gets a copy. */
+/** Fills a new store as `ftl import` does. A test run imports each recording once, and each test file gets a copy. */
 export async function importInto(folder: string, files: readonly string[]): Promise<void> {
   const isUnchanging = files.every((file) => file.startsWith(VECTORS) || file.startsWith(SHIPPED_RECORDING));
   await (isUnchanging
-    ? fillOnce(folder, files.join('\n'), (work) => runImport(work, files))
+    ? fillOnce(folder, files.toSorted().join('\n'), (work) => runImport(work, files))
     : runImport(folder, files));
 }

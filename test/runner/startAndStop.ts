@@ -1,0 +1,58 @@
+import { spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { setTimeout as delay } from 'node:timers/promises';
+import { endProcessesWith } from '../kit/processes/leftProcesses.ts';
+import { ROOT } from './launch.ts';
+
+/**
+ * Does what a new user does before `npm test`: runs `npm start` in the checkout, waits for the page and a valid transaction, and presses
+ * Ctrl-C. This leaves `ftl-data` in the checkout, which the tests must not notice.
+ */
+const PATIENCE_MS = 600_000;
+const STOP_MS = 60_000;
+
+const id = randomUUID();
+// npm gets a process group of its own, as in a terminal.
+const npm = spawn('npm', ['start', '--', '--port', '0', '--no-open'], {
+  cwd: ROOT,
+  detached: true,
+  env: { ...process.env, TEST_START_ID: id },
+  stdio: ['ignore', 'pipe', 'inherit'],
+});
+const closed = once(npm, 'close');
+let printed = '';
+npm.stdout.setEncoding('utf8').on('data', (text: string) => {
+  printed += text;
+  process.stdout.write(text);
+});
+
+const stop = new AbortController();
+const signal = AbortSignal.any([stop.signal, AbortSignal.timeout(PATIENCE_MS)]);
+void closed.then(() => stop.abort(new Error('npm start has ended by itself')));
+process.on('SIGINT', () => stop.abort(new Error('interrupted')));
+
+async function showsValidTransaction(): Promise<boolean> {
+  const url = /FTL is at (http:\/\/\S+)/.exec(printed)?.[1];
+  if (url === undefined) {
+    return false;
+  }
+  const page = await (await fetch(url, { signal })).text();
+  const response = await fetch(`${url}/api/v1/traces?code=VALID`, { signal });
+  const { items } = (await response.json()) as { readonly items: readonly { readonly chaincode: string | null }[] };
+  return page.includes('<script') && items.some(({ chaincode }) => chaincode === 'assets');
+}
+
+try {
+  while (!(await showsValidTransaction())) {
+    await delay(500, undefined, { signal });
+  }
+} finally {
+  if (npm.exitCode === null && npm.signalCode === null) {
+    process.kill(-npm.pid!, 'SIGINT');
+  }
+  for (const { command } of await endProcessesWith(id, STOP_MS)) {
+    process.stderr.write(`npm start has left this running: ${command}\n`);
+    process.exitCode = 1;
+  }
+}
