@@ -1,12 +1,13 @@
 import { createReadStream, createWriteStream, existsSync, statSync } from 'node:fs';
 import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { fileURLToPath } from 'node:url';
 import { createBrotliDecompress } from 'node:zlib';
 import { extract } from 'tar-stream';
 
-const PACKED = fileURLToPath(new URL('../../bin/', import.meta.resolve('@sparticuz/chromium')));
+const PACKED = join(createRequire(import.meta.url).resolve('@sparticuz/chromium'), '../../../bin');
 const CACHE = fileURLToPath(new URL('../../.cache/', import.meta.url));
 
 /** The system's fonts, if it has any, and the package's. */

@@ -77,7 +77,8 @@ async function shownAfterSearch(url: string, txId: string): Promise<string> {
   const box = page.getByLabel('Transaction ID or search');
   await box.fill(txId);
   await box.press('Enter');
-  await page.waitForURL(new RegExp(`/trace/mychannel/${txId}`));
+  await page.waitForURL(({ searchParams }) => searchParams.has('q'));
+  await page.locator(`a[title="${txId}"]`).click();
   await page.locator('.graph[data-fitted="true"]').waitFor();
   return await page.locator('main').innerText();
 }
@@ -99,7 +100,7 @@ describe('ftl start with no argument', () => {
       );
     await expect.poll(async () => (await whole()).length, { interval: 500 }).toBeGreaterThan(3);
     const [{ txId } = { txId: '' }] = await whole();
-    expect(await shownAfterSearch(ftl.url, txId)).toMatch(/assets.*peer1\.org2/s);
+    expect(await shownAfterSearch(ftl.url, txId)).toMatch(/assets\..*All 4 known peers committed/s);
     const { nodes } = await status();
     expect(nodes.map(({ state }) => state)).toEqual(Array.from({ length: 6 }, () => 'answers'));
     before = Math.max(...heights({ nodes }));
