@@ -4,7 +4,7 @@ import type { Reporter, TestModule } from 'vitest/node';
 import type { FileOutcome } from './stageResult.ts';
 
 /** Vitest truncates the values in an error's message, but includes them in full in its diff. */
-const textOf = (error: { message: string; diff?: string | undefined }): string =>
+export const textOf = (error: { message: string; diff?: string | undefined }): string =>
   stripVTControlCharacters(`${error.message} ${error.diff ?? ''}`);
 
 function outcomeOf(module: TestModule): FileOutcome {

@@ -1,9 +1,11 @@
 import { DefaultReporter, type TestModule, type TestSpecification } from 'vitest/node';
+import { textOf } from './outcomeReporter.ts';
+import { cause } from './stageResult.ts';
 
 const EVERY_MS = 10_000;
 
 /**
- * Prints how far a suite is, and each file that fails. A line for each of a thousand files that pass would hide both. In a terminal, Vitest
+ * Prints how far a suite is, and each failure as soon as its file ends. A line for each of a thousand files that pass would hide both. In a terminal, Vitest
  * also shows the files that are running.
  */
 export default class ProgressReporter extends DefaultReporter {
@@ -30,8 +32,17 @@ export default class ProgressReporter extends DefaultReporter {
   }
 
   protected override printTestModule(module: TestModule): void {
-    if (module.state() === 'failed') {
-      super.printTestModule(module);
+    const failures = [
+      ...[module, ...module.children.allSuites()].map((suite) => ({
+        name: 'loading, or a hook',
+        errors: suite.errors(),
+      })),
+      ...Array.from(module.children.allTests('failed'), (test) => ({ name: test.fullName, ...test.result() })),
+    ];
+    for (const { name, errors: [first] = [] } of failures) {
+      if (first !== undefined) {
+        this.log(`failed: ${module.relativeModuleId} > ${name}${cause([textOf(first)])}`);
+      }
     }
   }
 

@@ -35,7 +35,7 @@ export interface FileOutcome {
 const CAUSE_LENGTH = 600;
 
 /** CI may keep only the end of its output, so the summary repeats why something failed. */
-function cause([first]: readonly string[] = []): string {
+export function cause([first]: readonly string[] = []): string {
   return first === undefined ? '' : `\n    ${first.replaceAll(/\s+/g, ' ').slice(0, CAUSE_LENGTH)}`;
 }
 
