@@ -1,8 +1,8 @@
 import { existsSync, globSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { constants, getPriority, setPriority } from 'node:os';
-import { DatabaseSync } from 'node:sqlite';
 import { fileURLToPath } from 'node:url';
 import type { build as viteBuild } from 'vite';
+import { DatabaseSync } from '#base/sqlite.ts';
 import { compressAssets } from './compressAssets.ts';
 import { reaches, TOP_FOLDERS } from './lint/architecture.ts';
 

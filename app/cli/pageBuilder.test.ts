@@ -13,13 +13,13 @@ export default { root, plugins: [{ name: 'count', buildStart }], build: { emptyO
 
 /** A checkout with the real build and a tiny page. */
 function checkOut(folder: string, script: string): void {
-  for (const file of ['build/web.ts', 'build/compressAssets.ts', 'build/lint/architecture.ts']) {
+  for (const file of ['base/sqlite.ts', 'build/web.ts', 'build/compressAssets.ts', 'build/lint/architecture.ts']) {
     cpSync(join(ROOT, file), join(folder, file));
   }
   symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');
   mkdirSync(join(folder, 'web'));
   const files = {
-    'package.json': '{"type":"module"}',
+    'package.json': '{"type":"module","imports":{"#base/*":"./base/*"}}',
     'package-lock.json': '{}',
     'web/vite.config.ts': CONFIG,
     'web/index.html': '<script type="module" src="./main.ts"></script>',

@@ -1,4 +1,5 @@
-import { DatabaseSync, type StatementSync } from 'node:sqlite';
+import type { StatementSync } from 'node:sqlite';
+import { DatabaseSync } from '#base/sqlite.ts';
 import { type BlockView, MAX_BLOCK_TRANSACTIONS } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { NamespaceView } from '#fabric/protos/readWriteSetView.ts';

@@ -1,8 +1,8 @@
 import { closeSync, existsSync, openSync, readSync, rmSync, writeSync } from 'node:fs';
 import { open, rename } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { backup, DatabaseSync } from 'node:sqlite';
 import { makeFolder } from '#base/makeFolder.ts';
+import { backup, DatabaseSync } from '#base/sqlite.ts';
 import { StoreError } from '../errors.ts';
 import { asStoreError, BUSY_TIMEOUT_MS, readableLocation, removeUnusedLog } from './database.ts';
 import { formatOfStore } from './openDatabase.ts';

@@ -1,11 +1,12 @@
 import { existsSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { DatabaseSync, type SQLInputValue, type StatementSync } from 'node:sqlite';
+import type { SQLInputValue, StatementSync } from 'node:sqlite';
 import { BoundedMap } from '#base/boundedMap.ts';
 import { textOfError } from '#base/errorText.ts';
 import { getOrMake } from '#base/getOrMake.ts';
 import { makeFolder } from '#base/makeFolder.ts';
+import { DatabaseSync } from '#base/sqlite.ts';
 import { StoreError, type StoreErrorCode } from '../errors.ts';
 import { copyInto } from './temporaryCopy.ts';
 
