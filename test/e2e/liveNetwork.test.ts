@@ -91,7 +91,7 @@ describe('ftl start with no argument', () => {
     await runFtl(['network', 'create', '--layout', 'layout.yaml'], { cwd: folder });
   });
 
-  it('runs a network and shows transactions that all four peers committed, also in the browser', async () => {
+  it('runs a network and shows transactions that all four peers committed, also in the browser and the terminal', async () => {
     const ftl = await start();
     const whole = async () =>
       (await ftl.traces()).filter(
@@ -101,6 +101,8 @@ describe('ftl start with no argument', () => {
     await expect.poll(async () => (await whole()).length, { interval: 500 }).toBeGreaterThan(3);
     const [{ txId } = { txId: '' }] = await whole();
     expect(await shownAfterSearch(ftl.url, txId)).toMatch(/assets\..*All 4 known peers committed/s);
+    const traced = await runFtl(['trace', txId, '--json'], { cwd: folder });
+    expect([JSON.parse(traced.stdout), traced.stderr]).toMatchObject([{ txId, code: 'VALID' }, '']);
     const { nodes } = await status();
     expect(nodes.map(({ state }) => state)).toEqual(Array.from({ length: 6 }, () => 'answers'));
     before = Math.max(...heights({ nodes }));

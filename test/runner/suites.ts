@@ -29,7 +29,7 @@ export interface Suite {
 }
 
 /** End-to-end tests of the main use case, from logs to traces in the terminal and the browser. They need only what `npm ci` installs. */
-const SMOKE = ['test/e2e/traceCommands.test.ts', 'test/e2e/liveNetwork.test.ts', 'test/browser/searchToTrace.test.ts'];
+const SMOKE = ['test/e2e/liveNetwork.test.ts', 'test/browser/searchToTrace.test.ts'];
 
 const inFolder = (name: string) => ({ name, include: [`test/${name}/**/*.test.ts`], timeoutMs: 300_000 });
 
@@ -45,7 +45,7 @@ const UNIT: Suite = {
   sharesProcesses: true,
 };
 
-const SMOKE_SUITE: Suite = { name: 'smoke', include: SMOKE, timeoutMs: 360_000, workers: 3, servesPage: true };
+const SMOKE_SUITE: Suite = { name: 'smoke', include: SMOKE, timeoutMs: 360_000, servesPage: true };
 
 /** The suites that `npm test` runs. */
 export const QUICK_SUITES: readonly Suite[] = [UNIT, SMOKE_SUITE];
