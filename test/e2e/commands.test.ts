@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Inbox } from '#server/inbox/schemas.ts';
 import { Incident } from '#server/incidents/schemas.ts';
 import { Trace, TraceSummary } from '#trace/trace.ts';
-import { type Finished, finished, runFtl, spawnFtl } from '../kit/processes/ftlProcess.ts';
+import { BIN, type Finished, finished, runFtl, spawnFtl } from '../kit/processes/ftlProcess.ts';
 import { needs, requireProgram } from '#test/kit/setup/needs.ts';
 import { spawnServing } from '../kit/processes/servingFtl.ts';
 
@@ -232,7 +232,7 @@ test('logs plain text to a terminal, and JSON elsewhere', needs('linux'), async 
     level: 40,
     msg: expect.stringMatching(/^core\.yaml not found in /),
   });
-  const command = `'${process.execPath}' bin/ftl.js peer node start`;
+  const command = `'${process.execPath}' '${BIN}' peer node start`;
   const terminal = spawn(requireProgram('script'), ['-qec', command, '/dev/null'], {
     env: { ...process.env, ...environment },
     stdio: ['ignore', 'pipe', 'pipe'],
