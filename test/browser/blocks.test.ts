@@ -59,6 +59,8 @@ test('the search box finds a block by its number, its hash or the beginning of i
   const { page } = opened;
   await page.goto(new URL('/channels', ftl.url).href);
   for (const text of ['12', hash!, hash!.slice(0, 12)]) {
+    // The page redirects to the busiest channel, which would replace a search that is sent in the same moment.
+    await page.waitForURL(({ pathname }) => pathname === '/blocks/mychannel');
     const box = page.getByRole('searchbox', { name: 'Transaction ID or search' });
     await box.fill(text);
     await box.press('Enter');
