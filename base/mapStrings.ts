@@ -1,20 +1,40 @@
 /** No real data is nested deeper, and a hostile record must not overflow the stack. */
 const MAX_DEPTH = 200;
 
+/** Returns the new text. It gets the name of the text's member too. */
+type Change = (text: string, name: string) => string;
+
 /**
- * Changes each string in JSON data, and replaces data that is nested too deeply with null. Returns the same object if nothing changes.
- * @param change gets the name of the member too
+ * Changes each string in JSON data. Returns the same object if nothing changes. Data that is nested too deeply to be copied is replaced with
+ * null if one of its strings would change.
  */
-export function mapStrings<T>(value: T, change: (text: string, name: string) => string, name = '', depth = 0): T {
+export function mapStrings<T>(value: T, change: Change, name = '', depth = 0): T {
   if (typeof value === 'string') {
     return change(value, name) as T;
   }
   if (typeof value !== 'object' || value === null) {
     return value;
   }
-  return depth < MAX_DEPTH
-    ? mapMembers(value, (member, memberName) => mapStrings(member, change, memberName, depth + 1))
-    : (null as T);
+  if (depth >= MAX_DEPTH) {
+    return wouldChange(value, change) ? (null as T) : value;
+  }
+  return mapMembers(value, (member, memberName) => mapStrings(member, change, memberName, depth + 1));
+}
+
+/** Searches without recursion. */
+function wouldChange(whole: object, change: Change): boolean {
+  const left = [whole];
+  for (let next = left.pop(); next !== undefined; next = left.pop()) {
+    for (const [name, member] of Object.entries(next as Record<string, unknown>)) {
+      if (typeof member === 'string' && change(member, name) !== member) {
+        return true;
+      }
+      if (typeof member === 'object' && member !== null) {
+        left.push(member);
+      }
+    }
+  }
+  return false;
 }
 
 /** Copies an object or an array only if a member changes, and keeps the order of its members. */

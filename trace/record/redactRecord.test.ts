@@ -50,3 +50,8 @@ it('neither fails nor shows a secret if a field is nested very deeply', () => {
   const deep: unknown = JSON.parse(`${'['.repeat(20_000)}"password=hunter"${']'.repeat(20_000)}`);
   expect(JSON.stringify(redactRecord(recordWith({}, { deep })))).not.toContain('hunter');
 });
+
+it('keeps a very deeply nested field that has no secret', () => {
+  const record = recordWith({}, { deep: JSON.parse(`${'['.repeat(20_000)}"plain"${']'.repeat(20_000)}`) });
+  expect(redactRecord(record) === record).toBe(true);
+});
