@@ -47,7 +47,8 @@ async function importInto(folder: string, paths: readonly string[]): Promise<voi
       { paths: [...new Set(paths.map((path) => (isPacked(path) ? unpacked.path : path)))] },
       { store, logger: pino({ level: 'silent' }), registry: new Registry() },
     );
-    if (errors.length > 0) {
+    // Some vectors have blocks of Fabric-X, which FTL is meant to refuse.
+    if (errors.some(({ code }) => code !== 'fabric_x')) {
       throw new Error(`not imported: ${JSON.stringify(errors)}`);
     }
   } finally {
