@@ -15,26 +15,32 @@ const storeIn = (folder: string) => openSqliteStore(join(folder, 'ftl.db'));
 const isPacked = (path: string): boolean => path.endsWith('blocks.gz');
 
 /** Returns a private store with the logs and blocks of a recording. Closing the store removes it. */
-export function importedRecording(name: string): Promise<TraceStore> {
-  return importedVectors(['*.log', 'logs', 'blocks', '*blocks.gz'].flatMap((part) => globSync(vectorPath(name, part))));
+export function importedRecording(name: string, refusals: readonly string[] = []): Promise<TraceStore> {
+  return importedVectors(
+    ['*.log', 'logs', 'blocks', '*blocks.gz'].flatMap((part) => globSync(vectorPath(name, part))),
+    refusals,
+  );
 }
 
 /**
  * Returns a private store with these files and folders of the vectors, which may include packed blocks. A run imports the same paths only
  * once. Closing the store removes it.
+ * @param refusals the codes with which FTL may refuse a file. Any other error fails the import
  */
-export async function importedVectors(paths: readonly string[]): Promise<TraceStore> {
+export async function importedVectors(paths: readonly string[], refusals: readonly string[] = []): Promise<TraceStore> {
   if (paths.length === 0) {
     throw new Error('there are no vectors to import');
   }
   const folder = temporaryFolder();
-  await fillOnce(folder.path, `vectors ${paths.toSorted().join('\n')}`, (work) => importInto(work, paths));
+  await fillOnce(folder.path, JSON.stringify(['vectors', paths.toSorted(), refusals]), (work) =>
+    importInto(work, paths, refusals),
+  );
   const store = await storeIn(folder.path);
   const close = store.close.bind(store);
   return Object.assign(store, { close: () => close().finally(folder.remove) });
 }
 
-async function importInto(folder: string, paths: readonly string[]): Promise<void> {
+async function importInto(folder: string, paths: readonly string[], refusals: readonly string[]): Promise<void> {
   using unpacked = temporaryFolder();
   for (const path of paths.filter(isPacked)) {
     for (const [number, block] of unpackBlocks(gunzipSync(readFileSync(path))).entries()) {
@@ -47,8 +53,7 @@ async function importInto(folder: string, paths: readonly string[]): Promise<voi
       { paths: [...new Set(paths.map((path) => (isPacked(path) ? unpacked.path : path)))] },
       { store, logger: pino({ level: 'silent' }), registry: new Registry() },
     );
-    // Some vectors have blocks of Fabric-X, which FTL is meant to refuse.
-    if (errors.some(({ code }) => code !== 'fabric_x')) {
+    if (errors.some(({ code }) => !refusals.includes(code))) {
       throw new Error(`not imported: ${JSON.stringify(errors)}`);
     }
   } finally {

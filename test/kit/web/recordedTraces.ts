@@ -43,7 +43,9 @@ const kindOf = (one: TraceSummary) =>
 function imported(name: string): Promise<TraceStore> {
   const hasBlocks = globSync(['blocks', '*blocks.gz'].map((part) => vectorPath(name, part))).length > 0;
   const isNetwork = hasBlocks && existsSync(vectorPath(name, 'logs'));
-  return isNetwork ? importedRecording(name) : importedVectors([vectorPath(name)]);
+  // Some vectors have blocks of Fabric-X, which FTL is meant to refuse.
+  const refusals = NETWORKS.includes(name) ? [] : ['fabric_x'];
+  return isNetwork ? importedRecording(name, refusals) : importedVectors([vectorPath(name)], refusals);
 }
 
 async function summariesIn(store: TraceStore): Promise<TraceSummary[]> {
