@@ -26,8 +26,8 @@ const TEXTS = defineTexts('incident.gateway', {
   ],
   manyTitle: ['Applications report that they cannot reach further gateways', '应用程序报告无法访问更多网关'],
   manyCause: [
-    'Applications report unanswered calls to more than {count} gateways at the same time, and no collected log shows these calls. This incident combines the gateways that have no incident of their own.',
-    '应用程序报告同一时间对超过 {count} 个网关的调用没有得到响应，已收集的日志中也没有这些调用。此故障汇总了没有单独故障记录的网关。',
+    'Applications report unanswered calls for more than {count} combinations of gateway and channel at the same time, and no collected log shows these calls. This incident covers the combinations that have no incident of their own.',
+    '应用程序报告同一时间有超过 {count} 个网关与通道组合的调用没有得到响应，已收集的日志中也没有这些调用。此故障汇总了没有单独故障记录的组合。',
   ],
   manyRemedy: [
     'Open the affected transactions to see the addresses. If they are not yours, find the sender of these spans, and require a token (--otlp-token-file).',
