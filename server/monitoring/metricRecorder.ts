@@ -7,6 +7,7 @@ import { ChunkBuilder, KEPT_HOURS, MAX_KEY_LENGTH, MAX_SERIES, STEP_MS } from '#
 import { parseSamples } from '#trace/metrics/prometheusText.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
+import { compareText } from '#base/compareText.ts';
 import { type Warning, warningOf } from '../http/warnings.ts';
 import { type NodeRef, nodeRefsOf } from './metricsSource.ts';
 import type { PrometheusClient } from './prometheus/prometheusClient.ts';
@@ -94,7 +95,7 @@ export class MetricRecorder {
     const { store, targets, prometheus } = this.#modules;
     const builder = new ChunkBuilder();
     // The order is fixed, so that the limit drops the same series each time. A counter that comes and goes would look like a burst.
-    for (const [node, { at, text }] of [...this.#scrapes].toSorted(([a], [b]) => (a < b ? -1 : 1))) {
+    for (const [node, { at, text }] of [...this.#scrapes].toSorted(([a], [b]) => compareText(a, b))) {
       for (const { name, labels, value } of parseSamples(text, DIAGNOSED_METRICS)) {
         builder.series({ name, labels: { ...labels, node } })?.(at, value);
       }

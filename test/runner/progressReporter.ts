@@ -5,8 +5,8 @@ import { cause } from './stageResult.ts';
 const EVERY_MS = 10_000;
 
 /**
- * Prints how far a suite is, and each failure as soon as its file ends. A line for each of a thousand files that pass would hide both. In a terminal, Vitest
- * also shows the files that are running.
+ * Prints how far a suite is, and each failure as soon as its file ends. A line for each of a thousand files that pass would hide both.
+ * In a terminal, Vitest also shows the files that are running.
  */
 export default class ProgressReporter extends DefaultReporter {
   #files = 0;
