@@ -8,7 +8,7 @@ const file = (tests: readonly TestOutcome[], hasFailed = false): FileOutcome => 
   hasFailed,
   tests,
 });
-const resultOf = (...files: readonly FileOutcome[]) => suiteResult('/repository', files, false);
+const resultOf = (...files: readonly FileOutcome[]) => suiteResult('/repository', { files, unhandled: [] }, false);
 
 it('names a test that is skipped for a declared need, with the reason', () => {
   expect(resultOf(file([{ name: 'sends', state: 'skipped', skipReason: 'JAEGER_BIN is not set' }]))).toMatchObject({
@@ -28,7 +28,11 @@ it('does not fail the tests that a filter of titles leaves out', () => {
     { name: 'sends', state: 'skipped' },
     { name: 'receives', state: 'passed' },
   ] as const;
-  expect(suiteResult('/repository', [file(tests)], true)).toMatchObject({ passed: 1, failures: [], skips: [] });
+  expect(suiteResult('/repository', { files: [file(tests)], unhandled: [] }, true)).toMatchObject({
+    passed: 1,
+    failures: [],
+    skips: [],
+  });
 });
 
 it('reports a failed hook once, instead of reporting each test that it prevented', () => {
@@ -42,6 +46,15 @@ it('gives the cause of a failed hook and of a failed test in one line each', () 
   expect(resultOf(hook, file([{ name: 'sends', state: 'failed', errors: ['timed out'] }], true)).failures).toEqual([
     'a.test.ts: failed to load, or in a hook\n    port 20001 is in use',
     'a.test.ts > sends\n    timed out',
+  ]);
+});
+
+it('names an error that no test received, with its file and cause', () => {
+  const unhandled = [{ path: '/repository/a.test.ts', text: 'Error: write EPIPE' }, { text: 'Error: a worker died' }];
+  const files = [file([{ name: 'sends', state: 'passed' }])];
+  expect(suiteResult('/repository', { files, unhandled }, false).failures).toEqual([
+    'a.test.ts: unhandled error\n    Error: write EPIPE',
+    'Vitest: unhandled error\n    Error: a worker died',
   ]);
 });
 

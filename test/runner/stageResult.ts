@@ -32,6 +32,18 @@ export interface FileOutcome {
   readonly tests: readonly TestOutcome[];
 }
 
+/** An exception or a rejection that no test or hook received. */
+export interface UnhandledError {
+  /** The file that was running. It is unknown if the error is Vitest's own, as when a worker dies. */
+  readonly path?: string | undefined;
+  readonly text: string;
+}
+
+export interface SuiteOutcome {
+  readonly files: readonly FileOutcome[];
+  readonly unhandled: readonly UnhandledError[];
+}
+
 const CAUSE_LENGTH = 600;
 
 /** CI may keep only the end of its output, so the summary repeats why something failed. */
@@ -43,11 +55,13 @@ export function cause([first]: readonly string[] = []): string {
  * A test that was skipped without a reason from `needs` has failed, unless the caller chose tests by their titles or a failed hook
  * explains it.
  */
-export function suiteResult(root: string, outcomes: readonly FileOutcome[], choosesTests: boolean): StageResult {
+export function suiteResult(root: string, { files, unhandled }: SuiteOutcome, choosesTests: boolean): StageResult {
   let passed = 0;
-  const failures: string[] = [];
+  const failures = unhandled.map(
+    ({ path, text }) => `${path === undefined ? 'Vitest' : relative(root, path)}: unhandled error${cause([text])}`,
+  );
   const skips: string[] = [];
-  for (const { path, hasFailed, errors: ofFile, tests } of outcomes) {
+  for (const { path, hasFailed, errors: ofFile, tests } of files) {
     const file = relative(root, path);
     if (hasFailed && !tests.some(({ state }) => state === 'failed')) {
       failures.push(`${file}: failed to load, or in a hook${cause(ofFile)}`);
@@ -67,5 +81,5 @@ export function suiteResult(root: string, outcomes: readonly FileOutcome[], choo
   if (passed + failures.length + skips.length === 0) {
     failures.push('no test ran');
   }
-  return { passed, failures, skips, files: outcomes.map(({ path, ms }) => ({ name: relative(root, path), ms })) };
+  return { passed, failures, skips, files: files.map(({ path, ms }) => ({ name: relative(root, path), ms })) };
 }

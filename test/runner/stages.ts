@@ -3,7 +3,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { skipReason } from '../kit/setup/needs.ts';
 import { type Launch, ROOT } from './launch.ts';
 import { scratchFolder } from './scratchFolder.ts';
-import { type FileOutcome, NOTHING, type StageResult, suiteResult } from './stageResult.ts';
+import { NOTHING, type StageResult, type SuiteOutcome, suiteResult } from './stageResult.ts';
 import type { Suite } from './suites.ts';
 
 export interface Stage {
@@ -79,6 +79,6 @@ async function runSuite(
     return failed('the suite did not finish');
   }
   const choosesTests = args.some((argument) => /^(?:-t|--testNamePattern)\b/.test(argument));
-  const result = suiteResult(ROOT, JSON.parse(readFileSync(report, 'utf8')) as FileOutcome[], choosesTests);
-  return hasPassed || result.failures.length > 0 ? result : { ...result, failures: ['errors outside of tests'] };
+  const result = suiteResult(ROOT, JSON.parse(readFileSync(report, 'utf8')) as SuiteOutcome, choosesTests);
+  return hasPassed || result.failures.length > 0 ? result : { ...result, failures: ['Vitest failed: see its output'] };
 }
