@@ -27,6 +27,13 @@ it.each([
   'login with password: «hunter» failed',
   'invalid password: «error42»',
   'got passwd=«pw» today',
+  'got DBPASS=«pw» today',
+  'login with password «"two words"» failed',
+  String.raw`{"msg":"the password is «\"pw\"» today"}`,
+  "CREATE USER ann WITH PASSWORD «'pw'»;",
+  'GET /fetch?url=https%3A%2F%2Fann%3A«p%2Bw»%40repo.example.com%2Fcc failed',
+  'fetching https://acme.example.com/cc.tgz?sv=2024-11-04&sig=«Zq7%2BXw9Kv3%3D»&sp=r failed',
+  'fetching https://acme.example.com/cc.tgz?X-Amz-Expires=60&X-Amz-Signature=«5d672d79c15b»: 403',
   'GET /cc?token=«abc»',
   'got access_token=«12345» today',
   'got GITHUB_TOKEN: «abc» today',
@@ -81,7 +88,10 @@ it.each([
   'config &{Password:"" Token:<nil>}',
   'cannot reach http://admin:***',
   'failed to connect to grpcs://peer0.org1.example.com:7051',
-  'bypass=1, spin: 3',
+  'bypass=1, spin: 3, CACHE_BYPASS=1',
+  'GET /fetch?url=https%3A%2F%2Frepo.example.com%3A8443%2Fusers%2Fann%40org1',
+  'the key "password" is missing in "ca.yaml"',
+  'invalid signature=304402207e3f',
 ])('leaves the message %j as it is', (text) => {
   expect(redact(text)).toBe(text);
 });
@@ -143,6 +153,9 @@ it.each([
   'Basic A',
   'bearer=',
   '://a@',
+  '%3A%2F%2Fa%3A',
+  'password "',
+  '&sig=',
   '…token',
   '-----BEGIN PRIVATE KEY-----',
 ])('finishes a long text that repeats %j', (part) => {

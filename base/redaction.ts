@@ -9,7 +9,7 @@ export const REMOVED = '(removed)';
 
 /** A prefilter that matches a part of every rule. Few texts match it, so most texts are scanned only once. */
 const HINT =
-  /pass|pwd|secret|token|pin\b|auth[os]|_auth|(?:api|private).?key|bearer|basic |:\\?\/\\?\/|proxy=|eyJ| -[bu] |--boot|--user|@tcp|LS0tLS1|ftl_/i;
+  /pass|pwd|secret|token|pin\b|auth[os]|_auth|(?:api|private).?key|bearer|basic |:\\?\/\\?\/|%3A%2F%2F|sig(?:nature)?=|proxy=|eyJ| -[bu] |--boot|--user|@tcp|LS0tLS1|ftl_/i;
 
 /** The end of a name whose value is a secret. `_auth` holds npm's credentials, but `client_auth` is a setting. */
 const NAME = String.raw`pass(?:word|wd|phrase)?|pwd|pin|secret(?:[_-]?(?:access[_-]?)?key)?|token|(?<![a-z\d])_auth|authsession|authorization|api[ _-]?key|private[_-]?key(?:_?pem)?`;
@@ -63,12 +63,18 @@ const FORM_RULES: readonly RegExp[] = [
   /(:\/\/[^\s:/@"[]{0,200}:)(?!(?:\d+|port|PORT)(?![\w%])|\*{3}|\(removed\))(?:(?!:\/\/)[^\s"”@…]){1,200}(?=…|$)/g,
   // A URL with escaped slashes, as PHP and some Java libraries write it in JSON.
   /(:\\\/\\\/[^\s:/"]{0,200}:)[^\s"/]{1,200}(?=@)/g,
+  // A URL that is a parameter of another URL.
+  /(%3A%2F%2F(?:(?!%2F|%3A)[\w%.~+-]){0,200}%3A)(?:(?!%2F)[\w%.~+!*-]){1,200}(?=%40)/gi,
+  // The signature of a URL that gives access to a file in Azure, S3 or Google's storage.
+  /((?:[?&]|\\u0026)(?:sig|(?:X-Amz-|X-Goog-)?Signature)=)[\w%+/=-]{8,}/gi,
   // A proxy may be named without a scheme.
   /(proxy="?[^\s:/"]{1,200}:)(?!\/\/)[^\s"]{1,200}(?=@)/gi,
   // An access token in place of the user, as Git hosts accept it.
   /(:\/\/)[\w%.~-]{20,500}(?=(?::\(removed\))?@)/g,
   // The MySQL database of a Fabric CA.
   /(?<![^\s"])([^\s":]+:)[^\s"]{1,200}(?=@tcp\()/g,
+  // A password in quotation marks, as Go's `%q` and the statements of databases write it.
+  /(\bpass(?:word|wd|phrase) (?:is )?)(?:"[^"\n]{1,200}"|\\"[^"\\]{1,200}\\"|'[^'\n]{1,200}')/gi,
   // The first administrator of a Fabric CA, and the user of curl.
   /((?: -[bu]|--boot|--user)[ =]"?[^\s:]{1,200}:)(?!\/\/)[^\s"”]+/g,
   // The scheme of a header without its name. `bearer instrument` and the chaincode `basic` are ordinary words.
@@ -166,7 +172,8 @@ function isSecret(before: string, name: string, assignment: string, value: strin
   }
   if (/^(?:pin|pass)$/i.test(name)) {
     // These two also end ordinary words, such as `bypass`, so they must begin a word or a part of a name in camel case.
-    return !/[a-z]$/i.test(before) || /^P[a-z]/.test(name);
+    // Names of variables may have no separator, as in `DBPASS`.
+    return !/[a-z]$/i.test(before) || /^P[a-z]/.test(name) || (name === 'PASS' && !/(?:BY|COM)$/.test(before));
   }
   if (!/^token$/i.test(name) || CREDENTIAL_TOKEN.test(before) || (name === 'TOKEN' && before.endsWith('_'))) {
     return true;
