@@ -9,6 +9,11 @@ const read = (text: string) => {
 };
 
 describe('PEM', () => {
+  it('reads a block of 20 MB', () => {
+    const large = encodePem('X509 CRL', new Uint8Array(15e6));
+    expect(decodePem(Buffer.from(large))?.bytes.length).toBe(15e6);
+  });
+
   it.each([
     ['as written', pem],
     ['with text around it', `some words\n${pem}more words`],

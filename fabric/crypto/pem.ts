@@ -10,7 +10,9 @@ export interface PemBlock {
 const BEGIN = '-----BEGIN ';
 const END = '\n-----END ';
 const DASHES = '-----';
-const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
+
+/** The length is checked apart, because a repeated group of four characters would overflow the stack in a text of some megabytes. */
+const isBase64 = (text: string): boolean => text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text);
 
 /**
  * The first well-formed block in a text, as Go's `pem.Decode` finds it: skips surrounding text, headers and malformed blocks. Returns
@@ -77,7 +79,7 @@ function decodeBlock(
   }
   const last = lineAt(text, close);
   const encoded = empty ? '' : text.slice(at, end).replaceAll(/[ \t\r\n]/g, '');
-  if (last.text !== '' || !BASE64.test(encoded)) {
+  if (last.text !== '' || !isBase64(encoded)) {
     return null;
   }
   return { type, bytes: Buffer.from(encoded, 'base64'), after: last.next };
