@@ -24,14 +24,14 @@ const TEXTS = defineTexts('incident.gateway', {
     'From the application’s host, check the address, DNS, firewalls, proxies and TLS settings for {address}.',
     '请在应用程序所在主机上检查 {address} 的地址、DNS、防火墙、代理和 TLS 设置。',
   ],
-  manyTitle: ['Applications report that they cannot reach further gateways', '应用程序报告无法访问更多网关'],
+  manyTitle: ['Applications report further calls that no gateway answered', '应用程序报告还有更多调用没有得到网关响应'],
   manyCause: [
     'Applications report unanswered calls for more than {count} combinations of gateway and channel at the same time, and no collected log shows these calls. This incident covers the combinations that have no incident of their own.',
     '应用程序报告同一时间有超过 {count} 个网关与通道组合的调用没有得到响应，已收集的日志中也没有这些调用。此故障汇总了没有单独故障记录的组合。',
   ],
   manyRemedy: [
-    'Open the affected transactions to see the addresses. If they are not yours, find the sender of these spans, and require a token (--otlp-token-file).',
-    '请打开受影响的交易查看地址。如果这些地址不属于您，请找出这些 span 的发送方，并要求使用令牌（--otlp-token-file）。',
+    'Open the affected transactions to see the addresses. If they are not yours, find the sender of these spans. If FTL accepts spans without a token, require one (--otlp-token-file).',
+    '请打开受影响的交易查看地址。如果这些地址不属于您，请找出这些 span 的发送方。如果 FTL 目前无需令牌即可接收 span，请要求使用令牌（--otlp-token-file）。',
   ],
   seen: ['The application {service} reported: “{error}”', '应用程序 {service} 报告：“{error}”'],
 });

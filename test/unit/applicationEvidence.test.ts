@@ -94,7 +94,7 @@ test.each([
   const incidents = await incidentsOf(working(), invented(channelOf), calls([30, 35, 40]));
   expect(incidents).toHaveLength(12);
   expect(incidents.filter(({ place }) => place.nodes.includes(P01.full.id!))).toHaveLength(1);
-  expect(incidents.filter(({ title }) => english(title).includes('further gateways'))).toMatchObject([
+  expect(incidents.filter(({ title }) => english(title).includes('further calls'))).toMatchObject([
     { channel: of, to: null, transactions: { rejected: 90 } },
   ]);
 });
