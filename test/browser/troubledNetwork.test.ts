@@ -9,7 +9,7 @@ import { runFtl } from '#test/kit/processes/ftlProcess.ts';
 import { CHANNEL, LiveNetwork, STEADY } from '#test/kit/processes/liveNetwork.ts';
 import { following } from '#test/kit/processes/servingFtl.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
-import { SteadyClient } from '#test/kit/processes/steadyClient.ts';
+import { LEISURELY_MS, SteadyClient } from '#test/kit/processes/steadyClient.ts';
 import { openChromium } from './chromium.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
@@ -60,7 +60,7 @@ async function findingSays(txId: string, ...parts: readonly RegExp[]): Promise<s
 }
 
 test('a healthy network under steady load shows no alarm', async () => {
-  const client = new SteadyClient(network, { prefix: 'healthy', pauseMs: 200 });
+  const client = new SteadyClient(network, { prefix: 'healthy', pauseMs: LEISURELY_MS });
   const alarms = new Set<string>();
   let seen: readonly Summary[] = [];
   const hasSeenLoad = () => seen.filter(({ state }) => state === 'valid').length > 3;

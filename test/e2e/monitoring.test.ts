@@ -18,7 +18,7 @@ import { LiveNetwork } from '../kit/processes/liveNetwork.ts';
 import { type RunningPrometheus } from '../kit/monitoring/prometheus.ts';
 import { GRAFANA } from '../kit/monitoring/ruleFiles.ts';
 import { spawnServing } from '../kit/processes/servingFtl.ts';
-import { SteadyClient } from '../kit/processes/steadyClient.ts';
+import { LEISURELY_MS, SteadyClient } from '../kit/processes/steadyClient.ts';
 
 type Metrics = z.output<typeof Schemas.NodeMetrics>;
 type State = z.output<typeof Schemas.MonitoringState>;
@@ -127,7 +127,7 @@ describe('the nodes of a live network', () => {
     stack.defer(() => end(scraping));
     // Change it for one minute, so that the change has expired when the other tests are done.
     minute = await put(at(scraping, ORDERER, 'logspec'), 'orderer.common.broadcast=debug:info', 1);
-    const client = new SteadyClient(network, { prefix: 'watched-' });
+    const client = new SteadyClient(network, { prefix: 'watched-', pauseMs: LEISURELY_MS });
     stack.defer(() => client.stop());
 
     const alerting = stack.use(

@@ -23,7 +23,7 @@ import { selectorsOf } from '../kit/monitoring/promql.ts';
 import { GRAFANA, RULES } from '../kit/monitoring/ruleFiles.ts';
 import { following } from '../kit/processes/servingFtl.ts';
 import { type StartedFtl, startFtl } from '../kit/processes/startFtl.ts';
-import { SteadyClient } from '../kit/processes/steadyClient.ts';
+import { LEISURELY_MS, SteadyClient } from '../kit/processes/steadyClient.ts';
 import { tlsMaterial } from '../kit/organization/tlsMaterial.ts';
 import { SENDERS } from './faultyTransactions.ts';
 
@@ -68,7 +68,7 @@ describe('a real Prometheus and Alertmanager', () => {
         ftl: [{ targets: [ftl.url.replace('http://', '')] }],
       }),
     ));
-    client = new SteadyClient(network, { prefix: 'watched-' });
+    client = new SteadyClient(network, { prefix: 'watched-', pauseMs: LEISURELY_MS });
     stack.defer(() => client.stop());
   });
   afterAll(async () => {

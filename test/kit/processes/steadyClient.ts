@@ -8,6 +8,8 @@ import { CHANNEL, type LiveNetwork, STEADY } from './liveNetwork.ts';
 
 /** The pause between two polls, and the default pause between two transactions. */
 const PAUSE_MS = 10;
+/** A pause for tests that need some traffic for minutes. Without it, the network would take all CPU time from the other tests. */
+export const LEISURELY_MS = 200;
 const CALL_MS = 20_000;
 
 /**
