@@ -112,9 +112,11 @@ describe.each(cases)("a Go network monitored by Prometheus with the project's co
     }
   });
 
-  it('fills every recording rule, and fires no unexpected alert', async () => {
+  it("fills every recording rule of Fabric's metrics, and fires no unexpected alert", async () => {
     const recorded = RULES.flatMap(({ record }) => record ?? []).map((expr) => ({ panel: expr, expr }));
-    expect(await unanswered(prometheus, recorded)).toEqual([]);
+    // No FTL runs here. The end-to-end test with Prometheus fills the rules of FTL's own metrics.
+    const ofFabric = recorded.filter((one) => !isOfFtl(one));
+    expect(await unanswered(prometheus, ofFabric)).toEqual([]);
     expect(ALERTS.map(({ alert }) => alert)).toEqual(expect.arrayContaining(BROUGHT_ABOUT));
     const told = webhook.told.filter(({ labels }) => !BROUGHT_ABOUT.includes(labels['alertname']!));
     expect(told).toEqual([]);

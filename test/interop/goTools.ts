@@ -82,6 +82,8 @@ export function goEnvironment(environment: Environment): Record<string, string |
   return {
     PATH: process.env['PATH'],
     HOME: process.env['HOME'],
+    // FTL's nodes would otherwise compile their modules again in each test file's empty home folder.
+    NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'],
     FABRIC_LOGGING_SPEC: 'warning',
     FABRIC_LOGGING_FORMAT: '%{message}',
     ...environment,
