@@ -60,7 +60,7 @@ jobs:
       matrix:
         suite: [unit, heavy, tools, e2e, browser, elasticsearch, couchdb, slow]
     env:
-      TEST_RUNS: 200
+      TEST_RUNS: all
       # The log shows the seed, so that a failure can be repeated.
       TEST_SEED: ${{ github.run_number }}
     steps:

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { range } from '#test/kit/collector/collectorRig.ts';
 import { comparable, HistoryRig, oldestFirst, recordedLedger, SMALL_LIMITS } from '#test/kit/collector/historyRig.ts';
 import { timeOf } from './ledger.ts';
+import { simulationRuns } from '#test/kit/setup/testRuns.ts';
 
 it.each([
   ['fabric-incidents', 'folder'],
@@ -52,7 +53,7 @@ it.each([
           expect(comparable(store.records.values())).toEqual(expected);
         },
       ),
-      { numRuns: Number(process.env['TEST_RUNS'] ?? 2), endOnFailure: true },
+      { numRuns: simulationRuns(2), endOnFailure: true },
     );
   },
 );

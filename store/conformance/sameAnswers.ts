@@ -20,10 +20,10 @@ import {
 import { CROWD } from './arbitraryLedger.ts';
 import { at, client, O1, orderer, P1, P3, START } from './exampleRecords.ts';
 import { allPages, refreshAll } from './readEverything.ts';
+import { IS_LONG, simulationRuns } from '#test/kit/setup/testRuns.ts';
 
-const RUNS = process.env['TEST_RUNS'];
-/** The test options for a test that calls `compareAnswers`. */
-export const TEST_OPTIONS = RUNS === undefined ? {} : { timeout: Number(RUNS) * 60_000 };
+/** The test options for a test that calls `compareAnswers`. No such test has more than five cases in its short form. */
+export const TEST_OPTIONS = IS_LONG ? { timeout: simulationRuns(5) * 60_000 } : {};
 
 /** Times among the records of a block, and between two blocks. */
 const NEAR_BLOCK_MS = [0, 1, 20, 60, BLOCK_MS / 2];
@@ -202,7 +202,7 @@ type OpenTested = (clock: () => number) => Promise<{ readonly store: TraceStore;
 
 /**
  * Checks that a store which receives random records in a random order answers like an SQLite store that receives them in another
- * one, before and after retention. `TEST_RUNS` overrides the number of cases.
+ * one, before and after retention.
  */
 export async function compareAnswers(numRuns: number, open: OpenTested, history = arbitraryHistory): Promise<void> {
   const cases = fc.record({
@@ -253,5 +253,5 @@ export async function assertCases<T>(
 ): Promise<void> {
   const property = fc.asyncProperty(fc.noBias(cases), check);
   // Shrinking is off, because it would fill hundreds of stores. The message names the question whose answers differ.
-  await fc.assert(property, { numRuns: Number(RUNS ?? numRuns), endOnFailure: true });
+  await fc.assert(property, { numRuns: simulationRuns(numRuns), endOnFailure: true });
 }

@@ -5,6 +5,7 @@ import { buildNetwork } from '#trace/topology/buildNetwork.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { type Given, orderer, P1, P2, P3, peer, record, txIdOf } from '../conformance/exampleRecords.ts';
 import { effectsOfChange } from './factEffects.ts';
+import { simulationRuns } from '#test/kit/setup/testRuns.ts';
 
 const channel = 'mychannel';
 const heights = new Map([[channel, new Map([[P2, 3]])]]);
@@ -71,7 +72,7 @@ test('extending a network gives the same answers and effects as building it from
       [network, built] = [next, nextBuilt];
     }
   });
-  fc.assert(property, { numRuns: Number(process.env['TEST_RUNS'] ?? 8), endOnFailure: true });
+  fc.assert(property, { numRuns: simulationRuns(8), endOnFailure: true });
 });
 
 const round = (n: number) =>

@@ -32,7 +32,7 @@ afterAll(async () => {
   folder.remove();
 });
 
-/** `TEST_RUNS` is the number of faults. */
+/** Each seed is one fault. */
 it('four BFT orderers lose nothing and keep equal ledgers under kills and freezes, and each fault is one incident', {
   timeout: 500_000 + 100_000 * seeds.length,
 }, async () => {

@@ -22,12 +22,13 @@ import { CHANNEL } from './interopLayout.ts';
 import { InteropNetwork } from './interopNetwork.ts';
 import { serveChaincode } from './serviceChaincode.ts';
 import { until } from './until.ts';
+import { simulationRuns } from '#test/kit/setup/testRuns.ts';
 
 const FOLDER = fileURLToPath(new URL('../chaincode/bytes', import.meta.url));
 const NAME = 'Bytes';
 const [OURS, GO] = ['peer0.org1.example.com', 'peer0.org2.example.com'];
 const [OUR_SPARE, GO_SPARE] = ['peer1.org1.example.com', 'peer1.org2.example.com'];
-const VALUES = generatedValues(Number(process.env['TEST_RUNS'] ?? 60));
+const VALUES = generatedValues(simulationRuns(60));
 /** A `common.SignaturePolicyEnvelope` that needs no signature. */
 const ANYBODY = '12021200';
 

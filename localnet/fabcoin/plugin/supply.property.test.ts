@@ -6,8 +6,9 @@ import { org2, stranger } from '#test/unit/commitNetwork.ts';
 import { type Coin, coinKey, decodeRequest, encodeCoin, Refusal } from '../chaincode/rules.ts';
 import { mintRequest, type UnsignedRequest } from '../wallet/requests.ts';
 import { Wallet } from '../wallet/wallet.ts';
+import { simulationRuns } from '#test/kit/setup/testRuns.ts';
 
-const RUNS = Number(process.env['TEST_RUNS'] ?? 40);
+const RUNS = simulationRuns(40);
 const WALLETS = [Wallet.generate(), Wallet.generate()] as const;
 const THIEF = Wallet.generate();
 const LABELS = ['USD', 'EUR'] as const;

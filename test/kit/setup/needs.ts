@@ -30,7 +30,7 @@ const NEEDS = {
   JAEGER_BIN: variable('JAEGER_BIN', 'the path of Jaeger 2'),
   containers: { isMet: canRunContainers, reason: 'this machine cannot run containers' },
   TEST_RECORDINGS: variable('TEST_RECORDINGS', 'the folder with the whole recordings'),
-  TEST_RUNS: variable('TEST_RUNS', 'any number, for the tests that take many minutes'),
+  TEST_RUNS: variable('TEST_RUNS', '`all`, for the tests that take many minutes'),
   linux: { isMet: () => process.platform === 'linux', reason: 'this is not Linux' },
   posix: { isMet: () => process.platform !== 'win32', reason: 'this is Windows' },
 } as const;

@@ -1,8 +1,10 @@
-/** Returns the seeds to run. `TEST_SEED` is the first seed, and `TEST_RUNS` is the number of seeds. */
+import { simulationRuns } from '../setup/testRuns.ts';
+
+/** Returns the seeds to run. `TEST_SEED` is the first seed, and `TEST_RUNS` decides the number of seeds. */
 export function simulationSeeds(defaultRuns: number): readonly number[] {
   const given = process.env['TEST_SEED'] ?? '1';
   const first = given === 'random' ? Math.floor(Math.random() * 2 ** 31) : Number(given);
-  return Array.from({ length: Number(process.env['TEST_RUNS'] ?? defaultRuns) }, (_, run) => first + run);
+  return Array.from({ length: simulationRuns(defaultRuns) }, (_, run) => first + run);
 }
 
 /** Runs a simulation with each seed, and adds up what the runs counted. A failure names its seed. */
