@@ -213,6 +213,17 @@ export function keyHistorySuite(newStore: NewStore): void {
       expect(await told(store, { limit: 1 })).toEqual(['logged failed read open']);
     });
 
+    it('counts a failed transaction once if its block also has a duplicate of it', async () => {
+      const [lost, duplicate] = [{ code: MVCC }, { code: 'DUPLICATE_TXID' }];
+      const store = await storeWith(
+        block(1, [update('create', null)]),
+        block(2, [update('twice', null, lost), update('twice', null, duplicate)]),
+        block(3, [{ id: 'other', sets: [writes('x')], ...lost }, update('other', '1:0', duplicate)]),
+      );
+      expect(await told(store, { only: 'failed' })).toEqual(['twice failed write create']);
+      expect(await store.keyCounts(K)).toEqual({ versions: 1, failed: 1 });
+    });
+
     it('keeps the private data of collections apart', async () => {
       const store = await storeWith(block(1, [into('both', 'all', 'org1'), into('second', 'org2')]));
       expect(await told(store)).toEqual([]);

@@ -56,6 +56,7 @@ export class Parts {
     this.shapes = new Shapes(db, this.channels);
     this.shapeSets = new ShapeSets(db);
     this.summaries = new SummaryCodec(this.shapes);
+    db.define('index_in_block', (data) => this.summaries.indexInBlock(data as Uint8Array));
     this.counts = new SummaryCounts(db, levels);
     this.meanings = new Meanings(this.shapes);
   }

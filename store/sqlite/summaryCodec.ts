@@ -207,6 +207,19 @@ export class SummaryCodec {
     return prefix === undefined ? summary : Object.assign({ channel, txId, txIdPrefix: prefix }, summary);
   }
 
+  /** Returns the transaction's index in its block, without decoding the rest. */
+  indexInBlock(data: Uint8Array): number | null {
+    const reader = new ByteReader(data);
+    const bits = reader.uint();
+    if ((bits & BIT.other) !== 0) {
+      return (JSON.parse(reader.text()) as TraceSummary).block?.index ?? null;
+    }
+    if ((bits & BIT.ended) !== 0) {
+      reader.int();
+    }
+    return (bits & BIT.index) === 0 ? null : reader.uint();
+  }
+
   /**
    * Returns the durations of the stages (in the order of `STAGE_NAMES`) and of each edge of `shapes.edges(row.edges)`.
    * @param edges number of edges, or 0 to read only the stages

@@ -93,7 +93,10 @@ function users(parts: Parts, ...[key, role, range]: Parameters<KeyIndexRows['key
 
 function countUsers(parts: Parts, key: ShownKey, role: KeyRole, limit: number): number {
   const { sql, values } = usersSql(parts, key, role, EVERYWHERE);
-  return parts.db.number(`SELECT count(*) FROM (SELECT 1 ${sql} LIMIT ?)`, ...values, limit);
+  // A duplicate in the same block has rows too. The test costs a call for each row, so only failures pay for it, as duplicates fail.
+  const isItself =
+    role === 'failed' ? `AND index_in_block(summary.data) = (place - (${BANDS.failed})) % ${POSITIONS} - 1` : '';
+  return parts.db.number(`SELECT count(*) FROM (SELECT 1 ${sql} ${isItself} LIMIT ?)`, ...values, limit);
 }
 
 function keyNames(parts: Parts, query: KeyNameQuery) {
