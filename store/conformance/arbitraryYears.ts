@@ -24,7 +24,8 @@ export function ledgerBlock(number: number, ms: number): Given[] {
       code: tx.code,
       chaincode: 'basic',
       sender: client,
-      endorsers: [peer(P1)],
+      // A block always has the certificates of its endorsers. Stores rely on that, because a log cannot rename such a peer.
+      endorsers: [{ ...peer(P1), fingerprint: txIdOf('0') }],
     },
   ];
 }
