@@ -31,6 +31,9 @@ const ALSO: Partial<Record<IncidentKind, readonly IncidentKind[]>> = {
 /** These kinds name the affected node, and say that the cause is unknown. */
 const OF_VICTIMS: ReadonlySet<IncidentKind> = new Set<IncidentKind>(['peer_behind', 'node_cut_off']);
 
+/** A gateway's error suggests several causes at once. This suspicion is true if a node was out, which is one of them. */
+const NEEDED_PEER_IS_OUT = /a needed peer has no external endpoint, is down, is cut off/;
+
 /** Returns the statements of a partial recording's incidents that the whole recording contradicts. */
 export function incidentContradictions(whole: RecordedIncidents, part: RecordedIncidents): string[] {
   return part.incidents.flatMap((incident) => {
@@ -49,6 +52,9 @@ export function incidentContradictions(whole: RecordedIncidents, part: RecordedI
     if (kind.startsWith('transactions_') && !isTrueHarm(whole, part, incident)) {
       return `They were not harmed: ${said}`;
     }
+    if (kind.startsWith('transactions_') && incident.certainty !== 'unknown' && !isTrueSuspicion(incident, same)) {
+      return `It had another cause: ${said}`;
+    }
     // A delay is correctly placed at a peer that waits for the blocks of a failed orderer.
     const isOfVictim = OF_VICTIMS.has(kind) || (kind === 'transactions_slow' && incident.place.stage === 'deliver');
     if (!isOfVictim && !nodes.every((node) => guilty.has(wholeId(whole, node)))) {
@@ -62,15 +68,17 @@ export function incidentContradictions(whole: RecordedIncidents, part: RecordedI
   });
 }
 
-/**
- * Whether the incident states no cause, and the whole recording ties most of its transactions to incidents. A partial recording may know
- * only a prefix of an ID.
- */
+const isTrueSuspicion = ({ certainty, cause }: Incident, same: readonly Incident[]): boolean =>
+  certainty === 'suspected' &&
+  NEEDED_PEER_IS_OUT.test(render(cause).en) &&
+  same.some(({ kind }) => OF_NODES.includes(kind));
+
+/** Whether the whole recording ties most of the incident's transactions to incidents. A partial recording may know only a prefix of an ID. */
 function isTrueHarm(whole: RecordedIncidents, part: RecordedIncidents, incident: Incident): boolean {
   const harmed = whole.incidents.flatMap((one) => transactionsOf(whole, one));
   const own = transactionsOf(part, incident);
   const confirmed = own.filter((id) => harmed.some((one) => one.startsWith(id)));
-  return incident.certainty === 'unknown' && confirmed.length > own.length / 2;
+  return confirmed.length > own.length / 2;
 }
 
 const transactionsOf = ({ affected, related }: RecordedIncidents, { id }: Incident): string[] =>
