@@ -2,40 +2,22 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { exampleRecords } from '#store/conformance/exampleRecords.ts';
 import { refreshAll } from '#store/conformance/readEverything.ts';
 import { StoreError } from '#store/errors.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
-import { IS_LONG } from '#test/kit/setup/testRuns.ts';
+import { needs } from '#test/kit/setup/needs.ts';
 import { ElasticsearchNode } from '../kit/elasticsearch/elasticsearch.ts';
 import { askCluster } from './askCluster.ts';
 import { contentsOf } from './contents.ts';
 import { expectedContents, importInto, writeOwnLogs } from './ownLogs.ts';
 import { firstRowsAround } from './pageInOutage.ts';
 
-const KILLS = IS_LONG ? 2 : 1;
-const folder = mkdtempSync(join(tmpdir(), 'ftl-disturbed-'));
+const KILLS = 2;
+let folder: string;
 let node: ElasticsearchNode;
-
-beforeAll(async () => {
-  node = await ElasticsearchNode.start({
-    settings: {
-      // With such a small queue, concurrent writes are refused with 429.
-      'thread_pool.write.size': 1,
-      'thread_pool.write.queue_size': 1,
-      // The interval of disk checks. Elasticsearch allows no shorter interval.
-      'cluster.info.update.interval': '10s',
-      'cluster.routing.allocation.disk.threshold_enabled': true,
-      ...watermarks(ROOMY),
-    },
-  });
-});
-afterAll(async () => {
-  await node.stop();
-  rmSync(folder, { recursive: true, force: true });
-});
 
 /** Watermarks for free disk space. Every disk satisfies `ROOMY`, and no disk satisfies `FULL`. */
 const ROOMY = '1b';
@@ -93,66 +75,87 @@ function observed(
 
 const nothing = () => undefined;
 
-test('loses and duplicates no record when Elasticsearch is killed during an import', async () => {
-  // At least two batches of 5,000 for each kill.
-  const logs = writeOwnLogs(join(folder, 'killed'), 8000 * KILLS);
-  let killed = 0;
-  const kill = async () => {
-    await delay(killed * 15);
-    await node.kill();
-    killed++;
-    await node.restart();
-  };
-  const store = await openStore(`elasticsearch:${node.url}/killed`, { elasticsearch: { retryMs: 1000 } });
-  const during = new Map(Array.from({ length: KILLS }, (_, n) => [2 + 2 * n, kill]));
-  await importInto(observed(store, during, nothing), logs);
-  expect(killed).toBe(KILLS);
-  expect(await contentsOf(store)).toEqual(await expectedContents(logs));
-  await store.close();
-});
+describe('an Elasticsearch node with faults', needs('TEST_RUNS'), () => {
+  beforeAll(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'ftl-disturbed-'));
+    node = await ElasticsearchNode.start({
+      settings: {
+        // With such a small queue, concurrent writes are refused with 429.
+        'thread_pool.write.size': 1,
+        'thread_pool.write.queue_size': 1,
+        // The interval of disk checks. Elasticsearch allows no shorter interval.
+        'cluster.info.update.interval': '10s',
+        'cluster.routing.allocation.disk.threshold_enabled': true,
+        ...watermarks(ROOMY),
+      },
+    });
+  });
+  afterAll(async () => {
+    await node.stop();
+    rmSync(folder, { recursive: true, force: true });
+  });
 
-test('fails with disk_full on a full disk, and resumes without loss when space is freed', async () => {
-  // The disk fills during the second batch, so there must be a third.
-  const logs = writeOwnLogs(join(folder, 'full'), 10_500);
-  const store = await openStore(`elasticsearch:${node.url}/full`);
-  const codes: string[] = [];
-  let freed: Promise<unknown> | undefined;
-  const onError = (code: string) => {
-    codes.push(code);
-    freed ??= ask('/_cluster/settings', { persistent: watermarks(ROOMY) });
-  };
-  await importInto(observed(store, new Map([[2, fillDisk]]), onError), logs);
-  await freed;
-  expect(new Set(codes)).toEqual(new Set(['disk_full']));
-  expect(await contentsOf(store)).toEqual(await expectedContents(logs));
-  await store.close();
-});
+  test('loses and duplicates no record when Elasticsearch is killed during an import', async () => {
+    // At least two batches of 5,000 for each kill.
+    const logs = writeOwnLogs(join(folder, 'killed'), 8000 * KILLS);
+    let killed = 0;
+    const kill = async () => {
+      await delay(killed * 15);
+      await node.kill();
+      killed++;
+      await node.restart();
+    };
+    const store = await openStore(`elasticsearch:${node.url}/killed`, { elasticsearch: { retryMs: 1000 } });
+    const during = new Map(Array.from({ length: KILLS }, (_, n) => [2 + 2 * n, kill]));
+    await importInto(observed(store, during, nothing), logs);
+    expect(killed).toBe(KILLS);
+    expect(await contentsOf(store)).toEqual(await expectedContents(logs));
+    await store.close();
+  });
 
-test('completes concurrent imports when the cluster rejects writes with 429', async () => {
-  const logs = writeOwnLogs(join(folder, 'busy'), 6000);
-  const store = await openStore(`elasticsearch:${node.url}/busy`);
-  // Write from several stores at once. Each must see what the others have written.
-  await Promise.all(
-    Array.from({ length: 4 }, async () => {
-      const own = await openStore(`elasticsearch:${node.url}/busy`);
-      await importInto(own, logs);
-      await own.close();
-    }),
-  );
-  const { nodes } = await ask<{ nodes: Record<string, { thread_pool: { write: { rejected: number } } }> }>(
-    '/_nodes/stats/thread_pool',
-  );
-  expect(Object.values(nodes)[0]?.thread_pool.write.rejected).toBeGreaterThan(0);
-  expect(await contentsOf(store)).toEqual(await expectedContents(logs));
-  await store.close();
-});
+  test('fails with disk_full on a full disk, and resumes without loss when space is freed', async () => {
+    // The disk fills during the second batch, so there must be a third.
+    const logs = writeOwnLogs(join(folder, 'full'), 10_500);
+    const store = await openStore(`elasticsearch:${node.url}/full`);
+    const codes: string[] = [];
+    let freed: Promise<unknown> | undefined;
+    const onError = (code: string) => {
+      codes.push(code);
+      freed ??= ask('/_cluster/settings', { persistent: watermarks(ROOMY) });
+    };
+    await importInto(observed(store, new Map([[2, fillDisk]]), onError), logs);
+    await freed;
+    expect(new Set(codes)).toEqual(new Set(['disk_full']));
+    expect(await contentsOf(store)).toEqual(await expectedContents(logs));
+    await store.close();
+  });
 
-test('a page reports a frozen cluster, keeps its rows, and recovers', async () => {
-  const url = `elasticsearch:${node.url}/page`;
-  const store = await openStore(url);
-  await store.append(exampleRecords());
-  await refreshAll(store);
-  await store.close();
-  const [before, ...later] = await firstRowsAround(url, { begin: () => node.pause(), end: () => node.resume() });
-  expect(later).toEqual([before, before]);
+  test('completes concurrent imports when the cluster rejects writes with 429', async () => {
+    const logs = writeOwnLogs(join(folder, 'busy'), 6000);
+    const store = await openStore(`elasticsearch:${node.url}/busy`);
+    // Write from several stores at once. Each must see what the others have written.
+    await Promise.all(
+      Array.from({ length: 4 }, async () => {
+        const own = await openStore(`elasticsearch:${node.url}/busy`);
+        await importInto(own, logs);
+        await own.close();
+      }),
+    );
+    const { nodes } = await ask<{ nodes: Record<string, { thread_pool: { write: { rejected: number } } }> }>(
+      '/_nodes/stats/thread_pool',
+    );
+    expect(Object.values(nodes)[0]?.thread_pool.write.rejected).toBeGreaterThan(0);
+    expect(await contentsOf(store)).toEqual(await expectedContents(logs));
+    await store.close();
+  });
+
+  test('a page reports a frozen cluster, keeps its rows, and recovers', async () => {
+    const url = `elasticsearch:${node.url}/page`;
+    const store = await openStore(url);
+    await store.append(exampleRecords());
+    await refreshAll(store);
+    await store.close();
+    const [before, ...later] = await firstRowsAround(url, { begin: () => node.pause(), end: () => node.resume() });
+    expect(later).toEqual([before, before]);
+  });
 });

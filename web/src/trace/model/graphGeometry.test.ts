@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { IS_LONG } from '../../../../test/kit/setup/testRuns.ts';
+import { IS_LONG, sampled } from '../../../../test/kit/setup/testRuns.ts';
 import { consortiumRecords } from '../../../../test/kit/web/consortium.ts';
 import { fixtures, mvccConflict } from '../../../../test/kit/web/fixtures.ts';
 import { gossipTrace } from '../../../../test/kit/web/gossipTrace.ts';
@@ -108,7 +108,7 @@ test.for(RECORDINGS)('draws the traces of %s without covered, cut or small parts
   expect(faultsOfAll(await recordedTraces(name, IS_LONG ? Infinity : 4))).toEqual([]);
 });
 
-test.for([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
+test.for([1, 2, 3, ...sampled([4, 5, 6, 7, 8, 9, 10, 11, 12], 4)])(
   'draws %i organisations without covered, cut or small parts',
   (count) => {
     const { traces } = traceAll(consortiumRecords(count));
