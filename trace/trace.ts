@@ -147,7 +147,7 @@ export const EndorsementDifference = z.object({
   namespace: z.string().optional(),
   collection: z.string().optional(),
   key: z.string().optional(),
-  /** The first and the second endorser, with the value that each of them had, if known. */
+  /** The first and the second endorser, with the value that each of them had, if known. For a read, that is a block number. */
   endorsers: z.array(z.object({ id: z.string(), value: z.string().optional() })),
   record: z.string(),
 });

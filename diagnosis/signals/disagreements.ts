@@ -1,3 +1,4 @@
+import { partOf } from '#trace/record/resultParts.ts';
 import { detailsIn } from './readMessage.ts';
 import type { ReadTransaction } from './readTransaction.ts';
 import { byTime } from './time.ts';
@@ -18,7 +19,7 @@ export interface Disagreement {
 }
 
 /** Whether a difference is in the reads. That is normal whenever one peer has committed a block before the other. */
-const isOfState = (type: string): boolean => type.split(' ').includes('read');
+const isOfState = (type: string): boolean => partOf(type) === 'read';
 
 /** Sorted by time. */
 export function disagreementsOf(timeline: Timeline, transactions: readonly ReadTransaction[]): Disagreement[] {

@@ -337,9 +337,9 @@ it.each([
 
 it('shows the key of differing endorsements, but shows the values only to users with the right to see contents', async () => {
   const path = `traces/${withFinding('endorsements_differ', OPEN_CHANNEL)[0]!.txId}`;
-  expect((await get(ORG1, path)).text).toContain(`has “${MARKERS.org1Value}2” for key asset`);
+  expect((await get(ORG1, path)).text).toContain(`wrote “${MARKERS.org1Value}2” for key asset`);
   const answer = await get(WITHOUT_CONTENTS, path);
-  expect(answer.text).toContain('has “(hidden)” for key asset');
+  expect(answer.text).toContain('wrote “(hidden)” for key asset');
   expect(bodyOf(answer)['hidden']).toEqual(['endorsementDifferences']);
 });
 

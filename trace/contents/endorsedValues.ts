@@ -1,5 +1,5 @@
 import { hasMasks } from '../checkpoints/maskMarks.ts';
-import { withoutValue } from '../findings/endorsementsDiffer.ts';
+import { withoutValue } from '../findings/endorserResults.ts';
 import { withMessage } from '../findings/withMessages.ts';
 import type { AnyReader } from '../reader.ts';
 import type { StoredRecord, TraceRecord } from '../record/record.ts';

@@ -89,7 +89,7 @@ test('endorsements_differ names the key and both values', () => {
     difference,
   });
   expect(message('endorsements_differ', [mismatch])).toBe(
-    'Endorsers returned different results: peer0.org1.example.com has “17” and peer0.org2.example.com has “18” for key quote-81 in prices.',
+    'Endorsers returned different results: peer0.org1.example.com wrote “17” and peer0.org2.example.com wrote “18” for key quote-81 in prices.',
   );
 });
 

@@ -24,8 +24,8 @@ export const FINDINGS: Readonly<Record<FindingCode, FindingKind>> = {
     severity: 'warning',
     title: ['Endorsers returned different results', '背书节点返回的结果不一致'],
     explanation: [
-      `Endorsers returned different results for the same proposal. Common causes: a peer is behind or runs a different chaincode version, or the chaincode is not deterministic (time, random numbers, map iteration order). ${REPLAY_TWICE.en}`,
-      `对于同一提案，背书节点返回了不同的结果。常见原因：某个节点落后或运行不同版本的链码，或者链码不是确定性的（时间、随机数、map 的遍历顺序）。${REPLAY_TWICE.zh}`,
+      `Endorsers returned different results for the same proposal. Common causes: a peer is behind or runs a different chaincode version, the chaincode writes private data only on one organisation’s peers, or the chaincode is not deterministic (time, random numbers, map iteration order). ${REPLAY_TWICE.en}`,
+      `对于同一提案，背书节点返回了不同的结果。常见原因：某个节点落后或运行不同版本的链码，链码只在某一组织的节点上写入私有数据，或者链码不是确定性的（时间、随机数、map 的遍历顺序）。${REPLAY_TWICE.zh}`,
     ],
   },
   policy_failed: {

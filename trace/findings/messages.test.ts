@@ -111,14 +111,14 @@ test.for<[FindingCode, Partial<TraceWithoutFindings>, message: string, inChinese
         { type: 'write value mismatch', key: 'left out', endorsers: [A, B], record: '4' },
       ],
     },
-    'Endorsers returned different results: missing read between a.example and b.example; missing write between a.example and b.example in prices/bids; a.example has “1” for key k.',
+    'Endorsers returned different results: missing read between a.example and b.example; missing write between a.example and b.example in prices/bids; a.example wrote “1” and b.example wrote no value for key k.',
   ],
   [
     'endorsements_differ',
     {
       differences: [{ type: 'write value mismatch', key: 'k', initial: '1', invoked: '2', endorsers: [], record: '1' }],
     },
-    'Endorsers returned different results: the first endorser has “1” and the other has “2” for key k.',
+    'Endorsers returned different results: the first endorser wrote “1” and the other wrote “2” for key k.',
   ],
   [
     'no_response',

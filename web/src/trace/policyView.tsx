@@ -114,10 +114,10 @@ function Differences({ trace, count }: { readonly trace: Trace; readonly count: 
             </code>{' '}
             <span className="muted">{type}</span>
             <dl className="facts">
-              {values.map(({ id, name, value }) => (
+              {values.map(({ id, name, value, meaning }) => (
                 <div key={id} className="fact">
                   <dt title={id}>{name}</dt>
-                  <dd>{value === null ? noValue : <code>{value}</code>}</dd>
+                  <dd>{meaning ?? (value === null ? noValue : <code>{value}</code>)}</dd>
                 </div>
               ))}
             </dl>

@@ -53,3 +53,18 @@ test('lists the differences between two results, with the value of each endorser
   expect(line).toMatchObject({ place: 'basic / price', type: 'write value mismatch' });
   expect(line?.values.map(({ value }) => value)).toEqual(['1\uFFFD', null]);
 });
+
+test.each([
+  ['missing read', '9', '0', ['read the version from block 9', 'read no version']],
+  ['private collection hash mismatch', 'aa', undefined, [null, 'wrote no private data']],
+  ['write value mismatch', '9', '0', [null, null]],
+  // The values are hidden.
+  ['missing read', undefined, undefined, [null, null]],
+])('explains the values of a %s (%s, %s)', (type, one, other, meanings) => {
+  const endorsers = [one, other].map((value, n) => ({
+    id: [first, second][n]!,
+    ...(value !== undefined && { value }),
+  }));
+  const [line] = differenceLines({ ...validMissingPeer, endorsementDifferences: [{ type, endorsers, record: 'r' }] });
+  expect(line?.values.map(({ meaning }) => meaning)).toEqual(meanings);
+});

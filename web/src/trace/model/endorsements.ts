@@ -1,4 +1,8 @@
+import { resultText } from '#trace/findings/endorserResults.ts';
+import { partOf, sidesOf } from '#trace/record/resultParts.ts';
+import { renderIn } from '#trace/texts/render.ts';
 import type { Trace } from '../../shared/api/types.ts';
+import { currentLanguage } from '../../shared/i18n/i18n.ts';
 import { organisation } from '../../shared/model/names.ts';
 import { type Tone, toneOfEdge } from '../../shared/model/outcome.ts';
 import { userText } from '../../shared/model/userText.ts';
@@ -99,21 +103,45 @@ export interface DifferenceLine {
   readonly stateKey: { readonly namespace: string; readonly name: string } | null;
   /** Fabric's own word for the difference. */
   readonly type: string;
-  readonly values: readonly { readonly id: string; readonly name: string; readonly value: string | null }[];
+  readonly values: readonly EndorserValue[];
+}
+
+interface EndorserValue {
+  readonly id: string;
+  readonly name: string;
+  /** The text of the gateway's log; null if it is unknown or hidden. */
+  readonly value: string | null;
+  /** Replaces a value that would mislead: a block number, or what the log has for an endorser that did nothing. */
+  readonly meaning: string | null;
+}
+
+function meaningOf(
+  { type, endorsers }: NonNullable<Trace['endorsementDifferences']>[number],
+  n: number,
+): string | null {
+  const part = partOf(type);
+  const texts = endorsers.map(({ value }) => value);
+  const side = sidesOf(type, texts)[n];
+  const isPlain = side === undefined || (side !== null && part !== 'read');
+  return isPlain ? null : userText(renderIn(currentLanguage(), resultText(part, side)));
 }
 
 export function differenceLines(trace: Trace): DifferenceLine[] {
   const names = namesOf(trace);
-  return (trace.endorsementDifferences ?? []).map(({ type, namespace, collection, key, endorsers, record }, index) => ({
-    key: `${record} ${index}`,
-    place: userText([namespace, collection, key].filter((part) => part !== undefined).join(' / ')),
-    stateKey:
-      namespace === undefined || key === undefined || collection !== undefined ? null : { namespace, name: key },
-    type: userText(type),
-    values: endorsers.map(({ id, value }) => ({
-      id,
-      name: names.get(id) ?? id,
-      value: value === undefined ? null : userText(value),
-    })),
-  }));
+  return (trace.endorsementDifferences ?? []).map((difference, index) => {
+    const { type, namespace, collection, key, endorsers, record } = difference;
+    return {
+      key: `${record} ${index}`,
+      place: userText([namespace, collection, key].filter((part) => part !== undefined).join(' / ')),
+      stateKey:
+        namespace === undefined || key === undefined || collection !== undefined ? null : { namespace, name: key },
+      type: userText(type),
+      values: endorsers.map(({ id, value }, n) => ({
+        id,
+        name: names.get(id) ?? id,
+        value: value === undefined ? null : userText(value),
+        meaning: meaningOf(difference, n),
+      })),
+    };
+  });
 }

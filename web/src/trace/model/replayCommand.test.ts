@@ -19,6 +19,21 @@ it('offers to run the chaincode twice if the endorsements of a transaction witho
 });
 
 it.each([
+  ['read value mismatch', '7', '8', false],
+  ['private collection hash mismatch', 'aa', undefined, false],
+  ['private collection hash mismatch', 'aa', 'bb', true],
+  ['missing read', '7', '0', true],
+])('offers a second run after a %s of %s and %s: %s', (type, first, second, isOffered) => {
+  const findings = [{ code: 'endorsements_differ' } as Finding];
+  const endorsers = [
+    { id: 'a', value: first },
+    { id: 'b', ...(second !== undefined && { value: second }) },
+  ];
+  const endorsementDifferences = [{ type, endorsers, record: 'r' }];
+  expect(replayCommand({ ...committed, block: null, findings, endorsementDifferences }) !== null).toBe(isOffered);
+});
+
+it.each([
   { block: null },
   { chaincode: null },
   { chaincode: '_lifecycle' },

@@ -1,21 +1,32 @@
+import { partOf, sidesOf } from '#trace/record/resultParts.ts';
 import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
 import type { Trace } from '../../shared/api/types.ts';
 
 /** Clients choose the names in a block, and people copy the command into a shell. */
 const PLAIN_WORD = /^[a-zA-Z\d][\w.-]*$/;
 
+type Difference = NonNullable<Trace['endorsementDifferences']>[number];
+
+/** A second run shows nothing if a peer was behind, or if the chaincode writes private data only on some peers. */
+function hasOtherCause({ type, endorsers }: Difference): boolean {
+  const texts = endorsers.map(({ value }) => value);
+  return type === 'read value mismatch' || (partOf(type) === 'private' && sidesOf(type, texts).includes(null));
+}
+
 /** Returns the command that replays a transaction in a block, or its chaincode if endorsements differed. Null if neither applies. */
 export function replayCommand({
   block,
   chaincode,
   channel,
+  endorsementDifferences = [],
   findings,
   txId,
-}: Pick<Trace, 'block' | 'chaincode' | 'channel' | 'findings' | 'txId'>): string | null {
+}: Pick<Trace, 'block' | 'chaincode' | 'channel' | 'endorsementDifferences' | 'findings' | 'txId'>): string | null {
   if (chaincode === null || SYSTEM_CHAINCODES.has(chaincode)) {
     return null;
   }
-  if (block === null && findings.every(({ code }) => code !== 'endorsements_differ')) {
+  const doResultsDiffer = findings.some(({ code }) => code === 'endorsements_differ');
+  if (block === null && (!doResultsDiffer || endorsementDifferences.some(hasOtherCause))) {
     return null;
   }
   const names = block === null ? [chaincode] : [chaincode, channel, txId];
