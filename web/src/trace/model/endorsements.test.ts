@@ -61,10 +61,10 @@ test.each([
   // The values are hidden.
   ['missing read', undefined, undefined, [null, null]],
 ])('explains the values of a %s (%s, %s)', (type, one, other, meanings) => {
-  const endorsers = [one, other].map((value, n) => ({
-    id: [first, second][n]!,
-    ...(value !== undefined && { value }),
-  }));
+  const endorsers = [
+    { id: first, value: one },
+    { id: second, value: other },
+  ];
   const [line] = differenceLines({ ...validMissingPeer, endorsementDifferences: [{ type, endorsers, record: 'r' }] });
   expect(line?.values.map(({ meaning }) => meaning)).toEqual(meanings);
 });
