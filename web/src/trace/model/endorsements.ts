@@ -1,6 +1,7 @@
 import { resultText } from '#trace/findings/endorserResults.ts';
 import { partOf, sidesOf } from '#trace/record/resultParts.ts';
 import { renderIn } from '#trace/texts/render.ts';
+import type { EndorsementDifference } from '#trace/trace.ts';
 import type { Trace } from '../../shared/api/types.ts';
 import { currentLanguage } from '../../shared/i18n/i18n.ts';
 import { organisation } from '../../shared/model/names.ts';
@@ -115,10 +116,7 @@ interface EndorserValue {
   readonly meaning: string | null;
 }
 
-function meaningOf(
-  { type, endorsers }: NonNullable<Trace['endorsementDifferences']>[number],
-  n: number,
-): string | null {
+function meaningOf({ type, endorsers }: EndorsementDifference, n: number): string | null {
   const part = partOf(type);
   const texts = endorsers.map(({ value }) => value);
   const side = sidesOf(type, texts)[n];

@@ -1,14 +1,13 @@
 import { partOf, sidesOf } from '#trace/record/resultParts.ts';
 import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
+import type { EndorsementDifference } from '#trace/trace.ts';
 import type { Trace } from '../../shared/api/types.ts';
 
 /** Clients choose the names in a block, and people copy the command into a shell. */
 const PLAIN_WORD = /^[a-zA-Z\d][\w.-]*$/;
 
-type Difference = NonNullable<Trace['endorsementDifferences']>[number];
-
 /** A second run shows nothing if a peer was behind, or if the chaincode writes private data only on some peers. */
-function hasOtherCause({ type, endorsers }: Difference): boolean {
+function hasOtherCause({ type, endorsers }: EndorsementDifference): boolean {
   const texts = endorsers.map(({ value }) => value);
   return type === 'read value mismatch' || (partOf(type) === 'private' && sidesOf(type, texts).includes(null));
 }
