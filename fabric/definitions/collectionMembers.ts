@@ -2,7 +2,7 @@ import type { IdentityDeserializer } from '#fabric/msp/mspIdentity.ts';
 import type { SignedData } from '#fabric/policy/policy.ts';
 import { signedByAny } from '#fabric/policy/policyDsl.ts';
 import { SignaturePolicy } from '#fabric/policy/signaturePolicy.ts';
-import { implicitCollection, implicitOwner } from '#fabric/protos/lifecycleView.ts';
+import { implicitCollection, implicitOwner } from '#base/implicitCollections.ts';
 import { CollectionConfig } from './collectionConfig.ts';
 
 /**

@@ -12,17 +12,6 @@ const { StateData } = peer.lifecycle;
 
 /** Namespace and chaincode name of the lifecycle system chaincode. */
 export const LIFECYCLE_NAMESPACE = '_lifecycle';
-const IMPLICIT_COLLECTION = '_implicit_org_';
-
-/** Name of the implicit collection that every chaincode has for an organisation. */
-export function implicitCollection(mspId: string): string {
-  return `${IMPLICIT_COLLECTION}${mspId}`;
-}
-
-/** The MSP ID of an implicit collection's organisation, or null for an explicitly defined collection. */
-export function implicitOwner(collection: string): string | null {
-  return collection.startsWith(IMPLICIT_COLLECTION) ? collection.slice(IMPLICIT_COLLECTION.length) : null;
-}
 
 /** `namespaces/fields/<chaincode>/<field>`: names contain no slash, and approvals (`<chaincode>#<sequence>`) are not public state. */
 const FIELD_KEY = /^namespaces\/fields\/([^/#]{1,256})\/(Sequence|EndorsementInfo|ValidationInfo|Collections)$/;

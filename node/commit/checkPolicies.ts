@@ -4,10 +4,16 @@ import type { NamespaceView } from '#fabric/protos/readWriteSetView.ts';
 import type { CheckedEndorsers } from '#fabric/validation/checkEndorsers.ts';
 import type { CheckedTransaction } from '#fabric/validation/checkSignatures.ts';
 import { invalidChaincodeCode } from '#fabric/validation/namespaceRules.ts';
+import { choosePolicies, type ChosenPolicy } from '#trace/record/policyChoice.ts';
 import { checkLscc } from './checkLscc.ts';
-import { type EndorsementRules, endorsementRules, lsccEndorsementRules } from './endorsementRules.ts';
-import { KeyLevelPolicies, someWrittenKeys, writtenKeys } from './keyLevelPolicies.ts';
-import type { PolicyAnswer, PolicyEvaluator } from './policyEvaluator.ts';
+import {
+  type EndorsementRules,
+  endorsementRules,
+  lsccEndorsementRules,
+  type StoredPolicy,
+} from './endorsementRules.ts';
+import { KeyLevelPolicies, someWrittenKeys, type WrittenKey, writtenKeys } from './keyLevelPolicies.ts';
+import type { PolicyAnswer } from './policyEvaluator.ts';
 import { type PluginAnswers, runValidationPlugins, type ValidationPluginModules } from './runValidationPlugins.ts';
 import type { ValidationPlugins } from './validationPlugins.ts';
 import { Code, invalid, VALID, type ValidationResult } from '#fabric/validation/validationResult.ts';
@@ -113,80 +119,44 @@ function checkTransactionPolicies(
       const answer = pluginAnswers?.get(name);
       return answer === undefined ? `the validation plugin of ${name} was not called` : answer;
     }
-    const asked = new PolicyChecks(name, rules, endorsers, evaluator);
-    if (view !== null && capabilities.keyLevelEndorsement) {
-      for (const key of keyLevel.isEmpty ? someWrittenKeys(view) : writtenKeys(view)) {
-        const unmet = keyLevel.wasUpdated(key)
-          ? `the endorsement policy of key ${JSON.stringify(key.stateKey.key)} was changed earlier in the block`
-          : asked.ask(keyLevel.policyOf(key), key.collection, key.stateKey.key);
-        if (unmet !== null) {
-          return unmet;
-        }
+    const hasKeys = view !== null && capabilities.keyLevelEndorsement;
+    const written = hasKeys ? (keyLevel.isEmpty ? someWrittenKeys(view) : writtenKeys(view)) : [];
+    const policies = {
+      ofChaincode: rules.policy,
+      ofCollection: (collection: string) => unlessEmpty(rules.collectionPolicy(collection)),
+      ofKey: (key: WrittenKey) => (keyLevel.wasUpdated(key) ? changedInBlock(key) : keyLevel.policyOf(key)),
+    };
+    for (const chosen of choosePolicies<WrittenKey, StoredPolicy>(written, policies)) {
+      const { policy } = chosen;
+      if ('refused' in policy) {
+        return policy.refused;
+      }
+      const unmet = evaluator.evaluate(policy, endorsers);
+      if (unmet !== null) {
+        return `endorsement policy of ${ownerOf(chosen, name)}: ${unmet}`;
       }
     }
-    return asked.askAtLeastChaincode();
+    return null;
   }
+}
+
+const unlessEmpty = (policy: StoredPolicy | null): StoredPolicy | null =>
+  policy instanceof Uint8Array && policy.length === 0 ? null : policy;
+
+const changedInBlock = ({ stateKey }: WrittenKey): StoredPolicy => ({
+  refused: `the endorsement policy of key ${JSON.stringify(stateKey.key)} was changed earlier in the block`,
+});
+
+function ownerOf({ level, key }: ChosenPolicy<WrittenKey, StoredPolicy>, namespace: string): string {
+  if (level === 'chaincode') {
+    return `chaincode ${namespace}`;
+  }
+  return level === 'key'
+    ? `key ${JSON.stringify(key.stateKey.key)} in ${namespace}`
+    : `collection ${key.collection} of ${namespace}`;
 }
 
 function policyFailure(unmet: string, { rejected }: CheckedEndorsers): ValidationResult {
   const dropped = rejected.length === 0 ? '' : `; rejected endorsements: ${rejected.join(', ')}`;
   return invalid(Code.ENDORSEMENT_POLICY_FAILURE, `${unmet}${dropped}`);
-}
-
-/** Tracks which policies of a namespace were evaluated for one transaction. Each is evaluated at most once, and at least one must be. */
-class PolicyChecks {
-  readonly #namespace: string;
-  readonly #rules: EndorsementRules;
-  readonly #endorsers: CheckedEndorsers;
-  readonly #evaluator: PolicyEvaluator;
-  /** Names of the collections whose policy was satisfied. The empty name stands for the chaincode's policy. */
-  readonly #met = new Set<string>();
-  #any = false;
-
-  constructor(namespace: string, rules: EndorsementRules, endorsers: CheckedEndorsers, evaluator: PolicyEvaluator) {
-    this.#namespace = namespace;
-    this.#rules = rules;
-    this.#endorsers = endorsers;
-    this.#evaluator = evaluator;
-  }
-
-  /** Evaluates the key's own policy if it has one, else the collection's policy, else the chaincode's policy. */
-  ask(keyPolicy: Uint8Array | null, collection: string, key: string): PolicyAnswer {
-    if (keyPolicy !== null) {
-      const unmet = this.#evaluator.evaluate(keyPolicy, this.#endorsers);
-      if (unmet !== null) {
-        return `endorsement policy of key ${JSON.stringify(key)} in ${this.#namespace}: ${unmet}`;
-      }
-      this.#any = true;
-      return null;
-    }
-    if (collection !== '') {
-      if (this.#met.has(collection)) {
-        return null;
-      }
-      const policy = this.#rules.collectionPolicy(collection);
-      if (policy !== null && 'refused' in policy) {
-        return policy.refused;
-      }
-      if (policy !== null && policy.length > 0) {
-        return this.#evaluate(policy, collection, `collection ${collection} of ${this.#namespace}`);
-      }
-    }
-    return this.#met.has('') ? null : this.#evaluate(this.#rules.policy, '', `chaincode ${this.#namespace}`);
-  }
-
-  /** Evaluates the chaincode's policy if no other policy applied, because a transaction that writes nothing must still be endorsed. */
-  askAtLeastChaincode(): PolicyAnswer {
-    return this.#any ? null : this.#evaluate(this.#rules.policy, '', `chaincode ${this.#namespace}`);
-  }
-
-  #evaluate(policy: Uint8Array, name: string, whose: string): PolicyAnswer {
-    const unmet = this.#evaluator.evaluate(policy, this.#endorsers);
-    if (unmet !== null) {
-      return `endorsement policy of ${whose}: ${unmet}`;
-    }
-    this.#met.add(name);
-    this.#any = true;
-    return null;
-  }
 }

@@ -8,7 +8,8 @@ import { signedByAny } from '#fabric/policy/policyDsl.ts';
 import { invalidOrRethrow } from '#fabric/validation/transactionForm.ts';
 import { Code } from '#fabric/validation/validationResult.ts';
 import type { StateReader } from '#node/ledger/state/stateDatabase.ts';
-import { implicitOwner, LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
+import { implicitOwner } from '#base/implicitCollections.ts';
+import { LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
 import { isOwnLimit, ProtoError } from '#fabric/protos/protoError.ts';
 import { CommitError } from '#fabric/validation/commitError.ts';
 import type { ValidationPlugin, ValidationPlugins } from './validationPlugins.ts';
@@ -18,6 +19,9 @@ import { policyReference, signaturePolicyAsApplicationPolicy } from '#fabric/pol
 const BUILT_IN_PLUGIN = 'vscc';
 const LIFECYCLE_POLICY = '/Channel/Application/LifecycleEndorsement';
 
+/** A serialised policy, or the reason why no endorsements are enough. */
+export type StoredPolicy = Uint8Array | { readonly refused: string };
+
 /** The endorsement policies of a chaincode's namespace, in the form that the channel's `PolicyEvaluator` takes. */
 export interface EndorsementRules {
   readonly policy: Uint8Array;
@@ -26,7 +30,7 @@ export interface EndorsementRules {
   /** A validation plugin, which replaces the evaluation of these policies. */
   readonly plugin?: ValidationPlugin;
   /** The policy of a collection: its own, or `refused`, or null if the namespace's policy applies. */
-  collectionPolicy(collection: string): Uint8Array | { readonly refused: string } | null;
+  collectionPolicy(collection: string): StoredPolicy | null;
 }
 
 /**
@@ -154,10 +158,7 @@ function legacyRules(definition: ChaincodeDefinition): EndorsementRules {
 }
 
 /** Null for a collection that is not an organisation's implicit one. */
-function implicitCollection(
-  collection: string,
-  bundle: ChannelBundle,
-): Uint8Array | { readonly refused: string } | null {
+function implicitCollection(collection: string, bundle: ChannelBundle): StoredPolicy | null {
   const mspId = implicitOwner(collection);
   if (mspId === null) {
     return null;

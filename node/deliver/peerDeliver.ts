@@ -10,7 +10,7 @@ import type { PrivateDataStore } from '#node/ledger/privateData/privateDataStore
 import type { SignedData } from '#fabric/policy/policy.ts';
 import { PolicyError } from '#fabric/policy/policyError.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
-import { implicitCollection } from '#fabric/protos/lifecycleView.ts';
+import { implicitCollection } from '#base/implicitCollections.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { recordedText } from '#base/errorText.ts';
 import type { Chain } from './chain.ts';

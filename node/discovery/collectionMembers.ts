@@ -3,7 +3,7 @@ import type { ChaincodeDefinition } from '#fabric/definitions/chaincodeDefinitio
 import { implicitCollectionConfig } from '#fabric/definitions/collectionMembers.ts';
 import type { ChannelPeer } from '#node/gossip/gossipPeer.ts';
 import type { IdentityDeserializer } from '#fabric/msp/mspIdentity.ts';
-import { implicitOwner } from '#fabric/protos/lifecycleView.ts';
+import { implicitOwner } from '#base/implicitCollections.ts';
 import { DiscoveryError } from './discoveryError.ts';
 import { identityOf } from './principalPeers.ts';
 

@@ -2,7 +2,8 @@ import type { QueryExecutor } from '#node/ledger/simulator/queryExecutor.ts';
 import { SimulationError } from '#node/ledger/simulator/simulationError.ts';
 import type { StateIterator } from '#node/ledger/simulator/stateIterator.ts';
 import type { TxSimulator } from '#node/ledger/simulator/txSimulator.ts';
-import { implicitCollection, LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
+import { implicitCollection } from '#base/implicitCollections.ts';
+import { LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
 
 /** Keys of `_lifecycle`, either public or of one organisation. */
 export interface ReadableState {

@@ -1,7 +1,8 @@
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { ChaincodeDefinitions } from '#fabric/definitions/chaincodeDefinitions.ts';
 import type { CollectionNames } from '#node/ledger/simulator/queryExecutor.ts';
-import { implicitCollection, LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
+import { implicitCollection } from '#base/implicitCollections.ts';
+import { LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
 
 /**
  * The collections that a chaincode's code may name: those of its definition and one for each organisation of the channel. Null for a

@@ -4,7 +4,7 @@ import { applicationPolicy, policyReference } from '#fabric/policy/applicationPo
 import { PolicyError } from '#fabric/policy/policyError.ts';
 import { POLICY_PATHS } from '#fabric/policy/policyManager.ts';
 import { SignaturePolicy } from '#fabric/policy/signaturePolicy.ts';
-import { implicitOwner } from '#fabric/protos/lifecycleView.ts';
+import { implicitOwner } from '#base/implicitCollections.ts';
 import { distinct, enumerate } from '#trace/findings/wording.ts';
 import type { KeyInChannel } from '#trace/keys/keySet.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';

@@ -1,3 +1,4 @@
+import { implicitCollection } from '#base/implicitCollections.ts';
 import type { Difference, TraceWithoutFindings } from '../assemble/traceWithoutFindings.ts';
 import { mspIdOf } from '../organizationOf.ts';
 import { partOf, sidesOf } from '../record/resultParts.ts';
@@ -101,7 +102,7 @@ function soleWriterOf(difference: Difference): string | null {
   const sides = sidesIn(difference);
   const msp = mspIdOf(difference.endorsers[sides.findIndex((side) => side !== null)] ?? '');
   const other = mspIdOf(difference.endorsers[sides.indexOf(null)] ?? '');
-  return other !== null && other !== msp && difference.collection === `_implicit_org_${msp}` ? msp : null;
+  return other !== null && other !== msp && difference.collection === implicitCollection(msp ?? '') ? msp : null;
 }
 
 /** Says nothing if each of two organisations wrote its own collection, because the log does not show whose endorsement the client wants. */

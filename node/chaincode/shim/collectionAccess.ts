@@ -5,7 +5,8 @@ import { DEFINITION_FIELDS, fieldKey, metadataKey, NAMESPACES } from '#fabric/de
 import type { MspManager } from '#fabric/msp/mspManager.ts';
 import type { TxSimulator } from '#node/ledger/simulator/txSimulator.ts';
 import type { SignedData } from '#fabric/policy/policy.ts';
-import { implicitOwner, LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
+import { implicitOwner } from '#base/implicitCollections.ts';
+import { LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
 import type { SignedProposalMessage } from '#fabric/protos/proposalMessages.ts';
 import { stateDataBytes } from '#fabric/protos/stateDataMessage.ts';
 import { readHeader, readProposal, readSignatureHeader } from '#fabric/protos/transactionMessages.ts';

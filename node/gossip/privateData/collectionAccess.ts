@@ -9,7 +9,7 @@ import type { MspIdentity } from '#fabric/msp/mspIdentity.ts';
 import { PolicyError } from '#fabric/policy/policyError.ts';
 import { SignaturePolicy } from '#fabric/policy/signaturePolicy.ts';
 import { validIdentities } from '#fabric/policy/validIdentities.ts';
-import { implicitOwner } from '#fabric/protos/lifecycleView.ts';
+import { implicitOwner } from '#base/implicitCollections.ts';
 import type { ConnectedPeer } from '../messenger.ts';
 
 /** The parts of a channel that decide who may have private data. */
