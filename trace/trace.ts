@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { PolicyGap } from './keys/keyPolicy.ts';
 import { BftOrdering } from './bftOrdering.ts';
 import { FINDING_CODES } from './findings/codes.ts';
 import { ApplicationReport } from './record/clientCall.ts';
@@ -135,7 +136,7 @@ export const PolicyPart = z.object({
   satisfied: z.boolean(),
   /** The endorser whose endorsement counts for this principal. */
   endorser: z.string().optional(),
-  /** The policy does not need this part, because the other parts of its group are enough. */
+  /** No policy of the transaction needs this part. Absent if FTL does not know all policies. */
   spare: z.literal(true).optional(),
 });
 export type PolicyPart = z.infer<typeof PolicyPart>;
@@ -153,9 +154,50 @@ export const EndorsementDifference = z.object({
 });
 export type EndorsementDifference = z.infer<typeof EndorsementDifference>;
 
-export const PolicyResult = z.object({
+export const POLICY_KINDS = ['chaincode', 'collection', 'implicit_collection', 'key'] as const;
+
+/** One of the endorsement policies that a transaction had to satisfy. */
+export const AppliedPolicy = z.object({
+  /** What the policy belongs to. */
+  kind: z.enum(POLICY_KINDS),
+  /** Null if it is hidden. */
+  chaincode: z.string().nullable(),
+  collection: z.string().optional(),
+  /** For the kind `key`: the written keys with this policy. It is empty for keys that are hidden, or that the record does not list. */
+  keys: z.array(z.string()).optional(),
+  /** Null if the policy is unknown. For the kind `key`, it is then also unknown whether there is a policy. */
   expression: z.string().nullable(),
+  /** FTL's own evaluation. Null if the policy or the endorsers are not known well enough. */
   satisfied: z.boolean().nullable(),
+  /** The endorsers that count towards this policy. */
+  satisfiedBy: z.array(z.string()),
+  /** For a policy that is not satisfied: the principals without an endorsement. */
+  missing: z.array(z.string()),
+  parts: z.array(PolicyPart).optional(),
+  /** The transaction that set the policy. Null if it is unknown or hidden. `txId` is null if only the block is known. */
+  setBy: z.object({ txId: z.string().nullable(), block: z.int() }).nullable(),
+  /** An earlier transaction of the same block that changed the key's policy, so that no endorsements suffice. Its ID is null if hidden. */
+  changedBy: z.object({ txId: z.string().nullable(), isCertain: z.boolean() }).optional(),
+  /** What FTL lacks to be sure of the keys' policy. `expression` is then the last known policy. */
+  gap: PolicyGap.optional(),
+  /** The policy applies only if keys whose policy is unknown have none of their own. */
+  isAssumed: z.literal(true).optional(),
+  /** The validation plugin that decides instead of the policy. */
+  plugin: z.string().optional(),
+  /** Why the policy applies. */
+  reason: z.string(),
+  translations: Translations.optional(),
+});
+export type AppliedPolicy = z.infer<typeof AppliedPolicy>;
+export type BareAppliedPolicy = Omit<AppliedPolicy, 'reason' | 'translations'>;
+
+/** All endorsement policies of a transaction together. */
+export const PolicyResult = z.object({
+  /** Several policies are joined with ` and `. */
+  expression: z.string().nullable(),
+  /** According to the peers' validation code or, without one, to FTL's own evaluation. */
+  satisfied: z.boolean().nullable(),
+  /** The endorsers that the policies need. If FTL does not know all policies, these are all endorsers. */
   satisfiedBy: z.array(z.string()),
   reason: z.string().nullable(),
   /** The reason in other languages, by language tag. */
@@ -166,6 +208,10 @@ export const PolicyResult = z.object({
   parts: z.array(PolicyPart).optional(),
   /** The validation plugin that decides instead of the policy. Absent if there is none, or if it is unknown. */
   plugin: z.string().optional(),
+  /** Each policy that applied. Absent if the chaincode's definition is unknown. */
+  applied: z.array(AppliedPolicy).optional(),
+  /** FTL's own evaluation, which does not use the transaction's validation code. Null unless all policies and endorsers are known. */
+  evaluated: z.boolean().nullable().optional(),
 });
 
 export const BlockPosition = z.object({ number: z.int(), hash: z.string().nullable(), index: z.int().nullable() });
@@ -249,7 +295,9 @@ export type Trace = z.infer<typeof Trace>;
 /** The input for a summary: a trace whose texts need not be rendered as sentences. */
 export interface TraceData extends Omit<Trace, 'findings' | 'policy'> {
   readonly findings: readonly Omit<Finding, 'message' | 'translations'>[];
-  readonly policy: Omit<Trace['policy'], 'reason' | 'translations'>;
+  readonly policy: Omit<Trace['policy'], 'reason' | 'translations' | 'applied'> & {
+    readonly applied?: readonly BareAppliedPolicy[] | undefined;
+  };
 }
 
 /** A freshly assembled trace. `withMessages` renders its texts as sentences. */

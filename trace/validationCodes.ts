@@ -29,3 +29,11 @@ export const VALIDATION_CODES = [
   'NOT_VALIDATED',
   'INVALID_OTHER_REASON',
 ] as const;
+
+/** Codes that imply satisfied endorsement policies, because peers check the policies before the reads and the written values. */
+export const PASSED_POLICIES: ReadonlySet<string> = new Set([
+  'VALID',
+  'MVCC_READ_CONFLICT',
+  'PHANTOM_READ_CONFLICT',
+  'INVALID_WRITESET',
+]);

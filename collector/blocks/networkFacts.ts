@@ -1,9 +1,11 @@
 import { isIP } from 'node:net';
+import { catching } from '#base/tryOr.ts';
 import { ORDER_BY_ID } from '#fabric/channel/capabilities.ts';
 import type { ConfigView, ConsenterView, OrganizationView } from '#fabric/protos/configView.ts';
 import type { CollectionView, DefinitionArguments } from '#fabric/protos/definitionArguments.ts';
 import type { ChaincodeDefinitionView } from '#fabric/protos/lifecycleView.ts';
 import type { ApplicationPolicyView } from '#fabric/protos/policyText.ts';
+import { ProtoError } from '#fabric/protos/protoError.ts';
 import { revokedSerials } from '#fabric/protos/revokedSerials.ts';
 import type { CertificateView } from '#fabric/protos/serializedIdentity.ts';
 import { principalsOf, roleOf } from '#trace/topology/principals.ts';
@@ -53,7 +55,26 @@ export function channelConfigOf(config: ConfigView, consenterIds: readonly numbe
             ...(endorsement.rule === null ? {} : { rule: endorsement.rule }),
           },
         }),
+    application_policies: applicationPolicies(config),
   };
+}
+
+/** A policy that cannot be decoded is left out, because it must not cost the rest of the configuration. */
+function applicationPolicies(config: ConfigView): NonNullable<ChannelConfig['application_policies']> {
+  const application = config.root.groups.get('Application');
+  const paths = [
+    ...(application?.policies.keys() ?? []),
+    ...[...(application?.groups ?? [])].flatMap(([name, { policies }]) =>
+      Array.from(policies.keys(), (one) => `${name}/${one}`),
+    ),
+  ];
+  return paths.toSorted().flatMap((name) => {
+    const path = `/Channel/Application/${name}`;
+    const policy = catching(ProtoError, () => config.policy(path), null);
+    return policy === null
+      ? []
+      : { path: printable(path), expression: printable(policy.expression), ...(policy.rule && { rule: policy.rule }) };
+  });
 }
 
 type Organization = ChannelConfig['organizations'][number];
@@ -181,12 +202,14 @@ const policyFields = ({ expression, rule, reference }: ApplicationPolicyView) =>
 });
 
 function collectionOf(collection: CollectionView) {
-  const { name, members, requiredPeerCount, endorsement, memberOnlyRead, memberOnlyWrite } = collection;
+  const { name, members, requiredPeerCount, blockToLive, endorsement, memberOnlyRead, memberOnlyWrite } = collection;
   const roles = members === null ? [] : principalsOf(members).map(roleOf);
   return {
     name: printable(name),
     members: roles.every((one) => one !== null) ? [...new Set(roles.map(({ msp }) => printable(msp)))] : [],
     required_peer_count: requiredPeerCount,
+    // No ledger reaches a higher block number, so such data never expires.
+    block_to_live: Number.isSafeInteger(blockToLive) ? blockToLive : 0,
     policies: {
       ...(members && { members }),
       ...(endorsement && { endorsement: policyFields(endorsement) }),

@@ -10,6 +10,7 @@ import type { FtlFields } from '#trace/record/record.ts';
 import { creatorKind, identityOf } from './blockIdentity.ts';
 import { printable } from './printable.ts';
 import { readWriteSummary } from './readWriteSummary.ts';
+import { writeDetails } from './writeDetails.ts';
 
 /** The limit of the record schema. */
 const MAX_TX_ID = 256;
@@ -110,6 +111,10 @@ function describeAction(
   const sets = part(() => readWriteSummary(action.readWriteSet));
   if (sets !== null) {
     fields.rw_sets = sets;
+    const details = writeDetails(action.readWriteSet);
+    if (details !== null) {
+      fields.write_details = details;
+    }
   }
 }
 

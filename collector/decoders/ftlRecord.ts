@@ -263,6 +263,7 @@ function isFtlField(key: string, value: unknown): boolean {
     case 'consensus':
       return isObject(value) && isOptionalInt(value['node']) && isOptionalInt(value['leader']);
     case 'rw_sets':
+    case 'write_details':
     case 'contents':
     case 'config':
     case 'definition':

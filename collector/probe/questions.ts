@@ -13,7 +13,7 @@ import { RpcError } from '#fabric/grpc/rpcError.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { configurationNumber } from '#fabric/protos/configurationNumber.ts';
 import { ConfigView } from '#fabric/protos/configView.ts';
-import { evaluatePolicy } from '#trace/assemble/policyResult.ts';
+import { evaluatePolicy } from '#trace/policies/evaluate.ts';
 import type { ProbeAnswer } from '#trace/record/probe.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { printable } from '../blocks/printable.ts';
@@ -172,7 +172,7 @@ export class ChannelQuestions {
           endorsers.filter(({ msp }) => !lost.includes(msp)),
         );
       const msps = [...new Set(endorsers.map(({ msp }) => msp))];
-      const spare = spareOrganizations(msps, (lost) => without(lost)?.satisfied === true);
+      const spare = spareOrganizations(msps, (lost) => without(lost) === true);
       // A definition cannot be deleted, so a chaincode that no peer has installed may be out of use.
       const outcome = endorsers.length === 0 || without([]) === null ? 'unknown' : spare < 0 ? 'failed' : 'ok';
       return { question: 'endorsers', channel, chaincode, outcome, ...(outcome === 'ok' && { spare }) };

@@ -1,4 +1,4 @@
-import { evaluatePolicy } from '#trace/assemble/policyResult.ts';
+import { evaluatePolicy } from '#trace/policies/evaluate.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import type { Network } from '#trace/topology/network.ts';
 import type { TraceSummary } from '#trace/trace.ts';
@@ -16,5 +16,5 @@ export function isEndorsedEnough(
   const definition = network.definition(summary.channel, summary.chaincode ?? '', block);
   return definition === null || endorsers.length === 0
     ? undefined
-    : evaluatePolicy(definition, network.config(summary.channel, block - 1), endorsers)?.satisfied;
+    : (evaluatePolicy(definition, network.config(summary.channel, block - 1), endorsers) ?? undefined);
 }

@@ -20,6 +20,8 @@ export interface CollectionView {
   /** The organisations that may store its data; null if it has no such policy. */
   readonly members: PolicyRule | null;
   readonly requiredPeerCount: number;
+  /** 0 if its data never expires. */
+  readonly blockToLive: number;
   /** Null if the chaincode's policy applies. */
   readonly endorsement: ApplicationPolicyView | null;
   readonly memberOnlyRead: boolean;
@@ -87,6 +89,7 @@ function collectionOf(entry: peer.CollectionConfig): CollectionView[] {
       name: config.getName(),
       members: members === undefined ? null : signaturePolicyRule(members),
       requiredPeerCount: config.getRequiredPeerCount(),
+      blockToLive: config.getBlockToLive(),
       endorsement: endorsement === undefined || endorsement.length === 0 ? null : applicationPolicyView(endorsement),
       memberOnlyRead: config.getMemberOnlyRead(),
       memberOnlyWrite: config.getMemberOnlyWrite(),

@@ -1,5 +1,5 @@
+import { listOf } from '#trace/keys/recordedKeys.ts';
 import { allTraces } from '#store/allTraces.ts';
-import { listOf } from '#store/core/keyUses.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { CONFLICT_CODES, type Conflict, type WinningWrite } from '#diagnosis/advice/conflicts.ts';
 import { hiddenWriteIn } from '#trace/findings/readConflict.ts';

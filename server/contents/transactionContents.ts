@@ -1,4 +1,5 @@
-import { listOf, readsOf } from '#store/core/keyUses.ts';
+import { listOf } from '#trace/keys/recordedKeys.ts';
+import { readsOf } from '#store/core/keyUses.ts';
 import type { Contents, WrittenValue } from '#trace/record/contents.ts';
 import type { KeyEntry, KeyState, Position } from '#trace/keys/keyHistory.ts';
 import { isCutKey } from '#trace/keys/keyParts.ts';

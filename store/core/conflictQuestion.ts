@@ -1,7 +1,8 @@
+import { listOf } from '#trace/keys/recordedKeys.ts';
 import type { KeyWriter } from '#trace/assemble/context.ts';
 import type { ReadConflict, StoredRecord } from '#trace/record/record.ts';
 import type { TraceData } from '#trace/trace.ts';
-import { type KeyRange, listOf, readsOf, type VersionedRead } from './keyUses.ts';
+import { type KeyRange, readsOf, type VersionedRead } from './keyUses.ts';
 
 const MVCC = 'MVCC_READ_CONFLICT';
 const PHANTOM = 'PHANTOM_READ_CONFLICT';

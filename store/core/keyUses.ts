@@ -1,4 +1,5 @@
 import { isSameKey, type KeyInChannel } from '#trace/keys/keySet.ts';
+import { DEFINITIONS, listOf } from '#trace/keys/recordedKeys.ts';
 import type { ReadWriteSummary, TraceRecord } from '#trace/record/record.ts';
 
 /** A read or write of a key by a transaction. */
@@ -13,8 +14,6 @@ export interface KeyUse {
   readonly isDelete: boolean;
 }
 
-/** Excluded, because every transaction reads the definition of its chaincode. */
-export const DEFINITIONS = '_lifecycle';
 /** Maximum number per record. */
 export const MAX_USES = 1000;
 
@@ -22,7 +21,7 @@ const NONE: readonly KeyUse[] = [];
 
 /** The keys in a record: from read-write sets and read conflicts. Never throws, whatever the record contains. */
 export function keyUsesOf({ ftl }: TraceRecord): readonly KeyUse[] {
-  const { rw_sets: sets, conflict } = ftl;
+  const { rw_sets: sets, write_details: details, conflict } = ftl;
   if (sets === undefined && conflict === undefined) {
     return NONE;
   }
@@ -45,6 +44,17 @@ export function keyUsesOf({ ftl }: TraceRecord): readonly KeyUse[] {
     for (const collection of listOf(set['collections'])) {
       add(namespace, collection['reads'], false, String(collection['name']));
       add(namespace, collection['writes'], true, String(collection['name']));
+    }
+  }
+  // Only the details list the private keys whose policy was set.
+  for (const { namespace, collection, policies } of details ?? []) {
+    if (collection !== undefined) {
+      add(
+        namespace,
+        policies?.map(({ key }) => ({ key_hash: key })),
+        true,
+        collection,
+      );
     }
   }
   if (conflict?.key !== undefined) {
@@ -144,13 +154,4 @@ export function bytesOf(shown: string): Buffer {
     },
   );
   return Buffer.from(key);
-}
-
-type Entry = Readonly<Record<string, unknown>>;
-
-/** The objects in a list; empty if it is not a list. */
-export function listOf(value: unknown): Entry[] {
-  return Array.isArray(value)
-    ? value.filter((entry): entry is Entry => typeof entry === 'object' && entry !== null)
-    : [];
 }

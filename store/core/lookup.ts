@@ -16,6 +16,7 @@ import type { Resolution } from './resolution.ts';
 import type { Rows, Rules } from './rows.ts';
 import { load } from './task.ts';
 import { TraceAssembler } from './traceAssembler.ts';
+import { loadOwnPolicies, withPolicySetters } from './tracePolicies.ts';
 
 const MIN_PREFIX = 4;
 /** Guards against spans sent to slow down a page. A transaction normally has only a few OpenTelemetry traces. */
@@ -57,14 +58,15 @@ export const LOOKUP_RULES: Rules<TraceLookup> = {
     if (found === null) {
       return null;
     }
-    const { evidence, read } = found;
-    const assembler = new TraceAssembler(rows, read);
+    const assembler = new TraceAssembler(rows, found.read);
     const now = rows.now();
+    const ownPolicies = yield* loadOwnPolicies(rows, found.evidence);
+    const evidence = { ...found.evidence, context: { ...found.evidence.context, ownPolicies } };
     const trace = yield* assembler.at(now, evidence);
     const writers = yield* conflictWriters(rows, trace, evidence.own);
     const context = { ...evidence.context, writers };
     const whole = writers.length === 0 ? trace : yield* assembler.at(now, { ...evidence, context });
-    return withMessages(whole, { findCause, rankOf });
+    return withMessages(yield* withPolicySetters(rows, whole), { findCause, rankOf });
   },
 
   *records(rows, key) {

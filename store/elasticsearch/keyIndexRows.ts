@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { type ListedKey, MAX_LISTED_VERSIONS } from '#trace/keys/keyHistory.ts';
 import { among } from '#trace/search/condition.ts';
 import { SEPARATOR } from '../core/keys/indexedUses.ts';
@@ -15,7 +16,7 @@ import type { Cluster, SearchAnswer } from './cluster.ts';
 import { clauseOf, RUNTIME_FIELDS } from './conditionClauses.ts';
 import type { SummaryDocument } from './documents.ts';
 import { keyTerm, nameOfTerm, namespaceTerm, WRITE } from './keyTerms.ts';
-import { sortByNewerField, WITHOUT_KEY_USES } from './migrations/olderDocuments.ts';
+import { sortByNewerField, WITHOUT_KEY_USES, WITHOUT_MARKS } from './migrations/olderDocuments.ts';
 import type { Parts } from './parts.ts';
 import { unwrap } from './recordDocument.ts';
 import { gathering } from './searchTogether.ts';
@@ -29,10 +30,20 @@ const IN_BLOCK = { range: { place: { gt: 0, lt: END } } };
 /** The key sample contains one in every 64 transactions. */
 const KEY_SAMPLE = 64;
 
-const KEY_FIELDS = ['channel', 'tx_id', 'block.number', 'tx_index', 'code', 'rw_sets', 'conflict', 'tx_bytes'];
+const KEY_FIELDS = [
+  'channel',
+  'tx_id',
+  'block.number',
+  'tx_index',
+  'code',
+  'rw_sets',
+  'write_details',
+  'conflict',
+  'tx_bytes',
+];
 
-/** The stores in which all summaries index their keys. That never changes back, so it is checked only until it is true. */
-const COMPLETE = new WeakSet<Cluster>();
+/** The kinds of older summaries of which a store has none. That never changes back, so it is checked only until it is true. */
+const REPLACED = new WeakMap<Cluster, Set<object>>();
 
 export function keyIndexRows(parts: Parts): KeyIndexRows {
   const { cluster } = parts;
@@ -41,16 +52,16 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
     (await searchSummaries(filter, { _source: SHOWN, ...body })).hits.map(({ source }) =>
       toSummary(source, parts.now()),
     );
+  const hasNone = async (older: object) => {
+    const replaced = getOrMake(REPLACED, cluster, () => new Set<object>());
+    if (!replaced.has(older) && (await searchSummaries([older], { size: 1, _source: false })).hits.length === 0) {
+      replaced.add(older);
+    }
+    return replaced.has(older);
+  };
   return {
-    async areKeysIndexed() {
-      if (!COMPLETE.has(cluster)) {
-        const { hits } = await searchSummaries([WITHOUT_KEY_USES], { size: 1, _source: false });
-        if (hits.length === 0) {
-          COMPLETE.add(cluster);
-        }
-      }
-      return COMPLETE.has(cluster);
-    },
+    areKeysIndexed: async () => hasNone(WITHOUT_KEY_USES),
+    areMarksIndexed: async () => hasNone(WITHOUT_MARKS),
 
     // Always false here, because a block counts as collected only once it is summarised.
     hasWaitingWrite: () => false,

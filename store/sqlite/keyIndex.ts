@@ -2,27 +2,31 @@ import { BoundedMap } from '#base/boundedMap.ts';
 import { compareText } from '#base/compareText.ts';
 import { getOrMake } from '#base/getOrMake.ts';
 import { sortInPlace } from '#base/sortInPlace.ts';
+import { UNRECORDED_MARK } from '#trace/keys/keyMarks.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import { blockOpenedBy, scopeOf, unlistedUses } from '../core/keys/indexedUses.ts';
 import { END } from '../core/keys/keyUsers.ts';
+import { markedUses } from '../core/keys/markedUses.ts';
 import { type KeyUse, keyUsesOf, placeOf } from '../core/keyUses.ts';
 import type { Database } from './database.ts';
 import { textHash } from './dictionary.ts';
 import { defineUsesKey } from './keys/keySearch.ts';
-import { BANDS, scopeBits, unlistedHash } from './keys/keyTables.ts';
+import { BANDS, DELETED_BIT, scopeBits, unlistedHash } from './keys/keyTables.ts';
 import type { RecordDecoder } from './recordDecoder.ts';
 import { RowBuffer } from './rowBuffer.ts';
 import type { Transaction } from './transactions.ts';
 
 const FIELDS = ['rw_sets', 'conflict', 'tx_index'] as const;
+const DELETE_USE = 'DELETE FROM key_use WHERE hash = ? AND place = ? AND tx = ?';
 
 /** A key that a record names. If it was both read and written, only the write counts. */
 interface Entry {
   readonly hash: number;
-  /** Null for the keys that the record does not list. */
+  /** Null for a mark, and for the keys that the record does not list. */
   readonly key: string | null;
   readonly scope: string;
   isWrite: boolean;
+  isDelete: boolean;
 }
 
 /** The tables `key_use` (the transactions that read or wrote a key), `key_name` and `collected`. */
@@ -34,6 +38,8 @@ export class KeyIndex {
   readonly #scopes = new BoundedMap<string, number>(1024);
   #waiting: [hash: number, place: number, tx: number, scope: number][] = [];
   #names: Entry[] = [];
+  /** The rows of `UNRECORDED_MARK` that a record with details disproves, if an earlier release has written them. */
+  #recorded: [place: number, tx: number][] = [];
   /** The last entry in `#names` for each hash. */
   readonly #named = new Map<number, Entry>();
 
@@ -53,6 +59,7 @@ export class KeyIndex {
   reset(): void {
     this.#waiting = [];
     this.#names = [];
+    this.#recorded = [];
     this.#named.clear();
   }
 
@@ -62,10 +69,13 @@ export class KeyIndex {
     if (opened !== null) {
       this.#db.run('INSERT OR IGNORE INTO collected (channel, number) VALUES (?, ?)', tx.channelKey, opened);
     }
+    if (record.ftl.write_details !== undefined) {
+      this.#recorded.push(...placesOf(record, { isWrite: true }).map((place): [number, number] => [place, tx.key]));
+    }
     for (const entry of entriesOf(tx, record)) {
-      const { hash, key, scope } = entry;
+      const { hash, key, scope, isDelete } = entry;
       for (const place of placesOf(record, entry)) {
-        this.#waiting.push([hash, place, tx.key, this.#scopeBits(scope)]);
+        this.#waiting.push([hash, place, tx.key, this.#scopeBits(scope) + (isDelete ? DELETED_BIT : 0)]);
       }
       const named = this.#named.get(hash);
       if (key !== null && (named?.key !== key || named.scope !== scope)) {
@@ -83,9 +93,12 @@ export class KeyIndex {
     for (const { key, scope, hash } of this.#names) {
       this.#nameRows.add(key, scope, hash);
     }
-    this.reset();
     this.#rows.flush();
     this.#nameRows.flush();
+    for (const [place, tx] of this.#recorded) {
+      this.#db.run(DELETE_USE, textHash(UNRECORDED_MARK), place, tx);
+    }
+    this.reset();
   }
 
   /** Removes the entries that a transaction's records added. `data` are the encoded records. Requires a write transaction. */
@@ -110,7 +123,7 @@ export class KeyIndex {
     const entries = entriesOf(tx, record);
     for (const entry of entries) {
       for (const place of placesOf(record, entry)) {
-        this.#db.run('DELETE FROM key_use WHERE hash = ? AND place = ? AND tx = ?', entry.hash, place, tx.key);
+        this.#db.run(DELETE_USE, entry.hash, place, tx.key);
       }
     }
     return entries;
@@ -144,30 +157,44 @@ function sharedScope(channel: string, use: KeyUse): string {
 
 function entriesOf({ channel }: Transaction, record: TraceRecord): readonly Entry[] {
   const uses = keyUsesOf(record);
-  if (uses.length === 0) {
+  const marks = markedUses(record);
+  if (uses.length + marks.length === 0) {
     return NO_ENTRIES;
   }
   // Duplicates are found by sorting, because a map would intern each new text, which costs more than hashing it.
   const entries: Entry[] = [];
   for (const use of sortInPlace([...uses], byName)) {
-    const { key, isWrite } = use;
+    const { key, isWrite, isDelete } = use;
     const scope = sharedScope(channel, use);
     const last = entries.at(-1);
     if (last?.key === key && last.scope === scope) {
       last.isWrite ||= isWrite;
+      last.isDelete ||= isDelete;
     } else {
-      entries.push({ hash: textHash(key), key, scope, isWrite });
+      entries.push({ hash: textHash(key), key, scope, isWrite, isDelete });
     }
+  }
+  for (const mark of marks) {
+    entries.push({
+      hash: textHash(mark.key),
+      key: null,
+      scope: scopeOf(channel, mark),
+      isWrite: true,
+      isDelete: false,
+    });
   }
   for (const { namespace, isWrite } of unlistedUses(record, uses)) {
     const scope = scopeOf(channel, { namespace });
-    entries.push({ hash: unlistedHash(namespace), key: null, scope, isWrite });
+    entries.push({ hash: unlistedHash(namespace), key: null, scope, isWrite, isDelete: false });
   }
   return entries;
 }
 
 /** Returns one place for each possible outcome if the record has no validation code, as in blocks from orderers. */
-function placesOf({ ftl: { block, tx_index: index, code } }: TraceRecord, { isWrite }: Entry): number[] {
+function placesOf(
+  { ftl: { block, tx_index: index, code } }: TraceRecord,
+  { isWrite }: Pick<Entry, 'isWrite'>,
+): number[] {
   const place = block === undefined || index === undefined ? 0 : placeOf(block.number, index);
   if (place === 0 || place >= END) {
     return [0];

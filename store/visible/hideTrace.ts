@@ -9,6 +9,7 @@ import { mspIdOf, starterOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
 import { isOwn, seenBy, shownClient, type View } from '#trace/search/view.ts';
+import { withoutKeys } from './hidePolicies.ts';
 import { HIDDEN_TEXT } from './hideText.ts';
 
 const TEXTS = defineTexts('hideTrace', {
@@ -116,6 +117,7 @@ function withoutContents(view: View, trace: Trace): Trace {
       }),
     ),
     readWriteSets: [],
+    policy: withoutKeys(trace),
     ...(endorsementDifferences !== undefined && {
       endorsementDifferences: endorsementDifferences.map(({ type, endorsers, record }) => ({
         type,

@@ -11,7 +11,8 @@ import type {
   ListedKey,
   Position,
 } from '#trace/keys/keyHistory.ts';
-import type { KeySet } from '#trace/keys/keySet.ts';
+import type { KeyPolicy } from '#trace/keys/keyPolicy.ts';
+import type { KeyInChannel, KeySet } from '#trace/keys/keySet.ts';
 import type { Direction, Provenance } from '#trace/keys/provenance.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
@@ -42,6 +43,7 @@ import type { ChannelHistory, ChannelSummary, LeaderTerm, NodeSummary } from '#t
 import type { Page, ThinSample, TraceKey, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { JournalStore, TraceStore, UserStore } from '../traceStore.ts';
 import { withoutContents, withoutOthers } from './hideRecords.ts';
+import { policySettersOf, withoutSetters } from './hideSetters.ts';
 import { conflictSeenBy, withoutPhantomKey } from './hideConflicts.ts';
 import { traceSeenBy } from './hideTrace.ts';
 import { type BlockQuery, VisibleBlocks } from './visibleBlocks.ts';
@@ -202,10 +204,12 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
       return trace;
     }
     const { channel, conflictingWrites = [] } = trace;
-    const ids = [...new Set(conflictingWrites.map(({ txId }) => txId))];
+    const writers = conflictingWrites.map(({ txId }) => txId);
+    const ids = [...new Set([...writers, ...policySettersOf(trace)])];
     const seen = await Promise.all(ids.map((txId) => this.#seen({ channel, txId })));
-    return conflictSeenBy(trace, {
-      invisible: ids.filter((_, n) => seen[n] === null),
+    const invisible = ids.filter((_, n) => seen[n] === null);
+    return conflictSeenBy(withoutSetters(trace, invisible), {
+      invisible: invisible.filter((txId) => writers.includes(txId)),
       own: seen.flatMap((writer) => (writer !== null && this.#isOwn(writer) ? writer.txId : [])),
     });
   }
@@ -224,6 +228,10 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
 
   async keyState(name: KeyName, before?: Position): Promise<KeyState> {
     return this.#store.keyState(name, before, await this.view());
+  }
+
+  async keyPolicies(channel: string, keys: readonly KeyInChannel[], at?: Position): Promise<readonly KeyPolicy[]> {
+    return this.#store.keyPolicies(channel, keys, at, await this.view());
   }
 
   async keyCounts(name: KeyName): Promise<KeyCounts> {

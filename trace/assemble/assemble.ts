@@ -3,16 +3,16 @@ import type { Point } from '../record/points.ts';
 import type { StoredRecord } from '../record/record.ts';
 import type { BareTrace } from '../trace.ts';
 import { findAll } from '../findings/catalogue.ts';
+import { definitionRead, policyChangeOf, type PolicyQuestion } from '../policies/definitionInForce.ts';
+import { judgePolicy } from '../policies/policyResult.ts';
 import { applicationReport } from './applicationReport.ts';
 import { bftOrderingOf } from './bftOrderingOf.ts';
 import { BlockEvidence } from './blockEvidence.ts';
 import { validationRecords } from './commits.ts';
 import { conclude, type Steps } from './conclude.ts';
-import { definitionRead } from './contents.ts';
 import type { AssembleContext } from './context.ts';
 import { isOfBlock } from './edgeOutcome.ts';
 import { leaderChangesDuring } from './leaderChanges.ts';
-import { judgePolicy, policyChangeOf, type PolicyQuestion } from './policyResult.ts';
 import { draftTrace, type TraceDraft } from './traceDraft.ts';
 import { allEdges, type TraceWithoutFindings } from './traceWithoutFindings.ts';
 import { differencesOf } from './witnesses.ts';
@@ -26,7 +26,7 @@ export function assembleBare(records: readonly StoredRecord[], context: Assemble
   const network = context.network ?? buildNetwork(records);
   const draft = draftTrace([], new BlockEvidence(records, context.channel, network), context);
   const trace = conclude(draft, stepsOf(draft), context);
-  const question = policyQuestion(draft, trace);
+  const question = { ...policyQuestion(draft, trace), ownPolicies: context.ownPolicies };
   const policy = judgePolicy(question);
   const findings = findAll({
     ...trace,
@@ -107,6 +107,7 @@ function policyQuestion(
   return {
     ...contents,
     definedIn: definitionRead(contents),
+    index: occurrence?.index ?? null,
     network: evidence.network,
     channel: evidence.channel,
     block: occurrence?.block ?? null,

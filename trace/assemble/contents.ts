@@ -1,7 +1,7 @@
 import { sortInPlace } from '#base/sortInPlace.ts';
 import type { Identity } from '../record/identity.ts';
 import { revokedIn } from '../topology/revocations.ts';
-import type { ReadWriteSummary } from '../record/record.ts';
+import type { FtlFields, ReadWriteSummary } from '../record/record.ts';
 import type { Trace } from '../trace.ts';
 import type { Endorsement } from './endorseEdges.ts';
 import { hasTime, type Evidence } from './evidence.ts';
@@ -20,6 +20,7 @@ export interface Contents {
   /** True if only an orderer's copy of the block was collected, which has no validation codes. */
   readonly isUnvalidated: boolean;
   readonly readWriteSets: ReadWriteSummary[];
+  readonly writeDetails: FtlFields['write_details'];
   readonly configUpdate: Trace['configUpdate'];
   /** Time of the first record, otherwise the client's timestamp. For traces without edges. */
   readonly seenAt: number | null;
@@ -35,6 +36,7 @@ export function contentsOf(
   let told: string | null = null;
   let fn: string | null = null;
   let readWriteSets: ReadWriteSummary[] = [];
+  let writeDetails: FtlFields['write_details'];
   let configUpdate: Trace['configUpdate'];
   let [hasBlock, hasCode] = [false, false];
   let seenAt: number | null = null;
@@ -63,6 +65,7 @@ export function contentsOf(
     if (ftl.rw_sets !== undefined && readWriteSets.length === 0) {
       readWriteSets = ftl.rw_sets;
     }
+    writeDetails ??= ftl.write_details;
     if (ftl.config_update !== undefined && configUpdate === undefined) {
       const { changes, truncated, signers } = ftl.config_update;
       const revoked = revokedIn(evidence.network.revocations(), evidence.channel, ftl.block?.number ?? -1);
@@ -99,6 +102,7 @@ export function contentsOf(
     areAllEndorsers: inBlock.length > 0,
     isUnvalidated: hasBlock && !hasCode,
     readWriteSets,
+    writeDetails,
     configUpdate,
     seenAt: seenAt ?? clientTime,
   };
@@ -109,16 +113,4 @@ function hasEndorsed({ result, response, isImplied }: Endorsement): boolean {
   const status = (response ?? result)?.ftl.status;
   const failed = (status !== undefined && status >= 400) || result?.ftl.error !== undefined;
   return isImplied || (!failed && (response ?? result) !== null);
-}
-
-/**
- * The block of the chaincode definition that applied during execution. Each execution reads the sequence of the definition, and the version
- * of that key contains the block that wrote it.
- */
-export function definitionRead({ readWriteSets, chaincode }: Contents): number | null {
-  const key = `namespaces/fields/${chaincode}/Sequence`;
-  const lifecycle = readWriteSets.find(({ namespace }) => namespace === '_lifecycle');
-  const version = lifecycle?.reads.find((read) => read.key === key)?.version;
-  const block = /^(\d+):/.exec(version ?? '')?.[1];
-  return block === undefined ? null : Number(block);
 }

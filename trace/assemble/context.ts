@@ -1,6 +1,7 @@
 import type { Network } from '../topology/network.ts';
 import type { ReadMark } from '../checkpoints/readMarks.ts';
 import type { BlockSummary } from '../block.ts';
+import type { OwnPolicies } from '../policies/appliedPolicies.ts';
 
 /** Input of `assemble` in addition to the records of the transaction. Plain data, so that `assemble` stays pure. */
 export interface AssembleContext {
@@ -20,6 +21,8 @@ export interface AssembleContext {
   readonly laterBlocks?: readonly BlockSummary[];
   /** Transactions that wrote keys which this transaction had read. Only needed for a whole trace, not for its summary. */
   readonly writers?: readonly KeyWriter[];
+  /** The policies of the keys that it writes. Only needed for a whole trace. If absent, they are unknown. */
+  readonly ownPolicies?: OwnPolicies;
   /** Several transactions of the channel have the same shortened ID, so records with only that ID cannot be assigned. */
   readonly ambiguousPrefix?: true;
 }

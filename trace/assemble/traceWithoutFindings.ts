@@ -5,7 +5,7 @@ import type { BareTrace, Edge } from '../trace.ts';
 import type { KeyWriter } from './context.ts';
 import type { Denial } from './denials.ts';
 import type { GatewayOutcome } from './gatewayOutcome.ts';
-import type { PolicyChange } from './policyResult.ts';
+import type { PolicyChange } from '../policies/definitionInForce.ts';
 import type { Reason } from './reason.ts';
 import type { CodeWitness } from './selectBlock.ts';
 import type { RevokedCreator } from './revokedCreator.ts';

@@ -1,4 +1,8 @@
+import { whyApplied } from '../policies/whyApplied.ts';
+import { isText } from '../texts/mapValues.ts';
 import { defineTexts } from '../texts/templates.ts';
+import type { Text, TextValue } from '../texts/text.ts';
+import type { BareAppliedPolicy } from '../trace.ts';
 import { firstReason, peerReported } from './readConflict.ts';
 import type { FindingRule } from './rule.ts';
 import { distinct, listOf } from './wording.ts';
@@ -15,11 +19,48 @@ const TEXTS = defineTexts('policyFailed', {
   ],
   endorsers: ['Endorsed by {peers}.', '背书节点：{peers}。'],
   policy: ['Policy: {expression}.', '策略：{expression}。'],
+  needs: ['It requires {expression}.', '该策略要求 {expression}。'],
+  setBy: ['Transaction {txId} set it in block {block}.', '该策略由交易 {txId} 在区块 {block} 中设置。'],
+  changedBy: ['That transaction is {txId}.', '该交易为 {txId}。'],
+  more: [
+    '{count} further policies were not satisfied.',
+    '另有 {count} 个策略未被满足。',
+    '{count} further policy was not satisfied.',
+  ],
   changed: [
     'It was endorsed under the policy {before}, which block {block} replaced before the commit.',
     '该交易背书时的策略为 {before}，该策略在提交前已被区块 {block} 替换。',
   ],
 });
+
+const MAX_NAMED = 3;
+
+/** Names the policies that failed or, if none is known to have failed, those that FTL is not sure of. */
+function policiesAtFault(expression: string, applied: readonly BareAppliedPolicy[] = []): Text[] {
+  const failed = applied.filter(({ satisfied, isAssumed, gap }) => satisfied === false && !isAssumed && !gap);
+  const doubtful = applied.filter(({ satisfied, gap }) => satisfied === null || gap !== undefined).slice(0, 1);
+  if (failed.length === 0 || (applied.length === 1 && applied[0]!.kind === 'chaincode')) {
+    return [TEXTS.policy({ expression }), ...doubtful.filter(({ kind }) => kind === 'key').map(whyApplied)];
+  }
+  const count = failed.length - MAX_NAMED;
+  return [...failed.slice(0, MAX_NAMED).flatMap(failureOf), ...(count > 0 ? [TEXTS.more({ count })] : [])];
+}
+
+function failureOf(policy: BareAppliedPolicy): Text[] {
+  const { kind, expression, setBy, changedBy } = policy;
+  if (changedBy?.isCertain === true) {
+    return [whyApplied(policy), TEXTS.changedBy({ txId: changedBy.txId ?? '' })];
+  }
+  const setter = kind === 'key' && setBy?.txId ? [TEXTS.setBy({ txId: setBy.txId, block: `${setBy.block}` })] : [];
+  return [whyApplied(policy), TEXTS.needs({ expression: expression ?? '' }), ...setter];
+}
+
+/** A value of the finding's text, without a sentence that names one of these transactions. */
+export function withoutSetter(value: TextValue, txIds: readonly string[]): TextValue {
+  const isHidden =
+    isText(value) && value.id.startsWith('policyFailed.') && txIds.some((id) => id === value.values['txId']);
+  return isHidden ? '' : value;
+}
 
 export const policyFailed: FindingRule = ({
   code,
@@ -44,7 +85,7 @@ export const policyFailed: FindingRule = ({
     message: [
       plugin === undefined ? TEXTS.notSatisfied(where) : TEXTS.refused({ ...where, plugin }),
       ...(endorsers.length === 0 ? unknown : [TEXTS.endorsers({ peers: listOf(endorsers) })]),
-      ...(expression === null ? [] : [TEXTS.policy({ expression })]),
+      ...(expression === null ? [] : policiesAtFault(expression, policy.applied)),
       ...(policyChange ? [TEXTS.changed({ ...policyChange })] : []),
       ...peerReported(reason),
     ],

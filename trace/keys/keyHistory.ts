@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { PolicyWrite } from './keyPolicy.ts';
 
 export const KeyName = z.object({
   channel: z.string(),
@@ -38,6 +39,12 @@ export const KeyEntry = KeyTransaction.extend({
   outcome: z.enum(KEY_OUTCOMES),
   /** What the transaction did or tried. `policy` means that it set the key's endorsement policy. Only failed attempts can be a `read`. */
   action: z.enum(KEY_ACTIONS),
+  /** For the deletion of a private key: the transaction also orders peers to purge the earlier values. */
+  isPurge: z.literal(true).optional(),
+  /** Absent if the transaction left the key's own endorsement policy as it was, or deleted the key. */
+  policy: PolicyWrite.optional(),
+  /** For a write of a private key: the SHA-256 of the value. Absent if an earlier release collected the block. */
+  valueHash: z.string().optional(),
   /** The version that the transaction read (`block:position`). Null if it found no such key, and absent if it did not read the key. */
   read: z.string().nullable().optional(),
   /** The last known write or deletion before this entry. For a failed attempt, it is the state at validation, not the version read. */

@@ -10,7 +10,8 @@ import type {
   ListedKey,
   Position,
 } from './keyHistory.ts';
-import type { KeySet } from './keySet.ts';
+import type { KeyPolicy } from './keyPolicy.ts';
+import type { KeyInChannel, KeySet } from './keySet.ts';
 import type { Direction, Provenance } from './provenance.ts';
 
 export interface KeySetReader {
@@ -31,6 +32,16 @@ export interface KeyReader extends KeySetReader {
   keyHistory(query: KeyHistoryQuery, view?: View): Promise<KeyHistory>;
   /** The key just before a position, or now. With a transaction's own position, this is the state that it changed. */
   keyState(name: KeyName, before?: Position, view?: View): Promise<KeyState>;
+  /**
+   * The own endorsement policies of at most `MAX_KEY_POLICIES` keys, in the order of `keys`. They apply to a transaction at the position,
+   * or without one to the next transaction.
+   */
+  keyPolicies(
+    channel: string,
+    keys: readonly KeyInChannel[],
+    at?: Position,
+    view?: View,
+  ): Promise<readonly KeyPolicy[]>;
   /** Counts the uses of a key. Each count stops at `MAX_KEY_COUNT`. */
   keyCounts(name: KeyName, view?: View): Promise<KeyCounts>;
   /** Null if the keys of the transaction are unknown or hidden. */

@@ -1,3 +1,5 @@
+import type { PolicyWrite } from './keyPolicy.ts';
+
 /** A key in its channel. `key` is written as in traces: unprintable characters as `\u0000`, and a backslash doubled. */
 export interface KeyInChannel {
   /** The chaincode that owns the key. */
@@ -15,6 +17,12 @@ export interface KeyRead extends KeyInChannel {
 export interface KeyChange extends KeyInChannel {
   /** `policy`: only the key's endorsement policy changed. That gives it a new version too. */
   readonly action: 'write' | 'delete' | 'policy';
+  /** The deletion of a private key also orders peers to purge its earlier values. */
+  readonly isPurge?: true;
+  /** Absent if the transaction left the key's own endorsement policy as it was, or deleted the key. */
+  readonly policy?: PolicyWrite;
+  /** The SHA-256 of a private value. Absent if an earlier release collected the block. */
+  readonly valueHash?: string;
 }
 
 /** A query from `startKey` to the exclusive `endKey`. An empty end is open. Records do not list the keys that it returned. */

@@ -19,6 +19,7 @@ import {
   SeenCertificate,
 } from './recordedNetwork.ts';
 import { hexOf, Timestamp } from './recordFormats.ts';
+import { WriteDetails } from './writeDetails.ts';
 
 /** Version of the record schema (`ftl.version`). */
 export const RECORD_VERSION = 1;
@@ -227,6 +228,8 @@ export const FtlFields = z.looseObject({
   /** Time that the client put into the channel header. */
   client_time: Timestamp.optional(),
   rw_sets: z.array(ReadWriteSummary).optional(),
+  /** For a `block.tx` that sets the policy of a key or uses a collection. Absent in records of releases before 0.3.0. */
+  write_details: z.array(WriteDetails).optional(),
   /** For `block.tx`: the size of the transaction's envelope. */
   tx_bytes: z.int().min(0).optional(),
   /** For `block.contents`: the transaction's arguments, writes, response and event. */

@@ -29,6 +29,8 @@ export const ChaincodeDefinition = z.looseObject({
         name: z.string(),
         members: z.array(z.string()),
         required_peer_count: z.int(),
+        /** 0 if its data never expires. Absent in records of releases before 0.3.0. */
+        block_to_live: z.int().optional(),
         /** Absent in records of earlier releases. Without `endorsement`, the chaincode's policy applies. */
         policies: z
           .looseObject({
@@ -114,6 +116,13 @@ export const ChannelConfig = z.looseObject({
       implicit: z.enum(['ANY', 'ALL', 'MAJORITY']).optional(),
       rule: PolicyRule.optional(),
     })
+    .optional(),
+  /**
+   * The policies below `/Channel/Application`, to which chaincodes and collections can refer. One without `rule` is an implicit meta
+   * policy. Absent in records of releases before 0.3.0.
+   */
+  application_policies: z
+    .array(z.looseObject({ path: z.string(), expression: z.string(), rule: PolicyRule.optional() }))
     .optional(),
 });
 export type ChannelConfig = z.infer<typeof ChannelConfig>;

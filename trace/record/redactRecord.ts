@@ -22,6 +22,7 @@ const NOT_QUOTED: ReadonlySet<string> = new Set([
   'signers',
   'block',
   'rw_sets',
+  'write_details',
   'contents',
   'conflict',
   'difference',

@@ -180,7 +180,7 @@ function channelFacts(
     if (point === 'chaincode.definition' && definition && block) {
       const list = definitions.get(definition.name) ?? [];
       const entry = { block: block.number, at: record['@timestamp'], definition };
-      // Keep the more detailed record of a block that was imported twice. Earlier releases did not read collections or their policies.
+      // Keep the more detailed record of a block that was imported twice. Earlier releases did not read all of a collection.
       const again = list.findIndex(
         (one) =>
           one.block === entry.block &&
@@ -255,5 +255,6 @@ function lastBelow<T extends { readonly block: number }>(list: readonly T[] | un
 
 /** Ranks how much a record says about its collections: nothing, their members, or also their policies. */
 function detailOf({ collections }: ChaincodeDefinition): number {
-  return collections === undefined ? 0 : collections.some(({ policies }) => policies !== undefined) ? 2 : 1;
+  const fields = ['policies', 'block_to_live'] as const;
+  return collections === undefined ? 0 : 1 + fields.filter((field) => collections.some((one) => field in one)).length;
 }

@@ -1,12 +1,10 @@
+import { hasFullList, MAX_LISTED } from '#trace/keys/recordedKeys.ts';
 import type { KeyName } from '#trace/keys/keyHistory.ts';
-import type { ReadWriteSummary, TraceRecord } from '#trace/record/record.ts';
-import { type KeyUse, listOf, MAX_USES } from '../keyUses.ts';
+import type { TraceRecord } from '#trace/record/record.ts';
+import { type KeyUse, MAX_USES } from '../keyUses.ts';
 
 /** Sorts before every character of keys and names, so that joined texts sort like their parts. */
 export const SEPARATOR = '\u0001';
-
-/** A record lists at most this many keys in each list. */
-export const MAX_LISTED = 100;
 
 /** The scope distinguishes keys that have the same text. */
 export const scopeOf = (channel: string, { namespace, collection = '' }: Pick<KeyName, 'namespace' | 'collection'>) =>
@@ -19,26 +17,16 @@ export function nameIn(scope: string, key: string): KeyName {
 
 /** The namespaces in which a transaction may have read or written keys that are not among its `uses`. */
 export function unlistedUses(
-  { ftl: { rw_sets: sets = [] } }: TraceRecord,
+  { ftl: { rw_sets: sets = [], write_details: details } }: TraceRecord,
   uses: readonly KeyUse[],
 ): Pick<KeyUse, 'namespace' | 'isWrite'>[] {
   return uses.length < MAX_LISTED
     ? []
     : sets.flatMap((set) =>
         (['writes', 'reads'] as const)
-          .filter((list) => uses.length >= MAX_USES || hasFullList(set, list))
+          .filter((list) => uses.length >= MAX_USES || hasFullList(set, list, details))
           .map((list) => ({ namespace: set.namespace, isWrite: list === 'writes' })),
       );
-}
-
-const isFull = (list: unknown) => listOf(list).length >= MAX_LISTED;
-
-function hasFullList(set: ReadWriteSummary, list: 'reads' | 'writes'): boolean {
-  const lists = [set[list], set['collections'], list === 'writes' && set['metadata_writes']];
-  return (
-    (set.truncated === true && lists.some(isFull)) ||
-    listOf(set['collections']).some((collection) => collection['truncated'] === true && isFull(collection[list]))
-  );
 }
 
 /** Returns the block if this record is its first transaction. That proves the block collected, as its records are stored together. */

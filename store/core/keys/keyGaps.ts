@@ -74,6 +74,11 @@ export function* gapsOf(
   });
 }
 
+/** Returns all that may hide a write of the key in a range, without regard to what the reads of transactions rule out. */
+export function* gapsBetween(rows: KeyIndexRows, key: ShownKey, range: Between): Task<Found[]> {
+  return (yield* together(probesOf(rows, { ...key, isLimited: false }).map((probe) => probe(range)))).flat();
+}
+
 function missingVersions({ earlier, end }: Stretch, readers: readonly KeyUser[]): Found[] {
   const start = earlier?.place ?? 0;
   const missing = new Map<string | null, Found>();
@@ -114,7 +119,7 @@ function probesOf(rows: KeyIndexRows, key: ShownKey & { readonly isLimited: bool
 }
 
 /** Returns the gaps for blocks that were not collected. Block 0 is never a gap, because it has no keys. */
-function* missingBlocks(rows: KeyIndexRows, channel: string, { after, before }: Between): Task<Found[]> {
+export function* missingBlocks(rows: KeyIndexRows, channel: string, { after, before }: Between): Task<Found[]> {
   const [first, last] = [Math.floor(after / POSITIONS) + 1, Math.floor((before - 2) / POSITIONS)];
   const gaps = yield* uncollected(rows, channel, first, last);
   const [history] =

@@ -78,7 +78,8 @@ function entryOf(
   { version, value }: { readonly version: KeyUser | null; readonly value: KeyUser | null },
   isAfterGap: boolean,
 ): KeyEntry {
-  const { transaction, action, read } = user;
+  const { transaction, place: _place, set: _set, ...use } = user;
+  const { read } = use;
   const { code } = transaction;
   const isAbsent = value === null || value.action === 'delete';
   const previous = value && {
@@ -87,7 +88,7 @@ function entryOf(
     index: value.transaction.index,
     isDelete: isAbsent,
   };
-  const entry = { ...transaction, action, ...(read !== undefined && { read }), previous };
+  const entry = { ...transaction, ...use, previous };
   if (code === 'VALID') {
     const isUnbroken = version === value || (value !== null && version?.read === versionOf(value.transaction));
     return {

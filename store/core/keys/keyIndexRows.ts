@@ -5,12 +5,13 @@ import type { TraceSummary } from '#trace/trace.ts';
 import type { Loaded } from '../task.ts';
 
 /**
- * How a transaction in a block used a key, with the condition on its summary. `read`: it read the key without writing it. The last three
+ * How a transaction in a block used a key, with the condition on its summary. `read`: it read the key without writing it. `deleted` is a part of `applied`. The last three
  * roles apply to keys of the namespace that its record does not list. It may have written such a key (`truncated`), read it
  * (`unlistedRead`), or done either (`unlistedFailed`).
  */
 export const KEY_ROLES = {
   applied: has('code', 'is', ['VALID']),
+  deleted: has('code', 'is', ['VALID']),
   unvalidated: has('code', 'is', ['NONE']),
   failed: not(has('code', 'is', ['VALID', 'NONE'])),
   read: has('code', 'is', ['VALID', 'NONE']),
@@ -58,6 +59,8 @@ export interface CollectedBlocks {
 export interface KeyIndexRows {
   /** False while the keys are being indexed after a migration. */
   areKeysIndexed(): Loaded<boolean>;
+  /** False while the marks (trace/keys/keyMarks.ts) and the role `deleted` are being indexed after a migration. */
+  areMarksIndexed(): Loaded<boolean>;
   /** Whether a write of the key is not summarised yet, although its block counts as collected. */
   hasWaitingWrite(name: KeyName, range: Between): Loaded<boolean>;
   /** Sorted by ledger position. May include transactions that used a key with the same name in another namespace. */

@@ -1,4 +1,5 @@
 import { type KeyGap, type KeyName, type ListedKey, MAX_KEY_COUNT, stateIn } from '#trace/keys/keyHistory.ts';
+import { MAX_KEY_POLICIES } from '#trace/keys/keyPolicy.ts';
 import type { KeyReader } from '#trace/keys/keyReader.ts';
 import { MAX_KEY_SETS } from '#trace/keys/keySet.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
@@ -10,6 +11,7 @@ import { invalidQuery } from '../searchQuery.ts';
 import { load, PAUSE } from '../task.ts';
 import { nameIn, scopeOf } from './indexedUses.ts';
 import { keyHistory, shownKey, withKeysShown } from './keyHistory.ts';
+import { KeyPolicies } from './keyPolicies.ts';
 import { loadKeySets } from './keySets.ts';
 import { transactionOf } from './keyUsers.ts';
 import { provenance } from './provenance.ts';
@@ -67,6 +69,19 @@ export const KEY_RULES: Rules<KeyReader> = {
       cursor = page.next;
       yield PAUSE;
     }
+  },
+
+  *keyPolicies(rows, asked, keys, at, view) {
+    if (keys.length > MAX_KEY_POLICIES) {
+      throw invalidQuery(`Ask for the policies of at most ${MAX_KEY_POLICIES} keys`);
+    }
+    const channel = normalId(asked);
+    const [highest] = view?.channels?.includes(channel) === false ? [] : yield* load(rows.blockKeys(channel, null, 1));
+    if (highest === undefined) {
+      return keys.map(() => ({ expression: null, gap: { kind: 'blocks', firstBlock: 0, lastBlock: at?.block ?? 0 } }));
+    }
+    const policies = new KeyPolicies(rows, channel, at ?? { block: highest.number + 1, index: 0 }, view);
+    return yield* policies.of(keys.map(({ namespace, collection, key }) => ({ channel, namespace, collection, key })));
   },
 
   *keyCounts(rows, name, view) {

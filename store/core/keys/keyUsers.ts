@@ -24,7 +24,7 @@ export function placeOfVersion(version: string | null | undefined): number {
 }
 
 /** What a transaction did with a key. */
-export interface KeyUser extends Pick<KeyEntry, 'action' | 'read'> {
+export interface KeyUser extends Pick<KeyEntry, 'action' | 'read' | 'isPurge' | 'policy' | 'valueHash'> {
   readonly transaction: KeyTransaction;
   readonly place: number;
   readonly set: KeySet;
@@ -68,11 +68,17 @@ export function* keyUsers(
     for (const [n, transaction] of found.entries()) {
       const set = sets[n];
       const read = set?.reads.find((one) => isSameKey(one, name));
-      const action = set?.writes.find((one) => isSameKey(one, name))?.action ?? 'read';
-      const fits = action === 'read' ? read !== undefined && (role === 'read' || role === 'failed') : role !== 'read';
+      const {
+        namespace: _namespace,
+        collection: _collection,
+        key: _key,
+        ...change
+      } = set?.writes.find((one) => isSameKey(one, name)) ??
+      ({ namespace: '', collection: '', key: '', action: 'read' } as const);
+      const fits = fitsRole(role, change.action, read !== undefined);
       const place = placeAt(transaction);
       if (set && (fits || isUnlisted(role)) && place > between.after && place < between.before) {
-        users.set(transaction.txId, { transaction, place, set, action, ...(read && { read: read.version }) });
+        users.set(transaction.txId, { transaction, place, set, ...change, ...(read && { read: read.version }) });
       }
     }
     const last = found.at(-1);
@@ -83,6 +89,13 @@ export function* keyUsers(
     range = order === 'asc' ? { after: edge, before: range.before } : { after: range.after, before: edge };
   }
   return inOrder([...users.values()], order).slice(0, limit);
+}
+
+function fitsRole(role: KeyRole, action: KeyUser['action'], hasRead: boolean): boolean {
+  if (action === 'read') {
+    return hasRead && (role === 'read' || role === 'failed');
+  }
+  return role === 'deleted' ? action === 'delete' : role !== 'read';
 }
 
 /** Sorts by ledger position, then by ID, because after a fork two transactions can have the same position. */

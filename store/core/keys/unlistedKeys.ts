@@ -1,8 +1,8 @@
+import { MAX_LISTED } from '#trace/keys/recordedKeys.ts';
 import type { KeyGap } from '#trace/keys/keyHistory.ts';
 import { isSameKey, type KeyInChannel, type KeySet } from '#trace/keys/keySet.ts';
 import { bytesOf, MAX_USES } from '../keyUses.ts';
 import type { Task } from '../task.ts';
-import { MAX_LISTED } from './indexedUses.ts';
 import type { KeyIndexRows, ShownKey } from './keyIndexRows.ts';
 import { keyUsers } from './keyUsers.ts';
 

@@ -1,5 +1,5 @@
+import { listOf } from '#trace/keys/recordedKeys.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
-import { listOf } from '../keyUses.ts';
 
 export const NO_DELETIONS = 0;
 const NO_KEYS = 1;

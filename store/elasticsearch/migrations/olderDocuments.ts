@@ -1,7 +1,7 @@
 import { stateByCode, type TxState } from '#trace/states.ts';
 import { all, anyOf, type Clause, not } from '../clause.ts';
 import { ENDORSER } from '../documents.ts';
-import { INDEXED } from '../keyTerms.ts';
+import { INDEXED, MARKED } from '../keyTerms.ts';
 
 // Queries encounter documents of older formats until refresh has replaced them, and for as long as the store cannot be written. This file
 // supplies what those documents lack.
@@ -34,3 +34,6 @@ export const olderWithEndorser = (match: (field: string) => Clause): Clause =>
 
 /** Selects the summaries up to format 5, which do not index how a transaction used its keys. */
 export const WITHOUT_KEY_USES = not({ term: { keyUses: INDEXED } });
+
+/** Selects the summaries up to format 8, which do not index marks (trace/keys/keyMarks.ts). */
+export const WITHOUT_MARKS = not({ term: { keyUses: MARKED } });

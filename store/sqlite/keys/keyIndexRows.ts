@@ -23,7 +23,7 @@ import { SUMMARY_COLUMNS, toSummary } from '../search.ts';
 import type { Sql } from '../shapeSql.ts';
 import { collectedBlocks } from './collectedBlocks.ts';
 import { nextNames } from './keyNames.ts';
-import { BANDS, scopeBits, unlistedHash } from './keyTables.ts';
+import { BANDS, DELETED_BIT, scopeBits, unlistedHash } from './keyTables.ts';
 
 const EVERYWHERE = { after: 0, before: END };
 const FIELDS = ['rw_sets', 'conflict'] as const;
@@ -33,6 +33,7 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
   const rowsOf = (keys: readonly TraceKey[]) => listedKeys(parts, [...keys]);
   return {
     areKeysIndexed: () => !isBackfilling(db, 'keys'),
+    areMarksIndexed: () => !isBackfilling(db, 'keys') && !isBackfilling(db, 'marks'),
     hasWaitingWrite(name, { after, before }) {
       const sql = `SELECT 1 FROM key_use CROSS JOIN dirty ON dirty.tx = key_use.tx LEFT JOIN summary ON summary.tx = key_use.tx
         WHERE hash = ? AND place > ? AND place < ? AND ~scope & ? = 0 AND summary.block IS NOT place / ${POSITIONS} LIMIT 1`;
@@ -79,7 +80,7 @@ function usersSql(parts: Parts, key: ShownKey, role: KeyRole, { after, before }:
       isUnlisted(role) ? unlistedHash(namespace) : textHash(key.name.key),
       band + after,
       band + before,
-      scopeBits(scopeOf(channel, isUnlisted(role) ? { namespace } : key.name)),
+      scopeBits(scopeOf(channel, isUnlisted(role) ? { namespace } : key.name)) + (role === 'deleted' ? DELETED_BIT : 0),
       ...shapes.values,
     ],
   };

@@ -8,6 +8,7 @@ import { textHash } from '../dictionary.ts';
  */
 export const BANDS = {
   applied: 0,
+  deleted: 0,
   truncated: 0,
   failed: -END,
   read: -2 * END,
@@ -26,6 +27,9 @@ export function scopeBits(scope: string): number {
   }
   return bits.values().reduce((sum, bit) => sum + bit, 0);
 }
+
+/** This bit of `key_use.scope` is set if the transaction deletes the key in one of the scopes. It saves a row for each deletion. */
+export const DELETED_BIT = 2 ** 31;
 
 /** Stands for all keys of a namespace that a record does not list. */
 export const unlistedHash = (namespace: string): number => textHash(`\0${namespace}`);

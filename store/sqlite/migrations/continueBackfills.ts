@@ -1,3 +1,4 @@
+import { markedUses } from '../../core/keys/markedUses.ts';
 import { keyUsesOf } from '../../core/keyUses.ts';
 import { IN_LIST } from '../database.ts';
 import { textHash } from '../dictionary.ts';
@@ -59,8 +60,23 @@ const KEYS = newestFirst('keys', { table: 'tx', rowsPerStep: 200 }, (parts, keys
   parts.keys.flush();
 });
 
+/** Adds what format 10 added to the index of keys. Adding the other uses of such a record again changes nothing. */
+const MARKS = newestFirst('marks', { table: 'tx', rowsPerStep: 500 }, (parts, keys) => {
+  const records = new EncodedRecords(parts, 'tx', keys);
+  parts.keys.reset();
+  for (const tx of parts.transactions.byKeys(keys)) {
+    for (const bytes of records.bytesOf(tx.key).filter((one) => parts.decoder.mayHold(one, ['rw_sets']))) {
+      const { record } = parts.decoder.decode('', bytes, tx);
+      if (markedUses(record).length > 0 || keyUsesOf(record).some(({ isDelete }) => isDelete)) {
+        parts.keys.add(tx, record);
+      }
+    }
+  }
+  parts.keys.flush();
+});
+
 /** The backfills run one after the other, the quickest first. */
-const BACKFILLS = [SHARED_NAMES, countsBackfill(), ...HISTORY_INDEXES.map(indexBackfill), SHORTENED_IDS, KEYS];
+const BACKFILLS = [SHARED_NAMES, countsBackfill(), ...HISTORY_INDEXES.map(indexBackfill), SHORTENED_IDS, KEYS, MARKS];
 
 /** Performs a step of the first unfinished backfill. Returns false if there was none. */
 export function continueBackfills(parts: Parts): boolean {

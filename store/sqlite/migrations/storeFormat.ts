@@ -8,6 +8,7 @@ import { format6 } from './format6.ts';
 import { format7 } from './format7.ts';
 import { format8 } from './format8.ts';
 import { format9 } from './format9.ts';
+import { format10 } from './format10.ts';
 
 /**
  * The format of a store. Its application ID spells "FTLs". Every change of the tables, or of the meaning of their rows, adds a migration
@@ -15,5 +16,5 @@ import { format9 } from './format9.ts';
  */
 export const STORE_FORMAT: FileFormat = {
   applicationId: 0x46544c73,
-  migrations: [format1, format2, format3, format4, format5, format6, format7, format8, format9],
+  migrations: [format1, format2, format3, format4, format5, format6, format7, format8, format9, format10],
 };

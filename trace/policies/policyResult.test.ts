@@ -5,7 +5,8 @@ import { buildNetwork } from '../topology/buildNetwork.ts';
 import type { StoredRecord } from '../record/record.ts';
 import type { PolicyRule } from '../record/recordedNetwork.ts';
 import { CHANNEL, P01, P02, P11, policyFacts, stored, T0 } from '#test/kit/trace/exampleNetwork.ts';
-import { evaluateRule, judgePolicy, type PolicyQuestion } from './policyResult.ts';
+import type { PolicyQuestion } from './definitionInForce.ts';
+import { judgePolicy } from './policyResult.ts';
 
 const endorser = ({ id, msp }: typeof P01) => ({ id, msp, kind: 'peer' as const });
 const [ONE, ONE_B, TWO] = [endorser(P01), endorser(P11), endorser(P02)];
@@ -23,12 +24,13 @@ function judge(question: Partial<PolicyQuestion>, facts: readonly StoredRecord[]
       block: 4,
       code: null,
       endorsers: [ONE, TWO],
+      readWriteSets: [{ namespace: 'basic', reads: [], writes: [] }],
       ...question,
     }),
   );
 }
 
-describe('evaluateRule', () => {
+describe('a signature policy', () => {
   test.for<[string, PolicyRule, (typeof ONE)[], boolean, string[]]>([
     ['OR', { n: 1, rules: [org1, org2] }, [TWO], true, [TWO.id]],
     ['AND', { n: 2, rules: [org1, org2] }, [ONE, TWO], true, [ONE.id, TWO.id]],
@@ -39,9 +41,17 @@ describe('evaluateRule', () => {
     ['a peer does not satisfy an admin principal', { principal: 'Org1MSP.admin' }, [ONE], false, []],
     ['empty rule', { n: 0, rules: [] }, [], true, []],
   ])('evaluates a rule against its endorsers: %s', ([, rule, endorsers, satisfied, by]) => {
-    const outcome = evaluateRule(rule, endorsers);
-    expect(outcome.satisfied).toBe(satisfied);
-    expect([...outcome.by].toSorted()).toEqual(by.toSorted());
+    const definition = { name: 'basic', sequence: 2, expression: 'the rule', rule };
+    const fact = stored(T0, null, {
+      point: 'chaincode.definition',
+      channel: CHANNEL,
+      block: { number: 8 },
+      definition,
+    });
+    expect(judge({ block: 9, endorsers }, [...policyFacts(), fact])).toMatchObject({
+      satisfied,
+      satisfiedBy: by.toSorted(),
+    });
   });
 });
 
@@ -59,6 +69,8 @@ describe('judgePolicy', () => {
         { depth: 1, principal: 'Org1MSP.peer', satisfied: true, endorser: ONE.id },
         { depth: 1, principal: 'Org2MSP.peer', satisfied: true, endorser: TWO.id },
       ],
+      applied: [expect.objectContaining({ kind: 'chaincode', reason: 'The policy of chaincode basic applies.' })],
+      evaluated: true,
     });
     expect(judge({ endorsers: [ONE, ONE_B] })).toMatchObject({
       satisfied: false,
@@ -68,7 +80,7 @@ describe('judgePolicy', () => {
 
   test("prefers the peers' validation code to its own evaluation of the rule", () => {
     expect(judge({ code: 'MVCC_READ_CONFLICT' }).satisfied).toBe(true);
-    const accepted = judge({ code: 'VALID', endorsers: [ONE] });
+    const accepted = judge({ code: 'VALID', endorsers: [ONE], readWriteSets: [] });
     expect(accepted.satisfied).toBe(true);
     expect(accepted.reason).toContain('a key-level or collection-level policy must have applied');
     expect(accepted.translations?.['zh-CN']).toContain('必定适用了键级或集合级策略。');
