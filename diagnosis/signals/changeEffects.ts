@@ -27,7 +27,8 @@ const STAGES: readonly (readonly [RegExp, readonly string[]])[] = [
 ];
 
 /** How a call shows by itself that a change harmed it. `untested`: it failed a new policy, and its endorsers are unknown. */
-export function proofOf({ evidence: { network } }: Timeline, change: Change, { summary, errors }: ReadTransaction) {
+export function proofOf({ evidence: { network } }: Timeline, change: Change, call: ReadTransaction) {
+  const { summary, errors } = call;
   const { channel = summary.channel, chaincode = summary.chaincode, block = Infinity, element, node } = change;
   if (channel !== summary.channel || chaincode !== summary.chaincode) {
     return null;
@@ -41,7 +42,7 @@ export function proofOf({ evidence: { network } }: Timeline, change: Change, { s
   if (!/\/Endorsement$|^\/Channel\/Application\/[^/]+$/.test(element) || block > summary.block!.number) {
     return change.failed?.has(summary.txId) === true ? 'keyPolicy' : null;
   }
-  const [before, after] = [block, block + 1].map((number) => isEndorsedEnough(network, summary, number));
+  const [before, after] = [block, block + 1].map((number) => isEndorsedEnough(network, call, number));
   const isUntested = before !== false && after !== true && element.endsWith('/Endorsement');
   return before === true && after === false ? 'oldPolicy' : isUntested ? 'untested' : null;
 }

@@ -4,6 +4,7 @@ import type { Point } from '#trace/record/points.ts';
 import type { FtlFields, ResultDifference, StoredRecord } from '#trace/record/record.ts';
 import { FAILED_STATES, type TxState } from '#trace/states.ts';
 import type { Trace, TraceSummary } from '#trace/trace.ts';
+import type { WrittenPlace } from './endorsements.ts';
 import { byTime } from './time.ts';
 import { writerOf } from './writer.ts';
 import { unansweredCall } from '#trace/findings/callUnanswered.ts';
@@ -49,6 +50,8 @@ export interface TransactionDetails {
   readonly mismatches: readonly Mismatch[];
   /** For a transaction that only an application reported: its call that got no response. */
   readonly unanswered?: ReportedCall;
+  /** For a transaction that failed its endorsement policies, if its block was collected. */
+  readonly written?: readonly WrittenPlace[];
 }
 
 /** A transaction that failed, was slow or has a warning. */

@@ -7,7 +7,13 @@ import { choosePolicies } from '../record/policyChoice.ts';
 import type { ChaincodeDefinition, ChannelConfig } from '../record/recordedNetwork.ts';
 import type { BareAppliedPolicy } from '../trace.ts';
 import { configInForce, definitionInForce, type PolicyQuestion } from './definitionInForce.ts';
-import { implicitRequirement, LIFECYCLE_POLICY, type Requirement, requirementOf } from './requirement.ts';
+import {
+  implicitRequirement,
+  keyRequirement,
+  LIFECYCLE_POLICY,
+  type Requirement,
+  requirementOf,
+} from './requirement.ts';
 
 /** What the history of a channel says about the policies that a transaction's keys have of their own. */
 export interface OwnPolicies {
@@ -129,16 +135,14 @@ class ChaincodeRules {
       : (ownPolicies.keys.find((one) => isSameKey(one, key))?.policy ?? NOT_LOOKED_UP);
   }
 
-  #keyEntry(
-    { collection, key }: KeyInChannel,
-    { expression, rule = undefined, setBy, gap, changedBy }: KeyPolicy,
-  ): Applying {
+  #keyEntry({ collection, key }: KeyInChannel, policy: KeyPolicy): Applying {
+    const { setBy, gap, changedBy } = policy;
     return {
       kind: 'key',
       chaincode: this.#name,
       ...(collection !== undefined && { collection }),
       keys: [key],
-      requirement: expression === null ? null : { expression, rule: rule ?? null },
+      requirement: keyRequirement(policy),
       setBy: setBy ? { txId: setBy.txId, block: setBy.block } : null,
       ...(changedBy && { changedBy: { txId: changedBy.txId, isCertain: changedBy.isCertain } }),
       ...(gap && changedBy?.isCertain !== true && { gap }),

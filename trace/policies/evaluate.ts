@@ -37,6 +37,10 @@ export function isSatisfied(
   return atLeast === atMost ? (atLeast ?? null) : null;
 }
 
+/** False if one result is false, and otherwise null if one is unknown. */
+export const allOf = (results: readonly (boolean | null)[]): boolean | null =>
+  results.includes(false) ? false : results.includes(null) ? null : true;
+
 /** Like `isSatisfied`, for the policy of a chaincode or collection. */
 export const evaluatePolicy = (
   policy: DefinedPolicy,

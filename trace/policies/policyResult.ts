@@ -5,7 +5,7 @@ import type { BareAppliedPolicy, BareTrace, PolicyPart } from '../trace.ts';
 import { PASSED_POLICIES } from '../validationCodes.ts';
 import { type Applied, appliedPolicies, type Applying, type OwnPolicies } from './appliedPolicies.ts';
 import { decidingBlock, type PolicyQuestion } from './definitionInForce.ts';
-import { type Endorser, isSatisfied, matches, partsOf } from './evaluate.ts';
+import { allOf, type Endorser, isSatisfied, matches, partsOf } from './evaluate.ts';
 import { neededEndorsers, partsWithSpares } from './neededEndorsers.ts';
 import { policyReason } from './policyReason.ts';
 
@@ -64,10 +64,6 @@ function decisionOf({ type, chaincode, code }: PolicyQuestion): boolean | null {
 }
 
 const isDoubted = ({ gap, isAssumed }: Applying): boolean => gap !== undefined || isAssumed === true;
-
-/** False if one result is false, and otherwise null if one is unknown. */
-const allOf = (results: readonly (boolean | null)[]): boolean | null =>
-  results.includes(false) ? false : results.includes(null) ? null : true;
 
 function judgeAll(
   question: PolicyQuestion,

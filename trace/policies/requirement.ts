@@ -1,3 +1,4 @@
+import type { KeyPolicy } from '../keys/keyPolicy.ts';
 import type { ChannelConfig, PolicyRule } from '../record/recordedNetwork.ts';
 import { ruleText, thresholdOf } from '../topology/principals.ts';
 
@@ -44,6 +45,10 @@ export function implicitRequirement(msp: string, config: ChannelConfig | null): 
   const rule = membersOf(config).find((one) => one.msp === msp)?.endorsement ?? anyOf(`${msp}.member`);
   return { expression: ruleText(rule), rule };
 }
+
+/** Null if the key has no policy of its own, or if that policy was not recorded. */
+export const keyRequirement = ({ expression, rule }: KeyPolicy): Requirement | null =>
+  expression === null ? null : { expression, rule: rule ?? null };
 
 const anyOf = (principal: string): PolicyRule => ({ n: 1, rules: [{ principal }] });
 const membersOf = ({ organizations }: ChannelConfig) => organizations.filter(({ role }) => role === 'application');

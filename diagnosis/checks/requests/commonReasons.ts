@@ -8,8 +8,8 @@ import { isEndorsedEnough } from '../../signals/endorsements.ts';
 
 const TEXTS = defineTexts('incident.commonReason', {
   tooFew: [
-    'The clients submitted these transactions without all the endorsements that the chaincode’s endorsement policy requires.',
-    '客户端提交这些交易时，未集齐链码背书策略所要求的背书节点。',
+    'The clients submitted these transactions without all the endorsements that the endorsement policy requires.',
+    '客户端提交这些交易时，未集齐背书策略所要求的背书节点。',
   ],
 });
 
@@ -32,7 +32,7 @@ export const commonReason: Check = ({ timeline, harms }) =>
     // Check whether too few endorsers is the reason. Skip transactions without a creator, whose logs may also omit endorsers.
     const known =
       outcome === 'ENDORSEMENT_POLICY_FAILURE' ? transactions.filter(({ summary }) => summary.creator !== null) : [];
-    const areTooFew = shareOf(known, (one) => isEndorsedEnough(timeline.evidence.network, one.summary) === false) === 1;
+    const areTooFew = shareOf(known, (one) => isEndorsedEnough(timeline.evidence.network, one) === false) === 1;
     // Leave an ambiguous reason to the clues, which may tell its causes apart.
     if (reason.isAmbiguous && !areTooFew) {
       return [];

@@ -9,6 +9,8 @@ import { readProblems } from './readProblems.ts';
 import { blockWorkOf } from '../../signals/blockWork.ts';
 import { groupedBy, type Period, SECOND } from '../../signals/time.ts';
 import { shortIdOf } from '../stored/likeness.ts';
+import { failedPolicy } from '../../signals/endorsements.ts';
+import { readWrittenPlaces } from './writtenPlaces.ts';
 import { detailsOf, isOnlyReported, isTroubled, type TroubledTransaction } from '../../signals/troubledTransaction.ts';
 import { MIN_STREAK } from '../../harm/findHarms.ts';
 
@@ -153,7 +155,7 @@ export class TroubledTransactions {
     const sample = new Set(bySource.flatMap((own) => Array.from(sampleOf(own))));
     const unread = [...sample].filter(({ details }) => details === undefined);
     for await (const part of inBatches(unread, READ_AT_ONCE)) {
-      await Promise.all(part.map(async (one) => (one.details = detailsOf(await this.#store.records(one.summary)))));
+      await Promise.all(part.map(async (one) => (one.details = await this.#readDetails(one.summary))));
     }
     const partial = groups.filter((group) => group.some((one) => !sample.has(one)));
     const common = new Map(partial.map((all) => [all[0]!.group, commonDetails(all.filter((one) => sample.has(one)))]));
@@ -167,6 +169,12 @@ export class TroubledTransactions {
     const firstRead = isCut ? this.#list.find(({ details }) => details !== null) : undefined;
     this.readSince = Math.max(this.#loadedSince, firstRead?.at ?? -Infinity);
     return this.#list;
+  }
+
+  async #readDetails(summary: TraceSummary): Promise<Entry['details']> {
+    const records = await this.#store.records(summary);
+    const written = failedPolicy(summary) ? await readWrittenPlaces(this.#store, summary, records) : undefined;
+    return { ...detailsOf(records), ...(written && { written }) };
   }
 }
 
@@ -189,6 +197,12 @@ function commonDetails(sample: readonly Entry[]): Entry['details'] {
     JSON.stringify([
       details!.conflictKeys,
       details!.unanswered?.address,
+      details!.written?.map(({ namespace, collection, own }) => [
+        namespace,
+        collection,
+        own.expression,
+        !own.changedBy,
+      ]),
       details!.steps.findLast(({ error }) => error !== null)?.error?.replace(/[0-9a-f]{8,}|\d+/g, ''),
     ]),
   );
