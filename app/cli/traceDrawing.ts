@@ -10,6 +10,7 @@ import type { TxState } from '#trace/states.ts';
 import { type Edge, STAGE_NAMES, type Trace } from '#trace/trace.ts';
 import { applicationLines } from './applicationDrawing.ts';
 import { bftLines } from './bftDrawing.ts';
+import { policyLines } from './policyDrawing.ts';
 import { queryLines } from './queryDrawing.ts';
 import { stateText } from './stateText.ts';
 import { shortened, terminalTexts } from '#base/terminalText.ts';
@@ -270,18 +271,6 @@ function commitLines(trace: Trace, names: ReadonlyMap<string, string>, paint: Pa
     lines.push(paint('dim', `unknown    ${names.get(peer) ?? peer} (its log is not collected or starts later)`));
   }
   return lines;
-}
-
-function policyLines(trace: Trace, names: ReadonlyMap<string, string>, paint: Paint): string[] {
-  const { expression, satisfied, satisfiedBy, reason } = trace.policy;
-  if (expression === null && satisfied === null) {
-    return [];
-  }
-  const result =
-    satisfied === null ? 'unknown' : satisfied ? paint('green', 'satisfied') : paint('red', 'not satisfied');
-  const by = satisfiedBy.length === 0 ? '' : ` by ${satisfiedBy.map((id) => names.get(id) ?? id).join(', ')}`;
-  const why = reason !== null && satisfied === false ? `. ${reason}` : '';
-  return [`policy     ${expression ?? '(expression unknown)'}: ${result}${by}${why}`];
 }
 
 /** Lines about a configuration update: its changes, author and signers. */

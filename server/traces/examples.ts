@@ -95,6 +95,20 @@ export const TRACE_EXAMPLE: Trace = {
     satisfiedBy: [PEER, OTHER],
     reason: 'Org1MSP and Org2MSP endorsed; MAJORITY Endorsement requires 2 of 2 organisations.',
     translations: { 'zh-CN': '背书组织：Org1MSP 和 Org2MSP；MAJORITY Endorsement 要求 2 个组织中的 2 个背书。' },
+    applied: [
+      {
+        kind: 'chaincode',
+        chaincode: 'basic',
+        expression: 'MAJORITY Endorsement',
+        satisfied: true,
+        satisfiedBy: [PEER, OTHER],
+        missing: [],
+        setBy: { txId: null, block: 3 },
+        reason: 'The policy of chaincode basic applies.',
+        translations: { 'zh-CN': '适用链码 basic 的策略。' },
+      },
+    ],
+    evaluated: true,
   },
   readWriteSets: [
     { namespace: 'basic', reads: [{ key: 'asset0', version: null }], writes: [{ key: 'asset0', is_delete: false }] },

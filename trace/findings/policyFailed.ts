@@ -36,11 +36,12 @@ const TEXTS = defineTexts('policyFailed', {
 const MAX_NAMED = 3;
 
 /** Names the policies that failed or, if none is known to have failed, those that FTL is not sure of. */
-function policiesAtFault(expression: string, applied: readonly BareAppliedPolicy[] = []): Text[] {
+function policiesAtFault(expression: string | null, applied: readonly BareAppliedPolicy[] = []): Text[] {
   const failed = applied.filter(({ satisfied, isAssumed, gap }) => satisfied === false && !isAssumed && !gap);
   const doubtful = applied.filter(({ satisfied, gap }) => satisfied === null || gap !== undefined).slice(0, 1);
   if (failed.length === 0 || (applied.length === 1 && applied[0]!.kind === 'chaincode')) {
-    return [TEXTS.policy({ expression }), ...doubtful.filter(({ kind }) => kind === 'key').map(whyApplied)];
+    const known = expression === null ? [] : [TEXTS.policy({ expression })];
+    return [...known, ...doubtful.filter(({ kind }) => kind === 'key').map(whyApplied)];
   }
   const count = failed.length - MAX_NAMED;
   return [...failed.slice(0, MAX_NAMED).flatMap(failureOf), ...(count > 0 ? [TEXTS.more({ count })] : [])];
@@ -85,7 +86,7 @@ export const policyFailed: FindingRule = ({
     message: [
       plugin === undefined ? TEXTS.notSatisfied(where) : TEXTS.refused({ ...where, plugin }),
       ...(endorsers.length === 0 ? unknown : [TEXTS.endorsers({ peers: listOf(endorsers) })]),
-      ...(expression === null ? [] : policiesAtFault(expression, policy.applied)),
+      ...policiesAtFault(expression, policy.applied),
       ...(policyChange ? [TEXTS.changed({ ...policyChange })] : []),
       ...peerReported(reason),
     ],

@@ -4,22 +4,19 @@ import { hiddenTexts, isHidden } from '../shared/model/hidden.ts';
 import { userText } from '../shared/model/userText.ts';
 import { serverText } from '../shared/model/serverText.ts';
 import { formatDuration } from '../shared/model/time.ts';
-import { type Answer, answersOf, differenceLines, policyLines } from './model/endorsements.ts';
+import { AppliedPolicies, PolicyParts } from './appliedPolicies.tsx';
+import { type Answer, answersOf, differenceLines } from './model/endorsements.ts';
 import { policyLook } from './model/policy.ts';
 import { policySigners } from './model/sentences.ts';
 import { policyTexts } from './model/policyTexts.ts';
 import type { ViewProps } from './viewProps.ts';
 
-const SYMBOLS = { met: '✔', unmet: '✘', spare: '–', open: '…' } as const;
-const TONES = { met: 'good-text', unmet: 'bad-text', spare: 'muted', open: 'muted' } as const;
-
-/** The endorsements against the policy, principal by principal, and what each endorser answered. */
+/** The endorsements against each policy, and what each endorser answered. */
 export function PolicyView({ trace, selected, onSelect }: ViewProps) {
   const text = policyTexts.useText();
-  const { expression, satisfied, reason, translations } = trace.policy;
+  const { expression, satisfied, reason, translations, applied, parts } = trace.policy;
   const why = serverText(reason ?? '', translations);
   const { tone, words } = policyLook(trace);
-  const lines = policyLines(trace);
   const answers = answersOf(trace);
   return (
     <div className="policy">
@@ -29,17 +26,10 @@ export function PolicyView({ trace, selected, onSelect }: ViewProps) {
           {expression === null ? text('policyUnknown') : <code>{expression}</code>}
         </p>
       )}
-      {lines.length > 0 ? (
-        <ul className="policy-parts">
-          {lines.map(({ key, depth, look, words: part, isGroup, endorser }) => (
-            <li key={key} style={{ paddingInlineStart: depth * 16 }}>
-              <span className={TONES[look]}>{SYMBOLS[look]}</span> {part}
-              {endorser !== null && <b title={endorser.id}> {endorser.name}</b>}
-              {look === 'spare' && !isGroup && <span className="muted"> {text('partSpare')}</span>}
-              {look === 'unmet' && !isGroup && <span className="bad-text"> {text('partMissing')}</span>}
-            </li>
-          ))}
-        </ul>
+      {applied !== undefined ? (
+        <AppliedPolicies trace={trace} applied={applied} />
+      ) : parts !== undefined ? (
+        <PolicyParts trace={trace} parts={parts} />
       ) : (
         <p className="signers">
           {policySigners(trace).map((signer) => (

@@ -18,6 +18,12 @@ const stage = z.looseObject({ startedAt: time, endedAt: time, durationUs: micros
 const translations = z.optional(z.looseObject({ 'zh-CN': z.optional(text) }));
 const record = z.object({ id: text, record: z.record(z.string(), z.unknown()) });
 
+const policyParts = z.optional(
+  z.array(
+    z.looseObject({ depth: z.int(), principal: z.optional(text), satisfied: z.boolean(), endorser: z.optional(text) }),
+  ),
+);
+
 const edge = z.looseObject({
   seq: z.int(),
   point: z.enum(['gateway', 'endorse', 'broadcast', 'forward', 'deliver', 'gossip', 'commit']),
@@ -136,6 +142,26 @@ const trace = z.looseObject({
     satisfiedBy: ids,
     reason: z.nullable(text),
     translations,
+    parts: policyParts,
+    applied: z.optional(
+      z.array(
+        z.looseObject({
+          kind: z.enum(['chaincode', 'collection', 'implicit_collection', 'key']),
+          chaincode: z.nullable(text),
+          collection: z.optional(text),
+          keys: z.optional(ids),
+          expression: z.nullable(text),
+          satisfied: z.nullable(z.boolean()),
+          satisfiedBy: ids,
+          missing: ids,
+          parts: policyParts,
+          setBy: z.nullable(z.looseObject({ txId: z.nullable(text), block: z.int() })),
+          changedBy: z.optional(z.looseObject({ txId: z.nullable(text), isCertain: z.boolean() })),
+          reason: text,
+          translations,
+        }),
+      ),
+    ),
   }),
   richQueries: z.optional(
     z.array(

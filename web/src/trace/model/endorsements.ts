@@ -18,8 +18,11 @@ type Part = NonNullable<Trace['policy']['parts']>[number];
 export interface PolicyLine {
   readonly key: string;
   readonly depth: number;
-  /** `open`: its endorsement may still arrive, or may be in a log that was not collected. */
-  readonly look: 'met' | 'unmet' | 'spare' | 'open';
+  /**
+   * `open`: its endorsement may still arrive, or may be in a log that was not collected. `absent`: it has no endorsement, although the
+   * transaction satisfied its policies. FTL calls such a part spare only if it knows all policies.
+   */
+  readonly look: 'met' | 'unmet' | 'spare' | 'open' | 'absent';
   readonly words: string;
   /** Whether it has further lines below it. */
   readonly isGroup: boolean;
@@ -27,14 +30,14 @@ export interface PolicyLine {
   readonly endorser: { readonly id: string; readonly name: string } | null;
 }
 
-export function policyLines(trace: Trace): PolicyLine[] {
+export function policyLines(trace: Trace, parts: readonly Part[] = trace.policy.parts ?? []): PolicyLine[] {
   const names = namesOf(trace);
-  return (trace.policy.parts ?? []).map((part, index): PolicyLine => {
+  return parts.map((part, index): PolicyLine => {
     const id = part.endorser;
     return {
       key: `${index}`,
       depth: part.depth,
-      look: lookOf(part, trace),
+      look: lookOf(part, trace, parts[0]?.satisfied === true),
       words: wordsOf(part),
       isGroup: part.principal === undefined,
       endorser: id === undefined ? null : { id, name: names.get(id) ?? id },
@@ -42,9 +45,14 @@ export function policyLines(trace: Trace): PolicyLine[] {
   });
 }
 
-function lookOf({ satisfied, spare }: Part, { state, policy }: Pick<Trace, 'state' | 'policy'>): PolicyLine['look'] {
+function lookOf(
+  { satisfied, spare }: Part,
+  { state, policy }: Pick<Trace, 'state' | 'policy'>,
+  isMet: boolean,
+): PolicyLine['look'] {
   const isOpen = state === 'in_progress' || policy.satisfied === null;
-  return spare === true ? 'spare' : satisfied ? 'met' : isOpen ? 'open' : 'unmet';
+  const withoutEndorsement = isMet || policy.satisfied === true ? 'absent' : 'unmet';
+  return spare === true ? 'spare' : satisfied ? 'met' : isOpen ? 'open' : withoutEndorsement;
 }
 
 /** `Org1, peer` for `Org1MSP.peer`. */

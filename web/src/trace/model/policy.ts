@@ -9,7 +9,7 @@ export interface PolicyLook {
   readonly words: string;
 }
 
-/** Whether the chaincode's endorsement policy is satisfied. While more endorsements may arrive, too few are not a failure. */
+/** Whether the endorsement policies are satisfied. While more endorsements may arrive, too few are not a failure. */
 export function policyLook({ policy, state, endorsers }: Pick<Trace, 'policy' | 'state' | 'endorsers'>): PolicyLook {
   const count = policy.satisfiedBy.length;
   if (policy.satisfied === null) {

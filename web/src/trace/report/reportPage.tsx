@@ -18,6 +18,7 @@ import { ReportHead, ReportPart } from '../../shared/report/reportHead.tsx';
 import { ReportLoading } from '../../shared/report/reportLoading.tsx';
 import { anonymousText } from '../anonymousText.ts';
 import { sentencesOf, conclusionOf } from '../model/sentences.ts';
+import { AppliedPolicies } from '../appliedPolicies.tsx';
 import { policyLook } from '../model/policy.ts';
 import { useRecords, useTrace } from '../traceQueries.ts';
 import { Applications } from './applications.tsx';
@@ -70,6 +71,7 @@ function Report({ trace }: { readonly trace: Trace }) {
           {policyLook(trace).words} {trace.policy.expression !== null && <code>{trace.policy.expression}</code>}
         </p>
         {trace.policy.reason !== null && <p lang={policyReason.lang}>{policyReason.text}</p>}
+        {trace.policy.applied !== undefined && <AppliedPolicies trace={trace} applied={trace.policy.applied} />}
         {trace.endorsers.length > 0 && <p>{trace.endorsers.map(userText).join(', ')}</p>}
       </ReportPart>
       <Commits trace={trace} />

@@ -1,0 +1,43 @@
+import type { AppliedPolicy, Trace } from '#trace/trace.ts';
+
+type Paint = (style: 'green' | 'red' | 'dim', text: string) => string;
+
+const INDENT = ' '.repeat(11);
+
+/** The lines about a transaction's endorsement policies. A chaincode's policy that applied alone needs only the first. */
+export function policyLines({ policy, endorsers }: Trace, names: ReadonlyMap<string, string>, paint: Paint): string[] {
+  const { expression, satisfied, satisfiedBy, reason, applied = [], evaluated } = policy;
+  if (expression === null && satisfied === null && applied.length === 0) {
+    return [];
+  }
+  const listOf = (ids: readonly string[]) => ids.map((id) => names.get(id) ?? id).join(', ');
+  const resultOf = (result: boolean | null, by: readonly string[]) =>
+    (result === null ? 'unknown' : result ? paint('green', 'satisfied') : paint('red', 'not satisfied')) +
+    (by.length === 0 ? '' : ` by ${listOf(by)}`);
+  const spare = evaluated === true && satisfied === true ? endorsers.filter((id) => !satisfiedBy.includes(id)) : [];
+  const notNeeded = spare.length === 0 ? '' : `; ${listOf(spare)} not needed`;
+  const why = reason !== null && satisfied === false ? `. ${reason}` : '';
+  const linesOf = (one: AppliedPolicy): string[] => {
+    const result =
+      one.changedBy?.isCertain === true
+        ? paint('red', 'changed in this block')
+        : resultOf(one.satisfied, one.satisfiedBy);
+    const missing = one.missing.length === 0 ? '' : `; no endorsement of ${one.missing.join(', ')}`;
+    const head = `${one.expression ?? '(policy unknown)'}: ${result}${missing}`;
+    return [`${INDENT}· ${head}`, `${INDENT}  ${paint('dim', [one.reason, ...originOf(one)].join(' '))}`];
+  };
+  const isPlain = applied.length === 1 && applied[0]!.kind === 'chaincode' && applied[0]!.isAssumed !== true;
+  return [
+    `policy     ${expression ?? '(expression unknown)'}: ${resultOf(satisfied, satisfiedBy)}${notNeeded}${why}`,
+    ...(isPlain ? originOf(applied[0]!).map((line) => INDENT + paint('dim', line)) : applied.flatMap(linesOf)),
+  ];
+}
+
+function originOf({ setBy, changedBy }: AppliedPolicy): string[] {
+  const by = (txId: string | null) =>
+    txId === null ? '' : ` by ${txId.startsWith('block:') ? txId : txId.slice(0, 8)}`;
+  return [
+    ...(setBy === null ? [] : [`Set${by(setBy.txId)} in block ${setBy.block}.`]),
+    ...(changedBy?.txId ? [`${changedBy.isCertain ? 'Changed' : 'Perhaps changed'}${by(changedBy.txId)}.`] : []),
+  ];
+}
