@@ -10,6 +10,7 @@ import { factSuite } from './conformance/factSuite.ts';
 import { incidentSuite } from './conformance/incidentSuite.ts';
 import { journalSuite } from './conformance/journalSuite.ts';
 import { keyHistorySuite } from './conformance/keyHistorySuite.ts';
+import { keyPolicySuite } from './conformance/keyPolicySuite.ts';
 import { keySuite } from './conformance/keySuite.ts';
 import { laterBlocksSuite } from './conformance/laterBlocksSuite.ts';
 import { listingSuite } from './conformance/listingSuite.ts';
@@ -74,6 +75,7 @@ export function traceStoreConformance(
       stateSuite(newStore);
       keySuite(newStore);
       keyHistorySuite(newStore);
+      keyPolicySuite(newStore);
       laterBlocksSuite(newStore);
       readPositionSuite(newStore);
       listingSuite(newStore);

@@ -1,4 +1,6 @@
+import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { ReadWriteSummary, StoredRecord } from '#trace/record/record.ts';
+import type { WriteDetails } from '#trace/record/writeDetails.ts';
 import { at, P1, peer, record } from './exampleRecords.ts';
 
 export const CHANNEL = 'mychannel';
@@ -11,6 +13,10 @@ export interface GivenTx {
   /** The creator's MSP. Defaults to Org1MSP. */
   readonly msp?: string;
   readonly sets?: readonly Partial<ReadWriteSummary>[];
+  readonly details?: WriteDetails[];
+  readonly chaincode?: string;
+  /** Defaults to a peer of Org1MSP. */
+  readonly endorser?: PartialIdentity;
 }
 
 /** A block as a block source reports it. */
@@ -27,8 +33,10 @@ export function block(number: number, txs: readonly GivenTx[], of = CHANNEL): St
         tx_index: index,
         client_time: at(number * 1000),
         sender: { id: `${tx.msp ?? 'Org1MSP'}/User1`, kind: 'client', msp: tx.msp ?? 'Org1MSP' },
-        endorsers: [peer(P1)],
+        endorsers: [tx.endorser ?? peer(P1)],
+        ...(tx.chaincode !== undefined && { chaincode: tx.chaincode }),
         ...codeOf(tx),
+        ...(tx.details && { write_details: tx.details }),
         rw_sets: (tx.sets ?? []).map((set) => Object.assign({ namespace: 'basic', reads: [], writes: [] }, set)),
       }),
     ),

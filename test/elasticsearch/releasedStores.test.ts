@@ -8,6 +8,7 @@ import type { TraceStore } from '#store/traceStore.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
 import { endorsersIn, SHARING_PEERS } from '../kit/trace/sharedNames.ts';
+import { expectPoliciesAfterSecondImport } from '../kit/trace/upgradedPolicies.ts';
 import { askCluster } from './askCluster.ts';
 import { contentsOf } from './contents.ts';
 import { newPlace, type StorePlace } from './freshStore.ts';
@@ -63,6 +64,7 @@ test.each([
   ['e799323', 4],
   ['473096cb', 6],
   ['8ee7e662', 7],
+  ['0e3809c3', 8],
 ])('reads the store of release %s while it cannot be written, and then converts it without loss', async (_, format) => {
   const { place, summaries, records, decisions, checkpoints } = await released(format);
   const count = (isSelected: (summary: TraceSummary) => boolean) => summaries.filter(isSelected).length;
@@ -102,6 +104,11 @@ test.each([
   await expectEverythingIn(store);
   expect(await answersOf(store)).toEqual(await answersOf(await copyOf(store)));
   expect(await (await place.open()).refresh()).toMatchObject({ refreshed: 0, remaining: 0 });
+});
+
+test('says what to import for the policies in a store of 0e3809c3, and knows them after that import', async () => {
+  const { place } = await released(8);
+  await expectPoliciesAfterSecondImport(await place.open());
 });
 
 test('leaves an older store unchanged for commands that only read, and says when a writer converts it', async () => {

@@ -133,7 +133,9 @@ export class KeyPolicies {
       policyInHistory(rows, { name, view, before, blockToLive, limits, unknown: unknown ?? { kind: 'limit' } });
     const start = { block: this.#at.block, index: 0 };
     if (gap !== null && gap.kind !== 'blocks') {
-      return yield* walk(start, FEW_VERSIONS, gap);
+      const policy = yield* walk(start, FEW_VERSIONS, gap);
+      // The keys of which nothing is known get the same gap, so that a trace lists them together.
+      return policy.gap?.kind === gap.kind && policy.setBy === undefined ? { ...policy, gap } : policy;
     }
     const key = shownKey(name, view);
     const [setter] = yield* this.#marked({ ...name, key: policyMark(name.key) }, 'applied', this.#earlier);
