@@ -177,6 +177,14 @@ describe('facts of the network', () => {
       batch_timeout_us: 500_000,
       max_message_count: 10,
       endorsement: { expression: 'MAJORITY Endorsement', implicit: 'MAJORITY', sub_policy: 'Endorsement' },
+      application_policies: expect.arrayContaining([
+        { path: '/Channel/Application/LifecycleEndorsement', expression: 'MAJORITY Endorsement' },
+        {
+          path: '/Channel/Application/Org2MSP/Admins',
+          expression: "OR('Org2MSP.admin')",
+          rule: { n: 1, rules: [{ principal: 'Org2MSP.admin' }] },
+        },
+      ]) as unknown,
     });
   });
 

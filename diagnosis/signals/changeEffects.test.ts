@@ -128,7 +128,11 @@ test.for<[object, string | null]>([
 ])('a failed policy in block 5 proves a change of %j: %s', ([change, proof]) => {
   const call = callOf(0, summaryOf(1, { code: 'ENDORSEMENT_POLICY_FAILURE', block: stub({ number: 5 }) }));
   expect(
-    proofOf(stubTimeline({ network: { definition: () => null } }), stub({ element: '/Endorsement', ...change }), call),
+    proofOf(
+      stubTimeline({ network: { definition: () => null, config: () => null } }),
+      stub({ element: '/Endorsement', ...change }),
+      call,
+    ),
   ).toBe(proof);
 });
 

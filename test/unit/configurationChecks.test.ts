@@ -53,6 +53,7 @@ test('reads the collections of a committed definition', () => {
       name: 'prices',
       members: ['Org1MSP'],
       required_peer_count: 0,
+      block_to_live: 0,
       policies: {
         members: { n: 1, rules: [{ principal: 'Org1MSP.member' }] },
         endorsement: { expression: "OR('Org1MSP.peer')", rule: { n: 1, rules: [{ principal: 'Org1MSP.peer' }] } },

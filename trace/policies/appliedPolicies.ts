@@ -7,6 +7,7 @@ import { choosePolicies } from '../record/policyChoice.ts';
 import type { ChaincodeDefinition, ChannelConfig } from '../record/recordedNetwork.ts';
 import type { BareAppliedPolicy } from '../trace.ts';
 import { configInForce, definitionInForce, type PolicyQuestion } from './definitionInForce.ts';
+import { isSatisfied } from './evaluate.ts';
 import {
   implicitRequirement,
   keyRequirement,
@@ -90,12 +91,13 @@ class ChaincodeRules {
     };
   }
 
-  /** Whether anything shows that another policy can take the place of the chaincode's. */
+  /** Whether anything shows that another policy, with another result for these endorsers, can take the place of the chaincode's. */
   get mayHaveOthers(): boolean {
-    return (
-      this.#question.ownPolicies?.withOwnPolicies.includes(this.#name) === true ||
-      this.#definition?.collections?.some(({ policies }) => policies?.endorsement !== undefined) === true
-    );
+    const { ownPolicies, endorsers } = this.#question;
+    const ofCollections =
+      this.#definition?.collections?.flatMap(({ name }) => this.#ofCollection(name)?.requirement ?? []) ?? [];
+    const results = [this.own.requirement!, ...ofCollections].map((one) => isSatisfied(one, endorsers, this.#config));
+    return ownPolicies?.withOwnPolicies.includes(this.#name) === true || new Set(results).size > 1;
   }
 
   /** @param isCut whether the record lists only some of the written keys */

@@ -54,7 +54,14 @@ export const VALIDATION: Subject = {
       'The endorsements did not satisfy the policy in force at the commit. Too few organisations endorsed, the policy changed in between, a key or collection has its own policy, or an endorser’s certificate lacks the role `peer`.',
       '背书不满足提交时生效的策略。背书的组织太少、策略在此期间发生了变更、某个键或集合有自己的策略，或背书节点的证书缺少 `peer` 角色。',
     ],
-    details: [[/validation of key /, 'Here, a key has its own policy.', '此处是某个键有自己的策略。']],
+    details: [
+      [/validation of key /, 'Here, a key has its own policy.', '此处是某个键有自己的策略。'],
+      [
+        /validation parameters for key .+ have been changed in transaction|policy of key .+ was changed earlier in the block/,
+        'Here, an earlier transaction of the same block changed a key’s policy, so no endorsements were enough.',
+        '此处是同一区块中较早的一笔交易修改了某个键的策略，因此任何背书都不够。',
+      ],
+    ],
     remedy: [
       'Send it again with endorsements of all needed organisations. With the `peer` command, give `--peerAddresses` and `--tlsRootCertFiles` for each organisation, including in `lifecycle chaincode commit`. The committing peers log the policy and the endorsers under `vscc`.',
       '请取得所有必需组织的背书后再次发送。使用 `peer` 命令时，请为每个组织给出 `--peerAddresses` 和 `--tlsRootCertFiles`，`lifecycle chaincode commit` 也是如此。提交节点会在 `vscc` 下记录策略和背书者。',

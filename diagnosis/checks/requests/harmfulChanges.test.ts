@@ -76,7 +76,7 @@ test.for<[string, number[], { at?: number; change?: object; call?: object }, ...
 ])('%s', ([, calls, { at = 1e6, change, call }, ...expected]) => {
   const timeline = stubTimeline({
     at,
-    network: { definition: () => null },
+    network: { definition: () => null, config: () => null },
     evidence: { firstSuccess, ledgerChanges: [{ ...CHANGE, ...change }] },
   });
   expect(
@@ -86,7 +86,7 @@ test.for<[string, number[], { at?: number; change?: object; call?: object }, ...
 
 function blamed(change: object, transactions: object[]) {
   const timeline = stubTimeline({
-    network: { definition: () => null },
+    network: { definition: () => null, config: () => null },
     evidence: { ledgerChanges: [{ ...CHANGE, ...change }] },
   });
   return harmfulChange(stub({ timeline, harms: [], transactions }));

@@ -171,7 +171,7 @@ export class TroubledTransactions {
     return this.#list;
   }
 
-  async #readDetails(summary: TraceSummary): Promise<Entry['details']> {
+  async #readDetails(summary: TraceSummary): Promise<NonNullable<Entry['details']>> {
     const records = await this.#store.records(summary);
     const written = failedPolicy(summary) ? await readWrittenPlaces(this.#store, summary, records) : undefined;
     return { ...detailsOf(records), ...(written && { written }) };

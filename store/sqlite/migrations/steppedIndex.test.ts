@@ -39,6 +39,8 @@ function withoutIndexes() {
   // A format 8 release has started to build the indexes.
   addMissingParts(other);
   migrate(other, STORE_FORMAT);
+  // These rows are not transactions, and have no records to index.
+  other.exec("DELETE FROM backfill WHERE name = 'marks'");
   return { other, schema };
 }
 

@@ -94,7 +94,9 @@ function Policy({
           : `${userText(collection ?? chaincode ?? '')} `}
         {expression !== null && !isAlone && <code>{expression}</code>}
       </p>
-      {parts !== undefined && changedBy?.isCertain !== true && <PolicyParts trace={trace} parts={parts} />}
+      {parts !== undefined && changedBy?.isCertain !== true && (look !== 'open' || satisfied !== false) && (
+        <PolicyParts trace={trace} parts={parts} />
+      )}
       <p className="muted">
         {(kind !== 'chaincode' || look === 'open') && <span lang={why.lang}>{why.text} </span>}
         {setBy !== null && <Origin channel={channel} words={text('setIn', { block: `${setBy.block}` })} {...setBy} />}{' '}

@@ -27,6 +27,9 @@ test('lists the policy line by line, and does not mark an endorsement as missing
   const lost = { ...withParts('lost'), policy: { ...withParts('lost').policy, satisfied: null } };
   expect(policyLines(lost).map(({ look }) => look)).toEqual(['open', 'met', 'open', 'spare']);
   expect(policyLines(validMissingPeer)).toEqual([]);
+  // Without all policies, FTL does not call a principal spare, and does not show it as a failure either.
+  const either = [{ depth: 0, required: 1, satisfied: true }, ...parts.slice(1, 3)];
+  expect(policyLines(validMissingPeer, either).map(({ look }) => look)).toEqual(['met', 'met', 'absent']);
 });
 
 test('lists the response of each endorser', () => {

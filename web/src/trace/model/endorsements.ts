@@ -19,8 +19,8 @@ export interface PolicyLine {
   readonly key: string;
   readonly depth: number;
   /**
-   * `open`: its endorsement may still arrive, or may be in a log that was not collected. `absent`: it has no endorsement, although the
-   * transaction satisfied its policies. FTL calls such a part spare only if it knows all policies.
+   * `open`: its endorsement may still arrive, or may be in a log that was not collected. `absent`: it has no endorsement, although its
+   * policy is satisfied. FTL calls such a part spare only if it knows all policies.
    */
   readonly look: 'met' | 'unmet' | 'spare' | 'open' | 'absent';
   readonly words: string;
@@ -51,7 +51,7 @@ function lookOf(
   isMet: boolean,
 ): PolicyLine['look'] {
   const isOpen = state === 'in_progress' || policy.satisfied === null;
-  const withoutEndorsement = isMet || policy.satisfied === true ? 'absent' : 'unmet';
+  const withoutEndorsement = isMet ? 'absent' : 'unmet';
   return spare === true ? 'spare' : satisfied ? 'met' : isOpen ? 'open' : withoutEndorsement;
 }
 
