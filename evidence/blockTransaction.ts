@@ -3,6 +3,7 @@ import { decodeTransaction } from '#collector/blocks/transactionRecord.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { approximateTime } from '#base/timestamps.ts';
 import { type AnonymousMember, anonymousMember } from '#trace/record/identity.ts';
+import type { FtlFields } from '#trace/record/record.ts';
 
 /** The fields that a trace takes from its block, in a form that can be compared. Null where a field is unknown or empty. */
 export interface Contents {
@@ -28,6 +29,8 @@ export interface BlockTransaction {
   /** MSP IDs of the creator and the endorsers. */
   readonly organizations: readonly string[];
   readonly contents: Contents;
+  /** Only these list a private key whose policy the transaction set without writing its value. */
+  readonly writeDetails?: FtlFields['write_details'];
 }
 
 /** Uses the collector's decoder, so that an honest trace has the same values. */
@@ -38,6 +41,7 @@ export function blockTransaction(block: BlockView, index: number): BlockTransact
     txId: fields.tx_id,
     time: time === null ? null : approximateTime(time),
     organizations: [...new Set([sender, ...endorsers].flatMap((one) => one?.msp ?? []))],
+    ...(fields.write_details?.some(({ policies }) => policies) && { writeDetails: fields.write_details }),
     contents: {
       type: fields.tx_type ?? null,
       creator: sender?.id ?? null,

@@ -78,7 +78,7 @@ export async function verifyTraces(
     if (selection !== null) {
       compareSubject(trace, inFile, selection, report);
     } else if (subject.kind === 'key') {
-      compareKey(trace, subject, report);
+      compareKey(trace, inFile, subject, report);
     }
   }
   for (const { txId } of listed.values()) {
@@ -206,12 +206,19 @@ function compareSubject(trace: TraceLine, { inBlock }: KnownTransaction, selecti
 }
 
 /** `compareContents` has compared the read-write sets with the block. A trace of an ID that was ordered twice has those of only one copy. */
-function compareKey({ txId, readWriteSets, duplicates }: TraceLine, name: KeyInChannel, report: Report): void {
-  if (usesKey(readWriteSets, name)) {
+function compareKey(
+  { txId, readWriteSets, duplicates }: TraceLine,
+  { inBlock }: KnownTransaction,
+  name: KeyInChannel,
+  report: Report,
+): void {
+  if (usesKey(readWriteSets, name, inBlock?.writeDetails)) {
     return;
   }
   const text = `${transactionName(txId)} does not show the key that the file says it is about.`;
-  report.add(readWriteSets.length === 0 || duplicates.length > 0 ? 'missing' : 'failed', 'other_subject', text);
+  const mayUseIt =
+    readWriteSets.length === 0 || duplicates.length > 0 || (inBlock === null && name.collection !== undefined);
+  report.add(mayUseIt ? 'missing' : 'failed', 'other_subject', text);
 }
 
 function parse(line: string): TraceLine {

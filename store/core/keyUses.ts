@@ -1,6 +1,6 @@
 import { isSameKey, type KeyInChannel } from '#trace/keys/keySet.ts';
 import { DEFINITIONS, listOf } from '#trace/keys/recordedKeys.ts';
-import type { ReadWriteSummary, TraceRecord } from '#trace/record/record.ts';
+import type { FtlFields, ReadWriteSummary, TraceRecord } from '#trace/record/record.ts';
 
 /** A read or write of a key by a transaction. */
 export interface KeyUse {
@@ -65,8 +65,8 @@ export function keyUsesOf({ ftl }: TraceRecord): readonly KeyUse[] {
 }
 
 /** Whether the read-write sets, which may be malformed, read or write a key. Never throws. */
-export function usesKey(sets: unknown, name: KeyInChannel): boolean {
-  const record = { ftl: { rw_sets: listOf(sets) } } as unknown as TraceRecord;
+export function usesKey(sets: unknown, name: KeyInChannel, details?: FtlFields['write_details']): boolean {
+  const record = { ftl: { rw_sets: listOf(sets), write_details: details } } as unknown as TraceRecord;
   return keyUsesOf(record).some((use) => isSameKey(use, name));
 }
 

@@ -75,8 +75,9 @@ export function* gapsOf(
 }
 
 /** Returns all that may hide a write of the key in a range, without regard to what the reads of transactions rule out. */
-export function* gapsBetween(rows: KeyIndexRows, key: ShownKey, range: Between): Task<Found[]> {
-  return (yield* together(probesOf(rows, { ...key, isLimited: false }).map((probe) => probe(range)))).flat();
+export function* gapsBetween(rows: KeyIndexRows, key: ShownKey, range: Between, hasAllBlocks: boolean): Task<Found[]> {
+  const [ofBlocks, ...others] = probesOf(rows, { ...key, isLimited: false });
+  return (yield* together((hasAllBlocks ? others : [ofBlocks, ...others]).map((probe) => probe(range)))).flat();
 }
 
 function missingVersions({ earlier, end }: Stretch, readers: readonly KeyUser[]): Found[] {
@@ -97,7 +98,7 @@ function missingVersions({ earlier, end }: Stretch, readers: readonly KeyUser[])
 const counted = (kind: 'truncated' | 'unvalidated', users: readonly KeyUser[]): Found[] =>
   users[0] === undefined ? [] : [{ kind, count: users.length, txId: users[0].transaction.txId }];
 
-function probesOf(rows: KeyIndexRows, key: ShownKey & { readonly isLimited: boolean }): Probe[] {
+function probesOf(rows: KeyIndexRows, key: ShownKey & { readonly isLimited: boolean }): [ofBlocks: Probe, ...Probe[]] {
   return [
     (range) => missingBlocks(rows, key.name.channel, range),
     function* (range) {

@@ -141,7 +141,7 @@ export class KeyPolicies {
     const [setter] = yield* this.#marked({ ...name, key: policyMark(name.key) }, 'applied', this.#earlier);
     const since = { ...this.#earlier, after: setter ? placeAt(setter) : 0 };
     const [deleted] = yield* keyUsers(rows, key, 'deleted', { ...since, limit: 1 });
-    const gaps = yield* gapsBetween(rows, key, { ...since, after: deleted?.place ?? since.after });
+    const gaps = yield* gapsBetween(rows, key, { ...since, after: deleted?.place ?? since.after }, gap === null);
     if (gaps.length > 0) {
       // The versions that transactions read may prove that the missing blocks did not change the key.
       return yield* walk(start, FEW_VERSIONS, policyGapOf(gaps));
