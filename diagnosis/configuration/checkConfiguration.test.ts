@@ -62,6 +62,8 @@ interface Case {
   readonly definition?: Partial<ChaincodeDefinition>;
   readonly approvals?: readonly Partial<ChaincodeApproval>[];
   readonly nodes?: readonly NodeSummary[];
+  /** The organisations of an earlier configuration. */
+  readonly earlier?: readonly string[];
 }
 
 const APPROVAL: ChaincodeApproval = {
@@ -77,10 +79,15 @@ const APPROVAL: ChaincodeApproval = {
   collections_hash: 'a',
 };
 
-function check({ config, definition, approvals = [], nodes = [] }: Case): string[] {
+function check({ config, definition, approvals = [], nodes = [], earlier }: Case): string[] {
   const lots = { name: 'lots', sequence: 1, expression: REFERENCE, reference: REFERENCE, ...definition };
   const history = {
-    configs: [{ block: 2, at: AT, value: { ...HEALTHY, ...config } }],
+    configs: [
+      ...(earlier
+        ? [{ block: 0, at: AT, value: { sequence: 0, organizations: earlier.map((msp) => member(msp)) } }]
+        : []),
+      { block: 2, at: AT, value: { ...HEALTHY, ...config } },
+    ],
     definitions: [{ block: 3, at: AT, value: lots }],
     approvals: approvals.map((one, n) => ({ block: 4 + n, at: AT, value: { ...APPROVAL, ...one } })),
   };
@@ -127,12 +134,34 @@ describe('anchor peers', () => {
   });
 });
 
+const withCollection = (members: string[], endorsement: ReturnType<typeof of>) => ({
+  collections: [
+    {
+      name: 'quotes',
+      members,
+      required_peer_count: 0,
+      policies: { endorsement, member_only_read: true, member_only_write: true },
+    },
+  ],
+});
+const WITH_FARM = { earlier: ['Mill', 'Bakery', 'Farm'], nodes: [node('Mill/p0.mill'), node('Farm/p.farm')] };
+
 describe('an endorsement policy', () => {
   test.for<[string, Case, string]>([
     [
       'needs an organisation outside the channel',
       { definition: of(2, 'Mill.peer', 'Farm.peer') },
       'Farm is not the MSP ID',
+    ],
+    [
+      'needs an organisation that was removed',
+      { definition: of(1, 'Farm.peer'), ...WITH_FARM },
+      'Farm is not the MSP ID',
+    ],
+    [
+      'belongs to a collection and needs a removed organisation',
+      { definition: withCollection(['Mill', 'Farm'], of(2, 'Mill.peer', 'Farm.peer')), ...WITH_FARM },
+      'the endorsement policy of collection quotes of chaincode lots',
     ],
     ['requires more than it lists', { definition: of(3, 'Mill.peer', 'Bakery.peer') }, 'more signatures than it lists'],
     [
@@ -152,6 +181,10 @@ describe('an endorsement policy', () => {
   test.for<[string, Case]>([
     ['another organisation is enough', { definition: of(1, 'Mill.peer', 'Farm.peer') }],
     ['a peer of the organisation has joined', { definition: of(1, 'Farm.peer'), nodes: [node('Farm/p.farm')] }],
+    [
+      'all members of its collection have left',
+      { definition: withCollection(['Farm'], of(1, 'Farm.peer')), ...WITH_FARM },
+    ],
     ['it names an organisational unit', { definition: of(1, 'Farm.ou(sales)') }],
     [
       'any member will do without NodeOUs',
@@ -170,6 +203,14 @@ describe('requiredPeerCount', () => {
       saying(
         'warning collection_lacks_peers: Collection quotes of chaincode lots on channel trade has requiredPeerCount 1, so Mill must run 2 peers: the endorser and 1 more. FTL knows only p0.mill. If there are no other peers,',
       ),
+    );
+  });
+
+  test('does not count the peers of a member that has left the channel', () => {
+    const collections = [{ name: 'quotes', members: ['Mill', 'Farm'], required_peer_count: 1 }];
+    expect(check({ definition: { collections }, nodes: WITH_FARM.nodes })).toEqual([]);
+    expect(check({ definition: { collections }, ...WITH_FARM })).toEqual(
+      saying('so Mill must run 2 peers: the endorser and 1 more. The peers of Farm do not count'),
     );
   });
 

@@ -96,8 +96,8 @@ export const NETWORK_FINDINGS = {
     severity: 'warning',
     title: ['An endorsement policy cannot be satisfied', '背书策略无法满足'],
     explanation: [
-      'The policy of a chaincode needs an organisation that is not in the channel, a role that its MSP cannot assign because NodeOUs are disabled, or an `Endorsement` policy that the organisation lacks. Its transactions are invalid, unless the policy of a key or a collection applies. FTL does not check whether enough peers are running.',
-      '链码的策略需要不在通道中的组织、因未启用 NodeOUs 而无法由其 MSP 赋予的角色，或该组织所缺少的 Endorsement 策略。除非适用键级或集合级策略，否则其交易无效。FTL 不判断是否有足够的节点在运行。',
+      'The policy of a chaincode or collection needs an organisation that is not in the channel, a role that its MSP cannot assign because NodeOUs are disabled, or an `Endorsement` policy that the organisation lacks. Each transaction to which the policy applies is invalid. FTL does not check whether enough peers are running.',
+      '链码或私有数据集合的策略需要不在通道中的组织、因未启用 NodeOUs 而无法由其 MSP 赋予的角色，或该组织所缺少的 Endorsement 策略。适用该策略的交易均无效。FTL 不判断是否有足够的节点在运行。',
     ],
   },
   collection_lacks_peers: {

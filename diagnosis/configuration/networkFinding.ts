@@ -72,6 +72,12 @@ export const newestDefinitions = ({ definitions }: ChannelHistory): FromBlock<Ch
 export const membersOf = ({ organizations }: ChannelConfig): ChannelConfig['organizations'] =>
   organizations.filter(({ role }) => role === 'application');
 
+/** Whether an update removed an organisation. If no configuration lists it, a block that was not collected may have added it. */
+export function hasLeft({ configs }: ChannelHistory, msp: string): boolean {
+  const last = configs.findLastIndex(({ value }) => value.organizations.some((one) => one.msp === msp));
+  return last >= 0 && last < configs.length - 1;
+}
+
 /** What a rule finds. The subject defaults to the channel. */
 export interface ChannelFinding extends FindingDetails {
   readonly code: NetworkFindingCode;

@@ -1,13 +1,18 @@
-import type { ChaincodeDefinition, ChannelConfig, PolicyRule } from '#trace/record/recordedNetwork.ts';
+import { type DefinedPolicy, requirementOf } from '#trace/policies/requirement.ts';
+import type { ChannelConfig, PolicyRule } from '#trace/record/recordedNetwork.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { principalsOf, roleOf, thresholdOf } from '#trace/topology/principals.ts';
-import { type ChannelEvidence, type ChannelFinding, membersOf, newestDefinitions } from './networkFinding.ts';
+import { type ChannelEvidence, type ChannelFinding, hasLeft, membersOf, newestDefinitions } from './networkFinding.ts';
 
 const TEXTS = defineTexts('policyUnsatisfiable', {
   unsatisfiable: [
     'No set of endorsements can satisfy {expression}, the endorsement policy of chaincode {chaincode} on channel {channel}.',
     '任何背书组合都无法满足通道 {channel} 上链码 {chaincode} 的背书策略 {expression}。',
+  ],
+  ofCollection: [
+    'No set of endorsements can satisfy {expression}, the endorsement policy of collection {collection} of chaincode {chaincode} on channel {channel}.',
+    '任何背书组合都无法满足通道 {channel} 上链码 {chaincode} 的私有数据集合 {collection} 的背书策略 {expression}。',
   ],
   notMember: ['{msp} is not the MSP ID of an organisation of the channel.', '{msp} 不是该通道中任何组织的 MSP ID。'],
   noNodeOus: [
@@ -16,6 +21,10 @@ const TEXTS = defineTexts('policyUnsatisfiable', {
   ],
   noSubPolicy: ['{msp} has no policy named Endorsement.', '{msp} 没有名为 Endorsement 的策略。'],
   tooFewParts: ['The policy requires more signatures than it lists signers.', '它要求的签名数多于所列出的数量。'],
+  collectionRemedy: [
+    'Commit a definition that gives the collection a different policy, or correct the channel’s configuration.',
+    '请提交为该集合指定其他策略的链码定义，或更正通道配置。',
+  ],
   remedy: [
     'Commit a definition with a different policy (--signature-policy), or correct the channel’s configuration.',
     '请提交使用其他策略的链码定义（--signature-policy），或更正通道配置。',
@@ -24,10 +33,24 @@ const TEXTS = defineTexts('policyUnsatisfiable', {
 
 const MAX_REASONS = 3;
 
+/** The endorsement policies of the newest definitions and their collections. */
+function* definedPolicies(history: ChannelEvidence['history']) {
+  for (const { at, value } of newestDefinitions(history)) {
+    yield { at, chaincode: value.name, collection: null, given: value };
+    for (const { name, members, policies } of value.collections ?? []) {
+      // A collection cannot be deleted, so it remains when all its members have left the channel.
+      const isAbandoned = members.length > 0 && members.every((msp) => hasLeft(history, msp));
+      if (policies?.endorsement && !isAbandoned) {
+        yield { at, chaincode: value.name, collection: name, given: policies.endorsement };
+      }
+    }
+  }
+}
+
 export function unsatisfiablePolicies(config: ChannelConfig, evidence: ChannelEvidence): ChannelFinding[] {
   const { channel, history } = evidence;
-  return newestDefinitions(history).flatMap(({ at, value: definition }) => {
-    const policy = policyOf(definition, config);
+  return [...definedPolicies(history)].flatMap(({ at, chaincode, collection, given }) => {
+    const policy = policyOf(given, config);
     const obstacle = (principal: string) => obstacleTo(principal, config, evidence);
     if (policy === null || canSatisfy(policy.rule, (principal) => obstacle(principal) === null)) {
       return [];
@@ -40,11 +63,13 @@ export function unsatisfiablePolicies(config: ChannelConfig, evidence: ChannelEv
     return {
       code: 'policy_unsatisfiable',
       sentences: [
-        TEXTS.unsatisfiable({ expression, chaincode: definition.name, channel }),
+        collection === null
+          ? TEXTS.unsatisfiable({ expression, chaincode, channel })
+          : TEXTS.ofCollection({ expression, collection, chaincode, channel }),
         ...(reasons.length === 0 ? [TEXTS.tooFewParts()] : reasons),
-        TEXTS.remedy(),
+        collection === null ? TEXTS.remedy() : TEXTS.collectionRemedy(),
       ],
-      subject: definition.name,
+      subject: collection === null ? chaincode : `${chaincode}/${collection}`,
       key: [expression],
       organizations: [...lacking, ...principalsOf(rule).flatMap((one) => roleOf(one)?.msp ?? [])],
       firstSeenAt: at,
@@ -52,14 +77,12 @@ export function unsatisfiablePolicies(config: ChannelConfig, evidence: ChannelEv
   });
 }
 
-/** The chaincode's endorsement policy, with the organisations that lack its sub-policy. Null if the records do not contain it. */
-function policyOf({ rule, reference, expression }: ChaincodeDefinition, config: ChannelConfig) {
-  if (rule !== undefined) {
-    return { rule, expression, lacking: [] };
-  }
+/** An endorsement policy, with the organisations that lack its sub-policy. Null if the records do not contain it. */
+function policyOf(given: DefinedPolicy, config: ChannelConfig) {
   const { endorsement } = config;
-  if (reference !== '/Channel/Application/Endorsement' || endorsement === undefined) {
-    return null;
+  if (given.rule !== undefined || given.reference !== '/Channel/Application/Endorsement' || endorsement === undefined) {
+    const { rule, expression } = requirementOf(given, config);
+    return rule && { rule, expression, lacking: [] };
   }
   if (endorsement.rule !== undefined) {
     return { rule: endorsement.rule, expression: endorsement.expression, lacking: [] };
@@ -80,7 +103,11 @@ const canSatisfy = (rule: PolicyRule, isPossible: (principal: string) => boolean
     : rule.rules.filter((part) => canSatisfy(part, isPossible)).length >= rule.n;
 
 /** Why no identity can sign as the principal; null if one may be able to. */
-function obstacleTo(principal: string, config: ChannelConfig, { channel, nodes }: ChannelEvidence): Text | null {
+function obstacleTo(
+  principal: string,
+  config: ChannelConfig,
+  { channel, history, nodes }: ChannelEvidence,
+): Text | null {
   const named = roleOf(principal);
   if (named === null) {
     return null;
@@ -90,7 +117,7 @@ function obstacleTo(principal: string, config: ChannelConfig, { channel, nodes }
   if (organization === undefined) {
     // Report nothing if one of its nodes has joined, because a block that was not collected may have added the organisation.
     const hasJoined = nodes.some((node) => node.msp === msp && node.channels.some((one) => one.channel === channel));
-    return hasJoined ? null : TEXTS.notMember({ msp });
+    return hasJoined && !hasLeft(history, msp) ? null : TEXTS.notMember({ msp });
   }
   return organization.node_ous === false && role !== 'member' && role !== 'admin'
     ? TEXTS.noNodeOus({ msp, role })
