@@ -103,8 +103,12 @@ const withKnownCase = (_: string, value: object | null) =>
     ? Object.fromEntries(Object.entries(value).map(([key, one]) => [fieldOf(key), one]))
     : value;
 
+const sectionOf = ({ code, severity }: Preflight['findings'][number]) =>
+  code === 'own_policies_apply' ? code : severity;
+
 function draw({ summary, changes, findings, notJudged }: Preflight): string {
-  const having = (...wanted: string[]) => findings.flatMap((one) => (wanted.includes(one.severity) ? one.message : []));
+  const having = (...wanted: string[]) =>
+    findings.flatMap((one) => (wanted.includes(sectionOf(one)) ? one.message : []));
   const sections = {
     'What changes': changes.flatMap(({ message, before, after }) =>
       [message, before ? `  Before: ${before}` : [], after ? `  After:  ${after}` : []].flat(),
@@ -112,6 +116,7 @@ function draw({ summary, changes, findings, notJudged }: Preflight): string {
     Acceptance: having('refusal', 'info'),
     Harm: having('harm'),
     Warnings: having('warning'),
+    'Under other policies': having('own_policies_apply'),
     'Not judged': notJudged.map(({ message }) => message),
   };
   const lines = Object.entries(sections).flatMap(([title, own]) =>

@@ -8,14 +8,13 @@ import { enumerate } from '#trace/findings/wording.ts';
 import type { Call, Rules } from './evidence.ts';
 import { breaks, type Change, type Finding, finding, harmIf, notJudged, shareOf } from './finding.ts';
 import { allows } from './members.ts';
+import { isSystemCall } from './systemCalls.ts';
 import { TEXTS } from './texts.ts';
 
 /** A wait that grows by no more than this counts as tuning. */
 const HARMFUL_DELAY_US = 3_000_000;
 /** How long Fabric's `peer` command waits for a commit. */
 const CLIENT_DEADLINE_NS = 30e9;
-
-export const isSystemCall = ({ chaincode }: Call) => /^(?:_lifecycle|[clq]scc)$/.test(chaincode!);
 
 /** The resources whose ACLs a call has passed. A client that submits is assumed to wait at a gateway, as Fabric's SDKs do. */
 function resourcesOf(call: Call): string[] {

@@ -1,6 +1,5 @@
 import { sameBytes } from '#base/bytes.ts';
 import { CONFIG_RULES } from '#diagnosis/configuration/checkConfiguration.ts';
-import { collectionsLackingPeers } from '#diagnosis/configuration/collectionLacksPeers.ts';
 import { elementsOf } from '#fabric/channel/configElements.ts';
 import { encodeConfig } from '#fabric/channel/configGroup.ts';
 import { modPolicyPath } from '#fabric/channel/configValidator.ts';
@@ -8,7 +7,7 @@ import { POLICY_PATHS as PATHS } from '#fabric/policy/policyManager.ts';
 import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
 import { TEXTS as CHANGE_TEXTS } from '#trace/changes/networkChanges.ts';
 import { sizeLimitOf } from './callerHarm.ts';
-import { mayEndorse } from './endorsementHarm.ts';
+import { chaincodePolicy, satisfies } from './endorsementPolicies.ts';
 import type { Rules } from './evidence.ts';
 import { breaks, type Change, type Finding, finding, harmIf } from './finding.ts';
 import { allows, anybody, identitiesOf, isSatisfiable, type Member } from './members.ts';
@@ -89,22 +88,19 @@ export function* lockOuts(change: Change): Generator<Finding> {
 
 /** Runs the checks of the configuration on the result, and reports the flaws that are new. */
 export function* newFlaws(change: Change): Generator<Finding> {
-  const { channel, nodes, before, after, calls } = change;
+  const { channel, nodes, before, after } = change;
   const [old, flaws] = [before, after].map(({ history }) => {
     const evidence = { channel, history, nodes, now: Date.now() };
-    const ofConfig = CONFIG_RULES.flatMap((rule) => rule(history.configs.at(-1)!.value, evidence));
-    return ofConfig.concat(collectionsLackingPeers(evidence));
+    return CONFIG_RULES.flatMap((rule) => rule(history.configs.at(-1)!.value, evidence));
   });
   for (const { code, subject, severity, sentences } of flaws!) {
-    const isWritten = calls.some(({ keys }) => keys?.writes.some(({ collection }) => collection === subject));
-    const isHarm = code === 'policy_unsatisfiable' || (code === 'collection_lacks_peers' && isWritten);
     if (!old!.some((one) => one.code === code && one.subject === subject && one.severity === severity)) {
-      yield finding(harmIf(isHarm), code, ...sentences);
+      yield finding(harmIf(code === 'policy_unsatisfiable'), code, ...sentences);
     }
   }
-  // Those checks follow no reference to a policy other than the default one.
+  // Those checks see only roles, and pass over a reference to a policy that does not exist.
   for (const name of after.definitions.keys().filter((one) => !flaws!.some(({ subject }) => subject === one))) {
-    if (breaks(change, (rules) => mayEndorse(rules, { namespace: name }, anybody(rules.bundle)))) {
+    if (breaks(change, (rules) => satisfies(rules, chaincodePolicy(rules, name), anybody(rules.bundle)))) {
       const path = CHANGE_TEXTS.policy({ chaincode: name });
       yield finding('harm', 'policy_unsatisfiable', TEXTS.impossible({ path }));
     }

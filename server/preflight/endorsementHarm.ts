@@ -1,45 +1,48 @@
-import { catching } from '#base/tryOr.ts';
-import type { MspIdentity } from '#fabric/msp/mspIdentity.ts';
-import { applicationPolicy, policyReference } from '#fabric/policy/applicationPolicy.ts';
-import { PolicyError } from '#fabric/policy/policyError.ts';
-import { POLICY_PATHS } from '#fabric/policy/policyManager.ts';
+import { sameBytes } from '#base/bytes.ts';
+import { memoised } from '#base/memoised.ts';
 import { SignaturePolicy } from '#fabric/policy/signaturePolicy.ts';
-import { implicitOwner } from '#base/implicitCollections.ts';
 import { distinct, enumerate } from '#trace/findings/wording.ts';
-import type { KeyInChannel } from '#trace/keys/keySet.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
-import { isSystemCall } from './callerHarm.ts';
+import { EndorsementOutlook } from './endorsementOutlook.ts';
+import { chaincodePolicy, collectionOf } from './endorsementPolicies.ts';
 import type { Call, Rules } from './evidence.ts';
-import { breaks, type Change, type Finding, finding, notJudged, shareOf } from './finding.ts';
+import { breaks, type Change, type Finding, finding, harmIf, notJudged, shareOf } from './finding.ts';
+import {
+  chaincodesOf,
+  type Footprint,
+  footprintOf,
+  isSamePlace,
+  type Place,
+  placesOf,
+  UNKNOWN_POLICY,
+} from './footprint.ts';
 import { identitiesOf, type Member } from './members.ts';
+import { isSystemCall } from './systemCalls.ts';
 import { TEXTS } from './texts.ts';
 
 /** A gateway picks its endorsers at random, so it rarely picks the same organisations this often. */
 const MIN_PINNED = 10;
+const MAX_NAMED = 10;
 
-type Place = Omit<KeyInChannel, 'key'>;
+/** A finding with the calls that it is about. */
+type Found = readonly [Finding, readonly Call[]];
 
-const placesOf = (keys: readonly Place[] = []): Place[] => [
-  ...new Map(
-    keys.map(({ namespace, collection }) => [`${namespace} ${collection}`, { namespace, collection }]),
-  ).values(),
-];
-const collectionOf = ({ definitions }: Rules, { namespace, collection = '' }: Place) =>
-  definitions.get(namespace)?.collections.byName.get(collection);
+/** The calls of one function by one caller with one footprint. `call` is one of them. */
+type Judged = Readonly<{ outlook: EndorsementOutlook; call: Call; found: readonly Found[] }>;
+
 const organizationsOf = ({ endorsers }: Call) => distinct(endorsers.map((id) => mspIdOf(id) ?? '')).toSorted();
+const collectionNames = (places: readonly Place[]) => enumerate(distinct(places.map((one) => one.collection!)));
+const functionOf = ({ chaincode, function: called }: Call) => called ?? chaincode!;
 
-/** Whether these endorsers may write to a chaincode or collection. True if the definition is unknown. */
-export function mayEndorse(rules: Rules, place: Place, endorsers: readonly MspIdentity[]): boolean {
-  const { policies, mspManager: msps, application } = rules.bundle;
-  const owner = application?.organizations.find(({ mspId }) => mspId === implicitOwner(place.collection ?? ''));
-  const bytes = owner
-    ? policyReference(`/Channel/Application/${owner.name}/Endorsement`)
-    : (collectionOf(rules, place)?.endorsementPolicy ?? rules.definitions.get(place.namespace)?.validationParameter);
-  const policy = () =>
-    applicationPolicy(bytes?.length ? bytes : policyReference(POLICY_PATHS.endorsement), { policies, msps });
-  const counted = endorsers.filter(({ mspId }) => !rules.unapproved?.get(place.namespace)?.includes(mspId));
-  return !bytes || catching(PolicyError, () => policy().evaluateIdentities(counted).satisfied, false);
-}
+/** An organisation without an anchor peer or a known peer may have only clients. */
+const endorsingPeers = memoised(({ before, nodes, peers }: Change): Member[] => {
+  const anchored = before.bundle.application?.organizations.filter(({ anchorPeers }) => anchorPeers.length > 0) ?? [];
+  const withPeers = new Set([
+    ...anchored.map(({ mspId }) => mspId),
+    ...nodes.map(({ kind, msp }) => kind === 'peer' && msp),
+  ]);
+  return peers.filter(({ msp }) => withPeers.has(msp));
+});
 
 function mayAccess(rules: Rules, place: Place, only: 'memberOnlyRead' | 'memberOnlyWrite', caller: Member): boolean {
   const collection = collectionOf(rules, place);
@@ -48,84 +51,153 @@ function mayAccess(rules: Rules, place: Place, only: 'memberOnlyRead' | 'memberO
   return !policy || policy.evaluateIdentities(identitiesOf(rules.bundle, [caller])).satisfied;
 }
 
-/** Judges calls of one function by one caller that use the same chaincodes and collections. Yields each finding with its calls. */
-function* judgeAlike(change: Change, calls: readonly Call[]): Generator<[Finding, readonly Call[]]> {
-  const { before, members, nodes } = change;
-  const anchored = before.bundle.application?.organizations.filter(({ anchorPeers }) => anchorPeers.length > 0) ?? [];
-  const withPeers = new Set([
-    ...anchored.map(({ mspId }) => mspId),
-    ...nodes.map(({ kind, msp }) => kind === 'peer' && msp),
-  ]);
-  const peers = change.peers.filter(({ msp }) => withPeers.has(msp));
-  const { chaincode, creator, keys, block, function: called } = calls.at(-1)!;
-  const [name, who, caller] = [chaincode!, { client: creator ?? '' }, members.get(creator)];
-  const [reads, writes] = [placesOf(keys?.reads), placesOf(keys?.writes)];
-  for (const place of placesOf([...reads, ...writes])) {
-    const isLost = (used: Place[], only: Parameters<typeof mayAccess>[2]) =>
-      used.some((one) => one.collection === place.collection) &&
-      breaks(change, (rules) => mayAccess(rules, place, only, caller!));
-    if (caller && (isLost(reads, 'memberOnlyRead') || isLost(writes, 'memberOnlyWrite'))) {
-      yield [finding('harm', 'collection_denied', TEXTS.notMember({ who, name: place.collection! })), calls];
+/** The collections that the caller may no longer use. */
+function* deniedCollections(change: Change, { reads, writes }: Footprint, calls: readonly Call[]): Generator<Found> {
+  const { creator } = calls[0]!;
+  const caller = change.members.get(creator);
+  for (const place of caller ? placesOf([...reads, ...writes]) : []) {
+    const isLost = (used: readonly Place[], only: Parameters<typeof mayAccess>[2]) =>
+      used.some((one) => isSamePlace(one, place)) && breaks(change, (rules) => mayAccess(rules, place, only, caller!));
+    if (isLost(reads, 'memberOnlyRead') || isLost(writes, 'memberOnlyWrite')) {
+      const text = TEXTS.notMember({ who: { client: creator! }, name: place.collection! });
+      yield [finding('harm', 'collection_denied', text), calls];
     }
-  }
-  const validated = writes.some(({ namespace }) => namespace === name) ? writes : [...writes, { namespace: name }];
-  const suffice =
-    (endorsers: readonly Member[], held: readonly Place[] = []) =>
-    (rules: Rules) => {
-      const holders = endorsers.filter(({ msp }) =>
-        held.every((one) => collectionOf(rules, one)?.isMemberOrg(msp) ?? true),
-      );
-      return validated.every((place) => mayEndorse(rules, place, identitiesOf(rules.bundle, holders)));
-    };
-  // Only the members of a collection can read it, and a gateway sends private data to no other peers.
-  if ([[], [...reads, ...writes]].some((held) => breaks(change, suffice(peers, held)))) {
-    yield [finding('harm', 'no_endorsers', TEXTS.noEndorsers({ name })), calls];
-    return;
-  }
-  const peersOf = (msps: readonly string[]) => peers.filter(({ msp }) => msps.includes(msp));
-  const layouts = Map.groupBy(calls, (call) => organizationsOf(call).join());
-  for (const own of layouts.values()) {
-    const used = organizationsOf(own[0]!);
-    if (!breaks(change, suffice(peers.filter(({ id }) => own.at(-1)!.endorsers.includes(id!))))) {
-      continue;
-    }
-    // A gateway always uses its own organisation, so only a choice among the others shows that the client names them.
-    const hadChoice = used.some(
-      (left) =>
-        left !== caller?.msp &&
-        used.length > 1 &&
-        peers.some(
-          ({ id, msp }) =>
-            id && suffice(peersOf([...used, msp].filter((one) => one !== left)), [...reads, ...writes])(before),
-        ),
-    );
-    const isCurrent = before.history.definitions.every((one) => one.value.name !== name || one.block < block!.number);
-    const isPinned =
-      caller &&
-      layouts.size === 1 &&
-      own.length >= MIN_PINNED &&
-      isCurrent &&
-      hadChoice &&
-      breaks(change, suffice(peersOf(used)));
-    const what = TEXTS.outdated({ names: enumerate(used), name });
-    const why = isPinned ? TEXTS.pinned({ who, call: called ?? name }) : TEXTS.adapts();
-    yield [finding(isPinned ? 'harm' : 'warning', 'endorsements_insufficient', what, why), own];
   }
 }
 
-/** Judges the recent endorsements by the policies of their chaincodes and collections. */
+/** Why no choice of endorsers would work, or none that a gateway makes. Null if one would. */
+function refusalOf(change: Change, outlook: EndorsementOutlook, calls: readonly Call[]): Finding | null {
+  const peers = endorsingPeers(change);
+  const last = calls.at(-1)!;
+  const values = { name: last.chaincode!, call: functionOf(last) };
+  const isRefused = (confining: readonly Place[]) =>
+    breaks(change, (rules) => outlook.isPlanned(rules, peers, confining));
+  if (breaks(change, (rules) => outlook.isValid(rules, peers))) {
+    return finding('harm', 'no_endorsers', TEXTS.noEndorsers(values));
+  }
+  if (isRefused([])) {
+    return finding('harm', 'no_endorsers', TEXTS.noPlan(values));
+  }
+  if (isRefused(outlook.confining)) {
+    const text = TEXTS.confined({ ...values, collections: collectionNames(outlook.confining) });
+    return finding('harm', 'no_endorsers', text, TEXTS.namingDiscloses());
+  }
+  // An organisation that endorsed all calls of its client is taken for that of the client's gateway.
+  const msp = mspIdOf(last.creator ?? '') ?? '';
+  const own = peers.filter((peer) => peer.msp === msp);
+  const isHome = calls.every((call) => organizationsOf(call).includes(msp));
+  return isHome && breaks(change, (rules) => outlook.canStart(rules, own))
+    ? finding('harm', 'no_endorsers', TEXTS.noFirstEndorser({ ...values, msp }))
+    : null;
+}
+
+/** Whether the client seems to name its endorsers, because it always had the same ones although a gateway had a choice. */
+function isPinned(change: Change, outlook: EndorsementOutlook, calls: readonly Call[]): boolean {
+  const { before, members } = change;
+  const peers = endorsingPeers(change);
+  const { chaincode, creator, block } = calls.at(-1)!;
+  const [used, caller] = [organizationsOf(calls[0]!), members.get(creator)];
+  const peersOf = (msps: readonly string[]) => peers.filter(({ msp }) => msps.includes(msp));
+  const isChoice = (msps: readonly string[]) =>
+    outlook.isPlanned(before, peersOf(msps), [...outlook.confining, ...outlook.mayConfine]);
+  // A gateway always uses its own organisation, so only a choice among the others shows that the client names them.
+  const hadChoice = () =>
+    used.some(
+      (left) =>
+        left !== caller?.msp &&
+        peers.some(({ id, msp }) => id && isChoice([...used, msp].filter((one) => one !== left))),
+    );
+  return (
+    caller !== undefined &&
+    calls.length >= MIN_PINNED &&
+    used.length > 1 &&
+    before.history.definitions.every((one) => one.value.name !== chaincode || one.block < block!.number) &&
+    hadChoice() &&
+    breaks(change, (rules) => outlook.isValid(rules, peersOf(used)))
+  );
+}
+
+/** Judges calls of one function by one caller that have the same footprint. */
+function* judgeAlike(change: Change, outlook: EndorsementOutlook, calls: readonly Call[]): Generator<Found> {
+  const refusal = refusalOf(change, outlook, calls);
+  if (refusal !== null) {
+    yield [refusal, calls];
+    return;
+  }
+  const peers = endorsingPeers(change);
+  const last = calls.at(-1)!;
+  const values = { name: last.chaincode!, call: functionOf(last), who: { client: last.creator ?? '' } };
+  const layouts = Map.groupBy(calls, (call) => organizationsOf(call).join());
+  for (const own of layouts.values()) {
+    const endorsers = peers.filter(({ id }) => own.at(-1)!.endorsers.includes(id!));
+    if (!breaks(change, (rules) => outlook.isValid(rules, endorsers))) {
+      continue;
+    }
+    const mayFail = () => !outlook.isPlanned(change.after, peers, [...outlook.confining, ...outlook.mayConfine]);
+    const harm = outlook.isPlanned(change.after, endorsers)
+      ? TEXTS.gatewayErs(values)
+      : layouts.size === 1 && isPinned(change, outlook, own)
+        ? TEXTS.pinned(values)
+        : null;
+    const why =
+      harm ??
+      (mayFail() ? TEXTS.mayAdapt({ ...values, collections: collectionNames(outlook.mayConfine) }) : TEXTS.adapts());
+    const what = TEXTS.outdated({ names: enumerate(organizationsOf(own[0]!)), name: values.name });
+    yield [finding(harmIf(harm !== null), 'endorsements_insufficient', what, why), own];
+  }
+}
+
+/** Judges by the last known policies of the keys. A finding is certain only if it remains when each doubtful key has a policy that is satisfied. */
+function judgeDoubting(change: Change, outlook: EndorsementOutlook, calls: readonly Call[]): Found[] {
+  const { footprint } = outlook;
+  const found = [...judgeAlike(change, outlook, calls)];
+  if (found.length === 0 || footprint.writes.every(({ gap }) => gap === undefined)) {
+    return found;
+  }
+  const writes = footprint.writes.map((one) => (one.gap ? { ...one, own: UNKNOWN_POLICY } : one));
+  const lenient = new EndorsementOutlook(change.before, { ...footprint, writes }, calls);
+  const certain = new Set(Array.from(judgeAlike(change, lenient, calls), ([{ severity }]) => severity));
+  return found.map(([one, own]) => [
+    certain.has(one.severity) ? one : finding('warning', one.code, one.text, TEXTS.unlessOwnPolicy()),
+    own,
+  ]);
+}
+
+/** Names the functions to which the new policy of their chaincode does not apply. */
+function* exemptFunctions({ before, after }: Change, judged: readonly Judged[]): Generator<Finding> {
+  const hasNewPolicy = (name: string) => {
+    const [old, next] = [chaincodePolicy(before, name), chaincodePolicy(after, name)];
+    return typeof old !== 'string' && typeof next !== 'string' && !sameBytes(old, next);
+  };
+  const isExempt = ({ outlook }: Judged) =>
+    outlook.footprint.writes.every(({ gap }) => gap === undefined) && !outlook.needsChaincodePolicy(after);
+  for (const [name, own] of Map.groupBy(judged, ({ call }) => call.chaincode!)) {
+    const functions = Map.groupBy(own, ({ call }) => functionOf(call));
+    const exempt = [...functions.keys()].filter((one) => functions.get(one)!.every(isExempt)).toSorted();
+    if (exempt.length > 0 && hasNewPolicy(name)) {
+      yield finding('info', 'own_policies_apply', TEXTS.exempt({ name, calls: enumerate(exempt, MAX_NAMED) }));
+    }
+  }
+}
+
+/** Judges the recent endorsements by the policies of their keys, collections and chaincodes. */
 export function* endorsementHarm(change: Change): Generator<Finding> {
   const calls = change.calls.filter((call) => call.block !== null && !isSystemCall(call));
-  const alike = Map.groupBy(calls, ({ creator, chaincode, function: called, keys }) =>
-    JSON.stringify([creator, chaincode, called, placesOf(keys?.reads), placesOf(keys?.writes)]),
-  );
-  const found = alike.values().flatMap((own) => judgeAlike(change, own));
+  const alike = Map.groupBy(calls, (call) => JSON.stringify([call.creator, call.function, footprintOf(call)]));
+  const judged = Array.from(alike.values(), (own): Judged => {
+    const outlook = new EndorsementOutlook(change.before, footprintOf(own[0]!), own);
+    const denied = [...deniedCollections(change, outlook.footprint, own)];
+    return { outlook, call: own[0]!, found: denied.length > 0 ? denied : judgeDoubting(change, outlook, own) };
+  });
+  const found = judged.flatMap((one) => one.found);
   for (const same of Map.groupBy(found, ([{ text }]) => JSON.stringify(text)).values()) {
     const [{ severity, code, text }] = same[0]!;
     const affected = same.flatMap(([, own]) => own);
     yield finding(severity, code, text, TEXTS.affects(shareOf(change, affected)));
   }
-  for (const name of new Set(calls.map(({ chaincode }) => chaincode!)).difference(change.before.definitions)) {
+  yield* exemptFunctions(change, judged);
+  const used = new Set(judged.flatMap(({ outlook }) => chaincodesOf(outlook.footprint)));
+  for (const name of used.difference(change.before.definitions)) {
     yield notJudged(TEXTS.noDefinition({ name }));
   }
 }

@@ -13,8 +13,10 @@ import { mspIdOf } from '#trace/organizationOf.ts';
 import type { ChannelHistory } from '#trace/topology/summaries.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { ApiProblem } from '../http/problems.ts';
+import { isSystemCall } from './systemCalls.ts';
 import type { Member } from './members.ts';
 import { TEXTS } from './texts.ts';
+import { readGuardedKeys, readWrittenKeys, type WrittenKey } from './writtenKeys.ts';
 
 const MAX_CALLS = 10_000;
 
@@ -27,7 +29,7 @@ export interface Rules {
   readonly unapproved?: ReadonlyMap<string, readonly string[]>;
 }
 
-export type Call = TraceSummary & { readonly keys: KeySet | undefined };
+export type Call = TraceSummary & { readonly keys: KeySet | undefined; readonly written: readonly WrittenKey[] };
 export type Evidence = Awaited<ReturnType<typeof readEvidence>>;
 
 /** Reads the rules of a channel and their users, as they were before block `until`. @throws ApiProblem `channel_not_found` */
@@ -65,6 +67,7 @@ export async function readEvidence(store: UserStore, channel: string, until = In
     }
   }
   const calls = await readCalls(store, channel, all.configs.find((one) => !isEarlier(one))?.at);
+  const guarded = await readGuardedKeys(store, channel, calls, until);
   const endorsers = new Set(calls.flatMap((call) => call.endorsers));
   const active = new Set([...endorsers, ...calls.flatMap(({ participants }) => participants)]);
   const nodesOf = (role: string, organizations: readonly { mspId: string }[] = []) =>
@@ -78,7 +81,7 @@ export async function readEvidence(store: UserStore, channel: string, until = In
   const peers = nodesOf('peer', bundle.application?.organizations);
   const orderers = nodesOf('orderer', bundle.orderer?.organizations);
   const before: Rules = { bundle, definitions, history };
-  return { store, channel, before, bundleAt, nodes, certificates, members, calls, peers, orderers };
+  return { store, channel, before, bundleAt, nodes, certificates, members, calls, guarded, peers, orderers };
 }
 
 /** The successful calls of chaincodes in the channel's last week with traffic, oldest first. A busy week is sampled. */
@@ -91,6 +94,12 @@ async function readCalls(store: UserStore, channel: string, to?: string): Promis
   for await (const some of inBatches(traces, MAX_KEY_SETS)) {
     (await store.keySets(some)).forEach((set) => keys.set(set.txId, set));
   }
-  const calls = traces.map((one) => Object.assign({ keys: keys.get(one.txId) }, one));
-  return calls.toSorted((a, b) => a.startedAt!.localeCompare(b.startedAt!));
+  const calls = traces
+    .map((one) => Object.assign({ keys: keys.get(one.txId) }, one))
+    .toSorted((a, b) => a.startedAt!.localeCompare(b.startedAt!));
+  const written = await readWrittenKeys(
+    store,
+    calls.filter((call) => !isSystemCall(call)),
+  );
+  return calls.map((call) => Object.assign(call, { written: written.get(call) ?? [] }));
 }

@@ -4,13 +4,15 @@ import { paragraph } from '#trace/texts/templates.ts';
 import { inWords } from '../changes/routes.ts';
 import { batchHarm, callerHarm } from './callerHarm.ts';
 import { lockOuts, newFlaws, nodeHarm } from './channelHarm.ts';
+import { collectionHarm } from './collectionHarm.ts';
 import { endorsementHarm } from './endorsementHarm.ts';
 import type { Evidence } from './evidence.ts';
 import type { Change, Finding } from './finding.ts';
+import { keyHarm } from './keyHarm.ts';
 import { Preflight } from './schemas.ts';
 import { TEXTS } from './texts.ts';
 
-const CHECKS = [callerHarm, batchHarm, endorsementHarm, nodeHarm, lockOuts, newFlaws];
+const CHECKS = [callerHarm, batchHarm, endorsementHarm, keyHarm, collectionHarm, nodeHarm, lockOuts, newFlaws];
 
 /** The first of these codes that a finding has settles the acceptance, unless the change is refused. */
 const DOUBTS = ['unknown', 'needs_signatures'] as const;

@@ -71,7 +71,26 @@ export const TEXTS = defineTexts('preflight', {
     'In quiet moments, a block would be cut after {after} instead of {before}.',
     '交易较少时，出块等待时间将从 {before} 变为 {after}。',
   ],
-  noEndorsers: ['The known peers could no longer endorse {name}.', '已知节点将无法再为 {name} 背书。'],
+  noEndorsers: [
+    'The known peers could no longer endorse {call} of {name}.',
+    '已知节点将无法再为 {name} 的 {call} 背书。',
+  ],
+  noPlan: [
+    'Gateways would refuse {call} of {name}. They also collect endorsements for the chaincodes and collections that it only reads, and the known peers could not give those.',
+    '网关将拒绝 {name} 的 {call}。网关还会为它仅读取的链码和私有数据集合收集背书，而已知节点无法提供这些背书。',
+  ],
+  confined: [
+    'Gateways would refuse {call} of {name}. It uses private data of {collections}, so they ask only the members’ peers, which could no longer satisfy the endorsement policy.',
+    '网关将拒绝 {name} 的 {call}。它使用 {collections} 的私有数据，因此网关只会请求成员的节点，而这些节点将无法再满足背书策略。',
+  ],
+  namingDiscloses: [
+    'A client that names other endorsers discloses its transient data to them.',
+    '如果客户端指定其他背书方，其瞬态数据会泄露给这些背书方。',
+  ],
+  noFirstEndorser: [
+    'The gateways of {msp} would refuse {call} of {name}. It uses private data, so a peer of {msp} must run it first, and none could.',
+    '{msp} 的网关将拒绝 {name} 的 {call}。它使用私有数据，因此必须先由 {msp} 的节点执行，但没有节点能够执行。',
+  ],
   outdated: ['Endorsements by {names} would no longer suffice for {name}.', '{names} 的背书将不再满足 {name}。'],
   pinned: [
     '{who} always used them for {call}, despite alternatives.',
@@ -81,6 +100,28 @@ export const TEXTS = defineTexts('preflight', {
     'Gateways adapt, but clients that name their endorsers fail.',
     '网关会自动调整，指定背书方的客户端则会失败。',
   ],
+  mayAdapt: [
+    '{call} writes to {collections}. Gateways adapt only if it has no transient data, and clients that name their endorsers fail.',
+    '{call} 会写入 {collections}。只有在它不含瞬态数据时网关才会自动调整，指定背书方的客户端则会失败。',
+  ],
+  gatewayErs: [
+    'Gateways would not notice this for {call}, so its transactions could be invalid.',
+    '对于 {call}，网关不会察觉这一点，因此其交易可能无效。',
+  ],
+  unlessOwnPolicy: [
+    'This is not certain, because the written keys may have endorsement policies of their own.',
+    '这一点并不确定，因为被写入的键可能有自己的背书策略。',
+  ],
+  exempt: [
+    'The new policy of {name} does not apply to {calls}. The policies of the written keys or collections apply instead.',
+    '{name} 的新策略不适用于 {calls}，适用的是被写入的键或私有数据集合的策略。',
+  ],
+  lockedKeys: [
+    'At least {count} keys of {name} have the policy {policy}, which nobody could satisfy. Nobody could change or delete them, or give them another policy.',
+    '{name} 至少有 {count} 个键的策略为 {policy}，而将没有人能满足该策略。没有人能再修改、删除这些键或更换其策略。',
+    'At least 1 key of {name} has the policy {policy}, which nobody could satisfy. Nobody could change or delete it, or give it another policy.',
+  ],
+  lastKnown: ['This is the last known policy, and it may have changed.', '这是最后已知的策略，之后可能已更改。'],
   notMember: ['{who} could no longer use the collection {name}.', '{who} 将无法再使用私有数据集合 {name}。'],
   needsInit: ['Calls of {name} would fail until one with --isInit.', '在使用 --isInit 调用之前，{name} 的调用将失败。'],
   plugin: ['{name} fails on peers without the new plugin {plugin}.', '{name} 在没有新插件 {plugin} 的节点上将失败。'],
@@ -120,13 +161,21 @@ export const TEXTS = defineTexts('preflight', {
   ],
   noTraffic: ['FTL has no transactions, so it cannot tell who is hurt.', 'FTL 没有交易，因此无法判断谁会受损。'],
   unseen: [
-    'Blocks do not show queries, event listeners or the nodes’ own settings. Key-level policies are not judged.',
-    '区块不显示查询、事件监听方和节点自身的设置。未判断键级背书策略。',
+    'Blocks do not show queries, event listeners or the nodes’ own settings. Key-level policies are judged only on a sample of the keys that those transactions wrote.',
+    '区块不显示查询、事件监听方和节点自身的设置。键级背书策略仅依据这些交易所写入的键的样本进行判断。',
   ],
   noEffects: ['The effects of a change that cannot be applied are not judged.', '未判断无法应用的变更的影响。'],
   limited: ['Only what your account may see is judged.', '仅判断了您的账户可见的内容。'],
   noCallers: ['The caller of {share} % of the calls is unknown or hidden.', '{share}% 的调用的调用方未知或已隐藏。'],
   noDefinition: ['FTL lacks the whole current definition of {name}.', 'FTL 缺少 {name} 当前的完整定义。'],
+  unknownKeyPolicies: [
+    'FTL does not know the key-level policies of some keys of {names}.',
+    'FTL 不知道 {names} 的部分键的键级背书策略。',
+  ],
+  oddKeyPolicy: [
+    'Some key-level policies of {name} are not judged, because they name more than roles or cannot be read.',
+    '未判断 {name} 的部分键级背书策略，因为它们指定的不只是角色，或无法读取。',
+  ],
   noRelease: ['Nodes of an unknown release may lack capability {name}.', '版本未知的节点可能不支持能力 {name}。'],
   untried: ['{address} was not tried (ftl preflight --probe).', '未尝试连接 {address}（ftl preflight --probe）。'],
   assumedAlive: ['Consenters count as running unless FTL saw them fail.', '除非 FTL 发现故障，共识节点均视为在运行。'],

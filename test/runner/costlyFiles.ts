@@ -42,7 +42,7 @@ export const HEAVY: readonly string[] = [
   'server/behaviour/profiles.test.ts',
   'server/live/traceFilter.test.ts',
   'server/monitoring/push/outboxSimulation.test.ts',
-  'server/preflight/preflight.test.ts',
+  'server/preflight/{policiesInForce,preflight}.test.ts',
   'store/core/assembleAt.test.ts',
   'store/sqlite/{sameAnswers,search}.test.ts',
   'store/sqlite/statistics/traceSource.test.ts',
