@@ -217,9 +217,8 @@ export class ProbeSource implements Source {
     }
     // A peer logs a warning if discovery or a proposal names a channel that it lacks.
     if (member.kind === 'peer' && view.hasJoined) {
-      requests.push(
-        request('members', EVERY_MS.members, (call) => view.members(call, this.#network, 'client' in route)),
-      );
+      const own = 'client' in route ? (member.msp ?? mspId) : null;
+      requests.push(request('members', EVERY_MS.members, (call) => view.members(call, this.#network, own)));
       for (const canary of this.#options.canaries.filter((one) => one.channel === channel && this.#takes(node, one))) {
         const fields = { channel, chaincode: canary.chaincode, function: canary.args[0], stage: canary.question };
         const mark = (tx_id: string) =>

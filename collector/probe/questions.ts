@@ -13,12 +13,12 @@ import { RpcError } from '#fabric/grpc/rpcError.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { configurationNumber } from '#fabric/protos/configurationNumber.ts';
 import { ConfigView } from '#fabric/protos/configView.ts';
-import { evaluatePolicy } from '#trace/policies/evaluate.ts';
 import type { ProbeAnswer } from '#trace/record/probe.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { printable } from '../blocks/printable.ts';
 import { askChannels, askPeers, type ChannelPeer } from '../deliver/peerQueries.ts';
-import { type Ledger, spareOrganizations } from './comparisons.ts';
+import type { Ledger } from './comparisons.ts';
+import { endorsersAnswer } from './endorsersAnswer.ts';
 import { AFTER_REFUSAL_MS } from './nodeProber.ts';
 import { type Result, TIMEOUT_MS } from './tryEndpoint.ts';
 
@@ -145,7 +145,8 @@ export class ChannelQuestions {
     return ConfigView.fromBytes(encodeConfigEnvelope({ config, lastUpdate: null }));
   }
 
-  async members({ client, signer, signal }: Call, network: Network, judgesPolicies: boolean): Promise<ProbeAnswer[]> {
+  /** @param msp the peer's organisation, or null if FTL does not judge policies by this peer's view */
+  async members({ client, signer, signal }: Call, network: Network, msp: string | null): Promise<ProbeAnswer[]> {
     const subject = { question: 'peers', channel: this.#channel } as const;
     const peers = await askPeers(client, signer, this.#channel, signal).catch(refusal);
     this.peers = Array.isArray(peers) ? peers.slice(0, MAX_PEERS) : [];
@@ -153,30 +154,18 @@ export class ChannelQuestions {
       return [{ ...subject, outcome: 'not_allowed', ...peers }];
     }
     const sees = this.peers.map(({ identity }) => network.resolve(identity).id);
-    return [{ ...subject, outcome: 'ok', sees }, ...(judgesPolicies ? this.#endorsers(network) : [])];
+    return [{ ...subject, outcome: 'ok', sees }, ...(msp === null ? [] : this.#endorsers(network, msp))];
   }
 
-  /** FTL evaluates the policies itself, because a peer logs an error when discovery finds no endorsers. */
-  #endorsers(network: Network): ProbeAnswer[] {
+  #endorsers(network: Network, msp: string): ProbeAnswer[] {
     const channel = this.#channel;
-    const config = network.configs(channel).at(-1)?.value ?? null;
+    const view = { msp, peers: this.peers, config: network.configs(channel).at(-1)?.value ?? null };
     const definitions = new Map(network.definitions(channel).map(({ value }) => [value.name, value]));
-    return Array.from(definitions, ([chaincode, definition]): ProbeAnswer => {
-      const endorsers = this.peers
-        .filter(({ chaincodes }) => chaincodes.includes(chaincode))
-        .map(({ msp }, at) => ({ id: String(at), kind: 'peer' as const, msp }));
-      const without = (lost: string[]) =>
-        evaluatePolicy(
-          definition,
-          config,
-          endorsers.filter(({ msp }) => !lost.includes(msp)),
-        );
-      const msps = [...new Set(endorsers.map(({ msp }) => msp))];
-      const spare = spareOrganizations(msps, (lost) => without(lost) === true);
-      // A definition cannot be deleted, so a chaincode that no peer has installed may be out of use.
-      const outcome = endorsers.length === 0 || without([]) === null ? 'unknown' : spare < 0 ? 'failed' : 'ok';
-      return { question: 'endorsers', channel, chaincode, outcome, ...(outcome === 'ok' && { spare }) };
-    });
+    return Array.from(definitions.values(), (one) => ({
+      question: 'endorsers',
+      channel,
+      ...endorsersAnswer(one, view),
+    }));
   }
 
   async #block({ client, signer, signal: stop }: Call, from: number | 'newest'): Promise<BlockView> {

@@ -1,4 +1,4 @@
-import type { ProbedNode, ProbeQuestion } from '#trace/record/probe.ts';
+import type { ProbeAnswer, ProbedNode, ProbeQuestion } from '#trace/record/probe.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { nodeList, uniqueIds } from '../checks/hypothesis.ts';
 import type { Area } from '../incidents/kinds.ts';
@@ -15,6 +15,10 @@ const TEXTS = defineTexts('verdict.probe', {
   certificates: ['TLS is valid on {count} of {total} probed nodes', '{count}/{total} 个被探测节点的 TLS 有效'],
   failed: ['FTL’s probe of {nodes} fails', 'FTL 对 {nodes} 的探测失败'],
   policy: ['the endorsement policy of {chaincode} lacks peers', '{chaincode} 的背书策略缺少节点'],
+  collection: [
+    'too few peers to write to collection {collection} of {chaincode}',
+    '节点不足，无法写入 {chaincode} 的私有数据集合 {collection}',
+  ],
   notAllowed: ['FTL is not allowed to ask {nodes}.', 'FTL 无权询问 {nodes}。'],
   details: ['The probe table of ftl doctor shows each answer.', 'ftl doctor 的探测表会显示各项回答。'],
 });
@@ -30,6 +34,11 @@ const QUESTIONS: Readonly<Record<Area, readonly [ProbeQuestion[], ProbeQuestion[
 
 const named = (some: readonly ProbedNode[]) => ({ nodes: nodeList(uniqueIds(some.map(({ id }) => id))) });
 
+function lackOf(chaincode: string, { collections }: ProbeAnswer) {
+  const collection = collections?.find(({ outcome }) => outcome === 'failed')?.name;
+  return collection === undefined ? TEXTS.policy({ chaincode }) : TEXTS.collection({ collection, chaincode });
+}
+
 /** What the latest answers to `--probe` show about an area; null if they show nothing. */
 export function judgeProbed(area: Area, probed: readonly ProbedNode[]) {
   const [proofs, conditions, kind] = QUESTIONS[area];
@@ -41,8 +50,8 @@ export function judgeProbed(area: Area, probed: readonly ProbedNode[]) {
   if (failed.length > 0) {
     // An outage may have absorbed the policy's incident, so the policy is named here.
     const answers = area === 'chaincode' ? failed.flatMap((node) => node.answers) : [];
-    const { chaincode } = answers.find((one) => one.question === 'endorsers' && one.outcome === 'failed') ?? {};
-    const summary = chaincode ? TEXTS.policy({ chaincode }) : TEXTS.failed(named(failed));
+    const lacking = answers.find((one) => one.question === 'endorsers' && one.outcome === 'failed');
+    const summary = lacking?.chaincode ? lackOf(lacking.chaincode, lacking) : TEXTS.failed(named(failed));
     return { state: 'unknown', summary, hint: TEXTS.details(), isSuspect: true } as const;
   }
   const count = having('ok', proofs).length;

@@ -5,7 +5,7 @@ import { SeenCertificate } from './recordedNetwork.ts';
  * The questions of `--probe`, in the order in which they depend on each other.
  * - Without a channel: `resolve` the name, `connect` to the port, shake hands by `tls`, and `respond` to any request.
  * - For each channel: `deliver` the newest block, have the others' `height` and `hash`, and list the `peers` that the node sees.
- * - For each chaincode: find `endorsers` that satisfy its policy, answer the canary's `query`, and commit the canary's `transaction`.
+ * - For each chaincode: find `endorsers` for it and its collections, answer the canary's `query`, and commit the canary's `transaction`.
  */
 export const PROBE_QUESTIONS = [
   'resolve',
@@ -21,6 +21,20 @@ export const PROBE_QUESTIONS = [
   'transaction',
 ] as const;
 export type ProbeQuestion = (typeof PROBE_QUESTIONS)[number];
+
+/** Whether the peers that a peer sees can endorse a write to a private data collection. */
+export const ProbedCollection = z.object({
+  name: z.string(),
+  outcome: z.enum(['ok', 'failed', 'unknown']),
+  /** `endorsers`: its endorsement policy cannot be satisfied. `peers`: the peer sees too few other members for `requiredPeerCount`. */
+  lacks: z.enum(['endorsers', 'peers']).optional(),
+  required_peer_count: z.int().optional(),
+  /** The number of the members' peers that the peer sees, including itself. */
+  member_peers: z.int().optional(),
+  /** How many organisations can fail, whichever they are, before writes fail. */
+  spare: z.int().optional(),
+});
+export type ProbedCollection = z.infer<typeof ProbedCollection>;
 
 /** The answer of one node to one question, as seen from FTL's machine. */
 export const ProbeAnswer = z.object({
@@ -54,8 +68,10 @@ export const ProbeAnswer = z.object({
   hash: z.string().optional(),
   /** For `peers`: the IDs of the other peers that it sees. */
   sees: z.array(z.string()).optional(),
-  /** For `endorsers`: how many organisations can fail, whichever they are, before the policy cannot be satisfied. */
+  /** For `endorsers`: how many organisations can fail, whichever they are, before the chaincode's policy cannot be satisfied. */
   spare: z.int().optional(),
+  /** For `endorsers`: the collections that fail, cannot be judged, or have fewer spare organisations. A failed one fails the answer. */
+  collections: z.array(ProbedCollection).optional(),
   /** For `tls`: the certificate that the node presented, valid or not. */
   certificate: SeenCertificate.optional(),
   duration_us: z.number().optional(),
