@@ -147,7 +147,18 @@ function* judgeAlike(change: Change, outlook: EndorsementOutlook, calls: readonl
   }
 }
 
-/** Judges by the last known policies of the keys. A finding is certain only if it remains when each doubtful key has a policy that is satisfied. */
+/** The chaincodes in which a recent call set the policy of a key, or wrote a key that has one. */
+const withKeyPolicies = memoised(({ calls }: Change): ReadonlySet<string> => {
+  const set = calls.flatMap(({ keys }) => keys?.writes.filter(({ policy }) => policy?.change === 'set') ?? []);
+  const guarded = calls.flatMap(({ written }) => written.filter(({ own }) => own.setBy !== undefined));
+  return new Set([...set, ...guarded].map(({ namespace }) => namespace));
+});
+
+/**
+ * Judges by the last known policies of the keys. A finding is certain only if it remains when each doubtful key has a policy that is
+ * satisfied. Otherwise it says so, but harm stays harm unless the chaincode is known to use such policies. Most stores lack early blocks,
+ * and a pipeline must not let every harmful change pass because of that.
+ */
 function judgeDoubting(change: Change, outlook: EndorsementOutlook, calls: readonly Call[]): Found[] {
   const { footprint } = outlook;
   const found = [...judgeAlike(change, outlook, calls)];
@@ -157,10 +168,12 @@ function judgeDoubting(change: Change, outlook: EndorsementOutlook, calls: reado
   const writes = footprint.writes.map((one) => (one.gap ? { ...one, own: UNKNOWN_POLICY } : one));
   const lenient = new EndorsementOutlook(change.before, { ...footprint, writes }, calls);
   const certain = new Set(Array.from(judgeAlike(change, lenient, calls), ([{ severity }]) => severity));
-  return found.map(([one, own]) => [
-    certain.has(one.severity) ? one : finding('warning', one.code, one.text, TEXTS.unlessOwnPolicy()),
-    own,
-  ]);
+  const isLikely = footprint.writes.some(({ namespace, gap }) => gap && withKeyPolicies(change).has(namespace));
+  const doubted = ({ severity, code, text }: Finding) =>
+    isLikely
+      ? finding('warning', code, text, TEXTS.unlessOwnPolicy())
+      : finding(severity, code, text, TEXTS.assumesNoOwnPolicy());
+  return found.map(([one, own]) => [certain.has(one.severity) ? one : doubted(one), own]);
 }
 
 /** Names the functions to which the new policy of their chaincode does not apply. */

@@ -81,6 +81,16 @@ describe('a definition that needs a majority', () => {
     expect(linesOf(result).filter((one) => !one.includes('This is not certain'))).toEqual([]);
     expect(result.notJudged.map(({ message }) => message)).toContainEqual(line(/key-level .* Block 3 was not/));
   });
+
+  it('stays harmful with missing blocks if nothing shows that the chaincode uses key-level policies', async () => {
+    const gap = { kind: 'blocks', firstBlock: 3, lastBlock: 3 } as const;
+    const [channelId, name] = [CHANNEL, 'token_erc20'];
+    const definition = definitionOf(name, "AND('Org1MSP.peer','Org1MSP.admin')");
+    const doubting = answering(async (_, keys) => keys.map(() => ({ expression: null, gap })));
+    const result = await judgeDefinition(doubting, { channelId, name, definition });
+    expect(result.isHarmful).toBe(true);
+    expect(linesOf(result)).toContainEqual(line(/^harm no_endorsers: .* This assumes that the written keys have no/));
+  });
 });
 
 function remove(msp: string) {

@@ -112,6 +112,10 @@ export const TEXTS = defineTexts('preflight', {
     'This is not certain, because the written keys may have endorsement policies of their own.',
     '这一点并不确定，因为被写入的键可能有自己的背书策略。',
   ],
+  assumesNoOwnPolicy: [
+    'This assumes that the written keys have no endorsement policies of their own. FTL has seen none in this chaincode.',
+    '此结论假定被写入的键没有自己的背书策略。FTL 未在该链码中发现键级策略。',
+  ],
   exempt: [
     'The new policy of {name} does not apply to {calls}. The policies of the written keys or collections apply instead.',
     '{name} 的新策略不适用于 {calls}，适用的是被写入的键或私有数据集合的策略。',
