@@ -9,6 +9,10 @@ export const PROBE_TEXTS = defineTexts('incident.probe', {
   hash: ['{nodes} returned a conflicting block hash on {channel}', '{nodes} 在 {channel} 上返回了冲突的区块哈希'],
   deliver: ['{nodes} stopped serving {channel}', '{nodes} 停止为 {channel} 提供服务'],
   endorsers: ['Too few peers for the endorsement policy of {chaincode}', '节点不足，无法满足 {chaincode} 的背书策略'],
+  collection: [
+    'Too few peers to write to the collection {collection} of {chaincode}',
+    '节点不足，无法写入 {chaincode} 的私有数据集合 {collection}',
+  ],
   query: ['The canary query of {chaincode} failed on {nodes}', '{chaincode} 的金丝雀查询在 {nodes} 上失败'],
   transaction: ['The canary transaction of {chaincode} failed', '{chaincode} 的金丝雀交易失败'],
 
@@ -46,6 +50,10 @@ export const PROBE_TEXTS = defineTexts('incident.probe', {
   findEndorsers: [
     'Check that the required organisations run peers with {chaincode} installed, and that {nodes} can see those peers.',
     '请确认所需组织有已安装 {chaincode} 的节点在运行，并且 {nodes} 能发现这些节点。',
+  ],
+  findMembers: [
+    'Check that the members of {collection} run enough peers for its endorsement policy and its requiredPeerCount, and that {nodes} can see those peers.',
+    '请确认 {collection} 的成员运行的节点足以满足其背书策略和 requiredPeerCount，并且 {nodes} 能发现这些节点。',
   ],
   readLogs: ['Read the log of {nodes} from {time} on.', '请查看 {nodes} 自 {time} 起的日志。'],
 });

@@ -1,4 +1,4 @@
-import type { ProbeAnswer, ProbedNode, ProbeQuestion } from '#trace/record/probe.ts';
+import { failedCollection, type ProbeAnswer, type ProbedNode, type ProbeQuestion } from '#trace/record/probe.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { nodeList, uniqueIds } from '../checks/hypothesis.ts';
 import type { Area } from '../incidents/kinds.ts';
@@ -34,8 +34,8 @@ const QUESTIONS: Readonly<Record<Area, readonly [ProbeQuestion[], ProbeQuestion[
 
 const named = (some: readonly ProbedNode[]) => ({ nodes: nodeList(uniqueIds(some.map(({ id }) => id))) });
 
-function lackOf(chaincode: string, { collections }: ProbeAnswer) {
-  const collection = collections?.find(({ outcome }) => outcome === 'failed')?.name;
+function lackOf(chaincode: string, answer: ProbeAnswer) {
+  const collection = failedCollection(answer);
   return collection === undefined ? TEXTS.policy({ chaincode }) : TEXTS.collection({ collection, chaincode });
 }
 

@@ -291,3 +291,10 @@ test('a limited account sees neither the peers of others nor hidden channels', (
     /mychannel|example/,
   );
 });
+
+test('names the collection if only writes of private data lack peers', async () => {
+  const collections = [{ name: 'prices', outcome: 'failed', lacks: 'peers' } as const];
+  const [incident] = await incidentsAt(150, failing(P01, { ...POLICY, collections }));
+  expect(english(incident!.title)).toBe('Too few peers to write to the collection prices of basic');
+  expect(english(incident!.remedy)).toContain('its requiredPeerCount');
+});

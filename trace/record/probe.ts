@@ -113,3 +113,7 @@ export const ProbeState = z.object({
 });
 export type ProbeState = z.infer<typeof ProbeState>;
 export type ProbedNode = ProbeState['nodes'][number];
+
+/** The name of the first collection that an answer about endorsers found unwritable. */
+export const failedCollection = ({ collections }: ProbeAnswer): string | undefined =>
+  collections?.find(({ outcome }) => outcome === 'failed')?.name;

@@ -1,3 +1,5 @@
+import { failedCollection } from '#trace/record/probe.ts';
+import type { Text, TextValue } from '#trace/texts/text.ts';
 import { paragraph } from '#trace/texts/templates.ts';
 import { type ProbeFailure, probeFailuresOf } from '../../signals/probeFailures.ts';
 import { endOfAll, groupsOf, isWithin, timeValue } from '../../signals/time.ts';
@@ -44,12 +46,21 @@ export const failedProbes: Check = ({ timeline }) => {
 
 const needsOthers = ({ topic, answer }: ProbeFailure): boolean => topic === 'deliver' || answer.chaincode !== undefined;
 
+function titleOf(
+  { topic, answer }: Known,
+  values: Readonly<Record<'nodes' | 'channel' | 'chaincode', TextValue>>,
+): Text {
+  const collection = failedCollection(answer);
+  return collection === undefined ? TEXTS[topic](values) : TEXTS.collection({ ...values, collection });
+}
+
 function describe(timeline: Timeline, group: readonly Known[]): Hypothesis {
   const first = group.find(({ topic }) => topic === 'endorsers') ?? group[0]!;
   const { topic, channel, answer } = first;
   const [{ from }, [fields, remedy], chaincode] = [group[0]!, FAULTS[topic], answer.chaincode ?? null];
   const asked = uniqueIds(group.map((one) => (one.topic === topic ? one.node : null)));
   const values = { nodes: nodeList(asked), channel: channel ?? '', chaincode: chaincode ?? '', time: timeValue(from) };
+  const collection = failedCollection(answer);
   // Only a node that failed shortly before can explain this failure. Gossip and elections delay the effect.
   const lost = probeFailuresOf(timeline)
     .filter((one) => one.channel === null && isWithin(from, one, STALL_MS, NOTICE_MS) && from - one.from < BACKOFF_MS)
@@ -64,16 +75,16 @@ function describe(timeline: Timeline, group: readonly Known[]): Hypothesis {
     channel,
     from,
     to: endOfAll(group),
-    title: TEXTS[topic](values),
+    title: titleOf(first, values),
     cause: paragraph(
       TEXTS.measured(values),
       topic === 'own_link' ? (answer.all_silent ? TEXTS.allSilent : TEXTS.running)() : null,
       answer.error === undefined ? null : TEXTS.error({ quote: { quote: answer.error, by: first.node } }),
     ),
-    remedy: remedy(values),
+    remedy: collection === undefined ? remedy(values) : TEXTS.findMembers({ ...values, collection }),
     // The evidence names what failed, because only the evidence remains if an outage explains this fault.
     evidence: group.map((one) =>
-      Object.assign(seenIn(one), { text: TEXTS[one.topic]({ ...values, nodes: nodeList([one.node]) }) }),
+      Object.assign(seenIn(one), { text: titleOf(one, { ...values, nodes: nodeList([one.node]) }) }),
     ),
   });
 }
