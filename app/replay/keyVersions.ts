@@ -4,7 +4,7 @@ import { type BlockView, MAX_BLOCK_TRANSACTIONS } from '#fabric/protos/blockView
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { NamespaceView } from '#fabric/protos/readWriteSetView.ts';
 import type { KeyModification } from '#node/ledger/history/keyHistory.ts';
-import { deletes } from '#node/ledger/mvcc/keyOperations.ts';
+import { deletes } from '#fabric/protos/deletions.ts';
 import type { Height } from '#node/ledger/state/height.ts';
 import { encodeMetadata } from '#node/ledger/state/stateMetadata.ts';
 

@@ -1,7 +1,7 @@
 import { hex, sameBytes } from '#base/bytes.ts';
 import type { NamespaceView, RangeQueryView } from '#fabric/protos/readWriteSetView.ts';
 import type { ChaincodeResult } from '#node/chaincode/chaincodeSupport.ts';
-import { deletes } from '#node/ledger/mvcc/keyOperations.ts';
+import { deletes } from '#fabric/protos/deletions.ts';
 
 export type Accesses = Pick<NamespaceView, 'reads' | 'writes' | 'rangeQueries' | 'metadataUpdates'>;
 

@@ -1,4 +1,5 @@
 import { hex } from '#base/bytes.ts';
+import { deletes, deletesHash } from '#fabric/protos/deletions.ts';
 import type {
   HashedCollectionView,
   NamespaceView,
@@ -32,7 +33,9 @@ function namespaceSummary(namespace: NamespaceView): ReadWriteSummary {
     reads: reads.slice(0, MAX_KEYS).map(({ key, version }) => ({ key: printable(key), version: versionText(version) })),
     writes: writes
       .slice(0, MAX_KEYS)
-      .map(({ key, isDelete }) => (isDelete ? { key: printable(key), is_delete: true } : { key: printable(key) })),
+      .map((write) =>
+        deletes(write) ? { key: printable(write.key), is_delete: true } : { key: printable(write.key) },
+      ),
   };
   if (rangeQueries.length > 0) {
     summary['range_queries'] = rangeQueries
@@ -60,8 +63,12 @@ function collectionSummary({ name, reads, writes }: HashedCollectionView): objec
       .map(({ keyHash, version }) => ({ key_hash: hex(keyHash), version: versionText(version) })),
     writes: writes
       .slice(0, MAX_KEYS)
-      .map(({ keyHash, isDelete, isPurge }) =>
-        Object.assign({ key_hash: hex(keyHash) }, isDelete && { is_delete: true }, isPurge && { is_purge: true }),
+      .map((write) =>
+        Object.assign(
+          { key_hash: hex(write.keyHash) },
+          deletesHash(write) && { is_delete: true },
+          write.isPurge && { is_purge: true },
+        ),
       ),
     ...(truncated ? { truncated: true } : {}),
   };

@@ -3,6 +3,7 @@ import { hex } from '#base/bytes.ts';
 import { catching } from '#base/tryOr.ts';
 import { VALIDATION_PARAMETER } from '#fabric/policy/applicationPolicy.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
+import { deletesHash } from '#fabric/protos/deletions.ts';
 import { signaturePolicyView } from '#fabric/protos/policyText.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import type {
@@ -44,7 +45,7 @@ function collectionDetails(namespace: string, { name, writes, metadataWrites }: 
   const policies = metadataWrites.slice(0, MAX_KEYS).map(({ keyHash, entries }) => policyOf(hex(keyHash), entries));
   const values = writes
     .slice(0, MAX_KEYS)
-    .filter(({ isDelete }) => !isDelete)
+    .filter((write) => !deletesHash(write))
     .map(({ keyHash, valueHash }) => ({ key: hex(keyHash), hash: hex(valueHash) }));
   const lists = { ...(policies.length > 0 && { policies }), ...(values.length > 0 && { values }) };
   return policies.length + values.length === 0 ? [] : [{ namespace, collection: printable(name), ...lists }];

@@ -1,4 +1,5 @@
 import { peer } from '@hyperledger/fabric-protos';
+import { deletes } from '#fabric/protos/deletions.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import type { NamespaceView } from '#fabric/protos/readWriteSetView.ts';
@@ -64,9 +65,10 @@ function read(call: TransactionActionView | null, written: readonly NamespaceVie
   let omitted = 0;
   // Writes get the size budget first, because they are what the ledger keeps.
   for (const { namespace, writes } of written) {
-    for (const { key, isDelete, value } of writes) {
+    for (const write of writes) {
+      const { key, value } = write;
       if (contents.writes.length < MAX_WRITES) {
-        const kept = isDelete ? null : valueOf(value);
+        const kept = deletes(write) ? null : valueOf(value);
         contents.writes.push({ namespace: printable(namespace), key: printable(key), value: kept });
       } else {
         omitted++;

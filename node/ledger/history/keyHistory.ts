@@ -1,7 +1,7 @@
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { Timestamp } from '#fabric/protos/timestamp.ts';
-import { deletes } from '../mvcc/keyOperations.ts';
+import { deletes } from '#fabric/protos/deletions.ts';
 import type { Height } from '../state/height.ts';
 import { StateError } from '../state/stateError.ts';
 import type { HistoryDatabase } from './historyDatabase.ts';

@@ -5,7 +5,8 @@ import { encodeReadWriteSet, type NamespaceReadWriteSet } from '../simulator/rea
 import { hashedKey } from '../state/namespaces.ts';
 import { encodeMetadata } from '../state/stateMetadata.ts';
 import { StateUpdates } from '../state/stateUpdates.ts';
-import { applyWrites, deletesHash } from './keyOperations.ts';
+import { deletesHash } from '#fabric/protos/deletions.ts';
+import { applyWrites } from './keyOperations.ts';
 
 const entries = (text: string) => [{ name: 'VALIDATION_PARAMETER', value: new Uint8Array(Buffer.from(text)) }];
 const old = { value: sha256('old'), metadata: encodeMetadata(entries('old')) };

@@ -1,5 +1,5 @@
-import { hash } from 'node:crypto';
-import type { HashedCollectionView, NamespaceView, WriteView } from '#fabric/protos/readWriteSetView.ts';
+import { deletes, deletesHash } from '#fabric/protos/deletions.ts';
+import type { HashedCollectionView, NamespaceView } from '#fabric/protos/readWriteSetView.ts';
 import { getOrMake } from '#base/getOrMake.ts';
 import type { Height } from '../state/height.ts';
 import { hashedKey } from '../state/namespaces.ts';
@@ -11,8 +11,6 @@ const PUT = 1;
 const METADATA_PUT = 2;
 const METADATA_DELETE = 4;
 const DELETE = 8;
-
-const HASH_OF_NOTHING = new Uint8Array(hash('sha256', new Uint8Array(0), 'buffer'));
 
 interface KeyOperation {
   flags: number;
@@ -28,16 +26,6 @@ export interface CommittedValues {
     collection: string | null,
     key: string,
   ): { readonly value: Uint8Array | null; readonly metadata: Uint8Array | null } | null;
-}
-
-/** A write without a value is a delete, regardless of its flag (FAB-18386). */
-export function deletes(write: WriteView): boolean {
-  return write.isDelete || write.value.length === 0;
-}
-
-/** A hashed write is a delete if its flag is set, or if its hash is missing or the hash of an empty value. */
-export function deletesHash(write: HashedCollectionView['writes'][number]): boolean {
-  return write.isDelete || write.valueHash.length === 0 || Buffer.compare(write.valueHash, HASH_OF_NOTHING) === 0;
 }
 
 /**
