@@ -13,6 +13,7 @@ import { conclude, type Steps } from './conclude.ts';
 import type { AssembleContext } from './context.ts';
 import { isOfBlock } from './edgeOutcome.ts';
 import { leaderChangesDuring } from './leaderChanges.ts';
+import { listedEndorsers } from './listedEndorsers.ts';
 import { draftTrace, type TraceDraft } from './traceDraft.ts';
 import { allEdges, type TraceWithoutFindings } from './traceWithoutFindings.ts';
 import { differencesOf } from './witnesses.ts';
@@ -100,12 +101,14 @@ function stepsOf({ evidence, block, timedBlock, calls, codes, late, zones }: Tra
 const ASKED_TO_ENDORSE: ReadonlySet<Point> = new Set<Point>(['gateway.endorse', 'endorse.caller', 'endorse.mismatch']);
 
 function policyQuestion(
-  { evidence, contents, occurrence, broadcasts }: TraceDraft,
+  draft: TraceDraft,
   { code, state, startedAt, isAbsenceProved, laterBlocks }: TraceWithoutFindings,
 ): PolicyQuestion {
+  const { evidence, contents, occurrence, broadcasts } = draft;
   const isMeantToBeOrdered = broadcasts.length > 0 || evidence.tx.some(({ point }) => ASKED_TO_ENDORSE.has(point));
   return {
     ...contents,
+    endorsers: listedEndorsers(draft),
     definedIn: definitionRead(contents),
     index: occurrence?.index ?? null,
     network: evidence.network,

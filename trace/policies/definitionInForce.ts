@@ -18,6 +18,7 @@ export interface PolicyQuestion {
   /** Block of the chaincode definition that the endorsers used, if known. */
   readonly definedIn?: number | null;
   readonly code: string | null;
+  /** In the order of the transaction's endorsements. */
   readonly endorsers: readonly Identity[];
   /** Whether the list is complete. If not, further endorsements may satisfy the policy. */
   readonly areAllEndorsers?: boolean;
