@@ -28,6 +28,7 @@ export function identityOf(view: IdentityView, kind: ParticipantKind, dialect: D
       ...(name ? { name } : {}),
       ...(view.fingerprint === null ? {} : { fingerprint: view.fingerprint }),
       ...(kind === 'peer' ? { pki_id: pkiIdIn(dialect, view.mspId, view.idBytes) } : {}),
+      ...(kind === 'peer' && view.role !== null && view.role !== 'peer' ? { role: view.role } : {}),
       ...(anonymous && { idemix_role: anonymous.role, idemix_unit: printable(anonymous.unit.slice(0, MAX_UNIT)) }),
     };
     byKind.set(key, identity);

@@ -3,6 +3,7 @@ import type { Identity } from '../record/identity.ts';
 import type { FtlFields, ReadWriteSummary } from '../record/record.ts';
 import type { ChaincodeDefinition, ChannelConfig } from '../record/recordedNetwork.ts';
 import type { Network } from '../topology/network.ts';
+import type { Endorser } from './evaluate.ts';
 
 export interface PolicyQuestion {
   readonly network: Network;
@@ -19,7 +20,7 @@ export interface PolicyQuestion {
   readonly definedIn?: number | null;
   readonly code: string | null;
   /** In the order of the transaction's endorsements. */
-  readonly endorsers: readonly Identity[];
+  readonly endorsers: readonly (Identity & Endorser)[];
   /** Whether the list is complete. If not, further endorsements may satisfy the policy. */
   readonly areAllEndorsers?: boolean;
   /** True if its block was collected only from an orderer. If the transaction is in no block, this refers to a block of the same time. */

@@ -4,13 +4,20 @@ import { roleOf } from '../topology/principals.ts';
 import type { PolicyPart } from '../trace.ts';
 import { type DefinedPolicy, type Requirement, requirementOf } from './requirement.ts';
 
-export type Endorser = Pick<Identity, 'id' | 'msp'>;
+export interface Endorser extends Pick<Identity, 'id' | 'msp'> {
+  /** The node OU of its certificate. The default is `peer`, but Fabric accepts endorsements of users too. */
+  readonly role?: string | undefined;
+}
 
 /**
- * Whether an endorsement counts for a principal. Endorsers are peers, so they are never a `client` or an `admin`. Null if the principal
- * names an organisational unit or a certificate, which the records of a transaction do not show.
+ * Whether an endorsement counts for a principal. Null if the principal names an organisational unit or a certificate, which the records of
+ * a transaction do not show.
  */
-export function matches(principal: string, { msp }: Endorser, config: ChannelConfig | null): boolean | null {
+export function matches(
+  principal: string,
+  { msp, role = 'peer' }: Endorser,
+  config: ChannelConfig | null,
+): boolean | null {
   const organization = config?.organizations.find((one) => one.msp === msp);
   const named = roleOf(principal);
   if (config !== null && organization === undefined) {
@@ -19,7 +26,14 @@ export function matches(principal: string, { msp }: Endorser, config: ChannelCon
   if (named === null) {
     return /\.(?:ou|id)\(/.test(principal) && !principal.includes(`${msp}.`) ? false : null;
   }
-  return named.msp === msp && (named.role === 'member' || (named.role === 'peer' && organization?.node_ous !== false));
+  if (named.msp !== msp || named.role === 'member') {
+    return named.msp === msp;
+  }
+  if (organization?.node_ous !== false) {
+    return named.role === role;
+  }
+  // Without node OUs, an MSP lists its administrators' certificates, and has no other roles.
+  return named.role === 'admin' && role !== 'peer' ? null : false;
 }
 
 type Matcher = (principal: string, endorser: Endorser) => boolean;

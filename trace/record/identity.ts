@@ -33,6 +33,8 @@ export const PartialIdentity = z.looseObject({
   pki_id: z.string().optional(),
   /** Channel and consenter ID, e.g. `mychannel/3`. Orderers often name each other only by this ID. */
   seat: z.string().optional(),
+  /** For an endorser whose certificate is not a peer's: its node OU, which is `admin`, `client` or `orderer`. */
+  role: z.string().optional(),
   /** The attributes that an Idemix identity discloses. Such an identity has no `id` or `name`. */
   idemix_role: z.string().optional(),
   idemix_unit: z.string().optional(),
