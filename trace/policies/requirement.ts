@@ -61,7 +61,9 @@ function channelPolicy(path: string, config: ChannelConfig): Requirement | null 
       ? config.endorsement
       : undefined;
   if (policy === undefined) {
-    return null;
+    // An update can remove a policy to which a definition refers. No endorsements satisfy the reference then.
+    const isRemoved = policies !== undefined && path.startsWith(`${APPLICATION}/`);
+    return isRemoved ? { expression: path, rule: { n: 1, rules: [] } } : null;
   }
   const { expression, rule } = policy;
   const [, implicit, name] = /^(ANY|ALL|MAJORITY) (.+)$/.exec(expression) ?? [];
