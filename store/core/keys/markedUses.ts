@@ -31,6 +31,13 @@ export function markedUses({ ftl }: TraceRecord): readonly KeyUse[] {
       marks.push(markIn(set.namespace, UNRECORDED_MARK));
     }
   }
+  // A transaction that also deletes the key leaves no policy, but peers still refuse later writes of the key in the same block.
+  for (const { namespace, collection, policies = [] } of ftl.write_details ?? []) {
+    marks.push(...policies.map(({ key }) => markIn(namespace, policyMark(key), collection)));
+    if (policies.length > 0) {
+      marks.push(markIn(namespace, OWN_POLICIES_MARK));
+    }
+  }
   for (const { namespace, collection, key, policy, isPurge } of recordedKeys(ftl).writes) {
     // The mark of the whole chaincode covers the private keys of which an earlier release recorded no policy.
     const setsPolicy = policy !== undefined && (collection === undefined || policy.change !== 'unknown');
