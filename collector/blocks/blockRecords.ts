@@ -161,6 +161,7 @@ class Writer {
     const block = this.#block;
     const commitHash = this.#part(() => block.commitHash);
     const consensus = this.#part(() => this.#proposal());
+    const lastConfig = this.#part(() => block.lastConfig) ?? 0;
     const fields: Partial<FtlFields> = {
       block: {
         number: block.number,
@@ -192,6 +193,7 @@ class Writer {
         signers,
         signatures: checked,
         data_bytes: bytes,
+        ...(lastConfig > 0 && lastConfig <= block.number && { last_config: lastConfig }),
         ...(error === undefined ? {} : { error }),
       },
       origin,

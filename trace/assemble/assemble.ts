@@ -114,6 +114,7 @@ function policyQuestion(
     network: evidence.network,
     channel: evidence.channel,
     block: occurrence?.block ?? null,
+    lastConfig: draft.block.items.find(({ ftl }) => ftl.last_config !== undefined)?.ftl.last_config,
     // Without a block, the policy is known only if all blocks were collected and the transaction is not a query.
     at: isAbsenceProved && isMeantToBeOrdered ? startedAt : null,
     code,

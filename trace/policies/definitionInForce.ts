@@ -18,6 +18,8 @@ export interface PolicyQuestion {
   readonly at?: string | null;
   /** Block of the chaincode definition that the endorsers used, if known. */
   readonly definedIn?: number | null;
+  /** The last configuration block according to the transaction's block, if known. */
+  readonly lastConfig?: number | undefined;
   readonly code: string | null;
   /** In the order of the transaction's endorsements. */
   readonly endorsers: readonly (Identity & Endorser)[];
@@ -50,7 +52,14 @@ export function decidingBlock({
   return block ?? (typeof at === 'string' ? network.nextBlock(channel, at) : null);
 }
 
-export function configInForce({ network, channel }: PolicyQuestion, number: number): ChannelConfig | null {
+/** The channel's configuration when a block is validated; null if it was not collected. */
+export function configInForce(
+  { network, channel, lastConfig = 0 }: PolicyQuestion,
+  number: number,
+): ChannelConfig | null {
+  if (!network.configs(channel).some(({ block }) => block >= lastConfig && block <= number)) {
+    return null;
+  }
   return unlessSuperseded(
     network.config(channel, number),
     network.configs(channel).find((one) => one.block > number)?.value,

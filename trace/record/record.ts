@@ -250,6 +250,8 @@ export const FtlFields = z.looseObject({
   signers: z.array(PartialIdentity).optional(),
   /** For `block.header`: the result of checking the orderers' signatures. */
   signatures: BlockSignatures.optional(),
+  /** For `block.header`: the last configuration block up to this block. Absent if that is block 0, and in releases before 0.3.0. */
+  last_config: BlockNumber.optional(),
   /** For `block.header`: the size of the block's transactions, without its header and metadata. */
   data_bytes: z.int().min(0).optional(),
   consensus: RecordedConsensus.optional(),
