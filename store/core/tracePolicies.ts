@@ -7,6 +7,7 @@ import type { BareAppliedPolicy, BareTrace } from '#trace/trace.ts';
 import { WrittenKeys } from './conflictWriters.ts';
 import type { Evidence } from './evidence.ts';
 import { KeyPolicies } from './keys/keyPolicies.ts';
+import { mayLackDefinition } from './lackedDefinition.ts';
 import { inOrderOfPreference } from './keys/keySets.ts';
 import { END } from './keys/keyUsers.ts';
 import { POSITIONS } from './keyUses.ts';
@@ -47,6 +48,7 @@ export function* loadOwnPolicies(rows: Rows, { own, context: { channel } }: Evid
     keys: keys.map((key, n) => Object.assign(key, { policy: found[n]! })),
     withoutKeyPolicies,
     withOwnPolicies: names.filter((_, n) => marks[n]!.hasOwnPolicies),
+    mayLackDefinition: ftl !== undefined && (yield* mayLackDefinition(rows, channel, ftl)),
   };
 }
 

@@ -25,6 +25,8 @@ export interface OwnPolicies {
   readonly withoutKeyPolicies: readonly string[];
   /** The chaincodes in which transactions are known to have set the policy of a key, or to have written to an implicit collection. */
   readonly withOwnPolicies: readonly string[];
+  /** A block that was not collected may have redefined a chaincode between the transaction's endorsement and its commit. */
+  readonly mayLackDefinition?: boolean;
 }
 
 /** A policy that applies, before it is evaluated. `requirement` is null if the policy is unknown. */

@@ -66,7 +66,7 @@ function decisionOf({ type, chaincode, code }: PolicyQuestion): boolean | null {
 const isDoubted = ({ gap, isAssumed }: Applying): boolean => gap !== undefined || isAssumed === true;
 
 function judgeAll(
-  question: PolicyQuestion,
+  question: Question,
   { policies, config, lacksWrites }: Applied,
   decided: boolean | null,
 ): PolicyResult {
@@ -80,7 +80,8 @@ function judgeAll(
   const plugin = policies.find((one) => one.plugin !== undefined)?.plugin;
   // A plugin may refuse a transaction for any reason, so the code says nothing about the policy.
   const satisfied = (plugin === undefined ? decided : null) ?? judged;
-  const evaluated = lacksWrites || plugin !== undefined ? null : judged;
+  const evaluated =
+    lacksWrites || plugin !== undefined || question.ownPolicies?.mayLackDefinition === true ? null : judged;
 
   const requirements = [
     ...new Map(policies.flatMap(({ requirement: one }) => (one ? [[JSON.stringify(one), one]] : []))).values(),
