@@ -4,34 +4,19 @@ import { expect, it } from 'vitest';
 import { hex } from '#base/bytes.ts';
 import { deliverBlocks } from '#fabric/client/deliverClient.ts';
 import { connect } from '#fabric/grpc/grpcClient.ts';
-import { mspConfigOf } from '#fabric/msp/mspDefinition.ts';
-import { readMspFolder, readSignCertificate, readSigner } from '#fabric/msp/mspFolder.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { legacyChain, titledCodes } from '../kit/blocks/legacyChain.ts';
 import { packBlocks } from '../kit/blocks/packedBlocks.ts';
-import type { TestOrganization } from '../kit/channel/signedChannel.ts';
 import { deliveringOrderer } from '../kit/orderer/deliveringOrderer.ts';
 import { MemoryChain } from '../kit/orderer/memoryChain.ts';
 import { chainInfo } from './channel.ts';
 import { GoTools } from './goTools.ts';
 import { InteropNetwork } from './interopNetwork.ts';
+import { organizationOf } from './organizationOf.ts';
 import { until } from './until.ts';
 
 const CHANNEL = 'upgraded';
 const [THEIRS, OURS] = ['peer0.org1.example.com', 'peer1.org1.example.com'];
-
-function organizationOf(network: InteropNetwork, name: string): TestOrganization {
-  const layout = network.organization(name);
-  const { mspId } = layout;
-  const paths = network.folder.organization(layout);
-  const folder = paths.node([...layout.peers, ...layout.orderers][0]!.host).msp;
-  const node = readSigner(folder, mspId);
-  // Before V1_4_3, an MSP with node OUs accepts only clients and peers.
-  const isOrdering = layout.orderers.length > 0;
-  const withoutUnits = isOrdering ? { nodeUnits: null, admins: [readSignCertificate(folder, mspId)] } : {};
-  const config = mspConfigOf({ ...readMspFolder(paths.msp, mspId), ...withoutUnits }).serializeBinary();
-  return { mspId, config, node, other: node, client: isOrdering ? node : readSigner(paths.user('User1').msp, mspId) };
-}
 
 async function storedBlocks(network: InteropNetwork, host: string, height: number): Promise<BlockView[]> {
   const admin = network.peerOf(host);

@@ -291,7 +291,8 @@ export class BlockMaker {
     return this.#number;
   }
 
-  next(data: readonly Uint8Array[]): Uint8Array {
+  /** @param lastConfig the number of the last configuration block, including this block */
+  next(data: readonly Uint8Array[], lastConfig = 0): Uint8Array {
     const number = this.#number;
     const previousHash = this.#previousHash;
     const digest = createHash('sha256');
@@ -301,7 +302,8 @@ export class BlockMaker {
     const dataHash = digest.digest();
     this.#number++;
     this.#previousHash = blockHeaderHash(number, previousHash, dataHash);
-    const signatures = number === 0 ? NOTHING : this.#signatures(blockHeaderBytes(number, previousHash, dataHash));
+    const signatures =
+      number === 0 ? NOTHING : this.#signatures(blockHeaderBytes(number, previousHash, dataHash), lastConfig);
     return encodeBlock({
       number,
       previousHash,
@@ -311,9 +313,11 @@ export class BlockMaker {
     });
   }
 
-  #signatures(header: Uint8Array): Uint8Array {
+  #signatures(header: Uint8Array, lastConfig: number): Uint8Array {
     const value = new common.OrdererBlockMetadata();
-    value.setLastConfig(new common.LastConfig());
+    const last = new common.LastConfig();
+    last.setIndex(lastConfig);
+    value.setLastConfig(last);
     const metadata = new common.Metadata();
     const valueBytes = value.serializeBinary();
     metadata.setValue(valueBytes);
