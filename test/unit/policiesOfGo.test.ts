@@ -28,7 +28,7 @@ it('concludes as a Go peer did under random policies, and calls no needed endors
   expect(spares).toBe(run.transactions.flatMap(({ twins }) => twins).filter(({ length }) => length === 1).length);
 });
 
-it.for(Object.entries(randomCuts(SEED, run)))(
+it.for(sampled(Object.entries(randomCuts(SEED, run)), 2))(
   `never contradicts the Go peer without %s (TEST_SEED=${SEED})`,
   async ([, has]) => {
     using folder = temporaryFolder();

@@ -2,8 +2,8 @@ import type { PolicyQuestion } from '../policies/definitionInForce.ts';
 import type { TraceDraft } from './traceDraft.ts';
 
 /**
- * The endorsers in the order in which the transaction lists them, with their roles. That order can decide a policy, because Fabric gives each principal the
- * first endorsement that fits. Without the transaction's block, they stay sorted by ID.
+ * The endorsers in the order in which the transaction lists them, with their roles. That order can decide a policy, because Fabric gives
+ * each principal the first endorsement that fits. Without the transaction's block, they stay sorted by ID.
  */
 export function listedEndorsers({ evidence, contents, occurrence }: TraceDraft): PolicyQuestion['endorsers'] {
   const lists = evidence.tx.filter(({ point, ftl }) => point === 'block.tx' && ftl.endorsers !== undefined);

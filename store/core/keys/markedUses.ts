@@ -1,6 +1,6 @@
 import { implicitOwner } from '#base/implicitCollections.ts';
 import { OWN_POLICIES_MARK, policyMark, PURGE_MARK, UNRECORDED_MARK } from '#trace/keys/keyMarks.ts';
-import { listOf, recordedKeys } from '#trace/keys/recordedKeys.ts';
+import { listOf } from '#trace/keys/recordedKeys.ts';
 import type { ReadWriteSummary, TraceRecord } from '#trace/record/record.ts';
 import type { KeyUse } from '../keyUses.ts';
 
@@ -23,32 +23,25 @@ export function markedUses({ ftl }: TraceRecord): readonly KeyUse[] {
     return NONE;
   }
   const marks: KeyUse[] = [];
+  const addPolicy = (namespace: string, key: string, collection?: string) =>
+    marks.push(markIn(namespace, policyMark(key), collection), markIn(namespace, OWN_POLICIES_MARK));
   for (const set of ftl.rw_sets) {
-    if (set['metadata_writes'] !== undefined) {
-      marks.push(markIn(set.namespace, OWN_POLICIES_MARK));
-    }
-    if (ftl.write_details === undefined && listOf(set['collections']).length > 0) {
-      marks.push(markIn(set.namespace, UNRECORDED_MARK));
+    const { namespace } = set;
+    // A policy counts even if its key is deleted too, because peers still refuse later writes of the key in the same block.
+    listOf(set['metadata_writes']).forEach(({ key }) => addPolicy(namespace, String(key)));
+    for (const collection of listOf(set['collections'])) {
+      const writes = listOf(collection['writes']);
+      const isImplicit = writes.length > 0 && implicitOwner(String(collection['name'])) !== null;
+      marks.push(
+        ...(isImplicit ? [markIn(namespace, OWN_POLICIES_MARK)] : []),
+        ...(ftl.write_details === undefined ? [markIn(namespace, UNRECORDED_MARK)] : []),
+        ...(writes.some((write) => write['is_purge'] === true) ? [markIn(namespace, PURGE_MARK)] : []),
+      );
     }
   }
-  // A transaction that also deletes the key leaves no policy, but peers still refuse later writes of the key in the same block.
-  for (const { namespace, collection, policies = [] } of ftl.write_details ?? []) {
-    marks.push(...policies.map(({ key }) => markIn(namespace, policyMark(key), collection)));
-    if (policies.length > 0) {
-      marks.push(markIn(namespace, OWN_POLICIES_MARK));
-    }
-  }
-  for (const { namespace, collection, key, policy, isPurge } of recordedKeys(ftl).writes) {
-    // The mark of the whole chaincode covers the private keys of which an earlier release recorded no policy.
-    const setsPolicy = policy !== undefined && (collection === undefined || policy.change !== 'unknown');
-    if (setsPolicy) {
-      marks.push(markIn(namespace, policyMark(key), collection));
-    }
-    if (collection !== undefined && (setsPolicy || implicitOwner(collection) !== null)) {
-      marks.push(markIn(namespace, OWN_POLICIES_MARK));
-    }
-    if (isPurge === true) {
-      marks.push(markIn(namespace, PURGE_MARK));
+  for (const { namespace, collection, policies } of ftl.write_details ?? []) {
+    if (collection !== undefined) {
+      policies?.forEach(({ key }) => addPolicy(namespace, key, collection));
     }
   }
   return marks;
