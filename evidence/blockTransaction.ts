@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { readWriteSummary } from '#collector/blocks/readWriteSummary.ts';
 import { decodeTransaction } from '#collector/blocks/transactionRecord.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { approximateTime } from '#base/timestamps.ts';
@@ -29,15 +30,19 @@ export interface BlockTransaction {
   /** MSP IDs of the creator and the endorsers. */
   readonly organizations: readonly string[];
   readonly contents: Contents;
+  /** Releases before 0.3.0 summarised the read-write set differently if it has a write without a value. This is that hash. */
+  readonly earlierReadWriteSets?: string | null;
   /** Only these list a private key whose policy the transaction set without writing its value. */
   readonly writeDetails?: FtlFields['write_details'];
 }
 
 /** Uses the collector's decoder, so that an honest trace has the same values. */
 export function blockTransaction(block: BlockView, index: number): BlockTransaction {
-  const { fields, time } = decodeTransaction(block, index);
+  const { fields, time, action } = decodeTransaction(block, index);
   const { sender, endorsers = [] } = fields;
+  const mayDiffer = action !== null && JSON.stringify(fields.rw_sets ?? []).includes('"is_delete"');
   return {
+    ...(mayDiffer && { earlierReadWriteSets: readWriteHash(readWriteSummary(action.readWriteSet, true)) }),
     txId: fields.tx_id,
     time: time === null ? null : approximateTime(time),
     organizations: [...new Set([sender, ...endorsers].flatMap((one) => one?.msp ?? []))],

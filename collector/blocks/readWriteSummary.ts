@@ -20,13 +20,14 @@ const versionText = (version: VersionView | null): string | null =>
  * Returns the keys that a transaction read and wrote, with at most 100 entries per list (`truncated`). A namespace may also contain
  * `range_queries` [{start_key, end_key}], `metadata_writes` [{key}] and, for private data, `collections`
  * [{name, reads: [{key_hash, version}], writes: [{key_hash, is_delete?, is_purge?}], truncated?}].
+ * @param isAsFlagged counts a write without a value as a deletion only if it has that flag, as releases before 0.3.0 did
  * @throws ProtoError
  */
-export function readWriteSummary(set: ReadWriteSetView): ReadWriteSummary[] {
-  return set.namespaces.slice(0, MAX_KEYS).map(namespaceSummary);
+export function readWriteSummary(set: ReadWriteSetView, isAsFlagged = false): ReadWriteSummary[] {
+  return set.namespaces.slice(0, MAX_KEYS).map((namespace) => namespaceSummary(namespace, isAsFlagged));
 }
 
-function namespaceSummary(namespace: NamespaceView): ReadWriteSummary {
+function namespaceSummary(namespace: NamespaceView, isAsFlagged: boolean): ReadWriteSummary {
   const { reads, writes, rangeQueries, metadataWrites, collections } = namespace;
   const summary: ReadWriteSummary = {
     namespace: printable(namespace.namespace),
@@ -34,7 +35,9 @@ function namespaceSummary(namespace: NamespaceView): ReadWriteSummary {
     writes: writes
       .slice(0, MAX_KEYS)
       .map((write) =>
-        deletes(write) ? { key: printable(write.key), is_delete: true } : { key: printable(write.key) },
+        (isAsFlagged ? write.isDelete : deletes(write))
+          ? { key: printable(write.key), is_delete: true }
+          : { key: printable(write.key) },
       ),
   };
   if (rangeQueries.length > 0) {
@@ -46,7 +49,9 @@ function namespaceSummary(namespace: NamespaceView): ReadWriteSummary {
     summary['metadata_writes'] = metadataWrites.slice(0, MAX_KEYS).map((key) => ({ key: printable(key) }));
   }
   if (collections.length > 0) {
-    summary['collections'] = collections.slice(0, MAX_KEYS).map(collectionSummary);
+    summary['collections'] = collections
+      .slice(0, MAX_KEYS)
+      .map((collection) => collectionSummary(collection, isAsFlagged));
   }
   if ([reads, writes, rangeQueries, metadataWrites, collections].some((list) => list.length > MAX_KEYS)) {
     summary.truncated = true;
@@ -54,7 +59,7 @@ function namespaceSummary(namespace: NamespaceView): ReadWriteSummary {
   return summary;
 }
 
-function collectionSummary({ name, reads, writes }: HashedCollectionView): object {
+function collectionSummary({ name, reads, writes }: HashedCollectionView, isAsFlagged: boolean): object {
   const truncated = reads.length > MAX_KEYS || writes.length > MAX_KEYS;
   return {
     name: printable(name),
@@ -66,7 +71,7 @@ function collectionSummary({ name, reads, writes }: HashedCollectionView): objec
       .map((write) =>
         Object.assign(
           { key_hash: hex(write.keyHash) },
-          deletesHash(write) && { is_delete: true },
+          (isAsFlagged ? write.isDelete : deletesHash(write)) && { is_delete: true },
           write.isPurge && { is_purge: true },
         ),
       ),

@@ -5,7 +5,8 @@ import { BlockView } from '#fabric/protos/blockView.ts';
 import { block as givenBlock } from '#store/conformance/keyBlocks.ts';
 import { realBlock } from '#test/kit/blocks/changedBlock.ts';
 import { EvidenceFiles } from '#test/kit/evidence/changedEvidence.ts';
-import { recordedEvidence } from '#test/kit/evidence/recordedEvidence.ts';
+import { readRun } from '#test/kit/policies/recordedRun.ts';
+import { evidenceOfBlocks, recordedEvidence } from '#test/kit/evidence/recordedEvidence.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { verifyEvidence } from '../verify/verifyEvidence.ts';
 import { at, record } from '#store/conformance/exampleRecords.ts';
@@ -48,6 +49,20 @@ describe('an export', () => {
     const block = BlockView.fromBytes(files.get('blocks/mychannel/37.block') as Buffer);
     expect(block.data.slice(1).every(({ length }) => length === 0)).toBe(true);
     expect(block.data.length).toBe(BlockView.fromBytes(realBlock(37)).data.length);
+  });
+
+  it('exports and verifies a version of a private key that only set its policy', async () => {
+    const [channel, blocks] = ['policies', readRun().blocks.slice(0, 4)];
+    await using recorded = await evidenceOfBlocks({ channel, blocks }, folder.path);
+    const name = {
+      channel,
+      namespace: 'assets',
+      collection: 'plain',
+      key: 'd1a5ac9a015fac2ef7b341673635512a1511f41fe37d111b267f039eec5d4f58',
+    };
+    expect((await recorded.store.keyHistory(name)).items.map(({ action }) => action)).toContain('policy');
+    const { path } = await recorded.write('policy.zip', { subject: { kind: 'key', ...name } });
+    expect((await verifyEvidence(path)).result).toBe('correct');
   });
 
   it("exports a key's versions, failed attempts and gaps, and fails verification for another key", async () => {

@@ -27,3 +27,9 @@ it('proves only the signatures of the transaction in an older file with a reduce
   expect(verification.result).toBe('incomplete');
   expect(codesOf(verification, 'proved')).toEqual(['exporter_signature', 'block_signed', 'creator', 'endorsed']);
 });
+
+it('accepts the trace of an older file that does not list a write without a value as a deletion', async () => {
+  const verification = await verifyEvidence(evidenceVector('empty-write-1.zip'));
+  expect(verification.result).toBe('correct');
+  expect(codesOf(verification, 'proved')).toContain('trace_matches');
+});

@@ -131,7 +131,9 @@ function compareContents(trace: TraceLine, { inBlock, isProved }: KnownTransacti
   }
   const name = inSentence(transactionName(trace.txId));
   const [told, signed] = [contentsOf(trace), inBlock.contents];
-  const differing = FIELDS.filter((field) => told[field] !== signed[field]);
+  const isAsEarlier = (field: keyof Contents) =>
+    field === 'readWriteSets' && told[field] === inBlock.earlierReadWriteSets;
+  const differing = FIELDS.filter((field) => told[field] !== signed[field] && !isAsEarlier(field));
   const contradicted = differing.filter((one) => told[one] !== null);
   for (const field of contradicted) {
     const values = field === 'readWriteSets' ? '' : `: ${told[field]} instead of ${signed[field] ?? 'none'}`;

@@ -13,7 +13,7 @@ const WrittenPolicy = z.looseObject({
 
 /**
  * What `rw_sets` does not say about the public state of a chaincode, or about one of its collections. It is a field of its own because
- * evidence files compare `rw_sets` with the block, so every release must write the same `rw_sets`. Each list has at most 100 keys.
+ * evidence files compare `rw_sets` with the block, so a new field there would fail the files of earlier releases. Each list has at most 100 keys.
  */
 export const WriteDetails = z.looseObject({
   namespace: z.string(),
