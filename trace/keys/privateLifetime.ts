@@ -1,5 +1,5 @@
 import { implicitOwner } from '#base/implicitCollections.ts';
-import type { Network } from '../topology/network.ts';
+import type { Definitions } from './definitionBefore.ts';
 import type { KeyName } from './keyHistory.ts';
 
 /**
@@ -7,13 +7,13 @@ import type { KeyName } from './keyHistory.ts';
  * the result names the block to import again, or null if no definition of the collection was collected.
  */
 export function blockToLiveOf(
-  network: Network,
-  { channel, namespace, collection }: Omit<KeyName, 'key'>,
+  ofChannel: Definitions,
+  { namespace, collection }: Pick<KeyName, 'namespace' | 'collection'>,
 ): number | { readonly definedIn: number | null } {
   if (collection === undefined || implicitOwner(collection) !== null) {
     return 0;
   }
-  const definitions = network.definitions(channel).filter(({ value }) => value.name === namespace);
+  const definitions = ofChannel.filter(({ value }) => value.name === namespace);
   const collections = definitions.flatMap(
     ({ value }) => value.collections?.find(({ name }) => name === collection) ?? [],
   );

@@ -1,6 +1,7 @@
 import { historyKey, joinHistory } from '#trace/checkpoints/history.ts';
 import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
 import type { KeyGap, KeyName } from '#trace/keys/keyHistory.ts';
+import { expiryBlock } from '#trace/keys/privateLifetime.ts';
 import { POSITIONS } from '../keyUses.ts';
 import { load, type Task, together } from '../task.ts';
 import type { Between, KeyIndexRows, ShownKey } from './keyIndexRows.ts';
@@ -29,7 +30,7 @@ const AT_ONCE = 20;
  */
 export function* gapsOf(
   rows: KeyIndexRows,
-  key: ShownKey & { readonly isLimited: boolean },
+  key: ShownKey & { readonly isLimited: boolean; readonly blockToLive: number },
   stretches: readonly Stretch[],
   readers: readonly KeyUser[],
 ): Task<KeyGap[][]> {
@@ -45,7 +46,9 @@ export function* gapsOf(
     const { earlier, end } = stretch;
     const confirming = earlier === null ? [] : (byRead.get(versionOf(earlier.transaction)) ?? []);
     const after = Math.max(earlier?.place ?? 0, ...confirming.map(({ place }) => place));
-    return after >= end ? [] : [{ stretch, after, before: end, found: missingVersions(stretch, trusted) }];
+    return after >= end
+      ? []
+      : [{ stretch, after, before: end, found: missingVersions(stretch, trusted, key.blockToLive) }];
   });
   if (open.length > 0) {
     const whole = { after: open.at(-1)!.after, before: open[0]!.before };
@@ -80,13 +83,16 @@ export function* gapsBetween(rows: KeyIndexRows, key: ShownKey, range: Between, 
   return (yield* together((hasAllBlocks ? others : [ofBlocks, ...others]).map((probe) => probe(range)))).flat();
 }
 
-function missingVersions({ earlier, end }: Stretch, readers: readonly KeyUser[]): Found[] {
+function missingVersions({ earlier, end }: Stretch, readers: readonly KeyUser[], blockToLive: number): Found[] {
   const start = earlier?.place ?? 0;
+  // After a private key has expired, transactions find no such key, although nothing deleted it.
+  const existsIn = (block: number) =>
+    earlier?.action === 'write' && block <= expiryBlock(earlier.transaction.block, blockToLive);
   const missing = new Map<string | null, Found>();
   for (const { read = null, place, transaction } of readers) {
     const isMissing =
       read === null
-        ? earlier?.action === 'write' && transaction.code === 'VALID' && place > start && place <= end
+        ? existsIn(transaction.block) && transaction.code === 'VALID' && place > start && place <= end
         : placeOfVersion(read) > start && placeOfVersion(read) < end;
     if (isMissing && !missing.has(read)) {
       missing.set(read, { kind: 'version', version: read, txId: transaction.txId });

@@ -1,4 +1,5 @@
 import type { KeyEntry, KeyGap, KeyHistory, KeyHistoryQuery, KeyName } from '#trace/keys/keyHistory.ts';
+import { blockToLiveOf } from '#trace/keys/privateLifetime.ts';
 import { all, ALWAYS, type Condition } from '#trace/search/condition.ts';
 import { shownBy, shownWhole, type View } from '#trace/search/view.ts';
 import { foreignCursor, readCursor, writeCursor } from '../cursor.ts';
@@ -62,7 +63,10 @@ export function* keyHistory(rows: Rows, query: KeyHistoryQuery, view?: View): Ta
       stretches.push({ earlier: version, later: user, end: user.place });
     }
   }
-  const gaps = yield* gapsOf(rows, { ...key, isLimited: hidesKeys(view) }, stretches, readers);
+  const definitions = query.collection === undefined ? [] : (yield* load(rows.network())).definitions(channel);
+  const lifetime = blockToLiveOf(definitions, query);
+  const blockToLive = typeof lifetime === 'number' ? lifetime : 0;
+  const gaps = yield* gapsOf(rows, { ...key, isLimited: hidesKeys(view), blockToLive }, stretches, readers);
   const afterGap = new Set(stretches.filter((_, n) => gaps[n]!.length > 0).map(({ later }) => later));
   return {
     items: page.map((user, n) => entryOf(user, earlierOf[n]!, afterGap.has(user))),

@@ -128,7 +128,7 @@ export class KeyPolicies {
   /** The policy after the previous block. @param gap why the marks of the chaincode are incomplete */
   *#committed(name: KeyName, gap: PolicyGap | null): Task<KeyPolicy> {
     const [rows, view] = [this.#rows, this.#view];
-    const blockToLive = blockToLiveOf(yield* load(rows.network()), name);
+    const blockToLive = blockToLiveOf((yield* load(rows.network())).definitions(name.channel), name);
     const walk = (before: Position, limits: readonly number[], unknown: PolicyGap | null) =>
       policyInHistory(rows, { name, view, before, blockToLive, limits, unknown: unknown ?? { kind: 'limit' } });
     const start = { block: this.#at.block, index: 0 };
