@@ -138,7 +138,8 @@ function optionParameters(options: Readonly<Record<string, unknown>>): Record<st
 /** `not.startedBy` is `-org:`. */
 function filterOf(parameter: string): string {
   const name = parameter.replace(/^not\./, '');
-  const key = FILTERS.find((one) => one.name === name)?.filter.keys[0];
+  const setter = FILTERS.find((one) => one.name === name) ?? FILTERS.find((one) => one.filter.alsoSets?.includes(name));
+  const key = setter?.filter.keys[0];
   return `${name === parameter ? '' : '-'}${key ?? name}:`;
 }
 

@@ -6,6 +6,7 @@ import { contentsParameters, searchTexts, type TraceQuery } from '#trace/search/
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { InputIssue } from '../http/parseInput.ts';
+import { purgeNotices } from './purgeNotices.ts';
 import { type ContentsReader, unknownFields } from './unknownFields.ts';
 
 const TEXTS = defineTexts('contentsNotices', {
@@ -58,12 +59,12 @@ interface Searched {
   readonly isEmpty: boolean;
 }
 
-/** The notices about the words and the contents for the first page of a search. */
+/** The notices about the words, the contents and purges for the first page of a search. */
 export async function contentsNotices(store: UserStore, query: TraceQuery, searched: Searched): Promise<InputIssue[]> {
   const words = searchTexts(query).flatMap(wordsOf);
   const plain = words.filter((word) => /\p{L}/u.test(word) && fieldWordsOf(word).length === 0);
   const [doubt] = plain.length <= MAX_TYPED_WORDS ? doubtsAbout(words) : [];
-  const notices = await noticesOfFields(store, query, searched);
+  const notices = [...(await purgeNotices(store, query)), ...(await noticesOfFields(store, query, searched))];
   return doubt === undefined ? notices : [{ path: 'text', ...messageOf(doubt) }, ...notices];
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FtlFields, ReadWriteSummary } from '#trace/record/record.ts';
+import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { at, P1, record, txIdOf } from './exampleRecords.ts';
@@ -27,6 +28,9 @@ const invalid = (id: string, number: number, index: number): FtlFields & { node:
 
 const writer = (id: string, ...keys: string[]): GivenTx => ({ id, sets: [writes(...keys)] });
 const lost = (...sets: readonly Partial<ReadWriteSummary>[]): GivenTx => ({ id: LOSER, code: MVCC, sets });
+const removal = (more: object) => [
+  { collections: [{ name: 'lots', reads: [], writes: [{ key_hash: 'ab', is_delete: true, ...more }] }] },
+];
 /** A composite key, as records show it. */
 const berth = (name: string) => `\\u0000berth\\u0000${name}\\u0000`;
 
@@ -45,6 +49,25 @@ async function winner(store: TraceStore, txId = LOSER): Promise<string[]> {
 
 export function keySuite(newStore: NewStore): void {
   describe('keys', () => {
+    it('finds the transactions that purged private data or may have, but no invalid ones and no deletions', async () => {
+      const sets = removal({ is_purge: true });
+      const store = await unrefreshedStore(newStore, [
+        ...block(1, [
+          { id: A, sets },
+          { id: B, sets: removal({}) },
+          { id: LOSER, code: MVCC, sets },
+        ]),
+        ...block(2, [{ id: C, code: null, msp: 'Org2MSP', sets }]),
+      ]);
+      await refreshAll(store);
+      const ids = async (query: TraceQuery) => (await store.traces(query)).items.map(({ txId }) => txId).toSorted();
+      expect(await ids({ isPurge: true })).toEqual([A, C]);
+      expect(await ids({ isPurge: false })).toEqual([B, LOSER]);
+      const view = { organizations: ['Org1MSP'], channels: null, orderers: [] };
+      expect(await ids({ isPurge: true, view })).toEqual([A]);
+      expect(await store.arePurgesIndexed()).toBe(true);
+    });
+
     it('finds the readers and writers of a key by its exact text', async () => {
       const { store } = await newStore();
       const blocks = [

@@ -61,6 +61,7 @@ const CONDITIONS = {
   ...NAMED,
   not: someOf(NAMED, 2),
   hasProblem: fc.boolean(),
+  isPurge: fc.boolean(),
   minSeverity: fc.constantFrom('info', 'warning', 'error'),
   minDurationUs: fc.constantFrom(0, 150_000, 5_000_000),
   maxDurationUs: fc.constantFrom(0, 152_000, 5_000_000),

@@ -8,7 +8,8 @@ import { deletionHint } from '../core/sums/deletionHint.ts';
 import { isUndecided } from '../core/undecided.ts';
 import { findingKind } from '../core/statistics/traceCounts.ts';
 import { blockOpenedBy } from '../core/keys/indexedUses.ts';
-import { appliedWrites, type KeyUse, keyUsesOf, placeOf } from '../core/keyUses.ts';
+import { searchedKeys } from '../core/keys/searchedKeys.ts';
+import { appliedWrites, type KeyUse, placeOf } from '../core/keyUses.ts';
 import { memoised } from '#base/memoised.ts';
 import { parseTime } from '#base/timestamps.ts';
 import { blockEdgesOf } from './blockEdges.ts';
@@ -89,10 +90,9 @@ export function summaryOf(outline: Outline, evidence: Evidence): SummaryContent 
 const nameOf = ({ namespace, key }: KeyUse) => `${namespace}\0${key}`;
 
 function keysOf({ own }: Evidence, summary: TraceSummary): Pick<SummaryContent, 'keys' | 'written' | 'removed'> {
-  const uses = own.flatMap(({ record }) => keyUsesOf(record));
   const writes = own.flatMap(({ record }) => appliedWrites(record, summary));
   return {
-    keys: distinct(uses.map(({ key }) => key)),
+    keys: distinct(own.flatMap(({ record }) => searchedKeys(record))),
     written: distinct(writes.map(nameOf)),
     removed: distinct(writes.filter(({ isDelete }) => isDelete).map(nameOf)),
   };

@@ -234,6 +234,10 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
     return this.#store.keyPolicies(channel, keys, at, await this.view());
   }
 
+  arePurgesIndexed(): Promise<boolean> {
+    return this.#store.arePurgesIndexed();
+  }
+
   async keyCounts(name: KeyName): Promise<KeyCounts> {
     return this.#store.keyCounts(name, await this.view());
   }

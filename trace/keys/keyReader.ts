@@ -42,6 +42,8 @@ export interface KeyReader extends KeySetReader {
     at?: Position,
     view?: View,
   ): Promise<readonly KeyPolicy[]>;
+  /** False until an upgraded store has indexed the earlier transactions. Until then, a search may miss purges. */
+  arePurgesIndexed(): Promise<boolean>;
   /** Counts the uses of a key. Each count stops at `MAX_KEY_COUNT`. */
   keyCounts(name: KeyName, view?: View): Promise<KeyCounts>;
   /** Null if the keys of the transaction are unknown or hidden. */

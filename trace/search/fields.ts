@@ -1,5 +1,6 @@
 import { approximateTime } from '#base/timestamps.ts';
 import { FINDING_CODES } from '../findings/codes.ts';
+import { PURGE_MARK } from '../keys/keyMarks.ts';
 import { SEVERITIES, type Severity } from '../severities.ts';
 import { FAILED_STATES, TX_STATES } from '../states.ts';
 import { VALIDATION_CODES } from '../validationCodes.ts';
@@ -210,15 +211,30 @@ export const SEARCH_FIELDS = {
       keys: ['is'],
       rank: 3,
       selects:
-        '`is:wrong`: invalid, rejected or lost transactions, and those with a finding of severity `warning` or higher',
+        '`is:wrong`: invalid, rejected or lost transactions, and those with a finding of severity `warning` or higher. `is:purge`: transactions that [purged private data](../audit/private-data.md#purges)',
       example: 'wrong',
-      offers: ['wrong'],
-      read: ({ value }) => (value.toLowerCase() === 'wrong' ? { hasProblem: true } : null),
-      invalid: { kind: 'is', text: ['{token} does not exist. Try is:wrong.', '没有 {token}。可用：is:wrong。'] },
+      offers: ['wrong', 'purge'],
+      alsoSets: ['isPurge'],
+      read: ({ value }) =>
+        /^wrong$/i.test(value) ? { hasProblem: true } : /^purge[ds]?$/i.test(value) ? { isPurge: true } : null,
+      invalid: {
+        kind: 'is',
+        text: ['{token} does not exist. Try is:wrong or is:purge.', '没有 {token}。可用：is:wrong、is:purge。'],
+      },
     },
     condition: (isWanted) => {
       const problem = any(has('state', 'is', FAILED_STATES), has('severities', 'is', atLeast('warning')));
       return isWanted ? problem : not(problem);
+    },
+  }),
+  isPurge: single({
+    value: { type: 'boolean' },
+    description: 'Whether the transaction is in a block, orders peers to purge private data, and is not invalid',
+    flag: ['', 'filter by transactions that purged private data; ftl purges lists the keys'],
+    condition: (isWanted) => {
+      // A transaction without a known validation code may have purged data, so an auditor must see it.
+      const purge = all(has('keys', 'is', [PURGE_MARK]), has('code', 'is', ['VALID', 'NONE']), between('block', 0));
+      return isWanted ? purge : not(purge);
     },
   }),
   /** With `finding`, the severity of a finding with one of those codes. */

@@ -84,6 +84,10 @@ export const KEY_RULES: Rules<KeyReader> = {
     return yield* policies.of(keys.map(({ namespace, collection, key }) => ({ channel, namespace, collection, key })));
   },
 
+  *arePurgesIndexed(rows) {
+    return yield* load(rows.areMarksIndexed());
+  },
+
   *keyCounts(rows, name, view) {
     const key = shownKey(name, view);
     const versions = yield* load(rows.countKeyUsers(key, 'applied', MAX_KEY_COUNT));

@@ -1,6 +1,6 @@
 import type { TextTest } from '#trace/search/condition.ts';
 import { MATCHES } from '#trace/search/predicate.ts';
-import { keyUsesOf } from '../../core/keyUses.ts';
+import { searchedKeys } from '../../core/keys/searchedKeys.ts';
 import type { Database } from '../database.ts';
 import { textHash } from '../dictionary.ts';
 import type { RecordDecoder } from '../recordDecoder.ts';
@@ -18,11 +18,11 @@ export function defineUsesKey(db: Database, decoder: RecordDecoder): void {
   db.define('uses_key', (data, kind, values) => {
     const bytes = data as Uint8Array;
     const matches = MATCHES[kind as TextTest['kind']];
-    const uses = decoder.mayHold(bytes, ['rw_sets', 'conflict'])
-      ? keyUsesOf(decoder.decode('', bytes, ANY_ROW).record)
+    const keys = decoder.mayHold(bytes, ['rw_sets', 'conflict'])
+      ? searchedKeys(decoder.decode('', bytes, ANY_ROW).record)
       : [];
-    const wanted = uses.length === 0 ? [] : (JSON.parse(values as string) as string[]);
-    return Number(uses.some(({ key }) => wanted.some((value) => matches(key, value))));
+    const wanted = keys.length === 0 ? [] : (JSON.parse(values as string) as string[]);
+    return Number(keys.some((key) => wanted.some((value) => matches(key, value))));
   });
 }
 

@@ -100,6 +100,7 @@ test.each([
   ['state:in progress', { state: ['in_progress'] }],
   ['outcome:failed', { state: ['invalid', 'rejected', 'lost'] }],
   ['-is:wrong', { hasProblem: false }],
+  ['is:purge -is:wrong', { isPurge: true, hasProblem: false }],
   ['-some -words', { text: '-some -words' }],
   ['outcome:unknown', { state: ['unknown'] }],
   ['code:valid', { code: ['VALID'] }],
