@@ -25,6 +25,7 @@ import { listCertificates } from './topology/certificateRoutes.ts';
 import { getInbox } from './inbox/routes.ts';
 import { getIncident, getStatus, listIncidents } from './incidents/routes.ts';
 import { getIncidentTimeline } from './incidents/timelineRoute.ts';
+import { exportPurges } from './keys/purgeRoutes.ts';
 import { exportKeyHistory, getKeyHistory, getKeyValue, getProvenance, listKeys } from './keys/routes.ts';
 import { listLogLines } from './logs/routes.ts';
 import { live } from './live/routes.ts';
@@ -87,6 +88,7 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   getKeyHistory,
   getKeyValue,
   exportKeyHistory,
+  exportPurges,
   getContents,
   getStatistics,
   getLatencyMap,

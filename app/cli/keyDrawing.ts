@@ -2,16 +2,19 @@ import type { z } from 'zod';
 import { shortened, terminalTexts } from '#base/terminalText.ts';
 import type { KeyChangeEntry, KeyHistoryPage } from '#server/keys/schemas.ts';
 import { changeLine, valueLine } from '#trace/contents/difference.ts';
+import { expiredVersions } from '#trace/keys/expiredVersions.ts';
 import { MAX_KEY_COUNT } from '#trace/keys/keyHistory.ts';
 import { keyLabel } from '#trace/keys/keyParts.ts';
+import { policyChangeText } from '#trace/keys/policyChangeText.ts';
 import { wasAbsent } from '#trace/keys/wasAbsent.ts';
 import { withGaps } from '#trace/keys/withGaps.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
+import { english } from '#trace/texts/render.ts';
 import { textTable } from './textTable.ts';
 
 type Page = z.output<typeof KeyHistoryPage>;
 
-const HEADINGS = ['BLOCK', 'STARTED (UTC)', 'TRANSACTION', 'CREATOR', 'ENDORSED BY', 'FUNCTION', 'OUTCOME', 'CHANGE'];
+const HEADINGS = ['BLOCK', 'STARTED (UTC)', 'TRANSACTION', 'CREATOR', 'ENDORSED BY', 'FUNCTION', 'OUTCOME'];
 const LONGEST_VALUE = 200;
 const WITHOUT_VALUES: Partial<Record<Page['contents'], string>> = {
   not_stored: 'No values are stored. To collect them, use --contents with ftl start, collect or import.',
@@ -24,29 +27,47 @@ const counted = (count: number, what: string) =>
 /** @param block the key's state is shown as of this block; undefined for the current state */
 export function drawKeyHistory(given: Page, block: number | undefined): string {
   const page = terminalTexts(given);
-  const { channel, namespace, collection, key, counts, items, next } = page;
-  const [headings, ...lines] = textTable([HEADINGS, ...items.map(cellsOf)]).split('\n');
+  const { channel, namespace, collection, key, counts, items, next, privateData, policy } = page;
+  const expired = expiredVersions(page);
+  const [headings, ...lines] = textTable([
+    [...HEADINGS, ...(privateData ? ['MEMBERS'] : []), 'CHANGE'],
+    ...items.map((entry) => [
+      ...cellsOf(entry),
+      ...(privateData ? [entry.members?.join(',') ?? 'unknown'] : []),
+      changeOf(entry, privateData !== undefined, expired.has(entry)),
+    ]),
+  ]).split('\n');
+  const { setBy } = policy;
   const rows = withGaps(page).map((row) => ('outcome' in row ? lines[items.indexOf(row)] : `  gap: ${row.message}`));
   return `${[
     `${[namespace, collection ?? [], keyLabel(key)].flat().join(' / ')} on ${channel}`,
-    `${block === undefined ? 'Now' : `After block ${block}`}: ${stateOf(page)}`,
+    stateLine(page, block),
+    privateData && `Members of the collection: ${privateData.members?.join(', ') ?? 'unknown'}`,
+    `Endorsement policy: ${policy.message}${setBy ? ` Set by ${setBy.txId.slice(0, 8)} in block ${setBy.block}.` : ''}`,
     counts && `${counted(counts.versions, 'version')}, ${counted(counts.failed, 'failed attempt')} in all`,
     '',
     items.length === 0 ? undefined : headings,
     ...rows,
     next === null ? undefined : 'There are earlier entries. Use --limit, --block or --csv.',
     WITHOUT_VALUES[page.contents],
+    privateData?.note?.message,
   ]
     .filter((line) => line !== undefined)
     .join('\n')}\n`;
 }
 
-function stateOf({ version, isCertain }: Page): string {
+export const stateLine = (page: Page, block: number | undefined): string =>
+  `${block === undefined ? 'Now' : `After block ${block}`}: ${stateOf(page)}`;
+
+function stateOf({ version, isCertain, privateData }: Page): string {
   if (version === null) {
     return isCertain ? 'does not exist' : 'no known version (see the gaps)';
   }
+  if (privateData?.state === 'unknown') {
+    return privateData.message;
+  }
   const { value, action, block } = version;
-  const what = `${action === 'delete' ? 'deleted' : 'written'} in block ${block}`;
+  const what = privateData?.message ?? `${action === 'delete' ? 'deleted' : 'written'} in block ${block}`;
   const state = value ? `${shortened(valueLine(value), LONGEST_VALUE)}, ${what}` : what;
   return isCertain ? state : `${state}, unless it changed in a gap`;
 }
@@ -62,23 +83,27 @@ function cellsOf(entry: KeyChangeEntry): string[] {
     [...new Set(endorsers.map((id) => mspIdOf(id) ?? id))].join(',') || '-',
     entry.function ?? '-',
     { applied: 'valid', failed: failure, unknown: 'unknown' }[outcome],
-    shortened(changeOf(entry), LONGEST_VALUE),
   ];
 }
 
-function changeOf(entry: KeyChangeEntry): string {
-  const { action, outcome, value, valueBefore } = entry;
+function changeOf(entry: KeyChangeEntry, isPrivate: boolean, hasExpired: boolean): string {
+  const { action, outcome, value, valueBefore, isPurge, expiryBlock } = entry;
   if (action === 'read') {
     return 'only read the key';
   }
+  if (action === 'policy' && outcome === 'applied' && wasAbsent(entry)) {
+    return 'endorsement policy without effect: the key did not exist';
+  }
+  const policy = policyChangeText(entry, isPrivate);
   const plain = {
     write: valueBefore === null ? 'created' : 'written',
-    delete: 'deleted',
-    policy:
-      outcome === 'applied' && wasAbsent(entry)
-        ? 'endorsement policy without effect: the key did not exist'
-        : 'endorsement policy set',
+    delete: isPurge === true ? 'purged' : 'deleted',
+    policy: 'endorsement policy changed',
   };
-  const change = value ? changeLine(valueBefore, value) : plain[action];
+  const change = [
+    value ? shortened(changeLine(valueBefore, value), LONGEST_VALUE) : plain[action],
+    ...(policy === null ? [] : [english(policy)]),
+    ...(hasExpired ? [`expired with block ${expiryBlock}`] : []),
+  ].join('; ');
   return outcome === 'failed' ? `not applied: ${change}` : change;
 }

@@ -19,6 +19,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   trace: async () => (await import('./commands/trace.ts')).traceCommand(),
   traces: async () => (await import('./commands/traces.ts')).tracesCommand(),
   key: async () => (await import('./commands/key.ts')).keyCommand(),
+  purges: async () => (await import('./commands/purges.ts')).purgesCommand(),
   explain: async () => (await import('./commands/explain.ts')).explainCommand(),
   mcp: async () => (await import('./commands/mcp.ts')).mcpCommand(),
   preflight: async () => (await import('./commands/preflight.ts')).preflightCommand(),
@@ -39,7 +40,18 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
 };
 
 /** These commands give advice about the settings of the running FTL. Other commands give advice about their own flags. */
-const ABOUT_THE_SERVICE = new Set(['start', 'status', 'inbox', 'incidents', 'report', 'trace', 'traces', 'key', 'mcp']);
+const ABOUT_THE_SERVICE = new Set([
+  'start',
+  'status',
+  'inbox',
+  'incidents',
+  'report',
+  'trace',
+  'traces',
+  'key',
+  'purges',
+  'mcp',
+]);
 
 /** Loads only the named command, because loading all takes longer than most commands run. Help and completion load all. */
 function loadCommands(name = ''): Promise<Command[]> {

@@ -1,6 +1,6 @@
 import type { Request, RequestHandler, Response } from 'express';
 import { MCP_PATH } from '../http/mcpPath.ts';
-import { contentsUses, withoutSought } from '../http/soughtContents.ts';
+import { contentsUses, exportedParameters } from '../http/soughtContents.ts';
 import type { Access } from './access.ts';
 import type { AuditAction } from './auditTrail.ts';
 import { recordContents } from './recordContents.ts';
@@ -23,7 +23,7 @@ export function recordRequests(access: Access, selfRecorded: ReadonlySet<string>
     const isMcp = MCP_PATH.test(request.path);
     beforeDownload(response, () => {
       const uses = contentsUses(response);
-      const query = withoutSought(request.query, uses.has('contents_searched'));
+      const query = exportedParameters(request, response);
       // Export operations reject unknown parameters, so the recorded parameters contain no secrets.
       const detail = detailOf(response, Object.keys(query).length === 0 ? undefined : query);
       access.recordBefore({ ...access.actorOf(request), action: 'export', subject, detail });

@@ -9,7 +9,8 @@ import { type Principal, requireOperator } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { issueMessage } from '../http/issueTexts.ts';
 import { asUtc } from '../http/given.ts';
-import { resolveKeyName } from '../keys/keyPages.ts';
+import { nameKeyInTrail } from '../http/soughtContents.ts';
+import { resolveKeyName } from '../keys/keyNames.ts';
 import { KeyQuery } from '../keys/schemas.ts';
 import { channelNotices } from '../names/knownNames.ts';
 import { jsonOperation, rawOperation, type RequestContext } from '../http/operation.ts';
@@ -95,6 +96,9 @@ export const exportEvidence = rawOperation({
     await contents.admitBlocks(store);
     const evidence = admitted(principal, options);
     const subject = await subjectOf(query, store);
+    if (subject.kind === 'key') {
+      nameKeyInTrail(response, subject.key);
+    }
     const name = `evidence-${(query.txId ?? query.organization ?? query.key ?? 'period').replaceAll(/\W/g, '_').slice(0, 16)}.zip`;
     if (request.method === 'HEAD') {
       response.status(200).attachment(name).type('application/zip').end();

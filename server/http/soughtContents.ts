@@ -15,14 +15,16 @@ export function contentsUses(response: Response): Set<ContentsUse> {
 
 /**
  * Returns parameters without the values that were sought in contents. Logs and the audit trail are read by people without the right to
- * see contents, and outlive their retention. The name of a field stays: `Owner:(omitted)`.
+ * see contents, and outlive their retention. The name of a field stays: `Owner:(omitted)`. A private key is left out too, because it may
+ * be the plain key, even if it looks like a hash.
  *
  * @param isTextSought whether the free text may have been sought in contents
  */
 export function withoutSought(parameters: object, isTextSought: boolean): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(parameters).map(([name, value]: [string, unknown]) => {
-      if (!CONDITIONS.test(name) && !(isTextSought && name === 'text')) {
+      const isPrivateKey = name === 'key' && 'collection' in parameters;
+      if (!CONDITIONS.test(name) && !isPrivateKey && !(isTextSought && name === 'text')) {
         return [name, value];
       }
       const omit = (one: unknown) =>
@@ -38,6 +40,17 @@ export function queryWithoutSought(query: string, isTextSought: boolean): string
   const kept = stringify(withoutSought(parameters, isTextSought) as ParsedUrlQueryInput);
   return kept === stringify(parameters) ? query : kept;
 }
+
+/** Lets the audit trail name the exported key, of which it otherwise omits a private one. @param key for private data, the hash */
+export function nameKeyInTrail(response: Response, key: string): void {
+  response.locals['exportedKey'] = { key };
+}
+
+/** The parameters of an export as the audit trail records them. */
+export const exportedParameters = (request: Request, response: Response): Record<string, unknown> => ({
+  ...withoutSought(request.query, contentsUses(response).has('contents_searched')),
+  ...(response.locals['exportedKey'] as object | undefined),
+});
 
 /** Keeps fields of the request's body out of the audit trail, because they may repeat contents. */
 export function omitFromTrail({ res: response }: Request, ...names: readonly string[]): void {

@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import type { KeyTransaction } from '#trace/keys/keyHistory.ts';
+import type { Purge } from './purges.ts';
 import type { KeyChangeEntry, KeyHistoryPage, KeyList, KeyValue, ProvenanceStep } from './schemas.ts';
 
 const NAME = { channel: 'mychannel', namespace: 'basic', key: 'item22' };
@@ -48,6 +49,14 @@ export const KEY_VALUE_EXAMPLE: z.output<typeof KeyValue> = {
   parts: null,
   version: ENTRY,
   isCertain: true,
+  policy: {
+    source: 'key',
+    expression: "AND('Org2MSP.peer')",
+    isCertain: true,
+    setBy: { txId: CREATION.txId, block: 12, index: 3 },
+    message: "AND('Org2MSP.peer'), the key’s own policy.",
+    translations: { 'zh-CN': "AND('Org2MSP.peer')，该键自己的策略。" },
+  },
   contents: 'shown',
   gaps: [],
 };
@@ -74,4 +83,18 @@ export const PROVENANCE_EXAMPLE: z.output<typeof ProvenanceStep> = {
     },
   ],
   limits: [],
+};
+
+export const PURGE_EXAMPLE: Purge = {
+  channel: NAME.channel,
+  txId: TRANSFER.txId,
+  block: TRANSFER.block,
+  time: TRANSFER.time,
+  code: 'VALID',
+  creator: TRANSFER.creator,
+  function: 'PurgeAsset',
+  chaincode: 'private',
+  collection: 'assetCollection',
+  keyHash: '5e816a19cf80ed823b039286e7e52f15fbd5df009a7f62a96c08f97d779fc08a',
+  members: ['Org1MSP', 'Org2MSP'],
 };

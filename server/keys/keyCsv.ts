@@ -22,9 +22,30 @@ const COLUMNS: readonly (readonly [heading: string, value: (entry: KeyChangeEntr
   ['Value', ({ value }) => (value ? valueLine(value) : null)],
 ];
 
+/** These come after the column of gaps, so that no earlier column moves. */
+const LAST_COLUMNS: typeof COLUMNS = [
+  ['Policy change', ({ policy }) => policy?.change ?? null],
+  ['New policy', ({ policy }) => policy?.expression ?? null],
+  ['Purge', ({ isPurge }) => (isPurge === true ? 'yes' : null)],
+  ['Value hash', ({ valueHash }) => valueHash ?? null],
+  ['Expires with block', ({ expiryBlock }) => expiryBlock ?? null],
+  ['Members', ({ members }) => members?.join('; ') ?? null],
+];
+
+const headingsOf = (columns: typeof COLUMNS) => columns.map(([heading]) => heading);
+
 export const KEY_CSV_HEADING =
   BYTE_ORDER_MARK +
-  csvLine(['Channel', 'Chaincode', 'Collection', 'Key', 'Outcome', ...COLUMNS.map(([name]) => name), 'Gap']);
+  csvLine([
+    'Channel',
+    'Chaincode',
+    'Collection',
+    'Key',
+    'Outcome',
+    ...headingsOf(COLUMNS),
+    'Gap',
+    ...headingsOf(LAST_COLUMNS),
+  ]);
 
 /** A gap has a row of its own, so that a file never looks complete when it is not. */
 export function keyCsvRows(
@@ -33,8 +54,8 @@ export function keyCsvRows(
 ): string {
   const cellsOf = (row: (typeof page.items)[number] | (typeof page.gaps)[number]): Cell[] =>
     'outcome' in row
-      ? [row.outcome, ...COLUMNS.map(([, value]) => value(row)), null]
-      : ['gap', ...COLUMNS.map(() => null), row.message];
+      ? [row.outcome, ...COLUMNS.map(([, value]) => value(row)), null, ...LAST_COLUMNS.map(([, value]) => value(row))]
+      : ['gap', ...COLUMNS.map(() => null), row.message, ...LAST_COLUMNS.map(() => null)];
   return withGaps(page)
     .map((row) => csvLine([channel, namespace, collection ?? null, key, ...cellsOf(row)]))
     .join('');

@@ -5,11 +5,14 @@ import { given } from '../http/given.ts';
 import { jsonOperation, rawOperation, type RequestContext } from '../http/operation.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { sendExport } from '../http/sendExport.ts';
+import { nameKeyInTrail } from '../http/soughtContents.ts';
 import { TraceParams } from '../traces/schemas.ts';
 import { resolveKey } from '../traces/traceKeys.ts';
 import { KEY_HISTORY_EXAMPLE, KEY_LIST_EXAMPLE, KEY_VALUE_EXAMPLE, PROVENANCE_EXAMPLE } from './examples.ts';
 import { KEY_CSV_HEADING, keyCsvRows } from './keyCsv.ts';
-import { keyEntries, keyHistoryPage, keyValue, resolveKeyName } from './keyPages.ts';
+import { keyList } from './keyList.ts';
+import { resolveKeyName } from './keyNames.ts';
+import { keyEntries, keyHistoryPage, keyValue } from './keyPages.ts';
 import {
   KeyHistoryPage,
   KeyHistoryQuery,
@@ -49,8 +52,8 @@ export const listKeys = jsonOperation({
   query: KeyListQuery,
   answer: { name: 'KeyList', schema: KeyList, description: 'A page of keys', example: KEY_LIST_EXAMPLE },
   exampleQuery: 'chaincode=basic&prefix=item',
-  async handle({ query: { chaincode, exact, ...query } }, { store }) {
-    return { body: await store.keys({ ...query, namespace: chaincode, isWhole: exact === 'true' }) };
+  async handle({ query }, { store }) {
+    return { body: await keyList(store, query) };
   },
 });
 
@@ -79,7 +82,7 @@ export const getKeyValue = jsonOperation({
   path: '/api/v1/keys/value',
   tag: 'traces',
   summary: 'A key now, or after a block',
-  description: `\`version\` is the last known write or deletion. It is the key's state only if \`isCertain\` is true. ${VALUES}`,
+  description: `\`version\` is the last known write or deletion. It is the key's state only if \`isCertain\` is true. Private data also expires, so \`privateData.state\` gives its state. ${VALUES}`,
   query: KeyQuery,
   answer: { name: 'KeyValue', schema: KeyValue, description: 'The state of the key', example: KEY_VALUE_EXAMPLE },
   problems: PROBLEMS,
@@ -106,6 +109,7 @@ export const exportKeyHistory = rawOperation({
   exampleQuery: EXAMPLE_QUERY,
   async handle({ query }, context: KeyContext, response) {
     const name = await resolveKeyName(context.store, query);
+    nameKeyInTrail(response, name.key);
     const pageAfter = (cursor?: string) =>
       keyEntries(context.store, readerOf(context), name, { ...query, limit: CSV_PAGE, cursor });
     // The first page is read before the headers are sent, so that its errors can still be reported as a problem document.

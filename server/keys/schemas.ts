@@ -1,6 +1,8 @@
 import { z } from 'zod';
 import { ContentValue } from '#trace/record/contents.ts';
 import { KeyCounts, KeyEntry, KeyGap, KeyName, ListedKey } from '#trace/keys/keyHistory.ts';
+import { KeyPolicy } from '#trace/keys/keyPolicy.ts';
+import { PrivateState } from '#trace/keys/privateState.ts';
 import { DIRECTIONS, Provenance, ProvenanceLink } from '#trace/keys/provenance.ts';
 import { MAX_KEY_LENGTH } from '#trace/search/fields.ts';
 import { Translations } from '#trace/trace.ts';
@@ -14,6 +16,7 @@ export const KeyListQuery = z.strictObject({
   chaincode: Name.describe('The chaincode that owns the keys').optional(),
   prefix: z.string().max(MAX_KEY_LENGTH).describe('Key prefix, as traces show it').optional(),
   exact: z.enum(['true', 'false']).describe('Selects only the key that equals `prefix`').optional(),
+  policies: z.enum(['true', 'false']).describe('Adds the endorsement policy of each key').optional(),
   limit: Limit.optional(),
   cursor: Cursor,
 });
@@ -21,7 +24,9 @@ export const KeyListQuery = z.strictObject({
 export const KeyQuery = z.strictObject({
   channel: Name.describe('Needed only if several channels have the key').optional(),
   chaincode: Name.describe('The chaincode that owns the key'),
-  collection: Name.describe('For private data. `key` is then the hash of the key in hex').optional(),
+  collection: Name.describe(
+    'For private data. `key` is then the plain key, which FTL does not store, or its SHA-256 in hex',
+  ).optional(),
   key: z
     .string()
     .min(1)
@@ -49,7 +54,33 @@ export const ProvenanceQuery = z.strictObject({
     .describe('`sources`: the writers of the values that it read. `readers`: the readers of its writes'),
 });
 
-export const KeyList = page(ListedKey);
+const Message = z.object({ message: z.string(), translations: Translations });
+
+/** The endorsement policy that a change of a key must satisfy. `setBy` and `gap` are about the key's own policy. */
+export const PolicyOfKey = z.object({
+  /** Whose policy applies. A key's own policy replaces that of its collection, which replaces that of the chaincode. */
+  source: z.enum(['key', 'collection', 'chaincode', 'unknown']),
+  expression: z.string().nullable(),
+  /** If false, the other fields give only the last known policy, and `message` says why. */
+  isCertain: z.boolean(),
+  ...KeyPolicy.pick({ setBy: true, gap: true }).shape,
+  ...Message.shape,
+});
+
+export const KeyList = page(ListedKey.extend({ policy: PolicyOfKey.optional() }));
+
+/** The MSP IDs of a collection's members. Null if its definition was not collected, or names more than roles. */
+const Members = z.array(z.string()).nullable();
+
+export const PrivateData = PrivateState.extend({
+  /** 0 if the collection's data never expires, and null if that is unknown. */
+  blockToLive: z.int().nullable(),
+  /** The members after `block` of the request, or now. */
+  members: Members,
+  ...Message.shape,
+  /** What the blocks do not prove about this state, or how to learn the state. */
+  note: Message.nullable(),
+});
 
 /** A value. Null if the key does not exist, and absent if the value is unknown or the user may not see it. */
 const Value = ContentValue.nullable().optional();
@@ -59,19 +90,26 @@ export const KeyChangeEntry = KeyEntry.extend({
   value: Value,
   /** For a version: the previous value, but only if it is certain. For a failed attempt: the value that the transaction read. */
   valueBefore: Value,
+  /** For private data: the members of the collection at this block. */
+  members: Members.optional(),
+  /** For a version of private data: the block with which it expires, unless another version comes first. */
+  expiryBlock: z.int().optional(),
 });
 export type KeyChangeEntry = z.infer<typeof KeyChangeEntry>;
 
 /** A gap with a sentence that says which data is missing and how to get it. */
-export const DescribedGap = KeyGap.extend({ message: z.string(), translations: Translations });
+export const DescribedGap = KeyGap.extend(Message.shape);
 
 export const KeyValue = KeyName.extend({
   /** Null unless the key is composite. */
   parts: z.object({ objectType: z.string(), attributes: z.array(z.string()) }).nullable(),
   /** The last known write or deletion up to `block`; null if there is none. */
   version: KeyChangeEntry.nullable(),
-  /** Whether no gap follows `version`, so that it is certainly the key's state. */
+  /** Whether the state is certain, because no gap follows `version`. For private data, the state is `privateData.state`. */
   isCertain: z.boolean(),
+  /** Present for private data, which can expire without a new version. */
+  privateData: PrivateData.optional(),
+  policy: PolicyOfKey,
   /** Whether values are shown, or why not. `private`: blocks have only hashes. */
   contents: z.enum(['shown', 'no_right', 'not_stored', 'private']),
   /** The gaps after `version`. */

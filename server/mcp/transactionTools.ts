@@ -28,7 +28,7 @@ export const TRANSACTION_TOOLS = {
     'Which transactions match, and how many? `total` counts all matches. get_trace says why one failed. A filter cannot match an unknown value, and the creator and function of calls outside blocks are often unknown.',
     {
       q: optionalText(
-        'Words and filters, with OR, NOT and brackets: org:Org1MSP (the creator), client:NAME, peer:NAME, endorsedby:Org1MSP, chaincode:NAME, function:NAME, key:NAME, code:MVCC_READ_CONFLICT, finding:CODE, block:7, duration:>2s',
+        'Words and filters, with OR, NOT and brackets: org:Org1MSP (the creator), client:NAME, peer:NAME, endorsedby:Org1MSP, chaincode:NAME, function:NAME, key:NAME, code:MVCC_READ_CONFLICT, finding:CODE, block:7, duration:>2s, is:purge (purged private data)',
       ),
       state: optionalText(
         'valid, invalid, rejected, lost, query, unknown, reported (only by an application), or failed for invalid, rejected and lost',
@@ -64,7 +64,7 @@ export const TRANSACTION_TOOLS = {
     },
   ),
   get_key_history: tool(
-    'Who changed a key, and when? Versions and failed attempts, the latest first. `gaps` says where versions may be missing, and `contents` why values are absent. search_traces with key:NAME finds the chaincode.',
+    'Who changed a key, and when? Versions and failed attempts, the latest first. `gaps` says where versions may be missing, and `contents` why values are absent. `policy` says who must endorse a change. With `collection`, `privateData` says whether the key is written, deleted, purged or expired. search_traces with key:NAME finds the chaincode.',
     { ...KeyHistoryQuery.shape, ...paging(10) },
     async (input, ask) => {
       const history = await ask<z.output<typeof KeyHistoryPage>>(getKeyHistory, input);

@@ -159,10 +159,11 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
     ...get(...[OWN, SHARED, PRIVATE].map((id) => `${API}/traces/${id}/provenance?direction=sources`)),
     others: [404],
   },
-  listKeys: get(`${API}/keys?limit=1000`, `${API}/keys?prefix=secret`),
+  listKeys: get(`${API}/keys?limit=1000&policies=true`, `${API}/keys?prefix=secret`),
   getKeyHistory: keyCalls('history'),
   getKeyValue: keyCalls('value'),
   exportKeyHistory: keyCalls('history.csv'),
+  exportPurges: get(`${API}/purges.csv`, `${API}/purges.csv?startedBy=Org2MSP`),
   // None of these users has the right to see contents. contentsSweep.test.ts covers users who have it.
   getContents: { ...get(`${API}/traces/${OWN}/contents`), others: [403] },
   listLogLines: { ...get(`${API}/logs`), others: [403] },

@@ -328,6 +328,7 @@ it.each([
   `traces?function=${MARKERS.function}`,
   `traces?q=key:${MARKERS.key} OR fn:${MARKERS.function}`,
   `traces?q=NOT (NOT ${MARKERS.client} AND NOT key:${MARKERS.key})`,
+  'traces?isPurge=true&startedBy=Org2MSP',
   `keys?prefix=${MARKERS.key}`,
   `error-messages?text=${MARKERS.key}`,
 ])('does not let another organisation confirm a guessed hidden value with %s', async (path) => {

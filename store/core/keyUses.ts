@@ -1,3 +1,4 @@
+import { unescapedKey } from '#trace/keys/keyParts.ts';
 import { isSameKey, type KeyInChannel } from '#trace/keys/keySet.ts';
 import { DEFINITIONS, listOf } from '#trace/keys/recordedKeys.ts';
 import type { FtlFields, ReadWriteSummary, TraceRecord } from '#trace/record/record.ts';
@@ -144,14 +145,5 @@ export function isInRange(key: string, { start_key: start, end_key: end }: KeyRa
   return Buffer.compare(bytes, bytesOf(start)) >= 0 && (end === '' || Buffer.compare(bytes, bytesOf(end)) < 0);
 }
 
-/** In records, non-printable characters are written as `\u0000` or `\u{10ffff}`, and a backslash is doubled. */
-export function bytesOf(shown: string): Buffer {
-  const key = shown.replaceAll(
-    /\\(?:u\{([0-9a-f]{1,6})\}|u([0-9a-f]{4})|\\)/g,
-    (match, long?: string, short?: string) => {
-      const code = Number.parseInt(long ?? short ?? '5c', 16);
-      return code > 0x10ffff ? match : String.fromCodePoint(code);
-    },
-  );
-  return Buffer.from(key);
-}
+/** The bytes of a key that is written as in records. */
+export const bytesOf = (shown: string): Buffer => Buffer.from(unescapedKey(shown));

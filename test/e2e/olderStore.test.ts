@@ -27,6 +27,7 @@ const READERS: Readonly<Record<string, readonly [args: readonly string[], answer
   trace: [[TX_ID], 'TransferAsset'],
   traces: [['state:valid'], TX_ID],
   key: [['basic', 'mwpq7013-3'], '3 versions'],
+  purges: [[], 'No purges'],
   explain: [[`transaction ${FULL_ID} failed with MVCC_READ_CONFLICT`], 'older format 8'],
   mcp: [[], 'older format 8'],
   preflight: [

@@ -103,7 +103,7 @@ export const SLOW: readonly string[] = [
   'server/decisions/decisions.test.ts',
   'server/evidence/routes.test.ts',
   'server/fleet/networks.test.ts',
-  'server/keys/routes.test.ts',
+  'server/keys/{privateData,routes}.test.ts',
   'server/live/live.test.ts',
   'server/monitoring/{logSpecRoutes,routes}.test.ts',
   'server/monitoring/scraping/scraper.test.ts',

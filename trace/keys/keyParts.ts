@@ -51,3 +51,13 @@ export const MAX_KEY_LENGTH = 512;
 
 /** Whether a key was truncated, so that it represents all keys with the same beginning. */
 export const isCutKey = (key: string): boolean => key.length > MAX_KEY_LENGTH && key.endsWith('…');
+
+/** In records, non-printable characters are written as `\u0000` or `\u{10ffff}`, and a backslash is doubled. */
+export const unescapedKey = (shown: string): string =>
+  shown.replaceAll(/\\(?:u\{([0-9a-f]{1,6})\}|u([0-9a-f]{4})|\\)/g, (match, long?: string, short?: string) => {
+    const code = Number.parseInt(long ?? short ?? '5c', 16);
+    return code > 0x10ffff ? match : String.fromCodePoint(code);
+  });
+
+/** Whether a text can be the SHA-256 of a private key. */
+export const looksLikeHash = (text: string): boolean => /^[\da-f]{64}$/i.test(text);

@@ -36,6 +36,7 @@ function exportCommand(): Command {
     .option('--to <time>', 'transactions that started before this time', (text) => moment(text, 'end'))
     .option('--state-key <key>', 'the versions and failed attempts of this ledger key, as `ftl key` shows them')
     .option('--chaincode <name>', 'chaincode that owns the key of --state-key')
+    .option('--collection <name>', 'private data collection of --state-key, which is then the plain key or its hash')
     .option('--channel <name>', 'channel')
     .option('--out <file>', 'file to write, which must not exist yet (default: evidence-….zip)')
     .option('--records <glob...>', "record files of FTL's own nodes, if the store no longer has all records")
@@ -65,7 +66,7 @@ Exit status: 0 if the file was written. The file lists any missing evidence, and
     .action(async (txId: string | undefined) => {
       const flags = command.opts<ExportFlags>();
       const hasOther = (txId ?? flags.organization ?? flags.from ?? flags.to) !== undefined;
-      if ((flags.stateKey ?? flags.chaincode) !== undefined) {
+      if ((flags.stateKey ?? flags.chaincode ?? flags.collection) !== undefined) {
         if (hasOther || flags.stateKey === undefined || flags.chaincode === undefined) {
           command.error('error: use --state-key and --chaincode together, without a transaction, organisation or time');
         }

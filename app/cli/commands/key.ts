@@ -1,14 +1,20 @@
-import { Command } from 'commander';
-import { terminalJson } from '#base/terminalText.ts';
+import { Command, Option } from 'commander';
+import type { z } from 'zod';
+import { terminalJson, terminalText } from '#base/terminalText.ts';
 import { parseInput } from '#server/http/parseInput.ts';
 import { KEY_CSV_HEADING, keyCsvRows } from '#server/keys/keyCsv.ts';
+import { collectionsWith } from '#server/keys/keyNames.ts';
 import { keyEntries, keyHistoryPage } from '#server/keys/keyPages.ts';
 import { KeyHistoryQuery } from '#server/keys/schemas.ts';
-import { compositeKey } from '#trace/keys/keyParts.ts';
+import { compositeKey, looksLikeHash } from '#trace/keys/keyParts.ts';
+import { hashOfKey } from '#trace/keys/privateHashes.ts';
+import type { TraceReader } from '#trace/reader.ts';
+import { printValueCheck, readValue } from '../checkValueRun.ts';
 import { addOptions, optionsOf, STORE_OPTIONS, wholeNumber } from '../commandOptions.ts';
 import { OptionWithValues } from '../completion/optionWithValues.ts';
 import { issueText } from '../issueText.ts';
 import { drawKeyHistory } from '../keyDrawing.ts';
+import { printKeyList } from '../keyListRun.ts';
 import { withStore } from '../refreshedStore.ts';
 
 interface Flags {
@@ -16,20 +22,32 @@ interface Flags {
   readonly collection?: string;
   readonly block?: string;
   readonly only?: string;
+  readonly checkValue?: string;
   readonly limit: number;
   readonly json?: true;
   readonly csv?: true;
 }
 
+type Query = z.output<typeof KeyHistoryQuery>;
+
 export function keyCommand(): Command {
   const command: Command = new Command('key')
-    .description('Show the history of a key: its versions, failed attempts and gaps')
+    .description('Show the history of a key: its versions, failed attempts, gaps and endorsement policy')
     .argument('<chaincode>', 'chaincode that owns the key')
-    .argument('<key...>', 'key as traces show it, or the object type and attributes of a composite key')
+    .argument(
+      '[key...]',
+      'key as traces show it, or the object type and attributes of a composite key; omit it to list the keys',
+    )
     .option('--channel <name>', 'channel; required only if the key exists in several channels')
-    .option('--collection <name>', 'private data collection; the key is then its hash in hex')
+    .option('--collection <name>', 'private data collection; the key is then the plain key or its hash in hex')
     .option('--block <number>', 'show the key as it was after this block')
     .addOption(new OptionWithValues('--only <kind>', 'only versions, or only failed attempts', ['versions', 'failed']))
+    .addOption(
+      new Option(
+        '--check-value <file>',
+        'compare a private value with the hashes in the ledger; - reads standard input',
+      ).conflicts(['csv', 'only']),
+    )
     .option('--limit <number>', 'number of entries to show', wholeNumber(1, 1000), 50)
     .option('--json', "print the key's state and these entries as JSON")
     .option('--csv', 'print the whole history as CSV');
@@ -41,36 +59,73 @@ Examples:
   ftl key basic item22
   ftl key basic item22 --block 80 --json | jq -r .version.value.text
   ftl key marbles color~name blue marble1 --csv
+  ftl key private customer17 --collection assetCollection
+  ftl key private customer17 --collection assetCollection --check-value customer17.json
+  ftl key basic
 
-Values are shown if the contents of the chaincode are collected.
+Values are shown if the contents of the chaincode are collected. Private keys and values are hashed on this machine, and are not stored.
 
-Exit status: 0 if found, 1 if not found or in several channels.`,
+Exit status: 0 if found, 1 if not found or in several channels. With --check-value: 0 if the value matches the last write,
+2 if it matches only an earlier version, 3 if it matches no version, 4 if FTL lacks versions or hashes to decide.`,
     )
-    .action(async (chaincode: string, [first = '', ...attributes]: readonly string[]) => {
-      const { channel, collection, block, only, limit, json, csv } = command.opts<Flags>();
+    .action(async (chaincode: string, [first, ...attributes]: readonly string[]) => {
+      const flags = command.opts<Flags>();
+      const { channel, collection, block, only, checkValue, limit, json, csv } = flags;
       if (json && csv) {
         command.error('error: use either --json or --csv');
       }
-      const key = attributes.length === 0 ? first : compositeKey(first, attributes);
+      if (checkValue !== undefined && collection === undefined) {
+        command.error('error: --check-value is for private data, so it needs --collection');
+      }
+      const { options } = optionsOf(command, STORE_OPTIONS);
+      if (first === undefined) {
+        if ((collection ?? block ?? only) !== undefined) {
+          command.error('error: --collection, --block and --only need a key');
+        }
+        const format = json ? 'json' : csv ? 'csv' : 'table';
+        await withStore(options, (store) => printKeyList(store, { chaincode, channel, limit, format }));
+        return;
+      }
+      const written = attributes.length === 0 ? first : compositeKey(first, attributes);
+      // A private key is hashed before it is checked, because it may be longer than the keys that records keep.
+      const key = collection === undefined || written === '' || looksLikeHash(written) ? written : hashOfKey(written);
       const parsed = parseInput(KeyHistoryQuery, { chaincode, key, channel, collection, block, only, limit });
       if ('issues' in parsed) {
         command.error(issueText(parsed.issues));
       }
-      await withStore(optionsOf(command, STORE_OPTIONS).options, async (store) => {
-        const read = store.contents.bind(store);
-        const page = await keyHistoryPage(store, read, parsed.data);
-        if (!csv) {
-          const drawn = () => drawKeyHistory(page, parsed.data.block);
-          process.stdout.write(json ? `${terminalJson(page, 2)}\n` : drawn());
-          return;
-        }
-        const name = { channel: page.channel, namespace: chaincode, collection, key };
-        process.stdout.write(KEY_CSV_HEADING + keyCsvRows(name, page));
-        for (let { next } = page; next !== null; ) {
-          const more = await keyEntries(store, read, name, { ...parsed.data, limit: 1000, cursor: next });
-          process.stdout.write(keyCsvRows(name, more));
-          ({ next } = more);
-        }
-      });
+      const value = checkValue === undefined ? null : await readValue(checkValue);
+      await withStore(options, (store) => printKey(store, parsed.data, flags, value));
     });
+}
+
+async function printKey(store: TraceReader, query: Query, { json, csv }: Flags, value: Uint8Array | null) {
+  const read = store.contents.bind(store);
+  const page = await keyHistoryPage(store, read, query);
+  const name = { channel: page.channel, namespace: page.namespace, collection: page.collection, key: page.key };
+  async function* laterPages() {
+    for (let { next } = page; next !== null; ) {
+      const more = await keyEntries(store, read, name, { ...query, limit: 1000, cursor: next });
+      yield more;
+      ({ next } = more);
+    }
+  }
+  if (value !== null) {
+    const pages = [page, ...(await Array.fromAsync(laterPages()))];
+    const whole = { ...page, items: pages.flatMap(({ items }) => items), gaps: pages.flatMap(({ gaps }) => gaps) };
+    process.exitCode = printValueCheck(value, whole, { block: query.block, json: json === true });
+  } else if (csv) {
+    process.stdout.write(KEY_CSV_HEADING + keyCsvRows(name, page));
+    for await (const more of laterPages()) {
+      process.stdout.write(keyCsvRows(name, more));
+    }
+  } else if (json) {
+    process.stdout.write(`${terminalJson(page, 2)}\n`);
+  } else {
+    process.stdout.write(drawKeyHistory(page, query.block));
+    const collections = query.collection === undefined ? await collectionsWith(store, { ...query, ...name }) : [];
+    if (collections.length > 0) {
+      const list = terminalText(collections.join(', '));
+      process.stdout.write(`A private key of this name was written in ${list}. Use --collection to see it.\n`);
+    }
+  }
 }

@@ -8,7 +8,7 @@ import { readEvidenceHsm } from '#app/config/readEvidenceHsm.ts';
 import { exportEvidence } from '#evidence/export/exportEvidence.ts';
 import { readExporter } from '#evidence/exporter.ts';
 import type { Subject } from '#evidence/format.ts';
-import { resolveKeyName } from '#server/keys/keyPages.ts';
+import { resolveKeyName } from '#server/keys/keyNames.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { blockTargets } from '#app/collecting/collectorOptions.ts';
 import { lookUpTrace } from '../lookUpTrace.ts';
@@ -27,6 +27,7 @@ export interface ExportFlags {
   readonly to?: string;
   readonly channel?: string;
   readonly chaincode?: string;
+  readonly collection?: string;
   readonly stateKey?: string;
   readonly records?: readonly string[];
   readonly key?: string;
@@ -97,9 +98,9 @@ export async function exportToFile(txId: string | undefined, flags: ExportFlags,
 }
 
 async function subjectOf(store: TraceStore, txId: string | undefined, flags: ExportFlags): Promise<Subject | null> {
-  const { from, to, channel, organization, chaincode, stateKey: key } = flags;
+  const { from, to, channel, organization, chaincode, collection, stateKey: key } = flags;
   if (chaincode !== undefined && key !== undefined) {
-    return { kind: 'key', ...(await resolveKeyName(store, { channel, chaincode, key })) };
+    return { kind: 'key', ...(await resolveKeyName(store, { channel, chaincode, collection, key })) };
   }
   if (txId !== undefined) {
     const trace = await lookUpTrace(store, txId, channel === '-' ? '' : channel);

@@ -165,6 +165,8 @@ export function everyFinding(by: Starter): StoredRecord[] {
   all.records.push(...all.records.splice(unseen).filter(({ record }) => !record.ftl.point.startsWith('endorse.')));
   phantom();
 
+  const purge = { name: 'lots', reads: [], writes: [{ key_hash: hex(key), is_delete: true, is_purge: true }] };
+  next().commit({ tx: { rw_sets: [{ namespace: 'basic', reads: [], writes: [], collections: [purge] }] } });
   next().commit({ delay: 15 });
   next().commit({ header: { signatures: { state: 'invalid', reason: 'no signature' } } });
   next()

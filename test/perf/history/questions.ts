@@ -80,6 +80,7 @@ const QUERIES: Readonly<Record<string, readonly string[]>> = {
   '/keys/history': OF_KEY,
   '/keys/value': OF_KEY,
   '/keys/history.csv': OF_KEY,
+  '/purges.csv': [''],
   '/statistics': [
     ...RANGES,
     '',

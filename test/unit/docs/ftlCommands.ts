@@ -10,6 +10,7 @@ import { importCommand } from '#app/cli/commands/import.ts';
 import { inboxCommand } from '#app/cli/commands/inbox.ts';
 import { incidentsCommand } from '#app/cli/commands/incidents.ts';
 import { keyCommand } from '#app/cli/commands/key.ts';
+import { purgesCommand } from '#app/cli/commands/purges.ts';
 import { ledgerCommand } from '#app/cli/commands/ledger.ts';
 import { mcpCommand } from '#app/cli/commands/mcp.ts';
 import { networkCommand } from '#app/cli/commands/network.ts';
@@ -40,6 +41,7 @@ const COMMANDS = [
   inboxCommand,
   incidentsCommand,
   keyCommand,
+  purgesCommand,
   ledgerCommand,
   mcpCommand,
   networkCommand,

@@ -1,0 +1,79 @@
+import { type Command, Option } from 'commander';
+import { terminalJson, terminalTexts } from '#base/terminalText.ts';
+import { allPurges, type Purge, PURGE_CSV_HEADING, purgeCsvRow, UNLISTED_PURGES } from '#server/keys/purges.ts';
+import { unknownNamesOfSearch } from '#server/names/knownNames.ts';
+import { purgeNotices } from '#server/traces/purgeNotices.ts';
+import { readTraceQuery } from '#server/traces/traceConditions.ts';
+import { knownOrganizations } from '#server/traces/writtenNames.ts';
+import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
+import { withStore } from '../refreshedStore.ts';
+import { SearchCommand } from '../searchArguments.ts';
+import { textTable } from '../textTable.ts';
+
+const HEADINGS = ['BLOCK', 'STARTED (UTC)', 'TRANSACTION', 'CREATOR', 'CHANNEL', 'CHAINCODE', 'COLLECTION', 'KEY HASH'];
+
+export function purgesCommand(): Command {
+  const command = new SearchCommand('purges')
+    .description('List the private keys that transactions purged, newest first')
+    .option('--json', 'print one JSON object per line')
+    .addOption(new Option('--csv', 'print a table for spreadsheets, with times in UTC').conflicts('json'))
+    .addSearch();
+  return addOptions(command, STORE_OPTIONS)
+    .addHelpText(
+      'after',
+      `
+Examples:
+  ftl purges
+  ftl purges org:Org2 since:30d --csv > purges.csv
+
+The search is that of \`ftl traces\`. An invalid transaction purges nothing, and is not listed.
+A block proves the order to purge, not that a peer obeyed.
+
+Exit status: 0, even if nothing was purged; 1 for an invalid filter; 2 if purges may be missing because the store is still being indexed.`,
+    )
+    .action(async () => {
+      const { json, csv } = command.opts<{ json?: true; csv?: true }>();
+      // The search is parsed before the store is opened, so that a mistake is reported at once.
+      command.readSearch();
+      await withStore(optionsOf(command, STORE_OPTIONS).options, async (store) => {
+        const search = { ...command.readSearch(await knownOrganizations(store)), isPurge: true };
+        // No right is checked, because a user who can open the store can read its contents anyway.
+        const asked = await readTraceQuery(store, search, {
+          search: async (_, one) => ({ ...one, withContents: true }),
+        });
+        const missing = await purgeNotices(store, asked);
+        const purges = (await Array.fromAsync(allPurges(store, asked))).flat();
+        const unknown = await unknownNamesOfSearch(store, asked, purges.length === 0);
+        const notes = [
+          ...missing.map(({ message }) => `Note: ${message}.`),
+          command.issueText(unknown, 'Note'),
+          purges.length === 0 ? command.misspelling() : null,
+        ].filter(Boolean);
+        process.stderr.write(notes.map((note) => `${note}\n`).join(''));
+        process.exitCode = missing.length === 0 ? 0 : 2;
+        if (json) {
+          process.stdout.write(purges.map((purge) => `${terminalJson(purge)}\n`).join(''));
+        } else {
+          const shown = terminalTexts(purges);
+          process.stdout.write(csv ? PURGE_CSV_HEADING + shown.map(purgeCsvRow).join('') : drawPurges(shown));
+        }
+      });
+    });
+}
+
+function drawPurges(purges: readonly Purge[]): string {
+  return purges.length === 0
+    ? 'No purges were found in the collected blocks.\n'
+    : `${textTable([HEADINGS, ...purges.map(cellsOf)])}A block proves the order to purge, not that a peer obeyed.\n`;
+}
+
+const cellsOf = ({ block, time, txId, code, creator, channel, chaincode, collection, keyHash }: Purge): string[] => [
+  `${block ?? '-'}`,
+  time?.slice(0, 19).replace('T', ' ') ?? '-',
+  `${txId.slice(0, 8)}${code === null ? ' (validity unknown)' : ''}`,
+  creator ?? '-',
+  channel,
+  chaincode ?? '-',
+  collection ?? '-',
+  keyHash ?? UNLISTED_PURGES,
+];
