@@ -1,4 +1,6 @@
 import { Link } from 'react-router';
+import { expiredVersions } from '../../../trace/keys/expiredVersions.ts';
+import { policyChangeText } from '../../../trace/keys/policyChangeText.ts';
 import { withGaps } from '../../../trace/keys/withGaps.ts';
 import type { KeyHistory } from '../shared/api/types.ts';
 import { ValueChange } from '../shared/contents/valueChange.tsx';
@@ -11,7 +13,9 @@ import { TransactionLink, TransactionOutcome } from '../shared/parts/keyTransact
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { PlainTable } from '../shared/parts/tables.tsx';
 import { withCode } from '../shared/parts/withCode.tsx';
+import { membersText } from './keyRules.tsx';
 import { deedOf, type Entry, type Gap } from './model/history.ts';
+import { inWords } from './model/inWords.ts';
 import { keyTexts } from './texts.ts';
 
 interface Props {
@@ -23,8 +27,10 @@ interface Props {
 const COLUMNS = ['block', 'submittedBy', 'transaction', 'change', 'outcome', 'endorsedBy'] as const;
 
 /** The versions of a key, the attempts that failed, and the gaps between them. */
-export function HistoryTable({ history: { channel, items, gaps }, isPrinted = false }: Props) {
+export function HistoryTable({ history, isPrinted = false }: Props) {
   const text = keyTexts.useText();
+  const { channel, items, gaps } = history;
+  const expired = expiredVersions(history);
   const names = displayNames(items.flatMap(({ creator, lostTo }) => [creator ?? [], lostTo?.creator ?? []].flat()));
   return (
     <PlainTable className={isPrinted ? 'key-history' : 'plain-table key-history'} columns={COLUMNS} text={text}>
@@ -37,6 +43,7 @@ export function HistoryTable({ history: { channel, items, gaps }, isPrinted = fa
             channel={channel}
             entry={row}
             names={names}
+            hasExpired={expired.has(row)}
             isPrinted={isPrinted}
           />
         ),
@@ -61,13 +68,27 @@ interface RowProps {
   readonly channel: string;
   readonly entry: Entry;
   readonly names: ReadonlyMap<string, string>;
+  readonly hasExpired: boolean;
   readonly isPrinted: boolean;
 }
 
-function EntryRow({ channel, entry, names, isPrinted }: RowProps) {
+function EntryRow({ channel, entry, names, hasExpired, isPrinted }: RowProps) {
   const text = keyTexts.useText();
-  const { txId, block, time, creator, endorsers, outcome, value, valueBefore, lostTo } = entry;
+  const {
+    txId,
+    block,
+    time,
+    creator,
+    endorsers,
+    outcome,
+    value,
+    valueBefore,
+    lostTo,
+    members,
+    expiryBlock = 0,
+  } = entry;
   const deed = deedOf(entry);
+  const policy = deed === 'ignoredPolicy' ? null : policyChangeText(entry, members !== undefined);
   const clientOf = (id: string | null) => names.get(id ?? '') ?? text('unknownClient');
   return (
     <tr className={`key-${outcome}`}>
@@ -91,6 +112,9 @@ function EntryRow({ channel, entry, names, isPrinted }: RowProps) {
       <td className="key-change">
         {(!value || deed !== 'applied_write') && <span className="key-deed">{text(deed)} </span>}
         {value && <ValueChange before={valueBefore} after={value} compact={!isPrinted} />}
+        {policy !== null && <p className="key-policy">{inWords(policy)}</p>}
+        {hasExpired && <p>{text('expiredWith', { block: expiryBlock })}</p>}
+        {members !== undefined && <p className="muted">{text('membersThen', { members: membersText(members) })}</p>}
       </td>
       <td>
         <TransactionOutcome of={entry} />

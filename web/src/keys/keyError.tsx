@@ -1,8 +1,10 @@
 import { Link } from 'react-router';
 import type { KeyName } from '../../../trace/keys/keyHistory.ts';
 import type { ApiError } from '../shared/api/client.ts';
-import { keysPath, searchPath } from '../shared/model/paths.ts';
+import { usePrivateKeys } from '../shared/api/usePrivateKeys.ts';
+import { keyPath, keysPath, searchPath } from '../shared/model/paths.ts';
 import { withToken } from '../shared/model/query.ts';
+import { userText } from '../shared/model/userText.ts';
 import { KeyText } from '../shared/parts/keyLink.tsx';
 import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
 import { useNoneVisible } from '../shared/parts/useNoneVisible.ts';
@@ -18,7 +20,9 @@ interface Props {
 export function KeyError({ name: { channel, namespace, key }, error, onRetry }: Props) {
   const text = keyTexts.useText();
   const noneVisible = useNoneVisible();
-  if (error.problem.code !== 'key_not_found') {
+  const isNotFound = error.problem.code === 'key_not_found';
+  const elsewhere = usePrivateKeys(isNotFound ? key : null, { channel, chaincode: namespace }).data ?? [];
+  if (!isNotFound) {
     return <ErrorNotice error={error} onRetry={onRetry} />;
   }
   return (
@@ -27,6 +31,11 @@ export function KeyError({ name: { channel, namespace, key }, error, onRetry }: 
         <KeyText name={key} />
       </p>
       <p>{noneVisible ?? text('notFoundWhy')}</p>
+      {elsewhere.map((name) => (
+        <Link key={name.collection} to={keyPath(name)}>
+          {text('privateIn', { collection: userText(name.collection ?? '') })}
+        </Link>
+      ))}
       <Link to={searchPath(withToken('', 'key', key))}>{text('searchUses')}</Link>
       <Link to={keysPath({ channel, namespace })}>{text('otherKeys')}</Link>
     </Notice>

@@ -13,9 +13,11 @@ import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { HistoryTable } from './historyTable.tsx';
 import { KeyError } from './keyError.tsx';
-import { keyQuery, useAddressedKey, useKeyHistory } from './keyQueries.ts';
+import { keyQuery, useAddressedKey, useHashInAddress, useKeyHistory } from './keyQueries.ts';
+import { KeyRules } from './keyRules.tsx';
 import { countsText, FieldTrails, KeyState } from './keyState.tsx';
 import { keyTexts } from './texts.ts';
+import { ValueChecker } from './valueChecker.tsx';
 import './keys.css';
 
 const PAGE = 50;
@@ -30,6 +32,7 @@ export function KeyPage() {
   const listed = useKeyHistory(name, { block, only, limit: PAGE });
   // Load the versions separately, because the fields' values come from them, and failed attempts can fill a whole page.
   const versions = useKeyHistory(name, { block, only: 'versions', limit: PAGE });
+  useHashInAddress(versions.data?.key ?? name.key);
   usePageTitle(`FTL: ${keyLabel(name.key)}`);
   if (versions.isError && versions.data === undefined) {
     return (
@@ -49,6 +52,7 @@ export function KeyPage() {
         ) : (
           <>
             <KeyState history={versions.data} block={block} />
+            <KeyRules history={versions.data} />
             <FieldTrails history={versions.data} />
           </>
         )}
@@ -79,6 +83,7 @@ export function KeyPage() {
           </div>
         )}
       </section>
+      {name.collection !== undefined && <ValueChecker key={JSON.stringify([name, block])} name={name} block={block} />}
     </div>
   );
 }

@@ -1,18 +1,34 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
+import { useEffect } from 'react';
 import { useParams, useSearchParams } from 'react-router';
 import type { KeyName } from '../../../trace/keys/keyHistory.ts';
+import { looksLikeHash } from '../../../trace/keys/keyParts.ts';
 import { type ApiError, getJson, paths } from '../shared/api/client.ts';
 import type { KeyHistory } from '../shared/api/types.ts';
+import { hashOfKey } from '../shared/model/hashes.ts';
 
-/** Returns the key in the URL, and the block as of which it is shown; the block is null for the current state. */
+/** Returns the key in the URL, and the block as of which it is shown; the block is null for the current state. A plain private key is hashed. */
 export function useAddressedKey(): { readonly name: KeyName; readonly block: number | null } {
   const { channel = '', namespace = '' } = useParams();
   const [params] = useSearchParams();
   const [collection, block] = [params.get('collection'), params.get('block') ?? ''];
+  const written = params.get('key') ?? '';
+  const key = collection === null || looksLikeHash(written) ? written : hashOfKey(written);
   return {
-    name: { channel, namespace, key: params.get('key') ?? '', ...(collection !== null && { collection }) },
+    name: { channel, namespace, key, ...(collection !== null && { collection }) },
     block: /^\d{1,10}$/.test(block) ? Number(block) : null,
   };
+}
+
+/** Replaces a plain private key in the address by its hash, so that it does not stay in the tab's history or in copied links. */
+export function useHashInAddress(hash: string): void {
+  const [params, setParams] = useSearchParams();
+  const isPlain = params.has('collection') && params.get('key') !== hash;
+  useEffect(() => {
+    if (isPlain) {
+      setParams((before) => new URLSearchParams({ ...Object.fromEntries(before), key: hash }), { replace: true });
+    }
+  }, [isPlain, hash, setParams]);
 }
 
 /** A key as parameters of the API. */
@@ -45,4 +61,14 @@ export function useKeyHistory(name: KeyName, part: Part) {
         next: pages.at(-1)?.next ?? null,
       },
   });
+}
+
+/** Loads all entries and gaps of a key up to a block. */
+export async function wholeHistory(name: KeyName, block: number | null): Promise<Pick<KeyHistory, 'items' | 'gaps'>> {
+  const pages: KeyHistory[] = [];
+  do {
+    const cursor = pages.at(-1)?.next ?? null;
+    pages.push(await getJson<KeyHistory>(paths.keyHistory({ ...keyQuery(name), block, limit: 1000, cursor })));
+  } while (pages.at(-1)?.next !== null);
+  return { items: pages.flatMap(({ items }) => items), gaps: pages.flatMap(({ gaps }) => gaps) };
 }

@@ -7,7 +7,8 @@ import { ReportHead, ReportPart } from '../shared/report/reportHead.tsx';
 import { ReportLoading } from '../shared/report/reportLoading.tsx';
 import { HistoryTable } from './historyTable.tsx';
 import { KeyError } from './keyError.tsx';
-import { useAddressedKey, useKeyHistory } from './keyQueries.ts';
+import { useAddressedKey, useHashInAddress, useKeyHistory } from './keyQueries.ts';
+import { KeyRules } from './keyRules.tsx';
 import { countsText, FieldTrails, KeyState } from './keyState.tsx';
 import { keyTexts } from './texts.ts';
 import './keys.css';
@@ -19,6 +20,7 @@ export function KeyReportPage() {
   const text = keyTexts.useText();
   const { name, block } = useAddressedKey();
   const { data: history, error, refetch } = useKeyHistory(name, { block, only: null, limit: LISTED });
+  useHashInAddress(history?.key ?? name.key);
   if (history === undefined) {
     return error === null ? (
       <ReportLoading className="panel pad" rows={12} />
@@ -56,6 +58,7 @@ export function KeyReportPage() {
       </table>
       <ReportPart title={text('value')}>
         <KeyState history={history} block={block} />
+        <KeyRules history={history} />
         <FieldTrails history={history} />
       </ReportPart>
       <ReportPart title={text('history')}>

@@ -10,6 +10,7 @@ import { provenancePath } from '../shared/model/paths.ts';
 import { formatDateTime } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { trailsOf } from './model/history.ts';
+import { said } from './model/inWords.ts';
 import { keyTexts } from './texts.ts';
 
 interface Props {
@@ -21,7 +22,7 @@ interface Props {
 /** Shows a key's current value or its value after a block, who wrote it, and how certain that value is. */
 export function KeyState({ history, block }: Props) {
   const text = keyTexts.useText();
-  const { channel, namespace, version, isCertain, contents } = history;
+  const { channel, namespace, version, isCertain, contents, privateData } = history;
   const isWritten = version !== null && version.action !== 'delete';
   const when = block === null ? (isCertain ? 'now' : 'lastKnown') : isCertain ? 'afterBlock' : 'lastKnownAt';
   return (
@@ -30,13 +31,15 @@ export function KeyState({ history, block }: Props) {
         <b>{text(when, { block: block ?? 0 })}</b>{' '}
         {version?.value ? (
           <ContentValue value={version.value} />
+        ) : version !== null && privateData !== undefined ? (
+          said(privateData)
         ) : (
           text(isWritten ? 'exists' : version !== null ? 'isDeleted' : isCertain ? 'isAbsent' : 'noVersion')
         )}
       </p>
       {version !== null && (
         <p>
-          {text(isWritten ? 'writtenBy' : 'deletedBy', {
+          {text(isWritten ? 'writtenBy' : version.isPurge === true ? 'purgedBy' : 'deletedBy', {
             client: version.creator === null ? text('unknownClient') : userText(commonName(version.creator)),
             block: version.block,
             time: formatDateTime(version.time).slice(0, 19),
@@ -48,8 +51,12 @@ export function KeyState({ history, block }: Props) {
           )}
         </p>
       )}
-      {!isCertain && <p className="warn-text">{text('uncertain')}</p>}
-      {contents === 'private' && <p className="muted">{text('private')}</p>}
+      {!isCertain && history.gaps.length > 0 && <p className="warn-text">{text('uncertain')}</p>}
+      {contents === 'private' && (
+        <p className="muted">
+          {text('private')} {privateData?.note && said(privateData.note)}
+        </p>
+      )}
       {(contents === 'no_right' || contents === 'not_stored') && (
         <ContentsHint reason={contents} chaincode={namespace} />
       )}

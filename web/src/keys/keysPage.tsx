@@ -1,26 +1,19 @@
 import { Button, Input, Select, Skeleton } from 'antd';
-import { Link, useSearchParams } from 'react-router';
-import type { MAX_LISTED_VERSIONS } from '../../../trace/keys/keyHistory.ts';
+import { useSearchParams } from 'react-router';
 import { useChannels } from '../shared/api/channels.ts';
 import { useKeys } from '../shared/api/keys.ts';
-import type { KeyList } from '../shared/api/types.ts';
-import { formatCount } from '../shared/model/countWords.ts';
-import { blockPath } from '../shared/model/paths.ts';
-import { formatDateTime } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { QueryError } from '../shared/parts/inlineError.tsx';
-import { KeyLink } from '../shared/parts/keyLink.tsx';
 import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
-import { PlainTable } from '../shared/parts/tables.tsx';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { PartialNote } from '../shared/session/partialNote.tsx';
+import { KeyTable } from './keyTable.tsx';
+import { PrivateKeyFinder } from './privateKeyFinder.tsx';
 import { keyTexts } from './texts.ts';
 import './keys.css';
 
 const PAGE = 100;
-/** The API's count stops here. */
-const MAX_VERSIONS = 1000 satisfies typeof MAX_LISTED_VERSIONS;
 
 /** `/keys?prefix=…&channel=…&namespace=…`: the keys that were written. */
 export function KeysPage() {
@@ -29,7 +22,8 @@ export function KeysPage() {
   const put = usePutAddress();
   const prefix = params.get('prefix') ?? '';
   const [channel, chaincode] = [params.get('channel') || undefined, params.get('namespace') || undefined];
-  const keys = useKeys({ prefix, channel, chaincode }, PAGE);
+  // Policies cost further lookups, so they are shown only for the keys of one chaincode.
+  const keys = useKeys({ prefix, channel, chaincode, policies: chaincode && 'true' }, PAGE);
   const channels = useChannels().data?.items.filter(({ height }) => height > 0) ?? [];
   usePageTitle(text('listTitle'));
   return (
@@ -73,6 +67,7 @@ export function KeysPage() {
         </div>
         <PartialNote />
       </section>
+      <PrivateKeyFinder scope={{ channel, chaincode }} />
       {keys.isPending && (
         <Skeleton active className="panel pad" title={false} paragraph={{ rows: 10, width: '100%' }} />
       )}
@@ -98,40 +93,5 @@ export function KeysPage() {
         </section>
       )}
     </div>
-  );
-}
-
-function KeyTable({ keys }: { readonly keys: KeyList['items'] }) {
-  const text = keyTexts.useText();
-  return (
-    <PlainTable
-      className="plain-table key-list"
-      columns={['key', 'chaincode', 'channel', 'versions', 'lastChange']}
-      text={text}
-    >
-      {keys.map(({ channel, namespace, collection, key, versions, lastBlock, lastAt }) => (
-        <tr key={JSON.stringify([channel, namespace, collection, key])}>
-          <td>
-            <KeyLink channel={channel} namespace={namespace} collection={collection} name={key} />
-          </td>
-          <td>
-            {userText(namespace)}
-            {collection !== undefined && text('inCollection', { collection: userText(collection) })}
-          </td>
-          <td>{userText(channel)}</td>
-          <td>
-            {versions === 0 ? text('unvalidated') : `${versions >= MAX_VERSIONS ? '≥ ' : ''}${formatCount(versions)}`}
-          </td>
-          <td>
-            {lastAt !== null && `${formatDateTime(lastAt).slice(0, 19)} · `}
-            {lastBlock !== null && (
-              <Link to={blockPath(channel, lastBlock)} className="node-link">
-                {text('blockNumber', { block: lastBlock })}
-              </Link>
-            )}
-          </td>
-        </tr>
-      ))}
-    </PlainTable>
   );
 }

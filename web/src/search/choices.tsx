@@ -4,6 +4,7 @@ import { keyLabel } from '../../../trace/keys/keyParts.ts';
 import { nodePath, tracePath } from '../shared/api/client.ts';
 import { useChannels } from '../shared/api/channels.ts';
 import { useKeys } from '../shared/api/keys.ts';
+import { usePrivateKeys } from '../shared/api/usePrivateKeys.ts';
 import { useNodes } from '../shared/api/monitoring.ts';
 import type { TraceListQuery } from '../shared/api/types.ts';
 import { shortTxId } from '../shared/model/names.ts';
@@ -109,13 +110,25 @@ function useKeyChoices(text: string): readonly Choice[] {
   const prefix = keyNamed(text);
   const found = useKeys(prefix === null ? null : { prefix }, MAX_KEYS).data ?? [];
   const named = found.filter(({ key }) => key === prefix || keyLabel(key) === prefix);
+  const hashed = (usePrivateKeys(prefix).data ?? []).filter(({ key }) => key !== prefix).slice(0, MAX_KEYS);
+  const ofPrivate = hashed.map((name) => ({
+    to: keyPath(name),
+    label: userText(
+      words('choicePrivateKey', {
+        collection: name.collection ?? '',
+        chaincode: name.namespace,
+        channel: name.channel,
+      }),
+    ),
+  }));
   if (prefix !== null && found.length > 0 && named.length === 0) {
-    return [{ to: keysPath({ prefix }), label: words('choiceKeys', { prefix: userText(prefix) }) }];
+    return [{ to: keysPath({ prefix }), label: words('choiceKeys', { prefix: userText(prefix) }) }, ...ofPrivate];
   }
-  return named.map((name) => ({
+  const ofNamed = named.map((name) => ({
     to: keyPath(name),
     label: userText(words('choiceKey', { name: keyLabel(name.key), chaincode: name.namespace, channel: name.channel })),
   }));
+  return [...ofNamed, ...ofPrivate];
 }
 
 function Count({ of }: { readonly of: TraceListQuery }) {

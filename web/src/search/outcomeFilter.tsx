@@ -25,7 +25,9 @@ export function OutcomeFilter({ text, onChange }: Props) {
   const choose = (chosen: string | undefined) => {
     const [key = '', values] = chosen?.split(':') ?? [];
     const rest = ['code', 'state', 'is'].reduce((query, one) => withToken(query, one, null), text);
-    onChange(chosen === undefined ? rest : withToken(rest, key, values?.split(',')));
+    const next = chosen === undefined ? rest : withToken(rest, key, values?.split(','));
+    // `is:purge` is not an outcome, so it stays.
+    onChange(tokenValues(text, 'is').some((one) => /^purge/i.test(one)) ? `${next} is:purge`.trim() : next);
   };
   return (
     <Select

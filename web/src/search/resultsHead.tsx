@@ -35,6 +35,7 @@ export function ResultsHead({ search, conditions, sorting, listed, added }: Prop
   const total = isStopped && listed.count >= counted.count ? listed : counted;
   const timeless = ['since', 'until', 'incident'].reduce((rest, key) => withToken(rest, key, null), search);
   const mayOperate = useMayOperate();
+  const { isPurge, ...others } = conditions;
   const number = (total?.count ?? 0) + added;
   // Time and channel filters also apply to the comparison group, so a search with only these has nothing to compare with.
   const isPart = Object.keys(conditions).some((name) => !['from', 'to', 'channel'].includes(name));
@@ -51,6 +52,11 @@ export function ResultsHead({ search, conditions, sorting, listed, added }: Prop
       <StageLegend />
       {mayOperate && timeless !== '' && <Link to={newRulePath(timeless)}>{text('saveAsRule')}</Link>}
       <span className="downloads">
+        {isPurge === true && (
+          <Button href={paths.purgesCsv(others)} download title={text('purgesHint')}>
+            {text('purges')}
+          </Button>
+        )}
         {(['csv', 'ndjson'] as const).map((format) => (
           <Button
             key={format}

@@ -112,6 +112,15 @@ export const searchTexts = definePageTexts('search', {
   choiceStarted: ['started by {name}', '由 {name} 发起'],
   choiceEndorsed: ['endorsed by {name}', '由 {name} 背书'],
   choiceKey: ['history of the key {name} ({chaincode}, {channel})', '键 {name} 的历史（{chaincode}，{channel}）'],
+  choicePrivateKey: [
+    'history of the private key in {collection} ({chaincode}, {channel})',
+    '{collection} 中私有键的历史（{chaincode}，{channel}）',
+  ],
+  purges: ['Purged keys (CSV)', '被清除的键（CSV）'],
+  purgesHint: [
+    'One row for each purged key. A block proves the order to purge, not that a peer obeyed.',
+    '每个被清除的键占一行。区块证明了清除指令，但不能证明节点已执行。',
+  ],
   choiceKeys: ['keys that begin with {prefix}', '以 {prefix} 开头的键'],
   choiceState: ['transactions with the state “{state}”', '状态为“{state}”的交易'],
   choiceCode: ['transactions with {code}', '结果为 {code} 的交易'],

@@ -245,6 +245,14 @@ export const traceTexts = definePageTexts('trace', {
   read: ['read', '读取'],
   written: ['written', '写入'],
   deleted: ['deleted', '删除'],
+  purged: ['purged', '清除'],
+  keyPolicyWritten: ['policy changed', '变更策略'],
+  hashInCollection: ['hash of a private key in {collection}', '{collection} 中私有键的哈希'],
+  purgeProves: [
+    'A valid transaction proves the order to purge, not that a peer obeyed.',
+    '有效的交易证明了清除指令，但不能证明节点已执行。',
+  ],
+  purgeInvalid: ['The transaction is invalid, so it purged nothing.', '该交易无效，因此未清除任何数据。'],
   keyDidNotExist: ['none (the key did not exist)', '无（键不存在）'],
   changedBy: [
     'changed in the meantime by <tx>{id}</tx> in block {block}',

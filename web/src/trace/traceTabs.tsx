@@ -1,20 +1,17 @@
 import { Tabs } from 'antd';
 import { useContext } from 'react';
-import { Link } from 'react-router';
-import { hiddenTexts, isHidden } from '../shared/model/hidden.ts';
-import { tracePath } from '../shared/api/client.ts';
-import type { Trace } from '../shared/api/types.ts';
+import { isHidden } from '../shared/model/hidden.ts';
 import { RawLogs } from '../shared/logs/rawLogs.tsx';
 import { completenessOf } from '../shared/model/completeness.ts';
-import { commonName, shortTxId } from '../shared/model/names.ts';
+import { commonName } from '../shared/model/names.ts';
 import { codeLook, type Outcome } from '../shared/model/outcome.ts';
 import { formatDateTime, formatDuration } from '../shared/model/time.ts';
-import { KeyLink } from '../shared/parts/keyLink.tsx';
-import { AreLinked, NodeLink } from '../shared/parts/nodeLink.tsx';
-import { TableHead } from '../shared/parts/tableHead.tsx';
+import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { OpenedFile } from './file/openedFile.ts';
 import { type Arrival, arrivalsOf, methodWords } from './model/blockPath.ts';
+import { keysOf } from './model/keysOf.ts';
 import { namesOf } from './model/sentences.ts';
+import { ReadWriteSets } from './readWriteSets.tsx';
 import { Records } from './records.tsx';
 import { queryTexts, RichQueries } from './richQueries.tsx';
 import { traceTexts } from './texts.ts';
@@ -36,7 +33,9 @@ export function TraceTabs({ trace, selected, onSelect, tab, onTab }: Props) {
   const queryText = queryTexts.useText();
   const { richQueries = [] } = trace;
   const isAbsent = tab === 'metrics' ? file !== null : tab === 'queries' && richQueries.length === 0;
-  const keys = trace.readWriteSets.reduce((sum, set) => sum + set.reads.length + set.writes.length, 0);
+  const keys = trace.readWriteSets
+    .map(keysOf)
+    .reduce((sum, { reads, writes }) => sum + reads.length + writes.length, 0);
   return (
     <>
       <section className="panel tabs" aria-label={text('details')}>
@@ -209,71 +208,4 @@ function BlockSource({ arrival, duplicates, nameOf }: Source) {
       {nameOf(from)} <span className="muted">{details.join(', ')}</span>
     </td>
   );
-}
-
-function ReadWriteSets({ trace }: { readonly trace: Trace }) {
-  const text = traceTexts.useText();
-  if (trace.readWriteSets.length === 0) {
-    const isHere = !isHidden(trace, 'readWriteSets');
-    return <p className="muted pad">{isHere ? text('noRwset') : hiddenTexts.text('keys')}</p>;
-  }
-  return (
-    <div className="rwsets">
-      {trace.readWriteSets.map((set) => (
-        <section key={set.namespace}>
-          <h3>{set.namespace}</h3>
-          <table className="trace-table">
-            <TableHead columns={['columnKey', 'columnOperation', 'columnVersion']} text={text} />
-            <tbody>
-              {set.reads.map((read) => (
-                <tr key={`r ${read.key}`}>
-                  <th scope="row" className="mono">
-                    <KeyLink channel={trace.channel} namespace={set.namespace} name={read.key} />
-                  </th>
-                  <td>{text('read')}</td>
-                  <td>
-                    <span className="mono">{read.version ?? text('keyDidNotExist')}</span>
-                    <KeyWriters trace={trace} namespace={set.namespace} name={read.key} />
-                  </td>
-                </tr>
-              ))}
-              {set.writes.map((write) => (
-                <tr key={`w ${write.key}`}>
-                  <th scope="row" className="mono">
-                    <KeyLink channel={trace.channel} namespace={set.namespace} name={write.key} />
-                  </th>
-                  <td>{text(write.is_delete ? 'deleted' : 'written')}</td>
-                  <td className="muted">–</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-          {set.truncated && <p className="muted">{text('truncated')}</p>}
-        </section>
-      ))}
-    </div>
-  );
-}
-
-/** The transactions that changed a key between its endorsement and its validation. */
-function KeyWriters({ trace, namespace, name }: KeyWritersProps) {
-  const linked = useContext(AreLinked);
-  const writers = (trace.conflictingWrites ?? []).filter((one) => one.namespace === namespace && one.key === name);
-  return writers.map(({ txId, block, index }) => {
-    const tx = linked ? (
-      <Link to={tracePath(trace.channel, txId)} title={txId} className="mono" />
-    ) : (
-      <span title={txId} className="mono" />
-    );
-    return (
-      <span key={`${block} ${index}`} className="bad-text key-writer">
-        {traceTexts.rich('changedBy', { tx }, { id: shortTxId(txId), block })}
-      </span>
-    );
-  });
-}
-interface KeyWritersProps {
-  readonly trace: Trace;
-  readonly namespace: string;
-  readonly name: string;
 }

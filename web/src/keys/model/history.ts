@@ -11,6 +11,9 @@ export function deedOf(entry: Entry) {
   if (action === 'read') {
     return 'onlyRead';
   }
+  if (entry.isPurge === true) {
+    return `${outcome}_purge` as const;
+  }
   if (outcome !== 'applied') {
     return `${outcome}_${action}` as const;
   }

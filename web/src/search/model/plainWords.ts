@@ -9,6 +9,7 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/\b(?:in the )?(?:last|past) (?:week|7 days)\b|最近一周/i, 'since:7d'],
   [/\btoday\b|今天/i, 'since:today'],
   [/\b(?:went )?wrong\b|出错/i, 'is:wrong'],
+  [/\bpurge[ds]?\b|清除/i, 'is:purge'],
   [/\bfail(?:ed|ures?)\b|失败/i, 'state:failed'],
   [/\binvalid\b|无效/i, 'state:invalid'],
   [/\brejected\b|被拒绝/i, 'state:rejected'],

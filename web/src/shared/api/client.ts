@@ -229,6 +229,7 @@ export const paths = {
   statistics: (query: StatisticsQuery) => `${api()}/statistics${search(query)}`,
   keys: (query: Query) => `${api()}/keys${search(query)}`,
   keyHistory: (query: Query) => `${api()}/keys/history${search(query)}`,
+  purgesCsv: (query: TraceListQuery) => `${api()}/purges.csv${search(query)}`,
   keyHistoryCsv: (query: Query) => `${api()}/keys/history.csv${search(query)}`,
   provenance: (txId: string, channel: string, direction: string) =>
     `${api()}/traces/${encodeURIComponent(txId)}/provenance${search({ channel, direction })}`,

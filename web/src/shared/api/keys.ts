@@ -7,6 +7,8 @@ export interface KeySearch {
   readonly channel?: string | undefined;
   readonly chaincode?: string | undefined;
   readonly prefix: string;
+  /** `true` adds the endorsement policy of each key. */
+  readonly policies?: string | undefined;
 }
 
 /** The position at which a list continues: which prefix, and which key. */
