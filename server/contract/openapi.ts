@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { PolicyRule } from '#trace/record/recordedNetwork.ts';
 import { Identity } from '#trace/record/identity.ts';
 import { ReadWriteSummary } from '#trace/record/record.ts';
 import { Commit, Edge, Finding, PolicyResult, Stages } from '#trace/trace.ts';
@@ -79,6 +80,8 @@ const TAGS: Readonly<Record<Operation['tag'], string>> = {
 
 /** Named schemas that several responses share. */
 const SHARED = {
+  // A recursive schema needs a name, so that it can refer to itself.
+  PolicyRule,
   TraceSummary,
   Incident,
   IncidentSummary,

@@ -9,6 +9,13 @@ export function definitionBefore(definitions: Definitions, chaincode: string, bl
   const own = definitions.filter(({ value }) => value.name === chaincode);
   const known = own.findLast((one) => one.block < block);
   const next = own.find((one) => one.block >= block);
-  // If the next known definition skips a sequence number, a block that was not collected may already have replaced this one.
-  return known === undefined || (next?.value.sequence ?? 0) > known.value.sequence + 1 ? null : known;
+  return known && unlessSuperseded(known.value, next?.value) ? known : null;
+}
+
+/** If the next known version skips a sequence number, a block that was not read may already have replaced this version. */
+export function unlessSuperseded<T extends { readonly sequence: number }>(
+  known: T | null,
+  next: T | undefined,
+): T | null {
+  return known !== null && next !== undefined && next.sequence > known.sequence + 1 ? null : known;
 }

@@ -1,3 +1,4 @@
+import { definitionBefore, unlessSuperseded } from '../keys/definitionBefore.ts';
 import { DEFINITIONS } from '../keys/recordedKeys.ts';
 import type { Identity } from '../record/identity.ts';
 import type { FtlFields, ReadWriteSummary } from '../record/record.ts';
@@ -75,10 +76,7 @@ export function definitionInForce(
   const { network, channel, readWriteSets = [] } = question;
   const definedIn =
     chaincode === question.chaincode ? question.definedIn : definitionRead({ readWriteSets, chaincode });
-  const latest = unlessSuperseded(
-    network.definition(channel, chaincode, number),
-    network.definitions(channel).find((one) => one.value.name === chaincode && one.block >= number)?.value,
-  );
+  const latest = definitionBefore(network.definitions(channel), chaincode, number)?.value ?? null;
   if (typeof definedIn !== 'number') {
     return latest;
   }
@@ -103,11 +101,6 @@ export function definitionRead(read: {
 
 /** The key of `_lifecycle` that every definition of a chaincode writes. */
 export const sequenceKey = (chaincode: string): string => `namespaces/fields/${chaincode}/Sequence`;
-
-/** If the next known version skips a sequence number, a block that was not read may already have replaced this version. */
-function unlessSuperseded<T extends { readonly sequence: number }>(known: T | null, next: T | undefined): T | null {
-  return known !== null && next !== undefined && next.sequence > known.sequence + 1 ? null : known;
-}
 
 /** The last block that changed the chaincode's definition between the endorsement and the commit; null if none is known. */
 function replacedIn({ network, channel, chaincode, block, definedIn }: PolicyQuestion): number | null {

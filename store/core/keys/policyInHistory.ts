@@ -49,11 +49,8 @@ export function* policyInHistory(
   const gaps: KeyGap[] = [];
   let doubt: PolicyGap | undefined;
   const found = (policy: KeyPolicy): KeyPolicy => (doubt === undefined ? policy : { ...policy, gap: doubt });
-  const noteGapsAfter = (version: Position | null, hasExpired = false) => {
-    const after = gaps
-      .filter((gap) => gap.after?.block === version?.block && gap.after?.index === version?.index)
-      // The expiry explains why a later transaction found no such key.
-      .filter((gap) => !(hasExpired && gap.kind === 'version' && gap.version === null));
+  const noteGapsAfter = (version: Position | null) => {
+    const after = gaps.filter((gap) => gap.after?.block === version?.block && gap.after?.index === version?.index);
     doubt ??= after.length === 0 ? undefined : policyGapOf(after);
   };
   /** A transaction that set only the policy. That has no effect unless the key exists, which an earlier write must show. */
@@ -63,8 +60,8 @@ export function* policyInHistory(
     const page = yield* keyHistory(rows, { ...name, before, only: 'versions', limit, cursor }, view);
     gaps.push(...page.gaps);
     for (const version of page.items) {
+      noteGapsAfter(version);
       const hasExpired = typeof blockToLive === 'number' && expiryBlock(version.block, blockToLive) < neededIn;
-      noteGapsAfter(version, hasExpired);
       if (version.action === 'delete' || hasExpired || (setter ?? version).policy?.change === 'removed') {
         return found(NO_KEY_POLICY);
       }
