@@ -33,9 +33,9 @@ export function policyLines({ policy, endorsers }: Trace, names: ReadonlyMap<str
   ];
 }
 
+const by = (txId: string | null) => (txId === null ? '' : ` by ${txId.startsWith('block:') ? txId : txId.slice(0, 8)}`);
+
 function originOf({ setBy, changedBy }: AppliedPolicy): string[] {
-  const by = (txId: string | null) =>
-    txId === null ? '' : ` by ${txId.startsWith('block:') ? txId : txId.slice(0, 8)}`;
   return [
     ...(setBy === null ? [] : [`Set${by(setBy.txId)} in block ${setBy.block}.`]),
     ...(changedBy?.txId ? [`${changedBy.isCertain ? 'Changed' : 'Perhaps changed'}${by(changedBy.txId)}.`] : []),

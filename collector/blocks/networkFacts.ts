@@ -73,7 +73,10 @@ function applicationPolicies(config: ConfigView): NonNullable<ChannelConfig['app
     const policy = catching(ProtoError, () => config.policy(path), null);
     return policy === null
       ? []
-      : { path: printable(path), expression: printable(policy.expression), ...(policy.rule && { rule: policy.rule }) };
+      : Object.assign(
+          { path: printable(path), expression: printable(policy.expression) },
+          policy.rule && { rule: policy.rule },
+        );
   });
 }
 

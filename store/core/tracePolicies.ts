@@ -19,9 +19,7 @@ import { load, type Task, together } from './task.ts';
 /** Looks up the policies that the keys of a transaction have of their own. */
 export function* loadOwnPolicies(rows: Rows, { own, context: { channel } }: Evidence): Task<OwnPolicies> {
   const records = own.map(({ record }) => record);
-  const [ftl] = inOrderOfPreference(records).filter(
-    ({ rw_sets: sets, code }) => sets !== undefined && code !== undefined,
-  );
+  const ftl = inOrderOfPreference(records).find(({ rw_sets: sets, code }) => sets !== undefined && code !== undefined);
   const at = ftl ? { block: ftl.block!.number, index: ftl.tx_index! } : null;
   const { reads, writes } = recordedKeys(ftl ?? {});
   const policies = new KeyPolicies(rows, channel, at ?? { block: END / POSITIONS - 1, index: 0 });

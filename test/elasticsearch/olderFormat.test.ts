@@ -228,7 +228,7 @@ it('corrects a format 6 summary that includes a log line of another month, and d
 });
 
 it.each([
-  ['keeps the summaries of a format 7 store that needs no repair', false],
+  ['rebuilds the summaries of a format 7 store, and gives the same answers', false],
   ['rebuilds the summaries of a format 7 store if they lack the field `dependence`', true],
 ])('%s', async (_, lacksDependence) => {
   const place = newPlace();
@@ -238,7 +238,7 @@ it.each([
   await before.close();
   await (lacksDependence ? makeOlder : setFormat)(place.prefix, 7);
   const store = await place.open();
-  expect((await store.refresh()).refreshed > 0).toBe(lacksDependence);
+  expect((await store.refresh()).refreshed).toBeGreaterThan(0);
   expect(await readEverything(store)).toEqual(expected);
 });
 

@@ -8,7 +8,7 @@ import type { TraceStore } from '#store/traceStore.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
 import { endorsersIn, SHARING_PEERS } from '../kit/trace/sharedNames.ts';
-import { expectPoliciesAfterSecondImport } from '../kit/trace/upgradedPolicies.ts';
+import { policiesAfterSecondImport } from '../kit/trace/upgradedPolicies.ts';
 import { askCluster } from './askCluster.ts';
 import { contentsOf } from './contents.ts';
 import { newPlace, type StorePlace } from './freshStore.ts';
@@ -108,7 +108,8 @@ test.each([
 
 test('says what to import for the policies in a store of 0e3809c3, and knows them after that import', async () => {
   const { place } = await released(8);
-  await expectPoliciesAfterSecondImport(await place.open());
+  const { upgraded, fresh } = await policiesAfterSecondImport(await place.open());
+  expect(upgraded).toEqual(fresh);
 });
 
 test('leaves an older store unchanged for commands that only read, and says when a writer converts it', async () => {
@@ -192,13 +193,6 @@ test('rejects writes while the cluster refuses the conversion, and converts the 
   });
   await blockWrites(place, false);
   expect(await store.append(records)).toEqual({ added: 1, known: 0 });
-  expect(await formatOf(place)).toBe(SCHEMA_VERSION);
-});
-
-test('does not repeat the repair of shared names in a format 7 store that is marked as repaired', async () => {
-  const { place } = await released(7);
-  await askCluster('PUT', `${place.prefix}-state/_doc/shared-names`, { kind: 'shared-names' });
-  expect(await (await place.open()).refresh()).toMatchObject({ refreshed: 0, remaining: 0 });
   expect(await formatOf(place)).toBe(SCHEMA_VERSION);
 });
 

@@ -1,4 +1,7 @@
 import type { Outdated } from './rebuild.ts';
 
-/** The summaries of format 9 index the marks of policies and purges, which only a transaction's records can supply. */
+/**
+ * Converts the formats 7 and 8. Their summaries lack the marks of policies and purges, which only the records can supply. Those of format 7
+ * may also lack `readBasis` and `dependence`, or merge nodes that share a common name.
+ */
 export const toFormat9 = async (): Promise<Outdated> => 'summaries';

@@ -4,7 +4,6 @@ import { SCHEMA_VERSION } from '../indices.ts';
 import { BLOCK_MAPPING, CONTENTS_MAPPING, recordMapping, SUMMARY_MAPPING } from '../mappings.ts';
 import { toFormat6 } from './format6.ts';
 import { toFormat7 } from './format7.ts';
-import { toFormat8 } from './format8.ts';
 import { toFormat9 } from './format9.ts';
 import { type Outdated, startRebuild } from './rebuild.ts';
 
@@ -15,7 +14,6 @@ import { type Outdated, startRebuild } from './rebuild.ts';
 export const STEPS: readonly { readonly format: number; run(cluster: Cluster): Promise<Outdated> }[] = [
   { format: 6, run: toFormat6 },
   { format: 7, run: toFormat7 },
-  { format: 8, run: toFormat8 },
   { format: 9, run: toFormat9 },
 ];
 

@@ -21,7 +21,7 @@ import { needs } from '#test/kit/setup/needs.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { temporaryFolder, type TemporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { downgradeStore, unpackStore, WITHOUT_SUMS } from '#test/kit/trace/olderStore.ts';
-import { expectPoliciesAfterSecondImport } from '#test/kit/trace/upgradedPolicies.ts';
+import { policiesAfterSecondImport } from '#test/kit/trace/upgradedPolicies.ts';
 import { unprivileged } from '#test/kit/unprivileged.ts';
 import { exampleRecords } from '../../conformance/exampleRecords.ts';
 import { readEverything } from '../../conformance/readEverything.ts';
@@ -167,7 +167,8 @@ describe.each(RELEASES)('a store of $commit', ({ vector, format, digest }) => {
 
 test('says what to import for the policies in a store of 0e3809c3, and knows them after that import', async () => {
   unpackStore('sqlite-9', path);
-  await expectPoliciesAfterSecondImport(await open());
+  const { upgraded, fresh } = await policiesAfterSecondImport(await open());
+  expect(upgraded).toEqual(fresh);
 });
 
 test.each(['sqlite-7-imported', 'sqlite-8'])('keeps each byte of the hash-chained records in %s', async (vector) => {
