@@ -5,7 +5,11 @@ type Paint = (style: 'green' | 'red' | 'dim', text: string) => string;
 const INDENT = ' '.repeat(11);
 
 /** The lines about a transaction's endorsement policies. A chaincode's policy that applied alone needs only the first. */
-export function policyLines({ policy, endorsers }: Trace, names: ReadonlyMap<string, string>, paint: Paint): string[] {
+export function policyLines(
+  { policy, endorsers, chaincode: called }: Trace,
+  names: ReadonlyMap<string, string>,
+  paint: Paint,
+): string[] {
   const { expression, satisfied, satisfiedBy, reason, applied = [], evaluated } = policy;
   if (expression === null && satisfied === null && applied.length === 0) {
     return [];
@@ -22,18 +26,37 @@ export function policyLines({ policy, endorsers }: Trace, names: ReadonlyMap<str
       one.changedBy?.isCertain === true
         ? paint('red', 'changed in this block')
         : resultOf(one.satisfied, one.satisfiedBy);
-    const missing = one.missing.length === 0 ? '' : `; no endorsement of ${one.missing.join(', ')}`;
+    const missing =
+      one.missing.length === 0 ? '' : `; no ${isUsedUp(one) ? 'further ' : ''}endorsement of ${one.missing.join(', ')}`;
     const head = `${one.expression ?? '(policy unknown)'}: ${result}${missing}`;
-    return [`${INDENT}· ${head}`, `${INDENT}  ${paint('dim', [one.reason, ...originOf(one)].join(' '))}`];
+    return [
+      `${INDENT}· ${head}`,
+      `${INDENT}  ${paint('dim', [one.reason, ...(one.kind === 'chaincode' || [called, null].includes(one.chaincode) ? [] : [`It is in the chaincode ${one.chaincode}.`]), ...originOf(one)].join(' '))}`,
+    ];
   };
+  const advice =
+    policy.applied === undefined
+      ? [
+          INDENT +
+            paint(
+              'dim',
+              'FTL needs a peer’s copy of this block, and of the block that defines the chaincode. Import them to see the policies.',
+            ),
+        ]
+      : [];
   const isPlain = applied.length === 1 && applied[0]!.kind === 'chaincode' && applied[0]!.isAssumed !== true;
   return [
     `policy     ${expression ?? '(expression unknown)'}: ${resultOf(satisfied, satisfiedBy)}${notNeeded}${why}`,
+    ...advice,
     ...(isPlain ? originOf(applied[0]!).map((line) => INDENT + paint('dim', line)) : applied.flatMap(linesOf)),
   ];
 }
 
 const by = (txId: string | null) => (txId === null ? '' : ` by ${txId.startsWith('block:') ? txId : txId.slice(0, 8)}`);
+
+/** Whether a missing principal has an endorsement, which another part of the policy has taken. */
+const isUsedUp = ({ missing, parts = [] }: AppliedPolicy): boolean =>
+  parts.some(({ principal = '', satisfied }) => satisfied && missing.includes(principal));
 
 function originOf({ setBy, changedBy }: AppliedPolicy): string[] {
   return [

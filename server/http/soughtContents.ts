@@ -37,7 +37,9 @@ export function withoutSought(parameters: object, isTextSought: boolean): Record
 /** Like `withoutSought`, for the query string of a URL. A query without search values is returned unchanged. */
 export function queryWithoutSought(query: string, isTextSought: boolean): string {
   const parameters = parse(query, '&', '=', { maxKeys: 0 });
-  const kept = stringify(withoutSought(parameters, isTextSought) as ParsedUrlQueryInput);
+  // A key that is asked for without its collection may be private too. The log does not need it, unlike the audit trail.
+  const key = 'key' in parameters && 'chaincode' in parameters && { key: OMITTED };
+  const kept = stringify({ ...withoutSought(parameters, isTextSought), ...key } as ParsedUrlQueryInput);
   return kept === stringify(parameters) ? query : kept;
 }
 

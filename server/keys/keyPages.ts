@@ -15,7 +15,7 @@ import type { TraceReader } from '#trace/reader.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { given } from '../http/given.ts';
 import { chooseName, possibleNames } from './keyNames.ts';
-import { policyOfKey } from './policyOfKey.ts';
+import { blocksMissingSinceDefinition, policyOfKey } from './policyOfKey.ts';
 import { privateDataOf, privateFieldsOf } from './privateData.ts';
 import type { DescribedGap, KeyChangeEntry, KeyHistoryPage, KeyHistoryQuery, KeyValue } from './schemas.ts';
 import { type ReadContents, type Writer, writtenValues } from './writtenValues.ts';
@@ -48,7 +48,7 @@ async function withState(
     store.channelHistory(name.channel),
     store.keyPolicies(name.channel, [name], end),
   ]);
-  const definitions = history?.definitions ?? [];
+  const [definitions, next] = [history?.definitions ?? [], end?.block ?? Infinity];
   const privateData = name.collection === undefined ? undefined : await privateDataOf(store, definitions, name, end);
   const all = await describeEntries(read, definitions, name, version === null ? entries : [...entries, version]);
   const head: z.output<typeof KeyValue> = {
@@ -57,7 +57,7 @@ async function withState(
     version: all[entries.length] ?? null,
     isCertain: gaps.length === 0 && privateData?.state !== 'unknown',
     ...given({ privateData }),
-    policy: policyOfKey(history, name, own!, end?.block ?? Infinity),
+    policy: policyOfKey(history, name, own!, next, await blocksMissingSinceDefinition(store, history, name, next)),
     contents: contentsState(read, name, all),
     gaps: gaps.map(describeGap),
   };

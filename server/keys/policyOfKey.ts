@@ -2,8 +2,10 @@ import type { z } from 'zod';
 import { implicitOwner } from '#base/implicitCollections.ts';
 import { definitionBefore } from '#trace/keys/definitionBefore.ts';
 import type { KeyName } from '#trace/keys/keyHistory.ts';
-import { type KeyPolicy, policyGapText } from '#trace/keys/keyPolicy.ts';
+import { type KeyPolicy, type PolicyGap, policyGapText } from '#trace/keys/keyPolicy.ts';
 import { DEFINITIONS } from '#trace/keys/recordedKeys.ts';
+import { sequenceKey } from '#trace/policies/definitionInForce.ts';
+import type { TraceReader } from '#trace/reader.ts';
 import { implicitRequirement, LIFECYCLE_POLICY, requirementOf } from '#trace/policies/requirement.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
@@ -35,6 +37,10 @@ const TEXTS = defineTexts('policyOfKey', {
     '{expression}, unless the key has a policy of its own. {gap}',
     '{expression}，除非该键有自己的策略。{gap}',
   ],
+  mayBeReplaced: [
+    '{policy} A later definition of the chaincode may have replaced this policy. {gap}',
+    '{policy}该链码之后的定义可能已替换此策略。{gap}',
+  ],
   plugin: [
     '{policy} The chaincode’s validation plugin {plugin} may apply other rules.',
     '{policy}该链码的验证插件 {plugin} 可能采用其他规则。',
@@ -46,19 +52,50 @@ type Source = Pick<Described, 'source' | 'expression'>;
 
 const UNKNOWN: Source = { source: 'unknown', expression: null };
 
-/** The endorsement policy that a transaction in a block must satisfy to change a key. */
-export function policyOfKey(history: ChannelHistory | null, name: KeyName, own: KeyPolicy, block: number): Described {
-  const { expression, setBy, gap } = own;
+/** The endorsement policy that a transaction in a block must satisfy to change a key. @param sinceDefinition the result of `blocksMissingSinceDefinition` */
+export function policyOfKey(
+  history: ChannelHistory | null,
+  name: KeyName,
+  own: KeyPolicy,
+  block: number,
+  sinceDefinition?: PolicyGap,
+): Described {
+  const { expression, setBy } = own;
   const hasOwn = expression !== null || setBy !== undefined;
   const policy = hasOwn ? ({ source: 'key', expression } as const) : inheritedPolicy(history, name, block);
   const plugin = definitionBefore(history?.definitions ?? [], name.namespace, block)?.value.validation_plugin;
-  const text = textOf(policy, own);
+  const isDefined = !hasOwn && implicitOwner(name.collection ?? '') === null && policy.expression !== null;
+  const replaced = isDefined && own.gap === undefined ? sinceDefinition : undefined;
+  const [gap, known] = [own.gap ?? replaced, textOf(policy, own)];
+  const text = replaced ? TEXTS.mayBeReplaced({ policy: known, gap: policyGapText(replaced) }) : known;
   return {
     ...policy,
     isCertain: gap === undefined && policy.expression !== null,
     ...given({ setBy, gap }),
     ...messageOf(plugin === undefined ? text : TEXTS.plugin({ policy: text, plugin })),
   };
+}
+
+/** The blocks before `block` that were not collected, and may have redefined a chaincode. Undefined if there are none. */
+export async function blocksMissingSinceDefinition(
+  store: TraceReader,
+  history: ChannelHistory | null,
+  { channel, namespace }: Pick<KeyName, 'channel' | 'namespace'>,
+  block: number,
+): Promise<PolicyGap | undefined> {
+  const definitions = history?.definitions ?? [];
+  const last = definitionBefore(definitions, namespace, block);
+  // `definitionBefore` has checked that the sequence of a later definition follows directly.
+  if (last === null || definitions.some((one) => one.value.name === namespace && one.block >= block)) {
+    return undefined;
+  }
+  const name = { channel, namespace: DEFINITIONS, key: sequenceKey(namespace) };
+  const { gaps } = await store.keyState(name, block === Infinity ? undefined : { block, index: 0 });
+  const missing = gaps.filter(({ lastBlock = 0 }) => lastBlock > last.block);
+  const firstBlock = Math.max(last.block + 1, Math.min(...missing.map((gap) => gap.firstBlock!)));
+  return missing.length === 0
+    ? undefined
+    : { kind: 'blocks', firstBlock, lastBlock: Math.max(...missing.map((gap) => gap.lastBlock!)) };
 }
 
 function inheritedPolicy(history: ChannelHistory | null, { namespace, collection }: KeyName, block: number): Source {

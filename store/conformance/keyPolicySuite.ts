@@ -154,6 +154,29 @@ export function keyPolicySuite(newStore: NewStore): void {
       expect(await told(store, ['a'], undefined, view)).toEqual(['A set-a hidden']);
     });
 
+    it('is not certain for a key that is cut, or whose value may be among the unlisted writes of its setter', async () => {
+      const [long, listed] = [`${'k'.repeat(512)}…`, Array.from({ length: 100 }, (_, n) => `a${100 + n}`)];
+      const wide = {
+        ...setter('wide', 'z', 'A'),
+        sets: [{ ...writes(...listed), metadata_writes: [{ key: 'z' }], truncated: true }],
+      };
+      const store = await storeWith(block(1, [setter('long', long, 'A'), wide]));
+      expect(await told(store, [long, 'z'])).toEqual(['none limit', 'A wide limit']);
+    });
+
+    it('has no effect on a private key that has expired', async () => {
+      const alone = { ...secret('late', ['k'], 'B'), sets: secret('', []).sets! };
+      const store = await storeWith(
+        block(1, [secret('hide', ['k'])]),
+        block(2, [write('a', 'a')]),
+        block(3, [write('b', 'b')]),
+        block(4, [alone]),
+      );
+      expect(await told(store, [inShort('k')])).toEqual(['none']);
+      const [entry] = (await store.keyHistory({ channel, ...inShort('k') })).items;
+      expect(entry).toMatchObject({ action: 'policy', followsPrevious: true, previous: { hasExpired: true } });
+    });
+
     it('is unknown if an earlier release collected the block, until the block is imported again', async () => {
       const txs = [setter('public', 'a', 'A'), secret('private', ['b'])];
       const store = await storeWith(

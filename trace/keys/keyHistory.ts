@@ -48,7 +48,12 @@ export const KeyEntry = KeyTransaction.extend({
   /** The version that the transaction read (`block:position`). Null if it found no such key, and absent if it did not read the key. */
   read: z.string().nullable().optional(),
   /** The last known write or deletion before this entry. For a failed attempt, it is the state at validation, not the version read. */
-  previous: Position.extend({ txId: z.string(), isDelete: z.boolean() }).nullable(),
+  previous: Position.extend({
+    txId: z.string(),
+    isDelete: z.boolean(),
+    /** That write was to a private key, and had expired before this entry. */
+    hasExpired: z.literal(true).optional(),
+  }).nullable(),
   /** For a version: whether `previous` is certain to be the state before it, because no gap lies between them. */
   followsPrevious: z.boolean().optional(),
   /** For a read conflict on this key: the last transaction that changed the key after it was read. */

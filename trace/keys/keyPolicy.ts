@@ -24,7 +24,7 @@ export type PolicyWrite = z.infer<typeof PolicyWrite>;
  * - `codes`: a transaction wrote the key in a block without validation codes.
  * - `indexing`: the store has not indexed all transactions yet.
  * - `hidden`: the account does not see what other organisations wrote.
- * - `limit`: a transaction wrote more keys than FTL records, or the key has more versions than FTL examines.
+ * - `limit`: a transaction wrote more keys than FTL records, the key has more versions than FTL examines, or it is cut.
  */
 export const PolicyGap = z.object({
   kind: z.enum(['blocks', 'earlier_release', 'codes', 'indexing', 'hidden', 'limit']),
@@ -77,8 +77,8 @@ const TEXTS = defineTexts('policyGap', {
   ],
   hidden: ['Your account does not see what other organisations wrote.', '您的账户看不到其他组织写入的内容。'],
   limit: [
-    'There are more keys or versions than FTL examines. The blocks list all of them.',
-    '键或版本的数量超过了 FTL 检查的上限。区块中有全部内容。',
+    'There are more keys or versions than FTL examines, or the key is longer than FTL records. The blocks have all of them.',
+    '键或版本的数量超过了 FTL 检查的上限，或者键的长度超过了 FTL 记录的上限。区块中有全部内容。',
   ],
 });
 

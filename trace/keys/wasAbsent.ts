@@ -6,4 +6,5 @@ export const wasAbsent = ({
   previous,
   followsPrevious,
 }: Pick<KeyEntry, 'read' | 'previous' | 'followsPrevious'>): boolean =>
-  read === null || (followsPrevious === true && (previous === null || previous.isDelete));
+  read === null ||
+  (followsPrevious === true && (previous === null || previous.isDelete || previous.hasExpired === true));

@@ -49,15 +49,26 @@ export function appliedPolicies(question: Question, called: string, block: numbe
   const config = configInForce(question, block);
   const { writes } = recordedKeys({ rw_sets: sets, write_details: details });
   const policies: Applying[] = [];
-  for (const name of new Set([called, ...writes.map(({ namespace }) => namespace)])) {
+  // An earlier release did not list the private keys of which a transaction set only the policy.
+  const unrecorded = details === undefined ? sets.filter((set) => set['collections'] !== undefined) : [];
+  for (const name of new Set([called, ...[...writes, ...unrecorded].map(({ namespace }) => namespace)])) {
     const chaincode = new ChaincodeRules(question, name, block, config);
     if (name === called && chaincode.own.requirement === null) {
       return null;
     }
     const written = writes.filter(({ namespace }) => namespace === name);
-    const isCut = sets.some((set) => set.namespace === name && hasFullList(set, 'writes', details));
+    const isCut =
+      sets.some((set) => set.namespace === name && hasFullList(set, 'writes', details)) &&
+      question.ownPolicies?.withoutKeyPolicies.includes(name) !== true;
+    const unlisted: PolicyGap | null = unrecorded.some(({ namespace }) => namespace === name)
+      ? { kind: 'earlier_release', lastBlock: block }
+      : isCut
+        ? { kind: 'limit' }
+        : null;
     policies.push(
-      ...(sets.length === 0 ? [assumed(chaincode.own, chaincode.mayHaveOthers)] : chaincode.applyingTo(written, isCut)),
+      ...(sets.length === 0
+        ? [assumed(chaincode.own, chaincode.mayHaveOthers)]
+        : chaincode.applyingTo(written, unlisted)),
     );
   }
   return { policies, config, lacksWrites: sets.length === 0 };
@@ -102,8 +113,8 @@ class ChaincodeRules {
     return ownPolicies?.withOwnPolicies.includes(this.#name) === true || new Set(results).size > 1;
   }
 
-  /** @param isCut whether the record lists only some of the written keys */
-  applyingTo(written: readonly KeyInChannel[], isCut: boolean): Applying[] {
+  /** @param unlisted why the record may lack written keys that have a policy; null if it lacks none */
+  applyingTo(written: readonly KeyInChannel[], unlisted: PolicyGap | null): Applying[] {
     if (this.own.plugin !== undefined) {
       return [this.own];
     }
@@ -122,11 +133,10 @@ class ChaincodeRules {
     const others = choose(hasOwn).flatMap(({ level, policy }) =>
       level === 'key' || isListed(policy) ? [] : assumed(policy, true),
     );
-    const mayHaveMore = isCut && this.#question.ownPolicies?.withoutKeyPolicies.includes(this.#name) !== true;
-    const unlisted = mayHaveMore
-      ? [{ ...this.#keyEntry({ namespace: this.#name, key: '' }, NOT_LOOKED_UP), keys: [] }]
-      : [];
-    return [...joinKeys(certain.map(({ policy }) => policy)), ...unlisted, ...others];
+    // The chaincode's policy applies to a transaction without writes, so it is in doubt if there may be unlisted writes.
+    const listed = certain.map(({ policy, key }) => assumed(policy, key === null && unlisted !== null));
+    const more = unlisted && this.#keyEntry({ namespace: this.#name, key: '' }, { expression: null, gap: unlisted });
+    return [...joinKeys(listed), ...(more ? [{ ...more, keys: [] }] : []), ...others];
   }
 
   #ofKey(key: KeyInChannel): KeyPolicy {

@@ -181,6 +181,16 @@ describe('judgePolicy', () => {
     });
   });
 
+  test('draws no conclusion from an earlier release’s record with a collection, which may lack a written key', () => {
+    const collections = [{ name: 'prices', reads: [], writes: [] }];
+    const readWriteSets = [{ namespace: 'basic', reads: [], writes: [], collections }];
+    expect(judge({ readWriteSets, writeDetails: [] }).evaluated).toBe(true);
+    expect(judge({ readWriteSets })).toMatchObject({
+      evaluated: null,
+      applied: [{ isAssumed: true }, { gap: { kind: 'earlier_release', lastBlock: 4 } }],
+    });
+  });
+
   test('gives no policy result for a configuration transaction', () => {
     expect(judge({ type: 'CONFIG', code: 'VALID' })).toMatchObject({ satisfied: null });
   });

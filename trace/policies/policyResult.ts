@@ -122,9 +122,7 @@ function judgeAll(
   return {
     expression,
     satisfied,
-    satisfiedBy: idsOf(
-      needed ?? (satisfied === true && requirements.some(({ rule }) => rule) ? endorsers : counting(policies)),
-    ),
+    satisfiedBy: idsOf(needed ?? (satisfied === true ? endorsers : counting(policies))),
     ...(text && { text }),
     ...(plugin !== undefined && { plugin }),
     ...(parts.length > 0 && { parts }),

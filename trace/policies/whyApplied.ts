@@ -33,7 +33,7 @@ const TEXTS = defineTexts('whyApplied', {
     '键 {key} 和另外 {count} 个键',
     'the key {key} and {count} other key',
   ],
-  inCollection: ['{keys} in {collection}', '{collection} 中的{keys}'],
+  inCollection: ['{keys} in {collection}', '集合 {collection} 中的{keys}'],
   someKey: ['a key', '一个键'],
   key: ['The transaction writes {keys}, which has its own policy.', '该交易写入了{keys}，该键有自己的策略。'],
   keys: ['The transaction writes {keys}, which have their own policy.', '该交易写入了{keys}，这些键有自己的策略。'],

@@ -64,7 +64,7 @@ Exit status: 0, even if nothing was purged; 1 for an invalid filter; 2 if purges
 function drawPurges(purges: readonly Purge[]): string {
   return purges.length === 0
     ? 'No purges were found in the collected blocks.\n'
-    : `${textTable([HEADINGS, ...purges.map(cellsOf)])}A block proves the order to purge, not that a peer obeyed.\n`;
+    : `${textTable([HEADINGS, ...purges.map(cellsOf)])}These are the purges in the collected blocks. A block proves the order to purge, not that a peer obeyed.\n`;
 }
 
 const cellsOf = ({ block, time, txId, code, creator, channel, chaincode, collection, keyHash }: Purge): string[] => [

@@ -73,7 +73,11 @@ export function* gapsOf(
     const [after = null, before = null] = [stretch.earlier, stretch.later].map(
       (one) => one && positionOf(one.transaction),
     );
-    return (byStretch.get(stretch) ?? []).map((gap) => Object.assign(gap, { after, before }));
+    // The record of a version lists only its policy if the write of the value is beyond the listed keys.
+    const { later } = stretch;
+    const own =
+      later?.action === 'policy' && mayHaveUnlistedWrite(later.set, key.name) ? counted('truncated', [later]) : [];
+    return [...own, ...(byStretch.get(stretch) ?? [])].map((gap) => Object.assign(gap, { after, before }));
   });
 }
 

@@ -1,5 +1,5 @@
 import type { KeyEntry, KeyGap, KeyHistory, KeyHistoryQuery, KeyName } from '#trace/keys/keyHistory.ts';
-import { blockToLiveOf } from '#trace/keys/privateLifetime.ts';
+import { blockToLiveOf, expiryBlock } from '#trace/keys/privateLifetime.ts';
 import { all, ALWAYS, type Condition } from '#trace/search/condition.ts';
 import { shownBy, shownWhole, type View } from '#trace/search/view.ts';
 import { foreignCursor, readCursor, writeCursor } from '../cursor.ts';
@@ -69,7 +69,7 @@ export function* keyHistory(rows: Rows, query: KeyHistoryQuery, view?: View): Ta
   const gaps = yield* gapsOf(rows, { ...key, isLimited: hidesKeys(view), blockToLive }, stretches, readers);
   const afterGap = new Set(stretches.filter((_, n) => gaps[n]!.length > 0).map(({ later }) => later));
   return {
-    items: page.map((user, n) => entryOf(user, earlierOf[n]!, afterGap.has(user))),
+    items: page.map((user, n) => entryOf(user, earlierOf[n]!, afterGap.has(user), blockToLive)),
     next: found.length > limit ? writeCursor(['key', page.at(-1)!.place]) : null,
     gaps: gaps.toSpliced(1, 0, attemptGaps).flat(),
   };
@@ -81,6 +81,7 @@ function entryOf(
   user: KeyUser,
   { version, value }: { readonly version: KeyUser | null; readonly value: KeyUser | null },
   isAfterGap: boolean,
+  blockToLive: number,
 ): KeyEntry {
   const { transaction, place: _place, set: _set, ...use } = user;
   const { read } = use;
@@ -91,6 +92,8 @@ function entryOf(
     block: value.transaction.block,
     index: value.transaction.index,
     isDelete: isAbsent,
+    ...(!isAbsent &&
+      expiryBlock(version!.transaction.block, blockToLive) < transaction.block && { hasExpired: true as const }),
   };
   const entry = { ...transaction, ...use, previous };
   if (code === 'VALID') {

@@ -1,6 +1,7 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import type { KeyName, KeyTransaction, Position } from '#trace/keys/keyHistory.ts';
 import { OWN_POLICIES_MARK, policyMark, UNRECORDED_MARK } from '#trace/keys/keyMarks.ts';
+import { isCutKey } from '#trace/keys/keyParts.ts';
 import { type KeyPolicy, NO_KEY_POLICY, type PolicyGap } from '#trace/keys/keyPolicy.ts';
 import { blockToLiveOf } from '#trace/keys/privateLifetime.ts';
 import type { View } from '#trace/search/view.ts';
@@ -112,6 +113,10 @@ export class KeyPolicies {
     const gap = name.collection === undefined ? marks.gap : marks.privateGap;
     if (!marks.hasOwnPolicies && gap === null) {
       return NO_KEY_POLICY;
+    }
+    // Such a key shares its history with all keys that begin alike.
+    if (isCutKey(name.key)) {
+      return { expression: null, gap: { kind: 'limit' } };
     }
     const key = shownKey(name, this.#view);
     // A key that was deleted earlier in the block still has its policy.

@@ -61,6 +61,10 @@ export function* policyInHistory(
     gaps.push(...page.gaps);
     for (const version of page.items) {
       noteGapsAfter(version);
+      // Until that block, a transaction may have set only the policy of a private key, which an earlier release did not list.
+      if (unknown.kind === 'earlier_release' && version.block <= unknown.lastBlock! && version.action !== 'delete') {
+        doubt ??= unknown;
+      }
       const hasExpired = typeof blockToLive === 'number' && expiryBlock(version.block, blockToLive) < neededIn;
       if (version.action === 'delete' || hasExpired || (setter ?? version).policy?.change === 'removed') {
         return found(NO_KEY_POLICY);

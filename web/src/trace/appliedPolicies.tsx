@@ -23,13 +23,13 @@ export function PolicyParts({ trace, parts }: { readonly trace: Trace; readonly 
   const text = policyTexts.useText();
   return (
     <ul className="policy-parts">
-      {policyLines(trace, parts).map(({ key, depth, look, words, isGroup, endorser }) => (
+      {policyLines(trace, parts).map(({ key, depth, look, words, isGroup, isUsedUp, endorser }) => (
         <li key={key} style={{ paddingInlineStart: depth * 16 }}>
           <span className={TONES[look]}>{SYMBOLS[look]}</span> {words}
           {endorser !== null && <b title={endorser.id}> {endorser.name}</b>}
           {look === 'spare' && !isGroup && <span className="muted"> {text('partSpare')}</span>}
           {(look === 'unmet' || look === 'absent') && !isGroup && (
-            <span className={TONES[look]}> {text('partMissing')}</span>
+            <span className={TONES[look]}> {text(isUsedUp ? 'partUsedUp' : 'partMissing')}</span>
           )}
         </li>
       ))}
@@ -85,6 +85,7 @@ function Policy({
     <li>
       <p>
         <span className={TONES[look]}>{look === 'open' ? '?' : SYMBOLS[look]}</span> <b>{text(`kind_${kind}`)}</b>{' '}
+        {kind !== 'chaincode' && chaincode !== null && chaincode !== trace.chaincode && `${userText(chaincode)} / `}
         {kind === 'key'
           ? keys.slice(0, MAX_KEYS).map((name) => (
               <span key={name}>

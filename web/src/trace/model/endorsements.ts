@@ -26,6 +26,8 @@ export interface PolicyLine {
   readonly words: string;
   /** Whether it has further lines below it. */
   readonly isGroup: boolean;
+  /** Whether another line with the same principal has an endorsement. */
+  readonly isUsedUp: boolean;
   /** The endorser that satisfies this line of the policy. */
   readonly endorser: { readonly id: string; readonly name: string } | null;
 }
@@ -40,6 +42,7 @@ export function policyLines(trace: Trace, parts: readonly Part[] = trace.policy.
       look: lookOf(part, trace, parts[0]?.satisfied === true),
       words: wordsOf(part),
       isGroup: part.principal === undefined,
+      isUsedUp: parts.some((other) => other.endorser !== undefined && other.principal === part.principal),
       endorser: id === undefined ? null : { id, name: names.get(id) ?? id },
     };
   });

@@ -23,6 +23,7 @@ export const policyTexts = definePageTexts('tracePolicy', {
   partPrincipal: ['{organisation}, {role}', '{organisation}，{role}'],
   partSpare: ['not needed', '不需要'],
   partMissing: ['no endorsement', '没有背书'],
+  partUsedUp: ['no further endorsement', '没有更多背书'],
   answers: ['What the endorsers answered', '背书节点的响应'],
   answerInBlock: ['signed, known only from the block', '已签名，仅从区块得知'],
   answerNone: ['no response recorded', '没有响应记录'],
