@@ -24,6 +24,7 @@ export const failedPolicy = ({ code, block }: TraceSummary): boolean =>
   code === 'ENDORSEMENT_POLICY_FAILURE' && block !== null;
 
 const UNKNOWN: Requirement = { expression: '', rule: null };
+const NEVER: Requirement = { expression: '', rule: { n: 1, rules: [] } };
 
 /** Evaluates each policy that applies under the definitions and the configuration of a block. A key counts with its last known policy. */
 function resultsOf(network: Network, { summary, written = [] }: Endorsed, block: number) {
@@ -39,12 +40,13 @@ function resultsOf(network: Network, { summary, written = [] }: Endorsed, block:
         ofChaincode: definition ? requirementOf(definition, config) : UNKNOWN,
         ofCollection(collection) {
           const owner = implicitOwner(collection);
-          const own = definition?.collections?.find((one) => one.name === collection)?.policies?.endorsement;
-          return owner === null
-            ? own
-              ? requirementOf(own, config)
-              : null
-            : (implicitRequirement(owner, config) ?? UNKNOWN);
+          if (owner !== null) {
+            return implicitRequirement(owner, config) ?? UNKNOWN;
+          }
+          const defined = definition?.collections?.find((one) => one.name === collection);
+          const own = defined?.policies?.endorsement;
+          // No client can have endorsed a write to a collection for a definition that lacks the collection.
+          return definition && !defined ? NEVER : own ? requirementOf(own, config) : null;
         },
         // No endorsements suffice for a key whose policy changed earlier in the block, so they are not what is wrong.
         ofKey: ({ own }) => (own.changedBy ? UNKNOWN : (keyRequirement(own) ?? (own.setBy ? UNKNOWN : null))),
