@@ -81,11 +81,15 @@ function Policy({
   } = policy;
   const why = serverText(policy.reason, policy.translations);
   const look = satisfied === null || gap || isAssumed ? 'open' : satisfied ? 'met' : 'unmet';
+  // The heading of a chaincode, or of a few keys, already says why the policy applies.
+  const isNamed = kind === 'chaincode' || (keys.length > 0 && keys.length <= MAX_KEYS);
+  const isEvident = isNamed && look !== 'open' && changedBy === undefined && policy.plugin === undefined;
   return (
     <li>
       <p>
         <span className={TONES[look]}>{look === 'open' ? '?' : SYMBOLS[look]}</span> <b>{text(`kind_${kind}`)}</b>{' '}
         {kind !== 'chaincode' && chaincode !== null && chaincode !== trace.chaincode && `${userText(chaincode)} / `}
+        {kind === 'key' && collection !== undefined && `${userText(collection)} / `}
         {kind === 'key'
           ? keys.slice(0, MAX_KEYS).map((name) => (
               <span key={name}>
@@ -99,7 +103,7 @@ function Policy({
         <PolicyParts trace={trace} parts={parts} />
       )}
       <p className="muted">
-        {(kind !== 'chaincode' || look === 'open') && <span lang={why.lang}>{why.text} </span>}
+        {!isEvident && <span lang={why.lang}>{why.text} </span>}
         {setBy !== null && <Origin channel={channel} words={text('setIn', { block: `${setBy.block}` })} {...setBy} />}{' '}
         {changedBy?.txId && (
           <Origin channel={channel} words={text('changedBy')} txId={changedBy.txId} block={trace.block?.number ?? 0} />

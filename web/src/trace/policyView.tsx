@@ -23,7 +23,7 @@ export function PolicyView({ trace, selected, onSelect }: ViewProps) {
       {(satisfied !== null || expression !== null || reason === null) && (
         <p>
           <b className={`${tone}-text`}>{words}</b>{' '}
-          {expression === null ? text('policyUnknown') : <code>{expression}</code>}
+          {expression === null ? text('policyUnknown') : (applied?.length ?? 1) === 1 && <code>{expression}</code>}
         </p>
       )}
       {applied !== undefined ? (

@@ -16,7 +16,7 @@ export const policyTexts = definePageTexts('tracePolicy', {
   kind_chaincode: ['Chaincode', '链码'],
   kind_collection: ['Collection', '私有数据集合'],
   kind_implicit_collection: ['Implicit collection', '隐式私有数据集合'],
-  kind_key: ['Key', '键'],
+  kind_key: ['Own policy of the key', '键自身的策略'],
   setIn: ['Set in block {block}', '设置于区块 {block}'],
   changedBy: ['Earlier transaction of this block', '本区块中较早的交易'],
   partRequired: ['{count} of these:', '满足以下 {count} 项：', '{count} of these:'],
