@@ -30,7 +30,7 @@ describe('the SQLite file', () => {
     const store = await openStore(`sqlite:${deep}`);
     await store.append(exampleRecords());
     const before = await readEverything(store);
-    expect(await store.info()).toMatchObject({ kind: 'sqlite', location: deep, schemaVersion: 9 });
+    expect(await store.info()).toMatchObject({ kind: 'sqlite', location: deep, schemaVersion: 10 });
     await store.close();
     const again = await openStore(`sqlite:${deep}`, { mustExist: true });
     expect(await readEverything(again)).toEqual(before);

@@ -35,7 +35,7 @@ test.each([
     expect(pragma(path, 'integrity_check')).toBe('ok');
     return pragma(path, 'user_version');
   });
-  expect(formats).toEqual([format, 9, 9, 9]);
+  expect(formats).toEqual([format, 10, 10, 10]);
 
   const store = await openSqliteStore(path);
   const copy = await openSqliteStore(':memory:');

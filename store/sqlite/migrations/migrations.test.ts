@@ -61,7 +61,7 @@ test('searches an older file that lacks the indexes for long histories, and adds
 test('migrates a version 1 store to the same answers as a new store with its records', async () => {
   expect(schemaVersion()).toBe(1);
   const store = await openSqliteStore(path);
-  expect(schemaVersion()).toBe(9);
+  expect(schemaVersion()).toBe(10);
   // The store is complete immediately, with states derived from the validation codes.
   expect(await store.info()).toMatchObject({ records: 555, traces: 71 });
   expect(Object.keys((await store.statistics({})).states).toSorted()).toEqual(['invalid', 'unknown', 'valid']);
@@ -140,7 +140,7 @@ test('a store of version 2 gets a journal and spans, and keeps everything else',
   expect(await reader.spans({ channel: 'mychannel', txId: LOST })).toEqual({ items: [], truncated: false });
   await reader.close();
   const store = await openSqliteStore(path);
-  expect(schemaVersion()).toBe(9);
+  expect(schemaVersion()).toBe(10);
   expect(rows()).toEqual(before);
   expect(await store.addToJournal(DECISION)).toEqual({ seq: 1, ...DECISION });
   const added = exampleSpan({ trace: traceId('a'), id: 1, txId: 'shop' });
@@ -194,7 +194,7 @@ test('a store of version 6 has no contents when it is read, and gets a table for
   const store = await openSqliteStore(path);
   await store.append([storedContents(contents)]);
   expect(await store.contents([contents])).toEqual([contents]);
-  expect(await store.info()).toMatchObject({ schemaVersion: 9, records: 556, traces: 71 });
+  expect(await store.info()).toMatchObject({ schemaVersion: 10, records: 556, traces: 71 });
   await store.close();
 });
 
@@ -278,7 +278,7 @@ test('corrects summaries that lack a read basis, in a copy when read-only and on
     expect(await rowsOf(store)).toEqual(['rejected 0', 'valid 0', 'valid 0', 'valid 1', 'valid 1']);
     await store.close();
   }
-  expect(schemaVersion()).toBe(9);
+  expect(schemaVersion()).toBe(10);
 });
 
 test('finds the contents of a version 7 store before and after they are indexed', async () => {
