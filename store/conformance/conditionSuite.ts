@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { distinct } from '#trace/findings/wording.ts';
+import { isMark } from '#trace/keys/keyMarks.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { type Searched, SHAPE_ATTRIBUTES } from '#trace/search/attributes.ts';
@@ -10,7 +11,8 @@ import { FIELDS } from '#trace/search/fields.ts';
 import { predicateOf } from '#trace/search/predicate.ts';
 import { queryCondition, type TraceConditions } from '#trace/search/traceQuery.ts';
 import { seenBy, shownWhole, type View } from '#trace/search/view.ts';
-import { keyUsesOf } from '../core/keyUses.ts';
+import { searchedKeys } from '../core/keys/searchedKeys.ts';
+import { block, MVCC } from './keyBlocks.ts';
 import { filledStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
@@ -26,7 +28,7 @@ function queriesFor(
 ): fc.Arbitrary<TraceConditions> {
   const names = traces.flatMap((trace) => [
     ...Object.values(SHAPE_ATTRIBUTES).flatMap((read) => read(trace) ?? []),
-    ...(trace.keys ?? []),
+    ...(trace.keys ?? []).filter((key) => !isMark(key)),
     trace.txId,
   ]);
   const parts = names.flatMap((name) => [
@@ -37,7 +39,7 @@ function queriesFor(
     name.slice(5, 11),
   ]);
   const texts = [...parts, ...parts.map((part) => mspIdOf(part) ?? ''), 'none', '/', '*', '%', 'cli', 'org2/client'];
-  const numbers = traces.flatMap(({ durationUs, block }) => [Math.round(durationUs ?? 0), block?.number ?? 0]);
+  const numbers = traces.flatMap((trace) => [Math.round(trace.durationUs ?? 0), trace.block?.number ?? 0]);
   const valuesFor = (name: string, { value, list }: Field): fc.Arbitrary<unknown> => {
     const candidates: readonly unknown[] = {
       boolean: [true, false],
@@ -83,6 +85,13 @@ function queriesFor(
   );
 }
 
+/** A valid and an invalid purge, so that the filter for purges selects some transactions but not all. */
+const PURGES = ['VALID', MVCC].map((code) => ({
+  id: `purge-${code}`,
+  code,
+  sets: [{ collections: [{ name: 'c', reads: [], writes: [{ key_hash: 'ab', is_delete: true, is_purge: true }] }] }],
+}));
+
 const idsOf = (traces: readonly Searched[]) => traces.map(({ traceId }) => traceId);
 
 interface Options {
@@ -95,11 +104,10 @@ interface Options {
 /** Compares a store's results with the in-memory predicate, and a query within a view with the same query on the visible data. */
 export function conditionSuite(newStore: NewStore, { records, orderers, share }: Options): void {
   it('selects the same transactions as the predicate, for random conditions and views', async () => {
-    const store = await filledStore(newStore, records);
+    const store = await filledStore(newStore, [...records, ...block(1, PURGES, 'private')]);
     const traces: Searched[] = [];
     for (const trace of (await store.traces({ limit: 1000 })).items) {
-      const uses = (await store.records(trace)).flatMap(({ record }) => keyUsesOf(record));
-      traces.push({ ...trace, keys: uses.map(({ key }) => key) });
+      traces.push({ ...trace, keys: (await store.records(trace)).flatMap(({ record }) => searchedKeys(record)) });
     }
     const select = (query: TraceConditions, among = traces) => among.filter(predicateOf(queryCondition(query)));
     const shownIn = (view: View) => {
