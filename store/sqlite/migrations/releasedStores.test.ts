@@ -215,6 +215,7 @@ test('resumes the conversions that a release of format 8 has left unfinished', a
     keys: 8,
     counts: 9,
     sharedNames: 0,
+    marks: 194,
   });
 });
 
