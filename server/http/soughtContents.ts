@@ -38,8 +38,8 @@ export function withoutSought(parameters: object, isTextSought: boolean): Record
 export function queryWithoutSought(query: string, isTextSought: boolean): string {
   const parameters = parse(query, '&', '=', { maxKeys: 0 });
   // A key that is asked for without its collection may be private too. The log does not need it, unlike the audit trail.
-  const key = 'key' in parameters && 'chaincode' in parameters && { key: OMITTED };
-  const kept = stringify({ ...withoutSought(parameters, isTextSought), ...key } as ParsedUrlQueryInput);
+  const shown = withoutSought(parameters, isTextSought) as ParsedUrlQueryInput;
+  const kept = stringify('key' in parameters && 'chaincode' in parameters ? { ...shown, key: OMITTED } : shown);
   return kept === stringify(parameters) ? query : kept;
 }
 

@@ -19,6 +19,18 @@ async function storesWith(vector: string): Promise<[embedded: TraceStore, cluste
   return [embedded, cluster];
 }
 
+const answersOf = async (store: TraceStore) => {
+  const keys = (await store.keys({ limit: 1000 })).items.filter(({ namespace }) =>
+    /^(private|secured)$/.test(namespace),
+  );
+  const { items } = await store.traces({ chaincode: ['private', 'secured'], limit: 100 });
+  return {
+    states: await Promise.all(keys.map((name) => keyValue(store, null, name, undefined))),
+    policies: await Promise.all(items.map(async (key) => (await store.trace(key))!.policy)),
+    purges: (await store.traces({ isPurge: true })).items.map(({ txId }) => txId.slice(0, 8)),
+  };
+};
+
 describe('policies and private data in whole recordings', needs('TEST_RUNS'), () => {
   test('concludes as a Go peer did under random policies', async () => {
     const [, cluster] = await storesWith('policies');
@@ -26,17 +38,6 @@ describe('policies and private data in whole recordings', needs('TEST_RUNS'), ()
   });
 
   test('answers the questions about the recorded applications as SQLite does', async () => {
-    const answersOf = async (store: TraceStore) => {
-      const keys = (await store.keys({ limit: 1000 })).items.filter(({ namespace }) =>
-        /^(private|secured)$/.test(namespace),
-      );
-      const { items } = await store.traces({ chaincode: ['private', 'secured'], limit: 100 });
-      return {
-        states: await Promise.all(keys.map((name) => keyValue(store, null, name, undefined))),
-        policies: await Promise.all(items.map(async (key) => (await store.trace(key))!.policy)),
-        purges: (await store.traces({ isPurge: true })).items.map(({ txId }) => txId.slice(0, 8)),
-      };
-    };
     const [embedded, cluster] = await Promise.all((await storesWith('fabric-applications')).map(answersOf));
     expect(embedded!.purges).toEqual(['717dfb80', 'b1c81a76']);
     expect(embedded!.states.map(({ privateData }) => privateData?.state)).toEqual(
