@@ -1,6 +1,6 @@
 import { inBatches } from '#base/inBatches.ts';
 import type { UserStore } from '#store/traceStore.ts';
-import { type KeyPolicy, MAX_KEY_POLICIES, NO_KEY_POLICY } from '#trace/keys/keyPolicy.ts';
+import { type KeyPolicy, MAX_KEY_POLICIES, NO_KEY_POLICY, NOT_LOOKED_UP } from '#trace/keys/keyPolicy.ts';
 import { isSameKey, type KeyChange, type KeyInChannel, type KeySet } from '#trace/keys/keySet.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import type { TraceSummary } from '#trace/trace.ts';
@@ -9,8 +9,6 @@ import type { TraceSummary } from '#trace/trace.ts';
 const MAX_LOOKUPS = { ofKind: 10, calls: 300, keys: 5000, atOnce: 10 };
 /** The number of keys whose present policy is looked up. */
 const MAX_GUARDED = 1000;
-
-const NOT_LOOKED_UP: KeyPolicy = { expression: null, gap: { kind: 'limit' } };
 
 type KeyedCall = TraceSummary & { readonly keys: KeySet | undefined };
 

@@ -54,6 +54,9 @@ export type KeyPolicy = z.infer<typeof KeyPolicy>;
 /** The policy of a key that certainly has none of its own. */
 export const NO_KEY_POLICY: KeyPolicy = { expression: null };
 
+/** The policy of a key that is beyond FTL's limits. */
+export const NOT_LOOKED_UP: KeyPolicy = { expression: null, gap: { kind: 'limit' } };
+
 /** Maximum number of keys in one call of `keyPolicies`. */
 export const MAX_KEY_POLICIES = 200;
 

@@ -1,6 +1,6 @@
 import { implicitOwner } from '#base/implicitCollections.ts';
 import type { Position } from '../keys/keyHistory.ts';
-import type { KeyPolicy, PolicyGap } from '../keys/keyPolicy.ts';
+import { type KeyPolicy, NO_KEY_POLICY, NOT_LOOKED_UP, type PolicyGap } from '../keys/keyPolicy.ts';
 import { isSameKey, type KeyInChannel } from '../keys/keySet.ts';
 import { DEFINITIONS, hasFullList, recordedKeys } from '../keys/recordedKeys.ts';
 import { choosePolicies } from '../record/policyChoice.ts';
@@ -41,7 +41,7 @@ export interface Applied {
   readonly lacksWrites: boolean;
 }
 
-type Question = PolicyQuestion & { readonly ownPolicies?: OwnPolicies | undefined };
+export type Question = PolicyQuestion & { readonly ownPolicies?: OwnPolicies | undefined };
 
 /** The policies that apply to a transaction when a block is validated. Null if the definition of the called chaincode is unknown. */
 export function appliedPolicies(question: Question, called: string, block: number): Applied | null {
@@ -75,8 +75,6 @@ export function appliedPolicies(question: Question, called: string, block: numbe
 }
 
 const assumed = (policy: Applying, isAssumed: boolean): Applying => (isAssumed ? { ...policy, isAssumed } : policy);
-
-const NOT_LOOKED_UP: KeyPolicy = { expression: null, gap: { kind: 'limit' } };
 
 /** The policies of one chaincode, of its collections and of its keys. */
 class ChaincodeRules {
@@ -145,7 +143,7 @@ class ChaincodeRules {
       return { expression: null, gap: earlierBlocks(this.#block) };
     }
     return ownPolicies.withoutKeyPolicies.includes(key.namespace)
-      ? { expression: null }
+      ? NO_KEY_POLICY
       : (ownPolicies.keys.find((one) => isSameKey(one, key))?.policy ?? NOT_LOOKED_UP);
   }
 

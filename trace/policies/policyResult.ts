@@ -3,7 +3,7 @@ import type { Text } from '../texts/text.ts';
 import { principalsOf } from '../topology/principals.ts';
 import type { BareAppliedPolicy, BareTrace, PolicyPart } from '../trace.ts';
 import { PASSED_POLICIES } from '../validationCodes.ts';
-import { type Applied, appliedPolicies, type Applying, type OwnPolicies } from './appliedPolicies.ts';
+import { type Applied, appliedPolicies, type Applying, type Question } from './appliedPolicies.ts';
 import { decidingBlock, type PolicyQuestion } from './definitionInForce.ts';
 import { allOf, type Endorser, isSatisfied, matches, partsOf } from './evaluate.ts';
 import { neededEndorsers, partsWithSpares } from './neededEndorsers.ts';
@@ -23,8 +23,6 @@ const TEXTS = defineTexts('policyVerdict', {
 });
 
 export type PolicyResult = BareTrace['policy'];
-
-type Question = PolicyQuestion & { readonly ownPolicies?: OwnPolicies | undefined };
 
 /** Whether the endorsement policies were satisfied, according to the peers or, if unknown, by evaluating them. */
 export function judgePolicy(question: Question): PolicyResult {

@@ -1,3 +1,4 @@
+import { CHANNEL_ENDORSEMENT } from '../changes/resolvePolicy.ts';
 import type { KeyPolicy } from '../keys/keyPolicy.ts';
 import type { ChannelConfig, PolicyRule } from '../record/recordedNetwork.ts';
 import { ruleText, thresholdOf } from '../topology/principals.ts';
@@ -19,7 +20,6 @@ export interface DefinedPolicy {
 }
 
 const APPLICATION = '/Channel/Application';
-const ENDORSEMENT = `${APPLICATION}/Endorsement`;
 
 /** The policy of `_lifecycle`, which has no definition. */
 export const LIFECYCLE_POLICY = `${APPLICATION}/LifecycleEndorsement`;
@@ -57,7 +57,7 @@ function channelPolicy(path: string, config: ChannelConfig): Requirement | null 
   const policies = config.application_policies;
   const policy = policies
     ? policies.find((one) => one.path === path)
-    : path === ENDORSEMENT
+    : path === CHANNEL_ENDORSEMENT
       ? config.endorsement
       : undefined;
   if (policy === undefined) {

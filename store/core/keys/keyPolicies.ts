@@ -1,8 +1,7 @@
-import { getOrMake } from '#base/getOrMake.ts';
 import type { KeyName, KeyTransaction, Position } from '#trace/keys/keyHistory.ts';
 import { OWN_POLICIES_MARK, policyMark, UNRECORDED_MARK } from '#trace/keys/keyMarks.ts';
 import { isCutKey } from '#trace/keys/keyParts.ts';
-import { type KeyPolicy, NO_KEY_POLICY, type PolicyGap } from '#trace/keys/keyPolicy.ts';
+import { type KeyPolicy, NO_KEY_POLICY, NOT_LOOKED_UP, type PolicyGap } from '#trace/keys/keyPolicy.ts';
 import { blockToLiveOf } from '#trace/keys/privateLifetime.ts';
 import type { View } from '#trace/search/view.ts';
 import { PASSED_POLICIES } from '#trace/validationCodes.ts';
@@ -68,7 +67,8 @@ export class KeyPolicies {
 
   *marksOf(namespace: string): Task<ChaincodeMarks> {
     const marks = this.#marks.get(namespace) ?? (yield* this.#loadMarks(namespace));
-    return getOrMake(this.#marks, namespace, () => marks);
+    this.#marks.set(namespace, marks);
+    return marks;
   }
 
   *#loadMarks(namespace: string): Task<ChaincodeMarks> {
@@ -116,7 +116,7 @@ export class KeyPolicies {
     }
     // Such a key shares its history with all keys that begin alike.
     if (isCutKey(name.key)) {
-      return { expression: null, gap: { kind: 'limit' } };
+      return NOT_LOOKED_UP;
     }
     const key = shownKey(name, this.#view);
     // A key that was deleted earlier in the block still has its policy.
