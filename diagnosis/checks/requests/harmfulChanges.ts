@@ -15,8 +15,8 @@ const TEXTS = defineTexts('incident.harmfulChange', {
     '按旧策略背书的交易不满足新策略（ENDORSEMENT_POLICY_FAILURE）。',
   ],
   keyPolicy: [
-    'Transactions that write keys with their own policy are invalid (ENDORSEMENT_POLICY_FAILURE), because that policy replaces the chaincode’s.',
-    '写入带有键级策略的键的交易无效（ENDORSEMENT_POLICY_FAILURE），因为此时适用键级策略，而非链码的背书策略。',
+    'Transactions that write keys whose own policy was changed are invalid (ENDORSEMENT_POLICY_FAILURE).',
+    '写入键级策略已变更的键的交易无效（ENDORSEMENT_POLICY_FAILURE）。',
   ],
   untested: [
     'The blocks of the invalid transactions would show whether their endorsers satisfy the old policy.',
