@@ -43,7 +43,7 @@ export function proofOf({ evidence: { network } }: Timeline, change: Change, cal
     return change.failed?.has(summary.txId) === true ? 'keyPolicy' : null;
   }
   const [before, after] = [block, block + 1].map((number) => isEndorsedEnough(network, call, number));
-  // An unknown policy of a key or of another chaincode is no reason to suspect this change.
+  // Do not suspect this change merely because the policy of a key or of another chaincode is unknown.
   const isUnknown = [block, block + 1].some((number) => isEndorsedEnough(network, { summary }, number) === undefined);
   const isUntested = isUnknown && before !== false && after !== true && element.endsWith('/Endorsement');
   return before === true && after === false ? 'oldPolicy' : isUntested ? 'untested' : null;

@@ -19,7 +19,7 @@ export class EndorsementOutlook {
   readonly privateReads: readonly Place[];
   /** The collections to whose members a gateway confines the calls. A written value is assumed to come from transient data. */
   readonly confining: readonly Place[];
-  /** The written collections that confine the calls only if these carry transient data, for which there is no sign. */
+  /** The written collections that confine the calls only if the calls carry transient data, which the blocks do not show. */
   readonly mayConfine: readonly Place[];
 
   constructor(before: Rules, footprint: Footprint, calls: readonly Call[]) {

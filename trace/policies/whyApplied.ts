@@ -38,7 +38,7 @@ const TEXTS = defineTexts('whyApplied', {
   key: ['The transaction writes {keys}, which has its own policy.', '该交易写入了{keys}，该键有自己的策略。'],
   keys: ['The transaction writes {keys}, which have their own policy.', '该交易写入了{keys}，这些键有自己的策略。'],
   changed: [
-    'An earlier transaction of the same block changed the policy of {keys}. Peers then refuse all later writes of the key in that block, whoever endorsed them.',
+    'An earlier transaction of the same block changed the policy of {keys}. Peers then refuse all later writes of the key in that block, regardless of their endorsements.',
     '同一区块中较早的一笔交易修改了{keys}的策略。此后，无论由谁背书，节点都会拒绝该区块中对该键的所有写入。',
   ],
   mayHaveChanged: [
