@@ -16,11 +16,16 @@ export const PARTS: Readonly<Record<string, Part>> = {
   'trace/record/': { contains: 'the record: what a node or a decoder writes', imports: ['base/'] },
   'trace/': { contains: 'the trace of one transaction, its findings, and searches', imports: ['trace/record/'] },
   'diagnosis/': { contains: 'what is wrong with the network: causes, incidents, verdict, advice', imports: ['trace/'] },
-  'store/': { contains: 'SQLite and Elasticsearch, and limited visibility', imports: ['diagnosis/'] },
+  'ledger/': { contains: 'what transactions meant: names of accounts, tables, assets', imports: ['trace/'] },
+  'store/': { contains: 'SQLite and Elasticsearch, and limited visibility', imports: ['diagnosis/', 'ledger/'] },
   'collector/': { contains: 'reads logs and blocks, writes records', imports: ['fabric/', 'store/'] },
   'evidence/': { contains: 'writes and verifies evidence files', imports: ['collector/'] },
   'server/': { contains: 'HTTP API, monitoring and alerts, one folder per feature', imports: ['evidence/'] },
-  'web/': { contains: 'the browser application, one folder per page', imports: ['diagnosis/'], types: ['server/'] },
+  'web/': {
+    contains: 'the browser application, one folder per page',
+    imports: ['diagnosis/', 'ledger/'],
+    types: ['server/'],
+  },
   'node/': { contains: 'peer and orderer, with their settings', imports: ['fabric/', 'trace/record/'] },
   'localnet/': { contains: 'local networks, Fabcoin, and the recording of the demonstration', imports: ['node/'] },
   'elk/': { contains: 'files of the Elastic stack, and their set-up', imports: ['fabric/'] },
@@ -43,6 +48,8 @@ export const BACKEND_FOLDERS = TOP_FOLDERS.filter((folder) => !['bin', 'client',
 
 /** Folders inside a part that must not import certain others. */
 export const INNER_RULES: readonly { readonly folder: string; readonly never: RegExp; readonly why: string }[] = [
+  { folder: 'ledger/names/', never: /^ledger\/(tables|assets)\//, why: 'Names are the lowest layer of `ledger/`.' },
+  { folder: 'ledger/tables/', never: /^ledger\/assets\//, why: 'Tables need no knowledge of assets.' },
   {
     folder: 'store/core/',
     never: /^store\/(sqlite|elasticsearch|visible)\//,
@@ -94,6 +101,8 @@ export const SERVER_FEATURES: readonly string[] = [
   'traces',
   'logs',
   'keys',
+  'state',
+  'assets',
   'differences',
   'rules',
   'decisions',

@@ -1,0 +1,38 @@
+import { z } from 'zod';
+
+export const OMISSION_KINDS = [
+  /** FTL is still reading the ledger. */
+  'indexing',
+  /** Blocks were not collected. The count is a number of blocks. */
+  'blocks',
+  /** Retention has deleted blocks. */
+  'retention',
+  /** The contents of transactions were not collected, or were deleted. */
+  'contents',
+  /** The validation codes of transactions are unknown. */
+  'unvalidated',
+  /** The user sees only the transactions that certain organisations started. */
+  'hidden',
+  /** A mask hides a value. */
+  'masked',
+  /** A value or a key was cut. */
+  'cut',
+  /** Transactions have more keys or arguments than FTL records. */
+  'too_many_keys',
+  /** A field is missing, or is not a number. */
+  'unreadable',
+  /** The value that a transaction replaced is unknown, so its transfers are unknown too. */
+  'earlier_value',
+  /** Transactions have several payers and several payees, so the ledger does not say who paid whom. */
+  'unattributed',
+  /** The answer stopped at a limit. The count is that limit. */
+  'limit',
+] as const;
+export type OmissionKind = (typeof OMISSION_KINDS)[number];
+
+/** A reason why a table or a sum may be incomplete. An answer without omissions is exact. */
+export const Omission = z.object({
+  kind: z.enum(OMISSION_KINDS),
+  count: z.int().describe('How many transactions, keys or blocks it affects, if that is known').optional(),
+});
+export type Omission = z.infer<typeof Omission>;
