@@ -18,6 +18,7 @@ export class Acknowledgements {
   readonly #modules: AcknowledgementModules;
   /** Complete windows that are not acknowledged yet. */
   readonly #windows: Window[] = [];
+  readonly #acknowledged = new WeakMap<Window, Promise<void>>();
   #last: Promise<void> = Promise.resolve();
   /** How much of the first window was stored at the last keep-alive. */
   #partial: { readonly window: Window; readonly sequence: number; readonly received: number } | null = null;
@@ -40,12 +41,22 @@ export class Acknowledgements {
   owe(window: Window): void {
     this.#windows.push(window);
     this.#last = this.#acknowledge(window, this.#last);
+    this.#acknowledged.set(window, this.#last);
   }
 
-  /** Acknowledges the received part of an incomplete window, if that part is stored. */
-  async closeOff(window: Window): Promise<void> {
+  /**
+   * Acknowledges the events when they are stored, up to the first window whose lines wait for earlier ones.
+   * @param window the incomplete window, if there is one
+   */
+  async closeOff(window: Window | null): Promise<void> {
+    for (let first = this.#windows[0]; first !== undefined; first = this.#windows[0]) {
+      if (!first.isThrough) {
+        return;
+      }
+      await this.#acknowledged.get(first);
+    }
     // In version 1, any acknowledgement covers the whole window.
-    if (window.version === 1 || window.received === 0 || !window.isThrough) {
+    if (window === null || window.version === 1 || window.received === 0 || !window.isThrough) {
       return;
     }
     if (await this.#modules.written()) {
@@ -72,8 +83,7 @@ export class Acknowledgements {
 
   /** Never rejects. */
   async #acknowledge(window: Window, before: Promise<void>): Promise<void> {
-    await window.through;
-    const stored = await this.#modules.written();
+    const stored = (await window.through) && (await this.#modules.written());
     await before;
     if (stored) {
       this.#tell(window, window.sequence, window.received);

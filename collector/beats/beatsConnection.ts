@@ -121,11 +121,8 @@ export class BeatsConnection implements Progress {
     this.#stopping = true;
     this.#socket.pause();
     await this.#work;
-    this.#modules.streams.releaseAll();
-    await this.#acks.all;
-    if (this.#window !== null) {
-      await this.#acks.closeOff(this.#window);
-    }
+    // Lines after a gap are left for the sender to repeat, because decoding them out of order would lose records.
+    await this.#acks.closeOff(this.#window);
     await this.#leave();
   }
 
@@ -219,11 +216,14 @@ export class BeatsConnection implements Progress {
     const stream = this.#modules.streams.of(event);
     const pass = (open: BeatsStream) => {
       this.#touched.add(open);
-      open.take({ line: event, window, peer: this.#modules.peer }, this.#mayHaveSiblings());
+      const arrival = { line: event, window, peer: this.#modules.peer };
+      open.take(arrival, this.#mayHaveSiblings() || open.awaitsWindow(arrival));
       this.#received(window);
     };
     if (stream instanceof Promise) {
-      return stream.then(pass);
+      // The event already counts as received, so a keep-alive would otherwise acknowledge it.
+      window.hold();
+      return stream.then(pass).then(() => window.release());
     }
     pass(stream);
     return undefined;

@@ -117,6 +117,18 @@ describe('while the store is slow', () => {
     expect(await rig.metric('ftl_collector_beats_events_acknowledged_total')).toBe(3);
   });
 
+  it("does not acknowledge an event while its stream's checkpoint is being read", async () => {
+    const client = await rig.connected({ keepAliveMs: 5 });
+    const gate = Promise.withResolvers<Map<string, string>>();
+    rig.store.checkpoints = () => gate.promise;
+    const sent = client.send(events(0, 3));
+    await rig.until(() => client.acks.length >= 3);
+    const early = new Set(client.acks);
+    gate.resolve(new Map());
+    await sent;
+    expect(early).toEqual(new Set([0]));
+  });
+
   it('reads only a bounded amount from the socket', async () => {
     const client = await rig.connected({ maxWaitingBytes: 50_000, keepAliveMs: 1e6 });
     const gate = Promise.withResolvers<void>();

@@ -118,6 +118,7 @@ export class BeatsSource implements Source {
       this.#server.close(() => resolve());
     });
     await Promise.all([...this.#connections].map((connection) => connection.stop()));
+    this.#streams.discardHeld();
     for (const socket of this.#sockets) {
       socket.destroy();
     }

@@ -104,9 +104,14 @@ export class BeatsStream {
     this.#order.take(arrival, others);
   }
 
-  /** Releases waiting lines without their predecessors. */
-  releaseAll(): void {
-    this.#order.releaseAll();
+  /** Whether the line follows a gap that another window may still fill. */
+  awaitsWindow(arrival: Arrival): boolean {
+    return this.#order.awaitsWindow(arrival);
+  }
+
+  /** Drops the lines that wait for earlier ones. */
+  discardHeld(): void {
+    this.#order.discardHeld();
   }
 
   /** Updates the metrics. */

@@ -91,10 +91,10 @@ export class BeatsStreams {
     }
   }
 
-  /** Releases waiting lines without their predecessors. */
-  releaseAll(): void {
+  /** Drops the lines that wait for earlier ones. Close the connections first. */
+  discardHeld(): void {
     for (const stream of this.#streams.values()) {
-      stream.releaseAll();
+      stream.discardHeld();
     }
   }
 

@@ -132,6 +132,17 @@ describe('LineOrder', () => {
     expect(bed.came).toEqual([0, 2]);
   });
 
+  it('still waits for a missing window after it has skipped a gap inside a window', () => {
+    const bed = new Bed(250, 0);
+    const first = arrival(0, bed.peer);
+    bed.order.take(first, true);
+    bed.order.take({ ...arrival(2, bed.peer), window: first.window }, true);
+    bed.take([4]);
+    vi.advanceTimersByTime(9000);
+    bed.take([3]);
+    expect(bed.came).toEqual([0, 2, 3, 4]);
+  });
+
   it("passes a container's lines after a short wait if the sender has one connection", () => {
     const bed = new Bed(250, 0);
     bed.take([0, 1, 2], true, { size: undefined });

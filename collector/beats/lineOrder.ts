@@ -51,6 +51,7 @@ export class LineOrder {
   /** Expected offset of the next line; null if unknown. */
   #next: number | null;
   #lastWindow: Window | null = null;
+  #lastFile: string | null = null;
 
   constructor(options: OrderOptions, release: Release, next: number | null) {
     this.#options = options;
@@ -62,6 +63,13 @@ export class LineOrder {
     return this.#held.length > 0;
   }
 
+  /** Whether the line follows a gap that a worker may still fill, even if that worker is not connected now. */
+  awaitsWindow(arrival: Arrival): boolean {
+    const { line, peer } = arrival;
+    // The offsets of two files cannot be compared, and a sender reads both for a moment after a rotation.
+    return !peer.skipsLines && this.#isWindowMissing(arrival) && line.file === (this.#lastFile ?? line.file);
+  }
+
   /** @param others whether earlier lines may still arrive on other connections */
   take(arrival: Arrival, others: boolean): void {
     const { offset } = arrival.line;
@@ -70,7 +78,7 @@ export class LineOrder {
     } else if (this.#comesNow(offset)) {
       this.#pass(arrival);
       if (this.#held.length > 0) {
-        this.#passFollowers();
+        this.#passWhile(({ line }) => this.#comesNow(line.offset!));
       }
     } else if (this.#held.length === 0 && !others) {
       this.#pass(arrival);
@@ -81,14 +89,25 @@ export class LineOrder {
 
   /** Releases all waiting lines. */
   releaseAll(): void {
+    for (const arrival of this.#removeHeld()) {
+      this.#pass(arrival);
+    }
+  }
+
+  /** Drops all waiting lines. Their windows are not acknowledged, so the sender repeats them. */
+  discardHeld(): void {
+    for (const { window } of this.#removeHeld()) {
+      window.abandon();
+    }
+  }
+
+  #removeHeld(): Arrival[] {
     this.#disarm();
     const held = this.#held;
     this.#held = [];
     this.#options.budget.held -= this.#heldLength;
     this.#heldLength = 0;
-    for (const arrival of held) {
-      this.#pass(arrival);
-    }
+    return held;
   }
 
   #pass(arrival: Arrival): void {
@@ -97,6 +116,7 @@ export class LineOrder {
     if (this.#release(arrival) && offset !== undefined) {
       this.#next = offset + (size ?? 1);
       this.#lastWindow = arrival.window;
+      this.#lastFile = arrival.line.file;
     }
   }
 
@@ -107,6 +127,11 @@ export class LineOrder {
     }
     // Allow one extra byte, because the event does not show whether the line ended with a carriage return.
     return offset <= this.#next + 1;
+  }
+
+  /** Whether there is a gap between two windows. Without line sizes, every line would seem to follow a gap. */
+  #isWindowMissing({ line: { offset, size }, window }: Arrival): boolean {
+    return window !== this.#lastWindow && offset !== undefined && size !== undefined && !this.#comesNow(offset);
   }
 
   #hold(arrival: Arrival, offset: number): void {
@@ -126,9 +151,9 @@ export class LineOrder {
     }
   }
 
-  #passFollowers(): void {
+  #passWhile(isDue: (arrival: Arrival) => boolean): void {
     let count = 0;
-    while (count < this.#held.length && this.#comesNow(this.#held[count]!.line.offset!)) {
+    while (count < this.#held.length && isDue(this.#held[count]!)) {
       const arrival = this.#held[count++]!;
       this.#heldLength -= arrival.line.text.length;
       this.#options.budget.held -= arrival.line.text.length;
@@ -145,10 +170,10 @@ export class LineOrder {
   }
 
   #look(): void {
-    const { peer, line, window } = this.#held[0]!;
-    // The missing window's worker may not have connected yet. Without line sizes, every line would seem to follow a gap.
-    const isWindowMissing = line.size !== undefined && window !== this.#lastWindow;
-    if ((peer.size > 1 || isWindowMissing) && !peer.skipsLines) {
+    const first = this.#held[0]!;
+    const { peer } = first;
+    // The missing window's worker may not have connected yet.
+    if ((peer.size > 1 || this.#isWindowMissing(first)) && !peer.skipsLines) {
       peer.skipsLines = ++this.#waits >= FIRST_GAP_PATIENCE;
       this.#timer = setTimeout(() => this.#look(), this.#options.holdMs);
       return;
@@ -157,7 +182,7 @@ export class LineOrder {
       this.#arrived = peer.underWay();
     }
     if (this.#arrived === null || this.#arrived() || ++this.#looks > MAX_PATIENCE * LOOKS) {
-      this.releaseAll();
+      this.#passWhile((arrival) => !this.awaitsWindow(arrival));
       return;
     }
     this.#timer = setTimeout(() => this.#look(), this.#options.holdMs / LOOKS);

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { pino } from 'pino';
 import { Registry } from 'prom-client';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { filebeatEvent, filebeatEvents, lumberjack } from '#test/kit/collector/lumberjackClient.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { importAll } from '../importAll.ts';
@@ -100,6 +100,34 @@ describe('shipped lines', () => {
     expect(rig.store.sequence).toEqual(range(0, 90));
   });
 
+  it.each([0, 10])('waits for a missing window at line %i even if the only connection is old', async (from) => {
+    const early = await rig.connected({ orderMs: 1e6 });
+    await early.send([filebeatEvent({ message: 'text', offset: 0, path: '/other.log' }), ...events(0, from)]);
+    const now = performance.now.bind(performance);
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + 60_000);
+    onTestFinished(() => clock.mockRestore());
+    const overtaking = early.send(events(20, 30));
+    await rig.until(() => rig.status.waiting === 10 || early.acks.length === 2);
+    await (await rig.connect()).send(events(from, 20));
+    await overtaking;
+    expect(rig.store.sequence).toEqual(range(0, 30));
+  });
+
+  it('keeps the order if the collector stops while a window is missing', async () => {
+    const client = await rig.connected({ orderMs: 1e6 });
+    await client.send(events(0, 10));
+    const other = filebeatEvent({ message: 'text', offset: 0, path: '/other.log' });
+    client.write(lumberjack.batch(events(20, 30)));
+    // The sender would attribute an acknowledgement of these two windows to the waiting window.
+    client.write(Buffer.concat([lumberjack.batch([other]), lumberjack.window(2), lumberjack.json(other, 1)]));
+    await rig.untilWaiting(12);
+    await rig.stop();
+    await client.gone;
+    expect(client.acks).toEqual([10]);
+    await (await rig.connected()).send(events(10, 30));
+    expect(rig.store.sequence).toEqual(range(0, 30));
+  });
+
   it('splits an event into the lines that the sender joined', async () => {
     const client = await rig.connected();
     const message = `${ownLine(1)}${ownLine(2).trimEnd()}\r\n${ownLine(3).trimEnd()}`;
@@ -108,7 +136,7 @@ describe('shipped lines', () => {
   });
 
   it('writes a line above the size limit to the dead letters', async () => {
-    await rig.listen({}, { maxLineBytes: 1000 });
+    await rig.listen({ orderMs: 1 }, { maxLineBytes: 1000 });
     const client = await rig.connect();
     await client.send([filebeatEvent({ message: 'x'.repeat(2000), offset: 77, path: LOG })]);
     expect(rig.letters()).toMatchObject([{ code: 'too_long', file: `host1:${LOG}`, offset: 77, length: 2000 }]);

@@ -10,9 +10,9 @@ export class Window {
   told = 0;
   /** Sequence number of the last received event. */
   sequence = 0;
-  /** Number of lines that wait for earlier ones. */
+  /** Number of lines that wait for earlier ones, or for their stream to open. */
   #held = 0;
-  readonly #complete = Promise.withResolvers<void>();
+  readonly #complete = Promise.withResolvers<boolean>();
 
   constructor(version: LumberjackVersion, count: number) {
     this.version = version;
@@ -28,8 +28,8 @@ export class Window {
     return this.#held === 0;
   }
 
-  /** Resolves when all events of the window have entered the pipeline. */
-  get through(): Promise<void> {
+  /** Resolves with true when all events of the window have entered the pipeline; false if some were dropped. */
+  get through(): Promise<boolean> {
     return this.#complete.promise;
   }
 
@@ -42,9 +42,13 @@ export class Window {
     this.settle();
   }
 
+  abandon(): void {
+    this.#complete.resolve(false);
+  }
+
   settle(): void {
     if (this.isReceived && this.#held === 0) {
-      this.#complete.resolve();
+      this.#complete.resolve(true);
     }
   }
 }

@@ -131,7 +131,6 @@ export class InboxSource implements Source {
       stream.count();
     }
     window.settle();
-    await window.through;
-    return pipeline.written();
+    return (await window.through) && pipeline.written();
   }
 }
