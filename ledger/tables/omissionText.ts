@@ -1,0 +1,51 @@
+import type { Bilingual } from '#trace/texts/text.ts';
+import { formatDecimal } from './decimal.ts';
+import type { Omission, OmissionKind } from './omission.ts';
+
+/** `#` is where the count appears, in brackets, if it is known. */
+const TEXTS: Readonly<Record<OmissionKind, readonly [en: string, zh: string]>> = {
+  indexing: ['FTL is still reading the ledger. Try again in a moment.', 'FTL 仍在读取账本，请稍后重试。'],
+  blocks: [
+    'Some blocks# were not collected. Import them, or let FTL read them from a peer.',
+    '部分区块#未被收集。请导入这些区块，或让 FTL 从节点读取。',
+  ],
+  retention: ['Retention has deleted older blocks#.', '较早的区块#已因超过保留期而删除。'],
+  contents: [
+    'The contents of some transactions# were not collected, or were deleted.',
+    '部分交易#的内容未被收集，或已被删除。',
+  ],
+  unvalidated: [
+    "Some transactions# are left out, because their validation codes are unknown. Collect a peer's blocks.",
+    '部分交易#的验证码未知，因此未计入。请收集节点的区块。',
+  ],
+  hidden: [
+    'Your account sees only the details of transactions that certain organisations started.',
+    '您的账户只能查看特定组织发起的交易的详情。',
+  ],
+  masked: ['A mask hides some values#.', '脱敏规则隐藏了部分值#。'],
+  cut: ['Some values or keys# were too large to be stored in full.', '部分值或键#过大，未能完整保存。'],
+  too_many_keys: [
+    'Some transactions# have more keys or arguments than FTL records.',
+    '部分交易#的键或参数数量超过了 FTL 的记录上限。',
+  ],
+  unreadable: [
+    'In some cases#, a field is missing, is ambiguous, or is not a number.',
+    '部分记录#的字段缺失、不唯一或不是数字。',
+  ],
+  earlier_value: [
+    'Some transactions# replaced an unknown value, so their transfers are unknown.',
+    '部分交易#所替换的值未知，因此其转账也未知。',
+  ],
+  unattributed: [
+    'Some transactions# have several payers and several payees, so the ledger does not say who paid whom.',
+    '部分交易#有多个付款方和多个收款方，账本无法说明谁付给了谁。',
+  ],
+  limit: ['The answer stopped at a limit#. Narrow the selection.', '结果已达到上限#。请缩小选择范围。'],
+};
+
+/** Says in full sentences why an answer may be incomplete. */
+export function omissionText({ kind, count }: Omission): Bilingual {
+  const [en, zh] = TEXTS[kind];
+  const number = count === undefined ? '' : formatDecimal(String(count));
+  return { en: en.replace('#', number && ` (${number})`), zh: zh.replace('#', number && `（${number}）`) };
+}
