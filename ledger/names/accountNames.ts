@@ -1,0 +1,76 @@
+import { BoundedMap } from '#base/boundedMap.ts';
+import { memoised } from '#base/memoised.ts';
+import { PLAIN_START, readClientId } from '#trace/clientIds/clientId.ts';
+import { unescapedKey } from '#trace/keys/keyParts.ts';
+import type { TraceReader } from '#trace/reader.ts';
+import type { Certificate } from '#trace/topology/certificates.ts';
+import type { Account } from './account.ts';
+import { certificateIds } from './certificateIds.ts';
+
+const CACHED_ACCOUNTS = 20_000;
+/** While a store changes, a reading is used for this long per certificate, because reading thousands for each request is too slow. */
+const PAUSE_MS = 1;
+/** A certificate can arrive without a new revision, so no reading is used for longer. */
+const MAX_AGE_MS = 30_000;
+
+const idsOf = memoised<Certificate, string[]>(certificateIds);
+
+/** Finds the participants that client IDs stand for. It examines only the certificates with the names that are asked for. */
+export class AccountNames {
+  readonly #byName: ReadonlyMap<string, readonly Certificate[]>;
+  readonly #accounts = new BoundedMap<string, Account>(CACHED_ACCOUNTS);
+
+  constructor(certificates: readonly Certificate[]) {
+    const signing = certificates.filter(({ identity }) => identity !== null);
+    this.#byName = Map.groupBy(signing, ({ name }) => unescapedKey(name ?? ''));
+  }
+
+  /** @param id the text that the chaincode uses. Pass a key, or a part of one, through `unescapedKey` first */
+  account(id: string): Account {
+    const known = this.#accounts.get(id);
+    if (known !== undefined) {
+      return known;
+    }
+    const client = readClientId(id);
+    if (client === null) {
+      return { id, name: null, identity: null };
+    }
+    const plain = `${PLAIN_START}${client.subject}::${client.issuer}`;
+    const { own = [], others = [] } = Object.groupBy(this.#byName.get(client.name) ?? [], (one) =>
+      idsOf(one).includes(plain) ? 'own' : 'others',
+    );
+    // An ID names no organisation. If two of them have issued the same names, both clients can use the account.
+    const identity = new Set(own.map((one) => one.identity)).size === 1 ? own[0]!.identity : null;
+    const hasNamesake = others.some((one) => one.identity === identity);
+    const account = { id, name: client.name, identity, ...(hasNamesake && { hasNamesake }) };
+    this.#accounts.set(id, account);
+    return account;
+  }
+}
+
+interface Reading {
+  readonly revision: number;
+  readonly names: Promise<AccountNames>;
+  readonly startedAt: number;
+  pauseMs: number;
+}
+
+const readings = new WeakMap<object, Reading>();
+
+/** The names from the certificates that this reader shows, so that a limited account learns of no others. */
+export async function accountNamesOf(reader: Pick<TraceReader, 'certificates' | 'revision'>): Promise<AccountNames> {
+  const revision = await reader.revision();
+  const startedAt = performance.now();
+  const last = readings.get(reader);
+  if (last && startedAt - last.startedAt < (last.revision === revision ? MAX_AGE_MS : last.pauseMs)) {
+    return last.names;
+  }
+  const names = reader.certificates().then((certificates) => {
+    reading.pauseMs = Math.min(MAX_AGE_MS, certificates.length * PAUSE_MS);
+    return new AccountNames(certificates);
+  });
+  const reading: Reading = { revision, names, startedAt, pauseMs: 0 };
+  readings.set(reader, reading);
+  names.catch(() => readings.delete(reader));
+  return names;
+}
