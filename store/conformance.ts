@@ -13,6 +13,7 @@ import { keyHistorySuite } from './conformance/keyHistorySuite.ts';
 import { keyPolicySuite } from './conformance/keyPolicySuite.ts';
 import { keySuite } from './conformance/keySuite.ts';
 import { laterBlocksSuite } from './conformance/laterBlocksSuite.ts';
+import { ledgerChangesSuite } from './conformance/ledgerChangesSuite.ts';
 import { listingSuite } from './conformance/listingSuite.ts';
 import { orderSuite } from './conformance/orderSuite.ts';
 import { readPositionSuite } from './conformance/readPositionSuite.ts';
@@ -85,6 +86,7 @@ export function traceStoreConformance(
       eventSuite(newStore);
       spanSuite(newStore);
       contentsSuite(newStore);
+      ledgerChangesSuite(newStore);
     }
   });
 }

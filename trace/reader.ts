@@ -71,6 +71,16 @@ export interface TraceLookup {
   spans(key: TraceKey): Promise<SpanList>;
 }
 
+export interface ContentsChanges {
+  /** Pass it to the next call. It stays valid across processes. It counts hidden contents too, so never show it to a user. */
+  readonly cursor: string;
+  /**
+   * The lowest block whose contents were added or replaced since the given cursor, or null if there is none. It is 0 if anything may have
+   * changed: without a cursor, with the cursor of another store, after a deletion, and whenever the store cannot tell.
+   */
+  readonly firstBlock: number | null;
+}
+
 /** Reads the contents of transactions. It does not check the right to see them, so routes must use `server/contents/` instead. */
 export interface ContentsLookup {
   /**
@@ -80,6 +90,8 @@ export interface ContentsLookup {
   contents(keys: readonly TraceKey[]): Promise<readonly Contents[]>;
   /** Whether any contents are stored that this visibility shows. A limited reader uses its own visibility. */
   hasContents(visibility?: Visibility): Promise<boolean>;
+  /** What any process has changed in a channel's contents. The cost depends on the changes, not on the size of the store. */
+  contentsChanges(channel: string, cursor: string | null): Promise<ContentsChanges>;
 }
 
 export interface Outcome extends Pick<TraceSummary, 'code' | 'findings'> {

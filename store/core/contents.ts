@@ -5,7 +5,7 @@ import { normalId } from './normalId.ts';
 import { compareTerms } from './order.ts';
 import type { Rules } from './rows.ts';
 import { invalidQuery } from './searchQuery.ts';
-import { load, PAUSE } from './task.ts';
+import { complete, load, PAUSE } from './task.ts';
 
 const MAX_KEYS = 1000;
 /** Contents are loaded in batches, because those of one transaction can have 256 KiB. */
@@ -29,6 +29,10 @@ export const CONTENTS_RULES: Rules<ContentsLookup> = {
       found.push(...(yield* load(rows.contents(wanted.slice(at, at + KEYS_AT_ONCE)))));
     }
     return found.toSorted((a, b) => compareTerms(a.channel, b.channel) || a.block - b.block || a.txIndex - b.txIndex);
+  },
+
+  *contentsChanges(rows, channel, cursor) {
+    return yield* complete(rows.contentsChanges(normalId(channel), cursor));
   },
 
   *hasContents(rows, visibility = { organizations: null, channels: null }) {

@@ -1,5 +1,6 @@
 import type { KeyWriter } from '#trace/assemble/context.ts';
 import type { ReadMark } from '#trace/checkpoints/readMarks.ts';
+import type { ContentsChanges } from '#trace/reader.ts';
 import type { Contents } from '#trace/record/contents.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
@@ -11,7 +12,7 @@ import type { Evidence } from './evidence.ts';
 import type { KeyIndexRows } from './keys/keyIndexRows.ts';
 import type { HeightSeen } from './listings/nodeSummaries.ts';
 import type { Resolution, Row } from './resolution.ts';
-import type { Loaded, Task } from './task.ts';
+import type { Loaded, Pending, Task } from './task.ts';
 
 /** The data that a back end loads for the shared rules. An object serves one query or one step of a refresh. Times are microseconds. */
 export interface Rows extends TransactionRows, BlockRows, KeyRows, KeyIndexRows, ContentsRows, NetworkRows {
@@ -59,6 +60,7 @@ export interface ContentsRows {
   /** Loads the contents of these transactions, in any order. The keys must be distinct. */
   contents(keys: readonly TraceKey[]): Loaded<readonly Contents[]>;
   hasContents(visibility: Visibility): Loaded<boolean>;
+  contentsChanges(channel: string, cursor: string | null): Pending<ContentsChanges>;
 }
 
 export interface BlockKey {

@@ -64,7 +64,7 @@ export function contentsRecordOf({ source }: Hit): StoredRecord {
   return { id, record: JSON.parse(record) as TraceRecord };
 }
 
-export function contentsRows(cluster: Cluster): ContentsRows {
+export function contentsRows(cluster: Cluster): Omit<ContentsRows, 'contentsChanges'> {
   const { contents: index } = cluster.names;
   return {
     async contents(keys) {

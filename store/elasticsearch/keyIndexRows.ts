@@ -101,6 +101,8 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
         .filter(({ ftl }) => ftl.rw_sets !== undefined || ftl.conflict !== undefined);
     },
 
+    knownGaps: parts.knownGaps,
+
     async collectedBlocks(channel, first, last) {
       const inRange = (field: string) => ({ range: { [field]: { gte: first, lte: last } } });
       const filter = [{ term: { channel } }, anyOf([inRange('opens'), inRange('reopens')])];

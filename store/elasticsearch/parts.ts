@@ -1,3 +1,4 @@
+import type { KnownGaps } from '../core/keys/keyIndexRows.ts';
 import { TraceStatistics } from '../core/statistics/traceStatistics.ts';
 import { Appended } from './appended.ts';
 import { Cluster } from './cluster.ts';
@@ -9,6 +10,7 @@ import { SumIndex } from './sums/sumIndex.ts';
 
 /** Shared by all operations of the store. */
 export class Parts {
+  readonly knownGaps = new Map<string, KnownGaps>();
   readonly cluster: Cluster;
   readonly appended = new Appended();
   /** The checkpoint prefixes that this process has already read (checkpoints.ts). */

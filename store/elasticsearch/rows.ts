@@ -5,6 +5,7 @@ import type { BlockKey, BlockRows, Rows, World } from '../core/rows.ts';
 import { blockRecords, hashCandidates } from './blockRecords.ts';
 import type { Cluster } from './cluster.ts';
 import { contentsRows } from './contents.ts';
+import { contentsChanges } from './contentsChanges.ts';
 import type { BlockDocument, HeightDocument } from './documents.ts';
 import { heightSearch, heightsOf, loadEvidence, readMarkOf, readMarkSearch } from './evidence.ts';
 import { channelTotals, readWatermarks } from './networkRows.ts';
@@ -43,6 +44,7 @@ export function rowsOf(parts: Parts): Rows {
     ...keyRows(cluster, joined.searches),
     ...keyIndexRows(parts),
     ...contentsRows(cluster),
+    contentsChanges: async (channel, cursor) => contentsChanges(cluster, channel, cursor),
     now: () => parts.now(),
     network: async () => facts.network(),
     certificates: async () => facts.certificates(),

@@ -9,7 +9,9 @@ import { StoreError } from '../errors.ts';
 import type { AppendResult } from '../traceStore.ts';
 import type { BlockRow } from './blocks.ts';
 import { addContents } from './contents.ts';
+import { startContentsEpoch } from './contentsChanges.ts';
 import { readCounter, writeCounter } from './counters.ts';
+import { deleteLedgerIndexes } from './ledgerIndexFolder.ts';
 import { listedKeys } from './listedKeys.ts';
 import type { Parts } from './parts.ts';
 import { RowBuffer } from './rowBuffer.ts';
@@ -26,6 +28,7 @@ type BlockReference = NonNullable<TraceRecord['ftl']['block']>;
 /** Adds records to the rows of their transaction, their block or the network, and marks the summaries to refresh. */
 export class Appender {
   readonly #parts: Parts;
+  #hasWrittenContents = false;
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -37,15 +40,26 @@ export class Appender {
     if (invalid !== undefined) {
       throw new StoreError('invalid_record', `"${invalid.id}" is not a valid record ID.`);
     }
-    const { hasReplacedContents, ...result } = this.#parts.write(() => {
+    const { hasReplacedContents, writtenContents, ...result } = this.#parts.write(() => {
       const batch = records.length === 0 ? null : new Batch(this.#parts);
       const added = batch?.write(records) ?? 0;
+      const written = batch?.writtenContents ?? 0;
+      if (written > 0 && !this.#hasWrittenContents) {
+        startContentsEpoch(db, written);
+      }
       for (const [name, value] of checkpoints ?? []) {
         db.run('INSERT OR REPLACE INTO checkpoint (name, value) VALUES (?, ?)', name, value);
       }
-      return { added, known: records.length - added, hasReplacedContents: batch?.hasReplacedContents };
+      return {
+        added,
+        known: records.length - added,
+        hasReplacedContents: batch?.hasReplacedContents,
+        writtenContents: written,
+      };
     });
+    this.#hasWrittenContents ||= writtenContents > 0;
     if (hasReplacedContents === true) {
+      deleteLedgerIndexes(db.path);
       db.emptyLog();
     }
     return result;
@@ -73,6 +87,10 @@ class Batch {
     this.#watermarks = new Watermarks(parts.db);
     this.#transactions = new TransactionBatch(parts);
     this.#records = new RowBuffer(parts.db, 'INSERT OR IGNORE INTO record (tx, id, data)');
+  }
+
+  get writtenContents(): number {
+    return this.#withContents.length;
   }
 
   /** Returns the number of new records. */

@@ -7,6 +7,7 @@ import type { ContentsMatch } from '#trace/search/contentsMatch.ts';
 import { searchedContents } from '#trace/search/searchedContents.ts';
 import { normalId } from '../core/normalId.ts';
 import type { ContentsRows } from '../core/rows.ts';
+import { contentsChanges, invalidateContentsCursors } from './contentsChanges.ts';
 import { type Database, IN_LIST } from './database.ts';
 import { joinSql, type Sql } from './shapeSql.ts';
 import { fromStoredId, type StoredTxId, toStoredId } from './txId.ts';
@@ -49,6 +50,9 @@ export function dropContents(db: Database, before: number, limit: number): Trace
   const sql =
     'DELETE FROM contents WHERE key IN (SELECT key FROM contents WHERE time < ? LIMIT ?) RETURNING channel, tx';
   const rows = db.all(sql, before, limit) as [string, StoredTxId][];
+  if (rows.length > 0) {
+    invalidateContentsCursors(db);
+  }
   return rows.map(([channel, id]) => ({ channel, txId: fromStoredId(id) }));
 }
 
@@ -61,6 +65,7 @@ export const storedContentsOf = (db: Database, { channel, txId }: TraceKey): Con
 export function contentsRows(db: Database): ContentsRows {
   return {
     contents: (keys) => keys.flatMap((key) => storedContentsOf(db, key)),
+    contentsChanges: (channel, cursor) => contentsChanges(db, channel, cursor),
     hasContents({ organizations, channels }) {
       const { sql, values } = joinSql('all', [...within('msp', organizations), ...within('channel', channels)]);
       const index = organizations === null && channels === null ? '' : 'INDEXED BY contents_owner';

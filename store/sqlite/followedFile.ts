@@ -15,6 +15,8 @@ export interface FollowedFileModules {
   readonly isOutdatedCopy?: (db: Database) => boolean;
   /** Called after another file, or the same one again, was opened, and before anything is read from it or written to it. */
   readonly onReopened: () => void;
+  /** Called when the file turns out to be deleted, moved or replaced. */
+  readonly onGone?: () => void;
 }
 
 /**
@@ -110,6 +112,9 @@ export class FollowedFile {
     }
     this.#db = null;
     this.#found = null;
+    if (identityAt(this.path) !== this.#file) {
+      this.#modules.onGone?.();
+    }
     try {
       // Checkpoints the log into its own file, even if that file was moved. Otherwise, a new file at the path would use the remaining log
       // as its own.

@@ -2,6 +2,7 @@ import { StoreError } from '../errors.ts';
 import type { OlderFormatListener, OlderFormatOptions } from '../olderFormat.ts';
 import { asStoreError, Database, type DatabaseOptions, LOG_BYTES } from './database.ts';
 import { formatOf, isCurrent, migrate } from './fileFormat.ts';
+import { deleteLedgerIndexes } from './ledgerIndexFolder.ts';
 import { openStoreCopy } from './migrations/convertedCopy.ts';
 import { STORE_FORMAT } from './migrations/storeFormat.ts';
 
@@ -93,6 +94,8 @@ function prepare(db: Database, onConverted?: OlderFormatListener): boolean {
   // Masked or deleted contents must not stay in freed space. The setting is always on, because inserts can free space too.
   db.exec('PRAGMA secure_delete = ON');
   if (isNew) {
+    // An earlier store at this path may have been moved or deleted while FTL was not running.
+    deleteLedgerIndexes(db.path);
     migrate(db, STORE_FORMAT);
   }
   // An older FTL checks the format only when it opens the store. If it were running, it would keep writing rows of its own format.

@@ -1,3 +1,4 @@
+import type { KnownGaps } from '../core/keys/keyIndexRows.ts';
 import { Blocks } from './blocks.ts';
 import { Channels } from './channels.ts';
 import { hasNumber } from './contents.ts';
@@ -19,6 +20,7 @@ import { TxLists } from './txLists.ts';
 
 /** Shared by all operations of the store: the connection, and the tables with their caches. */
 export class Parts {
+  readonly knownGaps = new Map<string, KnownGaps>();
   readonly db: Database;
   readonly channels: Channels;
   readonly dictionary: Dictionary;

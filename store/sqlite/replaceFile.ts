@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import { StoreError } from '../errors.ts';
 import { BESIDE, flush } from './copyFile.ts';
 import { asStoreError, Database } from './database.ts';
+import { deleteLedgerIndexes } from './ledgerIndexFolder.ts';
 import { openDatabase } from './openDatabase.ts';
 
 /** Creates an empty file unless it exists. Only users who can read `model` can read it. */
@@ -60,5 +61,6 @@ export async function replaceStoreFile(path: string, write: (successor: string) 
   }
   BESIDE.forEach((end) => rmSync(path + end, { force: true }));
   renameSync(successor, path);
+  deleteLedgerIndexes(path);
   await flush(dirname(path));
 }

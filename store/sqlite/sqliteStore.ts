@@ -44,6 +44,7 @@ import { dropIncidents, incidentRows, incidentStamp, incidentVersions, saveIncid
 import { addToJournal, readJournal } from './journal.ts';
 import { FollowedFile } from './followedFile.ts';
 import { IdScan } from './idScan.ts';
+import { deleteLedgerIndexes } from './ledgerIndexFolder.ts';
 import { continueBackfills } from './migrations/continueBackfills.ts';
 import { markMisdated } from './misdated.ts';
 import { Parts } from './parts.ts';
@@ -104,7 +105,12 @@ class SqliteBackend implements Backend {
   constructor(path: string, options: SqliteStoreOptions = {}) {
     const { clock, onReopened = () => {} } = options;
     this.#clock = clock;
-    this.#file = new FollowedFile({ open: () => openDatabase(path, options), isOutdatedCopy, onReopened });
+    this.#file = new FollowedFile({
+      open: () => openDatabase(path, options),
+      isOutdatedCopy,
+      onReopened,
+      onGone: () => deleteLedgerIndexes(this.#file.path),
+    });
   }
 
   /** The parts for the current database. @throws StoreError `gone`, `closed` */

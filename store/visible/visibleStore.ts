@@ -12,6 +12,7 @@ import type {
   Position,
 } from '#trace/keys/keyHistory.ts';
 import type { KeyPolicy } from '#trace/keys/keyPolicy.ts';
+import type { BlockGaps } from '#trace/keys/keyReader.ts';
 import type { KeyInChannel, KeySet } from '#trace/keys/keySet.ts';
 import type { Direction, Provenance } from '#trace/keys/provenance.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
@@ -38,7 +39,7 @@ import type {
 } from '#trace/statistics.ts';
 import type { BlockDetails, BlockOverview } from '#trace/block.ts';
 import type { LimitedIncidentSource } from '#diagnosis/incidents/readIncidents.ts';
-import type { ChangeOptions, Changes, FindOptions } from '#trace/reader.ts';
+import type { ChangeOptions, Changes, ContentsChanges, FindOptions } from '#trace/reader.ts';
 import type { ChannelHistory, ChannelSummary, LeaderTerm, NodeSummary } from '#trace/topology/summaries.ts';
 import type { Page, ThinSample, TraceKey, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { JournalStore, TraceStore, UserStore } from '../traceStore.ts';
@@ -180,14 +181,27 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
   }
 
   async contents(keys: readonly TraceKey[]): Promise<readonly Contents[]> {
-    const { channels } = this.visibility;
     return (await this.#store.contents(keys)).filter(
-      ({ channel, msp = null }) => channels?.includes(channel) !== false && isOwn(this.visibility, msp),
+      ({ channel, msp = null }) => this.#showsChannel(channel) && isOwn(this.visibility, msp),
     );
   }
 
   hasContents(): Promise<boolean> {
     return this.#store.hasContents(this.visibility);
+  }
+
+  async contentsChanges(channel: string, cursor: string | null): Promise<ContentsChanges> {
+    return this.#showsChannel(channel)
+      ? this.#store.contentsChanges(channel, cursor)
+      : { cursor: 'hidden', firstBlock: cursor === 'hidden' ? null : 0 };
+  }
+
+  async blockGaps(channel: string): Promise<BlockGaps> {
+    return this.#showsChannel(channel) ? this.#store.blockGaps(channel) : { lastBlock: 0, gaps: [] };
+  }
+
+  #showsChannel(channel: string): boolean {
+    return this.visibility.channels?.includes(channel) !== false;
   }
 
   #isOwn({ creator, participants }: Trace): boolean {

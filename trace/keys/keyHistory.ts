@@ -150,6 +150,8 @@ export const KeyCounts = z.object({
 export type KeyCounts = z.infer<typeof KeyCounts>;
 
 export interface KeyListQuery {
+  /** Leaves out the keys of system chaincodes. */
+  readonly withoutSystem?: boolean | undefined;
   readonly channel?: string | undefined;
   readonly namespace?: string | undefined;
   readonly prefix?: string | undefined;

@@ -14,6 +14,17 @@ import type { KeyPolicy } from './keyPolicy.ts';
 import type { KeyInChannel, KeySet } from './keySet.ts';
 import type { Direction, Provenance } from './provenance.ts';
 
+export interface BlockGaps {
+  /** The last collected block, or 0. */
+  readonly lastBlock: number;
+  /** The uncollected ranges from block 1 on, ascending. Beyond about 100 they are merged, and then include collected blocks. */
+  readonly gaps: readonly {
+    readonly kind: 'blocks' | 'retention';
+    readonly firstBlock: number;
+    readonly lastBlock: number;
+  }[];
+}
+
 export interface KeySetReader {
   /**
    * Returns the reads and writes of at most `MAX_KEY_SETS` transactions, in the order of `keys`. It leaves out transactions without known
@@ -42,6 +53,8 @@ export interface KeyReader extends KeySetReader {
     at?: Position,
     view?: View,
   ): Promise<readonly KeyPolicy[]>;
+  /** Which blocks of a channel are missing, so that their writes are unknown. */
+  blockGaps(channel: string): Promise<BlockGaps>;
   /** False until an upgraded store has indexed the earlier transactions. Until then, a search may miss purges. */
   arePurgesIndexed(): Promise<boolean>;
   /** Counts the uses of a key. Each count stops at `MAX_KEY_COUNT`. */

@@ -4,7 +4,7 @@ import type { KeyGap, KeyName } from '#trace/keys/keyHistory.ts';
 import { expiryBlock } from '#trace/keys/privateLifetime.ts';
 import { POSITIONS } from '../keyUses.ts';
 import { load, type Task, together } from '../task.ts';
-import type { Between, KeyIndexRows, ShownKey } from './keyIndexRows.ts';
+import type { Between, CollectedBlocks, KeyIndexRows, MissingRange, ShownKey } from './keyIndexRows.ts';
 import { type KeyUser, keyUsers, placeOfVersion, positionOf, versionOf } from './keyUsers.ts';
 import { MAX_EXAMINED, mayHaveUnlistedWrite } from './unlistedKeys.ts';
 
@@ -156,28 +156,36 @@ export function* missingBlocks(rows: KeyIndexRows, channel: string, { after, bef
 
 /** Returns the newest blocks first. */
 function* uncollected(rows: KeyIndexRows, channel: string, first: number, last: number): Task<Found[]> {
-  const collected = first > last ? null : yield* load(rows.collectedBlocks(channel, first, last));
-  if (collected === null || collected.count > last - first) {
-    return [];
-  }
-  const { first: lowest, last: highest } = collected;
   const ranges =
-    lowest === null || highest === null
-      ? [[first, last, 0]]
-      : [
-          [highest + 1, last, 0],
-          [lowest + 1, highest - 1, collected.count - 2],
-          [first, lowest - 1, 0],
-        ];
-  const gaps = ranges
-    .map(([firstBlock = 0, lastBlock = 0, known = 0]): Found & { count: number } => {
-      return { kind: 'blocks', firstBlock, lastBlock, count: lastBlock - firstBlock + 1 - Math.max(0, known) };
-    })
-    .filter(({ count }) => count > 0);
+    first > last ? [] : missingRanges(yield* load(rows.collectedBlocks(channel, first, last)), first, last);
+  const gaps = ranges.toReversed().map((range): Found => Object.assign({ kind: 'blocks' as const }, range));
   const oldest = gaps.at(-1);
   const time =
     oldest?.firstBlock === 1 ? (yield* load(rows.checkpoints(RETENTION_MARK))).get(RETENTION_MARK) : undefined;
   return time === undefined ? gaps : [...gaps.slice(0, -1), { ...oldest!, kind: 'retention', time }];
+}
+
+/** The ranges before, among and after the collected blocks in which blocks are missing, ascending. */
+export function missingRanges(collected: CollectedBlocks, first: number, last: number): MissingRange[] {
+  const { first: lowest, last: highest, count: total } = collected;
+  if (total > last - first) {
+    return [];
+  }
+  const ranges =
+    lowest === null || highest === null
+      ? [[first, last, 0]]
+      : [
+          [first, lowest - 1, 0],
+          [lowest + 1, highest - 1, Math.max(0, total - 2)],
+          [highest + 1, last, 0],
+        ];
+  return ranges
+    .map(([firstBlock = 0, lastBlock = 0, known = 0]) => ({
+      firstBlock,
+      lastBlock,
+      count: lastBlock - firstBlock + 1 - known,
+    }))
+    .filter(({ count }) => count > 0);
 }
 
 /** Whether a transaction may have written the key unindexed. If it lists a write, it had too many keys to index them all. */

@@ -56,7 +56,23 @@ export interface CollectedBlocks {
   readonly last: number | null;
 }
 
+/** A range of blocks, of which `count` were not collected. */
+export interface MissingRange {
+  readonly firstBlock: number;
+  readonly lastBlock: number;
+  readonly count: number;
+}
+
+export interface KnownGaps {
+  readonly lastBlock: number;
+  readonly ranges: readonly MissingRange[];
+  /** When all blocks were last counted. */
+  readonly countedUs: number;
+}
+
 export interface KeyIndexRows {
+  /** The last result of `blockGaps` by channel. The back end keeps this map while the store is open. */
+  readonly knownGaps: Map<string, KnownGaps>;
   /** False while the keys are being indexed after a migration. */
   areKeysIndexed(): Loaded<boolean>;
   /** False while the marks (trace/keys/keyMarks.ts) and the role `deleted` are being indexed after a migration. */

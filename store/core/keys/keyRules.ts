@@ -2,6 +2,7 @@ import { type KeyGap, type KeyName, type ListedKey, MAX_KEY_COUNT, stateIn } fro
 import { MAX_KEY_POLICIES } from '#trace/keys/keyPolicy.ts';
 import type { KeyReader } from '#trace/keys/keyReader.ts';
 import { MAX_KEY_SETS } from '#trace/keys/keySet.ts';
+import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import { foreignCursor, readCursor, writeCursor } from '../cursor.ts';
 import { normalId } from '../normalId.ts';
@@ -9,6 +10,7 @@ import { pageLimit } from '../pages.ts';
 import type { Rules } from '../rows.ts';
 import { invalidQuery } from '../searchQuery.ts';
 import { load, PAUSE } from '../task.ts';
+import { blockGaps } from './blockGaps.ts';
 import { nameIn, scopeOf } from './indexedUses.ts';
 import { keyHistory, shownKey, withKeysShown } from './keyHistory.ts';
 import { KeyPolicies } from './keyPolicies.ts';
@@ -17,6 +19,7 @@ import { transactionOf } from './keyUsers.ts';
 import { provenance } from './provenance.ts';
 
 export const KEY_RULES: Rules<KeyReader> = {
+  blockGaps,
   keyHistory,
   provenance,
 
@@ -38,7 +41,7 @@ export const KEY_RULES: Rules<KeyReader> = {
     return (yield* loadKeySets(rows, shown)).filter((set) => set !== null);
   },
 
-  *keys(rows, { channel, namespace, prefix = '', isWhole = false, limit: asked, cursor }, view) {
+  *keys(rows, { channel, namespace, prefix = '', isWhole = false, withoutSystem, limit: asked, cursor }, view) {
     const limit = pageLimit(asked);
     const query = { channel, namespace, prefix: prefix.toWellFormed(), isWhole, shown: withKeysShown(view) };
     const found: ListedKey[] = [];
@@ -48,7 +51,7 @@ export const KEY_RULES: Rules<KeyReader> = {
       const step: { readonly items: readonly ListedKey[]; readonly last: KeyName | null } = yield* load(
         rows.keyNames({ ...query, after, limit: Math.max(limit + 1, 20) }),
       );
-      found.push(...step.items);
+      found.push(...step.items.filter((key) => !(withoutSystem && SYSTEM_CHAINCODES.has(key.namespace))));
       after = step.last;
       yield PAUSE;
     } while (after !== null && found.length <= limit);

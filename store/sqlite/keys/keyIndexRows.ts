@@ -62,6 +62,7 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
       return db.all(sql, rowsOf(keys), ...shapes.values).map((row) => toSummary(parts, row));
     },
 
+    knownGaps: parts.knownGaps,
     collectedBlocks: (channel, from, to) => collectedBlocks(db, channels.keyOf(channel) ?? -1, from, to),
     checkpoints: (prefix) => readCheckpoints(db, prefix),
   };
