@@ -25,6 +25,8 @@ export const OMISSION_KINDS = [
   'earlier_value',
   /** Transactions have several payers and several payees, so the ledger does not say who paid whom. */
   'unattributed',
+  /** A configured mapping has matched no transaction. */
+  'unmatched',
   /** The answer stopped at a limit. The count is that limit. */
   'limit',
 ] as const;

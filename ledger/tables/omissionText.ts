@@ -40,6 +40,10 @@ const TEXTS: Readonly<Record<OmissionKind, readonly [en: string, zh: string]>> =
     'Some transactions# have several payers and several payees, so the ledger does not say who paid whom.',
     '部分交易#有多个付款方和多个收款方，账本无法说明谁付给了谁。',
   ],
+  unmatched: [
+    'The mapping in ftl.yaml matches no transaction. Compare its events, functions, keys and fields with the contents of a transaction.',
+    'ftl.yaml 中的映射未匹配任何交易。请将其中的事件、函数、键和字段与某笔交易的内容进行比对。',
+  ],
   limit: ['The answer stopped at a limit#. Narrow the selection.', '结果已达到上限#。请缩小选择范围。'],
 };
 

@@ -21,6 +21,11 @@ export interface DatabaseOptions {
   readonly cacheKiB?: number;
 }
 
+/** The path of a private database on disk, which SQLite deletes when the connection is closed or the process is killed. */
+export const TEMPORARY = ':temporary:';
+
+const isFile = (path: string): boolean => path !== ':memory:' && path !== TEMPORARY;
+
 /** Values of one row, in the order of the selected columns. */
 export type Row = (number | string | Uint8Array | null)[];
 
@@ -62,13 +67,13 @@ export class Database {
   #closed = false;
 
   constructor(path: string, options: DatabaseOptions = {}) {
-    this.path = path === ':memory:' ? path : resolve(path);
+    this.path = isFile(path) ? resolve(path) : path;
     const { readOnly = false, asCopy = false, cacheKiB = CACHE_KIB } = options;
     this.isCopy = asCopy;
     this.#refusal = readOnly ? new StoreError('read_only', `${this.path} was opened read-only.`) : null;
     this.#busyTimeoutMs = options.busyTimeoutMs ?? BUSY_TIMEOUT_MS;
     this.#isFileWritten = !readOnly && !asCopy;
-    if (path !== ':memory:' && this.#isFileWritten) {
+    if (isFile(path) && this.#isFileWritten) {
       makeFolderOf(this.path);
     }
     const how = { readOnly, timeout: this.#busyTimeoutMs, returnArrays: true };
@@ -77,7 +82,7 @@ export class Database {
       const file = this.#isFileWritten ? this.path : readableLocation(this.path, this.#busyTimeoutMs);
       this.immutable = file !== this.path;
       // An empty name opens a temporary database.
-      this.#db = new DatabaseSync(asCopy ? '' : file, how);
+      this.#db = new DatabaseSync(asCopy || path === TEMPORARY ? '' : file, how);
     } catch (error) {
       throw asStoreError(error, this.path, 'cannot_open');
     }
@@ -111,6 +116,11 @@ export class Database {
   /** Adds a function to SQL. */
   define(name: string, compute: (...values: unknown[]) => SQLInputValue): void {
     this.#db.function(name, { deterministic: true, varargs: true }, compute);
+  }
+
+  /** Adds an aggregate function over texts to SQL. */
+  defineAggregate(name: string, start: string, next: (total: string, value: string) => string): void {
+    this.#db.aggregate(name, { start, step: (total, value) => next(total, value as string) });
   }
 
   /** Runs statements that are not performance-critical. */
@@ -239,7 +249,7 @@ export class Database {
   }
 
   #logBytes(): number {
-    return this.path === ':memory:' || this.isCopy ? 0 : logBytesOf(this.path);
+    return !isFile(this.path) || this.isCopy ? 0 : logBytesOf(this.path);
   }
 
   /** Returns false if another connection prevented it. */

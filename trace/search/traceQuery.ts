@@ -3,6 +3,7 @@ import {
   ALWAYS,
   among,
   any,
+  between,
   type Condition,
   has,
   inContents,
@@ -64,6 +65,8 @@ export interface TraceConditions extends SearchTerm {
   readonly withContents?: boolean | undefined;
   /** Selects only these transactions. The list may be long. Stores cache lookups per list, so pass a new list for a new search. */
   readonly among?: readonly TraceKey[];
+  /** Selects the transactions in this range of blocks, which includes both ends. */
+  readonly blocks?: readonly [first: number, last: number];
 }
 
 export interface TraceQuery extends TraceConditions {
@@ -105,6 +108,7 @@ export function queryCondition(query: TraceConditions): Condition {
     query.where === undefined ? ALWAYS : expressionCondition(query.where),
     query.hasField === undefined ? ALWAYS : inContents({ exists: folded(query.hasField) }),
     query.among === undefined ? ALWAYS : among(query.among),
+    query.blocks === undefined ? ALWAYS : between('block', ...query.blocks),
   );
   const allowed = query.withContents === true ? condition : withoutContents(query, condition);
   return query.view === undefined ? allowed : withinView(query.view, allowed);

@@ -1,0 +1,123 @@
+import { MASK } from '#trace/contents/flatten.ts';
+import type { ContentValue } from '#trace/record/contents.ts';
+import { type Decimal, parseDecimal } from '../tables/decimal.ts';
+import { type Call, chosenKey, type FieldSource, readRows, type Unread } from './fields.ts';
+import { type Mapping, readsKeys, type TransferRule } from './mapping.ts';
+
+export interface ChangedKey {
+  readonly key: string;
+  /** Null if the key was deleted. */
+  readonly value: ContentValue | null;
+  /** Null if the key did not exist, and undefined if its earlier value is unknown. */
+  readonly before?: ContentValue | null | undefined;
+}
+
+/** What a valid transaction did in one chaincode. */
+export interface ChaincodeEffects {
+  readonly chaincode: string;
+  /** Null if another chaincode called this one. Fabric then keeps neither its arguments nor its event. */
+  readonly call: Call | null;
+  readonly writes: readonly ChangedKey[];
+  /** Whether some writes were not recorded. */
+  readonly isTruncated?: boolean;
+}
+
+/** An amount that an account holds, or a change of that amount. */
+export interface Holding {
+  readonly account: string;
+  readonly asset: string;
+  readonly amount: Decimal;
+}
+
+/** A transfer between the IDs of accounts. `from` is null for a mint, and `to` for a burn. */
+export interface Movement {
+  readonly from: string | null;
+  readonly to: string | null;
+  readonly asset: string;
+  readonly amount: Decimal;
+}
+
+const NOBODY: ReadonlySet<string> = new Set(['', 'null', '[]', '{}']);
+
+const accountOrNull = (text: string | undefined, { nobody = '0x0' }: Mapping): string | null =>
+  text === undefined || text === nobody || NOBODY.has(text) ? null : text;
+
+/** Returns what a key's value says about who holds what. A value that lacks the rule's fields is some other record of the chaincode. */
+export function holdingsIn(
+  mapping: Mapping,
+  chaincode: string,
+  name: string,
+  value: ContentValue | null,
+): Holding[] | Unread {
+  const { holdings: rule } = mapping;
+  const key = rule && value && chosenKey(rule, name);
+  if (!rule || !value || !key) {
+    return [];
+  }
+  const rows = readRows([rule.account, rule.asset, rule.amount], { chaincode, key, value });
+  if (typeof rows === 'string') {
+    return rows === 'unreadable' && !rule.objectType && !rule.prefix ? [] : rows;
+  }
+  // Several owners of one item do not each hold a whole item.
+  if (rule.amount === undefined && new Set(rows.map(([, asset]) => asset)).size < rows.length) {
+    return 'unreadable';
+  }
+  const holdings: Holding[] = [];
+  for (const [holder, asset = chaincode, text = '1'] of rows) {
+    const [account, amount] = [accountOrNull(holder, mapping), parseDecimal(text)];
+    if (amount === null) {
+      // Among all simple keys, a text that is not a number is a setting rather than a broken balance.
+      return rule.amount === 'value' && !rule.objectType && !rule.prefix ? [] : 'unreadable';
+    }
+    holdings.push(...(account === null ? [] : [{ account, asset, amount }]));
+  }
+  return holdings;
+}
+
+/** Returns the transfers that a transaction claims, or the reason why they cannot be read. */
+export function claimsOf(mapping: Mapping, effects: ChaincodeEffects): Movement[] | Unread | 'earlier_value' {
+  const claims: Movement[] = [];
+  for (const rule of mapping.transfers ?? []) {
+    for (const source of sourcesOf(rule, effects)) {
+      const rows =
+        typeof source === 'string' ? source : readRows([rule.from, rule.to, rule.asset, rule.amount], source);
+      if (typeof rows === 'string') {
+        return rows;
+      }
+      for (const [from, to, asset = effects.chaincode, text = '1'] of rows) {
+        const amount = parseDecimal(text);
+        if (amount === null) {
+          return 'unreadable';
+        }
+        claims.push({ from: accountOrNull(from, mapping), to: accountOrNull(to, mapping), asset, amount });
+      }
+    }
+  }
+  return claims;
+}
+
+/** The contract API accepts a function with or without its contract's name, and Go's also with a small first letter. */
+const isCallOf = (name: string, call: Call | null): boolean =>
+  `:${call?.function ?? ''}`.toLowerCase().endsWith(`:${name.toLowerCase()}`);
+
+function sourcesOf(
+  rule: TransferRule,
+  { chaincode, call, writes }: ChaincodeEffects,
+): (FieldSource | 'masked' | 'earlier_value')[] {
+  if (rule.function !== undefined && !isCallOf(rule.function, call)) {
+    return [];
+  }
+  if (rule.event !== undefined && rule.event !== call?.event?.name) {
+    return call?.event?.name === MASK ? ['masked'] : [];
+  }
+  if (!readsKeys(rule)) {
+    return [{ chaincode, call }];
+  }
+  return writes.flatMap<FieldSource | 'earlier_value'>(({ key: name, value, before }) => {
+    const key = chosenKey(rule, name);
+    if (key === null || value === null || before) {
+      return [];
+    }
+    return before === undefined ? 'earlier_value' : { chaincode, call, key, value };
+  });
+}

@@ -1,0 +1,122 @@
+import { getOrMake } from '#base/getOrMake.ts';
+import { type ContentField, flatten } from '#trace/contents/flatten.ts';
+import { isCutKey, keyLabel, type KeyParts, keyParts, unescapedKey } from '#trace/keys/keyParts.ts';
+import type { ContentValue, RecordedContents } from '#trace/record/contents.ts';
+import type { Field, KeyChoice } from './mapping.ts';
+
+/** What a client asked of a chaincode, and what the chaincode announced. */
+export interface Call extends Pick<RecordedContents, 'arguments' | 'event'> {
+  readonly function: string | null;
+}
+
+export interface ChosenKey {
+  /** Without the rule's prefix. */
+  readonly text: string;
+  readonly parts: KeyParts | null;
+  readonly isCut: boolean;
+}
+
+/** Everything in which a mapping can name fields. */
+export interface FieldSource {
+  readonly chaincode: string;
+  readonly call?: Call | null;
+  readonly key?: ChosenKey;
+  readonly value?: ContentValue;
+}
+
+/** Why a field has no value. `unreadable` means that it does not exist, or has the wrong type. */
+export type Unread = 'masked' | 'cut' | 'unreadable';
+
+/** Languages spell the same name as `tokenId`, `TokenID` and `token_id`. */
+export const plainName = (name: string): string => name.toLowerCase().replaceAll('_', '');
+
+/** Null if the rule does not apply to the key. */
+export function chosenKey({ objectType, prefix = '', except }: KeyChoice, key: string): ChosenKey | null {
+  const parts = keyParts(key);
+  const name = except && plainName(key);
+  // A composite key that was cut has no parts, so it may be of any type.
+  const isCut = isCutKey(key);
+  const isChosen =
+    key.startsWith(prefix) &&
+    (objectType === undefined || isCut || objectType === (parts?.objectType ?? '')) &&
+    !except?.some((one) => plainName(one) === name);
+  return isChosen ? { text: key.slice(prefix.length), parts, isCut } : null;
+}
+
+/** Returns the texts of a field. It has several if it is in an array. */
+export function readField(field: Field, source: FieldSource): readonly string[] | Unread {
+  for (const name of typeof field === 'string' ? [field] : field) {
+    const found = readOne(name, source);
+    if (found !== 'unreadable') {
+      return found;
+    }
+  }
+  return 'unreadable';
+}
+
+function readOne(name: string, { chaincode, call, key, value }: FieldSource): readonly string[] | Unread {
+  const dot = name.indexOf('.');
+  const [root, path] = dot < 0 ? [name, ''] : [name.slice(0, dot), name.slice(dot + 1)];
+  switch (root) {
+    case 'chaincode':
+      return [chaincode];
+    case 'key': {
+      const text = path === '' ? key && keyLabel(key.text) : key?.parts?.attributes[Number(path) - 1];
+      return key?.isCut ? 'cut' : text === undefined ? 'unreadable' : [unescapedKey(text)];
+    }
+    case 'value':
+      return inValue(value, path);
+    case 'event':
+      return inValue(call?.event?.payload, path);
+    default:
+      return inValue(call?.arguments?.[Number(root.slice('arg'.length)) - 1], path);
+  }
+}
+
+/** A mapping reads several fields of each value. */
+const FIELDS = new WeakMap<ContentValue, ReadonlyMap<string, readonly ContentField[]>>();
+
+function inValue(value: ContentValue | undefined, path: string): readonly string[] | Unread {
+  if (value?.form === 'masked' || value?.cut) {
+    return value.form === 'masked' ? 'masked' : 'cut';
+  }
+  if (value?.form !== 'json') {
+    return value?.form === 'text' && path === '' ? [value.text] : 'unreadable';
+  }
+  const name = plainName(path);
+  if (value.masked?.some((masked) => `${name}.`.startsWith(`${plainName(masked)}.`))) {
+    return 'masked';
+  }
+  const found = getOrMake(FIELDS, value, () => Map.groupBy(flatten(value), (one) => plainName(one.path))).get(name);
+  // If a value spells the name in two ways, they are different fields, and not a list.
+  const spelt = found?.some((one) => one.path === path) ? path : found?.[0]?.path;
+  return found?.filter((one) => one.path === spelt).map(({ text }) => text) ?? 'unreadable';
+}
+
+/**
+ * Reads several fields as rows. Arrays give a row for each element, and a single value is repeated in each row.
+ * @param fields undefined for a field that the rule leaves out
+ */
+export function readRows(
+  fields: readonly (Field | undefined)[],
+  source: FieldSource,
+): (string | undefined)[][] | Unread {
+  const columns: (readonly (string | undefined)[])[] = [];
+  let hidden: Unread | undefined;
+  for (const field of fields) {
+    const column = field === undefined ? [undefined] : readField(field, source);
+    if (column === 'unreadable') {
+      return column;
+    }
+    if (typeof column === 'string') {
+      hidden = column;
+    } else {
+      columns.push(column);
+    }
+  }
+  const length = Math.max(...columns.map((column) => column.length));
+  if (hidden !== undefined || columns.some((column) => column.length !== 1 && column.length !== length)) {
+    return hidden ?? 'unreadable';
+  }
+  return Array.from({ length }, (_, at) => columns.map((column) => column[at] ?? column[0]));
+}

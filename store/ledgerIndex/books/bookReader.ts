@@ -1,0 +1,61 @@
+import type { AssetReader, AssetScope } from '#ledger/assets/assetReader.ts';
+import { usedMapping } from '#ledger/assets/chooseMapping.ts';
+import type { Account } from '#ledger/names/account.ts';
+import type { AccountNames } from '#ledger/names/accountNames.ts';
+import { type IndexedLedger, ledgerChanged } from '../indexedLedger.ts';
+import { type Book, bookedUntil } from './book.ts';
+import { bookTransactions } from './bookTransactions.ts';
+import { flowStep } from './flowStep.ts';
+import { listDiscrepancies } from './listDiscrepancies.ts';
+import { listHolders, readHolderCursor } from './listHolders.ts';
+import { listPatterns } from './listPatterns.ts';
+import { listTransfers } from './listTransfers.ts';
+import { largestFlows, overview } from './overview.ts';
+import { Selection } from './selection.ts';
+import { statement } from './statement.ts';
+
+/** Answers each question about a book from one snapshot. */
+export function bookReader(book: Book, ledger: IndexedLedger, names: AccountNames): AssetReader {
+  const ask = <T>(scope: AssetScope, answer: (selection: Selection) => T): T => {
+    // Another request may have read the newest blocks again since the book was opened.
+    bookTransactions(book, ledger.extent);
+    return book.db.read(() => {
+      const selection = new Selection(book, ledger, names, scope);
+      if (bookedUntil(book) < selection.end) {
+        throw ledgerChanged();
+      }
+      return answer(selection);
+    });
+  };
+  return {
+    mapping: usedMapping(book.mapping),
+    accounts: (text) => ask({}, (selection) => findAccounts(selection, text)),
+    overview: (scope) => ask(scope, overview),
+    transfers: (query) => ask(query, (selection) => listTransfers(selection, query)),
+    holders(query) {
+      const block = query.cursor === undefined ? query.block : readHolderCursor(query.cursor)[0];
+      return ask({ ...query, block }, (selection) => listHolders(selection, query));
+    },
+    statement: (account, scope) => ask(scope, (selection) => statement(selection, account)),
+    flows: (query) => ask(query, (selection) => flowStep(selection, query)),
+    largestFlows: (scope, limit) => ask(scope, (selection) => largestFlows(selection, scope.asset, limit)),
+    patterns: (scope) => ask(scope, listPatterns),
+    discrepancies: (scope) => ask(scope, listDiscrepancies),
+  };
+}
+
+function findAccounts({ book, names, end }: Selection, text: string): Account[] {
+  const sql = 'SELECT text FROM account WHERE book = ? AND +place < ?';
+  const accounts = (rows: readonly unknown[][]) => rows.map(([id]) => names.account(id as string));
+  const exact = accounts(book.db.all(`${sql} AND text = ?`, book.id, end, text));
+  // A client ID is nobody's name, which saves reading all accounts.
+  if (names.account(text).name !== null) {
+    return exact;
+  }
+  const wanted = text.toLowerCase();
+  const named = accounts(book.db.all(`${sql} ORDER BY text`, book.id, end));
+  return [
+    ...exact,
+    ...named.filter(({ name, identity }) => name?.toLowerCase() === wanted || identity?.toLowerCase() === wanted),
+  ];
+}

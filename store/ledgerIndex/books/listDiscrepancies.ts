@@ -1,0 +1,19 @@
+import type { DiscrepancyList } from '#ledger/assets/answers.ts';
+import type { Selection } from './selection.ts';
+import { transactionAt } from './transferRows.ts';
+
+const MAX_DISCREPANCIES = 100;
+
+export function listDiscrepancies(selection: Selection): DiscrepancyList {
+  const { sql, values } = selection.where();
+  const rows = selection.book.db.all(
+    `SELECT place, account, asset, claimed, written FROM discrepancy WHERE ${sql} ORDER BY place DESC, rowid LIMIT ?`,
+    ...values,
+    MAX_DISCREPANCIES + 1,
+  ) as [number, number, string, string, string][];
+  const items = rows.slice(0, MAX_DISCREPANCIES).map(([place, account, asset, claimed, written]) => {
+    const { txId, block, time } = transactionAt(selection, place);
+    return { txId, block, time, account: selection.account(account), asset, claimed, written };
+  });
+  return { ...selection.coverage('transfers', rows.length > items.length ? MAX_DISCREPANCIES : undefined), items };
+}

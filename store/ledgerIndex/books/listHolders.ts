@@ -1,0 +1,43 @@
+import type { HolderList } from '#ledger/assets/answers.ts';
+import type { HolderQuery } from '#ledger/assets/assetReader.ts';
+import { foreignCursor, readCursor, writeCursor } from '../../core/cursor.ts';
+import type { Totals } from './book.ts';
+import type { Selection } from './selection.ts';
+import { largestFirst } from './transferRows.ts';
+
+/** Each holder with its totals before a place. That takes one lookup for each holder, however long the history is. */
+export const HOLDERS_BEFORE = `holder CROSS JOIN balance ON balance.holder = holder.id
+  AND balance.place = (SELECT max(place) FROM balance WHERE holder = holder.id AND place < ?)`;
+
+/** The cursor names its block, because a new block would change the order between two pages. */
+type HolderCursor = readonly [block: number, asset: string, skipped: number];
+
+export function readHolderCursor(cursor: string): HolderCursor {
+  const [block, asset, skipped] = readCursor(cursor);
+  if (!Number.isSafeInteger(block) || typeof asset !== 'string' || !Number.isSafeInteger(skipped)) {
+    throw foreignCursor();
+  }
+  return [block as number, asset, skipped as number];
+}
+
+export function listHolders(selection: Selection, { sort = 'amount', limit = 50, cursor }: HolderQuery): HolderList {
+  const { book, end, asset: only } = selection;
+  const [, first = '', skipped = 0] = cursor === undefined ? [] : readHolderCursor(cursor);
+  const sql = `SELECT asset, account, amount, paid, received FROM ${HOLDERS_BEFORE}
+    WHERE book = ? AND asset ${only === undefined ? '>=' : '='} ? AND ${sort} <> '0'
+    ORDER BY asset, ${largestFirst(sort)}, account LIMIT ? OFFSET ?`;
+  const rows = book.db.all(sql, end, book.id, only ?? first, limit + 1, skipped) as [string, number, ...Totals][];
+  const items = rows
+    .slice(0, limit)
+    .map(([asset, row, amount, paid, received]) => ({
+      account: selection.account(row),
+      asset,
+      amount,
+      paid,
+      received,
+    }));
+  const following = rows[limit]?.[0];
+  const passed = items.filter(({ asset }) => asset === following).length + (following === first ? skipped : 0);
+  const next = following === undefined ? null : writeCursor([selection.lastBlock, following, passed]);
+  return { ...selection.coverage('balances'), items, next };
+}

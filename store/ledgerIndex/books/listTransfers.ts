@@ -1,0 +1,80 @@
+import type { TransferList } from '#ledger/assets/answers.ts';
+import type { TransferQuery } from '#ledger/assets/assetReader.ts';
+import { isDelegated } from '#ledger/assets/signer.ts';
+import { compareDecimals } from '#ledger/tables/decimal.ts';
+import { foreignCursor, readCursor, writeCursor } from '../../core/cursor.ts';
+import { joinSql, type Sql } from '../../sqlite/shapeSql.ts';
+import { accountRow, holderRow, totalsAt } from './book.ts';
+import type { Selection } from './selection.ts';
+import { type Party, toTransfer, TRANSFER_COLUMNS, type TransferRow, transferTable } from './transferRows.ts';
+
+const TYPES: Readonly<Record<NonNullable<TransferQuery['type']>, string>> = {
+  payment: 'payer NOT NULL AND payee NOT NULL',
+  mint: 'payer IS NULL',
+  burn: 'payee IS NULL',
+  delegated: 'payer NOT NULL',
+  unidentified: 'payee NOT NULL',
+};
+
+export function listTransfers(selection: Selection, query: TransferQuery): TransferList {
+  const { book } = selection;
+  const { limit = 50 } = query;
+  const account = query.account === undefined ? null : accountRow(book, query.account);
+  const { sql, values } = candidates(selection, query, account);
+  const rows: TransferRow[] = [];
+  for (const row of book.db.prepare(sql).iterate(...values) as unknown as Iterable<TransferRow>) {
+    if (matches(selection, query, row) && rows.push(row) > limit) {
+      break;
+    }
+  }
+  const items = rows.slice(0, limit).map((row) => {
+    const [place, , asset] = row;
+    const balance = account !== null && { balance: totalsAt(book, holderRow(book, asset, account), place)[0] };
+    return Object.assign(toTransfer(selection, row), balance || {});
+  });
+  const next = rows.length > limit ? writeCursor(rows[limit - 1]!.slice(0, 2)) : null;
+  return { ...selection.coverage(account === null ? 'transfers' : 'balances'), items, next };
+}
+
+/** SQL compares rounded amounts, and knows no certificates. `matches` decides the rest. */
+function candidates(selection: Selection, query: TransferQuery, account: number | null): Sql {
+  const { type, min, max, order = 'desc', cursor } = query;
+  const isAscending = order === 'asc';
+  const after = cursor === undefined ? null : (readCursor(cursor) as [place: number, n: number]);
+  if (after !== null && !(after.length === 2 && after.every((part) => Number.isSafeInteger(part)))) {
+    throw foreignCursor();
+  }
+  const shared = [
+    selection.where(after === null ? {} : isAscending ? { start: after[0] } : { end: after[0] }),
+    after && { sql: `(+place, +n) ${isAscending ? '>' : '<'} (?, ?)`, values: after },
+    type && { sql: TYPES[type], values: [] },
+    min && { sql: 'CAST(amount AS REAL) >= CAST(? AS REAL)', values: [min] },
+    max && { sql: 'CAST(amount AS REAL) <= CAST(? AS REAL)', values: [max] },
+  ].filter((one) => !!one) as Sql[];
+  const select = (party: Party | undefined): Sql => {
+    const { sql, values } = joinSql(
+      'all',
+      account === null ? shared : [...shared, { sql: `${party} = ?`, values: [account] }],
+    );
+    return {
+      sql: `SELECT ${TRANSFER_COLUMNS} FROM ${transferTable(selection, selection.asset, party)} WHERE ${sql}`,
+      values,
+    };
+  };
+  const missingParty = type === 'mint' ? 'payer' : type === 'burn' ? 'payee' : undefined;
+  const parts = account === null ? [select(missingParty)] : [select('payer'), select('payee')];
+  return {
+    sql: `${parts.map(({ sql }) => sql).join(' UNION ALL ')} ORDER BY ${isAscending ? 'place, n' : 'place DESC, n DESC'}`,
+    values: parts.flatMap(({ values }) => values),
+  };
+}
+
+function matches(selection: Selection, { type, min, max }: TransferQuery, row: TransferRow): boolean {
+  const { 4: payee, 5: amount } = row;
+  return (
+    (min === undefined || compareDecimals(amount, min) >= 0) &&
+    (max === undefined || compareDecimals(amount, max) <= 0) &&
+    (type !== 'unidentified' || selection.party(payee)?.identity === null) &&
+    (type !== 'delegated' || isDelegated(toTransfer(selection, row)))
+  );
+}

@@ -1,0 +1,81 @@
+import type { AssetFigures, AssetOverview, LargestFlow, Total } from '#ledger/assets/answers.ts';
+import { canReconcile } from '#ledger/assets/interpret.ts';
+import { signerOf } from '#ledger/assets/signer.ts';
+import { subtract } from '#ledger/tables/decimal.ts';
+import { HOLDERS_BEFORE } from './listHolders.ts';
+import type { Selection } from './selection.ts';
+import { largestFirst, type Party, transferTable } from './transferRows.ts';
+
+export const MAX_ASSETS = 100;
+const MAX_MINTERS = 20;
+
+export function overview(selection: Selection): AssetOverview {
+  const { book, start, end, asset } = selection;
+  const { db } = book;
+  const { sql, values } = selection.where();
+  const names = `SELECT DISTINCT asset FROM holder WHERE book = ? AND +place < ? AND asset ${asset === undefined ? '>=' : '='} ?`;
+  const ofNames = [book.id, end, asset ?? ''];
+  const unchecked = `SELECT count(*) FROM doubt WHERE book = ? AND kind = 'unchecked' AND place BETWEEN ? AND ?`;
+  return {
+    ...selection.coverage('balances'),
+    assets: db
+      .all(`${names} ORDER BY asset LIMIT ?`, ...ofNames, MAX_ASSETS)
+      .map(([name]) => figuresOf(selection, name as string)),
+    assetCount: db.number(`SELECT count(*) FROM (${names})`, ...ofNames),
+    transferCount: countTransfers(selection, asset),
+    reconciliation: canReconcile(book.mapping)
+      ? {
+          differing: db.number(`SELECT count(DISTINCT place) FROM discrepancy WHERE ${sql}`, ...values),
+          unchecked: db.number(unchecked, book.id, start, end),
+        }
+      : null,
+  };
+}
+
+function countTransfers(selection: Selection, asset: string | undefined): number {
+  const { sql, values } = selection.where({ asset });
+  return selection.book.db.number(`SELECT count(*) FROM ${transferTable(selection, asset)} WHERE ${sql}`, ...values);
+}
+
+function figuresOf(selection: Selection, asset: string): AssetFigures {
+  const { db, id } = selection.book;
+  const { sql, values } = selection.where({ asset });
+  const totals = `SELECT exact_sum(paid), exact_sum(amount), count(*) FILTER (WHERE amount <> '0') FROM ${HOLDERS_BEFORE}
+    WHERE book = ? AND asset = ?`;
+  const [paidEarlier] = db.get(totals, selection.start, id, asset) as [string];
+  const [paid, supply, holders] = db.get(totals, selection.end, id, asset) as [string, string, number];
+  const without = (party: Party) => `FROM ${transferTable(selection, asset, party)} WHERE ${party} IS NULL AND ${sql}`;
+  const totalWithout = (party: Party): Total => {
+    const [count, amount] = db.get(`SELECT count(*), exact_sum(amount) ${without(party)}`, ...values) as [
+      number,
+      string,
+    ];
+    return { count, amount };
+  };
+  const [minted, burnt] = [totalWithout('payer'), totalWithout('payee')];
+  const bySigner = `SELECT (SELECT creator FROM tx WHERE tx.place = transfer.place) AS signer, count(*), exact_sum(amount) AS total
+    ${without('payer')} GROUP BY signer ORDER BY ${largestFirst('total')}, signer LIMIT ?`;
+  const minters = db.all(bySigner, ...values, MAX_MINTERS) as [string | null, number, string][];
+  return {
+    asset,
+    supply,
+    holders,
+    minted,
+    burnt,
+    paid: { count: countTransfers(selection, asset) - minted.count - burnt.count, amount: subtract(paid, paidEarlier) },
+    minters: minters.map(([creator, count, amount]) => ({ account: signerOf(creator), count, amount })),
+  };
+}
+
+export function largestFlows(selection: Selection, asset: string, limit: number): LargestFlow[] {
+  const { db } = selection.book;
+  const { sql, values } = selection.where({ asset });
+  // SQLite's own rounded sums rank the pairs much faster. Only the listed pairs get an exact sum.
+  const ranked = `SELECT payer, payee, count(*) FROM ${transferTable(selection, asset)} WHERE ${sql} AND payer NOT NULL AND payee NOT NULL
+    GROUP BY payer, payee ORDER BY total(amount) DESC, payer, payee LIMIT ?`;
+  const exact = `SELECT exact_sum(amount) FROM ${transferTable(selection, asset, 'payer')} WHERE ${sql} AND payer = ? AND payee = ?`;
+  return (db.all(ranked, ...values, limit) as [number, number, number][]).map(([payer, payee, count]) => {
+    const [amount] = db.get(exact, ...values, payer, payee) as [string];
+    return { from: selection.account(payer), to: selection.account(payee), asset, count, amount };
+  });
+}

@@ -1,0 +1,96 @@
+import { getOrMake } from '#base/getOrMake.ts';
+import type { Coverage } from '#ledger/assets/answers.ts';
+import type { AssetScope } from '#ledger/assets/assetReader.ts';
+import { usedMapping } from '#ledger/assets/chooseMapping.ts';
+import type { Account } from '#ledger/names/account.ts';
+import type { AccountNames } from '#ledger/names/accountNames.ts';
+import type { Omission, OmissionKind } from '#ledger/tables/omission.ts';
+import { joinSql, type Sql } from '../../sqlite/shapeSql.ts';
+import { startOf } from '../indexDatabase.ts';
+import type { IndexedLedger } from '../indexedLedger.ts';
+import type { Book } from './book.ts';
+
+/** The blocks and the asset of a book that one question is about. */
+export class Selection {
+  readonly book: Book;
+  readonly ledger: IndexedLedger;
+  readonly names: AccountNames;
+  readonly asset: string | undefined;
+  readonly firstBlock: number;
+  readonly lastBlock: number;
+  /** The selected places lie between these two. */
+  readonly start: number;
+  readonly end: number;
+  readonly #accounts = new Map<number, Account>();
+
+  constructor(book: Book, ledger: IndexedLedger, names: AccountNames, scope: AssetScope) {
+    const { asset, firstBlock = 0, block = Infinity, from, to } = scope;
+    this.book = book;
+    this.ledger = ledger;
+    this.names = names;
+    this.asset = asset;
+    this.lastBlock = Math.min(block, to === undefined ? ledger.lastBlock : ledger.blockBefore(to));
+    this.firstBlock = Math.min(
+      this.lastBlock + 1,
+      Math.max(firstBlock, from === undefined ? 0 : ledger.blockBefore(from) + 1),
+    );
+    this.start = startOf(this.firstBlock);
+    this.end = startOf(this.lastBlock + 1);
+  }
+
+  account(row: number): Account {
+    const sql = 'SELECT text FROM account WHERE id = ?';
+    return getOrMake(this.#accounts, row, () => this.names.account(this.book.db.get(sql, row)![0] as string));
+  }
+
+  /** Null for the missing party of a mint or a burn. */
+  party(row: number | null): Account | null {
+    return row === null ? null : this.account(row);
+  }
+
+  /** The condition on a table that has the columns `book`, `place` and `asset`. The bounds can only narrow the selection. */
+  where({
+    asset = this.asset,
+    start = 0,
+    end = Infinity,
+  }: {
+    asset?: string | undefined;
+    start?: number;
+    end?: number;
+  } = {}): Sql {
+    return joinSql('all', [
+      {
+        sql: 'book = ? AND place BETWEEN ? AND ?',
+        values: [this.book.id, Math.max(start, this.start), Math.min(end, this.end)],
+      },
+      ...(asset === undefined ? [] : [{ sql: 'asset = ?', values: [asset] }]),
+    ]);
+  }
+
+  /** @param of `balances` if the answer also depends on the blocks before the selection */
+  coverage(of: 'transfers' | 'balances', limit?: number): Coverage {
+    const { book, ledger, firstBlock, lastBlock } = this;
+    const first = of === 'balances' ? 0 : firstBlock;
+    const sql = `SELECT kind, count(*) FROM doubt WHERE book = ? AND kind <> 'unchecked' AND place BETWEEN ? AND ? GROUP BY kind`;
+    const doubts = book.db.all(sql, book.id, startOf(first), this.end) as [OmissionKind, number][];
+    const isUnmatched =
+      book.mapping.isConfigured &&
+      !ledger.extent.isIndexing &&
+      !book.db.get('SELECT 1 FROM holder WHERE book = ?', book.id);
+    const all: Omission[] = [
+      ...ledger.omissions(book.chaincode, lastBlock, first),
+      ...doubts.map(([kind, count]) => ({ kind, count })),
+      ...(isUnmatched ? [{ kind: 'unmatched' } as const] : []),
+      ...(limit === undefined ? [] : [{ kind: 'limit', count: limit } as const]),
+    ];
+    const omissions = [...new Map(all.map((one) => [one.kind, one])).values()];
+    return {
+      channel: ledger.extent.channel,
+      chaincode: book.chaincode,
+      mapping: usedMapping(book.mapping),
+      firstBlock,
+      lastBlock,
+      omissions,
+    };
+  }
+}
