@@ -13,8 +13,35 @@ export function tracePath(channel: string | undefined, txId: string): string {
 export const searchPath = (text = ''): string =>
   `/transactions${text && `?q=${encodeURIComponent(text.toWellFormed())}`}`;
 
+export const sumsPath = (q: string, groupBy: readonly string[], sum: string | null = null): string =>
+  `/transactions?${new URLSearchParams({ q, groupBy: groupBy.join(','), ...(sum !== null && { sum }) }).toString()}`;
+
 export const incidentPath = (id: string): string => `/incidents/${encodeURIComponent(id)}`;
 
 /** The history of a key. The key is a parameter, because browsers and proxies change `/`, `\` and `..` in a path. */
 export const keyPath = ({ channel, namespace, collection, key }: KeyName): string =>
   `/keys/${encodeURIComponent(channel)}/${encodeURIComponent(namespace)}?${new URLSearchParams({ ...(collection !== undefined && { collection }), key }).toString()}`;
+
+interface AssetPlace {
+  readonly channel: string;
+  readonly chaincode: string;
+}
+type AssetParameters = Readonly<Record<string, string | undefined>>;
+
+function belowAssets({ channel, chaincode }: AssetPlace, page: string, parameters: AssetParameters): string {
+  const given = Object.entries(parameters).filter((entry): entry is [string, string] => entry[1] !== undefined);
+  const search = new URLSearchParams(given).toString();
+  return `/assets/${encodeURIComponent(channel)}/${encodeURIComponent(chaincode)}${page}${search && `?${search}`}`;
+}
+
+/** The assets of a chaincode, with their holders and transfers. */
+export const assetPath = (place: AssetPlace, parameters: AssetParameters = {}): string =>
+  belowAssets(place, '', parameters);
+
+/** @param account the ID that the chaincode uses */
+export const statementPath = (place: AssetPlace, account: string, parameters: AssetParameters = {}): string =>
+  belowAssets(place, '/statement', { account, ...parameters });
+
+/** The graph that follows the money of an account. */
+export const flowPath = (place: AssetPlace, account: string, parameters: AssetParameters = {}): string =>
+  belowAssets(place, '/flow', { account, ...parameters });
