@@ -26,6 +26,7 @@ import {
 } from './store/configuredStore.ts';
 import { CopyWatch } from './store/copyWatch.ts';
 import { IncidentKeeper } from './store/incidentKeeper.ts';
+import { ledgerOptions } from './store/ledgerOptions.ts';
 import { keepsLines, linesPath } from './store/rawLogs.ts';
 import { guardRetention } from './store/retentionGuard.ts';
 import { retentionOptions } from './store/retentionOptions.ts';
@@ -176,6 +177,7 @@ export async function startNetwork(
       networkWarnings: warnings,
       monitoring: { ...monitoringOptions(options, logger, name), succession: recreation },
       rules: options.rules === '' ? [] : readRuleFile(options.rules),
+      ledgers: ledgerOptions(options),
       evidence: evidenceExport(options, logger, store),
       rawLogs: keepsLines(options) ? { path: linesPath(options), ignoresMasks: options.rawLogs === 'on' } : undefined,
       metricsRegistry: registry,

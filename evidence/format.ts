@@ -12,6 +12,7 @@ export const PUBLIC_KEY = 'exporter.pem';
 export const README = 'README.txt';
 export const TRACES = 'ftl/traces.ndjson';
 export const DERIVED_RECORDS = 'ftl/records.ndjson';
+export const STATEMENT = 'ftl/statement.csv';
 /** The first line of a part of the kind `headers`. */
 export const HEADERS_TITLE = 'number,previous_hash,data_hash';
 
@@ -39,6 +40,7 @@ export const LIMITS = {
 const Sha256 = z.string().regex(/^[0-9a-f]{64}$/);
 const BlockNumber = z.int().min(0);
 const Name = z.string().max(1024);
+const Value = z.string().max(65_536);
 /** A custom check, because `z.array` would create an error for each of millions of invalid elements. */
 const Positions = z.custom<number[]>(
   (value) => Array.isArray(value) && value.every((one) => Number.isSafeInteger(one) && one >= 0),
@@ -62,6 +64,8 @@ export const PART_KINDS = [
   'derived_records',
   /** FTL's traces. */
   'traces',
+  /** FTL's statement of an account. */
+  'statement',
   /** A certificate (PEM) that signed something in this file. */
   'certificate',
 ] as const;
@@ -91,6 +95,16 @@ export const Subject = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('organization'), msp: Name, ...Period }),
   z.object({ kind: z.literal('period'), ...Period }),
   z.object({ kind: z.literal('key'), channel: Name, namespace: Name, collection: Name.optional(), key: Name }),
+  z.object({
+    kind: z.literal('statement'),
+    ...Period,
+    channel: Name,
+    namespace: Name,
+    account: Value,
+    asset: Value.optional(),
+    firstBlock: BlockNumber,
+    lastBlock: BlockNumber,
+  }),
 ]);
 export type Subject = z.infer<typeof Subject>;
 

@@ -99,7 +99,7 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
       return {
         ...(scope === 'server' ? (context as unknown as ApiContext) : seen.running(null).context),
         networks: seen,
-        contents: new ContentsAccess(principal, request, access),
+        contents: new ContentsAccess(principal, request, access, () => seen.running(null).ledgers),
       };
     }),
   );
@@ -134,7 +134,7 @@ function networkOperations(
     const name = networkIn(request.baseUrl);
     const seen = networks.seenBy(principal);
     const visible = seen.running(name);
-    const contents = new ContentsAccess(principal, request, access);
+    const contents = new ContentsAccess(principal, request, access, () => visible.ledgers);
     return coversEverything
       ? { ...networks.running(name).context, networks, contents }
       : { ...visible.context, networks: seen, contents };

@@ -12,7 +12,7 @@ export function mcpEndpoint({ access, logger, options }: ServerContext, networks
     const name = request.params[0] ?? null;
     locals['route'] = name === null ? '/mcp' : '/networks/{network}/mcp';
     const principal = principalOf(locals);
-    const { context } = networks.seenBy(principal).running(name);
+    const { context, ledgers } = networks.seenBy(principal).running(name);
     const root = options.publicUrl?.replace(/\/+$/, '') ?? `${request.protocol}://${request.host}`;
     const { answerRequest } = await import('./mcp/answerRequest.ts');
     await answerRequest(request, response, {
@@ -22,7 +22,7 @@ export function mcpEndpoint({ access, logger, options }: ServerContext, networks
       run(use, call) {
         // For the audit trail.
         locals['toolCall'] = call;
-        return use({ ...context, contents: new ContentsAccess(principal, request, access) });
+        return use({ ...context, contents: new ContentsAccess(principal, request, access, () => ledgers) });
       },
       report: (error) => loggedProblem(error, logger, locals),
     });

@@ -1,6 +1,18 @@
 import { addAccount, changeAccount, listAccounts, removeAccount, setPassword } from './access/routes/accounts.ts';
 import type { ContentsContext } from './contents/contentsAccess.ts';
 import { getConflicts, listAdvice } from './advice/routes.ts';
+import { exportHolders, exportStatement, exportTransfers } from './assets/exportRoutes.ts';
+import {
+  getAssetOverview,
+  getFlows,
+  getStatement,
+  listAssetAccounts,
+  listAssets,
+  listDiscrepancies,
+  listHolders,
+  listPatterns,
+  listTransfers,
+} from './assets/routes.ts';
 import type { ApiContext } from './context.ts';
 import { addAcknowledgement, listAcknowledgements } from './decisions/acknowledgementRoutes.ts';
 import type { FleetContext } from './fleet/servedNetworks.ts';
@@ -58,6 +70,7 @@ import { healthz, livez, metrics, readyz, version } from './service/routes.ts';
 import { changeOwnPassword, createFirstAccount, getSession, signIn, signOut } from './access/routes/signIn.ts';
 import { endSessions, listSessions } from './access/routes/sessions.ts';
 import { addSilence, endSilence, listSilences } from './silences/routes.ts';
+import { exportEvents, exportSums, getSums, listEvents, listFields } from './sums/routes.ts';
 import { listSources } from './sources/routes.ts';
 import { getStatistics } from './statistics/routes.ts';
 import { addToken, listTokens, revokeToken } from './access/routes/tokens.ts';
@@ -76,6 +89,11 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   searchTraces,
   exportTracesAsCsv,
   exportTracesAsNdjson,
+  getSums,
+  exportSums,
+  listFields,
+  listEvents,
+  exportEvents,
   searchErrorMessages,
   explainError,
   exportEvidence,
@@ -90,6 +108,18 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   exportKeyHistory,
   exportPurges,
   getContents,
+  listAssets,
+  listAssetAccounts,
+  getAssetOverview,
+  listTransfers,
+  exportTransfers,
+  listHolders,
+  exportHolders,
+  getStatement,
+  exportStatement,
+  getFlows,
+  listPatterns,
+  listDiscrepancies,
   getStatistics,
   getLatencyMap,
   getDifferences,

@@ -1,5 +1,6 @@
 import type { Logger } from 'pino';
 import type { Registry } from 'prom-client';
+import type { LedgerIndexOptions } from '#store/ledgerIndex/ledgerIndexes.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { AccessOptions } from './access/access.ts';
 import type { CertificateSignIn } from './access/certificate/certificateSignIn.ts';
@@ -34,6 +35,7 @@ export type NetworkServerOptions = Pick<
   | 'traceMetrics'
   | 'evidence'
   | 'rules'
+  | 'ledgers'
   | 'rawLogs'
 >;
 
@@ -78,6 +80,8 @@ export interface ServerOptions extends HealthOptions {
   readonly monitoring?: MonitoringOptions;
   /** Custom rules in addition to the rules that users save. */
   readonly rules?: readonly FileRule[];
+  /** The mappings of assets, and where large ledger indexes are kept. */
+  readonly ledgers?: LedgerIndexOptions;
   /** Exports transactions with their proofs. Without it, the server refuses such requests. */
   readonly evidence?: EvidenceExport;
   /** The file with the lines of logs. Without it, the server shows none. */

@@ -18,6 +18,8 @@ export const PROBLEMS = {
   rule_not_found: { status: 404, title: ['Rule not found', '未找到该规则'] },
   channel_not_found: { status: 404, title: ['Channel not found', '未找到通道'] },
   block_not_found: { status: 404, title: ['Block not found', '未找到区块'] },
+  chaincode_not_found: { status: 404, title: ['Chaincode not found', '未找到链码'] },
+  assets_not_found: { status: 404, title: ['No assets found', '未找到资产'] },
   key_not_found: { status: 404, title: ['Key not found', '未找到该键'] },
   account_not_found: { status: 404, title: ['Account not found', '未找到账户'] },
   token_not_found: { status: 404, title: ['Token not found', '未找到令牌'] },

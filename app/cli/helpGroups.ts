@@ -32,7 +32,7 @@ const keysOf = (table: object, pattern = /^/) => Object.keys(table).filter((key)
 /** The groups in help order. An option belongs to the last group that lists it, so a new option appears with its options table. */
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Reading logs and blocks:': keysOf(COLLECTOR_OPTIONS),
-  'Contents and raw logs:': keysOf(COLLECTOR_OPTIONS, /^(?:contents|rawLogs)/),
+  'Contents and raw logs:': [...keysOf(COLLECTOR_OPTIONS, /^(?:contents|rawLogs)/), 'assets'],
   'Probing:': keysOf(COLLECTOR_OPTIONS, /^(?:probe|canary)/),
   'Alerts:': keysOf(MONITORING_OPTIONS),
   'Metrics of nodes:': keysOf(MONITORING_OPTIONS, /^(?:operations|prometheus)/),

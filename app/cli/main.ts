@@ -19,6 +19,8 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   trace: async () => (await import('./commands/trace.ts')).traceCommand(),
   traces: async () => (await import('./commands/traces.ts')).tracesCommand(),
   key: async () => (await import('./commands/key.ts')).keyCommand(),
+  events: async () => (await import('./commands/events.ts')).eventsCommand(),
+  assets: async () => (await import('./commands/assets.ts')).assetsCommand(),
   purges: async () => (await import('./commands/purges.ts')).purgesCommand(),
   explain: async () => (await import('./commands/explain.ts')).explainCommand(),
   mcp: async () => (await import('./commands/mcp.ts')).mcpCommand(),
@@ -49,6 +51,8 @@ const ABOUT_THE_SERVICE = new Set([
   'trace',
   'traces',
   'key',
+  'events',
+  'assets',
   'purges',
   'mcp',
 ]);

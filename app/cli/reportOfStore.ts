@@ -16,6 +16,7 @@ import type { TraceStore } from '#store/traceStore.ts';
 import { VisibleStore } from '#store/visible/visibleStore.ts';
 import { isBound, type Visibility } from '#trace/visibility.ts';
 import { askStore } from './refreshedStore.ts';
+import { withLedgers } from './withLedger.ts';
 
 type Result =
   | { readonly report: PeriodReport; readonly html: string; readonly fileName: string }
@@ -32,7 +33,9 @@ export async function reportOfStore(options: Options, flags: Readonly<Record<str
     return query;
   }
   try {
-    const report = await askStore(options, (store) => readReport(sourcesOf(store, options), query.data));
+    const report = await askStore(options, (store) =>
+      withLedgers(options, store, (openLedger) => readReport({ ...sourcesOf(store, options), openLedger }, query.data)),
+    );
     return { report, html: reportHtml(report), fileName: `${fileNameOf(report)}.html` };
   } catch (error) {
     if (error instanceof ApiProblem && error.details.issues !== undefined) {

@@ -48,6 +48,7 @@ const INHERITED: ReadonlySet<OptionKey> = new Set([
   'contents',
   'contentsMask',
   'contentsLimit',
+  'assets',
   'rawLogs',
   'rawLogsLimit',
   'format',

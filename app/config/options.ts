@@ -1,3 +1,4 @@
+import { ASSET_OPTIONS } from './options/assetOptions.ts';
 import { COLLECTOR_OPTIONS } from './options/collectorOptions.ts';
 import { EVIDENCE_OPTIONS } from './options/evidenceOptions.ts';
 import { MONITORING_OPTIONS } from './options/monitoringOptions.ts';
@@ -16,6 +17,7 @@ export type { OptionSpec };
 export const OPTIONS = {
   ...STORE_OPTIONS,
   ...COLLECTOR_OPTIONS,
+  ...ASSET_OPTIONS,
   ...OTLP_EXPORT_OPTIONS,
   ...EVIDENCE_OPTIONS,
   ...SERVER_OPTIONS,

@@ -1,5 +1,6 @@
 import { countOf, failedShare, formatShare } from '#trace/figures.ts';
 import { appendixOf } from './appendix.ts';
+import { assetSheet } from './assetSheet.ts';
 import { availabilityChart } from './chart.ts';
 import { comparisonTable } from './figureTables.ts';
 import {
@@ -23,7 +24,7 @@ const LEDGERS = {
   unknown: 'notCompared',
 } as const;
 
-/** Two pages, and the appendix if the report has one. */
+/** Two pages, and then the assets and the appendix if the report has them. */
 export function documentOf(report: PeriodReport): Tag {
   const { say, duration } = wordingOf(report);
   return tag('article.report', [
@@ -43,6 +44,7 @@ export function documentOf(report: PeriodReport): Tag {
       section(say('changes'), changeList(report, false)),
       section(say('blind'), unseenList(report, false), tag('p.note', say('onlyCollected'))),
     ]),
+    report.assets !== undefined && tag('div.sheet', assetSheet(report, report.assets)),
     report.appendix !== undefined && tag('div.sheet', appendixOf(report, report.appendix)),
   ]);
 }

@@ -82,6 +82,29 @@ const Appendix = z.object({
 export type Appendix = z.infer<typeof Appendix>;
 
 /** The complete contents of a report for a period. Sentences are in the report's language. */
+const TOTAL = { count: z.int(), amount: z.string().describe('An exact decimal number') };
+
+const Assets = z.object({
+  chaincodes: list({
+    channel: z.string(),
+    chaincode: z.string(),
+    mapping: z.string(),
+    transfers: z.int(),
+    differing: z.int().describe('Number of transactions whose transfers are known to differ from the written balances'),
+    omissions: Names.describe('Why the figures may be incomplete'),
+    volumes: list({
+      asset: z.string(),
+      paid: z.object(TOTAL),
+      minted: z.object(TOTAL),
+      burnt: z.object(TOTAL),
+      supply: z.string().describe('At the end of the period'),
+      flows: list({ from: z.string(), to: z.string(), ...TOTAL }).describe('The 5 largest'),
+    }).describe('At most 5. Single assets have none'),
+    otherAssets: z.int().describe('Number of assets that `volumes` lacks'),
+  }),
+  isIndexing: z.boolean().describe('FTL is still reading a ledger, so chaincodes may be missing'),
+});
+
 export const PeriodReport = z.object({
   madeAt: z.string(),
   version: z.string(),
@@ -146,6 +169,7 @@ export const PeriodReport = z.object({
     ...PERIOD,
   }),
   hasFailedChecks: z.boolean().describe('Incidents may be missing'),
+  assets: Assets.describe('Only with the right to see contents, and not for one organisation').optional(),
   appendix: Appendix.optional(),
 });
 export type PeriodReport = z.infer<typeof PeriodReport>;

@@ -5,7 +5,7 @@ import type { IncidentSource } from '#diagnosis/incidents/readIncidents.ts';
 import type { Visibility } from '#trace/visibility.ts';
 import { completenessOf } from '#trace/history/readCompleteness.ts';
 import type { Exporter } from '../exporter.ts';
-import { DERIVED_RECORDS, type ExportedTransaction, type Manifest, README, TRACES } from '../format.ts';
+import { DERIVED_RECORDS, type ExportedTransaction, type Manifest, README, STATEMENT, TRACES } from '../format.ts';
 import { Certificates } from './certificates.ts';
 import { EvidenceWriter } from './evidenceWriter.ts';
 import { exportChannel } from './exportBlocks.ts';
@@ -83,7 +83,7 @@ class Export {
 
   async run(plan: ExportPlan): Promise<Manifest> {
     const keys = plan.transactions.map(({ channel, txId }): TraceKey => ({ channel, txId }));
-    const { subject, ftl } = this.#options;
+    const { subject, ftl, statement } = this.#options;
     const writer = this.#writer;
     const limits =
       subject.kind === 'transaction' ? null : limitsText(this.#options.visibility ?? null, subject.channel);
@@ -97,6 +97,9 @@ class Export {
       writer.miss(what, text);
     }
     await writer.add(TRACES, { kind: 'traces' }, this.#traces(keys));
+    if (statement !== undefined) {
+      await writer.add(STATEMENT, { kind: 'statement' }, statement.table);
+    }
     await this.#blocks(plan);
     await this.#streams();
     await writer.add(DERIVED_RECORDS, { kind: 'derived_records' }, this.#otherRecords(keys));

@@ -1,5 +1,6 @@
 import type { TraceStore } from '#store/traceStore.ts';
 import type { Visibility } from '#trace/visibility.ts';
+import { EvidenceError } from '../evidenceError.ts';
 import { keyOf, LIMITS, type Missing, type Subject } from '../format.ts';
 import { Selection } from '../selection.ts';
 import type { BlockProvider } from './blockProvider.ts';
@@ -10,6 +11,13 @@ import { type BlockSearch, numbersFrom, searchBlocks } from './searchBlocks.ts';
 
 export interface PlanOptions {
   readonly subject: Subject;
+  /** For the subject `statement`. The caller derives it, because that needs the right to see contents. */
+  readonly statement?: {
+    readonly transactions: readonly PlacedTransaction[];
+    readonly missing: readonly Missing[];
+    /** The parts of a CSV file. */
+    readonly table: readonly string[];
+  };
   /** Leaves transactions that are not part of the subject out of blocks, and records about them out of the file. */
   readonly withoutOthers?: boolean;
   /**
@@ -54,6 +62,13 @@ export class ExportPlan {
     const { subject, mostTransactions = LIMITS.transactions } = options;
     if (subject.kind === 'key') {
       const { transactions, missing } = await keyTransactions(store, subject, mostTransactions);
+      return new ExportPlan(options, transactions, null, missing);
+    }
+    if (subject.kind === 'statement') {
+      const { transactions = [], missing = [] } = options.statement ?? {};
+      if (transactions.length === 0) {
+        throw new EvidenceError('not_found', 'The account has no known transfers in this period.');
+      }
       return new ExportPlan(options, transactions, null, missing);
     }
     const fromStore = await findTransactions(store, subject, mostTransactions);

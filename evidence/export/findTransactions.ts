@@ -13,7 +13,7 @@ export type PlacedTransaction = Pick<Trace, 'channel' | 'txId' | 'block'>;
  */
 export async function findTransactions(
   store: Pick<TraceStore, 'trace' | 'traces'>,
-  subject: Exclude<Subject, { readonly kind: 'key' }>,
+  subject: Exclude<Subject, { readonly kind: 'key' | 'statement' }>,
   most: number,
 ): Promise<readonly PlacedTransaction[]> {
   if (subject.kind === 'transaction') {

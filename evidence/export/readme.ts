@@ -89,6 +89,10 @@ const CONTENTS: readonly (readonly [Part['kind'], readonly string[]])[] = [
   ['records', ['  records/            records as the nodes wrote, hashed and signed them']],
   ['certificate', ['  certificates/       certificates of the signers of blocks, transactions and records']],
   ['traces', ["  ftl/traces.ndjson   FTL's view of each transaction"]],
+  [
+    'statement',
+    ["  ftl/statement.csv   FTL's statement of the account. Its transfers and balances are stated, not proved"],
+  ],
   ['derived_records', ['  ftl/records.ndjson  what FTL read from blocks and logs. Nobody signed it']],
 ];
 
@@ -104,6 +108,11 @@ function subjectText(subject: Subject): string {
   if (subject.kind === 'key') {
     const { key, namespace, channel } = subject;
     return `the transactions in the history of key ${plain(key)} of chaincode ${plain(namespace)} on channel ${plain(channel)}`;
+  }
+  if (subject.kind === 'statement') {
+    const { account, asset, namespace, channel, firstBlock, lastBlock } = subject;
+    const only = asset === undefined ? '' : ` for asset ${plain(asset)}`;
+    return `the transfers of account ${plain(account)}${only} of chaincode ${plain(namespace)} in blocks ${firstBlock} to ${lastBlock} of channel ${plain(channel)}`;
   }
   const { from, to, channel } = subject;
   const what =

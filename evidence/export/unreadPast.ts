@@ -1,9 +1,10 @@
 import type { Completeness } from '#trace/history/completeness.ts';
 import type { Missing, Subject } from '../format.ts';
+import { isPeriodSubject } from '../selection.ts';
 
-/** Lists what a file may lack because its period begins before the store is complete. A key's history reports its own gaps. */
+/** Lists what a file may lack because its period begins before the store is complete. Keys and statements report their own gaps. */
 export function unreadPast(subject: Subject, completeness: Completeness | null): Missing[] {
-  if (completeness === null || subject.kind === 'transaction' || subject.kind === 'key') {
+  if (completeness === null || !isPeriodSubject(subject)) {
     return [];
   }
   const { from, unread, summarising } = completeness;

@@ -1,7 +1,17 @@
 import type { X509Certificate } from 'node:crypto';
 import { ArchiveReader } from '../archive/archiveReader.ts';
 import { EvidenceError } from '../evidenceError.ts';
-import { DERIVED_RECORDS, keyOf, LIMITS, MANIFEST, type Manifest, type Part, README, TRACES } from '../format.ts';
+import {
+  DERIVED_RECORDS,
+  keyOf,
+  LIMITS,
+  MANIFEST,
+  type Manifest,
+  type Part,
+  README,
+  STATEMENT,
+  TRACES,
+} from '../format.ts';
 import { Authorities, type Authority } from './authorities.ts';
 import type { ExporterAuthority, VouchingConfiguration } from './exporterCertificate.ts';
 import { FileCertificates } from './fileCertificates.ts';
@@ -82,7 +92,7 @@ export async function verifyEvidence(
   for (const part of ofKind('traces')) {
     await verifyTraces(reader.lines(part), manifest, known, report);
   }
-  for (const part of ofKind('derived_records', 'readme')) {
+  for (const part of ofKind('derived_records', 'statement', 'readme')) {
     await reader.skip(part);
   }
   reportClaims(manifest, trust, report);
@@ -165,6 +175,13 @@ function reportClaims({ subject, missing }: Manifest, trust: Trust, report: Repo
   }
   if (subject.kind === 'key') {
     report.add('stated', 'not_complete', 'Nothing shows that no other transactions wrote the key.');
+  } else if (subject.kind === 'statement') {
+    report.add('stated', 'not_complete', 'Nothing shows that the account had no other transfers.');
+    report.add(
+      'stated',
+      'statement',
+      `The names, amounts and balances in ${STATEMENT} are the exporter's reading of the ledger. They were not compared with the blocks.`,
+    );
   } else if (subject.kind !== 'transaction') {
     if ((subject.from ?? subject.to) !== undefined) {
       report.add(

@@ -12,6 +12,7 @@ import {
   README,
   recordsPrefix,
   SIGNATURE,
+  STATEMENT,
   TRACES,
 } from '../format.ts';
 import { timeOf } from '../selection.ts';
@@ -80,11 +81,11 @@ function hasItsPath({ path, kind, channel, number, node = '', stream = '' }: Par
     case 'certificate':
       return path.startsWith('certificates/') && path.endsWith('.pem');
     default:
-      return path === { readme: README, traces: TRACES, derived_records: DERIVED_RECORDS }[kind];
+      return path === { readme: README, traces: TRACES, statement: STATEMENT, derived_records: DERIVED_RECORDS }[kind];
   }
 }
 
-function verifySubject({ subject, transactions }: Manifest, report: Report): void {
+function verifySubject({ subject, transactions, parts }: Manifest, report: Report): void {
   const fail = (text: string): void => report.fail('other_subject', `The file says that it is about ${text}.`);
   if (transactions.length === 0) {
     fail('transactions, but it lists none');
@@ -92,6 +93,17 @@ function verifySubject({ subject, transactions }: Manifest, report: Report): voi
   const other = transactions.find(({ channel }) => channel !== (subject.channel ?? channel));
   if (other !== undefined) {
     fail(`channel ${subject.channel}, but it contains a transaction of ${other.channel}`);
+  }
+  if (parts.some(({ kind }) => kind === 'statement') !== (subject.kind === 'statement')) {
+    fail(
+      subject.kind === 'statement' ? 'a statement, but it contains none' : 'transactions, but it contains a statement',
+    );
+  }
+  if (subject.kind === 'statement') {
+    const { firstBlock, lastBlock } = subject;
+    if (transactions.some(({ block }) => block !== null && (block < firstBlock || block > lastBlock))) {
+      fail(`blocks ${firstBlock} to ${lastBlock}, but it lists a transaction of another block`);
+    }
   }
   if (subject.kind === 'transaction') {
     if (transactions.some(({ txId }) => txId !== subject.txId)) {

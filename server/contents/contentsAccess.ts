@@ -1,4 +1,6 @@
 import type { Request, Response } from 'express';
+import type { TransactionTransfers } from '#ledger/assets/answers.ts';
+import type { LedgerIndexes, OpenLedger } from '#store/ledgerIndex/ledgerIndexes.ts';
 import { hasMasks } from '#trace/checkpoints/maskMarks.ts';
 import type { Contents } from '#trace/record/contents.ts';
 import { recordWithoutValues, traceWithoutValues } from '#trace/contents/endorsedValues.ts';
@@ -10,6 +12,10 @@ import type { Access } from '../access/access.ts';
 import { recordContents } from '../access/recordContents.ts';
 import { type Principal, requireContents } from '../http/principal.ts';
 import { contentsUses } from '../http/soughtContents.ts';
+import type { TransactionContents } from './schemas.ts';
+
+/** After this time, a request is answered from the blocks that were read so far, and the answer says so. */
+const LEDGER_WAIT_MS = 3000;
 
 /** A handler declares this context to access contents. */
 export interface ContentsContext {
@@ -26,13 +32,19 @@ export class ContentsAccess {
   readonly #principal: Principal;
   readonly #request: Request | null;
   readonly #access: Access | null;
+  readonly #ledgers: () => LedgerIndexes;
+  #ledgerDeadline: number | undefined;
 
-  /** @param request null in a command, which has no audit trail */
-  constructor(principal: Principal, request: Request | null, access: Access | null) {
+  /**
+   * @param request null in a command, which has no audit trail
+   * @param ledgers returns the indexes of the request's network
+   */
+  constructor(principal: Principal, request: Request | null, access: Access | null, ledgers: () => LedgerIndexes) {
     this.isAllowed = principal.contents === true;
     this.#principal = principal;
     this.#request = request;
     this.#access = access;
+    this.#ledgers = ledgers;
   }
 
   /**
@@ -45,6 +57,30 @@ export class ContentsAccess {
       this.noteShown();
     }
     return found;
+  }
+
+  /**
+   * Returns the state and the assets of a channel, as far as the user may see them. Exports and commands wait until all blocks are read.
+   * @throws ApiProblem `forbidden`, `audit_trail_unavailable`
+   */
+  async ledger(store: AnyReader, channel: string, { isExport = false } = {}): Promise<OpenLedger> {
+    this.noteShown();
+    // The channels of one request share the time.
+    this.#ledgerDeadline ??= performance.now() + LEDGER_WAIT_MS;
+    const waitMs = Math.max(0, this.#ledgerDeadline - performance.now());
+    return this.#ledgers().open(store, channel, isExport || this.#request === null ? {} : { waitMs });
+  }
+
+  /**
+   * Returns what a transaction moved.
+   * @throws ApiProblem `forbidden`, `audit_trail_unavailable`
+   */
+  async transfers(store: AnyReader, trace: Trace, { contents }: TransactionContents): Promise<TransactionTransfers[]> {
+    if (contents === null) {
+      return [];
+    }
+    this.noteShown();
+    return this.#ledgers().transfersOf(store, trace, contents);
   }
 
   /** Whether the user may see the values in which endorsements differ. `maskedTrace` says why a mask hides them from everybody. */

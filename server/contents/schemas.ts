@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { TransactionTransfers } from '#ledger/assets/answers.ts';
 import { ContentValue, RecordedContents, WrittenValue } from '#trace/record/contents.ts';
 import { KEY_OUTCOMES } from '#trace/keys/keyHistory.ts';
 
@@ -51,6 +52,7 @@ export const TransactionContents = z.object({
   channel: z.string(),
   txId: z.string(),
   contents: Effects.nullable(),
+  transfers: z.array(TransactionTransfers).optional().describe('What a valid transaction moved, by chaincode'),
   missing: z
     .enum(['not_in_block', 'not_stored', 'hidden'])
     .optional()

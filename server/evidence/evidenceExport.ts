@@ -1,10 +1,12 @@
 import type { Writable } from 'node:stream';
-import type { Missing, Subject } from '#evidence/format.ts';
+import type { PlanOptions } from '#evidence/export/exportPlan.ts';
+import type { Missing } from '#evidence/format.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import type { Visibility } from '#trace/visibility.ts';
 
-export interface EvidenceRequest {
-  readonly subject: Subject;
+export type EvidenceTopic = Pick<PlanOptions, 'subject' | 'statement'>;
+
+export interface EvidenceRequest extends EvidenceTopic {
   /** The store as the user may see it. */
   readonly store: UserStore;
   /** The user's limits, which `store` already applies; null for the whole network. */

@@ -3,8 +3,11 @@ import { EvidenceError } from '#evidence/evidenceError.ts';
 import { Missing, type Subject } from '#evidence/format.ts';
 import { isBound } from '#trace/visibility.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import { chooseAccount } from '../assets/chooseAccount.ts';
+import { openAssets } from '../assets/openAssets.ts';
+import { StatementQuery } from '../assets/schemas.ts';
 import type { ContentsAccess, ContentsContext } from '../contents/contentsAccess.ts';
-import type { EvidenceExport, EvidenceRequest } from './evidenceExport.ts';
+import type { EvidenceExport, EvidenceRequest, EvidenceTopic } from './evidenceExport.ts';
 import { type Principal, requireOperator } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { issueMessage } from '../http/issueTexts.ts';
@@ -16,6 +19,7 @@ import { channelNotices } from '../names/knownNames.ts';
 import { jsonOperation, rawOperation, type RequestContext } from '../http/operation.ts';
 import { StatisticsQuery } from '../statistics/schemas.ts';
 import { resolveKey } from '../traces/traceKeys.ts';
+import { statementEvidence } from './statementEvidence.ts';
 
 const TEXTS = defineTexts('evidenceExport', {
   busy: ['Other exports are running.', '其他导出正在进行。'],
@@ -27,6 +31,10 @@ const TEXTS = defineTexts('evidenceExport', {
   keyAlone: [
     'set key and chaincode together, without txId, organization, from or to',
     '请同时设置 key 和 chaincode，且不要设置 txId、organization、from 或 to',
+  ],
+  statementAlone: [
+    'set statement and chaincode together, without txId, organization or key. Only a statement takes asset, firstBlock and block',
+    '请同时设置 statement 和 chaincode，且不要设置 txId、organization 或 key。asset、firstBlock 和 block 仅用于 statement',
   ],
   longHistory: [
     'The history of the key has more than {most} transactions. `ftl evidence export` has a higher limit.',
@@ -54,17 +62,28 @@ const EvidenceQuery = StatisticsQuery.pick({ from: true, to: true, channel: true
     organization: z.string().min(1).max(256).describe('MSP ID of a creator or endorser').optional(),
   })
   .extend(KeyQuery.pick({ chaincode: true, collection: true, key: true }).partial().shape)
+  .extend({
+    statement: StatementQuery.shape.account.optional(),
+    ...StatementQuery.pick({ asset: true, firstBlock: true, block: true }).shape,
+  })
   .refine(
-    ({ chaincode, collection, key, txId, organization, from, to }) =>
+    ({ statement, asset, firstBlock, block, chaincode, collection, key, txId, organization }) =>
+      statement === undefined
+        ? (asset ?? firstBlock ?? block) === undefined
+        : chaincode !== undefined && (txId ?? organization ?? key ?? collection) === undefined,
+    { path: ['statement'], message: issueMessage(TEXTS.statementAlone()) },
+  )
+  .refine(
+    ({ statement, chaincode, collection, key, txId, organization, from, to }) =>
       key === undefined
-        ? (chaincode ?? collection) === undefined
+        ? statement !== undefined || (chaincode ?? collection) === undefined
         : chaincode !== undefined && (txId ?? organization ?? from ?? to) === undefined,
     { path: ['key'], message: issueMessage(TEXTS.keyAlone()) },
   )
   .refine(
-    ({ txId, organization, from, to, key }) =>
+    ({ txId, organization, from, to, key, statement }) =>
       txId === undefined
-        ? (organization ?? from ?? to ?? key) !== undefined
+        ? (organization ?? from ?? to ?? key ?? statement) !== undefined
         : organization === undefined && from === undefined && to === undefined,
     {
       path: ['txId'],
@@ -77,6 +96,8 @@ const PROBLEMS = [
   'trace_not_found',
   'ambiguous_trace',
   'key_not_found',
+  'chaincode_not_found',
+  'assets_not_found',
   'evidence_too_large',
   'evidence_unavailable',
   'busy',
@@ -87,26 +108,28 @@ export const exportEvidence = rawOperation({
   path: '/api/v1/evidence.zip',
   tag: 'traces',
   summary: 'Transactions with their proofs',
-  description: `A signed ZIP file that \`ftl evidence verify\` checks offline, as \`ftl evidence export\` writes it. It covers a transaction, the transactions that an organisation started or endorsed, the history of a key, or a whole time range. At most ${MAX_TRANSACTIONS} transactions. The user must be signed in or an operator, because blocks contain arguments and values. If contents are stored, it needs the right to see them. Users who may see only some organisations get blocks that contain only the transactions that these organisations started. If the server cannot complete the file, it aborts the connection.`,
+  description: `A signed ZIP file that \`ftl evidence verify\` checks offline, as \`ftl evidence export\` writes it. It covers a transaction, the transactions that an organisation started or endorsed, the history of a key, the statement of an account, or a whole time range. At most ${MAX_TRANSACTIONS} transactions. The user must be signed in or an operator, because blocks contain arguments and values. If contents are stored, it needs the right to see them. Users who may see only some organisations get blocks that contain only the transactions that these organisations started. If the server cannot complete the file, it aborts the connection.`,
   query: EvidenceQuery,
   answer: { mediaType: 'application/zip', description: 'The evidence file' },
   problems: PROBLEMS,
   exampleQuery: 'txId=be8ab01d',
-  async handle({ query, principal, request }, { store, options, logger, contents }: EvidenceContext, response) {
+  async handle({ query, principal, request }, context: EvidenceContext, response) {
+    const { store, options, logger, contents } = context;
     await contents.admitBlocks(store);
     const evidence = admitted(principal, options);
-    const subject = await subjectOf(query, store);
+    const topic = await topicOf(query, context);
+    const { subject } = topic;
     if (subject.kind === 'key') {
       nameKeyInTrail(response, subject.key);
     }
-    const name = `evidence-${(query.txId ?? query.organization ?? query.key ?? 'period').replaceAll(/\W/g, '_').slice(0, 16)}.zip`;
+    const name = `evidence-${(query.txId ?? query.organization ?? query.key ?? subject.kind).replaceAll(/\W/g, '_').slice(0, 16)}.zip`;
     if (request.method === 'HEAD') {
       response.status(200).attachment(name).type('application/zip').end();
       return;
     }
     running++;
     try {
-      await evidence.write(await requestOf(subject, store, principal, contents), () =>
+      await evidence.write(await requestOf(topic, store, principal, contents), () =>
         response.status(200).attachment(name).set({ 'Content-Type': 'application/zip', 'Cache-Control': 'no-store' }),
       );
     } catch (error) {
@@ -144,13 +167,14 @@ export const listMissingEvidence = jsonOperation({
   },
   problems: PROBLEMS,
   exampleQuery: 'txId=be8ab01d',
-  async handle({ query, principal }, { store, options, contents }: EvidenceContext) {
+  async handle({ query, principal }, context: EvidenceContext) {
+    const { store, options, contents } = context;
     await contents.admitBlocks(store);
     const evidence = admitted(principal, options);
     running++;
     try {
-      const subject = await subjectOf(query, store);
-      return { body: { items: await evidence.missingBlocks(await requestOf(subject, store, principal, contents)) } };
+      const topic = await topicOf(query, context);
+      return { body: { items: await evidence.missingBlocks(await requestOf(topic, store, principal, contents)) } };
     } catch (error) {
       throw await problemOf(error, query, store);
     } finally {
@@ -174,18 +198,32 @@ function admitted(principal: Principal, { evidence }: EvidenceContext['options']
 }
 
 async function requestOf(
-  subject: Subject,
+  topic: EvidenceTopic,
   store: EvidenceRequest['store'],
   { visibility }: Principal,
   contents: ContentsAccess,
 ): Promise<EvidenceRequest> {
   return {
-    subject,
+    ...topic,
     store,
     visibility: isBound(visibility) ? visibility : null,
     withoutEndorsedValues: !(await contents.showsEndorsedValues(store)),
     mostTransactions: MAX_TRANSACTIONS,
   };
+}
+
+async function topicOf(query: z.output<typeof EvidenceQuery>, context: EvidenceContext): Promise<EvidenceTopic> {
+  const { statement: account, chaincode, channel, from, to } = query;
+  if (account === undefined || chaincode === undefined) {
+    return { subject: await subjectOf(query, context.store) };
+  }
+  const assets = await openAssets(context, { chaincode, channel }, true);
+  const scope = { ...query, from: from && asUtc(from), to: to && asUtc(to) };
+  try {
+    return await statementEvidence(assets, chooseAccount(assets, { account }), scope, MAX_TRANSACTIONS);
+  } catch (error) {
+    throw await problemOf(error, query, context.store);
+  }
 }
 
 async function subjectOf(

@@ -1,6 +1,7 @@
 import { LRUCache } from 'lru-cache';
 import type { LimitFunction } from 'p-limit';
 import type { Registry } from 'prom-client';
+import { LedgerIndexes } from '#store/ledgerIndex/ledgerIndexes.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { ApiContext, ServerContext } from '../context.ts';
 import { VisibleStore } from '#store/visible/visibleStore.ts';
@@ -28,6 +29,8 @@ import { createProbeMetrics } from '../health/probeMetrics.ts';
 export interface SeenNetwork {
   readonly context: ApiContext;
   readonly figures: Pick<FigureCache, 'get'>;
+  /** They are not part of the context, because handlers may reach them only through `ContentsAccess`. */
+  readonly ledgers: LedgerIndexes;
 }
 
 /** Users with the same visibility share its store and figures. */
@@ -37,6 +40,7 @@ const MAX_VISIBILITIES = 64;
 export class NetworkApi implements SeenNetwork {
   readonly context: ApiContext;
   readonly figures: FigureCache;
+  readonly ledgers: LedgerIndexes;
   /** The metrics of the collector of the same network; undefined if there is none in this process. */
   readonly collectorRegistry: Registry | undefined;
   readonly #store: TraceStore;
@@ -90,6 +94,7 @@ export class NetworkApi implements SeenNetwork {
     this.#monitoring = monitoring;
     this.#turns = turns;
     this.figures = new FigureCache((range) => readFigures(this.context, range), this.#turns, logger);
+    this.ledgers = new LedgerIndexes(options.ledgers ?? {});
     this.collectorRegistry = options.metricsRegistry;
     this.#changes = changes;
     this.#traceMetrics = traceMetrics;
@@ -100,7 +105,7 @@ export class NetworkApi implements SeenNetwork {
     const key = JSON.stringify([visibility.organizations, visibility.channels]);
     const { store, figures } = this.#seen.get(key) ?? this.#seeAs(visibility);
     this.#seen.set(key, { store, figures });
-    return { context: this.#contextWith(store), figures };
+    return { context: this.#contextWith(store), figures, ledgers: this.ledgers };
   }
 
   #seeAs(visibility: Visibility) {
@@ -131,6 +136,7 @@ export class NetworkApi implements SeenNetwork {
   }
 
   async close(): Promise<void> {
+    this.ledgers.close();
     // In parallel, because restoring the log specification of a node that hangs takes until its timeout.
     await Promise.all([this.#changes.close(), this.#traceMetrics?.close(), this.#monitoring.close()]);
   }

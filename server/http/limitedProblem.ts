@@ -23,6 +23,8 @@ const ABSENCES: Partial<Readonly<Record<ProblemCode, Text>>> = {
   channel_not_found: NONE,
   block_not_found: NONE,
   key_not_found: NONE,
+  chaincode_not_found: NONE,
+  assets_not_found: NONE,
   node_not_monitored: TEXTS.notMonitored(),
 };
 

@@ -6,6 +6,8 @@ export type ContentsUse = 'contents_viewed' | 'contents_searched' | 'contents_ex
 
 /** Parameters that can hold a condition on contents. `q` and `search` are whole searches, as people type them. */
 const CONDITIONS = /^(not\.)?(field|content|q|search)$/;
+/** Parameters that name an account, an asset or an amount. */
+const OF_ASSETS = /^(account|statement|name|asset|min|max)$/;
 const OMITTED = '(omitted)';
 
 /** Returns how a request has used contents so far. */
@@ -24,7 +26,10 @@ export function withoutSought(parameters: object, isTextSought: boolean): Record
   return Object.fromEntries(
     Object.entries(parameters).map(([name, value]: [string, unknown]) => {
       const isPrivateKey = name === 'key' && 'collection' in parameters;
-      if (!CONDITIONS.test(name) && !isPrivateKey && !(isTextSought && name === 'text')) {
+      const isAmount = name === 'moreThan' && 'sum' in parameters;
+      // A cursor in a chaincode's data may repeat the last row.
+      const isOfAssets = OF_ASSETS.test(name) || (name === 'cursor' && 'chaincode' in parameters);
+      if (!CONDITIONS.test(name) && !isOfAssets && !isAmount && !isPrivateKey && !(isTextSought && name === 'text')) {
         return [name, value];
       }
       const omit = (one: unknown) =>

@@ -7,6 +7,7 @@ import { callOperation } from '../http/mount.ts';
 import type { Principal } from '../http/principal.ts';
 import { type ApiProblem, problemDocument } from '../http/problems.ts';
 import { getStatus } from '../incidents/routes.ts';
+import { ASSET_TOOLS } from './assetTools.ts';
 import { NETWORK_TOOLS } from './networkTools.ts';
 import { NOTICE, quotedAnswer } from './quotedAnswer.ts';
 import { type Ask, omit, type ToolContext } from './tool.ts';
@@ -14,9 +15,10 @@ import { TRANSACTION_TOOLS } from './transactionTools.ts';
 
 const INSTRUCTIONS = `FTL traces the transactions of a Hyperledger Fabric network and diagnoses its faults. All tools are read-only.
 Pass on FTL's certainty: only an "established" cause is proven. The state "unknown" is neither success nor failure, and a null creator or function is unknown or hidden. The field "application" is only the claim of a client.
+Amounts are exact, unless "omissions" says why an answer is incomplete.
 Give people the links. Times are in UTC, and fields that end in Us are microseconds. Empty lists are omitted. ${NOTICE}`;
 
-const TOOLS = { ...NETWORK_TOOLS, ...TRANSACTION_TOOLS };
+const TOOLS = { ...NETWORK_TOOLS, ...TRANSACTION_TOOLS, ...ASSET_TOOLS };
 const READ_ONLY = { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false };
 
 /** What differs between the transports. */

@@ -8,8 +8,10 @@ import { type PeriodReport, UNSEEN_REASONS } from '#diagnosis/report/periodRepor
 import type { UserStore } from '#store/traceStore.ts';
 import { countOf } from '#trace/figures.ts';
 import type { Statistics } from '#trace/statistics.ts';
+import type { OpenChannel } from '../assets/openAssets.ts';
 import { type AppendixSources, readAppendix } from './readAppendix.ts';
 import { type Basis, readBasis, readPeriod, trafficOf } from './readPeriod.ts';
+import { reportedAssets } from './reportedAssets.ts';
 import { reportedChanges } from './reportedChanges.ts';
 import { incidentsIn } from './reportedIncidents.ts';
 import { type ReportQuery, type ReportRequest, resolveQuery } from './reportQuery.ts';
@@ -21,7 +23,7 @@ const WORST_FIRST: readonly LedgerComparison['state'][] = ['different', 'unknown
 
 /** The one computation behind the page, the API and `ftl report`. @throws ApiProblem `invalid_request` */
 export async function readReport(
-  sources: AppendixSources & { readonly version: string },
+  sources: AppendixSources & { readonly version: string; readonly openLedger?: OpenChannel | undefined },
   query: ReportQuery,
   now = Date.now(),
 ): Promise<PeriodReport> {
@@ -55,6 +57,7 @@ export async function readReport(
     ...(await reportedChanges(store, basis.diagnosis.incidents, request)),
     ledgers: ledgers.map(ledgerOf).toSorted((a, b) => WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state)),
     ...lackingOf(basis, request),
+    ...(await reportedAssets(store, sources.openLedger, request)),
     ...(query.appendix === 'true' && { appendix: await readAppendix(sources, request, statistics, ledgers) }),
   };
 }

@@ -19,10 +19,17 @@ const SHARED = {
   exampleQuery: 'from=2026-01&to=2026-12&appendix=true',
 } as const;
 
-function reportFor({ query, principal }: Input<unknown, ReportQuery>, context: Context): Promise<PeriodReport> {
-  const { store, journal, options } = context;
+function reportFor(
+  { query, principal }: Input<unknown, ReportQuery>,
+  context: Context,
+  isExport = false,
+): Promise<PeriodReport> {
+  const { store, journal, options, contents } = context;
   const ruleStates = () => shownRuleStates(context, principal);
-  return readReport({ store, journal, ruleStates, version: options.version }, query);
+  const openLedger = contents.isAllowed
+    ? (channel: string) => contents.ledger(store, channel, { isExport })
+    : undefined;
+  return readReport({ store, journal, ruleStates, openLedger, version: options.version }, query);
 }
 
 export const getReport = jsonOperation({
@@ -42,9 +49,9 @@ export const exportReport = rawOperation({
   id: 'exportReport',
   path: '/api/v1/report.html',
   summary: 'The report of a period as a self-contained file',
-  answer: { mediaType: 'text/html', description: 'Two A4 pages, and the appendix on request' },
+  answer: { mediaType: 'text/html', description: 'Two A4 pages, then any assets, and the appendix on request' },
   async handle(input, context: Context, response) {
-    const report = await reportFor(input, context);
+    const report = await reportFor(input, context, true);
     const html = reportHtml(report);
     response
       .attachment(`${fileNameOf(report)}.html`)

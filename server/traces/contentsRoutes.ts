@@ -39,7 +39,7 @@ export const getContents = jsonOperation({
   path: '/api/v1/traces/{txId}/contents',
   tag: 'traces',
   summary: 'What a transaction did',
-  description: `Its arguments, the value of each written key before and after, its return value and its chaincode event. This needs the right to see contents, and is recorded in the audit trail. ${TX_ID_DESCRIPTION}`,
+  description: `Its arguments, the value of each written key before and after, its return value, its chaincode event and its transfers of assets. This needs the right to see contents, and is recorded in the audit trail. ${TX_ID_DESCRIPTION}`,
   params: TraceParams,
   query: TraceRefQuery,
   answer: {
@@ -56,6 +56,7 @@ export const getContents = jsonOperation({
     if (trace === null) {
       throw traceNotFound();
     }
-    return { body: await transactionContents(store, (keys) => contents.read(store, keys), trace) };
+    const found = await transactionContents(store, (keys) => contents.read(store, keys), trace);
+    return { body: { ...found, transfers: await contents.transfers(store, trace, found) } };
   },
 });

@@ -10,6 +10,7 @@ import { terminalJson } from '#base/terminalText.ts';
 
 const EXPORT: readonly OptionKey[] = [
   ...STORE_OPTIONS,
+  'assets',
   'blocks',
   'deliver',
   'profile',
@@ -27,7 +28,7 @@ export function evidenceCommand(): Command {
 
 function exportCommand(): Command {
   const command = new Command('export')
-    .description('Export evidence about a transaction, an organisation, a period or a key to a signed file')
+    .description('Export evidence about a transaction, an organisation, a period, a key or an account to a signed file')
     .argument('[txid]', 'transaction ID, or at least its first 8 characters')
     .option('--organization <msp-id>', 'transactions that this organisation started or endorsed')
     .option('--from <time>', 'transactions that started at this time or later, as for `ftl traces`', (text) =>
@@ -35,7 +36,12 @@ function exportCommand(): Command {
     )
     .option('--to <time>', 'transactions that started before this time', (text) => moment(text, 'end'))
     .option('--state-key <key>', 'the versions and failed attempts of this ledger key, as `ftl key` shows them')
-    .option('--chaincode <name>', 'chaincode that owns the key of --state-key')
+    .option(
+      '--statement <account>',
+      'the statement of this account with its transactions, as for `ftl assets statement`',
+    )
+    .option('--asset <name>', 'only this asset in the statement')
+    .option('--chaincode <name>', 'chaincode of --state-key or --statement')
     .option('--collection <name>', 'private data collection of --state-key, which is then the plain key or its hash')
     .option('--channel <name>', 'channel')
     .option('--out <file>', 'file to write, which must not exist yet (default: evidence-….zip)')
@@ -66,7 +72,12 @@ Exit status: 0 if the file was written. The file lists any missing evidence, and
     .action(async (txId: string | undefined) => {
       const flags = command.opts<ExportFlags>();
       const hasOther = (txId ?? flags.organization ?? flags.from ?? flags.to) !== undefined;
-      if ((flags.stateKey ?? flags.chaincode ?? flags.collection) !== undefined) {
+      if ((flags.statement ?? flags.asset) !== undefined) {
+        const isAlone = (txId ?? flags.organization ?? flags.stateKey ?? flags.collection) === undefined;
+        if (!isAlone || flags.statement === undefined || flags.chaincode === undefined) {
+          command.error('error: use --statement and --chaincode together, without a transaction, organisation or key');
+        }
+      } else if ((flags.stateKey ?? flags.chaincode ?? flags.collection) !== undefined) {
         if (hasOther || flags.stateKey === undefined || flags.chaincode === undefined) {
           command.error('error: use --state-key and --chaincode together, without a transaction, organisation or time');
         }

@@ -8,7 +8,7 @@ import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { OptionWithValues } from '../completion/optionWithValues.ts';
 import { issueText } from '../issueText.ts';
 
-const OPTIONS: readonly OptionKey[] = [...STORE_OPTIONS, 'rules'];
+const OPTIONS: readonly OptionKey[] = [...STORE_OPTIONS, 'rules', 'assets'];
 
 export function reportCommand(): Command {
   const command: Command = new Command('report')

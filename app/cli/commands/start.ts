@@ -46,6 +46,7 @@ const SERVE: readonly OptionKey[] = [
   'profile',
   'wallet',
   'identity',
+  'assets',
   'rawLogs',
   ...flagsOf(MONITORING_OPTIONS),
   'networks',
@@ -214,7 +215,7 @@ async function withNetwork(options: Options): Promise<Plan> {
   const { completeDeliverList } = await import('#localnet/deliverList.ts');
   const { NetworkFolder: Folder } = await import('#localnet/networkFolder.ts');
   const folder = new Folder(resolve(storeFolder(options), 'network'));
-  await ensureNetwork(folder, {}, print);
+  await ensureNetwork(folder, folder.exists ? {} : { sample: 'token' }, print);
   completeDeliverList(folder);
   let phase: ReturnType<Demonstration['phase']> = 'starting';
   return {

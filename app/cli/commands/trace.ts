@@ -18,7 +18,7 @@ export function traceCommand(): Command {
     .argument('<txid>', 'transaction ID, or at least its first 8 characters')
     .option('--channel <name>', 'channel; - for calls without a channel, such as JoinChain')
     .option('--json', 'print the trace as JSON');
-  return addOptions(command, STORE_OPTIONS)
+  return addOptions(command, [...STORE_OPTIONS, 'assets'])
     .addHelpText(
       'after',
       `
@@ -30,7 +30,8 @@ Exit status: 0 if found, 1 if not found or ambiguous.`,
     )
     .action(async (txId: string) => {
       requireLongPrefix(command, txId);
-      await withStore(optionsOf(command).options, async (store) => {
+      const { options } = optionsOf(command);
+      await withStore(options, async (store) => {
         const { channel } = command.opts<{ channel?: string }>();
         const found = await lookUpTrace(store, txId, channel === '-' ? '' : channel);
         if (found === null) {
@@ -39,13 +40,20 @@ Exit status: 0 if found, 1 if not found or ambiguous.`,
         const trace = await withIncidents(store, await maskedTrace(store, found), await storedReportFor(store, found));
         const spans = await store.spans(trace);
         const { contents, missing } = await transactionContents(store, (keys) => store.contents(keys), trace);
+        // The rules of assets are loaded only if there is something to interpret, because this command must start fast.
+        const moved =
+          contents &&
+          (await (await import('../assets/traceTransfers.ts')).traceTransfers(options, store, trace, contents));
         if (command.opts().json === true) {
           const withSpans = spans.items.length === 0 ? trace : { ...trace, spans };
-          process.stdout.write(`${terminalJson({ ...withSpans, ...(contents && { contents }) }, 2)}\n`);
+          process.stdout.write(
+            `${terminalJson({ ...withSpans, ...(contents && { contents, transfers: moved?.transfers }) }, 2)}\n`,
+          );
           return;
         }
         const color = useColor();
         const drawn = [
+          moved?.text ?? '',
           drawTrace(trace, { color, width: process.stdout.columns ?? 120 }),
           drawContents(contents, { color }),
           drawSpans(spans, { color }),

@@ -8,6 +8,7 @@ import { readEvidenceHsm } from '#app/config/readEvidenceHsm.ts';
 import { exportEvidence } from '#evidence/export/exportEvidence.ts';
 import { readExporter } from '#evidence/exporter.ts';
 import type { Subject } from '#evidence/format.ts';
+import type { EvidenceTopic } from '#server/evidence/evidenceExport.ts';
 import { resolveKeyName } from '#server/keys/keyNames.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { blockTargets } from '#app/collecting/collectorOptions.ts';
@@ -29,6 +30,8 @@ export interface ExportFlags {
   readonly chaincode?: string;
   readonly collection?: string;
   readonly stateKey?: string;
+  readonly statement?: string;
+  readonly asset?: string;
   readonly records?: readonly string[];
   readonly key?: string;
   readonly certificate?: string;
@@ -40,11 +43,11 @@ export interface ExportFlags {
 /** Writes the evidence file that the command's flags describe. */
 export async function exportToFile(txId: string | undefined, flags: ExportFlags, options: Options): Promise<void> {
   await withStore(options, async (store) => {
-    const subject = await subjectOf(store, txId, flags);
-    if (subject === null) {
+    const topic = await topicOf(store, txId, flags, options);
+    if (topic === null) {
       return;
     }
-    const file = flags.out ?? `${defaultName(subject)}.zip`;
+    const file = flags.out ?? `${defaultName(topic.subject)}.zip`;
     if (existsSync(file)) {
       throw new ConfigError(`${file} already exists.`);
     }
@@ -67,7 +70,7 @@ export async function exportToFile(txId: string | undefined, flags: ExportFlags,
     const partial = `${file}.part`;
     try {
       const manifest = await exportEvidence(
-        { subject, ftl: FTL_VERSION, withoutOthers: !flags.others },
+        { ...topic, ftl: FTL_VERSION, withoutOthers: !flags.others },
         {
           store,
           blocks,
@@ -97,6 +100,20 @@ export async function exportToFile(txId: string | undefined, flags: ExportFlags,
   });
 }
 
+async function topicOf(
+  store: TraceStore,
+  txId: string | undefined,
+  flags: ExportFlags,
+  options: Options,
+): Promise<EvidenceTopic | null> {
+  if (flags.statement !== undefined) {
+    const { statementTopic } = await import('./statementTopic.ts');
+    return statementTopic(store, { ...flags, account: flags.statement }, options);
+  }
+  const subject = await subjectOf(store, txId, flags);
+  return subject && { subject };
+}
+
 async function subjectOf(store: TraceStore, txId: string | undefined, flags: ExportFlags): Promise<Subject | null> {
   const { from, to, channel, organization, chaincode, collection, stateKey: key } = flags;
   if (chaincode !== undefined && key !== undefined) {
@@ -124,5 +141,8 @@ function defaultName(subject: Subject): string {
     return `evidence-${subject.key.replaceAll(/\W/g, '_').slice(0, 40)}`;
   }
   const day = new Date().toISOString().slice(0, 10);
+  if (subject.kind === 'statement') {
+    return `evidence-statement-${day}`;
+  }
   return subject.kind === 'organization' ? `evidence-${subject.msp.replaceAll(/\W/g, '_')}-${day}` : `evidence-${day}`;
 }

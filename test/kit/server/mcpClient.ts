@@ -11,6 +11,12 @@ export const TOOL_NAMES = [
   'get_statistics',
   'get_key_history',
   'explain_error',
+  'list_assets',
+  'get_assets',
+  'list_transfers',
+  'list_holders',
+  'get_statement',
+  'follow_money',
 ];
 
 /** `legacy` is the protocol of 2025, which begins with a handshake. `auto` selects the newest revision. */

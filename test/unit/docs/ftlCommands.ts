@@ -1,4 +1,5 @@
 import { Command, CommanderError } from 'commander';
+import { assetsCommand } from '#app/cli/commands/assets.ts';
 import { auditTrailCommand } from '#app/cli/commands/auditTrail.ts';
 import { completionCommand } from '#app/cli/commands/completion.ts';
 import { doctorCommand } from '#app/cli/commands/doctor.ts';
@@ -28,6 +29,7 @@ import { tracesCommand } from '#app/cli/commands/traces.ts';
 import { userCommand } from '#app/cli/commands/user.ts';
 
 const COMMANDS = [
+  assetsCommand,
   auditTrailCommand,
   collectCommand,
   completionCommand,

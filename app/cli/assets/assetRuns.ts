@@ -1,0 +1,191 @@
+import type { z } from 'zod';
+import { ConfigError } from '#app/config/loadOptions.ts';
+import type { Options } from '#app/config/options.ts';
+import { BYTE_ORDER_MARK, csvLine } from '#base/csvLine.ts';
+import { terminalText } from '#base/terminalText.ts';
+import type { FlowStep } from '#ledger/assets/answers.ts';
+import type { AssetReader, FlowQuery } from '#ledger/assets/assetReader.ts';
+import type { Account } from '#ledger/names/account.ts';
+import { accountLabel } from '#ledger/names/accountLabel.ts';
+import { holderTable, statementCsv, TRANSFER_TABLE } from '#server/assets/assetCsv.ts';
+import { withAccountId } from '#server/assets/chooseAccount.ts';
+import { askAllAssets, assetsIn } from '#server/assets/openAssets.ts';
+import {
+  FlowStepQuery,
+  HolderListQuery,
+  ScopeQuery,
+  StatementQuery,
+  TransferListQuery,
+} from '#server/assets/schemas.ts';
+import { allHolders, allTransfers, cutAt } from '#server/assets/wholeList.ts';
+import { channelNotices } from '#server/names/knownNames.ts';
+import { withStore } from '../refreshedStore.ts';
+import { contentsAdvice, withLedger, withLedgers } from '../withLedger.ts';
+import {
+  CHAINCODE_HEADINGS,
+  chaincodeRow,
+  DISCREPANCY_TABLE,
+  FIGURES_TABLE,
+  flowTable,
+  PATTERN_TABLE,
+  STATEMENT_HEADINGS,
+  statementRows,
+} from './assetTables.ts';
+import { drawRows, type Format, jsonLines, note, noteCoverage, print, printList } from './printList.ts';
+import { queryOfFlags } from './queryOfFlags.ts';
+
+export interface AssetFlags extends Format {
+  readonly chaincode?: string | undefined;
+  readonly account?: string | undefined;
+  readonly back?: true;
+  readonly steps?: number;
+}
+
+type Run = (options: Options, flags: AssetFlags) => Promise<void>;
+
+/** The flags are checked before the store is opened, so that a mistake is reported at once. */
+function ofChaincode<Schema extends z.ZodObject>(
+  schema: Schema,
+  use: (assets: AssetReader, query: z.output<Schema>, flags: AssetFlags) => Promise<void>,
+): Run {
+  return (options, flags) => {
+    const query = queryOfFlags(schema, flags) as z.output<Schema> & z.output<typeof TransferListQuery>;
+    return withLedger(options, query, async (ledger) => {
+      const assets = await assetsIn(ledger, query.chaincode);
+      await use(assets, withAccountId(assets, query), flags);
+    });
+  };
+}
+
+const listChaincodes: Run = async (options, flags) => {
+  const query = queryOfFlags(ScopeQuery.omit({ chaincode: true }), flags);
+  const { items, unmapped, hasContents } = await withStore(options, async (store) => {
+    await channelNotices(store, { channel: query.channel, strict: true }, true);
+    return withLedgers(options, store, (open) =>
+      askAllAssets(store, open, query.channel, (assets) => assets.overview(query)),
+    );
+  });
+  if (!hasContents) {
+    throw new ConfigError(`No arguments and values are stored. ${contentsAdvice()}`);
+  }
+  items.filter(({ omissions }) => omissions.length > 0).forEach(noteCoverage);
+  if (unmapped.length > 0) {
+    const names = [...new Set(unmapped.map(({ chaincode }) => chaincode))].join(', ');
+    note(`FTL recognises no assets in ${names}. If there are any, add a mapping to \`assets\` in ftl.yaml.`);
+  }
+  const rows = items.map(chaincodeRow);
+  if (flags.csv) {
+    const cells = rows.map((row) => CHAINCODE_HEADINGS.map((name) => row[name] ?? null));
+    return print([BYTE_ORDER_MARK, csvLine(CHAINCODE_HEADINGS), ...cells.map(csvLine)]);
+  }
+  return print([flags.json ? jsonLines(items) : drawRows(CHAINCODE_HEADINGS, rows)]);
+};
+
+const listAssets = ofChaincode(ScopeQuery, (reader, query, flags) => {
+  const overview = reader.overview(query);
+  const { assets, assetCount } = overview;
+  const coverage = assetCount > assets.length ? cutAt(overview, assets.length) : overview;
+  return printList(flags, { coverage, pages: [assets] }, { ...FIGURES_TABLE, ifEmpty: 'No assets match.' });
+});
+
+const brief = (account: Account | null) =>
+  account && { id: account.id, name: account.name, identity: account.identity };
+
+const transfers = ofChaincode(TransferListQuery, (assets, query, flags) =>
+  printList(flags, allTransfers(assets, query), {
+    ...TRANSFER_TABLE,
+    ifEmpty: 'No transfers match.',
+    jsonOf: ({ txId, block, signer, from, to, asset, amount }) => ({
+      txId,
+      block,
+      signer: brief(signer),
+      from: brief(from),
+      to: brief(to),
+      asset,
+      amount,
+    }),
+  }),
+);
+
+const holders = ofChaincode(HolderListQuery, (assets, query, flags) => {
+  const { sort = 'amount' } = query;
+  const list = allHolders(assets, query);
+  return printList(flags, list, {
+    ...holderTable(list.coverage),
+    ifEmpty: 'No holders match.',
+    jsonOf: (one) => ({ account: brief(one.account), asset: one.asset, amount: one.amount, [sort]: one[sort] }),
+  });
+});
+
+const statement = ofChaincode(StatementQuery, (assets, query, { json, csv }) => {
+  const found = assets.statement(query.account, query);
+  noteCoverage(found);
+  if (json || csv) {
+    return print(csv ? statementCsv(found, allTransfers(assets, query).pages) : [jsonLines([found])]);
+  }
+  const tables = found.assets.map((one) => {
+    const title = terminalText(`Statement of ${accountLabel(found.account)} for ${one.asset}`);
+    return `${title}\n${drawRows(STATEMENT_HEADINGS, statementRows(one))}`;
+  });
+  return print([tables.join('\n') || 'No balances or transfers match.\n']);
+});
+
+const follow = ofChaincode(FlowStepQuery.omit({ direction: true }), async (assets, query, flags) => {
+  const steps = largestPath(assets, { ...query, direction: flags.back ? 'back' : 'forward' }, flags.steps ?? 1);
+  const first = steps[0]!;
+  const omissions = [...new Map(steps.flatMap((step) => step.omissions).map((one) => [one.kind, one])).values()];
+  const numbered = steps.map((step, n) => Object.assign({ step: n + 1 }, step));
+  await printList(
+    flags,
+    { coverage: { ...first, omissions }, pages: [numbered] },
+    { ...flowTable(flags.back === true), ifEmpty: 'No transfers match.' },
+  );
+  if (steps.some(({ isProven }) => !isProven)) {
+    note('This is only a possible path, because the ledger does not say which receipt paid for which payment.');
+  }
+});
+
+function largestPath(assets: AssetReader, query: FlowQuery, length: number): FlowStep[] {
+  const step = assets.flows(query);
+  const [largest] = step.flows;
+  if (length === 1 || !largest?.account) {
+    return [step];
+  }
+  const { account, asset, at } = largest;
+  return [step, ...largestPath(assets, { ...query, account: account.id, asset, at }, length - 1)];
+}
+
+const patterns = ofChaincode(ScopeQuery, async (assets, query, flags) => {
+  const found = assets.patterns(query);
+  const numbered = found.items.map((one, n) => Object.assign({ number: n + 1 }, one));
+  await printList(
+    flags,
+    { coverage: found, pages: [numbered] },
+    { ...PATTERN_TABLE, ifEmpty: 'No patterns were found.' },
+  );
+  if (numbered.length > 0) {
+    note('A pattern does not show that anybody did wrong.');
+  }
+});
+
+const reconcile = ofChaincode(ScopeQuery, async (assets, query, flags) => {
+  const found = assets.discrepancies(query);
+  const { reconciliation } = assets.overview(query);
+  if (reconciliation === null) {
+    noteCoverage(found);
+    note('Nothing can be compared, because the mapping does not have both transfers and holdings.');
+    process.exitCode = 3;
+    return;
+  }
+  const ifEmpty = 'No differences between transfers and written balances were found.';
+  await printList(flags, { coverage: found, pages: [found.items] }, { ...DISCREPANCY_TABLE, ifEmpty });
+  note(
+    `Transactions that differ: ${reconciliation.differing}. Transactions that could not be checked: ${reconciliation.unchecked}.`,
+  );
+  process.exitCode = found.items.length === 0 ? 0 : 2;
+});
+
+const list: Run = (options, flags) => (flags.chaincode === undefined ? listChaincodes : listAssets)(options, flags);
+
+/** The subcommands of `ftl assets`. */
+export const RUNS = { list, transfers, holders, statement, follow, patterns, reconcile };

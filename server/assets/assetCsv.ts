@@ -1,0 +1,105 @@
+import { BYTE_ORDER_MARK, csvLine } from '#base/csvLine.ts';
+import type { Coverage, Holder, Statement, Transfer } from '#ledger/assets/answers.ts';
+import type { Account } from '#ledger/names/account.ts';
+import { accountLabel } from '#ledger/names/accountLabel.ts';
+import { omissionText } from '#ledger/tables/omissionText.ts';
+
+/** The cells of a row by their headings. */
+export type Row = Readonly<Record<string, string | number | null | undefined>>;
+type Pages<Item> = AsyncIterable<readonly Item[]> | Iterable<readonly Item[]>;
+
+export interface Listed<Item> {
+  readonly coverage: Coverage;
+  readonly pages: Pages<Item>;
+}
+
+export interface Table<Item> {
+  readonly headings: readonly string[];
+  /** Further headings that only a file has, because their cells are long. */
+  readonly details: readonly string[];
+  readonly rowsOf: (item: Item) => Row | readonly Row[];
+}
+
+export const ACCOUNT_DETAILS = ['Account identity', 'Account ID'];
+
+export const accountCells = (role: string, account: Account | null): Row =>
+  account === null
+    ? {}
+    : { [role]: accountLabel(account), [`${role} identity`]: account.identity, [`${role} ID`]: account.id };
+
+export const transferRow = ({ block, time, txId, signer, from, to, asset, amount }: Transfer): Row => ({
+  Type: from === null ? 'mint' : to === null ? 'burn' : 'payment',
+  Block: block,
+  'Time (UTC)': time,
+  'Transaction ID': txId,
+  Asset: asset,
+  Amount: amount,
+  ...accountCells('Signer', signer),
+  ...accountCells('Payer', from),
+  ...accountCells('Payee', to),
+});
+
+/** Each omission has a row below the headings, so that a file never looks complete when it is not. */
+export async function* csvParts<Item>(table: Table<Item>, { coverage, pages }: Listed<Item>): AsyncGenerator<string> {
+  const headings = [...table.headings, ...table.details];
+  const { channel, chaincode, mapping, omissions } = coverage;
+  const line = (row: Row) => csvLine([...headings.map((name) => row[name] ?? null), channel, chaincode, mapping.name]);
+  yield BYTE_ORDER_MARK + csvLine([...headings, 'Channel', 'Chaincode', 'Mapping']);
+  yield* omissions.map((one) => line({ [headings[0]!]: `Incomplete: ${omissionText(one).en}` }));
+  for await (const page of pages) {
+    yield page.flatMap(table.rowsOf).map(line).join('');
+  }
+}
+
+export const TRANSFER_TABLE: Table<Transfer> = {
+  headings: ['Type', 'Block', 'Time (UTC)', 'Transaction ID', 'Signer', 'Payer', 'Payee', 'Asset', 'Amount'],
+  details: ['Signer identity', 'Payer identity', 'Payee identity', 'Payer ID', 'Payee ID'],
+  rowsOf: transferRow,
+};
+
+export const holderTable = ({ lastBlock }: Coverage): Table<Holder> => ({
+  headings: ['Account', 'Asset', 'Amount', 'Paid', 'Received'],
+  details: ['Block', ...ACCOUNT_DETAILS],
+  rowsOf: (one) => ({
+    Block: lastBlock,
+    ...accountCells('Account', one.account),
+    Asset: one.asset,
+    Amount: one.amount,
+    Paid: one.paid,
+    Received: one.received,
+  }),
+});
+
+/** The opening balances, the transfers and the closing balances. A different balance in the ledger gets a further row. */
+export function statementCsv(statement: Statement, transfers: Pages<Transfer>): AsyncGenerator<string> {
+  const { account, assets, firstBlock, lastBlock } = statement;
+  const entryOf = (one: Transfer): Row => ({
+    ...transferRow(one),
+    Entry: one.to?.id === account.id ? 'in' : 'out',
+    Balance: one.balance,
+  });
+  async function* pages(): AsyncGenerator<readonly Row[]> {
+    yield assets.map((one) => balanceRow('opening balance', firstBlock, one.asset, one.opening));
+    for await (const page of transfers) {
+      yield page.map(entryOf);
+    }
+    yield assets.map((one) => balanceRow('closing balance', lastBlock, one.asset, one.closing));
+    yield assets
+      .filter(({ closing, ledgerBalance }) => (ledgerBalance ?? closing) !== closing)
+      .map((one) => balanceRow('different balance in the ledger', lastBlock, one.asset, one.ledgerBalance));
+  }
+  const owner = accountCells('Account', account);
+  const table: Table<Row> = {
+    headings: ['Entry', 'Account', ...TRANSFER_TABLE.headings, 'Balance'],
+    details: [...TRANSFER_TABLE.details, ...ACCOUNT_DETAILS],
+    rowsOf: (row) => ({ ...row, ...owner }),
+  };
+  return csvParts(table, { coverage: statement, pages: pages() });
+}
+
+const balanceRow = (Entry: string, Block: number, Asset: string, Balance: string | null): Row => ({
+  Entry,
+  Block,
+  Asset,
+  Balance,
+});

@@ -1,0 +1,54 @@
+import { rawOperation } from '../http/operation.ts';
+import { sendExport } from '../http/sendExport.ts';
+import { csvParts, holderTable, statementCsv, TRANSFER_TABLE } from './assetCsv.ts';
+import { withAccountId } from './chooseAccount.ts';
+import { type AssetsContext, openAssets } from './openAssets.ts';
+import { NEEDS_RIGHT, OF_CHAINCODE } from './routes.ts';
+import { HolderListQuery, StatementQuery, TransferListQuery } from './schemas.ts';
+import { allHolders, allTransfers } from './wholeList.ts';
+
+const AS_TABLE = {
+  ...OF_CHAINCODE,
+  description: `If anything may be missing, the first rows begin with \`Incomplete:\` and say why. ${NEEDS_RIGHT}`,
+  answer: { mediaType: 'text/csv', description: 'All matching rows' },
+} as const;
+
+export const exportTransfers = rawOperation({
+  ...AS_TABLE,
+  id: 'exportTransfers',
+  path: '/api/v1/assets/transfers.csv',
+  summary: 'Transfers as a table',
+  query: TransferListQuery.omit({ limit: true, cursor: true }),
+  async handle({ query }, context: AssetsContext, response) {
+    const assets = await openAssets(context, query, true);
+    const list = allTransfers(assets, withAccountId(assets, query));
+    await sendExport(response, 'transfers.csv', 'text/csv', csvParts(TRANSFER_TABLE, list));
+  },
+});
+
+export const exportHolders = rawOperation({
+  ...AS_TABLE,
+  id: 'exportHolders',
+  path: '/api/v1/assets/holders.csv',
+  summary: 'Holders as a table',
+  query: HolderListQuery.omit({ limit: true, cursor: true }),
+  async handle({ query }, context: AssetsContext, response) {
+    const list = allHolders(await openAssets(context, query, true), query);
+    await sendExport(response, 'holders.csv', 'text/csv', csvParts(holderTable(list.coverage), list));
+  },
+});
+
+export const exportStatement = rawOperation({
+  ...AS_TABLE,
+  id: 'exportStatement',
+  path: '/api/v1/assets/statement.csv',
+  summary: 'The statement of an account as a table',
+  query: StatementQuery,
+  exampleQuery: 'channel=mychannel&chaincode=token&account=bob',
+  async handle({ query }, context: AssetsContext, response) {
+    const assets = await openAssets(context, query, true);
+    const asked = withAccountId(assets, query);
+    const parts = statementCsv(assets.statement(asked.account, asked), allTransfers(assets, asked).pages);
+    await sendExport(response, 'statement.csv', 'text/csv', parts);
+  },
+});

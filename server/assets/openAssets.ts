@@ -1,0 +1,86 @@
+import type { AssetReader } from '#ledger/assets/assetReader.ts';
+import { omissionText } from '#ledger/tables/omissionText.ts';
+import type { OpenLedger } from '#store/ledgerIndex/ledgerIndexes.ts';
+import type { AnyReader } from '#trace/reader.ts';
+import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
+import { verbatim } from '#trace/texts/phrases.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
+import { type ChaincodeChoice, channelNames, channelOfChaincode } from '../contents/chaincodeChannel.ts';
+import type { ContentsContext } from '../contents/contentsAccess.ts';
+import type { RequestContext } from '../http/operation.ts';
+import { ApiProblem } from '../http/problems.ts';
+import type { AssetList } from './schemas.ts';
+
+const TEXTS = defineTexts('openAssets', {
+  noContents: [
+    'No arguments and values of {chaincode} are stored. FTL collects them from blocks with --contents {chaincode}.',
+    '未存储 {chaincode} 的参数和值。使用 --contents {chaincode}，FTL 即可从区块中收集它们。',
+  ],
+  noMapping: [
+    'FTL recognises no assets in the contents of {chaincode}. If it has any, add a mapping to `assets` in ftl.yaml.',
+    'FTL 未在 {chaincode} 的内容中识别出资产。如果它确有资产，请在 ftl.yaml 的 `assets` 中添加映射。',
+  ],
+});
+
+export type AssetsContext = RequestContext & ContentsContext;
+export type OpenChannel = (channel: string) => Promise<OpenLedger>;
+
+const isIndexing = (ledger: OpenLedger): boolean =>
+  ledger.omissions('', ledger.lastBlock).some(({ kind }) => kind === 'indexing');
+
+/** @throws ApiProblem `forbidden`, `chaincode_not_found`, `assets_not_found`, `busy`, `audit_trail_unavailable` */
+export async function openAssets(
+  { store, contents }: AssetsContext,
+  choice: ChaincodeChoice,
+  isExport = false,
+): Promise<AssetReader> {
+  contents.require();
+  const channel = await channelOfChaincode(store, choice);
+  return assetsIn(await contents.ledger(store, channel, { isExport }), choice.chaincode);
+}
+
+/** @throws ApiProblem `assets_not_found`, or `busy` if the blocks that are not read yet may have assets */
+export async function assetsIn(ledger: OpenLedger, chaincode: string): Promise<AssetReader> {
+  const assets = await ledger.assets(chaincode);
+  if (assets !== null) {
+    return assets;
+  }
+  if (isIndexing(ledger)) {
+    throw new ApiProblem('busy', {
+      detail: verbatim(omissionText({ kind: 'indexing' })),
+      headers: { 'Retry-After': '3' },
+    });
+  }
+  const reason = ledger.chaincodes().includes(chaincode) ? TEXTS.noMapping : TEXTS.noContents;
+  throw new ApiProblem('assets_not_found', { detail: reason({ chaincode }) });
+}
+
+/** Asks each chaincode with assets, on one channel or on all. */
+export async function askAllAssets<Item>(
+  store: AnyReader,
+  open: OpenChannel,
+  onlyChannel: string | undefined,
+  ask: (assets: AssetReader, place: AssetList['unmapped'][number]) => Item,
+): Promise<Omit<AssetList, 'items'> & { items: Item[] }> {
+  const found = { items: [] as Item[], unmapped: [] as AssetList['unmapped'], hasContents: false, isIndexing: false };
+  for (const channel of await channelNames(store)) {
+    if (
+      channel !== (onlyChannel ?? channel) ||
+      !(await store.hasContents({ organizations: null, channels: [channel] }))
+    ) {
+      continue;
+    }
+    const ledger = await open(channel);
+    found.hasContents = true;
+    found.isIndexing ||= isIndexing(ledger);
+    for (const chaincode of ledger.chaincodes().filter((name) => !SYSTEM_CHAINCODES.has(name))) {
+      const assets = await ledger.assets(chaincode);
+      if (assets === null) {
+        found.unmapped.push({ channel, chaincode });
+      } else {
+        found.items.push(ask(assets, { channel, chaincode }));
+      }
+    }
+  }
+  return found;
+}

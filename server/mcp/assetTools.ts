@@ -1,0 +1,93 @@
+import { z } from 'zod';
+import type { Coverage } from '#ledger/assets/answers.ts';
+import type { Account } from '#ledger/names/account.ts';
+import { omissionText } from '#ledger/tables/omissionText.ts';
+import { assetPath, flowPath, statementPath } from '#trace/pagePaths.ts';
+import {
+  getAssetOverview,
+  getFlows,
+  getStatement,
+  listAssets,
+  listDiscrepancies,
+  listHolders,
+  listPatterns,
+  listTransfers,
+} from '../assets/routes.ts';
+import { type AssetList, FlowStepQuery, HolderListQuery, TransferListQuery } from '../assets/schemas.ts';
+import { CHANNEL, omit, optionalText, paging, TIME_RANGE, tool } from './tool.ts';
+
+const AT_BLOCK = {
+  chaincode: z.string(),
+  ...CHANNEL,
+  asset: optionalText("Only this currency, token's ID or key"),
+  block: z.int().describe('The last block').optional(),
+  to: TIME_RANGE.to,
+};
+const SCOPE = { ...AT_BLOCK, firstBlock: z.int().optional(), from: TIME_RANGE.from };
+const AccountText = z.string().describe('A name, an `identity`, or id: followed by an `id`');
+const PARTS = { figures: getAssetOverview, patterns: listPatterns, discrepancies: listDiscrepancies };
+
+type OfAccount = Coverage & { readonly account: Account };
+
+/** Words the omissions, and leaves out a client's long ID if its identity names it. */
+function brief(answer: Coverage, link = assetPath(answer)) {
+  const text = JSON.stringify(answer, (_, value: Partial<Account> | null) =>
+    typeof value?.identity === 'string' && !value.hasNamesake ? omit(value, 'id') : value,
+  );
+  return { ...(JSON.parse(text) as object), omissions: answer.omissions.map((one) => omissionText(one).en), link };
+}
+
+export const ASSET_TOOLS = {
+  list_assets: tool(
+    'Which chaincodes have tokens or other assets? The tools for assets need the right to see contents. An account whose `name` is null is plain text, and is not the client of that name.',
+    CHANNEL,
+    async (input, ask) => {
+      const list = await ask<AssetList>(listAssets, input);
+      return { ...list, items: list.items.map((one) => brief(omit(one, 'assets') as Coverage)), link: '/assets' };
+    },
+  ),
+  get_assets: tool(
+    'What happened to the assets of a chaincode? `figures`: supply, mints with their signers, burns and volume. `patterns`: chains, rings and repeated payments, which prove no wrongdoing. `discrepancies`: transfers that differ from the written balances. If `reconciliation` in the figures is null, nothing was compared.',
+    { ...SCOPE, part: z.enum(['figures', 'patterns', 'discrepancies']).default('figures') },
+    async ({ part, ...scope }, ask) => brief(await ask(PARTS[part], scope)),
+  ),
+  list_transfers: tool(
+    'Who paid whom, and who signed? Only valid transactions, the latest first. `from` is null for a mint, and `to` for a burn.',
+    {
+      ...SCOPE,
+      account: AccountText.optional(),
+      type: TransferListQuery.shape.type,
+      min: optionalText('The smallest amount, inclusive'),
+      max: optionalText('The largest amount, inclusive'),
+      order: z.enum(['asc', 'desc']).default('desc'),
+      ...paging(10),
+    },
+    async (input, ask) => brief(await ask(listTransfers, { ...input, byName: true })),
+  ),
+  list_holders: tool(
+    'Who holds what after a block, and how much has each account paid and received?',
+    { ...AT_BLOCK, sort: HolderListQuery.shape.sort, ...paging(20) },
+    async (input, ask) => brief(await ask(listHolders, input)),
+  ),
+  get_statement: tool(
+    'Whom did an account pay, and who paid it? Gives the opening balance, the sums with each counterparty, and the closing balance.',
+    { ...SCOPE, account: AccountText },
+    async (input, ask) => {
+      const statement = await ask<OfAccount>(getStatement, { ...input, byName: true });
+      return brief(statement, statementPath(statement, statement.account.id));
+    },
+  ),
+  follow_money: tool(
+    "Where did an account's assets come from, or go? Gives one step, largest first. For the next step, pass a flow's account, asset and `at`. Unless `isProven` is true, the path is only possible.",
+    {
+      ...SCOPE,
+      account: AccountText,
+      ...FlowStepQuery.pick({ direction: true, at: true }).shape,
+      limit: paging(10).limit,
+    },
+    async (input, ask) => {
+      const step = await ask<OfAccount>(getFlows, { ...input, byName: true });
+      return brief(step, flowPath(step, step.account.id));
+    },
+  ),
+};
