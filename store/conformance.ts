@@ -1,4 +1,5 @@
 import { afterEach, describe } from 'vitest';
+import { clientNameSuite } from '#test/kit/names/clientNameSuite.ts';
 import { activitySuite } from './conformance/activitySuite.ts';
 import { arrivalSuite } from './conformance/arrivalSuite.ts';
 import { certificateSuite } from './conformance/certificateSuite.ts';
@@ -86,6 +87,7 @@ export function traceStoreConformance(
       eventSuite(newStore);
       spanSuite(newStore);
       contentsSuite(newStore);
+      clientNameSuite(newStore);
       ledgerChangesSuite(newStore);
     }
   });

@@ -2,7 +2,8 @@ import { styleText } from 'node:util';
 import { terminalText } from '#base/terminalText.ts';
 import { type EarlierValue, type Effects, MAX_EARLIER_VALUES } from '#server/contents/schemas.ts';
 import { changeLine, valueLine } from '#trace/contents/difference.ts';
-import { keyLabel } from '#trace/keys/keyParts.ts';
+import type { AccountNames } from '#ledger/names/accountNames.ts';
+import { namedKeyLabel, NO_CERTIFICATES, withNames } from '#ledger/names/withNames.ts';
 
 const HEADINGS = {
   applied: 'What it did',
@@ -18,11 +19,15 @@ const UNKNOWN: Readonly<Record<NonNullable<EarlierValue['unknown']>, string>> = 
 };
 
 /** What a transaction did, for a terminal; empty if its contents are not stored. */
-export function drawContents(contents: Effects | null, { color }: { readonly color: boolean }): string {
+export function drawContents(
+  contents: Effects | null,
+  { color }: { readonly color: boolean },
+  names = NO_CERTIFICATES,
+): string {
   if (contents === null) {
     return '';
   }
-  const rows = rowsOf(contents);
+  const rows = rowsOf(contents, names);
   const width = Math.max(...rows.map(([name]) => name.length));
   const heading = HEADINGS[contents.outcome];
   return [
@@ -31,29 +36,37 @@ export function drawContents(contents: Effects | null, { color }: { readonly col
   ].join('\n');
 }
 
-function rowsOf(contents: Effects): (readonly [name: string, text: string])[] {
+function rowsOf(contents: Effects, names: AccountNames): (readonly [name: string, text: string])[] {
   const { arguments: given = [], writes, response, event, omitted, privateWrites, otherChaincodes } = contents;
   const rows = [
-    ...given.map((value, at) => [`argument ${at + 1}`, valueLine(value)] as const),
-    ...writes.map(writeRow),
+    ...given.map((value, at) => [`argument ${at + 1}`, withNames(valueLine(value), names)] as const),
+    ...writes.map((write) => writeRow(write, names)),
     ...(contents.policies ?? []).map(
-      ({ namespace, key }) => ['policy', `${namespace}/${keyLabel(key)}  endorsement policy of the key`] as const,
+      ({ namespace, key }) =>
+        ['policy', `${namespace}/${namedKeyLabel(key, names)}  endorsement policy of the key`] as const,
     ),
     privateWrites > 0 &&
       (['private data', `${privateWrites} ${privateWrites === 1 ? 'key' : 'keys'}; blocks have only hashes`] as const),
     otherChaincodes.length > 0 &&
       (['other writes', `keys of ${otherChaincodes.join(', ')}; contents not stored`] as const),
-    response !== undefined && (['return value', valueLine(response)] as const),
-    event !== undefined && (['event', `${event.name}  ${valueLine(event.payload)}`] as const),
+    response !== undefined && (['return value', withNames(valueLine(response), names)] as const),
+    event !== undefined && (['event', `${event.name}  ${withNames(valueLine(event.payload), names)}`] as const),
     omitted !== undefined && (['left out', `${omitted} more arguments and writes`] as const),
   ].filter((row) => row !== false);
   return rows.length === 0 ? [['values', 'no arguments, and no written values']] : rows;
 }
 
-function writeRow({ namespace, key, value, before }: Effects['writes'][number]): readonly [string, string] {
+function writeRow(
+  { namespace, key, value, before }: Effects['writes'][number],
+  names: AccountNames,
+): readonly [string, string] {
   const name = value === null ? 'delete' : before.value === null ? 'create' : 'write';
   const was = before.value ? `was ${valueLine(before.value)}` : '';
   const unknown = before.unknown === undefined ? '' : `(earlier value unknown: ${UNKNOWN[before.unknown]})`;
-  const parts = [`${namespace}/${keyLabel(key)}`, value === null ? was : changeLine(before.value, value), unknown];
+  const parts = [
+    `${namespace}/${namedKeyLabel(key, names)}`,
+    withNames(value === null ? was : changeLine(before.value, value), names),
+    unknown,
+  ];
   return [name, parts.filter((part) => part !== '').join('  ')];
 }

@@ -1,10 +1,11 @@
 import type { z } from 'zod';
-import { shortened, terminalTexts } from '#base/terminalText.ts';
+import { shortened, terminalText, terminalTexts } from '#base/terminalText.ts';
 import type { KeyChangeEntry, KeyHistoryPage } from '#server/keys/schemas.ts';
 import { changeLine, valueLine } from '#trace/contents/difference.ts';
 import { expiredVersions } from '#trace/keys/expiredVersions.ts';
 import { MAX_KEY_COUNT } from '#trace/keys/keyHistory.ts';
-import { keyLabel } from '#trace/keys/keyParts.ts';
+import type { AccountNames } from '#ledger/names/accountNames.ts';
+import { namedKeyLabel, NO_CERTIFICATES, withNames } from '#ledger/names/withNames.ts';
 import { policyChangeText } from '#trace/keys/policyChangeText.ts';
 import { wasAbsent } from '#trace/keys/wasAbsent.ts';
 import { withGaps } from '#trace/keys/withGaps.ts';
@@ -21,11 +22,15 @@ const WITHOUT_VALUES: Partial<Record<Page['contents'], string>> = {
   private: 'Blocks have only the hashes of private data.',
 };
 
+/** Escapes the line again, because a name from Base64 may contain anything. */
+const shownValue = (line: string, names: AccountNames) =>
+  shortened(terminalText(withNames(line, names)), LONGEST_VALUE);
+
 const counted = (count: number, what: string) =>
   `${count >= MAX_KEY_COUNT ? 'at least ' : ''}${count.toLocaleString('en')} ${what}${count === 1 ? '' : 's'}`;
 
 /** @param block the key's state is shown as of this block; undefined for the current state */
-export function drawKeyHistory(given: Page, block: number | undefined): string {
+export function drawKeyHistory(given: Page, block: number | undefined, names = NO_CERTIFICATES): string {
   const page = terminalTexts(given);
   const { channel, namespace, collection, key, counts, items, next, privateData, policy } = page;
   const expired = expiredVersions(page);
@@ -34,14 +39,14 @@ export function drawKeyHistory(given: Page, block: number | undefined): string {
     ...items.map((entry) => [
       ...cellsOf(entry),
       ...(privateData ? [entry.members?.join(',') ?? 'unknown'] : []),
-      changeOf(entry, privateData !== undefined, expired.has(entry)),
+      changeOf(entry, privateData !== undefined, expired.has(entry), names),
     ]),
   ]).split('\n');
   const { setBy } = policy;
   const rows = withGaps(page).map((row) => ('outcome' in row ? lines[items.indexOf(row)] : `  gap: ${row.message}`));
   return `${[
-    `${[namespace, collection ?? [], keyLabel(key)].flat().join(' / ')} on ${channel}`,
-    stateLine(page, block),
+    `${[namespace, collection ?? [], terminalText(namedKeyLabel(key, names))].flat().join(' / ')} on ${channel}`,
+    stateLine(page, block, names),
     privateData && `Members of the collection: ${privateData.members?.join(', ') ?? 'unknown'}`,
     `Endorsement policy: ${policy.message}${setBy ? ` Set by ${setBy.txId.slice(0, 8)} in block ${setBy.block}.` : ''}`,
     counts && `${counted(counts.versions, 'version')}, ${counted(counts.failed, 'failed attempt')} in all`,
@@ -56,10 +61,10 @@ export function drawKeyHistory(given: Page, block: number | undefined): string {
     .join('\n')}\n`;
 }
 
-export const stateLine = (page: Page, block: number | undefined): string =>
-  `${block === undefined ? 'Now' : `After block ${block}`}: ${stateOf(page)}`;
+export const stateLine = (page: Page, block: number | undefined, names = NO_CERTIFICATES): string =>
+  `${block === undefined ? 'Now' : `After block ${block}`}: ${stateOf(page, names)}`;
 
-function stateOf({ version, isCertain, privateData }: Page): string {
+function stateOf({ version, isCertain, privateData }: Page, names: AccountNames): string {
   if (version === null) {
     return isCertain ? 'does not exist' : 'no known version (see the gaps)';
   }
@@ -68,7 +73,7 @@ function stateOf({ version, isCertain, privateData }: Page): string {
   }
   const { value, action, block } = version;
   const what = privateData?.message ?? `${action === 'delete' ? 'deleted' : 'written'} in block ${block}`;
-  const state = value ? `${shortened(valueLine(value), LONGEST_VALUE)}, ${what}` : what;
+  const state = value ? `${shownValue(valueLine(value), names)}, ${what}` : what;
   return isCertain ? state : `${state}, unless it changed in a gap`;
 }
 
@@ -86,7 +91,7 @@ function cellsOf(entry: KeyChangeEntry): string[] {
   ];
 }
 
-function changeOf(entry: KeyChangeEntry, isPrivate: boolean, hasExpired: boolean): string {
+function changeOf(entry: KeyChangeEntry, isPrivate: boolean, hasExpired: boolean, names: AccountNames): string {
   const { action, outcome, value, valueBefore, isPurge, expiryBlock } = entry;
   if (action === 'read') {
     return 'only read the key';
@@ -101,7 +106,7 @@ function changeOf(entry: KeyChangeEntry, isPrivate: boolean, hasExpired: boolean
     policy: 'endorsement policy changed',
   };
   const change = [
-    value ? shortened(changeLine(valueBefore, value), LONGEST_VALUE) : plain[action],
+    value ? shownValue(changeLine(valueBefore, value), names) : plain[action],
     ...(policy === null ? [] : [english(policy)]),
     ...(hasExpired ? [`expired with block ${expiryBlock}`] : []),
   ].join('; ');

@@ -2,6 +2,7 @@ import { BYTE_ORDER_MARK, csvLine } from '#base/csvLine.ts';
 import { terminalJson, terminalTexts } from '#base/terminalText.ts';
 import { keyList } from '#server/keys/keyList.ts';
 import type { TraceReader } from '#trace/reader.ts';
+import { namesFor, withNames } from '#ledger/names/withNames.ts';
 import { textTable } from './textTable.ts';
 
 interface Asked {
@@ -38,8 +39,10 @@ export async function printKeyList(store: TraceReader, { format, limit, ...scope
   if (format === 'json') {
     process.stdout.write(`${terminalJson(page, 2)}\n`);
   } else if (page.items.length > 0) {
+    const names = await namesFor(store, page);
+    const named = page.items.map((item) => Object.assign({}, item, { key: withNames(item.key, names, true) }));
     const headings = HEADINGS.map((heading) => heading.toUpperCase());
-    process.stdout.write(textTable([headings, ...terminalTexts(page.items).map(cellsOf)]));
+    process.stdout.write(textTable([headings, ...terminalTexts(named).map(cellsOf)]));
     process.stdout.write(page.next === null ? '' : 'There are more keys. Use --limit or --csv.\n');
   }
   if (page.items.length === 0) {

@@ -1,15 +1,17 @@
 import { BoundedMap } from '#base/boundedMap.ts';
 import { memoised } from '#base/memoised.ts';
-import { PLAIN_START, readClientId } from '#trace/clientIds/clientId.ts';
+import { plainId, readClientId } from '#trace/clientIds/clientId.ts';
 import { unescapedKey } from '#trace/keys/keyParts.ts';
 import type { TraceReader } from '#trace/reader.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
+import { type KnownClient, readClientName } from '#trace/clientIds/soughtClients.ts';
 import type { Account } from './account.ts';
 import { certificateIds } from './certificateIds.ts';
 
 const CACHED_ACCOUNTS = 20_000;
-/** While a store changes, a reading is used for this long per certificate, because reading thousands for each request is too slow. */
-const PAUSE_MS = 1;
+/** A reading that takes longer is also used after the store has changed, for a multiple of the excess time. */
+const QUICK_MS = 50;
+const PAUSE_FACTOR = 50;
 /** A certificate can arrive without a new revision, so no reading is used for longer. */
 const MAX_AGE_MS = 30_000;
 
@@ -22,7 +24,15 @@ export class AccountNames {
 
   constructor(certificates: readonly Certificate[]) {
     const signing = certificates.filter(({ identity }) => identity !== null);
-    this.#byName = Map.groupBy(signing, ({ name }) => unescapedKey(name ?? ''));
+    this.#byName = Map.groupBy(signing, ({ name }) => unescapedKey(name ?? '').toLowerCase());
+  }
+
+  /** The clients that a search may mean by `bob`, `@bob`, `bob#3fa9c1` or `Org1MSP/bob`, in any case. */
+  clientsNamed(written: string): KnownClient[] {
+    const name = readClientName(written).name.toLowerCase();
+    return [...new Set([name, name.slice(name.indexOf('/') + 1)])]
+      .flatMap((one) => this.#byName.get(one) ?? [])
+      .map((one) => ({ name: unescapedKey(one.name ?? ''), identity: one.identity!, ids: idsOf(one) }));
   }
 
   /** @param id the text that the chaincode uses. Pass a key, or a part of one, through `unescapedKey` first */
@@ -35,8 +45,8 @@ export class AccountNames {
     if (client === null) {
       return { id, name: null, identity: null };
     }
-    const plain = `${PLAIN_START}${client.subject}::${client.issuer}`;
-    const { own = [], others = [] } = Object.groupBy(this.#byName.get(client.name) ?? [], (one) =>
+    const plain = plainId(client);
+    const { own = [], others = [] } = Object.groupBy(this.#byName.get(client.name.toLowerCase()) ?? [], (one) =>
       idsOf(one).includes(plain) ? 'own' : 'others',
     );
     // An ID names no organisation. If two of them have issued the same names, both clients can use the account.
@@ -66,7 +76,7 @@ export async function accountNamesOf(reader: Pick<TraceReader, 'certificates' | 
     return last.names;
   }
   const names = reader.certificates().then((certificates) => {
-    reading.pauseMs = Math.min(MAX_AGE_MS, certificates.length * PAUSE_MS);
+    reading.pauseMs = Math.min(MAX_AGE_MS, Math.max(0, performance.now() - startedAt - QUICK_MS) * PAUSE_FACTOR);
     return new AccountNames(certificates);
   });
   const reading: Reading = { revision, names, startedAt, pauseMs: 0 };

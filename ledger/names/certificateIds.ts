@@ -1,4 +1,4 @@
-import { PLAIN_START } from '#trace/clientIds/clientId.ts';
+import { plainId } from '#trace/clientIds/clientId.ts';
 import { type DistinguishedName, ESCAPES, readCommaName, valuesOfType } from '#trace/clientIds/distinguishedName.ts';
 import { unescapedKey } from '#trace/keys/keyParts.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
@@ -62,6 +62,6 @@ export function certificateIds(certificate: Pick<Certificate, 'subject' | 'issue
   const [subject, issuer] = [certificate.subject, certificate.issuer].map((one) => readCommaName(unescapedKey(one)));
   const writers = [asGo, asNode('/'), asNode('+'), asJava];
   return subject && issuer
-    ? [...new Set(writers.map((write) => `${PLAIN_START}${write(subject)}::${write(issuer)}`))]
+    ? [...new Set(writers.map((write) => plainId({ subject: write(subject), issuer: write(issuer) })))]
     : [];
 }

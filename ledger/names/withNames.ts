@@ -1,6 +1,17 @@
-import { splitAtClientIds } from '#trace/clientIds/splitAtClientIds.ts';
+import { mayHaveClientId, splitAtClientIds } from '#trace/clientIds/splitAtClientIds.ts';
+import { keyLabel } from '#trace/keys/keyParts.ts';
 import { accountLabel } from './accountLabel.ts';
-import type { AccountNames } from './accountNames.ts';
+import { AccountNames, accountNamesOf } from './accountNames.ts';
+
+/** Gives names from the IDs alone. */
+export const NO_CERTIFICATES = new AccountNames([]);
+
+/** The names for some JSON data. Certificates are read only if it has a client ID, so that commands stay fast without them. */
+export const namesFor = async (reader: Parameters<typeof accountNamesOf>[0], data: object): Promise<AccountNames> =>
+  mayHaveClientId(JSON.stringify(data)) ? accountNamesOf(reader) : NO_CERTIFICATES;
+
+/** Like `keyLabel`, with names. */
+export const namedKeyLabel = (key: string, names = NO_CERTIFICATES): string => keyLabel(withNames(key, names, true));
 
 /**
  * Replaces each client ID in a text with its label in angle brackets, such as `‹bob (Org1MSP)›`. Such brackets in the text itself are

@@ -5,7 +5,7 @@ import type { TraceKey, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { asUtc, given } from '../http/given.ts';
 import { jsonOperation } from '../http/operation.ts';
-import { counterpartsOf, MAX_FOLLOWED } from './counterparts.ts';
+import { counterpartsOf, MAX_FOLLOWED, SETTING_READERS } from './counterparts.ts';
 import { ACTIVITY_EXAMPLE } from './examples.ts';
 import { Activity, ActivityQuery } from './schemas.ts';
 
@@ -16,7 +16,7 @@ export const getActivity = jsonOperation({
   path: '/api/v1/activity',
   tag: 'traces',
   summary: 'What a client or an organisation did: transactions over time, functions, keys, counterparts and failures',
-  description: `Counts the newest ${MAX_TRANSACTIONS.toLocaleString('en')} transactions that it started in the time range. \`counterparts\` are the other clients that wrote values that its newest ${MAX_FOLLOWED} valid transactions read, or that read values that these transactions wrote.`,
+  description: `Counts the newest ${MAX_TRANSACTIONS.toLocaleString('en')} transactions that it started in the time range. \`counterparts\` are the other clients that wrote values that its newest ${MAX_FOLLOWED} valid transactions read, or that read values that these transactions wrote. A value that ${SETTING_READERS} or more valid transactions read, such as a token's name, is left out.`,
   query: ActivityQuery,
   answer: { name: 'Activity', schema: Activity, description: 'The activity', example: ACTIVITY_EXAMPLE },
   exampleQuery: 'organization=Org1MSP',

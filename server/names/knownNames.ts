@@ -34,7 +34,7 @@ const TEXTS = defineTexts('knownNames', {
 type Store = Pick<UserStore, 'certificates' | 'channelHistory' | 'channels' | 'nodes' | 'traces' | 'visibility'>;
 type Name = 'channel' | 'participant' | 'startedBy' | 'endorsedBy' | 'chaincode' | 'function';
 type Names = Partial<Readonly<Record<Name, AnyOf<string> | undefined>>>;
-export type Search = Names & Pick<TraceQuery, 'where'> & { readonly not?: Names | undefined };
+export type Search = Names & Pick<TraceQuery, 'where' | 'reported'> & { readonly not?: Names | undefined };
 
 const MAX_NAMES = 20;
 /** The number of reported names is limited, because each costs one search of the store. */
@@ -48,13 +48,15 @@ const NEWEST = 1000;
  */
 export async function unknownNames(
   store: Store,
-  { not = {}, where, ...names }: Search,
+  { not = {}, where, reported, ...names }: Search,
 ): Promise<readonly InputIssue[]> {
   const issues: InputIssue[] = [];
   for (const [prefix, group] of [['', names] as const, ['not.', not] as const]) {
     for (const name of NAMES) {
       for (const value of valuesOf(group[name]) ?? []) {
-        const message = issues.length < MAX_ISSUES ? await EXPLANATIONS[name](store, value, names) : null;
+        const isReported = reported !== undefined && (await isUsed(store, { [name]: value, reported }));
+        const message =
+          issues.length < MAX_ISSUES && !isReported ? await EXPLANATIONS[name](store, value, names) : null;
         if (message !== null) {
           issues.push({ path: `${prefix}${name}`, ...messageOf(message) });
         }
@@ -62,7 +64,9 @@ export async function unknownNames(
     }
   }
   for (const term of where ? termsOf(where) : []) {
-    issues.push(...(issues.length < MAX_ISSUES ? await unknownNames(store, term) : []));
+    issues.push(
+      ...(issues.length < MAX_ISSUES ? await unknownNames(store, { ...term, ...(reported && { reported }) }) : []),
+    );
   }
   return issues;
 }

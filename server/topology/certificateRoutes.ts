@@ -5,9 +5,10 @@ import type { UserStore } from '#store/traceStore.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { Certificate } from '#trace/topology/certificates.ts';
+import { unescapedKey } from '#trace/keys/keyParts.ts';
 import { NAME_NOTICES, noticesOf, STRICT } from '../names/nameNotices.ts';
 import { jsonOperation } from '../http/operation.ts';
-import type { InputIssue } from '../http/parseInput.ts';
+import { type InputIssue, REPEATED } from '../http/parseInput.ts';
 import { absenceText } from '../http/unknownText.ts';
 
 const TEXTS = defineTexts('identities', {
@@ -16,6 +17,9 @@ const TEXTS = defineTexts('identities', {
 
 const MAX_CERTIFICATES = 1000;
 const MAX_NAMES = 20;
+
+const CommonNames = z.array(z.string().max(256)).max(100).describe('Common name. Repeat the parameter for several');
+REPEATED.add(CommonNames);
 
 export const CertificateList = z.object({
   items: z.array(Certificate),
@@ -31,6 +35,7 @@ export const CertificateListQuery = z.strictObject({
       'ID of a participant, such as `Org1MSP/peer0.org1.example.com`. Also selects TLS certificates with this name',
     )
     .optional(),
+  name: CommonNames.optional(),
   kind: z.enum(CERTIFICATE_ROLES).optional(),
   expiresBefore: z.iso.datetime({ offset: true }).optional(),
   limit: z.coerce.number().int().min(1).max(MAX_CERTIFICATES).optional(),
@@ -73,7 +78,7 @@ export const listCertificates = jsonOperation({
   },
   exampleQuery: 'organization=Org1MSP&expiresBefore=2027-03-01T00:00:00Z',
   async handle({ query }, { store }) {
-    const { organization, identity, kind, expiresBefore, limit = MAX_CERTIFICATES } = query;
+    const { organization, identity, name, kind, expiresBefore, limit = MAX_CERTIFICATES } = query;
     const all = await store.certificates();
     const notices = noticesOf(unknownOrganization(store, all, organization), query.strict);
     const before = expiresBefore === undefined ? Infinity : Date.parse(expiresBefore);
@@ -81,6 +86,7 @@ export const listCertificates = jsonOperation({
       (one) =>
         (organization === undefined || one.msp === organization) &&
         (identity === undefined || holderOf(one) === identity) &&
+        (name === undefined || name.includes(unescapedKey(one.name ?? ''))) &&
         (kind === undefined || one.role === kind) &&
         Date.parse(one.notAfter) < before,
     );

@@ -8,6 +8,8 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import type { InputIssue } from '../http/parseInput.ts';
 import { purgeNotices } from './purgeNotices.ts';
 import { type ContentsReader, unknownFields } from './unknownFields.ts';
+import { reportedNotices } from './reportedSearch.ts';
+import { namesakeNotices } from './searchedClients.ts';
 
 const TEXTS = defineTexts('contentsNotices', {
   noRight: [
@@ -64,7 +66,12 @@ export async function contentsNotices(store: UserStore, query: TraceQuery, searc
   const words = searchTexts(query).flatMap(wordsOf);
   const plain = words.filter((word) => /\p{L}/u.test(word) && fieldWordsOf(word).length === 0);
   const [doubt] = plain.length <= MAX_TYPED_WORDS ? doubtsAbout(words) : [];
-  const notices = [...(await purgeNotices(store, query)), ...(await noticesOfFields(store, query, searched))];
+  const notices = [
+    ...(await purgeNotices(store, query)),
+    ...(await noticesOfFields(store, query, searched)),
+    ...(await namesakeNotices(store, query)),
+    ...reportedNotices(query),
+  ];
   return doubt === undefined ? notices : [{ path: 'text', ...messageOf(doubt) }, ...notices];
 }
 

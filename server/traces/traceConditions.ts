@@ -12,6 +12,8 @@ import { invalidInput } from '../http/problems.ts';
 import type { TraceListQuery } from './schemas.ts';
 import { readExpression } from './searchExpression.ts';
 import { completeNames, knownOrganizations, withIdStarts } from './writtenNames.ts';
+import { withReportedCalls } from './reportedSearch.ts';
+import { withKnownClients } from './searchedClients.ts';
 
 const TYPES = new Map<string, ValueType>(FIELDS.map(([name, { value }]) => [name, value]));
 
@@ -35,7 +37,9 @@ export async function readTraceQuery(
   const organizations = namesOrganization(parameters.q ?? '') ? await knownOrganizations(store) : [];
   const named = await withIdStarts(store, await completeNames(store, traceQueryOf(parameters, organizations)));
   const { withContents } = (await contents?.search(store, named)) ?? {};
-  const query = withContents === true ? { ...named, withContents } : named;
+  const withClients = await withKnownClients(store, withContents === true ? { ...named, withContents } : named);
+  // Rules pass no `contents`. They ignore what applications report, because anybody who sends spans can invent it.
+  const query = contents === undefined ? withClients : await withReportedCalls(store, withClients);
   if (incident === undefined) {
     return query;
   }

@@ -57,7 +57,9 @@ export async function unknownFields(
       return isKnown ? TEXTS.noValue({ word }) : null;
     }
     // A word such as `user:42` gets no notice if it occurs as text, because it may be a key.
-    if (isKnown || (path === 'text' && (await occurs({ text: word })))) {
+    // A field with a long client ID is found only by the client's name.
+    const asked = { ...(path === 'text' ? { text: word } : { field: word }), clients: query.clients ?? [] };
+    if (isKnown || (await occurs(asked))) {
       return null;
     }
     paths ??= await newestPaths(store, contents);

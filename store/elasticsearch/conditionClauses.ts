@@ -101,6 +101,7 @@ function match({ kind, values }: TextTest, field: string, prefixes: readonly str
           startsWith: { prefix: { [field]: prefix + value } },
           memberOf: { prefix: { [field]: `${prefix}${value}/` } },
           endsWith: { wildcard: { [field]: `${prefix}*${literal(value)}` } },
+          includes: { wildcard: { [field]: `${prefix}*${literal(value)}*` } },
           contains: { wildcard: { [field]: { value: `${prefix}*${literal(value)}*`, case_insensitive: true } } },
         })[kind],
     ),
@@ -136,7 +137,14 @@ export function patternOf({ kind, values }: TextTest): string {
   const patterns = values.map((value) => {
     const text = escaped(value);
     const contains = `.*${anyCase(value)}.*`;
-    return { is: text, startsWith: `${text}.*`, memberOf: `${text}/.*`, endsWith: `.*${text}`, contains }[kind];
+    return {
+      is: text,
+      startsWith: `${text}.*`,
+      memberOf: `${text}/.*`,
+      endsWith: `.*${text}`,
+      includes: `.*${text}.*`,
+      contains,
+    }[kind];
   });
   return patterns.join('|');
 }

@@ -1,7 +1,10 @@
+import { inBatches } from '#base/inBatches.ts';
+import { contentsOf } from '#trace/contents/contentsRecord.ts';
+import type { TraceRecord } from '#trace/record/record.ts';
 import type { RecordedContents } from '#trace/record/contents.ts';
 import type { ContentsTest, Test } from '#trace/search/condition.ts';
-import type { ContentsMatch } from '#trace/search/contentsMatch.ts';
-import { MAX_SEARCHED_LENGTH, searchedContents } from '#trace/search/searchedContents.ts';
+import { clientHints, ID_STARTS } from '#trace/search/clientHints.ts';
+import { MAX_SEARCHED_LENGTH, matchesContents, searchedContents } from '#trace/search/searchedContents.ts';
 import { all, anyOf, type Clause, literal } from './clause.ts';
 import { type Cluster, type Hit, PAGE } from './cluster.ts';
 
@@ -11,6 +14,8 @@ const OVERLAP = 4 * MAX_SEARCHED_LENGTH;
 const GRAM = 3;
 /** The number of characters per transaction that get trigrams, which take four times the space. A search scans the rest. */
 const MAX_WITH_GRAMS = 4000;
+/** The number is small because a record can have 256 KiB. */
+const RECORDS_AT_ONCE = 250;
 export const ONLY_IDS = { _source: false, docvalue_fields: ['traceId'] } as const;
 
 /** Returns the index terms of a transaction's contents. A field gets one term for each suffix of its path: `owner`, `write.owner`. */
@@ -41,16 +46,16 @@ function gramsOf(text: string): string[] {
   return characters.map((_, n) => characters.slice(n, n + GRAM).join(''));
 }
 
-/** A text contains the search term if and only if it has the term's trigrams in sequence. Texts without trigrams are scanned. */
-function textClause(text: string): Clause {
+/** A text contains the search term if and only if it has the term's trigrams in sequence. */
+function gramClause(text: string): Clause {
   const grams = gramsOf(text);
-  return anyOf([
-    grams.length < GRAM
-      ? { prefix: { grams: grams[0] ?? '' } }
-      : { match_phrase: { grams: grams.slice(0, 1 - GRAM).join(' ') } },
-    { wildcard: { texts: `*${literal(text)}*` } },
-  ]);
+  return grams.length < GRAM
+    ? { prefix: { grams: grams[0] ?? '' } }
+    : { match_phrase: { grams: grams.slice(0, 1 - GRAM).join(' ') } };
 }
+
+/** Texts without trigrams are scanned. */
+const scanClause = (text: string): Clause => ({ wildcard: { texts: `*${literal(text)}*` } });
 
 function piecesOf(text: string): string[] {
   const pieces: string[] = [];
@@ -72,9 +77,14 @@ function sortable(number: number): string {
     .padStart(16, '0');
 }
 
-function matchClause(match: ContentsMatch): Clause {
+/** For the name of a client, it selects only candidates. */
+function matchClause(match: ContentsTest['match']): Clause {
+  if ('clients' in match) {
+    const indexed = all(anyOf(ID_STARTS.map(gramClause)), anyOf(clientHints(match).map(gramClause)));
+    return anyOf([indexed, ...ID_STARTS.map(scanClause)]);
+  }
   if ('text' in match) {
-    return textClause(match.text);
+    return anyOf([gramClause(match.text), scanClause(match.text)]);
   }
   if ('exists' in match) {
     return match.exists === '' ? { exists: { field: 'fields' } } : { prefix: { fields: `${match.exists}\t` } };
@@ -102,7 +112,31 @@ export async function listPassing(cluster: Cluster, tests: readonly ContentsTest
       body: { size: PAGE, track_total_hits: false, sort: ['_doc'], ...ONLY_IDS, query: testClause(test) },
     })),
   );
-  return new Map(answers.flatMap(({ hits }, n) => (hits.length < PAGE ? [[tests[n] as Test, traceIdsOf(hits)]] : [])));
+  const passing = new Map<Test, string[]>();
+  for (const [n, { hits }] of answers.entries()) {
+    if (hits.length < PAGE) {
+      passing.set(tests[n]!, await confirmed(cluster, tests[n]!, hits));
+    }
+  }
+  return passing;
+}
+
+/** Returns the trace IDs of the hits that pass the test. For the name of a client, only their records can decide that. */
+async function confirmed(cluster: Cluster, { match }: ContentsTest, hits: readonly Hit[]): Promise<string[]> {
+  if (!('clients' in match)) {
+    return traceIdsOf(hits);
+  }
+  const passes = ({ source }: Hit) => {
+    const contents = contentsOf(JSON.parse((source as { record: string }).record) as TraceRecord);
+    return !!contents && matchesContents(match, contents);
+  };
+  const passing: string[] = [];
+  for await (const some of inBatches(hits, RECORDS_AT_ONCE)) {
+    const query = { ids: { values: some.map(({ id }) => id) } };
+    const records = await cluster.all(cluster.names.contents, { ...ONLY_IDS, _source: ['record'], query });
+    passing.push(...traceIdsOf(records.filter(passes)));
+  }
+  return passing;
 }
 
 /** Returns, for each test, which of the given trace IDs pass it. */
@@ -114,7 +148,10 @@ export async function passingAmong(
   const passing = new Map<Test, string[]>();
   for (const test of tests) {
     const query = all({ terms: { traceId } }, testClause(test));
-    passing.set(test, traceIdsOf(await cluster.all(cluster.names.contents, { ...ONLY_IDS, query })));
+    passing.set(
+      test,
+      await confirmed(cluster, test, await cluster.all(cluster.names.contents, { ...ONLY_IDS, query })),
+    );
   }
   return passing;
 }

@@ -3,8 +3,9 @@ import type { Contents } from '#trace/record/contents.ts';
 import { contentsOf } from '#trace/contents/contentsRecord.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import type { ContentsTest, TraceKey } from '#trace/search/condition.ts';
-import type { ContentsMatch } from '#trace/search/contentsMatch.ts';
-import { searchedContents } from '#trace/search/searchedContents.ts';
+import { clientHints, ID_STARTS } from '#trace/search/clientHints.ts';
+import type { ClientMatch } from '#trace/search/contentsMatch.ts';
+import { matchesContents, searchedContents } from '#trace/search/searchedContents.ts';
 import { normalId } from '../core/normalId.ts';
 import type { ContentsRows } from '../core/rows.ts';
 import { contentsChanges, invalidateContentsCursors } from './contentsChanges.ts';
@@ -96,7 +97,23 @@ export function contentsSql(test: ContentsTest): Sql {
   };
 }
 
-function matchSql(match: ContentsMatch): Sql {
+const anyTextSql = (texts: readonly string[]): Sql =>
+  joinSql(
+    'any',
+    texts.map((text) => matchSql({ text })),
+  );
+
+/** The SQL function `names_client`. */
+export function namesClient(json: unknown, match: unknown): number {
+  const contents = contentsOf(JSON.parse(json as string) as TraceRecord);
+  return Number(!!contents && matchesContents(JSON.parse(match as string) as ClientMatch, contents));
+}
+
+function matchSql(match: ContentsTest['match']): Sql {
+  if ('clients' in match) {
+    const { sql, values } = joinSql('all', [anyTextSql(ID_STARTS), anyTextSql(clientHints(match))]);
+    return { sql: `iif(${sql}, names_client(contents.json, ?), 0)`, values: [...values, JSON.stringify(match)] };
+  }
   if ('text' in match) {
     return { sql: 'instr(texts, ?) > 0', values: [match.text] };
   }

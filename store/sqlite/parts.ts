@@ -1,7 +1,7 @@
 import type { KnownGaps } from '../core/keys/keyIndexRows.ts';
 import { Blocks } from './blocks.ts';
 import { Channels } from './channels.ts';
-import { hasNumber } from './contents.ts';
+import { hasNumber, namesClient } from './contents.ts';
 import type { Database } from './database.ts';
 import { Dictionary } from './dictionary.ts';
 import { Dirty } from './dirty.ts';
@@ -45,6 +45,7 @@ export class Parts {
     this.db = db;
     this.#clock = clock;
     db.define('has_number', hasNumber);
+    db.define('names_client', namesClient);
     this.channels = new Channels(db);
     this.dictionary = new Dictionary(db);
     this.transactions = new Transactions(db, this.channels);

@@ -70,6 +70,7 @@ function matchSql({ kind, attribute, values }: TextTest, text: string): Sql {
   const matchOf = (value: string): Sql =>
     ({
       startsWith: { sql: `instr(${text}, ?) = 1`, values: [value] },
+      includes: { sql: `instr(${text}, ?) > 0`, values: [value] },
       endsWith: { sql: `substr(${text}, -length(?)) = ?`, values: [value, value] },
       contains: { sql: `instr(${attribute === 'words' ? text : `lower_case(${text})`}, ?) > 0`, values: [value] },
     })[kind];

@@ -34,6 +34,10 @@ export function readClientId(id: string): ClientId | null {
   return name ? { id, name, subject, issuer } : null;
 }
 
+/** The ID before Base64. */
+export const plainId = ({ subject, issuer }: Pick<ClientId, 'subject' | 'issuer'>): string =>
+  `${PLAIN_START}${subject}::${issuer}`;
+
 /** The name with six digits of a checksum of the ID, such as `bob#3fa9c1`. It tells namesakes apart, and searches accept it. */
 export function taggedName({ id, name }: Pick<ClientId, 'id' | 'name'>): string {
   // This is FNV-1a, because browsers have no synchronous SHA-256. Saved searches depend on it.

@@ -13,6 +13,8 @@ const START = new RegExp(`${PLAIN_START}|${ENCODED_START}`, 'g');
 const ENCODED = /^[A-Za-z\d+/]+(?:=|\\u003d){0,2}/;
 const JSON_STRING = /^(?:[^"\\]|\\.)*(?=")/;
 const KEY_SEPARATOR = String.raw`\u0000`;
+/** Matches from an ID's last character, if the text was cut there or within a further attribute. */
+const CUT = /^[^\s"\\]*(?: [A-Z]*=?)?…/;
 const PART_END = /\\u0000|\\x00|\p{Cc}/u;
 /** Nothing marks the end of an ID in a sentence. Its last value ends with the first word, or with the last of `Example Root CA`. */
 const LAST_VALUE = String.raw`[\p{L}\p{N}*]+(?:[-._@][\p{L}\p{N}]+| [\p{Lu}][\p{L}\p{N}]*)*`;
@@ -34,13 +36,15 @@ export function splitAtClientIds(text: string, isKey = false): TextPiece[] {
     const rest = text.slice(start, Math.min(starts[n + 1] ?? Infinity, start + MAX_CLIENT_ID + 1));
     const before = text.slice(Math.max(0, start - KEY_SEPARATOR.length), start);
     const piece = pieceAt(before, rest, isKey, start + rest.length === text.length);
-    if (piece.client !== null && !/^[^\s"\\]*…/.test(rest.slice(piece.text.length - 1))) {
+    if (piece.client !== null && !CUT.test(rest.slice(piece.text.length - 1))) {
       pieces.push({ text: text.slice(done, start), client: null }, piece);
       done = start + piece.text.length;
     }
   }
   return [...pieces, { text: text.slice(done), client: null }].filter((piece) => piece.text !== '');
 }
+
+export const mayHaveClientId = (text: string): boolean => text.search(START) !== -1;
 
 export const clientIdsIn = (text: string, isKey = false): ClientId[] =>
   splitAtClientIds(text, isKey).flatMap(({ client }) => client ?? []);
@@ -64,4 +68,4 @@ function pieceAt(before: string, rest: string, isKey: boolean, isLast: boolean):
 
 /** Whether words follow the ID. They must not disappear behind its name. */
 const isSentence = (text: string): boolean =>
-  /\s\S+\s\S/.test(text.slice(IN_SENTENCE.exec(text)?.[0].length ?? text.length).replace(/^.*=/s, ''));
+  /\s\S+\s\S/.test(text.slice(IN_SENTENCE.exec(text)?.[0].length ?? text.length));

@@ -2,6 +2,7 @@ import { excerptOf } from '#base/excerpt.ts';
 import { joined, LIST_COMMA } from '../texts/phrases.ts';
 import { defineTexts } from '../texts/templates.ts';
 import type { Text, TextValue } from '../texts/text.ts';
+import { clientIdsIn } from '../clientIds/splitAtClientIds.ts';
 
 const TEXTS = defineTexts('wording', {
   andOthers: ['{names} and {others} others', '{names} 和另外 {others} 个'],
@@ -45,7 +46,9 @@ export const timeOf = (iso: string) => iso.slice(11, 23);
 
 /** A reason from a log, on one line and shortened. */
 export function quote(text: string, most = 300): string {
-  return excerptOf(text.replace(/\s+/g, ' ').trim(), most);
+  // A payer's and a payee's client ID do not count, because readers see short names, and a cut ID has no name.
+  const [first, second] = clientIdsIn(text);
+  return excerptOf(text.replace(/\s+/g, ' ').trim(), most + (first?.id.length ?? 0) + (second?.id.length ?? 0));
 }
 
 /** @param by identity ID of the node that wrote the text */

@@ -76,7 +76,7 @@ export const TEXT_ATTRIBUTES = {
   ...SHAPE_ATTRIBUTES,
   /** The ID supports only the tests `startsWith` and `contains`. */
   txId: ({ txId }) => txId,
-  /** The keys that the transaction read or wrote, and `PURGE_MARK`. Only for `is` and `startsWith`. */
+  /** The keys that the transaction read or wrote, and `PURGE_MARK`. Only for `is`, `startsWith` and `includes`. */
   keys: ({ keys = [] }) => keys,
 } satisfies Record<string, (trace: Searched) => Texts>;
 

@@ -1,5 +1,5 @@
 import type { NumberAttribute, TextAttribute } from './attributes.ts';
-import type { ContentsMatch } from './contentsMatch.ts';
+import type { ClientMatch, ContentsMatch } from './contentsMatch.ts';
 
 export interface TraceKey {
   readonly channel: string;
@@ -20,8 +20,8 @@ export interface Junction {
 /** An attribute without a value fails every test, and so passes every negated test. */
 export type Test = (TextTest | RangeTest | AmongTest | ContentsTest) & { readonly isNegated?: boolean };
 
-/** `contains` ignores case. `memberOf` compares the MSP ID of an identity ID. */
-export type Match = 'is' | 'startsWith' | 'endsWith' | 'contains' | 'memberOf';
+/** `contains` ignores case, and `includes` does not. `memberOf` compares the MSP ID of an identity ID. */
+export type Match = 'is' | 'startsWith' | 'endsWith' | 'contains' | 'includes' | 'memberOf';
 
 /** Holds if any value of the attribute matches any of `values`. */
 export interface TextTest {
@@ -47,7 +47,7 @@ export interface AmongTest {
 export interface ContentsTest {
   readonly kind: 'contents';
   readonly attribute: 'contents';
-  readonly match: ContentsMatch;
+  readonly match: ContentsMatch | ClientMatch;
   /** Limits the test to contents that these organisations created, because another organisation may have used the same transaction ID. */
   readonly organizations?: readonly string[];
 }
@@ -75,7 +75,11 @@ export const between = (attribute: NumberAttribute, min: number, max = Infinity)
 
 export const among = (keys: readonly TraceKey[]): Condition => ({ kind: 'among', attribute: 'traceKey', keys });
 
-export const inContents = (match: ContentsMatch): Condition => ({ kind: 'contents', attribute: 'contents', match });
+export const inContents = (match: ContentsTest['match']): Condition => ({
+  kind: 'contents',
+  attribute: 'contents',
+  match,
+});
 
 export const all = (...conditions: readonly Condition[]): Condition => join('all', conditions);
 export const any = (...conditions: readonly Condition[]): Condition => join('any', conditions);

@@ -1,3 +1,12 @@
+import type { SoughtClient } from '../clientIds/soughtClients.ts';
+
+/** A value contains the ID of one of the clients. With `field`, the whole value of such a field is the ID, however long it is. */
+export interface ClientMatch {
+  /** Null for any client. */
+  readonly clients: readonly SoughtClient[] | null;
+  readonly field?: string;
+}
+
 /** A test on a transaction's contents. Names and texts are normalised by `folded`. */
 export type ContentsMatch =
   /** A value contains the text. */
@@ -42,26 +51,57 @@ export function folded(text: string): string {
 /** Whether the word is written like `Owner!=Zoe`, so that the result of `readFieldMatch` must be negated. */
 export const isInequality = (written: string): boolean => IS_UNEQUAL.test(FIELD_CONDITION.exec(written)?.[2] ?? '');
 
-/** Reads `Owner:Zoe`, `Owner:Zoe,Max`, `Owner:"Zoe, Jr."`, `Value>1000` or `Value:10..20`. Null for any other text. */
+/** A condition on a field, with its path and the digits of its bounds as they were written. `isStrict` excludes the bounds. */
+export type FieldCondition = { readonly path: string } & (
+  | { readonly values: readonly string[] }
+  | { readonly min?: string | undefined; readonly max?: string | undefined; readonly isStrict: boolean }
+);
+
+/** Like `readFieldCondition`, for the stores, which compare floating-point numbers. */
 export function readFieldMatch(written: string): ContentsMatch | null {
+  const condition = readFieldCondition(written);
+  if (condition === null) {
+    return null;
+  }
+  const name = folded(condition.path);
+  if ('values' in condition) {
+    return { name, values: condition.values };
+  }
+  const end = (bound: string, inward: 1 | -1) =>
+    condition.isStrict ? neighbour(Number(bound), inward) : Number(bound);
+  const { min, max } = condition;
+  return { name, min: min === undefined ? -Infinity : end(min, 1), max: max === undefined ? Infinity : end(max, -1) };
+}
+
+/** Reads `Owner:Zoe`, `Owner:Zoe,Max`, `Owner:"Zoe, Jr."`, `Value>1000` or `Value:10..20`. Null for any other text. */
+export function readFieldCondition(written: string): FieldCondition | null {
   const [, path, sign = '', value = ''] = FIELD_CONDITION.exec(written) ?? [];
   if (path === undefined) {
     return null;
   }
-  const name = folded(path);
   if (/[^:：=＝]/.test(sign) && !IS_UNEQUAL.test(sign)) {
     const bound = numberOf(value);
     const isAbove = /[>＞≥≧⩾]/.test(sign);
-    const end = bound === null || /[=＝≤≥≦≧⩽⩾]/.test(sign) ? bound : neighbour(bound, isAbove ? 1 : -1);
-    return end === null ? null : { name, min: isAbove ? end : -Infinity, max: isAbove ? Infinity : end };
+    const isStrict = !/[=＝≤≥≦≧⩽⩾]/.test(sign);
+    return bound === null ? null : { path, isStrict, ...(isAbove ? { min: bound } : { max: bound }) };
   }
   const [min = null, max = null, ...more] = value.split(/[.．。]{2}/).map(numberOf);
   if (min !== null && max !== null && more.length === 0) {
-    return min <= max ? { name, min, max } : null;
+    return Number(min) <= Number(max) ? { path, min, max, isStrict: false } : null;
   }
   const quoted = /^"(.*)"$/s.exec(value)?.[1];
   const values = quoted === undefined ? listed(value) : withPlainSpaces(quoted.replaceAll('""', '"'));
-  return values.length === 0 ? null : { name, values: values.map(folded) };
+  return values.length === 0 ? null : { path, values: values.map(folded) };
+}
+
+/** The values of `Owner:bob,Org1MSP/eve` that may be names of clients, in their own case. Quotes around a simple word mean plain text. */
+export function clientNamesIn(written: string): string[] {
+  const value = FIELD_CONDITION.exec(written)?.[3] ?? '';
+  const quoted = /^"(.*)"$/s.exec(value)?.[1]?.replaceAll('""', '"');
+  if (!('values' in (readFieldMatch(written) ?? {}))) {
+    return [];
+  }
+  return quoted === undefined ? listed(value) : /^@|[\s,"()#/]/.test(quoted) ? [quoted] : [];
 }
 
 /** Full-width commas and digits may come from the keyboard, or be part of the stored value. Both readings match. */
@@ -83,10 +123,10 @@ export const fieldWordsOf = (text: string): string[] => wordsOf(text).filter((wo
 /** The text within the quotes of `name:"…"`; null for any other word. */
 export const quotedIn = (word: string): string | null => QUOTED_FIELD.exec(word)?.[1]?.replaceAll('""', '"') ?? null;
 
-function numberOf(written: string): number | null {
+function numberOf(written: string): string | null {
   const text = written.replaceAll(/[，-９]/g, (sign) => sign.normalize('NFKC')).replace('−', '-');
-  const number = Number(text.replaceAll(THOUSANDS, ''));
-  return NUMBER.test(text) && Number.isFinite(number) ? number : null;
+  const digits = text.replaceAll(THOUSANDS, '');
+  return NUMBER.test(text) && Number.isFinite(Number(digits)) ? digits : null;
 }
 
 /** The next larger or smaller representable number, which turns `>` into `>=`. */

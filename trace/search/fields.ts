@@ -1,11 +1,21 @@
 import { approximateTime } from '#base/timestamps.ts';
+import { keyFragments, knownIdsInKeys } from '../clientIds/idFragments.ts';
+import { type KnownClient, soughtClients } from '../clientIds/soughtClients.ts';
 import { FINDING_CODES } from '../findings/codes.ts';
 import { PURGE_MARK } from '../keys/keyMarks.ts';
 import { SEVERITIES, type Severity } from '../severities.ts';
 import { FAILED_STATES, TX_STATES } from '../states.ts';
 import { VALIDATION_CODES } from '../validationCodes.ts';
 import { all, any, between, type Condition, has, inContents, InvalidCondition, NEVER, not } from './condition.ts';
-import { folded, isInequality, quotedIn, readFieldMatch, withPlainSpaces, wordsOf } from './contentsMatch.ts';
+import {
+  clientNamesIn,
+  folded,
+  isInequality,
+  quotedIn,
+  readFieldMatch,
+  withPlainSpaces,
+  wordsOf,
+} from './contentsMatch.ts';
 import { MAX_DEPTH, MAX_OPERANDS } from './expression.ts';
 import { excludable, type Field, type Filter, several, single } from './field.ts';
 import { readCalled, readDurations, readValues } from './writtenValues.ts';
@@ -111,10 +121,11 @@ export const SEARCH_FIELDS = {
       selects: 'a [key](../audit/keys.md) that was read or written. `key:item*` selects all that begin with `item`',
       example: 'item22',
     },
-    condition: (keys) => {
+    condition: (keys, term) => {
       const prefixes = keys.filter(isPrefix).map((key) => key.slice(0, -1));
       const whole = keys.filter((key) => !isPrefix(key));
-      return any(has('keys', 'is', whole), has('keys', 'startsWith', prefixes));
+      const ofClients = whole.flatMap((key) => keyFragments(key, clientsOf(term)));
+      return any(has('keys', 'is', whole), has('keys', 'startsWith', prefixes), has('keys', 'includes', ofClients));
     },
   }),
   state: excludable({
@@ -329,7 +340,7 @@ export const SEARCH_FIELDS = {
   text: single({
     value: NAME,
     flag: ['<words>', 'filter by words in the trace, or by the name of a key that it used'],
-    condition: textCondition,
+    condition: (text, term) => textCondition(text, clientsOf(term)),
   }),
   field: excludable({
     value: NAME,
@@ -352,7 +363,7 @@ export const SEARCH_FIELDS = {
         ],
       },
     },
-    condition: (written) => all(...written.map(fieldCondition)),
+    condition: (written, term) => all(...written.map((one) => fieldCondition(one, clientsOf(term)))),
   }),
   content: excludable({
     value: NAME,
@@ -365,12 +376,12 @@ export const SEARCH_FIELDS = {
       selects: 'text in the [contents](#contents): arguments, written values, return value and event',
       example: 'Zoe',
     },
-    condition: (texts) =>
+    condition: (texts, term) =>
       any(
         ...texts
           .filter((text) => text !== '')
           .flatMap(withPlainSpaces)
-          .map((text) => inContents({ text: folded(text) })),
+          .map((text) => any(inContents({ text: folded(text) }), ofClient(text, clientsOf(term)))),
       ),
   }),
   incident: single({
@@ -416,16 +427,30 @@ function atLeast(lowest: Severity): readonly Severity[] {
   return SEVERITIES.slice(SEVERITIES.indexOf(lowest));
 }
 
+type Known = readonly KnownClient[];
+
+/** `queryCondition` adds the query's `clients` to each of its terms. */
+const clientsOf = (term: Readonly<Record<string, unknown>>): Known => (term['clients'] ?? []) as Known;
+
+const ofClient = (name: string, known: Known): Condition => inContents({ clients: soughtClients(name, known) });
+
+/** A client ID may be too long for the test `exists`. */
+const hasField = (field: string): Condition => any(inContents({ exists: field }), inContents({ clients: null, field }));
+
 /** Null for a text that is not a condition on a field. An absent field is neither equal nor unequal to a value. */
-function onField(written: string): Condition | null {
+function onField(written: string, known: Known): Condition | null {
   const match = readFieldMatch(written);
-  return match !== null && 'name' in match && isInequality(written)
-    ? all(inContents({ exists: match.name }), not(inContents(match)))
-    : match && inContents(match);
+  if (match === null || !('name' in match)) {
+    return match && inContents(match);
+  }
+  const field = match.name;
+  const clients = clientNamesIn(written).flatMap((name) => soughtClients(name, known));
+  const equal = any(inContents(match), clients.length === 0 ? NEVER : inContents({ clients, field }));
+  return isInequality(written) ? all(hasField(field), not(equal)) : equal;
 }
 
-function fieldCondition(written: string): Condition {
-  const condition = onField(written);
+function fieldCondition(written: string, known: Known): Condition {
+  const condition = onField(written, known);
   if (condition === null) {
     throw new InvalidCondition(`"${written}" is not a condition on a field: write Owner:Zoe or Value>1000`);
   }
@@ -435,21 +460,30 @@ function fieldCondition(written: string): Condition {
 /** Further words are ignored, because each requires a scan of the summaries. */
 const MAX_WORDS = 16;
 
-function textCondition(text: string): Condition {
+function textCondition(text: string, known: Known): Condition {
   const words = [...new Set(wordsOf(text))].slice(0, MAX_WORDS);
-  const eachWord = all(...words.map(wordCondition));
-  // Also try the whole text as one key, because a key may contain spaces.
-  return words.length < 2 ? eachWord : any(eachWord, has('keys', 'is', [text.trim()]));
+  const eachWord = all(...words.map((word) => wordCondition(word, known)));
+  // Also try the whole text as one key or name, because both may contain spaces.
+  return words.length < 2
+    ? eachWord
+    : any(eachWord, has('keys', 'is', [text.trim()]), /[:=<>]/.test(text) ? NEVER : asName(text.trim(), known));
 }
+
+const asName = (name: string, known: Known): Condition =>
+  any(ofClient(name, known), has('keys', 'is', knownIdsInKeys(name, known)));
 
 const inTrace = (word: string): Condition =>
   any(has('keys', 'is', [word]), has('txId', 'contains', [word]), has('words', 'contains', [word]));
 
 /** Only the stored data can decide whether `user:42` is a key, a text, or a field with its value, so the condition tries each. */
-function wordCondition(word: string): Condition {
-  const asField = onField(word) ?? NEVER;
+function wordCondition(word: string, known: Known): Condition {
+  const asField = onField(word, known);
+  // `Owner:"bob"` asks for the plain text, so it must not find all that the client bob has signed.
+  if (asField !== null && knownIdsInKeys(quotedIn(word) ?? '', known).length > 0) {
+    return asField;
+  }
   const quoted = quotedIn(word)?.match(/\S+/g)?.slice(0, MAX_WORDS);
   return quoted === undefined
-    ? any(inTrace(word), inContents({ text: folded(word) }), asField)
-    : any(all(...quoted.map(inTrace)), has('keys', 'is', [quoted.join(' ')]), asField);
+    ? any(inTrace(word), inContents({ text: folded(word) }), asField ?? asName(word, known))
+    : any(all(...quoted.map(inTrace)), has('keys', 'is', [quoted.join(' ')]), asField ?? NEVER);
 }

@@ -8,6 +8,7 @@ export const MATCHES: Readonly<Record<Match, (text: string, value: string) => bo
   startsWith: (text, value) => text.startsWith(value),
   endsWith: (text, value) => text.endsWith(value),
   contains: (text, value) => text.toLowerCase().includes(value),
+  includes: (text, value) => text.includes(value),
   memberOf: (text, value) => mspIdOf(text) === value,
 };
 

@@ -1,6 +1,9 @@
 import type { ContentValue, RecordedContents } from '../record/contents.ts';
 import { flatten } from '../contents/flatten.ts';
-import { type ContentsMatch, folded, MAX_PATH_NAMES } from './contentsMatch.ts';
+import { type ClientMatch, type ContentsMatch, folded, MAX_PATH_NAMES } from './contentsMatch.ts';
+import { type ClientId, readClientId } from '../clientIds/clientId.ts';
+import { isSought } from '../clientIds/soughtClients.ts';
+import { clientIdsIn } from '../clientIds/splitAtClientIds.ts';
 
 export interface SearchedField {
   /** The field's path, with a dot before each name: `.write.owner`. */
@@ -24,15 +27,10 @@ export const MAX_SEARCHED_LENGTH = 256;
 const MAX_FIELDS = 5000;
 
 /** Defines what the stores search. Masked values and bytes are left out. */
-export function searchedContents({
-  arguments: given = [],
-  writes,
-  response,
-  event,
-}: RecordedContents): SearchedContents {
+export function searchedContents(contents: RecordedContents): SearchedContents {
   const texts = new Set<string>();
   const fields = new Map<string, SearchedField>();
-  const add = (root: string, value: ContentValue | null | undefined) => {
+  visitValues(contents, (root, value) => {
     for (const { path: names, text: written, number, masked } of value ? flatten(value) : []) {
       if (masked) {
         continue;
@@ -45,13 +43,33 @@ export function searchedContents({
         fields.set(`${path}\t${text}`, { path, root, names, text, number });
       }
     }
-  };
+  });
+  return { texts: [...texts], fields: [...fields.values()] };
+}
+
+function visitValues(
+  { arguments: given = [], writes, response, event }: RecordedContents,
+  add: (root: string, value: ContentValue | null | undefined) => void,
+): void {
   given.forEach((value, n) => add(`arg${n + 1}`, value));
   add('event', event && { form: 'text', text: event.name, size: 0 });
   add('event', event?.payload);
   writes.forEach(({ value }) => add('write', value));
   add('response', response);
-  return { texts: [...texts], fields: [...fields.values()] };
+}
+
+function namesClient({ clients, field }: ClientMatch, contents: RecordedContents): boolean {
+  const found: (ClientId | null)[] = [];
+  visitValues(contents, (root, value) => {
+    for (const { path, text } of value ? flatten(value) : []) {
+      if (field === undefined) {
+        found.push(...clientIdsIn(value?.cut ? `${text}…` : text));
+      } else if (!value?.cut && pathOf(root, path).endsWith(`.${field}`)) {
+        found.push(readClientId(text));
+      }
+    }
+  });
+  return found.some((client) => client !== null && (clients === null || isSought(client, clients)));
 }
 
 function pathOf(root: string, names: string): string {
@@ -60,7 +78,10 @@ function pathOf(root: string, names: string): string {
 }
 
 /** Decides in memory, as the stores do. */
-export function matchesContents(match: ContentsMatch, contents: RecordedContents): boolean {
+export function matchesContents(match: ContentsMatch | ClientMatch, contents: RecordedContents): boolean {
+  if ('clients' in match) {
+    return namesClient(match, contents);
+  }
   const { texts, fields } = searchedContents(contents);
   if ('text' in match) {
     return texts.some((text) => text.includes(match.text));

@@ -18,6 +18,8 @@ import { type Expression, termsOf } from './expression.ts';
 import { ungrouped, type ValueOf } from './field.ts';
 import { type FieldName, FIELDS, type SEARCH_FIELDS } from './fields.ts';
 import { type View, withinView } from './view.ts';
+import type { KnownClient } from '../clientIds/soughtClients.ts';
+import { orReported, type ReportedNames } from './reportedNames.ts';
 
 export type { TraceKey };
 
@@ -56,6 +58,10 @@ export interface TraceConditions extends SearchTerm {
   readonly hasField?: string;
   /** Words of `text`, in lower case, that match an ID only at its beginning. */
   readonly idStarts?: readonly string[];
+  /** The clients that the search names, as far as the user may see their certificates. */
+  readonly clients?: readonly KnownClient[];
+  /** Calls that are also found by the names that their applications reported. */
+  readonly reported?: ReportedNames;
   /** Selects only visible transactions. Conditions see each transaction as the view shows it, but the results are not redacted. */
   readonly view?: View;
   /**
@@ -104,18 +110,18 @@ export interface PartialCount {
 /** Returns the complete condition of a query, including its view. @throws InvalidCondition */
 export function queryCondition(query: TraceConditions): Condition {
   const condition = all(
-    withIdStarts(termCondition(query), query.idStarts),
-    query.where === undefined ? ALWAYS : expressionCondition(query.where),
+    withIdStarts(termCondition(query, query), query.idStarts),
+    query.where === undefined ? ALWAYS : expressionCondition(query.where, query),
     query.hasField === undefined ? ALWAYS : inContents({ exists: folded(query.hasField) }),
     query.among === undefined ? ALWAYS : among(query.among),
     query.blocks === undefined ? ALWAYS : between('block', ...query.blocks),
   );
   const allowed = query.withContents === true ? condition : withoutContents(query, condition);
-  return query.view === undefined ? allowed : withinView(query.view, allowed);
+  return query.view === undefined ? orReported(allowed, query.reported) : withinView(query.view, allowed);
 }
 
-const termCondition = (term: SearchTerm): Condition =>
-  all(...fieldConditions({ ...term }), ...fieldConditions(term.not ?? {}).map(not));
+const termCondition = (term: SearchTerm, { clients }: TraceConditions): Condition =>
+  all(...fieldConditions({ ...term, clients }), ...fieldConditions({ ...term.not, clients }).map(not));
 
 const withIdStarts = (condition: Condition, starts: readonly string[] | undefined): Condition =>
   starts === undefined
@@ -126,11 +132,11 @@ const withIdStarts = (condition: Condition, starts: readonly string[] | undefine
           : test,
       );
 
-function expressionCondition(expression: Expression<SearchTerm>): Condition {
+function expressionCondition(expression: Expression<SearchTerm>, query: TraceConditions): Condition {
   if (expression.kind === 'term') {
-    return termCondition(expression.term);
+    return termCondition(expression.term, query);
   }
-  const parts = expression.of.map(expressionCondition);
+  const parts = expression.of.map((one) => expressionCondition(one, query));
   return expression.kind === 'any' ? any(...parts) : all(...(expression.kind === 'none' ? parts.map(not) : parts));
 }
 

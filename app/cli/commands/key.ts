@@ -9,6 +9,7 @@ import { KeyHistoryQuery } from '#server/keys/schemas.ts';
 import { compositeKey, looksLikeHash } from '#trace/keys/keyParts.ts';
 import { hashOfKey } from '#trace/keys/privateHashes.ts';
 import type { TraceReader } from '#trace/reader.ts';
+import { namesFor } from '#ledger/names/withNames.ts';
 import { printValueCheck, readValue } from '../checkValueRun.ts';
 import { addOptions, optionsOf, STORE_OPTIONS, wholeNumber } from '../commandOptions.ts';
 import { OptionWithValues } from '../completion/optionWithValues.ts';
@@ -16,6 +17,7 @@ import { issueText } from '../issueText.ts';
 import { drawKeyHistory } from '../keyDrawing.ts';
 import { printKeyList } from '../keyListRun.ts';
 import { withStore } from '../refreshedStore.ts';
+import { keyOfNames } from '../keyOfNames.ts';
 
 interface Flags {
   readonly channel?: string;
@@ -63,6 +65,8 @@ Examples:
   ftl key private customer17 --collection assetCollection --check-value customer17.json
   ftl key basic
 
+A client's name, such as bob, @bob or Org1MSP/bob, can stand for its client ID. --json and --csv have the IDs themselves.
+
 Values are shown if the contents of the chaincode are collected. Private keys and values are hashed on this machine, and are not stored.
 
 Exit status: 0 if found, 1 if not found or in several channels. With --check-value: 0 if the value matches the last write,
@@ -98,7 +102,8 @@ Exit status: 0 if found, 1 if not found or in several channels. With --check-val
     });
 }
 
-async function printKey(store: TraceReader, query: Query, { json, csv }: Flags, value: Uint8Array | null) {
+async function printKey(store: TraceReader, asked: Query, { json, csv }: Flags, value: Uint8Array | null) {
+  const query = asked.collection === undefined ? { ...asked, key: await keyOfNames(store, asked) } : asked;
   const read = store.contents.bind(store);
   const page = await keyHistoryPage(store, read, query);
   const name = { channel: page.channel, namespace: page.namespace, collection: page.collection, key: page.key };
@@ -121,7 +126,7 @@ async function printKey(store: TraceReader, query: Query, { json, csv }: Flags, 
   } else if (json) {
     process.stdout.write(`${terminalJson(page, 2)}\n`);
   } else {
-    process.stdout.write(drawKeyHistory(page, query.block));
+    process.stdout.write(drawKeyHistory(page, query.block, await namesFor(store, page)));
     const collections = query.collection === undefined ? await collectionsWith(store, { ...query, ...name }) : [];
     if (collections.length > 0) {
       const list = terminalText(collections.join(', '));

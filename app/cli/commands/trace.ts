@@ -3,6 +3,8 @@ import { storedReportFor } from '#app/store/storedReport.ts';
 import { maskedTrace } from '#trace/contents/endorsedValues.ts';
 import { transactionContents } from '#server/contents/transactionContents.ts';
 import { withIncidents } from '#server/incidents/findIncidents.ts';
+import { mapStrings } from '#base/mapStrings.ts';
+import { namesFor, withNames } from '#ledger/names/withNames.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { drawContents } from '../contentsDrawing.ts';
 import { lookUpTrace, requireLongPrefix } from '../lookUpTrace.ts';
@@ -52,11 +54,13 @@ Exit status: 0 if found, 1 if not found or ambiguous.`,
           return;
         }
         const color = useColor();
+        const names = await namesFor(store, [trace, contents, spans]);
+        const named = (text: string, field: string) => withNames(text, names, field === 'key');
         const drawn = [
           moved?.text ?? '',
-          drawTrace(trace, { color, width: process.stdout.columns ?? 120 }),
-          drawContents(contents, { color }),
-          drawSpans(spans, { color }),
+          drawTrace(mapStrings(trace, named), { color, width: process.stdout.columns ?? 120 }),
+          drawContents(contents, { color }, names),
+          drawSpans(mapStrings(spans, named), { color }),
         ];
         process.stdout.write(`${drawn.filter((text) => text !== '').join('\n\n')}\n`);
         // The hint is printed only on a terminal, because a script may treat any text on standard error as a failure.

@@ -1,9 +1,10 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { parseTime } from '#base/timestamps.ts';
 import type { Contents } from '#trace/record/contents.ts';
-import { inContents } from '#trace/search/condition.ts';
+import { type ContentsTest, inContents } from '#trace/search/condition.ts';
 import { type ContentsMatch, readFieldMatch } from '#trace/search/contentsMatch.ts';
 import { matchesContents } from '#trace/search/searchedContents.ts';
+import { ID_FORMS, RECORDED_CLIENTS } from '#test/kit/names/recordedClients.ts';
 import { exampleContents, storedContents } from '../../conformance/contentsSuite.ts';
 import { at, blockRecords } from '../../conformance/exampleRecords.ts';
 import { Appender } from '../append.ts';
@@ -64,7 +65,7 @@ function index(): void {
   while (indexContents(parts.db, 100)) {}
 }
 
-function listed(match: ContentsMatch): string[] {
+function listed(match: ContentsTest['match']): string[] {
   const scan = new ContentsScan(parts.db, inContents(match));
   while (!scan.step()) {}
   const { listed: keys = [] } = scan.narrow(inContents(match)) as ListedTest;
@@ -119,4 +120,15 @@ it('pages and counts rare, old and common values in a store of more than one seg
   await store.close();
   const found = [...first.items, ...second.items].map(({ txId }) => txId);
   expect(found.toSorted()).toEqual(all.slice(0, 1500).map(({ txId }) => txId));
+});
+
+it('finds each form of a client ID by its name in indexed rows', () => {
+  const owners = RECORDED_CLIENTS.flatMap((one) => ID_FORMS.map((form) => ({ id: one[form], name: one.commonName })));
+  const more = Array.from({ length: 100 }, (_, n) => contentsOf(ALL.length + n, owners[n]?.id));
+  new Appender(parts).append(recordsOf(more));
+  index();
+  for (const { commonName: name } of RECORDED_CLIENTS) {
+    const expected = more.filter((_, n) => owners[n]?.name === name).map(({ txId }) => txId);
+    expect(listed({ field: 'owner', clients: [{ name }] })).toEqual(expected);
+  }
 });

@@ -1,4 +1,6 @@
 import { type Condition, type ContentsTest, NEVER, replaceTests, testsOf } from '#trace/search/condition.ts';
+import { clientHints, ID_STARTS } from '#trace/search/clientHints.ts';
+import type { ContentsMatch } from '#trace/search/contentsMatch.ts';
 import { contentsRowSql, type ListedTest } from '../contents.ts';
 import { type Database, IN_LIST } from '../database.ts';
 import type { Sql } from '../shapeSql.ts';
@@ -7,7 +9,7 @@ import { rowsWithTerms } from './segments.ts';
 import { requiredTerms, type TermRange } from './terms.ts';
 
 /** A step takes about 10 ms. Work is measured in tested rows. */
-const WORK = { step: 8000, lookup: 15, match: 8 };
+const WORK = { step: 8000, lookup: 15, match: 8, clientRow: 20 };
 const ROWS_AT_ONCE = 1000;
 /** Testing this many rows costs less than looking up another term. */
 const FEW_ROWS = 8;
@@ -50,6 +52,12 @@ export class ContentsScan {
   }
 }
 
+/** Each group has the number of rows from its last lookup, so that the rarest group comes first. */
+type Groups = readonly { readonly ranges: readonly TermRange[]; rows: number }[];
+
+const groupsOf = (match: ContentsMatch): Groups => requiredTerms(match).map((ranges) => ({ ranges, rows: 0 }));
+const groupsOfText = (text: string): Groups => groupsOf({ text });
+
 /** Scans the table `contents` once, and skips the rows that the index excludes. */
 class MatchList {
   /** Keys in the table `tx`, in any channel. */
@@ -57,8 +65,11 @@ class MatchList {
   isComplete = false;
   readonly #db: Database;
   readonly #test: Sql;
-  /** Each group has the number of rows from its last lookup, so that the rarest group comes first. */
-  readonly #groups: { readonly ranges: readonly TermRange[]; rows: number }[];
+  /** A row can match only if it has the terms of one of these alternatives. */
+  readonly #alternatives: readonly Groups[];
+  /** A name has many alternatives. They are looked up only in segments that have a client ID. */
+  readonly #idStarts: readonly Groups[] | null;
+  readonly #rowWork: number;
   /** Key of the last row that was scanned. */
   #after = 0;
   #work = 0;
@@ -66,14 +77,17 @@ class MatchList {
   constructor(db: Database, test: ContentsTest) {
     this.#db = db;
     this.#test = contentsRowSql(test);
-    this.#groups = requiredTerms(test.match).map((ranges) => ({ ranges, rows: 0 }));
+    const { match } = test;
+    this.#alternatives = 'clients' in match ? clientHints(match).map(groupsOfText) : [groupsOf(match)];
+    this.#idStarts = 'clients' in match ? ID_STARTS.map(groupsOfText) : null;
+    this.#rowWork = 'clients' in match ? WORK.clientRow : 1;
   }
 
   extend(work: number): void {
     for (this.#work = 0; this.#work < work && !this.isComplete; ) {
       const sql = 'SELECT last, stale FROM contents_segment WHERE last > ? ORDER BY last LIMIT 1';
       const [last = Infinity, stale = 1] = (this.#db.get(sql, this.#after) ?? []) as number[];
-      if (stale === 1 || this.#groups.length === 0) {
+      if (stale === 1 || this.#alternatives.some((groups) => groups.length === 0)) {
         this.#passUnindexed(last);
       } else {
         this.#passSegment(last);
@@ -97,19 +111,26 @@ class MatchList {
       .slice(0, ROWS_AT_ONCE);
     this.#after = keys[ROWS_AT_ONCE - 1] ?? last;
     if (keys.length > 0) {
-      this.#testRows({ sql: IN_LIST, values: [JSON.stringify(keys)] }, keys.length);
+      this.#testRows({ sql: IN_LIST, values: [JSON.stringify(keys)] }, keys.length * this.#rowWork);
     }
   }
 
   #candidates(segment: number): number[] {
+    if (this.#idStarts?.every((groups) => this.#rowsWith(groups, segment).length === 0)) {
+      return [];
+    }
+    return [...new Set(this.#alternatives.flatMap((groups) => this.#rowsWith(groups, segment)))];
+  }
+
+  #rowsWith(groups: Groups, segment: number): number[] {
     let found: ReadonlySet<number> | undefined;
-    for (const group of this.#groups.toSorted((a, b) => a.rows - b.rows)) {
+    for (const group of groups.toSorted((a, b) => a.rows - b.rows)) {
       const keys = group.ranges.flatMap((range) => rowsWithTerms(this.#db, segment, range));
       const earlier = found;
       found = new Set(keys.filter((key) => earlier?.has(key) !== false));
       group.rows = keys.length;
       this.#work += WORK.lookup * group.ranges.length + keys.length / 20;
-      if (found.size <= FEW_ROWS) {
+      if (found.size * this.#rowWork <= FEW_ROWS) {
         break;
       }
     }

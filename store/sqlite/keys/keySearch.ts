@@ -26,23 +26,26 @@ export function defineUsesKey(db: Database, decoder: RecordDecoder): void {
   });
 }
 
-/** Selects `tx` of the transactions that used one of the keys, or a key with one of the prefixes. */
+/** Selects `tx` of the transactions that used one of the keys, or a key with one of the prefixes or parts. */
 export function usersOfKeys({ kind, values }: TextTest): Sql {
   if (kind === 'is') {
     const sql = `SELECT tx FROM key_use WHERE hash IN (${values.map(() => '?').join(', ')})`;
     return { sql, values: values.map(textHash) };
   }
-  const names = namesWith(values);
+  const names = namesWith({ kind, values });
   return {
     ...names,
     sql: `SELECT tx FROM key_name CROSS JOIN key_use ON key_use.hash = key_name.hash WHERE ${names.sql}`,
   };
 }
 
-const namesWith = (prefixes: readonly string[]): Sql => ({
-  sql: prefixes.map(() => `name >= ? AND name < ${AFTER_PREFIX}`).join(' OR '),
-  values: prefixes.flatMap((prefix) => [prefix, prefix]),
-});
+const namesWith = ({ kind, values }: Pick<TextTest, 'kind' | 'values'>): Sql =>
+  kind === 'includes'
+    ? { sql: values.map(() => 'instr(name, ?) > 0').join(' OR '), values: [...values] }
+    : {
+        sql: values.map(() => `name >= ? AND name < ${AFTER_PREFIX}`).join(' OR '),
+        values: values.flatMap((prefix) => [prefix, prefix]),
+      };
 
 /** Counts the transactions that used matching keys. Returns Infinity if there are more than `MAX_USERS`. */
 export function countUsers(db: Database, test: TextTest): number {
@@ -51,8 +54,9 @@ export function countUsers(db: Database, test: TextTest): number {
     return rows > MAX_USERS ? Infinity : rows;
   };
   // Count the names first: they are stored together and so are cheap to count, and each has at least one transaction.
-  const { sql, values } = namesWith(test.values);
-  const isBroad = test.kind !== 'is' && count({ sql: `SELECT 1 FROM key_name WHERE ${sql}`, values }) === Infinity;
+  const { sql, values } = namesWith(test);
+  const isBroad =
+    test.kind === 'startsWith' && count({ sql: `SELECT 1 FROM key_name WHERE ${sql}`, values }) === Infinity;
   return isBroad ? Infinity : count(usersOfKeys(test));
 }
 

@@ -26,21 +26,31 @@ export function importedRecording(name: string, refusals: readonly string[] = []
  * Returns a private store with these files and folders of the vectors, which may include packed blocks. A run imports the same paths only
  * once. Closing the store removes it.
  * @param refusals the codes with which FTL may refuse a file. Any other error fails the import
+ * @param chaincodes the chaincodes whose contents are collected
  */
-export async function importedVectors(paths: readonly string[], refusals: readonly string[] = []): Promise<TraceStore> {
+export async function importedVectors(
+  paths: readonly string[],
+  refusals: readonly string[] = [],
+  chaincodes: readonly string[] = [],
+): Promise<TraceStore> {
   if (paths.length === 0) {
     throw new Error('there are no vectors to import');
   }
   const folder = temporaryFolder();
-  await fillOnce(folder.path, JSON.stringify(['vectors', paths.toSorted(), refusals]), (work) =>
-    importInto(work, paths, refusals),
+  await fillOnce(folder.path, JSON.stringify(['vectors', paths.toSorted(), refusals, chaincodes]), (work) =>
+    importInto(work, paths, refusals, chaincodes),
   );
   const store = await storeIn(folder.path);
   const close = store.close.bind(store);
   return Object.assign(store, { close: () => close().finally(folder.remove) });
 }
 
-async function importInto(folder: string, paths: readonly string[], refusals: readonly string[]): Promise<void> {
+async function importInto(
+  folder: string,
+  paths: readonly string[],
+  refusals: readonly string[],
+  chaincodes: readonly string[],
+): Promise<void> {
   using unpacked = temporaryFolder();
   for (const path of paths.filter(isPacked)) {
     for (const [number, block] of unpackBlocks(gunzipSync(readFileSync(path))).entries()) {
@@ -50,7 +60,10 @@ async function importInto(folder: string, paths: readonly string[], refusals: re
   const store = await storeIn(folder);
   try {
     const { errors } = await importAll(
-      { paths: [...new Set(paths.map((path) => (isPacked(path) ? unpacked.path : path)))] },
+      {
+        paths: [...new Set(paths.map((path) => (isPacked(path) ? unpacked.path : path)))],
+        ...(chaincodes.length > 0 && { contents: { chaincodes } }),
+      },
       { store, logger: pino({ level: 'silent' }), registry: new Registry() },
     );
     if (errors.some(({ code }) => !refusals.includes(code))) {

@@ -1,4 +1,4 @@
-import { keyLabel } from '../../../trace/keys/keyParts.ts';
+import { namedKeyLabel } from '#ledger/names/withNames.ts';
 import type { AdviceList } from '../shared/api/types.ts';
 import { formatCount } from '../shared/model/countWords.ts';
 import { commonName } from '../shared/model/names.ts';
@@ -30,7 +30,7 @@ export function adviceWords(advice: Advice): AdviceWords {
   switch (advice.kind) {
     case 'deltas': {
       const values = {
-        key: userText(keyLabel(advice.key)),
+        key: userText(namedKeyLabel(advice.key)),
         namespace: userText(advice.namespace),
         functions: advice.functions.map(calledWords).join(', '),
         updates: formatCount(advice.updates),

@@ -1,7 +1,7 @@
 import { Button, InputNumber, Segmented, Skeleton } from 'antd';
 import { Link, useSearchParams } from 'react-router';
+import { namedKeyLabel } from '#ledger/names/withNames.ts';
 import type { KeyName } from '../../../trace/keys/keyHistory.ts';
-import { keyLabel } from '../../../trace/keys/keyParts.ts';
 import { paths } from '../shared/api/client.ts';
 import { EvidenceButton } from '../shared/evidence/evidenceButton.tsx';
 import { channelPath, keyReportPath, keysPath } from '../shared/model/paths.ts';
@@ -33,7 +33,7 @@ export function KeyPage() {
   // Load the versions separately, because the fields' values come from them, and failed attempts can fill a whole page.
   const versions = useKeyHistory(name, { block, only: 'versions', limit: PAGE });
   useHashInAddress(versions.data?.key ?? name.key);
-  usePageTitle(`FTL: ${keyLabel(name.key)}`);
+  usePageTitle(`FTL: ${namedKeyLabel(name.key)}`);
   if (versions.isError && versions.data === undefined) {
     return (
       <KeyError

@@ -1,5 +1,6 @@
 import { Fragment } from 'react';
 import { Link } from 'react-router';
+import { splitAtClientIds } from '#trace/clientIds/splitAtClientIds.ts';
 import type { MAX_KEY_COUNT } from '../../../trace/keys/keyHistory.ts';
 import type { KeyHistory } from '../shared/api/types.ts';
 import { ContentsHint } from '../shared/contents/contentsHint.tsx';
@@ -12,6 +13,8 @@ import { userText } from '../shared/model/userText.ts';
 import { trailsOf } from './model/history.ts';
 import { said } from './model/inWords.ts';
 import { keyTexts } from './texts.ts';
+import { NamedPieces } from '../shared/names/namedText.tsx';
+import { firstPieces } from '../shared/names/firstPieces.ts';
 
 interface Props {
   readonly history: KeyHistory;
@@ -81,8 +84,7 @@ export function FieldTrails({ history: { items, isCertain } }: Pick<Props, 'hist
                   {n > 0 && ' → '}
                   {step.kind === 'value' ? (
                     <bdi title={text('since', { block: step.block })}>
-                      {userText(step.text.slice(0, 80))}
-                      {step.text.length > 80 && '…'}
+                      <NamedPieces pieces={firstPieces(splitAtClientIds(step.text), 80)} />
                     </bdi>
                   ) : (
                     <i className="muted">{text(step.kind === 'unknown' ? 'trailUnknown' : 'trailAbsent')}</i>

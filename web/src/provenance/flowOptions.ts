@@ -1,5 +1,5 @@
 import type { EdgeData, GraphOptions, NodeData } from '@antv/g6';
-import { keyLabel } from '../../../trace/keys/keyParts.ts';
+import { namedKeyLabel } from '#ledger/names/withNames.ts';
 import { FONT, STILL } from '../shared/graph/graphElements.ts';
 import { shortened } from '../shared/graph/textWidth.ts';
 import { displayNames, shortTxId } from '../shared/model/names.ts';
@@ -138,7 +138,7 @@ function edgeData(
       stroke: palette.muted,
       lineWidth: 1.5,
       endArrow: true,
-      labelText: shortKey(userText(keyLabel(links[0]?.key ?? '')), more === '' ? 13 : 9) + more,
+      labelText: shortKey(userText(namedKeyLabel(links[0]?.key ?? '')), more === '' ? 13 : 9) + more,
       labelFill: palette.text,
       labelFontSize: 12,
       labelFontFamily: FONT,

@@ -3,9 +3,9 @@ import type { ErrorMessageList } from '../shared/api/types.ts';
 import { useApi } from '../shared/api/useApi.ts';
 import { parseQuery } from '../shared/model/parseQuery.ts';
 import { formatDateTime } from '../shared/model/time.ts';
-import { userText } from '../shared/model/userText.ts';
 import { TraceLink } from '../shared/parts/transactionCells.tsx';
 import { searchTexts } from './texts.ts';
+import { NamedText } from '../shared/names/namedText.tsx';
 
 const MIN_TEXT_LENGTH = 4;
 const MAX_TEXT_LENGTH = 512;
@@ -32,7 +32,8 @@ export function ErrorMessages({ text }: { readonly text: string }) {
         {data.items.map(({ trace: { channel, txId, startedAt }, message }) => (
           <li key={`${channel} ${txId}`}>
             <TraceLink of={{ channel, txId }} />{' '}
-            {startedAt !== null && <span className="muted">{formatDateTime(startedAt)}</span>} {userText(message)}
+            {startedAt !== null && <span className="muted">{formatDateTime(startedAt)}</span>}{' '}
+            <NamedText text={message} />
           </li>
         ))}
       </ul>

@@ -1,7 +1,6 @@
 import { Skeleton } from 'antd';
 import type { Edge, Trace } from '../shared/api/types.ts';
 import { formatDateTime, formatDuration, microsOf } from '../shared/model/time.ts';
-import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { nodesOf } from './model/aroundTrace.ts';
@@ -9,6 +8,7 @@ import { methodWords, stepWord } from './model/blockPath.ts';
 import { traceTexts } from './texts.ts';
 import { useRecords } from './traceQueries.ts';
 import { WholeRecord } from './wholeRecord.tsx';
+import { NamedText } from '../shared/names/namedText.tsx';
 
 const SOURCES = { record: 'sourceRecord', block: 'sourceBlock', derived: 'sourceDerived' } as const;
 
@@ -87,7 +87,9 @@ export function EdgeFacts({ trace, edge }: { readonly trace: Trace; readonly edg
       {edge.error && (
         <>
           <dt>{text('factError')}</dt>
-          <dd className="bad-text">{userText(edge.error)}</dd>
+          <dd className="bad-text">
+            <NamedText text={edge.error} />
+          </dd>
         </>
       )}
       <dt>{text('factEvidence')}</dt>

@@ -17,6 +17,7 @@ import { withCode } from '../shared/parts/withCode.tsx';
 import { keysNamed } from './model/keysNamed.ts';
 import { transactionsIn } from './model/transactionsIn.ts';
 import { traceTexts } from './texts.ts';
+import { NamedText } from '../shared/names/namedText.tsx';
 
 const ALERT_TYPES = { info: 'info', warning: 'warning', error: 'error', critical: 'error' } as const;
 
@@ -101,6 +102,10 @@ function FindingDetails({ finding, message: { text, lang }, trace }: DetailsProp
 
 /** Turns the transaction IDs in a text, such as the ID of a conflicting writer, into links. */
 function WithLinks({ text, channel }: { readonly text: string; readonly channel: string }) {
+  return <NamedText text={text} plain={(between) => withTransactions(between, channel)} />;
+}
+
+function withTransactions(text: string, channel: string) {
   return transactionsIn(text).map((part) =>
     typeof part === 'string' ? (
       part

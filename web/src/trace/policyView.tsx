@@ -10,6 +10,7 @@ import { policyLook } from './model/policy.ts';
 import { policySigners } from './model/sentences.ts';
 import { policyTexts } from './model/policyTexts.ts';
 import type { ViewProps } from './viewProps.ts';
+import { NamedText } from '../shared/names/namedText.tsx';
 
 /** The endorsements against each policy, and what each endorser answered. */
 export function PolicyView({ trace, selected, onSelect }: ViewProps) {
@@ -70,7 +71,7 @@ function AnswerLine({ answer, selected, onSelect }: Omit<ViewProps, 'trace'> & {
       </button>{' '}
       <span className={`${tone}-text`}>
         {tone === 'good' ? '✔ ' : tone === 'bad' ? '✘ ' : ''}
-        {words}
+        <NamedText text={words} />
       </span>
       <span className="muted">
         {durationUs !== null && ` ${formatDuration(durationUs)}`}
@@ -107,7 +108,16 @@ function Differences({ trace, count }: { readonly trace: Trace; readonly count: 
               {values.map(({ id, name, value, meaning }) => (
                 <div key={id} className="fact">
                   <dt title={id}>{name}</dt>
-                  <dd>{meaning ?? (value === null ? noValue : <code>{value}</code>)}</dd>
+                  <dd>
+                    {meaning ??
+                      (value === null ? (
+                        noValue
+                      ) : (
+                        <code>
+                          <NamedText text={value} />
+                        </code>
+                      ))}
+                  </dd>
                 </div>
               ))}
             </dl>

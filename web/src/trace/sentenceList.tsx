@@ -9,6 +9,7 @@ import { mentionFinder } from './model/mentions.ts';
 import { namesOf, sentencesOf } from './model/sentences.ts';
 import { traceTexts } from './texts.ts';
 import type { SteppedViewProps } from './viewProps.ts';
+import { NamedText } from '../shared/names/namedText.tsx';
 
 /** The symbols for sentences that do not correspond to a call. */
 const ENDING_SYMBOLS = { good: '✔', bad: '✘', calm: '–', unknown: '?' } as const;
@@ -76,7 +77,9 @@ export function SentenceList({ trace, selected, until, playing, onSelect }: Prop
               <span className="seq" aria-hidden="true">
                 {ENDING_SYMBOLS[tone]}
               </span>
-              <span>{linked(sentence)}</span>
+              <span>
+                <NamedText text={sentence} plain={linked} />
+              </span>
               {afterUs !== null && <span className="after">+{formatDuration(afterUs)}</span>}
             </li>
           );
@@ -108,7 +111,7 @@ export function SentenceList({ trace, selected, until, playing, onSelect }: Prop
                     ✘{' '}
                   </b>
                 )}
-                {linked(sentence)}
+                <NamedText text={sentence} plain={linked} />
               </span>
               <span className="after">{afterUs === null ? '' : `+${formatDuration(afterUs)}`}</span>
             </div>

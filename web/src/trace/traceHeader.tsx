@@ -20,6 +20,7 @@ import { AreLinked } from '../shared/parts/nodeLink.tsx';
 import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
 import { Popup } from '../shared/parts/popup.tsx';
 import { useNodeNames } from '../shared/parts/useNodeNames.ts';
+import { TraceTransfers } from './contents/traceTransfers.tsx';
 import { OpenedFile } from './file/openedFile.ts';
 import { policyLook } from './model/policy.ts';
 import { conclusionOf, namesOf } from './model/sentences.ts';
@@ -30,6 +31,7 @@ import { SaveButtons } from './picture/saveButtons.tsx';
 import { traceTexts } from './texts.ts';
 import { useBlockSize } from './traceQueries.ts';
 import { spanTexts } from './spans/texts.ts';
+import { NamedText } from '../shared/names/namedText.tsx';
 
 /** The transaction, its outcome, how many peers have committed it, when it began and who created it. */
 export function TraceHeader({ trace }: { readonly trace: Trace }) {
@@ -98,7 +100,10 @@ export function TraceHeader({ trace }: { readonly trace: Trace }) {
           </Popup>
         </div>
       </div>
-      <p className="conclusion">{conclusionOf(trace)}</p>
+      <TraceTransfers trace={trace} />
+      <p className="conclusion">
+        <NamedText text={conclusionOf(trace)} />
+      </p>
       <Causes trace={trace} />
       <div className="header-line trace-facts">
         {trace.startedAt === null ? (
@@ -186,8 +191,11 @@ function Causes({ trace }: { readonly trace: Trace }) {
         <p>
           {traceTexts.rich(
             'changedFirst',
-            { tx: linked ? <Link to={tracePath(channel, write.txId)} /> : <span /> },
-            { id: shortTxId(write.txId), key: userText(write.key) },
+            {
+              tx: linked ? <Link to={tracePath(channel, write.txId)} /> : <span />,
+              changed: <NamedText text={write.key} isKey />,
+            },
+            { id: shortTxId(write.txId) },
           )}
         </p>
       )}

@@ -35,6 +35,7 @@ import { Panel } from '../shared/parts/panel.tsx';
 import { ReportedCalls } from './spans/reportedCalls.tsx';
 import { spanTexts } from './spans/texts.ts';
 import './trace.css';
+import { NamedText } from '../shared/names/namedText.tsx';
 
 const NO_HEALTH: ReadonlyMap<string, HealthNow> = new Map();
 
@@ -169,12 +170,16 @@ function Errors({ trace }: { readonly trace: Trace }) {
   const [first, ...others] = errorsOf(trace);
   return first === undefined ? null : (
     <div className="trajectory-errors">
-      <p className="bad-text">{first}</p>
+      <p className="bad-text">
+        <NamedText text={first} />
+      </p>
       {others.length > 0 && (
         <details>
           <summary>{text('moreErrors', { count: others.length })}</summary>
           {others.map((error) => (
-            <p key={error}>{error}</p>
+            <p key={error}>
+              <NamedText text={error} />
+            </p>
           ))}
         </details>
       )}

@@ -118,7 +118,23 @@ function search(query: Query): string {
 const strictFor = (name: string | undefined) => (name === undefined ? {} : { strict: true });
 
 type EvidenceQuery = Readonly<
-  Partial<Record<'txId' | 'channel' | 'organization' | 'from' | 'to' | 'chaincode' | 'collection' | 'key', string>>
+  Partial<
+    Record<
+      | 'txId'
+      | 'channel'
+      | 'organization'
+      | 'from'
+      | 'to'
+      | 'chaincode'
+      | 'collection'
+      | 'key'
+      | 'statement'
+      | 'asset'
+      | 'firstBlock'
+      | 'block',
+      string | undefined
+    >
+  >
 >;
 
 type AnalysisQuery = Readonly<Partial<Record<'channel' | 'from' | 'to' | 'strict', string | null>>>;
@@ -151,8 +167,12 @@ export const paths = {
   firstTrace: (order: 'asc' | 'desc', conditions: TraceListQuery = {}) =>
     paths.traces({ from: '1970-01-01T00:00:00.000Z', ...conditions, sort: 'startedAt', order, limit: 1 }),
   /** @param query `timeZone` is that of the file's name */
-  tracesFile: (format: 'csv' | 'ndjson', query: TraceListQuery & { readonly timeZone: string }) =>
-    `${api()}/traces.${format}${search(query)}`,
+  tracesFile: (
+    format: 'csv' | 'ndjson',
+    query: TraceListQuery & { readonly timeZone: string; readonly column: readonly string[] },
+  ) => `${api()}/traces.${format}${search(query)}`,
+  ofSearch: (what: 'sums' | 'sums.csv' | 'fields' | 'events' | 'events.csv', query: Query) =>
+    `${api()}/${what}${search(query)}`,
   trace: (txId: string, channel?: string, exact = false) =>
     `${api()}/traces/${encodeURIComponent(txId)}${search({ channel: channel === '' ? '-' : channel, exact: exact ? 'true' : null })}`,
   /** The trace with its records, to save as a file. */
@@ -214,6 +234,7 @@ export const paths = {
   certificates: (query: {
     readonly organization?: string;
     readonly identity?: string;
+    readonly name?: readonly string[];
     readonly kind?: string;
     readonly expiresBefore?: string;
     readonly limit?: number;
@@ -227,7 +248,11 @@ export const paths = {
   report: (format: '' | '.html', query: Query) => `${api()}/report${format}${search(query)}`,
   peerSpeeds: () => `${api()}/peer-speeds`,
   statistics: (query: StatisticsQuery) => `${api()}/statistics${search(query)}`,
+  assets: (route: string, query: Query) => `${api()}/assets${route}${search(query)}`,
   keys: (query: Query) => `${api()}/keys${search(query)}`,
+  state: (query: Query) => `${api()}/state${search(query)}`,
+  stateCsv: (query: Query) => `${api()}/state.csv${search(query)}`,
+  stateChaincodes: (query: Query) => `${api()}/state/chaincodes${search(query)}`,
   keyHistory: (query: Query) => `${api()}/keys/history${search(query)}`,
   purgesCsv: (query: TraceListQuery) => `${api()}/purges.csv${search(query)}`,
   keyHistoryCsv: (query: Query) => `${api()}/keys/history.csv${search(query)}`,

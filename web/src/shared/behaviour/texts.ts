@@ -164,9 +164,9 @@ export const activityTexts = definePageTexts('activity', {
   sources: ['As writer', '作为写入方'],
   readers: ['As reader', '作为读取方'],
   followed: [
-    'Clients that wrote values that its newest {n} valid transactions read, or read values that they wrote.',
-    '其最新 {n} 笔有效交易读取的值由谁写入，写入的值又被谁读取。',
-    'Clients that wrote values that its newest valid transaction read, or read values that it wrote.',
+    'Clients that wrote values that its newest {n} valid transactions read, or read values that they wrote. Values that many transactions only read are left out.',
+    '其最新 {n} 笔有效交易读取的值由谁写入，写入的值又被谁读取。不含被许多交易只读取的值。',
+    'Clients that wrote values that its newest valid transaction read, or read values that it wrote. Values that many transactions only read are left out.',
   ],
   noCounterparts: ['No such client is known.', '没有已知的其他客户端。'],
   endorsers: ['Endorsed by', '背书节点'],

@@ -1,9 +1,12 @@
 import { Button, Tag } from 'antd';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
+import { splitAtClientIds } from '#trace/clientIds/splitAtClientIds.ts';
 import type { ContentValue as Value } from '../../../../trace/record/contents.ts';
 import { userText } from '../model/userText.ts';
 import './contents.css';
 import { contentsTexts } from './texts.ts';
+import { NamedPieces } from '../names/namedText.tsx';
+import { firstPieces } from '../names/firstPieces.ts';
 
 /** Characters that are shown in one line of a table, and before "Show all". */
 const COMPACT_LENGTH = 80;
@@ -47,16 +50,19 @@ export function MaskedTag({ label }: { readonly label?: string }) {
   );
 }
 
-/** Shows text that a user supplied. A long text is collapsed. */
+/** Shows text that a user supplied, with names for client IDs. A long text is collapsed. */
 export function LongText({ text: whole, compact }: { readonly text: string; readonly compact: boolean }) {
   const text = contentsTexts.useText();
   const [isOpen, setOpen] = useState(false);
   const length = compact ? COMPACT_LENGTH : FOLDED_LENGTH;
-  const isLong = whole.length > length;
-  const shown = isLong && !isOpen ? `${whole.slice(0, length).replace(/[\ud800-\udbff]$/, '')}…` : whole;
+  const pieces = useMemo(() => splitAtClientIds(whole), [whole]);
+  const first = firstPieces(pieces, length);
+  const isLong = first !== pieces;
   return (
     <>
-      <bdi className={compact && !isOpen ? 'content-text compact' : 'content-text'}>{userText(shown)}</bdi>
+      <bdi className={compact && !isOpen ? 'content-text compact' : 'content-text'}>
+        <NamedPieces pieces={isOpen ? pieces : first} />
+      </bdi>
       {isLong && (
         <Button type="link" size="small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {text(isOpen ? 'showLess' : 'showAll')}

@@ -1,4 +1,4 @@
-import { useContext, useState } from 'react';
+import { useContext } from 'react';
 import { Link } from 'react-router';
 import type { Account } from '#ledger/names/account.ts';
 import { accountLabel } from '#ledger/names/accountLabel.ts';
@@ -6,7 +6,7 @@ import { type ClientId, readClientId, taggedName } from '#trace/clientIds/client
 import { identityPath, searchPath } from '../model/paths.ts';
 import { userText } from '../model/userText.ts';
 import { AreLinked } from '../parts/nodeLink.tsx';
-import './names.css';
+import { RawToggle } from './rawToggle.tsx';
 import { namesTexts } from './texts.ts';
 
 interface Props {
@@ -21,7 +21,6 @@ interface Props {
 export function AccountName({ account, to, isPassive = false }: Props) {
   const text = namesTexts.useText();
   const isLinked = useContext(AreLinked) && !isPassive;
-  const [isOpen, setOpen] = useState(false);
   const client = readClientId(account.id);
   const target = to ?? (account.identity === null ? null : identityPath(account.identity));
   const label = userText(accountLabel(account));
@@ -40,19 +39,10 @@ export function AccountName({ account, to, isPassive = false }: Props) {
         name
       )}
       {client && !isPassive && (
-        <button
-          type="button"
-          className="client-id-toggle"
-          aria-label={text('showId', { name: label })}
-          aria-expanded={isOpen}
-          onClick={(event) => {
-            // A click on a table's row may open another page.
-            event.stopPropagation();
-            setOpen(!isOpen);
-          }}
-        />
+        <RawToggle label={text('showId', { name: label })}>
+          <RawId client={client} isMatched={account.identity !== null} />
+        </RawToggle>
       )}
-      {client && isOpen && <RawId client={client} isMatched={account.identity !== null} />}
     </span>
   );
 }
@@ -65,12 +55,12 @@ function RawId({ client, isMatched }: { readonly client: ClientId; readonly isMa
     ? tagged
     : `content:"${tagged.replaceAll('"', '""')}"`;
   return (
-    <span className="client-id">
+    <>
       <bdi className="mono">{userText(client.id)}</bdi>
       <span>{text('subject', { name: userText(client.subject) })}</span>
       <span>{text('issuer', { name: userText(client.issuer) })}</span>
       {isLinked && !isMatched && <span>{text('unmatched')}</span>}
       {isLinked && <Link to={searchPath(search)}>{text('search')}</Link>}
-    </span>
+    </>
   );
 }

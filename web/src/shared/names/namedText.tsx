@@ -1,3 +1,4 @@
+import { Fragment, type ReactNode } from 'react';
 import type { ClientId } from '#trace/clientIds/clientId.ts';
 import { splitAtClientIds, type TextPiece } from '#trace/clientIds/splitAtClientIds.ts';
 import { userText } from '../model/userText.ts';
@@ -9,22 +10,33 @@ interface Passive {
   readonly isPassive?: boolean | undefined;
 }
 
-interface Props extends Passive {
+interface Options extends Passive {
+  /** Shows the text between the client IDs. */
+  readonly plain?: (text: string) => ReactNode;
+}
+
+interface Props extends Options {
   readonly text: string;
   /** The text is escaped as keys are in traces. */
   readonly isKey?: boolean;
 }
 
 /** Text from users, with each client ID in it shown as the client's name. */
-export const NamedText = ({ text, isKey, isPassive }: Props) => (
-  <NamedPieces pieces={splitAtClientIds(text, isKey)} isPassive={isPassive} />
+export const NamedText = ({ text, isKey, ...options }: Props) => (
+  <NamedPieces pieces={splitAtClientIds(text, isKey)} {...options} />
 );
 
-export const NamedPieces = ({ pieces, isPassive }: Passive & { readonly pieces: readonly TextPiece[] }) =>
-  pieces.map(({ text, client }, index) =>
-    // oxlint-disable-next-line react/no-array-index-key -- Clients can repeat, and never move.
-    client === null ? userText(text) : <ClientName key={index} client={client} isPassive={isPassive} />,
-  );
+export const NamedPieces = ({
+  pieces,
+  isPassive,
+  plain = userText,
+}: Options & { readonly pieces: readonly TextPiece[] }) =>
+  pieces.map(({ text, client }, index) => (
+    // oxlint-disable-next-line react/no-array-index-key -- Pieces can repeat, and never move.
+    <Fragment key={index}>
+      {client === null ? plain(text) : <ClientName client={client} isPassive={isPassive} />}
+    </Fragment>
+  ));
 
 function ClientName({ client, isPassive }: Passive & { readonly client: ClientId }) {
   return <AccountName account={useAccount(client)} isPassive={isPassive} />;

@@ -1,9 +1,13 @@
 import { Fragment, useContext } from 'react';
 import { Link } from 'react-router';
+import { clientIdsIn } from '#trace/clientIds/splitAtClientIds.ts';
 import { keyParts } from '../../../../trace/keys/keyParts.ts';
 import { keyPath } from '../model/paths.ts';
 import { userText } from '../model/userText.ts';
 import { AreLinked } from './nodeLink.tsx';
+import { NamedText } from '../names/namedText.tsx';
+import { RawToggle } from '../names/rawToggle.tsx';
+import { namesTexts } from '../names/texts.ts';
 
 interface Props {
   readonly channel: string;
@@ -21,17 +25,24 @@ export function KeyLink({ channel, namespace, collection, name }: Props) {
   }
   const to = keyPath({ channel, namespace, key: name, ...(collection !== undefined && { collection }) });
   return (
-    <Link to={to} className="node-link">
-      <KeyText name={name} />
-    </Link>
+    <>
+      <Link to={to} className="node-link">
+        <KeyText name={name} isPassive />
+      </Link>
+      {clientIdsIn(name, true).length > 0 && (
+        <RawToggle label={namesTexts.text('showKey')}>
+          <bdi className="mono">{userText(name)}</bdi>
+        </RawToggle>
+      )}
+    </>
   );
 }
 
 /** Shows a key, and a composite key as its parts. The boxes distinguish separate parts from a slash within a part. */
-export function KeyText({ name }: Pick<Props, 'name'>) {
+export function KeyText({ name, isPassive }: Pick<Props, 'name'> & { readonly isPassive?: boolean }) {
   const parts = keyParts(name);
   if (parts === null) {
-    return <bdi className="mono">{name === '' ? '""' : userText(name)}</bdi>;
+    return <bdi className="mono">{name === '' ? '""' : <NamedText text={name} isKey isPassive={isPassive} />}</bdi>;
   }
   return (
     <span className="mono" title={userText(name)}>
@@ -39,7 +50,9 @@ export function KeyText({ name }: Pick<Props, 'name'>) {
         // oxlint-disable-next-line react/no-array-index-key -- Parts can repeat, and never move.
         <Fragment key={index}>
           {index > 0 && <span className="key-slash"> / </span>}
-          <bdi className="key-part">{userText(part)}</bdi>
+          <bdi className="key-part">
+            <NamedText text={part} isKey isPassive={isPassive} />
+          </bdi>
         </Fragment>
       ))}
     </span>

@@ -5,6 +5,7 @@ import { findingTitle } from '../../shared/model/findingTitles.ts';
 import { gravestFirst, severityWord } from '../../shared/model/outcome.ts';
 import { userText } from '../../shared/model/userText.ts';
 import { traceTexts } from '../texts.ts';
+import { NamedText } from '../../shared/names/namedText.tsx';
 
 const TYPES = { info: 'info', warning: 'warning', error: 'error', critical: 'error' } as const;
 
@@ -25,7 +26,7 @@ export function FileFindings({ trace }: { readonly trace: Trace }) {
             <Alert
               showIcon
               type={TYPES[severity]}
-              title={title}
+              title={<NamedText text={title} />}
               description={
                 <>
                   {title !== message.text && <p lang={message.lang}>{message.text}</p>}

@@ -26,6 +26,7 @@ import { protectionOf } from './protection.ts';
 import { ReportedFinding } from './reportedFinding.tsx';
 import { ReportPicture } from './reportPicture.tsx';
 import { reportTexts } from './texts.ts';
+import { NamedText } from '../../shared/names/namedText.tsx';
 
 /** `/report/:channel/:txId`: everything that is known about a transaction, as a document for the file of an audit. */
 export function ReportPage() {
@@ -62,7 +63,9 @@ function Report({ trace }: { readonly trace: Trace }) {
       >
         {trace.settlesAt !== null && <p>{text('notFinal', { time: formatExact(trace.settlesAt) })}</p>}
       </ReportHead>
-      <p className="report-conclusion">{conclusionOf(trace)}</p>
+      <p className="report-conclusion">
+        <NamedText text={conclusionOf(trace)} />
+      </p>
       <Facts trace={trace} />
       <Steps trace={trace} />
       <Applications trace={trace} />
@@ -172,7 +175,9 @@ function Steps({ trace }: { readonly trace: Trace }) {
               <tr key={`${seq} ${sentence}`}>
                 <td className="report-time">{seq}</td>
                 <td className="report-time">{at === null ? '' : formatExact(at).slice(11)}</td>
-                <td>{sentence}</td>
+                <td>
+                  <NamedText text={sentence} />
+                </td>
               </tr>
             );
           })}

@@ -2,6 +2,7 @@ import type { Trace } from '../../shared/api/types.ts';
 import { formatDuration } from '../../shared/model/time.ts';
 import { userText } from '../../shared/model/userText.ts';
 import { spanTexts } from './texts.ts';
+import { NamedText } from '../../shared/names/namedText.tsx';
 
 /** What the application says about its own calls to the gateway. */
 export function ReportedCalls({ report }: { readonly report: NonNullable<Trace['application']> }) {
@@ -22,9 +23,11 @@ export function ReportedCalls({ report }: { readonly report: NonNullable<Trace['
             <b className={status === 'OK' && (code ?? 'VALID') === 'VALID' ? '' : 'bad-text'}>
               {userText(code ?? status)}
             </b>{' '}
-            {userText(error ?? '')}
+            <NamedText text={error ?? ''} />
             {[...new Set(details.map((one) => `${one.address} (${one.msp}): ${one.message}`))].map((line) => (
-              <div key={line}>{userText(line)}</div>
+              <div key={line}>
+                <NamedText text={line} />
+              </div>
             ))}
           </li>
         ))}
