@@ -39,6 +39,7 @@ import { getIncident, getStatus, listIncidents } from './incidents/routes.ts';
 import { getIncidentTimeline } from './incidents/timelineRoute.ts';
 import { exportPurges } from './keys/purgeRoutes.ts';
 import { exportKeyHistory, getKeyHistory, getKeyValue, getProvenance, listKeys } from './keys/routes.ts';
+import { exportState, getState, listStateChaincodes } from './state/routes.ts';
 import { listLogLines } from './logs/routes.ts';
 import { live } from './live/routes.ts';
 import {
@@ -106,6 +107,9 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   getKeyHistory,
   getKeyValue,
   exportKeyHistory,
+  listStateChaincodes,
+  getState,
+  exportState,
   exportPurges,
   getContents,
   listAssets,

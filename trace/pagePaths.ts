@@ -28,11 +28,18 @@ interface AssetPlace {
 }
 type AssetParameters = Readonly<Record<string, string | undefined>>;
 
-function belowAssets({ channel, chaincode }: AssetPlace, page: string, parameters: AssetParameters): string {
+function withParameters(path: string, parameters: AssetParameters): string {
   const given = Object.entries(parameters).filter((entry): entry is [string, string] => entry[1] !== undefined);
   const search = new URLSearchParams(given).toString();
-  return `/assets/${encodeURIComponent(channel)}/${encodeURIComponent(chaincode)}${page}${search && `?${search}`}`;
+  return `${path}${search && `?${search}`}`;
 }
+
+const belowAssets = ({ channel, chaincode }: AssetPlace, page: string, parameters: AssetParameters): string =>
+  withParameters(`/assets/${encodeURIComponent(channel)}/${encodeURIComponent(chaincode)}${page}`, parameters);
+
+/** The keys and values of a chaincode as a table. */
+export const statePath = ({ channel, chaincode }: AssetPlace, parameters: AssetParameters = {}): string =>
+  withParameters('/state', { channel, chaincode, ...parameters });
 
 /** The assets of a chaincode, with their holders and transfers. */
 export const assetPath = (place: AssetPlace, parameters: AssetParameters = {}): string =>

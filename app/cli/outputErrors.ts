@@ -6,6 +6,7 @@ const ANSWERING: readonly string[] = [
   'incidents',
   'trace',
   'traces',
+  'state',
   'assets',
   'doctor',
   'completion',

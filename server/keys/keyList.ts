@@ -9,9 +9,14 @@ import type { KeyList, KeyListQuery, PolicyOfKey } from './schemas.ts';
 /** A page of the keys that were written, on request with the endorsement policy of each. */
 export async function keyList(
   store: TraceReader,
-  { chaincode, exact, policies, ...query }: z.output<typeof KeyListQuery>,
+  { chaincode, exact, policies, system, ...query }: z.output<typeof KeyListQuery>,
 ): Promise<z.output<typeof KeyList>> {
-  const { items, next } = await store.keys({ ...query, namespace: chaincode, isWhole: exact === 'true' });
+  const { items, next } = await store.keys({
+    ...query,
+    namespace: chaincode,
+    isWhole: exact === 'true',
+    withoutSystem: system === 'false',
+  });
   const found = new Map<ListedKey, { readonly policy: z.output<typeof PolicyOfKey> }>();
   for (const [channel, keys] of Map.groupBy(policies === 'true' ? items : [], (one) => one.channel)) {
     const history = await store.channelHistory(channel);

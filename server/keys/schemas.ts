@@ -16,6 +16,7 @@ export const KeyListQuery = z.strictObject({
   chaincode: Name.describe('The chaincode that owns the keys').optional(),
   prefix: z.string().max(MAX_KEY_LENGTH).describe('Key prefix, as traces show it').optional(),
   exact: z.enum(['true', 'false']).describe('Selects only the key that equals `prefix`').optional(),
+  system: z.enum(['true', 'false']).describe('`false` leaves out the keys of system chaincodes').optional(),
   policies: z.enum(['true', 'false']).describe('Adds the endorsement policy of each key').optional(),
   limit: Limit.optional(),
   cursor: Cursor,

@@ -11,6 +11,7 @@ import { ASSET_TOOLS } from './assetTools.ts';
 import { NETWORK_TOOLS } from './networkTools.ts';
 import { NOTICE, quotedAnswer } from './quotedAnswer.ts';
 import { type Ask, omit, type ToolContext } from './tool.ts';
+import { STATE_TOOLS } from './stateTools.ts';
 import { TRANSACTION_TOOLS } from './transactionTools.ts';
 
 const INSTRUCTIONS = `FTL traces the transactions of a Hyperledger Fabric network and diagnoses its faults. All tools are read-only.
@@ -18,7 +19,7 @@ Pass on FTL's certainty: only an "established" cause is proven. The state "unkno
 Amounts are exact, unless "omissions" says why an answer is incomplete.
 Give people the links. Times are in UTC, and fields that end in Us are microseconds. Empty lists are omitted. ${NOTICE}`;
 
-const TOOLS = { ...NETWORK_TOOLS, ...TRANSACTION_TOOLS, ...ASSET_TOOLS };
+const TOOLS = { ...NETWORK_TOOLS, ...TRANSACTION_TOOLS, ...STATE_TOOLS, ...ASSET_TOOLS };
 const READ_ONLY = { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false };
 
 /** What differs between the transports. */

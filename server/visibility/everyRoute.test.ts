@@ -120,6 +120,7 @@ const keyCalls = (what: string): Expected => ({
   ...get(...['secret-key', 'asset1', 'item22'].map((key) => `${API}/keys/${what}?chaincode=basic&key=${key}`)),
   others: [404],
 });
+const assetCalls = (what: string, more = ''): Expected => ({ ...get(`${API}/assets/${what}?chaincode=basic${more}`), others: [403] });
 const nodePaths = (what: string) =>
   [OWN_NODE, OTHER_NODE].map((node) => `${API}/nodes/Org${node.at(9)}MSP/${node}/${what}`);
 const subject = (txId: string) => ({ type: 'transaction', channel: CHANNEL, txId });
@@ -160,12 +161,32 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
     others: [404],
   },
   listKeys: get(`${API}/keys?limit=1000&policies=true`, `${API}/keys?prefix=secret`),
+  listStateChaincodes: { ...get(`${API}/state/chaincodes?system=true`), others: [403] },
+  getState: { ...get(`${API}/state?chaincode=basic&channel=mychannel`), others: [403, 404] },
+  exportState: { ...get(`${API}/state.csv?chaincode=basic&channel=mychannel`), others: [403, 404] },
   getKeyHistory: keyCalls('history'),
   getKeyValue: keyCalls('value'),
   exportKeyHistory: keyCalls('history.csv'),
   exportPurges: get(`${API}/purges.csv`, `${API}/purges.csv?startedBy=Org2MSP`),
   // None of these users has the right to see contents. contentsSweep.test.ts covers users who have it.
   getContents: { ...get(`${API}/traces/${OWN}/contents`), others: [403] },
+  listAssets: { ...get(`${API}/assets`), others: [403] },
+  listAssetAccounts: { ...get(`${API}/assets/accounts?name=Tom`), others: [403] },
+  getAssetOverview: assetCalls('overview'),
+  listTransfers: assetCalls('transfers'),
+  exportTransfers: assetCalls('transfers.csv'),
+  listHolders: assetCalls('holders'),
+  exportHolders: assetCalls('holders.csv'),
+  getStatement: assetCalls('statement', '&account=Tom'),
+  exportStatement: assetCalls('statement.csv', '&account=Tom'),
+  getFlows: assetCalls('flows', '&account=Tom&direction=back'),
+  listPatterns: assetCalls('patterns'),
+  listDiscrepancies: assetCalls('discrepancies'),
+  getSums: get(`${API}/sums?groupBy=function,creator,code`, `${API}/sums?groupBy=creator&function=NoFunction`),
+  exportSums: get(`${API}/sums.csv?groupBy=function,creator,code`),
+  listFields: { ...get(`${API}/fields`), others: [403] },
+  listEvents: { ...get(`${API}/events`), others: [403] },
+  exportEvents: { ...get(`${API}/events.csv`), others: [403] },
   listLogLines: { ...get(`${API}/logs`), others: [403] },
   getStatistics: get(`${API}/statistics?by=function,organization,node,finding,stage`),
   getLatencyMap: get(`${API}/latency-map`, `${API}/latency-map?function=NoFunction`),

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TraceSpanReader } from '#app/opentelemetry/traceSpanReader.ts';
 import { markedNetwork } from '#test/kit/markers/markedNetwork.ts';
 import { type Answer, markedServer, WATCHED_PEER } from '#test/kit/markers/markedServer.ts';
-import { OF_ORG1, OF_ORG2 } from '#test/kit/markers/markedTransactions.ts';
+import { OF_ORG1, OF_ORG2, PAYEE } from '#test/kit/markers/markedTransactions.ts';
 import { type Marker, MARKERS, OPEN_CHANNEL, SECRET, STRANGER_MARKERS } from '#test/kit/markers/markers.ts';
 import { type Call, callsOf } from '#test/kit/server/everyCall.ts';
 import { callTool, mcpOverHttp, TOOL_NAMES } from '#test/kit/server/mcpClient.ts';
@@ -22,6 +22,7 @@ import { OPERATIONS } from '../operations.ts';
 
 const NETWORK = markedNetwork();
 const HIDDEN_CHANNEL = `${MARKERS.channel}0`;
+const WITH_ASSETS = [{ channel: HIDDEN_CHANNEL, chaincode: MARKERS.chaincode }, { channel: OPEN_CHANNEL, chaincode: 'basic' }];
 const UNLIMITED: Principal = { name: 'Ann', role: 'operator', contents: true, rawLogs: true };
 const limited = (organizations: string[] | null, channels: string[] | null): Principal => ({
   ...UNLIMITED,
@@ -89,6 +90,8 @@ async function everyCall(): Promise<Call[]> {
     text: ['marked', 'different results', 'range query'],
     search: ['state:failed'],
     prefix: ['m'],
+    groupBy: ['function,creator,code', 'write,arg1,event,code'],
+    column: ['function,creator,write,arg1,event'],
     by: ['function,organization,node,finding,stage'],
     state: ['ended'],
     view: ['findings', 'follow-up'],
@@ -148,6 +151,11 @@ async function everyCall(): Promise<Call[]> {
       )
       .map((call) => Object.assign(call, { body: bodies[operation.id] ?? call.body }));
   });
+  for (const place of WITH_ASSETS) {
+    const query = new URLSearchParams({ ...place, statement: PAYEE }).toString();
+    all.push({ operation: 'exportEvidence', method: 'GET', path: `/api/v1/evidence.zip?${query}`, body: undefined });
+  }
+  all.push({ operation: 'listAssetAccounts', method: 'GET', path: `/api/v1/assets/accounts?name=${PAYEE}`, body: undefined });
   return [...new Map(all.map((call) => [JSON.stringify(call), call])).values()];
 }
 
@@ -176,12 +184,19 @@ async function sweepTools(principal: Principal): Promise<Answer[]> {
     get_incident: [...ofEachKind.values()],
     get_network: ['nodes', 'ledgers', 'leaders', 'certificates'].map((part) => ({ part, limit: 50 })),
     search_traces: [{ state: 'failed', limit: 50 }, { state: 'query' }, { q: 'marked' }, { q: 'function:marked' }],
+    sum_traces: [{ groupBy: 'function,creator,code' }, { groupBy: 'write,arg1,code' }],
     get_trace: [...asked].map(({ txId, channel }) => ({ txId, channel })),
     get_statistics: ['function', 'organization', 'node'].map((by) => ({ by })),
     get_key_history: [
       { channel: HIDDEN_CHANNEL, chaincode: MARKERS.chaincode, key: MARKERS.key },
       { channel: OPEN_CHANNEL, chaincode: 'basic', key: OF_ORG1.key },
     ],
+    get_assets: WITH_ASSETS,
+    list_transfers: WITH_ASSETS,
+    list_holders: WITH_ASSETS,
+    get_statement: WITH_ASSETS.map((place) => Object.assign({ account: PAYEE }, place)),
+    follow_money: WITH_ASSETS.map((place) => Object.assign({ account: PAYEE, direction: 'back' }, place)),
+    get_state: [{ chaincode: MARKERS.chaincode }, { channel: OPEN_CHANNEL, chaincode: 'basic' }],
     explain_error: [...asked].slice(-3).map(({ txId }) => ({ text: `transaction ${txId} failed` })),
   };
   await using client = await mcpOverHttp(`${server.url}/mcp`, { 'x-principal': JSON.stringify(principal) });
@@ -260,6 +275,15 @@ it('shows every marker to an unlimited account, and markers in each export and s
   const seen = new Set(Object.keys(placesOf(unlimited, ALL)).flatMap((place) => place.split(' ')));
   const outputs = ['live', 'preflight', ...SWEPT.map(({ id }) => id).filter((id) => id.startsWith('export'))];
   expect([...ALL, ...outputs].filter((name) => !seen.has(name))).toEqual([]);
+});
+
+it('shows an unlimited account the payers of both organisations in the answers about assets', () => {
+  const places = Object.keys(placesOf(unlimited, ALL));
+  const operations = ['listTransfers', 'exportTransfers', 'listHolders', 'getStatement', 'getFlows', 'getReport'];
+  const expected = operations.flatMap((name) => [`${name} value`, `${name} org1Value`]);
+  expect([...expected, 'listAssets channel', 'listAssetAccounts channel'].filter((one) => !places.includes(one))).toEqual([]);
+  const files = unlimited.filter(({ call }) => call.path.includes('statement='));
+  expect(files.map(({ text }) => text.includes('closing balance'))).toEqual([true, true]);
 });
 
 it('shows no secret even to an unlimited account, although the store has them, as after an upgrade', async () => {

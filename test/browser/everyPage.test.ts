@@ -29,6 +29,8 @@ const ADDRESSES: Readonly<Record<string, (example: Example) => string>> = {
   '/reports/organizations/:msp': () => '/reports/organizations/Org1MSP?range=all',
   '/compare': ({ txId, otherTxId }) => `/compare?tx=${txId}&tx=${otherTxId}`,
   '/latency': () => '/latency?select=slowest',
+  '/state': () => '/state',
+  '/events': () => '/events',
   '/keys': () => '/keys',
   '/keys/:channel/:namespace': () => '/keys/mychannel/basic?key=item22',
   '/reports/keys/:channel/:namespace': () => '/reports/keys/mychannel/basic?key=item22',
@@ -61,6 +63,10 @@ const ADDRESSES: Readonly<Record<string, (example: Example) => string>> = {
   '/accounts': () => '/accounts',
   '/audit-trail': () => '/audit-trail',
   '/sources': () => '/sources',
+  '/assets': () => '/assets',
+  '/assets/:channel/:chaincode': () => '/assets/mychannel/basic',
+  '/assets/:channel/:chaincode/statement': () => '/assets/mychannel/basic/statement?account=Zoe',
+  '/assets/:channel/:chaincode/flow': () => '/assets/mychannel/basic/flow?account=Zoe',
   '*': () => '/no/such/page',
 };
 

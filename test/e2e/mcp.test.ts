@@ -57,6 +57,7 @@ it.each([
   const { txId, creator } = conflicts.items[0]!;
   const { count } = conflicts['total'] as { count: number };
   expect(await ask('get_trace', { txId })).toMatchObject({ state: 'invalid', creator });
+  expect(await ask('sum_traces', { q: 'code:MVCC_READ_CONFLICT', groupBy: 'code' })).toMatchObject({ counted: count });
   expect(await ask('get_statistics')).toMatchObject({ outcomes: { MVCC_READ_CONFLICT: count } });
   expect(await ask('explain_error', { text: `${String(txId)}: no Raft leader` })).toMatchObject({
     causes: [{ id: 'no_raft_leader' }],
@@ -64,6 +65,10 @@ it.each([
   });
 
   expect((await ask('get_key_history', { chaincode: 'basic', key: 'item22' })).items).not.toHaveLength(0);
+  expect((await callTool(client, 'get_state', { chaincode: 'basic' })).data).toMatchObject(
+    transport === 'stdio' ? { code: 'forbidden' } : { hasContents: false },
+  );
+  unused.delete('get_state');
   for (const part of ['ledgers', 'leaders', 'certificates']) {
     expect((await ask('get_network', { part })).items).not.toHaveLength(0);
   }

@@ -27,6 +27,8 @@ const READERS: Readonly<Record<string, readonly [args: readonly string[], answer
   trace: [[TX_ID], 'TransferAsset'],
   traces: [['state:valid'], TX_ID],
   key: [['basic', 'mwpq7013-3'], '3 versions'],
+  events: [[], 'Events emitted'],
+  state: [[], 'No arguments and values are stored'],
   purges: [[], 'No purges'],
   explain: [[`transaction ${FULL_ID} failed with MVCC_READ_CONFLICT`], 'older format 8'],
   mcp: [[], 'older format 8'],

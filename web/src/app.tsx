@@ -42,9 +42,15 @@ const SearchPage = page(async () => (await import('./search/searchPage.tsx')).Se
 const NetworkPage = page(async () => (await import('./callGraph/networkPage.tsx')).NetworkPage);
 const ComparePage = page(async () => (await import('./compare/comparePage.tsx')).ComparePage);
 const LatencyPage = page(async () => (await import('./differences/latencyPage.tsx')).LatencyPage);
+const StatePage = page(async () => (await import('./state/statePage.tsx')).StatePage);
+const EventsPage = page(async () => (await import('./events/eventsPage.tsx')).EventsPage);
 const KeysPage = page(async () => (await import('./keys/keysPage.tsx')).KeysPage);
 const KeyPage = page(async () => (await import('./keys/keyPage.tsx')).KeyPage);
 const KeyReportPage = page(async () => (await import('./keys/keyReportPage.tsx')).KeyReportPage);
+const AssetListPage = page(async () => (await import('./assets/assetListPage.tsx')).AssetListPage);
+const AssetPage = page(async () => (await import('./assets/assetPage.tsx')).AssetPage);
+const StatementPage = page(async () => (await import('./assets/statementPage.tsx')).StatementPage);
+const FlowPage = page(async () => (await import('./assets/flowPage.tsx')).FlowPage);
 const ProvenancePage = page(async () => (await import('./provenance/provenancePage.tsx')).ProvenancePage);
 const ConflictsPage = page(async () => (await import('./advice/conflictsPage.tsx')).ConflictsPage);
 const AdvicePage = page(async () => (await import('./advice/advicePage.tsx')).AdvicePage);
@@ -250,9 +256,15 @@ function NetworkPages() {
               <Route path="/reports/incidents/:id" element={<IncidentReportPage />} />
               <Route path="/compare" element={<ComparePage />} />
               <Route path="/latency" element={performancePage} />
+              <Route path="/state" element={<StatePage />} />
+              <Route path="/events" element={<EventsPage />} />
               <Route path="/keys" element={<KeysPage />} />
               <Route path="/keys/:channel/:namespace" element={<KeyPage />} />
               <Route path="/reports/keys/:channel/:namespace" element={<KeyReportPage />} />
+              <Route path="/assets" element={<AssetListPage />} />
+              <Route path="/assets/:channel/:chaincode" element={<AssetPage />} />
+              <Route path="/assets/:channel/:chaincode/statement" element={<StatementPage />} />
+              <Route path="/assets/:channel/:chaincode/flow" element={<FlowPage />} />
               <Route path="/provenance/:channel/:txId" element={<ProvenancePage />} />
               <Route path="/conflicts" element={<ToPerformance part="conflicts" />} />
               <Route path="/advice" element={<ToPerformance part="advice" />} />

@@ -11,6 +11,8 @@ import { importCommand } from '#app/cli/commands/import.ts';
 import { inboxCommand } from '#app/cli/commands/inbox.ts';
 import { incidentsCommand } from '#app/cli/commands/incidents.ts';
 import { keyCommand } from '#app/cli/commands/key.ts';
+import { eventsCommand } from '#app/cli/commands/events.ts';
+import { stateCommand } from '#app/cli/commands/state.ts';
 import { purgesCommand } from '#app/cli/commands/purges.ts';
 import { ledgerCommand } from '#app/cli/commands/ledger.ts';
 import { mcpCommand } from '#app/cli/commands/mcp.ts';
@@ -43,6 +45,8 @@ const COMMANDS = [
   inboxCommand,
   incidentsCommand,
   keyCommand,
+  stateCommand,
+  eventsCommand,
   purgesCommand,
   ledgerCommand,
   mcpCommand,

@@ -1,4 +1,4 @@
-import { Button, Input, Select, Skeleton } from 'antd';
+import { Button, Checkbox, Input, Select, Skeleton } from 'antd';
 import { useSearchParams } from 'react-router';
 import { useChannels } from '../shared/api/channels.ts';
 import { useKeys } from '../shared/api/keys.ts';
@@ -22,8 +22,10 @@ export function KeysPage() {
   const put = usePutAddress();
   const prefix = params.get('prefix') ?? '';
   const [channel, chaincode] = [params.get('channel') || undefined, params.get('namespace') || undefined];
+  const withSystem = params.get('system') === 'true';
+  const system = String(withSystem || chaincode !== undefined);
   // Policies cost further lookups, so they are shown only for the keys of one chaincode.
-  const keys = useKeys({ prefix, channel, chaincode, policies: chaincode && 'true' }, PAGE);
+  const keys = useKeys({ prefix, channel, chaincode, system, policies: chaincode && 'true' }, PAGE);
   const channels = useChannels().data?.items.filter(({ height }) => height > 0) ?? [];
   usePageTitle(text('listTitle'));
   return (
@@ -63,6 +65,11 @@ export function KeysPage() {
               ]}
               onChange={(next) => put({ channel: next || null })}
             />
+          )}
+          {chaincode === undefined && (
+            <Checkbox checked={withSystem} onChange={({ target }) => put({ system: target.checked ? 'true' : null })}>
+              {text('system')}
+            </Checkbox>
           )}
         </div>
         <PartialNote />

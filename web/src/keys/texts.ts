@@ -5,6 +5,7 @@ export const keyTexts = definePageTexts('keys', {
   keys: ['Keys', '键'],
   key: ['Key', '键'],
   chaincode: ['Chaincode', '链码'],
+  system: ['System chaincodes', '系统链码'],
   channel: ['Channel', '通道'],
   prefix: ['Key prefix', '键前缀'],
   prefixHint: ['Key prefix: item2, or color / blue for a composite key', '键前缀：item2；复合键如 color / blue'],

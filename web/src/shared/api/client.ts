@@ -169,7 +169,7 @@ export const paths = {
   /** @param query `timeZone` is that of the file's name */
   tracesFile: (
     format: 'csv' | 'ndjson',
-    query: TraceListQuery & { readonly timeZone: string; readonly column: readonly string[] },
+    query: TraceListQuery & { readonly timeZone: string; readonly column?: readonly string[] },
   ) => `${api()}/traces.${format}${search(query)}`,
   ofSearch: (what: 'sums' | 'sums.csv' | 'fields' | 'events' | 'events.csv', query: Query) =>
     `${api()}/${what}${search(query)}`,

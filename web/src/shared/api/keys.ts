@@ -9,6 +9,8 @@ export interface KeySearch {
   readonly prefix: string;
   /** `true` adds the endorsement policy of each key. */
   readonly policies?: string | undefined;
+  /** `false` leaves out the keys of system chaincodes. */
+  readonly system?: string | undefined;
 }
 
 /** The position at which a list continues: which prefix, and which key. */

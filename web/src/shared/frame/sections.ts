@@ -40,7 +40,10 @@ export const SECTIONS: readonly Section[] = [
     path: '/blocks',
     pages: [
       { name: 'channels', path: '/blocks', also: ['/channels'] },
+      { name: 'state', path: '/state' },
       { name: 'keys', path: '/keys' },
+      { name: 'events', path: '/events' },
+      { name: 'assets', path: '/assets' },
     ],
   },
   {

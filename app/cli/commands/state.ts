@@ -1,0 +1,126 @@
+import { once } from 'node:events';
+import { Command, Option } from 'commander';
+import type { Options } from '#app/config/options.ts';
+import { terminalJson, terminalText } from '#base/terminalText.ts';
+import { accountNamesOf } from '#ledger/names/accountNames.ts';
+import { type OpenState, openState } from '#ledger/tables/stateTable.ts';
+import { parseInput } from '#server/http/parseInput.ts';
+import { StateQuery } from '#server/state/schemas.ts';
+import { stateChaincodes } from '#server/state/stateChaincodes.ts';
+import { stateCsv, stateWarnings } from '#server/state/stateCsv.ts';
+import { stateQuestion } from '#server/state/stateQuestion.ts';
+import { addOptions, optionsOf, STORE_OPTIONS, wholeNumber } from '../commandOptions.ts';
+import { OptionWithValues } from '../completion/optionWithValues.ts';
+import { issueText } from '../issueText.ts';
+import { moment } from '../moment.ts';
+import { withStore } from '../refreshedStore.ts';
+import { drawState } from '../stateDrawing.ts';
+import { textTable } from '../textTable.ts';
+import { contentsAdvice, withLedger, withLedgers } from '../withLedger.ts';
+
+interface Flags
+  extends Readonly<Partial<Record<'channel' | 'block' | 'time' | 'sort' | 'order' | 'groupBy' | 'sum', string>>> {
+  readonly limit?: number;
+  readonly system?: true;
+  readonly json?: true;
+  readonly csv?: true;
+}
+
+const TABLE_ROWS = 50;
+
+const HELP = `
+Examples:
+  ftl state basic --block 80
+  ftl state basic Owner:Zoe 'Value>100' --sort Value --order desc
+  ftl state basic --group-by Owner --sum Value
+  ftl state marbles key.type:color~name key.1:blue --csv
+
+The contents of the chaincode must be collected. If the table may be incomplete, standard error says why.`;
+
+export function stateCommand(): Command {
+  const command: Command = new Command('state')
+    .description('Show the keys and values of a chaincode as a table, now or in the past')
+    .argument('[chaincode]', 'chaincode that owns the keys; omit it to list the chaincodes')
+    .argument('[filter...]', 'conditions on columns, such as Owner:Zoe')
+    .option('--channel <name>', 'channel; required only if several channels have the chaincode')
+    .option('--block <number>', 'show the state after this block')
+    .option('--time <time>', 'show the state at a time, at the end of a day, or a duration ago, such as 2h')
+    .option('--sort <column>', 'sort the keys by this column')
+    .addOption(new OptionWithValues('--order <order>', 'ascending or descending', ['asc', 'desc']))
+    .option(
+      '--group-by <columns>',
+      'count the keys by these columns, separated by commas',
+      (next: string, earlier?: string) => (earlier ? `${earlier},${next}` : next),
+    )
+    .option('--sum <column>', 'add the numbers of this column')
+    .option(
+      '--limit <number>',
+      `number of rows; by default ${TABLE_ROWS}, and all with --json or --csv`,
+      wholeNumber(1, 1000),
+    )
+    .option('--system', 'also list system chaincodes')
+    .option('--json', 'print a line of JSON for each row')
+    .addOption(new Option('--csv', 'print the table as CSV').conflicts('json'));
+  return addOptions(command, STORE_OPTIONS)
+    .addHelpText('after', HELP)
+    .action(async (chaincode: string | undefined, filter: readonly string[]) => {
+      const flags = command.opts<Flags>();
+      const { channel, block, time, sort, order, groupBy, sum, limit, json, csv } = flags;
+      const { options } = optionsOf(command, STORE_OPTIONS);
+      if (chaincode === undefined) {
+        if ((block ?? time ?? sort ?? order ?? groupBy ?? sum ?? limit ?? csv) !== undefined) {
+          command.error('error: these options need a chaincode. `ftl state` lists the chaincodes');
+        }
+        await printChaincodes(options, flags);
+        return;
+      }
+      const selection = { q: filter.join(' ') || undefined, sort, order, groupBy, sum, limit };
+      const parsed = parseInput(StateQuery, {
+        chaincode,
+        channel,
+        block,
+        time: time && moment(time, 'end'),
+        ...selection,
+      });
+      if ('issues' in parsed) {
+        command.error(issueText(parsed.issues));
+      }
+      const question = stateQuestion(parsed.data, json || csv ? Infinity : TABLE_ROWS);
+      await withLedger(options, parsed.data, async (ledger, place) => {
+        const state = await openState(ledger, question, await accountNamesOf(place.store));
+        await print(
+          csv ? stateCsv(state) : json ? jsonLines(state) : [await drawState(`${chaincode} · ${place.channel}`, state)],
+        );
+        stateWarnings(state.head).forEach((warning) => process.stderr.write(`${terminalText(warning)}\n`));
+      });
+    });
+}
+
+async function printChaincodes(options: Options, { channel, system, json }: Flags): Promise<void> {
+  const { items } = await withStore(options, (store) =>
+    withLedgers(options, store, (open) => stateChaincodes(store, open, system === true)),
+  );
+  const shown = items.filter((one) => one.channel === (channel ?? one.channel));
+  if (shown.length === 0) {
+    process.stderr.write(
+      `No arguments and values are stored${channel ? ' for this channel' : ''}. ${contentsAdvice()}\n`,
+    );
+    return;
+  }
+  const rows = shown.map((one) => [one.chaincode, one.channel].map(terminalText));
+  await print(json ? shown.map((one) => `${terminalJson(one)}\n`) : [textTable([['chaincode', 'channel'], ...rows])]);
+}
+
+async function* jsonLines(state: OpenState): AsyncGenerator<string> {
+  for await (const row of state.head.groups ?? state.items()) {
+    yield `${terminalJson(row)}\n`;
+  }
+}
+
+async function print(parts: Iterable<string> | AsyncIterable<string>): Promise<void> {
+  for await (const part of parts) {
+    if (!process.stdout.write(part)) {
+      await once(process.stdout, 'drain');
+    }
+  }
+}

@@ -1,0 +1,47 @@
+import { shortened, terminalText } from '#base/terminalText.ts';
+import { withNames } from '#ledger/names/withNames.ts';
+import { formatDecimal } from '#ledger/tables/decimal.ts';
+import { isKeyColumn, StateRow } from '#ledger/tables/stateRow.ts';
+import type { OpenState } from '#ledger/tables/stateTable.ts';
+import { textTable } from './textTable.ts';
+
+/** This length fits the 78 digits of a 256-bit integer. */
+const MAX_CELL = 80;
+
+/** The keys or groups of a chaincode as a table for the terminal. */
+export async function drawState(title: string, state: OpenState): Promise<string> {
+  const { block, count, groups, nextOffset } = state.head;
+  const rows = groups === null ? await keyRows(state) : groupRows(state);
+  return [
+    `${terminalText(title)} · after block ${block} · ${formatDecimal(String(count))} ${count === 1 ? 'key' : 'keys'}\n`,
+    rows.length > 1 ? textTable(rows.map((cells) => cells.map(terminalText))) : '',
+    nextOffset === null ? '' : `These are the first ${nextOffset} rows. Use --limit, --csv or --json for more.\n`,
+  ].join('');
+}
+
+const cellText = ({ names }: OpenState, column: string, texts: readonly string[]): string =>
+  shortened(texts.map((text) => withNames(text, names, isKeyColumn(column))).join('; '), MAX_CELL);
+
+/** A composite key is shown only as its parts. */
+const textsOf = (row: StateRow, column: string) =>
+  column === 'key' && row.fields.has('key.type') ? [] : row.cell(column);
+
+async function keyRows(state: OpenState): Promise<string[][]> {
+  const rows = await Array.fromAsync(state.items(), (item) => new StateRow(item));
+  const columns = ['key', ...state.head.columns, 'last.block', 'last.creator'].filter((column) =>
+    rows.some((row) => textsOf(row, column).length > 0),
+  );
+  return [columns, ...rows.map((row) => columns.map((column) => cellText(state, column, textsOf(row, column))))];
+}
+
+function groupRows(state: OpenState): string[][] {
+  const { groups, groupBy, sum: summed } = state.head;
+  return [
+    [...groupBy, 'keys', summed === null ? '' : `sum of ${summed}`],
+    ...(groups ?? []).map(({ values, count, sum }) =>
+      groupBy
+        .map((column, n) => cellText(state, column, [values[n] ?? '–']))
+        .concat(formatDecimal(String(count)), formatDecimal(sum ?? '')),
+    ),
+  ];
+}

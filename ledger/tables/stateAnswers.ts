@@ -1,0 +1,44 @@
+import { z } from 'zod';
+import { ContentValue } from '#trace/record/contents.ts';
+import { Account } from '../names/account.ts';
+import { Omission } from './omission.ts';
+
+const Accounts = z.array(Account).describe('The clients whose IDs occur in it');
+
+export const StateItem = z.object({
+  key: z.string().describe('As traces show it'),
+  value: ContentValue,
+  fields: z
+    .record(z.string(), z.union([z.string(), z.array(z.string())]))
+    .describe('The texts by column. A field that occurs several times, as in an array, has a list'),
+  accounts: Accounts,
+  txId: z.string().describe('The transaction that wrote the value'),
+  block: z.int(),
+  time: z.string(),
+  creator: z.string().nullable(),
+});
+export type StateItem = z.infer<typeof StateItem>;
+
+export const StateGroup = z.object({
+  values: z.array(z.string().nullable()).describe('One for each column of `groupBy`; null if the keys lack it'),
+  accounts: Accounts,
+  count: z.int(),
+  sum: z.string().nullable().describe('An exact decimal number; null if no key of the group has a number'),
+});
+export type StateGroup = z.infer<typeof StateGroup>;
+
+export const StateTable = z.object({
+  block: z.int().describe('The table shows the state after this block'),
+  lastBlock: z.int(),
+  columns: z.array(z.string()).describe('The parts of keys and the fields of values that the matching keys have'),
+  allColumns: z.array(z.string()).describe('The same for all keys'),
+  unknownColumns: z.array(z.string()).describe('Names in the request that match no column, or several'),
+  groupBy: z.array(z.string()),
+  sum: z.string().nullable(),
+  count: z.int().describe('How many keys match'),
+  items: z.array(StateItem).describe('Empty if the keys are grouped or summed'),
+  groups: z.array(StateGroup).nullable().describe('The largest sum comes first, then the largest count'),
+  nextOffset: z.int().nullable().describe('`offset` of the next page, to be passed with this `block`'),
+  omissions: z.array(Omission),
+});
+export type StateTable = z.infer<typeof StateTable>;

@@ -1,0 +1,102 @@
+import { isSought, soughtClients } from '#trace/clientIds/soughtClients.ts';
+import { splitAtClientIds, type TextPiece } from '#trace/clientIds/splitAtClientIds.ts';
+import {
+  clientNamesIn,
+  type FieldCondition,
+  fieldNameOf,
+  folded,
+  isInequality,
+  readFieldCondition,
+  WITH_QUOTED_VALUE,
+} from '#trace/search/contentsMatch.ts';
+import type { AccountNames } from '../names/accountNames.ts';
+import { compareDecimals, parseDecimal } from './decimal.ts';
+import { isKeyColumn, type StateRow, type Unknown } from './stateRow.ts';
+
+/** A condition on a column, or else a text that any cell must contain. */
+export type StateCondition = {
+  readonly isNegated: boolean;
+  /** The values that may be names of clients, in their own case. */
+  readonly clients: readonly string[];
+} & (FieldCondition | { readonly text: string });
+
+const WORD = new RegExp(String.raw`(NOT\s+|-(?=[^\d\s]))?(${WITH_QUOTED_VALUE}|"(?:[^"]|"")+"(?!\S)|\S+)`, 'gu');
+/** Read as text, operators, brackets and stray signs would silently select the wrong keys. */
+const UNSUPPORTED = /^(?:OR$|NOT$|[()|&<>=!:≤≥≠＜＞＝：])|^[^"]*"[^"]*$/;
+
+/** Reads conditions that must all hold, such as `Owner:Zoe Value>100`. */
+export function readStateFilter(filter: string): StateCondition[] | { readonly invalid: string } {
+  const conditions: StateCondition[] = [];
+  for (const [whole, negation, word = ''] of filter.matchAll(WORD)) {
+    const text = folded(/^"(.*)"$/s.exec(word)?.[1]?.replaceAll('""', '"') ?? word);
+    const condition = fieldNameOf(word) === null ? { text } : withDecimals(readFieldCondition(word));
+    if (condition === null || UNSUPPORTED.test(word)) {
+      return { invalid: word };
+    }
+    if (whole !== 'AND') {
+      const clients = 'text' in condition ? [word] : clientNamesIn(word);
+      conditions.push({ ...condition, clients, isNegated: (negation !== undefined) !== isInequality(word) });
+    }
+  }
+  return conditions;
+}
+
+function withDecimals(condition: FieldCondition | null): FieldCondition | null {
+  if (condition === null || 'values' in condition) {
+    return condition;
+  }
+  const [min, max] = [condition.min, condition.max].map((bound) => bound && parseDecimal(bound));
+  return min === null || max === null ? null : { ...condition, min, max };
+}
+
+/** Whether a row meets all conditions, or why that cannot be decided. */
+export function matchesState(
+  row: StateRow,
+  conditions: readonly StateCondition[],
+  names: AccountNames,
+): boolean | Unknown {
+  const results = conditions.map((condition) => {
+    const result = meets(row, condition, names);
+    return typeof result === 'boolean' ? result !== condition.isNegated : result;
+  });
+  return !results.includes(false) && (results.find((result) => result !== true) ?? true);
+}
+
+function meets(row: StateRow, condition: StateCondition, names: AccountNames): boolean | Unknown {
+  const piecesOf = (column: string) => row.cell(column).map((text) => splitAtClientIds(text, isKeyColumn(column)));
+  const isNamed = ({ client }: TextPiece) =>
+    client !== null &&
+    condition.clients.some((name) => isSought(client, soughtClients(name, names.clientsNamed(name))));
+  if ('text' in condition) {
+    // A part of a client ID does not match, because Base64 contains short words by chance.
+    const contains = ({ text, client }: TextPiece) =>
+      client ? folded(text) === condition.text : folded(text).includes(condition.text);
+    const pieces = ['key', ...row.fields.keys()].flatMap(piecesOf).flat();
+    return pieces.some((piece) => contains(piece) || isNamed(piece)) || (row.unknown() ?? false);
+  }
+  const { path: column } = condition;
+  const unknown = row.unknown(column);
+  if (unknown !== null) {
+    return unknown;
+  }
+  if (!('values' in condition)) {
+    return row.cell(column).some((text) => isWithin(parseDecimal(text), condition));
+  }
+  const texts = row.cell(column).map(folded);
+  const hasValue = (value: string) =>
+    isKeyColumn(column) && value.endsWith('*')
+      ? texts.some((text) => text.startsWith(value.slice(0, -1)))
+      : texts.includes(value);
+  // As in searches, a key may contain the client's ID, but a field must be the ID.
+  const hasClient = (pieces: readonly TextPiece[]) => (column === 'key' || pieces.length === 1) && pieces.some(isNamed);
+  return condition.values.some(hasValue) || piecesOf(column).some(hasClient);
+}
+
+function isWithin(
+  number: string | null,
+  { min, max, isStrict }: Extract<FieldCondition, { isStrict: boolean }>,
+): boolean {
+  const isOrdered = (low?: string, high?: string) =>
+    low === undefined || high === undefined || compareDecimals(high, low) >= Number(isStrict);
+  return number !== null && isOrdered(min, number) && isOrdered(number, max);
+}

@@ -1,0 +1,61 @@
+import { getOrMake } from '#base/getOrMake.ts';
+import { flatten, MASK } from '#trace/contents/flatten.ts';
+import { isCutKey, keyParts } from '#trace/keys/keyParts.ts';
+import type { StateEntry } from './ledgerReader.ts';
+
+/** The columns about the transaction that wrote a key's value. */
+export const LAST_CHANGE = ['last.block', 'last.time', 'last.creator', 'last.txId'];
+
+/** The key, or a part of a composite key. Its text is escaped as in traces. */
+export const isKeyColumn = (column: string): boolean => /^key(?:\.type|\.\d+)?$/.test(column);
+
+const isReserved = (column: string): boolean => isKeyColumn(column) || LAST_CHANGE.includes(column);
+
+/** A value cannot imitate its key or its writer, because a field with such a name gets a prefix. */
+const columnOf = (path: string): string => (path === '' ? 'value' : isReserved(path) ? `value.${path}` : path);
+
+/** Why FTL does not know a cell. */
+export type Unknown = 'masked' | 'cut';
+
+/** A key and its value, divided into columns. */
+export class StateRow {
+  readonly entry: StateEntry;
+  /** The parts of the key and the fields of the value. */
+  readonly fields = new Map<string, string[]>();
+
+  constructor(entry: StateEntry) {
+    this.entry = entry;
+    const parts = keyParts(entry.key);
+    if (parts !== null) {
+      this.fields.set('key.type', [parts.objectType]);
+      parts.attributes.forEach((text, n) => this.fields.set(`key.${n + 1}`, [text]));
+    }
+    const { form, text, cut } = entry.value;
+    if (form === 'json') {
+      flatten(entry.value).forEach((field) => getOrMake(this.fields, columnOf(field.path), () => []).push(field.text));
+    } else {
+      this.fields.set('value', [form === 'masked' ? MASK : `${form === 'bytes' ? '0x' : ''}${text}${cut ? '…' : ''}`]);
+    }
+  }
+
+  cell(column: string): readonly string[] {
+    const { key, block, time, creator, txId } = this.entry;
+    const own = column === 'key' ? key : [String(block), time, creator, txId][LAST_CHANGE.indexOf(column)];
+    return typeof own === 'string' ? [own] : (this.fields.get(column) ?? []);
+  }
+
+  /** Why the ledger may have something else in a column than `cell` returns. Without a column, it covers the whole row. */
+  unknown(column?: string): Unknown | null {
+    const { key, value } = this.entry;
+    if (isCutKey(key) && isKeyColumn(column ?? 'key')) {
+      return 'cut';
+    }
+    if (column !== undefined && isReserved(column)) {
+      return null;
+    }
+    // A mask may have replaced a whole object.
+    const hides = (path: string) =>
+      column === undefined || `${column}.`.startsWith(`${path}.`) || column === columnOf(path);
+    return value.form === 'masked' || value.masked?.some(hides) ? 'masked' : value.cut ? 'cut' : null;
+  }
+}

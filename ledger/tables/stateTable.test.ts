@@ -1,0 +1,121 @@
+import { expect, it } from 'vitest';
+import { compositeKey } from '#trace/keys/keyParts.ts';
+import type { ContentValue } from '#trace/record/contents.ts';
+import { AccountNames } from '../names/accountNames.ts';
+import type { LedgerReader, StateEntry } from './ledgerReader.ts';
+import { type StateCondition, readStateFilter } from './stateFilter.ts';
+import { openState, type StateQuestion } from './stateTable.ts';
+
+type Values = Readonly<Record<string, string | Partial<ContentValue>>>;
+
+function entryOf([key, given]: [string, Values[string]]): StateEntry {
+  const value = { form: 'json' as const, size: 1, text: '', ...(typeof given === 'string' ? { text: given } : given) };
+  return { key, value, txId: 'aa', block: 1, time: '2026-01-01T00:00:00Z', creator: 'Org1MSP/ann' };
+}
+
+async function table(values: Values, filter: string, more: Partial<StateQuestion> = {}) {
+  const ledger: LedgerReader = {
+    lastBlock: 9,
+    chaincodes: () => ['cars'],
+    blockBefore: () => 0,
+    async *state() {
+      yield* Object.entries(values).map((one) => [entryOf(one)]);
+    },
+    omissions: () => [],
+  };
+  const conditions = readStateFilter(filter) as StateCondition[];
+  const question = { chaincode: 'cars', conditions, groupBy: [], offset: 0, limit: Infinity, ...more };
+  const state = await openState(ledger, question, new AccountNames([]));
+  const items = await Array.fromAsync(state.items());
+  return { ...state.head, items, keys: items.map(({ key }) => key).join(' ') };
+}
+
+const CARS: Values = {
+  a: '{"Owner":"Zoe","Value":9007199254740993}',
+  b: '{"Owner":"Zoe Smith","Value":"9007199254740992"}',
+  c: '{"Owner":"Zoe","Value":0.1,"parts":[{"price":2},{"price":30}]}',
+  d: `{"Owner":"${btoa('x509::CN=bob,OU=client::CN=ca')}","Value":-5}`,
+  total: { form: 'text', text: '500' },
+};
+
+it.each([
+  ['Owner:zoe', 'a c'],
+  ['owner:Zoe,bob AND Value<1', 'c d'],
+  ['Owner:"Zoe Smith"', 'b'],
+  ['Value>9007199254740992', 'a'],
+  ['Value>=9,007,199,254,740,992', 'a b'],
+  ['Value:-5..0.10', 'c d'],
+  ['value>100', 'total'],
+  ['Owner:@bob,@Zoe', 'd'],
+  ['Owner:"bob"', ''],
+  ['price>10', 'c'],
+  ['Owner!=Zoe -key:t* NOT smith', 'd'],
+  ['"oe sm"', 'b'],
+  ['bob last.block:1', 'd'],
+])('selects the keys that match %s', async (filter, keys) => {
+  expect(await table(CARS, filter)).toMatchObject({ keys, omissions: [], unknownColumns: [] });
+});
+
+it.each(['a OR b', '(a)', 'Value>x', 'Value > 1', 'Owner:', 'Owner:"Zoe'])('refuses the filter %s', (filter) => {
+  expect(readStateFilter(filter)).toHaveProperty('invalid');
+});
+
+it('sorts numbers exactly, puts empty cells last, and divides the rows into pages', async () => {
+  expect(await table(CARS, '', { sort: 'Value' })).toMatchObject({ keys: 'd c b a total', nextOffset: null });
+  expect(await table(CARS, '', { sort: 'Value', order: 'desc', offset: 1, limit: 1 })).toMatchObject({
+    keys: 'b',
+    nextOffset: 2,
+    omissions: [],
+  });
+  expect(await table(CARS, 'zoe', { offset: 1, limit: 2 })).toMatchObject({ keys: 'b c', count: 3, nextOffset: null });
+});
+
+it('adds exactly by group, and counts no key in two groups', async () => {
+  expect((await table(CARS, '', { groupBy: ['owner'], sum: 'Value' })).groups).toMatchObject([
+    { values: ['Zoe'], count: 2, sum: '9007199254740993.1' },
+    { values: ['Zoe Smith'], sum: '9007199254740992' },
+    { accounts: [{ name: 'bob', identity: null }], sum: '-5' },
+    { values: [null], sum: null },
+  ]);
+  expect(await table(CARS, '', { sum: 'price' })).toMatchObject({ groups: [{ sum: '32' }], omissions: [] });
+  expect(await table(CARS, 'key:c', { groupBy: ['price'] })).toMatchObject({
+    groups: [],
+    omissions: [{ kind: 'unreadable', count: 1 }],
+  });
+});
+
+it('reports masked and cut values where they may change the answer', async () => {
+  const values: Values = {
+    a: { text: '{"Owner":"***","Value":1}', masked: ['Owner'] },
+    b: { form: 'text', text: '12', cut: true },
+  };
+  const [masked, cut] = ['masked', 'cut'].map((kind) => ({ kind, count: 1 }));
+  expect(await table(values, 'Owner!=Zoe')).toMatchObject({ keys: '', omissions: [masked, cut] });
+  expect(await table(values, '', { sum: 'Value' })).toMatchObject({ groups: [{ sum: '1' }], omissions: [cut] });
+  expect(await table(values, 'key:a', { sum: 'Value' })).toMatchObject({ omissions: [] });
+});
+
+it('reports an unknown column, and a block that was not collected', async () => {
+  expect(await table(CARS, 'Ownr:Zoe', { block: 10 })).toMatchObject({
+    block: 9,
+    unknownColumns: ['Ownr'],
+    omissions: [{ kind: 'blocks' }],
+  });
+});
+
+it('does not let a value imitate the columns of its key or writer', async () => {
+  const values = { [compositeKey('car', ['7'])]: '{"key":{"1":"8"},"last":{"creator":"eve"},"__proto__":1}' };
+  const { items } = await table(values, 'key.1:7 last.creator!=eve');
+  expect(JSON.stringify(items[0]?.fields)).toBe(
+    '{"key.type":"car","key.1":"7","value.key.1":"8","value.last.creator":"eve","__proto__":"1"}',
+  );
+});
+
+it('limits the columns and the memory of a sorted table, and says so', async () => {
+  const wide = Object.fromEntries(Array.from({ length: 300 }, (_, n) => [`k${n}`, `{"f${n}":1}`]));
+  expect(await table(wide, '')).toMatchObject({ columns: { length: 200 }, omissions: [{ kind: 'limit', count: 200 }] });
+  expect(await table(wide, 'f299:1')).toMatchObject({ keys: 'k299', omissions: [] });
+  const value = { form: 'text', text: '-'.repeat(11_000_000) } as const;
+  const { keys, omissions } = await table({ a: value, b: value, c: value }, '', { order: 'desc' });
+  expect([keys, omissions]).toEqual(['c b', [{ kind: 'limit', count: 2 }]]);
+});

@@ -1,0 +1,137 @@
+import { clientIdsIn } from '#trace/clientIds/splitAtClientIds.ts';
+import type { Account } from '../names/account.ts';
+import type { AccountNames } from '../names/accountNames.ts';
+import type { LedgerReader, StateEntry } from './ledgerReader.ts';
+import type { Omission } from './omission.ts';
+import type { StateItem, StateTable } from './stateAnswers.ts';
+import { MAX_COLUMNS } from './stateColumns.ts';
+import { matchesState } from './stateFilter.ts';
+import { isKeyColumn, StateRow } from './stateRow.ts';
+import { StateScan, type StateSelection } from './stateScan.ts';
+
+export interface StateQuestion extends StateSelection {
+  readonly chaincode: string;
+  readonly block?: number | undefined;
+  /** ISO 8601. */
+  readonly time?: string | undefined;
+}
+
+/** A table whose rows are read on demand, so that an export need not fit in memory. */
+export interface OpenState {
+  readonly head: Omit<StateTable, 'items'>;
+  /** The columns in which client IDs occur. */
+  readonly withClients: readonly string[];
+  readonly names: AccountNames;
+  items(): AsyncIterable<StateItem>;
+}
+
+type Pages = () => AsyncIterable<readonly StateEntry[]>;
+
+/** Reads all keys of the chaincode, because any of them may add a column. */
+export async function openState(
+  ledger: LedgerReader,
+  question: StateQuestion,
+  names: AccountNames,
+): Promise<OpenState> {
+  const { chaincode, time, offset, limit } = question;
+  const { lastBlock } = ledger;
+  const wanted = question.block ?? (time === undefined ? lastBlock : ledger.blockBefore(time));
+  const block = Math.min(wanted, lastBlock);
+  const pages = () => ledger.state(chaincode, block);
+  const scan = await resolvedScan(pages, question, names);
+  const { groupBy, sum = null } = scan.selection;
+  const [groups, sorted, end] = [scan.sums?.groups(), scan.sorted?.entries(), offset + limit];
+  const isShort = sorted !== undefined && sorted.length < Math.min(end, scan.count);
+  const omissions: Omission[] = [
+    ...ledger.omissions(chaincode, block),
+    ...Array.from(scan.omitted, ([kind, count]) => ({ kind, count })),
+  ];
+  if (wanted > lastBlock && !omissions.some(({ kind }) => kind === 'blocks' || kind === 'indexing')) {
+    omissions.push({ kind: 'blocks' });
+  }
+  if (isShort || scan.sums?.isFull) {
+    omissions.push({ kind: 'limit', count: (sorted ?? groups)!.length });
+  }
+  if (groups === undefined && scan.columns.isFull) {
+    omissions.push({ kind: 'limit', count: MAX_COLUMNS });
+  }
+  const head = {
+    block,
+    lastBlock,
+    columns: scan.columns.list(),
+    allColumns: scan.allColumns.list(),
+    unknownColumns: scan.asked.filter((name) => scan.allColumns.resolve(name) === null),
+    groupBy: [...groupBy],
+    sum,
+    count: scan.count,
+    groups:
+      groups?.slice(offset, end).map((group) => {
+        const accounts = accountsIn(
+          groupBy.map((column, n) => [column, [group.key[n] ?? '']]),
+          names,
+        );
+        return { values: [...group.key], accounts, count: group.count, sum: group.sum };
+      }) ?? null,
+    nextOffset: !isShort && end < (groups?.length ?? scan.count) ? end : null,
+    omissions,
+  };
+  async function* items() {
+    const isEmpty = groups !== undefined || offset >= scan.count;
+    for await (const entry of isEmpty ? [] : (sorted?.slice(offset) ?? matching(pages, scan, names))) {
+      yield itemOf(entry, head.columns, names);
+    }
+  }
+  return { head, withClients: scan.withClients.list(), names, items };
+}
+
+/** Only a scan finds the columns, so a selection that does not name them exactly needs a second scan. */
+async function resolvedScan(pages: Pages, selection: StateSelection, names: AccountNames): Promise<StateScan> {
+  const scanned = async (asked: StateSelection) => {
+    const scan = new StateScan(asked, names);
+    for await (const page of pages()) {
+      page.forEach((entry) => scan.add(entry));
+    }
+    return scan;
+  };
+  const first = await scanned(selection);
+  const resolve = (name: string) => first.allColumns.resolve(name) ?? name;
+  if (first.asked.every((name) => resolve(name) === name)) {
+    return first;
+  }
+  const { conditions, sort, groupBy, sum } = selection;
+  return scanned({
+    ...selection,
+    conditions: conditions.map((one) => ('path' in one ? Object.assign({}, one, { path: resolve(one.path) }) : one)),
+    sort: sort && resolve(sort),
+    groupBy: groupBy.map(resolve),
+    sum: sum && resolve(sum),
+  });
+}
+
+async function* matching(pages: Pages, { selection, count }: StateScan, names: AccountNames) {
+  const { conditions, offset, limit } = selection;
+  let seen = 0;
+  for await (const page of pages()) {
+    for (const entry of page) {
+      const isMatch = conditions.length === 0 || matchesState(new StateRow(entry), conditions, names) === true;
+      if (isMatch && ++seen > offset) {
+        yield entry;
+      }
+      if (seen >= Math.min(count, offset + limit)) {
+        return;
+      }
+    }
+  }
+}
+
+function itemOf(entry: StateEntry, columns: readonly string[], names: AccountNames): StateItem {
+  const { key, value, txId, block, time, creator } = entry;
+  const cells = [...new StateRow(entry).fields].filter(([column]) => columns.includes(column));
+  const fields = Object.fromEntries(cells.map(([column, texts]) => [column, texts.length === 1 ? texts[0]! : texts]));
+  return { key, value, fields, accounts: accountsIn([['key', [key]], ...cells], names), txId, block, time, creator };
+}
+
+function accountsIn(cells: readonly (readonly [string, readonly string[]])[], names: AccountNames): Account[] {
+  const clients = cells.flatMap(([column, texts]) => texts.flatMap((text) => clientIdsIn(text, isKeyColumn(column))));
+  return Array.from(new Set(clients.map(({ id }) => id)), (id) => names.account(id));
+}

@@ -1,0 +1,41 @@
+import { BYTE_ORDER_MARK, csvLine } from '#base/csvLine.ts';
+import { withNames } from '#ledger/names/withNames.ts';
+import { omissionText } from '#ledger/tables/omissionText.ts';
+import { isKeyColumn, LAST_CHANGE, StateRow } from '#ledger/tables/stateRow.ts';
+import type { OpenState } from '#ledger/tables/stateTable.ts';
+
+/** What a reader must know before trusting the table, in English. */
+export const stateWarnings = ({ omissions, unknownColumns, allColumns }: OpenState['head']): string[] => [
+  ...unknownColumns.map(
+    (name) => `No single column is named ${name}. The columns are: ${['key', ...allColumns].join(', ')}`,
+  ),
+  ...omissions.map((one) => `May be incomplete: ${omissionText(one).en}`),
+];
+
+/** A column with client IDs is followed by one with their names. Warnings are the last rows, so that they stay with the file. */
+export async function* stateCsv(state: OpenState): AsyncGenerator<string> {
+  const { head, withClients, names } = state;
+  const columns = head.groups === null ? ['key', ...head.columns, ...LAST_CHANGE] : head.groupBy;
+  const cells = (textsOf: (column: string, n: number) => readonly string[]) =>
+    columns.flatMap((column, n) => {
+      const texts = textsOf(column, n);
+      const named = withClients.includes(column)
+        ? [texts.map((text) => withNames(text, names, isKeyColumn(column)))]
+        : [];
+      return [texts, ...named].map((list) => list.join('; '));
+    });
+  const figures = (count: string, sum: string) => (head.sum === null ? [count] : [count, sum]);
+  const headings = [
+    ...columns.flatMap((column) => (withClients.includes(column) ? [column, `${column} (name)`] : column)),
+    ...(head.groups === null ? [] : figures('count', `sum of ${head.sum}`)),
+  ];
+  yield BYTE_ORDER_MARK + csvLine(headings);
+  for (const { values, count, sum } of head.groups ?? []) {
+    yield csvLine([...cells((_, n) => [values[n] ?? '']), ...figures(String(count), sum ?? '')]);
+  }
+  for await (const item of state.items()) {
+    const row = new StateRow(item);
+    yield csvLine(cells((column) => row.cell(column)));
+  }
+  yield* stateWarnings(head).map((warning) => csvLine(headings.map((_, n) => (n === 0 ? warning : null))));
+}

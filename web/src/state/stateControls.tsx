@@ -1,0 +1,83 @@
+import { Input, Select } from 'antd';
+import { useState } from 'react';
+import { formatDateTime, isoOf } from '../shared/model/time.ts';
+import { readTime } from '../shared/model/timeZone.ts';
+import { userText } from '../shared/model/userText.ts';
+import type { Selection } from './stateQueries.ts';
+import { stateTexts } from './texts.ts';
+
+interface Props {
+  readonly selection: Selection;
+  readonly columns: readonly string[];
+  readonly onChange: (changes: Partial<Selection>) => void;
+}
+
+export function StateControls({ selection: { block, time, q, groupBy, sum }, columns, onChange }: Props) {
+  const text = stateTexts.useText();
+  const options = columns.map((value) => ({ value, label: userText(value) }));
+  const moment = block ?? (time === null ? '' : formatDateTime(time).slice(0, 19));
+  return (
+    <div className="state-controls">
+      <MomentInput key={`moment ${moment}`} shown={moment} onChange={onChange} />
+      <Input.Search
+        key={`filter ${q}`}
+        className="state-filter"
+        defaultValue={q ?? ''}
+        maxLength={2048}
+        spellCheck={false}
+        aria-label={text('filter')}
+        placeholder={text('filterHint')}
+        enterButton={text('filter')}
+        onSearch={(typed) => onChange({ q: typed.trim() || null })}
+      />
+      <label>
+        {text('groupBy')}
+        <Select
+          mode="multiple"
+          popupMatchSelectWidth={false}
+          value={groupBy?.split(',') ?? []}
+          options={[...options, { value: 'last.creator' }]}
+          onChange={(next) => onChange({ groupBy: next.join(',') || null })}
+        />
+      </label>
+      <label>
+        {text('sum')}
+        <Select
+          popupMatchSelectWidth={false}
+          value={sum ?? ''}
+          options={[{ value: '', label: text('none') }, ...options]}
+          onChange={(next) => onChange({ sum: next || null })}
+        />
+      </label>
+    </div>
+  );
+}
+
+function MomentInput({ shown, onChange }: Pick<Props, 'onChange'> & { readonly shown: string }) {
+  const text = stateTexts.useText();
+  const [isInvalid, setInvalid] = useState(false);
+  const apply = ({ currentTarget }: { readonly currentTarget: HTMLInputElement }) => {
+    const typed = currentTarget.value.trim();
+    const isBlock = /^\d*$/.test(typed);
+    const millis = isBlock ? null : readTime(typed, 'end');
+    setInvalid(!isBlock && millis === null);
+    if (typed !== shown && (isBlock || millis !== null)) {
+      onChange(millis === null ? { block: typed || null, time: null } : { block: null, time: isoOf(millis) });
+    }
+  };
+  return (
+    <>
+      <label>
+        {text('moment')}
+        <Input
+          defaultValue={shown}
+          placeholder={text('momentHint')}
+          aria-invalid={isInvalid}
+          onPressEnter={apply}
+          onBlur={apply}
+        />
+      </label>
+      {isInvalid && <p role="alert">{text('badMoment')}</p>}
+    </>
+  );
+}
