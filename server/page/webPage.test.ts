@@ -78,6 +78,15 @@ describe('the web UI', () => {
     expect(await gzipped.text()).toBe(content.toString());
   });
 
+  it.each(['/assets', '/assets/trade/token'])(
+    'serves the page at %s, although its files are in a folder of that name',
+    async (path) => {
+      build();
+      const response = await server.get(path, HTML);
+      expect([response.status, response.headers.get('content-type')]).toEqual([200, 'text/html; charset=utf-8']);
+    },
+  );
+
   it('does not serve index.html for missing files, API paths or POST requests', async () => {
     build();
     await expectProblem(await server.get('/assets/index-OLDOLDOL.js', HTML), 404, 'not_found');

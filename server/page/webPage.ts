@@ -74,7 +74,8 @@ export function webPage(webRoot: string | undefined, basePath: string, build?: P
 
 /** Whether the path is a page and not a file. Node IDs contain dots, so a dot alone does not mean a file. */
 function isPageAddress(request: Request): boolean {
-  if (request.path.startsWith('/assets/')) {
+  // Vite's files are directly in this folder. The pages of a ledger's assets have longer paths.
+  if (/^\/assets\/[^/]+$/.test(request.path)) {
     return false;
   }
   const lastPart = request.path.slice(request.path.lastIndexOf('/') + 1);

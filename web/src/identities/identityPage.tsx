@@ -12,6 +12,7 @@ import { useNow } from '../shared/parts/useNow.ts';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { readChoice } from '../shared/range/rangeAddress.ts';
 import { PartialNote } from '../shared/session/partialNote.tsx';
+import { StatementLinks } from './statementLinks.tsx';
 import './identities.css';
 
 /** `/identities/:msp/:name?range=24h`: a client's activity, and any unusual behaviour. */
@@ -36,6 +37,7 @@ export function IdentityPage() {
               <ExpiryTag certificate={certificate} now={now} />
             </span>
           ))}
+          <StatementLinks identity={identity} />
           <FollowUpButton subject={{ type: 'identity', id: identity }} />
         </p>
         <PartialNote />

@@ -17,7 +17,8 @@ interface Props {
 export function EvidenceButton({ about, size }: Props) {
   const text = evidenceTexts.useText();
   const { data: session } = useSession();
-  const name = (about.txId ?? about.organization ?? about.key?.replaceAll(/\W+/g, '_') ?? 'period').slice(0, 16);
+  const otherwise = about.statement === undefined ? 'period' : 'statement';
+  const name = (about.txId ?? about.organization ?? about.key?.replaceAll(/\W+/g, '_') ?? otherwise).slice(0, 16);
   // Resolves with the data that the file would lack, or with nothing once the file is saved.
   const {
     mutate,

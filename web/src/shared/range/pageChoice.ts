@@ -12,7 +12,7 @@ const USUAL = {
   automatic:
     /^\/(?:|findings|conflicts|advice|network|nodes\/[^/]+\/[^/]+|reports\/(?:period|organizations\/[^/]+))\/?$/,
   anyTime:
-    /^\/(?:incidents|alerts|checks|follow-up|nodes|certificates|audit|changes|transactions|latency|organizations(?:\/[^/]+)?|identities\/[^/]+\/[^/]+|unusual|audit-trail)\/?$/,
+    /^\/(?:incidents|alerts|checks|follow-up|nodes|certificates|audit|changes|transactions|latency|organizations(?:\/[^/]+)?|identities\/[^/]+\/[^/]+|assets\/[^/]+\/[^/]+(?:\/statement)?|unusual|audit-trail)\/?$/,
 } as const;
 export type Usual = keyof typeof USUAL;
 

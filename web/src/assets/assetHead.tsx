@@ -1,0 +1,67 @@
+import { useQueryClient } from '@tanstack/react-query';
+import { Button } from 'antd';
+import type { ReactNode } from 'react';
+import { Link } from 'react-router';
+import type { Coverage } from '#ledger/assets/answers.ts';
+import { assetPath } from '#trace/pagePaths.ts';
+import { Omissions } from '../shared/contents/omissions.tsx';
+import { formatMinute } from '../shared/model/time.ts';
+import { timeZone } from '../shared/model/timeZone.ts';
+import { userText } from '../shared/model/userText.ts';
+import { blocksText } from './model/blocksText.ts';
+import type { Scope } from './scope.ts';
+import { assetTexts } from './texts.ts';
+
+interface Props {
+  /** Follows the name of the chaincode. */
+  readonly title?: ReactNode;
+  readonly scope: Scope;
+  readonly coverage: Coverage;
+  readonly actions?: ReactNode;
+  readonly children: ReactNode;
+}
+
+/** The first panel of a page about one chaincode. It says what the page covers, and what it may lack. */
+export function AssetHead({ title, scope: { asset, from, to }, coverage, actions, children }: Props) {
+  const text = assetTexts.useText();
+  const { channel, chaincode, mapping, firstBlock, lastBlock } = coverage;
+  const facts = [
+    channel,
+    from !== undefined &&
+      text(to === undefined ? 'since' : 'between', { from: formatMinute(from), to: formatMinute(to) }),
+    firstBlock <= 1 ? text('wholeLedger', { lastBlock }) : blocksText(coverage),
+    text('timesIn', { zone: timeZone() }),
+    text(mapping.isConfigured ? 'configured' : 'recognised', { name: mapping.name }),
+  ];
+  return (
+    <section className="panel pad stack">
+      <div>
+        <div className="header-line">
+          <h1>
+            <Link to={assetPath(coverage)} className="node-link">
+              {userText(chaincode)}
+            </Link>
+            {asset !== undefined && asset !== chaincode && ` / ${userText(asset)}`}
+            {title !== undefined && <> / {title}</>}
+          </h1>
+          <span className="actions screen-only">
+            {actions}
+            <RefreshButton />
+          </span>
+        </div>
+        <p className="muted">{userText(facts.filter(Boolean).join(' · '))}</p>
+      </div>
+      <Omissions items={coverage.omissions} />
+      {children}
+    </section>
+  );
+}
+
+export function RefreshButton() {
+  const queries = useQueryClient();
+  return (
+    <Button size="small" onClick={() => void queries.invalidateQueries({ queryKey: ['assets'] })}>
+      {assetTexts.text('refresh')}
+    </Button>
+  );
+}

@@ -1,0 +1,112 @@
+import { Link } from 'react-router';
+import type { AssetOverview } from '#ledger/assets/answers.ts';
+import { formatDecimal } from '#ledger/tables/decimal.ts';
+import { assetPath } from '#trace/pagePaths.ts';
+import type { AssetList } from '../../../server/assets/schemas.ts';
+import { useAssets } from '../shared/assets/assetQueries.ts';
+import { Omissions } from '../shared/contents/omissions.tsx';
+import { userText } from '../shared/model/userText.ts';
+import { Notice, PendingPage } from '../shared/parts/states.tsx';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
+import { withCode } from '../shared/parts/withCode.tsx';
+import { AccountFinder } from './accountFinder.tsx';
+import { AddressForm } from './addressForm.tsx';
+import { RefreshButton } from './assetHead.tsx';
+import { AmountCell, Reconciliation, Table } from './assetParts.tsx';
+import { AssetsFrame } from './assetsFrame.tsx';
+import { assetTexts } from './texts.ts';
+
+const EXAMPLE = `assets:
+  - chaincode: payments
+    transfers:
+      - { event: Paid, from: event.payer, to: event.payee, amount: event.sum }`;
+
+/** `/assets?name=…`: the chaincodes that have assets. */
+export const AssetListPage = () => (
+  <AssetsFrame>
+    <Chaincodes />
+  </AssetsFrame>
+);
+
+function Chaincodes() {
+  const text = assetTexts.useText();
+  const query = useAssets<AssetList>('', {});
+  usePageTitle(`FTL: ${text('assets')}`);
+  if (query.data === undefined) {
+    return <PendingPage query={query} />;
+  }
+  const { items, unmapped, hasContents, isIndexing } = query.data;
+  const names = userText([...new Set(unmapped.map(({ chaincode }) => chaincode))].join(', '));
+  if (items.length === 0) {
+    return isIndexing ? (
+      <Notice symbol="⇣" title={text('indexing')} />
+    ) : (
+      <Notice symbol="∅" title={text('noAssets')}>
+        {names !== '' && <p>{text('unmapped', { names })}</p>}
+        {hasContents ? <MappingHelp /> : <p>{withCode(text('contentsOff'))}</p>}
+        <RefreshButton />
+      </Notice>
+    );
+  }
+  return (
+    <>
+      <section className="panel pad stack">
+        <div className="header-line">
+          <h1>{text('assets')}</h1>
+          <span className="muted">{text(isIndexing ? 'indexing' : 'purpose')}</span>
+          <span className="actions">
+            <RefreshButton />
+          </span>
+        </div>
+        <AddressForm fields={['name']} button="find" />
+        <AccountFinder />
+      </section>
+      <section className="panel">
+        <Table columns={['chaincode', 'channel', 'kind', 'assets', 'supply', 'transfers', 'reconciliation']}>
+          {items
+            .toSorted((a, b) => b.transferCount - a.transferCount)
+            .map((one) => (
+              <ChaincodeRow key={assetPath(one)} overview={one} />
+            ))}
+        </Table>
+      </section>
+      {names !== '' && (
+        <details className="panel pad">
+          <summary>{text('unmapped', { names })}</summary>
+          <MappingHelp />
+        </details>
+      )}
+    </>
+  );
+}
+
+function ChaincodeRow({ overview }: { readonly overview: AssetOverview }) {
+  const text = assetTexts.useText();
+  const { chaincode, channel, mapping, assets, assetCount } = overview;
+  const only = assetCount === 1 && mapping.kind !== 'items' ? assets[0] : undefined;
+  return (
+    <tr>
+      <td>
+        <Link to={assetPath(overview)}>{userText(chaincode)}</Link>
+      </td>
+      <td>{userText(channel)}</td>
+      <td>
+        {text(mapping.kind)} <span className="muted">{mapping.name}</span>
+      </td>
+      <AmountCell of={assetCount} />
+      <td className="number">{only === undefined ? '–' : formatDecimal(only.supply)}</td>
+      <AmountCell of={overview.transferCount} />
+      <td className="wrapping">
+        <Reconciliation of={overview} />
+        <Omissions items={overview.omissions} />
+      </td>
+    </tr>
+  );
+}
+
+const MappingHelp = () => (
+  <>
+    <p>{withCode(assetTexts.text('writeMapping'))}</p>
+    <pre className="record-json">{EXAMPLE}</pre>
+  </>
+);

@@ -1,0 +1,85 @@
+import type { Holder, Transfer } from '#ledger/assets/answers.ts';
+import { AccountLink, keyed } from '../shared/assets/transferParts.tsx';
+import { userText } from '../shared/model/userText.ts';
+import { Panel } from '../shared/parts/panel.tsx';
+import { TraceLink } from '../shared/parts/transactionCells.tsx';
+import { AssetLink, CsvButton, Party, Table } from './assetParts.tsx';
+import { PagedList, usePagedList } from './pagedList.tsx';
+import { endOf, type PanelProps } from './scope.ts';
+import { assetTexts } from './texts.ts';
+import { TransferPath } from './transferPath.tsx';
+
+const PAGE = 20;
+
+export function Owners({ scope, overview }: PanelProps) {
+  const text = assetTexts.useText();
+  const list = usePagedList<Holder>('/holders', { ...endOf(scope), limit: PAGE });
+  const title = text('ownersAfter', { block: (list.data?.pages[0] ?? overview).lastBlock });
+  const table = (holders: readonly Holder[]) => (
+    <Table columns={['item', 'owner']}>
+      {keyed(holders).map(({ item, key }) => (
+        <tr key={key}>
+          <td className="wrapping">
+            <AssetLink asset={item.asset} />
+          </td>
+          <td className="wrapping">
+            <AccountLink account={item.account} place={scope} />
+            {/* If transfers are missing, an account can seem to hold an item twice or -1 times. */}
+            {item.amount !== '1' && ` (${item.amount})`}
+          </td>
+        </tr>
+      ))}
+    </Table>
+  );
+  return (
+    <section className="panel" aria-label={title}>
+      <div className="header-line pad">
+        <h2>{title}</h2>
+        <span className="actions">
+          <CsvButton route="/holders" query={endOf(scope)} />
+        </span>
+      </div>
+      <PagedList list={list} head={overview} show={table} />
+    </section>
+  );
+}
+
+export function BurntItems({ scope, overview }: PanelProps) {
+  const text = assetTexts.useText();
+  const list = usePagedList<Transfer>('/transfers', { ...scope, type: 'burn', limit: PAGE });
+  const table = (burns: readonly Transfer[]) => (
+    <Table columns={['item', 'lastOwner', 'block', 'transaction']}>
+      {keyed(burns).map(({ item, key }) => (
+        <tr key={key}>
+          <td className="wrapping">
+            <AssetLink asset={item.asset} />
+          </td>
+          <td className="wrapping">
+            <Party account={item.from} place={scope} otherwise="mint" />
+          </td>
+          <td>{item.block}</td>
+          <td>
+            <TraceLink of={{ channel: scope.channel, txId: item.txId }} />
+          </td>
+        </tr>
+      ))}
+    </Table>
+  );
+  return (
+    <Panel title={text('burntItems')}>
+      <PagedList list={list} head={overview} show={table} />
+    </Panel>
+  );
+}
+
+/** The owners of one item, from the first to the last. */
+export function ItemPath({ scope, overview }: PanelProps) {
+  const text = assetTexts.useText();
+  const list = usePagedList<Transfer>('/transfers', { ...scope, order: 'asc' });
+  const path = (transfers: readonly Transfer[]) => <TransferPath transfers={transfers} source={overview} />;
+  return (
+    <Panel title={text('pathOf', { asset: userText(scope.asset ?? '') })} className="pad">
+      <PagedList list={list} head={overview} show={path} />
+    </Panel>
+  );
+}

@@ -1,0 +1,51 @@
+import { type InfiniteData, useInfiniteQuery } from '@tanstack/react-query';
+import { Button } from 'antd';
+import type { ReactNode } from 'react';
+import type { Coverage } from '#ledger/assets/answers.ts';
+import { type ApiError, getJson, paths } from '../shared/api/client.ts';
+import { type AssetQuery, whileIndexing } from '../shared/assets/assetQueries.ts';
+import { PendingPart, QueryError } from '../shared/parts/inlineError.tsx';
+import { FurtherOmissions } from './assetParts.tsx';
+import { assetTexts } from './texts.ts';
+
+type Page<Item> = Coverage & { readonly items: readonly Item[]; readonly next: string | null };
+
+export function usePagedList<Item>(route: string, query: AssetQuery) {
+  return useInfiniteQuery<Page<Item>, ApiError, InfiniteData<Page<Item>>, unknown[], string | undefined>({
+    queryKey: ['assets', 'pages', route, query],
+    queryFn: ({ pageParam, signal }) => getJson(paths.assets(route, { ...query, cursor: pageParam }), signal),
+    initialPageParam: undefined,
+    getNextPageParam: ({ next }) => next,
+    refetchInterval: ({ state }) => whileIndexing(state.data?.pages),
+  });
+}
+
+interface Props<Item> {
+  readonly list: ReturnType<typeof usePagedList<Item>>;
+  /** The answer that the head of the page describes. */
+  readonly head: Coverage;
+  readonly show: (items: readonly Item[]) => ReactNode;
+}
+
+/** The loaded items of a list, and a button that loads more. */
+export function PagedList<Item>({ list, head, show }: Props<Item>) {
+  const text = assetTexts.useText();
+  if (list.data === undefined) {
+    return <PendingPart query={list} className="pad" />;
+  }
+  const items = list.data.pages.flatMap((page) => page.items);
+  return (
+    <>
+      <FurtherOmissions answers={list.data.pages} head={head} />
+      {items.length === 0 ? <p className="pad muted">{text('none')}</p> : show(items)}
+      <QueryError query={list} />
+      {list.hasNextPage && (
+        <div className="pages screen-only">
+          <Button loading={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
+            {text('showMore')}
+          </Button>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,35 @@
+import type { Coverage } from '#ledger/assets/answers.ts';
+import type { AssetAccountList } from '../../../../server/assets/schemas.ts';
+import { paths } from '../api/client.ts';
+import { useApi } from '../api/useApi.ts';
+import { useSession } from '../session/useSession.ts';
+
+export type AssetPlace = Pick<Coverage, 'channel' | 'chaincode'>;
+/** A chaincode, and the mapping that gave its transfers. */
+export type AssetSource = Pick<Coverage, 'channel' | 'chaincode' | 'mapping'>;
+export type AssetQuery = Readonly<Record<string, string | number | undefined>>;
+
+type Progress = Partial<Pick<Coverage, 'omissions'>> & { readonly isIndexing?: boolean };
+
+const INDEXING_MS = 2000;
+
+const isIndexing = (answer: Progress | undefined): boolean =>
+  answer?.isIndexing === true || answer?.omissions?.some(({ kind }) => kind === 'indexing') === true;
+
+/** The interval for refetching answers. Complete answers are not refetched, so that figures do not change while somebody compares them. */
+export const whileIndexing = (answers: readonly (Progress | undefined)[] = []): number | false =>
+  answers.some((one) => isIndexing(one)) && INDEXING_MS;
+
+export function useAssets<Answer extends Progress>(route: string, query: AssetQuery, enabled = true) {
+  return useApi<Answer>(['assets', route, query], () => paths.assets(route, query), {
+    enabled,
+    refetchInterval: ({ state }) => whileIndexing([state.data]),
+  });
+}
+
+/** The accounts with this ID, name or identity in all chaincodes. */
+export function useAccounts(name: string) {
+  // Do not ask without the right, because each refusal would be an entry in the audit trail.
+  const isAllowed = useSession().data?.contents === true;
+  return useAssets<AssetAccountList>('/accounts', { name }, isAllowed && name !== '');
+}

@@ -1,0 +1,46 @@
+import type { TransactionTransfers } from '#ledger/assets/answers.ts';
+import type { Trace } from '../../shared/api/types.ts';
+import { transferTexts } from '../../shared/assets/texts.ts';
+import { DiscrepancySentence, FollowLink, keyed, TransferSentence } from '../../shared/assets/transferParts.tsx';
+import { Omissions } from '../../shared/contents/omissions.tsx';
+import './traceTransfers.css';
+import { useContents } from './useContents.ts';
+
+/** Further transfers are folded, so that the graph stays close by. */
+const SHOWN = 3;
+
+/** What a transaction moved, in words. Renders nothing if no mapping fits its chaincodes. */
+export function TraceTransfers({ trace }: { readonly trace: Trace }) {
+  const moved = useContents(trace).query.data?.transfers ?? [];
+  return moved.map((one) => <Moved key={one.chaincode} channel={trace.channel} moved={one} />);
+}
+
+function Moved({ channel, moved }: { readonly channel: string; readonly moved: TransactionTransfers }) {
+  const text = transferTexts.useText();
+  const source = { channel, ...moved };
+  const sentences = keyed(moved.transfers).map(({ item, key }) => (
+    <p key={key} className="trace-transfer">
+      <span>
+        <TransferSentence transfer={item} source={source} />
+      </span>
+      <FollowLink transfer={item} source={source} />
+    </p>
+  ));
+  return (
+    <>
+      {sentences.slice(0, SHOWN)}
+      {sentences.length > SHOWN && (
+        <details>
+          <summary>{text('more', { count: sentences.length - SHOWN })}</summary>
+          {sentences.slice(SHOWN)}
+        </details>
+      )}
+      {keyed(moved.discrepancies).map(({ item, key }) => (
+        <p key={key} className="trace-discrepancy">
+          <DiscrepancySentence of={item} />
+        </p>
+      ))}
+      <Omissions items={moved.omissions} />
+    </>
+  );
+}
