@@ -1,5 +1,7 @@
 /** Characters that end the text in some programs, act on terminals, or reverse the text after them. */
 const INVISIBLE = /(?![\t\r\n])\p{Cc}|[\u202A-\u202E\u2066-\u2069]/gu;
+/** Exact amounts are strings. A spreadsheet would leave a negative amount out of its sums if it were marked as text. */
+const NEGATIVE_NUMBER = /^-\d+(?:\.\d+)?$/;
 
 /** Spreadsheets read UTF-8 only after this mark. */
 export const BYTE_ORDER_MARK = '\uFEFF';
@@ -15,6 +17,6 @@ function cell(value: string | number | null): string {
     return value === null ? '' : String(value);
   }
   const plain = value.replaceAll(INVISIBLE, '\uFFFD');
-  const text = /^[=+\-@\t\r\n＝＋－＠]/.test(plain) ? `'${plain}` : plain;
+  const text = /^[=+\-@\t\r\n＝＋－＠]/.test(plain) && !NEGATIVE_NUMBER.test(plain) ? `'${plain}` : plain;
   return /[",;\s]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

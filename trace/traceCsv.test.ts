@@ -1,19 +1,20 @@
 import { expect, test } from 'vitest';
 import { SUMMARY_EXAMPLE } from '#server/traces/examples.ts';
-import { CSV_HEADING, csvRow } from './traceCsv.ts';
+import { csvHeading, csvRow } from './traceCsv.ts';
 
 const functionCell = (name: string) =>
   csvRow({ ...SUMMARY_EXAMPLE, chaincode: 'CHAINCODE', function: name }).split('CHAINCODE,')[1];
 
 test('starts the heading with a byte order mark, and names the time zone', () => {
-  expect(CSV_HEADING).toMatch(/^\uFEFF"Started \(UTC\)","Transaction ID",Channel,/);
-  expect(CSV_HEADING.split(',')).toHaveLength(csvRow(SUMMARY_EXAMPLE).split(',').length);
+  expect(csvHeading()).toMatch(/^\uFEFF"Started \(UTC\)","Transaction ID",Channel,/);
+  expect(csvHeading().split(',')).toHaveLength(csvRow(SUMMARY_EXAMPLE).split(',').length);
 });
 
 test.each([
   ['=1+1', "'=1+1"],
   ['=HYPERLINK("http://a","b")', `"'=HYPERLINK(""http://a"",""b"")"`],
   ['+1', "'+1"],
+  ['-2.5', '-2.5'],
   ['-2+3', "'-2+3"],
   ['@SUM(A1)', "'@SUM(A1)"],
   ['\t=1', `"'\t=1"`],

@@ -31,6 +31,8 @@ function shown(trace: TraceSummary, field: 'function' | 'creator'): string | nul
 }
 
 /** The first line, with the byte order mark. */
-export const CSV_HEADING = BYTE_ORDER_MARK + csvLine(COLUMNS.map(([heading]) => heading));
+export const csvHeading = (added: readonly string[] = []): string =>
+  BYTE_ORDER_MARK + csvLine([...COLUMNS.map(([heading]) => heading), ...added]);
 
-export const csvRow = (trace: TraceSummary): string => csvLine(COLUMNS.map(([, value]) => value(trace)));
+export const csvRow = (trace: TraceSummary, added: Parameters<typeof csvLine>[0] = []): string =>
+  csvLine([...COLUMNS.map(([, value]) => value(trace)), ...added]);

@@ -15,7 +15,7 @@ import { flagOf, issueText } from './issueText.ts';
 import { FILTER_GROUP } from './helpGroups.ts';
 import { moment } from './moment.ts';
 
-const repeated = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
+export const repeated = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
 
 /** A command that takes a search as its arguments, and the same filters as options. */
 export class SearchCommand extends Command {

@@ -21,11 +21,22 @@ test("reads the manual's file of rules", () => {
 });
 
 const RULE = '- { name: a, search: "state:failed", severity: info }\n';
+const withThreshold = (fields: string) => RULE.replace(' }', `, threshold: { ${fields}, within: 1h, per: all } }`);
+
+test('treats a rule with a sum as a rule on contents, and another field as another rule', () => {
+  const [one, other] = ['a', 'b'].flatMap((sum) =>
+    read(withThreshold(`sum: ${sum}, moreThan: "9007199254740993"`)).map(ruleOfFile),
+  );
+  expect([one?.usesContents, one?.id === other?.id]).toEqual([true, false]);
+});
 
 test.each([
   ['name: a', 'expected a list of rules'],
   [RULE.replace('info', 'high'), 'rule 1: severity'],
   [RULE.replace('state', 'status'), 'rule 1: search: did you mean state:failed?'],
+  [withThreshold('moreThan: 10001'), 'moreThan: must be a whole number from 1 to'],
+  [withThreshold('sum: v, moreThan: 9007199254740993'), 'more than 15 digits in quotes'],
+  [withThreshold('sum: creator, moreThan: 1'), 'sum: must be a field of the contents'],
   [RULE + RULE, 'rule 2: an earlier rule has the same name'],
 ])('refuses the file of rules %j', (text, message) => {
   expect(() => read(text)).toThrow(message);

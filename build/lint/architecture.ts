@@ -99,6 +99,7 @@ export const SERVER_FEATURES: readonly string[] = [
   'map',
   'contents',
   'traces',
+  'sums',
   'logs',
   'keys',
   'state',

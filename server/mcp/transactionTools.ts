@@ -1,11 +1,13 @@
 import { z } from 'zod';
-import { keyPath, searchPath, tracePath } from '#trace/pagePaths.ts';
+import { keyPath, searchPath, sumsPath, tracePath } from '#trace/pagePaths.ts';
 import { TRACE_SORTS } from '#trace/search/traceQuery.ts';
 import type { Trace, TraceSummary } from '#trace/trace.ts';
 import { getKeyHistory } from '../keys/routes.ts';
 import { type KeyHistoryPage, KeyHistoryQuery } from '../keys/schemas.ts';
 import { getStatistics } from '../statistics/routes.ts';
 import type { Statistics } from '../statistics/schemas.ts';
+import { getSums } from '../sums/routes.ts';
+import type { SumsAnswer } from '../sums/schemas.ts';
 import { explainError } from '../traces/explainRoutes.ts';
 import { getTrace, searchTraces } from '../traces/routes.ts';
 import { CHANNEL, omit, optionalText, paging, TIME_RANGE, tool } from './tool.ts';
@@ -36,14 +38,32 @@ export const TRANSACTION_TOOLS = {
       incident: optionalText('ID of the incident that affected them'),
       ...CHANNEL,
       ...TIME_RANGE,
+      column: optionalText('Fields of the contents to add, with commas: event (its name), event.to, arg1, write.Owner'),
       sort: z.enum(TRACE_SORTS).default('startedAt'),
       order: z.enum(['asc', 'desc']).default('desc'),
       ...paging(10),
     },
-    async ({ sort, order, limit, cursor, ...filters }, ask) => {
-      const query = { ...filters, sort, order, limit, cursor, count: true };
+    async ({ sort, order, limit, cursor, column, ...filters }, ask) => {
+      const query = { ...filters, sort, order, limit, cursor, column, count: true };
       const page = await ask<{ items: TraceSummary[] }>(searchTraces, query);
       return { ...page, items: page.items.map(briefTrace), link: searchPath(searchText(filters)) };
+    },
+  ),
+  sum_traces: tool(
+    'How many, and how much, by group? Counts the valid transactions of a search, and adds up a field of their contents exactly. groupBy=event counts the emitted events. Never add different tables. `omissions` says why the answer may be incomplete.',
+    {
+      q: optionalText('As in search_traces. It can also test the contents: event:Transfer event.to:NAME'),
+      groupBy: optionalText(
+        'Fields with commas: function, creator, organization, day, month, event, event.to, arg1, write.Owner. With code or state, failed transactions count too',
+      ),
+      sum: optionalText('A field of the contents, such as event.value'),
+      ...CHANNEL,
+      ...TIME_RANGE,
+      limit: paging(10).limit,
+    },
+    async ({ groupBy, sum, limit, ...filters }, ask) => {
+      const sums = await ask<SumsAnswer>(getSums, { ...filters, groupBy, sum, limit });
+      return { ...sums, link: sumsPath(searchText(filters), sums.groupBy, sums.sum) };
     },
   ),
   get_trace: tool(

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { CSV_HEADING } from '#trace/traceCsv.ts';
+import { csvHeading } from '#trace/traceCsv.ts';
 import { VALIDATION_CODES } from '#trace/validationCodes.ts';
 import { expectAnswer, expectProblem } from '#test/kit/server/answers.ts';
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
@@ -61,7 +61,7 @@ describe('a name that no record contains', () => {
   });
 
   it.each([
-    ['traces.csv', CSV_HEADING],
+    ['traces.csv', csvHeading()],
     ['traces.ndjson', ''],
   ])('returns an empty %s for an unknown name, with the notice in a header', async (file, content) => {
     const response = await server.get(`/api/v1/${file}?chaincode=${encodeURIComponent('链%\r\n')}`);

@@ -15,6 +15,7 @@ import { omitFromTrail } from '../http/soughtContents.ts';
 import { deciderOf } from '../journal/decisionSchemas.ts';
 import { unknownNamesOfSearch } from '../names/knownNames.ts';
 import { CHANGE_PROBLEMS } from '../register/routes.ts';
+import { fieldNotices } from '../traces/columns.ts';
 import { contentsObstacles } from '../traces/contentsNotices.ts';
 import type { RulesContext } from './ownRules.ts';
 import { punctuationNotices } from './punctuationNotices.ts';
@@ -120,8 +121,9 @@ export const previewRule = jsonOperation({
   answer: { name: 'RuleOutcome', schema: RuleOutcome, description: 'Matches and findings', example: OUTCOME },
   problems: ['forbidden'],
   exampleQuery: 'search=state:failed&moreThan=10&within=1h&per=client',
-  async handle({ query: { search = '', moreThan, within = '1h', per = 'client' } }, context: Context) {
-    const definition = { search, ...(moreThan !== undefined && { threshold: { moreThan, within, per } }) };
+  async handle({ query: { search = '', moreThan, sum, within = '1h', per = 'client' } }, context: Context) {
+    const limit = sum === undefined ? { moreThan: Number(moreThan) } : { moreThan: moreThan ?? '', sum };
+    const definition = { search, ...((moreThan ?? sum) !== undefined && { threshold: { ...limit, within, per } }) };
     const rule = { ...definition, id: 'preview', from: null, usesContents: await admit(definition, context) };
     const result = await withLowPriority(async () => new RuleWatch(rule, context.store).update());
     return { body: { ...outcomeOf(result, result.findings), ...(await noticesOf(context, rule, result)) } };
@@ -140,7 +142,7 @@ export const addRule = jsonOperation({
   problems: [...CHANGE_PROBLEMS, 'rule_not_found'],
   async handle({ body: { by, includesPast, replaces, ...definition }, principal, request }, context: Context) {
     // Omit the name and the search even if the rule is refused. Saved rules are in the journal.
-    omitFromTrail(request, 'name', 'search');
+    omitFromTrail(request, 'name', 'search', ...(definition.threshold?.sum === undefined ? [] : ['threshold']));
     requireOperator(principal, TEXTS.changeRules());
     const { rules } = context;
     const usesContents = await admit(definition, context);
@@ -213,7 +215,10 @@ async function admit(
   { store, contents }: Context,
 ): Promise<boolean> {
   const parameters = readRuleSearch(rule);
-  const usesContents = needsContents(parameters) || (contents.isAllowed && mayUseContents(parameters));
+  const usesContents =
+    rule.threshold?.sum !== undefined ||
+    needsContents(parameters) ||
+    (contents.isAllowed && mayUseContents(parameters));
   if (usesContents) {
     // This call checks the right to see contents, and makes the audit trail record a search instead of the request's body.
     await contents.search(store, { content: rule.search });
@@ -236,6 +241,7 @@ async function noticesOf(
       : []),
     ...(await unknownNamesOfSearch(store, query, matches.length === 0)),
     ...(await contentsObstacles(store, query, contents)),
+    ...(await fieldNotices({ store, contents }, { sum: rule.threshold?.sum })),
   ];
   return notices.length === 0 ? {} : { notices };
 }

@@ -1,7 +1,10 @@
 import type { z } from 'zod';
+import { countsValidOnly } from '#ledger/tables/countsValidOnly.ts';
+import { sumLimit } from '#ledger/tables/sumBursts.ts';
+import { isOfContents } from '#ledger/tables/transactionFields.ts';
 import { conditionOf } from '#store/core/searchQuery.ts';
 import type { UserStore } from '#store/traceStore.ts';
-import type { RuleDefinition } from '#trace/rules/rule.ts';
+import { MAX_COUNT_THRESHOLD, type RuleDefinition, type Threshold } from '#trace/rules/rule.ts';
 import { windowOf } from '#trace/rules/ruleFindings.ts';
 import { fieldWordsOf, readFieldMatch } from '#trace/search/contentsMatch.ts';
 import { hasUnusualSign } from '#trace/search/doubts.ts';
@@ -34,6 +37,15 @@ const TEXTS = defineTexts('ruleSearch', {
     '{word} 不是有效的字段条件。请与数字比较，例如 Value>1000',
   ],
   tooLong: ['has too many words outside its filters', '筛选条件之外的词过多'],
+  count: [
+    'must be a whole number from 1 to {max}, unless the threshold has a sum',
+    '必须是 1 至 {max} 的整数，除非阈值设有求和字段',
+  ],
+  amount: [
+    'must be a number of at least 0, such as 10000 or 0.5. Put a number with more than 15 digits in quotes',
+    '必须是不小于 0 的数字，例如 10000 或 0.5。超过 15 位的数字请加引号',
+  ],
+  summed: ['must be a field of the contents, such as event.value', '必须是交易内容中的字段，例如 event.value'],
   window: ['must be a duration from 1s to 31d, such as 15min or 1h', '必须是 1s 至 31d 的时长，例如 15min 或 1h'],
 });
 
@@ -52,8 +64,8 @@ const invalid = (text: Text, path = 'search') => invalidInput([{ path, ...messag
  * @throws ApiProblem `invalid_request`
  */
 export function readRuleSearch({ search, threshold }: Searching, organizations: readonly string[] = []): Parameters {
-  if (threshold !== undefined && !(windowOf(threshold) >= MIN_WINDOW_US && windowOf(threshold) <= MAX_WINDOW_US)) {
-    throw invalid(TEXTS.window(), 'within');
+  if (threshold !== undefined) {
+    checkThreshold(threshold);
   }
   const { filter, problems } = parseSearch(search, { timeZone: 'UTC', organizations });
   const [problem] = problems;
@@ -83,6 +95,22 @@ export function readRuleSearch({ search, threshold }: Searching, organizations: 
   return parsed.data;
 }
 
+function checkThreshold(threshold: Threshold): void {
+  const { moreThan, sum } = threshold;
+  if (!(windowOf(threshold) >= MIN_WINDOW_US && windowOf(threshold) <= MAX_WINDOW_US)) {
+    throw invalid(TEXTS.window(), 'within');
+  }
+  if (sum === undefined) {
+    if (!Number.isInteger(moreThan) || Number(moreThan) < 1 || Number(moreThan) > MAX_COUNT_THRESHOLD) {
+      throw invalid(TEXTS.count({ max: MAX_COUNT_THRESHOLD }), 'moreThan');
+    }
+  } else if (sumLimit(moreThan) === null) {
+    throw invalid(TEXTS.amount(), 'moreThan');
+  } else if (!isOfContents(sum)) {
+    throw invalid(TEXTS.summed(), 'sum');
+  }
+}
+
 /** Whether a search needs access to contents to work as written. */
 export function needsContents(parameters: Parameters): boolean {
   const query = traceQueryOf(parameters);
@@ -96,5 +124,7 @@ export const mayUseContents = (parameters: Parameters): boolean =>
 /** The store's query for a rule, with the names that the store knows now. */
 export async function ruleQuery(store: UserStore, rule: Searching, withContents: boolean): Promise<TraceQuery> {
   const organizations = await knownOrganizations(store);
-  return { ...(await readTraceQuery(store, readRuleSearch(rule, organizations))), withContents };
+  const query = await readTraceQuery(store, readRuleSearch(rule, organizations));
+  const isValidOnly = rule.threshold?.sum !== undefined && countsValidOnly(query);
+  return { ...query, ...(isValidOnly && { code: 'VALID' }), withContents };
 }

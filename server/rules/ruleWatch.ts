@@ -1,9 +1,12 @@
 import { approximateTime, formatTime } from '#base/timestamps.ts';
+import { amountsOf, sumBursts } from '#ledger/tables/sumBursts.ts';
 import { allTraces } from '#store/allTraces.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import type { Rule } from '#trace/rules/rule.ts';
 import { findingsOf, matchOf, type RuleFinding, type RuleMatch, windowOf } from '#trace/rules/ruleFindings.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
+import type { TraceSummary } from '#trace/trace.ts';
+import { transactionsOf, uncheckedSource } from '../traces/columns.ts';
 import { ruleQuery } from './ruleSearch.ts';
 
 /** A rule keeps its newest matches in memory. The limit is twice the highest threshold. */
@@ -41,14 +44,31 @@ export class RuleWatch {
     const query = await ruleQuery(this.#store, rule, rule.usesContents);
     const found: RuleMatch[] = [];
     for await (const page of allTraces(this.#store, { ...query, from: formatTime(from) }, MAX_MATCHES + 1)) {
-      found.push(...page.flatMap((trace) => matchOf(trace) ?? []));
+      found.push(...(await this.#matchesOf(page)));
     }
     const again = new Set(found.map(nameOfTrace));
     const kept = before?.matches.filter((match) => match.time < from && !again.has(nameOfTrace(match))) ?? [];
     const all = [...kept, ...found.toReversed()];
     const isComplete = all.length <= MAX_MATCHES && (from <= earliest || before?.isComplete !== false);
     const matches = all.slice(-MAX_MATCHES);
-    this.result = { matches, isComplete, ...findingsOf(rule, matches) };
+    this.result = {
+      matches,
+      isComplete,
+      ...findingsOf(rule, matches, rule.threshold?.sum === undefined ? undefined : sumBursts),
+    };
     return this.result;
+  }
+
+  async #matchesOf(traces: readonly TraceSummary[]): Promise<RuleMatch[]> {
+    const sum = this.rule.usesContents ? this.rule.threshold?.sum : undefined;
+    if (sum === undefined) {
+      return traces.flatMap((trace) => matchOf(trace) ?? []);
+    }
+    // A rule runs without a request. The right to see contents is checked when the rule is saved, and whenever it is shown.
+    const matches = await Array.fromAsync(transactionsOf(uncheckedSource(this.#store), traces, [sum]), (one) => {
+      const match = matchOf(one.trace);
+      return match && { ...match, summed: amountsOf(one, sum) };
+    });
+    return matches.filter((match) => match !== null);
   }
 }

@@ -41,7 +41,9 @@ function transfer(number: number, client: string, Value: number, minute = number
       block: { number },
       tx_index: 0,
     }),
-    storedContents(exampleContents('', { Value, Owner: 'Zoe' }, { txId, block: number, msp, time: at(ms) })),
+    storedContents(
+      exampleContents('', { Value, Owner: 'Zoe' }, { txId, block: number, msp, time: at(ms), arguments: [] }),
+    ),
   ];
 }
 
@@ -109,6 +111,23 @@ test('previews past matches, raises findings only from the time when the rule is
   const [ofFile, ...others] = await rulesOf('reader');
   expect([ofFile?.saved, ofFile?.outcome?.total, others]).toEqual([null, 3, []]);
   expect((await ask('holder', 'rules/removals', { id: ofFile?.id })).text).toContain('Change or remove it there');
+});
+
+test('raises a finding above a sum, and keeps it from alerts and from users without the right to see contents', async () => {
+  const threshold = { ...THRESHOLD, sum: 'write.Value', moreThan: 15_004.5 };
+  const rule = { ...LARGE, search: 'function:Transfer', threshold };
+  expect((await ask('administrator', 'rules', rule)).status).toBe(403);
+  expect((await ask('holder', 'rules/preview?sum=write.Value&moreThan=15005')).body).toMatchObject({ total: 0 });
+  expect((await ask('org2', 'rules/preview?sum=write.Value&moreThan=1&per=all')).body).toMatchObject({
+    unsummed: 4,
+    findings: [{ sum: '5000' }],
+  });
+  const { id } = (await ask('holder', 'rules', rule)).body;
+  expect((await rulesOf('holder'))[1]?.outcome?.findings).toMatchObject([
+    { subject: 'Org1MSP/Ann', count: 4, sum: '15005' },
+  ]);
+  expect(await rulesOf('administrator')).toHaveLength(1);
+  expect(await alertsOf('holder')).toContain(`Rule ${String(id)} has new findings`);
 });
 
 test('keeps the ID, scope and acknowledgements of an edited rule with the same search, and includes past matches on request', async () => {

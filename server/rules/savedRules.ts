@@ -45,13 +45,16 @@ export type FileRule = z.infer<typeof FileRule>;
 
 /** The ID is a hash of name, search and threshold, so a changed rule is a new rule whose findings nobody has acknowledged. */
 export function ruleOfFile({ from, ...definition }: FileRule): Rule {
-  const { name, search, threshold: { moreThan, within, per } = {} } = definition;
+  const { name, search, threshold: { moreThan, within, per, sum } = {} } = definition;
   return {
     ...definition,
-    id: hash('sha256', JSON.stringify([name, search, moreThan, within, per])).slice(0, 12),
+    id: hash(
+      'sha256',
+      JSON.stringify([name, search, moreThan, within, per, ...(sum === undefined ? [] : [sum])]),
+    ).slice(0, 12),
     from: from === undefined ? null : new Date(from).toISOString(),
     scope: EVERYTHING,
-    usesContents: mayUseContents(readRuleSearch(definition)),
+    usesContents: mayUseContents(readRuleSearch(definition)) || sum !== undefined,
     saved: null,
   };
 }

@@ -20,6 +20,7 @@ const RuleFinding = z.object({
   firstAt: z.string(),
   lastAt: z.string(),
   count: z.int().describe('Number of its transactions'),
+  sum: z.string().describe('For a threshold with `sum`: the exact sum of its transactions').optional(),
   isOpen: z.boolean().describe('Nobody has acknowledged it'),
   transactions: z
     .array(
@@ -46,6 +47,10 @@ export const RuleOutcome = z.object({
   unattributed: z
     .int()
     .describe('Matches that are not counted, because their client or organisation is unknown or hidden'),
+  unsummed: z
+    .int()
+    .describe('Present if the summed field of some matches is missing, masked, cut, negative or not a number')
+    .optional(),
   total: z.int().describe('Number of findings'),
   open: z.int().describe('Number of unacknowledged findings'),
   findings: z
@@ -89,7 +94,8 @@ export const RuleListQuery = z.strictObject({
 
 export const PreviewQuery = z.strictObject({
   search: RuleDefinition.shape.search.optional(),
-  moreThan: z.coerce.number().pipe(Threshold.shape.moreThan).describe('Adds a threshold').optional(),
+  moreThan: z.string().max(100).describe('A number, which adds a threshold').optional(),
+  sum: Threshold.shape.sum,
   within: Threshold.shape.within.describe('Default: `1h`').optional(),
   per: z.enum(RULE_GROUPS).describe('Default: `client`').optional(),
 });
@@ -123,12 +129,14 @@ export function selectedBy({
 
 export function outcomeOf(result: RuleResult, open: readonly Finding[]): Frozen<z.infer<typeof RuleOutcome>> {
   const { matches, isComplete, unattributed, findings } = result;
+  const unsummed = matches.filter(({ summed }) => summed?.isComplete === false).length;
   const opened = new Set(open);
   const listed = [...open, ...findings.filter((finding) => !opened.has(finding))].slice(0, LISTED_FINDINGS);
   return {
     matches: matches.length,
     examinedFrom: isComplete ? null : (matches[0]?.startedAt ?? null),
     unattributed,
+    ...(unsummed > 0 && { unsummed }),
     total: findings.length,
     open: open.length,
     findings: listed.map((finding) => ({
@@ -137,10 +145,11 @@ export function outcomeOf(result: RuleResult, open: readonly Finding[]): Frozen<
       firstAt: finding.matches[0]?.startedAt ?? '',
       lastAt: lastOf(finding).startedAt,
       count: finding.matches.length,
+      sum: finding.sum,
       isOpen: opened.has(finding),
       transactions: finding.matches
         .slice(0, LISTED_TRANSACTIONS)
-        .map(({ time: _time, client: _client, organization: _organization, ...shown }) => shown),
+        .map(({ time: _time, client: _client, organization: _organization, summed: _summed, ...shown }) => shown),
     })),
   };
 }

@@ -1,18 +1,18 @@
 import { z } from 'zod';
 import { allTraces } from '#store/allTraces.ts';
 import { offsetOf, offsetText, timeZoneNamed } from '#base/timeZone.ts';
-import type { TraceSummary } from '#trace/trace.ts';
-import { CSV_HEADING, csvRow } from '#trace/traceCsv.ts';
+import { csvHeading } from '#trace/traceCsv.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { type ExportFormat, sendExport } from '../http/sendExport.ts';
+import { csvRowWithColumns, fieldNotices, withColumns } from './columns.ts';
 import { contentsNotices } from './contentsNotices.ts';
 import { issueMessage } from '../http/issueTexts.ts';
 import { SUMMARY_EXAMPLE } from './examples.ts';
 import { unknownNamesOfSearch } from '../names/knownNames.ts';
 import { NOTICE_HEADER_DESCRIPTION, setNoticeHeader } from '../names/nameNotices.ts';
 import { rawOperation, type RequestContext } from '../http/operation.ts';
-import { TraceListQuery } from './schemas.ts';
+import { COLUMNS, type ListedTrace, TraceListQuery } from './schemas.ts';
 import { readTraceQuery } from './traceConditions.ts';
 
 const TEXTS = defineTexts('traceExport', {
@@ -25,23 +25,28 @@ const TEXTS = defineTexts('traceExport', {
 const ALL = `The parameters and the order are the same as for \`/traces\`, but the response contains all matching transactions. If the server cannot read them
 to the end, it aborts the connection, so an incomplete file is never mistaken for a complete one.\n\n${NOTICE_HEADER_DESCRIPTION}`;
 
-const CSV: ExportFormat<TraceSummary> = {
+interface TraceFormat extends Omit<ExportFormat<ListedTrace>, 'heading' | 'line'> {
+  readonly heading: (columns: readonly string[]) => string;
+  readonly line: (trace: ListedTrace, columns: readonly string[]) => string;
+}
+
+const CSV: TraceFormat = {
   id: 'exportTracesAsCsv',
   extension: 'csv',
   mediaType: 'text/csv',
   summary: 'Matching transactions as a table',
   description: `For spreadsheets: UTF-8 with a byte order mark, commas, times in UTC. Text that a spreadsheet would read as a formula is prefixed with an apostrophe.\n\n${ALL}`,
-  heading: CSV_HEADING,
-  line: csvRow,
+  heading: csvHeading,
+  line: csvRowWithColumns,
 };
 
-const NDJSON: ExportFormat<TraceSummary> = {
+const NDJSON: TraceFormat = {
   id: 'exportTracesAsNdjson',
   extension: 'ndjson',
   mediaType: 'application/x-ndjson',
   summary: 'Matching transactions, one JSON object per line',
   description: `Each line is a TraceSummary.\n\n${ALL}`,
-  heading: '',
+  heading: () => '',
   line: (trace) => `${JSON.stringify(trace)}\n`,
 };
 
@@ -61,15 +66,7 @@ function fileTime(millis: number, zone: string): string {
 
 export const [exportTracesAsCsv, exportTracesAsNdjson] = [exportOperation(CSV), exportOperation(NDJSON)];
 
-function exportOperation({
-  id,
-  extension,
-  mediaType,
-  summary,
-  description,
-  heading,
-  line,
-}: ExportFormat<TraceSummary>) {
+function exportOperation({ id, extension, mediaType, summary, description, heading, line }: TraceFormat) {
   return rawOperation({
     id,
     path: `/api/v1/traces.${extension}`,
@@ -77,29 +74,34 @@ function exportOperation({
     summary,
     description,
     query: TraceListQuery.omit({ limit: true, cursor: true, count: true, partial: true }).extend({
+      ...COLUMNS,
       timeZone: TimeZone,
     }),
     answer: {
       mediaType,
       description: 'All matching transactions',
-      example: `${heading.trimStart()}${line(SUMMARY_EXAMPLE)}`,
+      example: `${heading([]).trimStart()}${line(SUMMARY_EXAMPLE, [])}`,
     },
     problems: ['forbidden', 'incident_not_found'],
     exampleQuery: 'hasProblem=true',
     async handle({ query }, { store, contents }: RequestContext & ContentsContext, response) {
-      const { timeZone = 'UTC', ...conditions } = query;
+      const { timeZone = 'UTC', column = [], ...conditions } = query;
       const asked = await readTraceQuery(store, conditions, contents);
       const pages = allTraces(store, asked);
       // The first page is read before the headers are sent, so that its errors can still be reported as a problem document.
       const opened = await pages.next();
       const first = opened.done === true ? [] : opened.value;
       const isEmpty = first.length === 0;
+      const linesOf = async (traces: readonly ListedTrace[]) =>
+        (await withColumns({ store, contents }, traces, column)).map((trace) => line(trace, column)).join('');
+      const firstLines = await linesOf(first);
+      setNoticeHeader(response, await fieldNotices({ store, contents }, { column }), query.strict);
       setNoticeHeader(response, await contentsNotices(store, asked, { contents, isEmpty }), false);
       setNoticeHeader(response, await unknownNamesOfSearch(store, asked, isEmpty), query.strict);
       async function* parts() {
-        yield heading + first.map(line).join('');
+        yield heading(column) + firstLines;
         for await (const page of pages) {
-          yield page.map(line).join('');
+          yield await linesOf(page);
         }
       }
       await sendExport(response, `transactions-${fileTime(Date.now(), timeZone)}.${extension}`, mediaType, parts());

@@ -1,6 +1,7 @@
 import { SpanList } from '#trace/spans/span.ts';
 import type { Trace as TraceDocument } from '#trace/trace.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
+import { fieldNotices, withColumns } from './columns.ts';
 import { contentsNotices } from './contentsNotices.ts';
 import { withIncidents } from '../incidents/findIncidents.ts';
 import { RECORD_EXAMPLE, SPAN_EXAMPLE, SUMMARY_EXAMPLE, TRACE_EXAMPLE } from './examples.ts';
@@ -10,6 +11,7 @@ import { unknownNamesOfSearch } from '../names/knownNames.ts';
 import { noticesOf } from '../names/nameNotices.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import {
+  COLUMNS,
   RecordList,
   TRACE_FILE_FORMAT,
   TraceFile,
@@ -39,7 +41,7 @@ All conditions must hold. If a condition has several values, any of them may mat
 A channel, chaincode, function, participant or organisation that no record contains matches nothing, and \`notices\` of the first page lists the known ones.
 
 For a user with the right to see contents, the words of \`text\` are also searched in them. \`notices\` says if a condition on contents could not be tested.`,
-  query: TraceListQuery,
+  query: TraceListQuery.extend(COLUMNS),
   answer: {
     name: 'TraceList',
     schema: TraceList,
@@ -49,17 +51,23 @@ For a user with the right to see contents, the words of \`text\` are also search
   problems: ['forbidden', 'incident_not_found'],
   exampleQuery: 'channel=mychannel&code=VALID&limit=20',
   async handle(
-    { query: { count: isCounted = false, partial: isPartial = false, ...query } },
+    { query: { count: isCounted = false, partial: isPartial = false, column = [], ...query } },
     { store, contents }: RequestContext & ContentsContext,
   ) {
     const asked = await readTraceQuery(store, query, contents);
     const found = await pageOf(store, asked, isPartial);
+    const items = await withColumns({ store, contents }, await withReportedNames(store, found.items), column);
     const isEmpty = found.items.length === 0 && found.next === null;
     const unknown = asked.cursor === undefined ? await unknownNamesOfSearch(store, asked, isEmpty) : [];
-    const ofContents = asked.cursor === undefined ? await contentsNotices(store, asked, { contents, isEmpty }) : [];
+    const ofContents =
+      asked.cursor === undefined
+        ? [
+            ...(await contentsNotices(store, asked, { contents, isEmpty })),
+            ...(await fieldNotices({ store, contents }, { column })),
+          ]
+        : [];
     // A word that looks like an unknown field is not an error even with `strict`, because it may be a key.
     noticesOf([...unknown, ...ofContents.filter(({ path }) => path !== 'text')], query.strict);
-    const items = await withReportedNames(store, found.items);
     const page = { ...found, items, ...noticesOf([...unknown, ...ofContents], false) };
     if (!isCounted) {
       return { body: page };

@@ -1,4 +1,6 @@
 import { z } from 'zod';
+import { ColumnCell } from '#ledger/tables/sumAnswers.ts';
+import { SUMMARY_FIELDS } from '#ledger/tables/transactionFields.ts';
 import { FINDING_CODES } from '#trace/findings/codes.ts';
 import { TRACE_SORTS } from '#trace/search/traceQuery.ts';
 import { SpanList } from '#trace/spans/span.ts';
@@ -31,6 +33,12 @@ export const TraceListQuery = z.strictObject({
     .optional(),
 });
 
+export const FieldName = z.string().trim().min(1).max(200);
+export const FIELD_DESCRIPTION = `A field is one of ${[...SUMMARY_FIELDS.keys()].join(', ')}, or a field of the contents such as \`event.to\`, which needs the right to see contents`;
+export const COLUMNS = {
+  column: z.array(FieldName).min(1).max(12).describe(`Adds these fields as columns. ${FIELD_DESCRIPTION}`).optional(),
+};
+
 /** A full transaction ID, or the first 8 or more characters of one. */
 export const TraceParams = z.strictObject({ txId: z.string().min(4).max(256) });
 /** `exact=true` selects the trace whose known (shortened) ID is exactly this one. */
@@ -45,6 +53,7 @@ export const TraceQuery = TraceRefQuery.extend({ records: z.enum(['true', 'false
 export const MAX_COUNTED = 10_000;
 export const ReportedNames = ApplicationReport.pick({ creator: true, chaincode: true, function: true });
 export const TraceSummary = StoredSummary.extend({
+  columns: z.record(z.string(), ColumnCell).describe('The fields that `column` asked for').optional(),
   application: ReportedNames.describe('Reported by the application, if the creator is unknown').optional(),
 });
 

@@ -4,8 +4,21 @@ import type { Visibility } from '../visibility.ts';
 
 export const RULE_GROUPS = ['client', 'organization', 'all'] as const;
 
+export const MAX_COUNT_THRESHOLD = 10_000;
+
 export const Threshold = z.strictObject({
-  moreThan: z.int().min(1).max(10_000).describe('A finding needs more matching transactions than this'),
+  moreThan: z
+    .union([z.number(), z.string().max(100)])
+    .describe(
+      `A finding needs more matching transactions than this, from 1 to ${MAX_COUNT_THRESHOLD}. With \`sum\`, it needs a larger sum, and a string keeps all digits`,
+    ),
+  sum: z
+    .string()
+    .trim()
+    .min(1)
+    .max(200)
+    .describe('A field of the contents to add up, such as `event.value`')
+    .optional(),
   within: z.string().max(20).describe('The length of the sliding window, from `1s` to `31d`'),
   per: z.enum(RULE_GROUPS).describe('Whose transactions are counted together'),
 });

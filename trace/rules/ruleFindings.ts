@@ -14,6 +14,11 @@ export interface RuleMatch
   /** Null if it is unknown or hidden. */
   readonly client: string | null;
   readonly organization: string | null;
+  /** For a rule with a sum: the decimal amounts that the transaction adds. Amounts of different scopes are never added. */
+  readonly summed?: {
+    readonly amounts: readonly { readonly scope: string; readonly amount: string }[];
+    readonly isComplete: boolean;
+  };
 }
 
 export interface RuleFinding {
@@ -25,7 +30,15 @@ export interface RuleFinding {
   readonly raised: number;
   /** The oldest first. Never empty. */
   readonly matches: readonly RuleMatch[];
+  readonly sum?: string;
 }
+
+/** The matches of one subject that exceed a threshold within one window. */
+export interface Burst extends Pick<RuleFinding, 'raised' | 'matches' | 'sum'> {
+  readonly scope?: string;
+}
+
+type BurstFinder = (matches: readonly RuleMatch[], moreThan: Threshold['moreThan'], window: number) => Iterable<Burst>;
 
 /** Null for a transaction without a time, or that only an application reported. */
 export function matchOf(trace: TraceSummary): RuleMatch | null {
@@ -61,6 +74,7 @@ export const windowOf = (threshold: Threshold | undefined): number => parseDurat
 export function findingsOf(
   { id, threshold, from }: Pick<Rule, 'id' | 'threshold' | 'from'>,
   matches: readonly RuleMatch[],
+  burstsOf: BurstFinder = countBursts,
 ): { readonly findings: RuleFinding[]; readonly unattributed: number } {
   const idOf = (...parts: readonly unknown[]) => `${id}-${hash('sha256', JSON.stringify(parts)).slice(0, 16)}`;
   const findings: RuleFinding[] = [];
@@ -82,15 +96,10 @@ export function findingsOf(
         unattributed = own.length;
         continue;
       }
-      for (const burst of burstsOf(own, moreThan, window)) {
+      for (const { scope, ...burst } of burstsOf(own, moreThan, window)) {
         // The bursts of a subject begin at least a window apart, and a burst that a late transaction extends usually keeps its ID.
-        const period = Math.floor((burst[0] as RuleMatch).time / window);
-        findings.push({
-          id: idOf(subject, period),
-          subject,
-          raised: (burst[moreThan] as RuleMatch).time,
-          matches: burst,
-        });
+        const period = Math.floor((burst.matches[0] as RuleMatch).time / window);
+        findings.push({ id: idOf(subject, period, ...(scope === undefined ? [] : [scope])), subject, ...burst });
       }
     }
   }
@@ -104,14 +113,15 @@ export function findingsOf(
 export const lastOf = ({ matches }: RuleFinding): RuleMatch => matches.at(-1) as RuleMatch;
 
 /** Yields each window that begins with a match and has too many matches. Each match is in at most one window. */
-function* burstsOf(matches: readonly RuleMatch[], moreThan: number, window: number): Generator<readonly RuleMatch[]> {
+function* countBursts(matches: readonly RuleMatch[], limit: Threshold['moreThan'], window: number): Generator<Burst> {
+  const moreThan = Number(limit);
   for (let [first, end] = [0, 0]; first < matches.length; ) {
     const until = (matches[first] as RuleMatch).time + window;
     while ((matches[end]?.time ?? Infinity) < until) {
       end++;
     }
     if (end - first > moreThan) {
-      yield matches.slice(first, end);
+      yield { raised: (matches[first + moreThan] as RuleMatch).time, matches: matches.slice(first, end) };
       first = end;
     } else {
       first++;

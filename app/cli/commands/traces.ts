@@ -1,6 +1,13 @@
 import { once } from 'node:events';
 import { type Command, Option } from 'commander';
+import { z } from 'zod';
+import { cellTexts } from '#ledger/tables/columnCells.ts';
+import { SUMMARY_FIELDS } from '#ledger/tables/transactionFields.ts';
+import { parseInput } from '#server/http/parseInput.ts';
 import { unknownNamesOfSearch } from '#server/names/knownNames.ts';
+import { GROUPING } from '#server/sums/schemas.ts';
+import { csvRowWithColumns, fieldNotices, uncheckedSource, withColumns } from '#server/traces/columns.ts';
+import { COLUMNS, type ListedTrace } from '#server/traces/schemas.ts';
 import { contentsNotices } from '#server/traces/contentsNotices.ts';
 import { readTraceQuery } from '#server/traces/traceConditions.ts';
 import { knownOrganizations } from '#server/traces/writtenNames.ts';
@@ -9,10 +16,13 @@ import { namesOrganization } from '#trace/search/tokens.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { TraceSummary } from '#trace/trace.ts';
-import { CSV_HEADING, csvRow } from '#trace/traceCsv.ts';
+import { csvHeading } from '#trace/traceCsv.ts';
+import { issueText } from '../issueText.ts';
+import type { ListFormat } from '../sumsDrawing.ts';
+import { textTable } from '../textTable.ts';
 import { addOptions, optionsOf, OTLP_EXPORT_OPTIONS, STORE_OPTIONS, wholeNumber } from '../commandOptions.ts';
 import { withStore } from '../refreshedStore.ts';
-import { filterExamples, SearchCommand } from '../searchArguments.ts';
+import { filterExamples, repeated, SearchCommand } from '../searchArguments.ts';
 import { stateText } from '../stateText.ts';
 import { shortened, terminalJson, terminalTexts } from '#base/terminalText.ts';
 import { calledOf } from '../traceDrawing.ts';
@@ -20,6 +30,8 @@ import { calledOf } from '../traceDrawing.ts';
 const OPTIONS = [...STORE_OPTIONS, ...OTLP_EXPORT_OPTIONS];
 const USUAL_LIMIT = 50;
 const LONGEST_CALL = 72;
+const LONGEST_CELL = 100;
+const FieldOptions = z.object({ ...COLUMNS, ...GROUPING });
 
 export function tracesCommand(): Command {
   const command = new SearchCommand('traces')
@@ -28,7 +40,7 @@ export function tracesCommand(): Command {
     .addOption(new Option('--csv', 'print a table for spreadsheets, with times in UTC').conflicts('json'))
     .option(
       '--limit <n>',
-      `maximum number of traces (default: ${USUAL_LIMIT}, or all with --json, --csv and --send)`,
+      `maximum number of traces or groups (default: ${USUAL_LIMIT}, or all with --json, --csv and --send)`,
       wholeNumber(1, 10_000_000),
     )
     .addOption(
@@ -36,6 +48,19 @@ export function tracesCommand(): Command {
         '--latency',
         'print the mean and 99th percentile of each stage by function, instead of the list',
       ).conflicts(['csv', 'send', 'limit']),
+    )
+    .addOption(
+      new Option('--column <field>', 'add a field as a column, such as event.to; may be repeated')
+        .argParser(repeated)
+        .conflicts(['groupBy', 'sum', 'latency', 'send']),
+    )
+    .addOption(
+      new Option('--group-by <field>', 'count the valid transactions by a field, instead of the list; may be repeated')
+        .argParser(repeated)
+        .conflicts(['latency', 'send']),
+    )
+    .addOption(
+      new Option('--sum <field>', 'add up a field of the contents, such as event.value').conflicts(['latency', 'send']),
     )
     .addSearch()
     .option('--strict', 'exit with 1 and list nothing if a filter has an unknown name, such as a misspelt channel')
@@ -57,6 +82,10 @@ Separate several values with commas; any of them may match. A minus excludes val
 Combine conditions with AND, OR, NOT and brackets.
 Put the whole search in single quotes if it contains >, <, brackets or double quotes.
 
+A field of --column and --group-by is one of ${[...SUMMARY_FIELDS.keys()].join(', ')},
+or a part of the contents: event (its name), event.to, arg1, write.Owner, response.
+Groups count other than valid transactions only if you search for them, or group by code or state.
+
 Examples:
   ftl traces state:failed
   ftl traces org:Org2 since:1h
@@ -65,6 +94,9 @@ Examples:
   ftl traces '(state:failed OR duration:>2s) AND NOT org:Org1'
   ftl traces is:wrong --csv > problems.csv
   ftl traces --json | jq .txId
+  ftl traces --column event.to --column event.value
+  ftl traces --group-by event.to --sum event.value
+  ftl traces org:Org1 --group-by function,code
   ftl traces --latency since:10m
   ftl traces --from 7d --send --otlp-export http://127.0.0.1:4318
 
@@ -88,6 +120,7 @@ and with --send if the destination does not accept all traces.`,
       const format = json ? 'json' : csv ? 'csv' : 'line';
       // The search is parsed before the store is opened, so that a mistake is reported at once.
       const query = command.readSearch();
+      const { column = [], groupBy = [], sum = null } = readFieldOptions(command);
       const { options } = optionsOf(command, OPTIONS);
       await withStore(options, async (store) => {
         const mspIds = namesOrganization(command.searchText) ? await knownOrganizations(store) : null;
@@ -96,16 +129,18 @@ and with --send if the destination does not accept all traces.`,
           search: async (_, named) => ({ ...named, withContents: true }),
         });
         const isEmpty = (await store.traces({ ...asked, limit: 1 })).items.length === 0;
+        const source = uncheckedSource(store);
         const unknown = [
           ...(await unknownNamesOfSearch(store, asked, isEmpty)),
-          ...(await contentsNotices(store, asked, {
-            contents: { isAllowed: true, read: (all, keys) => all.contents(keys) },
-            isEmpty,
-          })),
+          ...(await contentsNotices(store, asked, { contents: source.contents, isEmpty })),
         ];
         const label = strict ? 'error' : 'Note';
         const misspelling = isEmpty ? command.misspelling() : null;
-        const notes = [command.issueText(unknown, label), misspelling && `${label}: ${misspelling}`].filter(Boolean);
+        const notes = [
+          command.issueText(unknown, label),
+          issueText(await fieldNotices(source, { column, groupBy, sum }), label),
+          misspelling && `${label}: ${misspelling}`,
+        ].filter(Boolean);
         if (notes.length > 0) {
           process.stderr.write(`${notes.join('\n')}\n`);
           if (strict) {
@@ -119,13 +154,22 @@ and with --send if the destination does not accept all traces.`,
           return;
         }
         const isForPeople = format === 'line' && !send;
-        const pages = limitedTraces(store, asked, limit ?? (isForPeople ? USUAL_LIMIT : Infinity));
+        const most = limit ?? (isForPeople ? USUAL_LIMIT : Infinity);
+        if (groupBy.length > 0 || sum !== null) {
+          const [{ readSums }, { printSums }] = await Promise.all([
+            import('#server/sums/readSums.ts'),
+            import('../sumsDrawing.ts'),
+          ]);
+          printSums(await readSums(source, asked, { groupBy, sum, limit: most }), format);
+          return;
+        }
+        const pages = limitedTraces(store, asked, most);
         if (send) {
           // Loaded on demand to keep the list fast.
           const { sendTraces } = await import('../sendTraces.ts');
           await sendTraces(store, options, pages);
         } else {
-          await listTraces(pages, format);
+          await listTraces(store, pages, format, column);
         }
         if (isForPeople && isEmpty && notes.length === 0) {
           process.stderr.write(`${await explainEmptyList(store)}\n`);
@@ -134,12 +178,16 @@ and with --send if the destination does not accept all traces.`,
     });
 }
 
-type Format = 'line' | 'json' | 'csv';
+/** Exits if they are invalid. */
+function readFieldOptions(command: Command): z.output<typeof FieldOptions> {
+  const { column, groupBy, sum } = command.opts<Record<string, unknown>>();
+  const read = parseInput(FieldOptions, { column, groupBy, sum });
+  return 'issues' in read ? command.error(issueText(read.issues)) : read.data;
+}
 
-const WRITERS: Readonly<Record<Format, (trace: TraceSummary) => string>> = {
-  line: (trace) => `${traceLine(trace)}\n`,
+const WRITERS: Readonly<Record<'json' | 'csv', (trace: ListedTrace, added: readonly string[]) => string>> = {
   json: (trace) => `${terminalJson(trace)}\n`,
-  csv: (trace) => csvRow(terminalTexts(trace)),
+  csv: (trace, added) => csvRowWithColumns(terminalTexts(trace), added),
 };
 
 /** The newest matching traces. Afterwards, says on standard error if more match. */
@@ -158,21 +206,36 @@ async function* limitedTraces(
   }
 }
 
-async function listTraces(pages: AsyncIterable<readonly TraceSummary[]>, format: Format): Promise<void> {
+async function listTraces(
+  store: TraceStore,
+  pages: AsyncIterable<readonly TraceSummary[]>,
+  format: ListFormat,
+  added: readonly string[],
+): Promise<void> {
   if (format === 'csv') {
-    process.stdout.write(CSV_HEADING);
+    process.stdout.write(csvHeading(added));
   }
   // The heading is printed only on a terminal, because scripts read each line of a pipe as a trace.
   let needsHeading = format === 'line' && process.stdout.isTTY;
-  for await (const traces of pages) {
-    if (needsHeading && traces[0] !== undefined) {
-      process.stdout.write(`${traceHeading(traces[0])}\n`);
-      needsHeading = false;
-    }
-    if (!process.stdout.write(traces.map(WRITERS[format]).join(''))) {
+  for await (const page of pages) {
+    const traces = await withColumns(uncheckedSource(store), page, added);
+    const text =
+      format === 'line'
+        ? traceTable(traces, added, needsHeading)
+        : traces.map((trace) => WRITERS[format](trace, added)).join('');
+    needsHeading &&= traces.length === 0;
+    if (!process.stdout.write(text)) {
       await once(process.stdout, 'drain');
     }
   }
+}
+
+function traceTable(traces: readonly ListedTrace[], added: readonly string[], hasHeading: boolean): string {
+  const rows = traces.map((trace) => [
+    traceLine(trace),
+    ...terminalTexts(cellTexts(trace.columns, added)).map((text) => shortened(text, LONGEST_CELL) || '-'),
+  ]);
+  return textTable(hasHeading && traces[0] ? [[traceHeading(traces[0]), ...terminalTexts(added)], ...rows] : rows);
 }
 
 const columns = (start: string, id: string, state: string, block: string, ...rest: string[]): string =>

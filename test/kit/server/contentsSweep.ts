@@ -110,6 +110,7 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
     channel: CHANNEL,
     chaincode: 'basic',
     key: 'car',
+    account: 'Max',
     number: String(PLANTED_BLOCK),
     organization: 'Org2MSP',
     identity: 'Org2MSP/User1@org2.example.com',
@@ -124,7 +125,12 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
     field: conditions,
     'not.field': conditions.slice(1),
     content: [word],
+    column: ['Holder'],
+    groupBy: ['Holder'],
+    sum: ['Value'],
     records: ['true'],
+    account: [word],
+    asset: [word],
   };
   // Give each rule a unique name, and make it raise findings.
   const bodyFor = (n: number) => ({ name: `${user} ${n}`, threshold: undefined, includesPast: true });
@@ -155,6 +161,13 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
       under(prefix, call),
     );
   });
+  for (const [operation, path] of [
+    ['listAssetAccounts', 'assets/accounts?name=plantedOwner'],
+    ['listHolders', `assets/holders?chaincode=basic&block=${PLANTED_BLOCK}`],
+    ['listMissingEvidence', 'evidence/missing?chaincode=basic&statement=plantedOwner'],
+  ] as const) {
+    calls.push({ operation, method: 'GET', path: `/networks/trade/api/v1/${path}` });
+  }
   // Run the calls that add something first, so that the lists then contain it.
   return (['POST', 'PUT', 'GET', 'DELETE'] as const).flatMap((method) =>
     calls.filter((call) => call.method === method),

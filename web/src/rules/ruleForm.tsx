@@ -10,7 +10,11 @@ import { ruleTexts } from '../shared/rules/texts.ts';
 export type Draft = Pick<NewRule, 'search'> & Partial<NewRule>;
 type Threshold = NonNullable<NewRule['threshold']>;
 
-const USUAL: Threshold = { moreThan: 10, within: '1h', per: 'client' };
+const USUAL = {
+  each: undefined,
+  many: { moreThan: 10, within: '1h', per: 'client' },
+  large: { moreThan: '10000', sum: 'event.value', within: '1d', per: 'client' },
+} as const satisfies Record<string, Threshold | undefined>;
 const GROUPS = ['client', 'organization', 'all'] as const;
 const SEVERITIES = ['info', 'warning', 'error', 'critical'] as const;
 
@@ -46,15 +50,16 @@ export function RuleForm({ draft, decider, onClose }: Props) {
         </Form.Item>
         <div className="rule-fields">
           <Form.Item label={text('raise')}>
-            <Segmented
+            <Segmented<keyof typeof USUAL>
               aria-label={text('raise')}
-              value={threshold === undefined ? 'each' : 'many'}
-              options={(['each', 'many'] as const).map((value) => ({ value, label: text(value) }))}
-              onChange={(value) => setThreshold(value === 'each' ? undefined : USUAL)}
+              value={threshold === undefined ? 'each' : threshold.sum === undefined ? 'many' : 'large'}
+              options={(['each', 'many', 'large'] as const).map((value) => ({ value, label: text(value) }))}
+              onChange={(value) => setThreshold(USUAL[value])}
             />
           </Form.Item>
           {threshold !== undefined && <ThresholdFields value={threshold} onChange={setThreshold} />}
         </div>
+        {threshold?.sum !== undefined && <p className="muted">{text('sumRules')}</p>}
         <Space wrap>
           <Button type={outcome === undefined ? 'primary' : 'default'} htmlType="submit" loading={preview.isFetching}>
             {text('preview')}
@@ -95,12 +100,20 @@ function ThresholdFields({
   const id = useId();
   return (
     <>
+      {value.sum !== undefined && (
+        <Form.Item label={text('sum')} htmlFor={`${id}sum`} extra={text('sumHint')}>
+          <Input
+            id={`${id}sum`}
+            value={value.sum}
+            maxLength={200}
+            onChange={({ target }) => onChange({ ...value, sum: target.value })}
+          />
+        </Form.Item>
+      )}
       <Form.Item label={text('moreThan')} htmlFor={`${id}count`}>
         <InputNumber
           id={`${id}count`}
-          min={1}
-          max={10_000}
-          precision={0}
+          {...(value.sum === undefined ? { min: 1, max: 10_000, precision: 0 } : { min: 0, stringMode: true })}
           value={value.moreThan}
           onChange={(moreThan) => moreThan !== null && onChange({ ...value, moreThan })}
         />

@@ -1,5 +1,6 @@
 import { Alert, Button, Space, Table, type TableColumnsType } from 'antd';
 import { useState } from 'react';
+import { formatDecimal } from '#ledger/tables/decimal.ts';
 import type { RuleFinding, RuleOutcome } from '../shared/api/rules.ts';
 import { AcknowledgeButton } from '../shared/decisions/acknowledgeButton.tsx';
 import { FollowUpButton } from '../shared/decisions/followUpButton.tsx';
@@ -23,7 +24,7 @@ interface Props {
 /** The findings of a rule, preceded by notices about anything that limits them. */
 export function RuleOutcomeView({ outcome, isSaved }: Props) {
   const text = ruleTexts.useText();
-  const { findings, total, notices, examinedFrom, unattributed } = outcome;
+  const { findings, total, notices, examinedFrom, unattributed, unsummed } = outcome;
   const [showsAll, setShowsAll] = useState(false);
   const shown = showsAll ? findings : findings.slice(0, SHOWN);
   const columns: TableColumnsType<RuleFinding> = [
@@ -36,6 +37,14 @@ export function RuleOutcomeView({ outcome, isSaved }: Props) {
     { key: 'who', title: text('who'), width: '28%', render: (_, { subject }) => userText(subject ?? '–') },
     { key: 'what', title: text('what'), render: (_, finding) => <Transactions finding={finding} /> },
   ];
+  if (findings.some(({ sum }) => sum !== undefined)) {
+    columns.push({
+      key: 'sum',
+      title: text('findingSum'),
+      align: 'right',
+      render: (_, { sum = '' }) => formatDecimal(sum),
+    });
+  }
   if (isSaved) {
     columns.push({
       key: 'decisions',
@@ -54,6 +63,7 @@ export function RuleOutcomeView({ outcome, isSaved }: Props) {
       {notices !== undefined && <Alert type="warning" title={<ParameterIssues issues={notices} />} />}
       {examinedFrom !== null && <Alert type="warning" title={text('incomplete', { time: timeOf(examinedFrom) })} />}
       {unattributed > 0 && <p className="muted">{text('unattributed', { count: unattributed })}</p>}
+      {unsummed !== undefined && <p className="muted">{text('unsummed', { count: unsummed })}</p>}
       {findings.length > 0 && (
         <div className="rule-findings">
           <Table size="small" rowKey="id" columns={columns} dataSource={shown} pagination={false} />

@@ -1,6 +1,7 @@
 import { Alert, Button, Form, Modal, Tag } from 'antd';
 import { useEffect, useRef, useState } from 'react';
 import { Link } from 'react-router';
+import { formatDecimal } from '#ledger/tables/decimal.ts';
 import { type ListedRule, type RuleList, useRemoveRule } from '../shared/api/rules.ts';
 import { DecidedBy } from '../shared/decisions/decisionHistory.tsx';
 import { SEVERITY_SYMBOLS, severityWord } from '../shared/model/outcome.ts';
@@ -67,7 +68,9 @@ export function RulePanel({ rule, decider, isWanted, onDraft }: Props) {
       <p>
         {threshold === undefined
           ? text('eachMatch')
-          : text('threshold', {
+          : text(threshold.sum === undefined ? 'threshold' : 'sumThreshold', {
+              field: userText(threshold.sum ?? ''),
+              amount: formatDecimal(String(threshold.moreThan)),
               count: threshold.moreThan,
               per: text(threshold.per),
               within: formatDuration(parseDuration(threshold.within)),

@@ -6,10 +6,11 @@ import { useChannels } from '../shared/api/channels.ts';
 import { useKeys } from '../shared/api/keys.ts';
 import { usePrivateKeys } from '../shared/api/usePrivateKeys.ts';
 import { useNodes } from '../shared/api/monitoring.ts';
-import type { TraceListQuery } from '../shared/api/types.ts';
-import { shortTxId } from '../shared/model/names.ts';
+import type { TraceListQuery, TraceSummary } from '../shared/api/types.ts';
+import { commonName, shortTxId } from '../shared/model/names.ts';
 import { parseQuery } from '../shared/model/parseQuery.ts';
 import { blockPath, keyPath, keysPath, searchPath } from '../shared/model/paths.ts';
+import { withToken } from '../shared/model/query.ts';
 import { QueryError } from '../shared/parts/inlineError.tsx';
 import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { choicesOf, keyNamed, statesNamed } from './model/choices.ts';
@@ -27,8 +28,14 @@ interface Choice {
   readonly counted?: TraceListQuery;
 }
 
+interface Props {
+  readonly text: string;
+  readonly isEmpty: boolean;
+  readonly rows: readonly TraceSummary[];
+}
+
 /** Offers other interpretations of the search text: pages, and more exact searches. */
-export function Choices({ text, isEmpty }: { readonly text: string; readonly isEmpty: boolean }) {
+export function Choices({ text, isEmpty, rows }: Props) {
   const words = searchTexts.useText();
   const channels = useChannels().data?.items ?? [];
   const nodes = useNodes().data?.items ?? [];
@@ -44,7 +51,16 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
   const { blocks, nodes: fitting, organizations } = choicesOf(text, pasted, { channels, nodes });
   const meant = filtersFor(text, mspIdsOf(nodes));
   const keys = useKeyChoices(text);
+  // A client's name also finds the transactions that only mention the client in their contents.
+  const signers = [...new Set(rows.flatMap(({ creator }) => creator ?? []))].filter(
+    (id) => commonName(id).toLowerCase() === text.trim().toLowerCase(),
+  );
   const links: readonly Choice[] = [
+    ...signers.map((id) => ({
+      to: searchPath(withToken('', 'client', id)),
+      label: words('choiceSigned', { name: userText(id) }),
+      counted: { participant: id },
+    })),
     ...keys,
     ...(meant === null ? [] : [{ to: searchPath(meant), label: words('choiceSearch', { search: userText(meant) }) }]),
     // Link to single IDs only within free text, because a plain list of IDs is already a search for those transactions.

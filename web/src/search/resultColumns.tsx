@@ -1,20 +1,33 @@
 import type { TableColumnType } from 'antd';
 import { Link } from 'react-router';
+import type { ColumnCell } from '#ledger/tables/sumAnswers.ts';
 import { tracePath } from '../shared/api/client.ts';
 import type { TraceSummary } from '../shared/api/types.ts';
 import { shortTxId } from '../shared/model/names.ts';
 import { blockPath } from '../shared/model/paths.ts';
 import { formatDateTime, formatDuration, formatWhen } from '../shared/model/time.ts';
+import { userText } from '../shared/model/userText.ts';
 import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
 import { Called, Creator } from '../shared/parts/transactionCells.tsx';
+import { FieldCell } from './fieldCell.tsx';
+import { rowKey } from './model/live.ts';
 import { stageBarOf } from './model/stageBar.ts';
 import { Findings, Peers } from './resultCells.tsx';
 import { StageBarView } from './stageBarView.tsx';
 import { searchTexts } from './texts.ts';
 
+export interface AddedColumns {
+  readonly fields: readonly string[];
+  /** By the key of the row, then by field. */
+  readonly cells: ReadonlyMap<string, Readonly<Record<string, ColumnCell>> | undefined>;
+}
+
+export const ADDED_WIDTH = 160;
+
 /** The context that the cells of all rows share. */
 export interface RowContext {
   readonly now: number;
+  readonly added: AddedColumns;
   readonly scaleUs: number;
   /** Short names by identity ID. */
   readonly names: ReadonlyMap<string, string>;
@@ -27,13 +40,21 @@ export const linkOf = (row: TraceSummary): string =>
 const { text } = searchTexts;
 
 /** The widths fit a window of 1280 pixels. */
-export function wideColumns({ now, scaleUs, names }: RowContext): TableColumnType<TraceSummary>[] {
+export function wideColumns({ now, scaleUs, names, added }: RowContext): TableColumnType<TraceSummary>[] {
   return [
     { title: text('result'), key: 'outcome', width: 220, render: (_, row) => <OutcomeTag of={row} /> },
     { title: text('when'), key: 'startedAt', width: 124, render: (_, row) => <When row={row} now={now} /> },
     { title: text('transaction'), key: 'tx', width: 114, render: (_, row) => <TxLink row={row} /> },
     { title: text('called'), key: 'chaincode', width: 166, render: (_, row) => <Called row={row} /> },
     { title: text('who'), key: 'who', width: 110, render: (_, row) => <Creator row={row} names={names} /> },
+    ...added.fields.map(
+      (name): TableColumnType<TraceSummary> => ({
+        title: userText(name),
+        key: `field ${name}`,
+        width: ADDED_WIDTH,
+        render: (_, row) => <FieldCell cell={added.cells.get(rowKey(row))?.[name]} />,
+      }),
+    ),
     {
       title: text('block'),
       key: 'block',
@@ -59,7 +80,7 @@ export function wideColumns({ now, scaleUs, names }: RowContext): TableColumnTyp
 }
 
 /** One column for a phone. */
-export function narrowColumns({ now, names }: RowContext): TableColumnType<TraceSummary>[] {
+export function narrowColumns({ now, names, added }: RowContext): TableColumnType<TraceSummary>[] {
   return [
     {
       title: text('transaction'),
@@ -75,6 +96,11 @@ export function narrowColumns({ now, names }: RowContext): TableColumnType<Trace
           <span>
             <TxLink row={row} /> {row.findings.length > 0 && <Findings row={row} />}
           </span>
+          {added.fields.map((name) => (
+            <span key={name}>
+              <span className="muted">{userText(name)}</span> <FieldCell cell={added.cells.get(rowKey(row))?.[name]} />
+            </span>
+          ))}
         </div>
       ),
     },

@@ -19,6 +19,8 @@ interface Props {
   readonly search: string;
   /** The listed query, with absolute times. */
   readonly conditions: TraceListQuery;
+  /** The added columns, which the files have too. */
+  readonly column: readonly string[];
   readonly sorting: Sorting;
   /** The rows of the loaded pages, and whether these are all. */
   readonly listed: { readonly count: number; readonly isExact: boolean };
@@ -27,7 +29,7 @@ interface Props {
 }
 
 /** The number of matches, and all of them as a file. */
-export function ResultsHead({ search, conditions, sorting, listed, added }: Props) {
+export function ResultsHead({ search, conditions, column, sorting, listed, added }: Props) {
   const text = searchTexts.useText();
   const counted = useTotal(conditions).data;
   const isStopped = counted?.isExact === false && counted.count < MAX_TOTAL;
@@ -60,7 +62,7 @@ export function ResultsHead({ search, conditions, sorting, listed, added }: Prop
         {(['csv', 'ndjson'] as const).map((format) => (
           <Button
             key={format}
-            href={paths.tracesFile(format, { ...conditions, ...sorting, timeZone: timeZone() })}
+            href={paths.tracesFile(format, { ...conditions, ...sorting, column, timeZone: timeZone() })}
             download
             title={text(`${format}Hint`)}
           >

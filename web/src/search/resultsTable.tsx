@@ -7,7 +7,7 @@ import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { useWidth } from '../shared/parts/useWidth.ts';
 import { rowKey } from './model/live.ts';
 import { commonScale } from './model/stageBar.ts';
-import { linkOf, narrowColumns, wideColumns } from './resultColumns.tsx';
+import { ADDED_WIDTH, type AddedColumns, linkOf, narrowColumns, wideColumns } from './resultColumns.tsx';
 import { searchTexts } from './texts.ts';
 
 export interface Sorting {
@@ -16,6 +16,7 @@ export interface Sorting {
 }
 interface Props {
   readonly rows: readonly TraceSummary[];
+  readonly added: AddedColumns;
   /** Keys of rows that arrived live. They are highlighted. */
   readonly fresh: ReadonlySet<string>;
   /** Keys of rows that no longer match the search. */
@@ -44,6 +45,7 @@ const places = new Map<string, number>();
 /** The results as one long table. Only visible rows are rendered, and the next page is loaded before the user reaches the end. */
 export function ResultsTable({
   rows,
+  added,
   fresh,
   unmatched,
   sorting,
@@ -82,7 +84,7 @@ export function ResultsTable({
   }, [short, more, loadingMore, failedMore, onMore]);
 
   const isNarrow = width > 0 && width < NARROW;
-  const context = { now, scaleUs: scale, names };
+  const context = { now, scaleUs: scale, names, added };
   const columns = isNarrow
     ? narrowColumns(context)
     : wideColumns(context).map((column) => Object.assign(column, sorterOf(column.key, sorting)));
@@ -105,7 +107,10 @@ export function ResultsTable({
         dataSource={[...rows]}
         pagination={false}
         showHeader={!isNarrow}
-        scroll={{ x: isNarrow ? width : Math.max(width, MIN_WIDTH), y: size.height }}
+        scroll={{
+          x: isNarrow ? width : Math.max(width, MIN_WIDTH + added.fields.length * ADDED_WIDTH),
+          y: size.height,
+        }}
         showSorterTooltip={false}
         rowClassName={(row) =>
           ['row', fresh.has(rowKey(row)) && 'fresh', unmatched.has(rowKey(row)) && 'unmatched']
@@ -114,7 +119,7 @@ export function ResultsTable({
         }
         onRow={(row) => ({
           onClick: (event) => {
-            if (!(event.target instanceof HTMLAnchorElement)) {
+            if (!(event.target instanceof Element && event.target.closest('a, .field-cell button, .client-id'))) {
               void navigate(linkOf(row));
             }
           },

@@ -20,6 +20,8 @@ import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { Choices } from './choices.tsx';
 import { ErrorExplanation } from './explanation.tsx';
+import { FieldChoices } from './fieldChoices.tsx';
+import { isGrouped, readFieldChoice } from './model/fieldChoice.ts';
 import { fitForAddress } from './model/errorText.ts';
 import { admit, type LiveState, NO_LIVE, receive, rowKey, settlingRange, shownRows } from './model/live.ts';
 import { missingIds } from './model/missingIds.ts';
@@ -31,6 +33,7 @@ import { ResultsTable, SORTS, type Sorting } from './resultsTable.tsx';
 import { SearchBox } from './searchBox.tsx';
 import { SearchFilters } from './searchFilters.tsx';
 import { explanationQuery, isTransaction, useMissedRows, useTraces } from './searchQueries.ts';
+import { SearchSums } from './searchSums.tsx';
 import { StoppedSearch } from './stoppedSearch.tsx';
 import { searchTexts } from './texts.ts';
 import { useSettling } from './useSettling.ts';
@@ -47,8 +50,12 @@ export function SearchPage() {
   const [put, replace] = [usePutAddress('push'), usePutAddress()];
   const navigate = useNavigate();
   const text = params.get('q') ?? '';
-  // A search by incident cannot be live, because the stream cannot select the transactions of an incident.
-  const canBeLive = tokenValue(text, 'incident') === undefined;
+  const choice = readFieldChoice(params.toString());
+  const isList = !isGrouped(choice);
+  const column = isList ? choice.column : [];
+  const hasFields = !isList || column.length > 0;
+  // The stream cannot select the transactions of an incident, and has no columns or sums.
+  const canBeLive = tokenValue(text, 'incident') === undefined && !hasFields;
   const live = canBeLive && params.get('live') === '1';
   const sort = SORTS.find((one) => one === params.get('sort')) ?? 'startedAt';
   const order = params.get('order') === 'asc' ? 'asc' : 'desc';
@@ -60,7 +67,7 @@ export function SearchPage() {
     [text, organizations],
   );
 
-  const key = [text, sort, order, timeZone()];
+  const key = [text, sort, order, timeZone(), ...column];
   const queries = useQueryClient();
   const asked = useQuery(explanationQuery(text));
   const canBeSearch = parsed.problems.length === 0 && (parsed.filter.text?.length ?? 0) <= MAX_SEARCH_TEXT;
@@ -72,8 +79,11 @@ export function SearchPage() {
     ...apiQuery(parsed, Date.now()),
     sort,
     order,
+    column,
   }));
   const listed = useMemo(() => list.data?.flatMap((page) => page.items) ?? [], [list.data]);
+  // The cells are kept apart from the rows, because an update replaces a row by one without them.
+  const cells = useMemo(() => new Map(listed.map((row) => [rowKey(row), row.columns])), [listed]);
 
   const [liveState, setLiveState] = useState<LiveState>(NO_LIVE);
   const searched = key.join(' ');
@@ -86,8 +96,8 @@ export function SearchPage() {
   const rows = useMemo(() => shownRows(liveState, listed), [liveState, listed]);
   const waiting = liveState.waiting.length;
   const empty = list.isSuccess && rows.length === 0;
-  const searchedTo = list.data?.at(-1)?.searchedTo;
-  const hasNoMatch = empty && searchedTo === undefined;
+  const searchedTo = isList ? list.data?.at(-1)?.searchedTo : undefined;
+  const hasNoMatch = isList && empty && searchedTo === undefined;
   // Missing IDs are reported only once all pages are loaded, because a later page may contain them.
   const missing = empty || !list.isSuccess || list.hasNextPage ? [] : missingIds(parsed.filter.txId, rows);
   const onScreen = useMemo(() => new Set(rows.map(rowKey)), [rows]);
@@ -171,6 +181,7 @@ export function SearchPage() {
             <span className={`live-state ${connection}`}>{words(LIVE_WORDS[connection])}</span>
           </div>
         </div>
+        {explanation === null && <FieldChoices choice={choice} conditions={conditions} />}
         {isSearch && !isValid && (
           <div role="alert">
             <ul className="problems">
@@ -181,8 +192,8 @@ export function SearchPage() {
           </div>
         )}
         {/* Hide the notices about unknown names once live rows arrive, because such a row may be the first use of a name. */}
-        {liveState.admitted.length === 0 && <NameNotices notices={list.data?.[0]?.notices} />}
-        {explanation === null && <Choices key={`choices ${text}`} text={text} isEmpty={hasNoMatch} />}
+        {isList && liveState.admitted.length === 0 && <NameNotices notices={list.data?.[0]?.notices} />}
+        {explanation === null && <Choices key={`choices ${text}`} text={text} isEmpty={hasNoMatch} rows={listed} />}
         {missing.length > 0 && (
           <p className="missing-ids">{words('missingIds', { ids: missing.map(shortTxId).join(', ') })}</p>
         )}
@@ -221,18 +232,21 @@ export function SearchPage() {
       {hasNoMatch && text !== '' && (
         <NothingFound text={text} isUnknownError={asked.isSuccess} onShowAll={() => put({ q: null })} />
       )}
-      {rows.length > 0 && conditions !== null && (
+      {!isList && conditions !== null && <SearchSums conditions={conditions} choice={choice} />}
+      {isList && rows.length > 0 && conditions !== null && (
         <ResultsHead
           search={text}
           conditions={conditions}
+          column={column}
           sorting={sorting}
           listed={{ count: listed.length, isExact: !list.hasNextPage }}
           added={liveState.admitted.length}
         />
       )}
-      {rows.length > 0 && (
+      {isList && rows.length > 0 && (
         <ResultsTable
           rows={rows}
+          added={{ fields: column, cells }}
           fresh={liveState.fresh}
           unmatched={liveState.unmatched}
           sorting={sorting}

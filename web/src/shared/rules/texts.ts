@@ -22,6 +22,22 @@ export const ruleTexts = definePageTexts('rules', {
   raise: ['Raise a finding', '何时产生问题'],
   each: ['For each transaction', '每笔交易'],
   many: ['Above a threshold', '超出阈值时'],
+  large: ['Above a sum', '总和超出时'],
+  sum: ['Sum of', '求和字段'],
+  sumHint: ['A field of the contents', '交易内容中的字段'],
+  sumThreshold: [
+    'A sum of {field} above {amount} by {per} within {within}, in transactions that match',
+    '{per}在 {within} 内 {field} 的总和超过 {amount}，且交易符合以下条件：',
+  ],
+  sumRules: [
+    'Only valid transactions count, unless the search asks for others. Each chaincode and event name has its own sum.',
+    '除非搜索条件另有指定，否则只计入有效交易。每个链码和事件名称分别求和。',
+  ],
+  findingSum: ['Sum', '总和'],
+  unsummed: [
+    'Matches with a value that was not added, because it is missing, masked, cut, negative or not a number: {count}.',
+    '因字段缺失、已脱敏、已截断、为负数或不是数字而未计入总和的匹配：{count} 笔。',
+  ],
   moreThan: ['More than', '超过'],
   within: ['Within', '时间窗口'],
   per: ['By', '发起方'],

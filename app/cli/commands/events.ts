@@ -1,0 +1,109 @@
+import { once } from 'node:events';
+import { type Command, Option } from 'commander';
+import { shortened, terminalJson, terminalTexts } from '#base/terminalText.ts';
+import { payloadText } from '#ledger/tables/emittedEvent.ts';
+import type { EmittedEvent } from '#ledger/tables/sumAnswers.ts';
+import { EVENT_CSV_HEADING, eventCsvRow } from '#ledger/tables/sumsCsv.ts';
+import { allEvents, countEvents } from '#server/sums/readEvents.ts';
+import { searchNotices } from '#server/sums/searchNotices.ts';
+import { uncheckedSource } from '#server/traces/columns.ts';
+import { readTraceQuery } from '#server/traces/traceConditions.ts';
+import { knownOrganizations } from '#server/traces/writtenNames.ts';
+import { withOptionNames } from '#trace/texts/optionNames.ts';
+import { addOptions, optionsOf, STORE_OPTIONS, wholeNumber } from '../commandOptions.ts';
+import { withStore } from '../refreshedStore.ts';
+import { SearchCommand } from '../searchArguments.ts';
+import { printSums, sumNotes } from '../sumsDrawing.ts';
+import { textTable } from '../textTable.ts';
+
+const HEADINGS = ['BLOCK', 'STARTED (UTC)', 'TRANSACTION', 'CHAINCODE', 'EVENT', 'PAYLOAD'];
+const USUAL_LIMIT = 50;
+const LONGEST_PAYLOAD = 120;
+const NO_CONTENTS =
+  'Note: events are part of the contents of transactions, and none are stored. Collect them with --contents CHAINCODE.';
+
+export function eventsCommand(): Command {
+  const command = new SearchCommand('events')
+    .description('List and count the events that chaincodes emitted, newest first')
+    .option('--json', 'print one JSON object per line')
+    .addOption(new Option('--csv', 'print a table for spreadsheets, with times in UTC').conflicts('json'))
+    .option('--counts', 'print only the counts by chaincode and name')
+    .option(
+      '--limit <n>',
+      `maximum number of events (default: ${USUAL_LIMIT}, or all with --json and --csv)`,
+      wholeNumber(1, 100_000),
+    )
+    .addSearch();
+  return addOptions(command, STORE_OPTIONS)
+    .addHelpText(
+      'after',
+      `
+Examples:
+  ftl events
+  ftl events --counts
+  ftl events event:Transfer since:30d --csv > events.csv
+
+The search is that of \`ftl traces\`. An invalid transaction emits no event, and is not listed.
+
+Exit status: 0, even if there are no events; 1 for an invalid filter.`,
+    )
+    .action(async () => {
+      const {
+        json,
+        csv,
+        counts: isOnlyCounts,
+        limit = json || csv ? Infinity : USUAL_LIMIT,
+      } = command.opts<{ json?: true; csv?: true; counts?: true; limit?: number }>();
+      // The search is parsed before the store is opened, so that a mistake is reported at once.
+      command.readSearch();
+      await withStore(optionsOf(command, STORE_OPTIONS).options, async (store) => {
+        const source = uncheckedSource(store);
+        const asked = await readTraceQuery(store, command.readSearch(await knownOrganizations(store)), {
+          search: async (_, named) => ({ ...named, withContents: true }),
+        });
+        const counts = await countEvents(source, asked);
+        const notes = [
+          command.issueText(await searchNotices(source, asked, counts), 'Note'),
+          (await store.hasContents()) ? '' : withOptionNames(NO_CONTENTS),
+        ];
+        process.stderr.write(notes.map((note) => note && `${note}\n`).join(''));
+        const events = newest(allEvents(source, asked), limit);
+        if (isOnlyCounts) {
+          printSums(counts, json ? 'json' : csv ? 'csv' : 'line', true);
+        } else if (json || csv) {
+          process.stdout.write(csv ? EVENT_CSV_HEADING : '');
+          for await (const event of events) {
+            const line = csv ? eventCsvRow(terminalTexts(event), counts.omissions) : `${terminalJson(event)}\n`;
+            if (!process.stdout.write(line)) {
+              await once(process.stdout, 'drain');
+            }
+          }
+          process.stderr.write(sumNotes(counts, true));
+        } else {
+          const rows = await Array.fromAsync(events, cellsOf);
+          process.stdout.write(rows.length === 0 ? '' : `${textTable([HEADINGS, ...terminalTexts(rows)])}\n`);
+          printSums(counts, 'line', true);
+        }
+      });
+    });
+}
+
+async function* newest(events: AsyncIterable<EmittedEvent>, limit: number): AsyncGenerator<EmittedEvent> {
+  let count = 0;
+  for await (const event of events) {
+    if (++count > limit) {
+      process.stderr.write(`Note: more events match than the newest ${limit}. Raise --limit, or add filters.\n`);
+      return;
+    }
+    yield event;
+  }
+}
+
+const cellsOf = (event: EmittedEvent): string[] => [
+  String(event.block),
+  event.time.slice(0, 19).replace('T', ' '),
+  event.txId.slice(0, 8),
+  event.chaincode,
+  event.name,
+  shortened(payloadText(event), LONGEST_PAYLOAD),
+];

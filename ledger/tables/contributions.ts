@@ -1,0 +1,103 @@
+import { getOrMake } from '#base/getOrMake.ts';
+import type { Occurrence } from './contentFields.ts';
+import { add, type Decimal, parseDecimal } from './decimal.ts';
+import type { OmissionKind } from './omission.ts';
+import type { SumScope } from './sumAnswers.ts';
+import { isOfContents, type Transaction, transactionField } from './transactionFields.ts';
+
+export interface Grouping {
+  readonly groupBy: readonly string[];
+  readonly sum: string | null;
+}
+
+/** What one transaction adds to one group. */
+export interface Contribution {
+  readonly scope: SumScope;
+  readonly values: readonly (string | null)[];
+  readonly amount: Decimal | null;
+}
+
+export const fieldsOf = ({ groupBy, sum }: Grouping): string[] => [...groupBy, ...(sum === null ? [] : [sum])];
+
+const EVERYWHERE: SumScope = { channel: null, chaincode: null, function: null, event: null, field: null };
+
+/** Returns what a transaction adds to each of its groups, and why that may be incomplete. */
+export function contributionsOf(
+  transaction: Transaction,
+  { groupBy, sum }: Grouping,
+): { readonly items: Contribution[]; readonly omitted: ReadonlySet<OmissionKind> } {
+  const grouped = groupBy.map((name) => transactionField(transaction, name));
+  const ofContents = grouped.filter((_, n) => isOfContents(groupBy[n] as string));
+  const summed = sum === null ? null : transactionField(transaction, sum);
+  // The leading field decides how many rows the transaction has. Each row takes the other fields from its own write or element.
+  const leading = summed ?? ofContents.toSorted((a, b) => b.found.length - a.found.length)[0];
+  const relevant = summed?.found.length === 0 ? [summed] : [summed, ...grouped];
+  const omitted = new Set(relevant.flatMap((field) => field?.omitted ?? []));
+  if (leading === undefined) {
+    const { channel, chaincode } = transaction.trace;
+    const scope = groupBy.includes('function') ? { ...EVERYWHERE, channel, chaincode } : EVERYWHERE;
+    return { items: [{ scope, values: grouped.map(({ found }) => found[0]?.text ?? null), amount: null }], omitted };
+  }
+  const lookups = grouped.map(({ found }) => textsBeside(found));
+  const groupPaths = ofContents.flatMap(({ found }) => found.at(-1)?.path ?? []);
+  const items = new Map<string, Contribution>();
+  for (const row of leading.found) {
+    const amount = summed && parseDecimal(row.text);
+    if (summed !== null && amount === null) {
+      omitted.add('unreadable');
+      continue;
+    }
+    const texts = lookups.map((lookup, n) => (grouped[n] === leading ? [row.text] : lookup(row)));
+    if (texts.some(({ length }) => length > 1)) {
+      omitted.add('unreadable');
+    }
+    const values = texts.map(([text = null, other]) => (other === undefined ? text : null));
+    const scope = scopeOf(transaction, row, summed === null ? null : groupPaths);
+    const id = JSON.stringify([scope, values]);
+    items.set(id, { scope, values, amount: amount && add(items.get(id)?.amount ?? '0', amount) });
+  }
+  return { items: [...items.values()], omitted };
+}
+
+/** @param groupPaths null if nothing is summed. Counts of transactions may span functions and events. */
+function scopeOf({ trace, contents }: Transaction, row: Occurrence, groupPaths: readonly string[] | null): SumScope {
+  const paths = groupPaths === null ? [] : [row.path, ...groupPaths];
+  return {
+    channel: trace.channel,
+    chaincode: row.namespace ?? trace.chaincode,
+    function: /^(?:arg|response)/.test(paths[0] ?? '') ? trace.function : null,
+    event: paths.some((path) => path.startsWith('event.')) ? (contents?.event?.name ?? null) : null,
+    field: paths[0] ?? null,
+  };
+}
+
+/**
+ * Returns a function that finds the texts of a field that belong to another field's value. These are the texts in the innermost write or
+ * element that both fields share. It returns at most two, which is enough to know that the field is ambiguous.
+ */
+function textsBeside(occurrences: readonly Occurrence[]): (other: Occurrence) => readonly string[] {
+  const texts = new Map<string, string[]>();
+  for (const one of occurrences) {
+    for (const container of containersOf(one)) {
+      const known = getOrMake(texts, container, () => []);
+      if (known.length < 2 && !known.includes(one.text)) {
+        known.push(one.text);
+      }
+    }
+  }
+  const shapes = new Set([...texts.keys()].map(shapeOf));
+  return (other) => texts.get(containersOf(other).findLast((one) => shapes.has(shapeOf(one))) ?? '') ?? [];
+}
+
+/** This is above the depth to which JSON is read. The limit is needed because the name of a field can contain brackets too. */
+const MAX_CONTAINERS = 20;
+
+/** For `write[1].items[2].price`, these are the transaction (empty), `write[1]` and `write[1].items[2]`. */
+const containersOf = ({ place }: Occurrence): string[] => [
+  '',
+  ...Array.from(place.matchAll(/^\w+\.|\[\d+\]/g).take(MAX_CONTAINERS), ({ index, 0: found }) =>
+    place.slice(0, index + found.length),
+  ),
+];
+
+const shapeOf = (container: string): string => container.replaceAll(/\[\d+\]/g, '[]');

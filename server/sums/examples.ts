@@ -1,0 +1,38 @@
+import type { EmittedEvent, Sums } from '#ledger/tables/sumAnswers.ts';
+import { SUMMARY_EXAMPLE } from '../traces/examples.ts';
+
+const { channel, txId, creator } = SUMMARY_EXAMPLE;
+
+export const SUMS_EXAMPLE: Sums = {
+  groupBy: ['event.Owner'],
+  sum: 'event.Value',
+  tables: [
+    {
+      channel,
+      chaincode: 'basic',
+      function: null,
+      event: 'CreateAsset',
+      field: 'event.Value',
+      groups: [{ values: [{ text: 'Zoe' }], count: 2, sum: '1300.5' }],
+      moreGroups: 0,
+    },
+  ],
+  isValidOnly: true,
+  counted: 2,
+  notValid: 1,
+  withoutField: 0,
+  omissions: [],
+};
+
+export const EVENT_EXAMPLE: EmittedEvent = {
+  channel,
+  chaincode: 'basic',
+  name: 'CreateAsset',
+  txId,
+  block: 7,
+  time: '2026-11-21T08:12:05.310000Z',
+  creator,
+  payload: { form: 'json', text: '{"Owner":"Zoe"}', size: 15 },
+  fields: [{ name: 'Owner', text: 'Zoe' }],
+  moreFields: 0,
+};

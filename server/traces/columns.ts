@@ -1,0 +1,86 @@
+import { accountNamesOf } from '#ledger/names/accountNames.ts';
+import { cellTexts, columnCell } from '#ledger/tables/columnCells.ts';
+import { isOfContents, joinContents, type Transaction } from '#ledger/tables/transactionFields.ts';
+import type { UserStore } from '#store/traceStore.ts';
+import { readFieldMatch } from '#trace/search/contentsMatch.ts';
+import type { TraceSummary } from '#trace/trace.ts';
+import { csvRow } from '#trace/traceCsv.ts';
+import type { ContentsAccess } from '../contents/contentsAccess.ts';
+import type { InputIssue } from '../http/parseInput.ts';
+import { contentsObstacles } from './contentsNotices.ts';
+import type { ListedTrace } from './schemas.ts';
+
+/** What a request or a command reads fields from. */
+export interface FieldSource {
+  readonly store: UserStore;
+  readonly contents: Pick<ContentsAccess, 'isAllowed' | 'read' | 'noteShown'>;
+}
+
+/** Checks no right, so a request must never use it. A command may, because a user who can open the store can read its contents anyway. */
+export const uncheckedSource = (store: UserStore): FieldSource => ({
+  store,
+  contents: { isAllowed: true, read: (all, keys) => all.contents(keys), noteShown: () => undefined },
+});
+
+/** One transaction can have 256 KiB of contents, so few are in memory at once. */
+const AT_ONCE = 200;
+
+/**
+ * Yields the transactions, with their contents if one of the fields needs them.
+ * @throws ApiProblem `forbidden`, even for an empty list
+ */
+export async function* transactionsOf<Summary extends TraceSummary>(
+  { store, contents }: FieldSource,
+  traces: readonly Summary[],
+  fields: readonly string[],
+): AsyncGenerator<Transaction<Summary>> {
+  const needsContents = fields.some(isOfContents);
+  if (needsContents) {
+    contents.noteShown();
+  }
+  for (let first = 0; first < traces.length; first += AT_ONCE) {
+    const part = traces.slice(first, first + AT_ONCE);
+    yield* joinContents(part, needsContents ? await contents.read(store, part) : []);
+  }
+}
+
+/** @throws ApiProblem `forbidden` */
+export async function withColumns(
+  source: FieldSource,
+  traces: readonly ListedTrace[],
+  columns: readonly string[],
+): Promise<readonly ListedTrace[]> {
+  if (columns.length === 0) {
+    return traces;
+  }
+  const names = await accountNamesOf(source.store);
+  return Array.fromAsync(transactionsOf(source, traces, columns), (one) => ({
+    ...one.trace,
+    columns: Object.fromEntries(columns.map((name) => [name, columnCell(one, name, names)])),
+  }));
+}
+
+export const csvRowWithColumns = (trace: ListedTrace, columns: readonly string[]): string =>
+  csvRow(trace, cellTexts(trace.columns, columns));
+
+/** Says which fields no contents have, because an empty column or sum would read as "it never happened". @param asked by parameter */
+export async function fieldNotices(
+  { store, contents }: FieldSource,
+  asked: Readonly<Record<string, string | readonly string[] | null | undefined>>,
+): Promise<InputIssue[]> {
+  const notices = new Map<string, InputIssue>();
+  for (const [path, names] of Object.entries(asked)) {
+    // The check is that of searches, so each name becomes a condition with an arbitrary value.
+    const field = [names ?? []]
+      .flat()
+      .filter(isOfContents)
+      .map((name) => `${name}:0`)
+      .filter(readFieldMatch);
+    for (const issue of field.length === 0
+      ? []
+      : await contentsObstacles(store, { field, withContents: true }, contents)) {
+      notices.set(issue.message, { ...issue, path });
+    }
+  }
+  return [...notices.values()];
+}
