@@ -13,7 +13,7 @@ export const shapeOf = (effects: ChaincodeEffects): string | undefined =>
 
 /** A masked field still shows the shape, so that the answer can name the mask as the reason for what it lacks. */
 function fits(mapping: ShippedMapping, effects: ChaincodeEffects): boolean {
-  const { transfers, holdings, keyShape } = mapping;
+  const { transfers, holdings, fitsKey } = mapping;
   if (transfers?.some(({ event }) => event === effects.call?.event?.name) === false) {
     return false;
   }
@@ -25,7 +25,7 @@ function fits(mapping: ShippedMapping, effects: ChaincodeEffects): boolean {
     transfers === undefined || claims === 'masked' || claims.some(({ from, to }) => from === account || to === account);
   const isHolding = ({ key, value: after, before }: ChaincodeEffects['writes'][number]) => {
     const value = after ?? before ?? null;
-    const held = keyShape?.test(key) === false ? [] : holdingsIn(mapping, effects.chaincode, key, value);
+    const held = fitsKey?.(key) === false ? [] : holdingsIn(mapping, effects.chaincode, key, value);
     return typeof held === 'string'
       ? held === 'masked' && (value?.form === 'json' || holdings?.objectType !== undefined)
       : held.some(({ account }) => isParty(account));

@@ -1,6 +1,6 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { type ContentField, flatten } from '#trace/contents/flatten.ts';
-import { isCutKey, keyLabel, type KeyParts, keyParts, unescapedKey } from '#trace/keys/keyParts.ts';
+import { compositeKey, isCutKey, keyLabel, type KeyParts, keyParts, unescapedKey } from '#trace/keys/keyParts.ts';
 import type { ContentValue, RecordedContents } from '#trace/record/contents.ts';
 import type { Field, KeyChoice } from './mapping.ts';
 
@@ -30,6 +30,9 @@ export type Unread = 'masked' | 'cut' | 'unreadable';
 /** Languages spell the same name as `tokenId`, `TokenID` and `token_id`. */
 export const plainName = (name: string): string => name.toLowerCase().replaceAll('_', '');
 
+/** Peers write this key for a chaincode that requires `Init`. Its value is a version, which can look like a balance. */
+const INITIALIZED = String.raw`\u0000\u{10ffff}initialized`;
+
 /** Null if the rule does not apply to the key. */
 export function chosenKey({ objectType, prefix = '', except }: KeyChoice, key: string): ChosenKey | null {
   const parts = keyParts(key);
@@ -37,8 +40,9 @@ export function chosenKey({ objectType, prefix = '', except }: KeyChoice, key: s
   // A composite key that was cut has no parts, so it may be of any type.
   const isCut = isCutKey(key);
   const isChosen =
+    key !== INITIALIZED &&
     key.startsWith(prefix) &&
-    (objectType === undefined || isCut || objectType === (parts?.objectType ?? '')) &&
+    (objectType === undefined || isCut || plainName(objectType) === plainName(parts?.objectType ?? '')) &&
     !except?.some((one) => plainName(one) === name);
   return isChosen ? { text: key.slice(prefix.length), parts, isCut } : null;
 }
@@ -64,6 +68,8 @@ function readOne(name: string, { chaincode, call, key, value }: FieldSource): re
       const text = path === '' ? key && keyLabel(key.text) : key?.parts?.attributes[Number(path) - 1];
       return key?.isCut ? 'cut' : text === undefined ? 'unreadable' : [unescapedKey(text)];
     }
+    case 'item':
+      return key?.parts ? itemOf(key.parts, value) : readOne('key', { chaincode, ...(key && { key }) });
     case 'value':
       return inValue(value, path);
     case 'event':
@@ -71,6 +77,17 @@ function readOne(name: string, { chaincode, call, key, value }: FieldSource): re
     default:
       return inValue(call?.arguments?.[Number(root.slice('arg'.length)) - 1], path);
   }
+}
+
+/** Chaincodes put an item's status or owner into its key to query by them. The item stays the same when they change. */
+function itemOf({ objectType, attributes }: KeyParts, value: ContentValue | undefined): readonly string[] | Unread {
+  const fields = ['status', 'state', 'owner'].map((name) => inValue(value, name));
+  if (attributes.length > 1 && fields.includes('masked')) {
+    return 'masked';
+  }
+  const changing = new Set(fields.flatMap((texts) => (typeof texts === 'string' ? [] : texts)));
+  const lasting = attributes.filter((attribute) => !changing.has(unescapedKey(attribute)));
+  return [unescapedKey(keyLabel(compositeKey(objectType, lasting.length > 0 ? lasting : attributes)))];
 }
 
 /** A mapping reads several fields of each value. */

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { ASSET_KINDS, type AssetKind } from './answers.ts';
 import { SHIPPED_NAMES } from './shippedNames.ts';
 
-const OF_KEY = String.raw`chaincode|key(?:\.[1-9]\d?)?|value(?:\..+)?`;
+const OF_KEY = String.raw`chaincode|item|key(?:\.[1-9]\d?)?|value(?:\..+)?`;
 const OF_CALL = String.raw`(?:event|arg[1-9]\d?)(?:\..+)?`;
 const KEY_FORMS = 'key, key.1 for the first attribute of a composite key, value, or value.FIELD';
 
@@ -75,7 +75,7 @@ export const AssetEntry = Entry.superRefine((entry, context) => {
 
 /** Whether a rule reads written keys. It then gives a transfer for each key that a transaction creates. */
 export const readsKeys = ({ from, to, asset, amount }: TransferRule): boolean =>
-  [from, to, asset, amount].flat().some((name) => name?.startsWith('key') || name?.startsWith('value'));
+  [from, to, asset, amount].flat().some((name) => /^(?:item|key|value)/.test(name ?? ''));
 
 function* mistakesIn(entry: AssetEntry): Generator<readonly [message: string, ...path: (string | number)[]]> {
   const { use, kind, transfers = [], holdings, nobody } = entry;

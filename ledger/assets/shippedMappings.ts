@@ -1,9 +1,11 @@
+import { readClientId } from '#trace/clientIds/clientId.ts';
+import { keyParts, unescapedKey } from '#trace/keys/keyParts.ts';
 import type { Mapping } from './mapping.ts';
 import { SHIPPED_NAMES, type ShippedName } from './shippedNames.ts';
 
 export interface ShippedMapping extends Mapping {
-  /** The form that a key must have for FTL to choose the mapping by itself, if its fields alone are too common. */
-  readonly keyShape?: RegExp;
+  /** Whether a key lets FTL choose the mapping by itself. Needed if the mapping's fields alone are too common. */
+  readonly fitsKey?: (key: string) => boolean;
 }
 
 const PARTIES = { from: 'event.from', to: 'event.to' };
@@ -38,7 +40,7 @@ const RULES: Readonly<Record<ShippedName, Omit<ShippedMapping, 'name'>>> = {
     transfers: [PAYMENT],
     holdings: { objectType: 'balance', account: 'key.1', amount: 'value' },
     // A second attribute may be a currency.
-    keyShape: /^(?:\\u0000(?:(?!\\u0000).)*){3}$/s,
+    fitsKey: (key) => keyParts(key)?.attributes.length === 1,
   },
   'erc-20-simple-keys': {
     kind: 'balances',
@@ -54,7 +56,19 @@ const RULES: Readonly<Record<ShippedName, Omit<ShippedMapping, 'name'>>> = {
   fabcoin: {
     kind: 'coins',
     holdings: { account: 'value.owner', asset: 'value.label', amount: 'value.amount' },
-    keyShape: /^[\da-f]{64}\.\d+$/,
+    fitsKey: (key) => /^[\da-f]{64}\.\d+$/.test(key),
+  },
+  'balance-key': {
+    kind: 'balances',
+    holdings: { objectType: 'balance', account: ['key.2', 'key.1'], amount: 'value' },
+    fitsKey(key) {
+      // The key may name the client's organisation, but any other further attribute may be a currency.
+      const [first = '', second, third] = keyParts(key)?.attributes ?? [];
+      return (
+        second === undefined ||
+        (third === undefined && first.endsWith('MSP') && readClientId(unescapedKey(second)) !== null)
+      );
+    },
   },
   'balance-field': {
     kind: 'balances',
@@ -68,7 +82,7 @@ const RULES: Readonly<Record<ShippedName, Omit<ShippedMapping, 'name'>>> = {
     kind: 'items',
     holdings: {
       account: ['owner', 'ownerOrg', 'ownerId', 'ownerName', 'currentOwner', 'owner.id'].map((name) => `value.${name}`),
-      asset: 'key',
+      asset: 'item',
     },
   },
 };

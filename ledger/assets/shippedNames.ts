@@ -6,6 +6,7 @@ export const SHIPPED_NAMES = [
   'erc-20-simple-keys',
   'utxo',
   'fabcoin',
+  'balance-key',
   'balance-field',
   'transfer-events',
   'owner-field',

@@ -27,15 +27,13 @@ export function listHolders(selection: Selection, { sort = 'amount', limit = 50,
     WHERE book = ? AND asset ${only === undefined ? '>=' : '='} ? AND ${sort} <> '0'
     ORDER BY asset, ${largestFirst(sort)}, account LIMIT ? OFFSET ?`;
   const rows = book.db.all(sql, end, book.id, only ?? first, limit + 1, skipped) as [string, number, ...Totals][];
-  const items = rows
-    .slice(0, limit)
-    .map(([asset, row, amount, paid, received]) => ({
-      account: selection.account(row),
-      asset,
-      amount,
-      paid,
-      received,
-    }));
+  const items = rows.slice(0, limit).map(([asset, row, amount, paid, received]) => ({
+    account: selection.account(row),
+    asset,
+    amount,
+    paid,
+    received,
+  }));
   const following = rows[limit]?.[0];
   const passed = items.filter(({ asset }) => asset === following).length + (following === first ? skipped : 0);
   const next = following === undefined ? null : writeCursor([selection.lastBlock, following, passed]);
