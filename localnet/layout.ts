@@ -93,7 +93,7 @@ export interface ChaincodeLayout<P = number> {
   /** Null for a sample chaincode. */
   readonly path: string | null;
   /** Absent for the sample `assets`. */
-  readonly sample?: 'fabcoin' | undefined;
+  readonly sample?: Exclude<Sample, 'assets'> | undefined;
   readonly run: 'service' | 'peer';
   /** Port of the chaincode service; null if the peers start the chaincode. */
   readonly port: P | null;
@@ -216,7 +216,7 @@ function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
       initRequired: one.initRequired ?? false,
       endorsementPlugin: one.endorsementPlugin ?? 'escc',
       validationPlugin: one.validationPlugin ?? (isFabcoin ? FABCOIN_PLUGIN : 'vscc'),
-      collections: one.collections ?? (one.path === undefined && !isFabcoin ? null : []),
+      collections: one.collections ?? (one.path === undefined && one.sample === undefined ? null : []),
     };
   });
   return { organizations, removedOrderers: input.removedOrderers ?? [], channels, chaincodes };

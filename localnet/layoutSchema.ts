@@ -164,7 +164,7 @@ const chaincode = z.strictObject({
   /** Folder of a Node or Java chaincode, or a Go module. Default: the sample chaincode. */
   path: z.string().optional(),
   /** Selects a sample other than `assets`. Use it instead of a `path`. */
-  sample: z.literal('fabcoin').optional(),
+  sample: z.enum(['fabcoin', 'token']).optional(),
   /** `service`: FTL starts the chaincode as a service. `peer`: each peer starts it from the installed package. */
   run: z.enum(['service', 'peer']).optional(),
   port,
@@ -191,12 +191,16 @@ export const layoutSchema = z.strictObject({
   channels: z.array(channel).min(1).optional(),
   chaincodes: z
     .array(
-      chaincode.refine(
-        (one) =>
-          one.sample === undefined ||
-          ((one.path ?? one.initRequired ?? false) === false && (one.validationPlugin ?? one.sample) === one.sample),
-        { error: 'the sample fabcoin allows no path, no initRequired and no other validationPlugin' },
-      ),
+      chaincode
+        .refine(
+          (one) =>
+            one.sample !== 'fabcoin' ||
+            ((one.path ?? one.initRequired ?? false) === false && (one.validationPlugin ?? one.sample) === one.sample),
+          { error: 'the sample fabcoin allows no path, no initRequired and no other validationPlugin' },
+        )
+        .refine((one) => one.sample !== 'token' || (one.path ?? one.initRequired ?? false) === false, {
+          error: 'the sample token allows no path and no initRequired',
+        }),
     )
     .optional(),
 });

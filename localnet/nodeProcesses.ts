@@ -22,8 +22,13 @@ export interface NodeCommands {
 /** The folder of the sample chaincode. */
 export const SAMPLE_FOLDER = fileURLToPath(new URL('sample', import.meta.url));
 
-export const sampleFolderOf = ({ sample }: ChaincodeLayout): string =>
-  sample === 'fabcoin' ? FABCOIN_CHAINCODE : SAMPLE_FOLDER;
+const SAMPLE_FOLDERS = {
+  assets: SAMPLE_FOLDER,
+  fabcoin: FABCOIN_CHAINCODE,
+  token: fileURLToPath(new URL('token/chaincode', import.meta.url)),
+};
+
+export const sampleFolderOf = ({ sample = 'assets' }: ChaincodeLayout): string => SAMPLE_FOLDERS[sample];
 
 const CHAINCODE_PRELOAD = new URL('./chaincodePreload.ts', import.meta.url).href;
 

@@ -3,7 +3,7 @@ import { stringify } from 'yaml';
 import { layoutInput, readLayout } from './layout.ts';
 import { mixFor } from './load/mix.ts';
 import { layoutWith } from './ports.ts';
-import { namedBy } from './samples.ts';
+import { hasWorkload, namedBy } from './samples.ts';
 
 const withFabcoin = (text: string) => layoutWith(readLayout(text, true, 'fabcoin'), ({ number }) => number);
 
@@ -30,6 +30,16 @@ it("adds Fabcoin to a layout's chaincodes unless it is already listed, and keeps
 
 it.each(['path: x', 'initRequired: true', 'validationPlugin: vscc'])('rejects the sample fabcoin with %s', (key) => {
   expect(() => readLayout(`chaincodes: [{ name: cash, sample: fabcoin, ${key} }]`)).toThrow(/fabcoin allows no/);
+});
+
+it('adds the token beside the sample that loads call, and keeps it after saving', () => {
+  const layout = layoutWith(readLayout('', true, 'token'), ({ number }) => number);
+  expect(layout.chaincodes.map((one) => [one.name, hasWorkload(one)])).toEqual([
+    ['assets', true],
+    ['token', false],
+  ]);
+  expect(layoutWith(readLayout(stringify(layoutInput(layout))), ({ number }) => number)).toEqual(layout);
+  expect(() => readLayout('chaincodes: [{ name: cash, sample: token, path: x }]')).toThrow(/token allows no path/);
 });
 
 it('finds the organisations that a policy names, and returns all organisations for an implicit meta policy', () => {

@@ -2,7 +2,7 @@ import { BANKS_POLICY } from '#localnet/fabcoin/chaincode/rules.ts';
 import type { ChaincodeInput } from './layoutSchema.ts';
 
 /** The chaincodes that come with FTL. */
-export const SAMPLES = ['assets', 'fabcoin'] as const;
+export const SAMPLES = ['assets', 'fabcoin', 'token'] as const;
 export type Sample = (typeof SAMPLES)[number];
 
 /** The name of Fabcoin's validation plugin in definitions and in `core.yaml`. */
@@ -16,11 +16,17 @@ export function sampleOf(chaincode: {
   return (chaincode.path ?? null) === null ? (chaincode.sample ?? 'assets') : null;
 }
 
-/** The chaincodes of a layout, plus the sample that the user requests. A layout without chaincodes gets only a sample. */
+/** Whether a load knows the functions of this chaincode. */
+export const hasWorkload = (chaincode: Parameters<typeof sampleOf>[0]): boolean =>
+  sampleOf(chaincode) !== null && chaincode.sample !== 'token';
+
+/** The chaincodes of a layout, plus the sample that the user requests. A layout without chaincodes gets only samples. */
 export function withSample(listed: readonly ChaincodeInput[] | undefined, asked?: Sample): readonly ChaincodeInput[] {
-  const added: ChaincodeInput = asked === 'fabcoin' ? { name: 'fabcoin', sample: 'fabcoin' } : { name: 'assets' };
+  const added: ChaincodeInput =
+    asked === undefined || asked === 'assets' ? { name: 'assets' } : { name: asked, sample: asked };
   if (listed === undefined) {
-    return [added];
+    // `ftl network load` cannot call the token, so the token does not replace `assets`.
+    return asked === 'token' ? [{ name: 'assets' }, added] : [added];
   }
   return asked === undefined || listed.some((one) => sampleOf(one) === asked) ? listed : [...listed, added];
 }

@@ -18,7 +18,7 @@ import type { NodeCommands } from './nodeProcesses.ts';
 import { servingOrderers } from './orderers.ts';
 import { HOST } from './ports.ts';
 import { stopProcess } from './processes.ts';
-import { ASK_MS, GRACE_MS, nodePlans, packageAll, type StartContext, startNodes } from './startNodes.ts';
+import { ASK_MS, GRACE_MS, nodePlans, packageAll, type Packages, type StartContext, startNodes } from './startNodes.ts';
 import { publishRevocations } from './users/publishRevocations.ts';
 
 export interface UpOptions {
@@ -53,10 +53,7 @@ export async function upNetwork(options: UpOptions, modules: UpModules, signal: 
     await joinAll(context);
     await awaitKafka(context);
     const changed = await completeOrdererChange(context);
-    for (const [chaincode, packaged] of packages) {
-      onProgress(`deploying chaincode ${chaincode.name}`);
-      await deployChaincode(chaincode, packaged, connections, signal);
-    }
+    await deployAll(packages, context);
     const unfinished = layout.organizations.find(({ joining }) => joining);
     const after =
       unfinished === undefined ? (changed ?? layout) : await joinOrganization(unfinished, packages, context);
@@ -73,6 +70,20 @@ export async function upNetwork(options: UpOptions, modules: UpModules, signal: 
     onProgress('ready');
     return after;
   });
+}
+
+/** Deploys the chaincodes in their order. The token is deployed beside them, so that the demonstration does not wait for more blocks. */
+async function deployAll(packages: Packages, { connections, onProgress, signal }: StartContext): Promise<void> {
+  const queues = Map.groupBy(packages, ([{ sample }]) => sample === 'token');
+  const deployments = Array.from(queues.values(), async (queue) => {
+    for (const [chaincode, packaged] of queue) {
+      onProgress(`deploying chaincode ${chaincode.name}`);
+      await deployChaincode(chaincode, packaged, connections, signal);
+    }
+  });
+  // A failure closes the connections, so it is reported only after both deployments have ended.
+  await Promise.allSettled(deployments);
+  await Promise.all(deployments);
 }
 
 /** Only `create` writes genesis blocks, but users may add channels to `network.yaml`. @throws NetworkError `not_found` */

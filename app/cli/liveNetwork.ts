@@ -5,6 +5,8 @@ import type { Layout } from '#localnet/layout.ts';
 import { mixFor } from '#localnet/load/mix.ts';
 import { networkLoad } from '#localnet/load/networkLoad.ts';
 import type { NetworkFolder } from '#localnet/networkFolder.ts';
+import { hasWorkload } from '#localnet/samples.ts';
+import { runTokenTraffic } from '#localnet/token/tokenTraffic.ts';
 import { upNetwork } from '#localnet/upNetwork.ts';
 import { NODE_COMMANDS } from './localnet/nodeCommands.ts';
 
@@ -48,18 +50,22 @@ export async function runLiveNetwork(
 }
 
 async function keepBusy(folder: NetworkFolder, layout: Layout, signal: AbortSignal): Promise<void> {
-  const [channel] = layout.channels;
-  const sample = layout.chaincodes.find(
-    ({ path, channels }) => path === null && channels.includes(channel?.name ?? ''),
-  );
-  if (channel === undefined || sample === undefined) {
-    return aborted(signal);
-  }
+  const channelId = layout.channels[0]?.name ?? '';
+  const chaincodes = layout.chaincodes.filter(({ channels }) => channels.includes(channelId));
+  const sample = chaincodes.find((one) => hasWorkload(one));
+  const token = chaincodes.find((one) => one.sample === 'token');
   const connections = new NetworkConnections({ folder, layout }, { connect });
+  const loadEnded = new AbortController();
+  const payments =
+    token &&
+    runTokenTraffic({ channelId, chaincode: token.name }, connections, AbortSignal.any([signal, loadEnded.signal]));
   try {
+    if (sample === undefined) {
+      return await aborted(signal);
+    }
     const load = await networkLoad(
       {
-        channelId: channel.name,
+        channelId,
         chaincode: sample.name,
         mix: mixFor(sample),
         rate: GENTLE_RATE,
@@ -74,6 +80,8 @@ async function keepBusy(folder: NetworkFolder, layout: Layout, signal: AbortSign
     );
     await load.run(signal);
   } finally {
+    loadEnded.abort();
+    await payments;
     await connections.close();
   }
 }

@@ -1,4 +1,5 @@
 import { NetworkError } from '../networkError.ts';
+import type { Sample } from '../samples.ts';
 
 /** The operations of a load of the sample `assets`, with their descriptions. */
 export const OPERATIONS = {
@@ -54,7 +55,7 @@ const FABCOIN_MIX: Mix = { mint: 20, spend: 75, conflict: 3, steal: 1, overspend
  * @param text as the user wrote it (default: the usual mix)
  * @throws NetworkError `bad_layout`
  */
-export function mixFor(chaincode: { readonly sample?: 'fabcoin' | undefined } | undefined, text?: string): Mix {
+export function mixFor(chaincode: { readonly sample?: Sample | undefined } | undefined, text?: string): Mix {
   const [operations, usual] =
     chaincode?.sample === 'fabcoin' ? [FABCOIN_OPERATIONS, FABCOIN_MIX] : [OPERATIONS, DEFAULT_MIX];
   return text === undefined ? usual : parseMix(text, operations);

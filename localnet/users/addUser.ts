@@ -21,6 +21,8 @@ export interface NewUser {
   readonly organization: string | null;
   readonly role: 'client' | 'admin';
   readonly attributes: Attributes;
+  /** Defaults to the name with the organisation's domain. */
+  readonly commonName?: string;
 }
 
 /** Limits the attributes, so that the certificate stays below the largest size that nodes accept. */
@@ -58,7 +60,7 @@ export async function addUser(
   }
   const { domain } = user.organization;
   const authorities = { ca: readIssued(paths, 'ca', domain), tlsCa: readIssued(paths, 'tlsCa', domain) };
-  const identity = issueIdentity(authorities.ca, name, wanted.role, now, attributes);
+  const identity = issueIdentity(authorities.ca, wanted.commonName ?? name, wanted.role, now, attributes);
   const tls = issueTls(authorities.tlsCa, name, [], now);
   if (current !== null) {
     const kept = join(paths.folder, 'revoked', `${name}-${serialText(current.serialNumber)}`);

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { PatternList } from '#ledger/assets/answers.ts';
 import { TraceList } from '#server/traces/schemas.ts';
 import { openChromium } from '../browser/chromium.ts';
 import { openPage } from '../browser/watchedPage.ts';
@@ -23,7 +24,7 @@ const LAYOUT = `organizations:
   - { name: Orderer, domain: example.com, orderers: [{ name: orderer, port: 0, adminPort: 0, operationsPort: 0 }] }
   - { name: Org1, peers: &peers [{ port: 0, chaincodePort: 0, operationsPort: 0 }, { port: 0, chaincodePort: 0, operationsPort: 0 }] }
   - { name: Org2, peers: *peers }
-chaincodes: [{ name: assets, port: 0 }]
+chaincodes: [{ name: assets, port: 0 }, { name: token, sample: token, port: 0 }]
 `;
 
 /** Runs `ftl start` without options. */
@@ -37,6 +38,12 @@ async function start(cwd = folder) {
     async traces() {
       const answer = await fetch(`${url}/api/v1/traces?sort=startedAt&order=desc&limit=1000`);
       return TraceList.parse(await answer.json()).items;
+    },
+    /** Each pattern of the token with its payees. The list is empty until FTL has read a transfer. */
+    async patterns() {
+      const answer = await fetch(`${url}/api/v1/assets/patterns?chaincode=token`);
+      const items = PatternList.safeParse(await answer.json()).data?.items ?? [];
+      return items.map(({ kind, transfers }) => `${kind}: ${transfers.map(({ to }) => to?.identity).join(' ')}`);
     },
     stop: () => ftl.end('SIGINT'),
   };
@@ -103,8 +110,16 @@ describe('ftl start with no argument', () => {
     expect(await shownAfterSearch(ftl.url, txId)).toMatch(/assets\..*All 4 known peers committed/s);
     const traced = await runFtl(['trace', txId, '--json'], { cwd: folder });
     expect([JSON.parse(traced.stdout), traced.stderr]).toMatchObject([{ txId, code: 'VALID' }, '']);
+    await expect
+      .poll(() => ftl.patterns(), { interval: 500 })
+      .toEqual(
+        expect.arrayContaining([
+          'chain: Org2MSP/ana Org1MSP/ben Org2MSP/chen Org1MSP/dara',
+          'ring: Org2MSP/emil Org2MSP/ana Org1MSP/ben',
+        ]),
+      );
     const { nodes } = await status();
-    expect(nodes.map(({ state }) => state)).toEqual(Array.from({ length: 6 }, () => 'answers'));
+    expect(nodes.map(({ state }) => state)).toEqual(Array.from({ length: 7 }, () => 'answers'));
     before = Math.max(...heights({ nodes }));
     expect(before).toBeGreaterThan(4);
     const { status: code, stderr } = await ftl.stop();
@@ -113,7 +128,7 @@ describe('ftl start with no argument', () => {
 
   it('leaves no node running after it stops', async () => {
     const { nodes } = await status();
-    expect(nodes.map(({ state }) => state)).toEqual(Array.from({ length: 6 }, () => 'stopped'));
+    expect(nodes.map(({ state }) => state)).toEqual(Array.from({ length: 7 }, () => 'stopped'));
     const log = readFileSync(join(folder, 'ftl-data/network/nodes/orderer.example.com/log/node.log'), 'utf8');
     expect(log).toMatch(/stopping/);
   });
@@ -130,7 +145,9 @@ it('creates a missing network, and leaves no node running if it is interrupted a
   mkdirSync(empty);
   const ftl = await start(empty);
   expect(await ftl.stop()).toMatchObject({ status: 0, stderr: '' });
-  expect(ftl.printed()).toMatch(/Created a network in .*: 3 organisations, 4 peers, 1 orderer/);
+  expect(ftl.printed()).toMatch(
+    /Created a network in .*: 3 organisations, 4 peers, 1 orderer, 1 channel, 2 chaincodes/,
+  );
   const { nodes } = await status(empty);
-  expect(nodes.map(({ state }) => state)).toEqual(Array.from({ length: 6 }, () => 'stopped'));
+  expect(nodes.map(({ state }) => state)).toEqual(Array.from({ length: 7 }, () => 'stopped'));
 });

@@ -1,4 +1,5 @@
 import type { Layout } from '#localnet/layout.ts';
+import { hasWorkload } from '#localnet/samples.ts';
 
 type Chaincodes = Pick<Layout, 'chaincodes'>;
 
@@ -11,13 +12,13 @@ export function defaultChaincode(
   { chaincodes }: Chaincodes,
 ): Layout['chaincodes'][number] | undefined {
   const there = chaincodes.filter((one) => one.channels.includes(channelId));
-  return there.find(({ path }) => path === null) ?? there[0];
+  return there.find((one) => hasWorkload(one)) ?? there[0];
 }
 
 /** Returns a warning if the default chaincode is not the sample. */
 export function chaincodeWarning(channelId: string, layout: Chaincodes): string | null {
   const chaincode = defaultChaincode(channelId, layout);
-  if (chaincode === undefined || chaincode.path === null) {
+  if (chaincode === undefined || hasWorkload(chaincode)) {
     return null;
   }
   return (
