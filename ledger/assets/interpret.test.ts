@@ -29,6 +29,8 @@ function meaningOf(
 
 const coin = (owner: string, amount: number) => encodeCoin({ owner, amount, label: 'USD' }).toString();
 const key = (n: number) => coinKey('ab'.repeat(32), n);
+const account = (Balance: number, Currency: string) => ({ Balance, Currency });
+const payCall = (amount: string) => ({ function: 'Bank:pay', arguments: ['a', { IBAN: 'b' }, amount].map(madeValue) });
 
 describe('shipped mappings', () => {
   it("leaves Fabcoin's change out", () => {
@@ -53,7 +55,6 @@ describe('shipped mappings', () => {
   });
 
   it('subtracts fractions exactly, and keeps currencies apart', () => {
-    const account = (Balance: number, Currency: string) => ({ Balance, Currency });
     expect(
       meaningOf([
         ['a', account(0.3, 'EUR'), account(0.1, 'EUR')],
@@ -108,9 +109,8 @@ describe('shipped mappings', () => {
 describe('configured mappings', () => {
   it('reads arguments, and reports one that is not a number', () => {
     const entry = { transfers: [{ function: 'Pay', from: 'arg1', to: 'arg2.iban', amount: 'arg3' }] };
-    const call = (amount: string) => ({ function: 'Bank:pay', arguments: ['a', { IBAN: 'b' }, amount].map(madeValue) });
-    expect(meaningOf([], call('012.50'), entry)).toEqual(['custom', 'a>b 12.5 app']);
-    expect(meaningOf([], call('12,50'), entry)).toEqual(['custom', 'unreadable']);
+    expect(meaningOf([], payCall('012.50'), entry)).toEqual(['custom', 'a>b 12.5 app']);
+    expect(meaningOf([], payCall('12,50'), entry)).toEqual(['custom', 'unreadable']);
   });
 
   it('counts a written record only when it is created', () => {

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { AssetReader } from '#ledger/assets/assetReader.ts';
 import { CHAINCODE, MadeLedger, madeValue } from '#test/kit/ledger/madeLedger.ts';
@@ -38,14 +38,14 @@ const holdersOf = (assets: AssetReader) =>
 const isContents = ({ record }: StoredRecord) => record.ftl.contents !== undefined;
 const balance = (account: string) => compositeKey('balance', [account]);
 const coin = (owner: string, name: string) => compositeKey('utxo', [owner, name]);
+const answers = (assets: AssetReader | null) =>
+  assets && [assets.overview({}), assets.transfers({}), assets.holders({})];
 
 describe('an index that follows its store', () => {
   it('equals a new index at each step, in whatever order blocks and their contents arrive', async () => {
     const account = fc.constantFrom('0x0', 'a', 'b', 'c');
     const payments = fc.array(fc.tuple(account, account, fc.bigInt(1n, 2n ** 70n)), { minLength: 10, maxLength: 10 });
     const order = fc.shuffledSubarray([0, 1, 2, 3, 4, 5, 6, 7, 8, 9], { minLength: 10 });
-    const answers = (assets: AssetReader | null) =>
-      assets && [assets.overview({}), assets.transfers({}), assets.holders({})];
     const property = fc.asyncProperty(payments, order, async (paid, arrivals) => {
       const { add, read, newIndex, made } = await setUp();
       const parts = [0, 2, 4, 6, 8]
