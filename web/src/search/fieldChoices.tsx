@@ -10,7 +10,7 @@ import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { useSession } from '../shared/session/useSession.ts';
 import { sumTexts } from '../shared/sums/texts.ts';
-import { type FieldChoice, isGrouped } from './model/fieldChoice.ts';
+import { type FieldChoice, isGrouped } from './useFieldChoice.ts';
 
 interface Props {
   readonly choice: FieldChoice;

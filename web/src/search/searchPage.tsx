@@ -21,7 +21,7 @@ import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { Choices } from './choices.tsx';
 import { ErrorExplanation } from './explanation.tsx';
 import { FieldChoices } from './fieldChoices.tsx';
-import { isGrouped, readFieldChoice } from './model/fieldChoice.ts';
+import { isGrouped, useFieldChoice } from './useFieldChoice.ts';
 import { fitForAddress } from './model/errorText.ts';
 import { admit, type LiveState, NO_LIVE, receive, rowKey, settlingRange, shownRows } from './model/live.ts';
 import { missingIds } from './model/missingIds.ts';
@@ -50,7 +50,7 @@ export function SearchPage() {
   const [put, replace] = [usePutAddress('push'), usePutAddress()];
   const navigate = useNavigate();
   const text = params.get('q') ?? '';
-  const choice = readFieldChoice(params.toString());
+  const choice = useFieldChoice();
   const isList = !isGrouped(choice);
   const column = isList ? choice.column : [];
   const hasFields = !isList || column.length > 0;

@@ -9,7 +9,7 @@ import { currentLanguage } from '../shared/i18n/i18n.ts';
 import { ErrorNotice } from '../shared/parts/states.tsx';
 import { SumTableView, tableKey } from '../shared/sums/sumTableView.tsx';
 import { sumTexts } from '../shared/sums/texts.ts';
-import type { FieldChoice } from './model/fieldChoice.ts';
+import type { FieldChoice } from './useFieldChoice.ts';
 import { NameNotices } from './nameNotices.tsx';
 
 interface Props {

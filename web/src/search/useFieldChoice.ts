@@ -1,8 +1,10 @@
+import { useSearchParams } from 'react-router';
+
 /** The fields that the address adds to a search. The names are those of the API's parameters. */
 export type FieldChoice = Readonly<Record<'column' | 'groupBy' | 'sum', readonly string[]>>;
 
-export function readFieldChoice(query: string): FieldChoice {
-  const params = new URLSearchParams(query);
+export function useFieldChoice(): FieldChoice {
+  const [params] = useSearchParams();
   const read = (name: string) =>
     [
       ...new Set(
