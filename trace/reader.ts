@@ -88,7 +88,7 @@ export interface ContentsLookup {
    * an entry for each copy. A limited reader returns only the contents of transactions that its organisations started.
    */
   contents(keys: readonly TraceKey[]): Promise<readonly Contents[]>;
-  /** Whether any contents are stored that this visibility shows. A limited reader uses its own visibility. */
+  /** Whether any contents are stored that this visibility shows. A limited reader uses its own, narrowed to the given channels. */
   hasContents(visibility?: Visibility): Promise<boolean>;
   /** What any process has changed in a channel's contents. The cost depends on the changes, not on the size of the store. */
   contentsChanges(channel: string, cursor: string | null): Promise<ContentsChanges>;

@@ -7,6 +7,7 @@ import { expectProblem } from '#test/kit/server/answers.ts';
 import { BrowserSession } from '#test/kit/server/browserSession.ts';
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { COMPLETE, sampleRecords } from '#test/kit/server/sampleRecords.ts';
+import { MadeLedger } from '#test/kit/ledger/madeLedger.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { OPERATIONS } from '../operations.ts';
 import type { EvidenceExport } from '../evidence/evidenceExport.ts';
@@ -18,9 +19,16 @@ const file = join(folder.path, 'accounts.db');
 const EVIDENCE = `/api/v1/evidence.zip?txId=${COMPLETE}`;
 /** Every operation that does not answer in JSON is an export, unless it is listed here. */
 const NOT_EXPORTS = new Set(['docs', 'live', 'metrics']);
+const QUERIES: Readonly<Record<string, string>> = {
+  exportKeyHistory: '?chaincode=basic&key=car',
+  exportState: '?chaincode=app',
+  exportTransfers: '?chaincode=app',
+  exportHolders: '?chaincode=app',
+  exportStatement: '?chaincode=app&account=ben',
+};
 const EXPORTS = [
   ...OPERATIONS.filter(({ kind, id }) => kind === 'raw' && !NOT_EXPORTS.has(id)).map(({ id, path }) =>
-    id === 'exportEvidence' ? EVIDENCE : id === 'exportKeyHistory' ? `${path}?chaincode=basic&key=car` : path,
+    id === 'exportEvidence' ? EVIDENCE : path + (QUERIES[id] ?? ''),
   ),
   `/api/v1/traces/${COMPLETE}?records=true`,
 ];
@@ -41,13 +49,18 @@ const evidence: EvidenceExport = {
 };
 
 beforeAll(async () => {
+  const token = new MadeLedger();
   server = await testServer({ access: { file, signIn: 'required', busyTimeoutMs: 10 }, evidence }, [
     ...sampleRecords(),
     ...block(1, [{ id: 'first-car', sets: [writes('car')] }], 'cars'),
+    ...token.next(token.pay('0x0', 'ben', 5n)),
   ]);
   ann = new BrowserSession(server.url);
   const code = server.firstAccountUrl?.split('=')[1];
   await ann.send('POST', 'first-account', { code, name: 'ann', password: 'kiwi garden lamp' });
+  const rights = { role: 'administrator', organizations: null, channels: null, networks: null, contents: true };
+  await ann.send('PUT', 'accounts/ann', { ...rights, isDisabled: false });
+  await ann.send('POST', 'session', { name: 'ann', password: 'kiwi garden lamp' });
 });
 afterAll(async () => {
   await server.stop();

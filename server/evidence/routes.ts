@@ -115,7 +115,7 @@ export const exportEvidence = rawOperation({
   exampleQuery: 'txId=be8ab01d',
   async handle({ query, principal, request }, context: EvidenceContext, response) {
     const { store, options, logger, contents } = context;
-    await contents.admitBlocks(store);
+    await admitBlocks(query, context);
     const evidence = admitted(principal, options);
     const topic = await topicOf(query, context);
     const { subject } = topic;
@@ -127,6 +127,8 @@ export const exportEvidence = rawOperation({
       response.status(200).attachment(name).type('application/zip').end();
       return;
     }
+    // Other exports may have begun while the ledger was read.
+    admitted(principal, options);
     running++;
     try {
       await evidence.write(await requestOf(topic, store, principal, contents), () =>
@@ -169,7 +171,7 @@ export const listMissingEvidence = jsonOperation({
   exampleQuery: 'txId=be8ab01d',
   async handle({ query, principal }, context: EvidenceContext) {
     const { store, options, contents } = context;
-    await contents.admitBlocks(store);
+    await admitBlocks(query, context);
     const evidence = admitted(principal, options);
     running++;
     try {
@@ -182,6 +184,15 @@ export const listMissingEvidence = jsonOperation({
     }
   },
 });
+
+/** A statement always needs the right to see contents, and enters the audit trail when its ledger is opened. */
+async function admitBlocks(query: z.output<typeof EvidenceQuery>, { store, contents }: EvidenceContext): Promise<void> {
+  if (query.statement === undefined) {
+    await contents.admitBlocks(store);
+  } else {
+    contents.require();
+  }
+}
 
 /** @throws ApiProblem unless this user may export, and the server can do it now */
 function admitted(principal: Principal, { evidence }: EvidenceContext['options']): EvidenceExport {

@@ -120,7 +120,10 @@ const keyCalls = (what: string): Expected => ({
   ...get(...['secret-key', 'asset1', 'item22'].map((key) => `${API}/keys/${what}?chaincode=basic&key=${key}`)),
   others: [404],
 });
-const assetCalls = (what: string, more = ''): Expected => ({ ...get(`${API}/assets/${what}?chaincode=basic${more}`), others: [403] });
+const assetCalls = (what: string, more = ''): Expected => ({
+  ...get(`${API}/assets/${what}?chaincode=basic${more}`),
+  others: [403],
+});
 const nodePaths = (what: string) =>
   [OWN_NODE, OTHER_NODE].map((node) => `${API}/nodes/Org${node.at(9)}MSP/${node}/${what}`);
 const subject = (txId: string) => ({ type: 'transaction', channel: CHANNEL, txId });

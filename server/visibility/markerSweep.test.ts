@@ -22,7 +22,10 @@ import { OPERATIONS } from '../operations.ts';
 
 const NETWORK = markedNetwork();
 const HIDDEN_CHANNEL = `${MARKERS.channel}0`;
-const WITH_ASSETS = [{ channel: HIDDEN_CHANNEL, chaincode: MARKERS.chaincode }, { channel: OPEN_CHANNEL, chaincode: 'basic' }];
+const WITH_ASSETS = [
+  { channel: HIDDEN_CHANNEL, chaincode: MARKERS.chaincode },
+  { channel: OPEN_CHANNEL, chaincode: 'basic' },
+];
 const UNLIMITED: Principal = { name: 'Ann', role: 'operator', contents: true, rawLogs: true };
 const limited = (organizations: string[] | null, channels: string[] | null): Principal => ({
   ...UNLIMITED,
@@ -155,7 +158,12 @@ async function everyCall(): Promise<Call[]> {
     const query = new URLSearchParams({ ...place, statement: PAYEE }).toString();
     all.push({ operation: 'exportEvidence', method: 'GET', path: `/api/v1/evidence.zip?${query}`, body: undefined });
   }
-  all.push({ operation: 'listAssetAccounts', method: 'GET', path: `/api/v1/assets/accounts?name=${PAYEE}`, body: undefined });
+  all.push({
+    operation: 'listAssetAccounts',
+    method: 'GET',
+    path: `/api/v1/assets/accounts?name=${PAYEE}`,
+    body: undefined,
+  });
   return [...new Map(all.map((call) => [JSON.stringify(call), call])).values()];
 }
 
@@ -281,7 +289,9 @@ it('shows an unlimited account the payers of both organisations in the answers a
   const places = Object.keys(placesOf(unlimited, ALL));
   const operations = ['listTransfers', 'exportTransfers', 'listHolders', 'getStatement', 'getFlows', 'getReport'];
   const expected = operations.flatMap((name) => [`${name} value`, `${name} org1Value`]);
-  expect([...expected, 'listAssets channel', 'listAssetAccounts channel'].filter((one) => !places.includes(one))).toEqual([]);
+  expect(
+    [...expected, 'listAssets channel', 'listAssetAccounts channel'].filter((one) => !places.includes(one)),
+  ).toEqual([]);
   const files = unlimited.filter(({ call }) => call.path.includes('statement='));
   expect(files.map(({ text }) => text.includes('closing balance'))).toEqual([true, true]);
 });

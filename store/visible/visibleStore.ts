@@ -186,8 +186,9 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
     );
   }
 
-  hasContents(): Promise<boolean> {
-    return this.#store.hasContents(this.visibility);
+  async hasContents(asked?: Visibility): Promise<boolean> {
+    const channels = asked?.channels?.filter((channel) => this.#showsChannel(channel)) ?? this.visibility.channels;
+    return channels?.length !== 0 && this.#store.hasContents({ ...this.visibility, channels });
   }
 
   async contentsChanges(channel: string, cursor: string | null): Promise<ContentsChanges> {

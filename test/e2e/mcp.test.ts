@@ -69,6 +69,20 @@ it.each([
     transport === 'stdio' ? { code: 'forbidden' } : { hasContents: false },
   );
   unused.delete('get_state');
+  // This store has no contents. server/assets/routes.test.ts checks the answers about assets.
+  const [basic, tom] = [{ chaincode: 'basic' }, { chaincode: 'basic', account: 'Tom' }];
+  for (const [name, input] of Object.entries({
+    list_assets: {},
+    get_assets: basic,
+    list_transfers: basic,
+    list_holders: basic,
+    get_statement: tom,
+    follow_money: { ...tom, direction: 'back' },
+  })) {
+    const withRight = name === 'list_assets' ? '"hasContents":false' : '--contents basic';
+    expect((await callTool(client, name, input)).text).toContain(transport === 'stdio' ? 'forbidden' : withRight);
+    unused.delete(name);
+  }
   for (const part of ['ledgers', 'leaders', 'certificates']) {
     expect((await ask('get_network', { part })).items).not.toHaveLength(0);
   }

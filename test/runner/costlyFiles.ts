@@ -98,6 +98,7 @@ export const SLOW: readonly string[] = [
   'server/access/access.test.ts',
   'server/access/openid/providerQuirks.test.ts',
   'server/advice/routes.test.ts',
+  'server/assets/routes.test.ts',
   'server/contents/endorsedValues.test.ts',
   'server/contract/routes.test.ts',
   'server/decisions/decisions.test.ts',

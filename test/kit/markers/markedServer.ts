@@ -145,7 +145,7 @@ async function addProbes(store: TraceStore): Promise<void> {
   await store.append([], new Map([[`${PROBE_PREFIX}marked`, JSON.stringify(state)]]));
 }
 
-function evidenceWithoutBlocks(folder: string): EvidenceExport {
+export function evidenceWithoutBlocks(folder: string): EvidenceExport {
   const modules = { blocks: NO_BLOCKS, records: 'there are none', exporter: ownExporter(join(folder, 'key.pem')) };
   return {
     async write({ store, ...request }, output) {

@@ -16,6 +16,7 @@ import {
   stored,
   T0,
 } from '../trace/exampleNetwork.ts';
+import { contentValue } from '../server/ledgerWithContents.ts';
 import { Scenario } from '../trace/scenario.ts';
 import { MARKERS } from './markers.ts';
 import { callFields } from '../trace/callFields.ts';
@@ -34,6 +35,7 @@ export const OF_ORG1 = {
   span: 'checkout',
   value: MARKERS.org1Value,
 } as const;
+export const PAYEE = 'bob';
 type Starter = typeof OF_ORG1 | typeof OF_ORG2;
 
 interface Outcome {
@@ -125,6 +127,8 @@ export function everyFinding(by: Starter): StoredRecord[] {
   next().commit();
   const contents = {
     writes: [{ namespace: 'basic', key, value: { form: 'text' as const, text: value, size: value.length } }],
+    // The payee has no marker, so that a request can name it. The routes of assets have it in their examples.
+    event: { name: 'Transfer', payload: contentValue({ from: value, to: PAYEE, value: 5 }) },
   };
   all.step(0, null, { point: 'block.contents', block: block(), tx_index: 0, contents });
   all.records.push(exampleSpan({ trace: traceIdOf(CHANNEL, all.id), id: 1, txId: all.id, name: by.span }));

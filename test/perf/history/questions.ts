@@ -87,6 +87,22 @@ const QUERIES: Readonly<Record<string, readonly string[]>> = {
   '/sums.csv': ['from={hour}&groupBy=function'],
   '/events': ['from={hour}'],
   '/events.csv': ['from={hour}'],
+  // test/perf/assets.ts measures the other questions about assets.
+  ...Object.fromEntries(
+    [
+      'overview',
+      'transfers',
+      'transfers.csv',
+      'holders',
+      'holders.csv',
+      'statement',
+      'statement.csv',
+      'flows',
+      'patterns',
+      'discrepancies',
+      'accounts',
+    ].map((name) => [`/assets/${name}`, []]),
+  ),
   '/purges.csv': [''],
   '/statistics': [
     ...RANGES,

@@ -1,0 +1,129 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { loadOptions } from '#app/config/loadOptions.ts';
+import { networksOf } from '#app/config/networks.ts';
+import { ledgerOptions } from '#app/store/ledgerOptions.ts';
+import { sha256Hex } from '#base/sha256.ts';
+import { refreshAll } from '#store/conformance/readEverything.ts';
+import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
+import { MadeLedger } from '#test/kit/ledger/madeLedger.ts';
+import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
+import { assetsCommand } from '../commands/assets.ts';
+import { traceCommand } from '../commands/trace.ts';
+
+const HUGE = 2n ** 70n;
+const ODD_NAME = '=1+1\u001b[2J';
+const folder = temporaryFolder();
+const [file, configFile] = [join(folder.path, 'ftl.db'), join(folder.path, 'ftl.yaml')];
+
+/** Block 4 claims less than it pays, and block 5 was not collected. Block 6 has a batch that fills more than a page. */
+beforeAll(async () => {
+  const ledger = new MadeLedger();
+  const records = [
+    ...ledger.next(ledger.pay('0x0', 'ann', HUGE)),
+    ...ledger.next(ledger.pay('ann', 'ben', 22_000n)),
+    ...ledger.next(ledger.pay('ben', ODD_NAME, 7n)),
+    ...ledger.next({ ...ledger.pay('ben', 'ann', 50n), event: ['Transfer', { from: 'ben', to: 'ann', value: 5 }] }),
+  ];
+  ledger.next();
+  const to = Array.from({ length: 1001 }, (_, n) => String(n));
+  records.push(...ledger.next({ writes: {}, event: ['Batch', { to, value: 1 }] }));
+  const store = await openSqliteStore(file);
+  await store.append(records);
+  await refreshAll(store);
+  await store.close();
+});
+afterAll(() => folder.remove());
+
+async function run(line: string, config = '', command = assetsCommand()) {
+  writeFileSync(configFile, config);
+  using out = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  using notes = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  try {
+    await command.parseAsync([...line.split(' '), '--store', `sqlite:${file}`, '--config', configFile], {
+      from: 'user',
+    });
+    const [stdout = '', stderr = ''] = [out, notes].map(({ mock }) =>
+      mock.calls.map(([text]) => String(text)).join(''),
+    );
+    return { stdout, stderr, status: process.exitCode ?? 0 };
+  } finally {
+    process.exitCode = undefined;
+  }
+}
+
+const objectsOf = (text: string) =>
+  text
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line) as object);
+const plain = (id: string) => ({ id, name: null, identity: null });
+const BATCH = 'assets: [{chaincode: app, transfers: [{event: Batch, to: event.to, amount: event.value}]}]';
+
+it('prints exact transfers and holders as JSON lines, and the mapping on standard error', async () => {
+  const { stdout, stderr } = await run('transfers app --block 2 --json');
+  const [signer, asset] = [expect.objectContaining({ identity: expect.stringMatching(/^Org1MSP/) }), 'app'];
+  expect(objectsOf(stdout)).toEqual([
+    { txId: sha256Hex('1:0'), block: 1, signer, from: null, to: plain('ann'), asset, amount: String(HUGE) },
+    { txId: sha256Hex('2:0'), block: 2, signer, from: plain('ann'), to: plain('ben'), asset, amount: '22000' },
+  ]);
+  expect(stderr).toMatch(/^app on \w+, blocks 0 to 2\. Mapping: erc-20, recognised.*\n$/);
+  expect(objectsOf((await run('holders app --block 2 --json')).stdout)).toEqual([
+    { account: plain('ann'), asset, amount: String(HUGE - 22_000n) },
+    { account: plain('ben'), asset, amount: '22000' },
+  ]);
+});
+
+it.each(['transfers', 'holders'])('prints all %s of a configured mapping, unless a limit is set', async (what) => {
+  const { stdout, stderr } = await run(`${what} app --json`, BATCH);
+  expect(new Set(stdout.trimEnd().split('\n')).size).toBe(1001);
+  expect(stderr).toContain('custom, as configured');
+  expect((await run(`${what} app --limit 2`, BATCH)).stderr).toContain('stopped at a limit (2)');
+});
+
+it.each(['transfers app', 'holders app', 'statement app ben', 'follow app ben'])(
+  'keeps a name as text in `%s`, and says that a block is missing',
+  async (line) => {
+    const { stdout, stderr } = await run(line);
+    expect(stdout).toContain(String.raw`"=1+1\x1b[2J"`);
+    expect(stderr).toContain('Incomplete: Some blocks (1)');
+    const csv = (await run(`${line} --csv`)).stdout;
+    expect(csv).toContain(",'=1+1\uFFFD[2J,");
+    expect(csv).toContain('\r\n"Incomplete: Some blocks (1)');
+  },
+);
+
+it('lists the chaincodes without a subcommand', async () => {
+  expect(objectsOf((await run('--json')).stdout)).toMatchObject([{ chaincode: 'app', transferCount: 4 }]);
+});
+
+it('tells a difference, no difference and nothing to compare apart', async () => {
+  expect(await run('reconcile app')).toMatchObject({
+    status: 2,
+    stdout: expect.stringMatching(/"ben" +app +-5 +-50\n/),
+  });
+  expect(await run('reconcile app --block 3')).toMatchObject({ status: 0 });
+  expect(await run('reconcile app', BATCH)).toMatchObject({ status: 3, stdout: '' });
+  expect((await run('statement app ben')).stdout).toMatch(/21,988\nDifferent balance in the ledger +21,943\n$/);
+});
+
+it('begins a trace with its transfer and its discrepancy', async () => {
+  const { stdout } = await run(sha256Hex('4:0'), '', traceCommand());
+  expect(stdout).toMatch(/^.* moved 5 from "ben" to "ann"\nWarning: /);
+});
+
+it('names the place of a mistake in a mapping', async () => {
+  await expect(run('holders app', BATCH.replace('event.to', 'evnt.to'))).rejects.toThrow(
+    'assets in the configuration file: entry 1, transfers, entry 1, to: must name a field',
+  );
+});
+
+it('gives a named network its own mappings, or else those at the top', () => {
+  writeFileSync(configFile, `${BATCH}\nnetworks: {one: {}, two: {assets: [{chaincode: coin, use: utxo}]}}`);
+  const { named } = networksOf(loadOptions({ flags: {}, environment: {}, configFile }));
+  expect(named.map(({ options }) => ledgerOptions(options).mappings)).toMatchObject([
+    [{ chaincode: 'app' }],
+    [{ chaincode: 'coin' }],
+  ]);
+});
