@@ -28,7 +28,7 @@ const SAMPLE_FOLDERS = {
   token: fileURLToPath(new URL('token/chaincode', import.meta.url)),
 };
 
-export const sampleFolderOf = ({ sample = 'assets' }: ChaincodeLayout): string => SAMPLE_FOLDERS[sample];
+export const sampleFolderOf = ({ sample }: ChaincodeLayout): string => SAMPLE_FOLDERS[sample ?? 'assets'];
 
 const CHAINCODE_PRELOAD = new URL('./chaincodePreload.ts', import.meta.url).href;
 

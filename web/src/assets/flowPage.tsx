@@ -60,7 +60,10 @@ function FollowedMoney() {
             <TraceLink of={{ channel: scope.channel, txId: item.txId }} />
           </p>
         ))}
-        <p className="range-note">{text(steps.every(({ isProven }) => isProven) ? 'provenPath' : 'possiblePath')}</p>
+        <p className="range-note">
+          {text(steps.every(({ isProven }) => isProven) ? 'provenPath' : 'possiblePath')}{' '}
+          {trail.start.length === 0 && text('separateSides')}
+        </p>
         <FurtherOmissions answers={steps} head={first} />
         <div className="header-line screen-only">
           {DIRECTIONS.map((direction) => (

@@ -103,7 +103,9 @@ function StatementView({ scope, statement }: { readonly scope: Scope; readonly s
         {only !== undefined && (
           <>
             <Balances of={only} omissions={statement.omissions} />
-            <Counterparties statement={statement} figures={only} isPrinted={isPrintable} />
+            {only.in.count + only.out.count > 0 && (
+              <Counterparties statement={statement} figures={only} isPrinted={isPrintable} />
+            )}
           </>
         )}
         <AddressForm

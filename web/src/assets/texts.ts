@@ -168,6 +168,10 @@ export const assetTexts = definePageTexts('assets', {
     'The ledger proves this path, because each transaction names the coins or items that it used.',
     '账本可以证明这条路径，因为每笔交易都写明了它使用的币或资产。',
   ],
+  separateSides: [
+    'The two sides of the first account are separate paths. To connect them, start from one transfer.',
+    '起始账户的两侧是各自独立的路径。如需连接两侧，请从某一笔转账开始追踪。',
+  ],
   flowHint: [
     'Click an account to see its earlier receipts or later payments.',
     '点击账户可查看它此前的收款或此后的付款。',
