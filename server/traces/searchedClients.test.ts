@@ -27,7 +27,7 @@ const OPTIONS: Partial<ServerOptions> = {
 
 const search = async (server: TestServer, q: string, headers = {}) =>
   TraceList.parse(
-    await (await server.get(`/api/v1/traces?${new URLSearchParams({ q, limit: '1000' })}`, headers)).json(),
+    await (await server.get(`/api/v1/traces?${new URLSearchParams({ q, limit: '1000' }).toString()}`, headers)).json(),
   );
 const AS_ORG1 = { 'x-msp': 'Org1MSP' };
 
