@@ -3,8 +3,9 @@ import { refreshAll } from '#store/conformance/readEverything.ts';
 import { openStore } from '#store/openStore.ts';
 import { startFtl } from '#test/kit/processes/startFtl.ts';
 import { ledgerWithContents } from '#test/kit/server/ledgerWithContents.ts';
+import { accessibilityProblems } from './accessibility.ts';
 import { openChromium } from './chromium.ts';
-import { accessibilityProblems, openPage } from './watchedPage.ts';
+import { openPage } from './watchedPage.ts';
 
 const LEDGER = ledgerWithContents([
   {
