@@ -113,7 +113,9 @@ function ThresholdFields({
       <Form.Item label={text('moreThan')} htmlFor={`${id}count`}>
         <InputNumber
           id={`${id}count`}
-          {...(value.sum === undefined ? { min: 1, max: 10_000, precision: 0 } : { min: 0, stringMode: true })}
+          {...(value.sum === undefined
+            ? { min: 1, max: 10_000, precision: 0 }
+            : { min: 0, stringMode: true, style: { width: 180 } })}
           value={value.moreThan}
           onChange={(moreThan) => moreThan !== null && onChange({ ...value, moreThan })}
         />

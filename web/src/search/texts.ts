@@ -109,7 +109,7 @@ export const searchTexts = definePageTexts('search', {
   choiceIds: ['transactions {id}', '交易 {id}'],
   choiceBlock: ['block {number} of {channel}', '{channel} 的区块 {number}'],
   choiceNode: ['node {name}', '节点 {name}'],
-  choiceSigned: ['signed by {name}', '由 {name} 签名的交易'],
+  choiceSigned: ['signed by {name}', '由 {name} 签名'],
   choiceStarted: ['started by {name}', '由 {name} 发起'],
   choiceEndorsed: ['endorsed by {name}', '由 {name} 背书'],
   choiceKey: ['history of the key {name} ({chaincode}, {channel})', '键 {name} 的历史（{chaincode}，{channel}）'],
