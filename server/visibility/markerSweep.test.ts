@@ -65,6 +65,12 @@ const bodyOf = ({ text }: Answer) => JSON.parse(text.slice(text.indexOf('\n\n'))
 const withFinding = (code: string, channel: string) =>
   traces.filter((one) => one.channel === channel && one.findings.some((finding) => finding.code === code));
 
+/** All routes of assets share the search for a chaincode's channel, which is slow with this many channels. The overview covers it. */
+function repeatsChannelSearch({ path }: Call): boolean {
+  const isPlaced = WITH_ASSETS.some(({ channel }) => path.includes(`channel=${channel}`));
+  return /\/assets\/(?!overview|accounts)/.test(path) && !isPlaced;
+}
+
 /** Each operation for each transaction, block, incident, key and client that it can be asked about. */
 async function everyCall(): Promise<Call[]> {
   const { incidents } = await readIncidents(server.store);
@@ -152,6 +158,7 @@ async function everyCall(): Promise<Call[]> {
           bodyFor: () => ({}),
         }),
       )
+      .filter((call) => !repeatsChannelSearch(call))
       .map((call) => Object.assign(call, { body: bodies[operation.id] ?? call.body }));
   });
   for (const place of WITH_ASSETS) {

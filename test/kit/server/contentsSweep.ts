@@ -164,6 +164,8 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
   for (const [operation, path] of [
     ['listAssetAccounts', 'assets/accounts?name=plantedOwner'],
     ['listHolders', `assets/holders?chaincode=basic&block=${PLANTED_BLOCK}`],
+    ['getState', `state?chaincode=basic&block=${PLANTED_BLOCK}`],
+    ['exportState', `state.csv?chaincode=basic&block=${PLANTED_BLOCK}`],
     ['listMissingEvidence', 'evidence/missing?chaincode=basic&statement=plantedOwner'],
   ] as const) {
     calls.push({ operation, method: 'GET', path: `/networks/trade/api/v1/${path}` });
