@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { getOrMake } from '#base/getOrMake.ts';
 import type { AssetReader } from '#ledger/assets/assetReader.ts';
 import { chooseMapping } from '#ledger/assets/chooseMapping.ts';
 import type { AssetEntry } from '#ledger/assets/mapping.ts';
@@ -12,6 +12,7 @@ import { bookTransactions } from './books/bookTransactions.ts';
 import { copyBlocks } from './copyBlocks.ts';
 import { blockOf, startOf } from './indexDatabase.ts';
 import { type Extent, IndexedLedger } from './indexedLedger.ts';
+import { JobQueue } from './jobQueue.ts';
 import { readProgress } from './progress.ts';
 import { lastWholeBlock, noticeBlocks, noticeSummaries, waitingSummaries } from './storeChanges.ts';
 
@@ -31,8 +32,9 @@ export class ChannelIndex {
   readonly #db: Database;
   readonly #channel: string;
   readonly #mappings: readonly AssetEntry[];
-  /** The last job on the blocks, and on each book. Jobs on the same thing run one after another, so that none repeats another's work. */
-  readonly #jobs = new Map<'blocks' | number, Promise<unknown>>();
+  readonly #copying = new JobQueue();
+  /** By the ID of the book. */
+  readonly #booking = new Map<number, JobQueue>();
 
   constructor(db: Database, channel: string, mappings: readonly AssetEntry[]) {
     this.#db = db;
@@ -48,7 +50,7 @@ export class ChannelIndex {
     const target = readProgress(db).lastBlock;
     const waiting = await waitingSummaries(reader);
     const revision = await reader.revision();
-    const isDone = await this.#run('blocks', deadline, async () => {
+    const isDone = await this.#copying.run(deadline, async () => {
       const hasMore =
         (await noticeSummaries(db, reader, channel, revision)) || (await copyBlocks(db, reader, channel, target));
       onProgress?.(Math.min(target, readProgress(db).next), target);
@@ -95,34 +97,12 @@ export class ChannelIndex {
     const book = openBook(this.#db, chaincode, mapping);
     const booked = () => Math.max(0, Math.min(extent.lastBlock, blockOf(bookedUntil(book)) - 1));
     const names = await accountNamesOf(reader);
-    await this.#run(book.id, deadline, () => {
+    await getOrMake(this.#booking, book.id, () => new JobQueue()).run(deadline, () => {
       const hasMore = bookTransactions(book, extent);
       onProgress?.(booked(), extent.lastBlock);
       return hasMore;
     });
     const own = { ...extent, lastBlock: booked(), isIndexing: extent.isIndexing || booked() < extent.lastBlock };
     return bookReader(book, new IndexedLedger(this.#db, own), names);
-  }
-
-  /** Repeats a step until it returns false. Returns whether that happened before the deadline. */
-  async #run(subject: 'blocks' | number, deadline: number, step: () => boolean | Promise<boolean>): Promise<boolean> {
-    const job = (async (earlier) => {
-      await earlier;
-      while (await step()) {
-        await setImmediate();
-      }
-      return true;
-    })(this.#jobs.get(subject));
-    // If a job fails after its deadline, the next question repeats the step, and gets the error.
-    this.#jobs.set(
-      subject,
-      job.catch(() => {}),
-    );
-    if (deadline === Infinity) {
-      return job;
-    }
-    const { promise: late, resolve } = Promise.withResolvers<boolean>();
-    const timer = setTimeout(resolve, Math.max(0, deadline - performance.now()), false);
-    return Promise.race([job, late]).finally(() => clearTimeout(timer));
   }
 }

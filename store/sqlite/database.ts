@@ -120,7 +120,7 @@ export class Database {
 
   /** Adds an aggregate function over texts to SQL. */
   defineAggregate(name: string, start: string, next: (total: string, value: string) => string): void {
-    this.#db.aggregate(name, { start, step: (total, value) => next(total, value as string) });
+    this.#db.aggregate(name, { start, step: (total, value) => next(total as string, value as string) });
   }
 
   /** Runs statements that are not performance-critical. */
