@@ -62,11 +62,12 @@ it('shows the balances and owners that the recorded chaincodes had', async () =>
   ).toMatchObject([{ sum: '13760' }]);
 });
 
+const namespaces = async (query: string) =>
+  KeyList.parse(await (await recorded.get(`/api/v1/keys?limit=100${query}`)).json()).items.map(
+    ({ namespace }) => namespace,
+  );
+
 it('lists the keys of system chaincodes unless the request excludes them', async () => {
-  const namespaces = async (query: string) =>
-    KeyList.parse(await (await recorded.get(`/api/v1/keys?limit=100${query}`)).json()).items.map(
-      ({ namespace }) => namespace,
-    );
   expect(await namespaces('')).toContain('_lifecycle');
   expect(await namespaces('&system=false')).not.toContain('_lifecycle');
 });
