@@ -50,7 +50,7 @@ function candidates(selection: Selection, query: TransferQuery, account: number 
     type && { sql: TYPES[type], values: [] },
     min && { sql: 'CAST(amount AS REAL) >= CAST(? AS REAL)', values: [min] },
     max && { sql: 'CAST(amount AS REAL) <= CAST(? AS REAL)', values: [max] },
-  ].filter((one) => !!one) as Sql[];
+  ].filter((one) => !!one);
   const select = (party: Party | undefined): Sql => {
     const { sql, values } = joinSql(
       'all',
