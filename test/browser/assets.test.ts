@@ -94,7 +94,7 @@ test('shows the supply, holders, patterns and filtered transfers of a token, onc
   expect((await download(transfers.getByRole('link', { name: 'CSV' }))).match(/\b[\da-f]{64}\b/g)).toHaveLength(257);
   await transfers.getByText('Not signed by the payer').click();
   await expect.poll(() => idsIn(transfers)).toEqual(trueIds('delegated').toReversed());
-  await transfers.getByText('To no known identity').click();
+  await transfers.getByText('To no known client').click();
   await expect.poll(() => idsIn(transfers)).toEqual(trueIds('unknown-account'));
   await transfers.getByText('Between accounts').click();
   await enter('Amount at least', '10,001');

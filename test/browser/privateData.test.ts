@@ -28,14 +28,17 @@ test('finds a private key by its plain name and checks a value, and sends neithe
 
   await page.goto(new URL('/keys?namespace=private', ftl.url).href);
   const finder = page.getByRole('region', { name: 'Private data' });
+  await finder.getByLabel('Private key or its hash').fill('customer17');
+  await page.keyboard.press('Enter');
+  await finder.getByRole('row', { name: /assetCollection.*Now: purged in block/ }).waitFor();
   await finder.getByLabel('Private key or its hash').fill('customer19');
   await page.keyboard.press('Enter');
   await finder
-    .getByRole('row', { name: /Org1MSPPrivateCollection/ })
+    .getByRole('row', { name: /Org1MSPPrivateCollection.*expired with block 158/ })
     .getByRole('link')
     .first()
     .click();
-  await page.getByText('expired with block 158, written in block 154').waitFor();
+  await page.locator('.key-state').getByText('expired with block 158, written in block 154').waitFor();
   expect(await page.locator('.key-members').innerText()).toBe('Members of the collection: Org1MSP');
 
   await page.getByLabel('Private value').fill(VALUE);

@@ -79,7 +79,7 @@ export const assetTexts = definePageTexts('assets', {
     '事件只是链码的声明。以下是转账与写入余额不一致的最近交易。请先检查映射，再询问链码的开发者。',
   ],
 
-  holdersAfter: ['Holders after block {block}', '区块 {block} 之后的持有者'],
+  holdersAfter: ['Holders after block {block}', '截至区块 {block} 的持有者'],
   ownersAfter: ['Owners after block {block}', '区块 {block} 之后的所有者'],
   account: ['Account', '账户'],
   balance: ['Balance', '余额'],
@@ -104,7 +104,7 @@ export const assetTexts = definePageTexts('assets', {
   type_mint: ['Mints', '铸造'],
   type_burn: ['Burns', '销毁'],
   type_delegated: ['Not signed by the payer', '非付款方签名'],
-  type_unidentified: ['To no known identity', '收款方身份未知'],
+  type_unidentified: ['To no known client', '收款方不是已知客户端'],
   min: ['Amount at least', '最小金额'],
   max: ['Amount at most', '最大金额'],
   amountHint: ['A number, such as 10,000 or 2.5', '数字，如 10,000 或 2.5'],
@@ -120,7 +120,7 @@ export const assetTexts = definePageTexts('assets', {
   mint: ['(mint)', '（铸造）'],
   burn: ['(burn)', '（销毁）'],
 
-  patterns: ['Patterns', '模式'],
+  patterns: ['Patterns', '转账模式'],
   patternHint: [
     'A pattern only describes amounts and their order. It can have ordinary reasons, and proves no wrongdoing.',
     '模式仅描述金额及其先后顺序。它可能有正常的原因，并不能证明存在不当行为。',
@@ -173,8 +173,8 @@ export const assetTexts = definePageTexts('assets', {
     '起始账户的两侧是各自独立的路径。如需连接两侧，请从某一笔转账开始追踪。',
   ],
   flowHint: [
-    'Click an account to see its earlier receipts or later payments.',
-    '点击账户可查看它此前的收款或此后的付款。',
+    'A box shows the amount that moved along its arrow. Click an account to see its earlier receipts or later payments.',
+    '方框中是沿其箭头转移的金额。点击账户可查看它此前的收款或此后的付款。',
   ],
   largest_back: ['← Follow the largest flow back', '← 追溯最大的资金来源'],
   largest_forward: ['Follow the largest flow forward →', '追踪最大的资金去向 →'],

@@ -8,18 +8,30 @@ import { formatDateTime } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { KeyLink } from '../shared/parts/keyLink.tsx';
 import { PlainTable } from '../shared/parts/tables.tsx';
+import { PrivateKeyState } from './privateKeyState.tsx';
 import { keyTexts } from './texts.ts';
 
 /** The API's count stops here. */
 const MAX_VERSIONS = 1000 satisfies typeof MAX_LISTED_VERSIONS;
 const COLUMNS = ['key', 'chaincode', 'channel', 'versions', 'lastChange'] as const;
 
+interface Props {
+  readonly keys: KeyList['items'];
+  /** Adds the state of each private key. That takes a request for each row, so it suits only short lists. */
+  readonly withStates?: boolean;
+}
+
 /** A list of keys. It has a column of endorsement policies if they were asked for. */
-export function KeyTable({ keys }: { readonly keys: KeyList['items'] }) {
+export function KeyTable({ keys, withStates = false }: Props) {
   const text = keyTexts.useText();
   const hasPolicies = keys.some(({ policy }) => policy !== undefined);
+  const columns = [
+    ...COLUMNS,
+    ...(withStates ? ['privateState' as const] : []),
+    ...(hasPolicies ? ['policy' as const] : []),
+  ];
   return (
-    <PlainTable className="plain-table key-list" columns={hasPolicies ? [...COLUMNS, 'policy'] : COLUMNS} text={text}>
+    <PlainTable className="plain-table key-list" columns={columns} text={text}>
       {keys.map(({ channel, namespace, collection, key, versions, lastBlock, lastAt, policy }) => (
         <tr key={JSON.stringify([channel, namespace, collection, key])}>
           <td>
@@ -41,6 +53,11 @@ export function KeyTable({ keys }: { readonly keys: KeyList['items'] }) {
               </Link>
             )}
           </td>
+          {withStates && (
+            <td>
+              <PrivateKeyState name={{ channel, namespace, collection, key }} />
+            </td>
+          )}
           {policy !== undefined && (
             <td className="key-policy" title={serverText(policy.message, policy.translations).text}>
               {userText(policy.expression ?? '')}{' '}

@@ -27,7 +27,7 @@ export function PrivateKeyFinder({ scope }: { readonly scope: Omit<KeySearch, 'p
         />
       </div>
       {found.data?.length === 0 && <output className="pad muted key-nothing">{text('noPrivateKey')}</output>}
-      {found.data !== undefined && found.data.length > 0 && <KeyTable keys={found.data} />}
+      {found.data !== undefined && found.data.length > 0 && <KeyTable keys={found.data} withStates />}
       <QueryError query={found} />
     </section>
   );

@@ -12,6 +12,7 @@ export const keyTexts = definePageTexts('keys', {
   find: ['Find', '查找'],
   allChaincodes: ['All chaincodes', '全部链码'],
   allChannels: ['All channels', '全部通道'],
+  privateState: ['State', '状态'],
   lastChange: ['Last known change', '最近已知变更'],
   inCollection: [', private in {collection}', '，私有数据集合 {collection}'],
   unvalidated: ['validity unknown', '有效性未知'],
