@@ -1,6 +1,6 @@
 import { MASK } from '#trace/contents/flatten.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
-import { type Decimal, parseDecimal } from '../tables/decimal.ts';
+import { type Decimal, isNegative, negate, parseDecimal } from '../tables/decimal.ts';
 import { type Call, chosenKey, type FieldSource, readRows, type Unread } from './fields.ts';
 import { type Mapping, readsKeys, type TransferRule } from './mapping.ts';
 
@@ -55,6 +55,9 @@ export function holdingsIn(
     return [];
   }
   const rows = readRows([rule.account, rule.asset, rule.amount], { chaincode, key, value });
+  if (rows !== 'unreadable' && !key.isCut && mapping.fitsKey?.(name) === false) {
+    return 'unreadable';
+  }
   if (typeof rows === 'string') {
     return rows === 'unreadable' && !rule.objectType && !rule.prefix ? [] : rows;
   }
@@ -89,11 +92,25 @@ export function claimsOf(mapping: Mapping, effects: ChaincodeEffects): Movement[
         if (amount === null) {
           return 'unreadable';
         }
-        claims.push({ from: accountOrNull(from, mapping), to: accountOrNull(to, mapping), asset, amount });
+        // A chaincode that accepts a negative amount moves the asset the other way.
+        const [payer, payee, moved] = isNegative(amount) ? [to, from, negate(amount)] : [from, to, amount];
+        claims.push({ from: accountOrNull(payer, mapping), to: accountOrNull(payee, mapping), asset, amount: moved });
       }
     }
   }
   return claims;
+}
+
+/** The rules that apply to a transaction, even if their fields cannot be read: `holdings`, and the positions in `transfers`. */
+export function matchingRules(mapping: Mapping, effects: ChaincodeEffects): string[] {
+  const hasHolding = effects.writes.some(({ key, value }) => {
+    const held = holdingsIn(mapping, effects.chaincode, key, value);
+    return typeof held === 'string' || held.length > 0;
+  });
+  const positions = (mapping.transfers ?? []).flatMap((rule, at) =>
+    sourcesOf(rule, effects).length > 0 ? String(at) : [],
+  );
+  return hasHolding ? ['holdings', ...positions] : positions;
 }
 
 /** The contract API accepts a function with or without its contract's name, and Go's also with a small first letter. */

@@ -1,7 +1,7 @@
 import type { UsedMapping } from './answers.ts';
 import { type ChaincodeEffects, claimsOf, holdingsIn } from './applyMapping.ts';
 import type { AssetEntry, Mapping } from './mapping.ts';
-import { SHIPPED_MAPPINGS, type ShippedMapping } from './shippedMappings.ts';
+import { SHIPPED_MAPPINGS } from './shippedMappings.ts';
 
 export type ChosenMapping = Mapping & UsedMapping;
 
@@ -12,8 +12,8 @@ export const shapeOf = (effects: ChaincodeEffects): string | undefined =>
   SHIPPED_MAPPINGS.find((mapping) => fits(mapping, effects))?.name;
 
 /** A masked field still shows the shape, so that the answer can name the mask as the reason for what it lacks. */
-function fits(mapping: ShippedMapping, effects: ChaincodeEffects): boolean {
-  const { transfers, holdings, fitsKey } = mapping;
+function fits(mapping: Mapping, effects: ChaincodeEffects): boolean {
+  const { transfers, holdings } = mapping;
   if (transfers?.some(({ event }) => event === effects.call?.event?.name) === false) {
     return false;
   }
@@ -25,7 +25,7 @@ function fits(mapping: ShippedMapping, effects: ChaincodeEffects): boolean {
     transfers === undefined || claims === 'masked' || claims.some(({ from, to }) => from === account || to === account);
   const isHolding = ({ key, value: after, before }: ChaincodeEffects['writes'][number]) => {
     const value = after ?? before ?? null;
-    const held = fitsKey?.(key) === false ? [] : holdingsIn(mapping, effects.chaincode, key, value);
+    const held = holdingsIn(mapping, effects.chaincode, key, value);
     return typeof held === 'string'
       ? held === 'masked' && (value?.form === 'json' || holdings?.objectType !== undefined)
       : held.some(({ account }) => isParty(account));

@@ -27,6 +27,9 @@ export interface FieldSource {
 /** Why a field has no value. `unreadable` means that it does not exist, or has the wrong type. */
 export type Unread = 'masked' | 'cut' | 'unreadable';
 
+/** The texts of a field. For a field in an array, `elements` says which elements have it, such as `[0][2]`. */
+type Texts = readonly string[] & { readonly elements?: string };
+
 /** Languages spell the same name as `tokenId`, `TokenID` and `token_id`. */
 export const plainName = (name: string): string => name.toLowerCase().replaceAll('_', '');
 
@@ -48,7 +51,7 @@ export function chosenKey({ objectType, prefix = '', except }: KeyChoice, key: s
 }
 
 /** Returns the texts of a field. It has several if it is in an array. */
-export function readField(field: Field, source: FieldSource): readonly string[] | Unread {
+function readField(field: Field, source: FieldSource): Texts | Unread {
   for (const name of typeof field === 'string' ? [field] : field) {
     const found = readOne(name, source);
     if (found !== 'unreadable') {
@@ -58,7 +61,7 @@ export function readField(field: Field, source: FieldSource): readonly string[] 
   return 'unreadable';
 }
 
-function readOne(name: string, { chaincode, call, key, value }: FieldSource): readonly string[] | Unread {
+function readOne(name: string, { chaincode, call, key, value }: FieldSource): Texts | Unread {
   const dot = name.indexOf('.');
   const [root, path] = dot < 0 ? [name, ''] : [name.slice(0, dot), name.slice(dot + 1)];
   switch (root) {
@@ -80,7 +83,7 @@ function readOne(name: string, { chaincode, call, key, value }: FieldSource): re
 }
 
 /** Chaincodes put an item's status or owner into its key to query by them. The item stays the same when they change. */
-function itemOf({ objectType, attributes }: KeyParts, value: ContentValue | undefined): readonly string[] | Unread {
+function itemOf({ objectType, attributes }: KeyParts, value: ContentValue | undefined): Texts | Unread {
   const fields = ['status', 'state', 'owner'].map((name) => inValue(value, name));
   if (attributes.length > 1 && fields.includes('masked')) {
     return 'masked';
@@ -93,7 +96,7 @@ function itemOf({ objectType, attributes }: KeyParts, value: ContentValue | unde
 /** A mapping reads several fields of each value. */
 const FIELDS = new WeakMap<ContentValue, ReadonlyMap<string, readonly ContentField[]>>();
 
-function inValue(value: ContentValue | undefined, path: string): readonly string[] | Unread {
+function inValue(value: ContentValue | undefined, path: string): Texts | Unread {
   if (value?.form === 'masked' || value?.cut) {
     return value.form === 'masked' ? 'masked' : 'cut';
   }
@@ -107,7 +110,15 @@ function inValue(value: ContentValue | undefined, path: string): readonly string
   const found = getOrMake(FIELDS, value, () => Map.groupBy(flatten(value), (one) => plainName(one.path))).get(name);
   // If a value spells the name in two ways, they are different fields, and not a list.
   const spelt = found?.some((one) => one.path === path) ? path : found?.[0]?.path;
-  return found?.filter((one) => one.path === spelt).map(({ text }) => text) ?? 'unreadable';
+  const own = found?.filter((one) => one.path === spelt) ?? [];
+  const elements = own.flatMap(({ place }) => place.match(/\[\d+]/g) ?? []).join('');
+  // Outside an array, several values mean that the JSON repeats a name.
+  return elements === '' && own.length !== 1
+    ? 'unreadable'
+    : Object.assign(
+        own.map(({ text }) => text),
+        { elements },
+      );
 }
 
 /**
@@ -118,10 +129,10 @@ export function readRows(
   fields: readonly (Field | undefined)[],
   source: FieldSource,
 ): (string | undefined)[][] | Unread {
-  const columns: (readonly (string | undefined)[])[] = [];
+  const columns: Texts[] = [];
   let hidden: Unread | undefined;
   for (const field of fields) {
-    const column = field === undefined ? [undefined] : readField(field, source);
+    const column = field === undefined ? [] : readField(field, source);
     if (column === 'unreadable') {
       return column;
     }
@@ -132,7 +143,8 @@ export function readRows(
     }
   }
   const length = Math.max(...columns.map((column) => column.length));
-  if (hidden !== undefined || columns.some((column) => column.length !== 1 && column.length !== length)) {
+  // If an element lacks a field, the values of different elements must not be paired.
+  if (hidden !== undefined || new Set(columns.map(({ elements }) => elements).filter(Boolean)).size > 1) {
     return hidden ?? 'unreadable';
   }
   return Array.from({ length }, (_, at) => columns.map((column) => column[at] ?? column[0]));

@@ -110,6 +110,7 @@ describe('configured mappings', () => {
   it('reads arguments, and reports one that is not a number', () => {
     const entry = { transfers: [{ function: 'Pay', from: 'arg1', to: 'arg2.iban', amount: 'arg3' }] };
     expect(meaningOf([], payCall('012.50'), entry)).toEqual(['custom', 'a>b 12.5 app']);
+    expect(meaningOf([], payCall('-3'), entry)).toEqual(['custom', 'b>a 3 app']);
     expect(meaningOf([], payCall('12,50'), entry)).toEqual(['custom', 'unreadable']);
   });
 
@@ -126,6 +127,26 @@ describe('configured mappings', () => {
         entry,
       ),
     ).toEqual(['custom', 'a>b 3 app']);
+  });
+
+  it('takes no payer from another element of an array', () => {
+    const entry = {
+      transfers: [{ event: 'Paid', from: 'event.legs.from', to: 'event.legs.to', amount: 'event.legs.n' }],
+    };
+    const payload = madeValue({
+      legs: [
+        { from: 'a', to: 'b', n: 5 },
+        { to: 'c', n: 70 },
+      ],
+    });
+    expect(meaningOf([], { function: 'f', event: { name: 'Paid', payload } }, entry)).toEqual(['custom', 'unreadable']);
+  });
+
+  it.each(['erc-20', 'balance-key'])('does not add a key with a currency to the balances of %s', (use) => {
+    expect(meaningOf([[compositeKey('balance', ['a', 'EUR']), null, '50']], undefined, { use })).toEqual([
+      use,
+      'unreadable',
+    ]);
   });
 
   it('switches the recognition off', () => {

@@ -45,6 +45,8 @@ export interface Mapping {
   readonly transfers?: readonly TransferRule[] | undefined;
   /** The keys that say who holds what. Without this rule, holdings are the sums of the transfers. */
   readonly holdings?: HoldingRule | undefined;
+  /** For a shipped mapping: whether a key of `holdings` has the expected form. Any other key may mean something else. */
+  readonly fitsKey?: (key: string) => boolean;
   /** The account that stands for a mint or a burn. An empty text always does. */
   readonly nobody?: string | undefined;
 }

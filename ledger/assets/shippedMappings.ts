@@ -3,11 +3,6 @@ import { keyParts, unescapedKey } from '#trace/keys/keyParts.ts';
 import type { Mapping } from './mapping.ts';
 import { SHIPPED_NAMES, type ShippedName } from './shippedNames.ts';
 
-export interface ShippedMapping extends Mapping {
-  /** Whether a key lets FTL choose the mapping by itself. Needed if the mapping's fields alone are too common. */
-  readonly fitsKey?: (key: string) => boolean;
-}
-
 const PARTIES = { from: 'event.from', to: 'event.to' };
 const PAYMENT = { event: 'Transfer', ...PARTIES, amount: 'event.value' };
 const BATCH = { ...PARTIES, asset: 'event.ids', amount: 'event.values' };
@@ -20,7 +15,7 @@ const currencyIn = (root: string) => [
   'chaincode',
 ];
 
-const RULES: Readonly<Record<ShippedName, Omit<ShippedMapping, 'name'>>> = {
+const RULES: Readonly<Record<ShippedName, Omit<Mapping, 'name'>>> = {
   'erc-1155': {
     kind: 'balances',
     transfers: [
@@ -87,6 +82,4 @@ const RULES: Readonly<Record<ShippedName, Omit<ShippedMapping, 'name'>>> = {
   },
 };
 
-export const SHIPPED_MAPPINGS: readonly ShippedMapping[] = SHIPPED_NAMES.map((name) =>
-  Object.assign({ name }, RULES[name]),
-);
+export const SHIPPED_MAPPINGS: readonly Mapping[] = SHIPPED_NAMES.map((name) => Object.assign({ name }, RULES[name]));

@@ -25,8 +25,10 @@ export const OMISSION_KINDS = [
   'earlier_value',
   /** Transactions have several payers and several payees, so the ledger does not say who paid whom. */
   'unattributed',
-  /** A configured mapping has matched no transaction. */
+  /** A rule of a configured mapping has matched no transaction. */
   'unmatched',
+  /** Transactions wrote balances that their transfers do not explain. */
+  'unexplained',
   /** The answer stopped at a limit. The count is that limit. */
   'limit',
 ] as const;

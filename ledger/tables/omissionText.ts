@@ -41,8 +41,12 @@ const TEXTS: Readonly<Record<OmissionKind, readonly [en: string, zh: string]>> =
     '部分交易#有多个付款方和多个收款方，账本无法说明谁付给了谁。',
   ],
   unmatched: [
-    'The mapping in ftl.yaml matches no transaction. Compare its events, functions, keys and fields with the contents of a transaction.',
-    'ftl.yaml 中的映射未匹配任何交易。请将其中的事件、函数、键和字段与某笔交易的内容进行比对。',
+    'A rule of the mapping in ftl.yaml matches no transaction. Compare its events, functions, keys and fields with the contents of a transaction.',
+    'ftl.yaml 中的某条映射规则未匹配任何交易。请将其中的事件、函数、键和字段与某笔交易的内容进行比对。',
+  ],
+  unexplained: [
+    'Some transactions# wrote balances that their transfers do not explain. Check the reconciliation, and whether the mapping takes other keys for balances.',
+    '部分交易#写入的余额无法由其转账解释。请查看对账结果，并检查映射是否将其他键误当作余额。',
   ],
   limit: ['The answer stopped at a limit#. Narrow the selection.', '结果已达到上限#。请缩小选择范围。'],
 };

@@ -17,8 +17,8 @@ const TEXTS = defineTexts('openAssets', {
     '未存储 {chaincode} 的参数和值。使用 --contents {chaincode}，FTL 即可从区块中收集它们。',
   ],
   noMapping: [
-    'FTL recognises no assets in the contents of {chaincode}. If it has any, add a mapping to `assets` in ftl.yaml.',
-    'FTL 未在 {chaincode} 的内容中识别出资产。如果它确有资产，请在 ftl.yaml 的 `assets` 中添加映射。',
+    'FTL recognises no assets in the contents of {chaincode}. If it has any, add a mapping to `assets` in ftl.yaml, or change its `use: none`. Values that --contents-limit has cut are not recognised.',
+    'FTL 未在 {chaincode} 的内容中识别出资产。如果它确有资产，请在 ftl.yaml 的 `assets` 中添加映射，或修改其 `use: none`。被 --contents-limit 截断的值无法识别。',
   ],
 });
 

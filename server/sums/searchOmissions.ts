@@ -7,6 +7,7 @@ import { allTraces } from '#store/allTraces.ts';
 import { valuesOf } from '#store/core/searchQuery.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { completenessOf } from '#trace/history/readCompleteness.ts';
+import { uncollectedTail } from '#trace/history/uncollectedTail.ts';
 import { searchTerms, type TraceQuery } from '#trace/search/traceQuery.ts';
 import { type FieldSource, transactionsOf } from '../traces/columns.ts';
 
@@ -38,7 +39,7 @@ export async function searchOmissions(
 async function missingBlocks(store: UserStore, query: TraceQuery): Promise<Omission[]> {
   const { from, not } = query;
   const counts = new Map<OmissionKind, number>();
-  for (const { channel } of await store.channels()) {
+  for (const { channel, height } of await store.channels()) {
     if (
       channel === '' ||
       valuesOf(query.channel)?.includes(channel) === false ||
@@ -46,7 +47,12 @@ async function missingBlocks(store: UserStore, query: TraceQuery): Promise<Omiss
     ) {
       continue;
     }
-    for (const [n, { kind, firstBlock, lastBlock }] of (await store.blockGaps(channel)).gaps.entries()) {
+    const { gaps, lastBlock: collected } = await store.blockGaps(channel);
+    const tail = await uncollectedTail(store, channel, collected, (height ?? 0) - 1);
+    if (tail > 0) {
+      counts.set('blocks', (counts.get('blocks') ?? 0) + tail);
+    }
+    for (const [n, { kind, firstBlock, lastBlock }] of gaps.entries()) {
       const isEarlier =
         from !== undefined &&
         n < MAX_DATED_GAPS &&

@@ -4,6 +4,7 @@ import { chooseMapping } from '#ledger/assets/chooseMapping.ts';
 import type { AssetEntry } from '#ledger/assets/mapping.ts';
 import { accountNamesOf } from '#ledger/names/accountNames.ts';
 import type { LedgerReader } from '#ledger/tables/ledgerReader.ts';
+import { uncollectedTail } from '#trace/history/uncollectedTail.ts';
 import type { AnyReader } from '#trace/reader.ts';
 import type { Database } from '../sqlite/database.ts';
 import { bookedUntil, openBook } from './books/book.ts';
@@ -59,7 +60,9 @@ export class ChannelIndex {
     const { next, gaps } = readProgress(db);
     const read = Math.max(0, Math.min(target, next - 1));
     const whole = waiting === 'recent' && isDone ? await lastWholeBlock(db, reader, channel, read) : read;
+    const [highest] = (await reader.blocks({ channel, limit: 1 })).items;
     const extent: Extent = {
+      tail: await uncollectedTail(reader, channel, target, highest?.number ?? 0),
       channel,
       gaps,
       lastBlock: whole ?? read,

@@ -1,9 +1,12 @@
 import { add } from '#ledger/tables/decimal.ts';
 import { POSITIONS } from '../core/keyUses.ts';
-import { Database } from '../sqlite/database.ts';
+import { Database, TEMPORARY } from '../sqlite/database.ts';
 
 /** Part of an index's file name. Raise it whenever the tables or the rules of `ledger/assets/` change, so that indexes are built again. */
 export const INDEX_VERSION = 1;
+
+/** In a long history, each holder's last balance is on another page. Temporary indexes get less, because there can be many. */
+const FILE_CACHE_KIB = 65_536;
 
 /** Each row has the `place` (`placeOf`) of the transaction that caused it, and never changes. That makes `rewind` simple. */
 const TABLES = {
@@ -23,6 +26,8 @@ const TABLES = {
   transfer: `(place INTEGER, n INTEGER, book INTEGER, asset TEXT, payer INTEGER, payee INTEGER, amount TEXT,
     PRIMARY KEY (book, place, n)) WITHOUT ROWID`,
   discrepancy: `(place INTEGER, book INTEGER, asset TEXT, account INTEGER, claimed TEXT, written TEXT)`,
+  // The first transaction that each rule of a configured mapping applied to.
+  matched: `(place INTEGER, book INTEGER, rule TEXT, PRIMARY KEY (book, rule)) WITHOUT ROWID`,
   // kind: an omission, or `unchecked` if the transaction could not be reconciled.
   doubt: `(place INTEGER, book INTEGER, kind TEXT, PRIMARY KEY (book, kind, place)) WITHOUT ROWID`,
 } as const;
@@ -52,7 +57,7 @@ export const txIndexOf = (place: number): number => (place % POSITIONS) - 1;
 
 /** @param path a file, or `TEMPORARY` */
 export function openIndexDatabase(path: string): Database {
-  const db = new Database(path);
+  const db = new Database(path, path === TEMPORARY ? {} : { cacheKiB: FILE_CACHE_KIB });
   try {
     // Large sorts go to disk, so that memory does not grow with the ledger.
     db.exec(

@@ -13,6 +13,8 @@ const KEYS_AT_ONCE = 1000;
 /** The part of a channel's ledger that one answer rests on. */
 export interface Extent extends BlockGaps {
   readonly channel: string;
+  /** The number of later blocks that exist, but were not collected. */
+  readonly tail: number;
   readonly isIndexing: boolean;
   /** Whether the user sees only the transactions of certain organisations. */
   readonly isHidden: boolean;
@@ -80,14 +82,12 @@ export class IndexedLedger implements LedgerReader {
   }
 
   omissions(chaincode: string, block: number, first = 0): Omission[] {
-    const { gaps, isIndexing, isHidden } = this.extent;
-    const missing = [...Map.groupBy(gaps, ({ kind }) => kind)].map(([kind, own]) => ({
-      kind,
-      count: own.reduce(
-        (all, gap) => all + Math.max(0, Math.min(block, gap.lastBlock) - Math.max(first, gap.firstBlock) + 1),
-        0,
-      ),
-    }));
+    const { gaps, tail, isIndexing, isHidden } = this.extent;
+    const counts = { retention: 0, blocks: block >= this.lastBlock ? tail : 0 };
+    for (const { kind, firstBlock, lastBlock } of gaps) {
+      counts[kind] += Math.max(0, Math.min(block, lastBlock) - Math.max(first, firstBlock) + 1);
+    }
+    const missing = (['retention', 'blocks'] as const).map((kind) => ({ kind, count: counts[kind] }));
     const sql = 'SELECT kind, count(*) FROM hole WHERE chaincode = ? AND place BETWEEN ? AND ? GROUP BY kind';
     const holes = this.#db.all(sql, chaincode, startOf(first), startOf(block + 1)) as [OmissionKind, number][];
     return [

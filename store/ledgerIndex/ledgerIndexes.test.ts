@@ -8,7 +8,7 @@ import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { compositeKey } from '#trace/keys/keyParts.ts';
 import type { AnyReader } from '#trace/reader.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
-import { at } from '../conformance/exampleRecords.ts';
+import { at, P1, record as exampleRecord } from '../conformance/exampleRecords.ts';
 import { CHANNEL, MVCC } from '../conformance/keyBlocks.ts';
 import { ledgerIndexFolder } from '../sqlite/ledgerIndexFolder.ts';
 import { openSqliteStore } from '../sqlite/sqliteStore.ts';
@@ -160,12 +160,27 @@ describe('missing evidence', () => {
     });
   });
 
-  it('says that a configured mapping matches nothing', async () => {
+  const mint = { event: 'Transfer', to: 'event.to', amount: 'event.value' };
+  const misspelt = { ...mint, event: 'Trnsfer' };
+  const holdings = { objectType: 'balance', account: 'key.1', amount: 'value' };
+  it.each([
+    ['one of its transfers', { transfers: [mint, misspelt] }, ['unmatched']],
+    ['its holdings', { transfers: [mint], holdings: { ...holdings, objectType: 'bal' } }, ['unmatched', 'unexplained']],
+    ['a transfer that the balances do not need', { transfers: [mint, misspelt], holdings }, []],
+  ])('judges a configured mapping in which nothing matches %s', async (_, rules, kinds) => {
     const { add, newIndex, made } = await setUp();
     await add(made.next(made.pay('0x0', 'a', 9n)));
-    const transfers = [{ event: 'Paid', to: 'event.to', amount: 'event.value' }];
-    const assets = await newIndex({ mappings: [{ chaincode: CHAINCODE, transfers }] })();
-    expect(assets.transfers({})).toMatchObject({ items: [], omissions: [{ kind: 'unmatched' }] });
+    const assets = await newIndex({ mappings: [{ chaincode: CHAINCODE, ...rules }] })();
+    expect(assets.holders({}).omissions.map(({ kind }) => kind)).toEqual(kinds);
+  });
+
+  it('says that later blocks are missing if a question names them, or a log shows them', async () => {
+    const { add, read, made } = await setUp();
+    await add(made.next(made.pay('0x0', 'a', 9n)), made.next(made.pay('a', 'b', 1n)));
+    expect((await read()).holders({ block: 9 }).omissions).toEqual([{ kind: 'blocks' }]);
+    await add([exampleRecord({ point: 'gossip.commit', channel: CHANNEL, block: { number: 5 }, node: P1, ms: 5000 })]);
+    expect((await read()).holders({}).omissions).toEqual([{ kind: 'blocks', count: 3 }]);
+    expect((await read()).holders({ block: 1 }).omissions).toEqual([]);
   });
 });
 

@@ -10,8 +10,7 @@ export interface Book {
 }
 
 export function openBook(db: Database, chaincode: string, mapping: ChosenMapping): Book {
-  const { kind, transfers, holdings, nobody } = mapping;
-  const rules = JSON.stringify([kind, transfers, holdings, nobody]);
+  const rules = JSON.stringify(mapping);
   const find = () => db.number('SELECT id FROM book WHERE chaincode = ? AND mapping = ?', chaincode, rules);
   const id = find() || db.write(() => find() || db.insert('INSERT INTO book VALUES (NULL, ?, ?, 0)', chaincode, rules));
   return { db, id, chaincode, mapping };

@@ -1,5 +1,5 @@
 import { getOrMake } from '#base/getOrMake.ts';
-import type { Holding, Movement } from '#ledger/assets/applyMapping.ts';
+import { type Holding, matchingRules, type Movement } from '#ledger/assets/applyMapping.ts';
 import type { Call } from '#ledger/assets/fields.ts';
 import { interpret, writtenChanges } from '#ledger/assets/interpret.ts';
 import { add } from '#ledger/tables/decimal.ts';
@@ -52,7 +52,8 @@ class BookWriter {
     if (call === null && writes.length === 0) {
       return;
     }
-    const { movements, changes, differences, omissions } = interpret(mapping, { chaincode, call, writes, isTruncated });
+    const effects = { chaincode, call, writes, isTruncated };
+    const { movements, changes, differences, omissions } = interpret(mapping, effects);
     for (const [n, { from, to, asset, amount }] of movements.entries()) {
       const parties = [from, to].map((one) => (one === null ? null : this.#account(place, one)));
       db.run('INSERT INTO transfer VALUES (?, ?, ?, ?, ?, ?, ?)', place, n, id, asset, ...parties, amount);
@@ -70,6 +71,9 @@ class BookWriter {
     }
     for (const kind of differences === null ? [...omissions, 'unchecked'] : omissions) {
       db.run('INSERT INTO doubt VALUES (?, ?, ?)', place, id, kind);
+    }
+    for (const rule of mapping.isConfigured ? matchingRules(mapping, effects) : []) {
+      db.run('INSERT OR IGNORE INTO matched VALUES (?, ?, ?)', place, id, rule);
     }
     // A balance is the sum of the last known values of its keys, so it is right again once they are written after a gap.
     const followsGap = mapping.holdings !== undefined && writes.some(({ before, known }) => before !== known.value);

@@ -17,3 +17,9 @@ export function listDiscrepancies(selection: Selection): DiscrepancyList {
   });
   return { ...selection.coverage('transfers', rows.length > items.length ? MAX_DISCREPANCIES : undefined), items };
 }
+
+/** The number of transactions with a discrepancy. */
+export function countDiffering(selection: Selection): number {
+  const { sql, values } = selection.where();
+  return selection.book.db.number(`SELECT count(DISTINCT place) FROM discrepancy WHERE ${sql}`, ...values);
+}

@@ -2,6 +2,7 @@ import type { HolderList } from '#ledger/assets/answers.ts';
 import type { HolderQuery } from '#ledger/assets/assetReader.ts';
 import { foreignCursor, readCursor, writeCursor } from '../../core/cursor.ts';
 import type { Totals } from './book.ts';
+import { countDiffering } from './listDiscrepancies.ts';
 import type { Selection } from './selection.ts';
 import { largestFirst } from './transferRows.ts';
 
@@ -37,5 +38,8 @@ export function listHolders(selection: Selection, { sort = 'amount', limit = 50,
   const following = rows[limit]?.[0];
   const passed = items.filter(({ asset }) => asset === following).length + (following === first ? skipped : 0);
   const next = following === undefined ? null : writeCursor([selection.lastBlock, following, passed]);
-  return { ...selection.coverage('balances'), items, next };
+  const coverage = selection.coverage('balances');
+  const count = countDiffering(selection);
+  const omissions = count === 0 ? coverage.omissions : [...coverage.omissions, { kind: 'unexplained', count } as const];
+  return { ...coverage, omissions, items, next };
 }

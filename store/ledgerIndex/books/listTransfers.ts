@@ -71,10 +71,12 @@ function candidates(selection: Selection, query: TransferQuery, account: number 
 
 function matches(selection: Selection, { type, min, max }: TransferQuery, row: TransferRow): boolean {
   const { 4: payee, 5: amount } = row;
+  // A user who is limited to some organisations lacks the others' certificates, which does not make their clients unknown.
+  const known = selection.ledger.extent.isHidden ? 'name' : 'identity';
   return (
     (min === undefined || compareDecimals(amount, min) >= 0) &&
     (max === undefined || compareDecimals(amount, max) <= 0) &&
-    (type !== 'unidentified' || selection.party(payee)?.identity === null) &&
+    (type !== 'unidentified' || selection.party(payee)?.[known] === null) &&
     (type !== 'delegated' || isDelegated(toTransfer(selection, row)))
   );
 }

@@ -2,6 +2,7 @@ import type { AssetFigures, AssetOverview, LargestFlow, Total } from '#ledger/as
 import { canReconcile } from '#ledger/assets/interpret.ts';
 import { signerOf } from '#ledger/assets/signer.ts';
 import { subtract } from '#ledger/tables/decimal.ts';
+import { countDiffering } from './listDiscrepancies.ts';
 import { HOLDERS_BEFORE } from './listHolders.ts';
 import type { Selection } from './selection.ts';
 import { largestFirst, type Party, transferTable } from './transferRows.ts';
@@ -12,7 +13,6 @@ const MAX_MINTERS = 20;
 export function overview(selection: Selection): AssetOverview {
   const { book, start, end, asset } = selection;
   const { db } = book;
-  const { sql, values } = selection.where();
   const names = `SELECT DISTINCT asset FROM holder WHERE book = ? AND +place < ? AND asset ${asset === undefined ? '>=' : '='} ?`;
   const ofNames = [book.id, end, asset ?? ''];
   const unchecked = `SELECT count(*) FROM doubt WHERE book = ? AND kind = 'unchecked' AND place BETWEEN ? AND ?`;
@@ -25,7 +25,7 @@ export function overview(selection: Selection): AssetOverview {
     transferCount: countTransfers(selection, asset),
     reconciliation: canReconcile(book.mapping)
       ? {
-          differing: db.number(`SELECT count(DISTINCT place) FROM discrepancy WHERE ${sql}`, ...values),
+          differing: countDiffering(selection),
           unchecked: db.number(unchecked, book.id, start, end),
         }
       : null,

@@ -5,6 +5,7 @@ import { usedMapping } from '#ledger/assets/chooseMapping.ts';
 import type { Account } from '#ledger/names/account.ts';
 import type { AccountNames } from '#ledger/names/accountNames.ts';
 import type { Omission, OmissionKind } from '#ledger/tables/omission.ts';
+import { invalidQuery } from '../../core/searchQuery.ts';
 import { joinSql, type Sql } from '../../sqlite/shapeSql.ts';
 import { startOf } from '../indexDatabase.ts';
 import type { IndexedLedger } from '../indexedLedger.ts';
@@ -21,10 +22,16 @@ export class Selection {
   /** The selected places lie between these two. */
   readonly start: number;
   readonly end: number;
+  /** Whether the question names a block that was not collected. */
+  readonly #isBeyondEnd: boolean;
   readonly #accounts = new Map<number, Account>();
 
   constructor(book: Book, ledger: IndexedLedger, names: AccountNames, scope: AssetScope) {
     const { asset, firstBlock = 0, block = Infinity, from, to } = scope;
+    if (firstBlock > block) {
+      throw invalidQuery('The first block must not be after the last block');
+    }
+    this.#isBeyondEnd = (scope.block ?? firstBlock) > ledger.lastBlock && !ledger.extent.isIndexing;
     this.book = book;
     this.ledger = ledger;
     this.names = names;
@@ -73,11 +80,9 @@ export class Selection {
     const first = of === 'balances' ? 0 : firstBlock;
     const sql = `SELECT kind, count(*) FROM doubt WHERE book = ? AND kind <> 'unchecked' AND place BETWEEN ? AND ? GROUP BY kind`;
     const doubts = book.db.all(sql, book.id, startOf(first), this.end) as [OmissionKind, number][];
-    const isUnmatched =
-      book.mapping.isConfigured &&
-      !ledger.extent.isIndexing &&
-      !book.db.get('SELECT 1 FROM holder WHERE book = ?', book.id);
+    const isUnmatched = book.mapping.isConfigured && !ledger.extent.isIndexing && hasUnmatchedRule(book);
     const all: Omission[] = [
+      ...(this.#isBeyondEnd ? [{ kind: 'blocks' } as const] : []),
       ...ledger.omissions(book.chaincode, lastBlock, first),
       ...doubts.map(([kind, count]) => ({ kind, count })),
       ...(isUnmatched ? [{ kind: 'unmatched' } as const] : []),
@@ -93,4 +98,18 @@ export class Selection {
       omissions,
     };
   }
+}
+
+/** Whether a rule that has never applied suggests a mistake in the mapping. */
+function hasUnmatchedRule({ db, id, mapping: { transfers = [], holdings } }: Book): boolean {
+  const matched = db.all('SELECT rule FROM matched WHERE book = ?', id).flat();
+  if (holdings === undefined) {
+    return matched.length < transfers.length;
+  }
+  // If the transfers explain all balances, an unused rule is merely for something that has not happened yet.
+  const lacksTransferRule = matched.length <= transfers.length;
+  return (
+    !matched.includes('holdings') ||
+    (lacksTransferRule && db.get('SELECT 1 FROM discrepancy WHERE book = ?', id) !== undefined)
+  );
 }
