@@ -7,10 +7,7 @@ export const stateTexts = definePageTexts('ledgerState', {
   system: ['System chaincodes', '系统链码'],
   moment: ['Block or time', '区块或时间'],
   momentHint: ['latest', '最新'],
-  badMoment: [
-    'Enter a block number, or a time such as 2026-11-21 14:00.',
-    '请输入区块号，或形如 2026-11-21 14:00 的时间。',
-  ],
+  badMoment: ['Enter a block number, or a time as YYYY-MM-DD HH:MM.', '请输入区块号，或形如 YYYY-MM-DD HH:MM 的时间。'],
   filter: ['Filter', '筛选'],
   filterHint: ['Conditions on columns, such as Owner:Zoe Value>100', '按列筛选，如 Owner:Zoe Value>100'],
   groupBy: ['Group by', '分组依据'],
