@@ -96,7 +96,10 @@ for (const [at, file] of files.entries()) {
   stored.push(existsSync(file) ? Number.NaN : await fill(file, counts[at]!));
   rmSync(ledgerIndexFolder(file), { recursive: true, force: true });
 }
-printRow('storing, CPU-s', stored);
+// A store that `--folder` kept from an earlier run has no such figure.
+if (!stored.includes(Number.NaN)) {
+  printRow('storing, CPU-s', stored);
+}
 const first = files.map(listHolders);
 printRow(
   'first command, CPU-s',
