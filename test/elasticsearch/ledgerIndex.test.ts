@@ -3,6 +3,7 @@ import { refreshAll } from '#store/conformance/readEverything.ts';
 import { LedgerIndexes } from '#store/ledgerIndex/ledgerIndexes.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { importedVectors } from '../kit/collector/importedRecording.ts';
+import { testServer } from '../kit/server/runningServer.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 import { newPlace } from './freshStore.ts';
 
@@ -22,10 +23,16 @@ async function answersOf(store: TraceStore) {
       };
     }
   }
+  const server = await testServer({}, [], () => store);
+  onTestFinished(() => server.stop());
+  answers['sums'] = (await (
+    await server.get('/api/v1/sums?q=event.to:oscar&groupBy=event.from&sum=event.value')
+  ).json()) as object;
+  answers['events'] = (await (await server.get('/api/v1/events?limit=1000')).json()) as object;
   return answers;
 }
 
-test('gives the same state, transfers and holders of the recorded applications as SQLite', async () => {
+test('gives the same state, sums, events, transfers and holders of the recorded applications as SQLite', async () => {
   const embedded = await importedVectors([vectorPath('fabric-applications', 'blocks.gz')], [], ['*']);
   onTestFinished(() => embedded.close());
   const cluster = await newPlace().open();
@@ -37,6 +44,8 @@ test('gives the same state, transfers and holders of the recorded applications a
   await refreshAll(cluster);
   const answers = await answersOf(cluster);
   expect(answers).toMatchObject({
+    sums: { counted: 25 },
+    events: { counts: { counted: 280 } },
     'token_erc20 100': { state: { length: 19 }, omissions: [], holders: { items: { length: 12 } } },
     'token_erc20 158': { transfers: { items: { length: 257 } } },
   });
