@@ -5,8 +5,9 @@ import type { AnyReader } from '#trace/reader.ts';
 import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
 import { verbatim } from '#trace/texts/phrases.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { type ChaincodeChoice, channelNames, channelOfChaincode } from '../contents/chaincodeChannel.ts';
+import { type ChaincodeChoice, channelOfChaincode } from '../contents/chaincodeChannel.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
+import { isIndexing, openLedgers } from '../contents/openLedgers.ts';
 import type { RequestContext } from '../http/operation.ts';
 import { ApiProblem } from '../http/problems.ts';
 import type { AssetList } from './schemas.ts';
@@ -24,9 +25,6 @@ const TEXTS = defineTexts('openAssets', {
 
 export type AssetsContext = RequestContext & ContentsContext;
 export type OpenChannel = (channel: string) => Promise<OpenLedger>;
-
-const isIndexing = (ledger: OpenLedger): boolean =>
-  ledger.omissions('', ledger.lastBlock).some(({ kind }) => kind === 'indexing');
 
 /** @throws ApiProblem `forbidden`, `chaincode_not_found`, `assets_not_found`, `busy`, `audit_trail_unavailable` */
 export async function openAssets(
@@ -63,14 +61,7 @@ export async function askAllAssets<Item>(
   ask: (assets: AssetReader, place: AssetList['unmapped'][number]) => Item,
 ): Promise<Omit<AssetList, 'items'> & { items: Item[] }> {
   const found = { items: [] as Item[], unmapped: [] as AssetList['unmapped'], hasContents: false, isIndexing: false };
-  for (const channel of await channelNames(store)) {
-    if (
-      channel !== (onlyChannel ?? channel) ||
-      !(await store.hasContents({ organizations: null, channels: [channel] }))
-    ) {
-      continue;
-    }
-    const ledger = await open(channel);
+  for await (const { channel, ledger } of openLedgers(store, open, onlyChannel)) {
     found.hasContents = true;
     found.isIndexing ||= isIndexing(ledger);
     for (const chaincode of ledger.chaincodes().filter((name) => !SYSTEM_CHAINCODES.has(name))) {

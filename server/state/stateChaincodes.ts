@@ -1,7 +1,7 @@
 import type { LedgerReader } from '#ledger/tables/ledgerReader.ts';
 import type { AnyReader } from '#trace/reader.ts';
 import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
-import { channelNames } from '../contents/chaincodeChannel.ts';
+import { isIndexing, openLedgers } from '../contents/openLedgers.ts';
 import type { StateChaincodes } from './schemas.ts';
 
 /** The chaincodes of all channels whose contents are stored. */
@@ -11,11 +11,10 @@ export async function stateChaincodes(
   withSystem: boolean,
 ): Promise<StateChaincodes> {
   const found: StateChaincodes = { items: [], isIndexing: false };
-  for (const channel of (await store.hasContents()) ? await channelNames(store) : []) {
-    const ledger = await open(channel);
+  for await (const { channel, ledger } of openLedgers(store, open)) {
     const shown = ledger.chaincodes().filter((name) => withSystem || !SYSTEM_CHAINCODES.has(name));
     found.items.push(...shown.map((chaincode) => ({ channel, chaincode })));
-    found.isIndexing ||= ledger.omissions('', ledger.lastBlock).some(({ kind }) => kind === 'indexing');
+    found.isIndexing ||= isIndexing(ledger);
   }
   return found;
 }
