@@ -15,8 +15,8 @@ export const TEXTS = defineTexts('periodReport', {
   ],
   assetsIncomplete: ['These figures may be incomplete. {reason}', '这些数字可能不完整。{reason}'],
   assetsDiffer: [
-    'Transactions whose transfers differ from the balances that they wrote: {count}',
-    '转账与所写入余额不一致的交易：{count} 笔',
+    'Transactions whose transfers differ from the balances that they wrote: {count}. A wrong mapping can cause this too.',
+    '转账与所写入余额不一致的交易：{count} 笔。映射有误也会导致这种情况。',
   ],
   otherAssets: ['Assets that are not listed: {count}', '未列出的资产：{count} 种'],
   largestFlows: ['Largest flows', '最大资金流'],

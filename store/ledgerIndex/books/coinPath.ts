@@ -7,7 +7,7 @@ export const MAX_COIN_TRANSACTIONS = 2000;
 
 /**
  * Returns the places of the transactions that created the coins that an account spent at `start`, or that spent the coins that it got
- * there. Change is no transfer, so the search continues through it.
+ * there. Change is not a transfer, so the search continues through it.
  */
 export function linkedByCoins(
   { book, ledger, asset }: Selection,
