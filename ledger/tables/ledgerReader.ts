@@ -21,7 +21,7 @@ export interface LedgerReader {
   /** The block of the last transaction before a time (ISO 8601), or 0. */
   blockBefore(time: string): number;
   /** The keys that exist after a block, sorted, in pages. Other work runs between the pages. */
-  state(chaincode: string, block: number, prefix?: string): AsyncIterable<readonly StateEntry[]>;
+  state(chaincode: string, block: number): AsyncIterable<readonly StateEntry[]>;
   /** Why writes up to a block may be missing. It does not cover masked and cut values, because each value says that itself. */
   omissions(chaincode: string, block: number): Omission[];
 }

@@ -53,10 +53,10 @@ export class IndexedLedger implements LedgerReader {
     return isAfterAll ? this.lastBlock : Math.min(this.lastBlock, blockOf(this.#db.number(sql, bound)));
   }
 
-  async *state(chaincode: string, block: number, prefix = ''): AsyncIterable<readonly StateEntry[]> {
+  async *state(chaincode: string, block: number): AsyncIterable<readonly StateEntry[]> {
     const last = Math.min(block, this.lastBlock);
-    for (let from = prefix, sign = '>='; ; sign = '>') {
-      const rows = this.#keysFrom(chaincode, last, sign, from).filter(([key]) => key.startsWith(prefix));
+    for (let from = '', sign = '>='; ; sign = '>') {
+      const rows = this.#keysFrom(chaincode, last, sign, from);
       yield rows.flatMap(([key, json, txId, place, time, creator]) => {
         const value = storedValue(json);
         return value === null ? [] : { key, value, txId, block: blockOf(place), time, creator };
