@@ -15,7 +15,7 @@ import { apiQuery, parseQuery } from '../shared/model/parseQuery.ts';
 import { withToken } from '../shared/model/query.ts';
 import { userText } from '../shared/model/userText.ts';
 import { Panel } from '../shared/parts/panel.tsx';
-import { ErrorNotice, ParameterIssues } from '../shared/parts/states.tsx';
+import { ErrorNotice, ParameterIssues, PendingPage } from '../shared/parts/states.tsx';
 import { useOrganizations } from '../shared/parts/useOrganizations.ts';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
@@ -46,10 +46,12 @@ export function EventsPage() {
           onSearch={(typed) => put({ q: typed.trim() || null })}
         />
       </search>
-      {session.data?.contents === false ? (
-        <ContentsHint reason="no_right" />
+      {session.data === undefined ? (
+        <PendingPage query={session} />
+      ) : session.data.contents ? (
+        <Events key={search} search={search} />
       ) : (
-        !session.isPending && <Events key={search} search={search} />
+        <ContentsHint reason="no_right" />
       )}
     </div>
   );
