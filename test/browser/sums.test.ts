@@ -43,8 +43,6 @@ test('counts what a client signed, sums its payments, and lists the emitted even
   await page.getByRole('row', { name: /judy \(Org3MSP\).* 31,322/ }).waitFor();
 
   await page.getByRole('link', { name: 'Ledger', exact: true }).click();
-  // The ledger redirects to its busiest channel, which would replace a page that is opened in the same moment.
-  await page.waitForURL('**/blocks/mychannel');
   await page.getByRole('link', { name: 'Events', exact: true }).click();
   await page.getByText('Events emitted: 280. Left out, because invalid transactions emit none: 7.').waitFor();
   await page.getByRole('row', { name: 'Approval 3', exact: true }).getByRole('link').click();

@@ -3,7 +3,7 @@ import { ConfigProvider, Skeleton, theme } from 'antd';
 import english from 'antd/locale/en_GB';
 import chinese from 'antd/locale/zh_CN';
 import { type ComponentType, useLayoutEffect, useSyncExternalStore } from 'react';
-import { BrowserRouter, Link, Navigate, Route, Routes, useLocation } from 'react-router';
+import { BrowserRouter, Link, Route, Routes, useLocation } from 'react-router';
 import { ComparedRangePicker } from './fleet/comparedRangePicker.tsx';
 import { WallBar } from './fleet/wall/wallBar.tsx';
 import type { ApiError } from './shared/api/client.ts';
@@ -30,6 +30,7 @@ import { PALETTES, useDark } from './shared/theme.ts';
 import { MergedPage } from './shared/frame/mergedPage.tsx';
 import { withToken } from './shared/model/query.ts';
 import { readChoice, searchWith } from './shared/range/rangeAddress.ts';
+import { Redirect } from './shared/parts/redirect.tsx';
 
 /** Most pages are loaded when they are opened. */
 const page = <Props extends object>(load: () => Promise<ComponentType<Props>>) =>
@@ -323,7 +324,7 @@ function ToPerformance({ part }: { readonly part: string }) {
   const params = new URLSearchParams(useLocation().search);
   const q = searchWith(withToken('', 'channel', params.get('channel')), readChoice(params));
   const tz = params.get('tz');
-  return <Navigate replace to={`/latency?${new URLSearchParams({ q, ...(tz && { tz }) })}#${part}`} />;
+  return <Redirect to={`/latency?${new URLSearchParams({ q, ...(tz && { tz }) })}#${part}`} />;
 }
 
 /** Links from earlier releases expect the search page at this address. */
@@ -331,5 +332,5 @@ function Home() {
   const { search } = useLocation();
   const params = new URLSearchParams(search);
   const isSearch = ['q', 'sort', 'order', 'live'].some((name) => params.has(name));
-  return isSearch ? <Navigate replace to={searchPath() + search} /> : <OverviewPage />;
+  return isSearch ? <Redirect to={searchPath() + search} /> : <OverviewPage />;
 }

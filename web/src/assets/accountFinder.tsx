@@ -1,4 +1,4 @@
-import { Navigate, useSearchParams } from 'react-router';
+import { useSearchParams } from 'react-router';
 import { statementPath } from '#trace/pagePaths.ts';
 import type { AssetAccountList } from '../../../server/assets/schemas.ts';
 import { type AssetPlace, useAccounts } from '../shared/assets/assetQueries.ts';
@@ -6,6 +6,7 @@ import { AccountLink, keyed } from '../shared/assets/transferParts.tsx';
 import { userText } from '../shared/model/userText.ts';
 import { PendingPart } from '../shared/parts/inlineError.tsx';
 import { assetTexts } from './texts.ts';
+import { Redirect } from '../shared/parts/redirect.tsx';
 
 export const accountsIn = ({ items }: AssetAccountList, place: AssetPlace | undefined) =>
   items.filter(
@@ -26,7 +27,7 @@ export function AccountFinder({ place }: { readonly place?: AssetPlace }) {
     return <output>{text(query.data.isIndexing ? 'indexing' : 'noAccount', { name: userText(name) })}</output>;
   }
   if (found.length === 1) {
-    return <Navigate replace to={statementPath(first, first.account.id)} />;
+    return <Redirect to={statementPath(first, first.account.id)} />;
   }
   return (
     <div className="account-choice">

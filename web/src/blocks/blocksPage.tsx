@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { Link, Navigate, useParams, useSearchParams } from 'react-router';
+import { Link, useParams, useSearchParams } from 'react-router';
 import { useChannels } from '../shared/api/channels.ts';
 import type { Block } from '../shared/api/types.ts';
 import { formatValue } from '../shared/metrics/panel.ts';
@@ -20,6 +20,7 @@ import { OutcomeCountsView } from './outcomeCountsView.tsx';
 import { blockTexts } from './texts.ts';
 import { UnknownChannel, useIsUnknown } from './unknownChannel.tsx';
 import { useUnread } from './useUnread.ts';
+import { Redirect } from '../shared/parts/redirect.tsx';
 import './blocks.css';
 
 /** `/channels` and `/blocks`: redirects to the channel with the most transactions. */
@@ -31,7 +32,7 @@ export function AllBlocksPage() {
   const [busiest] = channels.data.items
     .filter(({ channel }) => channel !== '')
     .toSorted((a, b) => b.traces - a.traces || (a.channel < b.channel ? -1 : 1));
-  return busiest === undefined ? <NoBlocks /> : <Navigate replace to={blocksPath(busiest.channel)} />;
+  return busiest === undefined ? <NoBlocks /> : <Redirect to={blocksPath(busiest.channel)} />;
 }
 
 /** `/blocks/:channel?before=32`: the channel's blocks, newest first. */

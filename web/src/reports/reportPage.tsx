@@ -1,6 +1,6 @@
 import { Button } from 'antd';
 import { createElement, type ReactNode, useEffect, useMemo } from 'react';
-import { Link, Navigate, useParams, useSearchParams } from 'react-router';
+import { Link, useParams, useSearchParams } from 'react-router';
 import { documentOf } from '#diagnosis/report/document.ts';
 import type { Markup } from '#diagnosis/report/markup.ts';
 import { inIso, type Period } from '#diagnosis/report/period.ts';
@@ -23,6 +23,7 @@ import { reportPartsTexts } from '../shared/report/texts.ts';
 import { daysOf, usualPeriod } from './model/reportPeriod.ts';
 import { ReportChoices } from './reportChoices.tsx';
 import { reportsTexts } from './texts.ts';
+import { Redirect } from '../shared/parts/redirect.tsx';
 import './reports.css';
 
 /** `/reports/period?from=2026-09-01&to=2026-09-30`, and `/reports/organizations/:msp` for what one organisation did. */
@@ -48,7 +49,7 @@ export function ReportPage() {
   // A report needs a fixed period, even if the chosen range ends now.
   const chosen = chosenWindow(readChoice(params), now);
   const fixed = chosen === null ? daysOf(usualPeriod(recorded.data.oldest, recorded.data.newest)) : inIso(chosen);
-  return <Navigate replace to={`?${new URLSearchParams({ ...choicesIn(params), ...fixed })}`} />;
+  return <Redirect to={`?${new URLSearchParams({ ...choicesIn(params), ...fixed })}`} />;
 }
 
 const choicesIn = (params: URLSearchParams) =>

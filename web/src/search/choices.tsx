@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { Link, Navigate } from 'react-router';
+import { Link } from 'react-router';
 import { keyLabel } from '../../../trace/keys/keyParts.ts';
 import { nodePath, tracePath } from '../shared/api/client.ts';
 import { useChannels } from '../shared/api/channels.ts';
@@ -20,6 +20,7 @@ import { readPasted, shortIdText } from '../shared/model/pasted.ts';
 import { useBlocksWithHash, useTotal } from './searchQueries.ts';
 import { searchTexts } from './texts.ts';
 import { mspIdsOf } from '../shared/model/mspIds.ts';
+import { Redirect } from '../shared/parts/redirect.tsx';
 
 interface Choice {
   readonly to: string;
@@ -96,7 +97,7 @@ export function Choices({ text, isEmpty, rows }: Props) {
   // Say that no block has this hash only if the list is empty. Beside a transaction with this ID, the note would be misread.
   const isNowhere = isEmpty && hashed.data?.items.length === 0 && (pasted.blockHash !== null || hasOlder);
   if (isEmpty && links.length === 1 && hashed.data?.items.length === 1) {
-    return <Navigate replace to={links[0]!.to} />;
+    return <Redirect to={links[0]!.to} />;
   }
   if (links.length === 0 && !isLooking && !isNowhere && !hashed.isError) {
     return null;

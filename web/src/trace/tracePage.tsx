@@ -1,12 +1,13 @@
 import { Skeleton } from 'antd';
 import { useEffect } from 'react';
-import { Navigate, useParams, useSearchParams } from 'react-router';
+import { useParams, useSearchParams } from 'react-router';
 import { tracePath } from '../shared/api/client.ts';
 import { shortTxId } from '../shared/model/names.ts';
 import { Candidates, ErrorNotice, NotFound } from '../shared/parts/states.tsx';
 import { useTrace, useTraceUpdates } from './traceQueries.ts';
 import { traceTexts } from './texts.ts';
 import { TraceView } from './traceView.tsx';
+import { Redirect } from '../shared/parts/redirect.tsx';
 
 /**
  * `/trace/:channel/:txId?edge=4&tab=records`, step by step with `steps=1`. Without the channel, or with the start of an ID, it finds the transaction and redirects to
@@ -37,7 +38,7 @@ export function TracePage() {
   const found = trace.data;
   if (channel !== (found.channel || '-') || txId !== found.txId) {
     const query = params.toString();
-    return <Navigate replace to={`${tracePath(found.channel, found.txId)}${query === '' ? '' : `?${query}`}`} />;
+    return <Redirect to={`${tracePath(found.channel, found.txId)}${query === '' ? '' : `?${query}`}`} />;
   }
   return <TraceView key={`${found.channel} ${found.txId}`} trace={found} />;
 }

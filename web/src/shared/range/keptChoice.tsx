@@ -1,7 +1,8 @@
 import { createContext, type ReactNode, useContext, useState } from 'react';
-import { Navigate, NavigationType, useLocation, useNavigationType } from 'react-router';
+import { NavigationType, useLocation, useNavigationType } from 'react-router';
 import { choiceOfPage, isSearch, paramsWith, usualOf } from './pageChoice.ts';
 import { isChosen, NO_CHOICE, type RangeChoice } from './pageRange.ts';
+import { Redirect } from '../parts/redirect.tsx';
 
 interface Kept {
   readonly choice: RangeChoice;
@@ -45,5 +46,5 @@ export function WithKeptChoice({ children }: { readonly children: ReactNode }) {
     return children;
   }
   const params = paramsWith(pathname, new URLSearchParams(search), choice);
-  return <Navigate replace to={{ pathname, search: `?${params}`, hash }} />;
+  return <Redirect to={{ pathname, search: `?${params}`, hash }} />;
 }
