@@ -114,6 +114,10 @@ export function drawIncident(unsafe: IncidentJson, at: string | null, drawing: D
   return asText([
     incidentLines({ ...summary, clues: [] }, at, painter(drawing)),
     titled(
+      'Errors of the failed calls:',
+      incident.errors.map(({ message }) => `  ${message}`),
+    ),
+    titled(
       'Clues, the best match first (UTC):',
       clues.map(({ type, at: time, message }, n) => `  ${n + 1}. ${time.slice(11, 19)}  ${type.padEnd(7)}  ${message}`),
     ),
@@ -159,6 +163,7 @@ function incidentBody(incident: IncidentSummaryJson, at: string | null, paint: P
     When: `${period}${duration === '' ? '' : ` (${duration})`}${channel === null ? '' : `, channel ${channel}`}`,
     Where: place === null ? '' : english(place),
     [CAUSE_LABELS[incident.certainty]]: cause,
+    'Known because': incident.proof?.message ?? '',
     'First clue': cause.includes(clue) ? '' : clue,
     Proof: incident.accusation?.proof ? `ftl incidents ${id} shows the proof and how to verify it` : '',
     Transactions: impactOf(incident),

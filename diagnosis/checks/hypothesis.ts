@@ -35,7 +35,12 @@ export interface Hypothesis
   readonly harm?: Harm;
   /** The faulty element, where it differs from what the kind, the nodes and the harm imply. */
   readonly element?: Partial<Element>;
-  /** Names the evidence that would confirm the hypothesis. If it is set, the hypothesis is reported as suspected. */
+  /**
+   * What the records show, whatever the cause. An incident says this unless its cause is proved. `title` means that the title and the nodes
+   * of the hypothesis already claim no more.
+   */
+  readonly observed?: 'title' | { readonly title: Text; readonly nodes: readonly string[] };
+  /** Names the evidence that would confirm the hypothesis. If it is set, no proof establishes the hypothesis. */
   readonly wouldTell?: Text;
   /** Other nodes that report the fault or are affected by it. */
   readonly affectedNodes?: readonly string[];
@@ -50,8 +55,10 @@ export interface Hypothesis
   readonly fit: (transaction: ReadTransaction) => Fit | null;
 }
 
-export const certaintyOf = ({ kind, wouldTell }: Hypothesis): Incident['certainty'] =>
-  WITHOUT_CAUSE.has(kind) ? 'unknown' : wouldTell !== undefined ? 'suspected' : 'established';
+export const namesCause = ({ kind }: Hypothesis): boolean => !WITHOUT_CAUSE.has(kind);
+
+/** Whether the check names a cause and sees no alternative. That ranks rivals, but only a proof establishes a cause. */
+export const isUndisputed = (one: Hypothesis): boolean => namesCause(one) && one.wouldTell === undefined;
 
 /** Faults that are reported together count as much as the gravest of them. */
 export const ifAllHarmless = (all: readonly Hypothesis[]): 'drop' | 'warn' | null =>

@@ -24,6 +24,8 @@ function placeText({ step: stage, place: { nodes } }: Harm): TextValue {
     : HARM.onNodes({ stage: STAGES[stage](), nodes: nodeList(nodes) });
 }
 
+const titleOf = (harm: Harm): Text => TITLES[harm.effect]({ place: placeText(harm) });
+
 /** The function is passed as a key value, which hides it from other organisations. */
 function functionText({ place: { chaincode }, effect, function: known, missingFunction }: Harm): TextValue {
   const key = known ?? missingFunction;
@@ -116,6 +118,7 @@ export function hypothesisFor(harm: Harm, offer: Offer): Hypothesis {
     to,
     // The incident keeps its identity when its cause is found.
     subject: `${channel} ${outcome} ${harm.transactions[0]!.summary.txId.slice(0, 8)}`,
+    observed: { title: titleOf(harm), nodes: place.nodes },
     fit: (transaction) => (own.has(transaction) ? 'by_node' : null),
     ...offer,
     cause: paragraph(offer.cause, describeHarm(harm)),
@@ -139,7 +142,7 @@ export function unexplained(harm: Harm): Hypothesis {
   const { effect, step, from, place } = harm;
   return hypothesisFor(harm, {
     kind: effect === 'slow' ? 'transactions_slow' : effect === 'waiting' ? 'blocks_overdue' : 'transactions_failing',
-    title: TITLES[effect]({ place: placeText(harm) }),
+    title: titleOf(harm),
     cause: HARM.unknown(),
     remedy: paragraph(
       place.party === 'other' ? NEXT_STEPS.other({ organization: place.organization! }) : null,

@@ -6,6 +6,7 @@ import { between, byTime, groupedBy, groupsOf, MINUTE, runsOf, SECOND } from '..
 import type { Timeline } from '../signals/timeline.ts';
 import { DELAYED_US } from '../signals/troubledTransaction.ts';
 import { batchTimeoutsAt } from './batchTimeouts.ts';
+import { splitByReason } from './errorGroups.ts';
 import type { Harm, Located } from './harm.ts';
 import { LATE_MS, locatedAt, locateDelays, locateFailure } from './locate.ts';
 import { durationOf, exceedsChance, FELT_MS, isRare, outcomeOf, SLOW, steadyShare } from './normal.ts';
@@ -44,7 +45,8 @@ export function findHarms(timeline: Timeline, transactions: readonly ReadTransac
     ).flatMap((group) => {
       // Keep the rejections of invalid requests apart, because an outage at the same time does not explain them.
       const parts = Map.groupBy(group.flat().toSorted(byTime), isInvalidRequest);
-      return [...parts.values()].flatMap((run) => harmsOfRun(timeline, outcome, run));
+      const runsOfReasons = [...parts.values()].flatMap(splitByReason);
+      return runsOfReasons.flatMap((run) => harmsOfRun(timeline, outcome, run));
     });
   });
   harms.forEach((harm) => harm.transactions.forEach((one) => outcomes.delete(one)));

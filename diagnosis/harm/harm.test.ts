@@ -231,13 +231,15 @@ const rival =
 
 test('reports the hypothesis that needs no further evidence, whichever check runs first', async () => {
   const checks = [rival(({ remedy }) => ({ wouldTell: remedy })), slowLink];
-  expect(await withChecks(checks, recordsOf(LINK))).toMatchObject([{ kind: 'link_slow', certainty: 'established' }]);
+  const incidents = await withChecks(checks, recordsOf(LINK));
+  expect(incidents).toMatchObject([{ kind: 'link_slow' }]);
+  expect(wordsOf(incidents[0]!)).not.toContain('another explanation');
 });
 
 test('reports two equally supported hypotheses as one suspected incident', async () => {
   const incidents = await withChecks([slowLink, rival(() => ({}))], recordsOf(LINK));
   expect(incidents.map(wordsOf)).toEqual([
-    expect.stringMatching(/^Suspected: .*fits another explanation equally well/),
+    expect.stringMatching(/^Slow calls.*Most likely: .*fits another explanation equally well/),
   ]);
 });
 

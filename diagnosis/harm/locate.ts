@@ -2,7 +2,7 @@ import { memoised } from '#base/memoised.ts';
 import { mspIdOf, starterOf } from '#trace/organizationOf.ts';
 import { consentersOf } from '../ordering/consenters.ts';
 import type { OrderedBlock } from '../signals/channelBlocks.ts';
-import type { ReadTransaction } from '../signals/readTransaction.ts';
+import { failingNodes, type ReadTransaction } from '../signals/readTransaction.ts';
 import { SECOND } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { Located } from './harm.ts';
@@ -26,16 +26,14 @@ export function locatedAt(transaction: ReadTransaction, stage: Located['stage'],
 }
 
 export function locateFailure(timeline: Timeline, transaction: ReadTransaction): Located {
-  const { summary, errors, submittedAfter, isSampled } = transaction;
+  const { summary, submittedAfter, isSampled } = transaction;
   if (summary.state === 'invalid') {
     return locatedAt(transaction, 'commit');
   }
   if (summary.state === 'lost' || submittedAfter !== null) {
     return locatedAt(transaction, 'order', triedOrderers(timeline, transaction).slice(-1));
   }
-  const called = errors.flatMap((error) => error.called ?? []);
-  const nodes = called.length > 0 ? called : errors.flatMap(({ by }) => by ?? []);
-  return locatedAt(transaction, 'endorse', isSampled ? nodes : []);
+  return locatedAt(transaction, 'endorse', isSampled ? failingNodes(transaction) : []);
 }
 
 /**

@@ -10,6 +10,7 @@ import { english } from '#trace/texts/render.ts';
 
 const examined = (hypothesis: Hypothesis, calls: number, ...clues: Answer[]): Examined => ({
   hypothesis,
+  proof: null,
   clues,
   ties: { harmed: times(calls, (at) => callOf(at)), related: [] },
 });

@@ -51,6 +51,7 @@ function joined(main: Examined, group: readonly Examined[]): Examined {
   main.clues.forEach((clue) => further.delete(topicOf(clue)));
   return {
     hypothesis: others.reduce(spanning, withOthersOfKind(main.hypothesis, others)),
+    proof: main.proof,
     // The further clues were scored for another place, so they must not change what the incident states.
     clues: [...main.clues, ...further.values().map(({ suspicion: _suspicion, ...clue }) => clue)],
     ties: {

@@ -4,6 +4,7 @@ import type { Text } from '#trace/texts/text.ts';
 import type { Signals } from '../checks/check.ts';
 import { countEffects, listsOf, type TiedIncident } from './stored/storedIncident.ts';
 import { missingTraffic } from '../harm/describeHarm.ts';
+import { errorGroupsOf } from '../harm/errorGroups.ts';
 import { findHarms } from '../harm/findHarms.ts';
 import { placeAt } from '../harm/place.ts';
 import { weigh } from './weigh.ts';
@@ -16,6 +17,7 @@ import { CHECKS } from '../checks/checks.ts';
 import type { Scene, Answer } from '../clues/clue.ts';
 import { QUESTIONS } from '../clues/questions.ts';
 import { rankClues } from '../clues/rankClues.ts';
+import { proofOf } from '../proofs/proofOf.ts';
 import { lanesOf } from './lanes.ts';
 import { outagesOf } from '../outages/outages.ts';
 import { withoutEarlyCalls } from '../checks/requests/deployments.ts';
@@ -67,7 +69,8 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
       .filter(([{ ifHarmless }, { harmed }]) => ifHarmless !== 'drop' || harmed.length > 0)
       .map(([hypothesis, ties]) => {
         const scene = sceneOf(timeline, hypothesis, ties);
-        return { hypothesis, ties, clues: rankClues(questions.flatMap((ask) => ask(scene))) };
+        const proof = attempt('proofs', () => proofOf(signals, hypothesis));
+        return { hypothesis, proof, ties, clues: rankClues(questions.flatMap((ask) => ask(scene))) };
       });
   const examined = attempt('weigh', () => withCommonSuspects(examine(weigh(signals, offered)))) ?? [];
   const found = examined.flatMap((one) => attempt(one.hypothesis.kind, () => incidentOf(signals, one)) ?? []);
@@ -100,6 +103,9 @@ export function placeOf(timeline: Timeline, { harm, nodes, area, kind, element }
   return (named.length === 0 && !waited ? harm?.place : null) ?? { ...placeAt(timeline, stage, named), chaincode };
 }
 
+const asObserved = (hypothesis: Hypothesis): Hypothesis =>
+  typeof hypothesis.observed === 'object' ? { ...hypothesis, nodes: hypothesis.observed.nodes } : hypothesis;
+
 function sceneOf(timeline: Timeline, hypothesis: Hypothesis, { harmed }: Ties): Scene {
   const { from, to, channel, nodes, affectedNodes = [], evidence } = hypothesis;
   const place = placeOf(timeline, hypothesis);
@@ -111,7 +117,7 @@ function sceneOf(timeline: Timeline, hypothesis: Hypothesis, { harmed }: Ties): 
 const clueOf = ({ score: _score, suspicion: _suspicion, ...clue }: Answer): Clue => ({ ...clue, at: isoOf(clue.at) });
 
 function incidentOf({ timeline, outages }: Signals, examined: Examined): TiedIncident {
-  const { hypothesis, ties, clues } = examined;
+  const { hypothesis, proof, ties, clues } = examined;
   const { harmed, related } = ties;
   const { kind, area, severity, channel, nodes, accusation, from, waitingSince, relapses = 0 } = hypothesis;
   const to = hypothesis.openUntil === undefined ? hypothesis.to : laterEnd(hypothesis.to, hypothesis.openUntil);
@@ -122,6 +128,7 @@ function incidentOf({ timeline, outages }: Signals, examined: Examined): TiedInc
   const { cause, details } = briefCause(paragraph(statement.cause, missing));
   const affected = affectedOf(ties);
   const transactions = countEffects(affected);
+  const errors = errorGroupsOf(harmed);
   // Later evidence may change the diagnosis of a node's outage. The ID must stay the same, so it depends only on the node.
   const subject = hypothesis.subject ?? ('outage' in hypothesis ? nodes[0] : `${kind} ${channel} ${nodes[0]}`);
   // A clue has its own limits of visibility, so its words must not become evidence.
@@ -136,11 +143,13 @@ function incidentOf({ timeline, outages }: Signals, examined: Examined): TiedInc
     to: to === null ? null : isoOf(Math.max(from, to)),
     relapses,
     ...statement,
-    place: placeOf(timeline, { ...hypothesis, nodes: statement.nodes }),
+    ...(proof !== null && { proof }),
+    place: placeOf(timeline, proof === null ? asObserved(hypothesis) : hypothesis),
     cause,
     ...(transactions.lost > 0 && { remedy: paragraph(statement.remedy, TEXTS.resubmit()) }),
     transactions,
     ...(isOpenError && (missing !== null || hypothesis.harm !== undefined) && { hasUncountedHarm: true }),
+    ...(errors.length > 0 && { errors }),
     evidence: selectEvidence(hypothesis, ownDetails),
     clues: rankClues(clues).map(clueOf),
     ...lanesOf(timeline, hypothesis, outages),

@@ -1,6 +1,7 @@
 import type { SignedCommit } from '#trace/record/misbehaviour.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { STAGE_NAMES } from '#trace/trace.ts';
+import type { CauseProof } from '../proofs/proofKinds.ts';
 import type { Area, IncidentKind } from './kinds.ts';
 
 /** What an incident did to a transaction. */
@@ -35,6 +36,15 @@ export interface Clue extends Observation {
   readonly series?: readonly { readonly node: string; readonly points: readonly (readonly [number, number])[] }[];
   /** The links that failed. */
   readonly links?: readonly { readonly from: string; readonly to: string }[];
+}
+
+/** The calls of an incident that failed with the same innermost error, in the same stage and at the same node. */
+export interface ErrorGroup extends Pick<Observation, 'at' | 'node' | 'records'> {
+  readonly stage: 'endorse' | 'order';
+  /** As the first call had it. The others may differ in IDs and numbers. */
+  readonly error: string;
+  /** A lower bound, because FTL reads only a sample of the records in a flood of failures. */
+  readonly count: number;
 }
 
 export const LANE_STATES = ['leader', 'follower', 'no_leader', 'running', 'silent', 'down'] as const;
@@ -76,7 +86,7 @@ export interface Accusation {
   readonly proof: EquivocationProof | null;
 }
 
-/** How certain the cause is. With `unknown`, only the harm and its place are known. */
+/** How certain the cause is. `established` needs a proof. With `unknown`, only the harm and its place are known. */
 export const CERTAINTIES = ['established', 'suspected', 'unknown'] as const;
 
 /** `own`: an organisation whose nodes' records are collected. `other`: any other one. */
@@ -104,9 +114,12 @@ export interface Incident {
   readonly severity: 'warning' | 'error' | 'critical';
   /** Null if the incident concerns a node with several channels, or with no known channel. */
   readonly channel: string | null;
-  /** Identity IDs of the nodes at fault. Empty if no node is, or if it is unknown which. */
+  /** Identity IDs of the nodes at fault or, without a proof, under suspicion. Empty if no node is, or if it is unknown which. */
   readonly nodes: readonly string[];
   readonly certainty: (typeof CERTAINTIES)[number];
+  /** Set if the cause is established, unless an earlier release stored the incident. */
+  readonly proof?: CauseProof;
+  /** A suspicion does not change the place. */
   readonly place: Place;
   /** Set for incidents of misbehaviour. The suspect is in `nodes` only if the misbehaviour is proved. */
   readonly accusation?: Accusation;
@@ -123,6 +136,8 @@ export interface Incident {
   readonly transactions: Readonly<Record<Effect, number>>;
   /** Set for an open error if calls are missing or still waiting, so that `transactions` cannot count them. */
   readonly hasUncountedHarm?: true;
+  /** The largest group comes first. Absent if no failed call has an error. */
+  readonly errors?: readonly ErrorGroup[];
   /** Sorted by time. */
   readonly evidence: readonly Observation[];
   /** The most telling clue comes first. Incidents that an earlier release stored have no clues. */

@@ -1,5 +1,5 @@
 import { APART_MS, NOTICE_MS } from '../checks/durations.ts';
-import { absorb, certaintyOf, type Hypothesis, spanning } from '../checks/hypothesis.ts';
+import { absorb, type Hypothesis, isUndisputed, spanning } from '../checks/hypothesis.ts';
 import { hasExactPeriod } from '../model/elements.ts';
 import { explains, isSymptom } from '../model/explains.ts';
 import { isSameFault } from './sameFault.ts';
@@ -77,7 +77,6 @@ function merged(timeline: Timeline, root: Hypothesis, symptom: Hypothesis): Hypo
   const { harm } = symptom;
   // The incident states what is proved. A limit that refuses calls is more precise than the load that exceeded it.
   const saysMore =
-    symptom.kind === 'limit_reached' ||
-    (!isSymptom(symptom) && certaintyOf(symptom) === 'established' && certaintyOf(root) !== 'established');
+    symptom.kind === 'limit_reached' || (!isSymptom(symptom) && isUndisputed(symptom) && !isUndisputed(root));
   return saysMore ? spanning(symptom, root) : spanning(harm === undefined ? root : withHarm(root, harm), symptom);
 }

@@ -31,6 +31,7 @@ test.for<[string, object, object, boolean]>([
 
 const examined = (fields: object, ...clues: Examined['clues']): Examined => ({
   hypothesis: slow(fields),
+  proof: null,
   clues,
   ties: { harmed: [], related: [] },
 });

@@ -1,5 +1,5 @@
 import { NOTICE_MS, STALL_MS } from '../checks/durations.ts';
-import { certaintyOf, type Hypothesis } from '../checks/hypothesis.ts';
+import { type Hypothesis, isUndisputed } from '../checks/hypothesis.ts';
 import { leadOf, provedChange } from '../clues/rankClues.ts';
 import { elementOf } from '../model/elements.ts';
 import { isRefutedBy, isSymptom } from '../model/explains.ts';
@@ -40,7 +40,7 @@ export function isSameFault(root: Hypothesis, other: Hypothesis): boolean {
 }
 
 /** A restart or a symptom leaves open why calls were harmed. */
-export const hasCause = (one: Hypothesis) => certaintyOf(one) === 'established' && !isSymptom(one) && !one.ifHarmless;
+export const hasCause = (one: Hypothesis) => isUndisputed(one) && !isSymptom(one) && !one.ifHarmless;
 
 /** A fault of a node's settings begins and ends with a brief restart of that node. */
 const isRestartOf = ({ hypothesis }: Examined, fault: Examined): boolean =>

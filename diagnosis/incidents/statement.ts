@@ -1,42 +1,69 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { certaintyOf, type Hypothesis } from '../checks/hypothesis.ts';
+import type { Text } from '#trace/texts/text.ts';
+import { type Hypothesis, namesCause } from '../checks/hypothesis.ts';
 import type { Answer } from '../clues/clue.ts';
-import { isSymptom } from '../model/explains.ts';
-import type { Incident } from './incident.ts';
-import type { Ties } from './tieTransactions.ts';
-import { partsOf, stressing } from './briefCause.ts';
 import { leadOf, provedChange } from '../clues/rankClues.ts';
 import { HARM } from '../harm/texts.ts';
-import type { Text } from '#trace/texts/text.ts';
+import { isSymptom } from '../model/explains.ts';
+import type { CauseProof } from '../proofs/proofKinds.ts';
+import { partsOf, stressing } from './briefCause.ts';
+import type { Incident } from './incident.ts';
+import type { Ties } from './tieTransactions.ts';
 
-const TEXTS = defineTexts('incident.suspicion', { title: ['Suspected: {title}', '疑似：{title}'] });
+const TEXTS = defineTexts('incident.suspicion', {
+  afterObservation: ['{observed}. Most likely: {guess}', '{observed}。最可能的原因：{guess}'],
+  alone: ['Most likely: {guess}', '最可能的原因：{guess}'],
+  unproved: ['No record proves this cause.', '没有记录能证实这一原因。'],
+});
 
-/** A hypothesis with its ranked clues, and its transactions. */
+/** A hypothesis with its proof, its ranked clues, and its transactions. */
 export interface Examined {
   readonly hypothesis: Hypothesis;
+  readonly proof: CauseProof | null;
   readonly clues: readonly Answer[];
   readonly ties: Ties;
 }
 
+type Case = Omit<Examined, 'ties'>;
 type Statement = Pick<Incident, 'certainty' | 'title' | 'cause' | 'remedy' | 'nodes' | 'channel'>;
 
-/** What an incident says. Without a proved cause, it suspects what its best clue suggests. */
-export function statementOf({ hypothesis, clues }: Pick<Examined, 'hypothesis' | 'clues'>): Statement {
+/** Whether the title of the hypothesis names a cause, and does not just say what was seen. */
+const isGuess = (hypothesis: Hypothesis): boolean => namesCause(hypothesis) && hypothesis.observed !== 'title';
+
+/** What an incident says. Only a proved cause is its title. Otherwise the title is the observation, and the best guess follows it. */
+export function statementOf({ hypothesis, proof, clues }: Case): Statement {
   const { title, cause, remedy, nodes, channel, wouldTell } = hypothesis;
-  const certainty = certaintyOf(hypothesis);
+  if (proof !== null) {
+    const change = provedChange(clues);
+    const isAdded = change !== undefined && change.suspicion!.channel === undefined;
+    const told = isAdded ? stressing(cause, reasonOf(change)) : cause;
+    return { certainty: 'established', nodes, channel, title, cause: told, remedy };
+  }
+  const guess = isGuess(hypothesis) ? title : undefined;
+  // A check that has named the kind of fault gives way only to a change, because a new log message may belong to another fault.
   const lead = isSymptom(hypothesis) ? leadOf(clues) : provedChange(clues);
-  // A channel without a leader is a proved fault, which only a definite suspect can improve on.
-  if (lead !== undefined && (certainty !== 'established' || (isSymptom(hypothesis) && lead.suspicion?.title))) {
+  // A standstill is explained only by a definite suspect, because every outage of ordering makes nodes log ambiguous errors.
+  if (lead !== undefined && (hypothesis.kind !== 'no_leader' || lead.suspicion!.title !== undefined)) {
     return suspecting(hypothesis, lead);
   }
+  const test = wouldTell ?? (guess && TEXTS.unproved());
   return {
-    certainty,
+    certainty: test === undefined ? 'unknown' : 'suspected',
     nodes,
     channel,
-    title: certainty === 'suspected' ? TEXTS.title({ title }) : title,
-    cause: lead?.type === 'change' && lead.suspicion!.channel === undefined ? stressing(cause, reasonOf(lead)) : cause,
-    remedy: wouldTell === undefined ? remedy : paragraph(wouldTell, remedy),
+    title: titleOf(hypothesis, guess),
+    cause,
+    remedy: test === undefined ? remedy : paragraph(test, remedy),
   };
+}
+
+function titleOf(hypothesis: Hypothesis, guess: Text | undefined): Text {
+  const { observed } = hypothesis;
+  const seen = !isGuess(hypothesis) ? hypothesis.title : typeof observed === 'object' ? observed.title : undefined;
+  if (guess === undefined) {
+    return seen!;
+  }
+  return seen === undefined ? TEXTS.alone({ guess }) : TEXTS.afterObservation({ observed: seen, guess });
 }
 
 const reasonOf = ({ suspicion, text }: Answer): Text => partsOf(suspicion?.cause ?? text)[0]!;
@@ -48,8 +75,7 @@ function suspecting(hypothesis: Hypothesis, lead: Answer): Statement {
     certainty: 'suspected',
     nodes,
     channel,
-    // The title must still say that a channel cannot work.
-    title: title === undefined || hypothesis.severity === 'critical' ? hypothesis.title : TEXTS.title({ title }),
+    title: titleOf(hypothesis, title ?? (isGuess(hypothesis) ? hypothesis.title : undefined)),
     cause: paragraph(reasonOf(lead), ...observed),
     remedy,
   };

@@ -1,7 +1,7 @@
-import { certaintyOf, FITS, type Hypothesis } from '../checks/hypothesis.ts';
+import { FITS, type Hypothesis, isUndisputed, namesCause } from '../checks/hypothesis.ts';
 import { causeOf } from '../causes/findCause.ts';
 import { endOf, MINUTE } from '../signals/time.ts';
-import { type AffectedTransaction, CERTAINTIES, EFFECTS, type RelatedTransaction } from './incident.ts';
+import { type AffectedTransaction, EFFECTS, type RelatedTransaction } from './incident.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 import { reachOf } from '../model/elements.ts';
 
@@ -75,7 +75,8 @@ function candidateOf(hypothesis: Hypothesis, transaction: ReadTransaction) {
   return { hypothesis, fit, distance, rank: isStandstill ? FITS.indexOf('by_node') + 0.5 : FITS.indexOf(fit) };
 }
 
-const doubtOf = ({ hypothesis }: Candidate): number => CERTAINTIES.indexOf(certaintyOf(hypothesis));
+const doubtOf = ({ hypothesis }: Candidate): number =>
+  Number(!isUndisputed(hypothesis)) + Number(!namesCause(hypothesis));
 
 const byMerit = (a: Candidate, b: Candidate): number =>
   b.rank - a.rank || a.distance - b.distance || doubtOf(a) - doubtOf(b) || b.hypothesis.from - a.hypothesis.from;

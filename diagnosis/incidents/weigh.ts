@@ -1,6 +1,6 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Signals } from '../checks/check.ts';
-import { absorb, certaintyOf, type Hypothesis } from '../checks/hypothesis.ts';
+import { absorb, type Hypothesis, isUndisputed } from '../checks/hypothesis.ts';
 import { absencesOf } from '../harm/absences.ts';
 import { DELAYED_US } from '../signals/troubledTransaction.ts';
 import { unexplained, withHarm } from '../harm/describeHarm.ts';
@@ -23,7 +23,7 @@ const TEXTS = defineTexts('incident.weigh', {
   rival: ['The evidence fits another explanation equally well: {title}.', '证据同样符合：{title}。'],
 });
 
-const supportOf = (hypothesis: Hypothesis): number => Number(certaintyOf(hypothesis) === 'established');
+const supportOf = (hypothesis: Hypothesis): number => Number(isUndisputed(hypothesis));
 
 /** The best supported hypothesis. If another is supported equally well, the result is only suspected. */
 function bestOf(timeline: Timeline, rivals: readonly Hypothesis[]): Hypothesis | undefined {
@@ -90,7 +90,7 @@ export function weigh(signals: Signals, offered: readonly Hypothesis[]): readonl
     const others = stated.filter(
       (other) => best === undefined || (other.kind !== best.kind && explains(timeline, best, other) === null),
     );
-    const cause = explanationOf(timeline, harm, others, best !== undefined && certaintyOf(best) === 'established');
+    const cause = explanationOf(timeline, harm, others, best !== undefined && isUndisputed(best));
     if (cause !== undefined) {
       const own = new Set(harm.transactions.filter((one) => isDuring(cause, one) || fits(cause, one)));
       const fit: Hypothesis['fit'] = (one) =>

@@ -1,6 +1,6 @@
 import { memoised } from '#base/memoised.ts';
 import { BACKOFF_MS, NOTICE_MS, SETTLING_MS, STALL_MS, APART_MS } from '../checks/durations.ts';
-import { certaintyOf, type Hypothesis } from '../checks/hypothesis.ts';
+import { type Hypothesis, isUndisputed, namesCause } from '../checks/hypothesis.ts';
 import { isOfNode } from '../outages/nodeIncidents.ts';
 import { beganWithStop } from '../outages/outages.ts';
 import { isOnlyProbed } from '../outages/symptoms.ts';
@@ -11,8 +11,7 @@ import { elementOf, hasExactPeriod, mayCause } from './elements.ts';
 import { isStarved } from '../outages/commonFaults.ts';
 import type { Harm } from '../harm/harm.ts';
 import { shareOf } from '../harm/statistics.ts';
-import { causeOf } from '../causes/findCause.ts';
-import type { TransactionError } from '../signals/readTransaction.ts';
+import { refusalOf } from '../harm/errorGroups.ts';
 
 /** `certain`: the dependent element cannot work without the faulty one. `possible`: it may. */
 export type Dependence = 'certain' | 'possible' | null;
@@ -45,7 +44,7 @@ export const beganWith = (root: Period, { from }: Period, dependence: Dependence
 
 /** A node that only lacks blocks may be healthy itself, and an error with a proved reason came from a node that worked. */
 function failedPartOf(symptom: Hypothesis): Part {
-  const hasReason = symptom.kind === 'repeated_error' && certaintyOf(symptom) === 'established';
+  const hasReason = symptom.kind === 'repeated_error' && isUndisputed(symptom);
   const isRefusing = isOfNode(symptom) && symptom.outage.own.some(({ kind }) => kind === 'block_refused');
   return isRefusing ? 'verification' : isStarved(symptom) ? 'commit' : hasReason ? 'result' : elementOf(symptom).part;
 }
@@ -57,7 +56,7 @@ const needsOfSymptom = memoised((timeline: Timeline) =>
 );
 
 /** Whether the hypothesis says only that something did not work, and leaves open why. */
-export const isSymptom = (one: Hypothesis): boolean => certaintyOf(one) === 'unknown' || one.kind === 'no_leader';
+export const isSymptom = (one: Hypothesis): boolean => !namesCause(one) || one.kind === 'no_leader';
 
 /** How well the fault of one element explains the fault of another. Happening at the same time is not enough. */
 export function explains(timeline: Timeline, root: Hypothesis, symptom: Hypothesis): Dependence {
@@ -101,16 +100,12 @@ function hasFailedAfter(timeline: Timeline, root: Hypothesis, symptom: Period): 
   return beganWithStop(outage) || work.some(({ block }) => block.at > symptom.from);
 }
 
-/** Whether an error gives a reason, and does not just say that a node was missing or late. */
-const givesReason = ({ failure, says, message }: TransactionError): boolean =>
-  failure === null && !says.has('timed_out') && causeOf(message)?.isAmbiguous !== true;
-
 /** Whether a harm has another cause: it lasted much longer than a brief fault, or the endorsers gave a reason that the fault does not. */
 export function isRefutedBy({ transactions, effect, place }: Harm, root: Hypothesis): boolean {
   if (root.ifHarmless === 'drop' && transactions.at(-1)!.at > endOf(root) + SETTLING_MS) {
     return true;
   }
   const isRefusal = effect === 'rejected' && place.stage === 'endorse' && !isSymptom(root);
-  const telling = isRefusal ? transactions.filter(({ errors }) => errors.some(givesReason)) : [];
+  const telling = isRefusal ? transactions.filter((one) => refusalOf(one) !== undefined) : [];
   return telling.length > transactions.length / 3 && shareOf(telling, (one) => root.fit(one) === null) > 0.75;
 }

@@ -111,5 +111,5 @@ test.for<[string, string, string, number, boolean]>([
     [{ node, from: 0, to }],
   );
   expect(period).toMatchObject({ ...KEPT, nodes: isBlamed ? ['o3'] : [], waitingSince: 80_000, to: 165_000 });
-  expect(textNames(period)).toContain(isBlamed ? 'hadStalled complained askLeader' : 'wereLate waited remedy');
+  expect(textNames(period)).toContain(isBlamed ? 'hadStalled complained wereLate askLeader' : 'wereLate waited remedy');
 });

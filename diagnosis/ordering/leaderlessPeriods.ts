@@ -177,6 +177,7 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
     ifHarmless: isLed || (isOpen && isElected) || lasted < usualMs ? 'drop' : null,
     title: (isOpen ? TEXTS.title : isOfOne ? TEXTS.ofOne : TEXTS.ended)({ channel }),
     cause: paragraph(hasNeverHadOne ? TEXTS.never() : reported, (hasAllLogs ? TEXTS.noneFailed : TEXTS.unknownWhy)()),
+    observed: 'title',
     remedy: TEXTS.remedy(),
     ...stall,
     evidence: [...signs.map(seenIn), ...(end?.seen ?? [])],
@@ -214,6 +215,6 @@ function stalledLeader({ timeline, outages }: Signals, channel: string, signs: r
     waitingSince: timeouts.reduce((first, { at, waitedMs }) => Math.min(first, at - (waitedMs ?? 0)), signs[0]!.at),
     title: isAtFault ? TEXTS.hadStalled({ leader, channel }) : (end === null ? TEXTS.late : TEXTS.wereLate)(),
     cause: (isAtFault ? TEXTS.complained : TEXTS.waited)(values),
-    ...(isAtFault && { remedy: TEXTS.askLeader({ leader }) }),
+    ...(isAtFault && { observed: { title: TEXTS.wereLate(), nodes: [] }, remedy: TEXTS.askLeader({ leader }) }),
   };
 }

@@ -74,16 +74,21 @@ const heard = (failure: string, ...callers: string[]) =>
   );
 
 test.for<[string, NodeHypothesis[], string, Sketch?]>([
-  ['one orderer is left', BOTH, 'title oneResponds start'],
-  ['the third is silent', BOTH, 'title atMost start', { life: { o3: [101_000] } }],
-  ['it is over', [away('o1', 100_000, 110_000), away('o2', 100_000, 110_000)], 'ended responded lookAt'],
-  ['the configuration is unknown', BOTH, 'title oneResponds asLogged start', { network: { configs: () => [] } }],
-  ['one channel has stopped', [away('o1'), stopped('o2')], 'title oneResponds start repair'],
-  ['both have stopped', [stopped('o1'), stopped('o2')], 'title oneResponds repair'],
-  ['one organisation reports it', heard('silent', 'A/p', 'A/q'), 'title oneWitness oneResponds start'],
-  ['two organisations report it', heard('silent', 'A/p', 'B/q'), 'title oneResponds start'],
-  ['some refuse one peer', heard('refused', 'p', 'p'), 'title oneResponds start'],
-  ['all refuse one peer', heard('refused', 'p', 'p', 'p'), 'title oneWitness respond start'],
+  ['one orderer is left', BOTH, 'title failures oneResponds start'],
+  ['the third is silent', BOTH, 'title failures atMost start', { life: { o3: [101_000] } }],
+  ['it is over', [away('o1', 100_000, 110_000), away('o2', 100_000, 110_000)], 'ended failures responded lookAt'],
+  [
+    'the configuration is unknown',
+    BOTH,
+    'title failures oneResponds asLogged start',
+    { network: { configs: () => [] } },
+  ],
+  ['one channel has stopped', [away('o1'), stopped('o2')], 'title failures oneResponds start repair'],
+  ['both have stopped', [stopped('o1'), stopped('o2')], 'title failures oneResponds repair'],
+  ['one organisation reports it', heard('silent', 'A/p', 'A/q'), 'title oneWitness failures oneResponds start'],
+  ['two organisations report it', heard('silent', 'A/p', 'B/q'), 'title failures oneResponds start'],
+  ['some refuse one peer', heard('refused', 'p', 'p'), 'title failures oneResponds start'],
+  ['all refuse one peer', heard('refused', 'p', 'p', 'p'), 'title oneWitness failures respond start'],
 ])('describes a lost quorum if %s', ([, all, texts, sketch]) => {
   expect(textNames(merged(all, sketch)).replace(/ failed .*separator/, '')).toBe(texts);
 });

@@ -8,6 +8,7 @@ import type { NodeHypothesis } from '../outages/nodeIncidents.ts';
 import { keptUp } from '../outages/lags.ts';
 import { reasonOf } from '../outages/outageCase.ts';
 import { isOnlyProbed, probeFailuresIn, type Symptom } from '../outages/symptoms.ts';
+import { neverReached } from '../reach/newAddresses.ts';
 import { consentersOf, quorumOf } from './consenters.ts';
 import { fitOfStandstill, withStandstill } from './orderingFit.ts';
 import { APART_MS, IN_FLIGHT_MS, NOTICE_MS, REPORT_HOLDS_MS } from '../checks/durations.ts';
@@ -23,6 +24,7 @@ const TEXTS = defineTexts('incident.quorum', {
   ended: ['The ordering service of {channel} lost its quorum', '通道 {channel} 的排序服务曾失去法定人数'],
   ofAll: ['Nothing can be ordered: the quorum is lost', '无法排序：已失去法定人数'],
   endedOfAll: ['The ordering service lost its quorum', '排序服务曾失去法定人数'],
+  failures: ['Failures of {nodes}', '{nodes} 出现故障'],
   oneResponds: [
     '1 of {count} orderers responds, and {needed} are needed.',
     '{count} 个排序节点中有 1 个响应，需要 {needed} 个。',
@@ -55,6 +57,14 @@ const TEXTS = defineTexts('incident.quorum', {
   suspected: ['{what} (suspected, from {time})', '{what}（疑似，自 {time} 起）'],
   separator: ['; ', '；'],
   failed: ['{faults}.', '{faults}。'],
+  added: [
+    'An update had added {nodes} to the consenters, which no collected log shows to have been reached since.',
+    '一次配置更新已将 {nodes} 加入共识节点，但已采集的日志均未显示此后曾连通。',
+  ],
+  startFirst: [
+    'Start {nodes}, or remove it from the consenters. Stop no other orderer until then.',
+    '请启动 {nodes}，或将其从共识节点中移除。在此之前不要停止其他排序节点。',
+  ],
   start: ['Start or reconnect at least {count} of {nodes}.', '启动或重新连接 {nodes} 中的至少 {count} 个。'],
   repair: [
     'Repair the channel on {nodes}. The incident of each orderer gives its cause. No consenter can be replaced until the quorum is back.',
@@ -175,10 +185,10 @@ function standstills(timeline: Timeline, channel: string, outages: readonly Node
   const isLost = (at: number, since: number) => {
     const count = consenters.at(since).length;
     const away = members.filter((one) => isAwayAt(timeline, one, cuts.length > 0 ? at : since) && endOf(one) > at);
-    const absent = new Set(away.map(({ outage }) => outage.node));
+    const absent = new Set([...away.map(({ outage }) => outage.node), ...neverReached(timeline, channel, since)]);
     const spare = count - absent.size - (consenters.isOnKafkaAt(since) ? 1 : quorumOf(count, consenters.isBft));
     const broken = cuts.filter((cut) => cut.from <= at && at < endOf(cut) && !cut.ends.some((id) => absent.has(id)));
-    return cuts.length > 0 ? spare >= 0 && !canAvoid(broken, spare) : spare < 0 && absent.size > 0;
+    return cuts.length > 0 ? spare >= 0 && !canAvoid(broken, spare) : spare < 0 && away.length > 0;
   };
   const changes = [...members, ...cuts].flatMap(({ from, to }) => [from, to ?? from]).toSorted((a, b) => a - b);
   const found: { period: Period; back: number; away: NodeHypothesis[] }[] = [];
@@ -260,11 +270,13 @@ export function isAwayAt(timeline: Timeline, hypothesis: NodeHypothesis, at: num
 function lostQuorum(timeline: Timeline, channel: string, period: Period, away: readonly NodeHypothesis[]): Hypothesis {
   const consenters = consentersOf(timeline, channel);
   const isOpen = period.to === null;
-  const nodes = uniqueIds(away.map(({ outage }) => outage.node));
+  const unstarted = neverReached(timeline, channel, period.from);
+  const nodes = uniqueIds([...away.map(({ outage }) => outage.node), ...unstarted]);
   const all = consenters.at(period.from);
   const count = all.length;
   const needed = quorumOf(count, consenters.isBft);
-  const absent = isOpen ? uniqueIds(away.map(({ to, outage }) => (to === null ? outage.node : null))) : nodes;
+  const stillAway = away.map(({ to, outage }) => (to === null ? outage.node : null));
+  const absent = isOpen ? uniqueIds([...stillAway, ...unstarted]) : nodes;
   const responding = count - absent.length;
   // An orderer whose channel has stopped is already running, so starting it is not the remedy.
   const failed = absent.filter((id) =>
@@ -285,14 +297,18 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
   // The peers of one organisation often share their connection to the orderers.
   const side = theOnly(witnesses.map((id) => (id && timeline.isPeer(id) ? (mspIdOf(id) ?? id) : id)));
   const reason = commonReason(away);
+  const added = unstarted.length === 0 ? null : TEXTS.added({ nodes: nodeList(unstarted) });
   const caveat = consenters.isComplete || side !== null ? null : TEXTS.asLogged();
   return {
     ...quorumLost(channel, period),
     ...(away.some(({ outage }) => isOnlyProbed(outage.symptoms)) && { wouldTell: PROBE_TEXTS.onlyProbed() }),
     ...(side !== null && { wouldTell: TEXTS.oneWitness({ node: nodeList(uniqueIds(witnesses)) }) }),
     nodes,
-    cause: paragraph(tally({ responding, count, needed }), reason?.cause ?? null, whatFailed(away), caveat),
-    remedy: reason?.remedy ?? (isOpen ? remedy : TEXTS.lookAt({ nodes: nodeList(nodes) })),
+    observed: { title: TEXTS.failures({ nodes: nodeList(nodes) }), nodes },
+    cause: paragraph(tally({ responding, count, needed }), reason?.cause ?? null, whatFailed(away), added, caveat),
+    remedy:
+      reason?.remedy ??
+      (isOpen ? remedy : (added ? TEXTS.startFirst : TEXTS.lookAt)({ nodes: nodeList(added ? unstarted : nodes) })),
     evidence: away.flatMap(({ evidence }) => evidence.slice(0, 1)),
   };
 }

@@ -2,7 +2,7 @@ import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { exitAt } from '../signals/containers.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { type Hypothesis, nodeList, spanning, theOnly, uniqueIds } from '../checks/hypothesis.ts';
-import { isOfNode, type NodeHypothesis } from './nodeIncidents.ts';
+import { isOfNode, type NodeHypothesis, unresponsive } from './nodeIncidents.ts';
 import { whatFailed } from '../ordering/quorum.ts';
 import { isOnlyHeardOf } from './outageCase.ts';
 import { REMEDIES } from './outageTexts.ts';
@@ -95,6 +95,7 @@ function commonFailure(timeline: Timeline, group: readonly NodeHypothesis[]): Hy
   return {
     ...all,
     ...(wouldTell && { wouldTell }),
+    observed: open.length === 1 ? open[0]!.observed! : unresponsive(all.nodes),
     kind,
     area: group.some(({ area }) => area === 'ordering') ? 'ordering' : 'peers',
     channel: theOnly(group.map(({ channel }) => channel)),
@@ -115,6 +116,12 @@ export function withRelapses(timeline: Timeline, hypotheses: readonly Hypothesis
 
 /** Continues an incident with a recurrence of its fault. */
 export function relapsed(first: Hypothesis, next: Hypothesis): Hypothesis {
-  const { title, remedy } = first.severity === 'critical' && next.severity !== 'critical' ? first : next;
-  return { ...spanning(first, next), title, remedy, relapses: (first.relapses ?? 0) + 1 };
+  const { title, remedy, observed } = first.severity === 'critical' && next.severity !== 'critical' ? first : next;
+  return {
+    ...spanning(first, next),
+    title,
+    remedy,
+    ...(observed && { observed }),
+    relapses: (first.relapses ?? 0) + 1,
+  };
 }

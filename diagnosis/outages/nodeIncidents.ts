@@ -2,12 +2,13 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { memoised } from '#base/memoised.ts';
 import { causeOf } from '../causes/findCause.ts';
 import { exitAt } from '../signals/containers.ts';
-import { type Fit, type Hypothesis, type Seen, seenAt, theOnly, uniqueIds } from '../checks/hypothesis.ts';
+import { type Fit, type Hypothesis, nodeList, type Seen, seenAt, theOnly, uniqueIds } from '../checks/hypothesis.ts';
 import { isWithin, lastUntil } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { didOrderingFail, fitOfOrderer } from '../ordering/orderingFit.ts';
 import { type ReadTransaction, waitedForEndorsers } from '../signals/readTransaction.ts';
 import { channelStopsOf } from './channelStops.ts';
+import { TITLES } from './outageTexts.ts';
 import { diagnose } from './diagnose.ts';
 import type { Diagnosis } from './outageCase.ts';
 import type { Outage } from './outages.ts';
@@ -36,6 +37,12 @@ export function ledChannels({ views }: Timeline, { node, from }: Pick<Outage, 'n
   });
 }
 
+/** What every outage shows, whatever its cause. */
+export const unresponsive = (nodes: readonly string[]) => ({
+  title: TITLES.noResponse({ nodes: nodeList(nodes) }),
+  nodes,
+});
+
 export const isOfNode = (hypothesis: Hypothesis): hypothesis is NodeHypothesis => 'outage' in hypothesis;
 
 const describerOf = memoised((timeline: Timeline) => memoised((outage: Outage) => describe(timeline, outage)));
@@ -55,6 +62,7 @@ function describe(timeline: Timeline, outage: Outage): NodeHypothesis {
     diagnosis.kind === 'peer_behind' && lagging.length > 0 ? lagging : joined.length > 0 ? joined : timeline.channels;
   const isPlanned = diagnosis.reports === undefined && diagnosis.basis !== 'blocks' && mayBePlanned(timeline, outage);
   return {
+    observed: unresponsive([node]),
     ...diagnosis,
     outage,
     area: diagnosis.kind === 'certificate_expired' ? 'certificates' : isOrderer ? 'ordering' : 'peers',

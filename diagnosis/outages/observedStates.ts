@@ -71,12 +71,13 @@ function refusing(known: Case): Diagnosis | null {
   if (!isInTime || starts.length > 0 || loggedMeanwhile(known)) {
     return null;
   }
+  const observed = { title: (isOpen ? TITLES.refuses : TITLES.refused)({ node }), nodes: [outage.node] };
   return {
     kind: 'node_down',
     basis: 'process',
     ...(isOnlyHeardOf(timeline, outage)
-      ? { title: (isOpen ? TITLES.refuses : TITLES.refused)({ node }) }
-      : { title: (isOpen ? TITLES.down : TITLES.wasDown)({ node: subject }), wouldTell: doubtOf(known) }),
+      ? { title: observed.title, observed: 'title' }
+      : { title: (isOpen ? TITLES.down : TITLES.wasDown)({ node: subject }), observed, wouldTell: doubtOf(known) }),
     cause: paragraph(CAUSES.refuses({ node, time: timeValue(refusal.at) }), mayBeBack(known)),
     remedy: (isOpen ? REMEDIES.reach : REMEDIES.readLog)({ node }),
   };
@@ -168,7 +169,9 @@ function stuck(known: Case): Diagnosis | null {
     const title = (isOpen ? TITLES.cutOff : TITLES.wasCutOff)({ node: subject, others });
     const how = explained(null, calls[0] ?? unanswered[0]!);
     const cause = paragraph(CAUSES.cutOff({ node, others }), progress, how);
-    return { kind: 'node_cut_off', basis: 'blocks', title, cause, remedy: REMEDIES.network({ node, others }) };
+    const seen = (isOpen ? TITLES.cannotReach : TITLES.couldNotReach)({ node, others });
+    const [observed, remedy] = [{ title: seen, nodes: [outage.node] }, REMEDIES.network({ node, others })];
+    return { kind: 'node_cut_off', basis: 'blocks', title, observed, cause, remedy };
   }
   const cause = reason === undefined ? null : reasonOf(reason);
   const lastLife = timeline.node(outage.node).life.at(-1)?.at ?? outage.from;

@@ -15,7 +15,8 @@ import { exitAt } from '../signals/containers.ts';
 export const BASES = ['complaints', 'blocks', 'silence', 'process', 'own_failure', 'own_reason'] as const;
 
 /** One possible explanation of an outage. */
-export interface Diagnosis extends Pick<Hypothesis, 'kind' | 'title' | 'cause' | 'remedy' | 'relapses' | 'wouldTell'> {
+export interface Diagnosis
+  extends Pick<Hypothesis, 'kind' | 'title' | 'cause' | 'remedy' | 'relapses' | 'observed' | 'wouldTell'> {
   /** A later process failed for another reason, so this fault is only mentioned. */
   readonly isOutdated?: boolean;
   readonly basis: (typeof BASES)[number];

@@ -386,10 +386,11 @@ test('ends the outage of a peer whose earlier log is gone when other peers reach
 });
 
 test.for([
-  ['one organisation', P11, 'suspected'],
-  ['two organisations', P02, 'established'],
-] as const)('judges a lost quorum that the peers of %s report', async ([, peer, certainty]) => {
-  const scenario = working();
+  ['one organisation', P11, true, 'suspected'],
+  ['two organisations', P02, true, 'established'],
+  ['two organisations, without the configuration,', P02, false, 'suspected'],
+] as const)('judges a lost quorum that the peers of %s report', async ([, peer, hasConfig, certainty]) => {
+  const scenario = hasConfig ? working().withConsenters() : working();
   for (const second of [30, 90]) {
     for (const orderer of ORDERERS) {
       [P01, peer].forEach((by) => scenario.report(second, by, 'orderer_unreachable', REFUSED, orderer));

@@ -11,7 +11,9 @@ import { newAddressesOf } from './newAddresses.ts';
 
 /** The failed links that the absence of a node cannot explain. Sorted by start. */
 export const cutsOf = memoised((timeline: Timeline): readonly Link[] => {
-  const logged = failedLinksOf(timeline).filter((one) => isLogged(one) && !hasReportedCause(timeline, one));
+  const logged = failedLinksOf(timeline).filter(
+    (one) => isLogged(one) && !hasReportedCause(timeline, one) && !failedWhileDown(timeline, one),
+  );
   const proved = new Set([
     ...logged.filter((one) => newAddressesOf(timeline).has(one) || failedWhileRunning(timeline, one)),
     ...ofLonePeers(timeline, logged),
@@ -44,6 +46,12 @@ export const starvingCut = (timeline: Timeline, node: string, at: number): Link 
 
 /** A node that fails may still write records for a moment, and the last heartbeat before a failure is earlier than the failure. */
 const failingSince = ({ reports: [first] }: Link): number => first!.at + IN_FLIGHT_MS - (first!.waitedMs ?? 0) / 2;
+
+/** Whether the link failed only while the called node's process was gone. The node's next record is then the start of a new process. */
+function failedWhileDown(timeline: Timeline, link: Link): boolean {
+  const next = timeline.nextLife(link.ends[1], failingSince(link));
+  return next?.isStart === true && link.failedUntil <= next.at + APART_MS && !newAddressesOf(timeline).has(link);
+}
 
 /** The node's own records. Where its log is missing, its signatures, its endorsements and the calls that reached it count instead. */
 function signsOfLife(timeline: Timeline, id: string, from: number, to: number): Moment[] {

@@ -15,6 +15,7 @@ import { newAddressesOf } from './newAddresses.ts';
 const TEXTS = defineTexts('incident.cut', {
   title: ['Connections among {nodes} are broken', '{nodes} 之间有连接中断'],
   ended: ['Connections among {nodes} were broken', '{nodes} 之间曾有连接中断'],
+  failed: ['Failed connections between {node} and {others}', '{node} 与 {others} 之间的连接失败'],
   bothEnds: [
     'Both sides were running, and each reported the other as unreachable.',
     '两端都在运行，并且都报告无法访问对方。',
@@ -94,6 +95,7 @@ function failedHandshakes(timeline: Timeline, links: readonly Link[]): Explanati
     severity: 'error',
     nodes: [node.node],
     title: (endOfAll(links) === null ? TEXTS.handshakes : TEXTS.hadNoHandshakes)({ node }),
+    observed: 'title',
     cause: paragraph(describeLinks(shown), why),
     remedy: TEXTS.compare({ node }),
     evidence: [report, ...reportsIn(links)].map(seenIn),
@@ -132,7 +134,14 @@ function partition(timeline: Timeline, links: readonly Link[], starved: readonly
     const [ones = all, others = all] = halvesOf(links) ?? [];
     const [nodes, blamed] = [nodeList(all), ones.length < others.length ? ones : all];
     const title = (isOpen ? TEXTS.title : TEXTS.ended)({ nodes });
-    return { kind: 'node_cut_off', nodes: blamed, title, cause, remedy: REMEDIES.networkAmong({ nodes }) };
+    return {
+      kind: 'node_cut_off',
+      nodes: blamed,
+      title,
+      observed: 'title',
+      cause,
+      remedy: REMEDIES.networkAmong({ nodes }),
+    };
   }
   // Either end of a single link may be at fault, so name the end that suffers.
   const centre = all.length > 2 ? sides[0][0] : starved[0]?.node;
@@ -144,5 +153,7 @@ function partition(timeline: Timeline, links: readonly Link[], starved: readonly
   const title = (isOpen ? TITLES.cutOff : TITLES.wasCutOff)({ node: subject, others });
   const listen = how === 'refused' ? TEXTS.listen({ node: { node: report.other! } }) : null;
   const remedy = paragraph(listen, REMEDIES.network({ node, others }));
-  return { kind: 'node_cut_off', nodes: centre === undefined ? all : [centre], title, cause, remedy };
+  const nodes = centre === undefined ? all : [centre];
+  const observed = { title: TEXTS.failed({ node, others }), nodes };
+  return { kind: 'node_cut_off', nodes, title, observed, cause, remedy };
 }

@@ -1,9 +1,9 @@
 import { memoised } from '#base/memoised.ts';
 import { NOTICE_MS } from '../checks/durations.ts';
-import { between, MINUTE } from '../signals/time.ts';
+import { between, isWithin, lastUntil, MINUTE } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { failedLinksOf } from './matrix.ts';
-import { configsOf } from '../ordering/consenters.ts';
+import { configsOf, consentersOf } from '../ordering/consenters.ts';
 
 /** Even on a quiet channel, some node tries a new address within this time. */
 const FIRST_USE_MS = 10 * MINUTE;
@@ -20,6 +20,18 @@ function addedAddresses(timeline: Timeline, channel: string) {
     const added = addresses[index]!.filter((address) => addresses[index - 1]?.includes(address) === false);
     return added.map((address) => ({ channel, block, at, id: timeline.names.of({ kind: 'orderer', address }) }));
   });
+}
+
+/** The consenters that an update has added to the channel, and of which nothing shows that they have ever run. */
+export function neverReached(timeline: Timeline, channel: string, at: number): string[] {
+  const missed = [...newAddressesOf(timeline)].flatMap(([link, update]) => {
+    const { life, contacts } = timeline.node(update.id);
+    const hasRun = [life, contacts].some((signs) => lastUntil(signs, at) !== undefined);
+    return update.channel === channel && isWithin(at, link) && !hasRun ? update.id : [];
+  });
+  return consentersOf(timeline, channel)
+    .at(at)
+    .filter((id) => missed.includes(id));
 }
 
 /** The failed links to an orderer's address that has not worked since a configuration update added it, each with that update. */

@@ -7,7 +7,7 @@ import { NEARLY_ALL, shareOf } from '../harm/statistics.ts';
 import { causeOf } from '../causes/findCause.ts';
 import { type Change, CHANGE_REACH_MS, changesOf, isNamedIn } from './changes.ts';
 import { failedPolicy, isEndorsedEnough } from './endorsements.ts';
-import type { ReadTransaction } from './readTransaction.ts';
+import { failingNodes, type ReadTransaction } from './readTransaction.ts';
 import { between, endOf, MINUTE, SECOND } from './time.ts';
 import type { Timeline } from './timeline.ts';
 import { MIN_COMPARED } from '../harm/place.ts';
@@ -52,7 +52,7 @@ export function proofOf({ evidence: { network } }: Timeline, change: Change, cal
 function touches({ node, chaincode, organization, element }: Change, scene: Scene): boolean {
   const { place, involved, transactions } = scene;
   if (node !== undefined) {
-    const failedThere = ({ errors }: ReadTransaction) => errors.some(({ by, called }) => (called ?? by) === node);
+    const failedThere = (call: ReadTransaction) => failingNodes(call).includes(node);
     return place.nodes.length > 0
       ? place.nodes.includes(node) || shareOf(transactions, failedThere) >= 0.5
       : involved.has(node) || (place.organization ?? '') === mspIdOf(node);

@@ -27,6 +27,12 @@ const isOfOrdering = ({ point }: Step): boolean => point === 'gateway.submit' ||
 
 export const hasFailed = ({ summary }: ReadTransaction) => summary.state !== 'valid' && summary.state !== 'query';
 
+/** The nodes at which a call failed. A gateway that passes on the error of another node is not one of them. */
+export function failingNodes({ errors }: Pick<ReadTransaction, 'errors'>): string[] {
+  const called = errors.flatMap((error) => error.called ?? []);
+  return called.length > 0 ? called : errors.flatMap(({ by }) => by ?? []);
+}
+
 /** Whether the transaction succeeded late, partly because of a slow endorsement. */
 export const waitedForEndorsers = ({ state, durationUs, stages }: TraceSummary): boolean =>
   (state === 'valid' || state === 'query') &&

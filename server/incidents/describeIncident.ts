@@ -1,5 +1,7 @@
 import type { z } from 'zod';
-import type { Accusation, Clue, Incident, Observation } from '#diagnosis/incidents/incident.ts';
+import { errorGroupText } from '#diagnosis/incidents/errorGroupText.ts';
+import type { Accusation, Clue, ErrorGroup, Incident, Observation } from '#diagnosis/incidents/incident.ts';
+import { type CauseProof, PROOF_TEXTS } from '#diagnosis/proofs/proofKinds.ts';
 import { checkCommands } from '#diagnosis/checks/misbehaviour/checkCommands.ts';
 import { messageOf, render } from '#trace/texts/render.ts';
 import type { Text } from '#trace/texts/text.ts';
@@ -37,6 +39,13 @@ function describeObservation({ at, node, text, records }: Observation) {
   return { at, node, ...messageOf(text), text, records };
 }
 
+const describeProof = (proof: CauseProof) => ({ ...proof, ...messageOf(PROOF_TEXTS[proof.kind]()) });
+
+const describeErrors = (group: ErrorGroup) => ({
+  ...group,
+  ...describeObservation({ ...group, text: errorGroupText(group) }),
+});
+
 const summarizeClue = (clue: Clue) => ({ type: clue.type, ...describeObservation(clue) });
 
 function describeClue({ series, links, ...clue }: Clue) {
@@ -58,6 +67,7 @@ export function summarizeIncident(incident: Incident, acknowledgements: Acknowle
     channel,
     nodes,
     certainty: incident.certainty,
+    ...(incident.proof !== undefined && { proof: describeProof(incident.proof) }),
     place: incident.place,
     ...(incident.accusation !== undefined && { accusation: describeAccusation(incident.accusation) }),
     from,
@@ -72,11 +82,12 @@ export function summarizeIncident(incident: Incident, acknowledgements: Acknowle
 
 /** Converts an incident to the JSON of the API and the command line. */
 export function describeIncident(incident: Incident, acknowledgements: Acknowledgements): IncidentJson {
-  const { clues = [], evidence, lanes, blockTimes } = incident;
+  const { clues = [], errors = [], evidence, lanes, blockTimes } = incident;
   return {
     ...summarizeIncident(incident, acknowledgements),
     ...(incident.isWithdrawn && { isWithdrawn: true }),
     clues: clues.map(describeClue),
+    errors: errors.map(describeErrors),
     evidence: evidence.map(describeObservation),
     lanes,
     blockTimes,

@@ -48,6 +48,7 @@ const SUMMARY: IncidentSummaryJson = {
 
 export const INCIDENT_EXAMPLE: IncidentJson = {
   ...SUMMARY,
+  errors: [],
   evidence: [
     {
       at: FROM,

@@ -9,6 +9,7 @@ import {
   RELATIONS,
 } from '#diagnosis/incidents/incident.ts';
 import { AREAS, INCIDENT_KIND_NAMES } from '#diagnosis/incidents/kinds.ts';
+import { PROOF_KINDS } from '#diagnosis/proofs/proofKinds.ts';
 import { Text } from '#trace/texts/text.ts';
 import { SEVERITIES, STAGE_NAMES, Translations } from '#trace/trace.ts';
 import { Completeness } from '#trace/history/completeness.ts';
@@ -87,6 +88,24 @@ const Observation = z.object({
   records: z.array(z.string()),
 });
 
+const CauseProof = z.object({
+  kind: z.enum(PROOF_KINDS),
+  message: z.string(),
+  translations: Translations,
+  records: z
+    .array(z.string())
+    .describe(
+      'IDs of the records that prove it. Empty for limited accounts, and if it follows from many blocks or calls',
+    ),
+});
+
+const ErrorGroup = Observation.extend({
+  node: z.string().nullable().describe('The node that was called or, if no record names it, that logged the error'),
+  stage: z.enum(['endorse', 'order']),
+  error: z.string().describe('The innermost part of the first call’s error'),
+  count: z.int().describe('A lower bound, because only a sample of the records is read in a flood of failures'),
+});
+
 const Clue = Observation.extend({
   type: z.enum(CLUE_TYPES).describe('A change, a new log message, a deviating metric, or failed links between nodes'),
   series: z
@@ -107,10 +126,13 @@ export const IncidentSummary = z.object({
     .string()
     .nullable()
     .describe('Null if the incident concerns several channels of a node, or if its channel is unknown'),
-  nodes: z.array(z.string()).describe('IDs of the nodes at fault'),
+  nodes: z.array(z.string()).describe('IDs of the nodes at fault or, unless the cause is established, under suspicion'),
   certainty: z
     .enum(CERTAINTIES)
     .describe('How sure the cause is. With `unknown`, only the harm and its place are known'),
+  proof: CauseProof.optional().describe(
+    'Why the cause is established. Incidents that a release before 0.3.0 stored have none',
+  ),
   place: z
     .object({
       stage: z.enum(STAGE_NAMES).nullable(),
@@ -143,6 +165,9 @@ export const Incident = IncidentSummary.extend({
   clues: z
     .array(Clue)
     .describe('Facts that match the incident’s time and place, the best match first. A clue need not be the cause'),
+  errors: z
+    .array(ErrorGroup)
+    .describe('The failed calls by error, stage and node, the largest group first. Empty for limited accounts'),
   evidence: z.array(Observation),
   lanes: z
     .array(

@@ -55,6 +55,7 @@ export const NETWORK_TOOLS = {
       const clues = incident.clues.map(({ type, at, message }) => ({ type, at, message }));
       return {
         ...omit(incident, 'lanes', 'blockTimes'),
+        errors: incident.errors.map(({ message }) => message),
         clues: pageOf(clues, limit, cursor),
         evidence: pageOf(incident.evidence, limit, cursor),
         link: incidentPath(incident.id),

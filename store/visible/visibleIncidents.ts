@@ -240,8 +240,11 @@ class Sight {
       ...(series && { series: series.filter(({ node }) => this.#isOwn(node)) }),
       ...(links && { links: links.filter(({ from, to }) => [from, to].every((id) => this.#showsEnd(id))) }),
     });
+    // The groups of errors count the calls of all organisations and channels, and a proof may cite any node's records.
+    const { errors: _errors, proof, ...rest } = incident;
     return {
-      ...incident,
+      ...rest,
+      ...(proof && { proof: { kind: proof.kind, records: [] } }),
       place: mayBeOfHidden
         ? { ...place, chaincode: null, ...(nodes.length === 0 && place.party !== 'ordering' && NOWHERE) }
         : place,

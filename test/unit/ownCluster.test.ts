@@ -42,7 +42,7 @@ test("reports each failure of a cluster of FTL's orderers as one incident that h
 });
 
 test.each([
-  ['12:59:25', 'Suspected: Leader orderer1 is down'],
+  ['12:59:25', 'Connections to orderer1 are refused. Most likely: Leader orderer1 is down'],
   ['13:00:20', 'Leader orderer2 is unreachable'],
   ['13:01:55', 'Nothing can be ordered on mychannel: the quorum is lost'],
 ])("reports one open incident for FTL's own cluster from the records up to %s: %s", async (time, title) => {

@@ -77,7 +77,9 @@ describe('a peer that continues after a freeze on an idle network', () => {
     async ([witness, parts]) => {
       const thawed = working().report(150, P01, 'peer_unreachable', EXPIRED, P11);
       const titles = (await found(200, thawed, ...parts)).map(({ title }) => title);
-      expect(titles).toEqual([having(new RegExp(`^${witness === 'probes' ? 'Suspected: ' : ''}${P01.name} `))]);
+      expect(titles).toEqual([
+        having(new RegExp(`^${witness === 'probes' ? 'No response from .*Most likely: ' : ''}${P01.name} `)),
+      ]);
     },
   );
 });

@@ -4,7 +4,7 @@ import { O1, O2, P01, P02, T0 } from '#test/kit/trace/exampleNetwork.ts';
 import type { Harm, Located } from '../../harm/harm.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';
 import type { Check } from '../check.ts';
-import { certaintyOf } from '../hypothesis.ts';
+import { isUndisputed } from '../hypothesis.ts';
 import { overload } from './overload.ts';
 import { slowChaincode } from './slowChaincode.ts';
 import { slowLeader } from './slowLeader.ts';
@@ -30,7 +30,7 @@ interface Delay {
   readonly consensus?: string;
   readonly traffic?: readonly ReadTransaction[];
 }
-type Case = [string, Delay, 'established' | 'suspected' | 'nothing'];
+type Case = [string, Delay, 'undisputed' | 'doubted' | 'nothing'];
 
 const FROM = Math.ceil(T0 / 1e7) * 10_000;
 const nth = (n: number, list: readonly number[] = [0]) => list[n % list.length]!;
@@ -58,19 +58,19 @@ function findingOf(check: Check, delay: Delay): string {
   const harm = harmWith(located, { stage, nodes, chaincode }, { from: FROM, lastAt: FROM + 50_000, ...delay.harm });
   const timeline = Object.assign(timelineOf(delay.traffic, delay.consensus), { blocks: () => blocks });
   const [found] = check(stub({ timeline, harms: [harm], transactions: harm.transactions }));
-  return found === undefined ? 'nothing' : certaintyOf(found);
+  return found === undefined ? 'nothing' : isUndisputed(found) ? 'undisputed' : 'doubted';
 }
 
 const EVERYWHERE = { simulate: [1000], endorsers: [P01.id, P02.id] };
 
 test.for<Case>([
-  ['in two organisations', EVERYWHERE, 'established'],
-  ['of one function', { simulate: [1000], harm: { function: 'Pay' } }, 'established'],
-  ['that block the commits', { ...EVERYWHERE, state: [3000] }, 'established'],
-  ['in one organisation', { simulate: [1000] }, 'suspected'],
-  ['beside a chaincode that may be called', { ...EVERYWHERE, chaincode: 'other' }, 'suspected'],
-  ['beside slow commits', { ...EVERYWHERE, state: [500] }, 'suspected'],
-  ['on a peer that pauses', { ...EVERYWHERE, arrival: [0, 0, 0, 500] }, 'suspected'],
+  ['in two organisations', EVERYWHERE, 'undisputed'],
+  ['of one function', { simulate: [1000], harm: { function: 'Pay' } }, 'undisputed'],
+  ['that block the commits', { ...EVERYWHERE, state: [3000] }, 'undisputed'],
+  ['in one organisation', { simulate: [1000] }, 'doubted'],
+  ['beside a chaincode that may be called', { ...EVERYWHERE, chaincode: 'other' }, 'doubted'],
+  ['beside slow commits', { ...EVERYWHERE, state: [500] }, 'doubted'],
+  ['on a peer that pauses', { ...EVERYWHERE, arrival: [0, 0, 0, 500] }, 'doubted'],
   ['that are a small part of the wait', { simulate: [999] }, 'nothing'],
   ['in a minority of the calls', { ...EVERYWHERE, simulate: [0, 1000] }, 'nothing'],
   ['during a glitch', { ...EVERYWHERE, harm: { isBrief: true } }, 'nothing'],
@@ -79,10 +79,10 @@ test.for<Case>([
 });
 
 test.for<Case>([
-  ['two slow commits of five', { state: [0, 500] }, 'established'],
-  ['slow reads beside long simulations', { state: [250], reads: [250], simulate: [500] }, 'established'],
-  ['slow writes beside long simulations', { state: [900], simulate: [0, 500] }, 'suspected'],
-  ['commits that begin late', { state: [900], arrival: [500] }, 'suspected'],
+  ['two slow commits of five', { state: [0, 500] }, 'undisputed'],
+  ['slow reads beside long simulations', { state: [250], reads: [250], simulate: [500] }, 'undisputed'],
+  ['slow writes beside long simulations', { state: [900], simulate: [0, 500] }, 'doubted'],
+  ['commits that begin late', { state: [900], arrival: [500] }, 'doubted'],
   ['one slow commit', { state: [0, 0, 0, 0, 30_000] }, 'nothing'],
   ['quick commits', { state: [499] }, 'nothing'],
   ['commits that wait for the disk', { state: [700], disk: [300] }, 'nothing'],
@@ -96,11 +96,11 @@ test.for<Case>([
 const VARYING = [500, 1000, 1500];
 
 test.for<Case>([
-  ['a slow disk', { stage: 'commit', disk: [500] }, 'established'],
-  ['late blocks and slow simulations', { arrival: VARYING, simulate: [0, 500] }, 'established'],
-  ['late blocks, late endorsements and a slow commit', { arrival: VARYING, state: [0, 0, 0, 500] }, 'established'],
-  ['late messages only', { arrival: VARYING, simulate: [900], endorsers: [P02.id] }, 'suspected'],
-  ['one slow write', { stage: 'deliver', arrival: VARYING, disk: [0, 0, 0, 500] }, 'suspected'],
+  ['a slow disk', { stage: 'commit', disk: [500] }, 'undisputed'],
+  ['late blocks and slow simulations', { arrival: VARYING, simulate: [0, 500] }, 'undisputed'],
+  ['late blocks, late endorsements and a slow commit', { arrival: VARYING, state: [0, 0, 0, 500] }, 'undisputed'],
+  ['late messages only', { arrival: VARYING, simulate: [900], endorsers: [P02.id] }, 'doubted'],
+  ['one slow write', { stage: 'deliver', arrival: VARYING, disk: [0, 0, 0, 500] }, 'doubted'],
   ['a constant delay', { arrival: [1000] }, 'nothing'],
   ['few late blocks', { arrival: [0, 500, 0, 1500] }, 'nothing'],
   ['commits that wait for a simulation', { state: [3000], simulate: [500] }, 'nothing'],
@@ -109,8 +109,8 @@ test.for<Case>([
 });
 
 test.for<Case>([
-  ['delays in both directions', { arrival: VARYING, accept: [500] }, 'established'],
-  ['a constant delay of blocks', { arrival: [500] }, 'suspected'],
+  ['delays in both directions', { arrival: VARYING, accept: [500] }, 'undisputed'],
+  ['a constant delay of blocks', { arrival: [500] }, 'doubted'],
   ['varying delays of blocks', { arrival: VARYING }, 'nothing'],
   ['slow commits', { arrival: [500], state: [500] }, 'nothing'],
   ['another stage', { arrival: [500], stage: 'order' }, 'nothing'],
@@ -119,11 +119,11 @@ test.for<Case>([
 });
 
 test.for<Case>([
-  ['alone accepts slowly', {}, 'established'],
-  ['accepts slowly once', { accept: [500, 0, 0, 0, 0] }, 'suspected'],
-  ['is as slow as a follower', { accept: [500] }, 'suspected'],
-  ['may be behind a slow link', { orderers: [O2.id] }, 'suspected'],
-  ['is called together with the other BFT orderers', { consensus: 'BFT' }, 'suspected'],
+  ['alone accepts slowly', {}, 'undisputed'],
+  ['accepts slowly once', { accept: [500, 0, 0, 0, 0] }, 'doubted'],
+  ['is as slow as a follower', { accept: [500] }, 'doubted'],
+  ['may be behind a slow link', { orderers: [O2.id] }, 'doubted'],
+  ['is called together with the other BFT orderers', { consensus: 'BFT' }, 'doubted'],
   ['is not at the place of the harm', { nodes: [O1.id] }, 'nothing'],
   ['was elected during the harm', { harm: { from: 0 } }, 'nothing'],
   ['ordered in time', { stage: 'commit' }, 'nothing'],
@@ -135,8 +135,8 @@ test.for<Case>([
 const slotOf = (from: number, rate: number) => times(rate * 10, (n) => callOf(from + n));
 
 test.for([
-  [1, 20, false, 'established'],
-  [5, 20, false, 'suspected'],
+  [1, 20, false, 'undisputed'],
+  [5, 20, false, 'doubted'],
   [5, 20, true, 'nothing'],
   [6, 13, false, 'nothing'],
   [1, 6, false, 'nothing'],

@@ -204,6 +204,7 @@ function reportedIncident(timeline: Timeline, run: readonly Claim[]): Hypothesis
     kind: incidentKind,
     severity: isEnough(kind) ? 'error' : 'warning',
     title: title(values),
+    observed: 'title',
     cause: paragraph(cause(values), progress, unsigned, weight),
     remedy: remedy(values),
     accusation: { basis, suspect: claim.suspect, reporters, toleratedFaults: faulty, proof: null },

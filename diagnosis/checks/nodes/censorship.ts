@@ -69,6 +69,7 @@ export const withheldBlocks: Check = ({ timeline, outages }) => {
       from: run[0]!.at,
       to: run.map(({ node, at }) => firstAfter(timeline.node(node).work, at)?.at ?? null).reduce(laterEnd),
       title: TEXTS.title(values),
+      observed: 'title',
       cause: TEXTS.cause(values),
       remedy: TEXTS.remedy(),
       evidence: run.map(seenIn),

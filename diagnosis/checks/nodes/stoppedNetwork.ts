@@ -15,6 +15,7 @@ const TEXTS = defineTexts('incident.stopped', {
     '{nodes} 自 {time} 起收到停止信号，且均未再次启动。',
   ],
   remedy: ['Start the network, beginning with the orderers.', '请启动网络，先启动排序节点。'],
+  noRecords: ['No records of {nodes}', '没有 {nodes} 的记录'],
   outage: ['Outage of {nodes}', '{nodes} 停止工作'],
   silent: [
     'FTL has no record of {nodes} after {time}. Later blocks contain no transactions or endorsements from their organisation, as happens when a host has failed.',
@@ -55,6 +56,7 @@ export const stoppedNetwork: Check = ({ timeline, outages }) => {
   const nodes = nodeList(peers);
   const told = {
     title: TEXTS.outage({ nodes }),
+    observed: { title: TEXTS.noRecords({ nodes }), nodes: peers },
     cause: TEXTS.silent({ nodes, time: timeValue(from) }),
     wouldTell: TEXTS.wouldTell(),
     remedy: REMEDIES.reach({ node: nodes }),

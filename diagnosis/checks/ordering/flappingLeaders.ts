@@ -48,6 +48,7 @@ export const flappingLeaders: Check = (signals) => {
         ...period,
         relapses: events.length - 1,
         title: (isOpen ? TEXTS.title : TEXTS.ended)(values),
+        observed: 'title',
         cause: TEXTS.cause({ ...values, time: timeValue(period.from), every: durationValue(everyMs) }),
         remedy: TEXTS.remedy(values),
         evidence: events.map(({ seen }) => seen),

@@ -56,7 +56,9 @@ describe('a chaincode service that is started after its definition was committed
     expect(await judged(deployed())).toMatchObject({
       state: 'unknown',
       chaincode: 'unknown',
-      words: expect.stringMatching(/^Suspected: The chaincode basic .*Call the chaincode.*different addresses/),
+      words: expect.stringMatching(
+        /^Errors on .*Most likely: The chaincode basic .*Call the chaincode.*different addresses/,
+      ),
     });
   });
 

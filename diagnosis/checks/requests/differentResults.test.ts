@@ -20,9 +20,9 @@ const [A, B, ALL, TWO] = ['A1 B2 C2', 'B1 A2 C2', 'A1 B2 C3', 'A1 B2'];
 
 test.for<[string, string[], string, string]>([
   ['two calls do not open an incident', [A, A], '', ''],
-  ['five votes against an organisation are a suspicion', times(5, () => A), 'odd more', 'wasOdd more'],
+  ['five votes against an organisation do not single it out', times(5, () => A), 'undecided more', 'wasUndecided more'],
   ['six are a proof', times(6, () => A), 'odd', 'wasOdd'],
-  ['calls with two endorsers do not refute a vote', [A, TWO, TWO], 'odd more', 'wasOdd more'],
+  ['calls with two endorsers do not refute a vote', [A, TWO, TWO], 'undecided more', 'wasUndecided more'],
   ['one call with three results decides nothing', [ALL, TWO, TWO], 'undecided twice', 'wasUndecided twice'],
   ['two show random results', [ALL, ALL, A], 'random', 'wasRandom'],
   ['as many votes balance them', [ALL, ALL, A, A], 'undecided twice', 'wasUndecided twice'],
@@ -40,7 +40,10 @@ test.for([
   [{ submittedAfter: 1 }, 'warning', null],
   [{ summary: summaryOf(1) }, 'warning', null],
 ] as const)('is an error only if calls failed in endorsement (%#)', ([fields, severity, fit]) => {
-  const calls = callsOf([A, A, A], fields);
+  const calls = callsOf(
+    times(6, () => A),
+    fields,
+  );
   const [fault] = faultsOf(calls);
   expect([fault!.nodes, fault!.severity, fault!.fit(calls[0]!)]).toEqual([['A/p'], severity, fit]);
 });

@@ -28,12 +28,16 @@ const TEXTS = defineTexts('incident.results', {
     '链码 {chaincode} 在 {nodes} 上的结果曾与其他节点不同',
   ],
   oddCause: [
-    'The other endorsers agreed with each other, and all read the same versions of the keys. {msp} ran different code or settings on {nodes}, unless the state database there was altered.',
-    '其他背书节点的结果一致，且所有节点读取的键版本相同。除非其状态数据库被改动，否则 {msp} 在 {nodes} 上运行了不同的代码或配置。',
+    'The other endorsers agreed with each other, and all read the same versions of the keys. So the code, the settings or the state database of {msp} differed on {nodes}.',
+    '其他背书节点的结果一致，且所有节点读取的键版本相同。因此 {msp} 在 {nodes} 上的代码、配置或状态数据库与其他节点不同。',
   ],
   oddRemedy: [
     'Compare the package or image and the environment of the chaincode on {nodes} with those of the other organisations, and deploy the same version and settings. Until then, use other gateways and endorsers.',
     '请将 {nodes} 上链码的包或镜像及其环境与其他组织的进行比较，并部署相同的版本和设置。在此之前，请使用其他网关和背书节点。',
+  ],
+  fewOdd: [
+    'In the few calls that can be compared, only the results of {nodes} differed. That can be chance.',
+    '在可供比较的少数调用中，只有 {nodes} 的结果不同。这可能是偶然的。',
   ],
   more: [
     'Further calls would show whether the results of the same organisation always differ.',
@@ -42,8 +46,8 @@ const TEXTS = defineTexts('incident.results', {
   undecided: ['Endorsers of {chaincode} return different results', '链码 {chaincode} 的背书节点返回不同的结果'],
   wasUndecided: ['Endorsers of {chaincode} returned different results', '链码 {chaincode} 的背书节点曾返回不同的结果'],
   undecidedCause: [
-    'The results of {nodes} did not match. The chaincode may not be deterministic, or one organisation may run different code.',
-    '{nodes} 的结果不一致。可能是链码的执行结果不确定，也可能是某个组织运行了不同的代码。',
+    'The results of {nodes} did not match. The chaincode may not be deterministic, or the peers may differ in their code or settings.',
+    '{nodes} 的结果不一致。可能是链码的执行结果不确定，也可能是各节点的代码或配置不同。',
   ],
   twice: [
     'Evaluating one proposal twice on the same peer would show which, because deterministic chaincode gives the same result.',
@@ -94,7 +98,8 @@ function judge({ errors, to }: Episode<Disagreement>) {
     const title = (to === null ? TEXTS.random : TEXTS.wasRandom)({ chaincode });
     return { nodes: [], title, cause: TEXTS.randomCause(), remedy: TEXTS.randomRemedy() };
   }
-  if (turns === 1 && scattered === 0) {
+  const isOfOne = turns === 1 && scattered === 0;
+  if (isOfOne && votes.length >= CERTAIN_CALLS) {
     const nodes = uniqueIds(votes.flat());
     const values = { chaincode, nodes: nodeList(nodes), msp: organizationsOf(nodes)[0]! };
     return {
@@ -102,15 +107,17 @@ function judge({ errors, to }: Episode<Disagreement>) {
       title: (to === null ? TEXTS.odd : TEXTS.wasOdd)(values),
       cause: TEXTS.oddCause(values),
       remedy: TEXTS.oddRemedy(values),
-      ...(votes.length < CERTAIN_CALLS && { wouldTell: TEXTS.more() }),
     };
   }
   return {
     nodes: [],
     title: (to === null ? TEXTS.undecided : TEXTS.wasUndecided)({ chaincode }),
-    cause: TEXTS.undecidedCause({ nodes: nodeList(uniqueIds(errors.flatMap(({ sides }) => sides.flat()))) }),
+    observed: 'title' as const,
+    cause: isOfOne
+      ? TEXTS.fewOdd({ nodes: nodeList(uniqueIds(votes.flat())) })
+      : TEXTS.undecidedCause({ nodes: nodeList(uniqueIds(errors.flatMap(({ sides }) => sides.flat()))) }),
     remedy: TEXTS.compare(),
-    wouldTell: TEXTS.twice(),
+    wouldTell: isOfOne ? TEXTS.more() : TEXTS.twice(),
   };
 }
 

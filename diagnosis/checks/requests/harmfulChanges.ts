@@ -119,6 +119,7 @@ function incidentOf({ timeline, transactions }: Signals, blames: readonly Blame[
     from: firstAt - at > REACH_MS ? firstAt : at,
     to: blames.map(({ to }) => to).reduce(laterEnd),
     title: CHANGE_TEXTS[calls.some(hasFailed) && proof !== 'batching' ? 'failing' : 'slow']({ name }),
+    observed: 'title',
     cause: paragraph(text, otherText ?? null, (!isMinor && said) || null),
     remedy: isOfPolicy && !isMinor ? TEXTS.resubmit() : remedyFor(change),
     evidence: [{ at, node, text, records: [] }, ...(report ? [seenIn(report)] : [])],

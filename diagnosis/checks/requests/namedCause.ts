@@ -14,6 +14,7 @@ import { APART_MS } from '../durations.ts';
 
 const TEXTS = defineTexts('incident.cause', {
   title: ['{nodes} logged the same error repeatedly', '{nodes} 反复记录同一错误'],
+  errors: ['Errors on {nodes}', '{nodes} 上出现错误'],
   remedy: [
     'FTL does not know the cause of this error. Read the log of {nodes} before {time}, and check what changed then.',
     'FTL 不知道此错误的原因。请阅读 {nodes} 在 {time} 之前的日志，并检查当时发生了什么变更。',
@@ -127,18 +128,20 @@ function namedCause(timeline: Timeline, { subject, errors, to }: CauseEpisode, k
   const named = uniqueIds(errors.map((one) => one.report.channel));
   const part = report.says.has('too_few_peers') ? 'endorsement' : 'client';
   const own = new Set(errors.map(({ transaction }) => transaction));
+  const origin = originOf(timeline, errors);
   const values = { nodes: nodeList(reporters), time: timeValue(from) };
   return {
     kind,
     area: reporters.every((id) => timeline.isOrderer(id)) ? 'ordering' : 'peers',
     severity: 'error',
     channel: theOnly(named.length === 0 ? timeline.channels : named),
-    nodes: originOf(timeline, errors),
+    nodes: origin,
     affectedNodes: reporters,
     subject,
     from,
     to,
     title: cause?.title ?? TEXTS.title(values),
+    observed: cause === null ? 'title' : { title: TEXTS.errors(values), nodes: origin },
     cause: paragraph(explained(cause, report), ...details),
     ...(kind === 'repeated_error' && cause?.isAmbiguous === true && { wouldTell: TEXTS.ambiguous() }),
     remedy: cause?.remedy ?? TEXTS.remedy(values),

@@ -53,13 +53,13 @@ describe('endorsers that disagree', () => {
 
   test('names the organisation that two others always contradict', async () => {
     expect(await judged('abb cdd eff ghh ijj kll')).toMatchObject([
-      { nodes: [P01.id], ...saying('Org1MSP ran different code') },
+      { nodes: [P01.id], ...saying('the settings or the state database of Org1MSP differed') },
     ]);
   });
 
   test('blames nobody if only two endorsers were compared', async () => {
     expect(await judged('ab cd ef')).toMatchObject([
-      { nodes: [], ...saying('or one organisation may run different code') },
+      { nodes: [], ...saying('or the peers may differ in their code or settings') },
     ]);
   });
 

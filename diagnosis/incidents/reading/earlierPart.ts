@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { runningFigures } from '../../checks/runningFigures.ts';
+import { keyOfGroup, largestGroups } from '../../harm/errorGroups.ts';
 import { withoutRepetitions } from '../deriveIncidents.ts';
-import type { Incident } from '../incident.ts';
+import type { ErrorGroup, Incident } from '../incident.ts';
 import { joinLanes } from '../lanes.ts';
 import { countEffects, type TiedIncident } from '../stored/storedIncident.ts';
 import { MAX_TRANSACTIONS } from './troubledTransactions.ts';
@@ -47,9 +48,22 @@ function withoutPace(this: { readonly id?: unknown }, key: string, value: unknow
     : value;
 }
 
-/** An incident without its sample evidence, clues and lanes, and without the pace of a repetition, which only reflects the recent rounds. */
-const statementOf = ({ evidence: _seen, clues: _clues, lanes: _lanes, blockTimes: _times, ...stated }: Incident) =>
-  JSON.parse(JSON.stringify(stated, withoutPace)) as unknown;
+/** An incident without the parts that cite records, and without the pace of a repetition, which only reflects the recent rounds. */
+function statementOf({ proof: _proof, ...incident }: Incident): unknown {
+  const { evidence: _seen, errors: _errors, clues: _clues, lanes: _lanes, blockTimes: _times, ...stated } = incident;
+  return JSON.parse(JSON.stringify(stated, withoutPace));
+}
+
+/** Adds the failures that only the whole derivation had counted to the recent ones. */
+function joinErrors(whole: Incident, part: Incident, recent: Incident): Pick<Incident, 'errors'> {
+  const countIn = ({ errors = [] }: Incident, key: string) => errors.find((one) => keyOfGroup(one) === key)?.count ?? 0;
+  const groups = Map.groupBy([...(whole.errors ?? []), ...(recent.errors ?? [])], keyOfGroup);
+  const errors = Array.from(groups, ([key, [first]]): ErrorGroup => {
+    const earlier = Math.max(0, countIn(whole, key) - countIn(part, key));
+    return { ...first!, count: earlier + countIn(recent, key) };
+  }).filter(({ count }) => count > 0);
+  return errors.length === 0 ? {} : { errors: largestGroups(errors) };
+}
 
 /**
  * The part of an incident that a derivation from recent evidence at the same moment lacks. Null unless both parts together equal the whole
@@ -88,6 +102,9 @@ export function earlierPart(
           return typeof figure === 'number' ? figure + Number(then.full) - Number(then.partial) : then.full;
         }),
         ...joinLanes(whole.incident, incident, border),
+        ...joinErrors(whole.incident, part.incident, incident),
+        // A proof cites the first records of the fault.
+        ...(incident.proof && whole.incident.proof && { proof: whole.incident.proof }),
         id: whole.incident.id,
         from: whole.incident.from,
         relapses: incident.relapses + whole.incident.relapses - part.incident.relapses,

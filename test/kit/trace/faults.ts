@@ -40,13 +40,13 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     fault: ({ index }) => ({ reach: on(P02, 3), deliver: on(P02, 2.5 + (index % 3)) }),
     kind: 'node_slow',
     place: { nodes: [P02.id], party: 'own' },
-    words: /^Suspected: Slow peer peer0.org2.*waited for its network/,
+    words: /^Slow calls in delivery.*Most likely: Slow peer peer0.org2.*waited for its network/,
   },
   'a slow leader': {
     fault: ({ orderer }) => ({ order: 4, accept: orderer === O2 ? 2 : 0 }),
     kind: 'node_slow',
     place: { stage: 'order', party: 'ordering' },
-    words: /^Slow leader orderer2/,
+    words: /^Slow calls in ordering. Most likely: Slow leader orderer2/,
   },
   'a surge of calls': {
     rate: (second) => (second >= 60 && second < 68 ? 18 : 1),

@@ -65,6 +65,16 @@ export class Scenario {
     });
   }
 
+  /** Adds the configuration that lists the orderers as the channel's consenters. */
+  withConsenters(): this {
+    const consenters = ORDERERS.map(({ name, address }, index) => ({ node: index + 1, name, address }));
+    const config = { sequence: 2, organizations: [], consensus: 'etcdraft', consenters };
+    this.records.push(
+      stored(T0 - 1, null, { point: 'channel.config', channel: CHANNEL, block: { number: 4 }, config }),
+    );
+    return this;
+  }
+
   start(second: number, node: ExampleNode): this {
     return this.add(second, node, { point: 'node.start' });
   }

@@ -81,7 +81,7 @@ function Title({ item: { id, incident, alert, finding, kind, rule, followUp } }:
     const title = withShortNames(incidentText(incident, 'title'), names);
     const notes = [
       channel !== null && !title.includes(channel) && userText(channel),
-      certainty !== 'established' && !incident.title.startsWith('Suspected:') && incidentTexts.text(certainty),
+      certainty !== 'established' && !/Most likely:|^Suspected:/.test(incident.title) && incidentTexts.text(certainty),
     ];
     return (
       <>

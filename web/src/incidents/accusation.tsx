@@ -7,10 +7,10 @@ import { incidentsTexts } from './texts.ts';
 type Accusation = NonNullable<Incident['accusation']>;
 
 /** The nodes that an incident names, grouped by the label of their role in it. */
-export function namedNodes({ nodes, accusation }: Incident) {
+export function namedNodes({ nodes, certainty, accusation }: Incident) {
   const suspect = accusation?.suspect ?? null;
   return [
-    ['atFault', nodes],
+    [certainty === 'established' ? 'atFault' : 'concerned', nodes],
     ['suspect', suspect === null || nodes.includes(suspect) ? [] : [suspect]],
     ['reporters', accusation?.reporters ?? []],
   ] as const;

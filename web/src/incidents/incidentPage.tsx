@@ -8,10 +8,12 @@ import { FollowUpButton } from '../shared/decisions/followUpButton.tsx';
 import { decisionTexts } from '../shared/decisions/texts.ts';
 import { IncidentCost, IncidentFacts, IncidentState } from '../shared/incidents/incidentParts.tsx';
 import { affectedSearch, effectsOf, incidentText, placeWords } from '../shared/incidents/incidentWords.ts';
+import { localSentence } from '../shared/incidents/localSentence.ts';
 import { incidentTexts } from '../shared/incidents/texts.ts';
 import { RawLogs } from '../shared/logs/rawLogs.tsx';
 import { withShortNames } from '../shared/model/names.ts';
 import { conflictsPath, incidentReportPath, searchPath } from '../shared/model/paths.ts';
+import { serverText } from '../shared/model/serverText.ts';
 import { timeZone } from '../shared/model/timeZone.ts';
 import { userText } from '../shared/model/userText.ts';
 import { partsTexts } from '../shared/parts/texts.ts';
@@ -64,6 +66,12 @@ function IncidentView({ incident, openAt }: ShownIncident) {
             {withCode(incidentText(incident, 'cause'))}{' '}
             {incident.kind === 'conflict_storm' && <ConflictsLink incident={incident} openAt={openAt} />}
           </dd>
+          {incident.proof && (
+            <>
+              <dt>{text('provedBy')}</dt>
+              <dd>{serverText(incident.proof.message, incident.proof.translations).text}</dd>
+            </>
+          )}
           {place !== null && (
             <>
               <dt>{text('where')}</dt>
@@ -111,6 +119,16 @@ function IncidentView({ incident, openAt }: ShownIncident) {
       <section className="panel pad" aria-label={text('picture')}>
         <IncidentPicture incident={incident} />
       </section>
+      {incident.errors.length > 0 && (
+        <section className="panel pad" aria-labelledby="h-errors">
+          <h2 id="h-errors">{text('errors')}</h2>
+          <ol className="error-groups">
+            {incident.errors.map((group) => (
+              <li key={group.message}>{localSentence(group.message, group.translations['zh-CN'], group.text)}</li>
+            ))}
+          </ol>
+        </section>
+      )}
       {incident.clues.length > 0 && (
         <section className="panel pad" aria-labelledby="h-clues">
           <h2 id="h-clues">{text('clues')}</h2>

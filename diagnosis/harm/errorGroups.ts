@@ -1,0 +1,57 @@
+import { causeOf } from '../causes/findCause.ts';
+import type { ErrorGroup } from '../incidents/incident.ts';
+import { errorKey, innermostError } from '../signals/innermostError.ts';
+import type { ReadTransaction, TransactionError } from '../signals/readTransaction.ts';
+import { isoOf } from '../signals/time.ts';
+
+/** Fewer calls with the same reason may be chance, so they do not become a harm of their own. */
+const MIN_CALLS = 4;
+const MAX_GROUPS = 8;
+
+/** Whether an error gives a reason, and does not just say that a node was missing or late. */
+const givesReason = ({ failure, says, message }: TransactionError): boolean =>
+  failure === null && !says.has('timed_out') && causeOf(message)?.isAmbiguous !== true;
+
+/** The error in which an endorser says why it refused the call. */
+export const refusalOf = ({ errors, summary, submittedAfter }: ReadTransaction): TransactionError | undefined =>
+  summary.block === null && submittedAfter === null ? errors.find(givesReason) : undefined;
+
+/** Equal for calls that were refused for the same reason, also where nodes word it differently. Null if no error gives a reason. */
+function reasonOf(call: ReadTransaction): string | null {
+  const message = refusalOf(call)?.message;
+  const known = message === undefined ? null : causeOf(message)?.id;
+  return known === undefined || known === 'chaincode_error' ? errorKey(message!) : known;
+}
+
+/** Separates the calls that were refused for a common reason from the other calls, so that two faults at once stay two. */
+export function splitByReason(calls: readonly ReadTransaction[]): ReadTransaction[][] {
+  const reasons = new Map(calls.map((call) => [call, reasonOf(call)]));
+  const groups = Map.groupBy(calls, (call) => reasons.get(call));
+  const commonReason = (call: ReadTransaction) =>
+    groups.get(reasons.get(call))!.length >= MIN_CALLS ? reasons.get(call) : null;
+  return [...Map.groupBy(calls, commonReason).values()];
+}
+
+export const keyOfGroup = ({ stage, node, error }: Pick<ErrorGroup, 'stage' | 'node' | 'error'>): string =>
+  `${stage} ${node} ${errorKey(error)}`;
+
+/** The largest groups come first. */
+export const largestGroups = (groups: readonly ErrorGroup[]): ErrorGroup[] =>
+  groups.toSorted((a, b) => b.count - a.count || a.at.localeCompare(b.at)).slice(0, MAX_GROUPS);
+
+/** Counts failed calls by their innermost error, its stage and its node. @param calls sorted by start */
+export function errorGroupsOf(calls: readonly ReadTransaction[]): ErrorGroup[] {
+  const failures = calls.flatMap((call): ErrorGroup | [] => {
+    // The errors of a call that was not sampled are those of a similar call.
+    const isCounted = call.isSampled && call.summary.state === 'rejected';
+    const logged = isCounted ? (refusalOf(call) ?? call.errors.at(call.submittedAfter === null ? 0 : -1)) : undefined;
+    if (logged === undefined) {
+      return [];
+    }
+    const { at, by, called, isOfOrdering, message, record } = logged;
+    const [stage, error] = [isOfOrdering ? 'order' : 'endorse', innermostError(message)] as const;
+    return { at: isoOf(at), stage, node: called ?? by, error, count: 1, records: [record] };
+  });
+  const groups = Map.groupBy(failures, keyOfGroup).values();
+  return largestGroups(Array.from(groups, (alike) => ({ ...alike[0]!, count: alike.length })));
+}
