@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { memoised } from '#base/memoised.ts';
 import { type Cut, END, type Range, recordsOfCut, wholeCut } from '#test/truth/cuts/cut.ts';
 import { INCIDENT_RECORDINGS, readRecording, type Recording } from '#test/truth/cuts/recording.ts';
+import { falseClaims } from '#test/truth/incidents/checkClaims.ts';
 import { incidentContradictions } from '#test/truth/incidents/contradictions.ts';
 import { runs } from '#test/kit/setup/testRuns.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
@@ -23,7 +24,16 @@ const cutOf = (recording: Recording['name'], logs: readonly string[], range: Ran
   blocks: { peer: hasBlocks ? [0, END] : null, orderer: null },
 });
 
-const ofCut = (cut: Cut) => incidentsOf(recordsOfCut(readRecording(cut.recording), cut));
+const wholeRecords = memoised((recording: Recording) => recordsOfCut(recording, wholeCut(recording)));
+
+async function ofCut(cut: Cut) {
+  const recording = readRecording(cut.recording);
+  const records = recordsOfCut(recording, cut);
+  const report = await incidentsOf(records);
+  expect(falseClaims(report, records, wholeRecords(recording))).toEqual([]);
+  return report;
+}
+
 const ofWhole = memoised((recording: Recording) => ofCut(wholeCut(recording)));
 
 const anyCut = ({ name, logs }: Recording): fc.Arbitrary<Cut> =>

@@ -1,0 +1,145 @@
+import { readFileSync } from 'node:fs';
+import * as fc from 'fast-check';
+import { beforeAll, describe, expect, test } from 'vitest';
+import type { Incident, IncidentReport } from '#diagnosis/incidents/incident.ts';
+import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
+import type { ExportPage } from '#store/traceStore.ts';
+import { importedRecording } from '#test/kit/collector/importedRecording.ts';
+import { simulationRuns } from '#test/kit/setup/testRuns.ts';
+import { falseClaims } from '#test/truth/incidents/checkClaims.ts';
+import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
+import type { StoredRecord } from '#trace/record/record.ts';
+import { english } from '#trace/texts/render.ts';
+import { vectorPath } from '../kit/setup/vectorPath.ts';
+
+interface Fault {
+  readonly kind: string;
+  readonly from: string;
+  readonly until: string;
+  readonly quiet: boolean;
+  /** The first 8 characters of the IDs of the harmed transactions. */
+  readonly affected: readonly string[];
+}
+
+const RECORDING = 'fabric-operations-faults';
+const FAULTS = JSON.parse(readFileSync(vectorPath(RECORDING, 'incidents.json'), 'utf8')) as Fault[];
+const faultOf = (kind: string) => FAULTS.find((one) => one.kind === kind)!;
+
+const records: StoredRecord[] = [];
+const views = {} as Record<'all' | 'farm', IncidentReport>;
+
+/** Blocks belong to no node. */
+const writtenBy = (isKept: (node: string) => boolean) =>
+  records.filter(({ record }) => record.ftl.source === 'block' || isKept(record['service.node.name'] ?? ''));
+const ofFarm = () => writtenBy((node) => node.includes('.farm'));
+
+beforeAll(async () => {
+  const store = await importedRecording(RECORDING);
+  try {
+    views.all = await readIncidents(store);
+    let cursor: string | null = null;
+    do {
+      const page: ExportPage = await store.exportRecords(cursor, { limit: 5000 });
+      records.push(...page.records);
+      cursor = page.next;
+    } while (cursor !== null);
+  } finally {
+    await store.close();
+  }
+  views.farm = await incidentsOf(ofFarm());
+});
+
+const wordsOf = ({ title, cause, remedy }: Incident): string =>
+  [title, cause, remedy].map((text) => english(text)).join('\n');
+
+/** The incidents that count transactions of a fault, the one with most of them first. */
+function incidentsFor({ incidents, affected }: IncidentReport, kind: string): Incident[] {
+  const countIn = ({ id }: Incident) =>
+    affected.get(id)!.filter(({ txId }) => faultOf(kind).affected.includes(txId.slice(0, 8))).length;
+  return incidents.filter((one) => countIn(one) > 0).toSorted((a, b) => countIn(b) - countIn(a));
+}
+
+describe.for(['all', 'farm'] as const)('with the logs of %s', (view) => {
+  test('states nothing that the records do not support', () => {
+    expect(views[view].failedChecks).toBeUndefined();
+    expect(falseClaims(views[view], view === 'all' ? records : ofFarm(), records)).toEqual([]);
+  });
+
+  test('keeps the calls that lacked the history database apart from a crashing chaincode at the same time', () => {
+    const found = incidentsFor(views[view], 'history_database_disabled');
+    expect(found).toMatchObject([
+      { certainty: 'established', proof: { kind: 'error' }, transactions: { rejected: 10 } },
+    ]);
+    expect(found[0]!.errors).toMatchObject([
+      { count: 10, stage: 'endorse', node: 'FarmMSP/peer1.farm.example.com', error: 'history database is not enabled' },
+    ]);
+    expect(wordsOf(found[0]!)).not.toMatch(/dairy/i);
+    expect(incidentsFor(views[view], 'chaincode_out_of_memory')[0]).toMatchObject({ kind: 'chaincode_unavailable' });
+  });
+
+  test('holds no organisation responsible for differing results without a proof', () => {
+    const differing = views[view].incidents.filter(({ kind }) => kind === 'endorsements_differ');
+    expect(differing).not.toEqual([]);
+    for (const incident of differing) {
+      expect(incident).toMatchObject({ certainty: 'suspected', place: { organization: null } });
+      expect(wordsOf(incident)).toMatch(/^Endorsers of batches returned different results/);
+      expect(wordsOf(incident)).not.toMatch(/(?:ran|runs?) (?:other|different) code/);
+    }
+  });
+
+  test('opens no error during routine work', () => {
+    const routine = FAULTS.filter(({ quiet }) => quiet);
+    const errors = views[view].incidents.filter(({ severity }) => severity !== 'warning');
+    expect(errors.filter((one) => routine.some(({ from, until }) => from <= one.from && one.from <= until))).toEqual(
+      [],
+    );
+  });
+});
+
+test('reports a lost quorum, and no cut, if an orderer is stopped while a new consenter has never run', () => {
+  const found = incidentsFor(views.all, 'absent_consenter_costs_quorum');
+  expect(found).toMatchObject([{ kind: 'quorum_lost', certainty: 'established' }]);
+  expect(wordsOf(found[0]!)).toMatch(
+    /2 of 4 orderers responded, and 3 are needed. orderer1\S+ was down.*added orderer4/,
+  );
+  expect(wordsOf(found[0]!)).not.toMatch(/cut off|firewall/);
+});
+
+test('establishes a crash from the orderer’s own log, but not from refused connections alone', () => {
+  const [withLog, without] = [views.all, views.farm].map((view) => incidentsFor(view, 'leader_disk_io_error')[0]!);
+  expect(withLog).toMatchObject({ kind: 'node_down', certainty: 'established', proof: { kind: 'own_log' } });
+  expect(without).toMatchObject({ kind: 'node_down', certainty: 'unknown' });
+  expect(english(without!.title)).toBe('Connections to orderer1.ordering.example.com were refused');
+});
+
+test('the checker notices a missing proof, a foreign record, a wrong count and a refuted cut', () => {
+  const crash = incidentsFor(views.all, 'leader_disk_io_error')[0]!;
+  const history = incidentsFor(views.all, 'history_database_disabled')[0]!;
+  const { proof: _proof, ...unproved } = crash;
+  const incidents: Incident[] = [
+    unproved,
+    { ...crash, proof: { kind: 'own_log', records: history.proof!.records } },
+    { ...history, errors: [{ ...history.errors![0]!, error: 'disk is full' }] },
+    { ...crash, kind: 'node_cut_off' },
+  ];
+  expect(falseClaims({ ...views.all, incidents }, records).map((text) => text.split('Z: ')[1])).toEqual([
+    'is established without a proof',
+    'its records are no proof of the kind own_log',
+    'counts 10 calls with “disk is full”, but 0 have it',
+    'OrderingMSP/orderer1.ordering.example.com had exited',
+  ]);
+});
+
+test('states nothing from a part of the recording that the whole recording refutes', {
+  timeout: 1_800_000,
+}, async () => {
+  const nodes = [...new Set(records.flatMap(({ record }) => record['service.node.name'] ?? []))].toSorted();
+  const [start, end] = [FAULTS[0]!.from, FAULTS.at(-1)!.until].map((time) => Date.parse(time));
+  const cuts = fc.record({ kept: fc.subarray(nodes, { minLength: 1 }), until: fc.integer({ min: start!, max: end! }) });
+  for (const { kept, until } of fc.sample(fc.noBias(cuts), { seed: 1, numRuns: simulationRuns(2) })) {
+    const given = writtenBy((node) => kept.includes(node)).filter(
+      ({ record }) => Date.parse(record['@timestamp']) <= until,
+    );
+    expect(falseClaims(await incidentsOf(given), given, records), `${kept.join()} until ${until}`).toEqual([]);
+  }
+});
