@@ -1,5 +1,6 @@
 import { CodedError } from '#base/codedError.ts';
 import { english, translationsOf } from '#trace/texts/render.ts';
+import { explainStarvation } from '#trace/texts/starvationTexts.ts';
 import type { Text } from '#trace/texts/text.ts';
 
 export type MonitoringErrorCode =
@@ -43,5 +44,12 @@ export class MonitoringError extends CodedError<MonitoringErrorCode> {
       this.text = message;
       this.translations = translationsOf(message);
     }
+  }
+}
+
+/** A request to a node timed out while FTL itself could not run, so it says nothing about the node. */
+export class StarvedError extends MonitoringError {
+  constructor(node: string, options?: ErrorOptions) {
+    super('timeout', explainStarvation(node), options);
   }
 }

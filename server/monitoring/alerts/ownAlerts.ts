@@ -127,7 +127,7 @@ export class OwnAlerts implements AlertSource {
 
   *#silent(scraped: readonly Scraped[]): Generator<Condition> {
     for (const { target, failure, history } of scraped) {
-      if (failure === null) {
+      if (failure === null || failure.isStarved) {
         continue;
       }
       const { node, msp, kind } = target;
@@ -183,7 +183,9 @@ export class OwnAlerts implements AlertSource {
 
 /** Returns the reachable nodes. A health check of an unreachable node would give no new information. */
 function answering(scraped: readonly Scraped[]): NodeTarget[] {
-  return scraped.filter(({ failure }) => failure === null || !NO_ANSWER.has(failure.code)).map(({ target }) => target);
+  return scraped
+    .filter(({ failure }) => failure === null || failure.isStarved || !NO_ANSWER.has(failure.code))
+    .map(({ target }) => target);
 }
 
 function* unhealthy(states: readonly NodeState[]): Generator<Condition> {

@@ -4,6 +4,7 @@ import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { LoggerLevels } from '#node/operations/loggerLevels.ts';
 import { type OperationsService, operationsService } from '#test/kit/monitoring/operationsService.ts';
 import { until } from '#test/kit/until.ts';
+import { NEVER_STARVED } from '#test/kit/monitoring/starvation.ts';
 import { targetAt } from '#test/kit/server/nodeTargets.ts';
 import { answers, standIn } from '#test/kit/server/standIn.ts';
 import { InMemoryLogSpecs } from './savedLogSpecs.ts';
@@ -171,7 +172,7 @@ describe('server shutdown', () => {
         }
       }),
     );
-    const quick = logSpecs({}, new NodeClient({ timeoutMs: 200 }));
+    const quick = logSpecs({}, new NodeClient({ timeoutMs: 200, watchStarvation: NEVER_STARVED }));
     const at = targetAt(url);
     await quick.change(at, 'debug', HOUR, WHO);
     silent = true;

@@ -7,6 +7,7 @@ import pino from 'pino';
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type OperationsService, operationsService } from '#test/kit/monitoring/operationsService.ts';
 import { until } from '#test/kit/until.ts';
+import { NEVER_STARVED } from '#test/kit/monitoring/starvation.ts';
 import { targetAt } from '#test/kit/server/nodeTargets.ts';
 import { standIn } from '#test/kit/server/standIn.ts';
 import { LogSpecFolder } from './savedLogSpecs.ts';
@@ -176,7 +177,7 @@ describe('log specification changes after FTL is killed', () => {
         }
       }),
     );
-    const one = logSpecs({}, new NodeClient({ timeoutMs: 200 }));
+    const one = logSpecs({}, new NodeClient({ timeoutMs: 200, watchStarvation: NEVER_STARVED }));
     await one.change(targetAt(url), 'debug', HOUR, WHO);
     silent = true;
     await one.close();

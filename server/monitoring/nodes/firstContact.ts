@@ -1,8 +1,9 @@
 import type { FoundNode } from '#trace/checkpoints/inventory.ts';
 import { sentenceOf } from '#trace/texts/phrases.ts';
+import { explainStarvation } from '#trace/texts/starvationTexts.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { MonitoringError } from '../monitoringError.ts';
+import { MonitoringError, StarvedError } from '../monitoringError.ts';
 import type { NodeClient } from './nodeClient.ts';
 import type { NodeTarget } from './nodeTarget.ts';
 
@@ -58,6 +59,9 @@ export async function firstContact(
     return null;
   } catch (failures) {
     const error = (failures as AggregateError).errors.find((one) => one instanceof MonitoringError);
+    if (error instanceof StarvedError) {
+      return explainStarvation(node);
+    }
     if (error?.code === 'unauthorized' && error.text !== undefined) {
       return sentenceOf([error.text]);
     }

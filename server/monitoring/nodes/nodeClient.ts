@@ -2,8 +2,9 @@ import { z } from 'zod';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { redact } from '#base/redaction.ts';
+import { StarvationWatch } from '#base/starvation.ts';
 import { type Answer, ask, type ClientTls, type Question } from './ask.ts';
-import { MonitoringError } from '../monitoringError.ts';
+import { MonitoringError, StarvedError } from '../monitoringError.ts';
 import type { NodeTarget } from './nodeTarget.ts';
 
 const TEXTS = defineTexts('nodeClient', {
@@ -46,12 +47,21 @@ const SMALL = 256 * 1024;
 /** The size limit for `/metrics`: ten times the response of a busy Go peer with many channels. */
 const METRICS = 8 * 1024 * 1024;
 
+interface NodeClientOptions {
+  readonly tls?: ClientTls;
+  readonly timeoutMs: number;
+  /** Starts to measure whether FTL itself can run during a request. */
+  readonly watchStarvation?: () => Pick<StarvationWatch, 'isStarved' | typeof Symbol.dispose>;
+}
+
 /** Client for the operations service of peers and orderers. */
 export class NodeClient {
   readonly #tls: ClientTls;
   readonly #timeoutMs: number;
+  readonly #watchStarvation: NonNullable<NodeClientOptions['watchStarvation']>;
 
-  constructor(options: { readonly tls?: ClientTls; readonly timeoutMs: number }) {
+  constructor(options: NodeClientOptions) {
+    this.#watchStarvation = options.watchStarvation ?? (() => new StarvationWatch());
     this.#tls = options.tls ?? {};
     this.#timeoutMs = options.timeoutMs;
   }
@@ -60,8 +70,8 @@ export class NodeClient {
    * Resolves with any response. It requests `/version`, because `/healthz` hangs while a peer's CouchDB hangs.
    * @throws MonitoringError
    */
-  async ping({ node, url }: NodeTarget, timeoutMs: number, signal: AbortSignal): Promise<void> {
-    await ask(new URL('./version', url), node, { tls: this.#tls, name: node, timeoutMs, maxBytes: SMALL, signal });
+  async ping(target: NodeTarget, timeoutMs: number, signal: AbortSignal): Promise<void> {
+    await this.#send(target, '/version', { timeoutMs, signal });
   }
 
   /** The failed health checks; none if the node is healthy. @throws MonitoringError */
@@ -122,14 +132,23 @@ export class NodeClient {
     expected: readonly number[],
     more: Partial<Question> = {},
   ): Promise<Answer> {
-    const { node, url } = target;
-    const question = { tls: this.#tls, name: node, timeoutMs: this.#timeoutMs, maxBytes: SMALL, ...more };
-    const answer = await ask(new URL(`.${path}`, url), node, question);
+    const answer = await this.#send(target, path, more);
     if (expected.includes(answer.status)) {
       return answer;
     }
     const unauthorized = answer.status === 401 || answer.status === 403;
     throw new MonitoringError(unauthorized ? 'unauthorized' : 'bad_answer', this.#refusal(target, path, answer));
+  }
+
+  async #send({ node, url }: NodeTarget, path: string, more: Partial<Question>): Promise<Answer> {
+    const question = { tls: this.#tls, name: node, timeoutMs: this.#timeoutMs, maxBytes: SMALL, ...more };
+    using watch = this.#watchStarvation();
+    try {
+      return await ask(new URL(`.${path}`, url), node, question);
+    } catch (error) {
+      const hasTimedOut = error instanceof MonitoringError && error.code === 'timeout';
+      throw hasTimedOut && watch.isStarved ? new StarvedError(node, { cause: error }) : error;
+    }
   }
 
   /** The error with a remedy, if one is known. */

@@ -1,6 +1,6 @@
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { MonitoringError, type Trouble, troubleOf } from '../monitoringError.ts';
+import { MonitoringError, StarvedError, type Trouble, troubleOf } from '../monitoringError.ts';
 import type { FailedCheck, NodeClient } from './nodeClient.ts';
 import type { NodeTarget } from './nodeTarget.ts';
 
@@ -100,6 +100,11 @@ export class NodeStates {
     ]);
     const at = { target, version: version.status === 'fulfilled' ? version.value : null, checkedAt: this.#now() };
     if (health.status === 'rejected') {
+      const last = this.#last.get(target.id);
+      // A starved check says nothing new, so the last state stays, with its time.
+      if (health.reason instanceof StarvedError && last !== undefined) {
+        return { ...last, target, ...troubleOf(health.reason) };
+      }
       const error = health.reason instanceof MonitoringError ? health.reason : messageOf(TEXTS.failed());
       return { ...at, health: 'unreachable', failedChecks: [], ...troubleOf(error) };
     }

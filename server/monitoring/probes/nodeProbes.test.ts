@@ -2,6 +2,7 @@ import type { RequestListener } from 'node:http';
 import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
 import type { StoredRecord } from '#trace/record/record.ts';
+import { NEVER_STARVED, starvedIf } from '#test/kit/monitoring/starvation.ts';
 import { targetAt } from '#test/kit/server/nodeTargets.ts';
 import { standIn } from '#test/kit/server/standIn.ts';
 import { NodeClient } from '../nodes/nodeClient.ts';
@@ -12,7 +13,11 @@ import { NodeProbes } from './nodeProbes.ts';
 const WAIT = { timeout: 20_000, interval: 20 };
 
 /** Starts the probes, and returns the records that they write. */
-function probing(targets: readonly NodeTarget[], prometheus: URL | null = null): string[] {
+function probing(
+  targets: readonly NodeTarget[],
+  prometheus: URL | null = null,
+  watchStarvation = NEVER_STARVED,
+): string[] {
   const written: string[] = [];
   const append = (records: readonly StoredRecord[]) => {
     written.push(
@@ -28,7 +33,7 @@ function probing(targets: readonly NodeTarget[], prometheus: URL | null = null):
       store: { append, nodes: () => Promise.resolve([]) },
       logger: pino({ level: 'silent' }),
       targets: () => targets,
-      client: new NodeClient({ timeoutMs: 5000 }),
+      client: new NodeClient({ timeoutMs: 5000, watchStarvation }),
       prometheus: prometheus && new PrometheusClient({ url: prometheus.href, timeoutMs: 5000 }),
     },
   );
@@ -59,6 +64,27 @@ test('distinguishes a node that hangs from one whose port is closed', async () =
   await expect.poll(() => written, WAIT).toEqual(['not_answering began o1 did not respond: the request timed out']);
   await node[Symbol.asyncDispose]();
   await expect.poll(() => written.at(-1), WAIT).toBe('not_answering lasts o1 did not respond: connection refused');
+});
+
+test('records no timeout during which FTL itself was starved, but records a closed port', async () => {
+  let [requests, hangsAfter] = [0, Infinity];
+  const node = await server(({ url }, response) => {
+    if (url !== '/version' || ++requests <= hangsAfter) {
+      response.writeHead(404).end();
+    }
+  });
+  const written = probing(
+    [targetAt(node.url, 'o1', 'orderer')],
+    null,
+    starvedIf(() => true),
+  );
+  await node.isAsked();
+  hangsAfter = requests;
+  // The third request is sent after two timeouts, which would have been recorded.
+  await expect.poll(() => requests, WAIT).toBeGreaterThan(hangsAfter + 2);
+  expect(written).toEqual([]);
+  await node[Symbol.asyncDispose]();
+  await expect.poll(() => written.at(-1), WAIT).toMatch(/connection refused$/);
 });
 
 test('records a failed check of CouchDB until it passes', async () => {

@@ -1,7 +1,7 @@
 import type { Logger } from 'pino';
 import type { TraceStore } from '#store/traceStore.ts';
 import { type NodeRef, nodeRefsOf } from '../metricsSource.ts';
-import { MonitoringError } from '../monitoringError.ts';
+import { MonitoringError, StarvedError } from '../monitoringError.ts';
 import type { NodeClient } from '../nodes/nodeClient.ts';
 import type { NodeTarget } from '../nodes/nodeTarget.ts';
 import type { PrometheusClient } from '../prometheus/prometheusClient.ts';
@@ -17,8 +17,6 @@ export interface ProbeOptions {
 }
 
 const PROBES: ProbeOptions = { intervalMs: 2000, timeoutMs: 3000 };
-/** A timeout that fires more than this late is ignored, because FTL itself was too busy to read the response. */
-const MAX_LATE_MS = 1000;
 /** Rounds after which the store's nodes are read again, to find them in Prometheus. */
 const NODES_ROUNDS = 15;
 const LOG_SPEC_ROUNDS = 5;
@@ -111,8 +109,8 @@ export class NodeProbes {
       const isReached = this.#reached.has(target.id);
       const silence = silenceOf(target, failureOf(error), isReached);
       const isLeftToPrometheus = !isReached && this.#inPrometheus?.some(({ id }) => id === target.id) === true;
-      const isLate = Date.now() - at > timeoutMs + MAX_LATE_MS;
-      if (silence !== null && !isLeftToPrometheus && !isLate && !this.#stop.signal.aborted) {
+      const isStarved = error instanceof StarvedError;
+      if (silence !== null && !isLeftToPrometheus && !isStarved && !this.#stop.signal.aborted) {
         await this.#records.add({ node: target, event: 'not_answering', at, error: silence });
       }
       return;

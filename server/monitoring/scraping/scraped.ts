@@ -11,6 +11,8 @@ export interface Scraped {
     /** Milliseconds since 1970. */
     readonly since: number;
     readonly code: MonitoringErrorCode;
+    /** Set if FTL itself was too busy to read the response, so that the failure is not the node's. */
+    readonly isStarved?: true;
     readonly message: string;
     /** The message in other languages, by language tag. */
     readonly translations?: { readonly 'zh-CN': string };

@@ -5,6 +5,7 @@ import { afterAll, afterEach, describe, expect, it } from 'vitest';
 import { recordedBody } from '#test/kit/monitoring/operationsBodies.ts';
 import { operationsService } from '#test/kit/monitoring/operationsService.ts';
 import { tlsMaterial } from '#test/kit/organization/tlsMaterial.ts';
+import { NEVER_STARVED } from '#test/kit/monitoring/starvation.ts';
 import { targetAt } from '#test/kit/server/nodeTargets.ts';
 import { answers, standIn } from '#test/kit/server/standIn.ts';
 import { NodeClient } from '../nodes/nodeClient.ts';
@@ -38,7 +39,7 @@ interface Watch {
 function watch(targets: () => readonly NodeTarget[], options: Partial<ScraperOptions> = {}, timeoutMs = 20_000): Watch {
   let now = START;
   const registry = new Registry();
-  const client = new NodeClient({ tls: { ca: tls.ca, ...tls.client }, timeoutMs });
+  const client = new NodeClient({ tls: { ca: tls.ca, ...tls.client }, timeoutMs, watchStarvation: NEVER_STARVED });
   const scraper = new Scraper(options, { targets, client, registry, now: () => now });
   open.push(scraper);
   return {

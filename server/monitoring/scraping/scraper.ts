@@ -8,7 +8,7 @@ import type { Scraped } from './scraped.ts';
 import { heightsMinuteAgo, lastHeights } from './scrapedHeights.ts';
 import { PROPOSAL_SERIES, scrapedProposals, withProposalSeries } from './scrapedProposals.ts';
 import type { MetricsSource, NodeMetrics, NodeRef, RangeQuery } from '../metricsSource.ts';
-import { MonitoringError, NO_TROUBLE, type Trouble, troubleOf } from '../monitoringError.ts';
+import { MonitoringError, NO_TROUBLE, StarvedError, type Trouble, troubleOf } from '../monitoringError.ts';
 import type { NodeClient } from '../nodes/nodeClient.ts';
 import type { NodeTarget } from '../nodes/nodeTarget.ts';
 import { PANELS, panelsOf } from '#diagnosis/metricPanels.ts';
@@ -230,14 +230,17 @@ export class Scraper implements MetricsSource {
           : new MonitoringError('bad_answer', TEXTS.unreadable({ node: target.node }), { cause: error });
       const { code, message, translations } = failure;
       this.#scrapes.inc({ result: code });
-      if (!this.#targets.has(id)) {
+      const isStarved = error instanceof StarvedError;
+      const earlier = known?.failure?.isStarved ? null : known?.failure;
+      // A starved scrape neither begins nor ends a failure of the node.
+      if (!this.#targets.has(id) || (isStarved && earlier)) {
         return;
       }
-      const since = Math.max(known?.failure?.since ?? this.#now(), target.route?.brokenAt ?? -Infinity);
+      const since = Math.max(earlier?.since ?? this.#now(), target.route?.brokenAt ?? -Infinity);
       this.#nodes.set(id, {
         target,
         history,
-        failure: { since, code, message, ...(translations && { translations }) },
+        failure: { since, code, message, ...(isStarved && { isStarved }), ...(translations && { translations }) },
       });
     }
   }
