@@ -1,5 +1,8 @@
 import { formatMillis } from '#base/duration.ts';
 import { textOfError } from '#base/errorText.ts';
+import { StarvationWatch } from '#base/starvation.ts';
+import { english } from '#trace/texts/render.ts';
+import { explainStarvation } from '#trace/texts/starvationTexts.ts';
 import { BlockConnection } from './blockConnection.ts';
 import type { DeliverTarget } from './targets.ts';
 
@@ -40,11 +43,18 @@ async function probeChannel(
   channel: string,
   timeoutMs: number,
 ): Promise<DeliverProbe> {
+  using watch = new StarvationWatch();
   const signal = AbortSignal.timeout(timeoutMs);
   try {
     const newest = await connection.newest(channel, signal);
     return { ok: true, text: `blocks of ${channel} at ${address} as ${mspId}: 0 to ${newest} available` };
   } catch (error) {
+    if (signal.aborted && watch.isStarved) {
+      return {
+        ok: true,
+        text: `blocks of ${channel} at ${address}: not checked. ${english(explainStarvation(address))}`,
+      };
+    }
     const why = signal.aborted ? `no response within ${formatMillis(timeoutMs)}` : textOfError(error);
     return { ok: false, text: `blocks of ${channel} at ${address}: ${why}` };
   }

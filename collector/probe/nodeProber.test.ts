@@ -4,6 +4,7 @@ import type { ConnectOptions, GrpcClient } from '#fabric/grpc/client.ts';
 import { CertificateView } from '#fabric/protos/serializedIdentity.ts';
 import type { ProbeAnswer } from '#trace/record/probe.ts';
 import { NodeProber, ROUND_MS } from './nodeProber.ts';
+import { STARVED } from './starvedAnswers.ts';
 import type { Attempt } from './tryEndpoint.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -13,12 +14,17 @@ const reached = (): Attempt => ({ answers: [{ question: 'tls', outcome: 'ok' }],
 
 function probing(channels: number, attempt: (address: string) => Attempt = reached) {
   const node = { outcome: 'ok' as ProbeAnswer['outcome'], isFrozen: false };
+  const ftl = { isStarved: false };
   const sent: number[] = [];
   const requests = Array.from({ length: channels }, (_, at) => ({
     key: `c${at}`,
     everyMs: ROUND_MS,
     async send(): Promise<ProbeAnswer[]> {
       sent.push(Date.now());
+      if (ftl.isStarved) {
+        vi.setSystemTime(Date.now() + 5000);
+        throw new Error('timeout');
+      }
       if (node.isFrozen) {
         await new Promise((_resolve, reject) => setTimeout(reject, 5000, new Error('timeout')));
       }
@@ -38,7 +44,7 @@ function probing(channels: number, attempt: (address: string) => Attempt = reach
     { connect, tryEndpoint: ({ address }) => Promise.resolve(attempt(address)) },
   );
   setInterval(() => prober.tick(), 1000);
-  return { node, sent, prober, connect };
+  return { node, ftl, sent, prober, connect };
 }
 
 it('asks about twenty channels on one connection to the checked address, three seconds apart', async () => {
@@ -67,6 +73,41 @@ it.each([1, 20])(
     expect(prober.isUnreachable).toBe(false);
   },
 );
+
+it('changes no answer and keeps the connection while FTL is starved, until the next attempt decides', async () => {
+  const { ftl, prober, connect } = probing(1);
+  await vi.advanceTimersByTimeAsync(2000);
+  const { answers } = prober;
+  ftl.isStarved = true;
+  await vi.advanceTimersByTimeAsync(15_000);
+  expect(prober).toMatchObject({ answers, isSettled: false, starvedAt: expect.any(Number) });
+  ftl.isStarved = false;
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(prober).toMatchObject({ isUnreachable: false, isSettled: true, starvedAt: undefined });
+  expect(connect).toHaveBeenCalledOnce();
+});
+
+it('does not end the failure of a frozen node while FTL is starved', async () => {
+  const { node, ftl, prober } = probing(1);
+  node.isFrozen = true;
+  await vi.advanceTimersByTimeAsync(15_000);
+  ftl.isStarved = true;
+  // A request that is on its way still times out.
+  await vi.advanceTimersByTimeAsync(5000);
+  const { answers } = prober;
+  expect(answers.at(-1)).toMatchObject({ outcome: 'failed' });
+  await vi.advanceTimersByTimeAsync(30_000);
+  expect(prober).toMatchObject({ answers, starvedAt: expect.any(Number) });
+});
+
+it('repeats a starved handshake after three seconds', async () => {
+  const attempts: Attempt[] = [{ answers: [{ question: 'tls', ...STARVED }] }];
+  const { prober } = probing(1, () => attempts.shift() ?? reached());
+  await vi.advanceTimersByTimeAsync(2000);
+  expect(prober).toMatchObject({ answers: [], isUnreachable: false, starvedAt: expect.any(Number) });
+  await vi.advanceTimersByTimeAsync(3000);
+  expect(prober).toMatchObject({ isSettled: true, starvedAt: undefined });
+});
 
 it('does not repeat a refused request for ten minutes, and does not call the node down', async () => {
   const { node, sent, prober } = probing(1);

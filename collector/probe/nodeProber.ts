@@ -3,13 +3,15 @@ import { backoffDelay } from '#base/backoff.ts';
 import { sleep } from '#base/clock.ts';
 import { textOfError } from '#base/errorText.ts';
 import { orTimeout } from '#base/race.ts';
+import { StarvationWatch } from '#base/starvation.ts';
 import type { GrpcClient } from '#fabric/grpc/client.ts';
 import { connect, expectedName } from '#fabric/grpc/grpcClient.ts';
-import type { ProbeAnswer, ProbedNode } from '#trace/record/probe.ts';
+import { hasStarvedAnswer, type ProbeAnswer, type ProbedNode } from '#trace/record/probe.ts';
 import { certificateFields } from '../blocks/certificateFields.ts';
 import { isValidFor } from '../blocks/networkFacts.ts';
 import { ClientKeyPair, readMaterial } from '../deliver/clientKeyPair.ts';
 import type { ProbeTarget } from './probeTargets.ts';
+import { STARVED, unlessStarved } from './starvedAnswers.ts';
 import { connectionFailure, tryEndpoint } from './tryEndpoint.ts';
 
 /** The shortest time between two requests to a node, across all channels and questions. */
@@ -38,12 +40,17 @@ interface Asked {
   readonly answers: ProbedNode['answers'];
 }
 
-/** Keeps one connection to a node, and paces the requests on it. A failure counts when it happens twice in a row. */
+/**
+ * Keeps one connection to a node, and paces the requests on it. A failure counts when it happens twice in a row. An attempt that timed out
+ * while FTL was starved changes no answer, and is repeated.
+ */
 export class NodeProber {
   target: ProbeTarget;
   readonly #requests: () => readonly ProbeRequest[];
   readonly #network: { readonly tryEndpoint: typeof tryEndpoint; readonly connect: typeof connect };
   readonly #asked = new Map<string, Asked>();
+  /** When the latest attempt began, for the keys whose latest attempt was starved. */
+  readonly #starved = new Map<string, number>();
   readonly #stop = new AbortController();
   #client: GrpcClient | undefined;
   #handshake: ProbeAnswer[] = [];
@@ -61,9 +68,14 @@ export class NodeProber {
     return this.#keys.flatMap((key) => this.#asked.get(key)?.answers ?? []);
   }
 
-  /** Whether each question has been asked, and no failure waits for its confirmation. */
+  /** The time of a starved attempt that no later attempt has settled. */
+  get starvedAt(): number | undefined {
+    return this.#keys.map((key) => this.#starved.get(key)).find((at) => at !== undefined);
+  }
+
+  /** Whether each question has been asked, no failure waits for its confirmation, and no starved attempt for its repetition. */
   get isSettled(): boolean {
-    return this.#keys.every((key) => (this.#asked.get(key)?.failures ?? 1) !== 1);
+    return this.starvedAt === undefined && this.#keys.every((key) => (this.#asked.get(key)?.failures ?? 1) !== 1);
   }
 
   get isUnreachable(): boolean {
@@ -111,14 +123,7 @@ export class NodeProber {
     const answers = [...this.#handshake];
     if (this.#client !== undefined && request !== undefined) {
       at = Date.now();
-      try {
-        this.#note(await request.send(this.#client, this.#stop.signal), at, request);
-        answers.push({ question: 'respond', outcome: 'ok' });
-      } catch (error) {
-        answers.push({ question: 'respond', ...connectionFailure(error) });
-        this.#asked.set(request.key, { ...UNANSWERED, ...this.#asked.get(request.key), dueAt: at + request.everyMs });
-        this.#disconnect();
-      }
+      answers.push(await this.#send(this.#client, request, at));
     }
     // A broken port forwarding says nothing about the node behind it.
     const isCut = this.#client === undefined && this.target.route.isCut === true;
@@ -126,8 +131,37 @@ export class NodeProber {
     await sleep(Math.max(0, at + GAP_MS - Date.now()), this.#stop.signal);
   }
 
+  /** @returns whether the node responded */
+  async #send(client: GrpcClient, request: ProbeRequest, at: number): Promise<ProbeAnswer> {
+    using watch = new StarvationWatch();
+    try {
+      const answers = await request.send(client, this.#stop.signal);
+      this.#note(answers, at, request);
+      return { question: 'respond', ...(hasStarvedAnswer({ answers }) ? STARVED : { outcome: 'ok' }) };
+    } catch (error) {
+      const result = unlessStarved(connectionFailure(error), watch);
+      // The connection is kept after a starved attempt, because a new handshake would need even more CPU time.
+      if (!result.starved) {
+        this.#postpone(request.key, at + request.everyMs);
+        this.#disconnect();
+      }
+      return { question: 'respond', ...result };
+    }
+  }
+
+  #postpone(key: string, dueAt: number): void {
+    this.#asked.set(key, { ...UNANSWERED, ...this.#asked.get(key), dueAt });
+  }
+
   #note(results: readonly ProbeAnswer[], at: number, request?: ProbeRequest): void {
     const { key, everyMs } = request ?? { key: CONNECTION, everyMs: ROUND_MS + GAP_MS };
+    if (hasStarvedAnswer({ answers: results })) {
+      this.#starved.set(key, at);
+      // A canary may write to the ledger, so it is repeated no sooner than after a failure.
+      this.#postpone(key, at + (request ? ROUND_MS : GAP_MS));
+      return;
+    }
+    this.#starved.delete(key);
     const last = this.#asked.get(key);
     const failures = results.some(({ outcome }) => outcome === 'failed') ? (last?.failures ?? 0) + 1 : 0;
     const failingSince = last !== undefined && failures > 1 ? last.failingSince : at;
@@ -164,7 +198,7 @@ export class NodeProber {
     if (attempt.answers[0]?.outcome === 'failed' && tlsRoots !== null && isLoopback(hostOf(client.address))) {
       const second = await tryAt(local);
       this.#isOnLocalhost = second.certificate != null && isValidFor(second.certificate, serverName);
-      attempt = this.#isOnLocalhost ? second : attempt;
+      attempt = this.#isOnLocalhost || hasStarvedAnswer(second) ? second : attempt;
     }
     const { answers, address, certificate } = attempt;
     const last = answers.at(-1)!;

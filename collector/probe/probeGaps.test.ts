@@ -55,3 +55,10 @@ it('says why it refuses an address, and names the option', () => {
   ]);
   expect(gaps({}, { answers })).toEqual([expect.stringMatching(/A\/peer0.*the reason.*--probe-allow-address/)]);
 });
+
+it('says that FTL was too busy, instead of advising to check the given node', () => {
+  const answers = timed([{ question: 'respond', outcome: 'unknown', starved: true }]);
+  expect(gaps({ hasConfig: false, given: [{ ...peer(), isStarved: true }] }, { answers })).toEqual([
+    expect.stringMatching(/^FTL’s own machine was too busy.*Check the load/),
+  ]);
+});

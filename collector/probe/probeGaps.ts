@@ -1,4 +1,5 @@
-import type { ProbedNode } from '#trace/record/probe.ts';
+import { hasStarvedAnswer, type ProbedNode } from '#trace/record/probe.ts';
+import { explainStarvation } from '#trace/texts/starvationTexts.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { MAX_PEERS } from './questions.ts';
@@ -24,6 +25,7 @@ const TEXTS = defineTexts('probeGap', {
     'FTL does not probe {node}, because it advertises no address. Set its peer.gossip.externalEndpoint, or add it to --deliver or --profile.',
     'FTL 不探测 {node}，因为它没有公布地址。请设置其 peer.gossip.externalEndpoint，或将其加入 --deliver 或 --profile。',
   ],
+  someNodes: ['some probed nodes', '部分被探测节点'],
   tooMany: [
     'FTL probes at most {count} of the nodes that it finds on {channel}. Add other nodes that matter to --deliver.',
     '在 {channel} 上发现的节点中，FTL 最多探测 {count} 个。请将其他重要的节点加入 --deliver。',
@@ -40,6 +42,8 @@ export interface GivenNode {
   readonly answers: ProbedNode['answers'];
   /** Why it did not return the channel's configuration. */
   readonly configError: string | undefined;
+  /** Whether FTL's own machine was too busy to get its latest answer. */
+  readonly isStarved?: boolean;
 }
 
 /** How far the search for the nodes of one channel has come. */
@@ -60,7 +64,10 @@ export function probeGaps(nodes: readonly ProbedNode[], searches: readonly Chann
   );
   return [
     ...nodes.flatMap(nodeGaps),
-    ...searches.flatMap(channelGaps),
+    // The note names no node, because each change of its text is logged.
+    ...(nodes.some(hasStarvedAnswer) ? [explainStarvation(TEXTS.someNodes())] : []),
+    // The remedies for a channel would blame a node that FTL was too busy to ask.
+    ...searches.filter(({ given }) => !given.some(({ isStarved }) => isStarved)).flatMap(channelGaps),
     ...Array.from(unprobed, (node) => TEXTS.noEndpoint({ node })),
   ];
 }

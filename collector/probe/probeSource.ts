@@ -3,7 +3,7 @@ import { getOrMake } from '#base/getOrMake.ts';
 import { tryParseJson } from '#base/json.ts';
 import { readSigner } from '#fabric/msp/mspFolder.ts';
 import type { ConfigView } from '#fabric/protos/configView.ts';
-import { PROBE_SAVE_MS, type ProbeAnswer, type ProbedNode, ProbeState } from '#trace/record/probe.ts';
+import { hasStarvedAnswer, PROBE_SAVE_MS, type ProbeAnswer, type ProbedNode, ProbeState } from '#trace/record/probe.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { printable } from '../blocks/printable.ts';
@@ -17,6 +17,7 @@ import { ProbeJournal, probeRecord } from './probeJournal.ts';
 import { configuredMembers, type Member, type ProbeTarget, probeTargets, routeKey } from './probeTargets.ts';
 import { type Call, type Canary, ChannelQuestions, MAX_PEERS, sendCanary } from './questions.ts';
 import { Silences } from './silences.ts';
+import { withStarvation } from './starvedAnswers.ts';
 
 const TICK_MS = 1000;
 const EVERY_MS = { members: 30_000, query: 20_000, transaction: 60_000 };
@@ -276,6 +277,7 @@ export class ProbeSource implements Source {
         kind: prober.target.member.kind,
         answers: prober.answers,
         configError: view?.configError,
+        isStarved: prober.starvedAt !== undefined,
       })),
       hasConfig: config !== undefined,
       isTruncated,
@@ -304,12 +306,14 @@ export class ProbeSource implements Source {
       ...(isStarting ? [] : this.#journal.observe(nodes, now, this.caughtUp)),
     ];
     this.#facts = new Set(facts.map(({ id }) => id));
-    const problems = this.caughtUp ? probeProblems(this.#options, nodes) : [];
+    // Only the displayed answers show starvation. The journal must not see it, because it neither begins nor ends a failure.
+    const shown = Array.from(this.#nodes.values(), ({ prober }, n) => withStarvation(nodes[n]!, prober.starvedAt));
+    const problems = this.caughtUp && !shown.some(hasStarvedAnswer) ? probeProblems(this.#options, nodes) : [];
     if (endsRound && (this.#hasContact || nodes.length === 0)) {
       problems.forEach((problem) => logger.warn(problem));
     }
     const searches = this.#channelNames.map((channel) => this.#search(channel));
-    const gaps = this.caughtUp ? probeGaps(nodes, searches).map(messageOf) : [];
+    const gaps = this.caughtUp ? probeGaps(shown, searches).map(messageOf) : [];
     if (!isStarting) {
       const messages = new Set(gaps.map(({ message }) => message));
       messages.difference(this.#loggedGaps).forEach((message) => logger.warn(message));
@@ -318,7 +322,15 @@ export class ProbeSource implements Source {
     if (records.length > 0 || endsRound || now - this.#savedAt >= PROBE_SAVE_MS - TICK_MS) {
       this.#savedAt = now;
       const { covered, ordered } = this.#journal;
-      const state: ProbeState = { scope: this.#options.scope, savedAt: now, covered, ordered, nodes, problems, gaps };
+      const state: ProbeState = {
+        scope: this.#options.scope,
+        savedAt: now,
+        covered,
+        ordered,
+        nodes: shown,
+        problems,
+        gaps,
+      };
       pipeline.addRecords(records, [this.#key, JSON.stringify(state)]);
     }
   }

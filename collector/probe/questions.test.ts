@@ -4,6 +4,7 @@ import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { encodeConfig } from '#fabric/channel/configGroup.ts';
 import { connect } from '#fabric/grpc/grpcClient.ts';
 import { GrpcServer } from '#fabric/grpc/grpcServer.ts';
+import { RpcError } from '#fabric/grpc/rpcError.ts';
 import { DeliverService } from '#node/deliver/deliverService.ts';
 import { peerDeliver } from '#node/deliver/peerDeliver.ts';
 import { AccessControl } from '#node/peer/accessControl.ts';
@@ -13,7 +14,7 @@ import { channelConfig, genesisEnvelope, makeOrganization } from '#test/kit/chan
 import { MemoryChain } from '#test/kit/orderer/memoryChain.ts';
 import { authority, setup } from '#test/kit/organization/authority.ts';
 import { AFTER_REFUSAL_MS } from './nodeProber.ts';
-import { type Call, ChannelQuestions } from './questions.ts';
+import { type Call, ChannelQuestions, sendCanary } from './questions.ts';
 
 const CHANNEL = 'trade';
 const [orderers, org1] = [makeOrganization('OrdererMSP', 'orderer'), makeOrganization('Org1MSP', 'peer')];
@@ -82,3 +83,22 @@ it('keeps the reason if the peer refuses its configuration, and asks again after
   onTestFinished(() => void vi.useRealTimers());
   expect(questions.unreadConfig).toBe(0);
 });
+
+it.each([
+  ['DEADLINE_EXCEEDED', 0, 'failed'],
+  ['DEADLINE_EXCEEDED', 5000, 'unknown'],
+  ['INTERNAL', 5000, 'failed'],
+] as const)(
+  'judges a canary that ends with %s after FTL could not run for %i ms as %s',
+  async (status, stallMs, outcome) => {
+    const { call } = await askPeer(0);
+    vi.useFakeTimers({ toFake: ['Date'] });
+    onTestFinished(() => void vi.useRealTimers());
+    vi.spyOn(call.client, 'unary').mockImplementation(() => {
+      vi.setSystemTime(Date.now() + stallMs);
+      return Promise.reject(new RpcError(status, 'timeout'));
+    });
+    const canary = { question: 'query', channel: CHANNEL, chaincode: 'basic', args: ['Read'] } as const;
+    expect(await sendCanary(call, canary, () => {})).toMatchObject([{ question: 'query', outcome }]);
+  },
+);

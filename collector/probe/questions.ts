@@ -1,5 +1,6 @@
 import { hex } from '#base/bytes.ts';
 import { textOfError } from '#base/errorText.ts';
+import { StarvationWatch } from '#base/starvation.ts';
 import { encodeConfigEnvelope } from '#fabric/channel/configUpdate.ts';
 import { ClientError } from '#fabric/client/clientError.ts';
 import { DeliverError, deliverBlocks } from '#fabric/client/deliverClient.ts';
@@ -20,6 +21,7 @@ import { askChannels, askPeers, type ChannelPeer } from '../deliver/peerQueries.
 import type { Ledger } from './comparisons.ts';
 import { endorsersAnswer } from './endorsersAnswer.ts';
 import { AFTER_REFUSAL_MS } from './nodeProber.ts';
+import { unlessStarved } from './starvedAnswers.ts';
 import { type Result, TIMEOUT_MS } from './tryEndpoint.ts';
 
 const KEPT_TIPS = 32;
@@ -216,6 +218,7 @@ export async function sendCanary(
   const options = { signal, timeoutMs: TIMEOUT_MS };
   const proposal = createProposal({ channelId: subject.channel, chaincode: subject.chaincode, args }, signer);
   mark(proposal.txId);
+  using watch = new StarvationWatch();
   try {
     const signed = await signProposal(proposal, signer);
     if (subject.question === 'query') {
@@ -232,6 +235,9 @@ export async function sendCanary(
   } catch (cause) {
     const error = printable(textOfError(cause));
     const isRefused = /access denied|FORBIDDEN|failed evaluating policy on signed data/i.test(error);
-    return [{ ...subject, outcome: isRefused ? 'not_allowed' : 'failed', error }];
+    const hasTimedOut = cause instanceof ClientError && cause.status === 'DEADLINE_EXCEEDED';
+    return [
+      { ...subject, ...unlessStarved({ outcome: isRefused ? 'not_allowed' : 'failed', error }, watch, hasTimedOut) },
+    ];
   }
 }

@@ -98,3 +98,19 @@ it.each([
   expect(attempt).toMatchObject({ address: `127.0.0.1:${port}`, certificate: { commonName: 'peer.test' } });
   expect(system.resolve).toHaveBeenCalledOnce();
 });
+
+it.each([
+  ['ETIMEDOUT', 0, { outcome: 'failed', reason: 'timeout' }],
+  ['ETIMEDOUT', 5000, { outcome: 'unknown', starved: true }],
+  ['ENOTFOUND', 5000, { outcome: 'failed', reason: 'no_such_host' }],
+])('judges the error %s after FTL could not run for %i ms', async (code, stallMs, result) => {
+  vi.useFakeTimers({ toFake: ['Date'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const resolve = () => {
+    vi.setSystemTime(Date.now() + stallMs);
+    return Promise.reject(new Error(code));
+  };
+  const system = { resolve, connect: vi.fn<() => never>() };
+  const { answers } = await tryEndpoint({ address: 'peer.test:7051', tlsRoots: null }, undefined, system);
+  expect(answers).toMatchObject([result]);
+});

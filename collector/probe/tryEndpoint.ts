@@ -5,6 +5,7 @@ import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { joinHostPort } from '#base/address.ts';
 import { textOfError } from '#base/errorText.ts';
 import { orAborted } from '#base/race.ts';
+import { StarvationWatch } from '#base/starvation.ts';
 import type { ConnectOptions } from '#fabric/grpc/client.ts';
 import { expectedName, secureContextOf, sentName } from '#fabric/grpc/grpcClient.ts';
 import { CertificateView } from '#fabric/protos/serializedIdentity.ts';
@@ -12,6 +13,7 @@ import type { ProbeAnswer, ProbeQuestion } from '#trace/record/probe.ts';
 import { isValidFor } from '../blocks/networkFacts.ts';
 import { printable } from '../blocks/printable.ts';
 import { forbiddenKind } from './addressGuard.ts';
+import { unlessStarved } from './starvedAnswers.ts';
 
 export const TIMEOUT_MS = 5000;
 /** HTTP/2's preface and empty settings. Only the reply shows that a server with TLS 1.3 accepts the client's certificate. */
@@ -53,6 +55,7 @@ const SYSTEM = { resolve: (host: string) => lookup(host, { all: true }), connect
 
 /** Resolves an address that somebody else chose, connects unless it is forbidden, and checks the TLS certificate. Never rejects. */
 export async function tryEndpoint(options: EndpointOptions, stop?: AbortSignal, system = SYSTEM): Promise<Attempt> {
+  using watch = new StarvationWatch();
   const timeout = AbortSignal.timeout(TIMEOUT_MS);
   const inTime = <T>(work: Promise<T>) => orAborted(orAborted(work, timeout), stop);
   const attempt: Attempt = { answers: [] };
@@ -98,7 +101,7 @@ export async function tryEndpoint(options: EndpointOptions, stop?: AbortSignal, 
       attempt.answers.push({ question, ...result });
     }
   } catch (error) {
-    attempt.answers.push({ question, ...connectionFailure(error) });
+    attempt.answers.push({ question, ...unlessStarved(connectionFailure(error), watch) });
   }
   socket?.destroy();
   return attempt;

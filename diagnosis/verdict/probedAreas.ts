@@ -1,4 +1,11 @@
-import { failedCollection, type ProbeAnswer, type ProbedNode, type ProbeQuestion } from '#trace/record/probe.ts';
+import {
+  failedCollection,
+  hasStarvedAnswer,
+  type ProbeAnswer,
+  type ProbedNode,
+  type ProbeQuestion,
+} from '#trace/record/probe.ts';
+import { STARVATION_TEXTS } from '#trace/texts/starvationTexts.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { nodeList, uniqueIds } from '../checks/hypothesis.ts';
 import type { Area } from '../incidents/kinds.ts';
@@ -53,6 +60,11 @@ export function judgeProbed(area: Area, probed: readonly ProbedNode[]) {
     const lacking = answers.find((one) => one.question === 'endorsers' && one.outcome === 'failed');
     const summary = lacking?.chaincode ? lackOf(lacking.chaincode, lacking) : TEXTS.failed(named(failed));
     return { state: 'unknown', summary, hint: TEXTS.details(), isSuspect: true } as const;
+  }
+  const untold = conditions.includes('respond') ? nodes.filter(hasStarvedAnswer) : [];
+  if (untold.length > 0) {
+    const summary = STARVATION_TEXTS.cannotTell(named(untold));
+    return { state: 'unknown', summary, hint: STARVATION_TEXTS.remedy(), isSuspect: true } as const;
   }
   const count = having('ok', proofs).length;
   const summary = TEXTS[area]({ count, total: nodes.length });

@@ -79,6 +79,8 @@ export const ProbeAnswer = z.object({
   never_reached: z.literal(true).optional(),
   /** Set if all other nodes have stopped responding too, so FTL's own link may have failed. */
   all_silent: z.literal(true).optional(),
+  /** Set if the outcome is unknown because the request timed out while FTL itself could not run. */
+  starved: z.literal(true).optional(),
 });
 export type ProbeAnswer = z.infer<typeof ProbeAnswer>;
 
@@ -113,6 +115,10 @@ export const ProbeState = z.object({
 });
 export type ProbeState = z.infer<typeof ProbeState>;
 export type ProbedNode = ProbeState['nodes'][number];
+
+/** Whether FTL's own machine was too busy to get one of these answers. */
+export const hasStarvedAnswer = ({ answers }: { readonly answers: readonly ProbeAnswer[] }): boolean =>
+  answers.some(({ starved }) => starved);
 
 /** The name of the first collection that an answer about endorsers found unwritable. */
 export const failedCollection = ({ collections }: ProbeAnswer): string | undefined =>

@@ -11,6 +11,7 @@ function cell(answer: ProbeAnswer): string {
   const details = [
     chaincode,
     reason?.replaceAll('_', ' '),
+    answer.starved && '(FTL too busy)',
     certificate && `expiry ${certificate.not_after.slice(0, 10)}`,
     question === 'height' && height,
     behind && `behind by ${behind}`,
