@@ -29,7 +29,7 @@ const block = (lines: readonly string[]): string => ['```text', ...lines, '```']
 
 function section([id, entry]: [string, CauseEntry]): string {
   const names = [entry.title, entry.cause, entry.remedy].join().match(/(?<=\{)\w+(?=\})/g) ?? [];
-  const { title, cause, remedy, releases, incident } = causeInGeneral(
+  const { title, cause, remedy, alternatives, releases, incident } = causeInGeneral(
     id,
     Object.fromEntries(names.map((name) => [name, name.toUpperCase()])),
   );
@@ -38,7 +38,8 @@ function section([id, entry]: [string, CauseEntry]): string {
     ...(incident === null ? [] : [`Incident: \`${incident}\`.`]),
     ...(releases === null ? [] : [`Releases: ${render(releases).en.replace(/\.$/, '')}.`]),
   ];
-  return [`### ${render(title).en}`, block([entry.example]), render(cause).en, render(remedy).en, facts.join(' ')].join(
-    '\n\n',
-  );
+  const rows = alternatives.map((one) => [one.cause, one.test, one.remedy].map((text) => render(text).en).join(' | '));
+  const table = ['possible cause | test | remedy', '--- | --- | ---', ...rows].map((row) => `| ${row} |`).join('\n');
+  const advice = rows.length === 0 ? render(remedy).en : table;
+  return [`### ${render(title).en}`, block([entry.example]), render(cause).en, advice, facts.join(' ')].join('\n\n');
 }

@@ -5,26 +5,42 @@ const LABEL_WIDTH = 12;
 const MIN_WIDTH = 40;
 const ADVICE =
   "If this is part of a longer message, give the whole text, including the `details` of a gateway error. `ftl status LOGS` shows what the nodes' logs report.";
+const INNER_ADVICE =
+  "Search for these words in the logs and the source of the programs named above. `ftl status LOGS` shows what the nodes' logs report.";
 
 /** The causes of an error for the terminal. */
-export function explanationText({ causes, unexplained, nearest }: ExplainedText, width: number): string {
+export function explanationText({ causes, unexplained, context, nearest }: ExplainedText, width: number): string {
   const row = (label: string, text: string | null) => {
     const lines = wrap(terminalText(text ?? ''), Math.max(MIN_WIDTH, width - LABEL_WIDTH));
     return lines.map((line, n) => (n === 0 ? `  ${label}` : '').padEnd(LABEL_WIDTH) + line);
   };
-  const unknown = ['FTL does not know this error', ...row('Line', unexplained), ...row('Advice', ADVICE)];
-  const rowsOf = ({ title, line, cause, remedy, releases }: ExplainedCause) => [
+  const unknown =
+    context === null
+      ? ['FTL does not know this error', ...row('Line', unexplained), ...row('Advice', ADVICE)]
+      : [
+          'FTL does not know the innermost error',
+          ...row('Error', unexplained),
+          ...row('Where', context.text),
+          ...row('Advice', INNER_ADVICE),
+        ];
+  const rowsOf = ({ title, line, cause, remedy, alternatives, releases }: ExplainedCause) => [
     terminalText(title),
     ...row('Line', line),
     ...row('Cause', cause),
-    ...row('Remedy', remedy),
+    ...row('Remedy', alternatives.length === 0 ? remedy : null),
     ...row('Releases', releases),
+    ...alternatives.flatMap((one, n) => [
+      '',
+      ...row(n === 0 ? 'Either' : 'Or', one.cause),
+      ...row('Test', one.test),
+      ...row('Remedy', one.remedy),
+    ]),
   ];
-  const known = causes.map(rowsOf);
+  const known = causes.filter(({ isContext }) => !isContext).map(rowsOf);
   const parts = causes.length === 0 || unexplained !== null ? [unknown, ...known] : known;
   return [
     parts.map((rows) => rows.join('\n')).join('\n\nAlso in the text: '),
-    ...nearest.map((one) => rowsOf(one).join('\n')),
+    ...nearest.map((one) => rowsOf({ ...one, alternatives: [] }).join('\n')),
   ].join('\n\nA similar known error, which may not apply: ');
 }
 

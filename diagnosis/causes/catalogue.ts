@@ -4,6 +4,7 @@ import { CHAINCODE } from './subjects/chaincode.ts';
 import { CHANNELS } from './subjects/channels.ts';
 import { CLIENTS } from './subjects/clients.ts';
 import { CONNECTIONS } from './subjects/connections.ts';
+import { CONTRACT_LIBRARIES } from './subjects/contractLibraries.ts';
 import { COUCHDB } from './subjects/couchDb.ts';
 import { DEFECTS } from './subjects/defects.ts';
 import { ENDORSEMENT } from './subjects/endorsement.ts';
@@ -28,6 +29,7 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
   Ledger: LEDGER,
   CouchDB: COUCHDB,
   'Building and running chaincode': CHAINCODE,
+  'The chaincode libraries for Go, Node.js and Java': CONTRACT_LIBRARIES,
   'Chaincode lifecycle': LIFECYCLE,
   'Endorsement, gateway and discovery': ENDORSEMENT,
   'Ordering service': ORDERING,

@@ -10,6 +10,21 @@ import type { AffectedReleases } from './releases.ts';
 export const RANKS = ['phrase', 'symptom', 'connection', 'general', 'specific'] as const;
 export type Rank = (typeof RANKS)[number];
 
+/** One of several causes that give the same message. */
+export interface Alternative {
+  /** A message that matches proves this cause, which then replaces the entry's cause and remedy. Unlike other patterns, it respects case. */
+  readonly shownBy?: RegExp;
+  /** Replaces the entry's title if the message proves this cause. */
+  readonly title?: Template;
+  /** A message that matches cannot have this cause. */
+  readonly ruledOutBy?: RegExp;
+  readonly cause: Template;
+  /** The command or observation that decides, with the result that confirms this cause. */
+  readonly test: Template;
+  /** Must not delete data. */
+  readonly remedy: Template;
+}
+
 /**
  * An entry of the catalogue.
  *
@@ -31,7 +46,7 @@ export interface CauseEntry {
   readonly isAmbiguous?: boolean;
   /** Healthy networks log the message all day. It is harmless unless it is the error of unusually many calls. */
   readonly isRoutine?: true;
-  /** The chaincode itself returns the message. No other entry applies to text that comes from a chaincode. */
+  /** A chaincode returns the message, or passes it on inside its own. No other entry applies to text that comes from a chaincode. */
   readonly isOfChaincode?: true;
   /** A message that matches this entry. The reference page shows it. */
   readonly example: string;
@@ -40,6 +55,8 @@ export interface CauseEntry {
   /** Further sentences of the cause, each for messages that match its pattern. */
   readonly details?: readonly (readonly [pattern: RegExp, ...Template])[];
   readonly remedy: Template;
+  /** The possible causes, in the order in which to test them. Findings and incidents have room only for `cause` and `remedy`, which sum them up. */
+  readonly alternatives?: readonly Alternative[];
   /** The remedy deletes a node's data. It must name the check that justifies this. FTL puts a request for a backup before it. */
   readonly destroysData?: true;
   readonly releases?: Template;

@@ -1,19 +1,26 @@
+import type { Text } from '#trace/texts/text.ts';
 import { type Cause, findCause, isSpecific, isVague } from './findCause.ts';
 import { withoutColours } from './plainMessage.ts';
 import { TLS } from './subjects/tls.ts';
+import { innerErrorOf } from './unwrap.ts';
+import { isWrapper } from './wrappers.ts';
 
 /** An error in a text that somebody pasted. */
 export interface FoundError {
   readonly cause: Cause;
   /** The part of the text that contains the error; null for the whole text. */
   readonly line: string | null;
+  /** The entry matches only words around an unknown error, so its cause and remedy may not apply. */
+  readonly isContext?: true;
 }
 
 export interface FoundErrors {
   /** The most important first. */
   readonly errors: readonly FoundError[];
-  /** The last error of a log, if the catalogue does not know it. The other errors may then be irrelevant. */
+  /** The innermost part of an error or the last error of a log, if the catalogue does not know it. The other errors may then be irrelevant. */
   readonly unexplained: string | null;
+  /** What the words around the unexplained error prove about where it happened. */
+  readonly places: readonly Text[];
 }
 
 const MAX_PARTS = 300;
@@ -27,9 +34,9 @@ export function errorsIn(written: string): FoundErrors {
   const entries = entriesOf(text);
   const logged = entries.filter(({ severity }) => severity !== 'printed');
   const isLog = logged.filter(({ severity }) => severity !== 'exit').length > 1 || logged.length > 2;
-  const { errors, unexplained } = isLog ? inLog(entries) : inError(text);
+  const { errors, ...unknown } = isLog ? inLog(entries) : inError(text);
   const isFirst = ({ cause }: FoundError, n: number) => errors.findIndex((one) => one.cause.id === cause.id) === n;
-  return { errors: errors.filter(isFirst).slice(0, MAX_ERRORS), unexplained };
+  return { errors: errors.filter(isFirst).slice(0, MAX_ERRORS), ...unknown };
 }
 
 /** Each peer's response may have a different cause. The responses are on separate lines, or in the details of a gateway error. */
@@ -38,7 +45,29 @@ function inError(text: string): FoundErrors {
   const cause = findCause(text, release);
   const parts = text.split(/\n|\}, ?\{/).slice(-MAX_PARTS);
   const others = parts.flatMap((part) => explained({ text: part, release })).filter((one) => isSpecific(one.cause));
-  return { errors: cause === null ? [] : [{ cause, line: null }, ...others], unexplained: null };
+  return innermostFirst(cause === null ? [] : [{ cause, line: null }, ...others], { text, release }, null);
+}
+
+/**
+ * Leads with the innermost part of a message. If that part is unknown, the entries for the words around it become mere context.
+ * @param line with which the errors refer to the message
+ */
+function innermostFirst(errors: readonly FoundError[], { text, release }: Message, line: string | null): FoundErrors {
+  const inner = innerErrorOf(text, findCause(text, release), release);
+  if (inner === null || inner.cause?.isSymptom) {
+    return { errors, unexplained: null, places: [] };
+  }
+  const isOuter = (one: FoundError) => isWrapper(one.cause) && (line === null || one.line === line);
+  if (inner.cause !== null) {
+    const at = errors.findIndex(isOuter);
+    const ordered = at === -1 ? errors : errors.toSpliced(at, 0, { cause: inner.cause, line: inner.text });
+    return { errors: ordered, unexplained: null, places: [] };
+  }
+  return {
+    errors: errors.map((one) => (isOuter(one) ? { ...one, isContext: true } : one)),
+    unexplained: inner.text,
+    places: inner.places,
+  };
 }
 
 function inLog(entries: readonly LogEntry[]): FoundErrors {
@@ -58,10 +87,10 @@ function inLog(entries: readonly LogEntry[]): FoundErrors {
     ...(ofInfos?.incident == null ? [] : [{ cause: ofInfos, line: null }]),
   ];
   const [last] = [...exits, ...latestFirst('error')];
-  return {
-    errors: found.length > 0 ? reasonFirst(found, entries.slice(-SAME_FAILURE)) : ofProblems,
-    unexplained: last === undefined || explained(last).length > 0 ? null : last.text,
-  };
+  const errors = found.length > 0 ? reasonFirst(found, entries.slice(-SAME_FAILURE)) : ofProblems;
+  return last === undefined || explained(last).length === 0
+    ? { errors, unexplained: last?.text ?? null, places: [] }
+    : innermostFirst(errors, last, last.text);
 }
 
 /**
@@ -76,7 +105,7 @@ function reasonFirst(errors: readonly FoundError[], last: readonly LogEntry[]): 
   return reason !== undefined && isVague(errors[0]!.cause) ? [...new Set([reason, ...errors])] : errors;
 }
 
-function explained({ text: line, release }: Omit<LogEntry, 'severity'>): FoundError[] {
+function explained({ text: line, release }: Message): FoundError[] {
   const cause = findCause(line, release);
   return cause === null ? [] : [{ cause, line }];
 }
@@ -90,6 +119,8 @@ interface LogEntry {
   text: string;
   readonly release?: string | undefined;
 }
+
+type Message = Omit<LogEntry, 'severity'>;
 
 /** The level of Fabric's console format, in both layouts, and of JSON and logfmt. */
 const LEVEL = / (DEBU|INFO|WARN|ERRO|PANI|FATA|CRIT) (?:\[|[\da-f]{3})|\blevel"?[:=]"?(debu|info|warn|erro|pani|fata)/;

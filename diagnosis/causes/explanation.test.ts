@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { stub, times } from '#test/kit/trace/exampleHarm.ts';
-import { explainText, transactionIdsIn, transactionsOf } from './explanation.ts';
+import { explainText, transactionsOf } from './explanation.ts';
 
 const [A, B] = ['0123456789abcdef'.repeat(4), 'fedcba9876543210'.repeat(4)];
 const log = (...errors: string[]) => errors.map((error) => `level=error ${error}`).join('\n');
@@ -16,11 +16,6 @@ test('names releases only for a cause that has them', () => {
   expect(explainText('wal: max entry size limit exceeded').causes).toMatchObject([
     { releases: '2.5.0 to 2.5.3; fixed in 2.5.4' },
   ]);
-});
-
-test('finds at most ten IDs, without the shortened forms of whole IDs', () => {
-  expect(transactionIdsIn(`[01234567] [89abcdef] ${A} and ${B}`)).toEqual([A, B, '89abcdef']);
-  expect(transactionIdsIn(times(11, (n) => `[abcdef${10 + n}]`).join(' '))).toHaveLength(10);
 });
 
 test.for<[string, string[], string[], string[]]>([

@@ -1,19 +1,24 @@
 import { z } from 'zod';
 import { excerptOf } from '#base/excerpt.ts';
 import { INCIDENT_KIND_NAMES } from '../incidents/kinds.ts';
-import { POSSIBLE_TX_ID } from '#trace/possibleTxId.ts';
 import type { TraceReader } from '#trace/reader.ts';
 import { render } from '#trace/texts/render.ts';
+import { paragraph } from '#trace/texts/templates.ts';
 import { Text } from '#trace/texts/text.ts';
 import { redact } from '#base/redaction.ts';
 import { errorsIn, type FoundError } from './errorsIn.ts';
 import { nearestCauses } from './nearestCauses.ts';
-import { plainMessage } from './plainMessage.ts';
+import { MAX_IDS } from './transactionIds.ts';
 
 const SENTENCES = {
   title: z.string(),
   cause: z.string(),
   remedy: z.string().describe('Settings and commands are between backticks'),
+  alternatives: z
+    .array(z.object({ cause: z.string(), test: z.string(), remedy: z.string() }))
+    .describe(
+      'Possible causes that the text does not decide between, each with the test that does. `remedy` sums them up',
+    ),
   releases: z.string().nullable().describe('The releases of Fabric that it concerns; null for all'),
 };
 
@@ -22,6 +27,7 @@ export const ExplainedCause = z.object({
   ...SENTENCES,
   line: z.string().nullable().describe('The part of the text that it is about; null for the whole text'),
   isSymptom: z.boolean().describe('The message only says that a step failed. Another message has the reason'),
+  isContext: z.boolean().describe('It only wraps the error in `unexplained`, so its cause and remedy may not apply'),
   incident: z.enum(INCIDENT_KIND_NAMES).nullable().describe('The kind of incident that it shows, if any'),
   values: z.record(z.string(), z.string()).describe('What the message names, such as `address` or `limit`'),
   translations: z.object({ 'zh-CN': z.object(SENTENCES) }).describe('The texts in other languages, by language tag'),
@@ -33,7 +39,14 @@ export type ExplainedCause = z.infer<typeof ExplainedCause>;
 
 export const ExplainedText = z.object({
   causes: z.array(ExplainedCause).describe('The most important first. Empty if the catalogue does not know the error'),
-  unexplained: z.string().nullable().describe('The last error of a log, if the catalogue does not know it'),
+  unexplained: z
+    .string()
+    .nullable()
+    .describe('The innermost part of an error or the last error of a log, if the catalogue does not know it'),
+  context: z
+    .object({ text: z.string(), translations: z.object({ 'zh-CN': z.string() }) })
+    .nullable()
+    .describe('Where the unexplained error happened, according to the words around it'),
   nearest: z
     .array(ExplainedCause)
     .describe('For an unknown error: known ones with similar words, the nearest first. They may not apply'),
@@ -43,10 +56,12 @@ export type ExplainedText = z.infer<typeof ExplainedText>;
 /** The causes of the errors in a text that somebody pasted, in sentences. */
 export function explainText(pasted: string): ExplainedText {
   const text = redact(pasted);
-  const { errors, unexplained } = errorsIn(text);
+  const { errors, unexplained, places } = errorsIn(text);
   const unknown = unexplained ?? (errors.length === 0 ? text : null);
   const nearest = unknown === null ? [] : nearestCauses(unknown).map((cause) => explained({ cause, line: null }));
-  return { causes: errors.map(explained), unexplained: quoted(unexplained), nearest };
+  const where = places.length === 0 ? null : render(paragraph(...places));
+  const context = where && { text: where.en, translations: { 'zh-CN': where.zh } };
+  return { causes: errors.map(explained), unexplained: quoted(unexplained), context, nearest };
 }
 
 const MAX_QUOTE = 400;
@@ -54,34 +69,32 @@ const MAX_QUOTE = 400;
 const quoted = (part: string | null): string | null =>
   part === null ? null : excerptOf((part.split('\n', 1)[0] ?? '').trim(), MAX_QUOTE);
 
-function explained({ cause: found, line }: FoundError): ExplainedCause {
+function explained({ cause: found, line, isContext }: FoundError): ExplainedCause {
   const { id, isSymptom, incident, values, title, cause, remedy, releases } = found;
   const texts = { title, cause, remedy, releases };
   const inLanguage = (language: 'en' | 'zh') => ({
     title: render(texts.title)[language],
     cause: render(texts.cause)[language],
     remedy: render(texts.remedy)[language],
+    alternatives: found.alternatives.map((one) => ({
+      cause: render(one.cause)[language],
+      test: render(one.test)[language],
+      remedy: render(one.remedy)[language],
+    })),
     releases: texts.releases === null ? null : render(texts.releases)[language],
   });
   const translations = { 'zh-CN': inLanguage('zh') };
-  return { id, ...inLanguage('en'), line: quoted(line), isSymptom, incident, values, translations, texts };
-}
-
-const MAX_IDS = 10;
-/** A full transaction ID. Does not match the hash of a package (`basic_1.0:e27b…`) or an image, a PKI-ID or another digest. */
-const FULL_ID = new RegExp(
-  `(?<!(?<!tx_?id|transaction ?id)[:-]|pki[_-]?id: |expected |but got |digest |hash(?:=\\[|:? ))${POSSIBLE_TX_ID}`,
-  'gi',
-);
-/** Peers log the first 8 characters. */
-const SHORT_ID = /(?<=\btx_?id[:= ]{1,3})[\da-f]{8}\b|(?<=\[)[\da-f]{8}(?=\])/gi;
-
-/** The transaction IDs in a text, whole or shortened. */
-export function transactionIdsIn(text: string): string[] {
-  const plain = plainMessage(text).toLowerCase();
-  const whole = plain.match(FULL_ID) ?? [];
-  const short = (plain.match(SHORT_ID) ?? []).filter((start) => !whole.some((id) => id.startsWith(start)));
-  return [...new Set([...whole, ...short])].slice(0, MAX_IDS);
+  return {
+    id,
+    ...inLanguage('en'),
+    line: quoted(line),
+    isSymptom,
+    isContext: isContext === true,
+    incident,
+    values,
+    translations,
+    texts,
+  };
 }
 
 /** The transactions with these IDs. A store may know only the first 8 characters of the ID of a transaction that was never ordered. */

@@ -7,6 +7,7 @@ import { findCause } from './findCause.ts';
 import { CAUSES_OF_REQUESTS } from './requestText.ts';
 
 const vector = (path: string) => readFileSync(vectorPath(`broken-networks/${path}`), 'utf8');
+const possibleCauses = (message: string) => findCause(message)!.alternatives.map(({ cause }) => render(cause).en);
 const namesIn = (words: string) => new Set(words.match(/\{\w+\}/g));
 
 describe('the catalogue of causes', () => {
@@ -20,9 +21,10 @@ describe('the catalogue of causes', () => {
   });
 
   it('uses only placeholders that every pattern of the entry captures, in both languages', () => {
-    for (const [id, { patterns, title, cause, remedy, details = [] }] of CAUSE_ENTRIES) {
+    for (const [id, { patterns, title, cause, remedy, details = [], alternatives = [] }] of CAUSE_ENTRIES) {
       const uses = [
         ...[title, cause, remedy].map((words) => ({ words, from: patterns })),
+        ...alternatives.flatMap((one) => [one.cause, one.test, one.remedy]).map((words) => ({ words, from: patterns })),
         ...details.map(([pattern, ...words]) => ({ words, from: [pattern] })),
       ];
       for (const { words, from } of uses) {
@@ -149,6 +151,10 @@ it('demands a backup before each remedy that destroys data', () => {
   const remedies = CAUSE_ENTRIES.map(([, { example }]) => render(findCause(example)!.remedy).en).filter((one) =>
     destroys.test(one),
   );
+  const ofAlternatives = CAUSE_ENTRIES.flatMap(([, { alternatives = [] }]) =>
+    alternatives.map(({ remedy }) => remedy[0]),
+  );
+  expect(ofAlternatives.filter((one) => destroys.test(one))).toEqual([]);
   expect(remedies.length).toBeGreaterThan(15);
   expect(remedies.filter((one) => !one.startsWith('Before you delete'))).toEqual([]);
 });
@@ -160,4 +166,49 @@ it('prefers the step that failed to a phrase that ends many errors', () => {
 it('does not report Fabric 3’s missing legacy lifecycle as a missing file', () => {
   const message = 'could not launch chaincode lscc.syscc: open /var/chaincodes/lscc.syscc: no such file or directory';
   expect(findCause(message)?.id).toBe('legacy_lifecycle');
+});
+
+describe('an entry with several causes', () => {
+  it('has no defect or warning that would be hidden with its summary remedy', () => {
+    const entries = CAUSE_ENTRIES.filter(([, { alternatives }]) => alternatives !== undefined);
+    expect(entries.filter(([, one]) => one.defect ?? one.destroysData ?? one.alternatives!.length < 2)).toEqual([]);
+  });
+
+  it.each([
+    ['Channel capability V3_0', 'is too old'],
+    ['Application capability V2_5', 'is too old'],
+    ['Channel capability V2_5', 'does not exist'],
+    ['Orderer capability V3_0', 'does not exist'],
+    ['Application capability V1_4_3', 'does not exist'],
+    ['Channel capability v2_0', 'does not exist'],
+    ['Channel capability V2.0', 'does not exist'],
+    ['Orderer capability FTL_ORDER_BY_ID', 'does not support'],
+  ])('states only the cause that “%s” shows', (words, title) => {
+    const found = findCause(`${words} is required but not supported`)!;
+    expect(found).toMatchObject({ id: 'capability_unsupported', alternatives: [] });
+    expect(render(found.title).en).toContain(title);
+  });
+
+  it('lists the causes that the message does not rule out', () => {
+    expect(possibleCauses('Failed to connect before the deadline')).toContain('The TLS handshake failed.');
+    expect(possibleCauses('connect: no route to host')).toEqual([
+      'The node is not running.',
+      'The address is wrong, or a firewall blocks it.',
+    ]);
+  });
+});
+
+it.each([
+  ['chaincode response 500, cannot trace lot 7: history database is not enabled', 'history_disabled'],
+  [
+    'error in simulation: transaction returned with failure: Error: history database is not enabled',
+    'history_disabled',
+  ],
+  ['chaincode response 500, Unexpected error\n\tat org.example.App.main(App.java:7)', 'java_exception_hidden'],
+  ['chaincode response 500, Unexpected error in the price list', 'chaincode_error'],
+  ['chaincode response 500, Unable to validate parameter due to ["must be number"]', 'arguments_wrong'],
+  ['chaincode response 500, error managing parameter. conversion error. cannot convert', 'arguments_wrong'],
+  ['chaincode response 500, collection must be a valid string', 'stub_argument_empty'],
+])('tells the words of the peer and the libraries from the chaincode’s own in “%s”', (message, id) => {
+  expect(findCause(message)?.id).toBe(id);
 });

@@ -15,10 +15,19 @@ import { LIFECYCLE } from './subjects/lifecycle.ts';
 import { PRIVATE_DATA } from './subjects/privateData.ts';
 import type { IncidentKind } from '../incidents/kinds.ts';
 
+/** A cause that the message neither proves nor rules out. */
+export interface PossibleCause {
+  readonly cause: Text;
+  readonly test: Text;
+  readonly remedy: Text;
+}
+
 /** What an error message means for the network. */
 export interface Cause extends KnownCause {
   /** A headline without a full stop. */
   readonly title: Text;
+  /** Empty if the message has one cause, or shows which of several it has. */
+  readonly alternatives: readonly PossibleCause[];
   /** The Fabric releases that the cause applies to; null for all. */
   readonly releases: Text | null;
   /** The cause is a known defect of Fabric, and the node's release does not rule it out. */
@@ -80,6 +89,14 @@ function compile(id: string, entry: CauseEntry) {
       write: writerOf(id, `detail${n + 1}`, words),
     })),
     remedy: writerOf(id, 'remedy', entry.remedy),
+    alternatives: (entry.alternatives ?? []).map(({ shownBy, ruledOutBy, title, cause, test, remedy }, n) => ({
+      shownBy: shownBy && new RegExp(bounded(shownBy), ''),
+      ruledOutBy: ruledOutBy && bounded(ruledOutBy),
+      title: title && writerOf(id, `alternative${n + 1}.title`, title),
+      cause: writerOf(id, `alternative${n + 1}.cause`, cause),
+      test: writerOf(id, `alternative${n + 1}.test`, test),
+      remedy: writerOf(id, `alternative${n + 1}.remedy`, remedy),
+    })),
     releases: releases && writerOf(id, 'releases', releases),
     possibleDefects: (entry.possibleDefects ?? []).map(({ affected, fixedIn, when, words }, n) => ({
       affected,
@@ -214,11 +231,15 @@ function described(entry: Compiled, match: Pick<RegExpExecArray, 'groups'>, text
       .filter((one) => (text === '' || one.when?.test(text) !== false) && isAffected(one, release) === affected)
       .map((one) => defectTexts(one, release).asPossibleReason(one.words));
   const further = [...details.map(({ write }) => write(values)), ...possibleDefects(true)];
+  const shown = entry.alternatives.find(({ shownBy }) => shownBy?.test(text));
+  const open = shown === undefined ? entry.alternatives.filter(({ ruledOutBy }) => !ruledOutBy?.test(text)) : [];
+  const { cause, remedy } = shown ?? entry;
   return {
     id: entry.id,
-    title: entry.title(values),
-    cause: joined(defect?.statement, entry.cause(values), ...further)!,
-    remedy: joined(defect?.remedy, entry.destroysData ? TEXTS.backUp() : undefined, entry.remedy(values))!,
+    title: (shown?.title ?? entry.title)(values),
+    cause: joined(defect?.statement, cause(values), ...further)!,
+    remedy: joined(defect?.remedy, entry.destroysData ? TEXTS.backUp() : undefined, remedy(values))!,
+    alternatives: open.map((one) => ({ cause: one.cause(values), test: one.test(values), remedy: one.remedy(values) })),
     releases: joined(defect?.releases, entry.releases?.(values), ...possibleDefects(null)),
     isDefect: defect !== undefined,
     isSymptom: entry.rank <= RANKS.indexOf('symptom'),

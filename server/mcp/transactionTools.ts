@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { ExplainedText } from '#diagnosis/causes/explanation.ts';
 import { keyPath, searchPath, sumsPath, tracePath } from '#trace/pagePaths.ts';
 import { TRACE_SORTS } from '#trace/search/traceQuery.ts';
 import type { Trace, TraceSummary } from '#trace/trace.ts';
@@ -92,11 +93,13 @@ export const TRANSACTION_TOOLS = {
     },
   ),
   explain_error: tool(
-    'What does an error of Fabric mean, and what is the remedy? Also finds the transactions that it names. `nearest` lists only similar errors.',
+    'What does an error of Fabric mean, and what is the remedy? Also finds the transactions that it names. FTL does not know the error in `unexplained`. `alternatives` are undecided causes. `nearest` lists only similar errors.',
     { text: z.string().describe('The message as a client or node printed it') },
     async (input, ask) => {
-      const explanation = await ask<{ traces: TraceSummary[] }>(explainError, input);
-      return { ...explanation, traces: explanation.traces.map(briefTrace), link: searchPath(input.text) };
+      const explanation = await ask<ExplainedText & { traces: TraceSummary[] }>(explainError, input);
+      // An assistant would take the remedy of a wrapper for the remedy of the unknown error inside it.
+      const causes = explanation.causes.filter(({ isContext }) => !isContext);
+      return { ...explanation, causes, traces: explanation.traces.map(briefTrace), link: searchPath(input.text) };
     },
   ),
 };

@@ -25,10 +25,13 @@ test('explains an error in both languages, with the transaction that it names', 
   expect(await expectAnswer(await ask('all is well'), Explanation)).toEqual({
     causes: [],
     unexplained: null,
+    context: null,
     nearest: [],
     txIds: [],
     traces: [],
   });
+  const unlabelled = await expectAnswer(await ask(`${KNOWN} in /var/lib/docker/overlay2/${PACKAGE}`), Explanation);
+  expect(unlabelled).toMatchObject({ txIds: [KNOWN], traces: [{ txId: KNOWN }] });
   await expectProblem(await ask('a'.repeat(6001)), 400, 'invalid_request');
   await server.stop();
 });

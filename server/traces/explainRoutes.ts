@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { ExplainedText, explainText, transactionIdsIn, transactionsOf } from '#diagnosis/causes/explanation.ts';
+import { ExplainedText, explainText, transactionsOf } from '#diagnosis/causes/explanation.ts';
+import { possibleTransactionIds, transactionIdsIn } from '#diagnosis/causes/transactionIds.ts';
 import { jsonOperation } from '../http/operation.ts';
 import { TraceSummary } from './schemas.ts';
 
@@ -8,7 +9,9 @@ const MAX_LENGTH = 6000;
 const EXAMPLE = 'too many requests for /gateway.Gateway, exceeding concurrency limit (500)';
 
 export const Explanation = ExplainedText.extend({
-  txIds: z.array(z.string()).describe('Transaction IDs in the text, full or shortened'),
+  txIds: z
+    .array(z.string())
+    .describe('IDs in the text, full or shortened, that the text calls transactions or that are in the store'),
   traces: z.array(TraceSummary).describe('The named transactions that are in the store'),
 });
 
@@ -27,7 +30,7 @@ export const explainError = jsonOperation({
   },
   exampleQuery: 'text=no%20Raft%20leader',
   async handle({ query: { text } }, { store }) {
-    const txIds = transactionIdsIn(text);
-    return { body: { ...explainText(text), txIds, traces: await transactionsOf(store, txIds) } };
+    const traces = await transactionsOf(store, possibleTransactionIds(text));
+    return { body: { ...explainText(text), txIds: transactionIdsIn(text, traces), traces } };
   },
 });

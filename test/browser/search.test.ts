@@ -149,6 +149,15 @@ test('a pasted error shows its cause, its remedy and its transaction, and an unk
   await explanation.getByText('Send it again as a new transaction.').waitFor();
   expect(await explanation.getByRole('link').getAttribute('href')).toContain(txId);
   expect(await accessibilityProblems(page)).toEqual([]);
+  await box.fill('14 UNAVAILABLE: No connection established');
+  await box.press('Enter');
+  await explanation.getByText('The TLS handshake failed.', { exact: true }).waitFor();
+  expect(await accessibilityProblems(page)).toEqual([]);
+  const inner = `cannot read layer ${'9d'.repeat(32)}`;
+  await box.fill(`Error response from daemon: ${inner}`);
+  await box.press('Enter');
+  await explanation.getByRole('heading', { name: 'FTL does not know the innermost error' }).waitFor();
+  expect(await explanation.getByRole('blockquote').textContent()).toContain(inner);
   await box.fill('the gearbox is jammed');
   await box.press('Enter');
   await page.getByText('If this is an error message, FTL does not know its cause.').waitFor();

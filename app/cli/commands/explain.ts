@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { Command } from 'commander';
 import { sqliteFile } from '#app/config/storeUrl.ts';
-import { explainText, transactionIdsIn, transactionsOf } from '#diagnosis/causes/explanation.ts';
+import { explainText, transactionsOf } from '#diagnosis/causes/explanation.ts';
+import { possibleTransactionIds, transactionIdsIn } from '#diagnosis/causes/transactionIds.ts';
 import type { Trace } from '#trace/trace.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { explanationText } from '../explanationText.ts';
@@ -25,7 +26,7 @@ Examples:
 
 No store is required. If the text names a transaction that is in the store, its trace is shown too.
 
-Exit status: 0 if a cause or a trace was found, otherwise 1, even if similar errors are shown.`,
+Exit status: 0 if a part of the text is in the catalogue or a trace was found, otherwise 1, even if similar errors are shown.`,
     )
     .action(async (words: string[]) => {
       const isPiped = words.join('') === '-' || (words.length === 0 && !process.stdin.isTTY);
@@ -35,8 +36,9 @@ Exit status: 0 if a cause or a trace was found, otherwise 1, even if similar err
       }
       const explained = explainText(text);
       const { causes } = explained;
-      const txIds = transactionIdsIn(text);
-      const traces = txIds.length === 0 ? null : await readTraces(command, txIds);
+      const possibleIds = possibleTransactionIds(text);
+      const traces = possibleIds.length === 0 ? null : await readTraces(command, possibleIds);
+      const txIds = transactionIdsIn(text, traces ?? []);
       if (causes.length === 0 && (traces ?? []).length === 0) {
         process.exitCode = 1;
       }

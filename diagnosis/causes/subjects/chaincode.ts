@@ -1,3 +1,4 @@
+import { SLOW_QUERY } from '../commonAlternatives.ts';
 import type { Subject } from '../entry.ts';
 
 const OUT_OF_MEMORY = [
@@ -63,6 +64,42 @@ export const CHAINCODE: Subject = {
       'Start the chaincode service, and check that the peer can reach it at {address} (`CHAINCODE_SERVER_ADDRESS`). The peer connects again at the next call.',
       '请启动链码服务，并检查节点能否通过 {address} 访问它（`CHAINCODE_SERVER_ADDRESS`）。节点会在下次调用时重新连接。',
     ],
+    alternatives: [
+      {
+        cause: ['The chaincode service is not running.', '链码服务未运行。'],
+        test: [
+          '`docker ps -a` or `kubectl get pods` does not show it as running.',
+          '`docker ps -a` 或 `kubectl get pods` 未显示它正在运行。',
+        ],
+        remedy: [
+          'Start the chaincode service. The peer connects again at the next call.',
+          '请启动链码服务。节点会在下次调用时重新连接。',
+        ],
+      },
+      {
+        cause: ['The peer cannot reach the address in the package.', '节点无法访问链码包中的地址。'],
+        test: [
+          'The service runs, but `nc -vz HOST PORT` for {address} fails in the peer’s container.',
+          '服务在运行，但在节点的容器中对 {address} 执行 `nc -vz HOST PORT` 失败。',
+        ],
+        remedy: [
+          'Let the service listen on `0.0.0.0` and that port (`CHAINCODE_SERVER_ADDRESS`), or correct `address` in `connection.json` and install and approve the new package.',
+          '请让服务监听 `0.0.0.0` 和该端口（`CHAINCODE_SERVER_ADDRESS`），或更正 `connection.json` 中的 `address`，然后安装并批准新的链码包。',
+        ],
+      },
+      {
+        ruledOutBy: /connection refused|no such host/,
+        cause: ['The TLS settings of the package and the service differ.', '链码包与服务的 TLS 设置不一致。'],
+        test: [
+          '`openssl s_client -connect {address}` contradicts `tls_required` or `root_cert` in `connection.json`.',
+          '`openssl s_client -connect {address}` 的结果与 `connection.json` 中的 `tls_required` 或 `root_cert` 不符。',
+        ],
+        remedy: [
+          'Change the service’s TLS settings, or correct `connection.json` and install and approve the new package.',
+          '请更改服务的 TLS 设置，或更正 `connection.json`，然后安装并批准新的链码包。',
+        ],
+      },
+    ],
   },
   chaincode_stream_ended: {
     patterns: [/chaincode stream terminated/],
@@ -82,6 +119,36 @@ export const CHAINCODE: Subject = {
     remedy: [
       'Read the chaincode’s output for a panic or an exception. For containers that the peer starts, set `CORE_VM_DOCKER_ATTACHSTDOUT=true`.',
       '请在链码的输出中查找 panic 或异常。对于由节点启动的容器，请设置 `CORE_VM_DOCKER_ATTACHSTDOUT=true`。',
+    ],
+    alternatives: [
+      {
+        cause: ['The chaincode crashed.', '链码崩溃了。'],
+        test: [
+          'Its output ends with a panic or an exception. For containers that the peer starts, set `CORE_VM_DOCKER_ATTACHSTDOUT=true` to see it.',
+          '其输出以 panic 或异常结束。对于由节点启动的容器，请设置 `CORE_VM_DOCKER_ATTACHSTDOUT=true` 以查看输出。',
+        ],
+        remedy: ['Correct the function in the stack trace.', '请修正堆栈跟踪中的函数。'],
+      },
+      {
+        shownBy: /exited with \d+ \(out of memory\)/,
+        cause: ['The chaincode ran out of memory.', '链码内存耗尽。'],
+        test: [
+          '`docker events` shows `oom`, or `kubectl describe pod` shows `OOMKilled`.',
+          '`docker events` 显示 `oom`，或 `kubectl describe pod` 显示 `OOMKilled`。',
+        ],
+        remedy: ['Raise its memory limit, or read less in one call.', '请调高其内存上限，或减少单次调用读取的数据。'],
+      },
+      {
+        cause: ['The chaincode was stopped or cut off.', '链码被停止或连接中断。'],
+        test: [
+          'Its output has no error, and `docker events` or `kubectl get events` shows a stop, or it still runs.',
+          '其输出中没有错误，且 `docker events` 或 `kubectl get events` 显示它被停止，或它仍在运行。',
+        ],
+        remedy: [
+          'Start it if it is a service, check proxies between it and the peer, and call again.',
+          '若它是服务，请启动它；检查它与节点之间的代理，然后再次调用。',
+        ],
+      },
     ],
   },
   install_timeout: {
@@ -110,6 +177,31 @@ export const CHAINCODE: Subject = {
     remedy: [
       'Check the chaincode’s output and CouchDB. Use indexes and pagination for large queries. The limit is `chaincode.executetimeout` (30 s).',
       '请检查链码的输出和 CouchDB。对大型查询使用索引和分页。时限由 `chaincode.executetimeout`（30 秒）决定。',
+    ],
+    alternatives: [
+      SLOW_QUERY,
+      {
+        cause: ['The chaincode hangs, or waits for another service.', '链码已挂起，或在等待其他服务。'],
+        test: [
+          'The chaincode’s output shows that the function began but did not end.',
+          '链码的输出显示函数已开始但未结束。',
+        ],
+        remedy: [
+          'Correct the function, and give its calls a timeout. If it needs more time, raise `chaincode.executetimeout` (30 s).',
+          '请修正该函数，并为其调用设置超时。若确需更多时间，请调高 `chaincode.executetimeout`（30 秒）。',
+        ],
+      },
+      {
+        cause: ['The chaincode is frozen or cut off from the peer.', '链码已冻结或与节点的连接中断。'],
+        test: [
+          'All functions fail on this peer, and the chaincode’s output shows no call.',
+          '此节点上的所有函数都失败，且链码的输出中没有任何调用。',
+        ],
+        remedy: [
+          'Restart the chaincode, and check the network between it and the peer.',
+          '请重启链码，并检查它与节点之间的网络。',
+        ],
+      },
     ],
   },
   chaincode_not_launched: {
@@ -161,6 +253,36 @@ export const CHAINCODE: Subject = {
       'Start Docker, mount its socket into the peer’s container, and check `CORE_VM_ENDPOINT`. Without Docker, as in Kubernetes, run the chaincode as a service. If the package is already for a chaincode service, no external builder accepted it.',
       '请启动 Docker，将其套接字挂载到节点容器中，并检查 `CORE_VM_ENDPOINT`。没有 Docker 时（例如在 Kubernetes 中），请以服务方式运行链码。若链码包已是服务类型，则说明没有外部构建器接受它。',
     ],
+    alternatives: [
+      {
+        ruledOutBy: /permission denied/,
+        cause: ['Docker is not running.', 'Docker 未运行。'],
+        test: ['`docker info` fails on the host.', '在主机上执行 `docker info` 失败。'],
+        remedy: ['Start Docker.', '请启动 Docker。'],
+      },
+      {
+        ruledOutBy: /permission denied/,
+        cause: ['The peer’s container lacks Docker’s socket.', '节点的容器中没有 Docker 的套接字。'],
+        test: ['The path in `vm.endpoint` does not exist in the container.', '容器中不存在 `vm.endpoint` 指定的路径。'],
+        remedy: [
+          'Mount the socket, and check `CORE_VM_ENDPOINT`. Without Docker, as in Kubernetes, run the chaincode as a service. If the package is already for a chaincode service, no external builder accepted it.',
+          '请挂载套接字，并检查 `CORE_VM_ENDPOINT`。没有 Docker 时（例如在 Kubernetes 中），请以服务方式运行链码。若链码包已是服务类型，则说明没有外部构建器接受它。',
+        ],
+      },
+      {
+        shownBy: /docker\.sock: connect: permission denied|permission denied while trying to connect/,
+        ruledOutBy: /connect: (?:no such file|connection refused)/,
+        cause: ['The process has no permission to use Docker’s socket.', '进程无权使用 Docker 的套接字。'],
+        test: [
+          '`ls -l` shows an owner and a group of the socket that `id` does not list for the process’s user.',
+          '`ls -l` 显示的套接字属主和属组不在该进程用户的 `id` 结果中。',
+        ],
+        remedy: [
+          'Add the process’s user to the socket’s group, and start the process again.',
+          '请将进程的用户加入套接字的属组，然后重新启动该进程。',
+        ],
+      },
+    ],
   },
   docker_network_missing: {
     patterns: [/network (?<network>[\w.-]+) not found/],
@@ -196,6 +318,40 @@ export const CHAINCODE: Subject = {
     remedy: [
       'Pull the image manually with the tag of a release. The peer’s images are `chaincode.builder` and the `runtime` of each language in `core.yaml`. ARM images exist for 2.5 and newer.',
       '请使用具体版本的标签手动拉取。节点使用的镜像由 `core.yaml` 中的 `chaincode.builder` 和各语言的 `runtime` 指定。ARM 镜像从 2.5 起提供。',
+    ],
+    alternatives: [
+      {
+        shownBy: /manifest for \S+ not found/,
+        cause: ['The registry has no image with this name and tag.', '镜像仓库中没有此名称和标签的镜像。'],
+        test: ['`docker manifest inspect IMAGE` finds nothing.', '`docker manifest inspect IMAGE` 未找到任何内容。'],
+        remedy: [
+          'Use the tag of a release. The peer’s images are `chaincode.builder` and the `runtime` of each language in `core.yaml`.',
+          '请使用具体版本的标签。节点使用的镜像由 `core.yaml` 中的 `chaincode.builder` 和各语言的 `runtime` 指定。',
+        ],
+      },
+      {
+        shownBy: /no matching manifest for/,
+        cause: ['The image does not exist for this processor.', '该镜像没有适用于此处理器的版本。'],
+        test: [
+          '`docker manifest inspect IMAGE` does not list this machine’s architecture.',
+          '`docker manifest inspect IMAGE` 未列出本机的架构。',
+        ],
+        remedy: [
+          'Use a release that has this architecture. ARM images exist for 2.5 and newer.',
+          '请使用支持此架构的版本。ARM 镜像从 2.5 起提供。',
+        ],
+      },
+      {
+        cause: ['The registry is unreachable, or requires a login.', '镜像仓库无法访问，或要求登录。'],
+        test: [
+          '`docker pull IMAGE` fails with a network or an authentication error.',
+          '`docker pull IMAGE` 因网络或认证错误而失败。',
+        ],
+        remedy: [
+          'Pull the image manually after `docker login`, or load it with `docker load`.',
+          '请在 `docker login` 后手动拉取镜像，或用 `docker load` 加载它。',
+        ],
+      },
     ],
   },
   build_tool_missing: {
@@ -328,6 +484,35 @@ export const CHAINCODE: Subject = {
       'Read the chaincode’s output. Check `peer.chaincodeAddress` and the Docker network. A chaincode service’s `CHAINCODE_ID` must be the package ID that `peer lifecycle chaincode queryinstalled` shows.',
       '请查看其输出，并检查 `peer.chaincodeAddress` 和 Docker 网络。链码服务的 `CHAINCODE_ID` 必须是 `peer lifecycle chaincode queryinstalled` 显示的链码包 ID。',
     ],
+    alternatives: [
+      {
+        cause: ['The chaincode cannot reach the peer.', '链码无法连接节点。'],
+        test: ['The chaincode’s output has a connection error.', '链码的输出中有连接错误。'],
+        remedy: [
+          'Correct `peer.chaincodeAddress` and `vm.docker.hostConfig.NetworkMode`.',
+          '请更正 `peer.chaincodeAddress` 和 `vm.docker.hostConfig.NetworkMode`。',
+        ],
+      },
+      {
+        cause: ['The chaincode registers with another package ID.', '链码以其他链码包 ID 注册。'],
+        test: [
+          'The service’s `CHAINCODE_ID` differs from the ID in `peer lifecycle chaincode queryinstalled`.',
+          '服务的 `CHAINCODE_ID` 与 `peer lifecycle chaincode queryinstalled` 中的 ID 不同。',
+        ],
+        remedy: ['Start the service with the approved package ID.', '请使用已批准的链码包 ID 启动服务。'],
+      },
+      {
+        cause: ['The chaincode starts slowly.', '链码启动缓慢。'],
+        test: [
+          'Its output shows that it is still starting when the error appears.',
+          '其输出显示错误出现时它仍在启动。',
+        ],
+        remedy: [
+          'Give it more processor time, or raise `chaincode.startuptimeout`.',
+          '请为它分配更多处理器时间，或调高 `chaincode.startuptimeout`。',
+        ],
+      },
+    ],
   },
   chaincode_id_mismatch: {
     patterns: [
@@ -345,55 +530,6 @@ export const CHAINCODE: Subject = {
     remedy: [
       'Start the chaincode with the approved package ID in `CHAINCODE_ID` or `CORE_CHAINCODE_ID_NAME`. The ID changes with every change of the package.',
       '请在 `CHAINCODE_ID` 或 `CORE_CHAINCODE_ID_NAME` 中使用已批准的链码包 ID 启动链码。链码包每次变更，该 ID 都会改变。',
-    ],
-  },
-  function_unknown: {
-    isOfChaincode: true,
-    patterns: [
-      /Function (?<name>\S+) not found in contract/,
-      /invoke a function that does not exist: (?<name>[\w:.]+)/,
-      /Contract not found with name (?<name>[\w.]+)/,
-      /Contract name is not known: ?(?<name>[\w.]+)/,
-    ],
-    example: 'chaincode response 500, Function ReadAset not found in contract SmartContract',
-    title: ['The chaincode has no such function or contract', '链码没有该函数或合约'],
-    cause: ['The running chaincode does not have {name}.', '正在运行的链码没有 {name}。'],
-    remedy: [
-      'Check the spelling, and write `Contract:Function` if it has several contracts. After a change of the source, install and approve the new package.',
-      '请检查拼写；若有多个合约，请写成 `Contract:Function`。修改源代码后，请安装并批准新的链码包。',
-    ],
-  },
-  arguments_wrong: {
-    isOfChaincode: true,
-    patterns: [
-      /Incorrect number of params\. Expected \d+, received \d+/,
-      /Expected \d+ parameters, but \d+ have been supplied/,
-      /Error managing parameter param\d+/,
-    ],
-    example: 'chaincode response 500, Incorrect number of params. Expected 5, received 4',
-    title: ['The arguments do not match the function', '参数与函数不匹配'],
-    cause: [
-      'The number or the types of the call’s arguments do not match the chaincode’s function.',
-      '调用的参数数量或类型与链码函数不符。',
-    ],
-    remedy: [
-      'Pass each argument as a separate string, and objects as JSON.',
-      '请将每个参数作为单独的字符串传递，对象请使用 JSON。',
-    ],
-  },
-  result_schema_mismatch: {
-    isOfChaincode: true,
-    patterns: [/Value did not match schema/],
-    example:
-      'chaincode response 500, Error handling success response. Value did not match schema: 1. return.items: Invalid type. Expected: array, given: null',
-    title: ['A value does not match the contract’s schema', '值不符合合约的模式'],
-    cause: [
-      'The contract API checks values against the function’s types. A required field is missing, or a slice or map is nil.',
-      '合约 API 会按函数的类型检查值。缺少必需字段，或切片或映射为 nil。',
-    ],
-    remedy: [
-      'Initialise slices and maps, and mark optional fields with the tag `metadata:",optional"`.',
-      '请初始化切片和映射，并用标签 `metadata:",optional"` 标记可选字段。',
     ],
   },
   write_after_query: {

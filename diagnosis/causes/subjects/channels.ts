@@ -1,5 +1,9 @@
 import type { Subject } from '../entry.ts';
 
+/** The capabilities of Fabric up to release 3.1, each after the name of its section. */
+const RELEASED_CAPABILITY =
+  '(?:Channel capability V(?:1_1|1_3|1_4_2|1_4_3|2_0|3_0)|Orderer capability V(?:1_1|1_4_2|2_0)|Application capability V(?:1_[123]|1_4_2|2_[05]|1_1_(?:PVTDATA|RESOURCETREE)_EXPERIMENTAL)) is required';
+
 export const CHANNELS: Subject = {
   update_signatures_missing: {
     patterns: [/policy for \[\w+\] (?<path>\/\S+) not satisfied/],
@@ -38,6 +42,33 @@ export const CHANNELS: Subject = {
     remedy: [
       'Run `peer channel fetch config` and compute the update again. To join an existing channel, fetch its block 0.',
       '请运行 `peer channel fetch config` 并重新计算更新。要加入现有通道，请获取其 0 号区块。',
+    ],
+    alternatives: [
+      {
+        cause: ['The update was already applied, or the channel already exists.', '更新已被应用，或通道已存在。'],
+        test: [
+          'The result of `peer channel fetch config` already has the change.',
+          '`peer channel fetch config` 的结果中已有该更改。',
+        ],
+        remedy: [
+          'Do not send it again. To join an existing channel, fetch its block 0.',
+          '无需再次发送。若要加入已有的通道，请获取其区块 0。',
+        ],
+      },
+      {
+        cause: [
+          'The update was computed from another configuration than the current one.',
+          '更新不是根据当前配置计算的。',
+        ],
+        test: [
+          'The result of `peer channel fetch config` lacks the change, and differs from the original that the update was computed from.',
+          '`peer channel fetch config` 的结果中没有该更改，且与计算更新所用的原始配置不同。',
+        ],
+        remedy: [
+          'Compute the update again from the current configuration, and collect new signatures.',
+          '请根据当前配置重新计算更新，并重新收集签名。',
+        ],
+      },
     ],
   },
   update_empty: {
@@ -132,17 +163,63 @@ export const CHANNELS: Subject = {
     releases: ['3.0 and newer', '3.0 及更高版本'],
   },
   capability_unsupported: {
-    patterns: [/capability (?<capability>\w+) is required but not supported/],
+    patterns: [/capability (?<capability>[\w.-]+) is required but not supported/],
     example:
       '[channel trade] config requires unsupported channel capabilities: Channel capability V3_0 is required but not supported',
-    title: ['The node is too old for the channel', '节点版本对该通道而言过旧'],
+    title: ['The node does not support a capability of the channel', '节点不支持通道的某项能力'],
     cause: [
       'The channel requires the capability {capability}, which this release does not support in that section of the configuration.',
       '通道要求能力 {capability}，而此版本在该部分不具备此能力。',
     ],
     remedy: [
-      'Upgrade the node. For a new channel, you can instead lower the capability in `configtx.yaml`. `V2_5` exists only under `Application`.',
-      '请升级节点。对于新通道，也可以在 `configtx.yaml` 中降低该能力。`V2_5` 只存在于 `Application` 下。',
+      'Check the capability’s name and section in `configtx.yaml`. If both are right, upgrade the node.',
+      '请检查 `configtx.yaml` 中该能力的名称和所在部分。若两者都正确，请升级节点。',
+    ],
+    alternatives: [
+      {
+        shownBy: new RegExp(RELEASED_CAPABILITY),
+        title: ['The node is too old for the channel', '节点版本对该通道而言过旧'],
+        cause: [
+          'The channel requires the capability {capability}, which is newer than the program that wrote the message.',
+          '通道要求能力 {capability}，它比写出该消息的程序更新。',
+        ],
+        test: [
+          '`peer version` or `orderer version` shows a release below the number in the capability’s name.',
+          '`peer version` 或 `orderer version` 显示的版本低于能力名称中的数字。',
+        ],
+        remedy: [
+          'Upgrade the node. For a new channel, you can instead lower the capability in `configtx.yaml`.',
+          '请升级节点。对于新通道，也可以在 `configtx.yaml` 中降低该能力。',
+        ],
+      },
+      {
+        shownBy: /Orderer capability FTL_ORDER_BY_ID is required/,
+        cause: [
+          'The channel uses a capability that only FTL’s orderers have.',
+          '通道使用了只有 FTL 排序节点才具备的能力。',
+        ],
+        test: [
+          'The capability is `FTL_ORDER_BY_ID`, and the orderer is Go Fabric’s.',
+          '该能力是 `FTL_ORDER_BY_ID`，而排序节点是 Go Fabric 的。',
+        ],
+        remedy: ['Use only FTL’s orderers in this channel.', '请在此通道中只使用 FTL 的排序节点。'],
+      },
+      {
+        shownBy: new RegExp(`(?!${RELEASED_CAPABILITY})(?:Channel|Orderer|Application) capability \\S+ is required`),
+        title: ['The channel requires a capability that does not exist', '通道要求的能力不存在'],
+        cause: [
+          'No release of Fabric up to 3.1 has a capability {capability} in that section of the configuration, so an upgrade to one of them does not help.',
+          '截至 3.1 的 Fabric 版本在配置的该部分都没有能力 {capability}，因此升级到这些版本没有帮助。',
+        ],
+        test: [
+          'The name is not in the `Capabilities` of that section in Fabric’s sample `configtx.yaml` of any release.',
+          '任何版本的 Fabric 示例 `configtx.yaml` 在该部分的 `Capabilities` 中都没有此名称。',
+        ],
+        remedy: [
+          'Correct the name in `configtx.yaml`, and create the block or the update again. `Channel` has `V1_1`, `V1_3`, `V1_4_2`, `V1_4_3`, `V2_0` and `V3_0`. `Orderer` has `V1_1`, `V1_4_2` and `V2_0`. `Application` has `V1_1`, `V1_2`, `V1_3`, `V1_4_2`, `V2_0` and `V2_5`.',
+          '请更正 `configtx.yaml` 中的名称，并重新生成区块或更新。`Channel` 有 `V1_1`、`V1_3`、`V1_4_2`、`V1_4_3`、`V2_0` 和 `V3_0`。`Orderer` 有 `V1_1`、`V1_4_2` 和 `V2_0`。`Application` 有 `V1_1`、`V1_2`、`V1_3`、`V1_4_2`、`V2_0` 和 `V2_5`。',
+        ],
+      },
     ],
   },
   idemix_unsupported: {

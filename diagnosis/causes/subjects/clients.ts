@@ -1,3 +1,4 @@
+import { CHANNEL_NOT_JOINED } from '../commonAlternatives.ts';
 import type { Subject } from '../entry.ts';
 
 export const CLIENTS: Subject = {
@@ -58,6 +59,24 @@ export const CLIENTS: Subject = {
     remedy: [
       'Check the channel’s name. If the network was created again, enrol again into a new wallet. The peer logs the reason under `discovery`.',
       '请检查通道名称。若网络已被重新创建，请重新登记到新的钱包中。节点会在 `discovery` 下记录原因。',
+    ],
+    alternatives: [
+      { ...CHANNEL_NOT_JOINED, ruledOutBy: /but it isn't eligible/ },
+      {
+        ruledOutBy: /but it doesn't exist/,
+        cause: [
+          'The identity does not satisfy the channel’s `Writers` policy. Often it is from an earlier network.',
+          '该身份不满足通道的 `Writers` 策略。它通常来自先前的网络。',
+        ],
+        test: [
+          'The peer logs that the caller is not eligible, under `discovery`.',
+          '节点在 `discovery` 下记录调用方没有资格。',
+        ],
+        remedy: [
+          'Check the identity’s MSP ID, and enrol it again into a new wallet.',
+          '请检查身份的 MSP ID，并重新登记到新的钱包中。',
+        ],
+      },
     ],
   },
   discovery_failed: {

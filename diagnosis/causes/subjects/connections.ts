@@ -1,3 +1,4 @@
+import { ADDRESS_BLOCKED, HANDSHAKE_FAILED, NODE_DOWN } from '../commonAlternatives.ts';
 import type { Subject } from '../entry.ts';
 
 export const CONNECTIONS: Subject = {
@@ -62,6 +63,7 @@ export const CONNECTIONS: Subject = {
       'Check that the node runs (`docker ps -a`, `kubectl get pods`). If it has exited, the last lines of its log show why. Compare the address with its listen address and published port.',
       '请检查节点是否在运行（`docker ps -a`、`kubectl get pods`）。若已退出，其日志的最后几行会说明原因。请将该地址与其监听地址和发布的端口进行比较。',
     ],
+    alternatives: [NODE_DOWN, ADDRESS_BLOCKED],
   },
   gossip_dial_timeout: {
     patterns: [/Failed obtaining connection for (?<address>[^\s,]+), PKIid:\S* reason: context deadline exceeded/],
@@ -76,6 +78,7 @@ export const CONNECTIONS: Subject = {
       'If that peer runs, look for “TLS handshake failed” in both logs. Each peer must trust the CAs of the other’s server and client TLS certificates. Also check `peer.gossip.externalEndpoint`.',
       '若该节点正在运行，请在双方日志中查找“TLS handshake failed”。每个节点都必须信任对方服务器和客户端 TLS 证书的 CA。另请检查 `peer.gossip.externalEndpoint`。',
     ],
+    alternatives: [NODE_DOWN, ADDRESS_BLOCKED, HANDSHAKE_FAILED],
   },
   deadline_exceeded: {
     patterns: [
@@ -120,6 +123,27 @@ export const CONNECTIONS: Subject = {
     remedy: [
       'If the node’s log has “TLS handshake failed” at that time, check the CA file, the host name and whether both sides use TLS. Otherwise test the address from the caller’s machine: `openssl s_client -connect HOST:PORT`.',
       '若节点日志在该时间有“TLS handshake failed”，请检查 CA 文件、主机名以及双方是否都使用 TLS。否则请在调用方的机器上测试该地址：`openssl s_client -connect HOST:PORT`。',
+    ],
+    alternatives: [
+      NODE_DOWN,
+      ADDRESS_BLOCKED,
+      {
+        ...HANDSHAKE_FAILED,
+        ruledOutBy:
+          /dial tcp \S+ i\/o timeout|connection timed out|ETIMEDOUT|no route to host|EHOSTUNREACH|network is unreachable/,
+      },
+      {
+        ruledOutBy: /no route to host|EHOSTUNREACH|network is unreachable/,
+        cause: ['The node is frozen or overloaded.', '节点已冻结或过载。'],
+        test: [
+          'Its process exists, but `/healthz` of its operations service does not answer either.',
+          '其进程存在，但其运维服务的 `/healthz` 也没有响应。',
+        ],
+        remedy: [
+          'Check its processor, memory and disk, and whether its container is paused.',
+          '请检查其处理器、内存和磁盘，以及容器是否已暂停。',
+        ],
+      },
     ],
   },
   connection_dropped: {
@@ -212,6 +236,32 @@ export const CONNECTIONS: Subject = {
       'Check that the node runs and is in the caller’s network. From outside, use its published address with a TLS name override, an entry in `/etc/hosts`, or `asLocalhost: true` in the older SDKs.',
       '请检查节点是否在运行且与调用方处于同一网络。从外部访问时，请使用其发布的地址并覆盖 TLS 名称、在 `/etc/hosts` 中添加条目，或在旧版 SDK 中使用 `asLocalhost: true`。',
     ],
+    alternatives: [
+      NODE_DOWN,
+      {
+        cause: [
+          'The caller is outside the network in which the name exists, or the name is misspelt.',
+          '调用方不在该名称所属的网络中，或名称拼写有误。',
+        ],
+        test: [
+          'The node runs, but `getent hosts {host}` prints nothing on the caller’s machine or in its container.',
+          '节点在运行，但在调用方的机器或容器中 `getent hosts {host}` 没有输出。',
+        ],
+        remedy: [
+          'Correct the name, or put the caller into the node’s network. From outside, use its published address with a TLS name override, an entry in `/etc/hosts`, or `asLocalhost: true` in the older SDKs.',
+          '请更正名称，或将调用方加入节点所在的网络。从外部访问时，请使用已发布的地址并覆盖 TLS 名称、在 `/etc/hosts` 中添加条目，或在旧版 SDK 中设置 `asLocalhost: true`。',
+        ],
+      },
+      {
+        ruledOutBy: /no such host|ENOTFOUND/,
+        cause: ['The DNS server does not answer.', 'DNS 服务器没有响应。'],
+        test: ['`getent hosts` fails for other names too.', '`getent hosts` 对其他名称也失败。'],
+        remedy: [
+          'Check the server in the caller’s `/etc/resolv.conf`.',
+          '请检查调用方 `/etc/resolv.conf` 中的服务器。',
+        ],
+      },
+    ],
   },
   not_connected: {
     patterns: [
@@ -235,6 +285,7 @@ export const CONNECTIONS: Subject = {
       'Look for “TLS handshake failed” in the node’s log. `GRPC_TRACE=all GRPC_VERBOSITY=DEBUG` makes a Node.js client print the reason, and `FABRIC_LOGGING_SPEC=grpc=debug` does the same for the `peer` command.',
       '请在节点日志中查找“TLS handshake failed”。`GRPC_TRACE=all GRPC_VERBOSITY=DEBUG` 可让 Node.js 客户端输出原因，`FABRIC_LOGGING_SPEC=grpc=debug` 则适用于 `peer` 命令。',
     ],
+    alternatives: [NODE_DOWN, ADDRESS_BLOCKED, HANDSHAKE_FAILED],
   },
   proxy_answered: {
     patterns: [

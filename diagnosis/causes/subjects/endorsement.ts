@@ -1,3 +1,10 @@
+import {
+  CHAINCODE_MISSING,
+  CHAINCODE_NAME_WRONG,
+  CHANNEL_NOT_JOINED,
+  PEERS_UNKNOWN,
+  PEER_DOWN,
+} from '../commonAlternatives.ts';
 import { REPLAY_TWICE } from '#trace/texts/replayAdvice.ts';
 import type { Subject } from '../entry.ts';
 
@@ -47,6 +54,22 @@ export const ENDORSEMENT: Subject = {
         words: ['discovery overlooks some combinations of endorsers', '服务发现会遗漏部分背书节点组合'],
       },
     ],
+    alternatives: [
+      PEERS_UNKNOWN,
+      PEER_DOWN,
+      CHAINCODE_MISSING,
+      {
+        cause: [
+          'The policy names an organisation or a role that no peer has.',
+          '策略指定了没有任何节点具备的组织或角色。',
+        ],
+        test: [
+          '`discover peers --channel CHANNEL` lists all peers with the chaincode, but their MSP IDs or roles differ from the policy’s.',
+          '`discover peers --channel CHANNEL` 列出了所有节点及该链码，但其 MSP ID 或角色与策略中的不同。',
+        ],
+        remedy: ['Approve and commit a definition with the corrected policy.', '请批准并提交带有正确策略的链码定义。'],
+      },
+    ],
   },
   endorsements_differ: {
     patterns: [
@@ -67,6 +90,38 @@ export const ENDORSEMENT: Subject = {
     remedy: [
       `Try again. If it always fails, remove clocks, random numbers and map iteration order from the chaincode’s results. The gateway peer logs the difference under \`gateway.responsechecker\`. ${REPLAY_TWICE.en}`,
       `请重试。若总是失败，请使链码的结果不依赖时钟、随机数和映射的顺序。网关节点会在 \`gateway.responsechecker\` 下记录差异。${REPLAY_TWICE.zh}`,
+    ],
+    alternatives: [
+      {
+        cause: ['One endorser had not committed the latest block yet.', '某个背书节点尚未提交最新的区块。'],
+        test: [
+          'The same call succeeds when you repeat it, or `peer channel getinfo` shows different heights.',
+          '重复同一调用即可成功，或 `peer channel getinfo` 显示的高度不同。',
+        ],
+        remedy: [
+          'Try again. If a peer stays behind, check its connection to the orderers.',
+          '请重试。若某个节点持续落后，请检查它与排序节点的连接。',
+        ],
+      },
+      {
+        cause: ['The chaincode is not deterministic.', '链码不具有确定性。'],
+        test: [
+          '`ftl replay CHAINCODE --twice --blocks LEDGER --path ./chaincode` names a function whose results differ. The gateway peer logs the difference under `gateway.responsechecker`.',
+          '`ftl replay CHAINCODE --twice --blocks LEDGER --path ./chaincode` 指出了结果不同的函数。网关节点在 `gateway.responsechecker` 下记录差异。',
+        ],
+        remedy: [
+          'Remove clocks, random numbers and map iteration order from the chaincode’s results.',
+          '请使链码的结果不依赖时钟、随机数和映射的遍历顺序。',
+        ],
+      },
+      {
+        cause: ['The peers run different code.', '各节点运行的代码不同。'],
+        test: [
+          'The packages that `peer lifecycle chaincode queryapproved` shows for the organisations, or the images of their chaincode services, were built from different sources.',
+          '`peer lifecycle chaincode queryapproved` 显示的各组织的链码包或其链码服务的镜像由不同的源代码构建。',
+        ],
+        remedy: ['Run the same code in all organisations.', '请在所有组织中运行相同的代码。'],
+      },
     ],
   },
   endorsement_failed: {
@@ -116,6 +171,7 @@ export const ENDORSEMENT: Subject = {
         words: ['discovery overlooks chaincodes of the old lifecycle', '服务发现会遗漏按旧生命周期安装的链码'],
       },
     ],
+    alternatives: [CHAINCODE_NAME_WRONG, CHAINCODE_MISSING, PEER_DOWN, PEERS_UNKNOWN],
   },
   descriptor_failed: {
     patterns: [/failed constructing descriptor for chaincode/, /failed to find any endorsers for chaincode/],
@@ -130,6 +186,7 @@ export const ENDORSEMENT: Subject = {
       'The matching line in the peer’s log ends with the reason. Check `peer lifecycle chaincode querycommitted` and `discover peers --channel CHANNEL`.',
       '节点日志中同一行的末尾给出了原因。请检查 `peer lifecycle chaincode querycommitted` 和 `discover peers --channel CHANNEL`。',
     ],
+    alternatives: [CHAINCODE_NAME_WRONG, CHAINCODE_MISSING, PEERS_UNKNOWN],
   },
   peer_lacks_channel: {
     patterns: [
@@ -149,6 +206,23 @@ export const ENDORSEMENT: Subject = {
     remedy: [
       'Check with `peer channel list`. Fetch the genesis block with `peer channel fetch 0`, and run `peer channel join`.',
       '请用 `peer channel list` 检查。用 `peer channel fetch 0` 获取创世区块，然后运行 `peer channel join`。',
+    ],
+    alternatives: [
+      CHANNEL_NOT_JOINED,
+      {
+        cause: [
+          'The peer had joined the channel, but lost its ledger or could not open it.',
+          '节点曾加入该通道，但丢失了账本或无法打开它。',
+        ],
+        test: [
+          '`ledgersData/chains/chains` under `peer.fileSystemPath` lacks the channel, or the peer logged “Failed to load ledger” at its start.',
+          '`peer.fileSystemPath` 下的 `ledgersData/chains/chains` 中没有该通道，或节点启动时记录了“Failed to load ledger”。',
+        ],
+        remedy: [
+          'Mount the peer’s volume, or remove the reason that the log gives, and restart the peer.',
+          '请挂载节点的卷，或排除日志给出的原因，然后重启节点。',
+        ],
+      },
     ],
   },
   no_orderer_known: {
@@ -184,6 +258,29 @@ export const ENDORSEMENT: Subject = {
     remedy: [
       'Connect to a peer of 2.4 or newer with `peer.gateway.enabled` and `peer.discovery.enabled`.',
       '请连接 2.4 或更高版本、且启用了 `peer.gateway.enabled` 和 `peer.discovery.enabled` 的节点。',
+    ],
+    alternatives: [
+      {
+        cause: ['The address belongs to an orderer.', '该地址属于排序节点。'],
+        test: ['`peer channel list` at that address fails too.', '对该地址执行 `peer channel list` 也失败。'],
+        remedy: ['Connect to a peer.', '请连接到节点。'],
+      },
+      {
+        cause: ['The peer is older than 2.4.', '节点版本低于 2.4。'],
+        test: [
+          '`peer version` on its machine shows an older release.',
+          '在其机器上执行 `peer version` 显示较旧的版本。',
+        ],
+        remedy: ['Upgrade the peer.', '请升级节点。'],
+      },
+      {
+        cause: ['The peer’s gateway is disabled.', '节点的网关未启用。'],
+        test: [
+          '`peer.gateway.enabled` or `peer.discovery.enabled` is false, or missing in an old `core.yaml`.',
+          '`peer.gateway.enabled` 或 `peer.discovery.enabled` 为 false，或在旧的 `core.yaml` 中缺失。',
+        ],
+        remedy: ['Enable both, and restart the peer.', '请启用两者并重启节点。'],
+      },
     ],
   },
   service_unknown: {

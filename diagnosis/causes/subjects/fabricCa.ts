@@ -14,6 +14,47 @@ export const FABRIC_CA: Subject = {
       'The CA’s log gives the reason. Enrol the registrar again at this CA, into a new wallet or client folder. To re-enrol with an expired certificate, set `ca.reenrollIgnoreCertExpiry` at the CA.',
       'CA 的日志给出了原因。请在此 CA 重新登记注册员，并使用新的钱包或客户端目录。要用已过期的证书重新登记，请在 CA 上设置 `ca.reenrollIgnoreCertExpiry`。',
     ],
+    alternatives: [
+      {
+        cause: [
+          'The name or the secret of an enrolment is wrong, or its enrolments are used up.',
+          '登记所用的名称或密码有误，或登记次数已用完。',
+        ],
+        test: [
+          'The failed request is an enrolment. `fabric-ca-client identity list --id NAME` shows whether the name is registered, and its limit.',
+          '失败的请求是登记。`fabric-ca-client identity list --id NAME` 可显示该名称是否已注册及其次数上限。',
+        ],
+        remedy: [
+          'Register the name, or run `fabric-ca-client identity modify` with a new `--secret` or a higher `--maxenrollments`.',
+          '请注册该名称，或运行带有新 `--secret` 或更高 `--maxenrollments` 的 `fabric-ca-client identity modify`。',
+        ],
+      },
+      {
+        cause: [
+          'This CA does not know the caller’s certificate, often because the CA was created again.',
+          '此 CA 不认识调用方的证书，通常是因为 CA 被重新创建。',
+        ],
+        test: [
+          '`openssl verify -CAfile ca-cert.pem CERT.pem` fails, or the CA’s log says that it did not find the certificate.',
+          '`openssl verify -CAfile ca-cert.pem CERT.pem` 失败，或 CA 的日志指出未找到该证书。',
+        ],
+        remedy: [
+          'Enrol the registrar again at this CA, into a new wallet or client folder.',
+          '请在此 CA 重新登记注册员，并使用新的钱包或客户端目录。',
+        ],
+      },
+      {
+        cause: ['The caller’s certificate has expired or is revoked.', '调用方的证书已过期或已被吊销。'],
+        test: [
+          '`openssl x509 -noout -enddate -in CERT` shows a past date, or the CA’s log says that it is revoked.',
+          '`openssl x509 -noout -enddate -in CERT` 显示的日期已过，或 CA 的日志指出它已被吊销。',
+        ],
+        remedy: [
+          'Enrol again with the secret. To re-enrol with an expired certificate, set `ca.reenrollIgnoreCertExpiry` at the CA.',
+          '请用密码重新登记。若要用过期的证书续登记，请在 CA 上设置 `ca.reenrollIgnoreCertExpiry`。',
+        ],
+      },
+    ],
   },
   ca_authorization_failed: {
     patterns: [/Code:? ?71\b.{0,20}?Authorization failure/],

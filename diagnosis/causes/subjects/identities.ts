@@ -1,3 +1,4 @@
+import { CHANNEL_NOT_JOINED, EXPIRED_OR_REVOKED, MSP_ID_WRONG, OTHER_CA, ROLE_MISSING } from '../commonAlternatives.ts';
 import type { Subject } from '../entry.ts';
 import { RENEWED_TOO_LATE } from './defects.ts';
 
@@ -119,6 +120,32 @@ export const IDENTITIES: Subject = {
       'The peer’s log gives the reason in the line “access denied”. If the network was created again, enrol the identity again and replace the application’s wallet.',
       '节点日志中的“access denied”一行给出了原因。若网络已被重新创建，请重新登记该身份并替换应用程序的钱包。',
     ],
+    alternatives: [
+      OTHER_CA,
+      EXPIRED_OR_REVOKED,
+      {
+        cause: ['The certificate has no role, although the MSP uses node OUs.', 'MSP 使用了节点 OU，但证书没有角色。'],
+        test: [
+          '`openssl x509 -noout -subject -in CERT` shows none of the `OU` values in the MSP’s `config.yaml`.',
+          '`openssl x509 -noout -subject -in CERT` 未显示 MSP 的 `config.yaml` 中的任何 `OU` 值。',
+        ],
+        remedy: [
+          'Register the identity with `--id.type client` or `admin`, and enrol it again.',
+          '请用 `--id.type client` 或 `admin` 注册该身份，并重新登记。',
+        ],
+      },
+      {
+        cause: ['The signature is invalid.', '签名无效。'],
+        test: [
+          'The peer’s line “access denied” says that the signature is not valid.',
+          '节点日志中的“access denied”一行指出签名无效。',
+        ],
+        remedy: [
+          'Sign with the key that belongs to the certificate. Explain the peer’s line for other reasons.',
+          '请使用证书对应的私钥签名。其他原因请通过解释节点的该行日志来查明。',
+        ],
+      },
+    ],
   },
   client_clock_wrong: {
     patterns: [/request unauthorized due to incorrect timestamp/, /is more than \S+ apart from current server time/],
@@ -174,6 +201,24 @@ export const IDENTITIES: Subject = {
       'Check with `openssl verify -CAfile cacerts/CA.pem CERT.pem`, and enrol the identity at the right CA. A test network with new certificates needs new volumes and wallets.',
       '请用 `openssl verify -CAfile cacerts/CA.pem CERT.pem` 检查，并在正确的 CA 登记该身份。使用新证书的测试网络需要新的卷和钱包。',
     ],
+    alternatives: [
+      MSP_ID_WRONG,
+      OTHER_CA,
+      {
+        cause: [
+          'The certificates were generated again, and the channel still has the old ones.',
+          '证书已重新生成，而通道中仍是旧证书。',
+        ],
+        test: [
+          'The file in `cacerts` differs from the MSP’s `root_certs` in the channel configuration.',
+          '`cacerts` 中的文件与通道配置中该 MSP 的 `root_certs` 不同。',
+        ],
+        remedy: [
+          'Restore the earlier certificates. A test network with new certificates needs a new genesis block, new volumes and new wallets.',
+          '请恢复先前的证书。使用新证书的测试网络需要新的创世区块、卷和钱包。',
+        ],
+      },
+    ],
   },
   creator_malformed: {
     patterns: [/creator org unknown, creator is malformed/],
@@ -195,6 +240,26 @@ export const IDENTITIES: Subject = {
     remedy: [
       'Check that MSP ID, certificate and peer belong together (`CORE_PEER_LOCALMSPID`, `CORE_PEER_MSPCONFIGPATH`, `CORE_PEER_ADDRESS`). The peer’s log gives the reason in the line “access denied”.',
       '请检查 MSP ID、证书和节点是否相互对应（`CORE_PEER_LOCALMSPID`、`CORE_PEER_MSPCONFIGPATH`、`CORE_PEER_ADDRESS`）。节点日志中的“access denied”一行给出了原因。',
+    ],
+    alternatives: [
+      MSP_ID_WRONG,
+      OTHER_CA,
+      { ...CHANNEL_NOT_JOINED, ruledOutBy: /channel \[\]/ },
+      {
+        ruledOutBy: /channel \[[^\]]/,
+        cause: [
+          'The call goes to a peer of another organisation. For a call without a channel, a peer accepts only its own organisation.',
+          '调用发往了其他组织的节点。对于不属于通道的调用，节点只接受本组织。',
+        ],
+        test: [
+          '`CORE_PEER_ADDRESS` names a peer whose `peer.localMspId` is not the caller’s MSP ID.',
+          '`CORE_PEER_ADDRESS` 所指节点的 `peer.localMspId` 不是调用方的 MSP ID。',
+        ],
+        remedy: [
+          'Use the administrator of the peer’s organisation, or call your own peer.',
+          '请使用该节点所属组织的管理员，或调用自己的节点。',
+        ],
+      },
     ],
   },
   identity_not_pem: {
@@ -286,6 +351,58 @@ export const IDENTITIES: Subject = {
       'Compare `openssl x509 -noout -pubkey -in CERT` with `openssl pkey -pubout -in KEY`. After several enrolments, `keystore` holds several keys.',
       '请比较 `openssl x509 -noout -pubkey -in CERT` 与 `openssl pkey -pubout -in KEY`。多次登记后，`keystore` 中会有多个私钥。',
     ],
+    alternatives: [
+      {
+        cause: ['The private key does not belong to the certificate.', '私钥与证书不匹配。'],
+        test: [
+          '`openssl x509 -noout -pubkey -in CERT` and `openssl pkey -pubout -in KEY` print different keys.',
+          '`openssl x509 -noout -pubkey -in CERT` 与 `openssl pkey -pubout -in KEY` 输出的公钥不同。',
+        ],
+        remedy: [
+          'Sign with the certificate’s key. After several enrolments, `keystore` holds several keys.',
+          '请使用证书对应的私钥签名。多次登记后，`keystore` 中会有多个私钥。',
+        ],
+      },
+      {
+        shownBy: /[Ii]nvalid S\. Must be smaller than half the order/,
+        title: ['The signature has a high S', '签名的 S 值过高'],
+        cause: [
+          'The signer produced an ECDSA signature whose S is above half the curve’s order. Fabric accepts only a low S.',
+          '签名方生成的 ECDSA 签名的 S 大于曲线阶的一半。Fabric 只接受低 S 值。',
+        ],
+        test: [
+          'About half of the signatures fail, and the node logs “Invalid S”.',
+          '约一半的签名失败，且节点日志中有“Invalid S”。',
+        ],
+        remedy: [
+          'Normalise each signature: if S is above half the order, replace it with the order minus S.',
+          '请规范化每个签名：若 S 大于阶的一半，则将其替换为阶减去 S。',
+        ],
+      },
+      {
+        shownBy: /[Ff]ailed unma(?:r)?shalling signature/,
+        cause: ['The signature is not encoded in DER.', '签名不是 DER 编码。'],
+        test: [
+          '`openssl asn1parse -inform DER -in SIGNATURE` fails. A raw P-256 signature has exactly 64 bytes.',
+          '`openssl asn1parse -inform DER -in SIGNATURE` 失败。原始的 P-256 签名恰好为 64 字节。',
+        ],
+        remedy: ['Encode R and S as a DER sequence of two integers.', '请将 R 和 S 编码为包含两个整数的 DER 序列。'],
+      },
+      {
+        cause: [
+          'The signer signed other bytes than it sent, or hashed them twice.',
+          '签名方所签的字节与所发送的不同，或对其做了两次哈希。',
+        ],
+        test: [
+          'The keys match, but `openssl dgst -sha256 -verify PUBLIC_KEY -signature SIGNATURE MESSAGE` fails.',
+          '密钥匹配，但 `openssl dgst -sha256 -verify PUBLIC_KEY -signature SIGNATURE MESSAGE` 失败。',
+        ],
+        remedy: [
+          'Sign the SHA-256 hash of exactly the bytes that are sent. Check whether the signing library hashes its input itself.',
+          '请对实际发送的字节的 SHA-256 哈希签名，并检查签名库是否会自行对输入做哈希。',
+        ],
+      },
+    ],
   },
   readers_policy_failed: {
     patterns: [
@@ -316,6 +433,20 @@ export const IDENTITIES: Subject = {
     remedy: [
       'The log of the node that refused the call gives the reason. If the caller is a peer, its organisation’s `Readers` policy must include the role `peer`.',
       '拒绝请求的节点的日志会说明具体原因。若调用者是节点，其组织的 `Readers` 策略必须包含 `peer` 角色。',
+    ],
+    alternatives: [
+      {
+        cause: ['The caller’s organisation is not in the channel.', '调用方的组织不在通道中。'],
+        test: [
+          'The result of `peer channel fetch config`, fetched by a member, lacks its MSP.',
+          '由成员执行 `peer channel fetch config` 得到的配置中没有其 MSP。',
+        ],
+        remedy: ['Add the organisation with a configuration update.', '请通过配置更新添加该组织。'],
+      },
+      MSP_ID_WRONG,
+      OTHER_CA,
+      EXPIRED_OR_REVOKED,
+      ROLE_MISSING,
     ],
   },
   acl_denied: {

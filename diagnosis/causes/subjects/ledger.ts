@@ -29,6 +29,27 @@ export const LEDGER: Subject = {
         ],
       },
     ],
+    alternatives: [
+      {
+        cause: ['The node is still running.', '节点仍在运行。'],
+        test: [
+          '`fuser` on the `LOCK` file in the ledger’s folder shows an earlier process of this node.',
+          '对账本目录中的 `LOCK` 文件执行 `fuser`，显示的是此节点先前的进程。',
+        ],
+        remedy: [
+          'Stop that process first. In Kubernetes, use the strategy `Recreate`.',
+          '请先停止该进程。在 Kubernetes 中，请使用 `Recreate` 策略。',
+        ],
+      },
+      {
+        cause: ['Two nodes share a folder.', '两个节点共用一个目录。'],
+        test: [
+          'Their `peer.fileSystemPath` or `FileLedger.Location` leads to the same folder or volume.',
+          '它们的 `peer.fileSystemPath` 或 `FileLedger.Location` 指向同一目录或卷。',
+        ],
+        remedy: ['Give each node its own folder.', '请为每个节点分配独立的目录。'],
+      },
+    ],
   },
   ledger_format_old: {
     patterns: [/peer node upgrade-dbs/, /unexpected format\. db info = /, /contains data in unexpected format/],
@@ -165,14 +186,39 @@ export const LEDGER: Subject = {
       'Check the ID and the channel, and compare the peer’s height with the others’ (`peer channel getinfo`).',
       '请检查 ID 和通道，并将该节点的高度与其他节点比较（`peer channel getinfo`）。',
     ],
+    alternatives: [
+      {
+        cause: [
+          'The ID, the number or the channel is wrong, or the transaction was never ordered.',
+          'ID、编号或通道有误，或该交易从未被排序。',
+        ],
+        test: ['No peer of the channel finds it.', '通道中没有任何节点能找到它。'],
+        remedy: [
+          'Check the ID and the channel. A query or a call whose endorsement failed is in no block.',
+          '请检查 ID 和通道。查询或背书失败的调用不在任何区块中。',
+        ],
+      },
+      {
+        cause: ['This peer is behind, or joined from a later snapshot.', '此节点落后了，或是从较晚的快照加入的。'],
+        test: [
+          'Another peer finds it. `peer channel getinfo` shows this peer’s height and snapshot.',
+          '其他节点能找到它。`peer channel getinfo` 可显示此节点的高度和快照。',
+        ],
+        remedy: [
+          'Ask a peer that has the block, or wait until this peer has caught up.',
+          '请询问拥有该区块的节点，或等待此节点追上。',
+        ],
+      },
+    ],
   },
   history_disabled: {
+    isOfChaincode: true,
     patterns: [/history database is not enabled/],
     example: 'GET_HISTORY_FOR_KEY failed: transaction ID: 5e0cf7bd: history database is not enabled',
     title: ['The history database is disabled', '历史数据库未启用'],
     cause: [
-      'The chaincode asked for the history of a key, which this peer does not keep.',
-      '链码请求了某个键的历史，而此节点不保存历史。',
+      'The chaincode asked for the history of a key, which this peer does not keep. This is a setting of the peer that ran the call, not an error in the chaincode.',
+      '链码请求了某个键的历史，而此节点不保存历史。这是执行该调用的节点的设置，而不是链码的错误。',
     ],
     remedy: [
       'Set `ledger.history.enableHistoryDatabase: true` and restart the peer.',

@@ -1,3 +1,4 @@
+import { CHAINCODE_NAME_WRONG } from '../commonAlternatives.ts';
 import type { Subject } from '../entry.ts';
 
 export const LIFECYCLE: Subject = {
@@ -61,6 +62,27 @@ export const LIFECYCLE: Subject = {
       'Compare `peer lifecycle chaincode queryinstalled` with `queryapproved`. Install the package, or approve the same sequence again with the right `--package-id`.',
       '请比较 `peer lifecycle chaincode queryinstalled` 与 `queryapproved`。安装该链码包，或使用正确的 `--package-id` 再次批准同一序号。',
     ],
+    alternatives: [
+      {
+        cause: ['The package is not installed on this peer.', '此节点上未安装该链码包。'],
+        test: [
+          '`peer lifecycle chaincode queryinstalled` lists no package of this chaincode.',
+          '`peer lifecycle chaincode queryinstalled` 未列出此链码的任何链码包。',
+        ],
+        remedy: ['Install the approved package on this peer.', '请在此节点上安装已批准的链码包。'],
+      },
+      {
+        cause: ['The approval has another package ID, or none.', '批准中的链码包 ID 不同或为空。'],
+        test: [
+          '`peer lifecycle chaincode queryapproved` shows a package ID that `queryinstalled` does not list.',
+          '`peer lifecycle chaincode queryapproved` 显示的链码包 ID 未被 `queryinstalled` 列出。',
+        ],
+        remedy: [
+          'Approve the same sequence again with the right `--package-id`.',
+          '请用正确的 `--package-id` 再次批准同一序号。',
+        ],
+      },
+    ],
   },
   chaincode_not_defined: {
     patterns: [
@@ -79,6 +101,31 @@ export const LIFECYCLE: Subject = {
     remedy: [
       '`peer lifecycle chaincode querycommitted -C CHANNEL` lists the names. Commit with `--waitForEvent`, because the commit can be invalid although the command succeeded.',
       '`peer lifecycle chaincode querycommitted -C CHANNEL` 会列出名称。提交时请使用 `--waitForEvent`，因为即使命令成功，提交交易也可能无效。',
+    ],
+    alternatives: [
+      CHAINCODE_NAME_WRONG,
+      {
+        cause: ['The definition is not committed.', '链码定义尚未提交。'],
+        test: [
+          'No peer lists it in `peer lifecycle chaincode querycommitted -C CHANNEL`.',
+          '没有任何节点在 `peer lifecycle chaincode querycommitted -C CHANNEL` 中列出它。',
+        ],
+        remedy: [
+          'Commit it with `--waitForEvent`, because the commit can be invalid although the command succeeded.',
+          '请带 `--waitForEvent` 提交，因为即使命令成功，提交也可能无效。',
+        ],
+      },
+      {
+        cause: ['This peer is behind.', '此节点落后了。'],
+        test: [
+          'Other peers list the definition, and `peer channel getinfo` shows a lower height on this peer.',
+          '其他节点列出了该定义，且 `peer channel getinfo` 显示此节点的高度较低。',
+        ],
+        remedy: [
+          'Wait until it has caught up. If its height does not grow, check its connection to the orderers.',
+          '请等待它追上。若其高度不增长，请检查它与排序节点的连接。',
+        ],
+      },
     ],
   },
   sequence_wrong: {

@@ -1,3 +1,4 @@
+import { HANDSHAKE_FAILED, NODE_DOWN } from '../commonAlternatives.ts';
 import type { Subject } from '../entry.ts';
 
 export const OLD_RELEASES: Subject = {
@@ -14,6 +15,24 @@ export const OLD_RELEASES: Subject = {
     remedy: [
       'Test the addresses from the peer’s container, and look for “TLS handshake failed” in the orderers’ logs. Correct the addresses in the channel configuration, or map them with `peer.deliveryclient.addressOverrides`.',
       '请在节点的容器中测试这些地址，并在排序节点日志中查找“TLS handshake failed”。可在通道配置中修正地址，或用 `peer.deliveryclient.addressOverrides` 映射。',
+    ],
+    alternatives: [
+      NODE_DOWN,
+      {
+        cause: [
+          'The orderers’ addresses in the channel configuration do not work from the peer.',
+          '通道配置中的排序节点地址从该节点无法访问。',
+        ],
+        test: [
+          'The orderers run, but `nc -vz HOST PORT` fails in the peer’s container.',
+          '排序节点在运行，但在节点的容器中 `nc -vz HOST PORT` 失败。',
+        ],
+        remedy: [
+          'Correct the addresses in the channel configuration, or map them with `peer.deliveryclient.addressOverrides`.',
+          '请更正通道配置中的地址，或用 `peer.deliveryclient.addressOverrides` 映射它们。',
+        ],
+      },
+      HANDSHAKE_FAILED,
     ],
   },
   legacy_package_missing: {

@@ -1,3 +1,4 @@
+import { EXPIRED_OR_REVOKED, MSP_ID_WRONG, OTHER_CA, ROLE_MISSING } from '../commonAlternatives.ts';
 import type { Subject } from '../entry.ts';
 
 export const ORDERING: Subject = {
@@ -31,6 +32,41 @@ export const ORDERING: Subject = {
     remedy: [
       'Try again after a few seconds. If the error persists, find the reason with `ftl incidents`, or look for “Failed to send StepRequest” in the logs of Go orderers. Also run `osnadmin channel list --channelID CHANNEL` on each orderer.',
       '请在数秒后重试。若问题持续，请在 Go 排序节点的日志中查找“Failed to send StepRequest”或运行 `ftl incidents` 以了解原因，并对每个排序节点运行 `osnadmin channel list --channelID CHANNEL`。',
+    ],
+    alternatives: [
+      {
+        cause: ['The orderers are electing a leader.', '排序节点正在选举领导者。'],
+        test: [
+          'The error ends within a few seconds after a channel was created or a leader failed.',
+          '该错误在创建通道或领导者失效后的几秒内消失。',
+        ],
+        remedy: ['Try again.', '请重试。'],
+      },
+      {
+        cause: [
+          'A majority of the consenters is down or has not joined the channel.',
+          '多数共识节点已停止或未加入通道。',
+        ],
+        test: [
+          '`osnadmin channel list --channelID CHANNEL` shows an active consenter on at most half of the orderers.',
+          '`osnadmin channel list --channelID CHANNEL` 在至多一半的排序节点上显示活动的共识节点。',
+        ],
+        remedy: [
+          'Start the missing orderers, and join them with `osnadmin channel join`.',
+          '请启动缺失的排序节点，并用 `osnadmin channel join` 将它们加入通道。',
+        ],
+      },
+      {
+        cause: ['The consenters cannot reach each other.', '共识节点之间无法互相连接。'],
+        test: [
+          'They run, but `ftl incidents` shows failed connections, or Go orderers log “Failed to send StepRequest”.',
+          '它们在运行，但 `ftl incidents` 显示连接失败，或 Go 排序节点记录了“Failed to send StepRequest”。',
+        ],
+        remedy: [
+          'Give each consenter the host, port and TLS certificates that the channel configuration lists, and open the ports between them.',
+          '请让每个共识节点使用通道配置所列的主机、端口和 TLS 证书，并开放它们之间的端口。',
+        ],
+      },
     ],
   },
   raft_quorum_inactive: {
@@ -340,6 +376,7 @@ export const ORDERING: Subject = {
       'The preceding lines in the node’s log give the reason, under the loggers `msp` and `policies`. Check `CORE_PEER_LOCALMSPID` and `CORE_PEER_MSPCONFIGPATH`, or the application’s identity.',
       '节点日志中此前的 `msp` 和 `policies` 日志行会说明具体原因。请检查 `CORE_PEER_LOCALMSPID` 和 `CORE_PEER_MSPCONFIGPATH`，或应用程序的身份。',
     ],
+    alternatives: [MSP_ID_WRONG, OTHER_CA, EXPIRED_OR_REVOKED, ROLE_MISSING],
   },
   block_number_unexpected: {
     patterns: [

@@ -111,6 +111,27 @@ export const PRIVATE_DATA: Subject = {
       'Send the call to a member’s peer. If this peer belongs to a member, check its gossip settings (anchor peers, `peer.gossip.externalEndpoint`) and the collection’s `maxPeerCount`.',
       '请将调用发送给成员的节点。若此节点就是成员，请检查其 gossip（锚节点、`peer.gossip.externalEndpoint`）和集合的 `maxPeerCount`。',
     ],
+    alternatives: [
+      {
+        cause: ['The peer’s organisation is not a member of the collection.', '节点所属组织不是该私有数据集合的成员。'],
+        test: [
+          'The collection’s policy in `peer lifecycle chaincode querycommitted --output json` lacks its MSP ID.',
+          '`peer lifecycle chaincode querycommitted --output json` 中该集合的策略没有其 MSP ID。',
+        ],
+        remedy: ['Send the call to a member’s peer.', '请将调用发送到成员的节点。'],
+      },
+      {
+        cause: ['The data has not reached this member’s peer.', '数据尚未到达该成员的节点。'],
+        test: [
+          'The policy has its MSP ID, and the same call succeeds on another member’s peer.',
+          '策略中有其 MSP ID，且同一调用在其他成员的节点上成功。',
+        ],
+        remedy: [
+          'Check the anchor peers, `peer.gossip.externalEndpoint` and the collection’s `maxPeerCount`. The peer then fetches the data by reconciliation.',
+          '请检查锚节点、`peer.gossip.externalEndpoint` 和集合的 `maxPeerCount`。之后节点会通过对账获取数据。',
+        ],
+      },
+    ],
   },
   private_data_not_accepted: {
     patterns: [

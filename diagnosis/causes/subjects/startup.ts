@@ -212,6 +212,31 @@ export const STARTUP: Subject = {
       '请用 `ss -ltnp` 或 `docker ps` 找到它并将其停止，或改用其他端口。同一台机器上的节点还需要不同的运维、管理和链码端口。',
     ],
   },
+  volume_over_file: {
+    patterns: [/cannot mount volume over existing file/, /taking runtime copy of volume: source \S+ is not directory/],
+    example:
+      'Error response from daemon: cannot mount volume over existing file, file exists /merged/etc/hyperledger/fabric',
+    title: ['A volume cannot be mounted over a file', '无法将卷挂载到文件上'],
+    cause: [
+      'The container did not start, because its image has a file at the path of a volume.',
+      '容器未能启动，因为其镜像在卷的路径上有一个文件。',
+    ],
+    remedy: [
+      'Use another release of the image, or correct the volume’s path. The end of the path in the message is the path in the container.',
+      '请使用该镜像的其他版本，或更正卷的路径。消息中路径的末尾即容器内的路径。',
+    ],
+    possibleDefects: [
+      {
+        affected: ['3.1.2'],
+        fixedIn: ['3.1.3'],
+        when: /\/etc\/hyperledger\/fabric(?![\w/])/,
+        words: [
+          '`/etc/hyperledger/fabric` is a file in the orderer’s image',
+          '排序节点镜像中的 `/etc/hyperledger/fabric` 是一个文件',
+        ],
+      },
+    ],
+  },
   address_not_local: {
     patterns: [/listen tcp \S+ bind: cannot assign requested address/, /listen tcp: lookup \S+ .*?no such host/],
     example: 'listen tcp 203.0.113.5:7051: bind: cannot assign requested address',

@@ -69,6 +69,44 @@ export const TLS: Subject = {
         words: ['the gateway ignores intermediate TLS CAs', '网关会忽略中间 TLS CA'],
       },
     ],
+    alternatives: [
+      {
+        cause: [
+          'This side has the wrong CA certificate, or one from before the certificates were generated again.',
+          '本端的 CA 证书有误，或是证书重新生成之前的。',
+        ],
+        test: [
+          '`openssl verify -CAfile ca.crt server.crt` fails, and the issuer is a root CA.',
+          '`openssl verify -CAfile ca.crt server.crt` 失败，且签发者是根 CA。',
+        ],
+        remedy: [
+          'Use the TLS CA certificate of the other side’s organisation: `--cafile` for an orderer, `--tlsRootCertFiles` or `CORE_PEER_TLS_ROOTCERT_FILE` for a peer. Nodes take it from `tls_root_certs` in the channel configuration.',
+          '请使用对方组织的 TLS CA 证书：排序节点用 `--cafile`，节点用 `--tlsRootCertFiles` 或 `CORE_PEER_TLS_ROOTCERT_FILE`。节点从通道配置的 `tls_root_certs` 获取它。',
+        ],
+      },
+      {
+        cause: ['An intermediate certificate is missing.', '缺少中间证书。'],
+        test: [
+          'The same command succeeds with `-untrusted intermediate.crt`.',
+          '加上 `-untrusted intermediate.crt` 后同一命令成功。',
+        ],
+        remedy: [
+          'Add it to the CA file, and to `tls_intermediate_certs` in the channel configuration.',
+          '请将它加入 CA 文件以及通道配置的 `tls_intermediate_certs`。',
+        ],
+      },
+      {
+        cause: [
+          'Two peers of different organisations have no channel in common yet.',
+          '不同组织的两个节点还没有共同的通道。',
+        ],
+        test: [
+          'The message is from gossip, and `peer channel list` on one of them lacks the channel.',
+          '消息来自 gossip，且其中一个节点的 `peer channel list` 中没有该通道。',
+        ],
+        remedy: ['Join both to the channel.', '请将两者都加入通道。'],
+      },
+    ],
   },
   tls_certificate_rejected: {
     patterns: [/remote error: tls: (?:bad certificate|unknown certificate(?: authority)?)/, /alert bad certificate/],

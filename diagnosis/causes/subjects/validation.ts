@@ -66,6 +66,46 @@ export const VALIDATION: Subject = {
       'Send it again with endorsements of all needed organisations. With the `peer` command, give `--peerAddresses` and `--tlsRootCertFiles` for each organisation, including in `lifecycle chaincode commit`. The committing peers log the policy and the endorsers under `vscc`.',
       '请取得所有必需组织的背书后再次发送。使用 `peer` 命令时，请为每个组织给出 `--peerAddresses` 和 `--tlsRootCertFiles`，`lifecycle chaincode commit` 也是如此。提交节点会在 `vscc` 下记录策略和背书者。',
     ],
+    alternatives: [
+      {
+        cause: ['Too few organisations endorsed.', '背书的组织过少。'],
+        test: [
+          'The committing peers log fewer endorsers under `vscc` than the policy needs.',
+          '提交节点在 `vscc` 下记录的背书节点少于策略所需。',
+        ],
+        remedy: [
+          'Send it again with endorsements of all needed organisations. With the `peer` command, give `--peerAddresses` and `--tlsRootCertFiles` for each organisation, including in `lifecycle chaincode commit`.',
+          '请带上所有所需组织的背书重新发送。使用 `peer` 命令时（包括 `lifecycle chaincode commit`），请为每个组织给出 `--peerAddresses` 和 `--tlsRootCertFiles`。',
+        ],
+      },
+      {
+        cause: ['A key or a collection has its own policy.', '某个键或私有数据集合有自己的策略。'],
+        test: [
+          'The peer’s log has “validation of key” or “validation of endorsement policy for collection”.',
+          '节点日志中有“validation of key”或“validation of endorsement policy for collection”。',
+        ],
+        remedy: [
+          'Name the organisations of that policy as the call’s endorsing organisations.',
+          '请将该策略中的组织指定为调用的背书组织。',
+        ],
+      },
+      {
+        cause: ['The policy changed between the endorsement and the commit.', '策略在背书与提交之间发生了变化。'],
+        test: ['A block shortly before the transaction changed the policy.', '该交易之前不久的某个区块更改了策略。'],
+        remedy: ['Send it again as a new transaction.', '请作为新交易重新发送。'],
+      },
+      {
+        cause: ['An endorser’s certificate lacks the role `peer`.', '某个背书节点的证书缺少 `peer` 角色。'],
+        test: [
+          '`openssl x509 -noout -subject -in CERT` does not show the `OU` for peers, or the MSP in the channel has no node OUs.',
+          '`openssl x509 -noout -subject -in CERT` 未显示节点的 `OU`，或通道中的 MSP 没有节点 OU。',
+        ],
+        remedy: [
+          'Enrol the peer with the type `peer`, and enable `NodeOUs` for its MSP in the channel configuration.',
+          '请以 `peer` 类型登记该节点，并在通道配置中为其 MSP 启用 `NodeOUs`。',
+        ],
+      },
+    ],
   },
   duplicate_transaction: {
     patterns: [

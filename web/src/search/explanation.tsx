@@ -16,16 +16,20 @@ interface Props {
 }
 
 /** Cause and remedy of a pasted error, and the transactions that it names. */
-export function ErrorExplanation({ text, explanation: { causes, unexplained, nearest, txIds, traces } }: Props) {
+export function ErrorExplanation({ text, explanation }: Props) {
+  const { unexplained, context, nearest, txIds, traces } = explanation;
+  const causes = explanation.causes.filter(({ isContext }) => !isContext);
+  const unknown = causes.length === 0 ? 'unknownError' : 'unknownPart';
   const words = searchTexts.useText();
   const [txId] = txIds;
   return (
     <section className="panel pad explanation" aria-label={words('explanation')}>
       {(causes.length === 0 || unexplained !== null) && (
         <div>
-          <h2>{words(causes.length === 0 ? 'unknownError' : 'unknownLastError')}</h2>
+          <h2>{words(context === null ? unknown : 'unknownInnerError')}</h2>
           {unexplained !== null && <blockquote>{userText(unexplained)}</blockquote>}
-          <p>{words('unknownErrorHint')}</p>
+          {context !== null && <p>{withCode(serverText(context.text, context.translations).text)}</p>}
+          <p>{words(context === null ? 'unknownErrorHint' : 'unknownInnerErrorHint')}</p>
         </div>
       )}
       {causes.map((cause) => (
@@ -66,6 +70,7 @@ function CauseView({ of: cause, isOnlySimilar = false }: CauseProps) {
   const chinese = cause.translations['zh-CN'];
   const inLanguage = (field: 'title' | 'cause' | 'remedy' | 'releases') =>
     serverText(cause[field] ?? '', { 'zh-CN': chinese[field] ?? undefined }).text;
+  const alternatives = isOnlySimilar ? [] : cause.alternatives;
   return (
     <div data-cause={isOnlySimilar ? undefined : cause.id}>
       {isOnlySimilar ? (
@@ -76,7 +81,7 @@ function CauseView({ of: cause, isOnlySimilar = false }: CauseProps) {
       {cause.line !== null && <blockquote>{userText(cause.line)}</blockquote>}
       <dl>
         {(['cause', 'remedy', 'releases'] as const)
-          .filter((field) => cause[field] !== null)
+          .filter((field) => cause[field] !== null && (field !== 'remedy' || alternatives.length === 0))
           .map((field) => (
             <div key={field}>
               <dt>{words(field)}</dt>
@@ -84,6 +89,16 @@ function CauseView({ of: cause, isOnlySimilar = false }: CauseProps) {
             </div>
           ))}
       </dl>
+      {alternatives.map((one, n) => (
+        <dl key={one.cause} className="alternative">
+          {(['cause', 'test', 'remedy'] as const).map((field) => (
+            <div key={field}>
+              <dt>{words(field === 'cause' ? (n === 0 ? 'firstAlternative' : 'nextAlternative') : field)}</dt>
+              <dd>{withCode(serverText(one[field], { 'zh-CN': chinese.alternatives[n]?.[field] }).text)}</dd>
+            </div>
+          ))}
+        </dl>
+      ))}
     </div>
   );
 }

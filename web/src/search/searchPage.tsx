@@ -71,7 +71,8 @@ export function SearchPage() {
   const queries = useQueryClient();
   const asked = useQuery(explanationQuery(text));
   const canBeSearch = parsed.problems.length === 0 && (parsed.filter.text?.length ?? 0) <= MAX_SEARCH_TEXT;
-  const explanation = asked.data !== undefined && (asked.data.causes.length > 0 || !canBeSearch) ? asked.data : null;
+  const isRecognised = asked.data !== undefined && (asked.data.causes.length > 0 || asked.data.context !== null);
+  const explanation = isRecognised || !canBeSearch ? (asked.data ?? null) : null;
   const isSearch = explanation === null && !asked.isLoading;
   // Do not search with an invalid filter. Ignoring it would list transactions that the user did not ask for.
   const isValid = isSearch && parsed.problems.length === 0;
@@ -142,8 +143,9 @@ export function SearchPage() {
     // If the request fails, the text is still searched for.
     const answer = question.enabled && txId !== undefined ? await queries.fetchQuery(question).catch(() => null) : null;
     const hasCause = answer !== null && answer.causes.length > 0;
-    // A full ID may also be the hash of a block, so open the trace only if such a transaction exists.
-    if (!hasCause && txId !== undefined && others.length === 0 && (blockHash === null || (await isTransaction(txId)))) {
+    // A full ID may also be the hash of a block or the ID of a container, so open the trace only if the text or the store says otherwise.
+    const isNamed = blockHash === null && (answer === null || answer.txIds.some((id) => id === txId));
+    if (!hasCause && txId !== undefined && others.length === 0 && (isNamed || (await isTransaction(txId)))) {
       void navigate(tracePath(undefined, txId));
     } else {
       put({ q: short === null ? fitForAddress(typed.trim()) || null : shortIdText(short) });

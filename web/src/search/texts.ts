@@ -66,7 +66,15 @@ export const searchTexts = definePageTexts('search', {
   releases: ['Releases', '适用版本'],
   namedTransactions: ['Transactions in the text', '文本中的交易'],
   unknownError: ['FTL does not know this error', 'FTL 不认识此错误'],
-  unknownLastError: ['FTL does not know the last error of this log', 'FTL 不认识此日志的最后一个错误'],
+  unknownPart: ['FTL does not know this part of the text', 'FTL 不认识文本的这一部分'],
+  unknownInnerError: ['FTL does not know the innermost error', 'FTL 不认识最内层的错误'],
+  unknownInnerErrorHint: [
+    'Search for these words in the logs and the source of the programs named above.',
+    '请在上述程序的日志和源代码中搜索这些文字。',
+  ],
+  firstAlternative: ['Either', '可能是'],
+  nextAlternative: ['Or', '或者'],
+  test: ['Test', '判断方法'],
   unknownErrorHint: [
     'If this is part of a longer message, paste the whole text, including the details of a gateway error.',
     '若它是更长错误的一部分，请粘贴完整文本，包括网关错误的详情。',

@@ -1,0 +1,42 @@
+import { POSSIBLE_TX_ID } from '#trace/possibleTxId.ts';
+import { plainMessage } from './plainMessage.ts';
+
+export const MAX_IDS = 10;
+/** Does not match the hash of a package (`basic_1.0:e27b…`) or an image, a PKI-ID or another digest. */
+const FULL_ID = new RegExp(
+  `(?<!(?<!tx_?id|transaction ?id)[:-]|pki[_-]?id: |expected |but got |digest |hash(?:=\\[|:? ))${POSSIBLE_TX_ID}`,
+  'gi',
+);
+/** Peers log the first 8 characters. */
+const SHORT_ID = /(?<=\btx_?id[:= ]{1,3})[\da-f]{8}\b|(?<=\[)[\da-f]{8}(?=\])/gi;
+/** The start of an ID after a word for a transaction, or in the `[channel][ID]` of a peer's log. */
+const NAMED_ID =
+  /(?<=(?:(?<![a-z])(?:txn?|transactions?)(?:[ _.-]?id| with (?:tx ?)?id)?|交易 ?(?:id)?)[ :=：[(<]{1,4}|\[(?:[a-z][\w.-]{0,250})?\] ?\[)[\da-f]{8}/g;
+
+/** The hex digits in a text that can be transaction IDs, whole or shortened. Containers, image layers and keys have such IDs too. */
+export function possibleTransactionIds(text: string): string[] {
+  const plain = plainMessage(text).toLowerCase();
+  const whole = plain.match(FULL_ID) ?? [];
+  const short = (plain.match(SHORT_ID) ?? []).filter((start) => !whole.some((id) => id.startsWith(start)));
+  const isNamed = namedIn(text);
+  // The IDs of containers in a long log must not push out the transactions.
+  return [...new Set([...whole, ...short])]
+    .toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)))
+    .slice(0, MAX_IDS);
+}
+
+/**
+ * The IDs in a text that are transactions, because the words before them or the store say so.
+ * @param stored the transactions that the store found for `possibleTransactionIds`
+ */
+export function transactionIdsIn(text: string, stored: readonly { readonly txId: string }[]): string[] {
+  const isNamed = namedIn(text);
+  return possibleTransactionIds(text).filter(
+    (id) => isNamed(id) || stored.some(({ txId }) => txId.startsWith(id) || id.startsWith(txId)),
+  );
+}
+
+function namedIn(text: string): (id: string) => boolean {
+  const starts = new Set(plainMessage(text).toLowerCase().match(NAMED_ID));
+  return (id) => starts.has(id.slice(0, 8));
+}
