@@ -349,12 +349,12 @@ export const ENDORSEMENT: Subject = {
     example: 'endorsement failure during query. response: status:500 message:"the asset asset7 does not exist"',
     title: ['The peer answered with an error', '节点返回了错误'],
     cause: [
-      'The peer answered with status 500. FTL does not recognise the rest of the message, so it probably comes from the chaincode.',
-      '节点返回了状态 500。FTL 不认识其后的文本，因此它很可能来自链码自身。',
+      'The peer answered with status 500. The status does not say whether the peer, the chaincode or one of its libraries failed.',
+      '节点返回了状态 500。该状态没有说明失败的是节点、链码还是链码所用的库。',
     ],
     remedy: [
-      'Look for that text in the chaincode’s source, and check the function’s arguments.',
-      '请在链码源代码中查找该文本，并检查函数的参数。',
+      'The caller received the error’s text. Look for it in the peer’s log, and in the source of the chaincode and its libraries.',
+      '调用方收到了错误文本。请在节点日志以及链码及其所用库的源代码中查找它。',
     ],
   },
   transaction_running: {
