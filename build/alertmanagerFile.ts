@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { INCIDENT_KINDS } from '#diagnosis/incidents/kinds.ts';
+import { INCIDENT_KINDS } from '#diagnosis/basics/kinds.ts';
 import { SAME_FAULT } from '#server/monitoring/alerts/sameFault.ts';
 import { ALERTS } from '#test/kit/monitoring/ruleFiles.ts';
 

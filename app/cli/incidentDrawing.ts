@@ -6,7 +6,7 @@ import type { IncidentJson, IncidentSummaryJson } from '#server/incidents/descri
 import type { StatusJson } from '#server/incidents/describeVerdict.ts';
 import { formatMillis } from '#base/duration.ts';
 import { nameOf, quote } from '#trace/findings/wording.ts';
-import { EFFECTS } from '#diagnosis/incidents/incident.ts';
+import { EFFECTS } from '#diagnosis/basics/incident.ts';
 import type { Moment, VerdictState } from '#diagnosis/verdict/verdict.ts';
 import { terminalTexts } from '#base/terminalText.ts';
 import { useColor } from './useColor.ts';

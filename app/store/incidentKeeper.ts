@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import type { Incident } from '#diagnosis/incidents/incident.ts';
+import type { Incident } from '#diagnosis/basics/incident.ts';
 import { incidentReaderOf } from '#diagnosis/incidents/reading/incidentReader.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { dropLinesBefore, pinIncidents } from '#store/lines/expiry.ts';

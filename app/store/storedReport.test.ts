@@ -1,7 +1,7 @@
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { IncidentReport } from '#diagnosis/basics/incident.ts';
 import { readIncidents, shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { incidentReaderOf } from '#diagnosis/incidents/reading/incidentReader.ts';
 import { TraceExplainer } from '#diagnosis/traces/traceExplainer.ts';

@@ -4,7 +4,7 @@ import type { Options } from '#app/config/options.ts';
 import { FTL_VERSION } from '#app/version.ts';
 import { compareText } from '#base/compareText.ts';
 import { tryOr } from '#base/tryOr.ts';
-import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { IncidentReport } from '#diagnosis/basics/incident.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { incidentTableOf } from '#diagnosis/incidents/stored/incidentTable.ts';
 import { storedListsOf, tiedIncidents } from '#diagnosis/incidents/stored/storedIncident.ts';

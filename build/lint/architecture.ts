@@ -79,6 +79,27 @@ export const INNER_RULES: readonly { readonly folder: string; readonly never: Re
   { folder: 'web/src/shared/', never: /^web\/src\/(?!shared\/)[^/]+\//, why: '`web/src/shared/` imports no page.' },
 ];
 
+/** The folders of the diagnosis, from facts to sentences. Each imports only earlier ones. */
+export const DIAGNOSIS_LAYERS: readonly string[] = [
+  'basics',
+  'causes',
+  'signals',
+  'ledgers',
+  'configuration',
+  'advice',
+  'harm',
+  'reach',
+  'outages',
+  'hypotheses',
+  'clues',
+  'checks',
+  'proofs',
+  'incidents',
+  'traces',
+  'verdict',
+  'report',
+];
+
 /** The features of the server. Each imports only earlier ones, so there are no cycles. */
 export const SERVER_FEATURES: readonly string[] = [
   'http',

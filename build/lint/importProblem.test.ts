@@ -4,7 +4,7 @@ import { importProblem } from './importProblem.ts';
 
 test.for([
   ['trace/trace.ts', '#store/errors.ts', 'trace/ may not import store/errors.ts'],
-  ['trace/trace.ts', '#diagnosis/incidents/kinds.ts', 'trace/ may not import diagnosis/incidents/kinds.ts'],
+  ['trace/trace.ts', '#diagnosis/basics/kinds.ts', 'trace/ may not import diagnosis/basics/kinds.ts'],
   ['trace/record/record.ts', '../trace.ts', 'trace/record/ may not import trace/trace.ts'],
   ['node/peer/peer.ts', '#trace/trace.ts', 'node/ may not import trace/trace.ts'],
   ['fabric/msp/mspFolder.ts', '#node/peer/peer.ts', 'fabric/ may not import node/peer/peer.ts'],
@@ -15,6 +15,7 @@ test.for([
   ['store/sqlite/append.ts', '../../trace/record/record.ts', 'Import it as #trace/record/record.ts'],
   ['diagnosis/checks/latency/slowPeer.ts', './slowLink.ts', 'may import a check'],
   ['diagnosis/incidents/weigh.ts', '../checks/nodes/clocks.ts', 'may import a check'],
+  ['diagnosis/harm/place.ts', '../hypotheses/hypothesis.ts', 'only layers before it'],
   ['store/core/pages.ts', '../sqlite/database.ts', 'imports no back end'],
   ['server/journal/journal.ts', '../incidents/routes.ts', 'only features before it'],
   ['server/traces/routes.ts', '../unlisted/routes.ts', 'only features before it'],

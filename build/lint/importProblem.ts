@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
-import { INNER_RULES, PARTS, reaches, SERVER_FEATURES } from './architecture.ts';
+import { DIAGNOSIS_LAYERS, INNER_RULES, PARTS, reaches, SERVER_FEATURES } from './architecture.ts';
 
 /** Tests, and the suites that every implementation of an interface passes, may import anything. */
 const TESTS = /\.(test|compliance)\.tsx?$|\/conformance(\/|\.ts$)/;
@@ -8,7 +8,6 @@ const TESTS = /\.(test|compliance)\.tsx?$|\/conformance(\/|\.ts$)/;
 const partOf = (path: string): string => Object.keys(PARTS).find((name) => path.startsWith(name)) ?? '';
 const topFolderOf = (path: string): string => path.slice(0, path.indexOf('/'));
 export const isProductFile = (path: string): boolean => partOf(path) in PARTS && !TESTS.test(path);
-const featureOf = (path: string) => /^server\/([^/]+)\//.exec(path)?.[1];
 const pageOf = (path: string) => /^web\/src\/(?!shared\/)([^/]+)\//.exec(path)?.[1];
 
 /**
@@ -30,7 +29,7 @@ export function importProblem(file: string, specifier: string, isType: boolean):
     return `${name} may not import ${hasTypes ? 'more than types of ' : ''}${target} (CONTRIBUTING.md, "Architecture").`;
   }
   if (topFolderOf(target) === topFolderOf(file)) {
-    return checkProblem(file, target) ?? featureProblem(file, target) ?? pageProblem(file, target);
+    return checkProblem(file, target) ?? orderProblem(file, target) ?? pageProblem(file, target);
   }
   // The page has its own build, without these aliases.
   return specifier.startsWith('#') || name === 'web/' ? null : `Import it as #${target}.`;
@@ -49,15 +48,24 @@ const checkProblem = (file: string, target: string): string | null =>
     ? `Only ${CHECK_LIST} may import a check. Move what checks share into a file of its own.`
     : null;
 
-function featureProblem(file: string, target: string): string | null {
-  const [own, other] = [featureOf(file), featureOf(target)];
-  if (own === undefined || other === undefined || own === other) {
+/** The parts whose folders form a sequence. */
+const ORDERS: Readonly<Record<string, { readonly folders: readonly string[]; readonly rule: string }>> = {
+  server: { folders: SERVER_FEATURES, rule: 'features before it in SERVER_FEATURES' },
+  diagnosis: { folders: DIAGNOSIS_LAYERS, rule: 'layers before it in DIAGNOSIS_LAYERS' },
+};
+
+const folderOf = (path: string) => /^[^/]+\/([^/]+)\//.exec(path)?.[1];
+
+function orderProblem(file: string, target: string): string | null {
+  const part = topFolderOf(file);
+  const [order, own, other] = [ORDERS[part], folderOf(file), folderOf(target)];
+  if (order === undefined || own === undefined || other === undefined || own === other) {
     return null;
   }
-  const rank = SERVER_FEATURES.indexOf(other);
-  return rank >= 0 && rank < SERVER_FEATURES.indexOf(own)
+  const rank = order.folders.indexOf(other);
+  return rank >= 0 && rank < order.folders.indexOf(own)
     ? null
-    : `server/${own}/ may import only features before it in SERVER_FEATURES (build/lint/architecture.ts).`;
+    : `${part}/${own}/ may import only ${order.rule} (build/lint/architecture.ts).`;
 }
 
 function pageProblem(file: string, target: string): string | null {

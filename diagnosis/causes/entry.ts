@@ -1,4 +1,4 @@
-import type { IncidentKind } from '../incidents/kinds.ts';
+import type { IncidentKind } from '../basics/kinds.ts';
 import type { Template } from '#trace/texts/templates.ts';
 import type { AffectedReleases } from './releases.ts';
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { excerptOf } from '#base/excerpt.ts';
-import { INCIDENT_KIND_NAMES } from '../incidents/kinds.ts';
+import { INCIDENT_KIND_NAMES } from '../basics/kinds.ts';
 import type { TraceReader } from '#trace/reader.ts';
 import { render } from '#trace/texts/render.ts';
 import { paragraph } from '#trace/texts/templates.ts';

@@ -13,7 +13,7 @@ import { COUCHDB } from './subjects/couchDb.ts';
 import { ENDORSEMENT } from './subjects/endorsement.ts';
 import { LIFECYCLE } from './subjects/lifecycle.ts';
 import { PRIVATE_DATA } from './subjects/privateData.ts';
-import type { IncidentKind } from '../incidents/kinds.ts';
+import type { IncidentKind } from '../basics/kinds.ts';
 
 /** A cause that the message neither proves nor rules out. */
 export interface PossibleCause {

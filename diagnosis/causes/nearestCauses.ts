@@ -1,7 +1,7 @@
 import { CAUSE_ENTRIES } from './catalogue.ts';
 import { type Cause, causeInGeneral } from './findCause.ts';
 import { plainMessage } from './plainMessage.ts';
-import { tally } from '../harm/statistics.ts';
+import { tally } from '../basics/statistics.ts';
 
 const MAX_NEAREST = 3;
 const MIN_SHARED_WORDS = 2;

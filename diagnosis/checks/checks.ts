@@ -1,4 +1,4 @@
-import type { Check } from './check.ts';
+import type { Check } from '../hypotheses/check.ts';
 import { containerExit, tearDown } from './containers/exits.ts';
 import { containerPause } from './containers/pauses.ts';
 import { cpuThrottling, nearLimit } from './containers/pressures.ts';

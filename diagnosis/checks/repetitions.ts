@@ -1,6 +1,6 @@
 import { median } from '#base/quantile.ts';
 import { MINUTE, type Moment, runsOf } from '../signals/time.ts';
-import { NOTICE_MS } from './durations.ts';
+import { NOTICE_MS } from '../signals/durations.ts';
 
 export interface Repetition<T> {
   readonly events: readonly T[];

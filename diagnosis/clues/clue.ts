@@ -1,5 +1,5 @@
-import type { Signals } from '../checks/check.ts';
-import type { Clue, Incident, Place } from '../incidents/incident.ts';
+import type { Signals } from '../hypotheses/check.ts';
+import type { Clue, Incident, Place } from '../basics/incident.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 import type { Period } from '../signals/time.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { render } from '#trace/texts/render.ts';
-import type { Signals } from '../checks/check.ts';
+import type { Signals } from '../hypotheses/check.ts';
 import { readMessage } from '../signals/readMessage.ts';
 import type { Report } from '../signals/reports.ts';
 import type { Scene } from './clue.ts';

@@ -1,15 +1,16 @@
 import { EXITS } from '#trace/record/nodeEvents.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { type Cause, causeOf, hasForeignText, isHearsay } from '../causes/findCause.ts';
-import { APART_MS, NOTICE_MS, STALL_MS, BRIEF_MS } from '../checks/durations.ts';
-import { nodeList, seenIn, uniqueIds, explained } from '../checks/hypothesis.ts';
-import { shareOf } from '../harm/statistics.ts';
+import { APART_MS, NOTICE_MS, STALL_MS, BRIEF_MS } from '../signals/durations.ts';
+import { nodeList, seenIn, explained } from '../signals/seen.ts';
+import { uniqueIds } from '../basics/distinct.ts';
+import { shareOf } from '../basics/statistics.ts';
 import { type LoggedLine, loggedLines, totalOf } from '../signals/loggedLines.ts';
 import { type Report, isUntraced } from '../signals/reports.ts';
 import { between, durationValue, endOf, MINUTE, SECOND, lastUntil } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { Answer, Question, Scene } from './clue.ts';
-import type { Signals } from '../checks/check.ts';
+import type { Signals } from '../hypotheses/check.ts';
 import { MIN_STREAK } from '../harm/findHarms.ts';
 import { onlyFailing } from '../harm/place.ts';
 

@@ -1,4 +1,4 @@
-import { whoReachesWhom, whomProbesReach } from '../reach/linkClues.ts';
+import { whoReachesWhom, whomProbesReach } from './linkClues.ts';
 import type { Question } from './clue.ts';
 import { deviatingMetrics } from './metrics/deviatingMetrics.ts';
 import { whatChanged } from './whatChanged.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { answerOf } from '#test/kit/trace/exampleHypothesis.ts';
-import { CLUE_TYPES } from '../incidents/incident.ts';
+import { CLUE_TYPES } from '../basics/incident.ts';
 import { rankClues } from './rankClues.ts';
 
 test('lets the best answer to another question pass a second answer, and drops weak answers', () => {

@@ -1,5 +1,5 @@
 import { paragraph } from '#trace/texts/templates.ts';
-import { EFFECT_MS, effectsOn, remedyFor, CHANGE_TEXTS as TEXTS } from '../signals/changeEffects.ts';
+import { EFFECT_MS, effectsOn, remedyFor, CHANGE_TEXTS as TEXTS } from './changeEffects.ts';
 import { hasFailed } from '../signals/readTransaction.ts';
 import { CHANGE_REACH_MS, isJoin } from '../signals/changes.ts';
 import { timeValue } from '../signals/time.ts';

@@ -1,7 +1,7 @@
 import { memoised } from '#base/memoised.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { between, lastUntil, SECOND } from '../signals/time.ts';
-import { HABIT_MS } from './traffic.ts';
+import { HABIT_MS } from '../signals/traffic.ts';
 
 /** Fabric's default. */
 const DEFAULT_MS = 2 * SECOND;

@@ -4,8 +4,8 @@ import { type Sketch, stubTimeline } from '#test/kit/trace/stubTimeline.ts';
 import { readMetrics, withMetrics } from '#trace/checkpoints/metricHistory.ts';
 import { ChunkBuilder, STEP_MS } from '#trace/metrics/metricChunk.ts';
 import { english } from '#trace/texts/render.ts';
-import type { Hypothesis } from '../checks/hypothesis.ts';
-import { untracedHarms } from './untracedCalls.ts';
+import type { Hypothesis } from '../hypotheses/hypothesis.ts';
+import { untracedHarms } from '../hypotheses/ofHarm/untracedCalls.ts';
 
 /** 120 scrapes, each with the calls since the previous scrape. */
 interface Case extends Sketch {

@@ -4,8 +4,8 @@ import { nodeOfTarget } from '#trace/metrics/metricLabels.ts';
 import { between, MINUTE, overlaps, type Period, runsBy, SECOND } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { MIN_STREAK } from './findHarms.ts';
-import { exceedsChance, steadyShare } from './normal.ts';
-import { sum } from './statistics.ts';
+import { exceedsChance, steadyShare } from '../signals/normal.ts';
+import { sum } from '../basics/statistics.ts';
 
 export const BASELINE_MS = 10 * MINUTE;
 /** This is longer than Prometheus' default interval between two scrapes. */

@@ -1,5 +1,5 @@
 import { causeOf } from '../causes/findCause.ts';
-import type { ErrorGroup } from '../incidents/incident.ts';
+import type { ErrorGroup } from '../basics/incident.ts';
 import { errorKey, innermostError } from '../signals/innermostError.ts';
 import type { ReadTransaction, TransactionError } from '../signals/readTransaction.ts';
 import { isoOf } from '../signals/time.ts';

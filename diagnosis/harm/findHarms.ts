@@ -1,5 +1,5 @@
 import { isChaincodeText } from '../causes/findCause.ts';
-import { consentersOf } from '../ordering/consenters.ts';
+import { consentersOf } from '../signals/consenters.ts';
 import { isInvalidRequest, type ReadTransaction, readTransactions } from '../signals/readTransaction.ts';
 import { isUntraced } from '../signals/reports.ts';
 import { between, byTime, groupedBy, groupsOf, MINUTE, runsOf, SECOND } from '../signals/time.ts';
@@ -9,10 +9,10 @@ import { batchTimeoutsAt } from './batchTimeouts.ts';
 import { splitByReason } from './errorGroups.ts';
 import type { Harm, Located } from './harm.ts';
 import { LATE_MS, locatedAt, locateDelays, locateFailure } from './locate.ts';
-import { durationOf, exceedsChance, FELT_MS, isRare, outcomeOf, SLOW, steadyShare } from './normal.ts';
+import { durationOf, exceedsChance, FELT_MS, isRare, outcomeOf, SLOW, steadyShare } from '../signals/normal.ts';
 import { awaitedEndorsers, MIN_COMPARED, missingFunction, placeOf, spanOf, splitByPlace } from './place.ts';
-import { commonValues, median } from './statistics.ts';
-import { type Call, SLOT_MS } from './traffic.ts';
+import { commonValues, median } from '../basics/statistics.ts';
+import { type Call, SLOT_MS } from '../signals/traffic.ts';
 
 /** The minimum log-likelihood ratio of a fault against a healthy network, given the observed calls. */
 export const MIN_EVIDENCE = 9;

@@ -18,10 +18,10 @@ import { Scenario } from '#test/kit/trace/scenario.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 import { withChecks } from '#test/truth/incidents/withChecks.ts';
 import { render } from '#trace/texts/render.ts';
-import type { Check } from '../checks/check.ts';
-import type { Hypothesis } from '../checks/hypothesis.ts';
+import type { Check } from '../hypotheses/check.ts';
+import type { Hypothesis } from '../hypotheses/hypothesis.ts';
 import { slowLink } from '../checks/latency/slowLink.ts';
-import type { Incident } from '../incidents/incident.ts';
+import type { Incident } from '../basics/incident.ts';
 
 const found = async (scenario: FaultScenario) => (await incidentsOf(recordsOf(scenario))).incidents;
 const wordsOf = ({ title, cause, remedy }: Incident) => `${render(title).en}: ${render(cause).en} ${render(remedy).en}`;

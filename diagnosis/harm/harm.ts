@@ -1,9 +1,9 @@
-import type { Place } from '../incidents/incident.ts';
+import type { Place } from '../basics/incident.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 import type { Report } from '../signals/reports.ts';
 import type { Period } from '../signals/time.ts';
 import type { StateKey } from '../signals/troubledTransaction.ts';
-import type { Normal } from './normal.ts';
+import type { Normal } from '../signals/normal.ts';
 
 /** Where one transaction failed or lost most of its time. */
 export interface Located {

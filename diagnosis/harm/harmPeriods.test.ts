@@ -3,7 +3,7 @@ import { callOf, summaryOf, times } from '#test/kit/trace/exampleHarm.ts';
 import { failedCall, reportOf, type Sketch, stubTimeline } from '#test/kit/trace/stubTimeline.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 import { findHarms, harmOf } from './findHarms.ts';
-import { Traffic } from './traffic.ts';
+import { Traffic } from '../signals/traffic.ts';
 
 const START = 100_000;
 const call = (after: number, ms: number, fields: object = {}) =>

@@ -1,13 +1,13 @@
 import { memoised } from '#base/memoised.ts';
 import { mspIdOf, starterOf } from '#trace/organizationOf.ts';
-import { consentersOf } from '../ordering/consenters.ts';
+import { consentersOf } from '../signals/consenters.ts';
 import type { OrderedBlock } from '../signals/channelBlocks.ts';
 import { failingNodes, type ReadTransaction } from '../signals/readTransaction.ts';
 import { SECOND } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { Located } from './harm.ts';
-import { durationOf, type Normal } from './normal.ts';
-import { NEARLY_ALL, sum } from './statistics.ts';
+import { durationOf, type Normal } from '../signals/normal.ts';
+import { NEARLY_ALL, sum } from '../basics/statistics.ts';
 
 /** A step that normally takes milliseconds counts as late if it takes at least this long. */
 export const LATE_MS = SECOND / 2;

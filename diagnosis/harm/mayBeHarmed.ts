@@ -1,7 +1,7 @@
 import type { Trace, TraceSummary } from '#trace/trace.ts';
 import { SECOND } from '../signals/time.ts';
 import { isTroubled } from '../signals/troubledTransaction.ts';
-import { FELT_MS } from './normal.ts';
+import { FELT_MS } from '../signals/normal.ts';
 
 /** A faster call is slow only in sparse traffic. The margin excludes calls that only waited for the default batch timeout. */
 export const MAYBE_SLOW_US = 1.25 * FELT_MS * 1000;

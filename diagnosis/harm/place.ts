@@ -1,14 +1,14 @@
 import { mspIdOf, starterOf } from '#trace/organizationOf.ts';
 import type { TraceSummary } from '#trace/trace.ts';
-import type { Place } from '../incidents/incident.ts';
+import type { Place } from '../basics/incident.ts';
 import { isInvalidRequest } from '../signals/readTransaction.ts';
 import { groupsOf, overlaps, MINUTE } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { Harm, Located } from './harm.ts';
 import { blockOf, LATE_MS } from './locate.ts';
-import { exceedsChance, functionsIn, type Normal, outcomeOf } from './normal.ts';
-import { commonValues, NEARLY_ALL, shareOf, sum } from './statistics.ts';
-import { type Call, SLOT_MS } from './traffic.ts';
+import { exceedsChance, functionsIn, type Normal, outcomeOf } from '../signals/normal.ts';
+import { commonValues, NEARLY_ALL, shareOf, sum } from '../basics/statistics.ts';
+import { type Call, SLOT_MS } from '../signals/traffic.ts';
 import type { Report } from '../signals/reports.ts';
 
 /** A comparison needs this many transactions, because fewer may have something in common by chance. */

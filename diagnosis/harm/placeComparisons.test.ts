@@ -3,7 +3,7 @@ import { callOf, summaryOf, times } from '#test/kit/trace/exampleHarm.ts';
 import { logLine, stubTimeline } from '#test/kit/trace/stubTimeline.ts';
 import type { Located } from './harm.ts';
 import { awaitedEndorsers, onlyFailing, placeAt, placeOf, spanOf, splitByPlace } from './place.ts';
-import type { Call } from './traffic.ts';
+import type { Call } from '../signals/traffic.ts';
 
 const [A, A2, B, B2] = ['A/p', 'A/q', 'B/p', 'B/q'];
 const life = { [A]: [0], [A2]: [0], o1: [0] };

@@ -1,5 +1,5 @@
 import type { Lag } from '#trace/lagSchema.ts';
-import { EFFECTS, type Incident } from './incident.ts';
+import { EFFECTS, type Incident } from '../basics/incident.ts';
 
 /** A fault of FTL's sources, not of the network. */
 export const isBlindSpot = ({ kind }: Incident): boolean => kind === 'blind_spot';

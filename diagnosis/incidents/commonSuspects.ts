@@ -1,10 +1,11 @@
-import { NOTICE_MS } from '../checks/durations.ts';
-import { spanning, type Hypothesis, uniqueIds } from '../checks/hypothesis.ts';
+import { NOTICE_MS } from '../signals/durations.ts';
+import { spanning, type Hypothesis } from '../hypotheses/hypothesis.ts';
+import { uniqueIds } from '../basics/distinct.ts';
 import type { Answer } from '../clues/clue.ts';
 import { hasCause, haveSameSuspect } from './sameFault.ts';
 import { byTime, groupsOf, isWithin } from '../signals/time.ts';
 import type { Examined } from './statement.ts';
-import { isOfNode } from '../outages/nodeIncidents.ts';
+import { isOfNode } from '../hypotheses/ofNodes/nodeIncidents.ts';
 import { quotesIn } from '#trace/texts/mapValues.ts';
 import { english } from '#trace/texts/render.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';

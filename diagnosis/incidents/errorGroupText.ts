@@ -1,6 +1,6 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import type { ErrorGroup } from './incident.ts';
+import type { ErrorGroup } from '../basics/incident.ts';
 
 const TEXTS = defineTexts('incident.errorGroup', {
   failed: [

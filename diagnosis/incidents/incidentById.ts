@@ -1,5 +1,5 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import type { Incident, IncidentReport } from './incident.ts';
+import type { Incident, IncidentReport } from '../basics/incident.ts';
 
 const TEXTS = defineTexts('incident.withdrawn', {
   title: ['Withdrawn: {title}', '已撤回：{title}'],

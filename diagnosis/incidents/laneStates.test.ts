@@ -3,7 +3,7 @@ import { stub, times } from '#test/kit/trace/exampleHarm.ts';
 import { hypothesisOf } from '#test/kit/trace/exampleHypothesis.ts';
 import { reportOf, type Sketch, stubTimeline, viewOf } from '#test/kit/trace/stubTimeline.ts';
 import { isoOf } from '../signals/time.ts';
-import type { Incident } from './incident.ts';
+import type { Incident } from '../basics/incident.ts';
 import { joinLanes, lanesOf } from './lanes.ts';
 
 const lanes = (sketch: Sketch, fields: object = {}) =>

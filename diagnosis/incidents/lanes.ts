@@ -1,12 +1,12 @@
 import { memoised } from '#base/memoised.ts';
 import { BEFORE_START_MS } from '#trace/topology/consensusLeaders.ts';
-import type { Hypothesis } from '../checks/hypothesis.ts';
+import type { Hypothesis } from '../hypotheses/hypothesis.ts';
 import { between, byTime, endOf, isoOf, lastUntil, type Moment, type Period, runsOf, SECOND } from '../signals/time.ts';
 import type { NodeHistory, Timeline } from '../signals/timeline.ts';
-import { type Incident, type Lane, LANE_MARGIN_MS } from './incident.ts';
-import { nodeIncident } from '../outages/nodeIncidents.ts';
+import { type Incident, type Lane, LANE_MARGIN_MS } from '../basics/incident.ts';
+import { nodeIncident } from '../hypotheses/ofNodes/nodeIncidents.ts';
 import type { Outage } from '../outages/outages.ts';
-import { consentersOf } from '../ordering/consenters.ts';
+import { consentersOf } from '../signals/consenters.ts';
 import { isCrash } from '../signals/reports.ts';
 
 type Lanes = Pick<Incident, 'lanes' | 'blockTimes'>;

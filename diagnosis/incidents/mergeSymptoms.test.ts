@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { callOf, harmWith, timelineOf, times } from '#test/kit/trace/exampleHarm.ts';
 import { hypothesisOf as fault, textOf } from '#test/kit/trace/exampleHypothesis.ts';
 import { P01, P02 } from '#test/kit/trace/exampleNetwork.ts';
-import type { Hypothesis } from '../checks/hypothesis.ts';
+import type { Hypothesis } from '../hypotheses/hypothesis.ts';
 import { mergeSymptoms } from './mergeSymptoms.ts';
 
 const merged = (...all: Hypothesis[]) => mergeSymptoms(timelineOf(), all);

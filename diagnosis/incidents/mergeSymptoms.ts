@@ -1,16 +1,16 @@
-import { APART_MS, NOTICE_MS } from '../checks/durations.ts';
-import { absorb, type Hypothesis, isUndisputed, spanning } from '../checks/hypothesis.ts';
-import { hasExactPeriod } from '../model/elements.ts';
-import { explains, isSymptom } from '../model/explains.ts';
+import { APART_MS, NOTICE_MS } from '../signals/durations.ts';
+import { absorb, type Hypothesis, isUndisputed, spanning } from '../hypotheses/hypothesis.ts';
+import { hasExactPeriod } from '../hypotheses/elements.ts';
+import { explains, isSymptom } from '../hypotheses/explains.ts';
 import { isSameFault } from './sameFault.ts';
-import { isLeaderless, withFailingSubmissions, withLeaderlessTime } from '../ordering/leaderlessTime.ts';
+import { isLeaderless, withFailingSubmissions, withLeaderlessTime } from '../hypotheses/ofOrdering/leaderlessTime.ts';
 import { endOf, overlaps } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import { withHarm } from '../harm/describeHarm.ts';
+import { withHarm } from '../hypotheses/ofHarm/describeHarm.ts';
 import { wasStoppedAlone } from '../outages/tearDowns.ts';
-import { withCommonFailures, withCommonLags, withRelapses, isStarved } from '../outages/commonFaults.ts';
-import { isOfNode } from '../outages/nodeIncidents.ts';
-import { withLostQuorums } from '../ordering/quorum.ts';
+import { withCommonFailures, withCommonLags, withRelapses, isStarved } from '../hypotheses/ofNodes/commonFaults.ts';
+import { isOfNode } from '../hypotheses/ofNodes/nodeIncidents.ts';
+import { withLostQuorums } from '../hypotheses/ofOrdering/quorum.ts';
 
 /** Merges consequences into their causes, so that one hypothesis remains for each cause. */
 export function withoutConsequences(timeline: Timeline, offered: readonly Hypothesis[]): Hypothesis[] {

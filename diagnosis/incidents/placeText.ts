@@ -1,6 +1,6 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
-import type { Place } from './incident.ts';
+import type { Place } from '../basics/incident.ts';
 
 const TEXTS = defineTexts('incident.where', {
   endorse: ['endorsement', '背书'],

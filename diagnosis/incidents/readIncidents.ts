@@ -1,5 +1,5 @@
 import type { LimitedReader } from '#trace/reader.ts';
-import type { IncidentReport } from './incident.ts';
+import type { IncidentReport } from '../basics/incident.ts';
 import type * as Reading from './reading/incidentReader.ts';
 import type { WholeIncidentSource } from './stored/incidentStore.ts';
 

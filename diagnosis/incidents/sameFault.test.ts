@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { harmWith } from '#test/kit/trace/exampleHarm.ts';
 import { answerOf, hypothesisOf, textOf } from '#test/kit/trace/exampleHypothesis.ts';
 import { P01, P02 } from '#test/kit/trace/exampleNetwork.ts';
-import { explained } from '../checks/hypothesis.ts';
+import { explained } from '../signals/seen.ts';
 import { haveSameSuspect, isSameFault } from './sameFault.ts';
 import type { Examined } from './statement.ts';
 

@@ -1,15 +1,15 @@
-import { NOTICE_MS, STALL_MS } from '../checks/durations.ts';
-import { type Hypothesis, isUndisputed } from '../checks/hypothesis.ts';
+import { NOTICE_MS, STALL_MS } from '../signals/durations.ts';
+import { type Hypothesis, isUndisputed } from '../hypotheses/hypothesis.ts';
 import { leadOf, provedChange } from '../clues/rankClues.ts';
-import { elementOf } from '../model/elements.ts';
-import { isRefutedBy, isSymptom } from '../model/explains.ts';
+import { elementOf } from '../hypotheses/elements.ts';
+import { isRefutedBy, isSymptom } from '../hypotheses/explains.ts';
 import { endOf, overlaps } from '../signals/time.ts';
 import { type Examined, statementOf } from './statement.ts';
-import { isOfNode } from '../outages/nodeIncidents.ts';
-import { shareOf } from '../harm/statistics.ts';
-import { partsOf } from './briefCause.ts';
+import { isOfNode } from '../hypotheses/ofNodes/nodeIncidents.ts';
+import { shareOf } from '../basics/statistics.ts';
+import { partsOf } from '../hypotheses/briefCause.ts';
 import { quotesIn } from '#trace/texts/mapValues.ts';
-import { isOfContainer } from './containerEvidence.ts';
+import { isOfContainer } from '../hypotheses/containerEvidence.ts';
 
 const callsOf = ({ harm }: Hypothesis): number => harm?.transactions.length ?? 0;
 

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { answerOf, hypothesisOf as fault, textOf } from '#test/kit/trace/exampleHypothesis.ts';
 import { P01, P02 } from '#test/kit/trace/exampleNetwork.ts';
 import { english } from '#trace/texts/render.ts';
-import type { Hypothesis } from '../checks/hypothesis.ts';
+import type { Hypothesis } from '../hypotheses/hypothesis.ts';
 import type { Answer } from '../clues/clue.ts';
-import { HARM } from '../harm/texts.ts';
-import type { CauseProof } from '../proofs/proofKinds.ts';
+import { HARM } from '../hypotheses/ofHarm/texts.ts';
+import type { CauseProof } from '../basics/proofKinds.ts';
 import { statementOf } from './statement.ts';
 
 const [BEHIND, DOWN] = [fault('peer_behind', [P01]), fault('node_down')];

@@ -1,13 +1,13 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { type Hypothesis, namesCause } from '../checks/hypothesis.ts';
+import { type Hypothesis, namesCause } from '../hypotheses/hypothesis.ts';
 import type { Answer } from '../clues/clue.ts';
 import { leadOf, provedChange } from '../clues/rankClues.ts';
-import { HARM } from '../harm/texts.ts';
-import { isSymptom } from '../model/explains.ts';
-import type { CauseProof } from '../proofs/proofKinds.ts';
-import { partsOf, stressing } from './briefCause.ts';
-import type { Incident } from './incident.ts';
+import { HARM } from '../hypotheses/ofHarm/texts.ts';
+import { isSymptom } from '../hypotheses/explains.ts';
+import type { CauseProof } from '../basics/proofKinds.ts';
+import { partsOf, stressing } from '../hypotheses/briefCause.ts';
+import type { Incident } from '../basics/incident.ts';
 import type { Ties } from './tieTransactions.ts';
 
 const TEXTS = defineTexts('incident.suspicion', {

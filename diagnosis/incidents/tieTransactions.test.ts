@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { callOf, summaryOf } from '#test/kit/trace/exampleHarm.ts';
 import { hypothesisOf } from '#test/kit/trace/exampleHypothesis.ts';
-import type { Fit } from '../checks/hypothesis.ts';
+import type { Fit } from '../hypotheses/hypothesis.ts';
 import { tieTransactions } from './tieTransactions.ts';
 
 const fitting = (fit: Fit, fields: object = {}) => hypothesisOf('node_down', [], { fit: () => fit, ...fields });

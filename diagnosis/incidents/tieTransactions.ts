@@ -1,9 +1,9 @@
-import { FITS, type Hypothesis, isUndisputed, namesCause } from '../checks/hypothesis.ts';
+import { FITS, type Hypothesis, isUndisputed, namesCause } from '../hypotheses/hypothesis.ts';
 import { causeOf } from '../causes/findCause.ts';
 import { endOf, MINUTE } from '../signals/time.ts';
-import { type AffectedTransaction, EFFECTS, type RelatedTransaction } from './incident.ts';
+import { type AffectedTransaction, EFFECTS, type RelatedTransaction } from '../basics/incident.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
-import { reachOf } from '../model/elements.ts';
+import { reachOf } from '../hypotheses/elements.ts';
 
 export interface Ties {
   readonly related: RelatedTransaction[];

@@ -4,7 +4,7 @@ import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { between, isoOf, MINUTE, overlaps, runsBy, runsOf, SECOND } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { TroubledTransaction } from '../signals/troubledTransaction.ts';
-import type { Incident, Observation } from './incident.ts';
+import type { Incident, Observation } from '../basics/incident.ts';
 import { countEffects, periodOf, type TiedIncident } from './stored/storedIncident.ts';
 
 const TEXTS = defineTexts('incident.gateway', {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { callOf, harmWith, stub, summaryOf, times } from '#test/kit/trace/exampleHarm.ts';
 import { stubTimeline, textNames } from '#test/kit/trace/stubTimeline.ts';
 import type { Harm } from '../harm/harm.ts';
-import { Traffic } from '../harm/traffic.ts';
+import { Traffic } from '../signals/traffic.ts';
 import { weigh } from './weigh.ts';
 
 const CALLS = times(4, (n) => callOf(100_000 + n, summaryOf(4999 + n)));

@@ -1,23 +1,23 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import type { Signals } from '../checks/check.ts';
-import { absorb, type Hypothesis, isUndisputed } from '../checks/hypothesis.ts';
-import { absencesOf } from '../harm/absences.ts';
+import type { Signals } from '../hypotheses/check.ts';
+import { absorb, type Hypothesis, isUndisputed } from '../hypotheses/hypothesis.ts';
+import { absencesOf } from '../hypotheses/ofHarm/absences.ts';
 import { DELAYED_US } from '../signals/troubledTransaction.ts';
-import { unexplained, withHarm } from '../harm/describeHarm.ts';
+import { unexplained, withHarm } from '../hypotheses/ofHarm/describeHarm.ts';
 import { harmOf } from '../harm/findHarms.ts';
 import type { Harm } from '../harm/harm.ts';
-import { shareOf } from '../harm/statistics.ts';
-import { SLOT_MS } from '../harm/traffic.ts';
-import { unexplainedOutages } from '../harm/unexplainedOutages.ts';
-import { idleGateways, untracedHarms } from '../harm/untracedCalls.ts';
+import { shareOf } from '../basics/statistics.ts';
+import { SLOT_MS } from '../signals/traffic.ts';
+import { unexplainedOutages } from '../hypotheses/ofHarm/unexplainedOutages.ts';
+import { idleGateways, untracedHarms } from '../hypotheses/ofHarm/untracedCalls.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 import { endOf, overlaps } from '../signals/time.ts';
 import { mergeSymptoms, withoutConsequences } from './mergeSymptoms.ts';
-import { needsOf } from '../model/dependencies.ts';
-import { elementOfHarm, reachOf } from '../model/elements.ts';
-import { beganWith, dependenceOn, explains, isRefutedBy } from '../model/explains.ts';
+import { needsOf } from '../hypotheses/dependencies.ts';
+import { elementOfHarm, reachOf } from '../hypotheses/elements.ts';
+import { beganWith, dependenceOn, explains, isRefutedBy } from '../hypotheses/explains.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import { type ContainerHypothesis, isOfContainer, withContainer } from './containerEvidence.ts';
+import { type ContainerHypothesis, isOfContainer, withContainer } from '../hypotheses/containerEvidence.ts';
 
 const TEXTS = defineTexts('incident.weigh', {
   rival: ['The evidence fits another explanation equally well: {title}.', '证据同样符合：{title}。'],

@@ -5,7 +5,7 @@ import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 import { render } from '#trace/texts/render.ts';
 import { reportOf, type Sketch, stubTimeline, viewOf } from '#test/kit/trace/stubTimeline.ts';
 import { stoppedUntil } from './channelStops.ts';
-import { REPORT_HOLDS_MS } from '../checks/durations.ts';
+import { REPORT_HOLDS_MS } from '../signals/durations.ts';
 
 const MISMATCH = 'the chain stopped: block 4 of the Raft log does not match the ledger, whose height is 2';
 const OWN = { point: 'node.event', source: 'record', stage: 'began' } as const;

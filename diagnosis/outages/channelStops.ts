@@ -1,8 +1,8 @@
 import type { Report } from '../signals/reports.ts';
 import { firstAfter } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import { consentersOf } from '../ordering/consenters.ts';
-import { BRIEF_MS, REPORT_HOLDS_MS } from '../checks/durations.ts';
+import { consentersOf } from '../signals/consenters.ts';
+import { BRIEF_MS, REPORT_HOLDS_MS } from '../signals/durations.ts';
 
 /** The reports that a channel has failed while the node's process keeps running. Go nodes also log this event for other reasons. */
 export const channelStopsOf = (own: readonly Report[]): Report[] =>

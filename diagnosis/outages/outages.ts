@@ -2,12 +2,12 @@ import { isOfLostProcess } from '../signals/failures.ts';
 import { between, endOf, firstAfter, isWithin, lastUntil, type Period, SECOND } from '../signals/time.ts';
 import type { NodeHistory, Timeline } from '../signals/timeline.ts';
 import { wasStoppedAlone } from './tearDowns.ts';
-import { consentersOf } from '../ordering/consenters.ts';
+import { consentersOf } from '../signals/consenters.ts';
 import { cutsOf, isLogged, starvingCut } from '../reach/cuts.ts';
-import { type Lag, workOutsideLog } from './lags.ts';
+import { type Lag, workOutsideLog } from '../signals/lags.ts';
 import { decidingSymptoms, type Recovery, recoveryOf } from './recovery.ts';
 import { byOrigin, type Complaint, isOfLag, type Symptom, symptomsOf } from './symptoms.ts';
-import { APART_MS, BACKOFF_MS, NOTICE_MS, REPORT_HOLDS_MS, STARTUP_MS, STOPPING_MS } from '../checks/durations.ts';
+import { APART_MS, BACKOFF_MS, NOTICE_MS, REPORT_HOLDS_MS, STARTUP_MS, STOPPING_MS } from '../signals/durations.ts';
 import { isNewFault } from '../reach/matrix.ts';
 import { isCrash } from '../signals/reports.ts';
 

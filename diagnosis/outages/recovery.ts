@@ -6,7 +6,7 @@ import type { NodeHistory, Timeline, Work } from '../signals/timeline.ts';
 import { starvingCut } from '../reach/cuts.ts';
 import { channelStopsOf, isRetirement, stoppedUntil } from './channelStops.ts';
 import { byOrigin, isOnlyProbed, probeFailuresIn, type Symptom } from './symptoms.ts';
-import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, STALL_MS, STOPPING_MS } from '../checks/durations.ts';
+import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, STALL_MS, STOPPING_MS } from '../signals/durations.ts';
 import type { Report } from '../signals/reports.ts';
 
 /** The proof that a node works again. */

@@ -1,4 +1,4 @@
-import { APART_MS, NOTICE_MS } from '../checks/durations.ts';
+import { APART_MS, NOTICE_MS } from '../signals/durations.ts';
 import type { Harm } from '../harm/harm.ts';
 import { isWithin } from '../signals/time.ts';
 import type { Outage } from './outages.ts';

@@ -2,7 +2,7 @@ import { memoised } from '#base/memoised.ts';
 import { readTransactions } from '../signals/readTransaction.ts';
 import { byTime } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import { uniqueIds } from '../checks/hypothesis.ts';
+import { uniqueIds } from '../basics/distinct.ts';
 
 /** The submissions that a gateway gave up, with the orderers that did not respond. Sorted by first error. */
 export const unansweredSubmissions = memoised(({ evidence, names }: Timeline) => {

@@ -3,7 +3,7 @@ import { runsNode } from '#trace/record/containerEvent.ts';
 import { containersOf } from '../signals/containers.ts';
 import { between, byTime, endOf, firstAfter, isWithin, lastUntil, runsOf } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import { APART_MS, STOPPING_MS } from '../checks/durations.ts';
+import { APART_MS, STOPPING_MS } from '../signals/durations.ts';
 
 /** The periods from a stop of all nodes' containers to the first start. Containers that include no orderer are only a part of a network. */
 export const tearDownsOf = memoised((timeline: Timeline) => {

@@ -2,8 +2,9 @@ import { expect, test } from 'vitest';
 import { hypothesisOf } from '#test/kit/trace/exampleHypothesis.ts';
 import { stub } from '#test/kit/trace/exampleHarm.ts';
 import { containerOf, logLine, reportOf, type Sketch, stubTimeline } from '#test/kit/trace/stubTimeline.ts';
-import { type Hypothesis, seenAt } from '../checks/hypothesis.ts';
-import type { IncidentKind } from '../incidents/kinds.ts';
+import type { Hypothesis } from '../hypotheses/hypothesis.ts';
+import { seenAt } from '../signals/seen.ts';
+import type { IncidentKind } from '../basics/kinds.ts';
 import { proofOf } from './proofOf.ts';
 
 /** The kind of proof for a hypothesis about `A/p` that cites the record of the time 1000. */

@@ -1,7 +1,7 @@
-import type { Signals } from '../checks/check.ts';
-import { type Hypothesis, isUndisputed } from '../checks/hypothesis.ts';
-import type { IncidentKind } from '../incidents/kinds.ts';
-import type { CauseProof } from './proofKinds.ts';
+import type { Signals } from '../hypotheses/check.ts';
+import { type Hypothesis, isUndisputed } from '../hypotheses/hypothesis.ts';
+import type { IncidentKind } from '../basics/kinds.ts';
+import type { CauseProof } from '../basics/proofKinds.ts';
 import {
   bothEnds,
   byItsCheck,

@@ -1,12 +1,12 @@
 import { memoised } from '#base/memoised.ts';
 import { EXITS, type NodeEventKind } from '#trace/record/nodeEvents.ts';
 import { causeOf, isHearsay } from '../causes/findCause.ts';
-import type { Signals } from '../checks/check.ts';
-import { APART_MS, IN_FLIGHT_MS } from '../checks/durations.ts';
-import type { Hypothesis } from '../checks/hypothesis.ts';
-import type { IncidentKind } from '../incidents/kinds.ts';
-import { consentersOf } from '../ordering/consenters.ts';
-import { isOfNode } from '../outages/nodeIncidents.ts';
+import type { Signals } from '../hypotheses/check.ts';
+import { APART_MS, IN_FLIGHT_MS } from '../signals/durations.ts';
+import type { Hypothesis } from '../hypotheses/hypothesis.ts';
+import type { IncidentKind } from '../basics/kinds.ts';
+import { consentersOf } from '../signals/consenters.ts';
+import { isOfNode } from '../hypotheses/ofNodes/nodeIncidents.ts';
 import { newAddressesOf } from '../reach/newAddresses.ts';
 import { changesOf } from '../signals/changes.ts';
 import { reportOfCall } from '../signals/loggedLines.ts';
@@ -14,7 +14,7 @@ import { probeFailuresOf } from '../signals/probeFailures.ts';
 import type { Report } from '../signals/reports.ts';
 import { between, byTime, endOf } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import type { CauseProof, ProofKind } from './proofKinds.ts';
+import type { CauseProof, ProofKind } from '../basics/proofKinds.ts';
 
 /** Looks for one kind of proof of a hypothesis. */
 export type Prover = (signals: Signals, hypothesis: Hypothesis) => CauseProof | null;

@@ -1,8 +1,16 @@
 import { memoised } from '#base/memoised.ts';
-import { APART_MS, BACKOFF_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, SETTLING_MS, STALL_MS } from '../checks/durations.ts';
-import { uniqueIds } from '../checks/hypothesis.ts';
-import { consentersOf } from '../ordering/consenters.ts';
-import { lagsOf } from '../outages/lags.ts';
+import {
+  APART_MS,
+  BACKOFF_MS,
+  BRIEF_MS,
+  IN_FLIGHT_MS,
+  NOTICE_MS,
+  SETTLING_MS,
+  STALL_MS,
+} from '../signals/durations.ts';
+import { uniqueIds } from '../basics/distinct.ts';
+import { consentersOf } from '../signals/consenters.ts';
+import { lagsOf } from '../signals/lags.ts';
 import { causeOf } from '../causes/findCause.ts';
 import { between, byTime, endOf, firstAfter, isWithin, MINUTE, type Moment, SECOND } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';

@@ -1,6 +1,7 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { nodeList, uniqueIds } from '../checks/hypothesis.ts';
+import { nodeList } from '../signals/seen.ts';
+import { uniqueIds } from '../basics/distinct.ts';
 import type { Report } from '../signals/reports.ts';
 import { timeValue } from '../signals/time.ts';
 import { byStart, type Link } from './matrix.ts';

@@ -1,6 +1,6 @@
 import { isWithin, overlaps, type Period, between } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import { NOTICE_MS, BRIEF_MS } from '../checks/durations.ts';
+import { NOTICE_MS, BRIEF_MS } from '../signals/durations.ts';
 import { failedLinksOf } from './matrix.ts';
 
 /** Whether a failed link or a configuration update can explain why a node waited for an orderer in vain. Nobody is then accused. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { reportOf, type Sketch, stubTimeline, viewOf } from '#test/kit/trace/stubTimeline.ts';
 import type { Report } from '../signals/reports.ts';
 import { failedLinksOf } from './matrix.ts';
-import { REPORT_HOLDS_MS as HOLDS } from '../checks/durations.ts';
+import { REPORT_HOLDS_MS as HOLDS } from '../signals/durations.ts';
 
 const failed = (at: number, fields: object = {}, ...says: string[]) =>
   reportOf(at, 'o1', 'orderer_unreachable', { other: 'o2', failure: 'silent', ...fields }, ...says);

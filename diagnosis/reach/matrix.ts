@@ -1,7 +1,7 @@
 import { memoised } from '#base/memoised.ts';
 import { hasForeignText } from '../causes/findCause.ts';
-import { BRIEF_MS, NOTICE_MS, REPORT_HOLDS_MS } from '../checks/durations.ts';
-import { consentersOf, wasRemoved } from '../ordering/consenters.ts';
+import { BRIEF_MS, NOTICE_MS, REPORT_HOLDS_MS } from '../signals/durations.ts';
+import { consentersOf, wasRemoved } from '../signals/consenters.ts';
 import { isOfLostProcess } from '../signals/failures.ts';
 import { readTransactions } from '../signals/readTransaction.ts';
 import type { Report } from '../signals/reports.ts';

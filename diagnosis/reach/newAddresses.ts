@@ -1,9 +1,9 @@
 import { memoised } from '#base/memoised.ts';
-import { NOTICE_MS } from '../checks/durations.ts';
+import { NOTICE_MS } from '../signals/durations.ts';
 import { between, isWithin, lastUntil, MINUTE } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { failedLinksOf } from './matrix.ts';
-import { configsOf, consentersOf } from '../ordering/consenters.ts';
+import { configsOf, consentersOf } from '../signals/consenters.ts';
 
 /** Even on a quiet channel, some node tries a new address within this time. */
 const FIRST_USE_MS = 10 * MINUTE;

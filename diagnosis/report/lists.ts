@@ -1,5 +1,5 @@
 import { countOf } from '#trace/figures.ts';
-import { EFFECTS } from '../incidents/incident.ts';
+import { EFFECTS } from '../basics/incident.ts';
 import { organizationTable } from './figureTables.ts';
 import { type Content, lines, table, tag } from './markup.ts';
 import type { PeriodReport } from './periodReport.ts';

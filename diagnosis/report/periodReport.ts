@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { CHANGE_KINDS } from '#trace/changes/ruleChange.ts';
 import { FAILED_STATES, TX_STATES } from '#trace/states.ts';
-import { EFFECTS } from '../incidents/incident.ts';
+import { EFFECTS } from '../basics/incident.ts';
 import { HashSide, LEDGER_STATES, LedgerPeer } from '../ledgers/ledgerComparison.ts';
 
 export const REPORT_LANGUAGES = ['en', 'zh'] as const;

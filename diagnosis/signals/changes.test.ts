@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { callOf, stub, timelineOf } from '#test/kit/trace/exampleHarm.ts';
 import { CHANNEL, P01, stored } from '#test/kit/trace/exampleNetwork.ts';
-import { effectsOn } from './changeEffects.ts';
+import { effectsOn } from '../clues/changeEffects.ts';
 import { changesOf } from './changes.ts';
 import { buildNetwork } from '#trace/topology/buildNetwork.ts';
 import { type Sketch, stubTimeline } from '#test/kit/trace/stubTimeline.ts';

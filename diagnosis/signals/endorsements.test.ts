@@ -3,7 +3,7 @@ import { CHANNEL, P01, stored, T0 } from '#test/kit/trace/exampleNetwork.ts';
 import type { KeyPolicy } from '#trace/keys/keyPolicy.ts';
 import { buildNetwork } from '#trace/topology/buildNetwork.ts';
 import type { TraceSummary } from '#trace/trace.ts';
-import { proofOf } from './changeEffects.ts';
+import { proofOf } from '../clues/changeEffects.ts';
 import { isEndorsedEnough, setterAtFault } from './endorsements.ts';
 
 const needing = (msp: string) => ({ expression: msp, rule: { principal: `${msp}.peer` } });

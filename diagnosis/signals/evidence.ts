@@ -3,7 +3,7 @@ import type { StoredChunk } from '#trace/checkpoints/metricHistory.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
 import type { Network } from '#trace/topology/network.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
-import type { Traffic } from '../harm/traffic.ts';
+import type { Traffic } from './traffic.ts';
 import type { BlockWork } from './blockWork.ts';
 import { causeOf } from '../causes/findCause.ts';
 import type { TroubledTransaction } from './troubledTransaction.ts';

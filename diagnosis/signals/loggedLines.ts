@@ -6,7 +6,7 @@ import type { ReadTransaction, TransactionError } from './readTransaction.ts';
 import { type Report, reportsOf } from './reports.ts';
 import { byTime } from './time.ts';
 import { memoised } from '#base/memoised.ts';
-import type { Signals } from '../checks/check.ts';
+import type { Timeline } from './timeline.ts';
 
 /** A warning or an error of a node, about itself or about a call. */
 export interface LoggedLine {
@@ -36,8 +36,13 @@ const isLogged = ({ isEnd, source, message }: Report): boolean => !isEnd && sour
 
 export const totalOf = (lines: readonly LoggedLine[]): number => lines.reduce((sum, { count }) => sum + count, 0);
 
+interface Sources {
+  readonly timeline: Timeline;
+  readonly transactions: readonly ReadTransaction[];
+}
+
 /** Sorted by time. */
-export const loggedLines = memoised(({ timeline, transactions }: Signals): readonly LoggedLine[] => {
+export const loggedLines = memoised(({ timeline, transactions }: Sources): readonly LoggedLine[] => {
   const ofCalls = transactions
     .filter(({ isSampled }) => isSampled)
     .flatMap((call) => call.errors.filter(({ by }) => by !== null).map((error) => reportOfCall(call, error)));

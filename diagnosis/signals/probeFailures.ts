@@ -1,7 +1,7 @@
 import { memoised } from '#base/memoised.ts';
 import type { ProbeAnswer } from '#trace/record/probe.ts';
-import { APART_MS, IN_FLIGHT_MS, NOTICE_MS, REPORT_HOLDS_MS } from '../checks/durations.ts';
-import { consentersOf, wasRemoved } from '../ordering/consenters.ts';
+import { APART_MS, IN_FLIGHT_MS, NOTICE_MS, REPORT_HOLDS_MS } from './durations.ts';
+import { consentersOf, wasRemoved } from './consenters.ts';
 import { readMessage } from './readMessage.ts';
 import type { Report } from './reports.ts';
 import { MINUTE, type Period, runsBy } from './time.ts';

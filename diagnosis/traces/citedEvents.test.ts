@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { stub } from '#test/kit/trace/exampleHarm.ts';
 import { isoOf } from '../signals/time.ts';
 import type { Trace } from '#trace/trace.ts';
-import type { Incident } from '../incidents/incident.ts';
+import type { Incident } from '../basics/incident.ts';
 import { citedEvents, incidentsInTheWay } from './citedEvents.ts';
 
 const traceOf = (fields: object = {}) =>

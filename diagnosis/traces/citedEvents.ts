@@ -6,7 +6,7 @@ import { nameOf } from '#trace/findings/wording.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { EXITS, type NodeEvent, type NodeEventKind } from '#trace/record/nodeEvents.ts';
 import type { Trace } from '#trace/trace.ts';
-import type { Incident } from '../incidents/incident.ts';
+import type { Incident } from '../basics/incident.ts';
 import { MINUTE, SECOND } from '../signals/time.ts';
 
 /** Lines about the same failure are written at most this far apart. */

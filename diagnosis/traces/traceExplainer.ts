@@ -12,7 +12,7 @@ import type { Finding, Trace } from '#trace/trace.ts';
 import { memoised } from '#base/memoised.ts';
 import { findCause } from '../causes/findCause.ts';
 import { mayBeHarmed } from '../harm/mayBeHarmed.ts';
-import type { Effect, Incident, IncidentReport, RelatedTransaction } from '../incidents/incident.ts';
+import type { Effect, Incident, IncidentReport, RelatedTransaction } from '../basics/incident.ts';
 import { type IncidentSource, shownIncidents } from '../incidents/readIncidents.ts';
 import { citedEvents, incidentsInTheWay } from './citedEvents.ts';
 

@@ -1,7 +1,7 @@
-import { SETTLING_MS } from '../checks/durations.ts';
+import { SETTLING_MS } from '../signals/durations.ts';
 import { isInconclusive } from '../incidents/blindness.ts';
-import type { Incident } from '../incidents/incident.ts';
-import { AREAS, type Area } from '../incidents/kinds.ts';
+import type { Incident } from '../basics/incident.ts';
+import { AREAS, type Area } from '../basics/kinds.ts';
 import { dayOf } from '../configuration/networkFinding.ts';
 import { currentCertificates } from '#trace/topology/certificates.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';

@@ -1,4 +1,4 @@
-import type { IncidentReport } from '../incidents/incident.ts';
+import type { IncidentReport } from '../basics/incident.ts';
 import type { LedgerComparison } from '../ledgers/ledgerComparison.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
 import type { NetworkFinding } from '../configuration/networkFinding.ts';

@@ -1,6 +1,6 @@
 import { excerptOf } from '#base/excerpt.ts';
 import { holdsDespiteLag, isBlindSpot, isInconclusive } from '../incidents/blindness.ts';
-import type { Incident } from '../incidents/incident.ts';
+import type { Incident } from '../basics/incident.ts';
 import { dayOf } from '../configuration/networkFinding.ts';
 import { paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';

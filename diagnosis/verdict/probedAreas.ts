@@ -7,8 +7,9 @@ import {
 } from '#trace/record/probe.ts';
 import { STARVATION_TEXTS } from '#trace/texts/starvationTexts.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { nodeList, uniqueIds } from '../checks/hypothesis.ts';
-import type { Area } from '../incidents/kinds.ts';
+import { nodeList } from '../signals/seen.ts';
+import { uniqueIds } from '../basics/distinct.ts';
+import type { Area } from '../basics/kinds.ts';
 
 const TEXTS = defineTexts('verdict.probe', {
   ordering: ['{count} of {total} probed orderers deliver blocks', '{count}/{total} 个被探测的排序节点可分发区块'],

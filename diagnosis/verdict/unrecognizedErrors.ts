@@ -1,6 +1,6 @@
 import { findCause, hasForeignText } from '../causes/findCause.ts';
 import { isBlindSpot } from '../incidents/blindness.ts';
-import type { Incident } from '../incidents/incident.ts';
+import type { Incident } from '../basics/incident.ts';
 import { readMessage } from '../signals/readMessage.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { UnrecognizedError } from './verdict.ts';

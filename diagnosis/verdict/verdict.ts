@@ -1,7 +1,7 @@
 import type { NodeEvent } from '#trace/record/nodeEvents.ts';
 import type { Cause } from '../causes/findCause.ts';
-import type { Incident } from '../incidents/incident.ts';
-import type { Area } from '../incidents/kinds.ts';
+import type { Incident } from '../basics/incident.ts';
+import type { Area } from '../basics/kinds.ts';
 import type { NetworkFinding } from '../configuration/networkFinding.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { Lag } from '#trace/lagSchema.ts';

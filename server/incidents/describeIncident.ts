@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import { errorGroupText } from '#diagnosis/incidents/errorGroupText.ts';
-import type { Accusation, Clue, ErrorGroup, Incident, Observation } from '#diagnosis/incidents/incident.ts';
-import { type CauseProof, PROOF_TEXTS } from '#diagnosis/proofs/proofKinds.ts';
+import type { Accusation, Clue, ErrorGroup, Incident, Observation } from '#diagnosis/basics/incident.ts';
+import { type CauseProof, PROOF_TEXTS } from '#diagnosis/basics/proofKinds.ts';
 import { checkCommands } from '#diagnosis/checks/misbehaviour/checkCommands.ts';
 import { messageOf, render } from '#trace/texts/render.ts';
 import type { Text } from '#trace/texts/text.ts';

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { Incident, IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { Incident, IncidentReport } from '#diagnosis/basics/incident.ts';
 import { incidentById } from '#diagnosis/incidents/incidentById.ts';
 import { approximateTime } from '#base/timestamps.ts';
 import type { UserStore } from '#store/traceStore.ts';

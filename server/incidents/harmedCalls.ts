@@ -1,4 +1,4 @@
-import type { AffectedTransaction } from '#diagnosis/incidents/incident.ts';
+import type { AffectedTransaction } from '#diagnosis/basics/incident.ts';
 import type { TraceSearch } from '#trace/reader.ts';
 
 const MAX_CALLS = 200;

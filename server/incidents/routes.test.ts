@@ -3,7 +3,7 @@ import { expectAnswer, expectProblem } from '#test/kit/server/answers.ts';
 import { EventReader } from '#test/kit/server/eventStream.ts';
 import { exampleIncident, exampleReport, said } from '#test/kit/server/exampleIncident.ts';
 import { replacing, type TestServer, testServer } from '#test/kit/server/runningServer.ts';
-import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { IncidentReport } from '#diagnosis/basics/incident.ts';
 import { O1, orderer, P1, P2, peer, record, txIdOf } from '#store/conformance/exampleRecords.ts';
 import type { Principal } from '../http/principal.ts';
 import { Incident, IncidentList, Status } from './schemas.ts';

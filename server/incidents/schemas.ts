@@ -7,9 +7,9 @@ import {
   LANE_STATES,
   PARTIES,
   RELATIONS,
-} from '#diagnosis/incidents/incident.ts';
-import { AREAS, INCIDENT_KIND_NAMES } from '#diagnosis/incidents/kinds.ts';
-import { PROOF_KINDS } from '#diagnosis/proofs/proofKinds.ts';
+} from '#diagnosis/basics/incident.ts';
+import { AREAS, INCIDENT_KIND_NAMES } from '#diagnosis/basics/kinds.ts';
+import { PROOF_KINDS } from '#diagnosis/basics/proofKinds.ts';
 import { Text } from '#trace/texts/text.ts';
 import { SEVERITIES, STAGE_NAMES, Translations } from '#trace/trace.ts';
 import { Completeness } from '#trace/history/completeness.ts';

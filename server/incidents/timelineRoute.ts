@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { median } from '#diagnosis/harm/statistics.ts';
+import { median } from '#diagnosis/basics/statistics.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { inIso } from '#diagnosis/report/period.ts';
 import { estimatorOf, sampleTraces } from '#store/sampleTraces.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { sampleIncident } from '#test/kit/server/sampleIncident.ts';
 import { paragraph } from '#trace/texts/templates.ts';
-import { orderedNothing } from '#diagnosis/ordering/stalls.ts';
-import type { Incident } from '#diagnosis/incidents/incident.ts';
+import { orderedNothing } from '#diagnosis/reach/stalls.ts';
+import type { Incident } from '#diagnosis/basics/incident.ts';
 import { type AvailabilityEvidence, availabilityOf, timelineOf } from './availability.ts';
 import { inIso, lengthOf } from '#diagnosis/report/period.ts';
 

@@ -1,4 +1,4 @@
-import type { Incident, IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { Incident, IncidentReport } from '#diagnosis/basics/incident.ts';
 import { MAX_PAUSE_MS, type Stall } from './availability.ts';
 import { isFailed } from '#trace/states.ts';
 import type { TraceSearch } from '#trace/reader.ts';

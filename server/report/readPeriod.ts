@@ -1,4 +1,4 @@
-import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { IncidentReport } from '#diagnosis/basics/incident.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { type AvailabilityEvidence, availabilityOf, MAX_PAUSE_MS, type Stall, timelineOf } from './availability.ts';
 import { inIso, lengthOf, outside } from '#diagnosis/report/period.ts';

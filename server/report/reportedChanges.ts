@@ -1,4 +1,4 @@
-import type { Incident } from '#diagnosis/incidents/incident.ts';
+import type { Incident } from '#diagnosis/basics/incident.ts';
 import { isNewWeakening } from '#diagnosis/report/lists.ts';
 import { inIso } from '#diagnosis/report/period.ts';
 import type { PeriodReport } from '#diagnosis/report/periodReport.ts';

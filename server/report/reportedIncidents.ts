@@ -1,4 +1,4 @@
-import { EFFECTS, type Incident, type IncidentReport } from '#diagnosis/incidents/incident.ts';
+import { EFFECTS, type Incident, type IncidentReport } from '#diagnosis/basics/incident.ts';
 import { isFaultOf } from '#diagnosis/incidents/isFaultOf.ts';
 import { outageOf, type Stall } from './availability.ts';
 import { inIso, lengthOf, outside, within } from '#diagnosis/report/period.ts';

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { INCIDENT_KIND_NAMES } from '#diagnosis/incidents/kinds.ts';
+import { INCIDENT_KIND_NAMES } from '#diagnosis/basics/kinds.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';

@@ -1,4 +1,4 @@
-import type { Incident, IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { Incident, IncidentReport } from '#diagnosis/basics/incident.ts';
 import { currentId } from '#diagnosis/incidents/incidentById.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import type { SilenceMatch } from './schemas.ts';

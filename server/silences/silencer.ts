@@ -1,4 +1,4 @@
-import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { IncidentReport } from '#diagnosis/basics/incident.ts';
 import { incidentById } from '#diagnosis/incidents/incidentById.ts';
 import type { Journal } from '../journal/journal.ts';
 import { matchesIncident, matchesRule } from './matching.ts';

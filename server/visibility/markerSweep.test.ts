@@ -9,7 +9,7 @@ import { callTool, mcpOverHttp, TOOL_NAMES } from '#test/kit/server/mcpClient.ts
 import { until } from '#test/kit/server/monitoredServers.ts';
 import { lockingOutClients } from '#test/kit/server/wholeConfig.ts';
 import { FINDING_CODES } from '#trace/findings/codes.ts';
-import { INCIDENT_KIND_NAMES } from '#diagnosis/incidents/kinds.ts';
+import { INCIDENT_KIND_NAMES } from '#diagnosis/basics/kinds.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { NODE_EVENT_KINDS } from '#trace/record/nodeEvents.ts';
 import type { TraceSummary } from '#trace/trace.ts';

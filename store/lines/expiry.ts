@@ -1,4 +1,4 @@
-import type { Incident } from '#diagnosis/incidents/incident.ts';
+import type { Incident } from '#diagnosis/basics/incident.ts';
 import type { Database } from '../sqlite/database.ts';
 
 /** An incident can be open for weeks, so it keeps only the lines this close to its start, its end and its evidence. */

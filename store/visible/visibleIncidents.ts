@@ -7,7 +7,7 @@ import {
   type IncidentReport,
   type Observation,
   type RetiredIncident,
-} from '#diagnosis/incidents/incident.ts';
+} from '#diagnosis/basics/incident.ts';
 import { HIDDEN_VALUE } from '#trace/texts/hiddenValue.ts';
 import { isText, mapValues, valuesIn, quotesIn } from '#trace/texts/mapValues.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';

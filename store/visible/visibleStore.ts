@@ -1,6 +1,6 @@
 import type { BehaviourSums, SummedPeriod } from '#trace/behaviour/sums.ts';
 import type { Contents } from '#trace/record/contents.ts';
-import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { IncidentReport } from '#diagnosis/basics/incident.ts';
 import type {
   KeyCounts,
   KeyHistory,

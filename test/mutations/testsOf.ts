@@ -27,6 +27,7 @@ const TESTS_ELSEWHERE: Readonly<Record<string, readonly string[]>> = {
     'test/unit/incidentsOfRecordings',
     'test/unit/greyFailures',
     'test/unit/production',
+    'test/unit/operationsFaults',
     'test/unit/storedIncidents',
     'test/unit/incidentHorizon',
   ],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Incident } from '#diagnosis/incidents/incident.ts';
+import type { Incident } from '#diagnosis/basics/incident.ts';
 import { describeAsAlert } from '#server/monitoring/alerts/incidentAlerts.ts';
 import { AlertWebhook } from '#test/kit/monitoring/alertWebhook.ts';
 import { RunningAlertmanager } from '#test/kit/monitoring/prometheus.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import type { Incident } from '#diagnosis/incidents/incident.ts';
+import type { Incident } from '#diagnosis/basics/incident.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 import { withChecks } from '#test/truth/incidents/withChecks.ts';
 import type { StoredRecord } from '#trace/record/record.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { settle } from '#test/truth/incidents/incidentsOf.ts';
-import type { Incident } from '#diagnosis/incidents/incident.ts';
+import type { Incident } from '#diagnosis/basics/incident.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { render } from '#trace/texts/render.ts';
 import { importedVectors } from '#test/kit/collector/importedRecording.ts';

@@ -4,7 +4,7 @@ import { Resources } from '#app/opentelemetry/resources.ts';
 import { spansOf } from '#app/opentelemetry/spansOf.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { incidentsOf, settle } from '#test/truth/incidents/incidentsOf.ts';
-import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { IncidentReport } from '#diagnosis/basics/incident.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { render } from '#trace/texts/render.ts';
 import type { Trace } from '#trace/trace.ts';

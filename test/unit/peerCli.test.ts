@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { readCalls, readProposals } from '#diagnosis/verdict/chaincodeCalls.ts';
-import type { Incident } from '#diagnosis/incidents/incident.ts';
+import type { Incident } from '#diagnosis/basics/incident.ts';
 import { readStatus } from '#server/incidents/describeVerdict.ts';
 import { proposalsIn } from '#server/monitoring/scraping/scrapedProposals.ts';
 import { refreshAll } from '#store/conformance/readEverything.ts';

@@ -5,7 +5,7 @@ import { Command } from 'commander';
 import { type FileReport, hasLostLines } from '#collector/report/fileReport.ts';
 import type { LoadedOptions } from '#app/config/loadOptions.ts';
 import type { Options } from '#app/config/options.ts';
-import type { Incident } from '#diagnosis/incidents/incident.ts';
+import type { Incident } from '#diagnosis/basics/incident.ts';
 import { NODE_EVENTS } from '#trace/record/nodeEvents.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';

@@ -6,7 +6,7 @@ import { describeIncident } from '#server/incidents/describeIncident.ts';
 import { filterIncidents, requireIncident, unknownNamesOfFilter } from '#server/incidents/findIncidents.ts';
 import { ACKNOWLEDGEMENTS } from '#server/journal/acknowledgements.ts';
 import { Journal } from '#server/journal/journal.ts';
-import { INCIDENT_KIND_NAMES } from '#diagnosis/incidents/kinds.ts';
+import { INCIDENT_KIND_NAMES } from '#diagnosis/basics/kinds.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { OptionWithValues } from '../completion/optionWithValues.ts';

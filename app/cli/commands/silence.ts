@@ -1,6 +1,6 @@
 import { Command, InvalidArgumentError } from 'commander';
 import { readMoment } from '#base/timeZone.ts';
-import { INCIDENT_KIND_NAMES } from '#diagnosis/incidents/kinds.ts';
+import { INCIDENT_KIND_NAMES } from '#diagnosis/basics/kinds.ts';
 import { isoSpelling } from '#trace/search/writtenDates.ts';
 import { addOptions, STORE_OPTIONS } from '../commandOptions.ts';
 import { OptionWithValues } from '../completion/optionWithValues.ts';

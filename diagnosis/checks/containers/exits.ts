@@ -3,12 +3,14 @@ import { runsNode } from '#trace/record/containerEvent.ts';
 import { containersOf, type Exit } from '../../signals/containers.ts';
 import { endOf, MINUTE, runsBy, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import type { Check } from '../check.ts';
-import { APART_MS, RECREATION_MS, STARTUP_MS } from '../durations.ts';
-import { faultOf, type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
+import type { Check } from '../../hypotheses/check.ts';
+import { APART_MS, RECREATION_MS, STARTUP_MS } from '../../signals/durations.ts';
+import { faultOf, type Hypothesis } from '../../hypotheses/hypothesis.ts';
+import { nodeList } from '../../signals/seen.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
 import { tearDownsOf } from '../../outages/tearDowns.ts';
 import { exitText, REMEDIES, seenOf, TEXTS } from './texts.ts';
-import { containerFault } from '../../incidents/containerEvidence.ts';
+import { containerFault } from '../../hypotheses/containerEvidence.ts';
 
 /** Exits this close together count as repetitions of one failure. Kubernetes waits up to 5 minutes before a restart. */
 const RELAPSE_MS = 10 * MINUTE;

@@ -1,10 +1,10 @@
 import { runsNode } from '#trace/record/containerEvent.ts';
 import { containersOf } from '../../signals/containers.ts';
 import { endOf, isWithin } from '../../signals/time.ts';
-import type { Check } from '../check.ts';
-import { APART_MS, STOPPING_MS } from '../durations.ts';
+import type { Check } from '../../hypotheses/check.ts';
+import { APART_MS, STOPPING_MS } from '../../signals/durations.ts';
 import { REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
-import { containerFault } from '../../incidents/containerEvidence.ts';
+import { containerFault } from '../../hypotheses/containerEvidence.ts';
 
 /** A paused container. A short pause, as during `docker commit`, is only context. */
 export const containerPause: Check = ({ timeline }) => {

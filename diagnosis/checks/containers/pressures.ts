@@ -1,15 +1,15 @@
-import { hypothesisFor } from '../../harm/describeHarm.ts';
+import { hypothesisFor } from '../../hypotheses/ofHarm/describeHarm.ts';
 import type { Harm } from '../../harm/harm.ts';
-import { shareOf } from '../../harm/statistics.ts';
+import { shareOf } from '../../basics/statistics.ts';
 import { type ContainerSignal, containersOf, mayRun } from '../../signals/containers.ts';
 import { isWithin, MINUTE } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import type { Check } from '../check.ts';
-import { NOTICE_MS } from '../durations.ts';
+import type { Check } from '../../hypotheses/check.ts';
+import { NOTICE_MS } from '../../signals/durations.ts';
 import { delaysOf } from '../latency/peerPace.ts';
-import { ledChannels } from '../../outages/nodeIncidents.ts';
+import { ledChannels } from '../../hypotheses/ofNodes/nodeIncidents.ts';
 import { REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
-import { containerFault } from '../../incidents/containerEvidence.ts';
+import { containerFault } from '../../hypotheses/containerEvidence.ts';
 
 /** High memory use is reported only after this time, because garbage collection may keep it near the limit for a while. */
 const LASTING_MS = 5 * MINUTE;

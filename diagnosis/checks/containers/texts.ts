@@ -2,8 +2,8 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { ContainerSignal, Exit } from '../../signals/containers.ts';
 import { timeValue } from '../../signals/time.ts';
-import { type Seen, seenAt } from '../hypothesis.ts';
-import { declareFigures } from '../runningFigures.ts';
+import { type Seen, seenAt } from '../../signals/seen.ts';
+import { declareFigures } from '../../hypotheses/runningFigures.ts';
 
 export const TEXTS = defineTexts('incident.container', {
   couchdb: ['The CouchDB of {node}', '{node} 的 CouchDB'],

@@ -1,9 +1,11 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import { containersOf } from '../../signals/containers.ts';
 import { byTime, endOf, endOfAll, groupsOf, timeValue } from '../../signals/time.ts';
-import type { Check } from '../check.ts';
-import { APART_MS, NOTICE_MS } from '../durations.ts';
-import { faultOf, nodeList, uniqueIds } from '../hypothesis.ts';
+import type { Check } from '../../hypotheses/check.ts';
+import { APART_MS, NOTICE_MS } from '../../signals/durations.ts';
+import { faultOf } from '../../hypotheses/hypothesis.ts';
+import { nodeList } from '../../signals/seen.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
 import { seenOf } from './texts.ts';
 
 const TEXTS = defineTexts('incident.unobserved', {

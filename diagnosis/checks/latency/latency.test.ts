@@ -3,8 +3,8 @@ import { callOf, harmWith, stub, timelineOf, times } from '#test/kit/trace/examp
 import { O1, O2, P01, P02, T0 } from '#test/kit/trace/exampleNetwork.ts';
 import type { Harm, Located } from '../../harm/harm.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';
-import type { Check } from '../check.ts';
-import { isUndisputed } from '../hypothesis.ts';
+import type { Check } from '../../hypotheses/check.ts';
+import { isUndisputed } from '../../hypotheses/hypothesis.ts';
 import { overload } from './overload.ts';
 import { slowChaincode } from './slowChaincode.ts';
 import { slowLeader } from './slowLeader.ts';

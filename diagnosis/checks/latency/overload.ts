@@ -1,7 +1,7 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import { hypothesisFor, ratesBefore } from '../../harm/describeHarm.ts';
-import { commonValues, median, quantile } from '../../harm/statistics.ts';
-import type { Check } from '../check.ts';
+import { hypothesisFor, ratesBefore } from '../../hypotheses/ofHarm/describeHarm.ts';
+import { commonValues, median, quantile } from '../../basics/statistics.ts';
+import type { Check } from '../../hypotheses/check.ts';
 import { offerOf } from './peerPace.ts';
 
 const TEXTS = defineTexts('incident.overload', {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { stub, times } from '#test/kit/trace/exampleHarm.ts';
 import { stubTimeline } from '#test/kit/trace/stubTimeline.ts';
 import { delayCheck, isSteady, keepsPausing, keptWorking, mayBeStarved } from './peerPace.ts';
-import { FELT_MS } from '../../harm/normal.ts';
+import { FELT_MS } from '../../signals/normal.ts';
 
 function commitsWith(simulation: object, mvcc = 100_000, party: string | null = null) {
   const steps = ['p', 'q'].map((name) => ({

@@ -1,10 +1,10 @@
 import type { Text } from '#trace/texts/text.ts';
-import { hypothesisFor, type Offer } from '../../harm/describeHarm.ts';
+import { hypothesisFor, type Offer } from '../../hypotheses/ofHarm/describeHarm.ts';
 import type { Harm } from '../../harm/harm.ts';
 import { LATE_MS } from '../../harm/locate.ts';
-import { FELT_MS } from '../../harm/normal.ts';
-import { median, quantile, shareOf } from '../../harm/statistics.ts';
-import type { Check, Signals } from '../check.ts';
+import { FELT_MS } from '../../signals/normal.ts';
+import { median, quantile, shareOf } from '../../basics/statistics.ts';
+import type { Check, Signals } from '../../hypotheses/check.ts';
 import { between, indexAfter, runsOf } from '../../signals/time.ts';
 
 /** How a peer processed one block. Times are in milliseconds. */

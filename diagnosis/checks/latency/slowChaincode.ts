@@ -1,10 +1,11 @@
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { LATE_MS } from '../../harm/locate.ts';
-import { FELT_MS } from '../../harm/normal.ts';
-import { median, shareOf } from '../../harm/statistics.ts';
+import { FELT_MS } from '../../signals/normal.ts';
+import { median, shareOf } from '../../basics/statistics.ts';
 import { between, durationValue } from '../../signals/time.ts';
-import { nodeList, uniqueIds } from '../hypothesis.ts';
+import { nodeList } from '../../signals/seen.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
 import { delayCheck, mayBeStarved, keptWorking, offerOf } from './peerPace.ts';
 
 const TEXTS = defineTexts('incident.slowChaincode', {

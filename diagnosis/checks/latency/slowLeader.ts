@@ -1,9 +1,9 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import { LATE_MS } from '../../harm/locate.ts';
-import { commonValues } from '../../harm/statistics.ts';
+import { commonValues } from '../../basics/statistics.ts';
 import { between } from '../../signals/time.ts';
-import { consentersOf } from '../../ordering/consenters.ts';
-import { termBefore } from '../../ordering/terms.ts';
+import { consentersOf } from '../../signals/consenters.ts';
+import { termBefore } from '../../signals/terms.ts';
 import { delayCheck, keptWorking, offerOf } from './peerPace.ts';
 
 const TEXTS = defineTexts('incident.slowLeader', {

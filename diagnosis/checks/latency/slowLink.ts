@@ -1,8 +1,8 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import { LATE_MS } from '../../harm/locate.ts';
 import { acceptedAtOnce } from '../../harm/place.ts';
-import { median, NEARLY_ALL, shareOf } from '../../harm/statistics.ts';
-import { nodeList } from '../hypothesis.ts';
+import { median, NEARLY_ALL, shareOf } from '../../basics/statistics.ts';
+import { nodeList } from '../../signals/seen.ts';
 import { delayCheck, isSteady, keptWorking, offerOf } from './peerPace.ts';
 
 const TEXTS = defineTexts('incident.slowLink', {

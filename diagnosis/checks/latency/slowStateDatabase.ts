@@ -1,8 +1,8 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import { LATE_MS } from '../../harm/locate.ts';
-import { median, sum } from '../../harm/statistics.ts';
+import { median, sum } from '../../basics/statistics.ts';
 import { durationValue } from '../../signals/time.ts';
-import { nodeList } from '../hypothesis.ts';
+import { nodeList } from '../../signals/seen.ts';
 import { delayCheck, mayBeStarved, keepsPausing, offerOf } from './peerPace.ts';
 
 const TEXTS = defineTexts('incident.slowStateDatabase', {

@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import type { EquivocationProof } from '../../incidents/incident.ts';
+import type { EquivocationProof } from '../../basics/incident.ts';
 import { parseCommitMessage } from './commitMessage.ts';
 
 const write = (bytes: Buffer, file: string) => `echo ${bytes.toString('base64')} | openssl base64 -d -A > ${file}`;

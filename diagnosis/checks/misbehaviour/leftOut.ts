@@ -1,10 +1,10 @@
 import { between, overlaps, type Period } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Outage } from '../../outages/outages.ts';
-import { consentersOf, quorumOf } from '../../ordering/consenters.ts';
+import { consentersOf, quorumOf } from '../../signals/consenters.ts';
 import { isExcused } from '../../reach/excuses.ts';
 import type { Claim } from './claims.ts';
-import { IN_FLIGHT_MS } from '../durations.ts';
+import { IN_FLIGHT_MS } from '../../signals/durations.ts';
 
 export const waitedMs = ({ misbehaviour }: Claim): number => (misbehaviour.waited_us ?? 0) / 1000;
 

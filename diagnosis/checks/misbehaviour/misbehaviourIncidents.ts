@@ -1,17 +1,19 @@
 import type { MisbehaviourKind } from '#trace/record/misbehaviour.ts';
 import { paragraph } from '#trace/texts/templates.ts';
-import { type Hypothesis, nodeList, seenAt, uniqueIds } from '../hypothesis.ts';
+import type { Hypothesis } from '../../hypotheses/hypothesis.ts';
+import { nodeList, seenAt } from '../../signals/seen.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
 import { between, durationValue, groupedBy, isWithin, MINUTE, runsBy, runsOf } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import type { Accusation } from '../../incidents/incident.ts';
+import type { Accusation } from '../../basics/incident.ts';
 import type { Outage } from '../../outages/outages.ts';
-import { consentersOf, toleratedFaults } from '../../ordering/consenters.ts';
-import { fitOfStandstill } from '../../ordering/orderingFit.ts';
+import { consentersOf, toleratedFaults } from '../../signals/consenters.ts';
+import { fitOfStandstill } from '../../hypotheses/ofOrdering/orderingFit.ts';
 import { type Claim, claimsOf } from './claims.ts';
 import { couldHaveOrdered, waitedMs } from './leftOut.ts';
 import { ProofChecker, type Proved } from './proofs.ts';
 import { CAUSES, OBSERVATIONS, REMEDIES, TITLES } from './texts.ts';
-import type { Check, Signals } from '../check.ts';
+import type { Check, Signals } from '../../hypotheses/check.ts';
 
 /**
  * Reports this close together belong to one incident. The incident stays open for the same time, because a view change may be over before

@@ -7,7 +7,7 @@ import { memoised } from '#base/memoised.ts';
 import { tryOr } from '#base/tryOr.ts';
 import { type BlockWork, isFromBlock } from '../../signals/blockWork.ts';
 import type { IncidentEvidence } from '../../signals/evidence.ts';
-import type { EquivocationProof } from '../../incidents/incident.ts';
+import type { EquivocationProof } from '../../basics/incident.ts';
 import type { Claim } from './claims.ts';
 import { type CommitMessage, parseCommitMessage } from './commitMessage.ts';
 

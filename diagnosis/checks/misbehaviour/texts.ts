@@ -1,5 +1,5 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import { declareFigures } from '../runningFigures.ts';
+import { declareFigures } from '../../hypotheses/runningFigures.ts';
 
 export const TITLES = defineTexts('incident.misbehaviour.title', {
   proved: [

@@ -3,10 +3,11 @@ import type { Text } from '#trace/texts/text.ts';
 import { containersOf } from '../../signals/containers.ts';
 import { between, groupsOf, overlaps, runsOf, timeValue } from '../../signals/time.ts';
 import type { NodeHistory, Timeline } from '../../signals/timeline.ts';
-import type { Check } from '../check.ts';
-import { BRIEF_MS, NOTICE_MS } from '../durations.ts';
-import { type Lag, lagsOf, workOutsideLog } from '../../outages/lags.ts';
-import { faultOf, seenAt } from '../hypothesis.ts';
+import type { Check } from '../../hypotheses/check.ts';
+import { BRIEF_MS, NOTICE_MS } from '../../signals/durations.ts';
+import { type Lag, lagsOf, workOutsideLog } from '../../signals/lags.ts';
+import { faultOf } from '../../hypotheses/hypothesis.ts';
+import { seenAt } from '../../signals/seen.ts';
 
 const TEXTS = defineTexts('incident.blindSpot', {
   title: ['Blind spot: the log of {node} is not arriving', '盲区：未收到 {node} 的日志'],

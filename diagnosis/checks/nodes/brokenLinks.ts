@@ -1,18 +1,28 @@
 import { paragraph } from '#trace/texts/templates.ts';
-import { withStandstill } from '../../ordering/orderingFit.ts';
-import { splitQuorums } from '../../ordering/quorum.ts';
-import { CONSENTER_CUT, orderedNothing, type Stall, stallsAfter } from '../../ordering/stalls.ts';
-import { ledChannels, nodeIncident } from '../../outages/nodeIncidents.ts';
+import { withStandstill } from '../../hypotheses/ofOrdering/orderingFit.ts';
+import { splitQuorums } from '../../hypotheses/ofOrdering/quorum.ts';
+import { CONSENTER_CUT, orderedNothing, type Stall, stallsAfter } from '../../reach/stalls.ts';
+import { ledChannels, nodeIncident } from '../../hypotheses/ofNodes/nodeIncidents.ts';
 import { cutsOf, isDuring, isLogged, mutualCutsOf, shareEnd, starvingCut, wereCut } from '../../reach/cuts.ts';
 import { faultsAmong, nodesOf, reportsIn } from '../../reach/describeLinks.ts';
-import { explainLinks } from '../../reach/explainLinks.ts';
+import { explainLinks } from '../../hypotheses/ofNodes/explainLinks.ts';
 import { failedLinksOf, type Link } from '../../reach/matrix.ts';
 import { newAddressesOf } from '../../reach/newAddresses.ts';
 import { between, endOf, endOfAll, isWithin, laterEnd, MINUTE, overlaps, SECOND } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import type { Check, Signals } from '../check.ts';
-import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, SETTLING_MS, STALL_MS, STOPPING_MS } from '../durations.ts';
-import { absorb, type Hypothesis, seenIn, theOnly, uniqueIds } from '../hypothesis.ts';
+import type { Check, Signals } from '../../hypotheses/check.ts';
+import {
+  APART_MS,
+  BRIEF_MS,
+  IN_FLIGHT_MS,
+  NOTICE_MS,
+  SETTLING_MS,
+  STALL_MS,
+  STOPPING_MS,
+} from '../../signals/durations.ts';
+import { absorb, type Hypothesis } from '../../hypotheses/hypothesis.ts';
+import { seenIn } from '../../signals/seen.ts';
+import { theOnly, uniqueIds } from '../../basics/distinct.ts';
 
 /** Finds links that fail although no outage explains it, with the blocks that they delay and the quorums that they break. */
 export const brokenLink: Check = (signals) => {

@@ -1,12 +1,14 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import { faultOf, nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
+import { faultOf } from '../../hypotheses/hypothesis.ts';
+import { nodeList, seenIn } from '../../signals/seen.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
 import type { Report } from '../../signals/reports.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import { endOf, firstAfter, laterEnd, MINUTE, overlaps, runsBy, SECOND } from '../../signals/time.ts';
 import { isCensorship } from '../../outages/symptoms.ts';
 import { isExcused } from '../../reach/excuses.ts';
-import type { Check } from '../check.ts';
-import { NOTICE_MS } from '../durations.ts';
+import type { Check } from '../../hypotheses/check.ts';
+import { NOTICE_MS } from '../../signals/durations.ts';
 import type { Outage } from '../../outages/outages.ts';
 
 const TEXTS = defineTexts('incident.censorship', {

@@ -1,7 +1,9 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import { faultOf, seenAt, uniqueIds } from '../hypothesis.ts';
+import { faultOf } from '../../hypotheses/hypothesis.ts';
+import { seenAt } from '../../signals/seen.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
 import { durationValue, isWithin, maxBy, MINUTE, overlaps, runsBy } from '../../signals/time.ts';
-import type { Check } from '../check.ts';
+import type { Check } from '../../hypotheses/check.ts';
 
 const TEXTS = defineTexts('incident.clock', {
   fast: ['The clock of {node} is {offset} fast', '{node} 的时钟快了 {offset}'],

@@ -1,13 +1,15 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import type { Check } from '../check.ts';
-import { explained, faultOf, type Hypothesis, seenIn, uniqueIds } from '../hypothesis.ts';
+import type { Check } from '../../hypotheses/check.ts';
+import { explained, seenIn } from '../../signals/seen.ts';
+import { faultOf, type Hypothesis } from '../../hypotheses/hypothesis.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
 import type { Report } from '../../signals/reports.ts';
 import { MINUTE, runsBy } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import { consentersOf } from '../../ordering/consenters.ts';
-import { NODE_QUIET_MS } from '../requests/episodes.ts';
-import { APART_MS, NOTICE_MS } from '../durations.ts';
-import { reasonOf } from '../../outages/outageCase.ts';
+import { consentersOf } from '../../signals/consenters.ts';
+import { NODE_QUIET_MS } from '../../signals/episodes.ts';
+import { APART_MS, NOTICE_MS } from '../../signals/durations.ts';
+import { reasonOf } from '../../hypotheses/ofNodes/outageCase.ts';
 
 const TEXTS = defineTexts('incident.refusal', {
   blocks: ['{node} is denied the blocks of {channel}', '{node} 获取通道 {channel} 的区块被拒绝'],

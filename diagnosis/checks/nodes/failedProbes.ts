@@ -4,10 +4,12 @@ import { paragraph } from '#trace/texts/templates.ts';
 import { type ProbeFailure, probeFailuresOf } from '../../signals/probeFailures.ts';
 import { endOfAll, groupsOf, isWithin, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import type { Check } from '../check.ts';
-import { BACKOFF_MS, NOTICE_MS, STALL_MS } from '../durations.ts';
-import { faultOf, type Hypothesis, nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
-import { PROBE_TEXTS as TEXTS } from '../probeTexts.ts';
+import type { Check } from '../../hypotheses/check.ts';
+import { BACKOFF_MS, NOTICE_MS, STALL_MS } from '../../signals/durations.ts';
+import { faultOf, type Hypothesis } from '../../hypotheses/hypothesis.ts';
+import { nodeList, seenIn } from '../../signals/seen.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
+import { PROBE_TEXTS as TEXTS } from '../../hypotheses/probeTexts.ts';
 
 const CERTIFICATE = { area: 'certificates', element: { part: 'identity' } } as const;
 const CALLS = { kind: 'transactions_failing', area: 'chaincode' } as const;

@@ -1,6 +1,6 @@
-import { nodeIncident } from '../../outages/nodeIncidents.ts';
+import { nodeIncident } from '../../hypotheses/ofNodes/nodeIncidents.ts';
 import { isBeyond } from '../../outages/restarts.ts';
-import type { Check } from '../check.ts';
+import type { Check } from '../../hypotheses/check.ts';
 
 /** Finds the nodes that did not work, each with the best supported reason. */
 export const nodeOutage: Check = ({ timeline, outages, harms }) =>

@@ -11,12 +11,13 @@ import {
   timeValue,
 } from '../../signals/time.ts';
 import type { NodeHistory, Timeline } from '../../signals/timeline.ts';
-import type { Check, Signals } from '../check.ts';
-import { BRIEF_MS, STALL_MS } from '../durations.ts';
-import { faultOf, type Hypothesis, theOnly } from '../hypothesis.ts';
+import type { Check, Signals } from '../../hypotheses/check.ts';
+import { BRIEF_MS, STALL_MS } from '../../signals/durations.ts';
+import { faultOf, type Hypothesis } from '../../hypotheses/hypothesis.ts';
+import { theOnly } from '../../basics/distinct.ts';
 import { type Repetition, repetitionsOf } from '../repetitions.ts';
-import { declareFigures } from '../runningFigures.ts';
-import { nodeIncident, seenStart } from '../../outages/nodeIncidents.ts';
+import { declareFigures } from '../../hypotheses/runningFigures.ts';
+import { nodeIncident, seenStart } from '../../hypotheses/ofNodes/nodeIncidents.ts';
 
 const TEXTS = defineTexts('incident.loop', {
   title: ['{node} is in a restart loop: {count} restarts', '{node} 反复重启：已重启 {count} 次'],

@@ -1,11 +1,12 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import { faultOf, nodeList, seenIn } from '../hypothesis.ts';
+import { faultOf } from '../../hypotheses/hypothesis.ts';
+import { nodeList, seenIn } from '../../signals/seen.ts';
 import { between, byTime, firstAfter, timeValue } from '../../signals/time.ts';
-import { APART_MS, SETTLING_MS, STALL_MS, STOPPING_MS } from '../durations.ts';
-import type { Check } from '../check.ts';
+import { APART_MS, SETTLING_MS, STALL_MS, STOPPING_MS } from '../../signals/durations.ts';
+import type { Check } from '../../hypotheses/check.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
-import { absencesOf } from '../../harm/absences.ts';
-import { REMEDIES } from '../../outages/outageTexts.ts';
+import { absencesOf } from '../../hypotheses/ofHarm/absences.ts';
+import { REMEDIES } from '../../hypotheses/ofNodes/outageTexts.ts';
 import type { NodeHistory, Timeline } from '../../signals/timeline.ts';
 
 const TEXTS = defineTexts('incident.stopped', {

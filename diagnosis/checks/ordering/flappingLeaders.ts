@@ -1,14 +1,16 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import { between, durationValue, isWithin, SECOND, timeValue } from '../../signals/time.ts';
-import type { Check, Signals } from '../check.ts';
-import { NOTICE_MS, STALL_MS } from '../durations.ts';
-import { faultOf, nodeList, type Seen, seenAt, uniqueIds } from '../hypothesis.ts';
+import type { Check, Signals } from '../../hypotheses/check.ts';
+import { NOTICE_MS, STALL_MS } from '../../signals/durations.ts';
+import { faultOf } from '../../hypotheses/hypothesis.ts';
+import { nodeList, type Seen, seenAt } from '../../signals/seen.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
 import { repetitionsOf } from '../repetitions.ts';
-import { consentersOf } from '../../ordering/consenters.ts';
-import { leaderlessPeriods } from '../../ordering/leaderlessPeriods.ts';
-import { fitOfStandstill } from '../../ordering/orderingFit.ts';
-import { termsOf } from '../../ordering/terms.ts';
-import { declareFigures } from '../runningFigures.ts';
+import { consentersOf } from '../../signals/consenters.ts';
+import { leaderlessPeriods } from '../../hypotheses/ofOrdering/leaderlessPeriods.ts';
+import { fitOfStandstill } from '../../hypotheses/ofOrdering/orderingFit.ts';
+import { termsOf } from '../../signals/terms.ts';
+import { declareFigures } from '../../hypotheses/runningFigures.ts';
 import { isOfLostProcess } from '../../signals/failures.ts';
 
 const TEXTS = defineTexts('incident.flapping', {

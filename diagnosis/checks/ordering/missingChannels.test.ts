@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { callOf, stub, summaryOf } from '#test/kit/trace/exampleHarm.ts';
 import { reportOf, type Sketch, stubTimeline, viewOf } from '#test/kit/trace/stubTimeline.ts';
-import { REPORT_HOLDS_MS as HOLDS } from '../durations.ts';
+import { REPORT_HOLDS_MS as HOLDS } from '../../signals/durations.ts';
 import { notConsenter } from './missingChannels.ts';
 
 const missing = (at: number, node = 'o1') => reportOf(at, node, 'request_refused', { missingChannel: 'c' });

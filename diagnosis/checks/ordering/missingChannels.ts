@@ -1,13 +1,15 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { consentersOf, quorumOf } from '../../ordering/consenters.ts';
-import { fitOfStandstill } from '../../ordering/orderingFit.ts';
-import { lagsOf } from '../../outages/lags.ts';
-import { acrossChannels } from '../../ordering/quorum.ts';
+import { consentersOf, quorumOf } from '../../signals/consenters.ts';
+import { fitOfStandstill } from '../../hypotheses/ofOrdering/orderingFit.ts';
+import { lagsOf } from '../../signals/lags.ts';
+import { acrossChannels } from '../../hypotheses/ofOrdering/quorum.ts';
 import { between, byTime, groupsOf, isWithin, laterEnd, runsBy, SECOND, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import type { Check, Signals } from '../check.ts';
-import { NOTICE_MS, REPORT_HOLDS_MS, SETTLING_MS, STALL_MS } from '../durations.ts';
-import { type Hypothesis, nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
+import type { Check, Signals } from '../../hypotheses/check.ts';
+import { NOTICE_MS, REPORT_HOLDS_MS, SETTLING_MS, STALL_MS } from '../../signals/durations.ts';
+import type { Hypothesis } from '../../hypotheses/hypothesis.ts';
+import { nodeList, seenIn } from '../../signals/seen.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
 
 const TEXTS = defineTexts('incident.missingChannel', {
   title: ['A channel is not served by {nodes}', '{nodes} 未提供某个通道的服务'],

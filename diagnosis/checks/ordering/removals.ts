@@ -1,12 +1,14 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { faultOf, type Hypothesis, nodeList, seenAt, seenIn, uniqueIds } from '../hypothesis.ts';
+import { faultOf, type Hypothesis } from '../../hypotheses/hypothesis.ts';
+import { nodeList, seenAt, seenIn } from '../../signals/seen.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
 import { SECOND, timeValue } from '../../signals/time.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';
-import { consentersOf, type Removal } from '../../ordering/consenters.ts';
-import { didOrderingFail, fitOfStandstill, submittedAt } from '../../ordering/orderingFit.ts';
-import type { Check, Signals } from '../check.ts';
-import { IN_FLIGHT_MS, STOPPING_MS } from '../durations.ts';
-import { ledChannels } from '../../outages/nodeIncidents.ts';
+import { consentersOf, type Removal } from '../../signals/consenters.ts';
+import { didOrderingFail, fitOfStandstill, submittedAt } from '../../hypotheses/ofOrdering/orderingFit.ts';
+import type { Check, Signals } from '../../hypotheses/check.ts';
+import { IN_FLIGHT_MS, STOPPING_MS } from '../../signals/durations.ts';
+import { ledChannels } from '../../hypotheses/ofNodes/nodeIncidents.ts';
 import { CHANGE_REACH_MS } from '../../signals/changes.ts';
 
 const TEXTS = defineTexts('incident.removal', {

@@ -2,9 +2,10 @@ import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { firstAfter, SECOND } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import type { Signals } from '../check.ts';
-import { explained, nodeList, uniqueIds } from '../hypothesis.ts';
-import { type End, NODE_QUIET_MS, quietEnd } from './episodes.ts';
+import type { Signals } from '../../hypotheses/check.ts';
+import { explained, nodeList } from '../../signals/seen.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
+import { type End, NODE_QUIET_MS, quietEnd } from '../../signals/episodes.ts';
 import { causeCheck, clearestOf, lastEnd, type Particulars, refusalEnd } from './namedCause.ts';
 import { type CauseEpisode, type Errors, isForbidden, type ReportedCause } from './reportedCauses.ts';
 

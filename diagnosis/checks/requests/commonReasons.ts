@@ -1,9 +1,9 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import { type Cause, causeOf, isSpecific, rankOf } from '../../causes/findCause.ts';
-import { hypothesisFor } from '../../harm/describeHarm.ts';
-import { commonValues, shareOf } from '../../harm/statistics.ts';
+import { hypothesisFor } from '../../hypotheses/ofHarm/describeHarm.ts';
+import { commonValues, shareOf } from '../../basics/statistics.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';
-import type { Check } from '../check.ts';
+import type { Check } from '../../hypotheses/check.ts';
 import { isEndorsedEnough } from '../../signals/endorsements.ts';
 
 const TEXTS = defineTexts('incident.commonReason', {

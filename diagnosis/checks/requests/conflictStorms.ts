@@ -1,6 +1,7 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import type { Check } from '../check.ts';
-import { type Hypothesis, seenAt } from '../hypothesis.ts';
+import type { Check } from '../../hypotheses/check.ts';
+import type { Hypothesis } from '../../hypotheses/hypothesis.ts';
+import { seenAt } from '../../signals/seen.ts';
 import { durationValue, overlaps, runsBy, SECOND } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';

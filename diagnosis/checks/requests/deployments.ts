@@ -3,7 +3,7 @@ import type { ReadTransaction } from '../../signals/readTransaction.ts';
 import type { Report } from '../../signals/reports.ts';
 import { isWithin } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import { NOTICE_MS } from '../durations.ts';
+import { NOTICE_MS } from '../../signals/durations.ts';
 
 /** The first deployments of chaincodes. Upgrades are excluded, because clients already rely on those chaincodes. */
 const deploymentsOf = memoised(({ channels, evidence }: Timeline) =>

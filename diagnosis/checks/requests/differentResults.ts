@@ -3,9 +3,11 @@ import { REPLAY_TWICE } from '#trace/texts/replayAdvice.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { type Disagreement, disagreementsOf } from '../../signals/disagreements.ts';
 import { isWithin, runsOf } from '../../signals/time.ts';
-import type { Check } from '../check.ts';
-import { type Hypothesis, nodeList, seenAt, uniqueIds } from '../hypothesis.ts';
-import { CLIENT_QUIET_MS, type Episode, episodesOf, heldFor, NODE_QUIET_MS } from './episodes.ts';
+import type { Check } from '../../hypotheses/check.ts';
+import type { Hypothesis } from '../../hypotheses/hypothesis.ts';
+import { nodeList, seenAt } from '../../signals/seen.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
+import { CLIENT_QUIET_MS, type Episode, episodesOf, heldFor, NODE_QUIET_MS } from '../../signals/episodes.ts';
 
 const TEXTS = defineTexts('incident.results', {
   seen: ['The results of {nodes} did not match at the gateway {node}', '网关 {node} 发现 {nodes} 的结果不一致'],

@@ -1,6 +1,8 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import type { Check } from '../check.ts';
-import { type Hypothesis, nodeList, seenAt, uniqueIds } from '../hypothesis.ts';
+import type { Check } from '../../hypotheses/check.ts';
+import type { Hypothesis } from '../../hypotheses/hypothesis.ts';
+import { nodeList, seenAt } from '../../signals/seen.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
 import type { OrderedBlock } from '../../signals/channelBlocks.ts';
 
 const TEXTS = defineTexts('incident.divergence', {

@@ -1,12 +1,13 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { MIN_COMPARED } from '../../harm/place.ts';
 import { causeOf } from '../../causes/findCause.ts';
-import { CALL_MS, CHANGE_TEXTS, effectsOn, follows, proofOf, remedyFor } from '../../signals/changeEffects.ts';
+import { CALL_MS, CHANGE_TEXTS, effectsOn, follows, proofOf, remedyFor } from '../../clues/changeEffects.ts';
 import { type Change, changesOf, isNamedIn } from '../../signals/changes.ts';
 import { hasFailed, type ReadTransaction } from '../../signals/readTransaction.ts';
 import { between, laterEnd, MINUTE, runsOf } from '../../signals/time.ts';
-import type { Check, Signals } from '../check.ts';
-import { explained, type Hypothesis, seenIn } from '../hypothesis.ts';
+import type { Check, Signals } from '../../hypotheses/check.ts';
+import { explained, seenIn } from '../../signals/seen.ts';
+import type { Hypothesis } from '../../hypotheses/hypothesis.ts';
 import { reportOfCall } from '../../signals/loggedLines.ts';
 
 const TEXTS = defineTexts('incident.harmfulChange', {

@@ -2,15 +2,17 @@ import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { firstAfter, isWithin, MINUTE, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import { explained, type Hypothesis, nodeList, seenIn, theOnly, uniqueIds } from '../hypothesis.ts';
-import { CLIENT_QUIET_MS, type End, episodesOf, IN_A_ROW_MS, NODE_QUIET_MS, quietEnd } from './episodes.ts';
+import { explained, nodeList, seenIn } from '../../signals/seen.ts';
+import type { Hypothesis } from '../../hypotheses/hypothesis.ts';
+import { theOnly, uniqueIds } from '../../basics/distinct.ts';
+import { CLIENT_QUIET_MS, type End, episodesOf, IN_A_ROW_MS, NODE_QUIET_MS, quietEnd } from '../../signals/episodes.ts';
 import { type CauseEpisode, type Errors, type ReportedCause, reportedCauses } from './reportedCauses.ts';
 import { isSpecific } from '../../causes/findCause.ts';
 import { locateFailure } from '../../harm/locate.ts';
 import { onlyFailing } from '../../harm/place.ts';
-import { sum } from '../../harm/statistics.ts';
-import type { Check, Signals } from '../check.ts';
-import { APART_MS } from '../durations.ts';
+import { sum } from '../../basics/statistics.ts';
+import type { Check, Signals } from '../../hypotheses/check.ts';
+import { APART_MS } from '../../signals/durations.ts';
 
 const TEXTS = defineTexts('incident.cause', {
   title: ['{nodes} logged the same error repeatedly', '{nodes} 反复记录同一错误'],

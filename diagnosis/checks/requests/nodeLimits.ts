@@ -3,8 +3,8 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { firstAfter, runsOf } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import { declareFigures } from '../runningFigures.ts';
-import { CLIENT_QUIET_MS, type End, IN_A_ROW_MS, NODE_QUIET_MS, quietEnd } from './episodes.ts';
+import { declareFigures } from '../../hypotheses/runningFigures.ts';
+import { CLIENT_QUIET_MS, type End, IN_A_ROW_MS, NODE_QUIET_MS, quietEnd } from '../../signals/episodes.ts';
 import { causeCheck, successEnd } from './namedCause.ts';
 import type { Errors, ReportedCause } from './reportedCauses.ts';
 

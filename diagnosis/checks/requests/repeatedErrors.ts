@@ -3,12 +3,12 @@ import { type NodeEventKind, wordsWithoutNumbers } from '#trace/record/nodeEvent
 import { defineTexts } from '#trace/texts/templates.ts';
 import { hasForeignText, isSpecific, isVague } from '../../causes/findCause.ts';
 import { between, isWithin, MINUTE } from '../../signals/time.ts';
-import type { Signals } from '../check.ts';
-import { BACKOFF_MS } from '../durations.ts';
-import { CLIENT_QUIET_MS } from './episodes.ts';
+import type { Signals } from '../../hypotheses/check.ts';
+import { BACKOFF_MS } from '../../signals/durations.ts';
+import { CLIENT_QUIET_MS } from '../../signals/episodes.ts';
 import { causeCheck } from './namedCause.ts';
 import { type CauseEpisode, type Errors, PROVED_KINDS, type ReportedCause, reportedCauses } from './reportedCauses.ts';
-import { theOnly } from '../hypothesis.ts';
+import { theOnly } from '../../basics/distinct.ts';
 
 const TEXTS = defineTexts('incident.repetition', {
   caller: ['The caller presented itself as {client}.', '调用方自称为 {client}。'],

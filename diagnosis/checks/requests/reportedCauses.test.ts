@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { stub } from '#test/kit/trace/exampleHarm.ts';
 import { failedCall, logLine, stubTimeline } from '#test/kit/trace/stubTimeline.ts';
-import { INCIDENT_KIND_NAMES } from '../../incidents/kinds.ts';
+import { INCIDENT_KIND_NAMES } from '../../basics/kinds.ts';
 import type { Report } from '../../signals/reports.ts';
 import { isForbidden, reportedCauses } from './reportedCauses.ts';
 

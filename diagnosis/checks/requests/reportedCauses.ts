@@ -6,11 +6,11 @@ import { reportOfCall } from '../../signals/loggedLines.ts';
 import { isUntraced, type Report } from '../../signals/reports.ts';
 import { between, byTime } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import type { IncidentKind } from '../../incidents/kinds.ts';
+import type { IncidentKind } from '../../basics/kinds.ts';
 import { type ReadTransaction, waitedForEndorsers } from '../../signals/readTransaction.ts';
-import type { Signals } from '../check.ts';
+import type { Signals } from '../../hypotheses/check.ts';
 import { isOfDeployment } from './deployments.ts';
-import type { Episode } from './episodes.ts';
+import type { Episode } from '../../signals/episodes.ts';
 
 /** An error of a node or of a transaction that reached no block. */
 export interface ReportedCause {

@@ -6,7 +6,7 @@ import { Scenario, secondOf } from '#test/kit/trace/scenario.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 import type { NodeEventKind } from '#trace/record/nodeEvents.ts';
 import { render } from '#trace/texts/render.ts';
-import type { IncidentKind } from '../../incidents/kinds.ts';
+import type { IncidentKind } from '../../basics/kinds.ts';
 
 async function found({ records }: Scenario, kind: IncidentKind) {
   const { incidents } = await incidentsOf(records);

@@ -3,8 +3,9 @@ import type { Timeline } from '../../signals/timeline.ts';
 import { causeCheck, refusalEnd } from './namedCause.ts';
 import { type Errors, isForbidden } from './reportedCauses.ts';
 import { isRevokedBy, type Revocation } from '#trace/topology/revocations.ts';
-import { EFFECT_MS } from '../../signals/changeEffects.ts';
-import { seenAt, theOnly } from '../hypothesis.ts';
+import { EFFECT_MS } from '../../clues/changeEffects.ts';
+import { seenAt } from '../../signals/seen.ts';
+import { theOnly } from '../../basics/distinct.ts';
 
 const TEXTS = defineTexts('incident.revocation', {
   title: ['The revoked certificate of {client} was used', '使用了 {client} 已被吊销的证书'],

@@ -2,12 +2,12 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { changesOf, isNamedIn } from '../../signals/changes.ts';
 import { between, isWithin, lastUntil, MINUTE, SECOND } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import type { Signals } from '../check.ts';
-import { uniqueIds } from '../hypothesis.ts';
-import type { End } from './episodes.ts';
+import type { Signals } from '../../hypotheses/check.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
+import type { End } from '../../signals/episodes.ts';
 import { causeCheck, chaincodeOf, type Particulars, refusalEnd, successEnd } from './namedCause.ts';
 import type { Errors, ReportedCause } from './reportedCauses.ts';
-import { APART_MS, NOTICE_MS, STARTUP_MS } from '../durations.ts';
+import { APART_MS, NOTICE_MS, STARTUP_MS } from '../../signals/durations.ts';
 
 const TEXTS = defineTexts('incident.setting', {
   retry: [

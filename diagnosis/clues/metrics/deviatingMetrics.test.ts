@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readMetrics, withMetrics } from '#trace/checkpoints/metricHistory.ts';
 import { ChunkBuilder, STEP_MS } from '#trace/metrics/metricChunk.ts';
 import { english } from '#trace/texts/render.ts';
-import type { Signals } from '../../checks/check.ts';
+import type { Signals } from '../../hypotheses/check.ts';
 import type { Scene } from '../clue.ts';
 import { deviatingMetrics } from './deviatingMetrics.ts';
 

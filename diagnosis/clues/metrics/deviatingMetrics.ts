@@ -5,7 +5,7 @@ import { type MetricSeries, seriesIn } from '#trace/metrics/metricSeries.ts';
 import { nodeOfTarget, selectorOf } from '#trace/metrics/metricLabels.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { median } from '../../harm/statistics.ts';
+import { median } from '../../basics/statistics.ts';
 import { between, durationValue, endOf, groupedBy, MINUTE, SECOND } from '../../signals/time.ts';
 import type { Answer, Question, Scene } from '../clue.ts';
 import { BASELINE_MS, deviationOf } from './deviation.ts';

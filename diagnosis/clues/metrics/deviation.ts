@@ -1,5 +1,5 @@
 import type { MetricSeries } from '#trace/metrics/metricSeries.ts';
-import { median, quantile } from '../../harm/statistics.ts';
+import { median, quantile } from '../../basics/statistics.ts';
 import { between, firstAfter, MINUTE } from '../../signals/time.ts';
 import { countsFailures } from './metricWords.ts';
 

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
-import { runningFigures } from '../../checks/runningFigures.ts';
+import { runningFigures } from '../../hypotheses/runningFigures.ts';
 import { keyOfGroup, largestGroups } from '../../harm/errorGroups.ts';
 import { withoutRepetitions } from '../deriveIncidents.ts';
-import type { ErrorGroup, Incident } from '../incident.ts';
+import type { ErrorGroup, Incident } from '../../basics/incident.ts';
 import { joinLanes } from '../lanes.ts';
 import { countEffects, type TiedIncident } from '../stored/storedIncident.ts';
 import { MAX_TRANSACTIONS } from './troubledTransactions.ts';

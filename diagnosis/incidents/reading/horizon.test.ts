@@ -3,7 +3,7 @@ import { exampleIncident, exampleReport, said } from '#test/kit/server/exampleIn
 import { callOf, stub, times } from '#test/kit/trace/exampleHarm.ts';
 import { containerOf } from '#test/kit/trace/stubTimeline.ts';
 import { isoOf, MINUTE } from '../../signals/time.ts';
-import type { Incident } from '../incident.ts';
+import type { Incident } from '../../basics/incident.ts';
 import { Horizon } from './horizon.ts';
 import type { GrowingEvidence } from './recentEvidence.ts';
 

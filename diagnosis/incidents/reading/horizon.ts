@@ -1,7 +1,7 @@
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { IncidentEvidence } from '../../signals/evidence.ts';
 import { between, countFactsUntil, indexAfter, isoOf, MINUTE } from '../../signals/time.ts';
-import type { IncidentReport } from '../incident.ts';
+import type { IncidentReport } from '../../basics/incident.ts';
 import { type EarlierPart, earlierPart } from './earlierPart.ts';
 import { type GrowingEvidence, recentEvidence, standingFacts } from './recentEvidence.ts';
 import { listsOf, type TiedIncident, tiedIncidents } from '../stored/storedIncident.ts';

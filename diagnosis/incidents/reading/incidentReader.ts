@@ -13,7 +13,7 @@ import { BackfillFilter } from '#trace/history/backfillFilter.ts';
 import { deriveIncidents } from '../deriveIncidents.ts';
 import { type IncidentEvidence, reportsExpiry } from '../../signals/evidence.ts';
 import { isOnlyReported, type TroubledTransaction } from '../../signals/troubledTransaction.ts';
-import type { IncidentReport } from '../incident.ts';
+import type { IncidentReport } from '../../basics/incident.ts';
 import { blocksForProofs } from '../../checks/misbehaviour/proofs.ts';
 import { IncidentHistory } from '../stored/incidentHistory.ts';
 import type { WholeIncidentSource } from '../stored/incidentStore.ts';

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type { WholeReader } from '#trace/reader.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
-import { MAX_SAMPLE, SLOT_MS } from '../../harm/traffic.ts';
+import { MAX_SAMPLE, SLOT_MS } from '../../signals/traffic.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { isoOf } from '../../signals/time.ts';
 

@@ -3,7 +3,7 @@ import type { WholeReader } from '#trace/reader.ts';
 import { SHORTENED_ID_WINDOW_MS } from '#trace/record/shortenedId.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { MAYBE_SLOW_US, mayBeHarmed } from '../../harm/mayBeHarmed.ts';
-import { Traffic } from '../../harm/traffic.ts';
+import { Traffic } from '../../signals/traffic.ts';
 import { loadTraffic, readPages } from './loadTraffic.ts';
 import { readProblems } from './readProblems.ts';
 import { blockWorkOf } from '../../signals/blockWork.ts';

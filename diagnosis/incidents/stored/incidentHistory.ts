@@ -3,7 +3,7 @@ import { KEPT_MS } from '#trace/metrics/metricChunk.ts';
 import { BASELINE_MS } from '../../clues/metrics/deviation.ts';
 import { isoOf } from '../../signals/time.ts';
 import { holdsDespiteLag, isNewSilence } from '../blindness.ts';
-import type { Clue, Incident, IncidentReport } from '../incident.ts';
+import type { Clue, Incident, IncidentReport } from '../../basics/incident.ts';
 import type { Look } from '../reading/horizon.ts';
 import type { IncidentStore, WholeIncidentSource } from './incidentStore.ts';
 import { IncidentTable } from './incidentTable.ts';

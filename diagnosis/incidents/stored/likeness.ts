@@ -1,5 +1,5 @@
 import { endOf } from '../../signals/time.ts';
-import type { Incident } from '../incident.ts';
+import type { Incident } from '../../basics/incident.ts';
 import { SLACK_MS } from './periodBasis.ts';
 import { periodOf, type StoredIncident } from './storedIncident.ts';
 

@@ -4,7 +4,7 @@ import { memoised } from '#base/memoised.ts';
 import type { IncidentEvidence } from '../../signals/evidence.ts';
 import { between, byTime, countFactsUntil, indexAfter, MINUTE, SECOND } from '../../signals/time.ts';
 import { isTroubled, type TroubledTransaction } from '../../signals/troubledTransaction.ts';
-import type { Incident } from '../incident.ts';
+import type { Incident } from '../../basics/incident.ts';
 
 /** Evidence this close to an incident belongs to its period. */
 export const MARGIN_MS = MINUTE;

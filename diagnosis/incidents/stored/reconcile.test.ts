@@ -3,7 +3,7 @@ import { exampleIncident, said } from '#test/kit/server/exampleIncident.ts';
 import { textSeenBy } from '#store/visible/hideText.ts';
 import { english } from '#trace/texts/render.ts';
 import { isoOf, SECOND } from '../../signals/time.ts';
-import type { Incident } from '../incident.ts';
+import type { Incident } from '../../basics/incident.ts';
 import { type BasisChange, changeOf, type PeriodBasis } from './periodBasis.ts';
 import { reconcile } from './reconcile.ts';
 import { decodeIncident, encodeIncident, type StoredIncident } from './storedIncident.ts';

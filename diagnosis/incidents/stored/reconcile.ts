@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { endOf, isWithin, overlaps } from '../../signals/time.ts';
-import type { Clue, Incident } from '../incident.ts';
+import type { Clue, Incident } from '../../basics/incident.ts';
 import { likeness, shortIdOf } from './likeness.ts';
 import { type BasisChange, MARGIN_MS, type PeriodBasis, SLACK_MS } from './periodBasis.ts';
 import { countEffects, endedAtOf, periodOf, type StoredIncident } from './storedIncident.ts';

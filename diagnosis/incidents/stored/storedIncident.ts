@@ -9,8 +9,8 @@ import type {
   IncidentReport,
   RelatedTransaction,
   RetiredIncident,
-} from '../incident.ts';
-import { INCIDENT_KIND_NAMES } from '../kinds.ts';
+} from '../../basics/incident.ts';
+import { INCIDENT_KIND_NAMES } from '../../basics/kinds.ts';
 import type { IncidentRow } from './incidentStore.ts';
 import { redactIncident } from './migrations/unredactedIncidents.ts';
 import type { PeriodBasis } from './periodBasis.ts';

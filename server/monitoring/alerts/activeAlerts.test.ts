@@ -1,6 +1,6 @@
 import { Registry } from 'prom-client';
 import { expect, test } from 'vitest';
-import type { Incident } from '#diagnosis/incidents/incident.ts';
+import type { Incident } from '#diagnosis/basics/incident.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { ALERTS } from '#test/kit/monitoring/ruleFiles.ts';
 import { reportOf, sampleIncident } from '#test/kit/server/sampleIncident.ts';

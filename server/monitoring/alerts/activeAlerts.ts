@@ -1,4 +1,4 @@
-import type { Incident } from '#diagnosis/incidents/incident.ts';
+import type { Incident } from '#diagnosis/basics/incident.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { messageOf } from '#trace/texts/render.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Incident } from '#diagnosis/incidents/incident.ts';
+import type { Incident } from '#diagnosis/basics/incident.ts';
 import { sampleIncident } from '#test/kit/server/sampleIncident.ts';
 import { describeAsAlert } from './incidentAlerts.ts';
 

@@ -1,5 +1,5 @@
 import { placeText } from '#diagnosis/incidents/placeText.ts';
-import { EFFECTS, type Incident } from '#diagnosis/incidents/incident.ts';
+import { EFFECTS, type Incident } from '#diagnosis/basics/incident.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { COMMA, joined } from '#trace/texts/phrases.ts';
 import { render } from '#trace/texts/render.ts';

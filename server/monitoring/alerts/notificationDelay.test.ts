@@ -1,6 +1,6 @@
 import { Registry } from 'prom-client';
 import { expect, test } from 'vitest';
-import type { Incident } from '#diagnosis/incidents/incident.ts';
+import type { Incident } from '#diagnosis/basics/incident.ts';
 import { reportOf, sampleIncident } from '#test/kit/server/sampleIncident.ts';
 import { createIncidentGauge } from './incidentMetric.ts';
 import { isPending, type ReportWithLag } from './notificationDelay.ts';

@@ -1,7 +1,7 @@
-import { RECREATION_MS } from '#diagnosis/checks/durations.ts';
+import { RECREATION_MS } from '#diagnosis/signals/durations.ts';
 import { holdsDespiteLag, isBlindSpot } from '#diagnosis/incidents/blindness.ts';
-import { EFFECTS, type Incident, type IncidentReport } from '#diagnosis/incidents/incident.ts';
-import type { IncidentKind } from '#diagnosis/incidents/kinds.ts';
+import { EFFECTS, type Incident, type IncidentReport } from '#diagnosis/basics/incident.ts';
+import type { IncidentKind } from '#diagnosis/basics/kinds.ts';
 import type { Lag } from '#trace/lagSchema.ts';
 import { OWN_ALERTS } from './ownAlerts.ts';
 

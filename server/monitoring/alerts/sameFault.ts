@@ -1,4 +1,4 @@
-import type { IncidentKind } from '#diagnosis/incidents/kinds.ts';
+import type { IncidentKind } from '#diagnosis/basics/kinds.ts';
 import type { FindingCode } from '#trace/findings/codes.ts';
 import type { NetworkFindingCode } from '#diagnosis/configuration/kinds.ts';
 

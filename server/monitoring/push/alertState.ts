@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { CERTAINTIES } from '#diagnosis/incidents/incident.ts';
-import type { IncidentKind } from '#diagnosis/incidents/kinds.ts';
+import { CERTAINTIES } from '#diagnosis/basics/incident.ts';
+import type { IncidentKind } from '#diagnosis/basics/kinds.ts';
 import { redactEarlierQuote } from '#trace/record/redactQuote.ts';
 import type { PageAlert } from '../alerts/ruleAlerts.ts';
 

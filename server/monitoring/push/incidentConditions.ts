@@ -1,4 +1,4 @@
-import type { Incident, IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { Incident, IncidentReport } from '#diagnosis/basics/incident.ts';
 import { currentId } from '#diagnosis/incidents/incidentById.ts';
 import { alertLabels, describeAsAlert } from '../alerts/incidentAlerts.ts';
 import { isPending, outlastedDelay, type ReportWithLag, TRANSIENT_KINDS } from '../alerts/notificationDelay.ts';

@@ -5,7 +5,7 @@ import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { onTestFinished, vi } from 'vitest';
 import { BACKGROUND_CLOCK } from '#base/clock.ts';
-import type { Incident } from '#diagnosis/incidents/incident.ts';
+import type { Incident } from '#diagnosis/basics/incident.ts';
 import type { ReportWithLag } from '#server/monitoring/alerts/notificationDelay.ts';
 import type { RuleAlerts } from '#server/monitoring/alerts/ruleAlerts.ts';
 import { MonitoringError } from '#server/monitoring/monitoringError.ts';

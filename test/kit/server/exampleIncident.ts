@@ -1,4 +1,4 @@
-import type { AffectedTransaction, Incident, IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { AffectedTransaction, Incident, IncidentReport } from '#diagnosis/basics/incident.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { TextValue } from '#trace/texts/text.ts';
 

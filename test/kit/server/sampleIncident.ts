@@ -1,4 +1,4 @@
-import type { Incident, IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { Incident, IncidentReport } from '#diagnosis/basics/incident.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 
 const NODE = 'Org1MSP/peer0.org1';

@@ -1,7 +1,7 @@
 // Builds the inputs of the rules about harm directly, which is much faster than deriving them from records.
 import type { Harm, Located } from '#diagnosis/harm/harm.ts';
-import { measure } from '#diagnosis/harm/normal.ts';
-import { Traffic } from '#diagnosis/harm/traffic.ts';
+import { measure } from '#diagnosis/signals/normal.ts';
+import { Traffic } from '#diagnosis/signals/traffic.ts';
 import { type ReadTransaction, readTransactions } from '#diagnosis/signals/readTransaction.ts';
 import { isoOf } from '#diagnosis/signals/time.ts';
 import { Timeline } from '#diagnosis/signals/timeline.ts';

@@ -1,6 +1,6 @@
-import type { Hypothesis } from '#diagnosis/checks/hypothesis.ts';
+import type { Hypothesis } from '#diagnosis/hypotheses/hypothesis.ts';
 import type { Answer } from '#diagnosis/clues/clue.ts';
-import type { IncidentKind } from '#diagnosis/incidents/kinds.ts';
+import type { IncidentKind } from '#diagnosis/basics/kinds.ts';
 import { adoptTemplate } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { CHANNEL, type ExampleNode } from './exampleNetwork.ts';

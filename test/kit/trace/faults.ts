@@ -1,5 +1,5 @@
-import type { Place } from '#diagnosis/incidents/incident.ts';
-import type { IncidentKind } from '#diagnosis/incidents/kinds.ts';
+import type { Place } from '#diagnosis/basics/incident.ts';
+import type { IncidentKind } from '#diagnosis/basics/kinds.ts';
 import { exampleNode, O2, P02 } from './exampleNetwork.ts';
 import { type FaultScenario, on } from './faultScenario.ts';
 

@@ -1,5 +1,5 @@
 // Checks what incidents state against the raw records. It shares no code with the diagnosis, and needs no list of faults.
-import type { Incident, IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { Incident, IncidentReport } from '#diagnosis/basics/incident.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 
 type Fields = StoredRecord['record'];

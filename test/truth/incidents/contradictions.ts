@@ -1,5 +1,5 @@
-import type { Incident } from '#diagnosis/incidents/incident.ts';
-import type { IncidentKind } from '#diagnosis/incidents/kinds.ts';
+import type { Incident } from '#diagnosis/basics/incident.ts';
+import type { IncidentKind } from '#diagnosis/basics/kinds.ts';
 import { render } from '#trace/texts/render.ts';
 import type { RecordedIncidents } from './incidentsOf.ts';
 

@@ -1,4 +1,4 @@
-import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { IncidentReport } from '#diagnosis/basics/incident.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { Network } from '#trace/topology/network.ts';
 import type { StoredRecord } from '#trace/record/record.ts';

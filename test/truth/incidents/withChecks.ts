@@ -1,6 +1,6 @@
-import type { Check } from '#diagnosis/checks/check.ts';
+import type { Check } from '#diagnosis/hypotheses/check.ts';
 import { CHECKS } from '#diagnosis/checks/checks.ts';
-import type { Incident } from '#diagnosis/incidents/incident.ts';
+import type { Incident } from '#diagnosis/basics/incident.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { incidentsOf } from './incidentsOf.ts';
 

@@ -1,4 +1,4 @@
-import { LANE_MARGIN_MS } from '#diagnosis/incidents/incident.ts';
+import { LANE_MARGIN_MS } from '#diagnosis/basics/incident.ts';
 import type { Incident } from '../shared/api/types.ts';
 import { periodWords } from '../shared/incidents/incidentWords.ts';
 import { stretchOf } from '../shared/incidents/timeAxis.ts';

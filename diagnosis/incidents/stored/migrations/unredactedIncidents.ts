@@ -1,6 +1,6 @@
 import { mapStrings } from '#base/mapStrings.ts';
 import { redactEarlierQuote } from '#trace/record/redactQuote.ts';
-import type { Incident } from '../../incident.ts';
+import type { Incident } from '../../../basics/incident.ts';
 
 /** Members that hold IDs, names and keys. Any other text may contain a part of a log line. */
 const NOT_QUOTED: ReadonlySet<string> = new Set(['id', 'node', 'client', 'by', 'key', 'channel', 'chaincode']);

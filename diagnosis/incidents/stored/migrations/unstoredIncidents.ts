@@ -5,11 +5,11 @@ import { unknownIdentity } from '#trace/topology/nodeDirectory.ts';
 import { CAUSE_ENTRIES } from '../../../causes/catalogue.ts';
 import type { IncidentEvidence } from '../../../signals/evidence.ts';
 import { byTime, firstAfter, isoOf, lastUntil, SECOND } from '../../../signals/time.ts';
-import type { Incident } from '../../incident.ts';
-import type { Area, IncidentKind } from '../../kinds.ts';
+import type { Incident } from '../../../basics/incident.ts';
+import type { Area, IncidentKind } from '../../../basics/kinds.ts';
 import type { WholeIncidentSource } from '../incidentStore.ts';
 import type { StoredIncident } from '../storedIncident.ts';
-import { tally } from '../../../harm/statistics.ts';
+import { tally } from '../../../basics/statistics.ts';
 
 const TEXTS = defineTexts('incident.unstored', {
   title: ['An incident that an earlier release of FTL reported', 'FTL 早期版本报告的故障'],

@@ -1,4 +1,4 @@
-import type { IncidentKind } from '#diagnosis/incidents/kinds.ts';
+import type { IncidentKind } from '#diagnosis/basics/kinds.ts';
 import type { Clients } from '../clients.ts';
 import type { Draw } from '../draw.ts';
 import type { FaultNetwork } from '../network.ts';

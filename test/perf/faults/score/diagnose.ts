@@ -3,7 +3,7 @@ import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { importAll } from '#collector/importAll.ts';
 import { CHECKS } from '#diagnosis/checks/checks.ts';
-import type { Incident, IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { Incident, IncidentReport } from '#diagnosis/basics/incident.ts';
 import { currentId } from '#diagnosis/incidents/incidentById.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { IncidentReader } from '#diagnosis/incidents/reading/incidentReader.ts';

@@ -1,5 +1,5 @@
 // Compares what FTL says with the truth. docs/internals/fault-benchmark.md has the rules in words.
-import type { IncidentKind } from '#diagnosis/incidents/kinds.ts';
+import type { IncidentKind } from '#diagnosis/basics/kinds.ts';
 import { scenarioOf } from '../plan.ts';
 import { type Call, type Expected, type Fault, shortId } from '../recording.ts';
 import { CHAINCODE, organizationOf, PEERS } from '../topology.ts';

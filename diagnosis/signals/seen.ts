@@ -1,0 +1,44 @@
+import { defineTexts } from '#trace/texts/templates.ts';
+import type { ListValue, Text } from '#trace/texts/text.ts';
+import type { Observation } from '../basics/incident.ts';
+import type { Cause } from '../causes/findCause.ts';
+import type { Report } from './reports.ts';
+
+/** An observation with its time as a number. */
+export interface Seen extends Omit<Observation, 'at'> {
+  readonly at: number;
+}
+
+const TEXTS = defineTexts('incident.evidence', {
+  reported: ['{node} reported: “{quote}”', '{node} 报告：“{quote}”'],
+  probed: ['A health check of {node} failed: “{quote}”', '对 {node} 的健康检查失败：“{quote}”'],
+  quote: ['{node} reported: “{quote}”.', '{node} 报告：“{quote}”。'],
+  others: ['{count} others', '另外 {count} 个'],
+});
+
+type Quoted = Pick<Report, 'at' | 'node' | 'message' | 'record' | 'source' | 'kind' | 'channel' | 'starter'>;
+
+export function seenIn({ at, node, message, record, source, kind, channel, starter }: Quoted): Seen {
+  const values = { node: { node }, quote: { quote: message === '' ? kind : message, by: node } };
+  const text = source === 'probe' ? TEXTS.probed(values) : TEXTS.reported(values);
+  return { at, node, text, records: [record], about: { channel, starter } };
+}
+
+/** The catalogue's explanation, or the quoted message if the catalogue does not know it. */
+export const explained = (cause: Cause | null, { node, message }: Pick<Report, 'node' | 'message'>): Text =>
+  cause?.cause ?? TEXTS.quote({ node: { node }, quote: { quote: message, by: node } });
+
+const MAX_NAMES = 5;
+
+export function nodeList(ids: readonly string[]): ListValue {
+  const nodes = ids.map((node) => ({ node }));
+  const count = nodes.length - MAX_NAMES + 1;
+  return { list: count > 1 ? [...nodes.slice(0, MAX_NAMES - 1), TEXTS.others({ count })] : nodes };
+}
+
+export const seenAt = (at: number, node: string | null, text: Text, ...records: string[]): Seen => ({
+  at,
+  node,
+  text,
+  records,
+});
