@@ -6,6 +6,7 @@ const ANY = '';
 /** These lines often give the reason for a failure that another line reports. */
 export const COUNTED_LINES: readonly Line[] = [
   ['grpc', '', 'addrConn.createTransport failed to connect'],
+  ['discovery.acl', 'failed deserializing identity', 'MSP  is not defined on channel'],
   ['gossip.privdata', 'Do not know any peer in the channel'],
   ['gossip.privdata', 'Failed fetching private data from remote peers'],
 ];
@@ -38,6 +39,7 @@ export const IGNORED_LINES: readonly { readonly reason: string; readonly lines: 
     reason: 'Another line about the same failure gives a record.',
     lines: [
       ['viperutil', 'Unable to open the config file'],
+      ['aclmgmt', 'Ignored key-value pairs with non-string keys'],
       ['gateway', 'ProposalResponsePayloads do not match'],
       ['gateway.responsechecker', 'Compared to the initial endorser'],
       ['gossip.state', 'Got error while committing'],
@@ -72,6 +74,7 @@ export const IGNORED_LINES: readonly { readonly reason: string; readonly lines: 
       ['gossip.comm', '', 'timed out waiting for connection message'],
       ['container', 'failed to stop chaincode', 'instance has not been started'],
       ['gossip.gossip', 'StateInfo message ', "PKIID wasn't found"],
+      ['lifecycle', 'no metadata found on channel ', 'could not get channel config'],
       ['nodeCmd', 'peer.chaincodeListenAddress is not set'],
       [ANY, '`peer.authentication.timewindow` not set'],
       [ANY, 'Configuration key peer.gossip.pvtData.'],
