@@ -121,8 +121,9 @@ export const bothEnds: Prover = (signals, hypothesis) => {
 /** The hypothesis cites a change that its check tied to the calls, or a link to an address that has never worked since its update. */
 export const recordedChange: Prover = ({ timeline }, hypothesis) => {
   const cited = new Set(citedIds(hypothesis));
+  const texts = new Set(hypothesis.evidence.map(({ text }) => text));
   const isCited =
-    changesOf(timeline).some(({ text }) => hypothesis.evidence.some((one) => one.text === text)) ||
+    changesOf(timeline).some(({ text }) => texts.has(text)) ||
     newAddressesOf(timeline)
       .keys()
       .some(({ reports }) => cited.has(reports[0]!.record));

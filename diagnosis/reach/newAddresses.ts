@@ -29,9 +29,7 @@ export function neverReached(timeline: Timeline, channel: string, at: number): s
     const hasRun = [life, contacts].some((signs) => lastUntil(signs, at) !== undefined);
     return update.channel === channel && isWithin(at, link) && !hasRun ? update.id : [];
   });
-  return consentersOf(timeline, channel)
-    .at(at)
-    .filter((id) => missed.includes(id));
+  return [...new Set(missed).intersection(new Set(consentersOf(timeline, channel).at(at)))];
 }
 
 /** The failed links to an orderer's address that has not worked since a configuration update added it, each with that update. */

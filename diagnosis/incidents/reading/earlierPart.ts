@@ -54,9 +54,10 @@ function statementOf({ proof: _proof, ...incident }: Incident): unknown {
   return JSON.parse(JSON.stringify(stated, withoutPace));
 }
 
+const countIn = ({ errors = [] }: Incident, key: string) => errors.find((one) => keyOfGroup(one) === key)?.count ?? 0;
+
 /** Adds the failures that only the whole derivation had counted to the recent ones. */
 function joinErrors(whole: Incident, part: Incident, recent: Incident): Pick<Incident, 'errors'> {
-  const countIn = ({ errors = [] }: Incident, key: string) => errors.find((one) => keyOfGroup(one) === key)?.count ?? 0;
   const groups = Map.groupBy([...(whole.errors ?? []), ...(recent.errors ?? [])], keyOfGroup);
   const errors = Array.from(groups, ([key, [first]]): ErrorGroup => {
     const earlier = Math.max(0, countIn(whole, key) - countIn(part, key));
