@@ -18,6 +18,8 @@ test.for([
   ['GET_STATE failed: transaction ID: 98bf11e8: the database is closed', 'the database is closed'],
   ['failed to send: cannot read the stream: EOF', 'cannot read the stream: EOF'],
   ['no such channel here (called from 10.0.0.1:5000)', 'no such channel here'],
+  ['rpc error: code = Aborted desc = too few peers agreed', 'too few peers agreed'],
+  ['desc = "transport: dial tcp 10.0.0.1:7050: connect: connection refused"', 'connect: connection refused'],
   ['EOF', 'EOF'],
 ])('finds the innermost part of “%s”', ([message, expected]) => {
   expect(innermostError(message!)).toBe(expected);

@@ -32,6 +32,10 @@ export function splitByReason(calls: readonly ReadTransaction[]): ReadTransactio
   return [...Map.groupBy(calls, commonReason).values()];
 }
 
+/** A gateway's own error only sums up the errors of the nodes that it called. The last of those ended the call. */
+const decisiveError = (call: ReadTransaction): TransactionError | undefined =>
+  refusalOf(call) ?? call.errors.findLast(({ called }) => called !== null) ?? call.errors.at(-1);
+
 export const keyOfGroup = ({ stage, node, error }: Pick<ErrorGroup, 'stage' | 'node' | 'error'>): string =>
   `${stage} ${node} ${errorKey(error)}`;
 
@@ -44,7 +48,7 @@ export function errorGroupsOf(calls: readonly ReadTransaction[]): ErrorGroup[] {
   const failures = calls.flatMap((call): ErrorGroup | [] => {
     // The errors of a call that was not sampled are those of a similar call.
     const isCounted = call.isSampled && call.summary.state === 'rejected';
-    const logged = isCounted ? (refusalOf(call) ?? call.errors.at(call.submittedAfter === null ? 0 : -1)) : undefined;
+    const logged = isCounted ? decisiveError(call) : undefined;
     if (logged === undefined) {
       return [];
     }

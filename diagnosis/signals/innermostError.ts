@@ -1,5 +1,8 @@
 /** What FTL or a gateway appends to an error about its caller. */
 const CALLER = / \(called from [^)]{1,100}\)$/;
+/** gRPC puts its status before an error, and quotes the errors of its transport. */
+const STATUS = /^code = \w+ desc = /;
+const CLOSING_QUOTE = /^([^"]*)"$/;
 /** A part with fewer words, such as `EOF`, says nothing without the part before it. */
 const MIN_WORDS = 3;
 
@@ -10,7 +13,7 @@ export function innermostError(message: string): string {
   while (first > 0 && wordsIn(parts.slice(first).join(' ')).length < MIN_WORDS) {
     first--;
   }
-  return parts.slice(first).join(': ');
+  return parts.slice(first).join(': ').replace(STATUS, '').replace(CLOSING_QUOTE, '$1');
 }
 
 const wordsIn = (text: string): string[] => text.split(/\s+/).filter((word) => /\p{L}/u.test(word) && !/\d/.test(word));

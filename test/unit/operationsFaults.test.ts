@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { Incident, IncidentReport } from '#diagnosis/basics/incident.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { ExportPage } from '#store/traceStore.ts';
+import { VisibleIncidents } from '#store/visible/visibleIncidents.ts';
 import { importedRecording } from '#test/kit/collector/importedRecording.ts';
 import { simulationRuns } from '#test/kit/setup/testRuns.ts';
 import { falseClaims } from '#test/truth/incidents/checkClaims.ts';
@@ -26,7 +27,7 @@ const FAULTS = JSON.parse(readFileSync(vectorPath(RECORDING, 'incidents.json'), 
 const faultOf = (kind: string) => FAULTS.find((one) => one.kind === kind)!;
 
 const records: StoredRecord[] = [];
-const views = {} as Record<'all' | 'farm', IncidentReport>;
+const views = {} as Record<'all' | 'farm' | 'limited', IncidentReport>;
 
 /** Blocks belong to no node. */
 const writtenBy = (isKept: (node: string) => boolean) =>
@@ -37,6 +38,7 @@ beforeAll(async () => {
   const store = await importedRecording(RECORDING);
   try {
     views.all = await readIncidents(store);
+    views.limited = await new VisibleIncidents(store, store, { organizations: ['FarmMSP'], channels: null }).report();
     let cursor: string | null = null;
     do {
       const page: ExportPage = await store.exportRecords(cursor, { limit: 5000 });
@@ -110,6 +112,12 @@ test('establishes a crash from the orderer’s own log, but not from refused con
   expect(withLog).toMatchObject({ kind: 'node_down', certainty: 'established', proof: { kind: 'own_log' } });
   expect(without).toMatchObject({ kind: 'node_down', certainty: 'unknown' });
   expect(english(without!.title)).toBe('Connections to orderer1.ordering.example.com were refused');
+});
+
+test('shows a limited account the kind of proof, but neither its records nor the counts of errors', () => {
+  const [incident] = incidentsFor(views.limited, 'history_database_disabled');
+  expect(incident!.proof).toEqual({ kind: 'error', records: [] });
+  expect(views.limited.incidents.filter((one) => 'errors' in one)).toEqual([]);
 });
 
 test('the checker notices a missing proof, a foreign record, a wrong count and a refuted cut', () => {

@@ -60,7 +60,7 @@ const TEXTS = defineTexts('incident.quorum', {
   separator: ['; ', '；'],
   failed: ['{faults}.', '{faults}。'],
   added: [
-    'An update had added {nodes} to the consenters, which no collected log shows to have been reached since.',
+    'An update had added {nodes} to the consenters, but no collected log shows that any node has reached it.',
     '一次配置更新已将 {nodes} 加入共识节点，但已采集的日志均未显示此后曾连通。',
   ],
   startFirst: [

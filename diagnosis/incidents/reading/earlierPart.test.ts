@@ -23,3 +23,14 @@ test('does not split a count of nodes, because both parts may count the same nod
   expect(earlierPart(reporters(3), reporters(3), BORDER, new Set())).not.toBeNull();
   expect(earlierPart(reporters(3), reporters(2), BORDER, new Set())).toBeNull();
 });
+
+test('adds the earlier failures with an error to the recent ones, whatever their numbers', () => {
+  const failing = (count: number) => {
+    const { incident, ...ties } = proofs(1);
+    const error = `batch b${count} is locked`;
+    const errors = [{ at: BORDER, stage: 'endorse', node: 'A/p', error, count, records: [] }] as const;
+    return { ...ties, incident: { ...incident, errors } };
+  };
+  const add = earlierPart(failing(10), failing(3), BORDER, new Set());
+  expect(add?.(failing(5), new Set())?.incident.errors).toMatchObject([{ count: 12 }]);
+});

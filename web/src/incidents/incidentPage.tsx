@@ -122,11 +122,11 @@ function IncidentView({ incident, openAt }: ShownIncident) {
       {incident.errors.length > 0 && (
         <section className="panel pad" aria-labelledby="h-errors">
           <h2 id="h-errors">{text('errors')}</h2>
-          <ol className="error-groups">
+          <ul className="error-groups">
             {incident.errors.map((group) => (
               <li key={group.message}>{localSentence(group.message, group.translations['zh-CN'], group.text)}</li>
             ))}
-          </ol>
+          </ul>
         </section>
       )}
       {incident.clues.length > 0 && (
