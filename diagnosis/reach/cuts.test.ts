@@ -14,6 +14,8 @@ const timelineOf = (reports: Report[], sketch: Sketch = {}) =>
     life: { p: ALWAYS, q: ALWAYS, o1: ALWAYS, ...sketch.life },
   });
 const CUT = failed('p', 'o1', [100_000, 113_000]);
+const BESIDE = [...CUT, ...failed('p', 'o2', [100_000])];
+const ALSO_DOWN = [...CUT, ...failed('p', 'o2', [100_000, 129_000])];
 const CLOSED = { failure: 'closed' };
 const TWO = [...failed('p', 'o2', [100_000]), ...failed('p', 'o3', [100_999])];
 const LAG: Sketch = {
@@ -26,6 +28,9 @@ const ofTwo = (at: number, had = {}): Sketch => ({ consenters: ['o2', 'o3'], blo
 
 test.for<[string, Report[], number, Sketch?]>([
   ['10 s of life while calls fail prove a cut', CUT, 1],
+  ['one more failure of the caller is part of its cut', BESIDE, 2, { life: { o2: ALWAYS } }],
+  ['it is not if the called node was just starting', BESIDE, 1, { life: { o2: ALWAYS }, starts: { o2: [99_000] } }],
+  ['it is not if the called node was down', ALSO_DOWN, 1, { life: { o2: [0] }, starts: { o2: [130_000] } }],
   ['less life does not', failed('p', 'o1', [100_000, 112_999]), 0],
   ['half of a wait counts', failed('p', 'o1', [100_000, 108_000], { waitedMs: 10_000 }), 1],
   ['no more of a wait counts', failed('p', 'o1', [100_000, 107_999], { waitedMs: 10_000 }), 0],

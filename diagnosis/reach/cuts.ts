@@ -55,10 +55,16 @@ export const starvingCut = (timeline: Timeline, node: string, at: number): Link 
 /** A node that fails may still write records for a moment, and the last heartbeat before a failure is earlier than the failure. */
 const failingSince = ({ reports: [first] }: Link): number => first!.at + IN_FLIGHT_MS - (first!.waitedMs ?? 0) / 2;
 
-/** Whether the link failed only while the called node's process was gone. The node's next record is then the start of a new process. */
+/**
+ * Whether all reports of the link come from the time in which the called node's process was gone. A caller that logs no success afterwards
+ * does not show that the link stayed broken. A call may time out only after the new process has started.
+ */
 function failedWhileDown(timeline: Timeline, link: Link): boolean {
-  const next = timeline.nextLife(link.ends[1], failingSince(link));
-  return next?.isStart === true && link.failedUntil <= next.at + APART_MS && !newAddressesOf(timeline).has(link);
+  const [called, first, last] = [link.ends[1], link.reports[0]!, link.reports.at(-1)!];
+  const next = timeline.nextLife(called, failingSince(link));
+  const start = next?.isStart === true ? next.at : timeline.lastStart(called, failingSince(link));
+  const isOfRestart = start > first.at - APART_MS && last.at <= start + APART_MS;
+  return isOfRestart && !newAddressesOf(timeline).has(link);
 }
 
 /** The node's own records. Where its log is missing, its signatures, its endorsements and the calls that reached it count instead. */
