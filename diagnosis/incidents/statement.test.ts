@@ -58,6 +58,13 @@ test.for<[string, Hypothesis, Answer[], string]>([
     [answerOf('change', 0.89, 'Y')],
     'suspected | Waited. Most likely: node_slow | Seen. | Measure. Look.',
   ],
+  ['an observation that suggests a cause', { ...DOWN, observed: 'title' }, [], 'suspected | node_down | Seen. | Look.'],
+  [
+    'an unknown error',
+    fault('repeated_error', [], { observed: 'title' }),
+    [],
+    'unknown | repeated_error | Seen. | Look.',
+  ],
   ['a suspicion with a proved change', SLOW, [CHANGE], 'suspected | Waited. Most likely: Y | Clue. Seen. | Test Y.'],
   [
     'a standstill with a suspect',

@@ -30,6 +30,10 @@ type Statement = Pick<Incident, 'certainty' | 'title' | 'cause' | 'remedy' | 'no
 /** Whether the title of the hypothesis names a cause, and does not just say what was seen. */
 const isGuess = (hypothesis: Hypothesis): boolean => namesCause(hypothesis) && hypothesis.observed !== 'title';
 
+/** An error that FTL does not know suggests no cause. Other observations do, as refused connections suggest that a node is down. */
+const suggestsCause = (hypothesis: Hypothesis): boolean =>
+  !isSymptom(hypothesis) && hypothesis.kind !== 'repeated_error';
+
 /** What an incident says. Only a proved cause is its title. Otherwise the title is the observation, and the best guess follows it. */
 export function statementOf({ hypothesis, proof, clues }: Case): Statement {
   const { title, cause, remedy, nodes, channel, wouldTell } = hypothesis;
@@ -48,7 +52,7 @@ export function statementOf({ hypothesis, proof, clues }: Case): Statement {
   }
   const test = wouldTell ?? (guess && TEXTS.unproved());
   return {
-    certainty: test === undefined ? 'unknown' : 'suspected',
+    certainty: test !== undefined || suggestsCause(hypothesis) ? 'suspected' : 'unknown',
     nodes,
     channel,
     title: titleOf(hypothesis, guess),

@@ -110,7 +110,7 @@ test('reports a lost quorum, and no cut, if an orderer is stopped while a new co
 test('establishes a crash from the orderer’s own log, but not from refused connections alone', () => {
   const [withLog, without] = [views.all, views.farm].map((view) => incidentsFor(view, 'leader_disk_io_error')[0]!);
   expect(withLog).toMatchObject({ kind: 'node_down', certainty: 'established', proof: { kind: 'own_log' } });
-  expect(without).toMatchObject({ kind: 'node_down', certainty: 'unknown' });
+  expect(without).toMatchObject({ kind: 'node_down', certainty: 'suspected' });
   expect(english(without!.title)).toBe('Connections to orderer1.ordering.example.com were refused');
 });
 
