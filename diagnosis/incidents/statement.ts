@@ -43,31 +43,33 @@ export function statementOf({ hypothesis, proof, clues }: Case): Statement {
     const told = isAdded ? stressing(cause, reasonOf(change)) : cause;
     return { certainty: 'established', nodes, channel, title, cause: told, remedy };
   }
-  const guess = isGuess(hypothesis) ? title : undefined;
   // A check that has named the kind of fault gives way only to a change, because a new log message may belong to another fault.
   const lead = isSymptom(hypothesis) ? leadOf(clues) : provedChange(clues);
   // A standstill is explained only by a definite suspect, because every outage of ordering makes nodes log ambiguous errors.
   if (lead !== undefined && (hypothesis.kind !== 'no_leader' || lead.suspicion!.title !== undefined)) {
     return suspecting(hypothesis, lead);
   }
-  const test = wouldTell ?? (guess && TEXTS.unproved());
+  const test = wouldTell ?? (isGuess(hypothesis) ? TEXTS.unproved() : undefined);
   return {
     certainty: test !== undefined || suggestsCause(hypothesis) ? 'suspected' : 'unknown',
     nodes,
     channel,
-    title: titleOf(hypothesis, guess),
+    title: titleOf(hypothesis),
     cause,
     remedy: test === undefined ? remedy : paragraph(test, remedy),
   };
 }
 
-function titleOf(hypothesis: Hypothesis, guess: Text | undefined): Text {
-  const { observed } = hypothesis;
-  const seen = !isGuess(hypothesis) ? hypothesis.title : typeof observed === 'object' ? observed.title : undefined;
-  if (guess === undefined) {
-    return seen!;
+/** @param suspect replaces the guess of the hypothesis */
+function titleOf(hypothesis: Hypothesis, suspect?: Text): Text {
+  const { title, observed } = hypothesis;
+  if (!isGuess(hypothesis)) {
+    return suspect === undefined ? title : TEXTS.afterObservation({ observed: title, guess: suspect });
   }
-  return seen === undefined ? TEXTS.alone({ guess }) : TEXTS.afterObservation({ observed: seen, guess });
+  const guess = suspect ?? title;
+  return typeof observed === 'object'
+    ? TEXTS.afterObservation({ observed: observed.title, guess })
+    : TEXTS.alone({ guess });
 }
 
 const reasonOf = ({ suspicion, text }: Answer): Text => partsOf(suspicion?.cause ?? text)[0]!;
@@ -79,7 +81,7 @@ function suspecting(hypothesis: Hypothesis, lead: Answer): Statement {
     certainty: 'suspected',
     nodes,
     channel,
-    title: titleOf(hypothesis, title ?? (isGuess(hypothesis) ? hypothesis.title : undefined)),
+    title: titleOf(hypothesis, title),
     cause: paragraph(reasonOf(lead), ...observed),
     remedy,
   };

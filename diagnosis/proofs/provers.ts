@@ -1,6 +1,7 @@
 import { memoised } from '#base/memoised.ts';
 import { EXITS, type NodeEventKind } from '#trace/record/nodeEvents.ts';
 import { causeOf, isHearsay } from '../causes/findCause.ts';
+import { BY_EVENT } from '../checks/requests/reportedCauses.ts';
 import type { Signals } from '../hypotheses/check.ts';
 import { APART_MS, IN_FLIGHT_MS } from '../signals/durations.ts';
 import type { Hypothesis } from '../hypotheses/hypothesis.ts';
@@ -9,7 +10,7 @@ import { consentersOf } from '../signals/consenters.ts';
 import { isOfNode } from '../hypotheses/ofNodes/nodeIncidents.ts';
 import { newAddressesOf } from '../reach/newAddresses.ts';
 import { changesOf } from '../signals/changes.ts';
-import { reportOfCall } from '../signals/loggedLines.ts';
+import { reportsOfCalls } from '../signals/loggedLines.ts';
 import { probeFailuresOf } from '../signals/probeFailures.ts';
 import type { Report } from '../signals/reports.ts';
 import { between, byTime, endOf } from '../signals/time.ts';
@@ -19,12 +20,10 @@ import type { CauseProof, ProofKind } from '../basics/proofKinds.ts';
 /** Looks for one kind of proof of a hypothesis. */
 export type Prover = (signals: Signals, hypothesis: Hypothesis) => CauseProof | null;
 
-const reportsByRecord = memoised(({ timeline, transactions }: Signals) => {
-  const ofCalls = transactions
-    .filter(({ isSampled }) => isSampled)
-    .flatMap((call) => call.errors.filter(({ by }) => by !== null).map((error) => reportOfCall(call, error)));
+const reportsByRecord = memoised((signals: Signals) => {
+  const { timeline } = signals;
   const ofNodes = timeline.reports.filter(({ isEnd }) => !isEnd);
-  return Map.groupBy([...ofNodes, ...probeFailuresOf(timeline), ...ofCalls], ({ record }) => record);
+  return Map.groupBy([...ofNodes, ...probeFailuresOf(timeline), ...reportsOfCalls(signals)], ({ record }) => record);
 });
 
 const citedIds = ({ evidence }: Hypothesis): string[] => evidence.flatMap(({ records }) => records);
@@ -49,12 +48,10 @@ const startsOf = memoised(({ evidence, names }: Timeline) =>
 
 /** The events in which a node or an error states the fault itself, whatever their words. */
 const EVENTS: Partial<Record<NodeEventKind, IncidentKind>> = {
+  ...BY_EVENT,
   disk_full: 'disk_full',
   channel_stopped: 'channel_stopped',
   state_database_unreachable: 'state_database_unavailable',
-  certificate_expired: 'certificate_expired',
-  chaincode_unavailable: 'chaincode_unavailable',
-  chaincode_overdue: 'chaincode_unavailable',
   consenter_removed: 'orderer_removed',
 };
 
@@ -100,7 +97,7 @@ export const statingError: Prover = (signals, hypothesis) => {
   return provedBy('error', logged.find(states)?.record);
 };
 
-/** A node responded to FTL with the fault. Silence is no response. */
+/** A node responded to FTL with the fault. A timeout does not count. */
 export const probeResponse: Prover = (signals, hypothesis) => {
   const responses = citedReports(signals, hypothesis).filter(({ source }) => source === 'probe');
   return provedBy('probe', responses.find(({ kind }) => kind !== 'not_answering')?.record);

@@ -1,3 +1,5 @@
+import { wordsWithoutNumbers } from '#trace/record/nodeEvents.ts';
+
 /** What FTL or a gateway appends to an error about its caller. */
 const CALLER = / \(called from [^)]{1,100}\)$/;
 /** gRPC puts its status before an error, and quotes the errors of its transport. */
@@ -16,7 +18,10 @@ export function innermostError(message: string): string {
   return parts.slice(first).join(': ').replace(STATUS, '').replace(CLOSING_QUOTE, '$1');
 }
 
-const wordsIn = (text: string): string[] => text.split(/\s+/).filter((word) => /\p{L}/u.test(word) && !/\d/.test(word));
+const wordsIn = (text: string): string[] =>
+  wordsWithoutNumbers(text)
+    .split(' ')
+    .filter((word) => /\p{L}/u.test(word));
 
 /** The innermost error without its IDs, addresses and numbers. It is the same for all calls that failed alike. */
 export const errorKey = (message: string): string => wordsIn(innermostError(message)).join(' ');

@@ -41,17 +41,22 @@ interface Sources {
   readonly transactions: readonly ReadTransaction[];
 }
 
-/** Sorted by time. */
-export const loggedLines = memoised(({ timeline, transactions }: Sources): readonly LoggedLine[] => {
-  const ofCalls = transactions
+/** The errors of the calls whose own records were read. */
+export const reportsOfCalls = memoised(({ transactions }: Sources): readonly Report[] =>
+  transactions
     .filter(({ isSampled }) => isSampled)
-    .flatMap((call) => call.errors.filter(({ by }) => by !== null).map((error) => reportOfCall(call, error)));
+    .flatMap((call) => call.errors.filter(({ by }) => by !== null).map((error) => reportOfCall(call, error))),
+);
+
+/** Sorted by time. */
+export const loggedLines = memoised((sources: Sources): readonly LoggedLine[] => {
+  const { timeline } = sources;
   const counts = timeline.evidence.network
     .factsAt('node.event')
     .flatMap(({ id, record }) => (record.ftl.stage === COUNTED ? { id, record, release: undefined } : []));
   const ofNodes = [...timeline.reports, ...reportsOf(counts, timeline.names, timeline)].filter(isLogged);
   const latest = new Map<string, { at: number; total: number }>();
-  return [...ofNodes, ...ofCalls].toSorted(byTime).flatMap((report) => {
+  return [...ofNodes, ...reportsOfCalls(sources)].toSorted(byTime).flatMap((report) => {
     const { at, node, channel, message } = report;
     const template = getOrMake(TEMPLATES, message, () => wordsWithoutNumbers(message));
     const key = `${node} ${channel} ${template}`;

@@ -38,7 +38,8 @@ export const PROVED_KINDS: ReadonlySet<IncidentKind> = new Set<IncidentKind>([
   'limit_reached',
   'misconfiguration',
 ]);
-const BY_EVENT: Partial<Record<NodeEventKind, IncidentKind>> = {
+/** The kinds of incidents that an event states, whatever its message. */
+export const BY_EVENT: Partial<Record<NodeEventKind, IncidentKind>> = {
   certificate_expired: 'certificate_expired',
   chaincode_unavailable: 'chaincode_unavailable',
   chaincode_overdue: 'chaincode_unavailable',
