@@ -58,7 +58,7 @@ test('an ended incident leads from the overview to its cause, its transactions a
 
   await page.getByRole('heading', { level: 1, name: quorum.title }).waitFor();
   await page.getByText(/1 of 3 orderers responded, and 2 are needed/).waitFor();
-  await page.getByText('FTL computed it from the blocks and records.').waitFor();
+  await page.getByText('FTL computed it from the collected records.').waitFor();
   const errors = page.getByRole('region', { name: 'Errors of the failed calls' }).getByRole('listitem');
   expect(await errors.first().textContent()).toMatch(/^\d+ calls failed in submission/);
   const failed = quorum.transactions.lost + quorum.transactions.rejected + quorum.transactions.invalid;

@@ -30,8 +30,8 @@ const TEXTS = defineTexts('incident.results', {
     '链码 {chaincode} 在 {nodes} 上的结果曾与其他节点不同',
   ],
   oddCause: [
-    'The other endorsers agreed with each other, and all read the same versions of the keys. So the code, the settings or the state database of {msp} differed on {nodes}.',
-    '其他背书节点的结果一致，且所有节点读取的键版本相同。因此 {msp} 在 {nodes} 上的代码、配置或状态数据库与其他节点不同。',
+    'The other endorsers agreed with each other, and all read the same versions of the keys. So the code, the environment, the settings or the state database of {msp} differed on {nodes}.',
+    '其他背书节点的结果一致，且所有节点读取的键版本相同。因此 {msp} 在 {nodes} 上的代码、运行环境、配置或状态数据库与其他节点不同。',
   ],
   oddRemedy: [
     'Compare the package or image and the environment of the chaincode on {nodes} with those of the other organisations, and deploy the same version and settings. Until then, use other gateways and endorsers.',

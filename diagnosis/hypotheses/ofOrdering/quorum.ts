@@ -26,7 +26,7 @@ const TEXTS = defineTexts('incident.quorum', {
   ended: ['The ordering service of {channel} lost its quorum', '通道 {channel} 的排序服务曾失去法定人数'],
   ofAll: ['Nothing can be ordered: the quorum is lost', '无法排序：已失去法定人数'],
   endedOfAll: ['The ordering service lost its quorum', '排序服务曾失去法定人数'],
-  failures: ['Failures of {nodes}', '{nodes} 出现故障'],
+  failures: ['Errors about {nodes}', '出现与 {nodes} 有关的错误'],
   oneResponds: [
     '1 of {count} orderers responds, and {needed} are needed.',
     '{count} 个排序节点中有 1 个响应，需要 {needed} 个。',
@@ -64,8 +64,8 @@ const TEXTS = defineTexts('incident.quorum', {
     '一次配置更新已将 {nodes} 加入共识节点，但已采集的日志均未显示此后曾连通。',
   ],
   startFirst: [
-    'Start {nodes}, or remove it from the consenters. Stop no other orderer until then.',
-    '请启动 {nodes}，或将其从共识节点中移除。在此之前不要停止其他排序节点。',
+    'Start {nodes} or make it reachable, or remove it from the consenters. Stop no other orderer until then.',
+    '请启动 {nodes} 或使其可访问，或将其从共识节点中移除。在此之前不要停止其他排序节点。',
   ],
   start: ['Start or reconnect at least {count} of {nodes}.', '启动或重新连接 {nodes} 中的至少 {count} 个。'],
   repair: [
