@@ -97,6 +97,13 @@ describe('a working set-up', () => {
       (s) => s.edit('base.yaml', 'environment:', 'environment:\n      - CORE_LOGGING_LEVEL=info'),
     ],
     ["a peer's duration without a unit", (s) => withoutCompose(s, '  keepalive: { minInterval: 60 }')],
+    [
+      "a container that listens on the loopback address of the host's network",
+      (s) => [
+        s.edit('compose.yaml', '0.0.0.0', '127.0.0.1'),
+        s.edit('compose.yaml', '    ports:', '    network_mode: host\n    ports:'),
+      ],
+    ],
     ['relative paths in core.yaml', (s) => withoutCompose(s)],
     ['a key in an HSM', (s) => [withoutCompose(s, '  BCCSP: { Default: PKCS11 }'), s.delete(KEY)]],
   ])('gets no error for %s', (_, change) => {

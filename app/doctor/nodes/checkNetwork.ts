@@ -95,11 +95,11 @@ function checkTlsModes(nodes: readonly NodeSetup[], findings: Findings): void {
 
 function checkNeighbours(node: NodeSetup, other: NodeSetup, findings: Findings): void {
   const fix = 'Give each node its own port.';
-  for (const { address, published } of node.source.service?.ports ?? []) {
+  for (const { address, published } of node.publishedPorts ?? []) {
     const own = { host: address, port: published };
     if (
       published > 0 &&
-      other.source.service?.ports.some((one) => collide(own, { host: one.address, port: one.published })) === true
+      other.publishedPorts?.some((one) => collide(own, { host: one.address, port: one.published })) === true
     ) {
       const problem = `${node.name} and ${other.name} both publish port ${published}.`;
       findings.add('error', { code: 'port_conflict', file: node.source.file, problem, fix });

@@ -87,8 +87,8 @@ export function checkSettings(node: NodeSetup, findings: Findings): void {
 /** Neither a published port nor another container reaches the loopback address inside a container. */
 function checkPublishedPort(node: NodeSetup, report: Report): void {
   const key = node.kind === 'peer' ? 'peer.listenAddress' : 'General.ListenAddress';
-  const { listenAddress: listen, source } = node;
-  if (listen !== null && isLoopback(listen.host) && source.service !== null && node.localPorts.length > 0) {
+  const { listenAddress: listen, publishedPorts } = node;
+  if (listen !== null && isLoopback(listen.host) && publishedPorts !== null && node.localPorts.length > 0) {
     const problem = `${node.origin(key).name} is ${listen.host}, so nothing outside the container reaches port ${listen.port}.`;
     // An image may bring a file with another default.
     report(errorIf(node.given(key) !== null), 'bad_value', [key], problem, 'Listen on 0.0.0.0.');

@@ -24,6 +24,8 @@ export interface Service {
   readonly mounts: readonly Mount[];
   readonly hostNames: readonly string[];
   readonly ports: readonly { readonly address: string; readonly published: number; readonly target: number }[];
+  /** `host` if the container shares this machine's network. Docker then ignores `ports`. */
+  readonly networkMode: string | undefined;
   /** Whether files may come from a build or another container. */
   readonly hasHiddenFiles: boolean;
 }
@@ -143,6 +145,7 @@ export class ComposeFiles {
         const [, address = '', published, target] = /^(?:(.*):)?(\d+):(\d+)(?:\/tcp)?$/.exec(written) ?? [];
         return published === undefined ? [] : { address, published: Number(published), target: Number(target) };
       }),
+      networkMode: text(at(entry, 'network_mode')),
       hasHiddenFiles: ['build', 'volumes_from', 'secrets', 'configs'].some((key) => at(entry, key) !== undefined),
     };
     const parent = at(entry, 'extends');
@@ -173,6 +176,7 @@ export function mergeServices(base: Service, override: Service): Service {
     mounts: [...new Map([...base.mounts, ...override.mounts].map((one) => [one.target, one])).values()],
     hostNames: [...override.hostNames, ...base.hostNames],
     ports: [...base.ports, ...override.ports],
+    networkMode: override.networkMode ?? base.networkMode,
     hasHiddenFiles: base.hasHiddenFiles || override.hasHiddenFiles,
   };
 }

@@ -10,6 +10,7 @@ import { readSwitch } from '#node/settings/values.ts';
 import { readBytes, scalarText } from '../files/readFile.ts';
 import { errorIf, type Findings } from '../findings.ts';
 import { type Address, parseAddress } from '../tls/address.ts';
+import type { Service } from './composeFile.ts';
 import { CONFIG_NAMES, type NodeSource } from './nodeSource.ts';
 import { isUnresolved } from './variables.ts';
 
@@ -176,12 +177,16 @@ export class NodeSetup {
     return [this.listenAddress?.port ?? 0, cluster].filter((port) => port > 0);
   }
 
+  /** The ports that its container publishes. Null if the node uses its machine's network directly. */
+  get publishedPorts(): Service['ports'] | null {
+    const { service } = this.source;
+    return service === null || service.networkMode === 'host' ? null : service.ports;
+  }
+
   /** The ports at which programs on its machine reach those servers. */
   get localPorts(): number[] {
-    const { ports, source } = this;
-    return (
-      source.service?.ports.filter(({ target }) => ports.includes(target)).map(({ published }) => published) ?? ports
-    );
+    const { ports, publishedPorts } = this;
+    return publishedPorts?.filter(({ target }) => ports.includes(target)).map(({ published }) => published) ?? ports;
   }
 
   /** Whether the node is outside Compose, and only programs on its machine are meant to reach it. */
