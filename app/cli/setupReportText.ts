@@ -1,6 +1,7 @@
 import type { SetupReport } from '#app/doctor/checkSetup.ts';
 import type { Finding } from '#app/doctor/findings.ts';
 import { terminalTexts } from '#base/terminalText.ts';
+import { counted } from './counted.ts';
 
 const MARKS = { error: '✖', warning: '!', note: '•' } as const;
 const NOUNS: Readonly<Record<keyof SetupReport['checked'], readonly [one: string, several: string]>> = {
@@ -14,8 +15,6 @@ const NOUNS: Readonly<Record<keyof SetupReport['checked'], readonly [one: string
 };
 /** Further entries of one kind are only counted, so that thousands of expired certificates do not hide the rest. */
 const MAX_SHOWN = 10;
-
-const counted = (count: number, one: string, several = `${one}s`): string => `${count} ${count === 1 ? one : several}`;
 
 /** The report of `ftl doctor FOLDER` for the terminal. */
 export function setupReportText(report: SetupReport): string {

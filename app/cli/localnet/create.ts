@@ -6,6 +6,7 @@ import type { Layout } from '#localnet/layout.ts';
 import { NetworkError } from '#localnet/networkError.ts';
 import type { NetworkFolder } from '#localnet/networkFolder.ts';
 import type { Sample } from '#localnet/samples.ts';
+import { counted } from '../counted.ts';
 
 /** The user's options for a new network. */
 export interface LayoutSource {
@@ -76,8 +77,4 @@ function summary({ organizations, channels, chaincodes }: Layout): string {
     counted(channels.length, 'channel'),
     counted(chaincodes.length, 'chaincode'),
   ].join(', ');
-}
-
-function counted(number: number, what: string): string {
-  return `${number} ${what}${number === 1 ? '' : 's'}`;
 }
