@@ -25,6 +25,7 @@ import {
   storeAccess,
 } from './store/configuredStore.ts';
 import { CopyWatch } from './store/copyWatch.ts';
+import { derivationSocketOf } from './store/derivationSocket.ts';
 import { IncidentKeeper } from './store/incidentKeeper.ts';
 import { ledgerOptions } from './store/ledgerOptions.ts';
 import { keepsLines, linesPath } from './store/rawLogs.ts';
@@ -127,7 +128,7 @@ export async function startNetwork(
     (collects && isReadOnlyFile(options) ? new StoreError('read_only', 'the store has become read-only') : null);
   // Only a server derives incidents. A store may have many collectors, and each would have to read all transactions.
   if (roles.serve) {
-    incidents.start();
+    incidents.start(isReadOnly ? null : derivationSocketOf(options));
   }
   const masks = watchMasks(options, store, logger);
   // Networks are not separated when reading standard input, because separation restarts the collector, which cannot resume that input.

@@ -5,6 +5,8 @@ import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { dropLinesBefore, pinIncidents } from '#store/lines/expiry.ts';
 import { withLinesFile } from '#store/lines/linesFile.ts';
 import type { TraceStore } from '#store/traceStore.ts';
+import { answerDerivationRequests } from './derivationSocket.ts';
+import { answerForCommand } from './storedReport.ts';
 
 /** The interval is long, because nobody waits for these incidents, and once a minute would cost several percent of CPU. */
 export const KEEP_EVERY_MS = 10 * 60_000;
@@ -15,6 +17,7 @@ export class IncidentKeeper {
   readonly #logger: Logger;
   readonly #linesPath: string | null;
   #timer: NodeJS.Timeout | undefined;
+  #closeSocket: (() => void) | undefined;
 
   constructor(store: TraceStore, logger: Logger, linesPath: string | null = null) {
     this.#linesPath = linesPath;
@@ -29,8 +32,13 @@ export class IncidentKeeper {
     };
   }
 
-  start(): void {
+  /** @param socket commands ask here for the incidents to be stored at once */
+  start(socket: string | null): void {
     this.#timer = setInterval(() => void this.keep(), KEEP_EVERY_MS).unref();
+    if (socket !== null) {
+      const derive = () => incidentReaderOf(this.#store).readLatest().then(answerForCommand);
+      this.#closeSocket = answerDerivationRequests(socket, derive, this.#logger);
+    }
   }
 
   /**
@@ -65,5 +73,6 @@ export class IncidentKeeper {
   /** A pending derivation ends when the store is closed. */
   stop(): void {
     clearInterval(this.#timer);
+    this.#closeSocket?.();
   }
 }

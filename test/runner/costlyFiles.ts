@@ -67,6 +67,7 @@ export const SLOW: readonly string[] = [
   'app/opentelemetry/traceExporter.test.ts',
   'app/recreation/recreation.test.ts',
   'app/settings/settingNotices.test.ts',
+  'app/store/derivationSocket.test.ts',
   'app/store/incidentKeeper.test.ts',
   'collector/collector.test.ts',
   'collector/beats/{beatsSource,hostileSenders,shipping}.test.ts',

@@ -62,6 +62,11 @@ export class BackfillFilter {
     return { ...changes, traces };
   }
 
+  /** Whether changes may have been left out since `takeEnd` was last true. */
+  get isFiltering(): boolean {
+    return this.#highest.size > 0;
+  }
+
   /** True once after each backfill. */
   async takeEnd(): Promise<boolean> {
     const isDone = await this.#isDone();
@@ -94,7 +99,7 @@ export class BackfillFilter {
   }
 
   async #isDone(): Promise<boolean> {
-    return this.#highest.size > 0 && !(await this.#readPending()) && (await this.#store.backlog()).past === undefined;
+    return this.isFiltering && !(await this.#readPending()) && (await this.#store.backlog()).past === undefined;
   }
 
   /** Returns whether any block is pending. */

@@ -72,6 +72,22 @@ export class IncidentReader {
     if (this.#last?.report.isLive === true && this.#now() < this.#last.until) {
       return Promise.resolve(this.#last.report);
     }
+    return this.#readNow();
+  }
+
+  /**
+   * Unlike `read`, covers all evidence that was stored before the call, and stores every change of the incidents at once. Null during a
+   * backfill, whose old transactions this reader leaves out until its end.
+   */
+  async readLatest(): Promise<IncidentReport | null> {
+    // A derivation that is under way may have missed the latest evidence.
+    await this.#reading?.catch(() => {});
+    this.#history.table.expedite();
+    const report = await this.#readNow();
+    return this.#backfill.isFiltering ? null : report;
+  }
+
+  #readNow(): Promise<IncidentReport> {
     this.#reading ??= withNormalPriority(async () => this.#derive())
       .then(async (report) => {
         // Store each ID before any client sees it.

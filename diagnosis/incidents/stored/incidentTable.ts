@@ -81,6 +81,11 @@ export class IncidentTable {
     }
   }
 
+  /** Makes the next `save` write all changes, including growing counts. */
+  expedite(): void {
+    this.#dueAt = -Infinity;
+  }
+
   /** Writes the changes that are due. Never rejects: the collector and the health check report a store that cannot be written. */
   async save(): Promise<void> {
     if (this.#unsaved.size === 0 || this.#now() < Math.max(this.#dueAt, this.#retryAt)) {
