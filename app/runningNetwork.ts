@@ -179,6 +179,8 @@ export async function startNetwork(
       monitoring: { ...monitoringOptions(options, logger, name), succession: recreation },
       rules: options.rules === '' ? [] : readRuleFile(options.rules),
       ledgers: ledgerOptions(options),
+      // Each worker would make its own copy of an older store.
+      storeFile: isFile && !copy.isCopy ? sqliteFileOf(options)! : undefined,
       evidence: evidenceExport(options, logger, store),
       rawLogs: keepsLines(options) ? { path: linesPath(options), ignoresMasks: options.rawLogs === 'on' } : undefined,
       metricsRegistry: registry,

@@ -1,11 +1,29 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { setImmediate } from 'node:timers/promises';
 
-const IS_LOW = new AsyncLocalStorage<boolean>();
+/** Set while work with a low priority runs. The signal says that nobody waits for its result any more. */
+const LOW = new AsyncLocalStorage<{ readonly signal: AbortSignal | undefined } | null>();
 
-/** Runs a query that may take long. A store may delay it, and all work that it starts, to keep capacity for other work. */
-export const withLowPriority = <T>(work: () => T): T => IS_LOW.run(true, work);
+/**
+ * Runs a query that may take long. A store may delay it, and all work that it starts, to keep capacity for other work.
+ * @param signal ends the query at its next `giveWay`
+ */
+export const withLowPriority = <T>(work: () => T, signal?: AbortSignal): T => LOW.run({ signal }, work);
 
 /** Restores normal priority for shared work that a low-priority query may start, and that the verdict or alerts then wait for. */
-export const withNormalPriority = <T>(work: () => T): T => IS_LOW.run(false, work);
+export const withNormalPriority = <T>(work: () => T): T => LOW.run(null, work);
 
-export const hasLowPriority = (): boolean => IS_LOW.getStore() === true;
+export const hasLowPriority = (): boolean => Boolean(LOW.getStore());
+
+/** Resolves in the last turn of the event loop that a query with low priority has reserved. */
+let lastTurn = Promise.resolve();
+
+/**
+ * Lets other work run between two steps of a query, because `await` alone does not while SQLite answers at once. Queries with low priority
+ * get one turn of the event loop each, so that a new request waits for one of their steps, however many of them run.
+ * @throws the reason of the query's signal. Work that several queries share must not call it, or must run `withNormalPriority`
+ */
+export async function giveWay(): Promise<void> {
+  await (hasLowPriority() ? (lastTurn = lastTurn.then(() => setImmediate())) : setImmediate());
+  LOW.getStore()?.signal?.throwIfAborted();
+}

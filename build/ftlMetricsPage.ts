@@ -8,7 +8,7 @@ import { labelNamesOf } from '#node/operations/statsdExporter.ts';
 import { createExportMetrics } from '#app/opentelemetry/metrics.ts';
 import { NOTHING_SENT } from '#app/opentelemetry/exportFigures.ts';
 import { createBacklogMetrics } from '#server/health/backlogMetrics.ts';
-import { createMetrics, createNetworkGauge } from '#server/http/metrics.ts';
+import { createLongReadsGauge, createMetrics, createNetworkGauge } from '#server/http/metrics.ts';
 import { createIncidentGauge } from '#server/monitoring/alerts/incidentMetric.ts';
 import { createDroppedSeriesCounter } from '#server/monitoring/metricRecorder.ts';
 import { NodeClient } from '#server/monitoring/nodes/nodeClient.ts';
@@ -96,6 +96,7 @@ ${parts.join('\n')}`;
 }
 
 function serverMetrics(registry: Registry): void {
+  createLongReadsGauge(registry, () => ({}));
   for (const metric of createMetrics(registry).registry.getMetricsAsArray()) {
     if (metric.name.startsWith('ftl_')) {
       registry.registerMetric(metric as never);

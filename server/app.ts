@@ -7,7 +7,6 @@ import { certificateRoutes } from './access/certificate/certificateSignIn.ts';
 import { accessControl } from './access/accessControl.ts';
 import { recordRequests } from './access/recordRequests.ts';
 import { operationsRouter, refuseMethods } from './http/mount.ts';
-import { ContentsAccess } from './contents/contentsAccess.ts';
 import type { ApiContext, ServerContext } from './context.ts';
 import { OPERATIONS } from './operations.ts';
 import { healthz, healthzOfNetworks } from './service/routes.ts';
@@ -17,6 +16,7 @@ import { originCheck } from './http/middleware/originCheck.ts';
 import { concurrencyLimit, requestLimits } from './http/middleware/requestLimits.ts';
 import { requestLog } from './http/middleware/requestLog.ts';
 import { securityHeaders } from './http/middleware/securityHeaders.ts';
+import { requestContext } from './fleet/requestContext.ts';
 import { addressOf, type ServedNetworks } from './fleet/servedNetworks.ts';
 import { webPage } from './page/webPage.ts';
 import { authorization, everybody, principalOf, VISITOR } from './http/principal.ts';
@@ -99,7 +99,7 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
       return {
         ...(scope === 'server' ? (context as unknown as ApiContext) : seen.running(null).context),
         networks: seen,
-        contents: new ContentsAccess(principal, request, access, () => seen.running(null).ledgers),
+        ...requestContext(context, principal, request, () => seen.running(null)),
       };
     }),
   );
@@ -110,7 +110,7 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
     app.use(certificateRoutes(options.certificateSignIn, access, basePath));
   }
   app.use('/api', unknownAddress);
-  app.use('/networks/:network', networkOperations(networks, access));
+  app.use('/networks/:network', networkOperations(networks, context));
   if (networks.unnamed === null) {
     app.use(firstPage(networks, basePath));
   }
@@ -125,19 +125,16 @@ const unknownAddress: RequestHandler = () => {
 };
 
 /** Routes the API operations of a named network. All other paths under the network's prefix are web pages. */
-function networkOperations(
-  networks: ServedNetworks,
-  access: ServerContext['access'],
-): RequestHandler<{ network: string }> {
+function networkOperations(networks: ServedNetworks, server: ServerContext): RequestHandler<{ network: string }> {
   const here = OPERATIONS.filter(({ scope }) => scope !== 'server');
   const router = operationsRouter(here, ({ coversEverything = false }, principal, request) => {
     const name = networkIn(request.baseUrl);
     const seen = networks.seenBy(principal);
     const visible = seen.running(name);
-    const contents = new ContentsAccess(principal, request, access, () => visible.ledgers);
+    const own = requestContext(server, principal, request, () => visible);
     return coversEverything
-      ? { ...networks.running(name).context, networks, contents }
-      : { ...visible.context, networks: seen, contents };
+      ? { ...networks.running(name).context, networks, ...own }
+      : { ...visible.context, networks: seen, ...own };
   });
   router.use('/api', (request, response, next) => {
     networks.seenBy(principalOf(response.locals)).running(networkIn(request.baseUrl));

@@ -6,6 +6,7 @@ import type { ServerMetrics } from './http/metrics.ts';
 import type { Warnings } from './http/warnings.ts';
 import type { JournalContext } from './journal/journal.ts';
 import type { LiveFeed } from './live/liveFeed.ts';
+import type { LongReads } from './longReads/longReads.ts';
 import type { MonitoringContext } from './monitoring/monitoring.ts';
 import type { ServerOptions } from './options.ts';
 import type { RulesContext } from './rules/ownRules.ts';
@@ -21,6 +22,7 @@ export interface ServerContext {
   /** Null if there is no OpenID Connect provider. */
   readonly openId: OpenId | null;
   readonly warnings: Warnings;
+  readonly longReads: LongReads;
 }
 
 /** The context for the handlers of one network. It contains only data that the user of the request may see. */

@@ -10,8 +10,9 @@ import { OpenId, openIdSignIns } from './access/openid/openId.ts';
 import { SignInMarker } from './access/signInMarker.ts';
 import type { ServerContext } from './context.ts';
 import { buildApp } from './app.ts';
-import { createLiveMetrics, createMetrics, createNetworkGauge } from './http/metrics.ts';
+import { createLiveMetrics, createLongReadsGauge, createMetrics, createNetworkGauge } from './http/metrics.ts';
 import { LIMITS, type ServerLimits } from './http/limits.ts';
+import { LongReads } from './longReads/longReads.ts';
 import type { NetworkServerOptions, ServerModules, ServerOptions } from './options.ts';
 import { listenError, type ServerError } from './http/serverError.ts';
 import { Listener } from './http/transport/listener.ts';
@@ -58,7 +59,9 @@ export class NetworksServer {
     for (const client of openId?.clients ?? []) {
       warnings.add(() => client.warning());
     }
-    this.#context = { logger, metrics, options, limits, networks: served, access, openId, warnings };
+    const longReads = new LongReads(limits, metrics, logger);
+    createLongReadsGauge(metrics.registry, () => longReads.counts);
+    this.#context = { logger, metrics, options, limits, networks: served, access, openId, warnings, longReads };
     if (served.hasNamed) {
       createNetworkGauge(metrics.registry, async () => {
         const named = served.all.filter((network) => network.name !== null);
@@ -93,7 +96,7 @@ export class NetworksServer {
 
   /** Stops serving a network that was created again until its new store is opened, and shows the reason meanwhile. */
   async close(name: string | null, reason: Text): Promise<void> {
-    const { networks, metrics } = this.#context;
+    const { networks, metrics, longReads } = this.#context;
     const api = networks.all.find((network) => network.name === name)?.api;
     const marker = this.#markers.get(name);
     this.#markers.delete(name);
@@ -102,7 +105,7 @@ export class NetworksServer {
       this.#unnamedMetrics.forEach((metric) => metrics.registry.removeSingleMetric(metric));
     }
     api?.closeFeed();
-    await Promise.all([api?.close(), marker?.close()]);
+    await Promise.all([api?.close(), marker?.close(), api?.readSource && longReads.release(api.readSource.file)]);
   }
 
   /** Closes the accounts file. Use it for a server that never listened; otherwise `RunningServer.close` closes the file. */
@@ -124,7 +127,7 @@ export class NetworksServer {
 
   /** @throws ServerError with a remedy, if the server cannot listen on the address */
   async listen(): Promise<RunningServer> {
-    const { access, limits, logger, networks, openId, warnings } = this.#context;
+    const { access, limits, logger, longReads, networks, openId, warnings } = this.#context;
     const host = this.#options.host ?? '127.0.0.1';
     const certificate = this.#certificate;
     const listener = new Listener(buildApp(host, this.#context), limits, {
@@ -162,6 +165,7 @@ export class NetworksServer {
       openId?.close();
       networks.closeFeeds();
       await Promise.all([listener.close(limits.drainMs), networks.close()]);
+      await longReads.close();
       await this.closeAccess();
     };
     const code = access?.firstAccountCode ?? null;

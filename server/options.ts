@@ -36,6 +36,7 @@ export type NetworkServerOptions = Pick<
   | 'evidence'
   | 'rules'
   | 'ledgers'
+  | 'storeFile'
   | 'rawLogs'
 >;
 
@@ -82,6 +83,8 @@ export interface ServerOptions extends HealthOptions {
   readonly rules?: readonly FileRule[];
   /** The mappings of assets, and where large ledger indexes are kept. */
   readonly ledgers?: LedgerIndexOptions;
+  /** The file of a SQLite store of the current format. With it, long reads can run in worker threads. */
+  readonly storeFile?: string | undefined;
   /** Exports transactions with their proofs. Without it, the server refuses such requests. */
   readonly evidence?: EvidenceExport;
   /** The file with the lines of logs. Without it, the server shows none. */

@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { giveWay } from '#base/priority.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceStore } from './traceStore.ts';
@@ -21,6 +21,6 @@ export async function* allTraces(
     yield page.items;
     left -= page.items.length;
     cursor = page.next;
-    await setImmediate();
+    await giveWay();
   }
 }

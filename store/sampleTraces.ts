@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { giveWay } from '#base/priority.ts';
 import type { TimeSlice } from '#trace/differences/latencyMap.ts';
 import type { TraceSearch } from '#trace/reader.ts';
 import type { ThinSample, TraceConditions } from '#trace/search/traceQuery.ts';
@@ -73,7 +73,7 @@ export async function sampleTraces(
   const totals: number[] = [];
   for (const within of queries) {
     totals.push(await store.countTraces(within, ALL));
-    await setImmediate();
+    await giveWay();
   }
   const total = totals.reduce((sum, count) => sum + count, 0);
   const slices: TimeSlice[] = [];

@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises';
 import type { KeySet } from '#trace/keys/keySet.ts';
 import type { TraceReader } from '#trace/reader.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
@@ -23,14 +22,13 @@ export interface Scan {
 export async function scanTransactions(
   store: Pick<TraceReader, 'traces' | 'keySets'>,
   query: TraceQuery,
-  { max, signal }: { readonly max: number; readonly signal?: AbortSignal },
+  { max }: { readonly max: number },
   visit: (page: readonly ScannedTransaction[]) => void | Promise<void>,
 ): Promise<Scan> {
   let found = 0;
   for await (const all of allTraces(store, query, max + 1)) {
     const page = all.slice(0, max - found);
     found += all.length;
-    await setImmediate(undefined, signal && { signal });
     const sets = await store.keySets(page.filter(({ block }) => block !== null));
     const byName = new Map(sets.map((set) => [nameOfTrace(set), set]));
     await visit(page.map((summary) => ({ summary, keys: byName.get(nameOfTrace(summary)) ?? null })));

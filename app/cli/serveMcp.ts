@@ -31,7 +31,7 @@ export async function serveMcp(options: Options, showsContents: boolean): Promis
       inTurn(() =>
         askStore(options, (store) =>
           withIndexes(options, (indexes) => {
-            const contents = new ContentsAccess(principal, null, null, () => kept ?? indexes);
+            const contents = new ContentsAccess(principal, null, () => kept ?? indexes);
             return use({ store, journal: new Journal(store), logger, contents });
           }),
         ),

@@ -3,7 +3,7 @@ import { sleep } from '#base/clock.ts';
 import type { CollectorStatus, RunningCollector } from '#collector/collector.ts';
 import { canRestart, readsStdin } from '#collector/openSources.ts';
 import type { StoreAccess } from '../store/configuredStore.ts';
-import { restoreError } from '../threads/thread.ts';
+import { restoreError } from '#store/copiedError.ts';
 import type { CollectorThread } from '../threads/threads.ts';
 import { type CollectorPlan, type CollectorRun, type RunModules, startRun } from './collectorRun.ts';
 import type { StoreCollector } from './storeCollector.ts';

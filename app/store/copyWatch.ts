@@ -23,6 +23,10 @@ export class CopyWatch {
     this.#copied = handling === 'copied' ? { path: location, state: stateOf(location) } : null;
   }
 
+  get isCopy(): boolean {
+    return this.#copied !== null;
+  }
+
   warnings(): Warning[] {
     if (this.#copied === null || stateOf(this.#copied.path) === this.#copied.state) {
       return [];

@@ -1,5 +1,6 @@
 import { parentPort } from 'node:worker_threads';
 import { type Level, pino } from 'pino';
+import { type CopiedError, copyError } from '#store/copiedError.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { nameOptions } from '#trace/texts/optionNames.ts';
@@ -7,7 +8,7 @@ import { chartValues } from '../config/chartValues.ts';
 import { type CollectorPlan, startRun } from '../collecting/collectorRun.ts';
 import type { StoreAccess } from '../store/configuredStore.ts';
 import { noteOlderFormat } from '../store/noteOlderFormat.ts';
-import { type CopiedError, copyError, emit, serve } from './thread.ts';
+import { emit, serve } from './thread.ts';
 
 /** The thread that collects. Records go from its sources to its own connection to the store, and never to another thread. */
 export type CollectorEvent =

@@ -1,4 +1,6 @@
 import { type MessagePort, Worker } from 'node:worker_threads';
+import { WORKER_LIMITS } from '#base/workerLimits.ts';
+import { type CopiedError, copyError, restoreError } from '#store/copiedError.ts';
 import { StoreError } from '#store/errors.ts';
 
 /** The functions that a thread offers. Arguments and results are copied, so they should be small. */
@@ -15,27 +17,6 @@ type Message =
   | { readonly id: number; readonly error: CopiedError }
   | { readonly network: number; readonly event: unknown };
 
-/** An error as plain data, because cloning the error itself for another thread would lose its class and its code. */
-export interface CopiedError {
-  readonly name: string;
-  readonly message: string;
-  readonly stack: string | undefined;
-  readonly code: unknown;
-}
-
-export function copyError(error: unknown): CopiedError {
-  const known = error instanceof Error ? error : new Error(String(error));
-  return { name: known.name, message: known.message, stack: known.stack, code: (known as { code?: unknown }).code };
-}
-
-export function restoreError({ name, message, stack, code }: CopiedError): Error {
-  const error: Error = name === 'StoreError' ? new StoreError('io', message) : new Error(message);
-  return Object.assign(error, { name, stack }, code === undefined ? {} : { code });
-}
-
-/** The same value as for the main thread (`bin/startFlags.js`). V8's default is several times as large, and saves little CPU time. */
-const YOUNG_GENERATION_MB = 24;
-
 /** A worker thread that works for any number of networks. Its module calls `serve`. */
 export class Thread<Api extends Functions<Api>, Event = never> {
   readonly #worker: Worker;
@@ -46,7 +27,7 @@ export class Thread<Api extends Functions<Api>, Event = never> {
 
   /** @param onFailure called if the thread ends before `stop` */
   constructor(module: URL, onFailure: (error: Error) => void) {
-    this.#worker = new Worker(module, { resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB } });
+    this.#worker = new Worker(module, { resourceLimits: WORKER_LIMITS });
     const fail = (error: Error): void => {
       if (this.#end === null) {
         this.#rejectAll(error);

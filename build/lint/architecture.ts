@@ -140,6 +140,7 @@ export const SERVER_FEATURES: readonly string[] = [
   'live',
   'traceMetrics',
   'visibility',
+  'longReads',
   'fleet',
   'service',
   'contract',

@@ -8,14 +8,24 @@ const REPEATED_MS = 60_000;
 const LONGEST_DETAIL = 1000;
 const recent = new WeakMap<Access, LRUCache<string, number>>();
 
+/** Where one request reports its uses of contents. */
+export interface ContentsTrail {
+  /** Writes the use to the audit trail now. @throws ApiProblem `audit_trail_unavailable` */
+  readonly record: (use: ContentsUse) => void;
+  /** Only remembers the use, so that a later download is recorded as an export of contents. */
+  readonly note: (use: ContentsUse) => void;
+}
+
+export const trailOf = (access: Access | null, request: Request): ContentsTrail => ({
+  record: (use) => recordContents(access, request, use),
+  note: (use) => void contentsUses(request.res as Response).add(use),
+});
+
 /**
  * Records in the audit trail, once per request, that the request is about to use contents. Reading them for a download is an export.
  * @throws ApiProblem `audit_trail_unavailable`
  */
-export function recordContents(access: Access | null, request: Request | null, use: ContentsUse): void {
-  if (request === null) {
-    return;
-  }
+export function recordContents(access: Access | null, request: Request, use: ContentsUse): void {
   const response = request.res as Response;
   const action = use === 'contents_viewed' && response.hasHeader('Content-Disposition') ? 'contents_exported' : use;
   const uses = contentsUses(response);

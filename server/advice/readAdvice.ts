@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { giveWay } from '#base/priority.ts';
 import { scanTransactions } from '#store/scanTransactions.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import {
@@ -64,7 +64,7 @@ export async function readAdvice(
     const stale = staleReadsOf(all);
     const configs = (await store.channelHistory(channel))?.configs ?? [];
     note('batch', channel, isPart ? 'hidden' : batchAdvice(all, configs));
-    await setImmediate();
+    await giveWay();
     note('reorder', channel, isPart ? 'hidden' : reorderAdvice(all, stale));
     note('submitted_queries', channel, submittedQueries(all));
     const deltas = deltasAdvice(all, stale);

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { inBatches } from '#base/inBatches.ts';
+import { giveWay } from '#base/priority.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import type { TraceConditions, TraceKey } from '#trace/search/traceQuery.ts';
 import type { Trace } from '#trace/trace.ts';
@@ -32,7 +32,9 @@ export async function mapTraces<T>(
   map: (trace: Trace) => T | Promise<T>,
 ): Promise<T[]> {
   const results: T[] = [];
-  for await (const some of inBatches(keys, AT_ONCE)) {
+  for (let first = 0; first < keys.length; first += AT_ONCE) {
+    await giveWay();
+    const some = keys.slice(first, first + AT_ONCE);
     const traces = await Promise.all(some.map(({ channel, txId }) => store.trace({ channel, txId })));
     results.push(...(await Promise.all(traces.filter((trace) => trace !== null).map(async (trace) => map(trace)))));
   }

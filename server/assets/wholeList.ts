@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { giveWay } from '#base/priority.ts';
 import type { Coverage, Holder, Transfer } from '#ledger/assets/answers.ts';
 import type { AssetReader, HolderQuery, TransferQuery } from '#ledger/assets/assetReader.ts';
 import type { Listed } from './assetCsv.ts';
@@ -24,7 +24,7 @@ function wholeList<Item>(
   async function* pages() {
     yield items;
     for (let cursor = isCut ? null : next; cursor !== null; ) {
-      await setImmediate();
+      await giveWay();
       // The block is fixed, because new blocks would move holders from one page to another.
       const page = read({ limit: PAGE_SIZE, cursor, block: coverage.lastBlock });
       yield page.items;

@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { giveWay } from '#base/priority.ts';
 import pLimit from 'p-limit';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#base/timeUnits.ts';
 import { inOrder } from '#trace/behaviour/hours.ts';
@@ -150,7 +150,7 @@ export class Profiles {
         slice = (period && (await storedSlice(source, period))) ?? (await readSlice(source, from, to, limits.slice));
         this.#slices.set(to, slice);
         read += slice.stamp === undefined ? slice.transactions : 0;
-        await setImmediate();
+        await giveWay();
       }
       transactions += slice.transactions;
       days.add(Math.floor(slice.oldestAt / DAY_MS));
@@ -215,7 +215,7 @@ async function mapInTurns<T extends readonly unknown[], R>(
     done += hours.length;
     if (done >= HOURS_PER_TURN) {
       done = 0;
-      await setImmediate();
+      await giveWay();
     }
   }
   return results;

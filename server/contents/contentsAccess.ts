@@ -1,4 +1,3 @@
-import type { Request, Response } from 'express';
 import type { TransactionTransfers } from '#ledger/assets/answers.ts';
 import type { LedgerIndexes, OpenLedger } from '#store/ledgerIndex/ledgerIndexes.ts';
 import { hasMasks } from '#trace/checkpoints/maskMarks.ts';
@@ -8,10 +7,8 @@ import type { StoredRecord } from '#trace/record/record.ts';
 import type { Trace } from '#trace/trace.ts';
 import type { AnyReader, ContentsLookup } from '#trace/reader.ts';
 import { contentsParameters, searchTexts, type TraceKey, type TraceQuery } from '#trace/search/traceQuery.ts';
-import type { Access } from '../access/access.ts';
-import { recordContents } from '../access/recordContents.ts';
+import type { ContentsTrail } from '../access/recordContents.ts';
 import { type Principal, requireContents } from '../http/principal.ts';
-import { contentsUses } from '../http/soughtContents.ts';
 import type { TransactionContents } from './schemas.ts';
 
 /** After this time, a request is answered from the blocks that were read so far, and the answer says so. */
@@ -30,20 +27,18 @@ export class ContentsAccess {
   /** Whether the user has the right to see contents. */
   readonly isAllowed: boolean;
   readonly #principal: Principal;
-  readonly #request: Request | null;
-  readonly #access: Access | null;
+  readonly #trail: ContentsTrail | null;
   readonly #ledgers: () => LedgerIndexes;
   #ledgerDeadline: number | undefined;
 
   /**
-   * @param request null in a command, which has no audit trail
+   * @param trail null in a command, which has no audit trail
    * @param ledgers returns the indexes of the request's network
    */
-  constructor(principal: Principal, request: Request | null, access: Access | null, ledgers: () => LedgerIndexes) {
+  constructor(principal: Principal, trail: ContentsTrail | null, ledgers: () => LedgerIndexes) {
     this.isAllowed = principal.contents === true;
     this.#principal = principal;
-    this.#request = request;
-    this.#access = access;
+    this.#trail = trail;
     this.#ledgers = ledgers;
   }
 
@@ -68,7 +63,7 @@ export class ContentsAccess {
     // The channels of one request share the time.
     this.#ledgerDeadline ??= performance.now() + LEDGER_WAIT_MS;
     const waitMs = Math.max(0, this.#ledgerDeadline - performance.now());
-    return this.#ledgers().open(store, channel, isExport || this.#request === null ? {} : { waitMs });
+    return this.#ledgers().open(store, channel, isExport || this.#trail === null ? {} : { waitMs });
   }
 
   /**
@@ -116,7 +111,7 @@ export class ContentsAccess {
    */
   noteShown(): void {
     this.require();
-    recordContents(this.#access, this.#request, 'contents_viewed');
+    this.#trail?.record('contents_viewed');
   }
 
   /**
@@ -131,7 +126,7 @@ export class ContentsAccess {
     if (!this.isAllowed || !(hasCondition || (searchTexts(query).length > 0 && (await store.hasContents())))) {
       return query.withContents === true ? { ...query, withContents: false } : query;
     }
-    recordContents(this.#access, this.#request, 'contents_searched');
+    this.#trail?.record('contents_searched');
     return { ...query, withContents: true };
   }
 
@@ -143,7 +138,7 @@ export class ContentsAccess {
   async admitBlocks(store: ContentsLookup): Promise<void> {
     if (await store.hasContents()) {
       this.require();
-      contentsUses(this.#request?.res as Response).add('contents_viewed');
+      this.#trail?.note('contents_viewed');
     }
   }
 

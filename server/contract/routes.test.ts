@@ -12,6 +12,7 @@ import { PROBLEMS } from '#trace/apiProblems.ts';
 import { expectProblem } from '#test/kit/server/answers.ts';
 import { rawRequest, type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import type { OpenApiDocument } from './openapi.ts';
+import { LongReads } from '../longReads/longReads.ts';
 import { OPERATIONS } from '../operations.ts';
 import { parseInput } from '../http/parseInput.ts';
 import { OPENAPI_FILE, openApiText } from '../../build/openApiPage.ts';
@@ -61,9 +62,11 @@ describe('the OpenAPI contract', () => {
     const logger = pino({ level: 'silent' });
     const networks = new ServedNetworks([{ name: null, title: null }]);
     const options = { port: 0, version: '1' };
+    const metrics = createMetrics();
     const app = buildApp('127.0.0.1', {
       logger,
-      metrics: createMetrics(),
+      metrics,
+      longReads: new LongReads(LIMITS, metrics, logger),
       options,
       limits: LIMITS,
       networks,

@@ -12,8 +12,10 @@ import { LiveFeed } from '../live/liveFeed.ts';
 import { looksAt } from '../live/looks.ts';
 import { lookAtStore } from '../live/storeState.ts';
 import { StoreChanges } from '../live/storeChanges.ts';
+import type { ReadSource } from '../longReads/messages.ts';
 import type { ServerMetrics } from '../http/metrics.ts';
 import { Monitoring } from '../monitoring/monitoring.ts';
+import { MAX_VISIBILITIES, visibilityKey } from '../visibility/visibilityKey.ts';
 import { visibleDecisions } from '../visibility/visibleDecisions.ts';
 import { visibleMonitoring } from '../visibility/visibleMonitoring.ts';
 import { LIVE } from '../live/options.ts';
@@ -31,16 +33,16 @@ export interface SeenNetwork {
   readonly figures: Pick<FigureCache, 'get'>;
   /** They are not part of the context, because handlers may reach them only through `ContentsAccess`. */
   readonly ledgers: LedgerIndexes;
+  /** Null if worker threads cannot open the store. */
+  readonly readSource: ReadSource | null;
 }
-
-/** Users with the same visibility share its store and figures. */
-const MAX_VISIBILITIES = 64;
 
 /** The parts of one network that the API needs: its store, live streams, metrics and monitoring. */
 export class NetworkApi implements SeenNetwork {
   readonly context: ApiContext;
   readonly figures: FigureCache;
   readonly ledgers: LedgerIndexes;
+  readonly readSource: ReadSource | null;
   /** The metrics of the collector of the same network; undefined if there is none in this process. */
   readonly collectorRegistry: Registry | undefined;
   readonly #store: TraceStore;
@@ -95,6 +97,8 @@ export class NetworkApi implements SeenNetwork {
     this.#turns = turns;
     this.figures = new FigureCache((range) => readFigures(this.context, range), this.#turns, logger);
     this.ledgers = new LedgerIndexes(options.ledgers ?? {});
+    this.readSource =
+      options.storeFile === undefined ? null : { file: options.storeFile, ledgers: options.ledgers ?? {} };
     this.collectorRegistry = options.metricsRegistry;
     this.#changes = changes;
     this.#traceMetrics = traceMetrics;
@@ -102,10 +106,10 @@ export class NetworkApi implements SeenNetwork {
 
   /** The network for users with this visibility. Everything that it contains is limited to it. */
   seenBy(visibility: Visibility): SeenNetwork {
-    const key = JSON.stringify([visibility.organizations, visibility.channels]);
+    const key = visibilityKey(visibility);
     const { store, figures } = this.#seen.get(key) ?? this.#seeAs(visibility);
     this.#seen.set(key, { store, figures });
-    return { context: this.#contextWith(store), figures, ledgers: this.ledgers };
+    return { context: this.#contextWith(store), figures, ledgers: this.ledgers, readSource: this.readSource };
   }
 
   #seeAs(visibility: Visibility) {

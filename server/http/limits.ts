@@ -1,3 +1,5 @@
+import { availableParallelism } from 'node:os';
+
 export const LIMITS = {
   /** Maximum length of path and query. Longer requests get status 414. */
   urlLength: 8192,
@@ -12,6 +14,14 @@ export const LIMITS = {
   connections: 1024,
   /** Maximum number of concurrent API requests. Further requests get status 503. */
   concurrentRequests: 128,
+  /** Maximum number of long reads that run at once, such as searches, statistics and exports. */
+  runningReads: 16,
+  /** Maximum number of long reads that wait. Further ones get status 503. Together with the running ones, they leave room for lookups. */
+  waitingReads: 96,
+  /** Maximum number of threads for long reads. One core is left to lookups, if there is a second. 0: no threads. */
+  readWorkers: availableParallelism() > 2 ? 2 : 1,
+  /** The threads start when the main thread has used this many milliseconds of CPU during one read. 0: at the first read. */
+  longReadMs: 500,
   /** Maximum requests per second of each client on another machine. Further requests get status 429. 0: no limit. */
   clientRequestRate: 2000,
   /** Maximum number of concurrent API requests of each client on another machine. Further requests get status 429. 0: no limit. */

@@ -78,6 +78,20 @@ export function createNetworkGauge(
   });
 }
 
+export function createLongReadsGauge(registry: Registry, counts: () => Readonly<Record<string, number>>): Gauge {
+  return new Gauge({
+    name: 'ftl_server_long_reads',
+    help: 'Searches, statistics and exports that are in the main thread, in a worker thread, or waiting.',
+    labelNames: ['place'],
+    registers: [registry],
+    collect() {
+      for (const [place, count] of Object.entries(counts())) {
+        this.set({ place }, count);
+      }
+    },
+  });
+}
+
 export interface Exposition {
   readonly type: string;
   readonly text: string;

@@ -2,13 +2,20 @@ import { createHash } from 'node:crypto';
 import { type Request, type RequestHandler, type Response, Router } from 'express';
 import type { z } from 'zod';
 import { withLowPriority, withNormalPriority } from '#base/priority.ts';
-import type { Completeness } from '#trace/history/completeness.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import { type Answer, answerOf, type SchedulingContext } from './answer.ts';
 import { COMPLETE_FROM, completenessFor, withCompleteness } from './completeFrom.ts';
 import { type Principal, principalOf } from './principal.ts';
 import { ApiProblem, invalidInput } from './problems.ts';
 import { errorSeenBy } from './limitedProblem.ts';
-import { type JsonOperation, methodOf, type Operation, type Reply, type RequestContext } from './operation.ts';
+import {
+  type Input,
+  inputWithoutRequest,
+  type JsonOperation,
+  methodOf,
+  type Operation,
+  type RequestContext,
+} from './operation.ts';
 import { parseInput } from './parseInput.ts';
 import { readJson } from './requestBody.ts';
 import { given } from './given.ts';
@@ -60,12 +67,24 @@ export function refuseMethods(possible: string): RequestHandler {
 
 export const readOnly: RequestHandler = refuseMethods('GET, HEAD');
 
-async function run<T>({ tag }: Operation, principal: Principal, known: Completeness | null, handle: () => Promise<T>) {
+async function run<C extends RequestContext>(
+  operation: Operation<C>,
+  input: Input<unknown, unknown>,
+  context: C & SchedulingContext,
+  response: Response | null,
+): Promise<Answer | null> {
+  const completeness = await completenessFor(operation, context);
+  if (completeness !== null) {
+    response?.setHeader(COMPLETE_FROM, completeness.from);
+  }
+  const handle = () => answerOf(operation, input, context, response);
+  // Queries about transactions run at low priority, because they may cover the whole history.
+  const answerHere = (signal?: AbortSignal) =>
+    operation.tag === 'traces' ? withLowPriority(handle, signal) : withNormalPriority(handle);
   try {
-    // Queries about transactions run at low priority, because they may cover the whole history.
-    return await (tag === 'traces' ? withLowPriority : withNormalPriority)(handle);
+    return await (context.schedule?.({ operation, input, answerHere }) ?? answerHere());
   } catch (error) {
-    throw withCompleteness(errorSeenBy(principal, error), known);
+    throw withCompleteness(errorSeenBy(input.principal, error), completeness);
   }
 }
 
@@ -86,37 +105,26 @@ function handlerOf<C extends RequestContext>(operation: Operation<C>, contextOf:
     };
     // For the audit trail.
     response.locals['body'] = input.body;
-    const completeness = await completenessFor(operation, context);
-    if (completeness !== null) {
-      response.setHeader(COMPLETE_FROM, completeness.from);
-    }
-    if (operation.kind === 'raw') {
-      await run(operation, principal, completeness, async () => operation.handle(input, context, response));
-    } else {
-      const reply = await run(operation, principal, completeness, async () => operation.handle(input, context));
-      sendJson(request, response, reply);
+    const answer = await run(operation, input, context, response);
+    if (answer !== null) {
+      sendJson(request, response, answer);
     }
   };
 }
 
 /** Calls a reading operation without HTTP, with the same validation and errors. */
-export async function callOperation<Answer, C extends RequestContext>(
+export async function callOperation<Body, C extends RequestContext>(
   operation: JsonOperation<C>,
   { params, query, principal }: { readonly params: object; readonly query: object; readonly principal: Principal },
   context: C,
-): Promise<Answer> {
+): Promise<Body> {
   const asInUrl = Object.entries(given(query)).map(([name, value]) => [name, String(value)] as const);
-  const input = {
+  const input = inputWithoutRequest(operation, {
     params: parse(operation.params, params, 'path'),
     query: parse(operation.query, Object.fromEntries(asInUrl), 'query'),
-    body: undefined,
     principal,
-    get request(): never {
-      throw new TypeError(`${operation.id} needs an HTTP request`);
-    },
-  };
-  const completeness = await completenessFor(operation, context);
-  return (await run(operation, principal, completeness, () => operation.handle(input, context))).body as Answer;
+  });
+  return JSON.parse((await run(operation, input, context, null))!.json) as Body;
 }
 
 /** @throws ApiProblem `invalid_request` with an issue for each invalid parameter */
@@ -128,8 +136,7 @@ function parse(schema: z.ZodType, value: object, where: 'path' | 'query' | 'body
   return result.data;
 }
 
-function sendJson(request: Request, response: Response, reply: Reply<unknown>): void {
-  const text = JSON.stringify(reply.body);
+function sendJson(request: Request, response: Response, { json: text, ...reply }: Answer): void {
   response.status(reply.status ?? 200);
   if (reply.fileName !== undefined) {
     response.attachment(reply.fileName);

@@ -35,6 +35,20 @@ export interface Input<P, Q, B = unknown> {
   readonly principal: Principal;
 }
 
+/** The input of a reading operation that is called outside its HTTP request. */
+export const inputWithoutRequest = (
+  { id }: Operation,
+  { params, query, principal }: Pick<Input<unknown, unknown>, 'params' | 'query' | 'principal'>,
+): Input<unknown, unknown> => ({
+  params,
+  query,
+  body: undefined,
+  principal,
+  get request(): never {
+    throw new TypeError(`${id} needs an HTTP request`);
+  },
+});
+
 export const METHODS = ['get', 'post', 'put', 'delete'] as const;
 export type Method = (typeof METHODS)[number];
 

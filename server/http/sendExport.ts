@@ -18,8 +18,12 @@ type Parts = Iterable<string> | AsyncIterable<string>;
 /** Streams a text file as a download. The parts are not read for a HEAD request. */
 export async function sendExport(response: Response, fileName: string, mediaType: string, parts: Parts): Promise<void> {
   asDownload(response, fileName, mediaType);
-  const content = Readable.from(response.req.method === 'HEAD' ? [] : parts);
-  await pipeline(content, response).catch((error: NodeJS.ErrnoException) => {
+  await sendParts(response, response.req.method === 'HEAD' ? [] : parts);
+}
+
+/** Streams the body of a response, and reads each part only when the client is ready for it. */
+export async function sendParts(response: Response, parts: Parts | AsyncIterable<Uint8Array>): Promise<void> {
+  await pipeline(Readable.from(parts), response).catch((error: NodeJS.ErrnoException) => {
     // A premature close is not an error, because it only means that the client has cancelled the download.
     if (error.code !== 'ERR_STREAM_PREMATURE_CLOSE') {
       throw error;

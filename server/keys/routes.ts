@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { giveWay } from '#base/priority.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { given } from '../http/given.ts';
@@ -121,7 +121,7 @@ export const exportKeyHistory = rawOperation({
         const page = await pageAfter(next);
         yield keyCsvRows(name, page);
         ({ next } = page);
-        await setImmediate();
+        await giveWay();
       }
     }
     await sendExport(response, fileName, 'text/csv', parts());

@@ -53,6 +53,6 @@ export function setNoticeHeader(response: Response, unknown: readonly InputIssue
   const [first] = noticesOf(unknown, strict).notices ?? [];
   if (first !== undefined) {
     const text = excerptOf(`${first.path}: ${first.message}`, MAX_HEADER_TEXT).toWellFormed();
-    response.set(HEADER, text.replaceAll(/[^ -$&-~]+/g, encodeURIComponent));
+    response.set({ [HEADER]: text.replaceAll(/[^ -$&-~]+/g, encodeURIComponent) });
   }
 }

@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { giveWay } from '#base/priority.ts';
 import { percentilesOf } from '#store/core/statistics/durationSample.ts';
 import { TIMED_STATES } from '#store/core/statistics/timedStates.ts';
 import { sampleTraces } from '#store/sampleTraces.ts';
@@ -70,7 +70,7 @@ async function commitsOfBlocks(store: Store, traces: readonly TraceSummary[]): P
       name,
       commits.flatMap(({ catchUp, stagesUs }) => (catchUp ? [] : (stagesUs ?? []))),
     );
-    await setImmediate();
+    await giveWay();
   }
   return found;
 }

@@ -11,7 +11,7 @@ import { readSums, type SumOptions } from './readSums.ts';
 export const countEvents = (
   source: FieldSource,
   query: TraceQuery,
-  limits: Pick<SumOptions, 'limit' | 'maxTransactions' | 'isAbandoned'> = {},
+  limits: Pick<SumOptions, 'limit' | 'maxTransactions'> = {},
 ): Promise<Sums> => readSums(source, query, { ...limits, groupBy: ['event'], sum: null, isValidOnly: true });
 
 /** @throws ApiProblem `forbidden` */

@@ -17,8 +17,6 @@ export interface SumOptions extends Grouping {
   readonly maxTransactions?: number | undefined;
   /** By default, the search and the groups decide it. */
   readonly isValidOnly?: boolean;
-  /** Ends the reading early, when nobody waits for the answer any more. */
-  readonly isAbandoned?: (() => boolean) | undefined;
 }
 
 /**
@@ -35,8 +33,8 @@ export async function readSums(source: FieldSource, query: TraceQuery, options: 
       sums.add(one);
     }
     read += traces.length;
-    if (read > maxTransactions || options.isAbandoned?.()) {
-      omissions.push({ kind: 'limit', count: Math.min(read, maxTransactions) });
+    if (read > maxTransactions) {
+      omissions.push({ kind: 'limit', count: maxTransactions });
       break;
     }
   }

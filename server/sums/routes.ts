@@ -1,5 +1,4 @@
 import type { Response } from 'express';
-import { withLowPriority } from '#base/priority.ts';
 import { contentField } from '#ledger/tables/contentFields.ts';
 import { parseDecimal } from '#ledger/tables/decimal.ts';
 import { omissionText } from '#ledger/tables/omissionText.ts';
@@ -43,7 +42,7 @@ export const getSums = jsonOperation({
   async handle({ query: { groupBy = [], sum = null, limit = LISTED_GROUPS, ...search } }, context: Context) {
     const asked = await readTraceQuery(context.store, search, context.contents);
     const options = { groupBy, sum, limit, maxTransactions: MAX_TRANSACTIONS };
-    const sums = await withLowPriority(() => readSums(context, asked, options));
+    const sums = await readSums(context, asked, options);
     const notices = [
       ...(await fieldNotices(context, { groupBy, sum })),
       ...(await searchNotices(context, asked, sums)),
@@ -67,7 +66,7 @@ export const exportSums = rawOperation({
   exampleQuery: 'groupBy=function',
   async handle({ query: { groupBy = [], sum = null, ...search } }, context: Context, response) {
     const asked = await readTraceQuery(context.store, search, context.contents);
-    const sums = await withLowPriority(() => readSums(context, asked, { groupBy, sum, ...whileConnected(response) }));
+    const sums = await readSums(context, asked, { groupBy, sum });
     const notices = [
       ...(await fieldNotices(context, { groupBy, sum })),
       ...(await searchNotices(context, asked, sums)),
@@ -97,7 +96,7 @@ export const listEvents = jsonOperation({
       return { body: page };
     }
     const limits = { limit: LISTED_GROUPS, maxTransactions: MAX_TRANSACTIONS };
-    const counts = await withLowPriority(() => countEvents(context, asked, limits));
+    const counts = await countEvents(context, asked, limits);
     return { body: { ...page, counts, ...noticesOf(await searchNotices(context, asked, counts), search.strict) } };
   },
 });
@@ -116,7 +115,7 @@ export const exportEvents = rawOperation({
   },
   async handle({ query }, context: Context, response) {
     const asked = await readTraceQuery(context.store, query, context.contents);
-    const counts = await withLowPriority(() => countEvents(context, asked, whileConnected(response)));
+    const counts = await countEvents(context, asked);
     setFileNotice(response, counts, await searchNotices(context, asked, counts), query.strict);
     async function* lines() {
       yield EVENT_CSV_HEADING;
@@ -158,8 +157,6 @@ export const listFields = jsonOperation({
     };
   },
 });
-
-const whileConnected = (response: Response) => ({ isAbandoned: () => response.destroyed });
 
 function setFileNotice(
   response: Response,

@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { giveWay } from '#base/priority.ts';
 import type { LedgerReader, StateEntry } from '#ledger/tables/ledgerReader.ts';
 import type { Omission, OmissionKind } from '#ledger/tables/omission.ts';
 import type { BlockGaps } from '#trace/keys/keyReader.ts';
@@ -65,7 +65,7 @@ export class IndexedLedger implements LedgerReader {
         return;
       }
       from = rows.at(-1)![0];
-      await setImmediate();
+      await giveWay();
     }
   }
 

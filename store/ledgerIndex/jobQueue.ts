@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { giveWay } from '#base/priority.ts';
 
 /** Runs jobs on the same data one after another, so that none repeats another's work. */
 export class JobQueue {
@@ -28,7 +28,7 @@ export class JobQueue {
           resolve(false);
         }
       }
-      await setImmediate();
+      await giveWay();
     }
   }
 }

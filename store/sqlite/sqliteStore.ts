@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
+import { giveWay } from '#base/priority.ts';
 import type { IncidentRow } from '#diagnosis/incidents/stored/incidentStore.ts';
 import type { BehaviourSums, SummedPeriod } from '#trace/behaviour/sums.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
@@ -257,13 +258,13 @@ class SqliteBackend implements Backend {
   async #search(query: TraceQuery, options: SearchRunOptions = {}): Promise<SearchRun> {
     const scan = options.maxExamined === undefined ? new IdScan(this.#parts.db, query) : null;
     while (this.#read(() => scan?.step() === true)) {
-      await setImmediate();
+      await giveWay();
     }
     const begin = (asked: TraceQuery) =>
       this.#read(() => new SearchRun(this.#parts, asked, { ...options, ids: scan?.result ?? null }));
     let run = begin(query);
     for (let steps = 1; this.#read(() => run.step()); steps++) {
-      await setImmediate();
+      await giveWay();
       const narrower =
         steps === STEPS_BEFORE_SUMS ? await this.#do(() => this.#current).source.withinTimed(query) : null;
       run = narrower === null ? run : begin(narrower);

@@ -109,6 +109,7 @@ export const SLOW: readonly string[] = [
   'server/fleet/networks.test.ts',
   'server/keys/{privateData,routes}.test.ts',
   'server/live/live.test.ts',
+  'server/longReads/{longReads,sameAnswers}.test.ts',
   'server/monitoring/{logSpecRoutes,routes}.test.ts',
   'server/monitoring/scraping/scraper.test.ts',
   'server/rules/rules.test.ts',

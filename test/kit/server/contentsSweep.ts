@@ -202,7 +202,10 @@ export interface SweptServers extends AsyncDisposable {
   sweep(user: User, isWanted?: (call: Call) => boolean): Promise<Answered[]>;
 }
 
-/** @param storeOfTrade opens an empty store, which is closed with the servers. The clock is frozen until then. */
+/**
+ * @param storeOfTrade opens an empty store, which is closed with the servers. The clock is frozen until then. If the store is a file, all
+ *   long reads run in worker threads
+ */
 export async function sweptServers(storeOfTrade = () => openStore('sqlite::memory:')): Promise<SweptServers> {
   await using stack = new AsyncDisposableStack();
   vi.useFakeTimers({ toFake: ['Date'], now: START + (LAST_BLOCK + 1) * DAY_MS });
@@ -234,7 +237,11 @@ export async function sweptServers(storeOfTrade = () => openStore('sqlite::memor
     copyFileSync(accounts, accountsFile);
     const log: string[] = [];
     const logger = pino({ level: 'debug' }, { write: (line: string) => void log.push(line) });
-    const server = new NetworksServer({ port: 0, version: '1', access: { file: accountsFile } }, networks, logger);
+    const server = new NetworksServer(
+      { port: 0, version: '1', access: { file: accountsFile }, limits: { longReadMs: 0 } },
+      networks,
+      logger,
+    );
     const targets = [targetAt(stack.use(await operationsService()).url, P1)];
     for (const { name, transactions, store } of networks) {
       const monitoring = {
@@ -242,7 +249,13 @@ export async function sweptServers(storeOfTrade = () => openStore('sqlite::memor
         scraper: { intervalMs: 3_600_000 },
         probes: { timeoutMs: 3_600_000 },
       };
-      await server.open(name, { traceMetrics: {}, evidence: blocksOf(transactions), monitoring }, { store, logger });
+      const { kind, location } = await store.info();
+      const storeFile = kind === 'sqlite' && location !== ':memory:' ? location : undefined;
+      await server.open(
+        name,
+        { traceMetrics: {}, evidence: blocksOf(transactions), monitoring, storeFile },
+        { store, logger },
+      );
     }
     await saveRules(networks[0].store);
     const running = await server.listen();

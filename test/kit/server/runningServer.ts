@@ -18,13 +18,13 @@ export interface TestServer extends RunningServer {
   stop(): Promise<void>;
 }
 
-/** Starts a server on a free port, with a store that holds the given records or the sample records. */
+/** Starts a server on a free port, with a store that holds the given records or the sample records. It is in memory, or in `storeFile`. */
 export async function testServer(
   options: Partial<ServerOptions> = {},
   records: readonly StoredRecord[] = sampleRecords(),
   wrap: (store: TraceStore) => TraceStore = (store) => store,
 ): Promise<TestServer> {
-  const store = await openSqliteStore(':memory:');
+  const store = await openSqliteStore(options.storeFile ?? ':memory:');
   const add = async (more: readonly StoredRecord[]) => {
     await store.append(more);
     while ((await store.refresh()).remaining > 0) {}

@@ -1,0 +1,143 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { Worker } from 'node:worker_threads';
+import { afterEach, expect, it, vi } from 'vitest';
+import { giveWay, hasLowPriority } from '#base/priority.ts';
+import type { TraceStore } from '#store/traceStore.ts';
+import { expectProblem } from '#test/kit/server/answers.ts';
+import { txIdAt, ledgerWithContents } from '#test/kit/server/ledgerWithContents.ts';
+import { callTool, mcpOverHttp } from '#test/kit/server/mcpClient.ts';
+import { rawRequest, replacing, type TestServer, testServer } from '#test/kit/server/runningServer.ts';
+import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
+import type { ServerLimits } from '../http/limits.ts';
+
+const ledgerOf = (length: number) =>
+  ledgerWithContents(Array.from({ length }, (_, n) => ({ reads: {}, writes: { [`car${n}`]: { Value: n } } })));
+
+afterEach(() => void vi.restoreAllMocks());
+
+async function serverWith(limits: Partial<ServerLimits>, length = 3, wrap?: (store: TraceStore) => TraceStore) {
+  const folder = temporaryFolder();
+  const storeFile = join(folder.path, 'ftl.db');
+  const server = await testServer({ storeFile, limits }, ledgerOf(length), wrap);
+  return {
+    ...server,
+    storeFile,
+    async [Symbol.asyncDispose]() {
+      await server.stop();
+      folder[Symbol.dispose]();
+    },
+  };
+}
+
+const rowsOf = async (response: Response) => (await response.text()).trimEnd().split('\r\n').slice(1);
+const messagesOf = ({ log }: TestServer) => log.map(({ msg }) => String(msg)).filter((msg) => msg.includes('worker'));
+
+async function readsIn(server: TestServer, place: 'main' | 'worker' | 'waiting'): Promise<number> {
+  const text = await (await server.get('/metrics')).text();
+  return Number(new RegExp(`^ftl_server_long_reads{place="${place}"} (\\d+)`, 'm').exec(text)?.[1]);
+}
+
+/** A request's search in the main thread never ends by itself. The server's own searches work. */
+function endlessSearch() {
+  const state = { running: 0 };
+  async function endless(): Promise<never> {
+    state.running++;
+    try {
+      for (;;) {
+        await giveWay();
+      }
+    } finally {
+      state.running--;
+    }
+  }
+  const wrap = (store: TraceStore) =>
+    replacing({ traces: (query) => (hasLowPriority() ? endless() : store.traces(query)) })(store);
+  return { state, wrap };
+}
+
+const ask = (server: TestServer, path: string, signal: AbortSignal) =>
+  fetch(server.url + path, { signal }).catch(() => null);
+
+it('starts no worker while reads are short', async () => {
+  await using server = await serverWith({ longReadMs: 60_000 });
+  expect(await rowsOf(await server.get('/api/v1/traces.csv'))).toHaveLength(3);
+  expect(messagesOf(server)).toEqual([]);
+});
+
+it('sends later reads to a worker once one is long, and stops that one when its client leaves', async () => {
+  const { state, wrap } = endlessSearch();
+  await using server = await serverWith({ longReadMs: 50 }, 3, wrap);
+  const client = new AbortController();
+  const long = ask(server, '/api/v1/traces', client.signal);
+  await expect.poll(() => messagesOf(server)).toEqual(['starting worker threads for long reads']);
+
+  // Only a worker can answer these, because it has its own connection.
+  expect(await rowsOf(await server.get('/api/v1/traces.csv'))).toHaveLength(3);
+  const assistant = await mcpOverHttp(`${server.url}/mcp`);
+  expect((await callTool(assistant, 'search_traces')).text).toContain(txIdAt(2));
+  await assistant.close();
+
+  expect(state.running).toBe(1);
+  client.abort();
+  await long;
+  await expect.poll(() => state.running).toBe(0);
+  expect(server.log.filter(({ level }) => level === 50)).toEqual([]);
+});
+
+it('refuses a read at once if the queue is full, and still answers lookups', async () => {
+  const { wrap } = endlessSearch();
+  await using server = await serverWith({ runningReads: 1, waitingReads: 1, readWorkers: 0 }, 3, wrap);
+  const client = new AbortController();
+  const asked = [1, 2].map(() => ask(server, '/api/v1/traces', client.signal));
+  await expect.poll(() => readsIn(server, 'waiting')).toBe(1);
+
+  const refused = await server.get('/api/v1/statistics');
+  expect(refused.headers.get('retry-after')).toBe('2');
+  await expectProblem(refused, 503, 'busy');
+  expect((await server.get(`/api/v1/traces/${txIdAt(1)}/records`)).status).toBe(200);
+
+  client.abort();
+  await Promise.all(asked);
+  await expect.poll(async () => [await readsIn(server, 'waiting'), await readsIn(server, 'main')]).toEqual([0, 0]);
+});
+
+it('streams a file of many pages from a worker, sees later writes, and survives a cancelled download', async () => {
+  await using server = await serverWith({ longReadMs: 0 }, 2100);
+  const client = new AbortController();
+  await fetch(`${server.url}/api/v1/traces.ndjson`, { signal: client.signal });
+  client.abort();
+  await expect.poll(() => readsIn(server, 'worker')).toBe(0);
+
+  await server.add(ledgerOf(2101));
+  const response = await server.get('/api/v1/traces.csv');
+  expect(response.headers.get('content-disposition')).toMatch(/^attachment; filename=transactions-.*\.csv$/);
+  expect(new Set(await rowsOf(response)).size).toBe(2101);
+
+  const { response: head, text } = await rawRequest(`${server.url}/api/v1/traces.csv`, { method: 'HEAD' });
+  expect([head.statusCode, head.headers['content-type'], text]).toEqual([200, 'text/csv; charset=utf-8', '']);
+  await expectProblem(await server.get('/api/v1/traces?cursor=nonsense'), 400, 'invalid_request');
+  await expectProblem(await server.get('/api/v1/traces.csv?channel=none&strict=true'), 400, 'invalid_request');
+});
+
+it('continues in the main thread after a worker has failed', async () => {
+  const started = vi.spyOn(Worker.prototype, 'postMessage');
+  await using server = await serverWith({ longReadMs: 0 });
+  expect(await rowsOf(await server.get('/api/v1/traces.csv'))).toHaveLength(3);
+  (started.mock.contexts[0] as Worker).emit('error', new Error('out of memory'));
+
+  await expect.poll(() => messagesOf(server)).toContain('stopped worker threads for long reads');
+  expect(await rowsOf(await server.get('/api/v1/traces.csv'))).toHaveLength(3);
+  expect(messagesOf(server)).toEqual([
+    'starting worker threads for long reads',
+    'worker thread for long reads failed, continuing in the main thread',
+    'stopped worker threads for long reads',
+  ]);
+});
+
+it("closes the workers' connections with the server, so that the store is left as one file", async () => {
+  await using server = await serverWith({ longReadMs: 0 });
+  await (await server.get('/api/v1/statistics')).text();
+  await server.stop();
+  expect(existsSync(`${server.storeFile}-wal`)).toBe(false);
+});

@@ -1,0 +1,194 @@
+import { statSync } from 'node:fs';
+import type { Response } from 'express';
+import type { Logger } from 'pino';
+import { tryOr } from '#base/tryOr.ts';
+import type { Answer, Call } from '../http/answer.ts';
+import type { ServerLimits } from '../http/limits.ts';
+import type { ServerMetrics } from '../http/metrics.ts';
+import { ApiProblem } from '../http/problems.ts';
+import { FairQueue } from './fairQueue.ts';
+import { isLongRead } from './longOperations.ts';
+import type { ReadSource } from './messages.ts';
+import { type Client, ReadWorkers, type WorkerRead } from './readWorkers.ts';
+
+/** While no worker runs, the main thread takes this many reads at once. */
+const READS_IN_MAIN_THREAD = 2;
+const WATCH_MS = 100;
+/** A read that uses little CPU, such as a slow download, keeps its place in the main thread for at most this long before workers start. */
+const MAX_HELD_MS = 3000;
+/** About 20,000 transactions. */
+const LARGE_STORE_BYTES = 20_000_000;
+/** The workers stop when no read has been long for this time. */
+const IDLE_MS = 120_000;
+/** After a worker has failed, the main thread does all reads for this long. */
+const AFTER_FAILURE_MS = 600_000;
+
+const interrupted = (): ApiProblem => new ApiProblem('busy', { headers: { 'Retry-After': '1' } });
+
+/** A file stays in the thread in which it has begun, so an export of a large store does not wait to be measured. */
+const isLargeExport = ({ operation, source }: WorkerRead): boolean =>
+  operation.kind === 'raw' && tryOr(() => statSync(source.file).size, 0) >= LARGE_STORE_BYTES;
+
+/**
+ * Decides when and where the long reads of all networks run. They take turns in a fair queue, and end when their client has gone. A thread
+ * costs about 100 MB, so they run in the main thread until one of them turns out to be long. All later ones then run in workers.
+ */
+export class LongReads {
+  readonly #limits: ServerLimits;
+  readonly #logger: Logger;
+  readonly #queue: FairQueue;
+  #workers: ReadWorkers | null = null;
+  #stopping: Promise<unknown> = Promise.resolve();
+  #idleTimer: NodeJS.Timeout | undefined;
+  #readsInWorkers = 0;
+  #readsHere = 0;
+  /** Resolves when a read in the main thread ends, or the workers start. */
+  #change = Promise.withResolvers<void>();
+  #blockedUntil = 0;
+
+  constructor(limits: ServerLimits, metrics: ServerMetrics, logger: Logger) {
+    this.#limits = limits;
+    this.#logger = logger;
+    const refused = () => metrics.refused.inc({ reason: 'busy' });
+    this.#queue = new FairQueue({ running: limits.runningReads, waiting: limits.waitingReads }, refused);
+  }
+
+  get counts(): { readonly main: number; readonly worker: number; readonly waiting: number } {
+    const { running, waiting } = this.#queue;
+    return { main: running - this.#readsInWorkers, worker: this.#readsInWorkers, waiting };
+  }
+
+  /**
+   * Answers any call, and a short one at once.
+   * @param sourceOf returns null if only the main thread can read the store
+   * @throws ApiProblem `busy`, and the errors of the handler
+   */
+  async run(call: Call, client: Client, sourceOf: () => ReadSource | null): Promise<Answer | null> {
+    if (!isLongRead(call.operation, call.input.query)) {
+      return call.answerHere();
+    }
+    const source = sourceOf();
+    const { name, isAnonymous = false } = call.input.principal;
+    const account = isAnonymous ? `${name} ${client.response.req.ip}` : name;
+    const clientGone = whenGone(client.response);
+    try {
+      return await this.#queue.run(account, clientGone, () =>
+        source === null ? call.answerHere(clientGone) : this.#place({ ...call, ...client, source }, clientGone),
+      );
+    } catch (error) {
+      // Work that was cut off may fail in any way, which is no fault of the server.
+      throw clientGone.aborted ? clientGone.reason : error;
+    }
+  }
+
+  /** Resolves when no worker has this store open. Reads of other stores that the workers are doing then fail as `busy`. */
+  async release(file: string): Promise<void> {
+    if (this.#workers?.files.has(file) === true) {
+      this.#stopWorkers();
+    }
+    await this.#stopping;
+  }
+
+  async close(): Promise<void> {
+    this.#blockedUntil = Infinity;
+    this.#stopWorkers();
+    await this.#stopping;
+  }
+
+  async #place(read: WorkerRead, clientGone: AbortSignal): Promise<Answer | null> {
+    if (this.#limits.longReadMs === 0 || isLargeExport(read)) {
+      this.#startWorkers();
+    }
+    while (this.#workers === null && this.#readsHere >= READS_IN_MAIN_THREAD && !this.#isBlocked) {
+      await this.#change.promise;
+    }
+    clientGone.throwIfAborted();
+    return this.#workers === null ? this.#runHere(read, clientGone) : this.#runIn(this.#workers, read, clientGone);
+  }
+
+  async #runHere(read: WorkerRead, clientGone: AbortSignal): Promise<Answer | null> {
+    const [began, usedBefore] = [performance.now(), process.threadCpuUsage()];
+    // CPU time is the measure, because on a busy machine every read takes long, and a worker would only add to the load.
+    const look = (): void => {
+      const { user, system } = process.threadCpuUsage(usedBefore);
+      if ((user + system) / 1000 >= this.#limits.longReadMs || performance.now() - began >= MAX_HELD_MS) {
+        this.#startWorkers();
+      }
+    };
+    const watch = setInterval(look, WATCH_MS).unref();
+    const handedOver = new AbortController();
+    this.#readsHere++;
+    try {
+      return await read.answerHere(AbortSignal.any([clientGone, handedOver.signal]));
+    } finally {
+      clearInterval(watch);
+      look();
+      // The read may have left an index of the ledger unfinished. A worker continues it at the next request.
+      if (this.#workers !== null) {
+        handedOver.abort(interrupted());
+      }
+      this.#readsHere--;
+      this.#announceChange();
+    }
+  }
+
+  async #runIn(workers: ReadWorkers, read: WorkerRead, clientGone: AbortSignal): Promise<Answer | null> {
+    const began = performance.now();
+    this.#readsInWorkers++;
+    try {
+      return await workers.run(read, clientGone);
+    } finally {
+      this.#readsInWorkers--;
+      if (performance.now() - began >= this.#limits.longReadMs) {
+        this.#idleTimer?.refresh();
+      }
+    }
+  }
+
+  get #isBlocked(): boolean {
+    return this.#limits.readWorkers === 0 || performance.now() < this.#blockedUntil;
+  }
+
+  #startWorkers(): void {
+    if (this.#workers !== null || this.#isBlocked) {
+      return;
+    }
+    this.#logger.info('starting worker threads for long reads');
+    this.#workers = new ReadWorkers(this.#limits.readWorkers, this.#limits.runningReads, (error) => {
+      this.#logger.error({ err: error }, 'worker thread for long reads failed, continuing in the main thread');
+      this.#blockedUntil = performance.now() + AFTER_FAILURE_MS;
+      this.#stopWorkers();
+    });
+    const stopIfIdle = () => (this.#readsInWorkers === 0 ? this.#stopWorkers() : this.#idleTimer?.refresh());
+    this.#idleTimer = setTimeout(stopIfIdle, IDLE_MS).unref();
+    this.#announceChange();
+  }
+
+  #stopWorkers(): void {
+    if (this.#workers !== null) {
+      clearTimeout(this.#idleTimer);
+      const stopped = this.#workers.stop(interrupted());
+      this.#stopping = this.#stopping.then(() => stopped);
+      this.#workers = null;
+      this.#idleTimer = undefined;
+      this.#logger.info('stopped worker threads for long reads');
+    }
+  }
+
+  #announceChange(): void {
+    this.#change.resolve();
+    this.#change = Promise.withResolvers();
+  }
+}
+
+/** Aborts if the client leaves before it has the whole response. */
+function whenGone(response: Response): AbortSignal {
+  const gone = new AbortController();
+  const check = () => response.writableFinished || gone.abort(interrupted());
+  if (response.destroyed) {
+    check();
+  }
+  // Raise the limit for one more listener, because a download already adds as many as Node allows without a warning.
+  response.setMaxListeners(response.getMaxListeners() + 1).once('close', check);
+  return gone.signal;
+}

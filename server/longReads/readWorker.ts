@@ -1,0 +1,95 @@
+import { flushCompileCache } from 'node:module';
+import type { Response } from 'express';
+import { LRUCache } from 'lru-cache';
+import { pino } from 'pino';
+import { getOrMake } from '#base/getOrMake.ts';
+import { withLowPriority } from '#base/priority.ts';
+import { LedgerIndexes } from '#store/ledgerIndex/ledgerIndexes.ts';
+import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
+import type { TraceStore, UserStore } from '#store/traceStore.ts';
+import { VisibleStore } from '#store/visible/visibleStore.ts';
+import { isBound, type Visibility } from '#trace/visibility.ts';
+import { ContentsAccess } from '../contents/contentsAccess.ts';
+import { type Answer, answerOf } from '../http/answer.ts';
+import { inputWithoutRequest } from '../http/operation.ts';
+import { MAX_VISIBILITIES, visibilityKey } from '../visibility/visibilityKey.ts';
+import { visibleDecisions } from '../visibility/visibleDecisions.ts';
+import { LONG_OPERATIONS } from './longOperations.ts';
+import { copyProblem, type ReadMessage, type ReadSource, type ReadTask } from './messages.ts';
+import { RelayedResponse } from './relayedResponse.ts';
+
+// A worker is stopped from outside, so it would not save its compiled code at its end.
+flushCompileCache();
+
+interface OpenNetwork {
+  readonly store: TraceStore;
+  readonly ledgers: LedgerIndexes;
+  /** They are kept, because caches belong to a store. */
+  readonly visible: LRUCache<string, VisibleStore>;
+}
+
+/** By the path of the store. */
+const networks = new Map<string, Promise<OpenNetwork>>();
+/** Long operations do not log. The main thread logs their requests and their errors. */
+const logger = pino({ enabled: false });
+
+/** Answers one request in a worker thread. The result and any error go through the task's port. */
+export async function read(task: ReadTask): Promise<void> {
+  const { port } = task;
+  const gone = new AbortController();
+  const response = new RelayedResponse(port, task.method);
+  const abandon = (): void => {
+    gone.abort();
+    response.destroy();
+  };
+  port.once('close', abandon);
+  // A port without a listener for messages would not report that it was closed.
+  port.on('message', () => {});
+  const last = await withLowPriority(() => handle(task, response), gone.signal).then(
+    (answer): ReadMessage => ({ type: 'end', answer }),
+    (error: unknown): ReadMessage => ({ type: 'failure', problem: copyProblem(error) }),
+  );
+  // An index of the ledger may still be built after the answer.
+  port.off('close', abandon);
+  port.postMessage(last, []);
+}
+
+async function handle(task: ReadTask, response: RelayedResponse): Promise<Answer | null> {
+  const { port, principal } = task;
+  const operation = LONG_OPERATIONS.find(({ id }) => id === task.operationId)!;
+  const network = await open(task.source);
+  const send = (message: ReadMessage): void => port.postMessage(message, []);
+  const contents = new ContentsAccess(
+    principal,
+    {
+      record: (use) => send({ type: 'trail', method: 'record', use }),
+      note: (use) => send({ type: 'trail', method: 'note', use }),
+    },
+    () => network.ledgers,
+  );
+  const context = { store: seenBy(network, principal.visibility), logger, contents };
+  const input = inputWithoutRequest(operation, task);
+  return answerOf(operation, input, context, response as unknown as Response);
+}
+
+function open({ file, ledgers }: ReadSource): Promise<OpenNetwork> {
+  return getOrMake(networks, file, async (): Promise<OpenNetwork> => {
+    try {
+      const store = await openSqliteStore(file, { readOnly: true });
+      return { store, ledgers: new LedgerIndexes(ledgers), visible: new LRUCache({ max: MAX_VISIBILITIES }) };
+    } catch (error) {
+      networks.delete(file);
+      throw error;
+    }
+  });
+}
+
+function seenBy({ store, visible }: OpenNetwork, visibility: Visibility | undefined): UserStore {
+  if (!isBound(visibility)) {
+    return store;
+  }
+  const key = visibilityKey(visibility);
+  const seen = visible.get(key) ?? new VisibleStore(store, visibility, visibleDecisions(visibility));
+  visible.set(key, seen);
+  return seen;
+}
