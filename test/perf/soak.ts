@@ -3,13 +3,21 @@
  * load, and requests pages as a browser does. It samples the memory, open files and disk use of each process, and every ten minutes its
  * live JavaScript heap. It prints the samples and their slopes, leaving out the first third as a warm-up. Ctrl-C ends it early, with the
  * slopes so far. It works only on Linux, through /proc.
+ *
+ * With `--busy`, the store begins with six hours of history, which retention keeps deleting. Fifty pages are open, eight analysts ask, and
+ * every five minutes another node is frozen for half a minute. It then also counts failed requests and missing transactions.
  */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import { quantile } from '#base/quantile.ts';
 import { spawnServing } from '../kit/processes/servingFtl.ts';
+import { analysts, repeat } from './analysts/clients.ts';
+import { importLongLedger } from './analysts/ledgerStore.ts';
+import { missingTransactions } from './analysts/missingTransactions.ts';
+import { openPages } from './analysts/openPages.ts';
 import { INSPECTABLE, LiveHeap } from './liveHeap.ts';
 import { residentMb } from './processUse.ts';
 
@@ -21,13 +29,20 @@ interface Sample {
   readonly heapMb: ReadonlyMap<string, number>;
   readonly files: ReadonlyMap<string, number>;
   readonly diskMb: number;
+  /** The store's write-ahead log. */
+  readonly logMb: number;
 }
 
 const { values } = parseArgs({
-  options: { minutes: { type: 'string', default: '60' }, every: { type: 'string', default: '10' } },
+  options: {
+    minutes: { type: 'string', default: '60' },
+    every: { type: 'string', default: '10' },
+    busy: { type: 'boolean', default: false },
+  },
 });
 const [minutes, everySeconds] = [Number(values.minutes), Number(values.every)];
 const folder = mkdtempSync(join(tmpdir(), 'ftl-soak-'));
+const file = join(folder, 'ftl.db');
 const stop = new AbortController();
 process.once('SIGINT', () => stop.abort());
 
@@ -101,11 +116,51 @@ async function heapsOf(processes: ReadonlyMap<string, number>): Promise<Readonly
   return found;
 }
 
+const BUSY = { hours: 6, transactions: 30_000, pages: 50, faultEveryMs: 300_000, faultMs: 30_000 };
+
+async function freezeNodes(pid: number, signal: AbortSignal): Promise<void> {
+  const wait = (ms: number) => pause(ms, undefined, { signal }).catch(() => {});
+  let faults = 0;
+  await repeat(0, signal, async () => {
+    await wait(BUSY.faultEveryMs - BUSY.faultMs);
+    const nodes = [...processesUnder(pid)].filter(([name]) => /peer|orderer/.test(name));
+    const [name, node] = nodes[faults++ % nodes.length]!;
+    process.stdout.write(signal.aborted ? '' : `freezing ${name}\n`);
+    process.kill(node, 'SIGSTOP');
+    await wait(BUSY.faultMs);
+    process.kill(node, 'SIGCONT');
+  });
+}
+
+/** Runs the pages, the analysts and the faults until the signal aborts, and then prints the figures of their requests. */
+async function keepBusy(url: string, pid: number, signal: AbortSignal): Promise<void> {
+  const [pages, questions] = await Promise.all([
+    openPages(url, BUSY.pages, signal),
+    analysts(url, signal),
+    freezeNodes(pid, signal),
+  ]);
+  for (const [name, { times, failures }] of [['pages', pages] as const, ...questions]) {
+    const failed = `${failures.length} failed ${[...new Set(failures)].join(', ')}`;
+    process.stdout.write(
+      `${name}: ${times.length} answers, 95 % in ${quantile(times, 0.95)?.toFixed(0)} ms, ${failed}\n`,
+    );
+  }
+}
+
+if (values.busy) {
+  // The generator leaves out the last day of its years.
+  const years = (1 + BUSY.hours / 24) / 365;
+  await importLongLedger(join(folder, 'history'), file, { transactions: BUSY.transactions, years, end: Date.now() });
+  rmSync(join(folder, 'history'), { recursive: true });
+}
 process.env['NODE_OPTIONS'] = `${process.env['NODE_OPTIONS'] ?? ''} ${INSPECTABLE}`;
-const ftl = spawnServing(['start', '--store', `sqlite:${join(folder, 'ftl.db')}`, '--network'], { cwd: folder });
+const busyOptions = values.busy ? ['--retention', `${BUSY.hours}h`, '--contents', '*'] : [];
+const ftl = spawnServing(['start', '--store', `sqlite:${file}`, '--network', ...busyOptions], { cwd: folder });
 const samples: Sample[] = [];
+let busy: Promise<void> | undefined;
 try {
   const url = await ftl.url;
+  busy = values.busy ? keepBusy(url, ftl.pid, stop.signal) : undefined;
   const began = performance.now();
   let shown = 0;
   // The first heap measurement waits until the network is up.
@@ -125,6 +180,7 @@ try {
       heapMb: at >= heapAt ? await heapsOf(processes) : new Map(),
       files: new Map([...processes].map(([name, pid]) => [name, readdirSync(`/proc/${pid}/fd`).length])),
       diskMb: sizeOf(folder) / 1e6,
+      logMb: sizeOf(`${file}-wal`) / 1e6,
     };
     samples.push(sample);
     if (at >= heapAt) {
@@ -133,13 +189,25 @@ try {
     if (at >= shown) {
       const heap = sample.heapMb.size === 0 ? '' : `; of it alive on the heap: ${text(sample.heapMb)}`;
       process.stdout.write(
-        `${at.toFixed(0).padStart(4)} min  disk ${sample.diskMb.toFixed(0)} MB; memory in MB: ${text(sample.memoryMb)}${heap}\n`,
+        `${at.toFixed(0).padStart(4)} min  disk ${sample.diskMb.toFixed(0)} MB, log ${sample.logMb.toFixed(0)} MB, ${sample.files.get('start')} open files; memory in MB: ${text(sample.memoryMb)}${heap}\n`,
       );
       shown = Math.floor(at) + 1;
     }
     await pause(everySeconds * 1000, undefined, { signal: stop.signal }).catch(() => {});
   }
+  if (values.busy) {
+    const until = new Date();
+    stop.abort();
+    await busy;
+    // FTL gets the time to read the last blocks.
+    await pause(BUSY.faultMs);
+    await ftl.end();
+    const { inLedger, missing } = await missingTransactions(folder, file, until);
+    process.stdout.write(`${missing} of the ledger's ${inLedger} transactions are missing in the store\n`);
+  }
 } finally {
+  stop.abort();
+  await busy;
   await ftl.end();
   rmSync(folder, { recursive: true, force: true });
 }
@@ -154,8 +222,10 @@ for (const name of last?.memoryMb.keys() ?? []) {
     `${name.padEnd(28)} ${of('memoryMb').toFixed(1).padStart(8)} MB, on the heap ${of('heapMb').toFixed(1).padStart(6)} MB, ${of('files').toFixed(1).padStart(6)} open files\n`,
   );
 }
-process.stdout.write(
-  `${'disk'.padEnd(28)} ${slope(warm.map((one) => [one.minutes, one.diskMb]))
-    .toFixed(1)
-    .padStart(8)} MB\n`,
-);
+for (const [name, figure] of [
+  ['disk', 'diskMb'],
+  ['write-ahead log', 'logMb'],
+] as const) {
+  const perHour = slope(warm.map((one) => [one.minutes, one[figure]]));
+  process.stdout.write(`${name.padEnd(28)} ${perHour.toFixed(1).padStart(8)} MB\n`);
+}
