@@ -218,7 +218,7 @@ export class Database {
     }
   }
 
-  /** Empties the write-ahead log, which has earlier versions of pages. Gives up soon if another connection uses it. */
+  /** Empties the write-ahead log, which has earlier versions of pages. Gives up if another connection holds a long snapshot. */
   emptyLog(): void {
     this.#checkpoint('TRUNCATE');
   }
@@ -252,32 +252,31 @@ export class Database {
     return !isFile(this.path) || this.isCopy ? 0 : logBytesOf(this.path);
   }
 
-  /** Returns false if another connection prevented it. */
+  /**
+   * The log restarts only while no snapshot uses it, which never happens between the steps of a long query in another thread. So this waits
+   * for two steps to end. Returns false if a longer snapshot, such as a backup's, prevented it.
+   */
   #checkpoint(mode: 'RESTART' | 'TRUNCATE'): boolean {
     this.exec(`PRAGMA busy_timeout = ${POLL_MS}`);
     try {
-      return this.number(`PRAGMA wal_checkpoint(${mode})`) === 0;
+      for (let waited = 0; waited < TURN_MS; waited += POLL_MS) {
+        if (this.number(`PRAGMA wal_checkpoint(${mode})`) === 0) {
+          return true;
+        }
+      }
+      return false;
     } finally {
       this.exec(`PRAGMA busy_timeout = ${this.#busyTimeoutMs}`);
     }
   }
 
-  /**
-   * The log restarts only while no snapshot uses it, which never happens between the steps of a long query in another thread. So a writer
-   * waits for two steps to end. A longer snapshot, such as a backup's, delays the writer once for each `LOG_BYTES`.
-   */
+  /** A long snapshot delays the writer once for each `LOG_BYTES`. */
   #limitLog(): void {
     const bytes = this.#logBytes();
     this.#heldLogBytes = bytes <= LOG_BYTES ? 0 : this.#heldLogBytes;
-    if (bytes <= this.#heldLogBytes + LOG_BYTES) {
-      return;
+    if (bytes > this.#heldLogBytes + LOG_BYTES && !this.#checkpoint('RESTART')) {
+      this.#heldLogBytes = bytes;
     }
-    for (let waited = 0; waited < TURN_MS; waited += POLL_MS) {
-      if (this.#checkpoint('RESTART')) {
-        return;
-      }
-    }
-    this.#heldLogBytes = bytes;
   }
 
   #lock(timeoutMs = this.#busyTimeoutMs): void {

@@ -28,13 +28,19 @@ function withLongLog(isStepping: boolean) {
     }
     return result;
   });
-  return { write, attempts, logBytes: () => statSync(log).size };
+  return { writer, write, attempts, logBytes: () => statSync(log).size };
 }
 
 test('restarts a long write-ahead log even if a reader opens snapshots back to back', () => {
   const { write, logBytes } = withLongLog(true);
   write();
   expect(logBytes()).toBe(LOG_BYTES);
+});
+
+test('empties the log, which may hold masked contents, even if a reader opens snapshots back to back', () => {
+  const { writer, logBytes } = withLongLog(true);
+  writer.emptyLog();
+  expect(logBytes()).toBe(0);
 });
 
 test('waits only once for a reader that keeps its snapshot', () => {
