@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { giveWay, hasLowPriority } from '#base/priority.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { expectProblem } from '#test/kit/server/answers.ts';
@@ -9,6 +9,7 @@ import { txIdAt, ledgerWithContents } from '#test/kit/server/ledgerWithContents.
 import { callTool, mcpOverHttp } from '#test/kit/server/mcpClient.ts';
 import { rawRequest, replacing, type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
+import { nameOptions } from '#trace/texts/optionNames.ts';
 import type { ServerLimits } from '../http/limits.ts';
 
 const ledgerOf = (length: number) =>
@@ -118,6 +119,14 @@ it('streams a file of many pages from a worker, sees later writes, and survives 
   expect([head.statusCode, head.headers['content-type'], text]).toEqual([200, 'text/csv; charset=utf-8', '']);
   await expectProblem(await server.get('/api/v1/traces?cursor=nonsense'), 400, 'invalid_request');
   await expectProblem(await server.get('/api/v1/traces.csv?channel=none&strict=true'), 400, 'invalid_request');
+});
+
+it('names options in a worker as in the main thread', async () => {
+  nameOptions({ '--contents': 'config.contents' });
+  onTestFinished(() => nameOptions(undefined));
+  await using server = await serverWith({ longReadMs: 0 }, 0);
+  const response = await server.get('/api/v1/traces.csv?content=car');
+  expect(response.headers.get('ftl-notice')).toContain('config.contents');
 });
 
 it('continues in the main thread after a worker has failed', async () => {

@@ -67,14 +67,14 @@ export class LongReads {
     if (!isLongRead(call.operation, call.input.query)) {
       return call.answerHere();
     }
-    const source = sourceOf();
     const { name, isAnonymous = false } = call.input.principal;
     const account = isAnonymous ? `${name} ${client.response.req.ip}` : name;
     const clientGone = whenGone(client.response);
     try {
-      return await this.#queue.run(account, clientGone, () =>
-        source === null ? call.answerHere(clientGone) : this.#place({ ...call, ...client, source }, clientGone),
-      );
+      return await this.#queue.run(account, clientGone, () => {
+        const source = sourceOf();
+        return source === null ? call.answerHere(clientGone) : this.#place({ ...call, ...client, source }, clientGone);
+      });
     } catch (error) {
       // Work that was cut off may fail in any way, which is no fault of the server.
       throw clientGone.aborted ? clientGone.reason : error;

@@ -2,12 +2,14 @@ import { flushCompileCache } from 'node:module';
 import type { Response } from 'express';
 import { LRUCache } from 'lru-cache';
 import { pino } from 'pino';
+import { workerData } from 'piscina';
 import { getOrMake } from '#base/getOrMake.ts';
 import { withLowPriority } from '#base/priority.ts';
 import { LedgerIndexes } from '#store/ledgerIndex/ledgerIndexes.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import type { TraceStore, UserStore } from '#store/traceStore.ts';
 import { VisibleStore } from '#store/visible/visibleStore.ts';
+import { nameOptions, type OptionNames } from '#trace/texts/optionNames.ts';
 import { isBound, type Visibility } from '#trace/visibility.ts';
 import { ContentsAccess } from '../contents/contentsAccess.ts';
 import { type Answer, answerOf } from '../http/answer.ts';
@@ -20,6 +22,8 @@ import { RelayedResponse } from './relayedResponse.ts';
 
 // A worker is stopped from outside, so it would not save its compiled code at its end.
 flushCompileCache();
+// Notices name options as the main thread does, which in a Helm release means the chart's values.
+nameOptions(workerData as OptionNames | undefined);
 
 interface OpenNetwork {
   readonly store: TraceStore;

@@ -5,6 +5,7 @@ import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import type { Response } from 'express';
 import type { Piscina } from 'piscina';
 import { WORKER_LIMITS } from '#base/workerLimits.ts';
+import { optionNames } from '#trace/texts/optionNames.ts';
 import type { ContentsTrail } from '../access/recordContents.ts';
 import type { Answer, Call } from '../http/answer.ts';
 import { sendParts } from '../http/sendExport.ts';
@@ -53,6 +54,7 @@ export class ReadWorkers {
         atomics: 'disabled',
         recordTiming: false,
         resourceLimits: WORKER_LIMITS,
+        workerData: optionNames(),
         // A thread does not inherit the cache of compiled code, which halves the time of its start.
         ...(compiled !== undefined && { env: { ...process.env, NODE_COMPILE_CACHE: dirname(compiled) } }),
       }).on('error', this.#onFailure),
