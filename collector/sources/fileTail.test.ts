@@ -9,6 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { setImmediate } from 'node:timers/promises';
 import { gzipSync, zstdCompressSync } from 'node:zlib';
 import { pino } from 'pino';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -26,6 +27,8 @@ const WAYS = [
   { name: 'kept open', openFiles: 2000 },
   { name: 'closed at each rest', openFiles: 0 },
 ];
+
+const MAX_TURNS = 20_000;
 
 const log = () => rig.path('peer0.log');
 const utf16 = (text: string) => Buffer.from(text, 'utf16le');
@@ -86,6 +89,18 @@ describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
     appendFileSync(log(), ownLines(5, 9));
     await rig.collector.untilCaughtUp();
     expect(rig.store.sequence).toEqual(range(0, 9));
+  });
+
+  it('reaches the end of a log that grows in every turn of the event loop, as when FTL lacks CPU time', async () => {
+    writeFileSync(log(), ownLine(0));
+    await rig.start();
+    let lines = 1;
+    do {
+      appendFileSync(log(), ownLine(lines++));
+      await setImmediate();
+    } while (!rig.collector.status().isRead && lines < MAX_TURNS);
+    expect(lines).toBeLessThan(MAX_TURNS);
+    expect(await rig.untilSequence(lines)).toEqual(range(0, lines));
   });
 
   it('reads a file that appears later', async () => {

@@ -55,6 +55,8 @@ export class FollowedStream {
   /** The watched files (see `stateOf`) and their state before the last read. */
   #watched: string;
   #state = '';
+  /** The state in which `judge` saw a change. It saves the next read a look of its own. */
+  #changedState: string | null = null;
   /** Whether the watched files show all possible changes. */
   #isWatched = false;
   #failed = false;
@@ -146,6 +148,7 @@ export class FollowedStream {
   judge(state: string, at: number): 'changed' | 'due' | 'unchanged' {
     if (state !== this.#state) {
       this.#changedAt = performance.now();
+      this.#changedState = state;
       return 'changed';
     }
     if (!this.#failed) {
@@ -160,17 +163,19 @@ export class FollowedStream {
    */
   async read(isTurnOver: () => boolean): Promise<boolean> {
     // Get the state before reading, so that later changes are detected.
-    const state = await stateOf(this.#watched);
+    const state = this.#changedState ?? (await stateOf(this.#watched));
+    this.#changedState = null;
     let moved = false;
     try {
       const { tail, intake } = (this.#open ??= this.#openStream());
       for (;;) {
         const at = this.#modules.clock();
-        if (!(await tail.step())) {
+        const result = await tail.step();
+        moved ||= result !== 'idle';
+        if (result !== 'moved') {
           this.#readUntil = at;
           break;
         }
-        moved = true;
         if (isTurnOver()) {
           return true;
         }

@@ -33,8 +33,10 @@ export interface TailStreamModules {
   readonly clock: () => number;
 }
 
-/** `end`: the current end was reached; `wait`: retry at the next check. */
-type ReadResult = 'moved' | 'end' | 'wait';
+/** `complete`: the stream has now been read up to where it ended when the step began. `idle`: the same, but without new content. */
+export type StepResult = 'moved' | 'complete' | 'idle';
+/** `end`: the file has no further bytes, and may have been rotated. */
+type ReadResult = StepResult | 'end';
 
 /**
  * Follows a stream: the file at `path` while it grows or is renamed, truncated or replaced, and the rotated files since the last run.
@@ -140,29 +142,26 @@ export class TailStream {
     return this.#segment?.packed == null;
   }
 
-  /**
-   * Reads the next chunk.
-   * @returns whether there was new content
-   */
-  async step(): Promise<boolean> {
+  /** Reads the next chunk. */
+  async step(): Promise<StepResult> {
     if (!this.#started) {
       if (!(await this.#chooser.begin())) {
-        return false;
+        return 'idle';
       }
       this.#started = true;
     }
     const segment = this.#segment;
     if (segment === null) {
-      return this.#chooser.openNext();
+      return (await this.#chooser.openNext()) ? 'moved' : 'idle';
     }
     const read = await this.#read(segment);
-    const moved = read === 'end' ? await this.#atEnd(segment) : read === 'moved';
-    if (moved) {
+    const result = read !== 'end' ? read : (await this.#atEnd(segment)) ? 'moved' : 'idle';
+    if (result === 'moved') {
       this.#behindSince ||= this.#modules.clock();
     } else {
       this.#behindSince = 0;
     }
-    return moved;
+    return result;
   }
 
   /** Closes the current file. `position` remains valid. */
@@ -207,7 +206,12 @@ export class TailStream {
     const handle = segment.handle!;
     const buffer = await this.#modules.buffers.acquire();
     try {
-      const { bytesRead } = await handle.read(buffer, 0, buffer.length, this.#splitter.readOffset);
+      // The end is looked up beside the read. A later look would always find new lines if this thread is slow and the log is busy, and the
+      // stream would count as behind forever. If the look fails, `#atEnd` repeats it and reports the error.
+      const [{ bytesRead }, atPath] = await Promise.all([
+        handle.read(buffer, 0, buffer.length, this.#splitter.readOffset),
+        this.isAtPath && !segment.succeeded ? statOf(this.path).catch(() => null) : null,
+      ]);
       // Verify after reading that these bytes belong to the same file. If it was truncated and rewritten before the read, its start has
       // changed.
       if (bytesRead > 0 && segment.live && !(await checkHead(segment, handle))) {
@@ -230,6 +234,10 @@ export class TailStream {
       }
       this.#splitter.push(buffer, bytesRead);
       this.#size = Math.max(this.#size, this.#splitter.readOffset);
+      if (atPath !== null && sameInode(atPath, segment) && atPath.size <= this.#splitter.readOffset) {
+        segment.mtimeNs = atPath.mtimeNs;
+        return 'complete';
+      }
       if (bytesRead === buffer.length) {
         await this.#measure(handle);
       }
@@ -254,7 +262,7 @@ export class TailStream {
     try {
       chunk = await packed.read();
     } catch (error) {
-      return (await this.#torn(segment, error)) ? 'moved' : 'wait';
+      return (await this.#torn(segment, error)) ? 'moved' : 'idle';
     }
     if (chunk === null) {
       return 'end';
