@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { hostname } from 'node:os';
-import { sleep } from '#base/clock.ts';
+import { FOREGROUND_CLOCK, sleep } from '#base/clock.ts';
+import { onTicks } from '#base/ticks.ts';
 import { SummaryLoop } from '#store/summaryLoop.ts';
 import type { BeatsStatus } from './beats/beatsSource.ts';
 import { ContentsBackfill } from './contents/contentsBackfill.ts';
@@ -137,7 +138,7 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
     }
   };
   // This timer also keeps the process alive while no source does.
-  const maskTimer = setInterval(settleMasks, MASK_POLL_MS);
+  const maskTimer = onTicks(MASK_POLL_MS, settleMasks, FOREGROUND_CLOCK);
   const scopes = sources.flatMap((source) => source.scope ?? []);
   const id = hash('sha256', JSON.stringify([hostname(), options.logs, options.blocks, nodes, ...scopes])).slice(0, 16);
   const since = modules.followedSince ?? clock();
@@ -179,11 +180,11 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
   // Write no heartbeat if the only sources carry spans, because spans alone say nothing about the nodes.
   const observesNodes = () => sources.some((source) => source.carries !== 'spans');
   const markTimers = [
-    setInterval(() => observesNodes() && pipeline.mark(heartbeat), HEARTBEAT_MS),
-    setInterval(() => marker.tick(), READ_MARK_MS.every),
-    setInterval(() => unread.tick(), UNREAD_MARK_MS),
-    setInterval(() => inventory.tick(), INVENTORY_MS),
-  ].map((timer) => timer.unref());
+    onTicks(HEARTBEAT_MS, () => observesNodes() && pipeline.mark(heartbeat)),
+    onTicks(READ_MARK_MS.every, () => marker.tick()),
+    onTicks(UNREAD_MARK_MS, () => unread.tick()),
+    onTicks(INVENTORY_MS, () => inventory.tick()),
+  ];
   const untilCaughtUp = async (signal?: AbortSignal) => {
     sources.forEach((source) => source.readAll?.());
     while (!caughtUp()) {
@@ -206,9 +207,9 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
     }
     signal?.addEventListener('abort', abort, { once: true });
     try {
-      clearInterval(maskTimer);
+      maskTimer.cancel();
       settleMasks();
-      markTimers.forEach(clearInterval);
+      markTimers.forEach((timer) => timer.cancel());
       inventory.stop();
       marker.stop();
       // Stop the sources first, then drain the pipeline.

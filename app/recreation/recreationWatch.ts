@@ -1,6 +1,8 @@
 import type { Logger } from 'pino';
 import { BACKGROUND_CLOCK, sleep } from '#base/clock.ts';
 import { repeatEvery } from '#base/repeatEvery.ts';
+import { untilTick } from '#base/ticks.ts';
+import { workClock } from '#base/workClock.ts';
 import { type Warning, warningOf } from '#server/http/warnings.ts';
 import type { Succession } from '#server/monitoring/push/alertPush.ts';
 import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
@@ -89,7 +91,7 @@ export class RecreationWatch implements Succession {
   async #run(): Promise<void> {
     const { signal } = this.#ending;
     while (!signal.aborted) {
-      const began = performance.now();
+      const began = workClock();
       // The health check reports store failures, so they need no report here.
       const hasCompared = await this.#look().catch((err: unknown) => {
         this.#logger.debug({ err }, 'failed to compare genesis blocks');
@@ -98,8 +100,8 @@ export class RecreationWatch implements Succession {
       const rest =
         !hasCompared || (this.#isMixed && this.#canSeparate)
           ? 0
-          : (performance.now() - began) * Math.min(this.#looks++, MAX_PAUSE_PER_LOOK);
-      await sleep(Math.max(this.#canSeparate ? LOOK_MS : WARN_LOOK_MS, rest), signal, BACKGROUND_CLOCK);
+          : (workClock() - began) * Math.min(this.#looks++, MAX_PAUSE_PER_LOOK);
+      await sleep(untilTick(Math.max(this.#canSeparate ? LOOK_MS : WARN_LOOK_MS, rest)), signal, BACKGROUND_CLOCK);
     }
   }
 

@@ -1,5 +1,6 @@
 import type { Logger } from 'pino';
 import { BACKGROUND_CLOCK, sleep } from '#base/clock.ts';
+import { untilTick } from '#base/ticks.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 
 const LOOK_MS = 1000;
@@ -25,7 +26,7 @@ export function watchStore(store: Pick<TraceStore, 'revision'>, logger: Logger):
         }
         failing = true;
       }
-      await sleep(LOOK_MS, ending.signal, BACKGROUND_CLOCK);
+      await sleep(untilTick(LOOK_MS), ending.signal, BACKGROUND_CLOCK);
     }
   })();
   return () => ending.abort();

@@ -1,5 +1,7 @@
 import { availableParallelism } from 'node:os';
 import type { Logger } from 'pino';
+import type { Timer } from '#base/clock.ts';
+import { onTicks } from '#base/ticks.ts';
 import type { CollectorApi, CollectorEvent } from './collectorWorker.ts';
 import { LoadMeter, type Load } from './loadMeter.ts';
 import type { SummaryApi } from './summaryWorker.ts';
@@ -37,7 +39,7 @@ export class Threads {
   readonly #measure: (written: number) => Load;
 
   readonly #work = new Set<MovableWork>();
-  readonly #timer: NodeJS.Timeout | undefined;
+  readonly #timer: Timer | undefined;
   #collector: CollectorThread | null = null;
   #summary: SummaryThread | null = null;
   #turn: Promise<void> | null = null;
@@ -50,7 +52,7 @@ export class Threads {
     this.#logger = logger;
     this.#measure = measure ?? ((written) => meter.sample(written));
     if (measure !== undefined || availableParallelism() > 1) {
-      this.#timer = setInterval(() => void this.balance(), SAMPLE_MS).unref();
+      this.#timer = onTicks(SAMPLE_MS, () => void this.balance());
     }
   }
 
@@ -73,7 +75,7 @@ export class Threads {
 
   /** Moves no more work. The threads run until `stop`. */
   async freeze(): Promise<void> {
-    clearInterval(this.#timer);
+    this.#timer?.cancel();
     await this.#turn;
     if (this.#hasFailed) {
       await this.balance();

@@ -2,6 +2,7 @@ import { backoffDelay } from '#base/backoff.ts';
 import { sleep } from '#base/clock.ts';
 import { textOfError } from '#base/errorText.ts';
 import { orAborted } from '#base/race.ts';
+import { untilTick } from '#base/ticks.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { HISTORY_PREFIX, joinHistory } from '#trace/checkpoints/history.ts';
 import { readRetentionMark } from '#trace/checkpoints/retentionMark.ts';
@@ -124,7 +125,7 @@ export class History {
   async #run(): Promise<void> {
     while (!this.#stop.signal.aborted) {
       this.#wake = new AbortController();
-      await sleep(this.#due.length > 0 ? 0 : IDLE_MS, this.#wake.signal);
+      await sleep(this.#due.length > 0 ? 0 : untilTick(IDLE_MS), this.#wake.signal);
       await this.#prepare();
       // Channels take turns. Further copies of a channel add little, so they wait for the peer's copy that is closest to completion.
       const pending = this.#due

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import type { Logger } from 'pino';
+import { onTicks } from '#base/ticks.ts';
 import { appendChunks } from '#store/lines/appendChunks.ts';
 import type { Chunk, LineWriter } from '#store/lines/chunk.ts';
 import { openLinesFile } from '#store/lines/linesFile.ts';
@@ -29,7 +30,7 @@ export class LineKeeper implements ChunkSink {
   readonly #options: LinesOptions;
   readonly #logger: Logger;
   readonly #clock: () => number;
-  readonly #timer = setInterval(() => this.flush(), FLUSH_MS).unref();
+  readonly #timer = onTicks(FLUSH_MS, () => this.flush());
   #db: Database | null = null;
   #waiting: { readonly chunk: Chunk; readonly seal: () => void }[] = [];
   #full = 0;
@@ -72,7 +73,7 @@ export class LineKeeper implements ChunkSink {
   }
 
   close(): void {
-    clearInterval(this.#timer);
+    this.#timer.cancel();
     this.#write();
     this.#isClosed = true;
     this.#disconnect();

@@ -1,5 +1,6 @@
 import { Worker } from 'node:worker_threads';
-import { stateOf } from './fileState.ts';
+import { stateOf, stateOfSync } from './fileState.ts';
+import { LocalFiles } from './localFiles.ts';
 
 /** Maximum number of concurrent calls. */
 const CONCURRENT = 64;
@@ -8,6 +9,7 @@ const MANY = 500;
 
 /** Returns the state of many files (see `stateOf`). */
 export class FileStates {
+  readonly #local = new LocalFiles();
   #worker: Worker | null = null;
   #hasFailed = false;
 
@@ -23,7 +25,10 @@ export class FileStates {
     let next = 0;
     const look = async () => {
       for (let index = next++; index < watched.length; index = next++) {
-        states[index] = await stateOf(watched[index]!);
+        const paths = watched[index]!;
+        // For a local file, the detour through the thread pool costs many times as much as the call itself.
+        const isLocal = watched.length <= MANY && paths.split('\0').every((path) => this.#local.has(path));
+        states[index] = isLocal ? stateOfSync(paths) : await stateOf(paths);
       }
     };
     await Promise.all(Array.from({ length: Math.min(CONCURRENT, watched.length) }, look));

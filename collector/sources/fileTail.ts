@@ -2,6 +2,8 @@ import { resolve } from 'node:path';
 import pLimit from 'p-limit';
 import type { Logger } from 'pino';
 import { sleep } from '#base/clock.ts';
+import { untilTick } from '#base/ticks.ts';
+import { workClock } from '#base/workClock.ts';
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import { CollectorError } from '../errors.ts';
 import type { CollectorMetrics, FileLag } from '../metrics.ts';
@@ -164,13 +166,13 @@ export class FileTail implements Source {
   async #discoverLoop(): Promise<void> {
     const { signal } = this.#stop;
     for (let took = [0]; ; ) {
-      await sleep(Math.max(this.#options.discoverMs, Math.min(...took) / DISCOVERY_SHARE), signal);
+      await sleep(untilTick(Math.max(this.#options.discoverMs, Math.min(...took) / DISCOVERY_SHARE)), signal);
       if (signal.aborted) {
         return;
       }
-      const began = performance.now();
+      const began = workClock();
       await this.#discover();
-      took = [...took, performance.now() - began].slice(-DISCOVERY_SAMPLES);
+      took = [...took, workClock() - began].slice(-DISCOVERY_SAMPLES);
     }
   }
 

@@ -18,8 +18,10 @@ export async function listFiles(
   options: { readonly recursive?: boolean } = {},
 ): Promise<string[]> {
   const found = new Set<string>();
-  for (const pattern of patterns) {
-    const stats = await stat(pattern).catch(() => null);
+  // Ask for all paths at once, because each answer takes a turn of the event loop, which is long when CPU time is scarce.
+  const all = await Promise.all(patterns.map((pattern) => stat(pattern).catch(() => null)));
+  for (const [index, pattern] of patterns.entries()) {
+    const stats = all[index] ?? null;
     if (stats?.isDirectory() === true) {
       for (const file of await filesIn(resolve(pattern), options.recursive === true)) {
         found.add(file);

@@ -1,4 +1,5 @@
 import { sleep } from '#base/clock.ts';
+import { untilTick } from '#base/ticks.ts';
 import { FileStates } from './fileStates.ts';
 import type { FollowedStream } from './followedStream.ts';
 
@@ -204,7 +205,7 @@ export class TailScheduler {
     const { signal } = this.#stop;
     let closer = CLOSER_LOOKS;
     for (let lookedAt = performance.now(); ; ) {
-      await sleep(this.#options.pollMs, signal);
+      await sleep(untilTick(this.#options.pollMs), signal);
       if (signal.aborted) {
         return;
       }

@@ -1,5 +1,7 @@
 import { hostname } from 'node:os';
 import { isLoopback } from '#base/address.ts';
+import type { Timer } from '#base/clock.ts';
+import { onTicks } from '#base/ticks.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { FoundNode, Inventory } from '#trace/checkpoints/inventory.ts';
 import {
@@ -55,7 +57,7 @@ export class DiscoveredTargets {
   /** The collector processes that were seen running on this machine. A process in another container is never seen. */
   #seenPids = new Set<number>();
   #isReading = false;
-  #timer: NodeJS.Timeout | undefined;
+  #timer: Timer | undefined;
 
   constructor(modules: DiscoveredModules) {
     this.#modules = modules;
@@ -63,11 +65,11 @@ export class DiscoveredTargets {
   }
 
   start(): void {
-    this.#timer ??= setInterval(() => void this.refresh(), READ_MS).unref();
+    this.#timer ??= onTicks(READ_MS, () => void this.refresh());
   }
 
   close(): void {
-    clearInterval(this.#timer);
+    this.#timer?.cancel();
     this.#stop.abort();
   }
 

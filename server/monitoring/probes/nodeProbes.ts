@@ -1,4 +1,6 @@
 import type { Logger } from 'pino';
+import type { Timer } from '#base/clock.ts';
+import { onTicks } from '#base/ticks.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { type NodeRef, nodeRefsOf } from '../metricsSource.ts';
 import { MonitoringError, StarvedError } from '../monitoringError.ts';
@@ -49,7 +51,7 @@ export class NodeProbes {
   /** Null until Prometheus was asked. */
   #inPrometheus: readonly NodeRef[] | null = null;
   #rounds = 0;
-  #timer: NodeJS.Timeout | undefined;
+  #timer: Timer | undefined;
 
   constructor(options: Partial<ProbeOptions>, modules: ProbeModules) {
     this.#options = { ...PROBES, ...options };
@@ -61,11 +63,11 @@ export class NodeProbes {
   }
 
   start(): void {
-    this.#timer ??= setInterval(() => this.#round(), this.#options.intervalMs).unref();
+    this.#timer ??= onTicks(this.#options.intervalMs, () => this.#round());
   }
 
   async close(): Promise<void> {
-    clearInterval(this.#timer);
+    this.#timer?.cancel();
     this.#stop.abort();
     // A request to Prometheus cannot be cancelled, so do not wait for it. It writes nothing after this point.
     this.#running.delete('prometheus');
