@@ -7,6 +7,7 @@ import type { SummaryThread } from '../threads/threads.ts';
 import type { StoreAccess } from './configuredStore.ts';
 import type { IncidentKeeper } from './incidentKeeper.ts';
 import { type RetentionOptions, startRetention } from './retention.ts';
+import { StepLimit } from './stepLimit.ts';
 
 export type UpkeepOptions = SummaryLoopOptions & Omit<RetentionOptions, 'everyMs'>;
 
@@ -43,6 +44,7 @@ export class StoreUpkeep {
     { store, logger, registry, incidents, onWritten }: Modules,
   ) {
     const errors = createRefreshErrors(registry);
+    const step = new StepLimit();
     const placed: Pick<TraceStore, 'append' | 'checkpoints' | 'dropBefore' | 'dropContentsBefore' | 'refresh'> = {
       append: (...values) => store.append(...values),
       checkpoints: (prefix) => store.checkpoints(prefix),
@@ -56,11 +58,15 @@ export class StoreUpkeep {
           return this.#moved.refresh(how);
         }
         const began = performance.now();
-        const result = await store.refresh(how);
+        const result = await store.refresh({ ...how, limit: Math.min(how?.limit ?? Infinity, step.traces) });
+        const tookMs = performance.now() - began;
         onWritten(result.refreshed);
-        // A shared store needs no pause, because its requests go over the network and do not block this thread.
-        if (result.remaining > 0 && options.pollMs === undefined) {
-          await sleep((performance.now() - began) * PAUSE_PER_STEP);
+        // A shared store needs no limit and no pause, because its requests go over the network and do not block this thread.
+        if (options.pollMs === undefined) {
+          step.noteStep(result.refreshed, tookMs);
+          if (result.remaining > 0) {
+            await sleep(tookMs * PAUSE_PER_STEP);
+          }
         }
         return result;
       },

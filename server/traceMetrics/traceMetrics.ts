@@ -2,6 +2,8 @@ import { setImmediate } from 'node:timers/promises';
 import type { Registry } from 'prom-client';
 import type { Logger } from 'pino';
 import { sleep } from '#base/clock.ts';
+import { inBatches } from '#base/inBatches.ts';
+import { untilTick } from '#base/ticks.ts';
 import { DAY_MS } from '#base/timeUnits.ts';
 import type { Changes } from '#trace/reader.ts';
 import type { TraceStore } from '#store/traceStore.ts';
@@ -55,6 +57,8 @@ const MAX_WAITING = 50_000;
 const MAX_OF_LAST_DAY = 80_000;
 const MAX_OPEN = 50_000;
 const HEIGHTS_MS = 5000;
+/** SQLite reads these traces without a pause, during which no log is read and no alert is sent. */
+const MEASURED_AT_ONCE = 5;
 /** A grace period for late commits, because log shippers poll files, so one peer's records may always arrive after the others'. */
 const MAX_SHIPPING_MS = 60_000;
 /** A peer that has been behind for a week is assumed to have left the channel. */
@@ -146,7 +150,7 @@ export class TraceMetrics {
         this.#readFailed(error, !isReported);
         isReported = true;
       }
-      await sleep(this.#options.pollMs, signal);
+      await sleep(untilTick(this.#options.pollMs), signal);
     }
     this.#changes.leave(this.#follower);
   }
@@ -257,6 +261,12 @@ export class TraceMetrics {
     if (summaries.length > chosen.length) {
       this.#gauges.uncounted.inc({ reason: 'sampled' }, summaries.length - chosen.length);
     }
+    for await (const batch of inBatches(chosen, MEASURED_AT_ONCE)) {
+      await this.#observeStages(batch);
+    }
+  }
+
+  async #observeStages(chosen: readonly TraceSummary[]): Promise<void> {
     // Elasticsearch answers concurrent reads with the same few searches.
     const traces = await Promise.all(chosen.map(({ channel, txId }) => this.#store.trace({ channel, txId })));
     for (const [at, { channel, txId, traceId }] of chosen.entries()) {
