@@ -124,8 +124,11 @@ async function freezeNodes(pid: number, signal: AbortSignal): Promise<void> {
   await repeat(0, signal, async () => {
     await wait(BUSY.faultEveryMs - BUSY.faultMs);
     const nodes = [...processesUnder(pid)].filter(([name]) => /peer|orderer/.test(name));
+    if (signal.aborted || nodes.length === 0) {
+      return;
+    }
     const [name, node] = nodes[faults++ % nodes.length]!;
-    process.stdout.write(signal.aborted ? '' : `freezing ${name}\n`);
+    process.stdout.write(`freezing ${name}\n`);
     process.kill(node, 'SIGSTOP');
     await wait(BUSY.faultMs);
     process.kill(node, 'SIGCONT');
@@ -208,7 +211,7 @@ try {
 } finally {
   stop.abort();
   await busy;
-  await ftl.end();
+  process.stderr.write((await ftl.end()).stderr.slice(-4000));
   rmSync(folder, { recursive: true, force: true });
 }
 
