@@ -108,7 +108,8 @@ const heaps = new Map<number, LiveHeap>();
 
 async function heapsOf(processes: ReadonlyMap<string, number>): Promise<ReadonlyMap<string, number>> {
   const found = new Map<string, number>();
-  for (const [name, pid] of processes) {
+  // A chaincode does not let a signal open its inspector.
+  for (const [name, pid] of [...processes].filter(([one]) => one !== 'chaincode')) {
     const heap = heaps.get(pid) ?? (await LiveHeap.of(pid));
     heaps.set(pid, heap);
     found.set(name, await heap.megabytes());
