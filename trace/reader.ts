@@ -36,6 +36,13 @@ export interface Backlog {
 export interface BacklogOptions {
   /** Set it if a recent value of `transactions` is enough, which is cheaper in Elasticsearch. */
   readonly isOnlyCount?: boolean;
+  /** Estimates `transactions` without a search, so that Elasticsearch responds even while its search threads are busy. */
+  readonly isRough?: boolean;
+}
+
+export interface TraceOptions {
+  /** Skips the lookups of key-level policies and of the transactions that set a policy, which are most of the cost in Elasticsearch. */
+  readonly withoutPolicyLookups?: boolean;
 }
 
 export interface FindOptions {
@@ -56,7 +63,7 @@ export interface TraceLookup {
    * begins with exactly one shortened ID of the channel, returns the trace of that shortened ID. `txId` is then the requested ID, and
    * `txIdPrefix` the shortened one.
    */
-  trace(key: TraceKey): Promise<Trace | null>;
+  trace(key: TraceKey, options?: TraceOptions): Promise<Trace | null>;
   /** The records of the trace, sorted by time. */
   records(key: TraceKey): Promise<readonly StoredRecord[]>;
   /**

@@ -1,5 +1,5 @@
 import pino from 'pino';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { StoreError } from '#store/errors.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { LIMITS } from '../http/limits.ts';
@@ -39,4 +39,18 @@ it.each<
   expect(health).toMatchObject({ status: reason === null ? 'OK' : 'Service Unavailable', backlog });
   expect(health.failed_checks?.[0]?.reason ?? 'none').toContain(reason ?? 'none');
   expect(JSON.stringify(health)).not.toContain('a path');
+});
+
+it.each([
+  { estimate: 7, status: 'OK', backlog: null },
+  { estimate: 8, status: 'Service Unavailable', backlog: 9 },
+])('reports $status if counting is slow and the estimate is $estimate', async ({ estimate, status, backlog }) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const slowly = () => new Promise<Counted>((resolve) => void setTimeout(() => resolve(counted(9)()), 2000));
+  const store = { backlog: ({ isRough = false } = {}) => (isRough ? counted(estimate)() : slowly()) } as TraceStore;
+  const limits = { ...LIMITS, backlog: 7, healthMs: 3000 };
+  const health = checkHealth({ store, logger: pino({ level: 'silent' }), limits, options: {} });
+  await vi.advanceTimersByTimeAsync(3000);
+  expect(await health).toMatchObject({ status, backlog });
 });

@@ -4,7 +4,7 @@ import { orTimeout } from '#base/race.ts';
 import { StoreError, storeTroubleText } from '#store/errors.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { waitingOfPresent } from '#trace/lag.ts';
-import { isLimited } from '#trace/reader.ts';
+import { isLimited, type WholeReader } from '#trace/reader.ts';
 import { english, translationsOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
@@ -23,6 +23,8 @@ const TEXTS = defineTexts('health', {
 
 const WRITES_FAIL = TEXTS.writesFail();
 const READS_FAIL = TEXTS.readsFail();
+/** The part of the time limit after which an estimate may replace the count. The estimate needs the rest. */
+const COUNT_SHARE = 1 / 3;
 
 export interface HealthOptions {
   /** Returns the error of a collector in the same process if it cannot write to the store, otherwise null. */
@@ -58,7 +60,7 @@ export async function checkHealth({
       ],
     }) as const;
   try {
-    const answer = await orTimeout(countBacklog(store), limits.healthMs, () => null);
+    const answer = await orTimeout(countBacklog(store, limits), limits.healthMs, () => null);
     if (answer === null) {
       const limit = formatMillis(limits.healthMs);
       return failed(TEXTS.noResponse({ limit }), null);
@@ -81,10 +83,10 @@ export async function checkHealth({
 }
 
 /** The number of traces that wait for a refresh; null if the store can be read but cannot count them at the moment. */
-async function countBacklog(store: UserStore): Promise<{ readonly backlog: number | null }> {
+async function countBacklog(store: UserStore, limits: ServerLimits): Promise<{ readonly backlog: number | null }> {
   try {
     if (!isLimited(store)) {
-      return { backlog: waitingOfPresent(await store.backlog()) };
+      return { backlog: await countUnlessSlow(store, limits) };
     }
   } catch (error) {
     if (!(error instanceof StoreError && (error.code === 'busy' || error.code === 'read_only'))) {
@@ -93,4 +95,12 @@ async function countBacklog(store: UserStore): Promise<{ readonly backlog: numbe
   }
   await store.revision();
   return { backlog: null };
+}
+
+/** Counting may queue behind long searches. Returns null in that case, unless an estimate shows that the backlog may exceed the limit. */
+async function countUnlessSlow(store: Pick<WholeReader, 'backlog'>, limits: ServerLimits): Promise<number | null> {
+  const counted = store.backlog().then(waitingOfPresent);
+  const estimated = async () =>
+    (await store.backlog({ isRough: true })).transactions > limits.backlog ? counted : null;
+  return orTimeout(counted, COUNT_SHARE * limits.healthMs, estimated);
 }

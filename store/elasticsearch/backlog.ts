@@ -49,6 +49,10 @@ export async function waitingOf(parts: Parts, follower: FollowerDocument): Promi
   return { count, heads, ...(count === 0 && until !== null && { dueInMs: Math.ceil((until - now) / 1000) }) };
 }
 
+/** The transactions of the unread records, or those that the leader's batch still has. */
+const estimateOf = ({ idsPerRecord = 1, pending = 0 }: FollowerDocument, unread: Unread): number =>
+  Math.max(Math.ceil(unread.count * idsPerRecord), pending);
+
 /**
  * Estimates the backlog without reading records. Elasticsearch does not store when it received a record, so its age counts from the first
  * call that saw its sequence number.
@@ -62,7 +66,7 @@ export class BacklogReader {
     this.#parts = parts;
   }
 
-  async read({ isOnlyCount = false }: BacklogOptions = {}): Promise<Backlog> {
+  async read({ isOnlyCount = false, isRough = false }: BacklogOptions = {}): Promise<Backlog> {
     if (isOnlyCount && performance.now() - this.#counted.at < COUNT_VALID_MS) {
       return { transactions: this.#counted.transactions, oldestAt: null };
     }
@@ -70,11 +74,13 @@ export class BacklogReader {
     if (follower === null) {
       return { transactions: 0, oldestAt: null };
     }
+    if (isRough) {
+      const unread = new Unread(follower, await headsOf(this.#parts.cluster));
+      return { transactions: estimateOf(follower, unread), oldestAt: null };
+    }
     const { count, heads } = await waitingOf(this.#parts, follower);
     const unread = new Unread(follower, heads);
-    const { idsPerRecord = 1, pending = 0 } = follower;
-    const estimate = unread.count > 0 ? Math.ceil(unread.count * idsPerRecord) : count;
-    const transactions = count === 0 ? 0 : Math.max(1, estimate, pending);
+    const transactions = count === 0 ? 0 : Math.max(unread.count > 0 ? 1 : count, estimateOf(follower, unread));
     if (isOnlyCount) {
       this.#counted = { transactions, at: performance.now() };
       return { transactions, oldestAt: null };

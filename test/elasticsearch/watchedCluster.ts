@@ -10,6 +10,8 @@ export interface WatchedCluster {
   afterBulks(count: number, call: () => void): void;
   /** From now on, answers bulk requests like a cluster whose disk is full. */
   fill(): void;
+  /** From now on, leaves searches and index refreshes unanswered, like a cluster whose threads are all busy. */
+  holdSearches(): void;
   close(): void;
 }
 
@@ -22,12 +24,16 @@ export async function watchedCluster(clusterUrl: string): Promise<WatchedCluster
   let left = Infinity;
   let due: (() => void) | undefined;
   let isFull = false;
+  let holdsSearches = false;
   const server = createServer((asked, answer) => {
     const { method, headers } = asked;
     if (isFull && asked.url?.includes('_bulk') === true) {
       asked.resume();
       answer.writeHead(429, { 'content-type': 'application/json', 'x-elastic-product': 'Elasticsearch' });
       answer.end(JSON.stringify({ error: FULL, status: 429 }));
+      return;
+    }
+    if (holdsSearches && /\/_(m?search|refresh)/.test(asked.url ?? '')) {
       return;
     }
     const passed = request(new URL(asked.url ?? '/', clusterUrl), { method, headers }, (found) => {
@@ -51,6 +57,9 @@ export async function watchedCluster(clusterUrl: string): Promise<WatchedCluster
     },
     fill() {
       isFull = true;
+    },
+    holdSearches() {
+      holdsSearches = true;
     },
     close() {
       server.closeAllConnections();
