@@ -40,7 +40,7 @@ export async function readConflicts(store: UserStore, scope: TraceConditions): P
   }));
 }
 
-async function writesOf(store: UserStore, trace: Trace): Promise<Write[]> {
+async function writesOf(store: UserStore, trace: Omit<Trace, 'policy'>): Promise<Write[]> {
   const { conflictingWrites = [], findings, readWriteSets } = trace;
   const own = trace.block?.number;
   if (conflictingWrites.length > 0) {
@@ -78,7 +78,7 @@ async function writesOf(store: UserStore, trace: Trace): Promise<Write[]> {
 }
 
 /** Undefined unless the key is the hash of a private one. */
-function collectionOf({ readWriteSets }: Trace, key: string): string | undefined {
+function collectionOf({ readWriteSets }: Pick<Trace, 'readWriteSets'>, key: string): string | undefined {
   const name = readWriteSets
     .flatMap((set) => listOf(set['collections']))
     .find(({ reads }) => listOf(reads).some((read) => read['key_hash'] === key))?.['name'];

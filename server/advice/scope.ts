@@ -23,19 +23,21 @@ export function scopeOf(store: UserStore, { from, to, channel }: z.output<typeof
 export const newestTraces = async (store: UserStore, conditions: TraceConditions, limit: number) =>
   (await store.traces({ ...conditions, sort: 'startedAt', order: 'desc', limit })).items;
 
-const AT_ONCE = 16;
+const AT_ONCE = 32;
 
 /** Assembles traces a few at a time, and lets other requests run in between. Traces that retention has just deleted are left out. */
 export async function mapTraces<T>(
   store: UserStore,
   keys: readonly TraceKey[],
-  map: (trace: Trace) => T | Promise<T>,
+  map: (trace: Omit<Trace, 'policy'>) => T | Promise<T>,
 ): Promise<T[]> {
   const results: T[] = [];
   for (let first = 0; first < keys.length; first += AT_ONCE) {
     await giveWay();
     const some = keys.slice(first, first + AT_ONCE);
-    const traces = await Promise.all(some.map(({ channel, txId }) => store.trace({ channel, txId })));
+    const traces = await Promise.all(
+      some.map(({ channel, txId }) => store.trace({ channel, txId }, { withoutPolicyLookups: true })),
+    );
     results.push(...(await Promise.all(traces.filter((trace) => trace !== null).map(async (trace) => map(trace)))));
   }
   return results;

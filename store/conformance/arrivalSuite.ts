@@ -74,6 +74,8 @@ export function arrivalSuite(newStore: NewStore): void {
         commit(P1, IDS.plain),
       ]);
       expect(await winners()).toMatchObject([{ txId: IDS.plain }]);
+      const plain = await store.trace({ channel, txId: IDS.invalid }, { withoutPolicyLookups: true });
+      expect(plain?.conflictingWrites).toEqual(await winners());
       await store.append([commit(P2, IDS.twice)]);
       expect(await winners()).toEqual([]);
     });

@@ -53,20 +53,20 @@ export const LOOKUP_RULES: Rules<TraceLookup> = {
     }
   },
 
-  *trace(rows, key) {
+  *trace(rows, key, { withoutPolicyLookups = false } = {}) {
     const found = yield* findEvidence(rows, key);
     if (found === null) {
       return null;
     }
     const assembler = new TraceAssembler(rows, found.read);
     const now = rows.now();
-    const ownPolicies = yield* loadOwnPolicies(rows, found.evidence);
-    const evidence = { ...found.evidence, context: { ...found.evidence.context, ownPolicies } };
+    const policies = withoutPolicyLookups ? {} : { ownPolicies: yield* loadOwnPolicies(rows, found.evidence) };
+    const evidence = { ...found.evidence, context: { ...found.evidence.context, ...policies } };
     const trace = yield* assembler.at(now, evidence);
     const writers = yield* conflictWriters(rows, trace, evidence.own);
     const context = { ...evidence.context, writers };
     const whole = writers.length === 0 ? trace : yield* assembler.at(now, { ...evidence, context });
-    return withMessages(yield* withPolicySetters(rows, whole), { findCause, rankOf });
+    return withMessages(withoutPolicyLookups ? whole : yield* withPolicySetters(rows, whole), { findCause, rankOf });
   },
 
   *records(rows, key) {

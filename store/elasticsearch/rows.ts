@@ -41,7 +41,7 @@ export function rowsOf(parts: Parts): Rows {
   const blocks = blockRows(cluster);
   const joined = joinedLoads(parts);
   return {
-    ...keyRows(cluster, joined.searches),
+    ...joined.keys,
     ...keyIndexRows(parts),
     ...contentsRows(cluster),
     contentsChanges: async (channel, cursor) => contentsChanges(cluster, channel, cursor),
@@ -79,7 +79,7 @@ export function rowsOf(parts: Parts): Rows {
 
 /** Merges concurrent loads into shared searches, because the diagnosis and the conflict analysis open many traces at a time. */
 const joinedLoads = memoised((parts: Parts) => ({
-  searches: gathering(parts.cluster),
+  keys: keyRows(parts.cluster, gathering(parts.cluster)),
   evidence: joinedCalls(async (calls: Calls<'evidence'>) => evidenceOfAll(parts, calls), MAX_JOINED),
   blockRecords: joinedCalls(
     async (calls: Calls<'blockRecords'>) => blockRecordsOfAll(parts.cluster, calls),

@@ -39,7 +39,7 @@ import type {
 } from '#trace/statistics.ts';
 import type { BlockDetails, BlockOverview } from '#trace/block.ts';
 import type { LimitedIncidentSource } from '#diagnosis/incidents/readIncidents.ts';
-import type { ChangeOptions, Changes, ContentsChanges, FindOptions } from '#trace/reader.ts';
+import type { ChangeOptions, Changes, ContentsChanges, FindOptions, TraceOptions } from '#trace/reader.ts';
 import type { ChannelHistory, ChannelSummary, LeaderTerm, NodeSummary } from '#trace/topology/summaries.ts';
 import type { Page, ThinSample, TraceKey, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { JournalStore, TraceStore, UserStore } from '../traceStore.ts';
@@ -148,9 +148,9 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
     }
   }
 
-  async trace(key: TraceKey): Promise<Trace | null> {
-    const trace = await this.#seen(key);
-    return trace === null ? null : this.#withoutOthersWrites(trace);
+  async trace(key: TraceKey, options?: TraceOptions): Promise<Trace | null> {
+    const trace = await this.#seen(key, options);
+    return trace === null ? null : this.#withoutOthersWrites(trace, options);
   }
 
   /** The filter that decides which messages of nodes this store shows. */
@@ -209,19 +209,19 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
     return isOwn(this.visibility, starterOf({ creator, participants: participants.map(({ id }) => id) }));
   }
 
-  async #seen(key: TraceKey): Promise<Trace | null> {
-    const trace = await this.#store.trace(key);
+  async #seen(key: TraceKey, options?: TraceOptions): Promise<Trace | null> {
+    const trace = await this.#store.trace(key, options);
     return trace === null ? null : traceSeenBy(await this.view(), trace);
   }
 
-  async #withoutOthersWrites(trace: Trace): Promise<Trace> {
+  async #withoutOthersWrites(trace: Trace, options?: TraceOptions): Promise<Trace> {
     if (this.visibility.organizations === null) {
       return trace;
     }
     const { channel, conflictingWrites = [] } = trace;
     const writers = conflictingWrites.map(({ txId }) => txId);
     const ids = [...new Set([...writers, ...policySettersOf(trace)])];
-    const seen = await Promise.all(ids.map((txId) => this.#seen({ channel, txId })));
+    const seen = await Promise.all(ids.map((txId) => this.#seen({ channel, txId }, options)));
     const invisible = ids.filter((_, n) => seen[n] === null);
     return conflictSeenBy(withoutSetters(trace, invisible), {
       invisible: invisible.filter((txId) => writers.includes(txId)),
