@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, inject, test } from 'vitest';
+import { afterAll, beforeAll, expect, inject, onTestFinished, test } from 'vitest';
 import { withLowPriority } from '#base/priority.ts';
 import { parseTime } from '#base/timestamps.ts';
 import { allTraces } from '#store/allTraces.ts';
@@ -10,6 +10,7 @@ import type { StoredRecord } from '#trace/record/record.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { storePlace } from './freshStore.ts';
+import { watchedCluster } from './watchedCluster.ts';
 
 const place = storePlace(inject('elasticsearchUrl'));
 let store: TraceStore;
@@ -126,4 +127,62 @@ test.each(['', 'key', 'key69'])('lists the first pages of many keys like SQLite:
   const next = { prefix, limit: 20, cursor: first.next! };
   expect((await store.keys(next)).items).toHaveLength(20);
   expect(await store.keys(next)).toEqual(await sqlite.keys(next));
+});
+
+test('gives the statistics of SQLite if small slices share a search, and only some slices have durations', async () => {
+  const query = {
+    bucketUs: 100_000,
+    from: at(0),
+    to: at(150_000),
+    by: ['function', 'organization', 'finding'],
+  } as const;
+  for (const asked of [query, { ...query, bucketUs: 500_000, to: at(600_000) }]) {
+    const expected = await sqlite.statistics(asked);
+    expect(expected.latency.total.count).toBeGreaterThan(0);
+    expect(await store.statistics(asked)).toEqual(expected);
+  }
+});
+
+test('finds the winner of each conflict if many traces are opened at once and the writes of a hot key fill a shared search', async () => {
+  const inBlock = (n: number, code: string, keys: readonly string[]) => {
+    const sets =
+      code === 'VALID'
+        ? { reads: [], writes: keys.map((key) => ({ key })) }
+        : { reads: keys.map((key) => ({ key, version: '1:0' })), writes: [] };
+    const about = { channel: 'mychannel', tx_id: txIdOf(`${n}c0f`), block: { number: 600 }, tx_index: n, code };
+    return record({
+      ...about,
+      ms: 600_000 + n,
+      point: 'block.tx',
+      source: 'block',
+      rw_sets: [{ namespace: 'many', ...sets }],
+    });
+  };
+  const losers = Array.from({ length: 20 }, (_, n) => 2 + 2 * n);
+  await add([
+    inBlock(0, 'VALID', ['cold']),
+    ...losers.flatMap((n) => [
+      inBlock(n - 1, 'VALID', ['hot']),
+      inBlock(n, 'MVCC_READ_CONFLICT', ['hot', 'cold', 'unwritten']),
+    ]),
+  ]);
+  const traces = await Promise.all(
+    losers.map(async (n) =>
+      store.trace({ channel: 'mychannel', txId: txIdOf(`${n}c0f`) }, { withoutPolicyLookups: true }),
+    ),
+  );
+  expect(
+    traces.map((trace) => Object.fromEntries(trace!.conflictingWrites!.map(({ key, txId }) => [key, txId]))),
+  ).toEqual(losers.map((n) => ({ hot: txIdOf(`${n - 1}c0f`), cold: txIdOf('0c0f') })));
+});
+
+test('estimates the backlog for the health check while the cluster answers no search', async () => {
+  const cluster = await watchedCluster(inject('elasticsearchUrl'));
+  onTestFinished(() => cluster.close());
+  const watched = await openStore(`elasticsearch:${cluster.url}/${place.prefix}`);
+  onTestFinished(() => watched.close());
+  cluster.holdSearches();
+  expect((await watched.backlog({ isRough: true })).transactions).toBe(0);
+  await watched.append([fromBlock(txIdOf('7e57'), 1200)]);
+  await expect.poll(async () => (await watched.backlog({ isRough: true })).transactions).toBeGreaterThan(0);
 });

@@ -4,9 +4,16 @@ import { inBatches } from '#base/inBatches.ts';
 import { predicateOf } from '#trace/search/predicate.ts';
 import { conditionOf } from '../../core/searchQuery.ts';
 import type { ActivityTotals } from '../../core/statistics/activityTotals.ts';
-import type { DurationSample, SampleSize } from '../../core/statistics/durationSample.ts';
+import { DurationSample, type SampleSize } from '../../core/statistics/durationSample.ts';
 import type { RangeCache, SliceReader } from '../../core/statistics/rangeCache.ts';
-import type { Buckets as TimeBuckets, Ends, Interval, Slice, TimeRange } from '../../core/statistics/slices.ts';
+import {
+  type Buckets as TimeBuckets,
+  type Ends,
+  type Interval,
+  type Slice,
+  type TimeRange,
+  tracesIn,
+} from '../../core/statistics/slices.ts';
 import { TraceCounts } from '../../core/statistics/traceCounts.ts';
 import type { SelectedTraces, Selection, Unsummed } from '../../core/statistics/traceSource.ts';
 import { overlap, type PeriodLevels } from '../../core/sums/coverRanges.ts';
@@ -22,12 +29,15 @@ import { ValidPeriods } from '../sums/validPeriods.ts';
 import { holdsAt } from '../validity.ts';
 import type { BlockEdgeReader } from './blockEdgeReader.ts';
 import { activityOf } from './sliceActivity.ts';
-import { callsOf, kindsOf, oneIn, type Outcome, OUTCOME, outcomeOf, sampleOf } from './sliceFigures.ts';
+import { callsOf, HAS_DURATIONS, kindsOf, oneIn, type Outcome, OUTCOME, outcomeOf, sampleOf } from './sliceFigures.ts';
 import { type Buckets, type Counted, TraceSet } from './traceSet.ts';
 
 /** Scanning this many slices at a time keeps a small cluster busy, and leaves room for other requests. */
 const CONCURRENCY = 3;
 const PERIODS_AT_ONCE = 100;
+/** Slices that share a search may have this many traces. Each slice also adds clauses to the query. */
+const MAX_JOINED_TRACES = 20_000;
+const MAX_JOINED_SLICES = 20;
 
 /**
  * These two aggregations and the number of summaries form a version. A summary changes by getting a new revision, by being deleted, or
@@ -110,7 +120,7 @@ export class ElasticsearchSelectedTraces implements SelectedTraces<VersionedPeri
   }
 
   async intervals({ range, gaps, bucketUs }: Unsummed, every: number): Promise<Interval[]> {
-    const { buckets } = await oneIn(this.#unsummed(range, gaps), every).aggregate<Buckets<Versioned>>({
+    const { buckets } = await oneIn(this.#unsummed([range], gaps), every).aggregate<Buckets<Versioned>>({
       histogram: { field: 'started', interval: bucketUs, min_doc_count: 1 },
       aggs: { revisions: REVISIONS, expiry: NEXT_EXPIRY },
     });
@@ -122,26 +132,42 @@ export class ElasticsearchSelectedTraces implements SelectedTraces<VersionedPeri
   }
 
   scanKinds({ gaps, bucketUs }: Unsummed): SliceReader<TraceCounts> {
-    return this.#reader(gaps, async (traces, slice) => checked(kindsOf(traces, bucketUs), traces, slice));
+    return async (slices, use) =>
+      pLimit(CONCURRENCY).map(joinSmall(slices), async (joined) => {
+        const all = await kindsOf(this.#unsummed(joined, gaps), bucketUs, joined);
+        joined.forEach((slice, n) => use(slice, checked(all[n]!, all[n]!.traces, slice)));
+      });
   }
 
   scanCalls({ gaps }: Unsummed): SliceReader<TraceCounts> {
-    return this.#reader(gaps, async (traces, slice) =>
-      checked(callsOf(traces, this.#context.blockEdges), traces, slice),
-    );
+    return this.#reader(gaps, async (traces, slice) => {
+      const [counts, found] = await Promise.all([callsOf(traces, this.#context.blockEdges), countOf(traces)]);
+      return checked(counts, found, slice);
+    });
   }
 
   scanActivity({ gaps }: Unsummed): SliceReader<ActivityTotals> {
     return this.#reader(gaps, async (traces) => activityOf(traces, this.selection.view));
   }
 
-  scanSample({ gaps }: Unsummed, size: SampleSize): SliceReader<DurationSample> {
-    return this.#reader(gaps, async (traces) => sampleOf(oneIn(traces, size.every), this.#context.blockEdges, size));
+  /** Blocks without logs have no durations. One search finds the slices that have any, and only these slices are read. */
+  scanSample({ gaps, bucketUs }: Unsummed, size: SampleSize): SliceReader<DurationSample> {
+    const read = this.#reader(gaps, async (traces) =>
+      sampleOf(oneIn(traces, size.every), this.#context.blockEdges, size),
+    );
+    return async (slices, use) => {
+      // A repeated query reads only a few slices, for which the additional search would save nothing.
+      const timed = slices.length > CONCURRENCY ? await this.#withDurations(slices, bucketUs, size.every) : slices;
+      for (const slice of new Set(slices).difference(new Set(timed))) {
+        use(slice, Object.assign(new DurationSample(), { traces: slice.traces }));
+      }
+      await read(timed, use);
+    };
   }
 
   async scanStates({ range, gaps }: Unsummed): Promise<TraceCounts> {
     const counts = new TraceCounts();
-    for (const { key, doc_count: count } of await this.#unsummed(range, gaps).groups<Outcome>(OUTCOME)) {
+    for (const { key, doc_count: count } of await this.#unsummed([range], gaps).groups<Outcome>(OUTCOME)) {
       counts.addOutcome(null, outcomeOf(key), count);
     }
     return counts;
@@ -170,6 +196,16 @@ export class ElasticsearchSelectedTraces implements SelectedTraces<VersionedPeri
     return buckets.map(({ first, last }) => ({ first: first.value, last: last.value }));
   }
 
+  async #withDurations(slices: readonly Slice[], bucketUs: number, every: number): Promise<Slice[]> {
+    const whole = startedIn({ from: slices[0]!.from, to: slices.at(-1)!.to });
+    const { buckets } = await oneIn(this.#traces.where(whole, HAS_DURATIONS), every).aggregate<
+      Buckets<Counted<number>>
+    >({
+      histogram: { field: 'started', interval: bucketUs, min_doc_count: 1 },
+    });
+    return slices.filter((slice) => buckets.some(({ key }) => overlap(slice, { from: key, to: key + bucketUs })));
+  }
+
   #columnOf(measure: Measure): Column {
     return `${measure}-${this.selection.view?.organizations ? 'audience' : 'channel'}`;
   }
@@ -184,18 +220,19 @@ export class ElasticsearchSelectedTraces implements SelectedTraces<VersionedPeri
   #reader<Figures>(
     gaps: readonly TimeRange[],
     read: (traces: TraceSet, slice: Slice) => Promise<Figures>,
-  ): SliceReader<Figures> {
+  ): (...call: Parameters<SliceReader<Figures>>) => Promise<unknown> {
     return async (slices, use) =>
-      pLimit(CONCURRENCY).map(slices, async (slice) => use(slice, await read(this.#unsummed(slice, gaps), slice)));
+      pLimit(CONCURRENCY).map(slices, async (slice) => use(slice, await read(this.#unsummed([slice], gaps), slice)));
   }
 
-  /** The traces of a range that are in a gap or unsettled. */
-  #unsummed(range: TimeRange, gaps: readonly TimeRange[]): TraceSet {
-    const own = clipped(gaps, range);
-    const isWhole = own[0]?.from === range.from && own[0].to === range.to;
-    return this.#traces.where(
-      isWhole ? startedIn(range) : anyOf([...own.map(startedIn), all(UNSETTLED, startedIn(range))]),
-    );
+  /** The traces of these ranges that are in a gap or unsettled. */
+  #unsummed(ranges: readonly TimeRange[], gaps: readonly TimeRange[]): TraceSet {
+    const clauses = ranges.flatMap((range) => {
+      const own = clipped(gaps, range);
+      const isWhole = own[0]?.from === range.from && own[0].to === range.to;
+      return isWhole ? [startedIn(range)] : [...own.map(startedIn), all(UNSETTLED, startedIn(range))];
+    });
+    return this.#traces.where(clauses.length === 1 ? clauses[0]! : anyOf(clauses));
   }
 
   #matching(clauses: readonly object[]): object {
@@ -217,8 +254,21 @@ const countOf = async (traces: TraceSet): Promise<number> =>
   (await traces.aggregate<Counted<never>>({ filter: { match_all: {} } })).doc_count;
 
 /** Marks counts as outdated if the slice has a different number of traces than its version says. A replica that is behind may answer. */
-async function checked(counting: Promise<TraceCounts>, traces: TraceSet, slice: Slice): Promise<TraceCounts> {
-  const [counts, found] = await Promise.all([counting, countOf(traces)]);
+function checked(counts: TraceCounts, found: number, slice: Slice): TraceCounts {
   counts.isOutdated = found !== slice.traces;
   return counts;
+}
+
+/** Groups slices with few traces, which then share the fixed cost that a search has in each index segment. */
+function joinSmall(slices: readonly Slice[]): Slice[][] {
+  const groups: Slice[][] = [];
+  for (const slice of slices) {
+    const last = groups.at(-1);
+    if (last !== undefined && last.length < MAX_JOINED_SLICES && tracesIn([...last, slice]) <= MAX_JOINED_TRACES) {
+      last.push(slice);
+    } else {
+      groups.push([slice]);
+    }
+  }
+  return groups;
 }

@@ -1,8 +1,9 @@
 import type { TxState } from '#trace/states.ts';
 import { STAGE_NAMES } from '#trace/trace.ts';
 import { DurationSample, sampleBound, type SampleSize } from '../../core/statistics/durationSample.ts';
-import { bucketAt } from '../../core/statistics/slices.ts';
+import { bucketAt, type TimeRange } from '../../core/statistics/slices.ts';
 import { originKey, TraceCounts } from '../../core/statistics/traceCounts.ts';
+import { anyOf } from '../clause.ts';
 import { storedState } from '../migrations/olderDocuments.ts';
 import { edgeOfCall, edgesOf, type OwnEdges } from '../ownEdges.ts';
 import type { BlockEdgeReader } from './blockEdgeReader.ts';
@@ -14,6 +15,14 @@ const KIND = [...OUTCOME, 'chaincode', 'function'] as const;
 type Kind = [...Outcome, chaincode: string | null, name: string | null];
 const DURATIONS = [...STAGE_NAMES.map((name) => `stages.${name}`), 'duration'];
 
+/** Matches the summaries from which `sampleOf` may get a duration. */
+export const HAS_DURATIONS = anyOf([
+  ...DURATIONS.map((field) => ({ range: { [field]: { gte: 0 } } })),
+  { exists: { field: 'callUs' } },
+  { exists: { field: 'blockEdges.id' } },
+  { nested: { path: 'edges', query: { match_all: {} }, ignore_unmapped: true } },
+]);
+
 export function outcomeOf([stored, state]: readonly [...Outcome, ...unknown[]]): {
   code: string | null;
   state: TxState;
@@ -22,28 +31,46 @@ export function outcomeOf([stored, state]: readonly [...Outcome, ...unknown[]]):
   return { code, state: storedState(state, code) };
 }
 
-export async function kindsOf(traces: TraceSet, bucketUs: number): Promise<TraceCounts> {
+/**
+ * Counts the traces of one or several slices in one search.
+ * @param slices in ascending order. Their borders are those of buckets
+ */
+export async function kindsOf(
+  traces: TraceSet,
+  bucketUs: number,
+  slices: readonly TimeRange[],
+): Promise<TraceCounts[]> {
   const time = { histogram: { field: 'started', interval: bucketUs } };
-  const withFindings = traces.where(has('findingKinds'));
+  // The bucket tells slices apart. A single slice may be large, and grouping its names by bucket would multiply the pages.
+  const bySlice = slices.length > 1 ? [time] : [];
   const [outcomes, kinds, times, starters, identities] = await Promise.all([
-    traces.groups<[...Outcome, time: number]>([...OUTCOME, time]),
-    traces.groupsByStarter<Kind>(KIND),
-    withFindings.groups<[kind: string, time: number]>(['findingKinds', time]),
-    withFindings.groupsByStarter<[kind: string]>(['findingKinds']),
-    withFindings.groups<[kindAndId: string]>([known('findingIdentities')]),
+    slices.length > 1 ? null : traces.groups<[...Outcome, time: number]>([...OUTCOME, time]),
+    traces.groupsByStarter<[...Kind, time: number]>([...KIND, ...bySlice]),
+    traces.groups<[kind: string, time: number]>([known('findingKinds'), time]),
+    traces.groupsByStarter<[kind: string, time: number]>([known('findingKinds'), ...bySlice]),
+    traces.groups<[kindAndId: string, time: number]>([known('findingIdentities'), ...bySlice]),
   ]);
-  const counts = new TraceCounts();
-  outcomes.forEach(({ key, doc_count: count }) => counts.addOutcome(bucketAt(key[2], bucketUs), outcomeOf(key), count));
+  const all = slices.map(() => new TraceCounts());
+  const countsAt = (bucketStart: number) =>
+    all[slices.length > 1 ? slices.findLastIndex(({ from }) => from < bucketStart + bucketUs) : 0]!;
+  const addOutcome = (outcome: ReturnType<typeof outcomeOf>, at: number, count: number) =>
+    countsAt(at).addOutcome(bucketAt(at, bucketUs), outcome, count);
+  outcomes?.forEach(({ key, doc_count: count }) => addOutcome(outcomeOf(key), key[2], count));
   for (const [key, starter, count] of kinds) {
-    counts.origins.add(originKey(key[2], key[3], starter), outcomeOf(key).state, count);
+    countsAt(key[4]).origins.add(originKey(key[2], key[3], starter), outcomeOf(key).state, count);
+    if (outcomes === null) {
+      addOutcome(outcomeOf(key), key[4], count);
+    }
   }
-  times.forEach(({ key, doc_count: count }) => counts.findingTimes.add(key[0], bucketAt(key[1], bucketUs), count));
-  starters.forEach(([[kind], starter, count]) => counts.findingStarters.add(kind, starter, count));
+  times.forEach(({ key: [kind, at], doc_count: count }) =>
+    countsAt(at).findingTimes.add(kind, bucketAt(at, bucketUs), count),
+  );
+  starters.forEach(([[kind, at], starter, count]) => countsAt(at).findingStarters.add(kind, starter, count));
   for (const { key, doc_count: count } of identities) {
     const [kind = '', id = ''] = key[0].split('\0');
-    counts.findingIdentities.add(kind, id, count);
+    countsAt(key[1]).findingIdentities.add(kind, id, count);
   }
-  return counts;
+  return all;
 }
 
 export async function callsOf(traces: TraceSet, blockEdges: BlockEdgeReader): Promise<TraceCounts> {

@@ -64,7 +64,9 @@ export class TraceSet {
 
   /** Returns the nested edges of these summaries. The edges cannot be narrowed with `where`. */
   edges(): Pick<TraceSet, 'groups'> {
-    return new TraceSet(async (_filter, aggs) => this.aggregate({ nested: { path: 'edges' }, aggs }), [], this.#values);
+    const inEdges = async <Result>(inner: object) =>
+      (await this.aggregate<{ readonly inner: Result }>({ nested: { path: 'edges' }, aggs: { inner } })).inner;
+    return { groups: async (fields, aggs) => groupsOf({ aggregate: inEdges }, fields, aggs) };
   }
 
   /** Counts each combination of the fields' values, page by page. @param aggs further aggregations for each group */
@@ -72,23 +74,7 @@ export class TraceSet {
     fields: readonly Field[],
     aggs?: object,
   ): Promise<(Counted<Key> & More)[]> {
-    const sources = fields.map((field, n) => ({
-      [n]: typeof field === 'string' ? { terms: { field, missing_bucket: true } } : field,
-    }));
-    const all: (Counted<Key> & More)[] = [];
-    for (let after: object | undefined; ; ) {
-      const page = await this.aggregate<Buckets<Counted<object> & More> & { readonly after_key?: object }>({
-        composite: { size: PAGE, sources, after },
-        aggs,
-      });
-      for (const bucket of page.buckets) {
-        all.push(Object.assign(bucket, { key: Object.values(bucket.key) as unknown as Key }));
-      }
-      after = page.after_key;
-      if (page.buckets.length < PAGE) {
-        return all;
-      }
-    }
+    return groupsOf(this, fields, aggs);
   }
 
   /** Like `groups`, but also groups by the organisation that `starterOf` returns. A group can occur several times. */
@@ -116,5 +102,29 @@ export class TraceSet {
       }
     }
     return found;
+  }
+}
+
+async function groupsOf<Key extends Values, More>(
+  set: Pick<TraceSet, 'aggregate'>,
+  fields: readonly Field[],
+  aggs?: object,
+): Promise<(Counted<Key> & More)[]> {
+  const sources = fields.map((field, n) => ({
+    [n]: typeof field === 'string' ? { terms: { field, missing_bucket: true } } : field,
+  }));
+  const all: (Counted<Key> & More)[] = [];
+  for (let after: object | undefined; ; ) {
+    const page = await set.aggregate<Buckets<Counted<object> & More> & { readonly after_key?: object }>({
+      composite: { size: PAGE, sources, after },
+      aggs,
+    });
+    for (const bucket of page.buckets) {
+      all.push(Object.assign(bucket, { key: Object.values(bucket.key) as unknown as Key }));
+    }
+    after = page.after_key;
+    if (page.buckets.length < PAGE) {
+      return all;
+    }
   }
 }
