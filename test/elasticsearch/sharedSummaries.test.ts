@@ -90,6 +90,31 @@ it('gives the same summaries as SQLite in searches and in the change feed when o
   expect([...processes.totals.values()].filter(({ refreshed }) => refreshed > 0).length).toBeGreaterThanOrEqual(KILLS);
 });
 
+it('shares one backlog among four processes, and gives the same summaries as SQLite', async () => {
+  const place = newPlace();
+  const store = await place.open();
+  await using processes = new Summarisers(place.url);
+  await Promise.all(Array.from({ length: 4 }, async () => processes.add()));
+  const records: StoredRecord[] = [];
+  let workers = 0;
+  // On a busy machine, three processes may finish before the fourth gets a core. The next backlog then gives it another chance.
+  for (let round = 1; workers < 4 && round <= 5; round++) {
+    processes.signal('SIGSTOP');
+    const backlog = fewRecords(40 * round).slice(records.length);
+    await store.append(backlog);
+    records.push(...backlog);
+    const before = new Map(processes.totals);
+    processes.signal('SIGCONT');
+    const shares = () =>
+      Array.from(processes.totals, ([child, { refreshed }]) => refreshed - before.get(child)!.refreshed);
+    await expect.poll(() => shares().reduce((sum, share) => sum + share)).toBeGreaterThanOrEqual(4000);
+    await expect.poll(async () => (await store.backlog()).transactions).toBe(0);
+    workers = shares().filter((share) => share > 0).length;
+  }
+  expect(workers).toBe(4);
+  expect(await differencesFromSqlite(store, new ChangesFollower(store), records)).toEqual([]);
+});
+
 it('gives a share of the work to a process that joins, and summarises each transaction once', async () => {
   const place = newPlace();
   const [leader, joiner] = [await place.open(), await place.open()];

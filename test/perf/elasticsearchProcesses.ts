@@ -1,5 +1,5 @@
 /**
- * Summarising in Elasticsearch with one process and with three: `node test/perf/elasticsearchProcesses.ts [--backlog 30000] [--rate 500]
+ * Summarising in Elasticsearch with one process and with four: `node test/perf/elasticsearchProcesses.ts [--backlog 30000] [--rate 500]
  * [--seconds 60] [--kills 9] [--url http://…]`. First they work off a backlog, then they follow `rate` transactions per second. At last one
  * of three is killed every 20 seconds under that load, and the summaries are compared with SQLite's. 0 leaves a part out.
  */
@@ -36,7 +36,7 @@ const KILL_EVERY_MS = 20_000;
 const node = values.url === '' ? await ElasticsearchNode.start({ heapMiB: 1024, optimising: true }) : null;
 const cluster = node?.url ?? values.url;
 try {
-  for (const count of backlog + seconds > 0 ? [1, 3] : []) {
+  for (const count of backlog + seconds > 0 ? [1, 4] : []) {
     await inNewStore(count, async (store, processes) => measure(count, store, processes));
   }
   if (kills > 0) {
