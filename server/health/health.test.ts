@@ -41,13 +41,14 @@ it.each<
   expect(JSON.stringify(health)).not.toContain('a path');
 });
 
+const slowly = () => new Promise<Counted>((resolve) => void setTimeout(() => resolve(counted(9)()), 2000));
+
 it.each([
   { estimate: 7, status: 'OK', backlog: null },
   { estimate: 8, status: 'Service Unavailable', backlog: 9 },
 ])('reports $status if counting is slow and the estimate is $estimate', async ({ estimate, status, backlog }) => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const slowly = () => new Promise<Counted>((resolve) => void setTimeout(() => resolve(counted(9)()), 2000));
   const store = { backlog: ({ isRough = false } = {}) => (isRough ? counted(estimate)() : slowly()) } as TraceStore;
   const limits = { ...LIMITS, backlog: 7, healthMs: 3000 };
   const health = checkHealth({ store, logger: pino({ level: 'silent' }), limits, options: {} });

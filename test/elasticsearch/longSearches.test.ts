@@ -143,21 +143,22 @@ test('gives the statistics of SQLite if small slices share a search, and only so
   }
 });
 
+const inBlock = (n: number, code: string, keys: readonly string[]) => {
+  const sets =
+    code === 'VALID'
+      ? { reads: [], writes: keys.map((key) => ({ key })) }
+      : { reads: keys.map((key) => ({ key, version: '1:0' })), writes: [] };
+  const about = { channel: 'mychannel', tx_id: txIdOf(`${n}c0f`), block: { number: 600 }, tx_index: n, code };
+  return record({
+    ...about,
+    ms: 600_000 + n,
+    point: 'block.tx',
+    source: 'block',
+    rw_sets: [{ namespace: 'many', ...sets }],
+  });
+};
+
 test('finds the winner of each conflict if many traces are opened at once and the writes of a hot key fill a shared search', async () => {
-  const inBlock = (n: number, code: string, keys: readonly string[]) => {
-    const sets =
-      code === 'VALID'
-        ? { reads: [], writes: keys.map((key) => ({ key })) }
-        : { reads: keys.map((key) => ({ key, version: '1:0' })), writes: [] };
-    const about = { channel: 'mychannel', tx_id: txIdOf(`${n}c0f`), block: { number: 600 }, tx_index: n, code };
-    return record({
-      ...about,
-      ms: 600_000 + n,
-      point: 'block.tx',
-      source: 'block',
-      rw_sets: [{ namespace: 'many', ...sets }],
-    });
-  };
   const losers = Array.from({ length: 20 }, (_, n) => 2 + 2 * n);
   await add([
     inBlock(0, 'VALID', ['cold']),

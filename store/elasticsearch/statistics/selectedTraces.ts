@@ -134,8 +134,8 @@ export class ElasticsearchSelectedTraces implements SelectedTraces<VersionedPeri
   scanKinds({ gaps, bucketUs }: Unsummed): SliceReader<TraceCounts> {
     return async (slices, use) =>
       pLimit(CONCURRENCY).map(joinSmall(slices), async (joined) => {
-        const all = await kindsOf(this.#unsummed(joined, gaps), bucketUs, joined);
-        joined.forEach((slice, n) => use(slice, checked(all[n]!, all[n]!.traces, slice)));
+        const counts = await kindsOf(this.#unsummed(joined, gaps), bucketUs, joined);
+        joined.forEach((slice, n) => use(slice, checked(counts[n]!, counts[n]!.traces, slice)));
       });
   }
 
