@@ -1,5 +1,6 @@
 import { dirname } from 'node:path';
 import { FolderVersions } from './folderVersions.ts';
+import { GlobCache } from './globCache.ts';
 import { isPattern, listFiles } from './listFiles.ts';
 import { LARGE_FOLDER } from './rotatedNames.ts';
 
@@ -10,6 +11,7 @@ const TRUSTED_MS = 10_000;
 export class FileLister {
   readonly #patterns: readonly string[];
   readonly #versions = new FolderVersions();
+  readonly #globs = new GlobCache();
   #files: readonly string[] = [];
   #listedAt = 0;
   #version: string | null = null;
@@ -25,7 +27,7 @@ export class FileLister {
     if (version !== null && version === this.#version && at - this.#listedAt < TRUSTED_MS) {
       return this.#files;
     }
-    const files = await listFiles(this.#patterns);
+    const files = await listFiles(this.#patterns, { globs: this.#globs });
     this.#version = version;
     this.#listedAt = at;
     const isSame = files.length === this.#files.length && files.every((file, index) => file === this.#files[index]);

@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 
 /** The coarsest timestamp resolution of common file systems. Two changes within this time may have the same timestamp. */
-const TICK_MS = 2100;
+export const TICK_MS = 2100;
 
 /**
  * Detects whether the names in a folder may have changed, because a stat call is a thousand times faster than listing 10,000 names. Some

@@ -1,6 +1,7 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { glob } from 'tinyglobby';
+import type { GlobCache } from './globCache.ts';
 
 const MAGIC = /[*?[\]{}!()]/;
 
@@ -15,7 +16,7 @@ export function isPattern(path: string): boolean {
  */
 export async function listFiles(
   patterns: readonly string[],
-  options: { readonly recursive?: boolean } = {},
+  options: { readonly recursive?: boolean; readonly globs?: GlobCache } = {},
 ): Promise<string[]> {
   const found = new Set<string>();
   // Ask for all paths at once, because each answer takes a turn of the event loop, which is long when CPU time is scarce.
@@ -31,7 +32,7 @@ export async function listFiles(
     } else if (isPattern(pattern)) {
       // A backslash is a separator on Windows, and an escape character on other systems.
       const forward = process.platform === 'win32' ? pattern.replaceAll('\\', '/') : pattern;
-      const matches = await glob(forward, { absolute: true, expandDirectories: false });
+      const matches = await (options.globs ?? { glob }).glob(forward, { absolute: true, expandDirectories: false });
       for (const match of matches) {
         found.add(resolve(match));
       }
