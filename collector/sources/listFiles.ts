@@ -32,7 +32,13 @@ export async function listFiles(
     } else if (isPattern(pattern)) {
       // A backslash is a separator on Windows, and an escape character on other systems.
       const forward = process.platform === 'win32' ? pattern.replaceAll('\\', '/') : pattern;
-      const matches = await (options.globs ?? { glob }).glob(forward, { absolute: true, expandDirectories: false });
+      // The search begins at the common ancestor of the pattern and the working folder, unless the pattern lies below that folder.
+      const cwd = process.platform !== 'win32' && pattern.startsWith('/') ? '/' : process.cwd();
+      const matches = await (options.globs ?? { glob }).glob(forward, {
+        cwd,
+        absolute: true,
+        expandDirectories: false,
+      });
       for (const match of matches) {
         found.add(resolve(match));
       }
