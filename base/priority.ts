@@ -13,7 +13,10 @@ export const withLowPriority = <T>(work: () => T, signal?: AbortSignal): T => LO
 /** Restores normal priority for shared work that a low-priority query may start, and that the verdict or alerts then wait for. */
 export const withNormalPriority = <T>(work: () => T): T => LOW.run(null, work);
 
-export const hasLowPriority = (): boolean => Boolean(LOW.getStore());
+/** An object that is the same in all steps of the running query with low priority. Null for other work. */
+export const currentQuery = (): object | null => LOW.getStore() ?? null;
+
+export const hasLowPriority = (): boolean => currentQuery() !== null;
 
 /** Resolves in the last turn of the event loop that a query with low priority has reserved. */
 let lastTurn = Promise.resolve();

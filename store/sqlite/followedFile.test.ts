@@ -2,6 +2,7 @@ import { copyFileSync, existsSync, mkdtempSync, renameSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { withLowPriority } from '#base/priority.ts';
 import { blockRecords, IDS } from '../conformance/exampleRecords.ts';
 import type { StoreError } from '../errors.ts';
 import type { TraceStore } from '../traceStore.ts';
@@ -60,6 +61,25 @@ describe('a store whose file is deleted or replaced', () => {
     expect([await blocks(), reopened]).toEqual([[7], 1]);
     await append(8);
     expect(await store.checkpoints()).toEqual(new Map([['file', '8']]));
+  });
+
+  it('opens the replacement even if it gets only searches', async () => {
+    removeStore();
+    writeFileSync(path, '');
+    const search = () => store.traces({}).catch(({ code }: StoreError) => code);
+    await expect.poll(search).toBe('gone');
+    await expect.poll(search).toEqual({ items: [], next: null });
+  });
+
+  it('does not let a long query continue in the replacement', async () => {
+    await withLowPriority(async () => {
+      await store.traces({});
+      removeStore();
+      writeFileSync(path, '');
+      await expect.poll(() => store.revision().then(() => reopened, String)).toBe(1);
+      await expect(store.traces({})).rejects.toMatchObject({ code: 'gone' });
+    });
+    expect(await withLowPriority(() => store.traces({}))).toEqual({ items: [], next: null });
   });
 
   it('fails writes with gone until it has reopened a replaced file', async () => {

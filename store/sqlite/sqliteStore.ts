@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
-import { giveWay } from '#base/priority.ts';
+import { getOrMake } from '#base/getOrMake.ts';
+import { currentQuery, giveWay } from '#base/priority.ts';
 import type { IncidentRow } from '#diagnosis/incidents/stored/incidentStore.ts';
 import type { BehaviourSums, SummedPeriod } from '#trace/behaviour/sums.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
@@ -38,7 +39,7 @@ import { changesAfter } from './changes.ts';
 import { indexContents } from './contentsIndex/segments.ts';
 import { readCheckpoints } from './checkpoints.ts';
 import { readCounter } from './counters.ts';
-import { asStoreError } from './database.ts';
+import { asStoreError, type Database } from './database.ts';
 import { isOutdatedCopy, openDatabase, type StoreFileOptions } from './openDatabase.ts';
 import { exportRecords } from './exportRecords.ts';
 import { dropIncidents, incidentRows, incidentStamp, incidentVersions, saveIncidents } from './incidents.ts';
@@ -99,6 +100,8 @@ interface OfDatabase {
 class SqliteBackend implements Backend {
   readonly #file: FollowedFile;
   readonly #clock: (() => number) | undefined;
+  /** The database in which each long query made its first search. */
+  readonly #searched = new WeakMap<object, Database>();
   #made: OfDatabase | null = null;
   #hasMarkedMisdated = false;
   #counting: Promise<unknown> | null = null;
@@ -254,9 +257,19 @@ class SqliteBackend implements Backend {
     return { count: run.count(), isStopped: run.isStopped };
   }
 
+  /** A query that reads page after page must not continue in a store that has replaced this one, because it would seem to be complete. */
+  #databaseOfQuery(): Database {
+    const [{ db }, query] = [this.#file, currentQuery()];
+    if (query !== null && getOrMake(this.#searched, query, () => db) !== db) {
+      throw new StoreError('gone', 'Another store has replaced the previous one.');
+    }
+    return db;
+  }
+
   /** Returns the search after its last step. */
   async #search(query: TraceQuery, options: SearchRunOptions = {}): Promise<SearchRun> {
-    const scan = options.maxExamined === undefined ? new IdScan(this.#parts.db, query) : null;
+    const db = this.#do(() => this.#databaseOfQuery());
+    const scan = options.maxExamined === undefined ? new IdScan(db, query) : null;
     while (this.#read(() => scan?.step() === true)) {
       await giveWay();
     }
