@@ -70,7 +70,9 @@ export function isAsFound(found: FoundFile, now: FileInfo): boolean {
 }
 
 /** Returns null if the file does not exist. */
-export async function statOf(path: string): Promise<{ dev: string; ino: string; size: bigint; mtimeNs: bigint } | null> {
+export async function statOf(
+  path: string,
+): Promise<{ dev: string; ino: string; size: bigint; mtimeNs: bigint } | null> {
   const stats = await stat(path, { bigint: true }).catch(nullIfMissing);
   return stats && { dev: String(stats.dev), ino: String(stats.ino), size: stats.size, mtimeNs: stats.mtimeNs };
 }

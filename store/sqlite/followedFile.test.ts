@@ -27,6 +27,7 @@ afterEach(async () => {
 const append = (number: number, into = store) =>
   into.append(blockRecords({ number, txs: { [IDS.plain]: 'VALID' } }), new Map([['file', String(number)]]));
 const blocks = async () => (await store.blocks({})).items.map(({ number }) => number);
+const search = () => store.traces({}).catch(({ code }: StoreError) => code);
 
 function removeStore(): void {
   for (const end of ['', '-wal', '-shm']) {
@@ -66,7 +67,6 @@ describe('a store whose file is deleted or replaced', () => {
   it('opens the replacement even if it gets only searches', async () => {
     removeStore();
     writeFileSync(path, '');
-    const search = () => store.traces({}).catch(({ code }: StoreError) => code);
     await expect.poll(search).toBe('gone');
     await expect.poll(search).toEqual({ items: [], next: null });
   });
