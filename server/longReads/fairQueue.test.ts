@@ -41,7 +41,7 @@ it('keeps places free for other accounts', async () => {
   expect(started).toEqual(['a1', 'a2', 'a3', 'b1']);
 });
 
-it('serves waiting accounts in turns, whoever came first', async () => {
+it('serves waiting accounts in turns, regardless of the order of arrival', async () => {
   const { add, end, started } = queueWith({ running: 1, waiting: 10 });
   await add('a1', 'a2', 'a3', 'a4', 'b1', 'b2', 'c1');
   for (let n = 0; n < 6; n++) {

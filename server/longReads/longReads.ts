@@ -76,7 +76,7 @@ export class LongReads {
         return source === null ? call.answerHere(clientGone) : this.#place({ ...call, ...client, source }, clientGone);
       });
     } catch (error) {
-      // Work that was cut off may fail in any way, which is no fault of the server.
+      // Cancelled work may throw any error, which must not be logged as a server error.
       throw clientGone.aborted ? clientGone.reason : error;
     }
   }
