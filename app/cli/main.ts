@@ -1,46 +1,12 @@
 import { Command } from 'commander';
 import { chartValues } from '#app/config/chartValues.ts';
 import { ConfigError } from '#app/config/loadOptions.ts';
+import { loadCommands, MANAGING } from './commandGroups.ts';
 import { CommandFailure } from './commandFailure.ts';
 import { handleOutputErrors } from './outputErrors.ts';
 import { terminalLines } from '#base/terminalText.ts';
 import { nameOptions, withOptionNames } from '#trace/texts/optionNames.ts';
 import { FTL_VERSION } from '#app/version.ts';
-
-const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
-  start: async () => (await import('./commands/start.ts')).startCommand(),
-  collect: async () => (await import('./commands/start.ts')).collectCommand(),
-  serve: async () => (await import('./commands/start.ts')).serveCommand(),
-  status: async () => (await import('./commands/status.ts')).statusCommand(),
-  inbox: async () => (await import('./commands/inbox.ts')).inboxCommand(),
-  incidents: async () => (await import('./commands/incidents.ts')).incidentsCommand(),
-  silence: async () => (await import('./commands/silence.ts')).silenceCommand(),
-  report: async () => (await import('./commands/report.ts')).reportCommand(),
-  trace: async () => (await import('./commands/trace.ts')).traceCommand(),
-  traces: async () => (await import('./commands/traces.ts')).tracesCommand(),
-  key: async () => (await import('./commands/key.ts')).keyCommand(),
-  state: async () => (await import('./commands/state.ts')).stateCommand(),
-  events: async () => (await import('./commands/events.ts')).eventsCommand(),
-  assets: async () => (await import('./commands/assets.ts')).assetsCommand(),
-  purges: async () => (await import('./commands/purges.ts')).purgesCommand(),
-  explain: async () => (await import('./commands/explain.ts')).explainCommand(),
-  mcp: async () => (await import('./commands/mcp.ts')).mcpCommand(),
-  preflight: async () => (await import('./commands/preflight.ts')).preflightCommand(),
-  replay: async () => (await import('./commands/replay.ts')).replayCommand(),
-  import: async () => (await import('./commands/import.ts')).importCommand(),
-  store: async () => (await import('./commands/store.ts')).storeCommand(),
-  user: async () => (await import('./commands/user.ts')).userCommand(),
-  'audit-trail': async () => (await import('./commands/auditTrail.ts')).auditTrailCommand(),
-  ledger: async () => (await import('./commands/ledger.ts')).ledgerCommand(),
-  evidence: async () => (await import('./commands/evidence.ts')).evidenceCommand(),
-  network: async () => (await import('./commands/network.ts')).networkCommand(),
-  fabcoin: async () => (await import('./commands/fabcoin.ts')).fabcoinCommand(),
-  identity: async () => (await import('./commands/identity.ts')).identityCommand(),
-  peer: async () => (await import('./commands/peer.ts')).peerCommand(),
-  orderer: async () => (await import('./commands/orderer.ts')).ordererCommand(),
-  doctor: async () => (await import('./commands/doctor.ts')).doctorCommand(),
-  completion: async () => (await import('./commands/completion.ts')).completionCommand(),
-};
 
 /** These commands give advice about the settings of the running FTL. Other commands give advice about their own flags. */
 const ABOUT_THE_SERVICE = new Set([
@@ -59,15 +25,6 @@ const ABOUT_THE_SERVICE = new Set([
   'mcp',
 ]);
 
-/** Loads only the named command, because loading all takes longer than most commands run. Help and completion load all. */
-function loadCommands(name = ''): Promise<Command[]> {
-  if (name === '--version' || name === '-V') {
-    return Promise.resolve([]);
-  }
-  const isAlone = Object.hasOwn(COMMANDS, name) && name !== 'completion';
-  return Promise.all((isAlone ? [COMMANDS[name]!] : Object.values(COMMANDS)).map((load) => load()));
-}
-
 /** Parses the arguments and runs the command; returns the exit status. */
 export async function main(argv: readonly string[]): Promise<number> {
   const program = new Command('ftl')
@@ -75,6 +32,10 @@ export async function main(argv: readonly string[]): Promise<number> {
     .version(FTL_VERSION)
     // This command has its own --version and -V, like Fabric's `peer`.
     .enablePositionalOptions(argv[0] === 'preflight')
+    .commandsGroup(MANAGING)
+    .helpCommand(true)
+    // The arguments of the commands would take half of each line.
+    .configureHelp({ subcommandTerm: (command) => command.name() })
     .showHelpAfterError('(add --help for the options and examples)')
     .addHelpText(
       'after',
