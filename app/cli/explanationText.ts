@@ -1,8 +1,8 @@
 import type { ExplainedCause, ExplainedText } from '#diagnosis/causes/explanation.ts';
 import { terminalText } from '#base/terminalText.ts';
+import { wrapBeside } from './wrapText.ts';
 
 const LABEL_WIDTH = 12;
-const MIN_WIDTH = 40;
 const ADVICE =
   "If this is part of a longer message, give the whole text, including the `details` of a gateway error. `ftl status LOGS` shows what the nodes' logs report.";
 const INNER_ADVICE =
@@ -11,7 +11,7 @@ const INNER_ADVICE =
 /** The causes of an error for the terminal. */
 export function explanationText({ causes, unexplained, context, nearest }: ExplainedText, width: number): string {
   const row = (label: string, text: string | null) => {
-    const lines = wrap(terminalText(text ?? ''), Math.max(MIN_WIDTH, width - LABEL_WIDTH));
+    const lines = wrapBeside(LABEL_WIDTH, terminalText(text ?? ''), width);
     return lines.map((line, n) => (n === 0 ? `  ${label}` : '').padEnd(LABEL_WIDTH) + line);
   };
   const unknown =
@@ -42,18 +42,4 @@ export function explanationText({ causes, unexplained, context, nearest }: Expla
     parts.map((rows) => rows.join('\n')).join('\n\nAlso in the text: '),
     ...nearest.map((one) => rowsOf({ ...one, alternatives: [] }).join('\n')),
   ].join('\n\nA similar known error, which may not apply: ');
-}
-
-/** Commands between backticks stay on one line, so that they can be copied. */
-function wrap(text: string, width: number): string[] {
-  const lines: string[] = [];
-  for (const word of text.match(/(?:`[^`]*`|\S)+/g) ?? []) {
-    const last = lines.at(-1);
-    if (last !== undefined && last.length + word.length < width) {
-      lines[lines.length - 1] = `${last} ${word}`;
-    } else {
-      lines.push(word);
-    }
-  }
-  return lines;
 }

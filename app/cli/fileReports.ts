@@ -4,10 +4,13 @@ import { terminalText } from '#base/terminalText.ts';
 /** Maximum number of file names per reason. */
 const SHOWN_ALIKE = 5;
 
+/** A file is marked ✔ only if all its lines were understood and nothing was lost. */
+export const markOf = (report: FileReport): string =>
+  hasLostLines(report) || report.hasLoss === true || (report.breaks ?? 0) > 0 ? '•' : '✔';
+
 /**
- * Returns one line for each file that was read, followed by its unrecognised errors. It is marked ✔ only if all its lines were understood
- * and nothing was lost. Returns one line for each reason why files were not read, because a folder may contain a thousand
- * certificates.
+ * Returns one line for each file that was read, followed by its unrecognised errors. Returns one line for each reason why files were
+ * not read, because a folder may contain a thousand certificates.
  */
 export function linesOfReports(reports: readonly FileReport[]): { readonly read: string[]; readonly unread: string[] } {
   const unread = Map.groupBy(
@@ -19,8 +22,7 @@ export function linesOfReports(reports: readonly FileReport[]): { readonly read:
       .filter(({ isRead }) => isRead)
       .map((report) => {
         const { file, summary, unrecognised = [] } = report;
-        const mark = hasLostLines(report) || report.hasLoss === true ? '•' : '✔';
-        return [`${mark} ${file}: ${summary}`, ...unrecognised].map(terminalText).join('\n    ');
+        return [`${markOf(report)} ${file}: ${summary}`, ...unrecognised].map(terminalText).join('\n    ');
       }),
     unread: [...unread].map(([summary, alike]) => terminalText(`${namesOf(alike)}: ${summary}`)),
   };

@@ -1,14 +1,16 @@
 import { english } from '#trace/texts/render.ts';
 import { EXACT_LINE_COUNT } from '#trace/record/nodeEvents.ts';
-import { styleText } from 'node:util';
+import { stripVTControlCharacters, styleText } from 'node:util';
 import type { IncidentJson, IncidentSummaryJson } from '#server/incidents/describeIncident.ts';
 import type { StatusJson } from '#server/incidents/describeVerdict.ts';
 import { formatMillis } from '#base/duration.ts';
 import { nameOf, quote } from '#trace/findings/wording.ts';
 import { EFFECTS } from '#diagnosis/basics/incident.ts';
+import { alikeErrors } from '#diagnosis/verdict/alikeErrors.ts';
 import type { Moment, VerdictState } from '#diagnosis/verdict/verdict.ts';
 import { terminalTexts } from '#base/terminalText.ts';
 import { useColor } from './useColor.ts';
+import { terminalWidth, wrapBeside } from './wrapText.ts';
 import { placeText } from '#diagnosis/wording/placeText.ts';
 
 type Style = Parameters<typeof styleText>[0];
@@ -18,12 +20,18 @@ export interface Drawing {
   readonly color: boolean;
   /** Whether lists name their columns. */
   readonly headings?: boolean;
+  /** Longer lines are wrapped. */
+  readonly width?: number | undefined;
 }
 
-/** For standard output. A pipe gets no headings, because scripts read its lines. */
-export const outputDrawing = (): Drawing => ({ color: useColor(), headings: process.stdout.isTTY });
+/** For standard output. A pipe gets no headings and no wrapping, because scripts read its lines. */
+export const outputDrawing = (): Drawing => ({
+  color: useColor(),
+  headings: process.stdout.isTTY,
+  width: terminalWidth(),
+});
 
-const STATES: Readonly<Record<VerdictState, readonly [mark: string, style: Style]>> = {
+const STATES: Readonly<Record<VerdictState, readonly [mark: string, style: 'green' | 'red' | 'yellow']>> = {
   ok: ['✔', 'green'],
   incident: ['✖', 'red'],
   unknown: ['?', 'yellow'],
@@ -43,6 +51,13 @@ const painter =
   (style, text) =>
     color ? styleText(style, text, { validateStream: false }) : text;
 
+/** Continues a text below its own beginning. */
+function beside(label: string, text: string, { width }: Drawing): string {
+  const { length } = stripVTControlCharacters(label);
+  const isShort = width === undefined || length + text.length <= width;
+  return label + (isShort ? text : wrapBeside(length, text, width).join(`\n${' '.repeat(length)}`));
+}
+
 const secondOf = (iso: string) => iso.slice(0, 19).replace('T', ' ');
 const asText = (sections: readonly (readonly string[])[]) =>
   `${sections.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`;
@@ -53,10 +68,14 @@ const asText = (sections: readonly (readonly string[])[]) =>
  */
 export function drawStatus(unsafe: StatusJson, drawing: Drawing, listCommand = 'ftl incidents'): string {
   const status = terminalTexts(unsafe);
-  const { state, about, at, headline, detail, areas, open, ended, endedCount, unrecognized, checks } = status;
+  const { state, about, at, headline, detail, areas, open, ended, endedCount, checks } = status;
+  const unrecognized = alikeErrors(status.unrecognized);
   const paint = painter(drawing);
   const [mark, style] = STATES[state];
-  const head = [paint(style, `${mark} ${paint('bold', headline)}`), ...(detail === null ? [] : [`  ${detail}`])];
+  const head = [
+    paint([style, 'bold'], beside(`${mark} `, headline, drawing)),
+    ...(detail === null ? [] : [beside('  ', detail, drawing)]),
+  ];
   if (about === 'nothing_read') {
     return asText([head]);
   }
@@ -65,23 +84,26 @@ export function drawStatus(unsafe: StatusJson, drawing: Drawing, listCommand = '
   const [first, ...others] = open;
   const earlier = endedCount - MAX_LINES;
   return asText([
-    [...head, ...(first === undefined ? [] : incidentBody(first, at, paint))],
-    ...others.map((incident) => incidentLines(incident, at, paint)),
-    [...moment, ...areas.map((area) => areaLine(area, paint))],
+    [...head, ...(first === undefined ? [] : incidentBody(first, at, drawing))],
+    ...others.map((incident) => incidentLines(incident, at, drawing)),
+    [...moment, ...areas.map((area) => areaLine(area, drawing))],
     titled('Ended incidents:', [
       ...endedLines(ended.slice(0, MAX_LINES), at, drawing),
       ...(earlier > 0 ? [`  and ${earlier} earlier: ${listCommand}`] : []),
     ]).map((line) => paint('dim', line)),
     titled(
       'Configuration:',
-      checks.map(({ severity, message }) => `  ${severity}: ${message}`),
+      checks.map(({ severity, message }) => beside(`  ${severity}: `, message, drawing)),
     ),
     titled('Errors that FTL does not recognise:', [
       ...unrecognized
         .slice(0, MAX_LINES)
-        .map(
-          ({ node, to, message, count, isLast }) =>
-            `  ${secondOf(to)}  ${nameOf(node)}${count > 1 ? `, ${count < EXACT_LINE_COUNT ? '' : 'at least '}${count} times` : ''}${isLast ? ', last line' : ''}: “${quote(message)}”`,
+        .map(({ nodes, to, message, count, isLast }) =>
+          beside(
+            `  ${secondOf(to)}  `,
+            `${nameOf(nodes[0]!)}${nodes.length > 1 ? ` and ${nodes.length - 1} more` : ''}${count > 1 ? `, ${count < EXACT_LINE_COUNT ? '' : 'at least '}${count} times` : ''}${isLast ? ', last line' : ''}: “${quote(message)}”`,
+            drawing,
+          ),
         ),
       ...(unrecognized.length > MAX_LINES ? ['  and more: see the pages of the nodes'] : []),
     ]),
@@ -90,17 +112,17 @@ export function drawStatus(unsafe: StatusJson, drawing: Drawing, listCommand = '
 
 const titled = (title: string, lines: readonly string[]) => (lines.length === 0 ? [] : [title, ...lines]);
 
-function areaLine({ area, state, summary, hint }: StatusJson['areas'][number], paint: Paint): string {
+function areaLine({ area, state, summary, hint }: StatusJson['areas'][number], drawing: Drawing): string {
   const [mark, style] = STATES[state];
-  return `  ${paint(style, mark)} ${area.padEnd(13)} ${summary}${hint === null ? '' : paint('dim', `. ${hint}`)}`;
+  const label = `  ${painter(drawing)(style, mark)} ${area.padEnd(13)} `;
+  return beside(label, hint === null ? summary : `${summary}. ${hint}`, drawing);
 }
 
 /** Open incidents in full, then one line for each ended one. */
 export function drawIncidents(unsafe: readonly IncidentSummaryJson[], at: string | null, drawing: Drawing): string {
-  const paint = painter(drawing);
   const { open = [], ended = [] } = Object.groupBy(terminalTexts(unsafe), ({ to }) => (to === null ? 'open' : 'ended'));
   return asText([
-    ...open.map((incident) => incidentLines(incident, at, paint)),
+    ...open.map((incident) => incidentLines(incident, at, drawing)),
     titled('Ended incidents (UTC):', endedLines(ended, at, drawing)),
   ]);
 }
@@ -112,41 +134,44 @@ export function drawIncident(unsafe: IncidentJson, at: string | null, drawing: D
   const width = Math.max(0, ...sources.map(({ length }) => length));
   const { accusation, clues, errors, observations, ...summary } = incident;
   return asText([
-    incidentLines({ ...summary, clues: [] }, at, painter(drawing)),
-    candidateLines(incident, painter(drawing)),
+    incidentLines({ ...summary, clues: [] }, at, drawing),
+    candidateLines(incident, drawing),
     titled('Errors of the failed calls:', [
-      ...errors.map(({ message }) => `  ${message}`),
+      ...errors.map(({ message }) => beside('  ', message, drawing)),
       ...(incident.mayHaveMoreErrors
         ? [`  FTL keeps only the ${errors.length} largest groups. There may be more.`]
         : []),
     ]),
     titled(
       'Also observed (UTC):',
-      observations.map(
-        ({ at: time, message, relation }) => `  ${time.slice(11, 19)}  ${message} (${relation.message})`,
+      observations.map(({ at: time, message, relation }) =>
+        beside(`  ${time.slice(11, 19)}  `, `${message} (${relation.message})`, drawing),
       ),
     ),
     titled(
       'Clues, the best match first (UTC):',
-      clues.map(({ type, at: time, message }, n) => `  ${n + 1}. ${time.slice(11, 19)}  ${type.padEnd(7)}  ${message}`),
+      clues.map(({ type, at: time, message }, n) =>
+        beside(`  ${n + 1}. ${time.slice(11, 19)}  ${type.padEnd(7)}  `, message, drawing),
+      ),
     ),
     ...(accusation?.proof ? proofSections(accusation.proof) : []),
     titled(
       'Evidence (UTC):',
-      incident.evidence.map(
-        ({ at: time, message }, n) => `  ${time.slice(11, 23)}  ${sources[n]?.padEnd(width)}  ${message}`,
+      incident.evidence.map(({ at: time, message }, n) =>
+        beside(`  ${time.slice(11, 23)}  ${sources[n]?.padEnd(width)}  `, message, drawing),
       ),
     ),
   ]);
 }
 
 /** The list has no numbers, because its order is not always a ranking. */
-function candidateLines({ candidates }: IncidentJson, paint: Paint): string[] {
+function candidateLines({ candidates }: IncidentJson, drawing: Drawing): string[] {
+  const paint = painter(drawing);
   const listed = candidates.filter(({ isStated }) => !isStated);
   const linesOf = ({ cause, against, test, remedy }: (typeof listed)[number]) => [
-    `  • ${cause}`,
+    beside('  • ', cause, drawing),
     ...Object.entries({ Against: against, 'How to tell': test, 'If so': remedy }).flatMap(([name, value]) =>
-      value === null ? [] : `    ${paint('dim', name.padEnd(11))} ${value}`,
+      value === null ? [] : beside(`    ${paint('dim', name.padEnd(11))} `, value, drawing),
     ),
   ];
   return titled(
@@ -169,15 +194,16 @@ function proofSections(proof: NonNullable<NonNullable<IncidentJson['accusation']
   ];
 }
 
-function incidentLines(incident: IncidentSummaryJson, at: string | null, paint: Paint): string[] {
-  const title = paint('bold', incident.title);
-  return [
-    incident.to === null ? paint('red', `✖ ${title}`) : `• ${title} (ended)`,
-    ...incidentBody(incident, at, paint),
-  ];
+function incidentLines(incident: IncidentSummaryJson, at: string | null, drawing: Drawing): string[] {
+  const paint = painter(drawing);
+  const title =
+    incident.to === null
+      ? paint(['red', 'bold'], beside('✖ ', incident.title, drawing))
+      : paint('bold', beside('• ', `${incident.title} (ended)`, drawing));
+  return [title, ...incidentBody(incident, at, drawing)];
 }
 
-function incidentBody(incident: IncidentSummaryJson, at: string | null, paint: Paint): string[] {
+function incidentBody(incident: IncidentSummaryJson, at: string | null, drawing: Drawing): string[] {
   const { id, channel, from, to, cause, remedy, acknowledgement: by } = incident;
   const period = to === null ? `since ${secondOf(from)} UTC` : `${secondOf(from)} to ${secondOf(to)} UTC`;
   const duration = durationOf(incident, at);
@@ -196,19 +222,20 @@ function incidentBody(incident: IncidentSummaryJson, at: string | null, paint: P
     Incident: id,
   };
   return Object.entries(fields).flatMap(([name, value]) =>
-    value === '' ? [] : [`  ${paint('dim', name.padEnd(13))} ${value}`],
+    value === '' ? [] : [beside(`  ${painter(drawing)('dim', name.padEnd(13))} `, value, drawing)],
   );
 }
 
-function endedLines(ended: readonly IncidentSummaryJson[], at: string | null, { headings }: Drawing): string[] {
-  const lines = ended.map((incident) => `  ${incidentLine(incident, at)}`);
-  return headings === true ? titled('  STARTED                DURATION  INCIDENT, ID', lines) : lines;
+function endedLines(ended: readonly IncidentSummaryJson[], at: string | null, drawing: Drawing): string[] {
+  const lines = ended.map((incident) => incidentLine(incident, at, drawing));
+  return drawing.headings === true ? titled('  STARTED                DURATION  INCIDENT, ID', lines) : lines;
 }
 
-function incidentLine(incident: IncidentSummaryJson, at: string | null): string {
+function incidentLine(incident: IncidentSummaryJson, at: string | null, drawing: Drawing): string {
   const impact = impactOf(incident);
   const title = impact === '' ? incident.title : `${incident.title} (${impact})`;
-  return `${secondOf(incident.from)}  ${durationOf(incident, at).padStart(10)}  ${title}  ${incident.id}`;
+  const label = `  ${secondOf(incident.from)}  ${durationOf(incident, at).padStart(10)}  `;
+  return beside(label, `${title}  ${incident.id}`, drawing);
 }
 
 /** Empty if all evidence of the incident has the same time. */

@@ -11,7 +11,7 @@ import { wasAbsent } from '#trace/keys/wasAbsent.ts';
 import { withGaps } from '#trace/keys/withGaps.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { english } from '#trace/texts/render.ts';
-import { textTable } from './textTable.ts';
+import { tableRows } from './textTable.ts';
 
 type Page = z.output<typeof KeyHistoryPage>;
 
@@ -34,14 +34,14 @@ export function drawKeyHistory(given: Page, block: number | undefined, names = N
   const page = terminalTexts(given);
   const { channel, namespace, collection, key, counts, items, next, privateData, policy } = page;
   const expired = expiredVersions(page);
-  const [headings, ...lines] = textTable([
+  const [headings, ...lines] = tableRows([
     [...HEADINGS, ...(privateData ? ['MEMBERS'] : []), 'CHANGE'],
     ...items.map((entry) => [
       ...cellsOf(entry),
       ...(privateData ? [entry.members?.join(',') ?? 'unknown'] : []),
       changeOf(entry, privateData !== undefined, expired.has(entry), names),
     ]),
-  ]).split('\n');
+  ]);
   const { setBy } = policy;
   const rows = withGaps(page).map((row) => ('outcome' in row ? lines[items.indexOf(row)] : `  gap: ${row.message}`));
   return `${[

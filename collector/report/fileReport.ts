@@ -1,3 +1,15 @@
+/** The main facts of a log's summary, for a table. */
+export interface LogOutline {
+  /** The names of the nodes that wrote the log. */
+  readonly nodes: readonly string[];
+  /** The times of the first and the last record. */
+  readonly from: string;
+  readonly to: string;
+  readonly level: string | null;
+  /** The parts of the summary that report a loss or ask for an action. */
+  readonly cautions: readonly string[];
+}
+
 /** The result of reading a file. */
 export interface FileReport {
   /** File name for users, such as `logs.zip/peer0.log`. */
@@ -18,6 +30,8 @@ export interface FileReport {
   readonly breaks?: number;
   /** Content of the file, or the reason why it was not read, with advice. */
   readonly summary: string;
+  /** Set for a log that produced records. */
+  readonly outline?: LogOutline;
   /** Problems that the nodes reported in this log. */
   readonly troubles?: readonly string[];
   /** Warnings and errors that FTL has no rule for, grouped and counted. The group of the last error comes first. */

@@ -8,7 +8,7 @@ import { spanOf } from './clock.ts';
 import { EventFacts } from './eventFacts.ts';
 import { LastLine } from './lastLine.ts';
 import { LevelFinder } from './level.ts';
-import type { FileReport } from './fileReport.ts';
+import type { FileReport, LogOutline } from './fileReport.ts';
 import { UnrecognisedLines } from './unrecognisedLines.ts';
 import { countOf, listOf, Tally } from './tally.ts';
 
@@ -170,6 +170,7 @@ export class LogFacts {
       linesUnderstood: this.#understood,
       breaks: this.#breaks,
       summary: this.#summary(isWhole),
+      ...(this.#records > 0 && { outline: this.#outline() }),
       troubles: this.#events.sentences(),
       ...(!this.#unrecognised.isEmpty && { unrecognised: this.#unrecognised.sentences() }),
     };
@@ -185,25 +186,34 @@ export class LogFacts {
       `written by ${this.#writers()} ${spanOf(this.#from, this.#to)}${this.#atLevel()}`,
       this.#around.length === 0 ? '' : `format: ${this.#around.join(', in ')}`,
       `${lines} ${this.#lines === 1 ? 'gives' : 'give'} ${countOf(this.#records, 'record')}${this.#about()}${this.#yields()}`,
-      // Advise a lower level only if the log has warnings but no transactions. A log of errors alone may be all that a node wrote.
-      this.#level.level === 'warning' && this.#about() === '' ? levelAdvice('warning') : '',
-      this.#coverage(),
-      this.#dead > 0 ? `${countOf(this.#dead, 'line')} cannot be read: ${this.#whyDead}` : '',
-      this.#breaks > 0 ? `missing or altered records in ${countOf(this.#breaks, 'place')}` : '',
+      // If the log's format was guessed, its coverage is shown even if every line was understood.
+      this.#understood === this.#lines && this.#around.length > 0 ? this.#coverage() : '',
+      ...this.#cautions(),
     ]
       .filter((part) => part !== '')
       .join('; ');
+  }
+
+  #outline(): LogOutline {
+    const nodes = [...this.#nodes.keys()];
+    return { nodes, from: this.#from, to: this.#to, level: this.#level.level ?? null, cautions: this.#cautions() };
+  }
+
+  #cautions(): string[] {
+    return [
+      // Advise a lower level only if the log has warnings but no transactions. A log of errors alone may be all that a node wrote.
+      this.#level.level === 'warning' && this.#about() === '' ? levelAdvice('warning') : '',
+      this.#understood < this.#lines ? this.#coverage() : '',
+      this.#dead > 0 ? `${countOf(this.#dead, 'line')} cannot be read: ${this.#whyDead}` : '',
+      this.#breaks > 0 ? `missing or altered records in ${countOf(this.#breaks, 'place')}` : '',
+    ].filter((part) => part !== '');
   }
 
   get #understood(): number {
     return Math.max(0, this.#lines - this.#dead - (this.#stray?.count ?? 0));
   }
 
-  /** If the log's format was guessed, its coverage is shown even if every line was understood. */
   #coverage(): string {
-    if (this.#understood === this.#lines && this.#around.length === 0) {
-      return '';
-    }
     const { count = 0, first = '' } = this.#stray ?? {};
     const example = count === 0 ? '' : `, not ${count === 1 ? '' : 'those like '}“${first}”`;
     return `${this.#understood} of ${countOf(this.#lines, 'line')} understood${example}`;

@@ -294,7 +294,9 @@ test('import reports the type of each file, and fails if none could be read', as
   expect(nothing.stderr).toMatch(/connection-nordfracht\.json: a connection profile.*\nNo file could be read\.\n$/);
   const some = await runFtl([...target, profile, join(CASES, 'control')]);
   expect(some).toMatchObject({ status: 0, stderr: nothing.stderr.replace('No file could be read.\n', '') });
-  expect(some.stdout).toMatch(/^✔ .*peer0-nord\.log: written by peer0-nord/m);
+  expect(some.stdout).toMatch(/^✔ peer0-nord\.log +peer0-nord\S* +\d+ +info /m);
+  const verbose = await runFtl([...target, '--verbose', join(CASES, 'control')]);
+  expect(verbose.stdout).toMatch(/^✔ .*peer0-nord\.log: written by peer0-nord/m);
 });
 
 test.each([

@@ -9,6 +9,7 @@ import { explanationText } from '../explanationText.ts';
 import { setupPointer } from '../setupPointer.ts';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
 import { useColor } from '../useColor.ts';
+import { proseWidth } from '../wrapText.ts';
 
 const MAX_INPUT = 1024 * 1024;
 
@@ -47,7 +48,7 @@ Exit status: 0 if a part of the text is in the catalogue or a trace was found, o
         process.stdout.write(`${terminalJson({ ...explained, txIds, traces: traces ?? [] }, 2)}\n`);
         return;
       }
-      const width = process.stdout.columns ?? 120;
+      const width = proseWidth();
       const parts = [
         explanationText(explained, width),
         ...setupPointer(causes),

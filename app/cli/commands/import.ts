@@ -3,7 +3,8 @@ import { Command } from 'commander';
 import { importedPathMarks } from '#trace/checkpoints/importedPaths.ts';
 import { codeOf } from '#collector/errors.ts';
 import { addOptions, CONTENTS_OPTIONS, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
-import { linesOfReports } from '../fileReports.ts';
+import { sourceDetails, sourceTable } from '../importedSources.ts';
+import { proseWidth } from '../wrapText.ts';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
 
 export function importCommand(): Command {
@@ -14,6 +15,7 @@ export function importCommand(): Command {
       'log files, block files, ledger folders, OpenMetrics dumps, or folders and archives of them (.gz, .zip, .tar.gz …)',
     )
     .option('--json', 'print the result as JSON, with a report for each file')
+    .option('--verbose', 'describe the contents of each log, with the warnings that FTL has no rule for')
     .option('--quiet', 'no progress bar');
   return addOptions(command, [
     ...STORE_OPTIONS,
@@ -106,13 +108,11 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
         if (result.deadLetters > 0) {
           process.stdout.write(`${result.deadLetters} lines could not be decoded: see ${deadLetterPath(options)}\n`);
         }
-        const { read } = linesOfReports(result.reports);
-        for (const line of [...result.blockReports.map((text) => `✔ ${terminalText(text)}`), ...read]) {
-          process.stdout.write(`${line}\n`);
-        }
+        const sources = command.opts().verbose === true ? sourceDetails(result) : sourceTable(result, proseWidth());
+        process.stdout.write(sources);
         reportUnread(result);
         if (status !== null) {
-          process.stdout.write(`\n${drawStatus(status, outputDrawing())}`);
+          process.stdout.write(`\n${drawStatus(status, { ...outputDrawing(), width: proseWidth() })}`);
         }
       } finally {
         await store.close();

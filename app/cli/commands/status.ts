@@ -8,6 +8,7 @@ import { askStore } from '../refreshedStore.ts';
 import { terminalJson } from '#base/terminalText.ts';
 import { PROBE_OPTIONS, SOURCE_OPTIONS } from '../sources/sourceOptions.ts';
 import { chosenSources } from '../sources/chosenSources.ts';
+import { proseWidth } from '../wrapText.ts';
 
 const OPEN_INCIDENT = 1;
 /** Other commands fail with exit status 1. Here 1 means an incident, which a script must distinguish from a mistyped path. */
@@ -86,7 +87,7 @@ async function statusOfFiles(
   ]);
   return withFiles(options, { paths, quiet }, async (store, result) => {
     reportUnchecked(result);
-    const explained = json || hasReadAny(result) ? '' : await explainFiles(paths, process.stdout.columns ?? 120);
+    const explained = json || hasReadAny(result) ? '' : await explainFiles(paths, proseWidth());
     reportUnread(result, explained !== '');
     process.stdout.write(explained);
     if (!hasReadAny(result) || result.errors.length > 0) {

@@ -1,0 +1,25 @@
+/** The width of prose that is written to a file or a pipe. */
+const DEFAULT_WIDTH = 120;
+/** Text beside a label keeps this width, however narrow the terminal is. */
+const MIN_WIDTH = 40;
+
+/** The width of the terminal. Undefined for a pipe, because scripts expect each row on one line. */
+export const terminalWidth = (): number | undefined => process.stdout.columns || undefined;
+
+/** The width of output that only people read. */
+export const proseWidth = (): number => terminalWidth() ?? DEFAULT_WIDTH;
+
+/** Wraps a text for the room beside a label. Commands between backticks stay on one line, so that they can be copied. */
+export function wrapBeside(labelWidth: number, text: string, width: number): string[] {
+  const room = Math.max(MIN_WIDTH, width - labelWidth);
+  const lines: string[] = [];
+  for (const word of text.match(/(?:`[^`]*`|\S)+/g) ?? []) {
+    const last = lines.at(-1);
+    if (last !== undefined && last.length + word.length < room) {
+      lines[lines.length - 1] = `${last} ${word}`;
+    } else {
+      lines.push(word);
+    }
+  }
+  return lines;
+}
