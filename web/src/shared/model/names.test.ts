@@ -1,27 +1,39 @@
 import { expect, test } from 'vitest';
 import { displayNames, shortTxId, withShortNames } from './names.ts';
 
-test('shortens names as far as they stay unique', () => {
-  const names = displayNames([
-    'Org1MSP/peer0.org1.example.com',
-    'Org1MSP/User1@org1.example.com',
-    'OrdererMSP/orderer1.example.com',
-    'AMSP/node1.example.com',
-    'BMSP/node1.example.com',
-    'BMSP/node1.other.com',
-    'Org9MSP/127.0.0.1:7051',
-    'client',
+const shortened = (...ids: string[]) => [...displayNames(ids).values()];
+
+test('shortens names to the host and the organisation', () => {
+  expect(
+    shortened(
+      'Org1MSP/peer0.org1.example.com',
+      'InsurerMSP/peer0.insurer.test',
+      'InsurerMSP/peer1.insurer.test',
+      'Org1MSP/User1@org1.example.com',
+      'OrdererMSP/orderer1.example.com',
+      'Org9MSP/127.0.0.1:7051',
+      'client',
+    ),
+  ).toEqual(['peer0.org1', 'peer0.insurer', 'peer1.insurer', 'User1@org1', 'orderer1', '127.0.0.1:7051', 'client']);
+});
+
+test('gives all nodes of a kind a longer name if two of them clash, and leaves other kinds short', () => {
+  const peers = ['AMSP/peer0.eu.a.com', 'BMSP/peer0.eu.b.com', 'BMSP/peer1.eu.b.com'];
+  expect(shortened(...peers, 'OMSP/orderer1.example.com')).toEqual([
+    'peer0.eu.a.com',
+    'peer0.eu.b.com',
+    'peer1.eu.b.com',
+    'orderer1',
   ]);
-  expect(Object.fromEntries(names)).toEqual({
-    'Org1MSP/peer0.org1.example.com': 'peer0.org1',
-    'Org1MSP/User1@org1.example.com': 'User1@org1',
-    'OrdererMSP/orderer1.example.com': 'orderer1',
-    'BMSP/node1.other.com': 'node1.other.com',
-    'AMSP/node1.example.com': 'AMSP/node1.example.com',
-    'BMSP/node1.example.com': 'BMSP/node1.example.com',
-    'Org9MSP/127.0.0.1:7051': '127.0.0.1:7051',
-    client: 'client',
-  });
+  expect(shortened('AMSP/peer0', 'BMSP/peer0', 'BMSP/peer1')).toEqual(['AMSP/peer0', 'BMSP/peer0', 'BMSP/peer1']);
+});
+
+test('tells a node from the same name without an organisation', () => {
+  expect(shortened('AMSP/peer0.a.com', 'AMSP/peer1.a.com', 'peer0.a.com')).toEqual([
+    'AMSP/peer0.a.com',
+    'peer1.a',
+    'peer0.a.com',
+  ]);
 });
 
 test('transaction IDs are shortened, other text is not', () => {

@@ -29,28 +29,28 @@ function brief(name: string): string {
   if (at >= 0) {
     return `${name.slice(0, at)}@${name.slice(at + 1).split('.')[0] ?? ''}`;
   }
-  const labels = name.split('.');
-  // An orderer's domain is often that of the network (`orderer1.example.com`), but a peer's starts with its organisation.
-  return labels.length <= 3 ? (labels[0] ?? name) : labels.slice(0, 2).join('.');
+  const [host = name, domain] = name.split('.');
+  // The first label of the domain names the organisation, except in the `example.com` of Fabric's samples.
+  return domain === undefined || domain === 'example' ? host : `${host}.${domain}`;
 }
 
+const FORMS = [(id: string) => brief(commonName(id)), commonName, (id: string) => id];
+
+/** Such as `peer` or `User`. IDs without an MSP are a kind of their own, because they may be another name of a listed node. */
+const kindOf = (id: string): string => `${mspOf(id) === null} ${/^\p{L}*/u.exec(commonName(id))?.[0]}`;
+
 /**
- * The shortest names that are unique among the participants: `peer0.org1`, `orderer1`, `User1@org1`. If these clash, the whole common names
- * or the whole IDs are used.
+ * The shortest names that are unique among the participants: `peer0.org1`, `orderer1`, `User1@org1`. If two of a kind clash, all of that
+ * kind get their whole common names or their whole IDs, so that a list of peers looks even.
  */
 export function displayNames(ids: Iterable<string>): Map<string, string> {
   const names = new Map<string, string>();
-  let open = [...new Set(ids)];
-  for (const form of [(id: string) => brief(commonName(id)), commonName, (id: string) => id]) {
-    const byName = Map.groupBy(open, form);
-    for (const id of open) {
-      if (byName.get(form(id))?.length === 1) {
-        names.set(id, userText(form(id)));
-      }
-    }
-    open = open.filter((id) => !names.has(id));
+  for (const own of Map.groupBy(new Set(ids), kindOf).values()) {
+    const form = FORMS.find((one) => new Set(own.map(one)).size === own.length)!;
+    own.forEach((id) => names.set(id, form(id)));
   }
-  return names;
+  const byName = Map.groupBy(names.values(), (name) => name);
+  return new Map(Array.from(names, ([id, name]) => [id, userText(byName.get(name)!.length > 1 ? id : name)]));
 }
 
 /** Replaces the IDs and host names in a sentence with their `displayNames`. An address with a port stays whole, because people copy it. */
