@@ -123,6 +123,20 @@ test('shows a partition in the map and the matrix, and the earlier state when th
   }
   const before = await readableWith(page, /✔ peer0\.maker .*height: trade \d\d\b/);
   expect(before.lines.filter(({ state }) => state === 'broken')).toEqual([]);
+
+  // The range has many failed calls, but the network is healthy at its end.
+  await page.goto(`${url}/network?range=1h`);
+  const after = await readableWith(page, /✔ peer2\.bank/);
+  expect(after.lines.map(({ id }) => id.split(' ')[0])).toEqual(Array.from({ length: 6 }, () => 'bundle'));
+  expect(after.boxes.filter(({ caption }) => caption.includes('⚠'))).toEqual([]);
+  expect(await page.locator('.call-table tbody tr').count()).toBe(9);
+
+  await page.goto(url);
+  await page.locator('.incident-list').getByText('Most likely').first().waitFor();
+  expect(await page.locator('.incident-list li', { hasText: 'Most likely' }).first().innerText()).not.toContain(
+    'suspected',
+  );
+  expect(await page.locator('.groups tbody tr').first().innerText()).toContain('AmendOrder');
   expect(complaints).toEqual([]);
 });
 

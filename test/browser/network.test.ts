@@ -2,12 +2,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { isDeepStrictEqual } from 'node:util';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { z } from 'zod';
 import type { Statistics as StatisticsSchema } from '#server/statistics/schemas.ts';
 import { type StartedFtl, startFtl } from '../kit/processes/startFtl.ts';
 import { type Call, callsOf, participantsOf } from '../../web/src/shared/map/calls.ts';
+import { mspOf } from '../../web/src/shared/model/names.ts';
 import { openChromium } from './chromium.ts';
 import { GoNode } from './goNode.ts';
 import { openEntry } from './navigation.ts';
@@ -18,7 +20,14 @@ type Statistics = z.infer<typeof StatisticsSchema>;
 interface GraphView {
   readonly rendered: boolean;
   getNodeData(): { id: string; data?: { tone?: string; caption?: string }; style?: { x?: number; y?: number } }[];
-  getEdgeData(): { id?: string; source: string; target: string; data: { state: string; parts: Call[] } }[];
+  getEdgeData(): {
+    id?: string;
+    source: string;
+    target: string;
+    data: { state: string; isBundle: boolean; parts: Call[] };
+  }[];
+  hasNode(id: string): boolean;
+  hasEdge(id: string): boolean;
   getElementState(id: string): string[];
   getElementRenderBounds(id: string): { min: number[]; max: number[] };
   getClientByCanvas(at: number[]): number[];
@@ -96,7 +105,14 @@ const graph = () =>
     };
   });
 const nodeOf = async (id: string) => (await graph()).nodes.find((one) => one.id === id);
-const stateOf = (id: string) => page.evaluate((one) => window['__ftlGraph']?.getElementState(one) ?? [], id);
+const stateOf = (id: string) =>
+  page.evaluate(
+    (one) =>
+      window['__ftlGraph']?.hasNode(one) || window['__ftlGraph']?.hasEdge(one)
+        ? window['__ftlGraph'].getElementState(one)
+        : [],
+    id,
+  );
 
 /** The middle of an element, in the window's pixels. */
 const middleOf = (id: string) =>
@@ -123,24 +139,31 @@ async function callsByApi({ from, to }: { from: number; to: number }): Promise<C
   return callsOf(edges, participantsOf([], edges));
 }
 
-/** Waits until the graph's active lines match the API's calls for the time range shown. */
+const totalOf = (calls: readonly Call[]) =>
+  (['count', 'errors'] as const).map((name) => calls.reduce((sum, call) => sum + call[name], 0));
+const isBetweenOrganisations = ({ from, to }: Pick<Call, 'from' | 'to'>) => mspOf(from) !== mspOf(to);
+
+/** Waits until the lines have the API's calls between organisations for the time range shown, and the table has all its calls. */
 async function drawsWhatTheApiTells(): Promise<void> {
   await expect
     .poll(async () => {
-      const { edges } = await graph();
-      const told = new Map(
-        (await callsByApi(await shownTime())).filter(({ from, to }) => from !== to).map((call) => [call.key, call]),
+      const told = await callsByApi(await shownTime());
+      const drawn = (await graph()).edges.flatMap(({ isBundle, parts }) =>
+        isBundle ? parts : parts.filter(isBetweenOrganisations),
       );
-      const drawn = edges.flatMap(({ parts }) => parts);
-      return (
-        drawn.length === told.size &&
-        drawn.every((data) => {
-          const call = told.get(data.key);
-          return data.count === call?.count && data.errors === call.errors && data.medianUs === call.medianUs;
-        })
-      );
+      const cells = await page.locator('.call-table tr:has([aria-expanded]) td:nth-child(4)').allTextContents();
+      const listed = cells.reduce((sum, cell) => sum + Number(cell.replace(',', '')), 0);
+      const expected = [totalOf(told.filter(isBetweenOrganisations)), totalOf(told)[0]];
+      return isDeepStrictEqual([totalOf(drawn), listed], expected);
     })
     .toBe(true);
+}
+
+/** Opens each group of the table. */
+async function showPairs(): Promise<void> {
+  for (const group of await page.locator('.call-table [aria-expanded]').all()) {
+    await group.click();
+  }
 }
 
 const leaderMarks = async () =>
@@ -177,6 +200,7 @@ describe('the network', () => {
       .poll(() => page.locator('.graph').getByRole('img').getAttribute('aria-label'))
       .toMatch(/^Map of the network: Org1; .* peer0\.org1 [^;]*basic[^;]* height: mychannel \d+/);
     const [busiest] = await callsByApi(await shownTime());
+    await showPairs();
     const row = page.locator(`tr:has([data-call="${busiest?.key}"])`);
     expect(await row.locator('.number').first().textContent()).toBe(String(busiest?.count));
     expect(opened.complaints).toEqual([]);
@@ -202,6 +226,9 @@ describe('the network', () => {
     await side.getByText('leads Org1’s peers on mychannel').waitFor();
     await side.locator('[data-alert="FtlNodeUnhealthy"]').waitFor();
     await expect.poll(() => stateOf(PEER)).toContain('selected');
+    await expect
+      .poll(async () => (await graph()).edges.some(({ isBundle, state }) => !isBundle && state === 'used'))
+      .toBe(true);
     const all = await callsByApi(await shownTime());
     const own = all.filter(({ from, to }) => from === PEER || to === PEER);
     expect(own.length).toBeLessThan(all.length);
@@ -298,6 +325,7 @@ describe('calls', () => {
     const key = 'proposals Org1MSP/client → Org1MSP/peer0.org1.example.com';
     const call = (await callsByApi(await shownTime())).find((one) => one.key === key);
     expect(call?.errors).toBeGreaterThan(0);
+    await showPairs();
     await page.locator(`[data-call="${key}"]`).click();
     await page.waitForURL((url) => url.searchParams.get('call') === key);
     await expect.poll(() => stateOf(`pair Org1MSP/client ↔ ${PEER}`)).toEqual(['selected']);

@@ -1,15 +1,14 @@
-import { Button } from 'antd';
 import { useState } from 'react';
 import { formatShare } from '#trace/figures.ts';
+import { formatCount } from '../shared/model/countWords.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { type Call, errorTone, formatRate, type Participant } from '../shared/map/calls.ts';
 import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { type Column, DataTable } from '../shared/parts/tables.tsx';
+import { type CallGroup, callGroups } from './model/callGroups.ts';
 import { pointWords } from './model/callWords.ts';
 import { networkTexts } from '../shared/map/texts.ts';
 import { Who } from './who.tsx';
-
-const FIRST = 25;
 
 interface Props {
   readonly calls: readonly Call[];
@@ -21,40 +20,59 @@ interface Props {
   readonly onSelect: (key: string | null) => void;
 }
 
-/** The lines of the graph as a table, including those that the graph omits. */
+interface Row {
+  readonly call: Call;
+  /** Set for the row of a group. */
+  readonly group?: CallGroup;
+}
+
+/** All calls, with one row for each step and organisation. A row opens to show its pairs of nodes. */
 export function CallTable({ calls, participants, names, seconds, selected, onSelect }: Props) {
   const text = networkTexts.useText();
-  const [all, setAll] = useState(false);
-  const shown = all ? calls : calls.slice(0, FIRST);
-  const button = ({ key, kind, points }: Call) => (
-    <LinkButton
-      data-call={key}
-      aria-pressed={key === selected}
-      title={pointWords(points)}
-      onClick={() => onSelect(key === selected ? null : key)}
-    >
-      {text(kind)}
-    </LinkButton>
-  );
-  const columns: Column<Call>[] = [
-    { title: text('caller'), render: ({ from }) => <Who id={from} participants={participants} names={names} /> },
+  const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const isOpen = (group: CallGroup) => toggled.get(group.sum.key) ?? group.calls.some(({ key }) => key === selected);
+  const rows = callGroups(calls, participants).flatMap((group): Row[] => [
+    { call: group.sum, group },
+    ...(isOpen(group) ? group.calls.map((call) => ({ call })) : []),
+  ]);
+  const button = ({ call: { key, kind, points }, group }: Row) =>
+    group === undefined ? (
+      <LinkButton
+        data-call={key}
+        aria-pressed={key === selected}
+        title={pointWords(points)}
+        onClick={() => onSelect(key === selected ? null : key)}
+      >
+        {text(kind)}
+      </LinkButton>
+    ) : (
+      <LinkButton aria-expanded={isOpen(group)} onClick={() => setToggled(new Map(toggled).set(key, !isOpen(group)))}>
+        {text(kind)} <span className="muted">{text('pairs', { count: group.calls.length })}</span>
+      </LinkButton>
+    );
+  const end = (name: 'from' | 'to', { call, group }: Row) =>
+    group === undefined ? <Who id={call[name]} participants={participants} names={names} /> : call[name];
+  const columns: Column<Row>[] = [
     { title: text('type'), render: button },
-    { title: text('receiver'), render: ({ to }) => <Who id={to} participants={participants} names={names} /> },
-    { title: text('transactions'), isNumber: true, render: ({ count }) => count },
-    { title: text('rate'), isNumber: true, render: ({ count }) => formatRate(count, seconds) },
-    { title: text('errors'), isNumber: true, render: (call) => <CallErrors call={call} /> },
-    { title: text('median'), isNumber: true, render: ({ medianUs: us }) => (us === null ? '–' : formatDuration(us)) },
+    { title: text('caller'), render: (row) => end('from', row) },
+    { title: text('receiver'), render: (row) => end('to', row) },
+    {
+      title: text('transactions'),
+      hint: text('oncePerPair'),
+      isNumber: true,
+      render: ({ call }) => formatCount(call.count),
+    },
+    { title: text('rate'), isNumber: true, render: ({ call }) => formatRate(call.count, seconds) },
+    { title: text('errors'), isNumber: true, render: ({ call }) => <CallErrors call={call} /> },
+    {
+      title: text('median'),
+      isNumber: true,
+      render: ({ call }) => (call.medianUs === null ? '–' : formatDuration(call.medianUs)),
+    },
   ];
   return (
     <div className="call-table">
-      <DataTable rows={shown} columns={columns} keyOf={({ key }) => key} />
-      {calls.length > shown.length && (
-        <p className="more-calls">
-          <Button size="small" onClick={() => setAll(true)}>
-            {text('showAll', { number: calls.length })}
-          </Button>
-        </p>
-      )}
+      <DataTable rows={rows} columns={columns} keyOf={({ call }) => call.key} />
     </div>
   );
 }

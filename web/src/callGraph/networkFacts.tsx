@@ -10,8 +10,7 @@ import { leadingLines } from '../shared/map/leading.ts';
 import { networkTexts } from '../shared/map/texts.ts';
 
 interface CallFactsProps {
-  /** Undefined if the time range has no calls. */
-  readonly calls: readonly Call[] | undefined;
+  readonly calls: readonly Call[];
   readonly names: ReadonlyMap<string, string>;
   readonly seconds: number;
 }
@@ -19,7 +18,7 @@ interface CallFactsProps {
 /** The calls of a line, by kind and direction. */
 export function CallFacts({ calls, names, seconds }: CallFactsProps) {
   const text = networkTexts.useText();
-  if (calls === undefined) {
+  if (calls.length === 0) {
     return <p>{text('noCalls')}</p>;
   }
   return calls.map((call) => (

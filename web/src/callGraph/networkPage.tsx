@@ -46,6 +46,8 @@ import { SampleNote } from '../shared/parts/sampleNote.tsx';
 import { ExpiredNote } from '../shared/parts/expiredNote.tsx';
 import './network.css';
 
+/** The state at a time includes the calls of this period before it. */
+const RECENT_MS = 60_000;
 const VIEWS = ['map', 'matrix'] as const;
 
 /** `/network?channel=…&range=1h&until=…&from=…&to=…&show=blocks&node=…&view=matrix`: the calls of a time range, and the state at its end. */
@@ -139,6 +141,9 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
   const { statistics, window = reach } = shown.data ?? {};
   // The slider's last step ends in the future.
   const at = Math.min(window.to, now);
+  // The recent calls end with the records of an old recording, and advance in steps, so that they are not requested again and again.
+  const recentEnd = reachWindow('15m', Math.min(windowOfSteps(reach, range.steps).to, until, now)).to;
+  const recent = useStatistics({ channel, window: { from: recentEnd - RECENT_MS, to: recentEnd } });
   const states = useNodeStates(channel, windowOfSteps(reach, range.steps).to);
   const incidents = useIncidents(rangeQuery(channel, window));
   const [recorded, status] = [useRecorded(), useStatus()];
@@ -167,18 +172,22 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
     leading: leadingIn(leaders.data?.items ?? [], window, channel),
     health: isLatest ? health : new Map<string, never>(),
     pairs: pairsOf(callsIn(statistics)),
+    recent: callsOf(recent.data?.statistics.edges ?? [], drawn),
     seconds: Math.max(1, observedMs(window, observed ?? { from: window.from, to: at }) / 1000),
   };
-  const model = mapModel(folding, facts, pairsOf(callsIn(all.data?.statistics)));
+  const marked = markedIn(drawnAs, chosen, calls);
+  const model = mapModel(folding, facts, pairsOf(callsIn(all.data?.statistics)), marked?.id);
   const counts = stepCounts(all.data?.statistics.throughput ?? [], reach);
-  const names = new Map([...namesOf(drawn), ...namesOf(participants)]);
+  const frames = model.groups.flatMap(({ frame }) => (frame === null ? [] : [[frame.id, frame.name] as const]));
+  const names = new Map([...frames, ...namesOf(drawn), ...namesOf(participants)]);
   const byId = new Map([...drawn, ...participants].map((one) => [one.id, one]));
 
   const move = (next: Partial<NetworkRange>) => put(writeNetworkRange({ ...range, ...next }));
   // Pins the end of the range, so that the selected part does not move as time passes.
   const moveTo = (steps: readonly [number, number]) => move({ steps, until: reach.to });
 
-  const arrived = [shown, states, incidents].every((one) => !one.isPending && !one.isPlaceholderData) && !shown.isError;
+  const arrived =
+    [shown, recent, states, incidents].every((one) => !one.isPending && !one.isPlaceholderData) && !shown.isError;
   const [playing, setPlaying] = usePlay(arrived ? range.steps : null, moveTo);
   const stopAt = (next: Partial<NetworkRange>) => {
     setPlaying(false);
@@ -202,14 +211,14 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
   };
   const details = ({ id, element }: Choice) => {
     if (element === 'edge') {
-      const pair = facts.pairs.find(({ key }) => key === id);
-      return <CallFacts calls={pair?.parts} names={names} seconds={facts.seconds} />;
+      const line = model.lines.find(({ key }) => key === id);
+      return <CallFacts calls={line?.parts ?? []} names={names} seconds={facts.seconds} />;
     }
     const box = byId.get(id);
     return box?.kind === 'organization' ? text('folded') : box && <NodeFacts participant={box} facts={facts} />;
   };
 
-  const failed = [all, part, nodes, leaders, states, incidents].find((one) => one.isError);
+  const failed = [all, part, recent, nodes, leaders, states, incidents].find((one) => one.isError);
   const isChosen = (id: string) => chosen?.element !== 'node' || [id, drawnAs(id)].includes(chosen.id);
   const rows = calls.filter(({ from, to }) => isChosen(from) || isChosen(to));
   return (
@@ -244,16 +253,13 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
             </div>
             {view === 'matrix' ? (
               <ReachMatrix channel={channel} window={window} />
-            ) : [all, shown, nodes, leaders, states, incidents, recorded, status].some((one) => one.isPending) ? (
+            ) : [all, shown, recent, nodes, leaders, states, incidents, recorded, status].some(
+                (one) => one.isPending,
+              ) ? (
               <Skeleton active className="pad" paragraph={{ rows: 8 }} />
             ) : (
               <>
-                <NetworkMap
-                  model={model}
-                  chosen={markedIn(drawnAs, chosen, calls)}
-                  onChoose={choose}
-                  details={details}
-                />
+                <NetworkMap model={model} chosen={marked} onChoose={choose} details={details} />
                 <FoldButtons
                   folds={organizations.map((one) => Object.assign({ contents: countsText(one) }, one))}
                   isWhole={

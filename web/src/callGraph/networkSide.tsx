@@ -4,7 +4,7 @@ import { Figure } from '../shared/parts/figure.tsx';
 import type { Incident, Statistics } from '../shared/api/types.ts';
 import { incidentText } from '../shared/incidents/incidentWords.ts';
 import type { MapFacts } from '../shared/map/boxes.ts';
-import type { MapLine } from '../shared/map/mapModel.ts';
+import type { MapLine } from '../shared/map/mapLines.ts';
 import type { Choice } from '../shared/map/networkMap.tsx';
 import { withShortNames } from '../shared/model/names.ts';
 import { incidentPath, searchPath } from '../shared/model/paths.ts';
@@ -75,10 +75,10 @@ function ChosenNode({ node, names, facts, ...time }: Props & { readonly node: Pa
   );
 }
 
-const [MAX_NAMED, MAX_INCIDENTS] = [50, 6];
+const [MAX_NAMED, MAX_INCIDENTS] = [50, 3];
 
 interface CallProps extends Props {
-  readonly line: Pick<Call, 'from' | 'to'> & Partial<Pick<MapLine, 'call'>>;
+  readonly line: Pick<Call, 'from' | 'to'> & Partial<Pick<MapLine, 'parts'>>;
   readonly call: Call | undefined;
 }
 
@@ -94,7 +94,7 @@ function ChosenCall({ line, call, names, participants, ...time }: CallProps) {
         <Who id={line.from} participants={participants} names={names} /> {call ? '→' : '↔'}{' '}
         <Who id={line.to} participants={participants} names={names} />
       </h2>
-      <CallFacts calls={call ? [call] : line.call?.parts} names={names} seconds={time.facts.seconds} />
+      <CallFacts calls={call ? [call] : (line.parts ?? [])} names={names} seconds={time.facts.seconds} />
       {!isFolded && (
         <p>
           <SearchLink {...time} participant={whose}>

@@ -3,7 +3,7 @@ import { FONT, STILL } from '../shared/graph/graphElements.ts';
 import { healthLook } from '../shared/model/health.ts';
 import type { Palette } from '../shared/theme.ts';
 import type { Drawing, DrawnEdge } from './model/graphLayout.ts';
-import { pathOf } from './model/graphRoutes.ts';
+import { pathOf } from '../shared/graph/roundedPath.ts';
 import type { RectShape, Shape } from './picture/shapes.ts';
 
 /** A healthy node has no mark, because a tick would read as the outcome of its calls. */

@@ -147,11 +147,11 @@ export function callsOf(edges: readonly CountedEdge[], participants: readonly Pa
     .toSorted((a, b) => b.count - a.count || (a.key < b.key ? -1 : 1));
 }
 
-const sum = (edges: readonly CountedEdge[], what: 'count' | 'errors') =>
-  edges.reduce((total, edge) => total + edge[what], 0);
+const sum = <Name extends string>(items: readonly Readonly<Record<Name, number>>[], name: Name) =>
+  items.reduce((total, item) => total + item[name], 0);
 
 /** The median of one edge; for several edges, the median of their medians, weighted by their counts. */
-function middle(edges: readonly CountedEdge[]): number | null {
+function middle(edges: readonly Pick<Call, 'count' | 'medianUs'>[]): number | null {
   return weightedMedian(edges.flatMap(({ count, medianUs }) => (medianUs === null ? [] : { count, value: medianUs })));
 }
 
@@ -160,5 +160,22 @@ const MANY_ERRORS = 0.05;
 export type ErrorTone = 'none' | 'few' | 'many';
 export const errorTone = ({ count, errors }: Pick<Call, 'count' | 'errors'>): ErrorTone =>
   errors === 0 ? 'none' : errors / count < MANY_ERRORS ? 'few' : 'many';
+
+/** One failed call does not make a link faulty, because applications often make a call that their chaincode refuses. */
+export const isFailing = (call: Call): boolean => call.errors > 1 && errorTone(call) === 'many';
+
+/** Adds up calls of one kind. */
+export function sumOfCalls(calls: readonly Call[], own: Pick<Call, 'key' | 'from' | 'to'>): Call {
+  return {
+    ...own,
+    kind: calls[0]!.kind,
+    points: [...new Set(calls.flatMap(({ points }) => points))].toSorted(),
+    count: sum(calls, 'count'),
+    errors: sum(calls, 'errors'),
+    mayHideErrors: calls.find(({ mayHideErrors }) => mayHideErrors)?.mayHideErrors,
+    invalid: sum(calls, 'invalid'),
+    medianUs: middle(calls),
+  };
+}
 
 export const formatRate = (count: number, seconds: number): string => `${Number((count / seconds).toPrecision(2))}/s`;

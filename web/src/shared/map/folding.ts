@@ -27,7 +27,7 @@ export interface Folding {
 
 const idOf = (fold: string): string => `organization ${fold}`;
 
-const foldName = (fold: string): string =>
+export const foldName = (fold: string): string =>
   fold === ORDERING ? networkTexts.text('orderingBox') : (organisation(fold) ?? fold);
 
 /** Folds each organisation that is not open. Participants without a known organisation stay. */

@@ -5,9 +5,10 @@ import type { Incident } from '../api/types.ts';
 import type { OpenFolds } from '../graph/openFolds.ts';
 import { callsOf, participantsOf } from './calls.ts';
 import { foldNetwork } from './folding.ts';
-import { layoutMap, pointAt, type Rect } from './layout.ts';
+import { layoutMap, type Rect } from './layout.ts';
 import { laterPeers, type MapModel, mapModel } from './mapModel.ts';
 import { pairsOf } from './pairs.ts';
+import { overlap, routeLines } from './routes.ts';
 
 const [PEER, ORDERER] = ['Org1MSP/peer0', 'OrdererMSP/orderer0'];
 const DELIVERY = edge('deliver', ORDERER, PEER, { count: 990 });
@@ -17,21 +18,22 @@ function modelOf(
   edges: readonly CountedEdge[],
   faults: readonly object[] = [],
   open: OpenFolds = 'all',
-  leading = new Map(),
+  { leading = new Map(), recent = edges, chosen = '' } = {},
 ) {
   const folding = foldNetwork(participantsOf([], edges), open);
   const usual = { kind: 'node_cut_off', severity: 'error', nodes: [PEER], place: PLACE, clues: [] };
   const incidents = faults.map((fault) => Object.assign({}, usual, fault) as unknown as Incident);
   const pairs = pairsOf(callsOf(edges, folding.participants));
-  return mapModel(folding, { incidents, states: [], leading, health: new Map(), pairs, seconds: 10 });
+  const facts = { incidents, states: [], leading, health: new Map(), pairs, seconds: 10 };
+  return mapModel(folding, { ...facts, recent: callsOf(recent, folding.participants) }, pairs, chosen);
 }
 const captions = ({ groups }: MapModel) =>
   groups.flatMap(({ boxes }) => boxes.map(({ tags }) => tags.map(({ text }) => text).join(' ')));
 
-test('shows a node without evidence as unknown, a client with its rate, and a healthy line without a label', () => {
+test('shows a node without evidence as unknown, a client with its rate, and no line for healthy calls within an organisation', () => {
   const model = modelOf([edge('endorse', 'Org1MSP/ann', PEER, { count: 25 })]);
   expect(captions(model)).toEqual(['ann 2.5/s', '? peer0']);
-  expect(model.lines).toMatchObject([{ state: 'used', label: '' }]);
+  expect(model.lines).toEqual([]);
 });
 
 test.for([
@@ -52,11 +54,41 @@ test.for([
   ['clock_skew', expect.stringContaining('★ leads trade')],
 ])('says that an orderer leads only while it may be running: %s', ([kind, caption]) => {
   const leading = new Map([[ORDERER, [{ channel: 'trade', kind: 'consensus', last: true }]]]);
-  expect(captions(modelOf([DELIVERY], [{ kind, nodes: [ORDERER] }], 'all', leading))[1]).toEqual(caption);
+  expect(captions(modelOf([DELIVERY], [{ kind, nodes: [ORDERER] }], 'all', { leading }))[1]).toEqual(caption);
 });
 
-test('labels a line with counts instead of a percentage if it has few calls', () => {
-  expect(modelOf([edge('broadcast', PEER, ORDERER, { count: 1, errors: 1 })]).lines[0]?.label).toBe('⚠ 1/1');
+const OTHERS = ['Org2MSP/a', 'Org2MSP/b'];
+const PROPOSALS = OTHERS.map((to) => edge('endorse', PEER, to, { count: 10 }));
+
+test('bundles the healthy calls between two organisations, and adds them up', () => {
+  expect(modelOf(PROPOSALS).lines).toMatchObject([
+    { from: 'frame Org1MSP', to: 'frame Org2MSP', hub: null, state: 'used', parts: [{ count: 20 }] },
+  ]);
+});
+
+test.for([
+  [PEER, OTHERS],
+  [OTHERS[0]!, [OTHERS[0]!]],
+  ['bundle frame Org1MSP ↔ frame Org2MSP', OTHERS],
+] as const)('draws the single lines of the selected %s', ([chosen, ends]) => {
+  const { lines } = modelOf(PROPOSALS, [], 'all', { chosen });
+  expect(lines.flatMap(({ hub, to }) => (hub === null ? [] : to))).toEqual(ends);
+});
+
+test('counts recent failed calls in the box that was called, and draws their line', () => {
+  const model = modelOf([DELIVERY, edge('broadcast', PEER, ORDERER, { count: 7, errors: 2 })]);
+  expect(captions(model)).toEqual(['? peer0', '? orderer0 ⚠ 2 of 7 calls from peer0 failed']);
+  expect(model.lines).toMatchObject([{ state: 'failing', called: [ORDERER] }]);
+});
+
+test.for([
+  ['failed earlier in the time range', 0],
+  ['had one recent failure', 1],
+] as const)('does not warn of a link that %s', ([, errors]) => {
+  const recent = [edge('broadcast', PEER, ORDERER, { count: 3, errors })];
+  const model = modelOf([DELIVERY, edge('broadcast', PEER, ORDERER, { count: 70, errors: 20 })], [], 'all', { recent });
+  expect(captions(model)).toEqual(['? peer0', '? orderer0']);
+  expect(model.lines).toMatchObject([{ state: 'used', hub: null }]);
 });
 
 test('leaves out a peer that was first seen later, unless it endorsed in the time range', () => {
@@ -83,19 +115,18 @@ test('hides neither faults nor failed calls when organisations are folded', () =
   const edges = [DELIVERY, edge('broadcast', PEER, ORDERER, failing), edge('endorse', 'Org1MSP/ann', PEER, failing)];
   const model = modelOf(edges, [{}], new Set());
   expect(captions(model)[0]).toBe('✘ ▸ Org1 1 peer, 1 client cut off ⚠ 5 errors inside');
-  expect(model.lines).toMatchObject([{ state: 'failing', label: expect.stringMatching(/^⚠ 50/) }]);
+  expect(captions(model)[1]).toContain('⚠ 5 of 10 calls from ▸ Org1 failed');
+  expect(model.lines).toMatchObject([{ state: 'failing' }]);
 });
 
 test('omits the least busy lines of a large network, but not a failing line', () => {
-  const edges = Array.from({ length: 70 }, (_, n) =>
-    edge('endorse', PEER, `Org2MSP/p${n}`, { count: n + 1, errors: n === 0 ? 1 : 0 }),
+  const edges = Array.from({ length: 250 }, (_, n) =>
+    edge('endorse', PEER, `Org${n + 2}MSP/p`, { count: n + 2, errors: n === 0 ? 2 : 0 }),
   );
   const { lines, omitted } = modelOf(edges);
-  expect([lines[0]?.state, lines.at(-1)?.call?.count, omitted]).toEqual(['failing', 11, 9]);
+  expect([lines[0]?.state, lines.at(-1)?.parts[0]?.count, omitted]).toEqual(['failing', 13, 10]);
 });
 
-const overlap = (a: Rect, b: Rect) =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 const overlapping = (all: readonly Rect[]) => all.filter((a, n) => all.slice(0, n).some((b) => overlap(a, b)));
 
 test('keeps lines out of boxes, and texts apart and inside their boxes, for up to 12 organisations at any width', () => {
@@ -104,23 +135,33 @@ test('keeps lines out of boxes, and texts apart and inside their boxes, for up t
     .map(([org, name]) => `Org${org}MSP/${name}${org}`);
   const call = fc
     .tuple(fc.constantFrom('endorse', 'gossip', 'broadcast'), id, id, fc.nat(1))
-    .map(([point, from, to, errors]) => edge(point, from, to, { count: 3, errors }));
+    .map(([point, from, to, errors]) => edge(point, from, to, { count: 3, errors: 2 * errors }));
   const calls = fc.array(call, { minLength: 1, maxLength: 40, size: 'max' });
   const folds = fc.constantFrom<OpenFolds>('all', new Set(['Org1MSP']));
   fc.assert(
     fc.property(calls, folds, fc.integer({ min: 250, max: 1240 }), (edges, open, width) => {
-      const model = modelOf(edges, [{ nodes: [edges[0]!.to] }], open);
-      const { boxes, lines } = layoutMap(model.groups, model.lines, width, ({ text }) => 8 * text.length);
+      const model = modelOf(edges, [{ nodes: [edges[0]!.to], clues: [{ links: edges.slice(0, 3) }] }], open);
+      const layout = layoutMap(model.groups, width, ({ text }) => 8 * text.length);
+      const [{ boxes }, lines] = [layout, routeLines(model.lines, layout)];
       const solid = boxes.flatMap((box): Rect[] =>
         box.kind === 'frame'
           ? box.tags.map((tag) => Object.assign({}, tag, { x: box.x + tag.x, y: box.y + tag.y }))
           : [box],
       );
-      const points = lines.flatMap(({ curve }) => Array.from({ length: 19 }, (_, n) => pointAt(curve, (n + 1) / 20)));
-      expect(
-        points.filter(([x, y]) => x > width || solid.some((box) => overlap(box, { x, y, width: 0, height: 0 }))),
-      ).toEqual([]);
-      expect(overlapping([...solid, ...lines.flatMap(({ labelAt }) => labelAt ?? [])])).toEqual([]);
+      const segments = lines.flatMap(({ points }) =>
+        points.slice(1).map(([x, y], n): Rect => {
+          const [fromX, fromY] = points[n]!;
+          return {
+            x: Math.min(x, fromX),
+            y: Math.min(y, fromY),
+            width: Math.abs(x - fromX),
+            height: Math.abs(y - fromY),
+          };
+        }),
+      );
+      expect(segments.filter((one) => one.width > 0 && one.height > 0)).toEqual([]);
+      expect(segments.filter((one) => one.x + one.width > width || solid.some((box) => overlap(box, one)))).toEqual([]);
+      expect(overlapping([...solid, ...lines.flatMap(({ crossAt }) => crossAt ?? [])])).toEqual([]);
       expect(boxes.flatMap(({ tags }) => overlapping(tags))).toEqual([]);
       expect(
         boxes.flatMap((box) =>

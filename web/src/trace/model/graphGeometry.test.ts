@@ -12,7 +12,7 @@ import type { Area, Shape } from '../picture/shapes.ts';
 import { foldTrace } from './foldTrace.ts';
 import { type Drawing, layOut, PAPER_WIDTH } from './graphLayout.ts';
 import { graphModelOf } from './graphModel.ts';
-import type { Point } from './graphRoutes.ts';
+import type { Point } from '../../shared/graph/roundedPath.ts';
 
 /** The drawing's width in a window of 1280 px. */
 const LAPTOP_WIDTH = 1200;

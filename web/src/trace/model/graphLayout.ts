@@ -2,7 +2,8 @@ import { type Area, type Ink, LINE_HEIGHT, type Measure, type Shape, TextFlow } 
 import { COLUMNS } from './foldTrace.ts';
 import { type Card, cardOf, headShapes, type Label, PADDING } from './graphCards.ts';
 import type { GraphModel, ModelEdge, ModelNode } from './graphModel.ts';
-import { LANE_PITCH, needsLane, type Point, routeLinks } from './graphRoutes.ts';
+import type { Point } from '../../shared/graph/roundedPath.ts';
+import { LANE_PITCH, needsLane, routeLinks } from './graphRoutes.ts';
 
 /** The narrowest drawing, in pixels. It fits A4 with texts of 8 pt. */
 export const PAPER_WIDTH = 756;

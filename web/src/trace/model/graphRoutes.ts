@@ -1,6 +1,5 @@
+import { CORNER, type Point } from '../../shared/graph/roundedPath.ts';
 import type { Area } from '../picture/shapes.ts';
-
-export type Point = readonly [x: number, y: number];
 
 /** A line from a card to a label in another card. */
 export interface Link {
@@ -24,7 +23,6 @@ interface Trunk {
 /** In pixels. */
 export const LANE_PITCH = 8;
 const CLEARANCE = 4;
-const CORNER = 6;
 const ARROW_ROOM = 8;
 
 /** Whether a line has to pass another column. It does so in a lane above the rows. */
@@ -106,17 +104,3 @@ function spread(trunks: readonly Trunk[], left: number, width: number): void {
     trunk.x = Math.round(left + track * pitch);
   }
 }
-
-/** A line as an SVG path. Its corners are round, which tells a branch from a crossing. */
-export function pathOf(points: readonly Point[]): string {
-  const parts = points.map((point, index) => {
-    const [before, after] = [points[index - 1], points[index + 1]];
-    return before === undefined || after === undefined
-      ? point.join(' ')
-      : `${towards(point, before)} Q${point.join(' ')} ${towards(point, after)}`;
-  });
-  return `M${parts.join(' L')}`;
-}
-
-const towards = (corner: Point, other: Point) =>
-  corner.map((at, axis) => at + Math.max(-CORNER, Math.min(CORNER, (other[axis]! - at) / 2))).join(' ');

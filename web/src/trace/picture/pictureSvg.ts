@@ -1,7 +1,7 @@
 import { FONT } from '../../shared/graph/graphElements.ts';
 import type { Palette } from '../../shared/theme.ts';
 import type { Drawing, DrawnEdge } from '../model/graphLayout.ts';
-import { pathOf } from '../model/graphRoutes.ts';
+import { pathOf } from '../../shared/graph/roundedPath.ts';
 import { type Measure, type Shape, TextFlow } from './shapes.ts';
 
 export interface Picture {
