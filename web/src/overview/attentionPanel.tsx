@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
+import { alikeErrors } from '#diagnosis/verdict/alikeErrors.ts';
 import type { ApiError } from '../shared/api/client.ts';
 import { expiryOf, WARNED_DAYS } from '../shared/certificates/expiry.ts';
 import { ExpiryTag } from '../shared/certificates/expiryTag.tsx';
@@ -161,9 +162,12 @@ function Findings({ statistics: { findings }, range }: RangeStatistics) {
   const text = overviewTexts.useText();
   const reviewed = useOpenFindings(range).data?.items.filter(({ open }) => open === 0) ?? [];
   const acknowledged = new Set<string>(reviewed.map(({ code }) => code));
+  const ordered = attentionOrder(findings, acknowledged);
+  const rest = ordered.length - MAX_LISTED;
+  const more = <Link to={findingsPath()}>{rest > 0 ? text('andMore', { count: rest }) : text('allFindings')}</Link>;
   return (
-    <List title={text('findings')} most={Infinity} more={<Link to={findingsPath()}>{text('allFindings')}</Link>}>
-      {attentionOrder(findings, acknowledged).map(({ code, severity, count }) => (
+    <List title={text('findings')} more={more}>
+      {ordered.map(({ code, severity, count }) => (
         <li key={`${code} ${severity}`} {...marked(severity)}>
           <Figure count={count} search={searchIn(range, { finding: code })}>
             {findingTitle(code)}
@@ -204,10 +208,12 @@ function Unrecognized({ status, current: { range }, now }: Omit<Props, 'ledgers'
   );
   return (
     <List title={text('unrecognized')}>
-      {shown.map(({ node, from, to, message }) => (
-        <li key={`${node} ${from} ${message}`} {...marked('warning')}>
-          <NodeLink id={node}>
-            <NodeName id={node} />: <span lang="en">{userText(message.slice(0, MAX_QUOTED))}</span>
+      {alikeErrors(shown).map(({ nodes, to, message }) => (
+        <li key={message} {...marked('warning')}>
+          <NodeLink id={nodes[0]!}>
+            <NodeName id={nodes[0]!} />
+            {nodes.length > 1 && ` ${text('andMore', { count: nodes.length - 1 })}`}:{' '}
+            <span lang="en">{userText(message.slice(0, MAX_QUOTED))}</span>
             {message.length > MAX_QUOTED && '…'}
           </NodeLink>
           <time className="muted">{formatSecond(to, now)}</time>

@@ -19,7 +19,7 @@ import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { longerThan } from './figureTiles.tsx';
 import { searchFor } from '../shared/range/searchFor.ts';
 import type { PageRange } from '../shared/range/pageRange.ts';
-import { groupOrder, isUnnamed } from './model/groupOrder.ts';
+import { groupOrder, isUnnamed, unnamedFailures } from './model/groupOrder.ts';
 import { failsMore, isSlower } from './model/standsOut.ts';
 import type { RangeStatistics } from './overviewQueries.ts';
 import { overviewTexts } from './texts.ts';
@@ -28,7 +28,7 @@ const KINDS = ['function', 'organization', 'node'] as const;
 type Kind = (typeof KINDS)[number];
 type Breakdown = NonNullable<Statistics['breakdown']>;
 type Group = NonNullable<Breakdown['organization']>[number] | NonNullable<Breakdown['function']>[number];
-const SHOWN = 8;
+const SHOWN = 6;
 const MAX_EXCLUDED = 50;
 const STANDS_OUT = '▲ ';
 
@@ -42,6 +42,7 @@ export function BreakdownPanel({ current: { statistics, range } }: { readonly cu
   const { breakdown = {} } = statistics;
   const rows = kind === 'node' ? (breakdown.node ?? []) : (breakdown[kind] ?? []);
   const most = isWhole ? Infinity : SHOWN;
+  const unnamed = kind === 'node' ? 0 : unnamedFailures(breakdown[kind] ?? []);
   return (
     <section className="panel overview-panel breakdown" aria-label={text('breakdown')}>
       <header>
@@ -68,10 +69,12 @@ export function BreakdownPanel({ current: { statistics, range } }: { readonly cu
           {text('knownCalls')} <Link to="/nodes">{text('allPeers')}</Link>
         </p>
       )}
-      {rows.some((row) => 'failed' in row && row.failed > 0 && isUnnamed(row)) && (
-        <p className="muted breakdown-note">{text('unnamedFailures')}</p>
+      {unnamed > 0 && <p className="muted breakdown-note">{text('unnamedFailures', { count: unnamed })}</p>}
+      {rows.length > 0 && (
+        <p className="muted breakdown-note marks-rule" title={text('rule')}>
+          {text('stands')}
+        </p>
       )}
-      {rows.length > 0 && <p className="muted breakdown-note marks-rule">{text('rule')}</p>}
     </section>
   );
 }

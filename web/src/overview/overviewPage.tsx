@@ -57,7 +57,7 @@ function DemonstrationNote() {
   return data?.demonstration === true ? <p className="range-note">{text('demonstration')}</p> : null;
 }
 
-const LISTED = 8;
+const LISTED = 3;
 
 function Ended({ status: { ended, endedCount } }: { readonly status: Status }) {
   const text = overviewTexts.useText();

@@ -91,9 +91,6 @@ interface ChangeProps {
 
 function ChangeSentence({ now, before, against }: ChangeProps) {
   const text = overviewTexts.useText();
-  if (before?.total.count === 0) {
-    return <p className="muted">{text('notCompared', { when: text(`${against}Lower`) })}</p>;
-  }
   const change = before === undefined ? null : changeOf(now, before);
   if (change === null) {
     return null;

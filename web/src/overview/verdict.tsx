@@ -84,7 +84,7 @@ export function Verdict({ status, now, isWall }: Props) {
       </div>
       <ul className="areas" aria-label={text('areas')}>
         {areas.map((area) => (
-          <Area key={area.area} area={area.hint === detail ? { ...area, hint: null } : area} />
+          <Area key={area.area} area={detail?.includes(area.hint ?? '') ? { ...area, hint: null } : area} />
         ))}
       </ul>
     </section>
@@ -119,6 +119,7 @@ const AREA_PAGES: Readonly<Record<AreaStatus['area'], string>> = {
 
 function Area({ area: { area, state, summary, hint, translations, texts, incidents } }: { readonly area: AreaStatus }) {
   const text = verdictTexts.useText();
+  const names = useNodeNames();
   const [incident] = incidents;
   return (
     <li className={`panel ${state}`} data-area={area} data-state={state}>
@@ -129,7 +130,7 @@ function Area({ area: { area, state, summary, hint, translations, texts, inciden
         {text(area)}
         <span className="visually-hidden">: {text(`state_${state}`)}</span>
       </Link>
-      <p>{localSentence(summary, translations['zh-CN'].summary, texts.summary)}</p>
+      <p>{withShortNames(localSentence(summary, translations['zh-CN'].summary, texts.summary), names)}</p>
       {hint !== null && (
         <p className="area-hint">{withCode(localSentence(hint, translations['zh-CN'].hint, texts.hint))}</p>
       )}

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { groupOrder } from './groupOrder.ts';
+import { groupOrder, unnamedFailures } from './groupOrder.ts';
 
 const group = (chaincode: string | null, count: number, failed = 0) => ({ chaincode, count, submitted: count, failed });
 
@@ -8,11 +8,12 @@ test('lists the chaincodes of applications before system chaincodes, unless the 
   expect(groupOrder(groups).map(({ chaincode }) => chaincode)).toEqual(['qscc', 'basic', '_lifecycle', null]);
 });
 
-test('lists the failures of unknown functions after those of known functions, and before functions without failures', () => {
+test('lists unknown functions after all known functions, and counts their failures', () => {
   const groups = [
     { ...group('basic', 90, 90), function: null },
     { ...group('basic', 50), function: 'Read' },
     { ...group('basic', 50, 2), function: 'Update' },
   ];
-  expect(groupOrder(groups).map((one) => one.function)).toEqual(['Update', null, 'Read']);
+  expect(groupOrder(groups).map((one) => one.function)).toEqual(['Update', 'Read', null]);
+  expect(unnamedFailures(groups)).toBe(90);
 });

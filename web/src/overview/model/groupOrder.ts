@@ -16,7 +16,9 @@ interface Group {
  */
 export const isUnnamed = (group: Group): boolean => group.function === null || group.msp === null;
 
-const namedFailures = (group: Group): number => (isUnnamed(group) ? 0 : group.failed);
+/** The failures that no named group counts. */
+export const unnamedFailures = (groups: readonly Group[]): number =>
+  groups.filter(isUnnamed).reduce((sum, { failed }) => sum + failed, 0);
 
 /**
  * Whether a group has a system chaincode or no chaincode. Without failures, such groups come last, because a deployment makes more of these
@@ -24,13 +26,14 @@ const namedFailures = (group: Group): number => (isUnnamed(group) ? 0 : group.fa
  */
 const isOfPlatform = ({ chaincode }: Group): boolean => chaincode === null || SYSTEM_CHAINCODES.has(chaincode);
 
-/** Sorts by failures, those of named groups first. In a tie, the smaller group comes first, because its failure rate is higher. */
+const rankOf = (group: Group): number => (isOfPlatform(group) && group.failed === 0 ? 2 : Number(isUnnamed(group)));
+
+/**
+ * Sorts the named groups before the unnamed groups, and each of them by failures. In a tie, the smaller group comes first, because its
+ * failure rate is higher.
+ */
 export const groupOrder = <One extends Group>(groups: readonly One[]): One[] =>
   groups.toSorted(
     (a, b) =>
-      namedFailures(b) - namedFailures(a) ||
-      b.failed - a.failed ||
-      (a.failed > 0
-        ? a.submitted - b.submitted
-        : Number(isOfPlatform(a)) - Number(isOfPlatform(b)) || b.count - a.count),
+      rankOf(a) - rankOf(b) || b.failed - a.failed || (a.failed > 0 ? a.submitted - b.submitted : b.count - a.count),
   );

@@ -23,10 +23,12 @@ export function IncidentFacts({ incident, openAt }: Props) {
   const text = incidentTexts.useText();
   const now = useNow(60_000);
   const { channel, certainty, relapses, acknowledgement } = incident;
+  // Such a title already says “Most likely”.
+  const isInTitle = incident.texts.title?.id === 'incident.suspicion.afterObservation';
   const facts = [
     channel !== null && userText(channel),
     periodWords(incident, openAt, now),
-    certainty !== 'established' && text(certainty),
+    certainty !== 'established' && !isInTitle && text(certainty),
     relapses > 0 && text('relapses', { count: relapses }),
     acknowledgement !== null && text('acknowledged'),
   ];
