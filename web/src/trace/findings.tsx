@@ -13,6 +13,7 @@ import { shortTxId } from '../shared/model/names.ts';
 import { isHidden } from '../shared/model/hidden.ts';
 import { gravestFirst, severityWord } from '../shared/model/outcome.ts';
 import { KeyLink } from '../shared/parts/keyLink.tsx';
+import { Panel } from '../shared/parts/panel.tsx';
 import { withCode } from '../shared/parts/withCode.tsx';
 import { keysNamed } from './model/keysNamed.ts';
 import { transactionsIn } from './model/transactionsIn.ts';
@@ -21,41 +22,52 @@ import { NamedText } from '../shared/names/namedText.tsx';
 
 const ALERT_TYPES = { info: 'info', warning: 'warning', error: 'error', critical: 'error' } as const;
 
-/** What FTL found wrong with the transaction, always visible. */
+/** The custom rules that a transaction matches. `rules` is undefined while they are loading. */
+function useMatchedRules({ channel, txId }: Trace) {
+  const { data, error } = useRulesOfPeriod({ txId, channel: channel || undefined });
+  return { rules: data?.items.filter(({ outcome }) => (outcome?.total ?? 0) > 0), error };
+}
+
+/** What FTL found wrong with the transaction. Renders nothing if there is no finding. */
 export function Findings({ trace }: { readonly trace: Trace }) {
-  traceTexts.useText();
+  const text = traceTexts.useText();
+  const { rules = [], error } = useMatchedRules(trace);
+  if (trace.findings.length + rules.length === 0 && error === null) {
+    return null;
+  }
   return (
-    <ul className="findings">
-      {gravestFirst(trace.findings).map((finding) => {
-        const { code, severity } = finding;
-        const message = serverText(finding.message, finding.translations);
-        const title = message.lang === undefined ? message.text : findingTitle(code, message.text);
-        // The server adds the title to a shortened message only in English.
-        const name = isHidden(trace, 'creator') && title !== finding.message ? `${findingTitle(code, code)}。` : '';
-        return (
-          <li key={`${code} ${finding.message}`}>
-            <Alert
-              showIcon
-              type={ALERT_TYPES[severity]}
-              title={<WithLinks text={name + title} channel={trace.channel} />}
-              description={<FindingDetails finding={finding} message={message} trace={trace} />}
-            />
-            <FindingDecisions code={code} trace={trace} />
-          </li>
-        );
-      })}
-      <RuleFindings trace={trace} />
-    </ul>
+    <Panel title={text('findings')} className="pad">
+      <ul className="findings">
+        {gravestFirst(trace.findings).map((finding) => {
+          const { code, severity } = finding;
+          const message = serverText(finding.message, finding.translations);
+          const title = message.lang === undefined ? message.text : findingTitle(code, message.text);
+          // The server adds the title to a shortened message only in English.
+          const name = isHidden(trace, 'creator') && title !== finding.message ? `${findingTitle(code, code)}。` : '';
+          return (
+            <li key={`${code} ${finding.message}`}>
+              <Alert
+                showIcon
+                type={ALERT_TYPES[severity]}
+                title={<WithLinks text={name + title} channel={trace.channel} />}
+                description={<FindingDetails finding={finding} message={message} trace={trace} />}
+              />
+              <FindingDecisions code={code} trace={trace} />
+            </li>
+          );
+        })}
+        <RuleFindings trace={trace} />
+      </ul>
+    </Panel>
   );
 }
 
 /** Appends the findings of custom rules to a list. Only after they are loaded can the list say that it is empty. */
-export function RuleFindings({ trace: { channel, txId, findings } }: { readonly trace: Trace }) {
+export function RuleFindings({ trace }: { readonly trace: Trace }) {
   const text = traceTexts.useText();
-  const { data, error } = useRulesOfPeriod({ txId, channel: channel || undefined });
-  const rules = data?.items.filter(({ outcome }) => (outcome?.total ?? 0) > 0) ?? [];
-  if (rules.length === 0) {
-    const note = error ? <InlineError error={error} /> : data && findings.length === 0 && text('noFindings');
+  const { rules, error } = useMatchedRules(trace);
+  if (rules === undefined || rules.length === 0) {
+    const note = error ? <InlineError error={error} /> : rules && trace.findings.length === 0 && text('noFindings');
     return note && <li className="muted">{note}</li>;
   }
   return gravestFirst(rules).map(({ id, name, severity }) => (

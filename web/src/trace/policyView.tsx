@@ -12,6 +12,12 @@ import { policyTexts } from './model/policyTexts.ts';
 import type { ViewProps } from './viewProps.ts';
 import { NamedText } from '../shared/names/namedText.tsx';
 
+/** Whether `PolicyView` has more to say than that the policy is unknown. */
+export function knowsEndorsements(trace: Trace): boolean {
+  const { expression, satisfied } = trace.policy;
+  return expression !== null || satisfied !== null || trace.endorsers.length + answersOf(trace).length > 0;
+}
+
 /** The endorsements against each policy, and what each endorser answered. */
 export function PolicyView({ trace, selected, onSelect }: ViewProps) {
   const text = policyTexts.useText();

@@ -66,59 +66,62 @@ export function SentenceList({ trace, selected, until, playing, onSelect }: Prop
     }
   }, [selected, stepping]);
   if (sentences.length === 0) {
-    return <p className="muted pad">{text('noSteps')}</p>;
+    return null;
   }
   return (
-    <ol className="sentences" ref={list} aria-label={text('whatHappened')}>
-      {(isWhole ? sentences : sentences.slice(0, FIRST)).map(({ seq, tone, text: sentence, afterUs }) => {
-        if (seq === null) {
+    <section className="panel what-happened" aria-labelledby="h-sentences">
+      <h2 id="h-sentences">{text('whatHappened')}</h2>
+      <ol className="sentences" ref={list} aria-label={text('whatHappened')}>
+        {(isWhole ? sentences : sentences.slice(0, FIRST)).map(({ seq, tone, text: sentence, afterUs }) => {
+          if (seq === null) {
+            return (
+              <li key={sentence} className={`sentence ending ${tone}`}>
+                <span className="seq" aria-hidden="true">
+                  {ENDING_SYMBOLS[tone]}
+                </span>
+                <span>
+                  <NamedText text={sentence} plain={linked} />
+                </span>
+                {afterUs !== null && <span className="after">+{formatDuration(afterUs)}</span>}
+              </li>
+            );
+          }
+          const open = seq === selected;
+          const edge = open ? trace.edges.find((one) => one.seq === seq) : undefined;
           return (
-            <li key={sentence} className={`sentence ending ${tone}`}>
-              <span className="seq" aria-hidden="true">
-                {ENDING_SYMBOLS[tone]}
-              </span>
-              <span>
-                <NamedText text={sentence} plain={linked} />
-              </span>
-              {afterUs !== null && <span className="after">+{formatDuration(afterUs)}</span>}
+            <li
+              key={seq}
+              className={`sentence ${tone}${open ? ' selected' : ''}${stepping && seq > until ? ' later' : ''}`}
+              ref={open ? current : null}
+              data-seq={seq}
+            >
+              <div className="sentence-line">
+                {/* The button covers the whole line, below its links. */}
+                <button
+                  type="button"
+                  className="seq"
+                  aria-pressed={open}
+                  aria-expanded={open && !playing}
+                  aria-label={text('showStep', { seq })}
+                  onClick={() => onSelect(open ? null : seq)}
+                >
+                  {seq}
+                </button>
+                <span>
+                  {tone === 'bad' && (
+                    <b className="bad-text" aria-hidden="true">
+                      ✘{' '}
+                    </b>
+                  )}
+                  <NamedText text={sentence} plain={linked} />
+                </span>
+                <span className="after">{afterUs === null ? '' : `+${formatDuration(afterUs)}`}</span>
+              </div>
+              {edge && !playing && <EdgeDetails trace={trace} edge={edge} />}
             </li>
           );
-        }
-        const open = seq === selected;
-        const edge = open ? trace.edges.find((one) => one.seq === seq) : undefined;
-        return (
-          <li
-            key={seq}
-            className={`sentence ${tone}${open ? ' selected' : ''}${stepping && seq > until ? ' later' : ''}`}
-            ref={open ? current : null}
-            data-seq={seq}
-          >
-            <div className="sentence-line">
-              {/* The button covers the whole line, below its links. */}
-              <button
-                type="button"
-                className="seq"
-                aria-pressed={open}
-                aria-expanded={open && !playing}
-                aria-label={text('showStep', { seq })}
-                onClick={() => onSelect(open ? null : seq)}
-              >
-                {seq}
-              </button>
-              <span>
-                {tone === 'bad' && (
-                  <b className="bad-text" aria-hidden="true">
-                    ✘{' '}
-                  </b>
-                )}
-                <NamedText text={sentence} plain={linked} />
-              </span>
-              <span className="after">{afterUs === null ? '' : `+${formatDuration(afterUs)}`}</span>
-            </div>
-            {edge && !playing && <EdgeDetails trace={trace} edge={edge} />}
-          </li>
-        );
-      })}
-    </ol>
+        })}
+      </ol>
+    </section>
   );
 }

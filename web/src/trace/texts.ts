@@ -2,7 +2,6 @@ import { definePageTexts } from '../shared/i18n/pageTexts.ts';
 
 export const traceTexts = definePageTexts('trace', {
   // What happened
-  noSteps: ['No steps were recorded.', '没有步骤记录。'],
   showStep: ['{seq}: show it in the graph, with its evidence', '{seq}：在图中显示及其证据'],
 
   // The page

@@ -19,7 +19,7 @@ import { DASHES, errorsOf } from './model/graphModel.ts';
 import { selectedEdge } from './model/selection.ts';
 import { namesOf } from './model/sentences.ts';
 import { timeSummary } from './model/timeSpent.ts';
-import { PolicyView } from './policyView.tsx';
+import { knowsEndorsements, PolicyView } from './policyView.tsx';
 import { ReplayOffer } from './replayOffer.tsx';
 import { SentenceList } from './sentenceList.tsx';
 import { StepControls } from './steps/stepControls.tsx';
@@ -37,6 +37,8 @@ import { spanTexts } from './spans/texts.ts';
 import './trace.css';
 import { NamedText } from '../shared/names/namedText.tsx';
 
+/** With more participants, the browser draws the parts below the window only when the reader scrolls to them. */
+const MANY_PARTICIPANTS = 30;
 const NO_HEALTH: ReadonlyMap<string, HealthNow> = new Map();
 
 /** Everything about one trace, from this FTL's store or from a file. */
@@ -82,7 +84,7 @@ export function TraceView({ trace }: { readonly trace: Trace }) {
   });
 
   return (
-    <div className="trace-page">
+    <div className={`trace-page${trace.participants.length > MANY_PARTICIPANTS ? ' large' : ''}`}>
       <TraceHeader trace={trace} />
       {trace.state !== 'reported' && (
         <section className="panel trajectory" aria-labelledby="h-trajectory">
@@ -131,35 +133,30 @@ export function TraceView({ trace }: { readonly trace: Trace }) {
         </div>
         <div className="trace-right">
           <TraceIncidents trace={trace} />
-          <section className="panel pad" aria-labelledby="h-findings">
-            <h2 id="h-findings">{text('findings')}</h2>
-            {file === null ? <Findings trace={trace} /> : <FileFindings trace={trace} />}
-          </section>
-          <MissingContents trace={trace} />
+          {file === null ? <Findings trace={trace} /> : <FileFindings trace={trace} />}
           <BftView trace={trace} />
-          <section className="panel what-happened" aria-labelledby="h-sentences">
-            <h2 id="h-sentences">{text('whatHappened')}</h2>
-            <SentenceList trace={trace} selected={selected} until={until} playing={walk.playing} onSelect={select} />
-          </section>
-          {trace.configUpdate !== undefined && (
-            <section className="panel pad" aria-labelledby="h-update">
-              <h2 id="h-update">{text('configChanges')}</h2>
-              <ConfigUpdateView update={trace.configUpdate} />
-            </section>
-          )}
-          <section className="panel pad" aria-labelledby="h-policy">
-            <h2 id="h-policy">{text('endorsementPolicy')}</h2>
-            <PolicyView trace={trace} selected={selected} onSelect={select} />
-          </section>
-          {trace.events.length > 0 && (
-            <section className="panel pad" aria-labelledby="h-events">
-              <h2 id="h-events">{text('nodeEvents')}</h2>
-              <NodeEvents events={trace.events} names={namesOf(trace)} />
-            </section>
-          )}
-          <ReplayOffer trace={trace} />
+          <SentenceList trace={trace} selected={selected} until={until} playing={walk.playing} onSelect={select} />
         </div>
       </div>
+      <div className="trace-foot">
+        {trace.configUpdate !== undefined && (
+          <Panel title={text('configChanges')} className="pad">
+            <ConfigUpdateView update={trace.configUpdate} />
+          </Panel>
+        )}
+        {knowsEndorsements(trace) && (
+          <Panel title={text('endorsementPolicy')} className="pad">
+            <PolicyView trace={trace} selected={selected} onSelect={select} />
+          </Panel>
+        )}
+        {trace.events.length > 0 && (
+          <Panel title={text('nodeEvents')} className="pad">
+            <NodeEvents events={trace.events} names={namesOf(trace)} />
+          </Panel>
+        )}
+        <ReplayOffer trace={trace} />
+      </div>
+      <MissingContents trace={trace} />
     </div>
   );
 }

@@ -39,18 +39,13 @@ export function ContentsPanel({ trace }: { readonly trace: Trace }) {
 
 /** Why the page does not show what the transaction did. */
 export function MissingContents({ trace }: { readonly trace: Trace }) {
-  const text = effectTexts.useText();
   const { query, missing } = useContents(trace);
   const reason = missing === 'not_in_block' ? undefined : missing;
-  if (reason === undefined && !query.isLoadingError) {
-    return null;
-  }
   return (
-    <section className="panel pad" aria-labelledby="h-contents">
-      <h2 id="h-contents">{text('contents')}</h2>
+    <>
       {reason !== undefined && <ContentsHint reason={reason} chaincode={trace.chaincode} />}
       {query.isLoadingError && <InlineError error={query.error} onRetry={() => void query.refetch()} />}
-    </section>
+    </>
   );
 }
 

@@ -12,7 +12,6 @@ export const effectTexts = definePageTexts('effects', {
     'No validation code was collected, so it is unknown whether the ledger changed.',
     '未收集到验证码，因此无法确定账本是否改变。',
   ],
-  contents: ['Contents', '交易内容'],
 
   appliedCreate: ['Created', '创建了'],
   appliedChange: ['Changed', '更改了'],

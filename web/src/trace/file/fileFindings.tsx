@@ -4,6 +4,7 @@ import { serverText } from '../../shared/model/serverText.ts';
 import { findingTitle } from '../../shared/model/findingTitles.ts';
 import { gravestFirst, severityWord } from '../../shared/model/outcome.ts';
 import { userText } from '../../shared/model/userText.ts';
+import { Panel } from '../../shared/parts/panel.tsx';
 import { traceTexts } from '../texts.ts';
 import { NamedText } from '../../shared/names/namedText.tsx';
 
@@ -13,30 +14,32 @@ const TYPES = { info: 'info', warning: 'warning', error: 'error', critical: 'err
 export function FileFindings({ trace }: { readonly trace: Trace }) {
   const text = traceTexts.useText();
   if (trace.findings.length === 0) {
-    return <p className="muted">{text('noFindings')}</p>;
+    return null;
   }
   return (
-    <ul className="findings">
-      {gravestFirst(trace.findings).map((finding) => {
-        const { code, severity } = finding;
-        const message = serverText(finding.message, finding.translations);
-        const title = message.lang === undefined ? message.text : findingTitle(code, message.text);
-        return (
-          <li key={`${code} ${finding.message}`}>
-            <Alert
-              showIcon
-              type={TYPES[severity]}
-              title={<NamedText text={title} />}
-              description={
-                <>
-                  {title !== message.text && <p lang={message.lang}>{message.text}</p>}
-                  <span className="muted">{`${severityWord(severity)} · ${userText(code)}`}</span>
-                </>
-              }
-            />
-          </li>
-        );
-      })}
-    </ul>
+    <Panel title={text('findings')} className="pad">
+      <ul className="findings">
+        {gravestFirst(trace.findings).map((finding) => {
+          const { code, severity } = finding;
+          const message = serverText(finding.message, finding.translations);
+          const title = message.lang === undefined ? message.text : findingTitle(code, message.text);
+          return (
+            <li key={`${code} ${finding.message}`}>
+              <Alert
+                showIcon
+                type={TYPES[severity]}
+                title={<NamedText text={title} />}
+                description={
+                  <>
+                    {title !== message.text && <p lang={message.lang}>{message.text}</p>}
+                    <span className="muted">{`${severityWord(severity)} · ${userText(code)}`}</span>
+                  </>
+                }
+              />
+            </li>
+          );
+        })}
+      </ul>
+    </Panel>
   );
 }
