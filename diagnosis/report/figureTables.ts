@@ -20,7 +20,12 @@ function cellsOf(report: PeriodReport, period: Figures, { msp, states, isSampled
     const link = { href: `/transactions?q=${encodeURIComponent(search)}`, 'data-figure': value };
     const text = formatCount(value);
     const isMinimum = isPartial || countOf(name, mayBeOwn) > 0;
-    return isUnknown ? UNKNOWN : [isMinimum && '≥ ', hasList ? tag('a', text, link) : text];
+    if (isUnknown) {
+      return UNKNOWN;
+    }
+    return isMinimum && value === 0
+      ? wordingOf(report).say('noneKnown')
+      : [isMinimum && '≥ ', hasList ? tag('a', text, link) : text];
   };
   return {
     count,

@@ -85,6 +85,7 @@ export const TEXTS = defineTexts('periodReport', {
     'Time is unavailable while an incident, planned or not, stops ordering on a channel of this report, or fails or holds up at least 3 of its calls while nothing valid is committed for 10 s or more. Otherwise it is available while logs show transactions at most {pause} apart. All other time is not observed. The target is met only if unavailable and unobserved time together stay within it.',
     '不可用：故障导致本报告中任一通道停止排序（含计划内停机），或至少 3 次调用失败或受阻且 10 秒以上没有有效提交的时间。可用：此外日志中交易间隔不超过 {pause} 的时间。其余均为未观测。仅当不可用与未观测时间之和在目标允许范围内时，才算达标。',
   ],
+  noneKnown: ['none known', '未发现'],
   signs: [
     '– unknown, ≈ from a sample, ≥ at least, because logs, history or creators are missing.',
     '– 未知，≈ 抽样估计，≥ 下限（缺少日志、历史或创建者信息）。',

@@ -35,7 +35,7 @@ test('shows last month in two clicks, on two pages, with the words that ftl repo
   await page.clock.setFixedTime('2026-12-05T12:00:00Z');
   await page.goto(ftl.url);
   await page.getByRole('link', { name: 'Report', exact: true }).click();
-  await page.getByRole('link', { name: 'Last month' }).click();
+  await page.getByRole('button', { name: 'Last month' }).click();
   await page.getByRole('heading', { name: 'Network report: November 2026' }).waitFor();
   await page.getByText('The records do not show whether the network met the availability target of 99.9 %.').waitFor();
   expect(await printedPages(page)).toBe(2);

@@ -1,4 +1,5 @@
-import { Link, useSearchParams } from 'react-router';
+import { Button, Checkbox, Input, Select } from 'antd';
+import { useSearchParams } from 'react-router';
 import { isUnit, lastUnit, type Period } from '#diagnosis/report/period.ts';
 import { DEFAULT_TARGET } from '#diagnosis/report/target.ts';
 import { useChannels } from '../shared/api/channels.ts';
@@ -13,63 +14,57 @@ const LISTED_MONTHS = 36;
 export function ReportChoices({ period, now }: { readonly period: Period; readonly now: number }) {
   const text = reportsTexts.useText();
   const [params, setParams] = useSearchParams();
-  const channels = useChannels().data?.items.filter(({ channel }) => channel !== '');
+  const channels = useChannels().data?.items.filter(({ channel }) => channel !== '') ?? [];
   const changed = (changes: Readonly<Record<string, string>>) =>
     new URLSearchParams(Object.entries({ ...Object.fromEntries(params), ...changes }).filter(([, value]) => value));
-  const month = isUnit('month', period, timeZone()) ? daysOf(period).from.slice(0, 7) : '';
+  const month = isUnit('month', period, timeZone()) ? daysOf(period).from.slice(0, 7) : null;
   const today = new Date(now);
   const months = Array.from({ length: LISTED_MONTHS }, (_, n) =>
     new Date(Date.UTC(today.getFullYear(), today.getMonth() - n)).toISOString().slice(0, 7),
   );
   return (
-    <p className="report-tools">
+    <div className="report-tools">
       {(['month', 'quarter'] as const).map((unit) => (
-        <Link key={unit} to={`?${changed(daysOf(lastUnit(unit, now, timeZone())))}`}>
+        <Button key={unit} onClick={() => setParams(changed(daysOf(lastUnit(unit, now, timeZone()))))}>
           {text(unit)}
-        </Link>
+        </Button>
       ))}
-      <label>
-        {text('otherMonth')}{' '}
-        <select value={month} onChange={({ target: { value } }) => setParams(changed({ from: value, to: value }))}>
-          {(months.includes(month) ? months : [month, ...months]).map((one) => (
-            <option key={one}>{one}</option>
-          ))}
-        </select>
-      </label>
-      <label>
-        {text('channel')}{' '}
-        <select
-          value={params.get('channel') ?? ''}
-          onChange={({ target }) => setParams(changed({ channel: target.value }))}
-        >
-          <option value="">{text('all')}</option>
-          {channels?.map(({ channel }) => (
-            <option key={channel} value={channel}>
-              {userText(channel)}
-            </option>
-          ))}
-        </select>
-      </label>
+      <Select<string>
+        aria-label={text('otherMonth')}
+        placeholder={text('otherMonth')}
+        value={month}
+        onChange={(value) => setParams(changed({ from: value, to: value }))}
+        options={months.map((value) => ({ value }))}
+        popupMatchSelectWidth={false}
+      />
+      <Select
+        aria-label={text('channel')}
+        value={params.get('channel') ?? ''}
+        onChange={(channel) => setParams(changed({ channel }))}
+        options={[
+          { value: '', label: text('all') },
+          ...channels.map(({ channel }) => ({ value: channel, label: userText(channel) })),
+        ]}
+        popupMatchSelectWidth={false}
+      />
       <label>
         {text('target')}{' '}
-        <input
+        <Input
           type="number"
           step="any"
           placeholder={String(DEFAULT_TARGET)}
           key={params.get('target')}
           defaultValue={params.get('target') ?? ''}
-          onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.blur()}
+          onPressEnter={({ currentTarget }) => currentTarget.blur()}
           onBlur={({ target }) => setParams(changed({ target: target.value }), { replace: true })}
         />
       </label>
-      <label>
-        <input
-          type="checkbox"
-          checked={params.get('appendix') === 'true'}
-          onChange={({ target }) => setParams(changed({ appendix: target.checked ? 'true' : '' }))}
-        />{' '}
+      <Checkbox
+        checked={params.get('appendix') === 'true'}
+        onChange={({ target }) => setParams(changed({ appendix: target.checked ? 'true' : '' }))}
+      >
         {text('appendix')}
-      </label>
-    </p>
+      </Checkbox>
+    </div>
   );
 }

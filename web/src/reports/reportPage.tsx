@@ -82,15 +82,15 @@ function Report({ period }: { readonly period: Period }) {
           {reportPartsTexts.text('print')}
         </Button>
         <EvidenceButton about={about} />
-        <a href={paths.report('.html', asked)} download>
+        <Button href={paths.report('.html', asked)} download>
           {text('html')}
-        </a>
-        <a
+        </Button>
+        <Button
           href={paths.tracesFile('csv', { ...selection, ...(msp && { startedBy: msp }), order: 'asc', timeZone })}
           download
         >
           {text('csv')}
-        </a>
+        </Button>
       </p>
       <Sheets report={report.data} />
       <Author />

@@ -3,9 +3,9 @@ import { definePageTexts } from '../shared/i18n/pageTexts.ts';
 export const reportsTexts = definePageTexts('reports', {
   month: ['Last month', '上月'],
   quarter: ['Last quarter', '上季度'],
-  otherMonth: ['Month', '月份'],
+  otherMonth: ['Other month', '其他月份'],
   channel: ['Channel', '通道'],
-  all: ['All', '全部'],
+  all: ['all channels', '所有通道'],
   target: ['Target in %', '目标（%）'],
   appendix: ['Appendix', '附录'],
   html: ['Save as HTML', '保存为 HTML'],

@@ -65,7 +65,7 @@ export function Author() {
   const text = reportPartsTexts.useText();
   const [name, setName] = useTypedName();
   return (
-    <p>
+    <p className="report-author">
       <label>
         {text('preparedBy')}{' '}
         <input
