@@ -4,7 +4,7 @@ import type { ImportResult } from '#collector/importAll.ts';
 import type { FileReport, LogOutline } from '#collector/report/fileReport.ts';
 import { linesOfReports, markOf } from './fileReports.ts';
 import { tableRows } from './textTable.ts';
-import { wrapBeside } from './wrapText.ts';
+import { beside } from './wrapText.ts';
 
 type Sources = Pick<ImportResult, 'reports' | 'blockReports'>;
 
@@ -21,8 +21,7 @@ export function sourceTable(unsafe: Sources, width: number): string {
   const read = terminalTexts(unsafe.reports.filter(({ isRead }) => isRead));
   const folder = commonFolder(read.map(({ file }) => file));
   const nameOf = ({ file }: FileReport) => file.slice(folder.length);
-  const sentence = (mark: string, text: string) =>
-    wrapBeside(mark.length, text, width).map((line, n) => (n === 0 ? mark : '').padEnd(mark.length) + line);
+  const sentence = (mark: string, text: string) => beside(mark, text, width);
 
   const logs = read.flatMap((report) => (report.outline ? [{ report, outline: report.outline }] : []));
   const counts = [HEADINGS[2]!, ...logs.map(({ report }) => (report.lines ?? 0).toLocaleString('en'))];
@@ -43,9 +42,9 @@ export function sourceTable(unsafe: Sources, width: number): string {
   const unknown = read.filter(({ unrecognised }) => unrecognised !== undefined).length;
   const lines = [
     ...(logs.length > 0 ? [headings] : []),
-    ...logs.flatMap(({ outline }, n) => [rows[n]!].concat(outline.cautions.flatMap((one) => sentence('    ', one)))),
+    ...logs.flatMap(({ outline }, n) => [rows[n]!].concat(outline.cautions.map((one) => sentence('    ', one)))),
     ...read.flatMap((one) => (one.outline ? [] : sentence(`${markOf(one)} `, `${nameOf(one)}: ${one.summary}`))),
-    ...unsafe.blockReports.flatMap((text) => sentence('✔ ', terminalText(text))),
+    ...unsafe.blockReports.map((text) => sentence('✔ ', terminalText(text))),
     ...(unknown === 0
       ? []
       : [`  ${unknown === 1 ? '1 log has' : `${unknown} logs have`} further warnings. --verbose shows them.`]),

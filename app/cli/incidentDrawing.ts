@@ -1,6 +1,6 @@
 import { english } from '#trace/texts/render.ts';
 import { EXACT_LINE_COUNT } from '#trace/record/nodeEvents.ts';
-import { stripVTControlCharacters, styleText } from 'node:util';
+import { styleText } from 'node:util';
 import type { IncidentJson, IncidentSummaryJson } from '#server/incidents/describeIncident.ts';
 import type { StatusJson } from '#server/incidents/describeVerdict.ts';
 import { formatMillis } from '#base/duration.ts';
@@ -10,7 +10,7 @@ import { alikeErrors } from '#diagnosis/verdict/alikeErrors.ts';
 import type { Moment, VerdictState } from '#diagnosis/verdict/verdict.ts';
 import { terminalTexts } from '#base/terminalText.ts';
 import { useColor } from './useColor.ts';
-import { terminalWidth, wrapBeside } from './wrapText.ts';
+import { beside as besideLabel, terminalWidth } from './wrapText.ts';
 import { placeText } from '#diagnosis/wording/placeText.ts';
 
 type Style = Parameters<typeof styleText>[0];
@@ -51,12 +51,7 @@ const painter =
   (style, text) =>
     color ? styleText(style, text, { validateStream: false }) : text;
 
-/** Continues a text below its own beginning. */
-function beside(label: string, text: string, { width }: Drawing): string {
-  const { length } = stripVTControlCharacters(label);
-  const isShort = width === undefined || length + text.length <= width;
-  return label + (isShort ? text : wrapBeside(length, text, width).join(`\n${' '.repeat(length)}`));
-}
+const beside = (label: string, text: string, { width }: Drawing) => besideLabel(label, text, width);
 
 const secondOf = (iso: string) => iso.slice(0, 19).replace('T', ' ');
 const asText = (sections: readonly (readonly string[])[]) =>

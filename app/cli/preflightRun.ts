@@ -23,6 +23,7 @@ import { chosenSources } from './sources/chosenSources.ts';
 import { reportLacks } from './sources/statusOfNetwork.ts';
 import { surveyNetwork } from './sources/surveyNetwork.ts';
 import { withFiles, withMemoryStore } from './withFiles.ts';
+import { fitLines } from './wrapText.ts';
 
 const probe: Probe = async (address, tlsRoots) =>
   (await tryEndpoint({ address, tlsRoots: tlsRoots || null })).answers.at(-1);
@@ -75,7 +76,7 @@ export async function runPreflight(command: Command, keys: readonly OptionKey[],
     : isLive || replacesStore
       ? withMemoryStore(judge)
       : askStore(options, judge));
-  process.stdout.write(`${flags.json ? terminalJson(result) : draw(result)}\n`);
+  process.stdout.write(`${flags.json ? terminalJson(result) : fitLines(draw(result))}\n`);
   process.exitCode = result.isHarmful || result.acceptance === 'refused' ? 1 : hasFailed ? 2 : 0;
 }
 

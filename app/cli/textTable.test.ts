@@ -39,3 +39,16 @@ test('counts a Chinese character as two columns', () => {
   ];
   expect(textTable(rows)).toBe('张伟   1\nAlice  2\n');
 });
+
+test('moves the columns that do not fit to lines below their row', () => {
+  const rows = [
+    ['STARTED', 'CREATOR', 'CHANGE'],
+    ['2026-01-01 10:00:00', 'Org1MSP/User1@org1', 'Owner: Ann → Zoe'],
+  ];
+  expect(textTable(rows, 44).split('\n')).toEqual([
+    'STARTED              CREATOR',
+    '2026-01-01 10:00:00  Org1MSP/User1@org1',
+    '    CHANGE  Owner: Ann → Zoe',
+    '',
+  ]);
+});

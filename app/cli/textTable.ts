@@ -22,40 +22,71 @@ export const textTable = (rows: readonly Cells[], width = terminalWidth()): stri
     .join('');
 
 /**
- * Returns the text of each row. With a `width`, long cells continue on further lines within their column, so that a long key or name
- * cannot push the values off the screen. Without it, each row is one line and has its whole cells.
+ * Returns the text of each row. Without a `width`, each row is one line and has its whole cells. With it, long cells continue within their
+ * column, so that a long key or name cannot push the values off the screen. Columns that still do not fit get a line each below their row.
  */
 export function tableRows(rows: readonly Cells[], width = terminalWidth()): string[] {
-  const widest = (column: number, limit: number) =>
-    rows.reduce((most, cells) => {
-      const own = widthOf(cells[column] ?? '');
-      return own > limit ? most : Math.max(most, own);
-    }, 0);
-  const needed = (rows[0] ?? []).map((_, column) => widest(column, width === undefined ? MAX_PADDED : Infinity));
-  const widths = width === undefined ? needed : narrowed(needed, width - GAP.length * (needed.length - 1));
-  const lineOf = (cells: Cells) =>
-    cells
-      .map((cell, column) => cell + ' '.repeat(Math.max(0, (widths[column] ?? 0) - widthOf(cell))))
-      .join(GAP)
-      .trimEnd();
-  return rows.map((cells) => {
-    const parts = cells.map((cell, column) => (width === undefined ? [cell] : linesOf(cell, widths[column] ?? width)));
+  const [headings = []] = rows;
+  const neededUpTo = (limit: number) =>
+    headings.map((_, column) =>
+      rows
+        .map((cells) => widthOf(cells[column] ?? ''))
+        .reduce((most, own) => (own > limit ? most : Math.max(most, own)), 0),
+    );
+  if (width === undefined) {
+    const widths = neededUpTo(MAX_PADDED);
+    return rows.map((cells) => lineOf(cells, widths));
+  }
+  const widths = fitted(neededUpTo(Infinity), width);
+  return rows.map((cells, row) => {
+    const parts = widths.map((own, column) => linesOf(cells[column] ?? '', own));
     const height = Math.max(1, ...parts.map(({ length }) => length));
-    return Array.from({ length: height }, (_, line) => lineOf(parts.map((lines) => lines[line] ?? ''))).join('\n');
+    const below = cells.flatMap((cell, column) => {
+      const label = `${GAP}${GAP}${headings[column]}${GAP}`;
+      const lines =
+        row === 0 || column < widths.length || cell === ''
+          ? []
+          : linesOf(cell, Math.max(MIN_WRAPPED, width - widthOf(label)));
+      return lines.map((line, n) => lineOf([n === 0 ? label.trimEnd() : '', line], [widthOf(label.trimEnd())]));
+    });
+    const own = Array.from({ length: height }, (_, line) =>
+      lineOf(
+        parts.map((lines) => lines[line] ?? ''),
+        widths,
+      ),
+    );
+    return [...own, ...below].join('\n');
   });
 }
 
-/** Takes the room from the widest columns. */
-function narrowed(widths: readonly number[], room: number): number[] {
-  const limitedTo = (limit: number) => widths.map((width) => Math.min(width, limit));
-  let limit = Math.max(MIN_WRAPPED, room);
-  while (limit > MIN_WRAPPED && limitedTo(limit).reduce((sum, width) => sum + width, 0) > room) {
-    limit--;
+const lineOf = (cells: Cells, widths: readonly number[]): string =>
+  cells
+    .map((cell, column) => cell + ' '.repeat(Math.max(0, (widths[column] ?? 0) - widthOf(cell))))
+    .join(GAP)
+    .trimEnd();
+
+/** Returns the widths of the first columns that fit. The room is taken from the widest columns. */
+function fitted(needed: readonly number[], width: number): number[] {
+  for (let limit = width; limit >= MIN_WRAPPED; limit--) {
+    const widths = needed.map((own) => Math.min(own, limit));
+    if (widths.reduce((sum, own) => sum + GAP.length + own, -GAP.length) <= width) {
+      return widths;
+    }
   }
-  return limitedTo(limit);
+  return needed.length > 1 ? fitted(needed.slice(0, -1), width) : [MIN_WRAPPED];
 }
 
-/** Breaks a cell after a space or a separator in the second half of a line, and otherwise at the end of the line. */
+/** Prefers the last space if the word after it fits the next line, then a separator in the second half, and then the end of the line. */
+function breakOf(fitting: string, rest: string, width: number): number {
+  const space = fitting.lastIndexOf(' ') + 1;
+  const [word = ''] = rest.slice(space).split(' ', 1);
+  if (space > 0 && widthOf(word) <= width) {
+    return space;
+  }
+  const separator = /^.*[ /@,;._](?!\d)/s.exec(fitting)?.[0].length ?? 0;
+  return separator > fitting.length / 2 ? separator : fitting.length;
+}
+
 function linesOf(cell: string, width: number): string[] {
   const lines: string[] = [];
   let rest = cell;
@@ -71,8 +102,7 @@ function linesOf(cell: string, width: number): string[] {
     if (isLast) {
       return [...lines, `${fitting}…`];
     }
-    const end = /^.*(?: |[/@,;](?!\d))/s.exec(fitting)?.[0].length ?? 0;
-    const line = end > fitting.length / 2 ? fitting.slice(0, end) : fitting;
+    const line = fitting.slice(0, breakOf(fitting, rest, width));
     lines.push(line);
     rest = rest.slice(line.length);
   }

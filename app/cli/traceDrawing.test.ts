@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { EMPTY_TRACE } from '#test/truth/emptyTrace.ts';
 import type { TxState } from '#trace/states.ts';
 import type { Edge, Trace } from '#trace/trace.ts';
-import { traceHeading, traceLine } from './commands/traces.ts';
+import { traceLine } from './commands/traces.ts';
 import { summarise } from '#trace/assemble/summarise.ts';
 import { drawTrace } from './traceDrawing.ts';
 
@@ -150,10 +150,4 @@ describe('a trace in the terminal', () => {
     expect(traceLine(summarise(named))).not.toMatch(/\p{Cc}/u);
     expect(traceLine(summarise(named)).length).toBeLessThan(200);
   });
-});
-
-it('aligns the headings of the list of traces with its columns', () => {
-  const summary = summarise(trace({}));
-  const [heading, line] = [traceHeading(summary), traceLine(summary)];
-  expect(line.slice(heading.indexOf('ID'), heading.indexOf('STATE'))).toBe(`${summary.txId.slice(0, 12)}  `);
 });

@@ -1,4 +1,4 @@
-import { styleText } from 'node:util';
+import { stripVTControlCharacters, styleText } from 'node:util';
 import { unassignedUs } from '#trace/figures.ts';
 import type { IncidentOfTraceJson } from '#server/incidents/describeIncident.ts';
 import { formatDuration } from '#base/duration.ts';
@@ -14,11 +14,14 @@ import { policyLines } from './policyDrawing.ts';
 import { queryLines } from './queryDrawing.ts';
 import { stateText } from './stateText.ts';
 import { shortened, terminalTexts } from '#base/terminalText.ts';
+import { beside } from './wrapText.ts';
 
 export interface DrawingOptions {
   readonly color: boolean;
   /** Terminal width in columns. */
   readonly width: number;
+  /** A longer heading or finding is wrapped. */
+  readonly wrapsAt?: number | undefined;
 }
 
 type Style = Parameters<typeof styleText>[0];
@@ -63,7 +66,7 @@ export function drawTrace(
   const paint: Paint = (style, text) => (options.color ? styleText(style, text, { validateStream: false }) : text);
   const names = shortNames(trace.participants);
   return [
-    header(trace, paint),
+    header(trace, paint, options.wrapsAt),
     ...anonymousLines(trace),
     ...(trace.application === undefined ? [] : applicationLines(trace.application)),
     ...(trace.incidents ?? []).flatMap((incident) => incidentLines(incident, paint)),
@@ -78,13 +81,13 @@ export function drawTrace(
     ...policyLines(trace, names, paint),
     ...queryLines(trace.richQueries ?? [], names),
     ...configLines(trace, paint),
-    ...findingLines(trace, paint),
+    ...findingLines(trace, paint, options.wrapsAt),
     ...eventLines(trace, names, paint),
     ...clockLines(trace, names),
   ].join('\n');
 }
 
-function header(trace: Trace, paint: Paint): string {
+function header(trace: Trace, paint: Paint, width: number | undefined): string {
   const [symbol, style] = STATES[trace.state];
   const { commits, missing } = trace;
   const parts = [
@@ -100,7 +103,10 @@ function header(trace: Trace, paint: Paint): string {
     // No peers are shown as missing before `settlesAt`, because they may still commit the block.
     missing.length === 0 || trace.settlesAt !== null ? '' : paint('red', `missing on ${peers(missing.length)}`),
   ];
-  return parts.filter((part) => part !== '').join('   ');
+  const [id, ...facts] = parts.filter((part) => part !== '');
+  // The ID must not push the outcome off the screen.
+  const fits = stripVTControlCharacters([id, ...facts].join('   ')).length <= (width ?? Infinity);
+  return `${id}${fits ? '   ' : '\n'}${facts.join('   ')}`;
 }
 
 function anonymousLines({ anonymousCreator: creator }: Trace): string[] {
@@ -293,11 +299,11 @@ function configLines({ configUpdate }: Trace, paint: Paint): string[] {
   ];
 }
 
-function findingLines(trace: Trace, paint: Paint): string[] {
+function findingLines(trace: Trace, paint: Paint, width: number | undefined): string[] {
   return trace.findings.map((finding) =>
     paint(
       SEVERITY_STYLES[finding.severity],
-      `${SEVERITY_MARKS[finding.severity]} ${finding.code.padEnd(9)} ${finding.message}`,
+      beside(`${SEVERITY_MARKS[finding.severity]} ${finding.code.padEnd(9)} `, finding.message, width),
     ),
   );
 }

@@ -1,3 +1,5 @@
+import { stripVTControlCharacters } from 'node:util';
+
 /** The width of prose that is written to a file or a pipe. */
 const DEFAULT_WIDTH = 120;
 /** Text beside a label keeps this width, however narrow the terminal is. */
@@ -23,3 +25,14 @@ export function wrapBeside(labelWidth: number, text: string, width: number): str
   }
   return lines;
 }
+
+/** Continues a text below its own beginning. Without a `width`, it stays on one line. */
+export function beside(label: string, text: string, width: number | undefined): string {
+  const { length } = stripVTControlCharacters(label);
+  const isShort = width === undefined || length + text.length <= width;
+  return label + (isShort ? text : wrapBeside(length, text, width).join(`\n${' '.repeat(length)}`));
+}
+
+/** Wraps the long lines of a text for the terminal. They continue below their first word, after any indentation and mark. */
+export const fitLines = (text: string, width = terminalWidth()): string =>
+  text.replaceAll(/^( *(?:[^\p{L}\p{N}\s] )?)(.*)$/gmu, (_, label: string, rest: string) => beside(label, rest, width));

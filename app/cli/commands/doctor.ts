@@ -20,6 +20,7 @@ import { probeTable } from '../sources/probeTable.ts';
 import { doctorStatus, surveyedStatus } from '../doctorStatus.ts';
 import { drawStatus, outputDrawing } from '../incidentDrawing.ts';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
+import { fitLines } from '../wrapText.ts';
 
 export function doctorCommand(): Command {
   const command = new Command('doctor')
@@ -80,7 +81,7 @@ export function doctorCommand(): Command {
       } else {
         const drawn = status === null ? '' : `${drawStatus(status, outputDrawing())}\n`;
         process.stdout.write(
-          `${drawn}${terminalText(source)}.\n\n${probes?.length ? probeTable(probes) : ''}Installation:\n${checkLines(checks)}`,
+          `${drawn}${terminalText(source)}.\n\n${probes?.length ? probeTable(probes) : ''}Installation:\n${fitLines(checkLines(checks))}`,
         );
       }
       if (!ok) {
@@ -105,7 +106,7 @@ async function checkFolders(command: Command, folders: readonly string[]): Promi
     import('../setupReportText.ts'),
   ]);
   const report = checkSetup(folders);
-  process.stdout.write(command.opts().json === true ? `${terminalJson(report)}\n` : setupReportText(report));
+  process.stdout.write(command.opts().json === true ? `${terminalJson(report)}\n` : fitLines(setupReportText(report)));
   if (!report.ok) {
     process.exitCode = 1;
   }

@@ -7,6 +7,7 @@ import { requireLongPrefix } from '../lookUpTrace.ts';
 import { moment } from '../moment.ts';
 import { progressBar } from '../progressBar.ts';
 import { terminalJson } from '#base/terminalText.ts';
+import { fitLines } from '../wrapText.ts';
 
 const EXPORT: readonly OptionKey[] = [
   ...STORE_OPTIONS,
@@ -133,7 +134,7 @@ Exit status: 0 if everything is correct, 1 if the file is wrong or cannot be rea
         process.stdout.write(
           flags.json === true
             ? `${terminalJson(verification, 2)}\n`
-            : verificationText(verification, (flags.trust ?? []).length > 0),
+            : fitLines(verificationText(verification, (flags.trust ?? []).length > 0)),
         );
         process.exitCode = { correct: 0, wrong: 1, incomplete: 2 }[verification.result];
       } finally {

@@ -13,7 +13,7 @@ import { terminalJson } from '#base/terminalText.ts';
 import { drawSpans } from '../spanDrawing.ts';
 import { drawTrace } from '../traceDrawing.ts';
 import { useColor } from '../useColor.ts';
-import { proseWidth } from '../wrapText.ts';
+import { proseWidth, terminalWidth } from '../wrapText.ts';
 
 export function traceCommand(): Command {
   const command = new Command('trace')
@@ -59,7 +59,7 @@ Exit status: 0 if found, 1 if not found or ambiguous.`,
         const named = (text: string, field: string) => withNames(text, names, field === 'key');
         const drawn = [
           moved?.text ?? '',
-          drawTrace(mapStrings(trace, named), { color, width: proseWidth() }),
+          drawTrace(mapStrings(trace, named), { color, width: proseWidth(), wrapsAt: terminalWidth() }),
           drawContents(contents, { color }, names),
           drawSpans(mapStrings(spans, named), { color }),
         ];

@@ -31,6 +31,7 @@ const OPTIONS = [...STORE_OPTIONS, ...OTLP_EXPORT_OPTIONS];
 const USUAL_LIMIT = 50;
 const LONGEST_CALL = 72;
 const LONGEST_CELL = 100;
+const HEADINGS = ['STARTED (UTC)', 'ID', 'STATE', 'BLOCK', 'FUNCTION', 'FINDINGS'];
 const FieldOptions = z.object({ ...COLUMNS, ...GROUPING });
 
 export function tracesCommand(): Command {
@@ -215,48 +216,46 @@ async function listTraces(
   if (format === 'csv') {
     process.stdout.write(csvHeading(added));
   }
-  // The heading is printed only on a terminal, because scripts read each line of a pipe as a trace.
-  let needsHeading = format === 'line' && process.stdout.isTTY;
   for await (const page of pages) {
     const traces = await withColumns(uncheckedSource(store), page, added);
     const text =
-      format === 'line'
-        ? traceTable(traces, added, needsHeading)
-        : traces.map((trace) => WRITERS[format](trace, added)).join('');
-    needsHeading &&= traces.length === 0;
+      format === 'line' ? traceTable(traces, added) : traces.map((trace) => WRITERS[format](trace, added)).join('');
     if (!process.stdout.write(text)) {
       await once(process.stdout, 'drain');
     }
   }
 }
 
-function traceTable(traces: readonly ListedTrace[], added: readonly string[], hasHeading: boolean): string {
-  const rows = traces.map((trace) => [
-    traceLine(trace),
-    ...terminalTexts(cellTexts(trace.columns, added)).map((text) => shortened(text, LONGEST_CELL) || '-'),
-  ]);
-  return textTable(hasHeading && traces[0] ? [[traceHeading(traces[0]), ...terminalTexts(added)], ...rows] : rows);
+/** Only a terminal gets headings, because scripts read each line of a pipe as a trace. A long list repeats them on each page. */
+function traceTable(traces: readonly ListedTrace[], added: readonly string[]): string {
+  const { isTTY } = process.stdout;
+  const rows = traces.map((trace) =>
+    (isTTY ? traceCells(trace) : [traceLine(trace)]).concat(
+      terminalTexts(cellTexts(trace.columns, added)).map((text) => shortened(text, LONGEST_CELL) || '-'),
+    ),
+  );
+  return textTable(isTTY && rows.length > 0 ? [[...HEADINGS, ...terminalTexts(added)], ...rows] : rows);
 }
-
-const columns = (start: string, id: string, state: string, block: string, ...rest: string[]): string =>
-  [start.padEnd(27), id, state.padEnd(28), block.padStart(7), ...rest].join('  ').trimEnd();
 
 /** A dated ID, such as `abcdef01-20251203`, is shown in full, because its date identifies the transaction. */
 const shownId = ({ txId, txIdPrefix }: TraceSummary) => (txIdPrefix === undefined ? txId.slice(0, 12) : txId);
 
-export const traceHeading = (first: TraceSummary): string =>
-  columns('STARTED (UTC)', 'ID'.padEnd(shownId(first).length), 'STATE', 'BLOCK', 'FUNCTION, FINDINGS');
-
-export function traceLine(summary: TraceSummary): string {
+function traceCells(summary: TraceSummary) {
   const trace = terminalTexts(summary);
-  return columns(
-    trace.startedAt ?? '',
+  return [
+    trace.startedAt?.slice(0, 19).replace('T', ' ') ?? '',
     shownId(trace),
     stateText(trace),
     String(trace.block?.number ?? ''),
     shortened(calledOf(trace), LONGEST_CALL),
     trace.findings.map(({ code }) => code).join(' '),
-  );
+  ];
+}
+
+/** A line for a pipe has fixed widths and the exact time, because scripts read it. */
+export function traceLine(summary: TraceSummary): string {
+  const [, id, state = '', block = '', ...rest] = traceCells(summary);
+  return [(summary.startedAt ?? '').padEnd(27), id, state.padEnd(28), block.padStart(7), ...rest].join('  ').trimEnd();
 }
 
 /** Explains an empty list. At level info, orderer logs contain no transaction IDs. */

@@ -165,6 +165,7 @@ function Ranking<Row extends Counts>({ title, rows, analysed, columns }: Ranking
   return (
     <Panel title={title} className="analysis-table">
       <Table<Row>
+        tableLayout="fixed"
         size="small"
         pagination={false}
         rowKey={(row) => JSON.stringify(row)}

@@ -31,10 +31,10 @@ export function CallTable({ calls, participants, names, seconds, selected, onSel
   const text = networkTexts.useText();
   const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());
   const isOpen = (group: CallGroup) => toggled.get(group.sum.key) ?? group.calls.some(({ key }) => key === selected);
-  const rows = callGroups(calls, participants).flatMap((group): Row[] => [
-    { call: group.sum, group },
-    ...(isOpen(group) ? group.calls.map((call) => ({ call })) : []),
-  ]);
+  const rows = callGroups(calls, participants).flatMap((group) => {
+    const pairs = isOpen(group) ? group.calls.map((call): Row => ({ call })) : [];
+    return pairs.toSpliced(0, 0, { call: group.sum, group });
+  });
   const button = ({ call: { key, kind, points }, group }: Row) =>
     group === undefined ? (
       <LinkButton

@@ -32,9 +32,10 @@ export interface LineSources {
   readonly chosen: string | undefined;
 }
 
+const keyOf = ({ from, to }: Ends) => pairKey(from, to);
+
 /** Returns the faulty lines, then the selected lines, then the bundles. Healthy calls within an organisation have no line. */
 export function mapLines({ pairs, recent }: MapFacts, { allPairs, links, anchors, chosen }: LineSources): MapLine[] {
-  const keyOf = ({ from, to }: Ends) => pairKey(from, to);
   const partsOf = new Map(pairs.map(({ key, parts }) => [key, parts]));
   const broken = Map.groupBy(links, keyOf);
   // Each kind and direction is judged alone, so that many delivered blocks do not hide failing submissions.
