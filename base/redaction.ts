@@ -1,7 +1,7 @@
 import { URL_PASSWORD } from './urlPassword.ts';
 
 /**
- * The rules that remove secrets from text that others wrote (docs/operate/secrets.md). Each rule either consumes what it scans or scans a
+ * The rules that remove secrets from text that others wrote (docs/reference/secrets.md). Each rule either consumes what it scans or scans a
  * bounded length, so the time is linear in the length of the text.
  */
 

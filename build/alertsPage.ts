@@ -22,7 +22,7 @@ ${rows.join('\n')}
 
 ## Without Prometheus
 
-FTL raises the [alerts of incidents](../operate/monitoring.md#alerts-of-incidents) and of [custom rules](../audit/rules.md#alerts) itself, and can send them. It raises the others if it scrapes the nodes, and only shows them.
+FTL raises the [alerts of incidents](../operate/notifications.md#alerts-of-incidents) and of [custom rules](../audit/rules.md#alerts) itself, and can send them. It raises the others if it scrapes the nodes, and only shows them.
 
 | alert | fires when |
 | --- | --- |

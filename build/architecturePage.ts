@@ -3,9 +3,9 @@ import { PARTS } from './lint/architecture.ts';
 
 const code = (paths: readonly string[]): string => paths.map((path) => `\`${path}\``).join(', ');
 
-/** CONTRIBUTING.md with the table that the lint rule enforces. */
+/** The page about the architecture, with the table that the lint rule enforces. */
 export function architecturePage(): string {
-  return withGeneratedPart('CONTRIBUTING.md', [
+  return withGeneratedPart('docs/internals/architecture.md', [
     '| folder | contains | imports, with all that these import |',
     '| --- | --- | --- |',
     ...Object.entries(PARTS).map(([name, { contains, imports, types }]) => {

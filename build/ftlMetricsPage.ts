@@ -21,7 +21,7 @@ import { createProbeMetrics } from '#server/health/probeMetrics.ts';
 const PARTS: readonly (readonly [title: string, about: string, declare: (registry: Registry) => void])[] = [
   [
     'Incidents',
-    'See [alerts of incidents](../operate/monitoring.md#alerts-of-incidents).',
+    'See [alerts of incidents](../operate/notifications.md#alerts-of-incidents).',
     (all) => {
       createIncidentGauge(all, () => Promise.reject(new Error('not read')));
       createPushGauge(all, () => []);

@@ -22,7 +22,7 @@ import { securityPage } from './securityPage.ts';
 
 /** Fully or partly generated pages, by path. `evidence-levels.md` is generated separately, because its measurements take longer. */
 export const GENERATED_PAGES: Readonly<Record<string, () => string>> = {
-  'CONTRIBUTING.md': architecturePage,
+  'docs/internals/architecture.md': architecturePage,
   ...experimentFiles(),
   'docs/operate/security.md': securityPage,
   'docs/reference/alerts.md': alertsPage,

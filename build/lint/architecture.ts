@@ -6,7 +6,7 @@ export interface Part {
   readonly types?: readonly string[];
 }
 
-/** Each part is listed after the parts that it imports. The table in CONTRIBUTING.md and the lint rule are derived from this list. */
+/** Each part is listed after the parts that it imports. The table in docs/internals/architecture.md and the lint rule are derived from this list. */
 export const PARTS: Readonly<Record<string, Part>> = {
   'base/': { contains: 'what everybody needs: bytes, times, text, retries', imports: [] },
   'fabric/': {

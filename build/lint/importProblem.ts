@@ -26,7 +26,7 @@ export function importProblem(file: string, specifier: string, isType: boolean):
   const [name, other] = [partOf(file), partOf(target)];
   const hasTypes = PARTS[name]!.types?.includes(other) === true;
   if (!reaches(name, other) && !(isType && hasTypes)) {
-    return `${name} may not import ${hasTypes ? 'more than types of ' : ''}${target} (CONTRIBUTING.md, "Architecture").`;
+    return `${name} may not import ${hasTypes ? 'more than types of ' : ''}${target} (docs/internals/architecture.md).`;
   }
   if (topFolderOf(target) === topFolderOf(file)) {
     return checkProblem(file, target) ?? orderProblem(file, target) ?? pageProblem(file, target);

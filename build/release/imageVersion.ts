@@ -8,7 +8,7 @@ export const VERSIONED_FILES = [
   'deploy/helm/ftl/Chart.yaml',
   'docs/operate/docker.md',
   'docs/operate/from-explorer.md',
-  'docs/operate/service.md',
+  'docs/operate/installation.md',
   'docs/operate/several-machines.md',
 ] as const;
 

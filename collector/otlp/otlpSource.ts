@@ -23,7 +23,7 @@ export interface OtlpStatus {
   readonly waiting: number;
 }
 
-/** The OTLP input: receives spans and logs of OpenTelemetry. See docs/operate/opentelemetry.md. */
+/** The OTLP input: receives spans and logs of OpenTelemetry. See docs/develop/applications.md. */
 export class OtlpSource implements Source {
   readonly #logs: LogStreams;
   readonly #modules: OtlpSourceModules;

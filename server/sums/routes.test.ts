@@ -8,7 +8,7 @@ import { importedVectors } from '#test/kit/collector/importedRecording.ts';
 import { ledgerWithContents } from '#test/kit/server/ledgerWithContents.ts';
 import { callTool, mcpOverHttp } from '#test/kit/server/mcpClient.ts';
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
-import { inCheckout, vectorPath } from '#test/kit/setup/vectorPath.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import type { ServerOptions } from '../options.ts';
 import { uncheckedSource } from '../traces/columns.ts';
 import { TraceList } from '../traces/schemas.ts';
@@ -69,10 +69,6 @@ describe('the recorded applications', () => {
     expect(await lines(`sums.csv?${PAID}`)).toContain(
       'mychannel,token_erc20,,Transfer,event.value,"judy (Org3MSP)",3,31322,yes,',
     );
-  });
-
-  it('prints the example of the manual', async () => {
-    expect(readFileSync(inCheckout('docs/audit/sums.md'), 'utf8')).toContain(printed(await sums(`${PAID}&limit=3`)));
   });
 
   it('tells the plain text bob from the client', async () => {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { codesOf, type ImportedCase, importCase, messagesOf } from '#test/truth/fieldCases/importCase.ts';
 
-/** The files that people bring when they ask what happened to a transaction, and the right answer to each. See `docs/audit/questions.md`. */
+/** The files that people bring when they ask what happened to a transaction, and the right answer to each. See `docs/operate/look-up.md`. */
 
 const states = ({ summaries }: ImportedCase) => summaries.map(({ state }) => state);
 const nodeEvents = ({ nodes }: ImportedCase) =>
@@ -269,8 +269,8 @@ describe('the forms in which logs were saved', () => {
   });
 });
 
-it('docs/audit/questions.md names only examples that exist', () => {
-  const page = readFileSync(new URL('../../docs/audit/questions.md', import.meta.url), 'utf8');
+it('docs/operate/look-up.md names only examples that exist', () => {
+  const page = readFileSync(new URL('../../docs/operate/look-up.md', import.meta.url), 'utf8');
   const named = [...page.matchAll(/`([a-z-]+)`(?=(?:, `[a-z-]+`)* \|$)/gm)].map(([, name]) => name as string);
   expect(named.length).toBeGreaterThan(15);
   const cases = readdirSync(new URL('../vectors/field-cases/', import.meta.url));

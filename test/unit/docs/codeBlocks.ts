@@ -10,12 +10,15 @@ export interface CodeBlock {
 
 export function codeBlocks(page: string): readonly CodeBlock[] {
   const text = readPage(page);
-  return Array.from(text.matchAll(/^```(\w*)\n([\s\S]*?)^```/gm), ({ index, 1: language = '', 2: code = '' }) => ({
-    page,
-    line: text.slice(0, index).split('\n').length + 1,
-    language,
-    text: code,
-  }));
+  return Array.from(
+    text.matchAll(/^```(\w*)(?: \w+)?\n([\s\S]*?)^```/gm),
+    ({ index, 1: language = '', 2: code = '' }) => ({
+      page,
+      line: text.slice(0, index).split('\n').length + 1,
+      language,
+      text: code,
+    }),
+  );
 }
 
 /** Returns the inline code in sentences and tables, as it is rendered. */

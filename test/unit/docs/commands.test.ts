@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { liveExamples, repeatableExamples } from '../../manual/transcripts.ts';
 import { codeBlocks, commandsOf, inlineCode } from './codeBlocks.ts';
 import { refusalOf } from './ftlCommands.ts';
 import { PAGES, readPage } from './pages.ts';
@@ -54,9 +55,11 @@ it.each(['README', 'docs/tutorial'])('%s has the same commands in Chinese as in 
 
 describe('commands of the manual', () => {
   it.each(PAGES)('%s names only commands and options of ftl that exist', (page) => {
-    // test/e2e/manual.test.ts runs the `sh` blocks. The `shell` blocks need the live network of test/browser/pictures.ts.
+    // test/e2e/manual.test.ts runs the `sh` blocks. The `shell` blocks need the live network of test/manual/pictures.ts.
     const blocks = codeBlocks(page).filter(({ language }) => language === 'sh' || language === 'shell');
     expect(blocks.flatMap(({ text }) => refusals(text, false))).toEqual([]);
+    const transcribed = [...repeatableExamples(readPage(page)), ...liveExamples(readPage(page))];
+    expect(transcribed.flatMap(({ command }) => refusals(command.replace(/ < \S+/, ''), false))).toEqual([]);
     expect(inlineCode(page).flatMap((code) => refusals(code, true))).toEqual([]);
   });
 });

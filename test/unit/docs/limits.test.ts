@@ -23,11 +23,11 @@ it.each([
   ['docs/operate/performance.md', `follow ${number(FILE_TAIL_DEFAULTS.maxLogs)} log files, the maximum`],
   ['docs/internals/lifecycle-of-a-record.md', `${number(FILE_TAIL_DEFAULTS.maxLogs)} followed logs`],
   [
-    'docs/operate/latency.md',
+    'docs/develop/advice.md',
     `at most ${number(MAX_MAPPED)} transactions, and a comparison at most ${number(MAX_COMPARED)}`,
   ],
   [
-    'docs/operate/latency.md',
+    'docs/develop/advice.md',
     `at most ${number(MAX_TABULATED)} transactions, and at most ${MAX_TABULATED_BLOCKS} blocks`,
   ],
   ['docs/nodes/fabcoin.md', `at most ${MAX_COINS} inputs and ${MAX_COINS} outputs`],
@@ -35,13 +35,13 @@ it.each([
   ['docs/operate/troubleshooting.md', `a window above ${number(BEATS_DEFAULTS.maxWindow)} events`],
   ['docs/operate/troubleshooting.md', `an event above ${BEATS_DEFAULTS.maxEventBytes / 1024 / 1024} MiB`],
   ['docs/operate/troubleshooting.md', `more than ${number(BEATS_DEFAULTS.maxConnections)} connections`],
-  ['docs/operate/opentelemetry.md', `${OTLP_DEFAULTS.maxRequestBytes / 1024 / 1024} MiB per request`],
-  ['docs/operate/opentelemetry.md', `${number(OTLP_DEFAULTS.maxSpans)} spans per request`],
-  ['docs/operate/opentelemetry.md', `${OTLP_DEFAULTS.maxCount} attributes, events and links per span`],
-  ['docs/operate/opentelemetry.md', `${number(OTLP_DEFAULTS.maxLength)} characters per text`],
-  ['docs/operate/opentelemetry.md', `more than ${number(OTLP_DEFAULTS.maxConnections)} connections`],
+  ['docs/develop/applications.md', `${OTLP_DEFAULTS.maxRequestBytes / 1024 / 1024} MiB per request`],
+  ['docs/develop/applications.md', `${number(OTLP_DEFAULTS.maxSpans)} spans per request`],
+  ['docs/develop/applications.md', `${OTLP_DEFAULTS.maxCount} attributes, events and links per span`],
+  ['docs/develop/applications.md', `${number(OTLP_DEFAULTS.maxLength)} characters per text`],
+  ['docs/develop/applications.md', `more than ${number(OTLP_DEFAULTS.maxConnections)} connections`],
   ...TRANSACTION_ATTRIBUTES.map(({ txId, channel }) => [
-    'docs/operate/opentelemetry.md',
+    'docs/develop/applications.md',
     `| \`${txId}\` | \`${channel}\` |`,
   ]),
 ])('%s states the value from the code: %s', (page, sentence) => {
