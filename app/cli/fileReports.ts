@@ -6,7 +6,7 @@ const SHOWN_ALIKE = 5;
 
 /** A file is marked ✔ only if all its lines were understood and nothing was lost. */
 export const markOf = (report: FileReport): string =>
-  hasLostLines(report) || report.hasLoss === true || (report.breaks ?? 0) > 0 ? '•' : '✔';
+  hasLostLines(report) || report.hasLoss === true || (report.outline?.cautions.length ?? 0) > 0 ? '•' : '✔';
 
 /**
  * Returns one line for each file that was read, followed by its unrecognised errors. Returns one line for each reason why files were

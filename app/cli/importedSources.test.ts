@@ -25,13 +25,17 @@ const SOURCES = { reports: REPORTS, blockReports: ['blocks 0 to 3 of trade, with
 
 test('prints one aligned row for each source, and says what a log has lost', () => {
   expect(sourceTable(SOURCES, 120)).toBe(String.raw`
-  LOG          NODE     LINES  LEVEL  FROM (UTC)           TO
-✔ a/peer0.log  peer0    1,200  info   2026-01-01 10:00:00  11:00:00
-• all\x1b.log  2 nodes      7  info   2026-01-01 10:00:00  2026-01-02 01:00:00
+  LOG          NODE     LINES  LEVEL  TIME (UTC)
+✔ a/peer0.log  peer0    1,200  info   2026-01-01 10:00:00 to 11:00:00
+• all\x1b.log  2 nodes      7  info   2026-01-01 10:00:00 to 2026-01-02 01:00:00
     5 of 7 lines understood
 ✔ blocks 0 to 3 of trade, with validation codes
   1 log has further warnings. --verbose shows them.
 `);
+});
+
+test('leaves out columns on a narrow terminal instead of wrapping the rows', () => {
+  expect(sourceTable(SOURCES, 60).split('\n')[2]).toBe('✔ a/peer0.log  peer0    1,200  info');
 });
 
 test('prints the summaries and warnings as details', () => {

@@ -93,10 +93,10 @@ export function drawStatus(unsafe: StatusJson, drawing: Drawing, listCommand = '
     titled('Errors that FTL does not recognise:', [
       ...unrecognized
         .slice(0, MAX_LINES)
-        .map(({ nodes, to, message, count, isLast }) =>
+        .map(({ nodes, to, message, differs, count, isLast }) =>
           beside(
             `  ${secondOf(to)}  `,
-            `${nameOf(nodes[0]!)}${nodes.length > 1 ? ` and ${nodes.length - 1} more` : ''}${count > 1 ? `, ${count < EXACT_LINE_COUNT ? '' : 'at least '}${count} times` : ''}${isLast ? ', last line' : ''}: “${quote(message)}”`,
+            `${nameOf(nodes[0]!)}${nodes.length > 1 ? ` and ${nodes.length - 1} more` : ''}${count > 1 ? `, ${count < EXACT_LINE_COUNT ? '' : 'at least '}${count} times` : ''}${isLast ? ', last line' : ''}: ${differs ? 'like ' : ''}“${quote(message)}”`,
             drawing,
           ),
         ),

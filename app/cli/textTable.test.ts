@@ -23,9 +23,21 @@ test('keeps each row on one line in a pipe, and pads no other row to a long key'
   expect(textTable(ROWS)).toBe(`KEY    OWNER  VALUE\n${KEY}  Zoe    300\nitem1  Max    7\n`);
 });
 
-test('marks a cell that is cut after six lines', () => {
-  const lines = textTable([['x'.repeat(10_000), '1']], 40).split('\n');
-  expect(lines.slice(4)).toEqual(['x'.repeat(37), `${'x'.repeat(36)}…`, '']);
+test('marks a cell that is cut after 600 characters', () => {
+  expect(
+    textTable([['x'.repeat(10_000)]], 100)
+      .split('\n')
+      .slice(5),
+  ).toEqual([`${'x'.repeat(99)}…`, '']);
+});
+
+test('does not break an ID, and gives its other columns their own lines', () => {
+  const id = 'a'.repeat(64);
+  const rows = [
+    ['ID', 'WHAT'],
+    [id, 'No orderer can fail without stopping the channel'],
+  ];
+  expect(textTable(rows, 80)).toBe(`ID\n${id}\n    WHAT  No orderer can fail without stopping the channel\n`);
 });
 
 test('breaks a sentence between words, but not an amount at its commas', () => {

@@ -1,19 +1,17 @@
-import { terminalWidth } from './wrapText.ts';
+import { shortened } from '#base/terminalText.ts';
+import { terminalWidth, widthOf } from './wrapText.ts';
 
 type Cells = readonly string[];
 
 const GAP = '  ';
 /** A longer cell does not widen its column in a pipe, so that it pushes aside only the cells of its own row. */
 const MAX_PADDED = 80;
-/** A column is not made narrower than a date with its time. */
-const MIN_WRAPPED = 19;
-/** A cell is cut after this many lines. */
-const MAX_LINES = 6;
-/** Terminals draw these characters in two columns. */
-const WIDE = /[\p{sc=Han}\p{sc=Hangul}\p{sc=Hiragana}\p{sc=Katakana}\p{Emoji_Presentation}\u3000-\u303f\uff01-\uff60]/u;
-
-const widthOf = (text: string): number =>
-  /^[ -~]*$/.test(text) ? text.length : Array.from(text).reduce((sum, one) => sum + (WIDE.test(one) ? 2 : 1), 0);
+/** A column is not made narrower than this, because its text would be hard to read. */
+const MIN_WRAPPED = 24;
+/** Words up to the length of a hash are not broken, because people copy them. */
+const MAX_WORD = 64;
+/** In a terminal, a longer cell is cut. */
+const MAX_CELL = 600;
 
 /** Aligns the columns with spaces. @param rows the first one holds the headings */
 export const textTable = (rows: readonly Cells[], width = terminalWidth()): string =>
@@ -27,17 +25,19 @@ export const textTable = (rows: readonly Cells[], width = terminalWidth()): stri
  */
 export function tableRows(rows: readonly Cells[], width = terminalWidth()): string[] {
   const [headings = []] = rows;
-  const neededUpTo = (limit: number) =>
-    headings.map((_, column) =>
-      rows
-        .map((cells) => widthOf(cells[column] ?? ''))
-        .reduce((most, own) => (own > limit ? most : Math.max(most, own)), 0),
-    );
+  const columns = headings.map((_, column) => rows.map((cells) => cells[column] ?? ''));
   if (width === undefined) {
-    const widths = neededUpTo(MAX_PADDED);
+    const widths = columns.map((cells) => widest(cells, MAX_PADDED));
     return rows.map((cells) => lineOf(cells, widths));
   }
-  const widths = fitted(neededUpTo(Infinity), width);
+  const needs = columns.map((cells) => ({
+    whole: widest(cells, Infinity),
+    word: widest(
+      cells.flatMap((cell) => cell.split(' ')),
+      MAX_WORD,
+    ),
+  }));
+  const widths = fitted(needs, width);
   return rows.map((cells, row) => {
     const parts = widths.map((own, column) => linesOf(cells[column] ?? '', own));
     const height = Math.max(1, ...parts.map(({ length }) => length));
@@ -59,6 +59,9 @@ export function tableRows(rows: readonly Cells[], width = terminalWidth()): stri
   });
 }
 
+const widest = (texts: readonly string[], limit: number): number =>
+  texts.map(widthOf).reduce((most, own) => (own > limit ? most : Math.max(most, own)), 0);
+
 const lineOf = (cells: Cells, widths: readonly number[]): string =>
   cells
     .map((cell, column) => cell + ' '.repeat(Math.max(0, (widths[column] ?? 0) - widthOf(cell))))
@@ -66,14 +69,14 @@ const lineOf = (cells: Cells, widths: readonly number[]): string =>
     .trimEnd();
 
 /** Returns the widths of the first columns that fit. The room is taken from the widest columns. */
-function fitted(needed: readonly number[], width: number): number[] {
-  for (let limit = width; limit >= MIN_WRAPPED; limit--) {
-    const widths = needed.map((own) => Math.min(own, limit));
+function fitted(needs: readonly { readonly whole: number; readonly word: number }[], width: number): number[] {
+  for (let limit = Math.min(width, MAX_CELL); limit >= MIN_WRAPPED; limit--) {
+    const widths = needs.map(({ whole, word }) => Math.min(whole, Math.max(limit, word)));
     if (widths.reduce((sum, own) => sum + GAP.length + own, -GAP.length) <= width) {
       return widths;
     }
   }
-  return needed.length > 1 ? fitted(needed.slice(0, -1), width) : [MIN_WRAPPED];
+  return needs.length > 1 ? fitted(needs.slice(0, -1), width) : [Math.max(MIN_WRAPPED, width)];
 }
 
 /** Prefers the last space if the word after it fits the next line, then a separator in the second half, and then the end of the line. */
@@ -89,18 +92,14 @@ function breakOf(fitting: string, rest: string, width: number): number {
 
 function linesOf(cell: string, width: number): string[] {
   const lines: string[] = [];
-  let rest = cell;
+  let rest = shortened(cell, MAX_CELL);
   while (widthOf(rest) > width) {
-    const isLast = lines.length === MAX_LINES - 1;
     let fitting = '';
     for (const character of rest) {
-      if (widthOf(fitting + character) > width - (isLast ? 1 : 0)) {
+      if (widthOf(fitting + character) > width) {
         break;
       }
       fitting += character;
-    }
-    if (isLast) {
-      return [...lines, `${fitting}…`];
     }
     const line = fitting.slice(0, breakOf(fitting, rest, width));
     lines.push(line);

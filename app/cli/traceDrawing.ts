@@ -14,13 +14,13 @@ import { policyLines } from './policyDrawing.ts';
 import { queryLines } from './queryDrawing.ts';
 import { stateText } from './stateText.ts';
 import { shortened, terminalTexts } from '#base/terminalText.ts';
-import { beside } from './wrapText.ts';
+import { beside, fitLines } from './wrapText.ts';
 
 export interface DrawingOptions {
   readonly color: boolean;
   /** Terminal width in columns. */
   readonly width: number;
-  /** A longer heading or finding is wrapped. */
+  /** Longer lines are wrapped, except those of the calls. */
   readonly wrapsAt?: number | undefined;
 }
 
@@ -65,25 +65,30 @@ export function drawTrace(
   const trace = terminalTexts(asTold);
   const paint: Paint = (style, text) => (options.color ? styleText(style, text, { validateStream: false }) : text);
   const names = shortNames(trace.participants);
+  const fit = (...lines: string[]) => lines.map((line) => fitLines(line, options.wrapsAt));
   return [
-    header(trace, paint, options.wrapsAt),
-    ...anonymousLines(trace),
-    ...(trace.application === undefined ? [] : applicationLines(trace.application)),
-    ...(trace.incidents ?? []).flatMap((incident) => incidentLines(incident, paint)),
+    ...fit(
+      header(trace, paint, options.wrapsAt),
+      ...anonymousLines(trace),
+      ...(trace.application === undefined ? [] : applicationLines(trace.application)),
+      ...(trace.incidents ?? []).flatMap((incident) => incidentLines(incident, paint)),
+    ),
     '',
     ...edgeLines(trace, names, options, paint),
     '',
-    ...stageLines(trace, paint),
-    ...bftLines(trace.bft, names),
-    '',
-    ...leaderLines(trace, names),
-    ...commitLines(trace, names, paint),
-    ...policyLines(trace, names, paint),
-    ...queryLines(trace.richQueries ?? [], names),
-    ...configLines(trace, paint),
-    ...findingLines(trace, paint, options.wrapsAt),
-    ...eventLines(trace, names, paint),
-    ...clockLines(trace, names),
+    ...fit(
+      ...stageLines(trace, paint),
+      ...bftLines(trace.bft, names),
+      '',
+      ...leaderLines(trace, names),
+      ...commitLines(trace, names, paint),
+      ...policyLines(trace, names, paint),
+      ...queryLines(trace.richQueries ?? [], names),
+      ...configLines(trace, paint),
+      ...findingLines(trace, paint, options.wrapsAt),
+      ...eventLines(trace, names, paint),
+      ...clockLines(trace, names),
+    ),
   ].join('\n');
 }
 

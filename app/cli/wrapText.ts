@@ -5,6 +5,12 @@ const DEFAULT_WIDTH = 120;
 /** Text beside a label keeps this width, however narrow the terminal is. */
 const MIN_WIDTH = 40;
 
+/** Terminals draw these characters in two columns. */
+const WIDE = /[\p{sc=Han}\p{sc=Hangul}\p{sc=Hiragana}\p{sc=Katakana}\p{Emoji_Presentation}\u3000-\u303f\uff01-\uff60]/u;
+
+export const widthOf = (text: string): number =>
+  /^[ -~]*$/.test(text) ? text.length : Array.from(text).reduce((sum, one) => sum + (WIDE.test(one) ? 2 : 1), 0);
+
 /** The width of the terminal. Undefined for a pipe, because scripts expect each row on one line. */
 export const terminalWidth = (): number | undefined => process.stdout.columns || undefined;
 
@@ -15,10 +21,10 @@ export const proseWidth = (): number => terminalWidth() ?? DEFAULT_WIDTH;
 export function wrapBeside(labelWidth: number, text: string, width: number): string[] {
   const room = Math.max(MIN_WIDTH, width - labelWidth);
   const lines: string[] = [];
-  for (const word of text.match(/(?:`[^`]*`|\S)+/g) ?? []) {
+  for (const [, gap = '', word = ''] of text.matchAll(/(\s*)((?:`[^`]*`|\S)+)/g)) {
     const last = lines.at(-1);
-    if (last !== undefined && last.length + word.length < room) {
-      lines[lines.length - 1] = `${last} ${word}`;
+    if (last !== undefined && widthOf(last + gap + word) <= room) {
+      lines[lines.length - 1] = last + gap + word;
     } else {
       lines.push(word);
     }
@@ -29,7 +35,7 @@ export function wrapBeside(labelWidth: number, text: string, width: number): str
 /** Continues a text below its own beginning. Without a `width`, it stays on one line. */
 export function beside(label: string, text: string, width: number | undefined): string {
   const { length } = stripVTControlCharacters(label);
-  const isShort = width === undefined || length + text.length <= width;
+  const isShort = width === undefined || length + widthOf(stripVTControlCharacters(text)) <= width;
   return label + (isShort ? text : wrapBeside(length, text, width).join(`\n${' '.repeat(length)}`));
 }
 

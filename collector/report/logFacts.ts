@@ -196,7 +196,9 @@ export class LogFacts {
 
   #outline(): LogOutline {
     const nodes = [...this.#nodes.keys()];
-    return { nodes, from: this.#from, to: this.#to, level: this.#level.level ?? null, cautions: this.#cautions() };
+    // In the summary, “none” follows the number of lines.
+    const cautions = this.#cautions().map((one) => one.replace(/^none /, 'no line is '));
+    return { nodes, from: this.#from, to: this.#to, level: this.#level.level ?? null, cautions };
   }
 
   #cautions(): string[] {

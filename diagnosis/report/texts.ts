@@ -110,7 +110,7 @@ export const TEXTS = defineTexts('periodReport', {
   noHashes: ['Unknown: fewer than two hashes to compare', '未知：可对比的哈希不足两个'],
 
   incidents: ['Incidents', '故障'],
-  incident: ['Incident (highest cost first)', '故障（按影响排序）'],
+  incident: ['Incident (by downtime, then by failures)', '故障（先按不可用时长，再按失败笔数排序）'],
   when: ['When', '时间'],
   stillOpen: ['not ended', '未结束'],
   cost: ['Cost', '影响'],

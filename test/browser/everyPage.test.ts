@@ -180,6 +180,40 @@ test.concurrent.for([
   },
 );
 
+test('ends the columns of a trace together, leaves out empty panels, and prints all its sentences', async () => {
+  await using opened = await openPage(browser, ftl.url, { viewport: { width: 1280, height: 800 } });
+  const { page } = opened;
+  await page.goto(`${ftl.url}/trace/be8ab01d`);
+  await page.locator('.commit-table').waitFor();
+  await page.waitForLoadState('networkidle');
+  const bottomOf = async (selector: string) => {
+    const { y, height } = (await page.locator(selector).last().boundingBox())!;
+    return Math.round(y + height);
+  };
+  expect(await bottomOf('.trace-right > *')).toBeLessThanOrEqual(await bottomOf('.trace-left > *'));
+  expect(await page.locator('.trace-right h2').allTextContents()).toEqual(['What happened']);
+  // A browser gives no text for an element that it has not drawn.
+  expect(await page.locator('.sentence').last().innerText()).not.toBe('');
+
+  await page.emulateMedia({ media: 'print' });
+  expect(await page.locator('.sentences').evaluate((list) => list.scrollHeight - list.clientHeight)).toBe(0);
+});
+
+test.for([
+  ['/keys/mychannel/basic?key=item22', '.key-history'],
+  ['/state?chaincode=basic', '.state-table'],
+  ['/conflicts', '.analysis-table table'],
+] as const)('wraps a long key or name in %s instead of widening its table', async ([path, selector]) => {
+  await using opened = await openPage(browser, ftl.url, { viewport: { width: 1280, height: 800 } });
+  await opened.page.goto(ftl.url + path);
+  const table = opened.page.locator(selector).first();
+  await table
+    .locator('td :is(bdi, .node-link[title]:not(.mono))')
+    .first()
+    .evaluate((name) => name.append('0123456789'.repeat(30)));
+  expect((await table.boundingBox())!.width).toBeLessThan(1280);
+});
+
 /** These pages do not need the server. */
 const WITHOUT_SERVER = new Set(['/trace-file', '/runbooks/:name', '/sign-in', '*']);
 

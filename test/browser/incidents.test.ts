@@ -54,7 +54,10 @@ test('an ended incident leads from the overview to its cause, its transactions a
   await expect.poll(() => page.locator('.band').count()).toBe(incidents.length);
   await page.getByRole('link', { name: /Configuration of trade updated in block 107/ }).waitFor();
   expect(await verdictOf(page).getAttribute('data-state')).toBe('ok');
-  await page.getByRole('region', { name: 'Ended incidents' }).getByRole('link', { name: quorum.title }).click();
+  const ended = page.getByRole('region', { name: 'Ended incidents' });
+  expect(await ended.getByRole('listitem').count()).toBe(3);
+  await ended.getByRole('link', { name: 'All incidents' }).click();
+  await page.getByRole('link', { name: quorum.title }).click();
 
   await page.getByRole('heading', { level: 1, name: quorum.title }).waitFor();
   await page.getByText(/1 of 3 orderers responded, and 2 are needed/).waitFor();

@@ -159,8 +159,8 @@ test('flags networks with a lagging peer or expired certificates, and reports th
     await page.getByRole('row', { name: /^expired.*unknown.*3 findings about the network/ }).waitFor();
     await page.goto(`${own}/networks/expired/reports/period?appendix=true`);
     for (const name of [
-      /^Transactions with a known outcome ≥ 0 /,
-      /rejected or lost ≥ 0 /,
+      /^Transactions with a known outcome none known /,
+      /rejected or lost none known /,
       /^Outcome unknown ≥ 1 /,
       /^Incidents 2 /,
     ]) {

@@ -43,8 +43,8 @@ const NETWORK_PAGE = 'docs/nodes/local-network.md';
 /** This page needs its own network, so fabcoin.test.ts runs its commands. */
 const FABCOIN_PAGE = 'docs/nodes/fabcoin.md';
 
-/** The commands of these pages use an account that another page creates. */
-const WITH_ACCOUNT: ReadonlySet<string> = new Set(['docs/develop/api.md', 'docs/operate/upgrade-and-backup.md']);
+/** The commands of these pages use an account that another page or a `console` block creates. */
+const WITH_ACCOUNT: ReadonlySet<string> = new Set(['docs/develop/api.md', 'docs/operate/sign-in.md']);
 
 const base = mkdtempSync(join(tmpdir(), 'ftl-manual-'));
 const network = join(base, 'network-page');

@@ -67,7 +67,7 @@ export class ExampleTerminal implements Disposable {
 
   async run(command: string, cwd: string) {
     const path = `${join(this.#base, 'programs')}:${process.env['PATH']}`;
-    const env = { ...process.env, PATH: path, SHELL: '/bin/sh', NO_COLOR: '1', TZ: 'UTC' };
+    const env = { ...process.env, PATH: path, PACKAGE: inCheckout(''), SHELL: '/bin/sh', NO_COLOR: '1', TZ: 'UTC' };
     const args = ['--quiet', '--return', '--command', `stty cols ${COLUMNS}; ${command}`, '/dev/null'];
     const { status, stdout } = await finished(spawn('script', args, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] }));
     const printed = stripVTControlCharacters(stdout.replaceAll(PROGRESS_BAR, '')).replaceAll(/[ \r]+$/gm, '');

@@ -122,7 +122,7 @@ async function takeOfDemonstration(): Promise<void> {
     language === 'shell' ? commandsOf(text) : [],
   );
   using folder = mkdtempDisposableSync(join(tmpdir(), 'ftl-pictures-'));
-  const ftl = spawnServing(['start'], { cwd: folder.path });
+  const ftl = spawnServing(['start', '--otlp', '127.0.0.1:4318'], { cwd: folder.path });
 
   async function runNextCommand(): Promise<void> {
     const args = commands.shift()?.slice('npx ftl'.split(' ').length) ?? [];
@@ -149,7 +149,6 @@ async function takeOfDemonstration(): Promise<void> {
     const { txId } = await firstOf('traces?code=MVCC_READ_CONFLICT');
     await runNextCommand();
     await take(await ftl.url, whileHealthy(txId));
-    await writeLiveOutputs(await ftl.url, folder.path);
 
     await runNextCommand();
     const { id } = await firstOf('incidents?open=true&kind=node_down');
@@ -159,6 +158,7 @@ async function takeOfDemonstration(): Promise<void> {
     await runNextCommand();
     await firstOf('incidents?open=false&kind=node_down');
     await take(await ftl.url, AFTERWARDS);
+    await writeLiveOutputs(await ftl.url, folder.path);
   } finally {
     await ftl.end();
   }

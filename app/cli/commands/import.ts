@@ -4,7 +4,7 @@ import { importedPathMarks } from '#trace/checkpoints/importedPaths.ts';
 import { codeOf } from '#collector/errors.ts';
 import { addOptions, CONTENTS_OPTIONS, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { sourceDetails, sourceTable } from '../importedSources.ts';
-import { proseWidth } from '../wrapText.ts';
+import { proseWidth, terminalWidth } from '../wrapText.ts';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
 
 export function importCommand(): Command {
@@ -99,7 +99,8 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
           );
         }
         if (command.opts().json === true) {
-          process.stdout.write(`${terminalJson({ ...result, traces, store: options.store, status })}\n`);
+          const reports = result.reports.map(({ outline: _forTables, ...report }) => report);
+          process.stdout.write(`${terminalJson({ ...result, reports, traces, store: options.store, status })}\n`);
           return;
         }
         process.stdout.write(
@@ -108,7 +109,7 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
         if (result.deadLetters > 0) {
           process.stdout.write(`${result.deadLetters} lines could not be decoded: see ${deadLetterPath(options)}\n`);
         }
-        const sources = command.opts().verbose === true ? sourceDetails(result) : sourceTable(result, proseWidth());
+        const sources = command.opts().verbose === true ? sourceDetails(result) : sourceTable(result, terminalWidth());
         process.stdout.write(sources);
         reportUnread(result);
         if (status !== null) {

@@ -206,7 +206,7 @@ export const adviceTexts = definePageTexts('advice', {
   ],
 
   others: ['Other checks', '其他检查'],
-  clear: ['nothing to advise', '没有建议'],
+  clear: ['below the threshold for advice', '未达到给出建议的阈值'],
   unchecked: ['not checked', '未检查'],
   batch: ['Batch timeout and size', '出块超时与区块大小'],
   deltas: ['Counters', '计数器'],

@@ -41,6 +41,10 @@ export const conflictTexts = definePageTexts('conflicts', {
     'For {part} of {all}, no record shows the key. To see the key, collect their blocks and the preceding blocks from a peer.',
     '{all} 笔中有 {part} 笔没有记录表明是哪个键。其所在区块及之前的区块可以说明，请从节点收集这些区块。',
   ],
+  remedy: [
+    'A client can endorse such a transaction again and submit it. To have fewer conflicts, let transactions write different keys, or send the updates of one key one after the other.',
+    '客户端可以对这类交易重新背书后再次提交。要减少冲突，请让各笔交易写入不同的键，或依次发送对同一个键的更新。',
+  ],
   toAdvice: ['How to avoid these conflicts', '如何避免？'],
   keys: ['Keys', '键'],
   someKeys: ['Keys: {shown} of {all}', '键：{all} 个中的 {shown} 个'],

@@ -126,7 +126,7 @@ function Answer({ conflicts, range, channel }: Props) {
       )}
       {withoutKey > 0 && <p className="warn-text">{text('withoutKey', { part: formatCount(withoutKey), all })}</p>}
       <p>
-        <Link to={{ hash: 'advice', search: params.toString() }}>{text('toAdvice')}</Link>
+        {text('remedy')} <Link to={{ hash: 'advice', search: params.toString() }}>{text('toAdvice')}</Link>
       </p>
     </section>
   );

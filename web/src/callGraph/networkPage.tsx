@@ -141,8 +141,8 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
   const { statistics, window = reach } = shown.data ?? {};
   // The slider's last step ends in the future.
   const at = Math.min(window.to, now);
-  // The recent calls end with the records of an old recording, and advance in steps, so that they are not requested again and again.
-  const recentEnd = reachWindow('15m', Math.min(windowOfSteps(reach, range.steps).to, until, now)).to;
+  // The recent calls advance in steps, so that they are not requested again and again.
+  const recentEnd = reachWindow('15m', Math.min(windowOfSteps(reach, range.steps).to, now)).to;
   const recent = useStatistics({ channel, window: { from: recentEnd - RECENT_MS, to: recentEnd } });
   const states = useNodeStates(channel, windowOfSteps(reach, range.steps).to);
   const incidents = useIncidents(rangeQuery(channel, window));
@@ -172,7 +172,8 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
     leading: leadingIn(leaders.data?.items ?? [], window, channel),
     health: isLatest ? health : new Map<string, never>(),
     pairs: pairsOf(callsIn(statistics)),
-    recent: callsOf(recent.data?.statistics.edges ?? [], drawn),
+    recent: callsIn(recent.data?.statistics),
+    recentFrom: recentEnd - RECENT_MS,
     seconds: Math.max(1, observedMs(window, observed ?? { from: window.from, to: at }) / 1000),
   };
   const marked = markedIn(drawnAs, chosen, calls);

@@ -208,11 +208,11 @@ function Unrecognized({ status, current: { range }, now }: Omit<Props, 'ledgers'
   );
   return (
     <List title={text('unrecognized')}>
-      {alikeErrors(shown).map(({ nodes, to, message }) => (
+      {alikeErrors(shown).map(({ nodes, to, message, differs }) => (
         <li key={message} {...marked('warning')}>
           <NodeLink id={nodes[0]!}>
             <NodeName id={nodes[0]!} />
-            {nodes.length > 1 && ` ${text('andMore', { count: nodes.length - 1 })}`}:{' '}
+            {nodes.length > 1 && ` ${text('andMore', { count: nodes.length - 1 })}`}: {differs && `${text('like')} `}
             <span lang="en">{userText(message.slice(0, MAX_QUOTED))}</span>
             {message.length > MAX_QUOTED && '…'}
           </NodeLink>

@@ -19,7 +19,7 @@ import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { longerThan } from './figureTiles.tsx';
 import { searchFor } from '../shared/range/searchFor.ts';
 import type { PageRange } from '../shared/range/pageRange.ts';
-import { groupOrder, isUnnamed, unnamedFailures } from './model/groupOrder.ts';
+import { firstGroups, isUnnamed } from './model/groupOrder.ts';
 import { failsMore, isSlower } from './model/standsOut.ts';
 import type { RangeStatistics } from './overviewQueries.ts';
 import { overviewTexts } from './texts.ts';
@@ -42,7 +42,6 @@ export function BreakdownPanel({ current: { statistics, range } }: { readonly cu
   const { breakdown = {} } = statistics;
   const rows = kind === 'node' ? (breakdown.node ?? []) : (breakdown[kind] ?? []);
   const most = isWhole ? Infinity : SHOWN;
-  const unnamed = kind === 'node' ? 0 : unnamedFailures(breakdown[kind] ?? []);
   return (
     <section className="panel overview-panel breakdown" aria-label={text('breakdown')}>
       <header>
@@ -69,7 +68,9 @@ export function BreakdownPanel({ current: { statistics, range } }: { readonly cu
           {text('knownCalls')} <Link to="/nodes">{text('allPeers')}</Link>
         </p>
       )}
-      {unnamed > 0 && <p className="muted breakdown-note">{text('unnamedFailures', { count: unnamed })}</p>}
+      {rows.some((row) => 'failed' in row && row.failed > 0 && isUnnamed(row)) && (
+        <p className="muted breakdown-note">{text('unnamedFailures')}</p>
+      )}
       {rows.length > 0 && (
         <p className="muted breakdown-note marks-rule" title={text('rule')}>
           {text('stands')}
@@ -96,45 +97,43 @@ function GroupTable({ kind, groups, most, range }: GroupsProps) {
     <table className="groups">
       <TableHead columns={[kind, 'failed', 'decided', 'open', 'queries', 'median', 'percentile']} text={text} />
       <tbody>
-        {groupOrder(groups)
-          .slice(0, most)
-          .map((group) => {
-            const scope = scopeOf(group, groups);
-            const figure = (name: CountName) => {
-              const counted = figureOf(name, group.states, { ...scope, ...searchTimes(range) });
-              return scope === null || counted.count === 0 ? formatCount(counted.count) : <Figure {...counted} />;
-            };
-            const { total } = group.latency;
-            return (
-              <tr key={JSON.stringify(tokensOf(group))}>
-                <th scope="row">
-                  <GroupName group={group} range={range} />
-                </th>
-                <Marked
-                  isMarked={
-                    !isUnnamed(group) && failsMore({ count: group.submitted, failed: group.failed }, { count, failed })
-                  }
-                  why={text('failsMore')}
-                >
-                  {group.submitted === 0 ? '–' : figure('failed')}{' '}
-                  <Share part={isUnnamed(group) ? 0 : group.failed} all={group.submitted} />
-                </Marked>
-                <td>{figure('decided')}</td>
-                <td>{figure('open')}</td>
-                <td>{figure('query')}</td>
-                <Marked isMarked={isSlower(total, medians)} why={text('slow')}>
-                  {time(total.p50)}
-                </Marked>
-                <td>
-                  {total.p95 === null || scope === null ? (
-                    time(total.p95)
-                  ) : (
-                    <Link to={searchFor(range, { ...scope, duration: longerThan(total.p95) })}>{time(total.p95)}</Link>
-                  )}
-                </td>
-              </tr>
-            );
-          })}
+        {firstGroups(groups, most).map((group) => {
+          const scope = scopeOf(group, groups);
+          const figure = (name: CountName) => {
+            const counted = figureOf(name, group.states, { ...scope, ...searchTimes(range) });
+            return scope === null || counted.count === 0 ? formatCount(counted.count) : <Figure {...counted} />;
+          };
+          const { total } = group.latency;
+          return (
+            <tr key={JSON.stringify(tokensOf(group))}>
+              <th scope="row">
+                <GroupName group={group} range={range} />
+              </th>
+              <Marked
+                isMarked={
+                  !isUnnamed(group) && failsMore({ count: group.submitted, failed: group.failed }, { count, failed })
+                }
+                why={text('failsMore')}
+              >
+                {group.submitted === 0 ? '–' : figure('failed')}{' '}
+                <Share part={isUnnamed(group) ? 0 : group.failed} all={group.submitted} />
+              </Marked>
+              <td>{figure('decided')}</td>
+              <td>{figure('open')}</td>
+              <td>{figure('query')}</td>
+              <Marked isMarked={isSlower(total, medians)} why={text('slow')}>
+                {time(total.p50)}
+              </Marked>
+              <td>
+                {total.p95 === null || scope === null ? (
+                  time(total.p95)
+                ) : (
+                  <Link to={searchFor(range, { ...scope, duration: longerThan(total.p95) })}>{time(total.p95)}</Link>
+                )}
+              </td>
+            </tr>
+          );
+        })}
       </tbody>
     </table>
   );

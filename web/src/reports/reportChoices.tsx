@@ -15,8 +15,13 @@ export function ReportChoices({ period, now }: { readonly period: Period; readon
   const text = reportsTexts.useText();
   const [params, setParams] = useSearchParams();
   const channels = useChannels().data?.items.filter(({ channel }) => channel !== '') ?? [];
+  // Reads the address itself, because a click follows the blur of the target's field before the page is drawn again.
   const changed = (changes: Readonly<Record<string, string>>) =>
-    new URLSearchParams(Object.entries({ ...Object.fromEntries(params), ...changes }).filter(([, value]) => value));
+    new URLSearchParams(
+      Object.entries({ ...Object.fromEntries(new URLSearchParams(location.search)), ...changes }).filter(
+        ([, value]) => value,
+      ),
+    );
   const month = isUnit('month', period, timeZone()) ? daysOf(period).from.slice(0, 7) : null;
   const today = new Date(now);
   const months = Array.from({ length: LISTED_MONTHS }, (_, n) =>

@@ -115,6 +115,10 @@ export function TraceView({ trace }: { readonly trace: Trace }) {
         </Panel>
       )}
       <ContentsPanel trace={trace} />
+      <div className="trace-row">
+        <TraceIncidents trace={trace} />
+        {file === null ? <Findings trace={trace} /> : <FileFindings trace={trace} />}
+      </div>
       <div className="trace-main">
         <div className="trace-left">
           <section className="panel" aria-labelledby="h-timeline">
@@ -132,13 +136,11 @@ export function TraceView({ trace }: { readonly trace: Trace }) {
           )}
         </div>
         <div className="trace-right">
-          <TraceIncidents trace={trace} />
-          {file === null ? <Findings trace={trace} /> : <FileFindings trace={trace} />}
           <BftView trace={trace} />
           <SentenceList trace={trace} selected={selected} until={until} playing={walk.playing} onSelect={select} />
         </div>
       </div>
-      <div className="trace-foot">
+      <div className="trace-row">
         {trace.configUpdate !== undefined && (
           <Panel title={text('configChanges')} className="pad">
             <ConfigUpdateView update={trace.configUpdate} />

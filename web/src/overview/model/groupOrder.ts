@@ -16,10 +16,6 @@ interface Group {
  */
 export const isUnnamed = (group: Group): boolean => group.function === null || group.msp === null;
 
-/** The failures that no named group counts. */
-export const unnamedFailures = (groups: readonly Group[]): number =>
-  groups.filter(isUnnamed).reduce((sum, { failed }) => sum + failed, 0);
-
 /**
  * Whether a group has a system chaincode or no chaincode. Without failures, such groups come last, because a deployment makes more of these
  * calls than a new application makes to its own chaincode.
@@ -37,3 +33,11 @@ export const groupOrder = <One extends Group>(groups: readonly One[]): One[] =>
     (a, b) =>
       rankOf(a) - rankOf(b) || b.failed - a.failed || (a.failed > 0 ? a.submitted - b.submitted : b.count - a.count),
   );
+
+/** The first groups in this order. Up to half of them are unnamed groups with failures, which may be most of all failures. */
+export function firstGroups<One extends Group>(groups: readonly One[], count: number): One[] {
+  const ordered = groupOrder(groups);
+  const failing = ordered.filter((one) => isUnnamed(one) && one.failed > 0).slice(0, count / 2);
+  const chosen = new Set([...new Set([...failing, ...ordered])].slice(0, count));
+  return ordered.filter((one) => chosen.has(one));
+}

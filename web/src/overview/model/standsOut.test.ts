@@ -55,3 +55,8 @@ test('a change of the median is explained by the stage that changed most', () =>
   expect(changeOf(latency(50, 560, 500), latency(50, 530, 490))).toBeNull();
   expect(changeOf(latency(5, 800, 750), latency(50, 530, 490))).toBeNull();
 });
+
+test('marks no group of a network without failures', () => {
+  const counts = Array.from({ length: 500 }, (_, n) => n + 20);
+  expect(counts.filter((count) => failsMore({ count, failed: 0 }, { count: 1000, failed: 0 }))).toEqual([]);
+});

@@ -21,7 +21,8 @@ export interface Failures {
  */
 export function failsMore(group: Failures, all: Failures): boolean {
   const others = { count: all.count - group.count, failed: all.failed - group.failed };
-  if (group.count < MIN_COUNT || others.count < MIN_COUNT) {
+  // Without failures, the lower bound is a rounding error, which can exceed zero.
+  if (group.failed === 0 || group.count < MIN_COUNT || others.count < MIN_COUNT) {
     return false;
   }
   return lowestShare(group) > FAILS_TIMES * (others.failed / others.count);

@@ -18,8 +18,8 @@ export const changesTexts = definePageTexts('changes', {
     '未收集到 {channels} 的配置区块，因此不知道其变更。',
   ],
   scope: [
-    'Covers the collected blocks. Chaincode definitions need blocks from a peer.',
-    '仅涵盖已收集的区块。链码定义需要来自节点（peer）的区块。',
+    'Covers the collected blocks. Chaincode definitions need blocks from a peer. The policy of a single key is on that key’s page.',
+    '仅涵盖已收集的区块。链码定义需要来自节点（peer）的区块。单个键的背书策略请见该键的页面。',
   ],
   preflight: ['Test an update before you sign it', '签名前测试配置更新'],
   file: ['Update or modified configuration, up to 8 MiB', '配置更新或修改后的配置，最大 8 MiB'],

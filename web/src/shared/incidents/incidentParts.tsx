@@ -9,7 +9,7 @@ import { userText } from '../model/userText.ts';
 import { useNodeNames } from '../parts/useNodeNames.ts';
 import { useNow } from '../parts/useNow.ts';
 import './incidents.css';
-import { affectedSearch, effectsOf, incidentText, periodWords } from './incidentWords.ts';
+import { affectedSearch, effectsOf, incidentText, periodWords, statesSuspicion } from './incidentWords.ts';
 import { incidentTexts } from './texts.ts';
 
 interface Props {
@@ -23,12 +23,10 @@ export function IncidentFacts({ incident, openAt }: Props) {
   const text = incidentTexts.useText();
   const now = useNow(60_000);
   const { channel, certainty, relapses, acknowledgement } = incident;
-  // Such a title already says “Most likely”.
-  const isInTitle = incident.texts.title?.id === 'incident.suspicion.afterObservation';
   const facts = [
     channel !== null && userText(channel),
     periodWords(incident, openAt, now),
-    certainty !== 'established' && !isInTitle && text(certainty),
+    certainty !== 'established' && !statesSuspicion(incident.texts.title) && text(certainty),
     relapses > 0 && text('relapses', { count: relapses }),
     acknowledgement !== null && text('acknowledged'),
   ];

@@ -42,8 +42,8 @@ test('tracks one consensus leader across all orderer organisations', () => {
   expect(lastOf([consensus(O1, 0, 3), consensus(O2, 3, null)], 0, 9)).toEqual({ [O1]: [false], [O2]: [true] });
 });
 
-test('treats the latest leader as current when all terms ended before the range did', () => {
-  expect(lastOf([gossip(P1, 0, 2), gossip(P0, 2, 4)], 0, 60)).toEqual({ [P1]: [false], [P0]: [true] });
+test('names no current leader if all terms ended before the range did', () => {
+  expect(lastOf([gossip(P1, 0, 2), gossip(P0, 2, 4)], 0, 60)).toEqual({ [P1]: [false], [P0]: [false] });
 });
 
 test('reports both of two simultaneous leaders', () => {

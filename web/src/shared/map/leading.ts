@@ -16,8 +16,7 @@ export interface Leading {
 }
 
 /**
- * The leaders in this time range, by node ID. If no term reaches the end of the range (a recording ends earlier), the latest one counts as
- * current. Two leaders at once are both included, because that is a problem that users need to see.
+ * The leaders in this time range, by node ID. Two leaders at once are both included, because that is a problem that users need to see.
  */
 export function leadingIn(
   terms: readonly LeaderTerm[],
@@ -28,14 +27,10 @@ export function leadingIn(
   const within = terms.filter(
     (term) => Date.parse(term.from) < to && endOf(term) >= from && term.channel === (channel ?? term.channel),
   );
-  // Each organisation has its own gossip leader, and the ordering service has one for all its organisations.
-  const offices = Map.groupBy(within, (one) => `${one.channel} ${one.kind} ${one.kind === 'gossip' ? one.msp : ''}`);
   const leading = new Map<string, Leading[]>();
-  for (const held of offices.values()) {
-    const latest = Math.max(...held.map(endOf));
-    for (const [node, own] of Map.groupBy(held, (term) => term.node)) {
-      appendTo(leading, node, { channel: own[0]!.channel, kind: own[0]!.kind, last: own.map(endOf).includes(latest) });
-    }
+  for (const own of Map.groupBy(within, ({ node, channel: on, kind }) => `${node} ${on} ${kind}`).values()) {
+    const [{ node, channel: on, kind }] = own as [LeaderTerm];
+    appendTo(leading, node, { channel: on, kind, last: own.map(endOf).includes(to) });
   }
   return leading;
 }

@@ -24,7 +24,7 @@ function modelOf(
   const usual = { kind: 'node_cut_off', severity: 'error', nodes: [PEER], place: PLACE, clues: [] };
   const incidents = faults.map((fault) => Object.assign({}, usual, fault) as unknown as Incident);
   const pairs = pairsOf(callsOf(edges, folding.participants));
-  const facts = { incidents, states: [], leading, health: new Map(), pairs, seconds: 10 };
+  const facts = { incidents, states: [], leading, health: new Map(), pairs, seconds: 10, recentFrom: 60_000 };
   return mapModel(folding, { ...facts, recent: callsOf(recent, folding.participants) }, pairs, chosen);
 }
 const captions = ({ groups }: MapModel) =>
@@ -102,6 +102,19 @@ test('draws a failed link to an address that belongs to no node', () => {
   const { lines } = modelOf([DELIVERY], [{ clues: [{ links: [{ from: PEER, to: 'wrong:7050' }] }] }]);
   expect(lines).toMatchObject([{ state: 'broken', called: ['wrong:7050'] }, { state: 'used' }]);
 });
+
+test.for([
+  [0, 0, 'used'],
+  [0, 1, 'broken'],
+  [61_000, 0, 'broken'],
+] as const)(
+  'draws a link that failed at %i ms, and has had %i failed calls in the last minute, as %s',
+  ([at, errors, state]) => {
+    const clue = { at: new Date(at).toISOString(), links: [{ from: PEER, to: ORDERER }] };
+    const { lines } = modelOf([DELIVERY, edge('broadcast', PEER, ORDERER, { count: 9, errors })], [{ clues: [clue] }]);
+    expect(lines).toMatchObject([{ state }]);
+  },
+);
 
 test('marks a node and its link if calls name it without its organisation', () => {
   const fault = { nodes: [ORDERER], clues: [{ links: [{ from: PEER, to: ORDERER }] }] };
