@@ -47,6 +47,8 @@ const ftl = spawn(
 );
 process.stdout.write(`The page with hot reload is at ${page.resolvedUrls?.local[0]}\n`);
 for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+  // Vite's own listener would end this process before FTL has stopped.
+  process.removeAllListeners(signal);
   process.on(signal, () => ftl.kill(signal));
 }
 await once(ftl, 'exit');

@@ -201,7 +201,7 @@ test('ends the columns of a trace together, leaves out empty panels, and prints 
 
 test.for([
   ['/keys/mychannel/basic?key=item22', '.key-history'],
-  ['/state?chaincode=basic', '.state-table'],
+  ['/keys?chaincode=basic', '.key-list'],
   ['/conflicts', '.analysis-table table'],
 ] as const)('wraps a long key or name in %s instead of widening its table', async ([path, selector]) => {
   await using opened = await openPage(browser, ftl.url, { viewport: { width: 1280, height: 800 } });

@@ -124,8 +124,8 @@ test('shows a partition in the map and the matrix, and the earlier state when th
   const before = await readableWith(page, /✔ peer0\.maker .*height: trade \d\d\b/);
   expect(before.lines.filter(({ state }) => state === 'broken')).toEqual([]);
 
-  // The range has many failed calls, but the network is healthy at its end.
-  await page.goto(`${url}/network?until=2026-12-31T01:58:45Z`);
+  // Calls failed earlier in this range, but the network is healthy at its end.
+  await page.goto(`${url}/network?until=2026-12-31T01:47:45Z`);
   const after = await readableWith(page, /✔ peer0\.carrier/);
   expect(after.lines.map(({ id }) => id.split(' ')[0])).toEqual(Array.from({ length: 6 }, () => 'bundle'));
   expect(after.boxes.filter(({ caption }) => caption.includes('⚠'))).toEqual([]);

@@ -10,18 +10,19 @@ import { reportsTexts } from './texts.ts';
 
 const LISTED_MONTHS = 36;
 
+/** Reads the address itself, because a click follows the blur of the target's field before the page is drawn again. */
+const changed = (changes: Readonly<Record<string, string>>) =>
+  new URLSearchParams(
+    Object.entries({ ...Object.fromEntries(new URLSearchParams(location.search)), ...changes }).filter(
+      ([, value]) => value,
+    ),
+  );
+
 /** Selects the subject of a report. The URL holds every choice, and the time picker selects any other period. */
 export function ReportChoices({ period, now }: { readonly period: Period; readonly now: number }) {
   const text = reportsTexts.useText();
   const [params, setParams] = useSearchParams();
   const channels = useChannels().data?.items.filter(({ channel }) => channel !== '') ?? [];
-  // Reads the address itself, because a click follows the blur of the target's field before the page is drawn again.
-  const changed = (changes: Readonly<Record<string, string>>) =>
-    new URLSearchParams(
-      Object.entries({ ...Object.fromEntries(new URLSearchParams(location.search)), ...changes }).filter(
-        ([, value]) => value,
-      ),
-    );
   const month = isUnit('month', period, timeZone()) ? daysOf(period).from.slice(0, 7) : null;
   const today = new Date(now);
   const months = Array.from({ length: LISTED_MONTHS }, (_, n) =>
