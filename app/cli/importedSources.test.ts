@@ -21,7 +21,7 @@ const REPORTS: readonly FileReport[] = [
   },
   { file: '/var/log/ca.pem', isRead: false, summary: 'a certificate' },
 ];
-const SOURCES = { reports: REPORTS, blockReports: ['blocks 0 to 3 of trade, with validation codes'] };
+const SOURCES = { reports: REPORTS, blockReports: ['blocks 0 to 3 of trade, with validation codes'], errors: [] };
 
 test('prints one aligned row for each source, and says what a log has lost', () => {
   expect(sourceTable(SOURCES, 120)).toBe(String.raw`
@@ -36,6 +36,12 @@ test('prints one aligned row for each source, and says what a log has lost', () 
 
 test('leaves out columns on a narrow terminal instead of wrapping the rows', () => {
   expect(sourceTable(SOURCES, 60).split('\n')[2]).toBe('✔ a/peer0.log  peer0    1,200  info');
+});
+
+test('gives no tick to a log that could not be read to its end', () => {
+  const errors = [{ file: '/var/log/a/peer0.log', code: 'torn_gzip', reason: 'unexpected end of file' }] as const;
+  expect(sourceTable({ ...SOURCES, errors }, 120)).toContain('• a/peer0.log');
+  expect(sourceDetails({ ...SOURCES, errors })).toContain('• /var/log/a/peer0.log');
 });
 
 test('prints the summaries and warnings as details', () => {

@@ -6,18 +6,27 @@ import { linesOfReports, markOf } from './fileReports.ts';
 import { tableRows } from './textTable.ts';
 import { beside, widthOf } from './wrapText.ts';
 
-type Sources = Pick<ImportResult, 'reports' | 'blockReports'>;
+type Sources = Pick<ImportResult, 'reports' | 'blockReports' | 'errors'>;
 type LogReport = FileReport & { readonly outline: LogOutline };
 
 const asText = (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('');
 
+/** A file that could not be read to its end has lost lines, even if all the lines before that point were understood. */
+function reportsOf({ reports, errors }: Sources): FileReport[] {
+  const failed = new Set(errors.map(({ file }) => file));
+  return reports.map((report) => (failed.has(report.file) ? { ...report, hasLoss: true } : report));
+}
+
 /** Everything that an import has learnt about each source. */
-export const sourceDetails = ({ reports, blockReports }: Sources): string =>
-  asText([...blockReports.map((text) => `✔ ${terminalText(text)}`), ...linesOfReports(reports).read]);
+export const sourceDetails = (sources: Sources): string =>
+  asText([
+    ...sources.blockReports.map((text) => `✔ ${terminalText(text)}`),
+    ...linesOfReports(reportsOf(sources)).read,
+  ]);
 
 /** One row for each source. A log has further lines only if some of its lines were lost, or if the user must act. */
 export function sourceTable(unsafe: Sources, width: number | undefined): string {
-  const read = terminalTexts(unsafe.reports.filter(({ isRead }) => isRead));
+  const read = terminalTexts(reportsOf(unsafe).filter(({ isRead }) => isRead));
   const folder = commonFolder(read.map(({ file }) => file));
   const nameOf = ({ file }: FileReport) => file.slice(folder.length);
   const logs = read.filter((report): report is LogReport => report.outline !== undefined);
