@@ -4,7 +4,7 @@ import { importedPathMarks } from '#trace/checkpoints/importedPaths.ts';
 import { codeOf } from '#collector/errors.ts';
 import { addOptions, CONTENTS_OPTIONS, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { sourceDetails, sourceTable } from '../importedSources.ts';
-import { proseWidth, terminalWidth } from '../wrapText.ts';
+import { terminalWidth } from '../wrapText.ts';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
 
 export function importCommand(): Command {
@@ -113,7 +113,7 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
         process.stdout.write(sources);
         reportUnread(result);
         if (status !== null) {
-          process.stdout.write(`\n${drawStatus(status, { ...outputDrawing(), width: proseWidth() })}`);
+          process.stdout.write(`\n${drawStatus(status, outputDrawing())}`);
         }
       } finally {
         await store.close();
