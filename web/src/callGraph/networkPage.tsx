@@ -163,8 +163,10 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
   const boxes = (open === 'all' ? participants : everybody(1)).filter(existed);
   const folding = foldNetwork(boxes, open === null ? openWhileFitting(boxes) : readOpen(open));
   const { participants: drawn, organizations, drawnAs } = folding;
+  const allCallsIn = (counted: typeof statistics, among = drawn) =>
+    callsOf(counted?.edges ?? [], among, counted?.states.unknown);
   const callsIn = (counted: typeof statistics, among = drawn) =>
-    callsOf(counted?.edges ?? [], among, counted?.states.unknown).filter(({ kind }) => show === 'all' || kind === show);
+    allCallsIn(counted, among).filter(({ kind }) => show === 'all' || kind === show);
   const calls = callsIn(statistics, participants);
   const facts = {
     incidents: openIncidents,
@@ -172,7 +174,8 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
     leading: leadingIn(leaders.data?.items ?? [], window, channel),
     health: isLatest ? health : new Map<string, never>(),
     pairs: pairsOf(callsIn(statistics)),
-    recent: callsIn(recent.data?.statistics),
+    recent: allCallsIn(recent.data?.statistics),
+    onlyKind: show === 'all' ? undefined : show,
     recentFrom: recentEnd - RECENT_MS,
     seconds: Math.max(1, observedMs(window, observed ?? { from: window.from, to: at }) / 1000),
   };

@@ -35,11 +35,15 @@ export interface LineSources {
 const keyOf = ({ from, to }: Ends) => pairKey(from, to);
 
 /** Returns the faulty lines, then the selected lines, then the bundles. Healthy calls within an organisation have no line. */
-export function mapLines({ pairs, recent }: MapFacts, { allPairs, links, anchors, chosen }: LineSources): MapLine[] {
+export function mapLines(
+  { pairs, recent, onlyKind }: MapFacts,
+  { allPairs, links, anchors, chosen }: LineSources,
+): MapLine[] {
   const partsOf = new Map(pairs.map(({ key, parts }) => [key, parts]));
   const broken = Map.groupBy(links, keyOf);
   // Each kind and direction is judged alone, so that many delivered blocks do not hide failing submissions.
-  const failing = Map.groupBy(recent.filter(isFailing), keyOf);
+  const shown = recent.filter(({ kind }) => onlyKind === undefined || kind === onlyKind);
+  const failing = Map.groupBy(shown.filter(isFailing), keyOf);
   const isDrawn = ({ from, to }: Ends) => from !== to && anchors.has(from) && anchors.has(to);
   const ends = [...links, ...[...failing.values()].flat(), ...allPairs].filter(isDrawn);
   const singles = Array.from(Map.groupBy(ends, keyOf), ([key, [first]]): MapLine => {

@@ -18,14 +18,14 @@ function modelOf(
   edges: readonly CountedEdge[],
   faults: readonly object[] = [],
   open: OpenFolds = 'all',
-  { leading = new Map(), recent = edges, chosen = '' } = {},
+  { leading = new Map(), recent = edges, chosen = '', onlyKind = undefined as 'blocks' | undefined } = {},
 ) {
   const folding = foldNetwork(participantsOf([], edges), open);
   const usual = { kind: 'node_cut_off', severity: 'error', nodes: [PEER], place: PLACE, clues: [] };
   const incidents = faults.map((fault) => Object.assign({}, usual, fault) as unknown as Incident);
   const pairs = pairsOf(callsOf(edges, folding.participants));
   const facts = { incidents, states: [], leading, health: new Map(), pairs, seconds: 10, recentFrom: 60_000 };
-  return mapModel(folding, { ...facts, recent: callsOf(recent, folding.participants) }, pairs, chosen);
+  return mapModel(folding, { ...facts, onlyKind, recent: callsOf(recent, folding.participants) }, pairs, chosen);
 }
 const captions = ({ groups }: MapModel) =>
   groups.flatMap(({ boxes }) => boxes.map(({ tags }) => tags.map(({ text }) => text).join(' ')));
@@ -79,6 +79,13 @@ test('counts recent failed calls in the box that was called, and draws their lin
   const model = modelOf([DELIVERY, edge('broadcast', PEER, ORDERER, { count: 7, errors: 2 })]);
   expect(captions(model)).toEqual(['? peer0', '? orderer0 ⚠ 2 of 7 calls from peer0 failed']);
   expect(model.lines).toMatchObject([{ state: 'failing', called: [ORDERER] }]);
+});
+
+test('keeps failed calls in their box, but draws no line for them, while another kind is shown', () => {
+  const edges = [DELIVERY, edge('broadcast', PEER, ORDERER, { count: 7, errors: 2 })];
+  const model = modelOf(edges, [], 'all', { onlyKind: 'blocks' });
+  expect(captions(model)).toEqual(captions(modelOf(edges)));
+  expect(model.lines).toMatchObject([{ state: 'used' }]);
 });
 
 test.for([
