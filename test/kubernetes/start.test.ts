@@ -124,6 +124,8 @@ it('names a missing kubeconfig, an invalid token and a missing role, and recover
     await expect.poll(ftl.problems, SLOWLY).toEqual([expect.stringContaining(words)]);
   };
   await says('There is no kubeconfig');
+  // The terminal follows the store at intervals, so it would miss a problem that is mended at once.
+  await expect.poll(ftl.printed, SLOWLY).toContain('There is no kubeconfig');
   cluster.kubeconfig('expired', 'later');
   await says('has expired or is invalid');
   cluster.kubeconfig(await (await cluster.namespace()).account(READER), 'later');
@@ -131,8 +133,6 @@ it('names a missing kubeconfig, an invalid token and a missing role, and recover
   cluster.kubeconfig(await namespace.account(READER.slice(0, 1)), 'later');
   await says('may not get configmaps');
   expect(await ftl.nodes()).toMatchObject([{ kind: 'orderer' }]);
-  const { stdout, stderr } = await ftl.end();
-  expect(stdout + stderr).toContain('There is no kubeconfig');
 });
 
 it('reads several namespaces, separates pods of the same name, and continues if a namespace does not exist', async () => {
