@@ -5,6 +5,7 @@ import type { FileReport, LogOutline } from '#collector/report/fileReport.ts';
 import { linesOfReports, markOf } from './fileReports.ts';
 import { tableRows } from './textTable.ts';
 import { beside, widthOf } from './wrapText.ts';
+import { secondOf } from './secondOf.ts';
 
 type Sources = Pick<ImportResult, 'reports' | 'blockReports' | 'errors'>;
 type LogReport = FileReport & { readonly outline: LogOutline };
@@ -81,6 +82,6 @@ const nodesOf = ({ nodes }: LogOutline): string =>
 
 /** The end has a date only if it is on another day. */
 function periodOf({ from, to }: LogOutline): string {
-  const [first, last] = [from, to].map((time) => time.slice(0, 19).replace('T', ' ')) as [string, string];
+  const [first, last] = [secondOf(from), secondOf(to)];
   return `${first} to ${last.startsWith(first.slice(0, 10)) ? last.slice(11) : last}`;
 }

@@ -12,6 +12,7 @@ import { terminalTexts } from '#base/terminalText.ts';
 import { useColor } from './useColor.ts';
 import { beside as besideLabel, terminalWidth } from './wrapText.ts';
 import { placeText } from '#diagnosis/wording/placeText.ts';
+import { secondOf } from './secondOf.ts';
 
 type Style = Parameters<typeof styleText>[0];
 type Paint = (style: Style, text: string) => string;
@@ -53,7 +54,6 @@ const painter =
 
 const beside = (label: string, text: string, { width }: Drawing) => besideLabel(label, text, width);
 
-const secondOf = (iso: string) => iso.slice(0, 19).replace('T', ' ');
 const asText = (sections: readonly (readonly string[])[]) =>
   `${sections.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`;
 

@@ -12,6 +12,7 @@ import { withGaps } from '#trace/keys/withGaps.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { english } from '#trace/texts/render.ts';
 import { tableRows } from './textTable.ts';
+import { secondOf } from './secondOf.ts';
 
 type Page = z.output<typeof KeyHistoryPage>;
 
@@ -82,7 +83,7 @@ function cellsOf(entry: KeyChangeEntry): string[] {
   const failure = lostTo === undefined ? (code ?? '') : `lost to ${lostTo.txId.slice(0, 8)}`;
   return [
     String(block),
-    time?.slice(0, 19).replace('T', ' ') ?? '-',
+    time ? secondOf(time) : '-',
     txId.slice(0, 8),
     creator ?? '-',
     [...new Set(endorsers.map((id) => mspIdOf(id) ?? id))].join(',') || '-',

@@ -5,6 +5,7 @@ import { formatDecimal } from '#ledger/tables/decimal.ts';
 import { omissionText } from '#ledger/tables/omissionText.ts';
 import { csvParts, type Listed, type Row, type Table } from '#server/assets/assetCsv.ts';
 import { textTable } from '../textTable.ts';
+import { secondOf } from '../secondOf.ts';
 
 export interface Format {
   readonly json?: true;
@@ -66,7 +67,7 @@ export function drawRows(headings: readonly string[], rows: readonly Row[]): str
 function cellText(heading: string, value: Row[string]): string {
   const text = terminalText(String(value ?? '-'));
   if (heading === 'Time (UTC)') {
-    return text.slice(0, 19).replace('T', ' ');
+    return secondOf(text);
   }
   return heading === 'Transaction ID' ? text.slice(0, 8) : AMOUNTS.has(heading) ? formatDecimal(text) : text;
 }

@@ -15,6 +15,7 @@ import { withStore } from '../refreshedStore.ts';
 import { SearchCommand } from '../searchArguments.ts';
 import { printSums, sumNotes } from '../sumsDrawing.ts';
 import { textTable } from '../textTable.ts';
+import { secondOf } from '../secondOf.ts';
 
 const HEADINGS = ['BLOCK', 'STARTED (UTC)', 'TRANSACTION', 'CHAINCODE', 'EVENT', 'PAYLOAD'];
 const USUAL_LIMIT = 50;
@@ -101,7 +102,7 @@ async function* newest(events: AsyncIterable<EmittedEvent>, limit: number): Asyn
 
 const cellsOf = (event: EmittedEvent): string[] => [
   String(event.block),
-  event.time.slice(0, 19).replace('T', ' '),
+  secondOf(event.time),
   event.txId.slice(0, 8),
   event.chaincode,
   event.name,

@@ -9,6 +9,7 @@ import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { withStore } from '../refreshedStore.ts';
 import { SearchCommand } from '../searchArguments.ts';
 import { textTable } from '../textTable.ts';
+import { secondOf } from '../secondOf.ts';
 
 const HEADINGS = ['BLOCK', 'STARTED (UTC)', 'TRANSACTION', 'CREATOR', 'CHANNEL', 'CHAINCODE', 'COLLECTION', 'KEY HASH'];
 
@@ -69,7 +70,7 @@ function drawPurges(purges: readonly Purge[]): string {
 
 const cellsOf = ({ block, time, txId, code, creator, channel, chaincode, collection, keyHash }: Purge): string[] => [
   `${block ?? '-'}`,
-  time?.slice(0, 19).replace('T', ' ') ?? '-',
+  time ? secondOf(time) : '-',
   `${txId.slice(0, 8)}${code === null ? ' (validity unknown)' : ''}`,
   creator ?? '-',
   channel,

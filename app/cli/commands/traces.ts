@@ -26,6 +26,7 @@ import { filterExamples, repeated, SearchCommand } from '../searchArguments.ts';
 import { stateText } from '../stateText.ts';
 import { shortened, terminalJson, terminalTexts } from '#base/terminalText.ts';
 import { calledOf } from '../traceDrawing.ts';
+import { secondOf } from '../secondOf.ts';
 
 const OPTIONS = [...STORE_OPTIONS, ...OTLP_EXPORT_OPTIONS];
 const USUAL_LIMIT = 50;
@@ -243,7 +244,7 @@ const shownId = ({ txId, txIdPrefix }: TraceSummary) => (txIdPrefix === undefine
 function traceCells(summary: TraceSummary) {
   const trace = terminalTexts(summary);
   return [
-    trace.startedAt?.slice(0, 19).replace('T', ' ') ?? '',
+    secondOf(trace.startedAt ?? ''),
     shownId(trace),
     stateText(trace),
     String(trace.block?.number ?? ''),
