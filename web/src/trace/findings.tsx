@@ -28,7 +28,7 @@ function useMatchedRules({ channel, txId }: Trace) {
   return { rules: data?.items.filter(({ outcome }) => (outcome?.total ?? 0) > 0), error };
 }
 
-/** What FTL found wrong with the transaction. Renders nothing if there is no finding. */
+/** What FTL found wrong with the transaction. Renders nothing without a finding. */
 export function Findings({ trace }: { readonly trace: Trace }) {
   const text = traceTexts.useText();
   const { rules = [], error } = useMatchedRules(trace);

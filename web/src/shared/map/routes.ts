@@ -5,7 +5,7 @@ import type { MapLine } from './mapLines.ts';
 export interface Route {
   /** The ends and the corners. All parts are horizontal or vertical. */
   readonly points: readonly Point[];
-  /** The place of the cross on a broken line. Undefined if there is no room for it. */
+  /** The place of the cross on a broken line. Undefined if it would cover another cross. */
   readonly crossAt: Rect | undefined;
 }
 
