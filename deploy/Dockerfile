@@ -1,4 +1,4 @@
-# FTL, and the one-shot services of docker-compose.yml: `docker build --file deploy/Dockerfile --tag fabric-ftl:0.3.0 .` in the root of the project.
+# FTL, and the one-shot services of docker-compose.yml: `docker build --file deploy/Dockerfile --tag fabric-ftl:0.4.0 .` in the root of the project.
 # test/container/image.test.ts builds and runs it with Podman.
 ARG NODE_IMAGE=node:26.10.0-trixie-slim
 
