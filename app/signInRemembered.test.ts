@@ -11,6 +11,7 @@ import { AccountsFile } from '#server/access/accountsFile.ts';
 import { startServer } from '#server/httpServer.ts';
 import { runFtl } from '#test/kit/processes/ftlProcess.ts';
 import { spawnServing } from '#test/kit/processes/servingFtl.ts';
+import { BrowserSession } from '#test/kit/server/browserSession.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import { startService } from './service.ts';
@@ -117,3 +118,25 @@ it('serves a read-only store with sign-in, and requires forgetSignIn to turn sig
   await expect(serveReadOnly({})).rejects.toMatchObject(REFUSAL);
   expect(await serveReadOnly({ forgetSignIn: true })).toBe(200);
 });
+
+it.each([false, true])(
+  'closes a running server when another one turns sign-in on (forgetSignIn: %s)',
+  async (forgetSignIn) => {
+    const own = loaded({ accounts: join(data, 'second.db'), forgetSignIn });
+    const second = await startService(own.options, networksOf(own), SERVE, logger);
+    onTestFinished(() => second.stop());
+    const ask = () => fetch(`${second.server?.url}/api/v1/traces`);
+    const stream = (await fetch(`${second.server?.url}/api/v1/live`)).text().catch(() => 'cut off');
+    expect((await ask()).status).toBe(200);
+
+    await serve({}, addAccount);
+    await expect.poll(async () => (await ask()).status).toBe(401);
+    expect(await (await ask()).text()).toContain('ftl user add NAME');
+    expect(await stream).toBe('cut off');
+
+    copyFileSync(withAnn, join(data, 'second.db'));
+    const browser = new BrowserSession(second.server!.url);
+    await browser.send('POST', 'session', { name: 'ann', password: 'kiwi garden lamp' });
+    expect((await browser.get('traces')).status).toBe(200);
+  },
+);

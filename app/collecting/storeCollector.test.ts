@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import pino from 'pino';
 import { Registry } from 'prom-client';
 import { afterAll, expect, test } from 'vitest';
-import { SIGN_IN_CHECKPOINT } from '#server/access/signInMarker.ts';
+import { SIGN_IN_CHECKPOINT } from '#trace/checkpoints/signInMark.ts';
 import { replacing } from '#test/kit/server/runningServer.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';

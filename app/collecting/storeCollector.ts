@@ -3,7 +3,7 @@ import { sleep } from '#base/clock.ts';
 import { type RunningCollector, startCollector } from '#collector/collector.ts';
 import { type CollectorOptions, readsStdin } from '#collector/openSources.ts';
 import type { CollectorModules } from '#collector/options.ts';
-import { SIGN_IN_CHECKPOINT } from '#server/access/signInMarker.ts';
+import { SIGN_IN_CHECKPOINT } from '#trace/checkpoints/signInMark.ts';
 import { ALERT_PREFIX } from '#trace/checkpoints/alertMarks.ts';
 import { METRIC_PREFIX } from '#trace/checkpoints/metricHistory.ts';
 import { StoreError } from '#store/errors.ts';

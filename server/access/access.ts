@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Request, Response } from 'express';
 import type { Logger } from 'pino';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#base/timeUnits.ts';
+import { tryOr } from '#base/tryOr.ts';
 import { olderFormatText } from '#store/olderFormat.ts';
 import { waitText } from '#trace/checkpoints/retentionWaits.ts';
 import { english } from '#trace/texts/render.ts';
@@ -26,6 +27,10 @@ const TEXTS = defineTexts('access', {
   signIn: [
     'Sign in on the page, or send a token in the header `Authorization: Bearer …`.',
     '请在页面上登录，或在请求头 `Authorization: Bearer …` 中发送令牌。',
+  ],
+  noAccount: [
+    'The store requires sign-in, but this server has no account. Its administrator can create one with `ftl user add NAME`.',
+    '该存储要求登录，但此服务器没有账户。其管理员可以使用 `ftl user add NAME` 创建账户。',
   ],
   notRecorded: [
     'FTL refuses exports that it cannot record. Try again later, or contact your FTL administrator.',
@@ -71,7 +76,7 @@ export interface AccessOptions {
   readonly trailKeptMs?: number;
   /** `trailKeptMs` may have been meant as months, so each process warns and waits an hour before it first deletes most entries. */
   readonly isTrailKeptInDoubt?: boolean;
-  /** Milliseconds between checks that the client of an open stream is still signed in with the same rights (2,000). */
+  /** Milliseconds between checks that the client of an unfinished request is still signed in with the same rights (2,000). */
   readonly streamCheckMs?: number;
   /** Milliseconds to wait for another process that has locked the accounts file (5,000). */
   readonly busyTimeoutMs?: number;
@@ -141,6 +146,11 @@ export class Access {
     return this.#isRequired;
   }
 
+  /** Requires sign-in from now on, even without an account. */
+  requireSignIn(): void {
+    this.#isRequired = true;
+  }
+
   /** Why the audit trail cannot be written, for `/healthz`; null if it can. */
   failedCheck(): Warning | null {
     const failure = this.#file.failure();
@@ -178,7 +188,10 @@ export class Access {
 
   /** @throws ApiProblem `unauthenticated` */
   refuse(): never {
-    throw new ApiProblem('unauthenticated', { detail: HOW, headers: { 'WWW-Authenticate': 'Bearer realm="FTL"' } });
+    const canSignIn =
+      this.#firstAccountCode !== null || this.others.length > 0 || tryOr(() => this.accounts.hasAny(), true);
+    const detail = canSignIn ? HOW : TEXTS.noAccount();
+    throw new ApiProblem('unauthenticated', { detail, headers: { 'WWW-Authenticate': 'Bearer realm="FTL"' } });
   }
 
   /** Returns the actor of a request, for the audit trail. */

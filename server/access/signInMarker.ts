@@ -1,12 +1,14 @@
 import { resolve } from 'node:path';
 import type { Logger } from 'pino';
 import type { TraceStore } from '#store/traceStore.ts';
+import { SIGN_IN_CHECKPOINT } from '#trace/checkpoints/signInMark.ts';
 import type { Access, AccessOptions } from './access.ts';
 
-export const SIGN_IN_CHECKPOINT = 'server:sign-in';
 const ON = 'on';
-const CHECK_MS = 5000;
+/** An open server looks more often, because it serves everybody until it sees the marker. */
+const CHECK_MS = { open: 1000, closed: 5000 };
 
+type MarkedAccess = Pick<Access, 'isRequired' | 'requireSignIn'>;
 type MarkedStore = Pick<TraceStore, 'append' | 'checkpoints'>;
 
 export async function isServedWithSignIn(store: MarkedStore): Promise<boolean> {
@@ -30,17 +32,22 @@ export class SignInWasOnError extends Error {
 
 /**
  * Notes in a store that it is served with sign-in. The accounts file cannot hold that note, because its loss is what the note protects
- * against. It is a checkpoint, so backups and copies of the store have it too.
+ * against. It is a checkpoint, so backups and copies of the store have it too. A server without sign-in closes when it finds
+ * the note of another server.
  */
 export class SignInMarker {
-  readonly #access: Pick<Access, 'isRequired'>;
+  readonly #access: MarkedAccess;
   readonly #store: MarkedStore;
   readonly #logger: Logger;
   #timer: NodeJS.Timeout | undefined;
-  #marking: Promise<void> | null = null;
+  #checking: Promise<void> | undefined;
+  /** Set while the store has a marker that `forgetSignIn` could not remove. */
+  #isIgnored = false;
+  #isRequired = false;
+  #isClosed = false;
   #isFailing = false;
 
-  constructor(access: Pick<Access, 'isRequired'>, store: MarkedStore, logger: Logger) {
+  constructor(access: MarkedAccess, store: MarkedStore, logger: Logger) {
     this.#access = access;
     this.#store = store;
     this.#logger = logger;
@@ -52,40 +59,63 @@ export class SignInMarker {
    */
   async start(network: string | null, { file, forgetSignIn = false }: AccessOptions): Promise<void> {
     if (this.#access.isRequired) {
-      await this.#mark();
+      await this.#check();
     } else if (await isServedWithSignIn(this.#store)) {
       if (!forgetSignIn) {
         throw new SignInWasOnError(network, resolve(file));
       }
       await this.#forget();
     }
-    // Another process can add the first account, and the store can be replaced.
-    this.#timer = setInterval(() => void this.#mark(), CHECK_MS).unref();
+    this.#checkLater();
   }
 
   async close(): Promise<void> {
-    clearInterval(this.#timer);
-    await this.#marking;
-    await this.#mark();
+    this.#isClosed = true;
+    clearTimeout(this.#timer);
+    await this.#checking;
+    await this.#check();
   }
 
-  #mark(): Promise<void> {
-    this.#marking ??= this.#markIfRequired().finally(() => (this.#marking = null));
-    return this.#marking;
+  /** Another process can add the first account or mark the store, and the store can be replaced. */
+  #checkLater(): void {
+    if (!this.#isClosed) {
+      const check = () => void (this.#checking = this.#check().then(() => this.#checkLater()));
+      this.#timer = setTimeout(check, this.#isRequired ? CHECK_MS.closed : CHECK_MS.open).unref();
+    }
   }
 
   /** A store that cannot be written is still served, because sign-in protects it now. */
-  async #markIfRequired(): Promise<void> {
+  async #check(): Promise<void> {
     try {
-      if (this.#access.isRequired && !(await isServedWithSignIn(this.#store))) {
-        await this.#store.append([], new Map([[SIGN_IN_CHECKPOINT, ON]]));
-      }
+      this.#isRequired = this.#access.isRequired;
+      await (this.#isRequired ? this.#mark() : this.#follow());
       this.#isFailing = false;
     } catch (error) {
       if (!this.#isFailing) {
-        this.#logger.warn({ err: error }, 'failed to record in the store that sign-in is on; set `signIn: required`');
+        const failed = this.#isRequired ? 'record in the store that' : 'read from the store whether';
+        this.#logger.warn({ err: error }, `failed to ${failed} sign-in is on; set \`signIn: required\``);
       }
       this.#isFailing = true;
+    }
+  }
+
+  async #mark(): Promise<void> {
+    if (!(await isServedWithSignIn(this.#store))) {
+      await this.#store.append([], new Map([[SIGN_IN_CHECKPOINT, ON]]));
+    }
+  }
+
+  async #follow(): Promise<void> {
+    if (this.#isClosed) {
+      return;
+    }
+    const isMarked = await isServedWithSignIn(this.#store);
+    this.#isIgnored &&= isMarked;
+    if (isMarked && !this.#isIgnored) {
+      this.#access.requireSignIn();
+      this.#logger.warn(
+        'another server of this store requires sign-in, so this server does too. Create its accounts with `ftl user add NAME`',
+      );
     }
   }
 
@@ -94,6 +124,7 @@ export class SignInMarker {
     try {
       await this.#store.append([], new Map([[SIGN_IN_CHECKPOINT, '']]));
     } catch (error) {
+      this.#isIgnored = true;
       this.#logger.warn({ err: error }, 'failed to record in the store that sign-in is off; keep forgetSignIn set');
     }
   }

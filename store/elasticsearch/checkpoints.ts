@@ -6,6 +6,7 @@ import { METRIC_PREFIX } from '#trace/checkpoints/metricHistory.ts';
 import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
 import { RETENTION_WAIT_PREFIX } from '#trace/checkpoints/retentionWaits.ts';
 import { INVENTORY_PREFIX } from '#trace/checkpoints/savedInventories.ts';
+import { SIGN_IN_CHECKPOINT } from '#trace/checkpoints/signInMark.ts';
 import { ignoreRefusal } from '../errors.ts';
 import { bulkLines, type Cluster, type Hit } from './cluster.ts';
 import type { CheckpointDocument } from './documents.ts';
@@ -25,6 +26,7 @@ const POLLED = [
   METRIC_PREFIX,
   RETENTION_MARK,
   RETENTION_WAIT_PREFIX,
+  SIGN_IN_CHECKPOINT,
 ];
 
 export async function writeCheckpoints({ cluster }: Parts, checkpoints: ReadonlyMap<string, string>): Promise<void> {

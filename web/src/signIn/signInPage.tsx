@@ -6,6 +6,7 @@ import markUrl from '../shared/mark.svg';
 import { withBasePath } from '../shared/model/basePath.ts';
 import { userText } from '../shared/model/userText.ts';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
+import { FIRST_ACCOUNT_COMMAND } from '../shared/session/openNotice.tsx';
 import { tellOtherTabs } from '../shared/session/otherTabs.ts';
 import { replaceSession } from '../shared/session/useSession.ts';
 import { pageAfterSignIn, signInAddress } from './model/pageAfterSignIn.ts';
@@ -38,10 +39,14 @@ export function SignInPage({ session: { signIn }, hasEnded }: Props) {
         <LanguageSwitch />
       </header>
       <main className="panel">
-        {isFirstAccountMissing && !isFirst ? (
+        {methods.length === 0 && !isFirst ? (
           <>
             <h1>{text('firstMissing')}</h1>
-            <p>{signInTexts.rich('firstLink', { code: <code>{'/sign-in#first-account=…'}</code> })}</p>
+            <p>
+              {isFirstAccountMissing
+                ? signInTexts.rich('firstLink', { code: <code>{'/sign-in#first-account=…'}</code> })
+                : signInTexts.rich('firstCommand', { code: <code>{FIRST_ACCOUNT_COMMAND}</code> })}
+            </p>
           </>
         ) : (
           <>

@@ -16,6 +16,10 @@ export const signInTexts = definePageTexts('signIn', {
   firstHint: ['This administrator account can add other accounts.', '该账户是管理员，可以为其他人添加账户。'],
   create: ['Create account', '创建账户'],
   firstMissing: ['FTL has no account yet', 'FTL 还没有账户'],
+  firstCommand: [
+    'The store requires sign-in. The administrator of this server can create an account with <code/>',
+    '该存储要求登录。此服务器的管理员可以使用 <code/> 创建账户',
+  ],
   firstLink: [
     'Open the link that FTL printed when it started. It ends with <code/>',
     '请打开 FTL 启动时输出的链接。该链接以 <code/> 结尾',
