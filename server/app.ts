@@ -10,6 +10,7 @@ import { operationsRouter, refuseMethods } from './http/mount.ts';
 import type { ApiContext, ServerContext } from './context.ts';
 import { OPERATIONS } from './operations.ts';
 import { healthz, healthzOfNetworks } from './service/routes.ts';
+import { announceEnd } from './http/middleware/announceEnd.ts';
 import { basePathOf, removeBasePath } from './http/middleware/basePath.ts';
 import { hostCheck } from './http/middleware/hostCheck.ts';
 import { originCheck } from './http/middleware/originCheck.ts';
@@ -21,6 +22,7 @@ import { addressOf, type ServedNetworks } from './fleet/servedNetworks.ts';
 import { webPage } from './page/webPage.ts';
 import { authorization, everybody, principalOf, VISITOR } from './http/principal.ts';
 import { clientConcurrencyLimit, clientRateLimit } from './http/transport/clientLimits.ts';
+import { watchSlowClients } from './http/transport/slowClients.ts';
 import { ApiProblem, sendProblem } from './http/problems.ts';
 import { loggedProblem } from './asProblem.ts';
 import { MCP_PATH } from './http/mcpPath.ts';
@@ -38,7 +40,7 @@ const LIVE = /^(\/networks\/[^/]+)?\/api\/v1\/live\/?$/i;
 export const PUBLIC_PATHS: ReadonlySet<string> = new Set(
   OPERATIONS.filter((one) => one.isPublic).map(({ path }) => path),
 );
-const SELF_RECORDED: ReadonlySet<string> = new Set(
+const ACCESS_ROUTES: ReadonlySet<string> = new Set(
   OPERATIONS.filter(({ tag }) => tag === 'access').map(({ path }) => path),
 );
 
@@ -57,10 +59,11 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
   app.set('trust proxy', [...(options.trustedProxies ?? [])]);
 
   const basePath = basePathOf(options.publicUrl);
+  app.use(announceEnd);
   app.use(removeBasePath(basePath));
   app.use(requestLog(logger, metrics));
   if (access !== null) {
-    app.use(recordRequests(access, SELF_RECORDED));
+    app.use(recordRequests(access, ACCESS_ROUTES));
   }
   app.use(securityHeaders(options.tls === undefined ? null : (options.tls.hstsSeconds ?? A_YEAR)));
   app.use(hostCheck(bound, options.allowedHosts ?? [], metrics));
@@ -71,7 +74,7 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
   app.use(
     access === null
       ? authorization(options.authorize ?? everyone)
-      : accessControl(access, { everyone, publicPaths: PUBLIC_PATHS, live: LIVE }),
+      : accessControl(access, { everyone, publicPaths: PUBLIC_PATHS, accessRoutes: ACCESS_ROUTES }),
   );
   app.use(
     compression({
@@ -79,7 +82,11 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
     }),
   );
 
-  const limited = Router().use(clientConcurrencyLimit(limits, metrics), concurrencyLimit(limits, metrics));
+  const limited = Router().use(
+    clientConcurrencyLimit(limits, metrics),
+    concurrencyLimit(limits, metrics),
+    watchSlowClients(limits, logger),
+  );
   app.use(['/api', '/networks/:network/api'], (request, response, next) => {
     // Live streams bypass these limits, because they stay open and have their own limit.
     if (LIVE.test(request.baseUrl + request.path)) {

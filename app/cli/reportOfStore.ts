@@ -8,6 +8,7 @@ import { type InputIssue, parseInput } from '#server/http/parseInput.ts';
 import { ApiProblem } from '#server/http/problems.ts';
 import { Journal } from '#server/journal/journal.ts';
 import { readReport } from '#server/report/readReport.ts';
+import { type AssetsQuestion, reportedAssets } from '#server/report/reportedAssets.ts';
 import { reportHtml } from '#server/report/reportHtml.ts';
 import { ReportQuery } from '#server/report/reportQuery.ts';
 import { OwnRules } from '#server/rules/ownRules.ts';
@@ -34,7 +35,10 @@ export async function reportOfStore(options: Options, flags: Readonly<Record<str
   }
   try {
     const report = await askStore(options, (store) =>
-      withLedgers(options, store, (openLedger) => readReport({ ...sourcesOf(store, options), openLedger }, query.data)),
+      withLedgers(options, store, (open) => {
+        const readAssets = (question: AssetsQuestion) => reportedAssets(store, open, question);
+        return readReport({ ...sourcesOf(store, options), readAssets }, query.data);
+      }),
     );
     return { report, html: reportHtml(report), fileName: `${fileNameOf(report)}.html` };
   } catch (error) {

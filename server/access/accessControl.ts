@@ -6,6 +6,7 @@ import { ApiProblem } from '../http/problems.ts';
 import { type Access, isMetricsPath } from './access.ts';
 import { AccountsFileError } from './accountsFileError.ts';
 import type { SignedIn } from './signedIn.ts';
+import { watchAccess } from './watchAccess.ts';
 
 const TEXTS = defineTexts('accessControl', {
   onlyMetrics: ['The scope of this token allows only /metrics.', '此令牌的范围只允许访问 /metrics。'],
@@ -21,27 +22,26 @@ export interface AccessRules {
   readonly everyone: Authorize;
   /** Paths that answer without sign-in. */
   readonly publicPaths: ReadonlySet<string>;
-  /** Paths of streams, which stay open. */
-  readonly live: RegExp;
+  /** The routes that manage accounts, sessions and tokens. */
+  readonly accessRoutes: ReadonlySet<string>;
 }
 
-/** Authenticates each request by its token or session. Refuses it if it needs sign-in. */
-export function accessControl(access: Access, { everyone, publicPaths, live }: AccessRules): RequestHandler {
+/** Authenticates each request by its token or session. Refuses it if it needs sign-in, and ends it if its client's access changes. */
+export function accessControl(access: Access, { everyone, publicPaths, accessRoutes }: AccessRules): RequestHandler {
   return async (request, response, next) => {
     const isPublic = publicPaths.has(request.path.replace(/\/$/, ''));
     if (DATA.test(request.path)) {
       response.locals['principal'] =
         principalOf(access, request, isPublic) ??
         (access.isRequired ? (isPublic ? VISITOR : access.refuse()) : await everyone(request));
-      if (live.test(request.path)) {
+      if (!isPublic) {
         const before = rightsAsText(access.signedInOf(request));
-        const timer = setInterval(() => {
-          // The client reconnects, and then gets the data that its new rights allow.
-          if (rightsNow(access, request) !== before) {
-            response.destroy();
-          }
-        }, access.streamCheckMs).unref();
-        response.once('close', () => clearInterval(timer));
+        const isUnchanged = () => rightsNow(access, request) === before;
+        // A client that has just revoked its own token, for example, still gets the confirmation.
+        const changesAccess = () =>
+          !READING.has(request.method) && accessRoutes.has(response.locals['route'] as string);
+        response.locals['confirmAccess'] = () => isUnchanged() || access.refuse();
+        watchAccess(response, () => changesAccess() || isUnchanged(), access.streamCheckMs);
       }
     }
     next();

@@ -31,8 +31,6 @@ export function recordRequests(access: Access, selfRecorded: ReadonlySet<string>
         recordContents(access, request, 'contents_exported');
       }
     });
-    // Raise the limit for one more listener, because a download already adds as many as Node allows without a warning.
-    response.setMaxListeners(response.getMaxListeners() + 1);
     response.once('close', () => {
       const action = actionOf(request, response, selfRecorded);
       if (action === 'refused' || (action !== null && !isMcp)) {

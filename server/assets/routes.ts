@@ -26,9 +26,13 @@ import {
 
 export const NEEDS_RIGHT = 'This needs the right to see contents, and is recorded in the audit trail.';
 
-const OF_ALL = { tag: 'traces', problems: ['forbidden', 'audit_trail_unavailable'] } as const;
-export const OF_CHAINCODE = {
+const OF_ALL = {
   tag: 'traces',
+  long: { reads: 'ledger', module: import.meta.url },
+  problems: ['forbidden', 'audit_trail_unavailable'],
+} as const;
+export const OF_CHAINCODE = {
+  ...OF_ALL,
   problems: [...OF_ALL.problems, 'chaincode_not_found', 'assets_not_found', 'busy'],
   exampleQuery: 'channel=mychannel&chaincode=token',
 } as const;

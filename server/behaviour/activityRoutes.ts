@@ -15,6 +15,7 @@ export const getActivity = jsonOperation({
   id: 'getActivity',
   path: '/api/v1/activity',
   tag: 'traces',
+  long: { reads: 'store', module: import.meta.url },
   summary: 'What a client or an organisation did: transactions over time, functions, keys, counterparts and failures',
   description: `Counts the newest ${MAX_TRANSACTIONS.toLocaleString('en')} transactions that it started in the time range. \`counterparts\` are the other clients that wrote values that its newest ${MAX_FOLLOWED} valid transactions read, or that read values that these transactions wrote. A value that ${SETTING_READERS} or more valid transactions read, such as a token's name, is left out.`,
   query: ActivityQuery,

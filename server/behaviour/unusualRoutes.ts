@@ -18,6 +18,7 @@ export const listUnusual = jsonOperation({
   id: 'listUnusual',
   path: '/api/v1/unusual',
   tag: 'traces',
+  long: { reads: 'store', module: import.meta.url },
   summary: 'Client behaviour that differs from the client’s own history',
   description:
     'Each observation includes the figures that it is based on. Unusual does not mean wrong. `from` and `to` select observations, and do not shorten the history that they are compared with. Observations of the kind `value` need the right to see contents. Repeat the request until `isComplete` is true.',

@@ -38,6 +38,7 @@ export const getLatencyMap = jsonOperation({
   id: 'getLatencyMap',
   path: '/api/v1/latency-map',
   tag: 'traces',
+  long: { reads: 'store', module: import.meta.url },
   summary: 'A heat map of transactions by start and duration',
   description: `Takes the conditions of a search. Without \`state\`, it counts committed transactions, valid or invalid. Transactions without a known start or duration are left out. ${sampled(MAX_MAPPED)}`,
   query: LatencyMapQuery,

@@ -4,7 +4,7 @@ import { Missing, type Subject } from '#evidence/format.ts';
 import { isBound } from '#trace/visibility.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { chooseAccount } from '../assets/chooseAccount.ts';
-import { openAssets } from '../assets/openAssets.ts';
+import { type AssetsContext, openAssets } from '../assets/openAssets.ts';
 import { StatementQuery } from '../assets/schemas.ts';
 import type { ContentsAccess, ContentsContext } from '../contents/contentsAccess.ts';
 import type { EvidenceExport, EvidenceRequest, EvidenceTopic } from './evidenceExport.ts';
@@ -12,6 +12,8 @@ import { type Principal, requireOperator } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { issueMessage } from '../http/issueTexts.ts';
 import { asUtc } from '../http/given.ts';
+import { longPart } from '../http/longPart.ts';
+import { untilDoneOrSlow } from '../http/transport/slowClients.ts';
 import { nameKeyInTrail } from '../http/soughtContents.ts';
 import { resolveKeyName } from '../keys/keyNames.ts';
 import { KeyQuery } from '../keys/schemas.ts';
@@ -117,7 +119,7 @@ export const exportEvidence = rawOperation({
     const { store, options, logger, contents } = context;
     await admitBlocks(query, context);
     const evidence = admitted(principal, options);
-    const topic = await topicOf(query, context);
+    const topic = await topicOf(query, principal, context);
     const { subject } = topic;
     if (subject.kind === 'key') {
       nameKeyInTrail(response, subject.key);
@@ -129,11 +131,13 @@ export const exportEvidence = rawOperation({
     }
     // Other exports may have begun while the ledger was read.
     admitted(principal, options);
+    const output = () =>
+      response.status(200).attachment(name).set({ 'Content-Type': 'application/zip', 'Cache-Control': 'no-store' });
     running++;
+    const written = requestOf(topic, store, principal, contents).then((asked) => evidence.write(asked, output));
+    void untilDoneOrSlow(response, written).then(() => running--);
     try {
-      await evidence.write(await requestOf(topic, store, principal, contents), () =>
-        response.status(200).attachment(name).set({ 'Content-Type': 'application/zip', 'Cache-Control': 'no-store' }),
-      );
+      await written;
     } catch (error) {
       if (request.destroyed || response.destroyed) {
         // The client has cancelled the download, or sees that the file is incomplete.
@@ -141,8 +145,6 @@ export const exportEvidence = rawOperation({
         return;
       }
       throw await problemOf(error, query, store);
-    } finally {
-      running--;
     }
   },
 });
@@ -175,7 +177,7 @@ export const listMissingEvidence = jsonOperation({
     const evidence = admitted(principal, options);
     running++;
     try {
-      const topic = await topicOf(query, context);
+      const topic = await topicOf(query, principal, context);
       return { body: { items: await evidence.missingBlocks(await requestOf(topic, store, principal, contents)) } };
     } catch (error) {
       throw await problemOf(error, query, store);
@@ -223,19 +225,37 @@ async function requestOf(
   };
 }
 
-async function topicOf(query: z.output<typeof EvidenceQuery>, context: EvidenceContext): Promise<EvidenceTopic> {
-  const { statement: account, chaincode, channel, from, to } = query;
-  if (account === undefined || chaincode === undefined) {
-    return { subject: await subjectOf(query, context.store) };
-  }
-  const assets = await openAssets(context, { chaincode, channel }, true);
-  const scope = { ...query, from: from && asUtc(from), to: to && asUtc(to) };
-  try {
-    return await statementEvidence(assets, chooseAccount(assets, { account }), scope, MAX_TRANSACTIONS);
-  } catch (error) {
-    throw await problemOf(error, query, context.store);
-  }
+async function topicOf(
+  query: z.output<typeof EvidenceQuery>,
+  principal: Principal,
+  context: EvidenceContext,
+): Promise<EvidenceTopic> {
+  const { statement: account, chaincode } = query;
+  return account === undefined || chaincode === undefined
+    ? { subject: await subjectOf(query, context.store) }
+    : statementOfEvidence.ask({ account, chaincode, query }, principal, context);
 }
+
+interface StatementQuestion {
+  readonly account: string;
+  readonly chaincode: string;
+  readonly query: z.output<typeof EvidenceQuery>;
+}
+
+export const statementOfEvidence = longPart({
+  id: 'statementOfEvidence',
+  long: { reads: 'ledger', module: import.meta.url },
+  async read({ account, chaincode, query }: StatementQuestion, context: AssetsContext) {
+    const { channel, from, to } = query;
+    const assets = await openAssets(context, { chaincode, channel }, true);
+    const scope = { ...query, from: from && asUtc(from), to: to && asUtc(to) };
+    try {
+      return await statementEvidence(assets, chooseAccount(assets, { account }), scope, MAX_TRANSACTIONS);
+    } catch (error) {
+      throw await problemOf(error, query, context.store);
+    }
+  },
+});
 
 async function subjectOf(
   { txId, channel, organization, from, to, chaincode, collection, key }: z.output<typeof EvidenceQuery>,

@@ -1,5 +1,6 @@
 import type { Response } from 'express';
-import type { Input, Operation, Reply } from './operation.ts';
+import { withLowPriority, withNormalPriority } from '#base/priority.ts';
+import type { Handler, Input, Reply } from './operation.ts';
 
 /** A reply whose body is already JSON, so that the thread which computed it has also written it. */
 export interface Answer extends Omit<Reply<unknown>, 'body'> {
@@ -11,7 +12,7 @@ export interface Answer extends Omit<Reply<unknown>, 'body'> {
  * @param response only an operation that returns JSON can do without it
  */
 export async function answerOf<C>(
-  operation: Operation<C>,
+  operation: Handler<C>,
   input: Input<unknown, unknown>,
   context: C,
   response: Response | null,
@@ -26,7 +27,7 @@ export async function answerOf<C>(
 
 /** One call of an operation, with validated input. */
 export interface Call {
-  readonly operation: Operation;
+  readonly operation: Handler;
   readonly input: Input<unknown, unknown>;
   /** Answers in this thread. @param signal ends the work early */
   readonly answerHere: (signal?: AbortSignal) => Promise<Answer | null>;
@@ -35,4 +36,18 @@ export interface Call {
 /** The context of a request to a network. Without `schedule`, as in a command, an operation runs at once in this thread. */
 export interface SchedulingContext {
   readonly schedule?: (call: Call) => Promise<Answer | null>;
+}
+
+/** Like `answerOf`, at the time and in the thread that the context chooses. */
+export function scheduledAnswerOf<C>(
+  operation: Handler<C>,
+  input: Input<unknown, unknown>,
+  context: C & SchedulingContext,
+  response: Response | null,
+): Promise<Answer | null> {
+  const handle = () => answerOf(operation, input, context, response);
+  // Queries about transactions run at low priority, because they may cover the whole history.
+  const answerHere = (signal?: AbortSignal) =>
+    operation.tag === 'traces' ? withLowPriority(handle, signal) : withNormalPriority(handle);
+  return context.schedule?.({ operation, input, answerHere }) ?? answerHere();
 }

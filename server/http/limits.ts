@@ -18,6 +18,10 @@ export const LIMITS = {
   runningReads: 16,
   /** Maximum number of long reads that wait. Further ones get status 503. Together with the running ones, they leave room for lookups. */
   waitingReads: 96,
+  /** Maximum number of responses that wait for slow clients. They count neither as concurrent requests nor as running reads. */
+  slowResponses: 32,
+  /** A response whose client has accepted nothing for this many milliseconds is cut off if another slow one needs the room. */
+  stalledMs: 3000,
   /** Maximum number of threads for long reads. One core is left to lookups, if there is a second. 0: no threads. */
   readWorkers: availableParallelism() > 2 ? 2 : 1,
   /** The threads start when the main thread has used this many milliseconds of CPU during one read. 0: at the first read. */

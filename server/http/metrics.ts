@@ -39,7 +39,10 @@ export function createMetrics(beside?: Registry, lostLogLines: () => number = ()
       buckets: [0.001, 0.0025, 0.005, 0.01, 0.015, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10],
       registers: [registry],
     }),
-    inFlight: gauge('ftl_server_http_requests_in_flight', 'API requests in progress, without live streams.'),
+    inFlight: gauge(
+      'ftl_server_http_requests_in_flight',
+      'API requests in progress, without live streams and slow downloads.',
+    ),
     refused: counter('ftl_server_http_requests_refused_total', 'Refused requests, by problem code.', ['reason']),
   };
 }

@@ -1,11 +1,10 @@
 import { createHash } from 'node:crypto';
 import { type Request, type RequestHandler, type Response, Router } from 'express';
 import type { z } from 'zod';
-import { withLowPriority, withNormalPriority } from '#base/priority.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { type Answer, answerOf, type SchedulingContext } from './answer.ts';
+import { type Answer, scheduledAnswerOf, type SchedulingContext } from './answer.ts';
 import { COMPLETE_FROM, completenessFor, withCompleteness } from './completeFrom.ts';
-import { type Principal, principalOf } from './principal.ts';
+import { confirmAccess, type Principal, principalOf } from './principal.ts';
 import { ApiProblem, invalidInput } from './problems.ts';
 import { errorSeenBy } from './limitedProblem.ts';
 import {
@@ -77,12 +76,8 @@ async function run<C extends RequestContext>(
   if (completeness !== null) {
     response?.setHeader(COMPLETE_FROM, completeness.from);
   }
-  const handle = () => answerOf(operation, input, context, response);
-  // Queries about transactions run at low priority, because they may cover the whole history.
-  const answerHere = (signal?: AbortSignal) =>
-    operation.tag === 'traces' ? withLowPriority(handle, signal) : withNormalPriority(handle);
   try {
-    return await (context.schedule?.({ operation, input, answerHere }) ?? answerHere());
+    return await scheduledAnswerOf(operation, input, context, response);
   } catch (error) {
     throw withCompleteness(errorSeenBy(input.principal, error), completeness);
   }
@@ -103,6 +98,10 @@ function handlerOf<C extends RequestContext>(operation: Operation<C>, contextOf:
       request,
       principal,
     };
+    if (input.body !== undefined) {
+      // A client can hold back its body, and must not make a change with rights that it has lost meanwhile.
+      confirmAccess(response.locals);
+    }
     // For the audit trail.
     response.locals['body'] = input.body;
     const answer = await run(operation, input, context, response);

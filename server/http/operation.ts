@@ -37,7 +37,7 @@ export interface Input<P, Q, B = unknown> {
 
 /** The input of a reading operation that is called outside its HTTP request. */
 export const inputWithoutRequest = (
-  { id }: Operation,
+  { id }: Handler,
   { params, query, principal }: Pick<Input<unknown, unknown>, 'params' | 'query' | 'principal'>,
 ): Input<unknown, unknown> => ({
   params,
@@ -51,6 +51,18 @@ export const inputWithoutRequest = (
 
 export const METHODS = ['get', 'post', 'put', 'delete'] as const;
 export type Method = (typeof METHODS)[number];
+
+/**
+ * Declares that the work of a handler can grow with the store. It then waits in a queue, and may run in a worker thread. Such a handler gets
+ * no HTTP request, and may use only the methods of a response that `RelayedResponse` has. It must not read incidents, which a worker would
+ * derive again.
+ */
+export interface LongRead {
+  /** `ledger` if it needs the ledger index. */
+  readonly reads: 'store' | 'ledger';
+  /** The `import.meta.url` of the module that exports the operation. A worker loads only the modules that it needs. */
+  readonly module: string;
+}
 
 interface Described {
   /** `operationId`, and with it the name of a generated client's method. */
@@ -68,6 +80,7 @@ interface Described {
   readonly coversEverything?: true;
   /** Answers without sign-in. The principal is then `VISITOR`. Only for paths without parameters. */
   readonly isPublic?: true;
+  readonly long?: LongRead;
   /** Example path parameters and query for the documentation. */
   readonly exampleParams?: Readonly<Record<string, string>>;
   readonly exampleQuery?: string;
@@ -123,6 +136,15 @@ export interface RawOperation<C = RequestContext, P extends z.ZodType = z.ZodTyp
 /** Without `C`, any operation, for code that does not call its handler. */
 export type Operation<C = never> = JsonOperation<C> | RawOperation<C>;
 
+/** The part of an operation that is needed to run it. */
+export type Handler<C = never> = Pick<JsonOperation<C>, HandlerField> | Pick<RawOperation<C>, HandlerField>;
+type HandlerField = 'id' | 'kind' | 'tag' | 'long' | 'handle';
+
+/** Forbids `long` for a handler that needs more context than a worker thread has. */
+export type FitsWorker<C> = NoInfer<
+  [keyof C] extends [keyof RequestContext | 'contents'] ? unknown : { readonly long?: never }
+>;
+
 export function methodOf(operation: Operation): Method {
   return operation.kind === 'json' ? (operation.method ?? 'get') : 'get';
 }
@@ -140,12 +162,12 @@ export function jsonOperation<
   R extends z.ZodType,
   B extends z.ZodType,
   C = RequestContext,
->(operation: Declared<JsonOperation<C, P, Q, R, B>>): JsonOperation<C> {
+>(operation: Declared<JsonOperation<C, P, Q, R, B>> & FitsWorker<C>): JsonOperation<C> {
   return { params: NoInput, query: NoInput, ...operation, kind: 'json' } as unknown as JsonOperation<C>;
 }
 
 export function rawOperation<P extends z.ZodType, Q extends z.ZodType, C = RequestContext>(
-  operation: Declared<RawOperation<C, P, Q>>,
+  operation: Declared<RawOperation<C, P, Q>> & FitsWorker<C>,
 ): RawOperation<C> {
   return { params: NoInput, query: NoInput, ...operation, kind: 'raw' } as unknown as RawOperation<C>;
 }

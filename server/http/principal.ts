@@ -1,4 +1,4 @@
-import type { Request, RequestHandler } from 'express';
+import type { Request, RequestHandler, Response } from 'express';
 import { type Role, ROLES } from '#base/settings/roles.ts';
 import type { Visibility } from '#trace/visibility.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
@@ -112,4 +112,15 @@ export function principalOf(locals: Record<string, unknown>): Principal {
     throw new ApiProblem('unauthenticated');
   }
   return principal;
+}
+
+/** @throws ApiProblem `unauthenticated` if the account, its token or its rights have changed since the request began */
+export function confirmAccess(locals: Record<string, unknown>): void {
+  (locals['confirmAccess'] as (() => void) | undefined)?.();
+}
+
+/** The name under which a request shares the server with others. Without sign-in, each client address counts as an account. */
+export function accountOf({ locals, req }: Response): string {
+  const { name, isAnonymous = false } = principalOf(locals);
+  return isAnonymous ? `${name} ${req.ip}` : name;
 }

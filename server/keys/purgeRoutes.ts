@@ -13,6 +13,7 @@ export const exportPurges = rawOperation({
   id: 'exportPurges',
   path: '/api/v1/purges.csv',
   tag: 'traces',
+  long: { reads: 'store', module: import.meta.url },
   summary: 'The purges of private data as a table',
   description: `One row for each key that a matching transaction purged, in the format of \`/traces.csv\`. A block proves the order to purge, not that a peer obeyed.\n\n${NOTICE_HEADER_DESCRIPTION}`,
   query: TraceListQuery.omit({ limit: true, cursor: true, count: true, partial: true, isPurge: true }),

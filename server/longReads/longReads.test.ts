@@ -9,6 +9,7 @@ import { txIdAt, ledgerWithContents } from '#test/kit/server/ledgerWithContents.
 import { callTool, mcpOverHttp } from '#test/kit/server/mcpClient.ts';
 import { rawRequest, replacing, type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
+import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import { nameOptions } from '#trace/texts/optionNames.ts';
 import type { ServerLimits } from '../http/limits.ts';
 
@@ -40,7 +41,7 @@ async function readsIn(server: TestServer, place: 'main' | 'worker' | 'waiting')
 }
 
 /** A request's search in the main thread never ends by itself. The server's own searches work. */
-function endlessSearch() {
+function endlessSearch(isEndless: (query: TraceQuery) => boolean = hasLowPriority) {
   const state = { running: 0 };
   async function endless(): Promise<never> {
     state.running++;
@@ -53,7 +54,7 @@ function endlessSearch() {
     }
   }
   const wrap = (store: TraceStore) =>
-    replacing({ traces: (query) => (hasLowPriority() ? endless() : store.traces(query)) })(store);
+    replacing({ traces: (query) => (isEndless(query) ? endless() : store.traces(query)) })(store);
   return { state, wrap };
 }
 
@@ -127,6 +128,43 @@ it('names options in a worker as in the main thread', async () => {
   await using server = await serverWith({ longReadMs: 0 }, 0);
   const response = await server.get('/api/v1/traces.csv?content=car');
   expect(response.headers.get('ftl-notice')).toContain('config.contents');
+});
+
+it('starts a second worker only while the first is busy, and never for the ledger', async () => {
+  const started = vi.spyOn(Worker.prototype, 'postMessage');
+  await using server = await serverWith({ longReadMs: 0, readWorkers: 2 }, 1100);
+  const threadsAfter = async (path: string, count: number) => {
+    const files = await Promise.all(Array.from({ length: count }, async () => rowsOf(await server.get(path))));
+    expect(new Set(files.map(({ length }) => length))).toEqual(new Set([1100]));
+    return new Set(started.mock.contexts).size;
+  };
+  expect(await threadsAfter('/api/v1/traces.csv', 1)).toBe(1);
+  expect(await threadsAfter('/api/v1/state.csv?chaincode=basic', 3)).toBe(1);
+  expect(await threadsAfter('/api/v1/traces.csv', 6)).toBe(2);
+});
+
+it.each([
+  ['report?from=2020-01&to=2029-12', '"transfers":3'],
+  ['report.html?from=2020-01&to=2029-12', 'Assets'],
+  ['evidence/missing?chaincode=basic&statement=ann', '"items"'],
+])('moves the building of the ledger index to a worker for /%s', async (path, expected) => {
+  const { state, wrap } = endlessSearch(({ blocks }) => blocks !== undefined);
+  using folder = temporaryFolder();
+  const ledger = ledgerWithContents(
+    [1, 2, 3].map((n) => ({ reads: { [`car${n}`]: null }, writes: { [`car${n}`]: { ID: `car${n}`, Owner: 'ann' } } })),
+  );
+  const evidence = { write: async () => {}, missingBlocks: async () => [] };
+  const server = await testServer(
+    { storeFile: join(folder.path, 'ftl.db'), limits: { longReadMs: 50 }, evidence },
+    ledger,
+    wrap,
+  );
+  try {
+    expect(await (await server.get(`/api/v1/${path}`)).text()).toContain(expected);
+    expect([state.running, messagesOf(server)]).toEqual([0, ['starting worker threads for long reads']]);
+  } finally {
+    await server.stop();
+  }
 });
 
 it('continues in the main thread after a worker has failed', async () => {

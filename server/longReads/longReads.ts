@@ -5,16 +5,17 @@ import { tryOr } from '#base/tryOr.ts';
 import type { Answer, Call } from '../http/answer.ts';
 import type { ServerLimits } from '../http/limits.ts';
 import type { ServerMetrics } from '../http/metrics.ts';
+import { accountOf } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
+import { untilDoneOrSlow } from '../http/transport/slowClients.ts';
 import { FairQueue } from './fairQueue.ts';
-import { isLongRead } from './longOperations.ts';
 import type { ReadSource } from './messages.ts';
 import { type Client, ReadWorkers, type WorkerRead } from './readWorkers.ts';
 
 /** While no worker runs, the main thread takes this many reads at once. */
 const READS_IN_MAIN_THREAD = 2;
 const WATCH_MS = 100;
-/** A read that uses little CPU, such as a slow download, keeps its place in the main thread for at most this long before workers start. */
+/** A read that gets little CPU time keeps its place in the main thread for at most this long before workers start. */
 const MAX_HELD_MS = 3000;
 /** About 20,000 transactions. */
 const LARGE_STORE_BYTES = 20_000_000;
@@ -40,6 +41,8 @@ export class LongReads {
   #workers: ReadWorkers | null = null;
   #stopping: Promise<unknown> = Promise.resolve();
   #idleTimer: NodeJS.Timeout | undefined;
+  /** The reads that have had their turn and have not ended. */
+  #reads = 0;
   #readsInWorkers = 0;
   #readsHere = 0;
   /** Resolves when a read in the main thread ends, or the workers start. */
@@ -54,8 +57,7 @@ export class LongReads {
   }
 
   get counts(): { readonly main: number; readonly worker: number; readonly waiting: number } {
-    const { running, waiting } = this.#queue;
-    return { main: running - this.#readsInWorkers, worker: this.#readsInWorkers, waiting };
+    return { main: this.#reads - this.#readsInWorkers, worker: this.#readsInWorkers, waiting: this.#queue.waiting };
   }
 
   /**
@@ -64,17 +66,24 @@ export class LongReads {
    * @throws ApiProblem `busy`, and the errors of the handler
    */
   async run(call: Call, client: Client, sourceOf: () => ReadSource | null): Promise<Answer | null> {
-    if (!isLongRead(call.operation, call.input.query)) {
+    const { long } = call.operation;
+    // A search among the transactions of an incident is short, and needs the incidents.
+    if (long === undefined || (call.input.query as { readonly incident?: string }).incident !== undefined) {
       return call.answerHere();
     }
-    const { name, isAnonymous = false } = call.input.principal;
-    const account = isAnonymous ? `${name} ${client.response.req.ip}` : name;
-    const clientGone = whenGone(client.response);
+    const { response } = client;
+    const clientGone = whenGone(response);
     try {
-      return await this.#queue.run(account, clientGone, () => {
+      const turn = await this.#queue.run(accountOf(response), clientGone, async () => {
         const source = sourceOf();
-        return source === null ? call.answerHere(clientGone) : this.#place({ ...call, ...client, source }, clientGone);
+        this.#reads++;
+        const reading =
+          source === null ? call.answerHere(clientGone) : this.#place({ ...call, ...client, long, source }, clientGone);
+        const answer = reading.finally(() => this.#reads--);
+        await untilDoneOrSlow(response, answer);
+        return { answer };
       });
+      return await turn.answer;
     } catch (error) {
       // Cancelled work may throw any error, which must not be logged as a server error.
       throw clientGone.aborted ? clientGone.reason : error;
@@ -108,28 +117,38 @@ export class LongReads {
 
   async #runHere(read: WorkerRead, clientGone: AbortSignal): Promise<Answer | null> {
     const [began, usedBefore] = [performance.now(), process.threadCpuUsage()];
+    const handedOver = new AbortController();
     // CPU time is the measure, because on a busy machine every read takes long, and a worker would only add to the load.
-    const look = (): void => {
+    const look = (mayHandOver: boolean): void => {
       const { user, system } = process.threadCpuUsage(usedBefore);
       if ((user + system) / 1000 >= this.#limits.longReadMs || performance.now() - began >= MAX_HELD_MS) {
         this.#startWorkers();
       }
-    };
-    const watch = setInterval(look, WATCH_MS).unref();
-    const handedOver = new AbortController();
-    this.#readsHere++;
-    try {
-      return await read.answerHere(AbortSignal.any([clientGone, handedOver.signal]));
-    } finally {
-      clearInterval(watch);
-      look();
-      // The read may have left an index of the ledger unfinished. A worker continues it at the next request.
-      if (this.#workers !== null) {
+      if (mayHandOver && this.#workers !== null) {
         handedOver.abort(interrupted());
       }
+    };
+    // Building an index is the longest work of all, and a worker can continue it. A file cannot move, because it may have begun.
+    const canMove = read.long.reads === 'ledger' && read.operation.kind === 'json';
+    const watch = setInterval(() => look(canMove), WATCH_MS).unref();
+    this.#readsHere++;
+    const answer = read.answerHere(AbortSignal.any([clientGone, handedOver.signal]));
+    void untilDoneOrSlow(read.response, answer).finally(() => {
       this.#readsHere--;
       this.#announceChange();
+    });
+    try {
+      return await answer;
+    } catch (error) {
+      if (!handedOver.signal.aborted) {
+        throw error;
+      }
+    } finally {
+      clearInterval(watch);
+      // The read may have left an index of the ledger unfinished. A worker continues it at the next request.
+      look(true);
     }
+    return this.#place(read, clientGone);
   }
 
   async #runIn(workers: ReadWorkers, read: WorkerRead, clientGone: AbortSignal): Promise<Answer | null> {
@@ -154,7 +173,7 @@ export class LongReads {
       return;
     }
     this.#logger.info('starting worker threads for long reads');
-    this.#workers = new ReadWorkers(this.#limits.readWorkers, this.#limits.runningReads, (error) => {
+    this.#workers = new ReadWorkers(this.#limits.readWorkers, (error) => {
       this.#logger.error({ err: error }, 'worker thread for long reads failed, continuing in the main thread');
       this.#blockedUntil = performance.now() + AFTER_FAILURE_MS;
       this.#stopWorkers();
@@ -188,7 +207,6 @@ function whenGone(response: Response): AbortSignal {
   if (response.destroyed) {
     check();
   }
-  // Raise the limit for one more listener, because a download already adds as many as Node allows without a warning.
-  response.setMaxListeners(response.getMaxListeners() + 1).once('close', check);
+  response.once('close', check);
   return gone.signal;
 }

@@ -17,6 +17,8 @@ export interface ReadSource {
 /** One request for a worker, with its input already validated. */
 export interface ReadTask {
   readonly source: ReadSource;
+  /** The URL of the module that exports the operation. */
+  readonly module: string;
   readonly operationId: string;
   readonly method: string;
   readonly params: unknown;

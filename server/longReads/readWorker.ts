@@ -11,17 +11,14 @@ import type { TraceStore, UserStore } from '#store/traceStore.ts';
 import { VisibleStore } from '#store/visible/visibleStore.ts';
 import { nameOptions, type OptionNames } from '#trace/texts/optionNames.ts';
 import { isBound, type Visibility } from '#trace/visibility.ts';
-import { ContentsAccess } from '../contents/contentsAccess.ts';
+import { ContentsAccess, type ContentsContext } from '../contents/contentsAccess.ts';
 import { type Answer, answerOf } from '../http/answer.ts';
-import { inputWithoutRequest } from '../http/operation.ts';
+import { type Handler, inputWithoutRequest, type RequestContext } from '../http/operation.ts';
 import { MAX_VISIBILITIES, visibilityKey } from '../visibility/visibilityKey.ts';
 import { visibleDecisions } from '../visibility/visibleDecisions.ts';
-import { LONG_OPERATIONS } from './longOperations.ts';
 import { copyProblem, type ReadMessage, type ReadSource, type ReadTask } from './messages.ts';
 import { RelayedResponse } from './relayedResponse.ts';
 
-// A worker is stopped from outside, so it would not save its compiled code at its end.
-flushCompileCache();
 // Notices name options as the main thread does, which in a Helm release means the chart's values.
 nameOptions(workerData as OptionNames | undefined);
 
@@ -32,6 +29,9 @@ interface OpenNetwork {
   readonly visible: LRUCache<string, VisibleStore>;
 }
 
+type LongOperation = Handler<RequestContext & ContentsContext>;
+
+const operations = new Map<string, Promise<LongOperation>>();
 /** By the path of the store. */
 const networks = new Map<string, Promise<OpenNetwork>>();
 /** Long operations do not log. The main thread logs their requests and their errors. */
@@ -60,7 +60,7 @@ export async function read(task: ReadTask): Promise<void> {
 
 async function handle(task: ReadTask, response: RelayedResponse): Promise<Answer | null> {
   const { port, principal } = task;
-  const operation = LONG_OPERATIONS.find(({ id }) => id === task.operationId)!;
+  const operation = await getOrMake(operations, task.operationId, () => load(task));
   const network = await open(task.source);
   const send = (message: ReadMessage): void => port.postMessage(message, []);
   const contents = new ContentsAccess(
@@ -74,6 +74,17 @@ async function handle(task: ReadTask, response: RelayedResponse): Promise<Answer
   const context = { store: seenBy(network, principal.visibility), logger, contents };
   const input = inputWithoutRequest(operation, task);
   return answerOf(operation, input, context, response as unknown as Response);
+}
+
+async function load({ module, operationId }: ReadTask): Promise<LongOperation> {
+  const exported = Object.values((await import(module)) as Record<string, LongOperation | undefined>);
+  // A worker is stopped from outside, so it would not save its compiled code at its end.
+  flushCompileCache();
+  const operation = exported.find((one) => one?.id === operationId);
+  if (operation === undefined) {
+    throw new TypeError(`${module} does not export the operation ${operationId}`);
+  }
+  return operation;
 }
 
 function open({ file, ledgers }: ReadSource): Promise<OpenNetwork> {

@@ -8,7 +8,9 @@ import { WORKER_LIMITS } from '#base/workerLimits.ts';
 import { optionNames } from '#trace/texts/optionNames.ts';
 import type { ContentsTrail } from '../access/recordContents.ts';
 import type { Answer, Call } from '../http/answer.ts';
+import type { LongRead } from '../http/operation.ts';
 import { sendParts } from '../http/sendExport.ts';
+import { untilDoneOrSlow } from '../http/transport/slowClients.ts';
 import { type ReadMessage, type ReadSource, type ReadTask, restoreProblem } from './messages.ts';
 
 /** The HTTP exchange that a call belongs to. */
@@ -20,36 +22,73 @@ export interface Client {
 
 /** A long read, with all that a worker needs for it. */
 export interface WorkerRead extends Call, Client {
+  readonly long: LongRead;
   readonly source: ReadSource;
+}
+
+interface Thread {
+  /** A pool of one thread, because a larger pool would start its second thread only when the first is full. */
+  readonly pool: Promise<Piscina<ReadTask, void>>;
+  /** Its reads, without those of slow clients. */
+  busy: number;
 }
 
 /** A pool of threads that run whole handlers on read-only connections. The main thread only passes their bytes on. */
 export class ReadWorkers {
   /** The stores that a thread may have open. */
   readonly files = new Set<string>();
-  readonly #pool: Promise<Piscina<ReadTask, void>>;
+  readonly #threads: Thread[] = [];
+  readonly #maxThreads: number;
   readonly #onFailure: (error: unknown) => void;
   readonly #stopped = new AbortController();
 
-  /**
-   * @param readsAtOnce each thread takes turns between its reads, so that a short one does not wait for the end of an export
-   * @param onFailure called if a thread cannot start, or ends
-   */
-  constructor(threads: number, readsAtOnce: number, onFailure: (error: unknown) => void) {
+  /** @param onFailure called if a thread cannot start, or ends */
+  constructor(maxThreads: number, onFailure: (error: unknown) => void) {
     this.#onFailure = (error) => {
       if (!this.#stopped.signal.aborted) {
         onFailure(error);
       }
     };
+    this.#maxThreads = maxThreads;
+    this.#startThread();
+  }
+
+  /** @throws the handler's error, the signal's reason, or the reason given to `stop` */
+  run(read: WorkerRead, clientGone: AbortSignal): Promise<Answer | null> {
+    const thread = this.#threadFor(read.long);
+    thread.busy++;
+    const answer = this.#runIn(thread, read, clientGone);
+    void untilDoneOrSlow(read.response, answer).then(() => thread.busy--);
+    return answer;
+  }
+
+  /** Ends the threads, which closes their connections. */
+  async stop(reason: Error): Promise<void> {
+    this.#stopped.abort(reason);
+    await Promise.allSettled(this.#threads.map(async ({ pool }) => (await pool).destroy()));
+  }
+
+  /** Only the first thread reads ledgers, so that no index is built twice. Another thread starts when all are busy. */
+  #threadFor({ reads }: LongRead): Thread {
+    if (reads === 'ledger') {
+      return this.#threads[0]!;
+    }
+    // Among equals, the later thread is better, because the first may be building an index.
+    const leastBusy = this.#threads.reduce((least, one) => (one.busy <= least.busy ? one : least));
+    return leastBusy.busy > 0 && this.#threads.length < this.#maxThreads ? this.#startThread() : leastBusy;
+  }
+
+  #startThread(): Thread {
     const compiled = getCompileCacheDir();
-    this.#pool = import('piscina').then(({ Piscina: Pool }) =>
+    const pool = import('piscina').then(({ Piscina: Pool }) =>
       new Pool<ReadTask, void>({
         filename: new URL('./readWorker.ts', import.meta.url).href,
         name: 'read',
         minThreads: 1,
-        maxThreads: threads,
+        maxThreads: 1,
         idleTimeout: Infinity,
-        concurrentTasksPerWorker: readsAtOnce,
+        // A thread takes turns between all its reads, so that a short one does not wait for the end of an export.
+        concurrentTasksPerWorker: Infinity,
         // With atomics, a thread without tasks would sleep, although it may still be building an index of the ledger.
         atomics: 'disabled',
         recordTiming: false,
@@ -59,20 +98,31 @@ export class ReadWorkers {
         ...(compiled !== undefined && { env: { ...process.env, NODE_COMPILE_CACHE: dirname(compiled) } }),
       }).on('error', this.#onFailure),
     );
-    this.#pool.catch(this.#onFailure);
+    pool.catch(this.#onFailure);
+    const thread = { pool, busy: 0 };
+    this.#threads.push(thread);
+    return thread;
   }
 
-  /** @throws the handler's error, the signal's reason, or the reason given to `stop` */
-  async run(read: WorkerRead, clientGone: AbortSignal): Promise<Answer | null> {
-    const { operation, input, response, source } = read;
+  async #runIn(thread: Thread, read: WorkerRead, clientGone: AbortSignal): Promise<Answer | null> {
+    const { operation, long, input, response, source } = read;
     const signal = AbortSignal.any([clientGone, this.#stopped.signal]);
     const { port1: own, port2: port } = new MessageChannel();
     const { params, query, principal } = input;
-    const task = { source, operationId: operation.id, method: response.req.method, params, query, principal, port };
+    const task = {
+      source,
+      module: long.module,
+      operationId: operation.id,
+      method: response.req.method,
+      params,
+      query,
+      principal,
+      port,
+    };
     this.files.add(source.file);
     // The pool takes a list, although its types say otherwise.
     const transferList = [port] as never;
-    this.#pool.then((pool) => pool.run(task, { transferList })).catch(this.#onFailure);
+    thread.pool.then((pool) => pool.run(task, { transferList })).catch(this.#onFailure);
     try {
       const parts = receive(own, read, signal);
       // Until the first part, an error can still become a problem document.
@@ -91,12 +141,6 @@ export class ReadWorkers {
     } finally {
       own.close();
     }
-  }
-
-  /** Ends the threads, which closes their connections. */
-  async stop(reason: Error): Promise<void> {
-    this.#stopped.abort(reason);
-    await this.#pool.then((pool) => pool.destroy()).catch(() => {});
   }
 }
 

@@ -5,9 +5,9 @@ import { sweptServers } from '#test/kit/server/contentsSweep.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { AccountsFile } from '../access/accountsFile.ts';
 import { AuditTrail } from '../access/auditTrail.ts';
-import { LONG_OPERATIONS } from './longOperations.ts';
+import { OPERATIONS } from '../operations.ts';
 
-const IDS = new Set(LONG_OPERATIONS.map(({ id }) => id));
+const IDS = new Set(OPERATIONS.filter(({ long }) => long !== undefined).map(({ id }) => id));
 
 /** Makes every call of the long operations, as a user with the right to see contents, one without it, and one of another organisation. */
 async function sweep(storeUrl: () => string) {

@@ -8,10 +8,9 @@ import { type PeriodReport, UNSEEN_REASONS } from '#diagnosis/report/periodRepor
 import type { UserStore } from '#store/traceStore.ts';
 import { countOf } from '#trace/figures.ts';
 import type { Statistics } from '#trace/statistics.ts';
-import type { OpenChannel } from '../assets/openAssets.ts';
 import { type AppendixSources, readAppendix } from './readAppendix.ts';
 import { type Basis, readBasis, readPeriod, trafficOf } from './readPeriod.ts';
-import { reportedAssets } from './reportedAssets.ts';
+import type { AssetsQuestion, ReportedAssets } from './reportedAssets.ts';
 import { reportedChanges } from './reportedChanges.ts';
 import { incidentsIn } from './reportedIncidents.ts';
 import { type ReportQuery, type ReportRequest, resolveQuery } from './reportQuery.ts';
@@ -21,12 +20,14 @@ const MAX_UNSEEN_PERIODS = 20;
 const EQUAL_SLICES = 48;
 const WORST_FIRST: readonly LedgerComparison['state'][] = ['different', 'unknown', 'partly_known', 'same'];
 
+interface ReportSources extends AppendixSources {
+  readonly version: string;
+  /** Undefined if the user can see no contents. */
+  readonly readAssets?: ((question: AssetsQuestion) => Promise<ReportedAssets>) | undefined;
+}
+
 /** The one computation behind the page, the API and `ftl report`. @throws ApiProblem `invalid_request` */
-export async function readReport(
-  sources: AppendixSources & { readonly version: string; readonly openLedger?: OpenChannel | undefined },
-  query: ReportQuery,
-  now = Date.now(),
-): Promise<PeriodReport> {
+export async function readReport(sources: ReportSources, query: ReportQuery, now = Date.now()): Promise<PeriodReport> {
   const { store, version } = sources;
   const request = await resolveQuery(store, query, now);
   const { period, channel, organization, timeZone, language, target } = request;
@@ -57,7 +58,8 @@ export async function readReport(
     ...(await reportedChanges(store, basis.diagnosis.incidents, request)),
     ledgers: ledgers.map(ledgerOf).toSorted((a, b) => WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state)),
     ...lackingOf(basis, request),
-    ...(await reportedAssets(store, sources.openLedger, request)),
+    // An organisation's report has no assets, because an account need not belong to an organisation.
+    ...(organization === undefined && (await sources.readAssets?.({ channel, period, language }))),
     ...(query.appendix === 'true' && { appendix: await readAppendix(sources, request, statistics, ledgers) }),
   };
 }

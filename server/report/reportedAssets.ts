@@ -4,24 +4,32 @@ import type { AssetReader } from '#ledger/assets/assetReader.ts';
 import { accountLabel } from '#ledger/names/accountLabel.ts';
 import { omissionText } from '#ledger/tables/omissionText.ts';
 import type { AnyReader } from '#trace/reader.ts';
-import { askAllAssets, type OpenChannel } from '../assets/openAssets.ts';
+import { askAllAssets, type AssetsContext, type OpenChannel } from '../assets/openAssets.ts';
+import { longPart } from '../http/longPart.ts';
 import type { ReportRequest } from './reportQuery.ts';
 
 const MAX_ASSETS = 5;
 const MAX_FLOWS = 5;
 
-/**
- * The volumes and largest flows of a period. An organisation's report has none, because an account need not belong to an organisation.
- * @param open undefined for a user without the right to see contents
- */
+export type AssetsQuestion = Pick<ReportRequest, 'channel' | 'period' | 'language'>;
+export type ReportedAssets = Pick<PeriodReport, 'assets'>;
+
+/** `reportedAssets` in a server. */
+export const assetsOfReport = longPart({
+  id: 'assetsOfReport',
+  long: { reads: 'ledger', module: import.meta.url },
+  read: (
+    { isExport, ...question }: AssetsQuestion & { readonly isExport: boolean },
+    { store, contents }: AssetsContext,
+  ) => reportedAssets(store, (channel) => contents.ledger(store, channel, { isExport }), question),
+});
+
+/** The volumes and largest flows of a period. */
 export async function reportedAssets(
   store: AnyReader,
-  open: OpenChannel | undefined,
-  request: ReportRequest,
-): Promise<Pick<PeriodReport, 'assets'>> {
-  if (open === undefined || request.organization !== undefined) {
-    return {};
-  }
+  open: OpenChannel,
+  request: AssetsQuestion,
+): Promise<ReportedAssets> {
   const { items, isIndexing } = await askAllAssets(store, open, request.channel, (assets) =>
     ofChaincode(assets, request),
   );
@@ -31,7 +39,7 @@ export async function reportedAssets(
   return chaincodes.length > 0 || isIndexing ? { assets: { chaincodes, isIndexing } } : {};
 }
 
-function ofChaincode(reader: AssetReader, { period, language }: ReportRequest) {
+function ofChaincode(reader: AssetReader, { period, language }: AssetsQuestion) {
   const scope = inIso(period);
   const { channel, chaincode, mapping, omissions, assets, assetCount, transferCount, reconciliation } =
     reader.overview(scope);

@@ -7,6 +7,7 @@ import type { RulesContext } from '../rules/ownRules.ts';
 import { shownRuleStates } from '../rules/routes.ts';
 import { REPORT_EXAMPLE } from './example.ts';
 import { readReport } from './readReport.ts';
+import { type AssetsQuestion, assetsOfReport } from './reportedAssets.ts';
 import { reportHtml } from './reportHtml.ts';
 import { ReportQuery } from './reportQuery.ts';
 
@@ -19,17 +20,18 @@ const SHARED = {
   exampleQuery: 'from=2026-01&to=2026-12&appendix=true',
 } as const;
 
-function reportFor(
+async function reportFor(
   { query, principal }: Input<unknown, ReportQuery>,
   context: Context,
   isExport = false,
 ): Promise<PeriodReport> {
   const { store, journal, options, contents } = context;
   const ruleStates = () => shownRuleStates(context, principal);
-  const openLedger = contents.isAllowed
-    ? (channel: string) => contents.ledger(store, channel, { isExport })
-    : undefined;
-  return readReport({ store, journal, ruleStates, openLedger, version: options.version }, query);
+  const readAssets =
+    contents.isAllowed && (await store.hasContents())
+      ? (question: AssetsQuestion) => assetsOfReport.ask({ ...question, isExport }, principal, context)
+      : undefined;
+  return readReport({ store, journal, ruleStates, readAssets, version: options.version }, query);
 }
 
 export const getReport = jsonOperation({

@@ -9,6 +9,7 @@ export const getStatistics = jsonOperation({
   id: 'getStatistics',
   path: '/api/v1/statistics',
   tag: 'traces',
+  long: { reads: 'store', module: import.meta.url },
   summary: 'Throughput by outcome, latency of each stage, findings, and calls between nodes',
   description:
     'Durations in microseconds. `latency` covers committed transactions, valid or invalid. Only `endorse` also covers all other transactions except queries. `states` counts transactions by state, `outcomes` by validation code. `NONE` counts transactions without a code, such as queries. With `by`, `breakdown` has the figures of up to 200 functions, organisations or nodes. Counts are exact. Percentiles are exact for up to 20,000 transactions and estimated from a sample for more, with their error in `rankError`. `by=stage` gives the mean and the percentiles of each stage of the committed transactions, by function. It splits `commit` into `validation`, `readWriteCheck` and `ledger`, which only FTL’s own peers record.',

@@ -27,7 +27,11 @@ const LISTED_GROUPS = 50;
 const SAMPLED_TRANSACTIONS = 200;
 const MAX_FIELDS = 300;
 
-const OF_SEARCHES = { tag: 'traces', problems: ['forbidden', 'incident_not_found'] } as const;
+const OF_SEARCHES = {
+  tag: 'traces',
+  long: { reads: 'store', module: import.meta.url },
+  problems: ['forbidden', 'incident_not_found'],
+} as const;
 const OF_FILES = 'The last column and the header `FTL-Notice` say why the file may be incomplete.';
 
 export const getSums = jsonOperation({

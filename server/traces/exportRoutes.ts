@@ -71,6 +71,7 @@ function exportOperation({ id, extension, mediaType, summary, description, headi
     id,
     path: `/api/v1/traces.${extension}`,
     tag: 'traces',
+    long: { reads: 'store', module: import.meta.url },
     summary,
     description,
     query: TraceListQuery.omit({ limit: true, cursor: true, count: true, partial: true }).extend({

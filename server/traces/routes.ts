@@ -33,6 +33,7 @@ export const searchTraces = jsonOperation({
   id: 'searchTraces',
   path: '/api/v1/traces',
   tag: 'traces',
+  long: { reads: 'store', module: import.meta.url },
   summary: 'Search transactions',
   description: `Returns a summary of each transaction, by default the newest first. To get the next page, pass \`next\` from the response as \`cursor\` and keep the other parameters.
 

@@ -1,8 +1,10 @@
+import { once } from 'node:events';
 import type { RequestHandler } from 'express';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { ServerMetrics } from '../metrics.ts';
 import type { ServerLimits } from '../limits.ts';
 import { ApiProblem } from '../problems.ts';
+import { untilDoneOrSlow } from '../transport/slowClients.ts';
 
 const TEXTS = defineTexts('requestLimits', {
   limit: ['The limit is {count} characters.', '上限为 {count} 个字符。'],
@@ -42,7 +44,7 @@ export function concurrencyLimit(limits: ServerLimits, metrics: ServerMetrics): 
       throw new ApiProblem('busy', { headers: { 'Retry-After': '1' } });
     }
     metrics.inFlight.set(++running);
-    response.once('close', () => metrics.inFlight.set(--running));
+    void untilDoneOrSlow(response, once(response, 'close')).then(() => metrics.inFlight.set(--running));
     next();
   };
 }
