@@ -19,6 +19,8 @@ it.each([
   ['docs/develop/api.md', `because ${LIMITS.concurrentRequests} requests`],
   ['docs/develop/api.md', `At most ${LIMITS.runningReads} searches`],
   ['docs/develop/api.md', `Up to ${LIMITS.waitingReads} more wait`],
+  ['docs/develop/api.md', `At most ${LIMITS.slowResponses} responses`],
+  ['docs/develop/api.md', `stalled for ${LIMITS.stalledMs / 1000} seconds`],
   ['docs/operate/monitoring.md', `more than ${number(LIMITS.backlog)} traces`],
   ['docs/operate/performance.md', `follow ${number(FILE_TAIL_DEFAULTS.maxLogs)} log files, the maximum`],
   ['docs/internals/lifecycle-of-a-record.md', `${number(FILE_TAIL_DEFAULTS.maxLogs)} followed logs`],
