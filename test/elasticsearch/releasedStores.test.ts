@@ -65,6 +65,7 @@ test.each([
   ['473096cb', 6],
   ['8ee7e662', 7],
   ['0e3809c3', 8],
+  ['4b564c8a4', 9],
 ])('reads the store of release %s while it cannot be written, and then converts it without loss', async (_, format) => {
   const { place, summaries, records, decisions, checkpoints } = await released(format);
   const count = (isSelected: (summary: TraceSummary) => boolean) => summaries.filter(isSelected).length;

@@ -59,6 +59,11 @@ async function open(options: SqliteStoreOptions = {}, file = path): Promise<Trac
 
 const allRecords = async (store: TraceStore) => (await store.exportRecords(null, { limit: 5000 })).records;
 
+function digestOf(records: readonly unknown[]): string {
+  const lines = records.map((one) => JSON.stringify(one)).toSorted();
+  return hash('sha256', lines.join('\n')).slice(0, 16);
+}
+
 const answersOf = async (store: TraceStore) => [await readEverything(store), await store.keys({ limit: 1000 })];
 
 /** The tables with their columns, and the indexes and triggers with their definitions. */
@@ -121,8 +126,7 @@ describe.each(RELEASES)('a store of $commit', ({ vector, format, digest }) => {
   test('gives the same answers as a new store with the same records when read-only, converted, or interrupted', async () => {
     const reader = await open({ readOnly: true });
     const records = await allRecords(reader);
-    const lines = records.map((one) => JSON.stringify(one)).toSorted();
-    expect(hash('sha256', lines.join('\n')).slice(0, 16)).toBe(digest);
+    expect(digestOf(records)).toBe(digest);
     const fresh = await open({}, ':memory:');
     await fresh.append(records);
     const expected = await answersOf(fresh);
@@ -163,6 +167,17 @@ describe.each(RELEASES)('a store of $commit', ({ vector, format, digest }) => {
     await copyStoreFile(path, backup);
     expect([formatOfStore(path), formatOfStore(backup)]).toEqual([format, format]);
   });
+});
+
+test('gives the same answers from a store of 4b564c8a4 as from a new store with the same records', async () => {
+  unpackStore('sqlite-10', path);
+  const store = await open();
+  const records = await allRecords(store);
+  expect(digestOf(records)).toBe('6928a36d45ccd48f');
+  const fresh = await open({}, ':memory:');
+  await fresh.append(records);
+  expect(await answersOf(store)).toEqual(await answersOf(fresh));
+  expect(schemaOf(path)).toEqual(schemaOf(':memory:'));
 });
 
 test('says what to import for the policies in a store of 0e3809c3, and knows them after that import', async () => {
