@@ -11,6 +11,9 @@ const PRODUCT = new RegExp(
   `^${RegExp.escape(import.meta.dirname)}/(?:${BACKEND_FOLDERS.join('|')})/(?!.*\\b(?:test|compliance|conformance)[./]).*\\.ts$`,
 );
 
+/** Vitest maps V8's counts onto the code that Vite has transformed. For a module that Node has loaded, it would mark the wrong lines. */
+const MEASURES_COVERAGE = process.argv.some((argument) => argument.startsWith('--coverage'));
+
 function projectOf(suite: Suite, index: number): TestProjectInlineConfiguration {
   const { name, include, exclude = [], timeoutMs, sharesServer, sharesProcesses, workers = 2 } = suite;
   return {
@@ -25,7 +28,7 @@ function projectOf(suite: Suite, index: number): TestProjectInlineConfiguration 
       // A busy machine may take a while for what a quiet one does at once. A poll ends before its test, to show its last value.
       expect: { poll: { timeout: timeoutMs / 2 } },
       isolate: sharesProcesses !== true,
-      server: { deps: { external: [PRODUCT] } },
+      server: { deps: { external: MEASURES_COVERAGE ? [] : [PRODUCT] } },
       maxWorkers: workers,
       sequence: { groupOrder: index },
     },
@@ -37,6 +40,12 @@ export default defineConfig({
   test: {
     globalSetup: ['test/kit/setup/runSetup.ts'],
     sequence: { sequencer: LongFilesFirst },
+    coverage: {
+      include: [`{${BACKEND_FOLDERS.join(',')},web/src}/**/*.{ts,tsx}`],
+      exclude: ['**/*.{test,d}.ts', '**/{test,compliance,conformance}/**'],
+      reporter: ['text-summary', 'html', 'json'],
+      reportOnFailure: true,
+    },
     projects: SUITES.map(projectOf),
   },
 });

@@ -71,7 +71,7 @@ const materials = `fabric-ftl-${version}.cdx.json`;
 writeFileSync(join(release, materials), run('npm', 'sbom', '--omit=dev', '--sbom-format=cyclonedx'));
 process.stdout.write(
   `release/ holds ${archive} and ${materials}.${REPOSITORY === '' ? ' The package names no repository: REPOSITORY in build/release.ts is empty.' : ''}\n` +
-    `When \`.ci/run\` has passed, commit, tag v${version}, and publish with \`npm publish release/${archive}\`.\n`,
+    `When \`.ci/run --all\` has passed, commit, tag v${version}, and publish with \`npm publish release/${archive}\`.\n`,
 );
 
 /** @returns the program's output */

@@ -16,6 +16,7 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
+# Together, the jobs `quick` and `suite` run what `.ci/run --all` runs.
 jobs:
   quick:
     name: npm start, npm test and checks
@@ -38,17 +39,15 @@ jobs:
       fail-fast: false
       matrix:
         # The last three print what they skip, unless the runner has TEST_RECORDINGS, LOGSTASH_HOME or FABRIC_BIN.
-        suite: [oldest-node, heavy, tools, e2e, browser, elasticsearch, kafka, s3, couchdb, kubernetes, slow, container, recordings, logstash, interop]
+        suite: [unit, smoke, oldest-node, heavy, tools, e2e, browser, elasticsearch, kafka, s3, couchdb, kubernetes, slow, container, recordings, logstash, interop]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with: { node-version: 24, cache: npm }
       - uses: mamba-org/setup-micromamba@v2
-      - run: .ci/install ${{ matrix.suite }}
+      - run: .ci/run --all ${{ matrix.suite }}
         # A login shell has micromamba.
         shell: bash -el {0}
-      - run: npm ci
-      - run: npm run test:all -- ${{ matrix.suite }}
 
   long:
     name: long form of ${{ matrix.suite }}
@@ -68,7 +67,5 @@ jobs:
       - uses: actions/setup-node@v5
         with: { node-version: 24, cache: npm }
       - uses: mamba-org/setup-micromamba@v2
-      - run: .ci/install ${{ matrix.suite }}
+      - run: .ci/run --all ${{ matrix.suite }}
         shell: bash -el {0}
-      - run: npm ci
-      - run: npm run test:all -- ${{ matrix.suite }}

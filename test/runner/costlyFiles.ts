@@ -59,7 +59,7 @@ export const HEAVY: readonly string[] = [
   'web/src/trace/model/graphGeometry.test.ts',
 ];
 
-/** Files that use sockets, processes or real timers, so they cannot run in the background. */
+/** Files that use sockets, processes or real timers, so they run while no other stage does. */
 export const SLOW: readonly string[] = [
   'app/signInRemembered.test.ts',
   'app/cli/pageBuilder.test.ts',

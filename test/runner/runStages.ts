@@ -4,7 +4,7 @@ import type { FinishedStage } from './summary.ts';
 
 /**
  * Runs the stages in order. A background stage waits for the earlier stages, but later foreground stages do not wait for it. Its output is
- * printed at the end.
+ * printed when all of them have ended. The stages that run alone come last.
  */
 export async function runStages(
   stages: readonly Stage[],
@@ -20,10 +20,10 @@ export async function runStages(
   };
   const held: string[] = [];
   const hold = (text: string): void => void held.push(text);
-  const hasForeground = stages.some(({ isBackground }) => !isBackground);
+  const hasForeground = stages.some(({ mode }) => mode === 'foreground');
   let background = Promise.resolve();
-  for (const stage of stages) {
-    if (stage.isBackground && hasForeground) {
+  for (const stage of stages.filter(({ mode }) => mode !== 'alone')) {
+    if (stage.mode === 'background' && hasForeground) {
       background = background.then(() => run(stage, inBackground(hold), hold, true));
     } else {
       await run(stage, inForeground, print, false);
@@ -31,5 +31,8 @@ export async function runStages(
   }
   await background;
   print(held.join(''));
+  for (const stage of stages.filter(({ mode }) => mode === 'alone')) {
+    await run(stage, inForeground, print, false);
+  }
   return finished;
 }

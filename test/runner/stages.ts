@@ -1,15 +1,19 @@
-import { existsSync, globSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { skipReason } from '../kit/setup/needs.ts';
 import { type Launch, ROOT } from './launch.ts';
 import { scratchFolder } from './scratchFolder.ts';
 import { NOTHING, type StageResult, type SuiteOutcome, suiteResult } from './stageResult.ts';
 import type { Suite } from './suites.ts';
+import { filesOf } from './testFiles.ts';
+import { REAL_TIMERS } from './timerFiles.ts';
 
 export interface Stage {
   readonly name: string;
-  /** Whether the stage runs in parallel with the stages that follow it. */
-  readonly isBackground: boolean;
+  /** A background stage runs beside the foreground stages that follow it. No stage runs beside a stage that runs alone. */
+  readonly mode: 'foreground' | 'background' | 'alone';
+  /** The test files that the stage runs, unless Vitest's arguments choose among them. */
+  readonly files: readonly string[];
   /** @param vitestArguments such as the files to run */
   run(vitestArguments: readonly string[], node: Launch): Promise<StageResult>;
 }
@@ -19,7 +23,8 @@ const failed = (why: string): StageResult => ({ ...NOTHING, failures: [why] });
 /** Creates a stage for a static check, which counts as one test. */
 const check = (name: string, ...commands: readonly (readonly string[])[]): Stage => ({
   name,
-  isBackground: true,
+  mode: 'background',
+  files: [],
   async run(_, node) {
     for (const command of commands) {
       if (!(await node(command))) {
@@ -38,20 +43,45 @@ export const CHECKS: readonly Stage[] = [
   check('format', ['node_modules/@biomejs/biome/bin/biome', 'format']),
 ];
 
-export const suiteStage = (suite: Suite): Stage => ({
-  name: suite.name,
-  isBackground: suite.isBackground === true,
-  run: (args, node) => runSuite(suite, args, node),
-});
+const TIMER_FILES = new Set(filesOf({ include: REAL_TIMERS }));
+const dependsOnTimers = (file: string): boolean => TIMER_FILES.has(file);
+
+function modeOf({ isBackground }: Suite, files: readonly string[]): Stage['mode'] {
+  if (files.some(dependsOnTimers)) {
+    return 'alone';
+  }
+  return isBackground ? 'background' : 'foreground';
+}
+
+/** Creates one stage for a whole suite. */
+export function suiteStage(suite: Suite): Stage {
+  const files = filesOf(suite);
+  return {
+    name: suite.name,
+    mode: modeOf(suite, files),
+    files,
+    run: (args, node) => runSuite(suite, files, args, node),
+  };
+}
+
+/** Creates the stages for some files of a suite. The files that depend on real timers get their own stage, and no stage is empty. */
+export function stagesOfFiles(suite: Suite, selected: readonly string[]): Stage[] {
+  return Array.from(Map.groupBy(selected, dependsOnTimers), ([hasTimers, files]) => ({
+    name: hasTimers ? `${suite.name} (real timers)` : suite.name,
+    mode: modeOf(suite, files),
+    files,
+    run: (args, node) => runSuite(suite, files, [...files, ...args], node),
+  }));
+}
 
 async function runSuite(
-  { name, include, need, servesPage, program = process.execPath }: Suite,
+  { name, need, servesPage, program = process.execPath }: Suite,
+  files: readonly string[],
   args: readonly string[],
   node: Launch,
 ): Promise<StageResult> {
   const reason = need === undefined ? null : skipReason(need);
   if (reason !== null) {
-    const files = globSync([...include], { cwd: ROOT }).toSorted();
     return { ...NOTHING, skips: files.map((file) => `${file}: ${reason}`) };
   }
   if (!existsSync(program)) {

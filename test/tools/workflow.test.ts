@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { requireProgram } from '#test/kit/setup/needs.ts';
-import { OTHER_SUITES } from '#test/runner/suites.ts';
+import { SUITES } from '#test/runner/suites.ts';
 
 const WORKFLOW = fileURLToPath(new URL('../../.github/workflows/test.yml', import.meta.url));
 
@@ -15,5 +15,6 @@ it('actionlint accepts the GitHub Actions workflow', () => {
 
 it('the GitHub Actions workflow has a job for each suite', () => {
   const { jobs } = parse(readFileSync(WORKFLOW, 'utf8'));
-  expect(jobs.suite.strategy.matrix.suite.toSorted()).toEqual(OTHER_SUITES.map(({ name }) => name).toSorted());
+  expect(jobs.suite.strategy.matrix.suite.toSorted()).toEqual(SUITES.map(({ name }) => name).toSorted());
+  expect(jobs.suite.steps.at(-1).run).toMatch(/^\.ci\/run --all \$\{\{ matrix\.suite \}\}$/);
 });

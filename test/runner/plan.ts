@@ -1,0 +1,61 @@
+import { ROOT } from './launch.ts';
+import { CHECKS, type Stage, stagesOfFiles, suiteStage } from './stages.ts';
+import { OTHER_SUITES, QUICK_SUITES, SUITES } from './suites.ts';
+import { filesOf } from './testFiles.ts';
+import { thirdOfCheckout } from './thirdOfCheckout.ts';
+import { leftOutReport, selectThird, THIRDS } from './thirds.ts';
+
+export interface Plan {
+  readonly stages: readonly Stage[];
+  readonly vitestArguments?: readonly string[];
+  /** The text to print before the stages. */
+  readonly heading?: string;
+  /** The text to print after the stages. */
+  readonly leftOut?: string;
+}
+
+export interface UsageError {
+  readonly error: string;
+}
+
+async function planThird(args: readonly string[]): Promise<Plan | UsageError> {
+  const wanted = args.join(' ');
+  const third = args.length === 0 ? thirdOfCheckout(ROOT) : THIRDS.find((one) => String(one) === wanted);
+  if (third === undefined) {
+    return { error: `${wanted} is not a third. Choose from: ${THIRDS.join(', ')}` };
+  }
+  const selections = await Promise.all(OTHER_SUITES.map((suite) => selectThird(suite, third)));
+  return {
+    stages: [...CHECKS, ...selections.flatMap(({ suite, files }) => stagesOfFiles(suite, files))],
+    heading: `Running the checks, the essential files, and third ${third} of the other files.\n`,
+    leftOut: leftOutReport(selections, third),
+  };
+}
+
+function planNamed(args: readonly string[]): Plan | UsageError {
+  const known = new Map([...CHECKS, ...SUITES.map(suiteStage)].map((stage) => [stage.name, stage]));
+  const vitestArguments = [...args];
+  const stages: Stage[] = [];
+  while (known.has(vitestArguments[0] ?? '')) {
+    stages.push(known.get(vitestArguments.shift()!)!);
+  }
+  return stages.length > 0
+    ? { stages, vitestArguments }
+    : { error: `${args[0]} is not a suite. Choose from: ${[...known.keys()].join(', ')}` };
+}
+
+/** Decides what to run from the arguments of `test/run.ts`. */
+export async function planOf([group, ...args]: readonly string[]): Promise<Plan | UsageError> {
+  if (group === 'third') {
+    return planThird(args);
+  }
+  if (group !== 'quick' && group !== 'all') {
+    return { error: 'The first argument must be quick, third or all' };
+  }
+  if (args.length > 0) {
+    return planNamed(args);
+  }
+  return group === 'quick'
+    ? { stages: QUICK_SUITES.map(suiteStage) }
+    : { stages: [...CHECKS, ...OTHER_SUITES.flatMap((suite) => stagesOfFiles(suite, filesOf(suite)))] };
+}
