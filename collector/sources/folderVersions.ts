@@ -1,7 +1,10 @@
 import { stat } from 'node:fs/promises';
+import { RecentCache } from '#base/recentCache.ts';
 
 /** The coarsest timestamp resolution of common file systems. Two changes within this time may have the same timestamp. */
 export const TICK_MS = 2100;
+/** Each new pod or container has its own folder of logs. */
+const MAX_FOLDERS = 200_000;
 
 /**
  * Detects whether the names in a folder may have changed, because a stat call is a thousand times faster than listing 10,000 names. Some
@@ -9,7 +12,7 @@ export const TICK_MS = 2100;
  */
 export class FolderVersions {
   readonly #tickMs: number;
-  readonly #versions = new Map<string, { readonly changed: bigint; readonly since: number }>();
+  readonly #versions = new RecentCache<string, { readonly changed: bigint; readonly since: number }>(MAX_FOLDERS);
 
   constructor(tickMs = TICK_MS) {
     this.#tickMs = tickMs;

@@ -1,7 +1,7 @@
 import { defineTexts, paragraph, type Template } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { KnownCause } from '#trace/findings/explanation.ts';
-import { BoundedMap } from '#base/boundedMap.ts';
+import { RecentCache } from '#base/recentCache.ts';
 import { getOrMake } from '#base/getOrMake.ts';
 import { CAUSE_ENTRIES } from './catalogue.ts';
 import { type CauseEntry, RANKS } from './entry.ts';
@@ -260,7 +260,7 @@ function joined(...parts: readonly (Text | undefined)[]): Text | null {
   return texts.length > 1 ? paragraph(...texts) : (texts[0] ?? null);
 }
 
-const CAUSES = new BoundedMap<string, Cause | null>(50_000);
+const CAUSES = new RecentCache<string, Cause | null>(50_000);
 
 /** `findCause` with a cache, because the same messages are judged every few seconds. */
 export function causeOf(message: string, release?: string): Cause | null {

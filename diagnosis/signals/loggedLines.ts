@@ -1,4 +1,4 @@
-import { BoundedMap } from '#base/boundedMap.ts';
+import { RecentCache } from '#base/recentCache.ts';
 import { getOrMake } from '#base/getOrMake.ts';
 import { errorOwnerOf } from '#trace/organizationOf.ts';
 import { COUNTED, wordsWithoutNumbers } from '#trace/record/nodeEvents.ts';
@@ -29,7 +29,7 @@ export const reportOfCall = ({ summary }: ReadTransaction, { by, called, ...erro
   source: 'log',
 });
 
-const TEMPLATES = new BoundedMap<string, string>(50_000);
+const TEMPLATES = new RecentCache<string, string>(50_000);
 
 /** FTL itself words the reports of probes. */
 const isLogged = ({ isEnd, source, message }: Report): boolean => !isEnd && source !== 'probe' && message !== '';

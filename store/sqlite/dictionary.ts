@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import { BoundedMap } from '#base/boundedMap.ts';
+import { RecentCache } from '#base/recentCache.ts';
 import type { Database } from './database.ts';
 
 const CACHED = 8192;
@@ -19,10 +20,10 @@ type Flat = Readonly<Record<string, unknown>>;
  */
 export class Dictionary {
   readonly #db: Database;
-  readonly #keys = new BoundedMap<string, number>(CACHED);
-  readonly #texts = new BoundedMap<number, string>(CACHED);
-  readonly #objects = new BoundedMap<number, object>(CACHED);
-  readonly #identities = new BoundedMap<
+  readonly #keys = new RecentCache<string, number>(CACHED);
+  readonly #texts = new RecentCache<number, string>(CACHED);
+  readonly #objects = new RecentCache<number, object>(CACHED);
+  readonly #identities = new RecentCache<
     string,
     { readonly value: Flat; readonly key: number; readonly size: number }[]
   >(CACHED);

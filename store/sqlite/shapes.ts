@@ -1,4 +1,4 @@
-import { BoundedMap } from '#base/boundedMap.ts';
+import { RecentCache } from '#base/recentCache.ts';
 import { getOrMake } from '#base/getOrMake.ts';
 import type { Channels } from './channels.ts';
 import type { Database } from './database.ts';
@@ -41,10 +41,10 @@ export class Shapes {
   epoch = 0;
   readonly #db: Database;
   readonly #channels: Channels;
-  readonly #keys = new BoundedMap<string, number>(4096);
-  readonly #shapes = new BoundedMap<number, SummaryShape>(4096);
-  readonly #edgeKeys = new BoundedMap<string, number>(4096);
-  readonly #edges = new BoundedMap<number, EdgeParts>(4096);
+  readonly #keys = new RecentCache<string, number>(4096);
+  readonly #shapes = new RecentCache<number, SummaryShape>(4096);
+  readonly #edgeKeys = new RecentCache<string, number>(4096);
+  readonly #edges = new RecentCache<number, EdgeParts>(4096);
 
   constructor(db: Database, channels: Channels) {
     this.#db = db;

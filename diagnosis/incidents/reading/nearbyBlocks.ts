@@ -1,4 +1,5 @@
 import { inBatches } from '#base/inBatches.ts';
+import { RecentCache } from '#base/recentCache.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { WholeReader } from '#trace/reader.ts';
 import { type BlockWork, blockWorkOf } from '../../signals/blockWork.ts';
@@ -11,6 +12,7 @@ const LATEST_BLOCKS = 200;
 const MAX_BLOCKS = 20_000;
 /** If a minute has more blocks, this many are read at each of its ends. */
 const MAX_OF_MINUTE = 1200;
+const MAX_MINUTES = 200_000;
 const READ_AT_ONCE = 50;
 /** A search by time finds blocks only approximately, so a few more are read. */
 const MARGIN = 3;
@@ -21,7 +23,7 @@ export class NearbyBlocks {
   /** By channel and number. Null if the store has no record of the block. */
   readonly #works = new Map<string, Map<number, BlockWork | null>>();
   /** Caches the first block of each past minute. */
-  readonly #firsts = new Map<string, number>();
+  readonly #firsts = new RecentCache<string, number>(MAX_MINUTES);
   /** The height of each channel. Listing the channels each time would count all their transactions. */
   #heights = new Map<string, number>();
 

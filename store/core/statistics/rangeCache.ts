@@ -1,8 +1,11 @@
 import { LRUCache } from 'lru-cache';
+import { HOUR_MS } from '#base/timeUnits.ts';
 import { complete, type Pending, type Task } from '../task.ts';
 import type { Interval, Slice, TimeRange } from './slices.ts';
 
 const BYTES_PER_ENTRY = 300;
+/** A page that shows the last hour never asks for its earlier slices again, so they would fill the cache over days. */
+const MAX_UNUSED_MS = 6 * HOUR_MS;
 
 export interface SliceFigures {
   /** The estimated size in memory. */
@@ -30,6 +33,7 @@ interface Entry {
   readonly version: string;
   /** The figures were known to be current at this position of the change log. */
   position: number;
+  usedAt: number;
   readonly figures: SliceFigures;
 }
 
@@ -56,6 +60,7 @@ export class RangeCache {
     slices: readonly Slice<Part>[],
     read: SliceReader<Figures, Part>,
   ): Task<Figures[]> {
+    const usedAt = performance.now();
     const name = JSON.stringify(question);
     const keyOf = ({ from, to }: TimeRange) => `${name} ${from} ${to}`;
     const found = new Map<Slice, Figures>();
@@ -71,19 +76,28 @@ export class RangeCache {
         !this.#changes.mayHaveChanged(entry.position, slice)
       ) {
         entry.position = position;
+        entry.usedAt = usedAt;
         found.set(slice, entry.figures as Figures);
       }
     }
+    this.#dropUnusedSince(usedAt - MAX_UNUSED_MS);
     const use = (slice: Slice, figures: Figures) => {
       found.set(slice, figures);
       const { version } = slice;
       const position = this.#changes.position(slice) === null ? null : (positions.get(slice) ?? null);
       if (version !== null && position !== null && figures.isOutdated !== true) {
-        this.#entries.set(keyOf(slice), { version, position, figures });
+        this.#entries.set(keyOf(slice), { version, position, usedAt, figures });
       }
     };
     const uncached = slices.filter((slice) => !found.has(slice));
     yield* complete(read(uncached, use));
     return slices.map((slice) => found.get(slice)!);
+  }
+
+  /** Unlike `purgeStale` of `lru-cache`, this does not visit the entries that stay. */
+  #dropUnusedSince(time: number): void {
+    while ((this.#entries.rvalues().next().value?.usedAt ?? Infinity) < time) {
+      this.#entries.pop();
+    }
   }
 }

@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { formatTime as at } from '#base/timestamps.ts';
+import { HOUR_MS } from '#base/timeUnits.ts';
 import { Sum } from '../sums/sum.ts';
 import { load, runAsync } from '../task.ts';
 import { ActivityTotals } from './activityTotals.ts';
@@ -108,6 +109,19 @@ function setUp(maxBytes = 2 ** 20, maxRuns = Infinity) {
   };
   return { state, ask, loadedAfterChange, countValid };
 }
+
+test('drops the cached slices that no query has used for six hours', async () => {
+  using now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  const { loadedAfterChange } = setUp();
+  const all = await loadedAfterChange('unused');
+  expect(all).not.toEqual([]);
+  await loadedAfterChange('used');
+  now.mockReturnValue(5 * HOUR_MS);
+  await loadedAfterChange('used');
+  now.mockReturnValue(7 * HOUR_MS);
+  await loadedAfterChange('other');
+  expect([await loadedAfterChange('used'), await loadedAfterChange('unused')]).toEqual([[], all]);
+});
 
 test('uses wide aligned slices for old buckets, and a separate slice for each of the latest buckets', () => {
   expect(widthsOf(intervalsOf(3, 32))).toEqual([5, 8, 8, 4, 2, 1, 1]);

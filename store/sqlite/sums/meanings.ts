@@ -1,4 +1,4 @@
-import { BoundedMap } from '#base/boundedMap.ts';
+import { RecentCache } from '#base/recentCache.ts';
 import { audienceOf } from '#trace/search/view.ts';
 import { callKey, kindOf, type TraceKind } from '../../core/statistics/traceCounts.ts';
 import { activityTerms, callTerm, nodeTerm } from '../../core/sums/terms.ts';
@@ -88,7 +88,7 @@ export class Meanings {
 }
 
 function cached<Key, Value>(limit: number, read: (key: Key) => Value): (key: Key) => Value {
-  const known = new BoundedMap<Key, Value>(limit);
+  const known = new RecentCache<Key, Value>(limit);
   return (key) => {
     let value = known.get(key);
     if (value === undefined) {
