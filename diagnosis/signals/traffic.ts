@@ -8,8 +8,11 @@ import { isCounted } from '#trace/states.ts';
 export const SLOT_MS = 10 * SECOND;
 /** The maximum number of sampled calls for one chaincode in one slot. */
 export const MAX_SAMPLE = 64;
-const MAX_CALLS = 50_000;
-const MAX_SLOTS = 50_000;
+/** A larger sample is reduced to `KEPT_CALLS`. The two are close, because the heap rises and falls by their difference. */
+const MAX_CALLS = 30_000;
+const KEPT_CALLS = 25_000;
+const MAX_SLOTS = 55_000;
+const KEPT_SLOTS = 50_000;
 /** The baseline is computed from this many slots, and needs at least a few. */
 const NORMAL_SLOTS = 60;
 const MIN_SLOTS = 2;
@@ -66,7 +69,7 @@ const countOf = ({ count, calls, limit, coverage }: Slot): number => count ?? ca
 
 /** The calls of one chaincode on one channel. */
 class Series {
-  readonly slots: Slot[] = [];
+  slots: Slot[] = [];
   /** `after` has been computed for the slots before this index. */
   learnt = 0;
 
@@ -89,6 +92,19 @@ class Series {
       }
     }
     return this.slots[end - 1]?.after?.normal ?? null;
+  }
+
+  /** Drops the slots of other times, except those from which a later baseline is computed. Returns all slots of other times. */
+  keepOnly(isKept: (at: number) => boolean, border: number): Slot[] {
+    this.normalAt(Infinity);
+    const { slots } = this;
+    const last = indexAfter(slots, border - SLOT_MS) - 1;
+    const baseline = new Set(this.#usualUntil(last));
+    // A slot is judged with the two slots before it.
+    const isNeeded = (index: number) => slots.slice(index, index + 3).some(({ at }) => isKept(at)) || index >= last - 1;
+    this.slots = slots.filter(({ measured }, index) => isNeeded(index) || baseline.has(measured!));
+    this.learnt = this.slots.length;
+    return slots.filter(({ at }) => !isKept(at));
   }
 
   #learn(index: number): void {
@@ -179,26 +195,41 @@ export class Traffic {
    * to locate faults.
    */
   compact(): void {
-    if (this.#kept.size <= MAX_CALLS) {
+    const all = this.#allSeries();
+    if (this.#kept.size <= MAX_CALLS && sum(all.map(({ slots }) => slots.length)) <= MAX_SLOTS) {
       return;
     }
-    const all = [...this.#channels.values()].flatMap((series) => series.values().toArray());
     for (const series of all) {
       series.normalAt(Infinity);
     }
     const slots = all.flatMap((series) => series.slots).toSorted((a, b) => a.at - b.at);
     const past = slots.filter(({ at, after }) => after!.isUsual && at < slots.at(-1)!.at - NORMAL_SLOTS * SLOT_MS);
-    const oldest = slots.at(-MAX_SLOTS)?.at ?? -Infinity;
+    const oldest = slots.at(-KEPT_SLOTS)?.at ?? -Infinity;
     for (const slot of [...past, ...slots]) {
-      if (this.#kept.size > MAX_CALLS / 2 || slot.at <= oldest) {
-        slot.count = countOf(slot);
-        slot.calls.keys().forEach((rank) => this.#kept.delete(rank));
-        slot.calls.clear();
+      if (this.#kept.size > KEPT_CALLS || slot.at <= oldest) {
+        this.#dropSample(slot);
       }
     }
     for (const series of all) {
       series.learnt -= series.slots.splice(0, indexAfter(series.slots, oldest)).length;
     }
+  }
+
+  /** Forgets the calls of other times, without changing later baselines. @param border no call before this time will be added */
+  keepOnly(isKept: (at: number) => boolean, border: number): void {
+    for (const series of this.#allSeries()) {
+      series.keepOnly(isKept, border).forEach((slot) => this.#dropSample(slot));
+    }
+  }
+
+  #dropSample(slot: Slot): void {
+    slot.count = countOf(slot);
+    slot.calls.keys().forEach((rank) => this.#kept.delete(rank));
+    slot.calls.clear();
+  }
+
+  #allSeries(): Series[] {
+    return [...this.#channels.values()].flatMap((series) => series.values().toArray());
   }
 
   #series({ channel, chaincode }: Scope): Series[] {

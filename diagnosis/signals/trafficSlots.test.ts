@@ -107,3 +107,17 @@ test('drops the samples of old healthy slots before those of a fault, and keeps 
   expect(traffic.normalAt(ANY, 20_000)!.calls).toBe(40);
   expect(traffic.calls(ANY, 0, Infinity).length / 1000).toBeCloseTo(25, 0);
 });
+
+test.for([200, 230, 1000])('forgets the slots before slot %i without changing later baselines', (slot) => {
+  const slots = [...good(100, 3), ...good(50, 2), ...times(48, () => 'FFF'), 'F', '.', 'F', ...good(40, 1)];
+  const [whole, recent] = [trafficOf(...slots), trafficOf(...slots)];
+  const border = slot * 10_000;
+  recent.keepOnly((at) => at >= border, border);
+  expect(recent.calls(ANY, -1, border - 1)).toEqual([]);
+  expect(recent.history(GOOD.channel)[0]!.filter(({ at }) => at < border).length).toBeLessThanOrEqual(62);
+  const [expected, actual] = [whole, recent].map((traffic) => {
+    traffic.add(GOOD, border + 5);
+    return traffic.history(GOOD.channel)[0]!.filter(({ at }) => at >= border);
+  });
+  expect(actual).toEqual(expected);
+});

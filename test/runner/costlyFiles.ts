@@ -23,6 +23,7 @@ export const HEAVY: readonly string[] = [
   'diagnosis/observations/ofErrors/requests.test.ts',
   'diagnosis/clues/whatChanged.test.ts',
   'diagnosis/harm/harm.test.ts',
+  'diagnosis/incidents/reading/evidenceWindow.test.ts',
   'diagnosis/incidents/deriveIncidents.test.ts',
   'evidence/export/exportEvidence.test.ts',
   'evidence/verify/{channelProof,completeness,forgedFiles,headerChain,tampering}.test.ts',

@@ -53,7 +53,7 @@ function withoutPace(this: { readonly id?: unknown }, key: string, value: unknow
  * An incident without its candidates and the parts that cite records, and without the pace of a repetition, which only reflects the recent
  * rounds.
  */
-function statementOf({
+export function statementOf({
   proof: _proof,
   observations: _others,
   candidates: _candidates,

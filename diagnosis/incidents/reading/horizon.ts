@@ -30,7 +30,7 @@ interface Cut {
   readonly troubled: number;
 }
 
-type Derive = (evidence: GrowingEvidence) => Promise<Look>;
+export type Derive = (evidence: GrowingEvidence) => Promise<Look>;
 
 /** Leaves old evidence out of derivations, once a derivation without it has given the same incidents. */
 export class Horizon {
@@ -124,5 +124,6 @@ const basisOf = ({ network, nodes }: GrowingEvidence, { followedSince }: Inciden
 const txIdsAfter = ({ transactions }: GrowingEvidence, at: number): Set<string> =>
   new Set(between(transactions, at, Infinity).map(({ summary }) => summary.txId));
 
-const lasting = (report: IncidentReport, time: string): TiedIncident[] =>
+/** The incidents that had not ended before a time. */
+export const lasting = (report: IncidentReport, time: string): TiedIncident[] =>
   tiedIncidents(report).filter(({ incident: { to } }) => to === null || to >= time);

@@ -18,7 +18,9 @@ import { IncidentHistory } from '../stored/incidentHistory.ts';
 import type { WholeIncidentSource } from '../stored/incidentStore.ts';
 import { type IncidentTable, incidentTableOf } from '../stored/incidentTable.ts';
 import { periodOf } from '../stored/storedIncident.ts';
-import { Horizon } from './horizon.ts';
+import { EvidenceWindow, WINDOW_MS } from './evidenceWindow.ts';
+import { type Derive, Horizon, type Look } from './horizon.ts';
+import type { GrowingEvidence } from './recentEvidence.ts';
 import { LedgerChanges } from './ledgerChanges.ts';
 import { NearbyBlocks } from './nearbyBlocks.ts';
 import { Successes } from './successes.ts';
@@ -50,6 +52,9 @@ export class IncidentReader {
   readonly #history: IncidentHistory;
   readonly #backfill: BackfillFilter;
   readonly #horizon = new Horizon();
+  /** Null while all evidence that was loaded is still in memory. */
+  #window: EvidenceWindow | null = null;
+  #loadedAt = Infinity;
   #metrics: readonly StoredChunk[] = [];
   #needsCertificates = false;
   #revision: number | null = null;
@@ -126,18 +131,23 @@ export class IncidentReader {
     const firstEvent = Date.parse(network.events[0]?.from ?? '') || Infinity;
     const keptSince = Math.min(await readRetentionMark(store), this.#oldest, firstEvent);
     const metrics = await readMetrics(store, this.#metrics);
-    this.#horizon.noteChange(metrics.find((chunk) => !this.#metrics.includes(chunk))?.from ?? Infinity);
+    const newMetricsSince = metrics.find((chunk) => !this.#metrics.includes(chunk))?.from ?? Infinity;
+    this.#horizon.noteChange(newMetricsSince);
     this.#metrics = metrics;
     const inputs = [stored, this.#revision, network, transactions, metrics, seen, heartbeat?.until, keptSince, !lag];
     if (this.#last?.inputs.every((input, index) => input === inputs[index]) === true) {
       return this.#last.report;
     }
-    const look = await this.#horizon.look({ network, nodes, transactions }, async (part) => {
+    const derive: Derive = async (part) => {
       const problems = problemTimes(
         part.network,
         part.transactions.filter((one) => !isOnlyReported(one)),
       );
-      const blocks = await this.#blocks.read(nodes, problems, blocksForProofs(part.network));
+      const blocks = await this.#blocks.read(
+        nodes,
+        this.#window?.problemsOf(problems) ?? problems,
+        blocksForProofs(part.network),
+      );
       const requested = [...blocks.values()].map((works) => works.at(-1)?.requestedAt ?? -Infinity);
       const last = transactions.findLast((one) => !isOnlyReported(one));
       // Prefer the collector's time, because a node's clock may be fast.
@@ -157,14 +167,41 @@ export class IncidentReader {
         isBehind: lag !== null,
       };
       return { evidence, report: at === -Infinity ? NO_REPORT : await this.#withAnswers(evidence) };
-    });
+    };
+    const all = { network, nodes, transactions };
+    const changedSince = Math.min(newMetricsSince, this.#transactions.takeChangedSince());
+    const unlimited = await this.#horizon.look(all, derive);
+    const look = this.#window === null ? unlimited : this.#window.limit(all, unlimited, changedSince);
+    if (look === null) {
+      this.#revision = null;
+      return this.#derive();
+    }
     const evidence = { ...look.evidence, network, transactions };
     const readSince = Math.max(keptSince, this.#oldest, this.#transactions.readSince);
     const report = await this.#history.advance({ ...look, evidence, lag, keptSince, readSince });
+    await this.#moveWindow(all, look, derive);
     const now = this.#now();
     const maxPause = Math.max(MAX_PAUSE_MS, PAUSE_MS_PER_TRANSACTION * transactions.length);
     this.#last = { report, inputs, until: now + Math.min(maxPause, PAUSE_FACTOR * (now - started)) };
     return report;
+  }
+
+  /** Forgets old evidence. If that changes an incident, the next derivation loads the evidence again. */
+  async #moveWindow(all: GrowingEvidence, look: Look, derive: Derive): Promise<void> {
+    const { evidence, report } = look;
+    // The incidents that end before the window must be complete, because they are not derived again.
+    const isComplete = evidence.isBehind !== true && report.failedChecks === undefined && !this.#backfill.isFiltering;
+    if (!report.isLive || !isComplete || evidence.at < (this.#window?.nextMoveAt ?? this.#loadedAt + WINDOW_MS)) {
+      return;
+    }
+    const window = new EvidenceWindow(all, look);
+    this.#window = window;
+    this.#transactions.keepOnly(window.includes, window.border);
+    this.#successes.keepOnly(window.includes);
+    const trial = await this.#horizon.look({ ...all, transactions: await this.#transactions.list() }, derive);
+    if (!window.agrees(look, trial)) {
+      this.#revision = null;
+    }
   }
 
   async #withAnswers(evidence: IncidentEvidence): Promise<IncidentReport> {
@@ -189,6 +226,7 @@ export class IncidentReader {
     }
     this.#oldest = oldest;
     if (isFilled || this.#revision === null || newest < this.#revision || newest - this.#revision > MAX_CHANGES) {
+      [this.#window, this.#loadedAt] = [null, this.#now()];
       this.#successes.clear();
       this.#horizon.noteChange();
       await this.#transactions.load(Array.from(this.#history.table.all.values(), ({ incident }) => periodOf(incident)));

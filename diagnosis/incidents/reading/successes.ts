@@ -30,6 +30,15 @@ export class Successes {
     this.#answers.clear();
   }
 
+  /** Forgets old answers. The derivation asks again for those that it still needs. */
+  keepOnly(isKept: (at: number) => boolean): void {
+    for (const [key, answer] of this.#answers) {
+      if (answer !== null && !isKept(answer)) {
+        this.#answers.delete(key);
+      }
+    }
+  }
+
   /** Forgets the answers that these transactions may change. */
   update(changed: readonly TraceSummary[]): void {
     const at = this.#answers.size === 0 ? 0 : Math.min(...changed.map((one) => startOf(one) ?? Infinity));

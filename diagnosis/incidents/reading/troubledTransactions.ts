@@ -52,6 +52,7 @@ export class TroubledTransactions {
   #list: readonly TroubledTransaction[] | null = null;
   /** The time at which `load` reached its limit. */
   #loadedSince = -Infinity;
+  #changedSince = Infinity;
 
   constructor(store: WholeReader) {
     this.#store = store;
@@ -76,7 +77,15 @@ export class TroubledTransactions {
     this.traffic.compact();
   }
 
+  /** Returns the earliest start of the transactions that were added or changed since the last call. */
+  takeChangedSince(): number {
+    const since = this.#changedSince;
+    this.#changedSince = Infinity;
+    return since;
+  }
+
   #add(summary: TraceSummary, at: number, coverage = 1): void {
+    this.#changedSince = Math.min(this.#changedSince, Number.isNaN(at) ? Infinity : at);
     this.traffic.add(summary, at, coverage);
     this.#keep(summary, at);
   }
@@ -136,6 +145,12 @@ export class TroubledTransactions {
   /** Forgets the transactions that retention has deleted. */
   dropBefore(at: number): void {
     this.#entries.keys().forEach((id) => this.#remove(id, (entry) => entry.at < at));
+  }
+
+  /** Forgets the transactions and the traffic of other times. @param border no call before this time will be added */
+  keepOnly(isKept: (at: number) => boolean, border: number): void {
+    this.#entries.keys().forEach((id) => this.#remove(id, ({ at }) => !isKept(at)));
+    this.traffic.keepOnly(isKept, border);
   }
 
   /** Sorted by start. Returns the same array until a transaction changes. */
