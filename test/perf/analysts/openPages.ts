@@ -11,14 +11,14 @@ export async function openPages(url: string, count: number, signal: AbortSignal)
   const tally = new Tally();
   const pages = Array.from({ length: count }, async (_, n) => {
     await delay((REFETCH_MS * n) / count);
-    const refetch = () => Promise.all(pathsNow().map((path) => timedGet(`${url}/api/v1/${path}`, tally)));
+    const refetch = () => Promise.all(overviewPaths().map((path) => timedGet(`${url}/api/v1/${path}`, tally)));
     await Promise.all([listen(url, signal, tally), repeat(REFETCH_MS, signal, refetch)]);
   });
   await Promise.all(pages);
   return tally;
 }
 
-function pathsNow(): string[] {
+export function overviewPaths(): string[] {
   const to = Math.ceil(Date.now() / BUCKET_MS) * BUCKET_MS;
   const range = `from=${new Date(to - HOUR_MS).toISOString()}&to=${new Date(to).toISOString()}`;
   return [
