@@ -74,7 +74,7 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
   app.use(
     access === null
       ? authorization(options.authorize ?? everyone)
-      : accessControl(access, { everyone, publicPaths: PUBLIC_PATHS, accessRoutes: ACCESS_ROUTES }),
+      : accessControl(access, { everyone, publicPaths: PUBLIC_PATHS, accessRoutes: ACCESS_ROUTES }, logger),
   );
   app.use(
     compression({

@@ -1,4 +1,5 @@
 import type { Request, RequestHandler } from 'express';
+import type { Logger } from 'pino';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { MCP_PATH } from '../http/mcpPath.ts';
 import { type Authorize, type Principal, VISITOR } from '../http/principal.ts';
@@ -27,7 +28,11 @@ export interface AccessRules {
 }
 
 /** Authenticates each request by its token or session. Refuses it if it needs sign-in, and ends it if its client's access changes. */
-export function accessControl(access: Access, { everyone, publicPaths, accessRoutes }: AccessRules): RequestHandler {
+export function accessControl(
+  access: Access,
+  { everyone, publicPaths, accessRoutes }: AccessRules,
+  logger: Logger,
+): RequestHandler {
   return async (request, response, next) => {
     const isPublic = publicPaths.has(request.path.replace(/\/$/, ''));
     if (DATA.test(request.path)) {
@@ -36,7 +41,7 @@ export function accessControl(access: Access, { everyone, publicPaths, accessRou
         (access.isRequired ? (isPublic ? VISITOR : access.refuse()) : await everyone(request));
       if (!isPublic) {
         const before = rightsAsText(access.signedInOf(request));
-        const isUnchanged = () => rightsNow(access, request) === before;
+        const isUnchanged = () => stillHas(before, access, request, logger);
         // A client that has just revoked its own token, for example, still gets the confirmation.
         const changesAccess = () =>
           !READING.has(request.method) && accessRoutes.has(response.locals['route'] as string);
@@ -76,14 +81,22 @@ function principalOf(access: Access, request: Request, isPublic: boolean): Princ
   return signedIn.principal;
 }
 
-/** The client's current rights, as text that can be compared; null if the client has to sign in. */
-function rightsNow(access: Access, request: Request): string | null {
+/** Whether the client still has these rights. If not, it logs why, because a connection that is cut off carries no message. */
+function stillHas(rights: string, access: Access, request: Request, logger: Logger): boolean {
+  const fields = { 'http.request.id': request.res?.locals['requestId'] };
   try {
     const signedIn = access.identify(request);
-    return signedIn === null && access.isRequired ? null : rightsAsText(signedIn);
-  } catch {
-    return null;
+    if ((signedIn !== null || !access.isRequired) && rightsAsText(signedIn) === rights) {
+      return true;
+    }
+  } catch (error) {
+    if (!(error instanceof ApiProblem)) {
+      logger.warn({ ...fields, err: error }, 'ending a request, because its access cannot be checked');
+      return false;
+    }
   }
+  logger.info(fields, 'ending a request, because its access has changed');
+  return false;
 }
 
 const rightsAsText = (signedIn: SignedIn | null): string => JSON.stringify(signedIn?.principal ?? 'everyone');

@@ -98,6 +98,17 @@ describe.each([
   });
 });
 
+it("ends a download whose rest waits in the system's send buffer, and logs why", async () => {
+  const server = await testServer({ storeFile, access: { ...access, streamCheckMs: 20 } }, []);
+  onTestFinished(() => server.stop());
+  const headers = { ...bearer(), connection: 'keep-alive' };
+  const download = await stalledDownload(`${server.url}/api/v1/traces.csv`, { headers });
+  await expect.poll(() => JSON.stringify(server.log)).toContain('traces.csv');
+  accounts.remove(ROOT, name);
+  await expect.poll(() => JSON.stringify(server.log)).toContain('its access has changed');
+  expect(await download.resume()).toBe('cut off');
+});
+
 it('ends a download over HTTPS while its client reads nothing', async () => {
   const { ca, server: pair } = tlsMaterial();
   const tls = { certificate: join(folder.path, 'tls.crt'), key: join(folder.path, 'tls.key') };

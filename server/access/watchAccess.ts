@@ -28,5 +28,31 @@ export function watchAccess(response: Response, hasAccess: () => boolean, everyM
   response.write = checked(response.write.bind(response));
   response.end = checked(response.end.bind(response));
   const timer = setInterval(check, everyMs).unref();
-  response.once('close', () => clearInterval(timer));
+  const { timeout: idleMs = 0 } = response.req.socket;
+  response.once('close', () => {
+    clearInterval(timer);
+    if (response.hasHeader('Content-Disposition') && response.req.socket.writable) {
+      watchDelivery(response, hasAccess, { everyMs, idleMs });
+    }
+  });
+}
+
+/**
+ * A whole file can still be in the system's send buffer when its response has ended. The connection therefore stays open and watched until
+ * the client closes it or sends its next request, which shows that it has the file.
+ */
+function watchDelivery(
+  response: Response,
+  hasAccess: () => boolean,
+  { everyMs, idleMs }: { readonly everyMs: number; readonly idleMs: number },
+): void {
+  const { socket } = response.req;
+  const { bytesRead } = socket.setTimeout(idleMs);
+  const timer = setInterval(() => {
+    if (!socket.writable || socket.bytesRead > bytesRead) {
+      clearInterval(timer);
+    } else if (!hasAccess()) {
+      cutOff(response);
+    }
+  }, everyMs).unref();
 }

@@ -238,9 +238,9 @@ test('a session that ends leads to the sign-in page, which returns to the same p
 });
 
 test('no page logs an error other than the refused requests', () => {
-  // The stream of live events breaks off when its session ends.
+  // The server cuts off the stream of live events and all unfinished requests when their session ends.
   const refused =
-    /^Failed to load resource: (?:the server responded with a status of 40[13]|net::ERR_INCOMPLETE_CHUNKED)/;
+    /^Failed to load resource: (?:the server responded with a status of 40[13]|net::ERR_(?:INCOMPLETE_CHUNKED|CONNECTION_RESET))/;
   const complaints = [administrator, reader, visitor].flatMap((one) => one.complaints);
   // The visitor's browser also opened the provider's page.
   const unexpected = complaints.filter((text) => !refused.test(text) && !text.startsWith(provider.issuer));

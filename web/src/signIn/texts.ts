@@ -17,8 +17,8 @@ export const signInTexts = definePageTexts('signIn', {
   create: ['Create account', '创建账户'],
   firstMissing: ['FTL has no account yet', 'FTL 还没有账户'],
   firstCommand: [
-    'The store requires sign-in. The administrator of this server can create an account with <code/>',
-    '该存储要求登录。此服务器的管理员可以使用 <code/> 创建账户',
+    'The store requires sign-in. The administrator of this server can create an account with <code/>. Then reload this page.',
+    '该存储要求登录。此服务器的管理员可以使用 <code/> 创建账户。之后请重新加载此页面。',
   ],
   firstLink: [
     'Open the link that FTL printed when it started. It ends with <code/>',
