@@ -98,10 +98,10 @@ describe.each([
   });
 });
 
-it("ends a download whose rest waits in the system's send buffer, and logs why", async () => {
+it.each(['keep-alive', 'close'])('ends a download whose rest waits in the send buffer (%s)', async (connection) => {
   const server = await testServer({ storeFile, access: { ...access, streamCheckMs: 20 } }, []);
   onTestFinished(() => server.stop());
-  const headers = { ...bearer(), connection: 'keep-alive' };
+  const headers = { ...bearer(), connection };
   const download = await stalledDownload(`${server.url}/api/v1/traces.csv`, { headers });
   await expect.poll(() => JSON.stringify(server.log)).toContain('traces.csv');
   accounts.remove(ROOT, name);

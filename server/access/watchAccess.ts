@@ -28,11 +28,11 @@ export function watchAccess(response: Response, hasAccess: () => boolean, everyM
   response.write = checked(response.write.bind(response));
   response.end = checked(response.end.bind(response));
   const timer = setInterval(check, everyMs).unref();
-  const { timeout: idleMs = 0 } = response.req.socket;
-  response.once('close', () => {
-    clearInterval(timer);
-    if (response.hasHeader('Content-Disposition') && response.req.socket.writable) {
-      watchDelivery(response, hasAccess, { everyMs, idleMs });
+  response.once('close', () => clearInterval(timer));
+  // This must run before Node's own listener, which closes the connection or shortens its timeout.
+  response.prependOnceListener('finish', () => {
+    if (response.hasHeader('Content-Disposition')) {
+      watchDelivery(response, hasAccess, everyMs);
     }
   });
 }
@@ -41,15 +41,14 @@ export function watchAccess(response: Response, hasAccess: () => boolean, everyM
  * A whole file can still be in the system's send buffer when its response has ended. The connection therefore stays open and watched until
  * the client closes it or sends its next request, which shows that it has the file.
  */
-function watchDelivery(
-  response: Response,
-  hasAccess: () => boolean,
-  { everyMs, idleMs }: { readonly everyMs: number; readonly idleMs: number },
-): void {
+function watchDelivery(response: Response, hasAccess: () => boolean, everyMs: number): void {
   const { socket } = response.req;
-  const { bytesRead } = socket.setTimeout(idleMs);
+  const { bytesRead, timeout = 0 } = socket;
+  // After `Connection: close`, only the sending side is closed, because a socket that is gone cannot be reset.
+  socket.destroySoon = () => void socket.end();
+  response.once('close', () => socket.setTimeout(timeout));
   const timer = setInterval(() => {
-    if (!socket.writable || socket.bytesRead > bytesRead) {
+    if (socket.destroyed || socket.bytesRead > bytesRead) {
       clearInterval(timer);
     } else if (!hasAccess()) {
       cutOff(response);

@@ -7,7 +7,10 @@ export function cutOff(response: ServerResponse): void {
   const { socket } = response.req;
   // Only a plain socket can be reset, and Node has no public way from a TLS socket to the plain one below it.
   const plain = (Reflect.get(socket, '_parent') as Socket | null | undefined) ?? socket;
-  tryOr(() => plain.resetAndDestroy(), null);
+  // A reset fails while the sending side is being closed.
+  if (!socket.writableEnded || socket.writableFinished) {
+    tryOr(() => plain.resetAndDestroy(), null);
+  }
   socket.destroy();
   response.destroy();
 }
