@@ -61,7 +61,7 @@ export async function markedServer({ records, endsAt }: ReturnType<typeof marked
     url: server.url,
     async ask(principal: Principal, call: Call): Promise<Answer> {
       const { operation, method, path, body } = call;
-      const response = await fetchAgainIfReset(
+      const response = await fetch(
         server.url + path + (operation === 'live' ? `&after=0&events=${LIVE_EVENTS.join()}` : ''),
         {
           method,
@@ -69,6 +69,8 @@ export async function markedServer({ records, endsAt }: ReturnType<typeof marked
             'x-principal': JSON.stringify(principal),
             'content-type': 'application/json',
             'accept-encoding': 'identity',
+            // The server shares the test's thread, so a long request can delay the timeout of an idle connection until it is used again.
+            connection: 'close',
           },
           ...(body !== undefined && { body: JSON.stringify(body) }),
         },
@@ -78,21 +80,6 @@ export async function markedServer({ records, endsAt }: ReturnType<typeof marked
     },
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };
-}
-
-/**
- * The server shares the test's thread. On a busy machine, a long request can block it beyond the keep-alive timeout, and the server then
- * closes an idle connection just as the client uses it.
- */
-async function fetchAgainIfReset(url: string, request: RequestInit): Promise<Response> {
-  try {
-    return await fetch(url, request);
-  } catch (error) {
-    if ((error as { cause?: { code?: string } }).cause?.code !== 'ECONNRESET') {
-      throw error;
-    }
-    return fetch(url, request);
-  }
 }
 
 /** A peer's launches fail at the start of each incident. Org2's metrics, and the metrics of hidden channels, have markers. */
