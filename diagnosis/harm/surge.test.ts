@@ -13,6 +13,8 @@ test.for<[string, number[], number, object, number | null]>([
   ['a rate that was often reached before', [2, 2, 2, 9, 9], 20, {}, null],
   ['the median rate', [2, 2, 2, 9, 9], 28, {}, 14],
   ['slots with calls only', [0, 0, 0, 5], 20, {}, 4],
+  ['a steady load that began late in a slot', [0, 1.3, 10.9], 11, {}, null],
+  ['the full slots of a load that began late in a slot', [1.3, 10], 40, {}, 4],
   ['an idle channel', [0], 50, {}, null],
   ['calls that fail', [1], 50, { effect: 'rejected' }, null],
 ])('measures a surge by %s', ([, before, peak, fields, factor]) => {

@@ -16,10 +16,12 @@ export const ratesBefore = ({ evidence }: Timeline, channel: string, at: number)
 
 /** By which factor the load rose when delays began. Null if it did not surge. */
 export function surgeOf(timeline: Timeline, { effect, channel, from, transactions, isBrief }: Harm): number | null {
-  const before = effect === 'slow' ? ratesBefore(timeline, channel, from).filter((rate) => rate > 0) : [];
-  if (before.length === 0) {
+  const [first, ...later] = effect === 'slow' ? ratesBefore(timeline, channel, from).filter((rate) => rate > 0) : [];
+  if (first === undefined) {
     return null;
   }
+  // The load may have begun late in its first slot, whose rate would then make a steady load look like a surge.
+  const before = [Math.max(first, later[0] ?? 0), ...later];
   const early = transactions[transactions.length >> 2]!.at;
   const peak = Math.max(...timeline.evidence.traffic.rates({ channel, chaincode: null }, from, early));
   const least = (isBrief ? CLEAR_SURGE : SUSPICIOUS_FACTOR) * quantile(before, 0.75);

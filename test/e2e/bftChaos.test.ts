@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, expect, it } from 'vitest';
-import { SLOT_MS } from '#diagnosis/signals/traffic.ts';
 import { SeededRandom } from '../kit/gossip/seededRandom.ts';
 import { OrderersUnderLoad } from '../kit/processes/orderersUnderLoad.ts';
 import { recordedIncidents } from '../kit/processes/recordedIncidents.ts';
@@ -33,12 +32,6 @@ afterAll(async () => {
   folder.remove();
 });
 
-/**
- * The diagnosis counts calls in slots of the wall clock. If the load began late in a slot, that slot's few calls would set the normal rate,
- * and the steady load would look like an overload. The margin is for a timer that fires early.
- */
-const startOfSlot = (): Promise<void> => delay(SLOT_MS - (Date.now() % SLOT_MS) + 100);
-
 /** Each seed is one fault. */
 it('four BFT orderers lose nothing and keep equal ledgers under kills and freezes, and each fault is one incident', {
   timeout: 500_000 + 100_000 * seeds.length,
@@ -48,7 +41,6 @@ it('four BFT orderers lose nothing and keep equal ledgers under kills and freeze
   await orderers.start();
   const network = orderers.network.folder;
   const faulty: string[] = [];
-  await startOfSlot();
   await orderers.underLoad({ inFlight: 1, pauseMs: 400 }, async () => {
     await orderers.inBlocksOf(await orderers.leader());
     for (const [index, seed] of seeds.entries()) {
