@@ -1,4 +1,6 @@
 import { LRUCache } from 'lru-cache';
+import { getOrMake } from '#base/getOrMake.ts';
+import { DAY_MS } from '#base/timeUnits.ts';
 import type { Condition } from '#trace/search/condition.ts';
 import type { Database } from './database.ts';
 import { shapeSql, type Sql } from './shapeSql.ts';
@@ -45,7 +47,8 @@ export class ShapeSet {
 /** Keeps the sets of recent conditions, because further pages, counts and statistics repeat them. */
 export class ShapeSets {
   readonly #db: Database;
-  readonly #sets = new LRUCache<string, ShapeSet>({ max: 64 });
+  /** A set only grows, so it is built again each day, without the shapes that retention has deleted. */
+  readonly #sets = new LRUCache<string, ShapeSet>({ max: 64, ttl: DAY_MS, ttlResolution: 0 });
 
   constructor(db: Database) {
     this.#db = db;
@@ -54,10 +57,7 @@ export class ShapeSets {
   }
 
   of(condition: Condition): ShapeSet {
-    const key = JSON.stringify(condition);
-    const set = this.#sets.get(key) ?? new ShapeSet(this.#db, condition);
-    this.#sets.set(key, set);
-    return set;
+    return getOrMake(this.#sets, JSON.stringify(condition), () => new ShapeSet(this.#db, condition));
   }
 
   /** Tests all shapes at once, unless the set's steps were performed before. */
