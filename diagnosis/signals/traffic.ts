@@ -158,6 +158,35 @@ export class Traffic {
     this.#kept.clear();
   }
 
+  /** Replaces the slots to which `load` adds calls, and keeps the others. */
+  async reload(load: () => Promise<void>): Promise<void> {
+    const former = new Map(this.#channels);
+    this.clear();
+    try {
+      await load();
+    } finally {
+      for (const [channel, all] of former) {
+        all.forEach(({ slots }, chaincode) => this.#fillGaps(this.#openSeries(channel, chaincode), slots));
+      }
+    }
+  }
+
+  #fillGaps(series: Series, slots: readonly Slot[]): void {
+    const loaded = new Set(series.slots.map(({ at }) => at));
+    const missing = slots.filter(({ at }) => !loaded.has(at));
+    for (const { calls } of missing) {
+      // A later record may have moved a call to another slot.
+      calls.forEach(({ at }, rank) => (this.#kept.has(rank) ? calls.delete(rank) : this.#kept.set(rank, [series, at])));
+    }
+    series.slots = [...series.slots, ...missing].toSorted((a, b) => a.at - b.at);
+    series.learnt = 0;
+  }
+
+  #openSeries(channel: string, chaincode: string | null): Series {
+    const all = this.#channels.get(channel) ?? this.#channels.set(channel, new Map()).get(channel)!;
+    return all.get(chaincode) ?? all.set(chaincode, new Series()).get(chaincode)!;
+  }
+
   /**
    * @param at its start; NaN if unknown
    * @param coverage the share of the calls of its slot that are added
@@ -173,9 +202,7 @@ export class Traffic {
     if (Number.isNaN(at) || !isCounted(summary.state) || SYSTEM_CHAINCODES.has(chaincode ?? undefined)) {
       return;
     }
-    const all = this.#channels.get(channel) ?? this.#channels.set(channel, new Map()).get(channel)!;
-    const series = all.get(chaincode) ?? all.set(chaincode, new Series()).get(chaincode)!;
-
+    const series = this.#openSeries(channel, chaincode);
     const slot = series.open(at);
     slot.coverage = Math.min(slot.coverage, coverage);
     if (rank >= slot.limit || slot.count !== undefined) {

@@ -97,3 +97,16 @@ test('loads the evidence again if forgetting it would change an incident', async
   expect(agrees).toHaveLastReturnedWith(false);
   expect(await readAt(9)).toEqual({ ...first, loads: 2 });
 });
+
+test('keeps an open incident after a reload, although the store no longer has its baseline', async () => {
+  const { fault } = FAULTS['an organisation that drops out']!;
+  const store = await openSqliteStore(':memory:');
+  await store.append(recordsOf({ fault, otherwise: (call) => (call.second < 60 ? {} : fault(call)) }), new Map());
+  await refreshAll(store);
+  const readAt = await follow(store);
+  const { id } = (await readAt(2)).incidents[0]!;
+  await store.dropBefore(new Date(T0 / 1000 + 60_000).toISOString());
+  await readAt(8);
+  const { records } = new Scenario().start(9 * 3600, exampleNode('peer', 'Org1MSP', 'peer2.org1.example.com', 7071));
+  expect(await readAt(9, records)).toMatchObject({ loads: 2, incidents: [{ id, to: null }] });
+});

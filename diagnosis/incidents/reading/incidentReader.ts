@@ -226,6 +226,10 @@ export class IncidentReader {
     }
     this.#oldest = oldest;
     if (isFilled || this.#revision === null || newest < this.#revision || newest - this.#revision > MAX_CHANGES) {
+      if (newest < (this.#revision ?? 0)) {
+        // The store was replaced.
+        this.#transactions.traffic.clear();
+      }
       [this.#window, this.#loadedAt] = [null, this.#now()];
       this.#successes.clear();
       this.#horizon.noteChange();

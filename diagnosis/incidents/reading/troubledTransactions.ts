@@ -58,11 +58,18 @@ export class TroubledTransactions {
     this.#store = store;
   }
 
-  /** @param incidents the periods of the stored incidents */
-  async load(incidents: readonly Period[]): Promise<void> {
+  /**
+   * Keeps the traffic that the store has deleted or that is too old to be read, because it may be the baseline of an open incident.
+   *
+   * @param incidents the periods of the stored incidents
+   */
+  load(incidents: readonly Period[]): Promise<void> {
+    return this.traffic.reload(() => this.#load(incidents));
+  }
+
+  async #load(incidents: readonly Period[]): Promise<void> {
     this.#entries.clear();
     this.#undated.clear();
-    this.traffic.clear();
     this.#list = null;
     // Isolated conflicts among the latest calls are loaded with the traffic sample.
     const keep = (summary: TraceSummary) => this.#keep(summary, timeOf(summary));
