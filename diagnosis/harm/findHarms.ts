@@ -12,7 +12,7 @@ import { LATE_MS, locatedAt, locateDelays, locateFailure } from './locate.ts';
 import { durationOf, exceedsChance, FELT_MS, isRare, outcomeOf, SLOW, steadyShare } from '../signals/normal.ts';
 import { awaitedEndorsers, MIN_COMPARED, missingFunction, placeOf, spanOf, splitByPlace } from './place.ts';
 import { commonValues, median } from '../basics/statistics.ts';
-import { type Call, SLOT_MS } from '../signals/traffic.ts';
+import { type Call, mayAwaitBlock, SLOT_MS } from '../signals/traffic.ts';
 
 /** The minimum log-likelihood ratio of a fault against a healthy network, given the observed calls. */
 export const MIN_EVIDENCE = 9;
@@ -212,8 +212,7 @@ function standstillOf(timeline: Timeline, channel: string): Harm[] {
     .calls({ channel, chaincode: null }, timeline.blocks(channel).at(-1)?.at ?? Infinity, timeline.at)
     .filter(
       ({ at, summary }) =>
-        (summary.state === 'in_progress' || summary.state === 'unknown') &&
-        summary.block === null &&
+        mayAwaitBlock({ summary }) &&
         summary.participants.some((id) => timeline.isOrderer(id)) &&
         traffic.normalAt(summary, at) !== null,
     );

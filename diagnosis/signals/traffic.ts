@@ -13,6 +13,8 @@ const MAX_CALLS = 30_000;
 const KEPT_CALLS = 25_000;
 const MAX_SLOTS = 55_000;
 const KEPT_SLOTS = 50_000;
+/** This many slots whose calls wait for a block are kept at any age, because the few calls that show a standstill may be hours apart. */
+const WAITING_SLOTS = 3;
 /** The baseline is computed from this many slots, and needs at least a few. */
 const NORMAL_SLOTS = 60;
 const MIN_SLOTS = 2;
@@ -28,6 +30,9 @@ export interface Call {
   readonly at: number;
   readonly summary: TraceSummary;
 }
+
+export const mayAwaitBlock = ({ summary: { state, block } }: Pick<Call, 'summary'>): boolean =>
+  (state === 'in_progress' || state === 'unknown') && block === null;
 
 export interface MeasuredSlot {
   readonly at: number;
@@ -245,7 +250,9 @@ export class Traffic {
   /** Forgets the calls of other times, without changing later baselines. @param border no call before this time will be added */
   keepOnly(isKept: (at: number) => boolean, border: number): void {
     for (const series of this.#allSeries()) {
-      series.keepOnly(isKept, border).forEach((slot) => this.#dropSample(slot));
+      const waiting = series.slots.filter(({ calls }) => calls.values().some(mayAwaitBlock)).slice(-WAITING_SLOTS);
+      const times = new Set(waiting.map(({ at }) => at));
+      series.keepOnly((at) => times.has(at) || isKept(at), border).forEach((slot) => this.#dropSample(slot));
     }
   }
 

@@ -89,7 +89,7 @@ test('loads the evidence again if forgetting it would change an incident', async
   using keepOnly = vi.spyOn(TroubledTransactions.prototype, 'keepOnly').mockImplementationOnce(function (
     this: TroubledTransactions,
   ) {
-    this.keepOnly(() => false, Infinity);
+    this.traffic.clear();
   });
   using agrees = vi.spyOn(EvidenceWindow.prototype, 'agrees');
   expect((await readAt(8)).incidents).toEqual(first.incidents);
@@ -109,4 +109,23 @@ test('keeps an open incident after a reload, although the store no longer has it
   await readAt(8);
   const { records } = new Scenario().start(9 * 3600, exampleNode('peer', 'Org1MSP', 'peer2.org1.example.com', 7071));
   expect(await readAt(9, records)).toMatchObject({ loads: 2, incidents: [{ id, to: null }] });
+});
+
+test('finds a standstill whose calls are five hours apart', async () => {
+  const records = recordsOf({
+    fault: () => ({}),
+    otherwise: ({ second }) => (second < 100 ? {} : { order: Infinity }),
+    rate: (second) => (second < 100 ? 1 : 1 / 18_000),
+    until: 37_000,
+  });
+  const { first = [], later = [] } = Object.groupBy(records, ({ record }) =>
+    Date.parse(record['@timestamp']) < T0 / 1000 + 6 * HOUR_MS ? 'first' : 'later',
+  );
+  const store = await openSqliteStore(':memory:');
+  await store.append(first, new Map());
+  await refreshAll(store);
+  const readAt = await follow(store);
+  await readAt(0.1);
+  expect((await readAt(4.5)).incidents).toEqual([]);
+  expect((await readAt(6, later)).incidents).toMatchObject([{ kind: 'blocks_overdue', to: null }]);
 });
