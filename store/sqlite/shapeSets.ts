@@ -57,7 +57,7 @@ export class ShapeSets {
   }
 
   of(condition: Condition): ShapeSet {
-    return getOrMake(this.#sets, JSON.stringify(condition), () => new ShapeSet(this.#db, condition));
+    return getOrMake<string, ShapeSet>(this.#sets, JSON.stringify(condition), () => new ShapeSet(this.#db, condition));
   }
 
   /** Tests all shapes at once, unless the set's steps were performed before. */
