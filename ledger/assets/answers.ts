@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { Account } from '../names/account.ts';
 import { Omission } from '../tables/omission.ts';
+import { Dating } from '../time/period.ts';
 
 /** `balances` are interchangeable amounts, `coins` are created and spent whole, and `items` are single assets with one owner. */
 export const ASSET_KINDS = ['balances', 'coins', 'items'] as const;
@@ -18,13 +19,31 @@ export const UsedMapping = z.object({
 });
 export type UsedMapping = z.infer<typeof UsedMapping>;
 
+/** How much of a chaincode a guessed mapping explains, over all collected blocks. */
+export const MappingFit = z.object({
+  transactions: z.int().describe('The valid transactions that wrote keys of the chaincode'),
+  explained: z.int().describe('Those of them in which the mapping reads a holding or a transfer'),
+});
+export type MappingFit = z.infer<typeof MappingFit>;
+
+/** A shipped mapping whose shape some transaction has, but which the ledger contradicts. */
+export const RejectedMapping = MappingFit.extend({
+  name: z.string(),
+  reason: z
+    .enum(['owners', 'amounts', 'writes'])
+    .describe('An item would have several owners, amounts would not be conserved, or it does not explain the writes'),
+});
+export type RejectedMapping = z.infer<typeof RejectedMapping>;
+
 /** What an answer covers. */
 export const Coverage = z.object({
   channel: z.string(),
   chaincode: z.string(),
   mapping: UsedMapping,
+  fit: MappingFit.describe('Present if FTL guessed the mapping').optional(),
   firstBlock: z.int(),
   lastBlock: z.int(),
+  dating: Dating.describe('Present if `from` or `to` chose the blocks').optional(),
   omissions: z.array(Omission).describe('Empty if the answer is exact'),
 });
 export type Coverage = z.infer<typeof Coverage>;
@@ -33,7 +52,11 @@ export const Transfer = z.object({
   txId: z.string(),
   block: z.int(),
   txIndex: z.int(),
-  time: z.string(),
+  time: z.string().describe("The client's timestamp"),
+  blockTime: z
+    .string()
+    .describe("Present in a question by date if `time` is not credible: the block's time, by which the transfer counts")
+    .optional(),
   signer: Account.nullable().describe("The transaction's creator; null if it is anonymous"),
   from: Account.nullable().describe('Null for a mint'),
   to: Account.nullable().describe('Null for a burn'),

@@ -1,5 +1,6 @@
 import type { Account } from '../names/account.ts';
 import type { Decimal } from '../tables/decimal.ts';
+import type { TimeRange } from '../time/period.ts';
 import type {
   AssetOverview,
   DiscrepancyList,
@@ -13,14 +14,11 @@ import type {
 } from './answers.ts';
 
 /** Selects blocks, by number or by time, and one asset or all. */
-export interface AssetScope {
+export interface AssetScope extends TimeRange {
   readonly asset?: string | undefined;
   readonly firstBlock?: number | undefined;
   /** The last block. */
   readonly block?: number | undefined;
-  /** ISO 8601. The end is exclusive. */
-  readonly from?: string | undefined;
-  readonly to?: string | undefined;
 }
 
 interface Paging {

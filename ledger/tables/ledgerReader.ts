@@ -1,4 +1,5 @@
 import type { ContentValue } from '#trace/record/contents.ts';
+import type { Period, TimeRange } from '../time/period.ts';
 import type { Omission } from './omission.ts';
 
 /** A key with its value, and the transaction that wrote it. */
@@ -18,10 +19,13 @@ export interface LedgerReader {
   readonly lastBlock: number;
   /** The chaincodes whose stored contents have a write or a call, sorted. System chaincodes are included. */
   chaincodes(): string[];
-  /** The block of the last transaction before a time (ISO 8601), or 0. */
-  blockBefore(time: string): number;
+  /**
+   * The blocks of a time range. Every question by date gets its blocks here.
+   * @param chaincode the chaincode that the question is about, or null for any
+   */
+  period(range: TimeRange, chaincode: string | null): Period;
   /** The keys that exist after a block, sorted, in pages. Other work runs between the pages. */
   state(chaincode: string, block: number): AsyncIterable<readonly StateEntry[]>;
-  /** Why writes up to a block may be missing. It does not cover masked and cut values, because each value says that itself. */
-  omissions(chaincode: string, block: number): Omission[];
+  /** Why writes from `first` (0) to `block` may be missing. It does not cover masked and cut values, because each says that itself. */
+  omissions(chaincode: string, block: number, first?: number): Omission[];
 }

@@ -29,6 +29,18 @@ export const OMISSION_KINDS = [
   'unmatched',
   /** Transactions wrote balances that their transfers do not explain. */
   'unexplained',
+  /** The times of transactions contradict the order of the blocks, so they may be on the other side of a period's edge. */
+  'undated',
+  /** Transactions wrote keys like those of the holdings, which the guessed mapping cannot read. */
+  'unmapped',
+  /** The payers of transfers are not client IDs, or their signers are anonymous, so nobody can tell whether the payer signed. */
+  'unknown_payer',
+  /** The mapping does not have both transfers and holdings, so there is nothing to compare. */
+  'not_comparable',
+  /** Transactions could not be compared with the balances, because the earlier balances are unknown. */
+  'unchecked',
+  /** Transactions wrote a record again with the same number, which a sum of all writes counts each time. */
+  'repeated',
   /** The answer stopped at a limit. The count is that limit. */
   'limit',
 ] as const;
@@ -40,3 +52,14 @@ export const Omission = z.object({
   count: z.int().describe('How many transactions, keys or blocks it affects, if that is known').optional(),
 });
 export type Omission = z.infer<typeof Omission>;
+
+/** Joins omissions that concern different blocks or transactions, so that each kind occurs once. */
+export function addOmissions(...lists: readonly (readonly Omission[])[]): Omission[] {
+  return Array.from(
+    Map.groupBy(lists.flat(), ({ kind }) => kind),
+    ([kind, own]) =>
+      own.some(({ count }) => count === undefined)
+        ? { kind }
+        : { kind, count: own.reduce((all, { count = 0 }) => all + count, 0) },
+  );
+}

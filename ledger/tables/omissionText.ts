@@ -48,6 +48,30 @@ const TEXTS: Readonly<Record<OmissionKind, readonly [en: string, zh: string]>> =
     'Some transactions# wrote balances that their transfers do not explain. Check the reconciliation, and whether the mapping takes other keys for balances.',
     '部分交易#写入的余额无法由其转账解释。请查看对账结果，并检查映射是否将其他键误当作余额。',
   ],
+  undated: [
+    'Some transactions# may belong to another period, because timestamps contradict the order of the blocks. Ask by block, or collect the logs of a node.',
+    '部分交易#的时间戳与区块顺序矛盾，因此可能属于其他时段。请按区块查询，或收集节点的日志。',
+  ],
+  unmapped: [
+    'FTL guessed the mapping, and it does not explain some transactions# that write similar records. Check it, or write a mapping in ftl.yaml.',
+    '该映射由 FTL 推测得出，无法解释部分写入同类记录的交易#。请检查该映射，或在 ftl.yaml 中编写映射。',
+  ],
+  unknown_payer: [
+    'For some transfers#, FTL cannot tell whether the payer signed, because the account is not a client ID or the signer is anonymous.',
+    '部分转账#的账户不是客户端 ID，或签名者是匿名的，因此 FTL 无法判断是否由付款方签名。',
+  ],
+  not_comparable: [
+    'FTL cannot compare transfers with balances, because the mapping reads only one of them.',
+    '该映射只读取转账和余额中的一种，因此 FTL 无法对二者进行比对。',
+  ],
+  unchecked: [
+    'Some transactions# could not be compared with the balances, because a balance is unknown.',
+    '部分交易#的余额未知，因此无法比对。',
+  ],
+  repeated: [
+    'Some transactions# wrote a record again with the same number. A sum of all writes counts such a record more than once.',
+    '部分交易#以相同的数值重写了记录。对所有写入求和会重复计算这些记录。',
+  ],
   limit: ['The answer stopped at a limit#. Narrow the selection.', '结果已达到上限#。请缩小选择范围。'],
 };
 

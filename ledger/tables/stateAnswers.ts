@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { ContentValue } from '#trace/record/contents.ts';
 import { Account } from '../names/account.ts';
+import { Dating } from '../time/period.ts';
 import { Omission } from './omission.ts';
 
 const Accounts = z.array(Account).describe('The clients whose IDs occur in it');
@@ -30,6 +31,7 @@ export type StateGroup = z.infer<typeof StateGroup>;
 export const StateTable = z.object({
   block: z.int().describe('The table shows the state after this block'),
   lastBlock: z.int(),
+  dating: Dating.describe('Present if a time chose the block').optional(),
   columns: z.array(z.string()).describe('The parts of keys and the fields of values that the matching keys have'),
   allColumns: z.array(z.string()).describe('The same for all keys'),
   unknownColumns: z.array(z.string()).describe('Names in the request that match no column, or several'),

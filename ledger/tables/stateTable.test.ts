@@ -17,7 +17,7 @@ async function table(values: Values, filter: string, more: Partial<StateQuestion
   const ledger: LedgerReader = {
     lastBlock: 9,
     chaincodes: () => ['cars'],
-    blockBefore: () => 0,
+    period: () => ({ firstBlock: 0, lastBlock: 0, dating: { by: 'clients' }, omissions: [] }),
     async *state() {
       yield* Object.entries(values).map((one) => [entryOf(one)]);
     },

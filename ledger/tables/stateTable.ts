@@ -2,7 +2,7 @@ import { clientIdsIn } from '#trace/clientIds/splitAtClientIds.ts';
 import type { Account } from '../names/account.ts';
 import type { AccountNames } from '../names/accountNames.ts';
 import type { LedgerReader, StateEntry } from './ledgerReader.ts';
-import type { Omission } from './omission.ts';
+import { addOmissions, type Omission } from './omission.ts';
 import type { StateItem, StateTable } from './stateAnswers.ts';
 import { MAX_COLUMNS } from './stateColumns.ts';
 import { matchesState } from './stateFilter.ts';
@@ -35,7 +35,8 @@ export async function openState(
 ): Promise<OpenState> {
   const { chaincode, time, offset, limit } = question;
   const { lastBlock } = ledger;
-  const wanted = question.block ?? (time === undefined ? lastBlock : ledger.blockBefore(time));
+  const period = question.block === undefined && time !== undefined ? ledger.period({ to: time }, chaincode) : null;
+  const wanted = question.block ?? period?.lastBlock ?? lastBlock;
   const block = Math.min(wanted, lastBlock);
   const pages = () => ledger.state(chaincode, block);
   const scan = await resolvedScan(pages, question, names);
@@ -43,7 +44,7 @@ export async function openState(
   const [groups, sorted, end] = [scan.sums?.groups(), scan.sorted?.entries(), offset + limit];
   const isShort = sorted !== undefined && sorted.length < Math.min(end, scan.count);
   const omissions: Omission[] = [
-    ...ledger.omissions(chaincode, block),
+    ...addOmissions(ledger.omissions(chaincode, block), period?.omissions ?? []),
     ...Array.from(scan.omitted, ([kind, count]) => ({ kind, count })),
   ];
   if (wanted > lastBlock && !omissions.some(({ kind }) => kind === 'blocks' || kind === 'indexing')) {
@@ -58,6 +59,7 @@ export async function openState(
   const head = {
     block,
     lastBlock,
+    ...(period && { dating: period.dating }),
     columns: scan.columns.list(),
     allColumns: scan.allColumns.list(),
     unknownColumns: scan.asked.filter((name) => scan.allColumns.resolve(name) === null),

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { AssetOverview } from '#ledger/assets/answers.ts';
+import { AssetOverview, RejectedMapping } from '#ledger/assets/answers.ts';
 import { TRANSFER_TYPES } from '#ledger/assets/assetReader.ts';
 import { Account } from '#ledger/names/account.ts';
 import { parseDecimal } from '#ledger/tables/decimal.ts';
@@ -87,7 +87,9 @@ const IsIndexing = z.boolean().describe('FTL is still reading a ledger, so items
 
 export const AssetList = z.object({
   items: z.array(AssetOverview),
-  unmapped: z.array(Place).describe('The chaincodes with stored contents that no mapping fits'),
+  unmapped: z
+    .array(Place.extend({ rejected: z.array(RejectedMapping).describe('The guesses that failed').optional() }))
+    .describe('The chaincodes with stored contents that no mapping fits'),
   hasContents: z.boolean().describe('False if no contents are stored. The option `contents` collects them'),
   isIndexing: IsIndexing,
 });

@@ -21,7 +21,7 @@ const RIGHT = 'It needs the right to see contents.';
 const WITHOUT_CONTENTS: LedgerReader = {
   lastBlock: 0,
   chaincodes: () => [],
-  blockBefore: () => 0,
+  period: () => ({ firstBlock: 0, lastBlock: 0, dating: { by: 'clients' }, omissions: [] }),
   async *state() {},
   omissions: () => [{ kind: 'contents' }],
 };

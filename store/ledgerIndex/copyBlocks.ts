@@ -10,6 +10,7 @@ import { allTraces } from '../allTraces.ts';
 import { placeOfVersion } from '../core/keys/keyUsers.ts';
 import { placeOf } from '../core/keyUses.ts';
 import type { Database } from '../sqlite/database.ts';
+import { addBlockClocks } from './blockDates.ts';
 import { rewind } from './indexDatabase.ts';
 import { readProgress, saveStep } from './progress.ts';
 
@@ -44,9 +45,13 @@ export async function copyBlocks(
   }
   const isSaved = saveStep(db, known, { next: held + 1, held }, () => {
     rewind(db, known.next);
-    for (const summary of placed) {
-      const place = placeOfSummary(summary);
-      addTransaction(db, place, summary, contents.get(place), keySets.get(place));
+    for (const [block, own] of Map.groupBy(placed, (summary) => summary.block!.number)) {
+      const dated = own.map((summary) => {
+        const place = placeOfSummary(summary);
+        addTransaction(db, place, summary, contents.get(place), keySets.get(place));
+        return { summary, time: contents.get(place)?.time ?? summary.startedAt };
+      });
+      addBlockClocks(db, block, dated);
     }
   });
   return !isSaved || held < lastBlock;

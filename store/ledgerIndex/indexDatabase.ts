@@ -3,7 +3,7 @@ import { POSITIONS } from '../core/keyUses.ts';
 import { Database, TEMPORARY } from '../sqlite/database.ts';
 
 /** Part of an index's file name. Raise it whenever the tables or the rules of `ledger/assets/` change, so that indexes are built again. */
-export const INDEX_VERSION = 1;
+export const INDEX_VERSION = 2;
 
 /** In a long history, each holder's last balance is on another page. Temporary indexes get less, because there can be many. */
 const FILE_CACHE_KIB = 65_536;
@@ -12,6 +12,8 @@ const FILE_CACHE_KIB = 65_536;
 const TABLES = {
   // call: the arguments and the event as JSON, if they are stored.
   tx: `(place INTEGER PRIMARY KEY, id TEXT, code TEXT, time TEXT, creator TEXT, chaincode TEXT, call TEXT)`,
+  // What clients and nodes say about the time of a block (`blockDates.ts`). An ID is never used again, so new rows can be told from old ones.
+  clock: `(id INTEGER PRIMARY KEY AUTOINCREMENT, place INTEGER, early INTEGER, late INTEGER, witnessed INTEGER, ordered INTEGER)`,
   name: `(id INTEGER PRIMARY KEY, place INTEGER, chaincode TEXT, key TEXT, UNIQUE (chaincode, key))`,
   // value: null for a deletion. read: the place of the version that the transaction read, 0 if it found none, null if it did not read.
   version: `(place INTEGER, name INTEGER, value TEXT, read INTEGER, UNIQUE (name, place))`,
@@ -34,7 +36,6 @@ const TABLES = {
 
 const INDEXES = [
   ...Object.keys(TABLES).flatMap((table) => (table === 'tx' ? [] : `${table}_place ON ${table} (place)`)),
-  'tx_time ON tx (time)',
   'holder_account ON holder (account, asset)',
   'transfer_asset ON transfer (book, asset, place, n)',
   // These two have all columns, so that an account's transfers lie together on disk.

@@ -1,10 +1,14 @@
 import { giveWay } from '#base/priority.ts';
+import { approximateTime, formatTime } from '#base/timestamps.ts';
 import type { LedgerReader, StateEntry } from '#ledger/tables/ledgerReader.ts';
 import type { Omission, OmissionKind } from '#ledger/tables/omission.ts';
+import type { BlockTimes } from '#ledger/time/blockTimes.ts';
+import type { Period, TimeRange } from '#ledger/time/period.ts';
 import type { BlockGaps } from '#trace/keys/keyReader.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
 import { StoreError } from '../errors.ts';
 import type { Database } from '../sqlite/database.ts';
+import { blockTimesIn } from './blockDates.ts';
 import { blockOf, startOf } from './indexDatabase.ts';
 import { readProgress } from './progress.ts';
 
@@ -45,12 +49,44 @@ export class IndexedLedger implements LedgerReader {
     return this.#db.all(sql, startOf(this.lastBlock + 1)).flat() as string[];
   }
 
-  blockBefore(time: string): number {
-    // Without its `Z`, the text sorts before the same time with any number of further digits.
-    const bound = new Date(time).toISOString().slice(0, -1);
-    const isAfterAll = this.#db.get('SELECT 1 FROM tx WHERE time >= ?', bound) === undefined;
-    const sql = 'SELECT place FROM tx WHERE time < ? ORDER BY time DESC, place DESC LIMIT 1';
-    return isAfterAll ? this.lastBlock : Math.min(this.lastBlock, blockOf(this.#db.number(sql, bound)));
+  period({ from, to }: TimeRange, chaincode: string | null): Period {
+    const times = this.blockTimes();
+    const [start, end] = [from, to].map((time) => (time === undefined ? null : times.edge(approximateTime(time))));
+    const following = end?.after ?? Infinity;
+    const isOpen = following > this.lastBlock;
+    // Blocks without a time may lie between the dated ones, and the missing ones among them may belong to either side.
+    const lastBlock = end?.after == null ? this.lastBlock : Math.min(this.lastBlock, end.before ?? 0);
+    const firstBlock = Math.min(lastBlock + 1, start ? (start.before ?? 0) + 1 : 0);
+    const edges = [start, end].filter((edge) => !!edge);
+    const undated = this.#countChanging(new Set(edges.flatMap((edge) => edge.undated)), chaincode);
+    const lastTime = isOpen ? times.timeOf(this.lastBlock) : null;
+    return {
+      firstBlock,
+      lastBlock,
+      dating: {
+        by: edges.every(({ isWitnessed }) => isWitnessed) ? 'nodes' : 'clients',
+        ...(lastTime !== null && { lastBlockAt: formatTime(lastTime) }),
+      },
+      omissions: [
+        ...this.#missing(lastBlock + 1, Math.min(this.lastBlock, following - 1)),
+        ...(undated > 0 ? [{ kind: 'undated', count: undated } as const] : []),
+      ],
+    };
+  }
+
+  blockTimes(): BlockTimes {
+    return blockTimesIn(this.#db);
+  }
+
+  /** Counts the transactions of these blocks that may have changed a chaincode, or any chaincode. */
+  #countChanging(blocks: ReadonlySet<number>, chaincode: string | null): number {
+    const sql = `SELECT count(*) FROM tx WHERE place BETWEEN ?1 AND ?2 AND coalesce(code, 'VALID') = 'VALID'
+      AND (?3 IS NULL OR chaincode = ?3 OR EXISTS (SELECT 1 FROM hole WHERE chaincode = ?3 AND place = tx.place)
+        OR EXISTS (SELECT 1 FROM version CROSS JOIN name ON name.id = version.name WHERE version.place = tx.place AND name.chaincode = ?3))`;
+    return [...blocks].reduce(
+      (all, block) => all + this.#db.number(sql, startOf(block), startOf(block + 1), chaincode),
+      0,
+    );
   }
 
   async *state(chaincode: string, block: number): AsyncIterable<readonly StateEntry[]> {
@@ -82,19 +118,25 @@ export class IndexedLedger implements LedgerReader {
   }
 
   omissions(chaincode: string, block: number, first = 0): Omission[] {
-    const { gaps, tail, isIndexing, isHidden } = this.extent;
-    const counts = { retention: 0, blocks: block >= this.lastBlock ? tail : 0 };
-    for (const { kind, firstBlock, lastBlock } of gaps) {
-      counts[kind] += Math.max(0, Math.min(block, lastBlock) - Math.max(first, firstBlock) + 1);
-    }
-    const missing = (['retention', 'blocks'] as const).map((kind) => ({ kind, count: counts[kind] }));
+    const { tail, isIndexing, isHidden } = this.extent;
     const sql = 'SELECT kind, count(*) FROM hole WHERE chaincode = ? AND place BETWEEN ? AND ? GROUP BY kind';
     const holes = this.#db.all(sql, chaincode, startOf(first), startOf(block + 1)) as [OmissionKind, number][];
     return [
       ...(isIndexing ? [{ kind: 'indexing' } as const] : []),
       ...(isHidden ? [{ kind: 'hidden' } as const] : []),
-      ...missing.filter(({ count }) => count > 0),
+      ...this.#missing(first, block, block >= this.lastBlock ? tail : 0),
       ...holes.map(([kind, count]) => ({ kind, count })),
     ];
+  }
+
+  /** Counts the blocks of a range that were deleted or not collected. */
+  #missing(first: number, last: number, tail = 0): Omission[] {
+    const counts = { retention: 0, blocks: tail };
+    for (const { kind, firstBlock, lastBlock } of this.extent.gaps) {
+      counts[kind] += Math.max(0, Math.min(last, lastBlock) - Math.max(first, firstBlock) + 1);
+    }
+    return (['retention', 'blocks'] as const)
+      .map((kind) => ({ kind, count: counts[kind] }))
+      .filter(({ count }) => count > 0);
   }
 }

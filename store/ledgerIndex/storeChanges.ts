@@ -2,6 +2,7 @@ import type { BlockGaps } from '#trace/keys/keyReader.ts';
 import { readLag } from '#trace/lag.ts';
 import { type AnyReader, isLimited } from '#trace/reader.ts';
 import type { Database } from '../sqlite/database.ts';
+import { hasNewWitness } from './blockDates.ts';
 import { placeOfSummary } from './copyBlocks.ts';
 import { blockOf, startOf } from './indexDatabase.ts';
 import { readProgress, saveStep } from './progress.ts';
@@ -34,7 +35,7 @@ function firstChange(before: BlockGaps['gaps'], after: BlockGaps['gaps']): numbe
   return Math.min(...[...onlyIn(before, after), ...onlyIn(after, before)].map(({ firstBlock }) => firstBlock));
 }
 
-/** Looks at one page of changed summaries for transactions that arrived late, or got their validation code. Returns whether more follow. */
+/** Looks at one page of changed summaries for transactions that arrived late, or got their code or time. Returns whether more follow. */
 export async function noticeSummaries(
   db: Database,
   reader: AnyReader,
@@ -50,8 +51,10 @@ export async function noticeSummaries(
   for (const summary of traces) {
     const place = summary.channel === channel ? placeOfSummary(summary) : 0;
     const sql = 'SELECT 1 FROM tx WHERE place = ? AND id = ? AND code IS ?';
-    if (place > 0 && blockOf(place) < next && db.get(sql, place, summary.txId, summary.code) === undefined) {
-      next = blockOf(place);
+    const block = blockOf(place);
+    const isNew = () => db.get(sql, place, summary.txId, summary.code) === undefined;
+    if (place > 0 && block < next && (isNew() || hasNewWitness(db, block, summary))) {
+      next = block;
     }
   }
   return !saveStep(db, known, { next, revision }) || (revision > known.revision && revision < upTo);

@@ -1,10 +1,14 @@
 import { getOrMake } from '#base/getOrMake.ts';
+import { approximateTime, formatTime } from '#base/timestamps.ts';
 import type { Coverage } from '#ledger/assets/answers.ts';
 import type { AssetScope } from '#ledger/assets/assetReader.ts';
 import { usedMapping } from '#ledger/assets/chooseMapping.ts';
 import type { Account } from '#ledger/names/account.ts';
 import type { AccountNames } from '#ledger/names/accountNames.ts';
-import type { Omission, OmissionKind } from '#ledger/tables/omission.ts';
+import { addOmissions, type Omission, type OmissionKind } from '#ledger/tables/omission.ts';
+import { TOLERANCE_US } from '#ledger/time/blockClocks.ts';
+import type { BlockTimes } from '#ledger/time/blockTimes.ts';
+import type { Period } from '#ledger/time/period.ts';
 import { invalidQuery } from '../../core/searchQuery.ts';
 import { joinSql, type Sql } from '../../sqlite/shapeSql.ts';
 import { startOf } from '../indexDatabase.ts';
@@ -19,11 +23,14 @@ export class Selection {
   readonly asset: string | undefined;
   readonly firstBlock: number;
   readonly lastBlock: number;
+  /** Null unless the question is by date. */
+  readonly period: Period | null;
   /** The selected places lie between these two. */
   readonly start: number;
   readonly end: number;
   /** Whether the question names a block that was not collected. */
   readonly #isBeyondEnd: boolean;
+  #times: BlockTimes | undefined;
   readonly #accounts = new Map<number, Account>();
 
   constructor(book: Book, ledger: IndexedLedger, names: AccountNames, scope: AssetScope) {
@@ -36,13 +43,17 @@ export class Selection {
     this.ledger = ledger;
     this.names = names;
     this.asset = asset;
-    this.lastBlock = Math.min(block, to === undefined ? ledger.lastBlock : ledger.blockBefore(to));
-    this.firstBlock = Math.min(
-      this.lastBlock + 1,
-      Math.max(firstBlock, from === undefined ? 0 : ledger.blockBefore(from) + 1),
-    );
+    this.period = (from ?? to) === undefined ? null : ledger.period(scope, book.chaincode);
+    this.lastBlock = Math.min(block, this.period?.lastBlock ?? ledger.lastBlock);
+    this.firstBlock = Math.min(this.lastBlock + 1, Math.max(firstBlock, this.period?.firstBlock ?? 0));
     this.start = startOf(this.firstBlock);
     this.end = startOf(this.lastBlock + 1);
+  }
+
+  /** In a question by date, the time of a block if it contradicts the timestamp of one of its transactions. */
+  otherTimeOf(block: number, stated: string): string | null {
+    const time = this.period && (this.#times ??= this.ledger.blockTimes()).timeOf(block);
+    return time !== null && Math.abs(time - approximateTime(stated)) > TOLERANCE_US ? formatTime(time) : null;
   }
 
   account(row: number): Account {
@@ -76,14 +87,14 @@ export class Selection {
 
   /** @param of `balances` if the answer also depends on the blocks before the selection */
   coverage(of: 'transfers' | 'balances', limit?: number): Coverage {
-    const { book, ledger, firstBlock, lastBlock } = this;
+    const { book, ledger, firstBlock, lastBlock, period } = this;
     const first = of === 'balances' ? 0 : firstBlock;
     const sql = `SELECT kind, count(*) FROM doubt WHERE book = ? AND kind <> 'unchecked' AND place BETWEEN ? AND ? GROUP BY kind`;
     const doubts = book.db.all(sql, book.id, startOf(first), this.end) as [OmissionKind, number][];
     const isUnmatched = book.mapping.isConfigured && !ledger.extent.isIndexing && hasUnmatchedRule(book);
     const all: Omission[] = [
       ...(this.#isBeyondEnd ? [{ kind: 'blocks' } as const] : []),
-      ...ledger.omissions(book.chaincode, lastBlock, first),
+      ...addOmissions(ledger.omissions(book.chaincode, lastBlock, first), period?.omissions ?? []),
       ...doubts.map(([kind, count]) => ({ kind, count })),
       ...(isUnmatched ? [{ kind: 'unmatched' } as const] : []),
       ...(limit === undefined ? [] : [{ kind: 'limit', count: limit } as const]),
@@ -95,6 +106,7 @@ export class Selection {
       mapping: usedMapping(book.mapping),
       firstBlock,
       lastBlock,
+      ...(period && { dating: period.dating }),
       omissions,
     };
   }

@@ -24,15 +24,24 @@ export function transferTable({ book }: Selection, asset: string | undefined, pa
 }
 
 export function transactionAt(
-  { book }: Selection,
+  selection: Selection,
   place: number,
-): Pick<Transfer, 'txId' | 'block' | 'txIndex' | 'time' | 'signer'> {
-  const [txId, time, creator] = book.db.get('SELECT id, time, creator FROM tx WHERE place = ?', place) as [
+): Pick<Transfer, 'txId' | 'block' | 'txIndex' | 'time' | 'blockTime' | 'signer'> {
+  const [txId, time, creator] = selection.book.db.get('SELECT id, time, creator FROM tx WHERE place = ?', place) as [
     string,
     string,
     string | null,
   ];
-  return { txId, block: blockOf(place), txIndex: txIndexOf(place), time, signer: signerOf(creator) };
+  const block = blockOf(place);
+  const blockTime = selection.otherTimeOf(block, time);
+  return {
+    txId,
+    block,
+    txIndex: txIndexOf(place),
+    time,
+    ...(blockTime !== null && { blockTime }),
+    signer: signerOf(creator),
+  };
 }
 
 export const toTransfer = (selection: Selection, [place, , asset, payer, payee, amount]: TransferRow): Transfer => ({

@@ -1,0 +1,36 @@
+import { defineTexts } from '#trace/texts/templates.ts';
+import type { Text } from '#trace/texts/text.ts';
+import { formatDecimal } from '../tables/decimal.ts';
+import type { MappingFit, RejectedMapping } from './answers.ts';
+
+const TEXTS = defineTexts('mappingFit', {
+  fit: [
+    'It explains {explained} of the {transactions} transactions that wrote keys.',
+    '在 {transactions} 笔写入键的交易中，该映射能解释 {explained} 笔。',
+  ],
+  owners: [
+    'FTL does not use the mapping {name}, because an item would have several owners at once.',
+    'FTL 未使用映射 {name}，因为按该映射，同一资产会同时有多个所有者。',
+  ],
+  amounts: [
+    'FTL does not use the mapping {name}, because the amounts would not add up in most payments.',
+    'FTL 未使用映射 {name}，因为按该映射，多数付款的金额无法对平。',
+  ],
+  writes: [
+    'FTL does not use the mapping {name}, because it explains only {explained} of the {transactions} transactions that wrote keys.',
+    'FTL 未使用映射 {name}，因为在 {transactions} 笔写入键的交易中，它只能解释 {explained} 笔。',
+  ],
+});
+
+const countsOf = ({ explained, transactions }: MappingFit) => ({
+  explained: formatDecimal(String(explained)),
+  transactions: formatDecimal(String(transactions)),
+});
+
+/** Says how much a guessed mapping explains, in a sentence that follows the mapping's name. */
+export const fitText = (fit: MappingFit): Text => TEXTS.fit(countsOf(fit));
+
+export function rejectionText(rejected: RejectedMapping): Text {
+  const { name, reason } = rejected;
+  return reason === 'writes' ? TEXTS.writes({ name, ...countsOf(rejected) }) : TEXTS[reason]({ name });
+}

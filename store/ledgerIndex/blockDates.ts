@@ -1,0 +1,73 @@
+import { countUntil } from '#base/countUntil.ts';
+import { getOrMake } from '#base/getOrMake.ts';
+import { type BlockClocks, clocksOf, witnessOf } from '#ledger/time/blockClocks.ts';
+import { BlockTimes } from '#ledger/time/blockTimes.ts';
+import type { TraceSummary } from '#trace/trace.ts';
+import type { Database } from '../sqlite/database.ts';
+import { blockOf, startOf } from './indexDatabase.ts';
+
+/** Each further commit moves a block's time a little, which is not worth reading the block again. */
+const NOTABLE_US = 1_000_000;
+
+export interface DatedTransaction {
+  readonly summary: TraceSummary;
+  /** The client's timestamp. */
+  readonly time: string | null;
+}
+
+const placeOfBlock = (block: number): number => startOf(block) + 1;
+
+/** Saves what the clocks say about a block. Blocks must be added in ascending order. */
+export function addBlockClocks(db: Database, block: number, transactions: readonly DatedTransaction[]): void {
+  const stated = transactions.flatMap(({ summary: { code }, time }) =>
+    time !== null && (code === 'VALID' || code === null) ? time : [],
+  );
+  const witnesses = transactions.map(({ summary }) => witnessOf(summary));
+  const { early, late, witnessed, isSeenOrdered } = clocksOf(block, stated, witnesses);
+  const row = [placeOfBlock(block), early, late, witnessed, Number(isSeenOrdered)];
+  db.run('INSERT INTO clock VALUES (NULL, ?, ?, ?, ?, ?)', ...row);
+}
+
+/** Whether logs that arrived after the block was copied date it better. */
+export function hasNewWitness(db: Database, block: number, summary: TraceSummary): boolean {
+  const { witnessed, isSeenOrdered } = witnessOf(summary);
+  const sql = 'SELECT 1 FROM clock WHERE place = ? AND witnessed < ? AND ordered >= ?';
+  return (
+    witnessed !== null && db.get(sql, placeOfBlock(block), witnessed + NOTABLE_US, Number(isSeenOrdered)) === undefined
+  );
+}
+
+type ClockRow = [place: number, early: number | null, late: number | null, witnessed: number | null, ordered: number];
+
+interface Loaded {
+  clocks: BlockClocks[];
+  lastId: number;
+  times: BlockTimes | null;
+}
+
+const LOADED = new WeakMap<Database, Loaded>();
+
+/** The times of an index's blocks. Only the rows that were added since the previous call are read. */
+export function blockTimesIn(db: Database): BlockTimes {
+  const loaded = getOrMake(LOADED, db, (): Loaded => ({ clocks: [], lastId: 0, times: null }));
+  const ends = 'SELECT (SELECT min(place) FROM clock), (SELECT max(place) FROM clock), (SELECT max(id) FROM clock)';
+  const [first, last, lastId] = db.get(ends)!.map(Number) as [number, number, number];
+  const sql = 'SELECT place, early, late, witnessed, ordered FROM clock WHERE id > ? AND id <= ? ORDER BY id';
+  const added = (db.all(sql, loaded.lastId, lastId) as ClockRow[]).map(([place, early, late, witnessed, ordered]) => ({
+    block: blockOf(place),
+    early,
+    late,
+    witnessed,
+    isSeenOrdered: ordered === 1,
+  }));
+  // Retention deletes the first blocks, and a rewind replaces the last ones.
+  const end = Math.min(added[0]?.block ?? Infinity, last === 0 ? 0 : blockOf(last) + 1);
+  const below = (block: number) => countUntil(loaded.clocks, (one) => one.block < block);
+  const [from, to] = [below(blockOf(first)), below(end)];
+  if (loaded.times === null || added.length > 0 || to - from < loaded.clocks.length) {
+    loaded.clocks = loaded.clocks.slice(from, to).concat(added);
+    loaded.times = new BlockTimes(loaded.clocks);
+  }
+  loaded.lastId = Math.max(loaded.lastId, lastId);
+  return loaded.times;
+}
