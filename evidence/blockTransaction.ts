@@ -4,6 +4,7 @@ import { decodeTransaction } from '#collector/blocks/transactionRecord.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { approximateTime } from '#base/timestamps.ts';
 import { type AnonymousMember, anonymousMember } from '#trace/record/identity.ts';
+import { SHORT_LIST } from '#trace/record/keyLimits.ts';
 import type { FtlFields } from '#trace/record/record.ts';
 
 /** The fields that a trace takes from its block, in a form that can be compared. Null where a field is unknown or empty. */
@@ -30,8 +31,8 @@ export interface BlockTransaction {
   /** MSP IDs of the creator and the endorsers. */
   readonly organizations: readonly string[];
   readonly contents: Contents;
-  /** Releases before 0.3.0 summarised the read-write set differently if it has a write without a value. This is that hash. */
-  readonly earlierReadWriteSets?: string | null;
+  /** The hashes of the summaries of earlier releases, which listed fewer keys, and before 0.3.0 took no write without a value as a deletion. */
+  readonly earlierReadWriteSets?: readonly (string | null)[];
   /** Only these list a private key whose policy the transaction set without writing its value. */
   readonly writeDetails?: FtlFields['write_details'];
 }
@@ -40,9 +41,14 @@ export interface BlockTransaction {
 export function blockTransaction(block: BlockView, index: number): BlockTransaction {
   const { fields, time, action } = decodeTransaction(block, index);
   const { sender, endorsers = [] } = fields;
-  const mayDiffer = action !== null && JSON.stringify(fields.rw_sets ?? []).includes('"is_delete"');
+  const mayDiffer =
+    action !== null && (fields.key_limit !== undefined || JSON.stringify(fields.rw_sets ?? []).includes('"is_delete"'));
   return {
-    ...(mayDiffer && { earlierReadWriteSets: readWriteHash(readWriteSummary(action.readWriteSet, true)) }),
+    ...(mayDiffer && {
+      earlierReadWriteSets: [false, true].map((isAsFlagged) =>
+        readWriteHash(readWriteSummary(action.readWriteSet, SHORT_LIST, isAsFlagged)),
+      ),
+    }),
     txId: fields.tx_id,
     time: time === null ? null : approximateTime(time),
     organizations: [...new Set([sender, ...endorsers].flatMap((one) => one?.msp ?? []))],

@@ -42,8 +42,9 @@ const MAX_CONFIGS = 64;
 const NO_TIME = '1970-01-01T00:00:00.000000Z';
 /** Part of a record's ID, so that a store of an earlier release gains the field `encoded` when it reads a block again. */
 const ENCODED = 'encoded';
-/** The same for the field `write_details`. */
-const DETAILED = '\0detailed';
+/** The same for the fields `write_details` and `key_limit`. */
+const detailOf = ({ write_details: details, key_limit: limit }: Partial<FtlFields>): string =>
+  `${details ? '\0detailed' : ''}${limit === undefined ? '' : `\0${limit}`}`;
 
 /** The state that a source keeps between blocks. */
 export class BlockMemory {
@@ -218,7 +219,7 @@ class Writer {
     const traceId = traceIdOf(this.#channel, fields.tx_id);
     return {
       // The block hash covers all data except the validation code, which the peer adds.
-      id: this.#idOf('block.tx', `${fields.tx_index}\0${fields.code ?? ''}${fields.write_details ? DETAILED : ''}`),
+      id: this.#idOf('block.tx', `${fields.tx_index}\0${fields.code ?? ''}${detailOf(fields)}`),
       record: { '@timestamp': time ?? this.#time, 'ecs.version': ECS_VERSION, 'trace.id': traceId, ftl },
     };
   }

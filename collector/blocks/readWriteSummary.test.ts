@@ -24,7 +24,7 @@ function summaryOf(
   namespace.setRwset(set.serializeBinary());
   const all = new rwset.TxReadWriteSet();
   all.setNsRwsetList([namespace]);
-  return readWriteSummary(ReadWriteSetView.fromBytes(all.serializeBinary()))[0];
+  return readWriteSummary(ReadWriteSetView.fromBytes(all.serializeBinary()), 100)[0];
 }
 
 const many = (count: number) =>
@@ -92,7 +92,7 @@ describe('readWriteSummary', () => {
     });
   });
 
-  it('lists at most 100 keys, and marks the list as truncated', () => {
+  it('lists no more keys than the limit, and marks the list as truncated', () => {
     expect([many(100)?.writes.length, many(100)?.truncated]).toEqual([100, undefined]);
     expect([many(101)?.writes.length, many(101)?.truncated]).toEqual([100, true]);
   });

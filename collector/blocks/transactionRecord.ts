@@ -8,9 +8,8 @@ import type { TransactionActionView } from '#fabric/protos/transactionView.ts';
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { FtlFields } from '#trace/record/record.ts';
 import { creatorKind, identityOf } from './blockIdentity.ts';
+import { keyFields } from './keyFields.ts';
 import { printable } from './printable.ts';
-import { readWriteSummary } from './readWriteSummary.ts';
-import { writeDetails } from './writeDetails.ts';
 
 /** The limit of the record schema. */
 const MAX_TX_ID = 256;
@@ -108,14 +107,10 @@ function describeAction(
     fields['endorser_count'] = endorsers.size;
   }
   fields.endorsers = [...endorsers.values()].slice(0, MAX_ENDORSERS);
-  const sets = part(() => readWriteSummary(action.readWriteSet));
-  if (sets !== null) {
-    fields.rw_sets = sets;
-    const details = writeDetails(action.readWriteSet);
-    if (details !== null) {
-      fields.write_details = details;
-    }
-  }
+  Object.assign(
+    fields,
+    part(() => keyFields(action.readWriteSet)),
+  );
 }
 
 /** Returns null if a part of a block is malformed, and adds the reason to `errors`. */

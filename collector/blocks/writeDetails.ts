@@ -14,7 +14,7 @@ import type {
 } from '#fabric/protos/readWriteSetView.ts';
 import type { WriteDetails } from '#trace/record/writeDetails.ts';
 import { printable } from './printable.ts';
-import { MAX_KEYS } from './readWriteSummary.ts';
+import { MAX_SCOPES } from './readWriteSummary.ts';
 
 /** Any client can put a policy into a block, even with an invalid transaction. The rule of a longer policy is not recorded. */
 const MAX_POLICY_BYTES = 4096;
@@ -28,23 +28,27 @@ const hasDetails = ({ metadataUpdates, collections }: NamespaceView): boolean =>
  * collection. A transaction that only reads a collection gets an empty list, which tells its record from that of an earlier release.
  * @throws ProtoError
  */
-export function writeDetails({ namespaces }: ReadWriteSetView): WriteDetails[] | null {
-  return namespaces.some(hasDetails) ? namespaces.slice(0, MAX_KEYS).flatMap(detailsOf) : null;
+export function writeDetails({ namespaces }: ReadWriteSetView, limit: number): WriteDetails[] | null {
+  return namespaces.some(hasDetails) ? namespaces.slice(0, MAX_SCOPES).flatMap((one) => detailsOf(one, limit)) : null;
 }
 
-function detailsOf({ namespace: name, metadataUpdates, collections }: NamespaceView): WriteDetails[] {
+function detailsOf({ namespace: name, metadataUpdates, collections }: NamespaceView, limit: number): WriteDetails[] {
   const namespace = printable(name);
-  const policies = metadataUpdates.slice(0, MAX_KEYS).map(({ key, entries }) => policyOf(printable(key), entries));
+  const policies = metadataUpdates.slice(0, limit).map(({ key, entries }) => policyOf(printable(key), entries));
   return [
     ...(policies.length === 0 ? [] : [{ namespace, policies }]),
-    ...collections.slice(0, MAX_KEYS).flatMap((collection) => collectionDetails(namespace, collection)),
+    ...collections.slice(0, MAX_SCOPES).flatMap((collection) => collectionDetails(namespace, collection, limit)),
   ];
 }
 
-function collectionDetails(namespace: string, { name, writes, metadataWrites }: HashedCollectionView): WriteDetails[] {
-  const policies = metadataWrites.slice(0, MAX_KEYS).map(({ keyHash, entries }) => policyOf(hex(keyHash), entries));
+function collectionDetails(
+  namespace: string,
+  { name, writes, metadataWrites }: HashedCollectionView,
+  limit: number,
+): WriteDetails[] {
+  const policies = metadataWrites.slice(0, limit).map(({ keyHash, entries }) => policyOf(hex(keyHash), entries));
   const values = writes
-    .slice(0, MAX_KEYS)
+    .slice(0, limit)
     .filter((write) => !deletesHash(write))
     .map(({ keyHash, valueHash }) => ({ key: hex(keyHash), hash: hex(valueHash) }));
   const lists = { ...(policies.length > 0 && { policies }), ...(values.length > 0 && { values }) };

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { halfWidth } from '#base/settings/typedList.ts';
-import { comparable } from './masking.ts';
+import { DEFAULT_VALUE_BYTES } from '#trace/record/contentLimits.ts';
 
 /** Which chaincodes' contents are collected, and how. */
 export interface ContentsOptions {
@@ -8,7 +8,7 @@ export interface ContentsOptions {
   readonly chaincodes: readonly string[];
   /** `PATH` for all chaincodes, or `CHAINCODE:PATH`. */
   readonly masks?: readonly string[];
-  /** Values are cut after this many bytes (8,192). */
+  /** Values are cut after this many bytes (`DEFAULT_VALUE_BYTES`). */
   readonly maxValueBytes?: number;
   /** Earlier blocks are not read again for contents that retention would delete at once. In milliseconds (default: no limit). */
   readonly keepMs?: number;
@@ -19,6 +19,9 @@ export interface MaskObserver {
   observe(matches: (mask: string) => boolean): void;
 }
 
+/** Part of the fingerprint. A release that keeps or masks other parts of the same block raises it, so that stored contents are replaced. */
+const RULES = 2;
+
 const SYSTEM_CHAINCODES: ReadonlySet<string> = new Set(['_lifecycle', 'lscc', 'cscc', 'qscc']);
 
 /** Splits a mask into its chaincode, null for all, and its path. */
@@ -28,9 +31,6 @@ export function parseMask(mask: string): { readonly chaincode: string | null; re
   return /^[\w-]+$/.test(chaincode) ? { chaincode, path } : { chaincode: null, path: chaincode === '*' ? path : mask };
 }
 
-/** Earlier releases matched a mask literally. If a mask now hides more, its fingerprint differs, so that stored contents are replaced. */
-const withReading = (mask: string) => (comparable(mask) === mask.toLowerCase() ? mask : [mask, comparable(mask)]);
-
 export class ContentsSettings {
   readonly chaincodes: readonly string[];
   readonly maxValueBytes: number;
@@ -39,15 +39,18 @@ export class ContentsSettings {
   readonly #masks: readonly string[];
   readonly #observer: MaskObserver | undefined;
 
-  constructor({ chaincodes, masks = [], maxValueBytes = 8192 }: ContentsOptions, observer?: MaskObserver) {
+  constructor(
+    { chaincodes, masks = [], maxValueBytes = DEFAULT_VALUE_BYTES }: ContentsOptions,
+    observer?: MaskObserver,
+  ) {
     this.chaincodes = [...new Set(chaincodes)].toSorted();
     this.maxValueBytes = maxValueBytes;
     this.#masks = masks;
     this.#observer = observer;
-    this.fingerprint = hash(
-      'sha256',
-      JSON.stringify([this.chaincodes, masks.toSorted().map(withReading), maxValueBytes]),
-    ).slice(0, 16);
+    this.fingerprint = hash('sha256', JSON.stringify([this.chaincodes, masks.toSorted(), maxValueBytes, RULES])).slice(
+      0,
+      16,
+    );
   }
 
   collects(chaincode: string): boolean {

@@ -97,14 +97,14 @@ describe('values of a transaction', () => {
 
   it('truncates values between characters, and keeps their original size', () => {
     expect(written('张三李四', { maxValueBytes: 7 })).toEqual({ form: 'text', text: '张三', size: 12, cut: true });
-    expect(written('x'.repeat(9000))).toMatchObject({ text: 'x'.repeat(8192), size: 9000, cut: true });
+    expect(written('x'.repeat(300_000))).toMatchObject({ text: 'x'.repeat(262_144), size: 300_000, cut: true });
   });
 
   it('limits the number and total size of values, and marks the contents as truncated', () => {
-    const writes = Array.from({ length: 1002 }, (_, n) => ({ key: `k${n}`, value: 'x'.repeat(1024) }));
+    const writes = Array.from({ length: 10_002 }, (_, n) => ({ key: `k${n}`, value: 'x'.repeat(1024) }));
     const found = contents({ sets: [{ namespace: 'basic', writes }] });
     expect(found?.omitted).toBe(2);
-    expect(found?.writes.filter(({ value }) => !value?.cut)).toHaveLength(256);
+    expect(found?.writes.filter(({ value }) => !value?.cut)).toHaveLength(4096);
     expect(found?.writes.at(-1)?.value).toEqual({ form: 'text', text: '', size: 1024, cut: true });
   });
 
@@ -170,7 +170,7 @@ describe('masks', () => {
   it.each([
     ['bytes', Buffer.from('\n\u0003Zoe')],
     ['invalid JSON', '{"Owner":"Zoe"'],
-    ['JSON too large to be scanned', `{"Owner":"Zoe","pad":"${'x'.repeat(300_000)}"}`],
+    ['JSON too large to be scanned', `{"Owner":"Zoe","pad":"${'x'.repeat(4_200_000)}"}`],
   ])('masks the whole value if it is %s', (_, value) => {
     expect(written(value, { masks })).toEqual({ form: 'masked', text: '', size: value.length });
   });
@@ -208,15 +208,9 @@ it.each(['a；', 'size"', '［a］'])('masks JSON in a string that has the maske
   expect(written(json, { masks: splitMasks(name) })?.text).toBe('{"note":"***"}');
 });
 
-it.each([
-  ['basic:Owner', true],
-  ['姓名', true],
-  ['basic:"Owner"', false],
-  ['basic：Owner', false],
-])(
-  'keeps the settings fingerprint of earlier releases only if the mask %s still hides the same fields: %s',
-  (mask, isKept) => {
-    const earlier = hash('sha256', JSON.stringify([['*'], [mask], 8192])).slice(0, 16);
-    expect(new ContentsSettings({ chaincodes: ['*'], masks: [mask] }).fingerprint === earlier).toBe(isKept);
-  },
-);
+it('replaces the contents that an earlier release stored with the same settings, because it kept less', () => {
+  const earlier = hash('sha256', JSON.stringify([['*'], ['Owner'], 8192])).slice(0, 16);
+  expect(new ContentsSettings({ chaincodes: ['*'], masks: ['Owner'], maxValueBytes: 8192 }).fingerprint).not.toBe(
+    earlier,
+  );
+});

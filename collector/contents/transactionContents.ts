@@ -4,17 +4,17 @@ import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import type { NamespaceView } from '#fabric/protos/readWriteSetView.ts';
 import type { TransactionActionView } from '#fabric/protos/transactionView.ts';
+import { MAX_TOTAL_BYTES } from '#trace/record/contentLimits.ts';
 import type { ContentValue, RecordedContents } from '#trace/record/contents.ts';
+import { LONG_LIST } from '#trace/record/keyLimits.ts';
 import { MASK, valuesOf } from '#trace/contents/flatten.ts';
 import { printable } from '../blocks/printable.ts';
 import type { ContentsSettings } from './contentsSettings.ts';
 import { contentValue, cutValue } from './contentValue.ts';
 import { Masking } from './masking.ts';
 
-const MAX_ARGUMENTS = 100;
-const MAX_WRITES = 1000;
-/** The byte limit for all values of a transaction. Values beyond it are stored empty, with their original size. */
-const MAX_TOTAL_BYTES = 256 * 1024;
+const MAX_ARGUMENTS = LONG_LIST;
+const MAX_WRITES = LONG_LIST;
 
 /**
  * Returns the contents of a transaction, masked and truncated. Null if it touches no chaincode whose contents are collected, and if it

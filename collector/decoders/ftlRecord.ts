@@ -235,6 +235,7 @@ function isFtlField(key: string, value: unknown): boolean {
     case 'tx_index':
     case 'tx_count':
     case 'tx_bytes':
+    case 'key_limit':
     case 'seq':
       return isCount(value);
     case 'status':

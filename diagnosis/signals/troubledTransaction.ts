@@ -1,6 +1,7 @@
 import { asReturned, returnedErrors } from '#trace/record/returnedErrors.ts';
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { Point } from '#trace/record/points.ts';
+import { withMostKeys } from '#trace/record/keyLimits.ts';
 import type { FtlFields, ResultDifference, StoredRecord } from '#trace/record/record.ts';
 import { FAILED_STATES, type TxState } from '#trace/states.ts';
 import type { Trace, TraceSummary } from '#trace/trace.ts';
@@ -116,10 +117,11 @@ function conflictKeysOf(fields: readonly FtlFields[]): StateKey[] {
   if (key !== undefined) {
     return [{ namespace, key }];
   }
-  const sets = fields.find(({ rw_sets: found }) => found !== undefined)?.rw_sets ?? [];
-  return sets.flatMap((set) =>
-    set.reads
-      .filter((read) => set.writes.some((write) => write.key === read.key))
-      .map((read) => ({ namespace: set.namespace, key: read.key })),
-  );
+  const sets = withMostKeys(fields)?.rw_sets ?? [];
+  return sets.flatMap((set) => {
+    const written = new Set(set.writes.map((write) => write.key));
+    return set.reads
+      .filter((read) => written.has(read.key))
+      .map((read) => ({ namespace: set.namespace, key: read.key }));
+  });
 }

@@ -132,7 +132,7 @@ function compareContents(trace: TraceLine, { inBlock, isProved }: KnownTransacti
   const name = inSentence(transactionName(trace.txId));
   const [told, signed] = [contentsOf(trace), inBlock.contents];
   const isAsEarlier = (field: keyof Contents) =>
-    field === 'readWriteSets' && told[field] === inBlock.earlierReadWriteSets;
+    field === 'readWriteSets' && inBlock.earlierReadWriteSets?.includes(told[field]) === true;
   const differing = FIELDS.filter((field) => told[field] !== signed[field] && !isAsEarlier(field));
   const contradicted = differing.filter((one) => told[one] !== null);
   for (const field of contradicted) {

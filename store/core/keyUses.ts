@@ -1,6 +1,7 @@
 import { unescapedKey } from '#trace/keys/keyParts.ts';
 import { isSameKey, type KeyInChannel } from '#trace/keys/keySet.ts';
 import { DEFINITIONS, listOf } from '#trace/keys/recordedKeys.ts';
+import { LONG_LIST, SHORT_INDEX } from '#trace/record/keyLimits.ts';
 import type { FtlFields, ReadWriteSummary, TraceRecord } from '#trace/record/record.ts';
 
 /** A read or write of a key by a transaction. */
@@ -15,8 +16,8 @@ export interface KeyUse {
   readonly isDelete: boolean;
 }
 
-/** Maximum number per record. */
-export const MAX_USES = 1000;
+/** The most uses that count in a record. With `key_limit`, the collector has already limited the keys of all lists together. */
+export const maxUses = ({ key_limit: limit }: FtlFields): number => (limit === undefined ? SHORT_INDEX : Infinity);
 
 const NONE: readonly KeyUse[] = [];
 
@@ -27,10 +28,11 @@ export function keyUsesOf({ ftl }: TraceRecord): readonly KeyUse[] {
     return NONE;
   }
   const uses: KeyUse[] = [];
+  const limit = maxUses(ftl);
   const add = (namespace: string, entries: unknown, isWrite: boolean, collection?: string) => {
     for (const entry of listOf(entries)) {
       const key = entry[collection === undefined ? 'key' : 'key_hash'];
-      if (typeof key === 'string' && uses.length < MAX_USES) {
+      if (typeof key === 'string' && uses.length < limit) {
         uses.push({ namespace, collection, key, isWrite, isDelete: entry['is_delete'] === true });
       }
     }
@@ -67,7 +69,9 @@ export function keyUsesOf({ ftl }: TraceRecord): readonly KeyUse[] {
 
 /** Whether the read-write sets, which may be malformed, read or write a key. Never throws. */
 export function usesKey(sets: unknown, name: KeyInChannel, details?: FtlFields['write_details']): boolean {
-  const record = { ftl: { rw_sets: listOf(sets), write_details: details } } as unknown as TraceRecord;
+  const record = {
+    ftl: { rw_sets: listOf(sets), write_details: details, key_limit: LONG_LIST },
+  } as unknown as TraceRecord;
   return keyUsesOf(record).some((use) => isSameKey(use, name));
 }
 

@@ -38,6 +38,7 @@ const KEY_FIELDS = [
   'code',
   'rw_sets',
   'write_details',
+  'key_limit',
   'conflict',
   'tx_bytes',
 ];

@@ -44,8 +44,9 @@ export const MARKED = 'm';
 /** Only records about the transaction's own block position count, not records about a duplicate with the same ID. */
 export function keyTermsOf(records: readonly StoredRecord[], { channel, code, block }: TraceSummary): string[] {
   const terms = new Set([INDEXED, MARKED]);
-  // A block that was imported again has the details that the record of an earlier release lacks.
+  // A block that was imported again has the details and the keys that the record of an earlier release lacks.
   const isRecorded = records.some(({ record }) => record.ftl.write_details !== undefined);
+  const hasLongLists = records.some(({ record }) => record.ftl.key_limit !== undefined);
   const isFailed = code !== null && code !== 'VALID';
   for (const { record } of block === null ? [] : records) {
     const { ftl } = record;
@@ -55,7 +56,9 @@ export function keyTermsOf(records: readonly StoredRecord[], { channel, code, bl
     const uses = keyUsesOf(record);
     const marks = markedUses(record).filter(({ key }) => !isRecorded || key !== UNRECORDED_MARK);
     const addUnlisted = (roleOf: (isWrite: boolean) => KeyRole) => {
-      for (const { namespace, isWrite } of unlistedUses(record, uses)) {
+      for (const { namespace, isWrite } of hasLongLists && ftl.key_limit === undefined
+        ? []
+        : unlistedUses(record, uses)) {
         terms.add(keyTerm({ channel, namespace, key: '' }, roleOf(isWrite)));
       }
     };

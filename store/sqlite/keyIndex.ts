@@ -38,8 +38,8 @@ export class KeyIndex {
   readonly #scopes = new BoundedMap<string, number>(1024);
   #waiting: [hash: number, place: number, tx: number, scope: number][] = [];
   #names: Entry[] = [];
-  /** The rows of `UNRECORDED_MARK` that a record with details disproves, if an earlier release has written them. */
-  #recorded: [place: number, tx: number][] = [];
+  /** The rows that a record disproves, if an earlier release has written them for its own record of the transaction. */
+  #disproved: [hash: number, place: number, tx: number][] = [];
   /** The last entry in `#names` for each hash. */
   readonly #named = new Map<number, Entry>();
 
@@ -59,7 +59,7 @@ export class KeyIndex {
   reset(): void {
     this.#waiting = [];
     this.#names = [];
-    this.#recorded = [];
+    this.#disproved = [];
     this.#named.clear();
   }
 
@@ -69,10 +69,11 @@ export class KeyIndex {
     if (opened !== null) {
       this.#db.run('INSERT OR IGNORE INTO collected (channel, number) VALUES (?, ?)', tx.channelKey, opened);
     }
-    if (record.ftl.write_details !== undefined) {
-      this.#recorded.push(...placesOf(record, { isWrite: true }).map((place): [number, number] => [place, tx.key]));
+    const entries = entriesOf(tx, record);
+    for (const [hash, place] of disprovedBy(record, entries)) {
+      this.#disproved.push([hash, place, tx.key]);
     }
-    for (const entry of entriesOf(tx, record)) {
+    for (const entry of entries) {
       const { hash, key, scope, isDelete } = entry;
       for (const place of placesOf(record, entry)) {
         this.#waiting.push([hash, place, tx.key, this.#scopeBits(scope) + (isDelete ? DELETED_BIT : 0)]);
@@ -95,8 +96,8 @@ export class KeyIndex {
     }
     this.#rows.flush();
     this.#nameRows.flush();
-    for (const [place, tx] of this.#recorded) {
-      this.#db.run(DELETE_USE, textHash(UNRECORDED_MARK), place, tx);
+    for (const row of this.#disproved) {
+      this.#db.run(DELETE_USE, ...row);
     }
     this.reset();
   }
@@ -188,6 +189,25 @@ function entriesOf({ channel }: Transaction, record: TraceRecord): readonly Entr
     entries.push({ hash: unlistedHash(namespace), key: null, scope, isWrite, isDelete: false });
   }
   return entries;
+}
+
+type Row = readonly [hash: number, place: number];
+
+const NO_ROWS: readonly Row[] = [];
+
+/** The rows that say that details or keys are unknown, as far as this record has them. */
+function disprovedBy(record: TraceRecord, entries: readonly Entry[]): readonly Row[] {
+  const { rw_sets: sets = [], write_details: details, key_limit: limit } = record.ftl;
+  if (details === undefined && limit === undefined) {
+    return NO_ROWS;
+  }
+  const rowsOf = (hash: number, isWrite: boolean) => placesOf(record, { isWrite }).map((place): Row => [hash, place]);
+  const unlisted = (limit === undefined ? [] : sets).flatMap(({ namespace }) => {
+    const hash = unlistedHash(namespace);
+    const kept = new Set(entries.filter((one) => one.hash === hash).flatMap((one) => placesOf(record, one)));
+    return [...rowsOf(hash, true), ...rowsOf(hash, false)].filter(([, place]) => !kept.has(place));
+  });
+  return details === undefined ? unlisted : [...unlisted, ...rowsOf(textHash(UNRECORDED_MARK), true)];
 }
 
 /** Returns one place for each possible outcome if the record has no validation code, as in blocks from orderers. */

@@ -1,6 +1,7 @@
 import { sortInPlace } from '#base/sortInPlace.ts';
 import type { Identity } from '../record/identity.ts';
 import { revokedIn } from '../topology/revocations.ts';
+import { keyDetail } from '../record/keyLimits.ts';
 import type { FtlFields, ReadWriteSummary } from '../record/record.ts';
 import type { Trace } from '../trace.ts';
 import type { Endorsement } from './endorseEdges.ts';
@@ -35,8 +36,7 @@ export function contentsOf(
   let chaincode: string | null = null;
   let told: string | null = null;
   let fn: string | null = null;
-  let readWriteSets: ReadWriteSummary[] = [];
-  let writeDetails: FtlFields['write_details'];
+  let withKeys: FtlFields | undefined;
   let configUpdate: Trace['configUpdate'];
   let [hasBlock, hasCode] = [false, false];
   let seenAt: number | null = null;
@@ -62,10 +62,9 @@ export function contentsOf(
         chaincode = ftl.chaincode;
       }
     }
-    if (ftl.rw_sets !== undefined && readWriteSets.length === 0) {
-      readWriteSets = ftl.rw_sets;
+    if (ftl.rw_sets?.length && (withKeys === undefined || keyDetail(ftl) > keyDetail(withKeys))) {
+      withKeys = ftl;
     }
-    writeDetails ??= ftl.write_details;
     if (ftl.config_update !== undefined && configUpdate === undefined) {
       const { changes, truncated, signers } = ftl.config_update;
       const revoked = revokedIn(evidence.network.revocations(), evidence.channel, ftl.block?.number ?? -1);
@@ -101,8 +100,8 @@ export function contentsOf(
     endorsers,
     areAllEndorsers: inBlock.length > 0,
     isUnvalidated: hasBlock && !hasCode,
-    readWriteSets,
-    writeDetails,
+    readWriteSets: withKeys?.rw_sets ?? [],
+    writeDetails: withKeys?.write_details,
     configUpdate,
     seenAt: seenAt ?? clientTime,
   };

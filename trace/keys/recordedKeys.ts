@@ -1,3 +1,4 @@
+import { endsAtLimit } from '../record/keyLimits.ts';
 import type { FtlFields, ReadWriteSummary } from '../record/record.ts';
 import type { WriteDetails } from '../record/writeDetails.ts';
 import type { PolicyWrite } from './keyPolicy.ts';
@@ -5,9 +6,6 @@ import type { KeyChange, KeyRead, RangeQuery } from './keySet.ts';
 
 /** Reads of this namespace are left out, because every transaction reads the definition of its chaincode. */
 export const DEFINITIONS = '_lifecycle';
-
-/** A record lists at most this many keys in each list. */
-export const MAX_LISTED = 100;
 
 type Entry = Readonly<Record<string, unknown>>;
 
@@ -44,9 +42,9 @@ export function recordedKeys({ rw_sets: sets, write_details: details }: KeyLists
     // Earlier releases listed the public keys whose policy was set, but not the policies, and nothing about those of private keys.
     const unrecorded = details === undefined ? entriesOf(collection === undefined ? 'metadata_writes' : 'writes') : [];
     const policies = new Map([...unrecorded.map(([key]) => [key, UNKNOWN] as const), ...policiesIn(detail)]);
+    const hashes = detail?.values && new Map(detail.values.map(({ key, hash }) => [key, hash]));
     for (const [key, entry] of entriesOf('writes')) {
-      const hash = detail?.values?.find((one) => one.key === key)?.hash;
-      keys.writes.push(Object.assign(nameOf(key), changeOf(entry, policies.get(key), hash)));
+      keys.writes.push(Object.assign(nameOf(key), changeOf(entry, policies.get(key), hashes?.get(key))));
       policies.delete(key);
     }
     for (const [key, policy] of policies) {
@@ -86,7 +84,7 @@ function changeOf(entry: Entry, policy: PolicyWrite | undefined, valueHash: stri
   return { action: 'write', ...(policy && { policy }), ...(valueHash !== undefined && { valueHash }) } as const;
 }
 
-const isFull = (list: unknown): boolean => listOf(list).length >= MAX_LISTED;
+const isFull = (list: unknown): boolean => Array.isArray(list) && endsAtLimit(list.length);
 
 /** Whether a transaction may have read or written keys of a chaincode that its record does not list. */
 export function hasFullList(

@@ -61,7 +61,7 @@ export const TxRef = z.looseObject({
   reason: z.string().optional(),
 });
 
-/** The keys of a read-write set by namespace, without values. Each list has at most 100 keys, and `truncated` marks a longer list. */
+/** The keys of a read-write set by namespace, without values. `truncated` marks a list that was cut (see `key_limit`). */
 export const ReadWriteSummary = z.looseObject({
   namespace: z.string(),
   reads: z.array(z.looseObject({ key: z.string(), version: z.string().nullable().optional() })),
@@ -230,6 +230,8 @@ export const FtlFields = z.looseObject({
   rw_sets: z.array(ReadWriteSummary).optional(),
   /** For a `block.tx` that sets the policy of a key or uses a collection. Absent in records of releases before 0.3.0. */
   write_details: z.array(WriteDetails).optional(),
+  /** For a `block.tx` with many keys: the most keys in a list of `rw_sets` and `write_details`. Without this field, the limit is 100. */
+  key_limit: z.int().min(0).optional(),
   /** For `block.tx`: the size of the transaction's envelope. */
   tx_bytes: z.int().min(0).optional(),
   /** For `block.contents`: the transaction's arguments, writes, response and event. */

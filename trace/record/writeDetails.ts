@@ -13,7 +13,7 @@ const WrittenPolicy = z.looseObject({
 
 /**
  * What `rw_sets` does not say about the public state of a chaincode, or about one of its collections. It is a field of its own because
- * evidence files compare `rw_sets` with the block, so a new field there would fail the files of earlier releases. Each list has at most 100 keys.
+ * evidence files compare `rw_sets` with the block, so a new field there would fail the files of earlier releases. Its lists have the same limit.
  */
 export const WriteDetails = z.looseObject({
   namespace: z.string(),

@@ -3,6 +3,7 @@ import { DeliverTarget } from '#base/settings/deliverTarget.ts';
 import { splitWords } from '#base/settings/typedList.ts';
 import { isAllowable } from '#collector/probe/addressGuard.ts';
 import type { Source } from '#collector/source.ts';
+import { DEFAULT_VALUE_BYTES, MAX_TOTAL_BYTES } from '#trace/record/contentLimits.ts';
 import { CALL_START, splitCalls, splitMasks, splitPaths } from './listSyntax.ts';
 import { Duration, fileOption, option, type OptionSpec, Strings, type ValuesOf } from './optionSpec.ts';
 
@@ -149,10 +150,10 @@ export const COLLECTOR_OPTIONS = {
       'JSON fields that are masked before contents are stored, such as `Owner` or `basic:buyer.name`. A path consists of names separated by dots, and matches at any depth, even inside lists.',
   }),
   contentsLimit: option({
-    type: z.coerce.number().int().min(64).max(65_536),
-    fallback: 8192,
+    type: z.coerce.number().int().min(64).max(MAX_TOTAL_BYTES),
+    fallback: DEFAULT_VALUE_BYTES,
     placeholder: '<bytes>',
-    meaning: 'Maximum size of a stored value in bytes, from 64 to 65536. Longer values are truncated.',
+    meaning: `Maximum size of a stored value in bytes, from 64 to ${MAX_TOTAL_BYTES}. Longer values are truncated.`,
   }),
   rawLogs: option({
     type: z.enum(['auto', 'on', 'off']),

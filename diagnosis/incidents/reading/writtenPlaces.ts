@@ -1,6 +1,7 @@
 import { MAX_KEY_POLICIES } from '#trace/keys/keyPolicy.ts';
 import { recordedKeys } from '#trace/keys/recordedKeys.ts';
 import type { WholeReader } from '#trace/reader.ts';
+import { withMostKeys } from '#trace/record/keyLimits.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import type { WrittenPlace } from '../../signals/endorsements.ts';
@@ -11,8 +12,7 @@ export async function readWrittenPlaces(
   { channel, block }: TraceSummary,
   records: readonly StoredRecord[],
 ): Promise<WrittenPlace[] | undefined> {
-  const copies = records.map(({ record }) => record.ftl).filter(({ rw_sets: sets }) => sets !== undefined);
-  const ftl = copies.find((one) => one.write_details !== undefined) ?? copies[0];
+  const ftl = withMostKeys(records.map(({ record }) => record.ftl));
   if (ftl === undefined || block === null || block.index === null) {
     return undefined;
   }

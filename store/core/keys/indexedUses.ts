@@ -1,7 +1,8 @@
-import { hasFullList, MAX_LISTED } from '#trace/keys/recordedKeys.ts';
+import { hasFullList } from '#trace/keys/recordedKeys.ts';
 import type { KeyName } from '#trace/keys/keyHistory.ts';
+import { SHORT_LIST } from '#trace/record/keyLimits.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
-import { type KeyUse, MAX_USES } from '../keyUses.ts';
+import { type KeyUse, maxUses } from '../keyUses.ts';
 
 /** Sorts before every character of keys and names, so that joined texts sort like their parts. */
 export const SEPARATOR = '\u0001';
@@ -16,15 +17,13 @@ export function nameIn(scope: string, key: string): KeyName {
 }
 
 /** The namespaces in which a transaction may have read or written keys that are not among its `uses`. */
-export function unlistedUses(
-  { ftl: { rw_sets: sets = [], write_details: details } }: TraceRecord,
-  uses: readonly KeyUse[],
-): Pick<KeyUse, 'namespace' | 'isWrite'>[] {
-  return uses.length < MAX_LISTED
+export function unlistedUses({ ftl }: TraceRecord, uses: readonly KeyUse[]): Pick<KeyUse, 'namespace' | 'isWrite'>[] {
+  const { rw_sets: sets = [], write_details: details } = ftl;
+  return uses.length < SHORT_LIST
     ? []
     : sets.flatMap((set) =>
         (['writes', 'reads'] as const)
-          .filter((list) => uses.length >= MAX_USES || hasFullList(set, list, details))
+          .filter((list) => uses.length >= maxUses(ftl) || hasFullList(set, list, details))
           .map((list) => ({ namespace: set.namespace, isWrite: list === 'writes' })),
       );
 }

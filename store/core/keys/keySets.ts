@@ -1,6 +1,7 @@
 import type { Position } from '#trace/keys/keyHistory.ts';
 import { isSameKey, type KeySet } from '#trace/keys/keySet.ts';
 import { recordedKeys } from '#trace/keys/recordedKeys.ts';
+import { keyDetail } from '#trace/record/keyLimits.ts';
 import type { FtlFields, ReadConflict, TraceRecord } from '#trace/record/record.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
@@ -32,12 +33,11 @@ export function inOrderOfPreference(records: readonly TraceRecord[], at?: Positi
 
 const rankOf = ({ rw_sets: sets, code }: FtlFields) => (sets === undefined ? 2 : code === 'VALID' ? 0 : 1);
 
-/** A block that an earlier release collected has a second record with `write_details` once it is imported again. */
 const byPreference = (a: FtlFields, b: FtlFields): number =>
   rankOf(a) - rankOf(b) ||
   a.block!.number - b.block!.number ||
   a.tx_index! - b.tx_index! ||
-  Number(a.write_details === undefined) - Number(b.write_details === undefined);
+  keyDetail(b) - keyDetail(a);
 
 function keySetOf({ channel, txId }: TraceKey, ftl: FtlFields, conflict: ReadConflict | undefined): KeySet {
   const { reads, writes, ranges, truncated } = recordedKeys(ftl);

@@ -1,7 +1,7 @@
-import { MAX_LISTED } from '#trace/keys/recordedKeys.ts';
 import type { KeyGap } from '#trace/keys/keyHistory.ts';
 import { isSameKey, type KeyInChannel, type KeySet } from '#trace/keys/keySet.ts';
-import { bytesOf, MAX_USES } from '../keyUses.ts';
+import { endsAtLimit, SHORT_INDEX } from '#trace/record/keyLimits.ts';
+import { bytesOf } from '../keyUses.ts';
 import type { Task } from '../task.ts';
 import type { KeyIndexRows, ShownKey } from './keyIndexRows.ts';
 import { keyUsers } from './keyUsers.ts';
@@ -16,7 +16,7 @@ const inScopeOf = <T extends KeyInChannel>(list: readonly T[], { namespace, coll
 
 /** Peers sort reads and writes by key, so a truncated list can only lack keys that sort after its last key. */
 function isBeyond(list: readonly KeyInChannel[], { key }: KeyInChannel): boolean {
-  const keys = list.length < MAX_LISTED ? [] : list.map((one) => bytesOf(one.key));
+  const keys = endsAtLimit(list.length) ? list.map((one) => bytesOf(one.key)) : [];
   const isSorted = keys.every((one, n) => n === 0 || Buffer.compare(keys[n - 1]!, one) < 0);
   return keys.length > 0 && (!isSorted || Buffer.compare(bytesOf(key), keys.at(-1)!) > 0);
 }
@@ -24,11 +24,11 @@ function isBeyond(list: readonly KeyInChannel[], { key }: KeyInChannel): boolean
 export function mayHaveUnlistedWrite(set: KeySet, name: KeyInChannel): boolean {
   const writes = inScopeOf(set.writes, name);
   const values = writes.filter(({ action }) => action !== 'policy');
-  return isBeyond(values, name) || writes.length - values.length >= MAX_LISTED;
+  return isBeyond(values, name) || endsAtLimit(writes.length - values.length);
 }
 
-/** The index stores at most `MAX_USES` uses per record. A write of both value and policy is two uses, but one entry of the set. */
-const isPartlyIndexed = ({ reads, writes }: KeySet): boolean => reads.length + 2 * writes.length >= MAX_USES;
+/** The index may have only `SHORT_INDEX` uses of a record. A write of both value and policy is two uses, but one entry of the set. */
+const isPartlyIndexed = ({ reads, writes }: KeySet): boolean => reads.length + 2 * writes.length >= SHORT_INDEX;
 
 export const mayHaveUnlistedRead = (set: KeySet, name: KeyInChannel): boolean =>
   set.reads.some((one) => isSameKey(one, name)) ? isPartlyIndexed(set) : isBeyond(inScopeOf(set.reads, name), name);
