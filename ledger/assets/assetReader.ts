@@ -1,3 +1,4 @@
+import type { ContentValue } from '#trace/record/contents.ts';
 import type { Account } from '../names/account.ts';
 import type { Decimal } from '../tables/decimal.ts';
 import type { TimeRange } from '../time/period.ts';
@@ -9,9 +10,12 @@ import type {
   LargestFlow,
   PatternList,
   Statement,
+  Transfer,
   TransferList,
   UsedMapping,
 } from './answers.ts';
+import type { ChangedKey } from './applyMapping.ts';
+import type { ChosenMapping } from './chooseMapping.ts';
 
 /** Selects blocks, by number or by time, and one asset or all. */
 export interface AssetScope extends TimeRange {
@@ -55,9 +59,20 @@ export interface FlowQuery extends AssetScope {
   readonly limit?: number | undefined;
 }
 
+export type LedgerPosition = Pick<Transfer, 'block' | 'txIndex'>;
+
+/** A write of a key that had an earlier version, which is the last one that FTL knows. */
+export interface ReplacedVersion extends Omit<ChangedKey, 'before'> {
+  readonly earlier: LedgerPosition & { readonly value: ContentValue | null };
+  /** False if another chaincode called this one. */
+  readonly isCalledByClient: boolean;
+}
+
 /** The assets of one chaincode. Accounts are given by their IDs. */
 export interface AssetReader {
   readonly mapping: UsedMapping;
+  /** The mapping with all its rules. */
+  readonly wholeMapping: ChosenMapping;
   /** The accounts that have this ID, common name or identity. An account with this very ID comes first. */
   accounts(text: string): Account[];
   overview(scope: AssetScope): AssetOverview;
@@ -69,4 +84,6 @@ export interface AssetReader {
   largestFlows(scope: AssetScope & { readonly asset: string }, limit: number): LargestFlow[];
   patterns(scope: AssetScope): PatternList;
   discrepancies(scope: AssetScope): DiscrepancyList;
+  /** The versions that these transactions replaced in the chaincode. */
+  replacedVersions(transactions: readonly LedgerPosition[]): ReplacedVersion[];
 }

@@ -11,6 +11,7 @@ import { listHolders, readHolderCursor } from './listHolders.ts';
 import { listPatterns } from './listPatterns.ts';
 import { listTransfers } from './listTransfers.ts';
 import { largestFlows, overview } from './overview.ts';
+import { replacedVersions } from './replacedVersions.ts';
 import { Selection } from './selection.ts';
 import { statement } from './statement.ts';
 
@@ -29,6 +30,7 @@ export function bookReader(book: Book, ledger: IndexedLedger, names: AccountName
   };
   return {
     mapping: usedMapping(book.mapping),
+    wholeMapping: book.mapping,
     accounts: (text) => ask({}, (selection) => findAccounts(selection, text)),
     overview: (scope) => ask(scope, overview),
     transfers: (query) => ask(query, (selection) => listTransfers(selection, query)),
@@ -41,6 +43,7 @@ export function bookReader(book: Book, ledger: IndexedLedger, names: AccountName
     largestFlows: (scope, limit) => ask(scope, (selection) => largestFlows(selection, scope.asset, limit)),
     patterns: (scope) => ask(scope, listPatterns),
     discrepancies: (scope) => ask(scope, listDiscrepancies),
+    replacedVersions: (transactions) => ask({}, (selection) => replacedVersions(selection, transactions)),
   };
 }
 
