@@ -42,24 +42,28 @@ const NOBODY: ReadonlySet<string> = new Set(['', 'null', '[]', '{}']);
 const accountOrNull = (text: string | undefined, { nobody = '0x0' }: Mapping): string | null =>
   text === undefined || text === nobody || NOBODY.has(text) ? null : text;
 
-/** Returns what a key's value says about who holds what. A value that lacks the rule's fields is some other record of the chaincode. */
+/**
+ * Returns what a key's value says about who holds what. A value that lacks the rule's fields is some other record of the chaincode.
+ * @param isItem whether the key is known to hold an item, so that it cannot be another record
+ */
 export function holdingsIn(
   mapping: Mapping,
   chaincode: string,
   name: string,
   value: ContentValue | null,
+  isItem = false,
 ): Holding[] | Unread {
-  const { holdings: rule } = mapping;
+  const { holdings: rule, moving } = mapping;
   const key = rule && value && chosenKey(rule, name);
   if (!rule || !value || !key) {
     return [];
   }
-  const rows = readRows([rule.account, rule.asset, rule.amount], { chaincode, key, value });
+  const rows = readRows([rule.account, rule.asset, rule.amount], { chaincode, key, value, moving });
   if (rows !== 'unreadable' && !key.isCut && mapping.fitsKey?.(name) === false) {
     return 'unreadable';
   }
   if (typeof rows === 'string') {
-    return rows === 'unreadable' && !rule.objectType && !rule.prefix ? [] : rows;
+    return rows === 'unreadable' && !isItem && !rule.objectType && !rule.prefix ? [] : rows;
   }
   // Several owners of one item do not each hold a whole item.
   if (rule.amount === undefined && new Set(rows.map(([, asset]) => asset)).size < rows.length) {
@@ -83,7 +87,9 @@ export function claimsOf(mapping: Mapping, effects: ChaincodeEffects): Movement[
   for (const rule of mapping.transfers ?? []) {
     for (const source of sourcesOf(rule, effects)) {
       const rows =
-        typeof source === 'string' ? source : readRows([rule.from, rule.to, rule.asset, rule.amount], source);
+        typeof source === 'string'
+          ? source
+          : readRows([rule.from, rule.to, rule.asset, rule.amount], { ...source, moving: mapping.moving });
       if (typeof rows === 'string') {
         return rows;
       }

@@ -1,15 +1,25 @@
 import type { UsedMapping } from './answers.ts';
 import { type ChaincodeEffects, claimsOf, holdingsIn } from './applyMapping.ts';
-import type { AssetEntry, Mapping } from './mapping.ts';
+import { movedAttributes } from './itemKeys.ts';
+import { type AssetEntry, type Mapping, namesItems } from './mapping.ts';
 import { SHIPPED_MAPPINGS } from './shippedMappings.ts';
 
 export type ChosenMapping = Mapping & UsedMapping;
 
 export const usedMapping = ({ name, kind, isConfigured }: ChosenMapping): UsedMapping => ({ name, kind, isConfigured });
 
-/** The name of the most specific shipped mapping whose shape a transaction has. */
-export const shapeOf = (effects: ChaincodeEffects): string | undefined =>
-  SHIPPED_MAPPINGS.find((mapping) => fits(mapping, effects))?.name;
+const MOVES = 'moves ';
+/** Clients may choose the types of keys, and each further attribute makes FTL derive the transfers again. */
+const MAX_MOVING = 50;
+
+/**
+ * What a transaction shows about its chaincode. The first entry is the most specific shipped mapping that fits, or is empty. The others
+ * name the attributes of keys in which it moves items.
+ */
+export const shapesOf = (effects: ChaincodeEffects): string[] => [
+  SHIPPED_MAPPINGS.find((mapping) => fits(mapping, effects))?.name ?? '',
+  ...movedAttributes(effects.writes).map((attribute) => MOVES + attribute),
+];
 
 /** A masked field still shows the shape, so that the answer can name the mask as the reason for what it lacks. */
 function fits(mapping: Mapping, effects: ChaincodeEffects): boolean {
@@ -34,22 +44,32 @@ function fits(mapping: Mapping, effects: ChaincodeEffects): boolean {
 }
 
 /**
- * Returns the configured mapping of a chaincode, or else the most specific shipped one that fits.
- * @param shapes the results of `shapeOf` for its transactions
+ * Returns the configured mapping of a chaincode, or else the shipped ones that fit, the most specific first. These are only guesses, which
+ * `testMapping` must confirm.
+ * @param shapes the results of `shapesOf` for its transactions
  */
-export function chooseMapping(
+export function candidateMappings(
   entries: readonly AssetEntry[],
   { channel, chaincode }: { readonly channel: string; readonly chaincode: string },
-  shapes: readonly (string | undefined)[],
-): ChosenMapping | null {
+  shapes: readonly string[],
+): ChosenMapping[] {
   const own = entries.filter((one) => one.chaincode === chaincode);
   const entry = own.find((one) => one.channel === channel) ?? own.find((one) => one.channel === undefined);
+  const moves = new Set(shapes.filter((shape) => shape.startsWith(MOVES)));
+  const moving = Array.from(moves, (shape) => shape.slice(MOVES.length))
+    .toSorted()
+    .slice(0, MAX_MOVING);
+  return mappingsOf(entry, shapes).map((mapping) =>
+    Object.assign({}, mapping, moving.length > 0 && namesItems(mapping) ? { moving } : {}, {
+      isConfigured: entry !== undefined,
+    }),
+  );
+}
+
+function mappingsOf(entry: AssetEntry | undefined, shapes: readonly string[]): Mapping[] {
   if (entry !== undefined && entry.use === undefined) {
     const { kind = 'balances', transfers, holdings, nobody } = entry;
-    return { name: 'custom', kind, transfers, holdings, nobody, isConfigured: true };
+    return [{ name: 'custom', kind, transfers, holdings, nobody }];
   }
-  const shipped = SHIPPED_MAPPINGS.find(({ name }) =>
-    entry === undefined ? shapes.includes(name) : name === entry.use,
-  );
-  return shipped === undefined ? null : { ...shipped, isConfigured: entry !== undefined };
+  return SHIPPED_MAPPINGS.filter(({ name }) => (entry === undefined ? shapes.includes(name) : name === entry.use));
 }

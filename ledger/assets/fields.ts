@@ -1,8 +1,9 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { type ContentField, flatten } from '#trace/contents/flatten.ts';
-import { compositeKey, isCutKey, keyLabel, type KeyParts, keyParts, unescapedKey } from '#trace/keys/keyParts.ts';
+import { isCutKey, keyLabel, type KeyParts, keyParts, unescapedKey } from '#trace/keys/keyParts.ts';
 import type { ContentValue, RecordedContents } from '#trace/record/contents.ts';
-import type { Field, KeyChoice } from './mapping.ts';
+import { itemName } from './itemKeys.ts';
+import type { Field, KeyChoice, Mapping } from './mapping.ts';
 
 /** What a client asked of a chaincode, and what the chaincode announced. */
 export interface Call extends Pick<RecordedContents, 'arguments' | 'event'> {
@@ -17,7 +18,7 @@ export interface ChosenKey {
 }
 
 /** Everything in which a mapping can name fields. */
-export interface FieldSource {
+export interface FieldSource extends Pick<Mapping, 'moving'> {
   readonly chaincode: string;
   readonly call?: Call | null;
   readonly key?: ChosenKey;
@@ -61,7 +62,7 @@ function readField(field: Field, source: FieldSource): Texts | Unread {
   return 'unreadable';
 }
 
-function readOne(name: string, { chaincode, call, key, value }: FieldSource): Texts | Unread {
+function readOne(name: string, { chaincode, call, key, value, moving }: FieldSource): Texts | Unread {
   const dot = name.indexOf('.');
   const [root, path] = dot < 0 ? [name, ''] : [name.slice(0, dot), name.slice(dot + 1)];
   switch (root) {
@@ -72,7 +73,7 @@ function readOne(name: string, { chaincode, call, key, value }: FieldSource): Te
       return key?.isCut ? 'cut' : text === undefined ? 'unreadable' : [unescapedKey(text)];
     }
     case 'item':
-      return key?.parts ? itemOf(key.parts, value) : readOne('key', { chaincode, ...(key && { key }) });
+      return key?.parts ? [itemName(key.parts, moving)] : readOne('key', { chaincode, ...(key && { key }) });
     case 'value':
       return inValue(value, path);
     case 'event':
@@ -80,17 +81,6 @@ function readOne(name: string, { chaincode, call, key, value }: FieldSource): Te
     default:
       return inValue(call?.arguments?.[Number(root.slice('arg'.length)) - 1], path);
   }
-}
-
-/** Chaincodes put an item's status or owner into its key to query by them. The item stays the same when they change. */
-function itemOf({ objectType, attributes }: KeyParts, value: ContentValue | undefined): Texts | Unread {
-  const fields = ['status', 'state', 'owner'].map((name) => inValue(value, name));
-  if (attributes.length > 1 && fields.includes('masked')) {
-    return 'masked';
-  }
-  const changing = new Set(fields.flatMap((texts) => (typeof texts === 'string' ? [] : texts)));
-  const lasting = attributes.filter((attribute) => !changing.has(unescapedKey(attribute)));
-  return [unescapedKey(keyLabel(compositeKey(objectType, lasting.length > 0 ? lasting : attributes)))];
 }
 
 /** A mapping reads several fields of each value. */

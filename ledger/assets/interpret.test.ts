@@ -3,7 +3,7 @@ import { coinKey, encodeCoin } from '#localnet/fabcoin/chaincode/rules.ts';
 import { madeValue } from '#test/kit/ledger/madeLedger.ts';
 import { compositeKey } from '#trace/keys/keyParts.ts';
 import type { ChaincodeEffects } from './applyMapping.ts';
-import { chooseMapping, shapeOf } from './chooseMapping.ts';
+import { candidateMappings, shapesOf } from './chooseMapping.ts';
 import { interpret } from './interpret.ts';
 import { AssetEntry } from './mapping.ts';
 
@@ -18,8 +18,8 @@ function meaningOf(
   const writes = changes.map(([key, before, value]) => ({ key, before: valueOf(before), value: valueOf(value) }));
   const effects = { chaincode: 'app', call, writes };
   const entries = entry === undefined ? [] : [AssetEntry.parse({ chaincode: 'app', ...entry })];
-  const mapping = chooseMapping(entries, { channel: 'trade', chaincode: 'app' }, [shapeOf(effects)]);
-  if (mapping === null) {
+  const [mapping] = candidateMappings(entries, { channel: 'trade', chaincode: 'app' }, shapesOf(effects));
+  if (mapping === undefined) {
     return null;
   }
   const { movements, omissions, differences } = interpret(mapping, effects);

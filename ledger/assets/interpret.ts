@@ -2,7 +2,8 @@ import { add, type Decimal } from '../tables/decimal.ts';
 import type { OmissionKind } from '../tables/omission.ts';
 import { type ChaincodeEffects, claimsOf, type Holding, holdingsIn, type Movement } from './applyMapping.ts';
 import { chosenKey } from './fields.ts';
-import type { Mapping } from './mapping.ts';
+import { type HeldKey, renamedItem } from './itemKeys.ts';
+import { type Mapping, namesItems } from './mapping.ts';
 import { changesBy, movementsBehind, negated, netChanges } from './netChanges.ts';
 
 export interface Difference extends Omit<Holding, 'amount'> {
@@ -15,6 +16,8 @@ export interface Interpretation {
   readonly movements: readonly Movement[];
   /** The net changes of the holdings, as far as they can be read. */
   readonly changes: readonly Holding[];
+  /** Whether a written key held anything, before or after. */
+  readonly holds: boolean;
   /** Where the claimed transfers differ from the written balances. Null if the comparison was not possible. */
   readonly differences: readonly Difference[] | null;
   /** Why transfers or holdings may be missing. */
@@ -25,34 +28,41 @@ export const canReconcile = ({ transfers, holdings }: Mapping): boolean =>
   transfers !== undefined && holdings !== undefined;
 
 export function interpret(mapping: Mapping, effects: ChaincodeEffects): Interpretation {
-  const { changes, doubts } = writtenChanges(mapping, effects);
+  const { changes, doubts, holds } = writtenChanges(mapping, effects);
   if (mapping.transfers === undefined || (effects.call === null && mapping.holdings !== undefined)) {
     const byAsset = doubts.length > 0 ? [] : [...Map.groupBy(changes, ({ asset }) => asset)];
     const found = byAsset.map(([asset, own]) => movementsBehind(asset, own));
     const omissions = found.includes(null) ? (['unattributed'] as const) : doubts;
-    return { movements: found.flatMap((one) => one ?? []), changes, differences: [], omissions };
+    return { movements: found.flatMap((one) => one ?? []), changes, holds, differences: [], omissions };
   }
   // The claim and the new balances are known even without the earlier balances. Only their comparison needs them.
   const omissions = doubts.filter((kind) => kind !== 'earlier_value');
   const claims = claimsOf(mapping, effects);
   if (typeof claims === 'string') {
-    return { movements: [], changes, differences: null, omissions: [...new Set([...omissions, claims])] };
+    return { movements: [], changes, holds, differences: null, omissions: [...new Set([...omissions, claims])] };
   }
   const movements = claims.filter(({ from, to }) => from !== to);
   const claimed = changesBy(movements);
   if (mapping.holdings === undefined) {
     // A call from another chaincode may have moved assets without leaving an event or arguments.
     const isSilent = effects.call === null && movements.length === 0;
-    return { movements, changes: claimed, differences: [], omissions: isSilent ? ['unreadable'] : omissions };
+    return { movements, changes: claimed, holds, differences: [], omissions: isSilent ? ['unreadable'] : omissions };
   }
-  return { movements, changes, differences: doubts.length > 0 ? null : differencesOf(claimed, changes), omissions };
+  return {
+    movements,
+    // Any mask hides plain numbers, because they have no field name. The transfers then stand in for the balances.
+    changes: doubts.includes('masked') ? claimed : changes,
+    holds,
+    differences: doubts.length > 0 ? null : differencesOf(claimed, changes),
+    omissions,
+  };
 }
 
 /** The net changes of the holdings that the writes show, and the reasons why they may be incomplete. */
-export function writtenChanges(
+function writtenChanges(
   mapping: Mapping,
   { chaincode, writes, isTruncated }: ChaincodeEffects,
-): { changes: Holding[]; doubts: OmissionKind[] } {
+): { changes: Holding[]; doubts: OmissionKind[]; holds: boolean } {
   const changes: Holding[] = [];
   const doubts = new Set<OmissionKind>(isTruncated ? ['too_many_keys'] : []);
   const readable = (held: ReturnType<typeof holdingsIn>): Holding[] => {
@@ -61,9 +71,16 @@ export function writtenChanges(
     }
     return typeof held === 'string' ? [] : held;
   };
+  const [deleted, created]: [HeldKey[], HeldKey[]] = [[], []];
   for (const { key, value, before } of writes) {
-    const now = readable(holdingsIn(mapping, chaincode, key, value));
-    changes.push(...readable(holdingsIn(mapping, chaincode, key, before ?? null)).map(negated), ...now);
+    const earlier = readable(holdingsIn(mapping, chaincode, key, before ?? null));
+    const now = readable(holdingsIn(mapping, chaincode, key, value, mapping.kind === 'items' && earlier.length > 0));
+    changes.push(...earlier.map(negated), ...now);
+    if (before && value === null && earlier[0]) {
+      deleted.push({ key, value: before, asset: earlier[0].asset });
+    } else if (value && before === null && now[0]) {
+      created.push({ key, value, asset: now[0].asset });
+    }
     if (before === undefined && mapping.holdings !== undefined) {
       // A coin is written only once, so it had no earlier value.
       const mayHaveHeld =
@@ -73,7 +90,12 @@ export function writtenChanges(
       }
     }
   }
-  return { changes: netChanges(changes), doubts: [...doubts] };
+  const renamed = deleted.length > 0 && namesItems(mapping) ? renamedItem(deleted, created) : null;
+  return {
+    changes: netChanges(changes),
+    doubts: [...(renamed === null ? doubts : doubts.add(renamed))],
+    holds: changes.some(({ amount }) => amount !== '0'),
+  };
 }
 
 const differencesOf = (claims: readonly Holding[], changes: readonly Holding[]): Difference[] =>

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { ASSET_KINDS, type AssetKind } from './answers.ts';
+import type { KeyAttribute } from './itemKeys.ts';
 import { SHIPPED_NAMES } from './shippedNames.ts';
 
 const OF_KEY = String.raw`chaincode|item|key(?:\.[1-9]\d?)?|value(?:\..+)?`;
@@ -49,6 +50,8 @@ export interface Mapping {
   readonly fitsKey?: (key: string) => boolean;
   /** The account that stands for a mint or a burn. An empty text always does. */
   readonly nobody?: string | undefined;
+  /** For the field `item`: the attributes of keys in which the ledger shows items moving. FTL derives them, so they are not a setting. */
+  readonly moving?: readonly KeyAttribute[] | undefined;
 }
 
 const Entry = z.strictObject({
@@ -78,6 +81,10 @@ export const AssetEntry = Entry.superRefine((entry, context) => {
 /** Whether a rule reads written keys. It then gives a transfer for each key that a transaction creates. */
 export const readsKeys = ({ from, to, asset, amount }: TransferRule): boolean =>
   [from, to, asset, amount].flat().some((name) => /^(?:item|key|value)/.test(name ?? ''));
+
+/** Whether a mapping names the field `item`. */
+export const namesItems = ({ transfers = [], holdings }: Mapping): boolean =>
+  [...transfers, holdings].some((rule) => [rule?.asset].flat().includes('item'));
 
 function* mistakesIn(entry: AssetEntry): Generator<readonly [message: string, ...path: (string | number)[]]> {
   const { use, kind, transfers = [], holdings, nobody } = entry;

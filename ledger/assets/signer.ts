@@ -5,10 +5,13 @@ import type { Transfer } from './answers.ts';
 export const signerOf = (creator: string | null): Account | null =>
   creator === null ? null : { id: creator, name: creator.slice(creator.indexOf('/') + 1), identity: creator };
 
-/** Whether the payer is certainly a client other than the signer. Nobody can tell whose account a plain text is. */
-export function isDelegated({ signer, from }: Pick<Transfer, 'signer' | 'from'>): boolean {
-  if (signer === null || from === null || from.name === null) {
+/** Whether the payer is a client other than the signer. Null if nobody can tell, because the account is plain text or the signer anonymous. */
+export function isDelegated({ signer, from }: Pick<Transfer, 'signer' | 'from'>): boolean | null {
+  if (from === null) {
     return false;
+  }
+  if (signer === null || from.name === null) {
+    return null;
   }
   return from.identity === null ? from.name !== signer.name : from.identity !== signer.identity;
 }

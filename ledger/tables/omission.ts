@@ -31,7 +31,7 @@ export const OMISSION_KINDS = [
   'unexplained',
   /** The times of transactions contradict the order of the blocks, so they may be on the other side of a period's edge. */
   'undated',
-  /** Transactions wrote keys like those of the holdings, which the guessed mapping cannot read. */
+  /** Transactions moved items to new keys, and the mapping cannot tell that they are the same items. */
   'unmapped',
   /** The payers of transfers are not client IDs, or their signers are anonymous, so nobody can tell whether the payer signed. */
   'unknown_payer',

@@ -53,8 +53,8 @@ const TEXTS: Readonly<Record<OmissionKind, readonly [en: string, zh: string]>> =
     '部分交易#的时间戳与区块顺序矛盾，因此可能属于其他时段。请按区块查询，或收集节点的日志。',
   ],
   unmapped: [
-    'FTL guessed the mapping, and it does not explain some transactions# that write similar records. Check it, or write a mapping in ftl.yaml.',
-    '该映射由 FTL 推测得出，无法解释部分写入同类记录的交易#。请检查该映射，或在 ftl.yaml 中编写映射。',
+    'Some transactions# seem to move an item to a new key. Write a mapping in ftl.yaml whose `asset` is the field with its ID.',
+    '部分交易#似乎将资产移到了新的键下。请在 ftl.yaml 中编写映射，并将 `asset` 设为资产 ID 所在的字段。',
   ],
   unknown_payer: [
     'For some transfers#, FTL cannot tell whether the payer signed, because the account is not a client ID or the signer is anonymous.',

@@ -1,10 +1,11 @@
 import type { AssetReader } from '#ledger/assets/assetReader.ts';
+import { rejectionText } from '#ledger/assets/fitText.ts';
 import { omissionText } from '#ledger/tables/omissionText.ts';
 import type { OpenLedger } from '#store/ledgerIndex/ledgerIndexes.ts';
 import type { AnyReader } from '#trace/reader.ts';
 import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
 import { verbatim } from '#trace/texts/phrases.ts';
-import { defineTexts } from '#trace/texts/templates.ts';
+import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { type ChaincodeChoice, channelOfChaincode } from '../contents/chaincodeChannel.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { isIndexing, openLedgers } from '../contents/openLedgers.ts';
@@ -18,8 +19,8 @@ const TEXTS = defineTexts('openAssets', {
     '未存储 {chaincode} 的参数和值。使用 --contents {chaincode}，FTL 即可从区块中收集它们。',
   ],
   noMapping: [
-    'FTL recognises no assets in the contents of {chaincode}. If it has any, add a mapping to `assets` in ftl.yaml, or change its `use: none`. Values that --contents-limit has cut are not recognised.',
-    'FTL 未在 {chaincode} 的内容中识别出资产。如果它确有资产，请在 ftl.yaml 的 `assets` 中添加映射，或修改其 `use: none`。被 --contents-limit 截断的值无法识别。',
+    'FTL recognises no assets in the contents of {chaincode}. If it has any, add a mapping to `assets` in ftl.yaml, or change its `use: none`. Binary values are not recognised, nor fields that --contents-limit has cut.',
+    'FTL 未在 {chaincode} 的内容中识别出资产。如果它确有资产，请在 ftl.yaml 的 `assets` 中添加映射，或修改其 `use: none`。二进制值以及被 --contents-limit 截断的字段无法识别。',
   ],
 });
 
@@ -49,8 +50,12 @@ export async function assetsIn(ledger: OpenLedger, chaincode: string): Promise<A
       headers: { 'Retry-After': '3' },
     });
   }
+  const rejected = (await ledger.rejectedMappings(chaincode)).map(rejectionText);
   const reason = ledger.chaincodes().includes(chaincode) ? TEXTS.noMapping : TEXTS.noContents;
-  throw new ApiProblem('assets_not_found', { detail: reason({ chaincode }) });
+  // The advice for missing contents is part of the reason already.
+  const missing = ledger.omissions(chaincode, ledger.lastBlock).filter(({ kind }) => kind !== 'contents');
+  const detail = paragraph(reason({ chaincode }), ...rejected, ...missing.map((one) => verbatim(omissionText(one))));
+  throw new ApiProblem('assets_not_found', { detail });
 }
 
 /** Asks each chaincode with assets, on one channel or on all. */
@@ -67,7 +72,8 @@ export async function askAllAssets<Item>(
     for (const chaincode of ledger.chaincodes().filter((name) => !SYSTEM_CHAINCODES.has(name))) {
       const assets = await ledger.assets(chaincode);
       if (assets === null) {
-        found.unmapped.push({ channel, chaincode });
+        const rejected = await ledger.rejectedMappings(chaincode);
+        found.unmapped.push({ channel, chaincode, ...(rejected.length > 0 && { rejected }) });
       } else {
         found.items.push(ask(assets, { channel, chaincode }));
       }

@@ -1,25 +1,31 @@
 import { getOrMake } from '#base/getOrMake.ts';
+import type { RejectedMapping } from '#ledger/assets/answers.ts';
+import type { ChaincodeEffects } from '#ledger/assets/applyMapping.ts';
 import type { AssetReader } from '#ledger/assets/assetReader.ts';
-import { chooseMapping } from '#ledger/assets/chooseMapping.ts';
+import { candidateMappings, type ChosenMapping, shapesOf } from '#ledger/assets/chooseMapping.ts';
 import type { AssetEntry } from '#ledger/assets/mapping.ts';
 import { accountNamesOf } from '#ledger/names/accountNames.ts';
 import type { LedgerReader } from '#ledger/tables/ledgerReader.ts';
 import { uncollectedTail } from '#trace/history/uncollectedTail.ts';
 import type { AnyReader } from '#trace/reader.ts';
 import type { Database } from '../sqlite/database.ts';
-import { bookedUntil, openBook } from './books/book.ts';
+import { bookedUntil, findBook, openBook } from './books/book.ts';
 import { bookReader } from './books/bookReader.ts';
 import { bookTransactions } from './books/bookTransactions.ts';
+import { testBook } from './books/testBook.ts';
 import { copyBlocks } from './copyBlocks.ts';
 import { blockOf, startOf } from './indexDatabase.ts';
 import { type Extent, IndexedLedger } from './indexedLedger.ts';
 import { JobQueue } from './jobQueue.ts';
 import { readProgress } from './progress.ts';
+import { shapesBefore } from './shapes.ts';
 import { lastWholeBlock, noticeBlocks, noticeSummaries, waitingSummaries } from './storeChanges.ts';
 
 export interface OpenLedger extends LedgerReader {
   /** Null if no mapping fits the chaincode. */
   assets(chaincode: string): Promise<AssetReader | null>;
+  /** The guessed mappings that the ledger contradicts. */
+  rejectedMappings(chaincode: string): Promise<RejectedMapping[]>;
 }
 
 export interface OpenOptions {
@@ -69,43 +75,65 @@ export class ChannelIndex {
       isIndexing: !isDone || waiting === 'many' || whole === null,
       isHidden: (reader.visibility?.organizations ?? null) !== null,
     };
-    const assets = (chaincode: string) => this.#assets(reader, extent, chaincode, deadline, onProgress);
-    return Object.assign(new IndexedLedger(db, extent), { assets });
+    const choose = (chaincode: string) => this.#assets(reader, extent, chaincode, deadline, onProgress);
+    return Object.assign(new IndexedLedger(db, extent), {
+      assets: async (chaincode: string) => (await choose(chaincode)).assets,
+      rejectedMappings: async (chaincode: string) => (await choose(chaincode)).rejected,
+    });
   }
 
-  /** The names of the shipped mappings that the chaincode's transactions fitted, with an empty name for those that fitted none. */
-  shapes(chaincode: string): string[] {
-    const end = startOf(readProgress(this.#db).next);
-    return this.#db
-      .all('SELECT mapping FROM shape WHERE chaincode = ? AND place < ?', chaincode, end)
-      .flat() as string[];
+  /**
+   * The mapping for one transaction's effects, without waiting for a book. A guess that was not tested yet counts only if the transaction
+   * itself fits it.
+   */
+  mappingOf(effects: ChaincodeEffects): ChosenMapping | null {
+    const [db, { chaincode }] = [this.#db, effects];
+    const own = shapesOf(effects);
+    const isUsable = (mapping: ChosenMapping) => {
+      const book = findBook(db, chaincode, mapping);
+      return mapping.isConfigured || (book === null ? own.includes(mapping.name) : testBook(book).reason === undefined);
+    };
+    return this.#candidates(chaincode, [...this.#shapes(chaincode), ...own]).find(isUsable) ?? null;
   }
 
   close(): void {
     this.#db.close();
   }
 
+  #shapes(chaincode: string): string[] {
+    return shapesBefore(this.#db, chaincode, startOf(readProgress(this.#db).next));
+  }
+
+  #candidates(chaincode: string, shapes: readonly string[]): ChosenMapping[] {
+    return shapes.length === 0 ? [] : candidateMappings(this.#mappings, { channel: this.#channel, chaincode }, shapes);
+  }
+
+  /** Books one candidate after the other, until the ledger confirms one. */
   async #assets(
     reader: AnyReader,
     extent: Extent,
     chaincode: string,
     deadline: number,
     onProgress: OpenOptions['onProgress'],
-  ): Promise<AssetReader | null> {
-    const shapes = this.shapes(chaincode);
-    const mapping = chooseMapping(this.#mappings, { channel: this.#channel, chaincode }, shapes);
-    if (mapping === null || shapes.length === 0) {
-      return null;
+  ): Promise<{ readonly assets: AssetReader | null; readonly rejected: RejectedMapping[] }> {
+    const rejected: RejectedMapping[] = [];
+    for (const mapping of this.#candidates(chaincode, this.#shapes(chaincode))) {
+      const book = openBook(this.#db, chaincode, mapping);
+      const booked = () => Math.max(0, Math.min(extent.lastBlock, blockOf(bookedUntil(book)) - 1));
+      await getOrMake(this.#booking, book.id, () => new JobQueue()).run(deadline, () => {
+        const hasMore = bookTransactions(book, extent);
+        onProgress?.(booked(), extent.lastBlock);
+        return hasMore;
+      });
+      const own = { ...extent, lastBlock: booked(), isIndexing: extent.isIndexing || booked() < extent.lastBlock };
+      const trial = mapping.isConfigured ? undefined : testBook(book);
+      // A part of the ledger refutes nothing, and such answers say that FTL is still reading.
+      if (trial?.reason === undefined || booked() < extent.lastBlock) {
+        const ledger = new IndexedLedger(this.#db, own);
+        return { assets: bookReader(book, ledger, await accountNamesOf(reader), trial?.fit), rejected };
+      }
+      rejected.push({ name: mapping.name, reason: trial.reason, ...trial.fit });
     }
-    const book = openBook(this.#db, chaincode, mapping);
-    const booked = () => Math.max(0, Math.min(extent.lastBlock, blockOf(bookedUntil(book)) - 1));
-    const names = await accountNamesOf(reader);
-    await getOrMake(this.#booking, book.id, () => new JobQueue()).run(deadline, () => {
-      const hasMore = bookTransactions(book, extent);
-      onProgress?.(booked(), extent.lastBlock);
-      return hasMore;
-    });
-    const own = { ...extent, lastBlock: booked(), isIndexing: extent.isIndexing || booked() < extent.lastBlock };
-    return bookReader(book, new IndexedLedger(this.#db, own), names);
+    return { assets: null, rejected };
   }
 }

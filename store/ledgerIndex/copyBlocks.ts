@@ -1,4 +1,3 @@
-import { shapeOf } from '#ledger/assets/chooseMapping.ts';
 import { effectsOf } from '#ledger/assets/transactionTransfers.ts';
 import type { OmissionKind } from '#ledger/tables/omission.ts';
 import { isCutKey } from '#trace/keys/keyParts.ts';
@@ -13,6 +12,7 @@ import type { Database } from '../sqlite/database.ts';
 import { addBlockClocks } from './blockDates.ts';
 import { rewind } from './indexDatabase.ts';
 import { readProgress, saveStep } from './progress.ts';
+import { BlockShapes } from './shapes.ts';
 
 /** Transactions per step, unless one block has more. */
 const STEP = 500;
@@ -46,12 +46,14 @@ export async function copyBlocks(
   const isSaved = saveStep(db, known, { next: held + 1, held }, () => {
     rewind(db, known.next);
     for (const [block, own] of Map.groupBy(placed, (summary) => summary.block!.number)) {
+      const shapes = new BlockShapes();
       const dated = own.map((summary) => {
         const place = placeOfSummary(summary);
-        addTransaction(db, place, summary, contents.get(place), keySets.get(place));
+        addTransaction(db, shapes, place, summary, contents.get(place), keySets.get(place));
         return { summary, time: contents.get(place)?.time ?? summary.startedAt };
       });
       addBlockClocks(db, block, dated);
+      shapes.save(db, block);
     }
   });
   return !isSaved || held < lastBlock;
@@ -68,7 +70,14 @@ async function wholeBlocks(reader: AnyReader, channel: string, first: number, la
   return { summaries: [...page.items.filter(({ block }) => block?.number !== held), ...rest.flat()], held };
 }
 
-function addTransaction(db: Database, place: number, summary: TraceSummary, contents?: Contents, keys?: KeySet): void {
+function addTransaction(
+  db: Database,
+  shapes: BlockShapes,
+  place: number,
+  summary: TraceSummary,
+  contents?: Contents,
+  keys?: KeySet,
+): void {
   const { txId, code, creator, startedAt } = summary;
   const chaincode = contents?.chaincode ?? summary.chaincode;
   const stored = contents === undefined ? [] : effectsOf(contents, summary.function);
@@ -90,7 +99,7 @@ function addTransaction(db: Database, place: number, summary: TraceSummary, cont
     }
   }
   for (const one of stored) {
-    db.run('INSERT OR IGNORE INTO shape VALUES (?, ?, ?)', place, one.chaincode, shapeOf(one) ?? '');
+    shapes.add(one, code === 'VALID');
   }
   for (const { chaincode: of, writes, isTruncated } of isRival ? [] : effects) {
     if (isTruncated) {

@@ -19,8 +19,8 @@ const TABLES = {
   version: `(place INTEGER, name INTEGER, value TEXT, read INTEGER, UNIQUE (name, place))`,
   // The transactions whose writes may be missing.
   hole: `(place INTEGER, chaincode TEXT, kind TEXT, PRIMARY KEY (chaincode, place, kind)) WITHOUT ROWID`,
-  // The first transaction of a chaincode that fitted a shipped mapping. The mapping is empty if none fitted.
-  shape: `(place INTEGER, chaincode TEXT, mapping TEXT, PRIMARY KEY (chaincode, mapping)) WITHOUT ROWID`,
+  // How many transactions of a block show a shape of a chaincode (`shapes.ts`). The place is the block's first.
+  shape: `(place INTEGER, chaincode TEXT, name TEXT, count INTEGER, PRIMARY KEY (chaincode, name, place)) WITHOUT ROWID`,
   account: `(id INTEGER PRIMARY KEY, place INTEGER, book INTEGER, text TEXT, UNIQUE (book, text))`,
   holder: `(id INTEGER PRIMARY KEY, place INTEGER, book INTEGER, asset TEXT, account INTEGER, UNIQUE (book, asset, account))`,
   // Running totals after a transaction.
@@ -30,7 +30,7 @@ const TABLES = {
   discrepancy: `(place INTEGER, book INTEGER, asset TEXT, account INTEGER, claimed TEXT, written TEXT)`,
   // The first transaction that each rule of a configured mapping applied to.
   matched: `(place INTEGER, book INTEGER, rule TEXT, PRIMARY KEY (book, rule)) WITHOUT ROWID`,
-  // kind: an omission, or `unchecked` if the transaction could not be reconciled.
+  // kind: an omission, or an objection to a guessed mapping.
   doubt: `(place INTEGER, book INTEGER, kind TEXT, PRIMARY KEY (book, kind, place)) WITHOUT ROWID`,
 } as const;
 

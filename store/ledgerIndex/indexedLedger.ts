@@ -11,6 +11,7 @@ import type { Database } from '../sqlite/database.ts';
 import { blockTimesIn } from './blockDates.ts';
 import { blockOf, startOf } from './indexDatabase.ts';
 import { readProgress } from './progress.ts';
+import { chaincodesBefore } from './shapes.ts';
 
 const KEYS_AT_ONCE = 1000;
 
@@ -45,8 +46,7 @@ export class IndexedLedger implements LedgerReader {
   }
 
   chaincodes(): string[] {
-    const sql = 'SELECT DISTINCT chaincode FROM shape WHERE place < ? ORDER BY chaincode';
-    return this.#db.all(sql, startOf(this.lastBlock + 1)).flat() as string[];
+    return chaincodesBefore(this.#db, startOf(this.lastBlock + 1));
   }
 
   period({ from, to }: TimeRange, chaincode: string | null): Period {

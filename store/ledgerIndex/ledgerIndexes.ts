@@ -1,6 +1,6 @@
 import { BoundedMap } from '#base/boundedMap.ts';
 import type { TransactionTransfers } from '#ledger/assets/answers.ts';
-import { chooseMapping, shapeOf } from '#ledger/assets/chooseMapping.ts';
+import { candidateMappings, shapesOf } from '#ledger/assets/chooseMapping.ts';
 import type { AssetEntry } from '#ledger/assets/mapping.ts';
 import { type PlacedContents, transactionTransfers } from '#ledger/assets/transactionTransfers.ts';
 import { accountNamesOf } from '#ledger/names/accountNames.ts';
@@ -60,9 +60,11 @@ export class LedgerIndexes {
   async transfersOf(reader: AnyReader, trace: Trace, contents: PlacedContents): Promise<TransactionTransfers[]> {
     const { channel } = trace;
     return transactionTransfers(trace, contents, await accountNamesOf(reader), (effects) => {
-      const { chaincode } = effects;
-      const shapes = this.#current(keyOf(reader, channel))?.index.shapes(chaincode) ?? [];
-      return chooseMapping(this.#mappings, { channel, chaincode }, [...shapes, shapeOf(effects)]);
+      const index = this.#current(keyOf(reader, channel))?.index;
+      const place = { channel, chaincode: effects.chaincode };
+      return index
+        ? index.mappingOf(effects)
+        : (candidateMappings(this.#mappings, place, shapesOf(effects))[0] ?? null);
     });
   }
 

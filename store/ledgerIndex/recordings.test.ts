@@ -102,7 +102,8 @@ describe.each([
           ]);
         }
       }
-      expect(assets.discrepancies({})).toMatchObject({ items: [], omissions: [] });
+      const omissions = assets.overview({}).reconciliation === null ? [{ kind: 'not_comparable' }] : [];
+      expect(assets.discrepancies({})).toMatchObject({ items: [], omissions });
     },
   );
 });

@@ -9,11 +9,16 @@ export interface Book {
   readonly mapping: ChosenMapping;
 }
 
+/** Null if nobody has opened the book yet. */
+export function findBook(db: Database, chaincode: string, mapping: ChosenMapping): Book | null {
+  const id = db.number('SELECT id FROM book WHERE chaincode = ? AND mapping = ?', chaincode, JSON.stringify(mapping));
+  return id === 0 ? null : { db, id, chaincode, mapping };
+}
+
 export function openBook(db: Database, chaincode: string, mapping: ChosenMapping): Book {
-  const rules = JSON.stringify(mapping);
-  const find = () => db.number('SELECT id FROM book WHERE chaincode = ? AND mapping = ?', chaincode, rules);
-  const id = find() || db.write(() => find() || db.insert('INSERT INTO book VALUES (NULL, ?, ?, 0)', chaincode, rules));
-  return { db, id, chaincode, mapping };
+  const add = () => db.insert('INSERT INTO book VALUES (NULL, ?, ?, 0)', chaincode, JSON.stringify(mapping));
+  const find = () => findBook(db, chaincode, mapping);
+  return find() ?? db.write(() => find() ?? { db, id: add(), chaincode, mapping });
 }
 
 /** The book has all transactions before this place. */

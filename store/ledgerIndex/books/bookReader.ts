@@ -1,3 +1,4 @@
+import type { MappingFit } from '#ledger/assets/answers.ts';
 import type { AssetReader, AssetScope } from '#ledger/assets/assetReader.ts';
 import { usedMapping } from '#ledger/assets/chooseMapping.ts';
 import type { Account } from '#ledger/names/account.ts';
@@ -16,12 +17,12 @@ import { Selection } from './selection.ts';
 import { statement } from './statement.ts';
 
 /** Answers each question about a book from one snapshot. */
-export function bookReader(book: Book, ledger: IndexedLedger, names: AccountNames): AssetReader {
+export function bookReader(book: Book, ledger: IndexedLedger, names: AccountNames, fit?: MappingFit): AssetReader {
   const ask = <T>(scope: AssetScope, answer: (selection: Selection) => T): T => {
     // Another request may have read the newest blocks again since the book was opened.
     bookTransactions(book, ledger.extent);
     return book.db.read(() => {
-      const selection = new Selection(book, ledger, names, scope);
+      const selection = new Selection({ book, ledger, names, fit }, scope);
       if (bookedUntil(book) < selection.end) {
         throw ledgerChanged();
       }

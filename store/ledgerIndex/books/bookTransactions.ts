@@ -1,13 +1,16 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { type Holding, matchingRules, type Movement } from '#ledger/assets/applyMapping.ts';
 import type { Call } from '#ledger/assets/fields.ts';
-import { interpret, writtenChanges } from '#ledger/assets/interpret.ts';
+import { interpret } from '#ledger/assets/interpret.ts';
+import { type Objection, objectionsOf } from '#ledger/assets/testMapping.ts';
 import { add } from '#ledger/tables/decimal.ts';
+import type { OmissionKind } from '#ledger/tables/omission.ts';
 import { startOf } from '../indexDatabase.ts';
 import type { Extent } from '../indexedLedger.ts';
 import { readProgress } from '../progress.ts';
 import { accountRow, type Book, bookedUntil, holderRow, type Totals, totalsAt } from './book.ts';
 import { indexedWrites } from './indexedWrites.ts';
+import { mintsHeldItem } from './testBook.ts';
 
 /** Transactions per step. */
 const STEP = 1000;
@@ -53,7 +56,8 @@ class BookWriter {
       return;
     }
     const effects = { chaincode, call, writes, isTruncated };
-    const { movements, changes, differences, omissions } = interpret(mapping, effects);
+    const meaning = interpret(mapping, effects);
+    const { movements, changes, differences, omissions } = meaning;
     for (const [n, { from, to, asset, amount }] of movements.entries()) {
       const parties = [from, to].map((one) => (one === null ? null : this.#account(place, one)));
       db.run('INSERT INTO transfer VALUES (?, ?, ?, ?, ?, ?, ?)', place, n, id, asset, ...parties, amount);
@@ -69,9 +73,6 @@ class BookWriter {
         written,
       );
     }
-    for (const kind of differences === null ? [...omissions, 'unchecked'] : omissions) {
-      db.run('INSERT INTO doubt VALUES (?, ?, ?)', place, id, kind);
-    }
     for (const rule of mapping.isConfigured ? matchingRules(mapping, effects) : []) {
       db.run('INSERT OR IGNORE INTO matched VALUES (?, ?, ?)', place, id, rule);
     }
@@ -80,9 +81,18 @@ class BookWriter {
     const sinceKnown = () => writes.map(({ key, value, known }) => ({ key, value, before: known.value }));
     this.#addBalances(
       place,
-      followsGap ? writtenChanges(mapping, { chaincode, call, writes: sinceKnown() }).changes : changes,
+      followsGap ? interpret(mapping, { chaincode, call, writes: sinceKnown() }).changes : changes,
       movements,
     );
+    const doubts: (OmissionKind | Objection)[] = [
+      ...omissions,
+      ...(differences === null ? (['unchecked'] as const) : []),
+      ...(mapping.isConfigured || writes.length === 0 ? [] : objectionsOf(mapping, meaning)),
+      ...(mintsHeldItem(this.#book, this.#extent, place, movements) ? (['several_owners'] as const) : []),
+    ];
+    for (const kind of doubts) {
+      db.run('INSERT INTO doubt VALUES (?, ?, ?)', place, id, kind);
+    }
   }
 
   #addBalances(place: number, changes: readonly Holding[], movements: readonly Movement[]): void {

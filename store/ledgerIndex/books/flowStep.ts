@@ -55,7 +55,10 @@ export function flowStep(selection: Selection, { account, direction, at, limit =
     return Object.assign({ account: selection.party(other), asset, count, amount, txId }, blocks);
   });
   return {
-    ...selection.coverage('transfers', linked?.length === MAX_COIN_TRANSACTIONS ? MAX_COIN_TRANSACTIONS : undefined),
+    ...selection.coverage(
+      'transfers',
+      linked?.length === MAX_COIN_TRANSACTIONS && { kind: 'limit', count: MAX_COIN_TRANSACTIONS },
+    ),
     account: selection.names.account(account),
     isProven: kind !== 'balances',
     flows,

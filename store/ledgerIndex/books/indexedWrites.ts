@@ -46,7 +46,13 @@ export function indexedWrites(book: Book, extent: Extent, place: number): Indexe
 const hasSameValue = ({ db }: Book, known: IndexedWrite['known'], read: number | null): boolean =>
   read === null || (known.value !== null && db.get('SELECT 1 FROM tx WHERE place = ?', read) !== undefined);
 
-const isComplete = ({ db, chaincode }: Book, { gaps, isHidden }: Extent, after: number, before: number): boolean =>
+/** Whether the index has every write of the chaincode between two places. */
+export const isComplete = (
+  { db, chaincode }: Book,
+  { gaps, isHidden }: Extent,
+  after: number,
+  before: number,
+): boolean =>
   !isHidden &&
   !gaps.some(({ firstBlock, lastBlock }) => lastBlock >= blockOf(after) && firstBlock <= blockOf(before)) &&
   db.get('SELECT 1 FROM hole WHERE chaincode = ? AND place > ? AND place < ?', chaincode, after, before) === undefined;

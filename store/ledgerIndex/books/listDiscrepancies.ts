@@ -1,4 +1,5 @@
 import type { DiscrepancyList } from '#ledger/assets/answers.ts';
+import { canReconcile } from '#ledger/assets/interpret.ts';
 import type { Selection } from './selection.ts';
 import { transactionAt } from './transferRows.ts';
 
@@ -15,7 +16,14 @@ export function listDiscrepancies(selection: Selection): DiscrepancyList {
     const { txId, block, time } = transactionAt(selection, place);
     return { txId, block, time, account: selection.account(account), asset, claimed, written };
   });
-  return { ...selection.coverage('transfers', rows.length > items.length ? MAX_DISCREPANCIES : undefined), items };
+  const coverage = selection.coverage(
+    'transfers',
+    canReconcile(selection.book.mapping)
+      ? { kind: 'unchecked', count: selection.countDoubts('unchecked') }
+      : { kind: 'not_comparable' },
+    rows.length > items.length && { kind: 'limit', count: MAX_DISCREPANCIES },
+  );
+  return { ...coverage, items };
 }
 
 /** The number of transactions with a discrepancy. */

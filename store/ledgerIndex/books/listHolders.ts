@@ -38,8 +38,5 @@ export function listHolders(selection: Selection, { sort = 'amount', limit = 50,
   const following = rows[limit]?.[0];
   const passed = items.filter(({ asset }) => asset === following).length + (following === first ? skipped : 0);
   const next = following === undefined ? null : writeCursor([selection.lastBlock, following, passed]);
-  const coverage = selection.coverage('balances');
-  const count = countDiffering(selection);
-  const omissions = count === 0 ? coverage.omissions : [...coverage.omissions, { kind: 'unexplained', count } as const];
-  return { ...coverage, omissions, items, next };
+  return { ...selection.coverage('balances', { kind: 'unexplained', count: countDiffering(selection) }), items, next };
 }

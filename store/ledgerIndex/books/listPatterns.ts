@@ -27,5 +27,5 @@ export function listPatterns(selection: Selection): PatternList {
     count: payments.length,
     transfers: payments.slice(0, MAX_SHOWN_TRANSFERS).map(({ row }) => toTransfer(selection, row)),
   }));
-  return { ...selection.coverage('transfers', limit), items };
+  return { ...selection.coverage('transfers', limit !== undefined && { kind: 'limit', count: limit }), items };
 }

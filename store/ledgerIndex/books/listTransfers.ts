@@ -2,6 +2,7 @@ import type { TransferList } from '#ledger/assets/answers.ts';
 import type { TransferQuery } from '#ledger/assets/assetReader.ts';
 import { isDelegated } from '#ledger/assets/signer.ts';
 import { compareDecimals } from '#ledger/tables/decimal.ts';
+import type { Omission } from '#ledger/tables/omission.ts';
 import { foreignCursor, readCursor, writeCursor } from '../../core/cursor.ts';
 import { joinSql, type Sql } from '../../sqlite/shapeSql.ts';
 import { accountRow, holderRow, totalsAt } from './book.ts';
@@ -20,10 +21,12 @@ export function listTransfers(selection: Selection, query: TransferQuery): Trans
   const { book } = selection;
   const { limit = 50 } = query;
   const account = query.account === undefined ? null : accountRow(book, query.account);
-  const { sql, values } = candidates(selection, query, account);
   const rows: TransferRow[] = [];
-  for (const row of book.db.prepare(sql).iterate(...values) as unknown as Iterable<TransferRow>) {
-    if (matches(selection, query, row) && rows.push(row) > limit) {
+  let undecided = 0;
+  for (const row of rowsOf(selection, query, account)) {
+    const isMatch = matches(selection, query, row);
+    undecided += Number(isMatch === null);
+    if (isMatch && rows.push(row) > limit) {
       break;
     }
   }
@@ -33,7 +36,23 @@ export function listTransfers(selection: Selection, query: TransferQuery): Trans
     return Object.assign(toTransfer(selection, row), balance || {});
   });
   const next = rows.length > limit ? writeCursor(rows[limit - 1]!.slice(0, 2)) : null;
-  return { ...selection.coverage(account === null ? 'transfers' : 'balances'), items, next };
+  // The first page speaks for the whole list, so it must know whether the later pages have such transfers.
+  const isWhole = next === null && query.cursor === undefined;
+  const unknown: Omission | false = isWhole
+    ? { kind: 'unknown_payer', count: undecided }
+    : query.type === 'delegated' && hasUndecided(selection, query, account) && { kind: 'unknown_payer' };
+  return { ...selection.coverage(account === null ? 'transfers' : 'balances', unknown), items, next };
+}
+
+function hasUndecided(selection: Selection, query: TransferQuery, account: number | null): boolean {
+  return rowsOf(selection, { ...query, cursor: undefined }, account).some(
+    (row) => matches(selection, query, row) === null,
+  );
+}
+
+function rowsOf(selection: Selection, query: TransferQuery, account: number | null): IteratorObject<TransferRow> {
+  const { sql, values } = candidates(selection, query, account);
+  return selection.book.db.prepare(sql).iterate(...values) as unknown as IteratorObject<TransferRow>;
 }
 
 /** SQL compares rounded amounts, and knows no certificates. `matches` decides the rest. */
@@ -69,7 +88,8 @@ function candidates(selection: Selection, query: TransferQuery, account: number 
   };
 }
 
-function matches(selection: Selection, { type, min, max }: TransferQuery, row: TransferRow): boolean {
+/** Null if the ledger cannot tell. */
+function matches(selection: Selection, { type, min, max }: TransferQuery, row: TransferRow): boolean | null {
   const { 4: payee, 5: amount } = row;
   // A user who is limited to some organisations lacks the others' certificates, which does not make their clients unknown.
   const known = selection.ledger.extent.isHidden ? 'name' : 'identity';

@@ -11,11 +11,10 @@ export const MAX_ASSETS = 100;
 const MAX_MINTERS = 20;
 
 export function overview(selection: Selection): AssetOverview {
-  const { book, start, end, asset } = selection;
+  const { book, end, asset } = selection;
   const { db } = book;
   const names = `SELECT DISTINCT asset FROM holder WHERE book = ? AND +place < ? AND asset ${asset === undefined ? '>=' : '='} ?`;
   const ofNames = [book.id, end, asset ?? ''];
-  const unchecked = `SELECT count(*) FROM doubt WHERE book = ? AND kind = 'unchecked' AND place BETWEEN ? AND ?`;
   return {
     ...selection.coverage('balances'),
     assets: db
@@ -26,7 +25,7 @@ export function overview(selection: Selection): AssetOverview {
     reconciliation: canReconcile(book.mapping)
       ? {
           differing: countDiffering(selection),
-          unchecked: db.number(unchecked, book.id, start, end),
+          unchecked: selection.countDoubts('unchecked'),
         }
       : null,
   };

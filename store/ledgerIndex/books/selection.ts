@@ -1,8 +1,9 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { approximateTime, formatTime } from '#base/timestamps.ts';
-import type { Coverage } from '#ledger/assets/answers.ts';
+import type { Coverage, MappingFit } from '#ledger/assets/answers.ts';
 import type { AssetScope } from '#ledger/assets/assetReader.ts';
 import { usedMapping } from '#ledger/assets/chooseMapping.ts';
+import type { Objection } from '#ledger/assets/testMapping.ts';
 import type { Account } from '#ledger/names/account.ts';
 import type { AccountNames } from '#ledger/names/accountNames.ts';
 import { addOmissions, type Omission, type OmissionKind } from '#ledger/tables/omission.ts';
@@ -15,11 +16,16 @@ import { startOf } from '../indexDatabase.ts';
 import type { IndexedLedger } from '../indexedLedger.ts';
 import type { Book } from './book.ts';
 
+/** The doubts about a transaction that concern every answer. */
+const DOUBTS = ['cut', 'earlier_value', 'masked', 'too_many_keys', 'unattributed', 'unmapped', 'unreadable'] as const;
+
 /** The blocks and the asset of a book that one question is about. */
 export class Selection {
   readonly book: Book;
   readonly ledger: IndexedLedger;
   readonly names: AccountNames;
+  /** Undefined for a configured mapping. */
+  readonly fit: MappingFit | undefined;
   readonly asset: string | undefined;
   readonly firstBlock: number;
   readonly lastBlock: number;
@@ -33,7 +39,7 @@ export class Selection {
   #times: BlockTimes | undefined;
   readonly #accounts = new Map<number, Account>();
 
-  constructor(book: Book, ledger: IndexedLedger, names: AccountNames, scope: AssetScope) {
+  constructor({ book, ledger, names, fit }: Pick<Selection, 'book' | 'ledger' | 'names' | 'fit'>, scope: AssetScope) {
     const { asset, firstBlock = 0, block = Infinity, from, to } = scope;
     if (firstBlock > block) {
       throw invalidQuery('The first block must not be after the last block');
@@ -42,6 +48,7 @@ export class Selection {
     this.book = book;
     this.ledger = ledger;
     this.names = names;
+    this.fit = fit;
     this.asset = asset;
     this.period = (from ?? to) === undefined ? null : ledger.period(scope, book.chaincode);
     this.lastBlock = Math.min(block, this.period?.lastBlock ?? ledger.lastBlock);
@@ -85,25 +92,36 @@ export class Selection {
     ]);
   }
 
-  /** @param of `balances` if the answer also depends on the blocks before the selection */
-  coverage(of: 'transfers' | 'balances', limit?: number): Coverage {
-    const { book, ledger, firstBlock, lastBlock, period } = this;
+  /** Counts the selected transactions about which the book has this doubt. */
+  countDoubts(kind: OmissionKind | Objection, start = this.start): number {
+    const sql = 'SELECT count(*) FROM doubt WHERE book = ? AND kind = ? AND place BETWEEN ? AND ?';
+    return this.book.db.number(sql, this.book.id, kind, start, this.end);
+  }
+
+  /**
+   * @param of `balances` if the answer also depends on the blocks before the selection
+   * @param own the omissions of this kind of answer
+   */
+  coverage(of: 'transfers' | 'balances', ...own: readonly (Omission | false)[]): Coverage {
+    const { book, ledger, firstBlock, lastBlock, period, fit } = this;
     const first = of === 'balances' ? 0 : firstBlock;
-    const sql = `SELECT kind, count(*) FROM doubt WHERE book = ? AND kind <> 'unchecked' AND place BETWEEN ? AND ? GROUP BY kind`;
-    const doubts = book.db.all(sql, book.id, startOf(first), this.end) as [OmissionKind, number][];
+    const doubts = DOUBTS.map((kind) => ({ kind, count: this.countDoubts(kind, startOf(first)) }));
+    // Only a configured mapping is used although it gives an item several owners.
+    const shared = this.countDoubts('several_owners', startOf(first));
     const isUnmatched = book.mapping.isConfigured && !ledger.extent.isIndexing && hasUnmatchedRule(book);
     const all: Omission[] = [
       ...(this.#isBeyondEnd ? [{ kind: 'blocks' } as const] : []),
       ...addOmissions(ledger.omissions(book.chaincode, lastBlock, first), period?.omissions ?? []),
-      ...doubts.map(([kind, count]) => ({ kind, count })),
+      ...addOmissions(doubts, [{ kind: 'unreadable', count: shared }]),
       ...(isUnmatched ? [{ kind: 'unmatched' } as const] : []),
-      ...(limit === undefined ? [] : [{ kind: 'limit', count: limit } as const]),
-    ];
+      ...own.filter((one) => one !== false),
+    ].filter((one) => !('count' in one) || one.count !== 0);
     const omissions = [...new Map(all.map((one) => [one.kind, one])).values()];
     return {
       channel: ledger.extent.channel,
       chaincode: book.chaincode,
       mapping: usedMapping(book.mapping),
+      ...(fit && { fit }),
       firstBlock,
       lastBlock,
       ...(period && { dating: period.dating }),

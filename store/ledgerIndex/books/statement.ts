@@ -24,7 +24,7 @@ export function statement(selection: Selection, id: string): Statement {
     const ledgerBalance = book.mapping.holdings === undefined ? null : totalsAt(book, holder, end)[0];
     return { asset, opening, in: received, out: paid, closing, ledgerBalance };
   });
-  const coverage = selection.coverage('balances', holders.length > MAX_ASSETS ? MAX_ASSETS : undefined);
+  const coverage = selection.coverage('balances', holders.length > MAX_ASSETS && { kind: 'limit', count: MAX_ASSETS });
   return { ...coverage, account: selection.names.account(id), assets };
 }
 

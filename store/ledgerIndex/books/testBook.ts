@@ -1,0 +1,38 @@
+import type { Movement } from '#ledger/assets/applyMapping.ts';
+import { type Objection, OBJECTIONS, testMapping } from '#ledger/assets/testMapping.ts';
+import { IN_LIST } from '../../sqlite/database.ts';
+import type { Extent } from '../indexedLedger.ts';
+import { countWriting } from '../shapes.ts';
+import { type Book, bookedUntil } from './book.ts';
+import { isComplete } from './indexedWrites.ts';
+
+/** Tests a guessed mapping against all that its book has, so that every period is answered with the same mapping. */
+export function testBook(book: Book): ReturnType<typeof testMapping> {
+  const { db, id, chaincode, mapping } = book;
+  const doubts = `SELECT kind, count(*) FROM doubt WHERE book = ? AND kind ${IN_LIST} GROUP BY kind`;
+  const payments = `SELECT count(*) FROM (SELECT DISTINCT place FROM (
+      SELECT place FROM transfer WHERE book = ?1 AND +payer NOT NULL AND +payee NOT NULL
+      UNION ALL SELECT place FROM doubt WHERE book = ?1 AND kind = 'unattributed') AS paid
+    WHERE NOT EXISTS (SELECT 1 FROM doubt WHERE book = ?1 AND kind = 'unbalanced' AND place = paid.place) LIMIT ?2)`;
+  return testMapping(mapping, {
+    transactions: countWriting(db, chaincode, bookedUntil(book)),
+    objections: Object.fromEntries(db.all(doubts, id, JSON.stringify(OBJECTIONS)) as [Objection, number][]),
+    countPayments: (limit) => db.number(payments, id, limit),
+  });
+}
+
+/**
+ * Whether a transaction that was just booked has minted an item that somebody else holds. Only an item that several keys can stand for
+ * can have two owners, and a missing transaction may have deleted the other key.
+ */
+export function mintsHeldItem(book: Book, extent: Extent, place: number, movements: readonly Movement[]): boolean {
+  const { db, id, mapping } = book;
+  const held = `SELECT total((SELECT amount FROM balance WHERE holder = holder.id ORDER BY place DESC LIMIT 1))
+    FROM holder WHERE book = ? AND asset = ?`;
+  return (
+    mapping.kind === 'items' &&
+    mapping.moving !== undefined &&
+    movements.some(({ from, asset }) => from === null && db.number(held, id, asset) > 1) &&
+    isComplete(book, extent, 0, place)
+  );
+}

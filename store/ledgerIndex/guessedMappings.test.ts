@@ -1,0 +1,188 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import type { AssetReader } from '#ledger/assets/assetReader.ts';
+import type { AssetEntry } from '#ledger/assets/mapping.ts';
+import { importedVectors } from '#test/kit/collector/importedRecording.ts';
+import { CHAINCODE, MadeLedger, type MadeTx, madeValue } from '#test/kit/ledger/madeLedger.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
+import { compositeKey } from '#trace/keys/keyParts.ts';
+import { CHANNEL } from '../conformance/keyBlocks.ts';
+import { openSqliteStore } from '../sqlite/sqliteStore.ts';
+import type { TraceStore } from '../traceStore.ts';
+import { LedgerIndexes } from './ledgerIndexes.ts';
+
+async function opened(store: TraceStore, channel: string, chaincode: string, mappings: AssetEntry[] = []) {
+  const indexes = new LedgerIndexes({ mappings });
+  onTestFinished(async () => {
+    indexes.close();
+    await store.close();
+  });
+  const ledger = await indexes.open(store, channel);
+  const assets = await ledger.assets(chaincode);
+  return { assets, rejected: await ledger.rejectedMappings(chaincode) };
+}
+
+const recorded = async (name: string) =>
+  opened(await importedVectors([vectorPath(`fabric-workflows/${name}.blocks.gz`)], [], ['*']), name, name);
+
+/** Each transaction gets a block. */
+async function made(txs: readonly (MadeTx | MadeTx['writes'])[], mappings: AssetEntry[] = []) {
+  const [store, ledger] = [await openSqliteStore(':memory:'), new MadeLedger()];
+  await store.append(txs.flatMap((tx) => ledger.next('writes' in tx ? (tx as MadeTx) : { writes: tx })));
+  await store.refresh();
+  return opened(store, CHANNEL, CHAINCODE, mappings);
+}
+
+const transfersOf = (assets: AssetReader | null) =>
+  assets?.transfers({ order: 'asc' }).items.map(({ from, to, asset }) => `${from?.id ?? ''}>${to?.id ?? ''} ${asset}`);
+const car = (...attributes: string[]) => compositeKey('car', attributes);
+const masked = (value: object, ...paths: string[]) => ({
+  ...madeValue({ ...value, ...Object.fromEntries(paths.map((path) => [path, '***'])) }),
+  masked: paths,
+});
+
+describe('the recorded workflows', () => {
+  it('gives every change of owner of the commercial papers, and invents no burn', async () => {
+    const { assets } = await recorded('paper');
+    const [, ...truth] = readFileSync(vectorPath('fabric-workflows/paper-owners.csv'), 'utf8').trim().split(/\r?\n/);
+    const { items, omissions } = assets!.transfers({});
+    const rows = items.map(({ txId, block, asset, from, to }) =>
+      [txId, block, asset.split(' / ').slice(1).join(' '), from?.id, to?.id].join(),
+    );
+    expect(rows.toSorted()).toEqual(truth.toSorted());
+    expect(omissions).toEqual([]);
+    expect(assets!.overview({})).toMatchObject({ assetCount: 4, fit: { transactions: 13, explained: 13 } });
+  });
+
+  it('does not take the unused balances of spice for its assets', async () => {
+    const { assets, rejected } = await recorded('spice');
+    expect(rejected).toMatchObject([{ name: 'balance-field', reason: 'writes', explained: 0 }]);
+    expect(assets!.transfers({ asset: 'packet / L1-PKT-10' }).items).toMatchObject([
+      { from: null, to: { id: 'ravi' } },
+    ]);
+    expect(assets!.transfers({ asset: 'lot / L2' }).items[0]).toMatchObject({
+      from: { id: 'fay' },
+      to: { id: 'rosa' },
+    });
+  });
+});
+
+describe('items', () => {
+  it('follows an item whose key names its owner, although another field repeats the first owner', async () => {
+    const { assets } = await made([
+      { [car('a', '1')]: { owner: 'a', maker: 'a' } },
+      { [car('a', '1')]: null, [car('b', '1')]: { owner: 'b', maker: 'a' } },
+    ]);
+    expect(transfersOf(assets)).toEqual(['>a car / 1', 'a>b car / 1']);
+  });
+
+  it('keeps an attribute that equals a status by chance', async () => {
+    const { assets } = await made([
+      { [car('x', '1')]: { owner: 'a', state: 1 }, [car('x', '2')]: { owner: 'a', state: 1 } },
+      { [car('x', '1')]: { owner: 'b', state: 2 } },
+    ]);
+    expect(transfersOf(assets)).toEqual(['>a car / x / 1', '>a car / x / 2', 'a>b car / x / 1']);
+  });
+
+  const shared = [
+    { [car('a', '1')]: { owner: 'a' }, [car('c', '1')]: { owner: 'c' } },
+    { [car('a', '1')]: null, [car('b', '1')]: { owner: 'b' } },
+  ];
+
+  it('refuses a guess by which an item has two owners', async () => {
+    expect(await made(shared)).toMatchObject({ assets: null, rejected: [{ name: 'owner-field', reason: 'owners' }] });
+  });
+
+  it('uses such a mapping if it is configured, and says that it is ambiguous', async () => {
+    const { assets } = await made(shared, [{ chaincode: CHAINCODE, use: 'owner-field' }]);
+    expect(assets!.holders({}).omissions).toEqual([{ kind: 'unreadable', count: 1 }]);
+  });
+
+  it.each<[string, MadeTx['writes'], string]>([
+    ['moves to a simple key with its new owner', { ann_car: null, bob_car: { owner: 'bob' } }, 'unmapped'],
+    ['loses its owner field', { ann_car: { keeper: 'bob' } }, 'unreadable'],
+  ])('invents no burn for an item that %s', async (_, writes, kind) => {
+    const { assets } = await made([{ ann_car: { owner: 'ann' } }, writes]);
+    expect(assets!.transfers({})).toMatchObject({ items: [{ to: { id: 'ann' } }], omissions: [{ kind, count: 1 }] });
+  });
+
+  it('reports a burn and a mint if one item is made of another', async () => {
+    const { assets } = await made([{ wool: { owner: 'ann' } }, { wool: null, yarn: { owner: 'ann' } }]);
+    expect(transfersOf(assets)?.toSorted()).toEqual(['>ann wool', '>ann yarn', 'ann> wool']);
+    expect(assets!.transfers({}).omissions).toEqual([]);
+  });
+});
+
+describe('balances', () => {
+  it('refuses a guess that takes the entries of a journal for accounts', async () => {
+    const { assets, rejected } = await made([
+      { a: { balance: 100 } },
+      { a: { balance: 90 }, b: { balance: 10 }, entry1: { account: 'a', balance: 90 } },
+      { a: { balance: 70 }, b: { balance: 30 }, entry2: { account: 'a', balance: 70 } },
+    ]);
+    expect([assets, rejected]).toMatchObject([null, [{ name: 'balance-field', reason: 'amounts' }]]);
+  });
+
+  it('shows a payment that creates money among sound ones, and ignores rounding errors', async () => {
+    const { assets } = await made([
+      { a: { balance: 0.3 } },
+      { a: { balance: 0.3 - 0.1 }, b: { balance: 0.1 } },
+      { a: { balance: 0.1 }, b: { balance: 50 } },
+    ]);
+    expect(assets!.transfers({ type: 'mint', min: '1' }).items).toMatchObject([{ block: 3, to: { id: 'b' } }]);
+  });
+
+  const readings = [{ t1: { degrees: 4 } }, { t2: { degrees: 5 } }, { t3: { degrees: 3 } }];
+
+  it('refuses a balance that few transactions write and no payment confirms', async () => {
+    const { rejected } = await made([{ a: { balance: 9 } }, ...readings]);
+    expect(rejected).toEqual([{ name: 'balance-field', reason: 'writes', transactions: 4, explained: 1 }]);
+  });
+
+  it('accepts it after a payment, and says how much it explains', async () => {
+    const { assets } = await made([{ a: { balance: 9 } }, ...readings, { a: { balance: 8 }, b: { balance: 1 } }]);
+    expect(assets!.holders({ block: 1 })).toMatchObject({ fit: { transactions: 5, explained: 2 }, omissions: [] });
+  });
+});
+
+describe('a mask on an unrelated field', () => {
+  it('leaves the items of composite keys as they are', async () => {
+    const { assets } = await made([
+      { [car('NEW', '1')]: masked({ id: '1', owner: 'a' }, 'status') },
+      { [car('NEW', '1')]: null, [car('SOLD', '1')]: masked({ id: '1', owner: 'b' }, 'status') },
+    ]);
+    expect(transfersOf(assets)).toEqual(['>a car / 1', 'a>b car / 1']);
+    expect(assets!.holders({})).toMatchObject({ items: [{ account: { id: 'b' } }], omissions: [] });
+  });
+
+  it("leaves a token's holders, whose plain balances it hides, to the transfers", async () => {
+    const token = new MadeLedger();
+    const hidden = ({ writes, ...tx }: MadeTx): MadeTx => ({
+      ...tx,
+      writes: Object.fromEntries(Object.keys(writes).map((key) => [key, { form: 'masked', text: '', size: 2 }])),
+    });
+    const { assets } = await made([token.pay('0x0', 'a', 50n), hidden(token.pay('a', 'b', 20n))]);
+    expect(assets!.holders({})).toMatchObject({
+      items: [{ amount: '30' }, { amount: '20' }],
+      omissions: [{ kind: 'masked' }],
+    });
+  });
+});
+
+describe('answers that cannot tell', () => {
+  const payments = [{ a: { balance: 9 } }, { a: { balance: 8 }, b: { balance: 1 } }];
+
+  it('says that a payer who is plain text may or may not have signed', async () => {
+    const { assets } = await made(payments);
+    expect(assets!.transfers({ type: 'delegated' })).toMatchObject({
+      items: [],
+      omissions: [{ kind: 'unknown_payer', count: 1 }],
+    });
+    expect(assets!.transfers({ type: 'delegated', block: 1 }).omissions).toEqual([]);
+  });
+
+  it('says that balances alone cannot be reconciled', async () => {
+    const { assets } = await made(payments);
+    expect(assets!.discrepancies({})).toMatchObject({ items: [], omissions: [{ kind: 'not_comparable' }] });
+  });
+});

@@ -1,0 +1,55 @@
+import { getOrMake } from '#base/getOrMake.ts';
+import type { ChaincodeEffects } from '#ledger/assets/applyMapping.ts';
+import { shapesOf } from '#ledger/assets/chooseMapping.ts';
+import type { Database } from '../sqlite/database.ts';
+import { startOf } from './indexDatabase.ts';
+
+/** Counts the valid transactions with writes, of which a mapping explains a share. It is not the name of any shape. */
+const WRITING = '#writing';
+
+/** Counts the shapes of one block's transactions, by chaincode. */
+export class BlockShapes {
+  readonly #counts = new Map<string, Map<string, number>>();
+
+  add(effects: ChaincodeEffects, isValid: boolean): void {
+    const counts = getOrMake(this.#counts, effects.chaincode, () => new Map<string, number>());
+    for (const shape of [...shapesOf(effects), ...(isValid && effects.writes.length > 0 ? [WRITING] : [])]) {
+      counts.set(shape, (counts.get(shape) ?? 0) + 1);
+    }
+  }
+
+  save(db: Database, block: number): void {
+    for (const [chaincode, counts] of this.#counts) {
+      for (const [shape, count] of counts) {
+        db.run('INSERT INTO shape VALUES (?, ?, ?, ?)', startOf(block) + 1, chaincode, shape, count);
+      }
+    }
+  }
+}
+
+/** Jumps from each value of a column to the next, because a long ledger has many rows for each. */
+function distinct(next: (after: string | null) => unknown): string[] {
+  const found: string[] = [];
+  for (let value = next(null); typeof value === 'string'; value = next(value)) {
+    found.push(value);
+  }
+  return found;
+}
+
+/** The chaincodes with stored contents before a place, sorted. */
+export const chaincodesBefore = (db: Database, end: number): string[] =>
+  distinct((after) => db.get('SELECT min(chaincode) FROM shape WHERE chaincode > ?', after ?? '')?.[0]).filter(
+    (chaincode) => shapesBefore(db, chaincode, end).length > 0,
+  );
+
+/** The results of `shapesOf` for a chaincode's transactions before a place. */
+export function shapesBefore(db: Database, chaincode: string, end: number): string[] {
+  const next = (sign: string) => `SELECT min(name) FROM shape WHERE chaincode = ? AND name ${sign} ?`;
+  const occurs = 'SELECT 1 FROM shape WHERE chaincode = ? AND name = ? AND place < ?';
+  return distinct((after) => db.get(next(after === null ? '>=' : '>'), chaincode, after ?? '')?.[0]).filter(
+    (shape) => shape !== WRITING && db.get(occurs, chaincode, shape, end) !== undefined,
+  );
+}
+
+export const countWriting = (db: Database, chaincode: string, end: number): number =>
+  db.number('SELECT sum(count) FROM shape WHERE chaincode = ? AND name = ? AND place < ?', chaincode, WRITING, end);
