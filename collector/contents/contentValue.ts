@@ -1,10 +1,10 @@
 import { isUtf8 } from 'node:buffer';
 import { tryParseJson } from '#base/json.ts';
+import { opensJson } from '#trace/contents/flatten.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
 
 /** Marks a value as binary: control characters other than tabs and line breaks. Protobuf may be valid UTF-8, but usually has them. */
 const BINARY = /[^\P{Cc}\t\n\r]/u;
-const OPENS_JSON = /^\s*[[{]/;
 
 /** Classifies a value as JSON, text or binary, and keeps at most `limit` bytes of it. */
 export function contentValue(value: Uint8Array, limit: number): ContentValue {
@@ -30,7 +30,7 @@ export function cutValue(value: ContentValue, limit: number): ContentValue {
 }
 
 function isJson(text: string): boolean {
-  return OPENS_JSON.test(text) && tryParseJson(text) !== undefined;
+  return opensJson(text) && tryParseJson(text) !== undefined;
 }
 
 /** The start of the UTF-8 sequence that contains the position. */

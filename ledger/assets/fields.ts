@@ -1,5 +1,5 @@
 import { getOrMake } from '#base/getOrMake.ts';
-import { type ContentField, flatten } from '#trace/contents/flatten.ts';
+import { type ContentField, flatten, isCutField } from '#trace/contents/flatten.ts';
 import { isCutKey, keyLabel, type KeyParts, keyParts, unescapedKey } from '#trace/keys/keyParts.ts';
 import type { ContentValue, RecordedContents } from '#trace/record/contents.ts';
 import { itemName } from './itemKeys.ts';
@@ -87,10 +87,10 @@ function readOne(name: string, { chaincode, call, key, value, moving }: FieldSou
 const FIELDS = new WeakMap<ContentValue, ReadonlyMap<string, readonly ContentField[]>>();
 
 function inValue(value: ContentValue | undefined, path: string): Texts | Unread {
-  if (value?.form === 'masked' || value?.cut) {
-    return value.form === 'masked' ? 'masked' : 'cut';
+  if (value?.form === 'masked') {
+    return 'masked';
   }
-  if (value?.form !== 'json') {
+  if (value === undefined || (value.form !== 'json' && !value.cut)) {
     return value?.form === 'text' && path === '' ? [value.text] : 'unreadable';
   }
   const name = plainName(path);
@@ -101,6 +101,9 @@ function inValue(value: ContentValue | undefined, path: string): Texts | Unread 
   // If a value spells the name in two ways, they are different fields, and not a list.
   const spelt = found?.some((one) => one.path === path) ? path : found?.[0]?.path;
   const own = found?.filter((one) => one.path === spelt) ?? [];
+  if (isCutField(value, own)) {
+    return 'cut';
+  }
   const elements = own.flatMap(({ place }) => place.match(/\[\d+]/g) ?? []).join('');
   // Outside an array, several values mean that the JSON repeats a name.
   return elements === '' && own.length !== 1

@@ -101,8 +101,14 @@ describe('shipped mappings', () => {
 
   it('reports a cut value instead of a burn', () => {
     expect(
-      meaningOf([['car', { owner: 'a' }, { owner: 'b', note: 'x'.repeat(9000) }]], undefined, { use: 'owner-field' }),
+      meaningOf([['car', { owner: 'a' }, { note: 'x'.repeat(9000), owner: 'b' }]], undefined, { use: 'owner-field' }),
     ).toEqual(['owner-field', 'cut']);
+  });
+
+  it('reads an owner among the leading fields of a cut value', () => {
+    expect(
+      meaningOf([['car', { owner: 'a' }, { owner: 'b', note: 'x'.repeat(9000) }]], undefined, { use: 'owner-field' }),
+    ).toEqual(['owner-field', 'a>b 1 car']);
   });
 });
 

@@ -1,4 +1,4 @@
-import { flatten, MASK } from '#trace/contents/flatten.ts';
+import { type ContentField, flatten, isCutField, MASK } from '#trace/contents/flatten.ts';
 import type { Contents, ContentValue } from '#trace/record/contents.ts';
 import { folded } from '#trace/search/contentsMatch.ts';
 import type { OmissionKind } from './omission.ts';
@@ -41,11 +41,17 @@ export function contentField(contents: Contents, name: string): FieldValues {
     if (!value || part.path !== (root ?? part.path)) {
       continue;
     }
-    if (value.cut || value.form === 'masked') {
-      omitted ??= value.form === 'masked' ? 'masked' : 'cut';
+    if (value.form === 'masked') {
+      omitted ??= 'masked';
       continue;
     }
-    for (const { text, masked, ...field } of flatten(value)) {
+    const fields = flatten(value).filter(({ cut }) => cut !== 'text');
+    // A name that is only the end of a path can occur again in the part that was cut.
+    const isWhole = (field: ContentField) => folded(field.path) === wanted.slice(part.path.length + 1);
+    if (value.cut && isCutField(value, root ? fields.filter(isWhole) : [])) {
+      omitted ??= 'cut';
+    }
+    for (const { text, masked, ...field } of fields) {
       const path = field.path === '' ? part.path : `${part.path}.${field.path}`;
       if (masked && (isWanted(folded(path)) || wanted.startsWith(`${folded(path)}.`))) {
         omitted ??= 'masked';

@@ -103,6 +103,15 @@ test.each([
   }
 });
 
+test.each([
+  ['write.v', '7', []],
+  ['v', '7', [{ kind: 'cut' }]],
+  ['write.parts', '3', [{ kind: 'cut' }]],
+])('adds the leading field %s of cut JSON, and says whether the rest may have more', (field, total, omissions) => {
+  const one = written({ form: 'text', text: '{"v":7,"parts":[1,2,3', cut: true });
+  expect(summed([one], field)).toMatchObject({ rows: [expect.stringMatching(`1 ${total}$`)], omissions });
+});
+
 test('ignores the contents of a second copy of a transaction', () => {
   const { trace, contents } = transaction({});
   expect(joinContents([trace], [{ ...contents!, block: 999 }, contents!])).toEqual([{ trace, contents }]);

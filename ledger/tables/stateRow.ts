@@ -1,5 +1,5 @@
 import { getOrMake } from '#base/getOrMake.ts';
-import { flatten, MASK } from '#trace/contents/flatten.ts';
+import { type ContentField, flatten, isCutField, MASK } from '#trace/contents/flatten.ts';
 import { isCutKey, keyParts } from '#trace/keys/keyParts.ts';
 import type { StateEntry } from './ledgerReader.ts';
 
@@ -22,6 +22,8 @@ export class StateRow {
   readonly entry: StateEntry;
   /** The parts of the key and the fields of the value. */
   readonly fields = new Map<string, string[]>();
+  /** The leading fields of JSON that was cut, by column. */
+  readonly #leading: ReadonlyMap<string, readonly ContentField[]> | undefined;
 
   constructor(entry: StateEntry) {
     this.entry = entry;
@@ -31,8 +33,12 @@ export class StateRow {
       parts.attributes.forEach((text, n) => this.fields.set(`key.${n + 1}`, [text]));
     }
     const { form, text, cut } = entry.value;
-    if (form === 'json') {
-      flatten(entry.value).forEach((field) => getOrMake(this.fields, columnOf(field.path), () => []).push(field.text));
+    const fields = form === 'json' || cut ? flatten(entry.value).filter((field) => field.cut !== 'text') : [];
+    if (fields.length > 0) {
+      fields.forEach((field) => getOrMake(this.fields, columnOf(field.path), () => []).push(field.text));
+      this.#leading = cut && Map.groupBy(fields, ({ path }) => columnOf(path));
+      // An ellipsis ends the elements of an array that was cut.
+      this.#leading?.forEach((own, column) => isCutField(entry.value, own) && this.fields.get(column)?.push('…'));
     } else {
       this.fields.set('value', [form === 'masked' ? MASK : `${form === 'bytes' ? '0x' : ''}${text}${cut ? '…' : ''}`]);
     }
@@ -56,6 +62,9 @@ export class StateRow {
     // A mask may have replaced a whole object.
     const hides = (path: string) =>
       column === undefined || `${column}.`.startsWith(`${path}.`) || column === columnOf(path);
-    return value.form === 'masked' || value.masked?.some(hides) ? 'masked' : value.cut ? 'cut' : null;
+    if (value.form === 'masked' || value.masked?.some(hides)) {
+      return 'masked';
+    }
+    return isCutField(value, (column !== undefined && this.#leading?.get(column)) || []) ? 'cut' : null;
   }
 }

@@ -95,6 +95,16 @@ it('reports masked and cut values where they may change the answer', async () =>
   expect(await table(values, 'key:a', { sum: 'Value' })).toMatchObject({ omissions: [] });
 });
 
+it('uses the leading fields of cut JSON, and reports the other fields as cut', async () => {
+  const values: Values = { a: { form: 'text', text: '{"Owner":"Zoe","Value":7,"Parts":[1,2,3', cut: true } };
+  const omissions = [{ kind: 'cut', count: 1 }];
+  expect(await table(values, 'Owner:Zoe', { sum: 'Value' })).toMatchObject({ groups: [{ sum: '7' }], omissions: [] });
+  expect(await table(values, 'Owner:Max')).toMatchObject({ keys: '', omissions: [] });
+  expect(await table(values, 'Colour!=red')).toMatchObject({ keys: '', omissions });
+  expect(await table(values, '', { sum: 'Parts' })).toMatchObject({ groups: [{ sum: null }], omissions });
+  expect((await table(values, '')).items[0]?.fields).toEqual({ Owner: 'Zoe', Value: '7', Parts: ['1', '2', '…'] });
+});
+
 it('reports an unknown column, and a block that was not collected', async () => {
   expect(await table(CARS, 'Ownr:Zoe', { block: 10 })).toMatchObject({
     block: 9,

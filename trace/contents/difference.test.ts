@@ -24,6 +24,12 @@ it.each<[string, Side, Side, string]>([
   ],
   ['a repeated name', json('{"a":1,"a":2}'), json('{"a":1,"a":3}'), 'a (2): 2 → 3'],
   ['reordered fields', json('{"a":1,"b":2}'), json('{"b":2,"a":1}'), 'same fields, written differently'],
+  [
+    'the leading fields of cut JSON, without taking the others as removed',
+    json('{"Owner":"Max","Size":12,"Colour":"red"}'),
+    text('{"Owner":"Zoe","New":true,"Size":1', { cut: true }),
+    'Owner: Max → Zoe, New: (none) → true (cut, more may have changed)',
+  ],
   ['equal values', text('7'), text('7'), 'unchanged'],
   ['equal masks without calling them unchanged', MASKED, MASKED, 'no change outside the masked fields'],
   [

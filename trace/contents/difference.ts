@@ -1,5 +1,5 @@
 import type { ContentValue } from '../record/contents.ts';
-import { flatten, type JsonScalar, scalarsOf } from './flatten.ts';
+import { flatten, type JsonScalar, keptJson, scalarsOf } from './flatten.ts';
 
 /** One field of a JSON value, before and after a write. */
 export interface FieldChange {
@@ -27,6 +27,26 @@ export function fieldChanges(before: Side, after: Side): FieldChange[] | null {
   }
   const [old, now] = [fieldsOf(before), fieldsOf(after)];
   return [...new Set([...now.keys(), ...old.keys()])].map((place) => changeOf(place, old.get(place), now.get(place)));
+}
+
+/**
+ * Like `fieldChanges`, for JSON of which a side was cut. It leaves out the fields that a cut side may have beyond its leading fields, so
+ * the caller must say that more may have changed. Null if no side was cut, or if a side has no fields.
+ */
+export function leadingChanges(before: Side, after: Side): FieldChange[] | null {
+  if (
+    before === undefined ||
+    !after ||
+    !(before?.cut || after.cut) ||
+    (before && !keptJson(before)) ||
+    !keptJson(after)
+  ) {
+    return null;
+  }
+  const [old, now] = [fieldsOf(before), fieldsOf(after)];
+  return [...new Set([...now.keys(), ...old.keys()])]
+    .filter((place) => (old.has(place) || !before?.cut) && (now.has(place) || !after.cut))
+    .map((place) => changeOf(place, old.get(place), now.get(place)));
 }
 
 function changeOf(place: string, before: Field | undefined, after: Field | undefined): FieldChange {
@@ -69,13 +89,17 @@ export function changeLine(before: Side, after: Side): string {
   if (isUnchanged(before, after)) {
     return 'unchanged';
   }
-  const fields = fieldChanges(before, after);
+  const leading = leadingChanges(before, after);
+  const fields = leading ?? fieldChanges(before, after);
   if (fields === null) {
     return `${valueLine(before)} → ${valueLine(after)}`;
   }
   const changed = fields
     .filter(isChange)
     .map((one) => `${one.place}: ${one.before ?? '(none)'} → ${one.after ?? '(none)'}`);
+  if (leading !== null) {
+    return `${changed.join(', ') || 'no visible change in the leading fields'} (cut, more may have changed)`;
+  }
   const hasMasked = fields.some(({ kind }) => kind === 'masked');
   return changed.join(', ') || (hasMasked ? 'no change outside the masked fields' : 'same fields, written differently');
 }
@@ -103,15 +127,16 @@ const isJsonOrNull = (value: Side): value is ContentValue | null => value === nu
 /** Places can repeat: a name may occur twice, and `{"a.b":1}` has the same place as `{"a":{"b":1}}`. Repetitions are numbered. */
 function fieldsOf(value: ContentValue | null): Map<string, Field> {
   const fields = new Map<string, Field>();
-  if (value === null) {
+  const json = value && keptJson(value)?.json;
+  if (!json) {
     return fields;
   }
-  const scalars = scalarsOf(value.text);
+  const scalars = scalarsOf(json);
   const counts = new Map<string, number>();
   for (const [at, { place, text, masked }] of flatten(value).entries()) {
     const count = (counts.get(place) ?? 0) + 1;
     counts.set(place, count);
-    const isString = value.text[(scalars[at] as JsonScalar).start] === '"';
+    const isString = json[(scalars[at] as JsonScalar).start] === '"';
     fields.set(count === 1 ? place : `${place} (${count})`, { text, isString, isMasked: masked === true });
   }
   return fields;

@@ -1,6 +1,6 @@
-import { assert, jsonValue, property } from 'fast-check';
+import { assert, dictionary, jsonValue, nat, property, stringMatching } from 'fast-check';
 import { expect, test } from 'vitest';
-import { flatten, scalarsOf } from './flatten.ts';
+import { flatten, isCutField, scalarsOf } from './flatten.ts';
 
 const fields = (text: string, masked: string[] = []) => flatten({ form: 'json', text, size: text.length, masked });
 
@@ -22,7 +22,45 @@ test('distinguishes a masked field from a field whose real value is the same sta
 });
 
 test('gives no numeric value for truncated text', () => {
-  expect(flatten({ form: 'text', text: '12', size: 5, cut: true })).toEqual([{ path: '', place: '', text: '12' }]);
+  expect(flatten({ form: 'text', text: '12', size: 5, cut: true })).toEqual([
+    { path: '', place: '', text: '12', cut: 'text' },
+  ]);
+});
+
+const cutValue = (text: string) => ({ form: 'text', text, size: text.length + 1, cut: true }) as const;
+const leading = (text: string) =>
+  flatten(cutValue(text)).map((one) => (one.cut === 'text' ? 'text' : `${one.place}=${one.text}${one.cut ? '…' : ''}`));
+
+test.each([
+  ['{"a":1,"b":"xy', ['a=1']],
+  ['{"a":1,"b":"xy"', ['a=1', 'b=xy']],
+  ['{"a":1,"b":"xy\\"', ['a=1']],
+  ['{"a":1,"b":12', ['a=1']],
+  ['{"a":1,"b"', ['a=1']],
+  [' {"a":{"b":[1,2],"c":true,"d":{"e":', ['a.b[0]=1', 'a.b[1]=2', 'a.c=true']],
+  ['{"a":1,"b":[{"n":1},{"n":2,"m":', ['a=1', 'b[0].n=1…']],
+  ['{"a":1,"b":[', ['a=1']],
+  ['[1,2,3', ['[0]=1…', '[1]=2…']],
+  ['{"a":"x', ['text']],
+  ['[INFO] started, [1', ['text']],
+  ['{a:1,b:2,', ['text']],
+  ['{"a":1}\n{"a":2,', ['text']],
+])('reads only the complete leading fields of the cut value %s', (text, expected) => {
+  expect(leading(text)).toEqual(expected);
+});
+
+test('gives a path as whole only if the cut value has all its fields, wherever the cut is', () => {
+  assert(
+    property(dictionary(stringMatching(/^[a-z]{1,3}$/), jsonValue({ maxDepth: 4 })), nat(), (value, position) => {
+      const json = JSON.stringify(value);
+      const cut = cutValue(json.slice(0, position % json.length));
+      const [all, kept] = [fields(json), flatten(cut).filter((one) => one.cut !== 'text')];
+      expect(all.slice(0, kept.length)).toEqual(kept.map((one) => Object.assign({}, one, { cut: undefined })));
+      for (const [path, own] of Map.groupBy(kept, (one) => one.path)) {
+        expect(isCutField(cut, own) || own.length === all.filter((one) => one.path === path).length).toBe(true);
+      }
+    }),
+  );
 });
 
 test('scans JSON that is nested 50,000 levels deep', () => {

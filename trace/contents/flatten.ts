@@ -1,3 +1,4 @@
+import { tryParseJson } from '#base/json.ts';
 import type { ContentValue, RecordedContents } from '../record/contents.ts';
 
 /** The text that replaces a masked value in JSON. */
@@ -15,6 +16,8 @@ export interface ContentField {
   readonly number?: number;
   /** `text` is `MASK`. Searches and ranges skip such a field, and a difference cannot tell whether it changed. */
   readonly masked?: true;
+  /** `text`: the field is only the beginning of a text. `array`: the field is whole, but its array may have further elements. */
+  readonly cut?: 'text' | 'array';
 }
 
 /** A scalar of JSON, with its position in the text. An empty object or array counts as a scalar. */
@@ -28,20 +31,85 @@ export interface JsonScalar {
 
 const DECIMAL = /^-?\d{1,40}(\.\d{1,40})?([eE][-+]?\d{1,2})?$/;
 
-/** Returns the scalars of a value in their order. Text is one field with an empty path. Bytes, and a value that is left out, have none. */
-export function flatten({ form, text, cut, masked }: ContentValue): ContentField[] {
-  if (form === 'text') {
-    return [cut ? { path: '', place: '', text } : fieldOf('', '', text)];
+/**
+ * Returns the scalars of a value in their order. JSON that was cut gives its leading fields. Text is one field with an empty path. Bytes,
+ * and a value that is left out, have none.
+ */
+export function flatten(value: ContentValue): ContentField[] {
+  const kept = keptJson(value);
+  if (kept === null) {
+    const { form, text, cut } = value;
+    return form !== 'text' ? [] : [cut ? { path: '', place: '', text, cut: 'text' } : fieldOf('', '', text)];
   }
-  if (form !== 'json') {
-    return [];
-  }
-  return scalarsOf(text).map(({ names, place, text: scalar }) => {
+  const masked = value.masked && new Set(value.masked);
+  return scalarsOf(kept.json).map(({ names, place, text, start }) => {
     const path = names.join('.');
-    return scalar === MASK && masked?.includes(path)
-      ? { path, place, text: MASK, masked: true }
-      : fieldOf(path, place, scalar);
+    const field: ContentField =
+      text === MASK && masked?.has(path) ? { path, place, text, masked: true } : fieldOf(path, place, text);
+    return start > kept.cutArray ? Object.assign(field, { cut: 'array' as const }) : field;
   });
+}
+
+/**
+ * Whether the part of a value that was cut may have more of a path. A field that is not among the leading ones is unknown, not absent.
+ * @param found the fields that `flatten` gives for this path
+ */
+export const isCutField = (value: ContentValue, found: readonly ContentField[]): boolean =>
+  value.cut === true && (found.length === 0 || found.some(({ cut }) => cut !== undefined));
+
+/** Whether a text begins like an object or an array. */
+export const opensJson = (text: string): boolean => /^\s*[[{]/.test(text);
+
+/** Valid JSON with the complete fields of a value. */
+interface KeptJson {
+  readonly json: string;
+  /** The position of the array that the cut falls into; Infinity if there is none. */
+  readonly cutArray: number;
+}
+
+/** Null unless the value is JSON, or the beginning of JSON with at least one complete field. */
+export function keptJson({ form, text, cut }: ContentValue): KeptJson | null {
+  return form === 'json' ? { json: text, cutArray: Infinity } : form === 'text' && cut ? leadingJson(text) : null;
+}
+
+/** Closes cut JSON after its last complete member. An element of an array counts only if it is complete, so that no row lacks a field. */
+function leadingJson(text: string): KeptJson | null {
+  /** The objects around the position, and at most one array. `end` is the end of the last complete member, or 0. */
+  const open: { start: number; end: number }[] = [];
+  const isArray = ({ start }: { start: number }) => text[start] === '[';
+  let followsName = false;
+  for (let at = opensJson(text) ? 0 : text.length; at < text.length; ) {
+    const character = text[at] as string;
+    const parent = open.at(-1);
+    const isNested = character === '{' || character === '[';
+    let end = at + 1;
+    if (isNested && (parent === undefined || (!isArray(parent) && open.length < MAX_DEPTH))) {
+      open.push({ start: at, end: 0 });
+      followsName = false;
+    } else if (character === '}' || character === ']') {
+      open.pop();
+      if (open.length === 0) {
+        // More text follows the end, so the value is not JSON.
+        return null;
+      }
+      open.at(-1)!.end = end;
+    } else if (character === ',' || character === ':') {
+      followsName = character === ':';
+    } else if (character > ' ' && parent !== undefined) {
+      end = isNested ? endOfNested(text, at) : character === '"' ? endOfString(text, at) : endOfLiteral(text, at);
+      // A number at the very end may have further digits.
+      const isComplete = character === '"' ? end <= text.length : end < text.length;
+      parent.end = isComplete && (followsName || isArray(parent)) ? end : parent.end;
+    }
+    at = end;
+  }
+  const kept = open.slice(0, open.findLastIndex(({ end }) => end > 0) + 1);
+  const last = kept.at(-1);
+  if (last === undefined) {
+    return null;
+  }
+  const json = text.slice(0, last.end) + (isArray(last) ? ']' : '}') + '}'.repeat(kept.length - 1);
+  return tryParseJson(json) === undefined ? null : { json, cutArray: isArray(last) ? last.start : Infinity };
 }
 
 /** All values of a transaction: arguments, written values, return value, the event's payload. */
@@ -95,9 +163,7 @@ export function scalarsOf(json: string, isLeaf?: (names: readonly string[]) => b
         scalars.push({ names, place, text, start: at, end });
       }
     } else if (character > ' ' && character !== ':') {
-      while (end < json.length && !' \t\r\n,]}'.includes(json[end] as string)) {
-        end++;
-      }
+      end = endOfLiteral(json, at);
       scalars.push({ names, place, text: json.slice(at, end), start: at, end });
     }
     at = end;
@@ -109,6 +175,14 @@ export function scalarsOf(json: string, isLeaf?: (names: readonly string[]) => b
 const MAX_DEPTH = 16;
 const MAX_NAME = 128;
 const EMPTY = /[[{]\s*[\]}]/y;
+
+function endOfLiteral(json: string, start: number): number {
+  let at = start + 1;
+  while (at < json.length && !' \t\r\n,]}'.includes(json[at] as string)) {
+    at++;
+  }
+  return at;
+}
 
 function endOfString(json: string, start: number): number {
   let at = start + 1;

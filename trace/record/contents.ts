@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 /**
  * A value from a block. `json` is an object or an array, and its `text` can always be parsed. `text` is any other readable UTF-8, also a
- * number and the beginning of JSON that was cut. `bytes` is everything else, in lower-case hex. `masked` has an empty `text`: the value has
+ * number and the beginning of JSON that was cut, from which `flatten` reads the leading fields. `bytes` is everything else, in lower-case hex. `masked` has an empty `text`: the value has
  * no field names, so masks could not be applied to it, and it was left out.
  */
 export const ContentValue = z.object({

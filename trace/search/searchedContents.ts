@@ -1,3 +1,4 @@
+import { MAX_TOTAL_BYTES } from '../record/contentLimits.ts';
 import type { ContentValue, RecordedContents } from '../record/contents.ts';
 import { flatten } from '../contents/flatten.ts';
 import { type ClientMatch, type ContentsMatch, folded, MAX_PATH_NAMES } from './contentsMatch.ts';
@@ -23,24 +24,31 @@ export interface SearchedContents {
 
 /** The maximum length of a searchable value, because no search term is longer. */
 export const MAX_SEARCHED_LENGTH = 256;
-/** The number of searchable fields is limited, because clients choose that number and each field is stored with its path. */
-const MAX_FIELDS = 5000;
+/** The characters of all searchable fields are limited, because each field is stored with its path, and clients choose the paths. */
+const MAX_FIELD_CHARACTERS = 2 * MAX_TOTAL_BYTES;
 
 /** Defines what the stores search. Masked values and bytes are left out. */
 export function searchedContents(contents: RecordedContents): SearchedContents {
   const texts = new Set<string>();
   const fields = new Map<string, SearchedField>();
+  let room = MAX_FIELD_CHARACTERS;
   visitValues(contents, (root, value) => {
-    for (const { path: names, text: written, number, masked } of value ? flatten(value) : []) {
+    // The field that the cut falls into is not among the leading fields, but its beginning can be found as text.
+    if (value?.cut && value.form === 'text') {
+      texts.add(folded(value.text));
+    }
+    for (const { path: names, text: written, number, masked, cut } of value ? flatten(value) : []) {
       if (masked) {
         continue;
       }
       const text = folded(written);
       texts.add(text);
       // A truncated value must not match as if it were the whole value.
-      if (written.length <= MAX_SEARCHED_LENGTH && fields.size < MAX_FIELDS && !(value?.cut && names === '')) {
+      if (written.length <= MAX_SEARCHED_LENGTH && room > 0 && cut !== 'text') {
         const path = pathOf(root, names);
-        fields.set(`${path}\t${text}`, { path, root, names, text, number });
+        const line = `${path}\t${text}`;
+        room -= fields.has(line) ? 0 : line.length;
+        fields.set(line, { path, root, names, text, number });
       }
     }
   });
@@ -61,10 +69,10 @@ function visitValues(
 function namesClient({ clients, field }: ClientMatch, contents: RecordedContents): boolean {
   const found: (ClientId | null)[] = [];
   visitValues(contents, (root, value) => {
-    for (const { path, text } of value ? flatten(value) : []) {
+    for (const { path, text, cut } of value ? flatten(value) : []) {
       if (field === undefined) {
-        found.push(...clientIdsIn(value?.cut ? `${text}…` : text));
-      } else if (!value?.cut && pathOf(root, path).endsWith(`.${field}`)) {
+        found.push(...clientIdsIn(cut === 'text' ? `${text}…` : text));
+      } else if (cut !== 'text' && pathOf(root, path).endsWith(`.${field}`)) {
         found.push(readClientId(text));
       }
     }
