@@ -37,10 +37,10 @@ export interface Movement {
   readonly amount: Decimal;
 }
 
-const NOBODY: ReadonlySet<string> = new Set(['', 'null', '[]', '{}']);
+const NOBODY = /^(?:null|\[]|{})?$/;
 
 const accountOrNull = (text: string | undefined, { nobody = '0x0' }: Mapping): string | null =>
-  text === undefined || text === nobody || NOBODY.has(text) ? null : text;
+  text === undefined || text === nobody || NOBODY.test(text) ? null : text;
 
 /**
  * Returns what a key's value says about who holds what. A value that lacks the rule's fields is some other record of the chaincode.

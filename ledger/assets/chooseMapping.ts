@@ -1,5 +1,8 @@
+import { keptJson } from '#trace/contents/flatten.ts';
 import type { UsedMapping } from './answers.ts';
 import { type ChaincodeEffects, claimsOf, holdingsIn } from './applyMapping.ts';
+import { chosenKey } from './fields.ts';
+import { canReconcile } from './interpret.ts';
 import { movedAttributes } from './itemKeys.ts';
 import { type AssetEntry, type Mapping, namesItems } from './mapping.ts';
 import { SHIPPED_MAPPINGS } from './shippedMappings.ts';
@@ -15,9 +18,11 @@ const MAX_MOVING = 50;
 /**
  * What a transaction shows about its chaincode. The first entry is the most specific shipped mapping that fits, or is empty. The others
  * name the attributes of keys in which it moves items.
+ * @param known the shapes of other transactions. Reconciled mappings are never refused, so one of these makes all later ones needless
  */
-export const shapesOf = (effects: ChaincodeEffects): string[] => [
-  SHIPPED_MAPPINGS.find((mapping) => fits(mapping, effects))?.name ?? '',
+export const shapesOf = (effects: ChaincodeEffects, known?: Pick<ReadonlySet<string>, 'has'>): string[] => [
+  SHIPPED_MAPPINGS.find((mapping) => (known?.has(mapping.name) && canReconcile(mapping)) || fits(mapping, effects))
+    ?.name ?? '',
   ...movedAttributes(effects.writes).map((attribute) => MOVES + attribute),
 ];
 
@@ -27,18 +32,21 @@ function fits(mapping: Mapping, effects: ChaincodeEffects): boolean {
   if (transfers?.some(({ event }) => event === effects.call?.event?.name) === false) {
     return false;
   }
+  if (holdings !== undefined && !effects.writes.some(({ key }) => chosenKey(holdings, key) !== null)) {
+    return false;
+  }
   const claims = claimsOf(mapping, effects);
   if (typeof claims === 'string' && claims !== 'masked') {
     return false;
   }
-  const isParty = (account: string) =>
-    transfers === undefined || claims === 'masked' || claims.some(({ from, to }) => from === account || to === account);
+  const parties =
+    transfers === undefined || claims === 'masked' ? null : new Set(claims.flatMap(({ from, to }) => [from, to]));
   const isHolding = ({ key, value: after, before }: ChaincodeEffects['writes'][number]) => {
     const value = after ?? before ?? null;
     const held = holdingsIn(mapping, effects.chaincode, key, value);
     return typeof held === 'string'
-      ? held === 'masked' && (value?.form === 'json' || holdings?.objectType !== undefined)
-      : held.some(({ account }) => isParty(account));
+      ? held === 'masked' && ((value !== null && keptJson(value) !== null) || holdings?.objectType !== undefined)
+      : held.some(({ account }) => parties?.has(account) !== false);
   };
   return holdings === undefined || effects.writes.some(isHolding);
 }

@@ -32,7 +32,7 @@ export type Unread = 'masked' | 'cut' | 'unreadable';
 type Texts = readonly string[] & { readonly elements?: string };
 
 /** Languages spell the same name as `tokenId`, `TokenID` and `token_id`. */
-export const plainName = (name: string): string => name.toLowerCase().replaceAll('_', '');
+export const plainName = (name: string): string => (name.includes('_') ? name.replaceAll('_', '') : name).toLowerCase();
 
 /** Peers write this key for a chaincode that requires `Init`. Its value is a version, which can look like a balance. */
 const INITIALIZED = String.raw`\u0000\u{10ffff}initialized`;
@@ -104,6 +104,9 @@ function inValue(value: ContentValue | undefined, path: string): Texts | Unread 
   if (isCutField(value, own)) {
     return 'cut';
   }
+  if (own.length === 1 && own[0]!.place === spelt && !spelt.includes('[')) {
+    return [own[0]!.text];
+  }
   const elements = own.flatMap(({ place }) => place.match(/\[\d+]/g) ?? []).join('');
   // Outside an array, several values mean that the JSON repeats a name.
   return elements === '' && own.length !== 1
@@ -135,10 +138,14 @@ export function readRows(
       columns.push(column);
     }
   }
-  const length = Math.max(...columns.map((column) => column.length));
-  // If an element lacks a field, the values of different elements must not be paired.
-  if (hidden !== undefined || new Set(columns.map(({ elements }) => elements).filter(Boolean)).size > 1) {
-    return hidden ?? 'unreadable';
+  if (hidden !== undefined) {
+    return hidden;
   }
-  return Array.from({ length }, (_, at) => columns.map((column) => column[at] ?? column[0]));
+  const arrays = columns.filter(({ elements }) => elements);
+  // If an element lacks a field, the values of different elements must not be paired.
+  if (arrays.some(({ elements }) => elements !== arrays[0]!.elements)) {
+    return 'unreadable';
+  }
+  const rowAt = (_: unknown, at: number) => columns.map((column) => column[at] ?? column[0]);
+  return (arrays[0] ?? ['']).map(rowAt);
 }

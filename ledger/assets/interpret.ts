@@ -98,8 +98,11 @@ function writtenChanges(
   };
 }
 
-const differencesOf = (claims: readonly Holding[], changes: readonly Holding[]): Difference[] =>
-  netChanges([...changes, ...claims.map(negated)]).map(({ account, asset, amount }) => {
-    const claimed = claims.find((one) => one.account === account && one.asset === asset)?.amount ?? '0';
+function differencesOf(claims: readonly Holding[], changes: readonly Holding[]): Difference[] {
+  const rests = netChanges([...changes, ...claims.map(negated)]);
+  const byAccount = Map.groupBy(rests.length === 0 ? [] : claims, ({ account }) => account);
+  return rests.map(({ account, asset, amount }) => {
+    const claimed = byAccount.get(account)?.find((one) => one.asset === asset)?.amount ?? '0';
     return { account, asset, claimed, written: add(claimed, amount) };
   });
+}

@@ -80,7 +80,10 @@ export const AssetEntry = Entry.superRefine((entry, context) => {
 
 /** Whether a rule reads written keys. It then gives a transfer for each key that a transaction creates. */
 export const readsKeys = ({ from, to, asset, amount }: TransferRule): boolean =>
-  [from, to, asset, amount].flat().some((name) => /^(?:item|key|value)/.test(name ?? ''));
+  [from, to, asset, amount].some(isOfKey);
+
+const isOfKey = (names: Field | undefined): boolean =>
+  typeof names === 'string' ? /^(?:item|key|value)/.test(names) : names?.some(isOfKey) === true;
 
 /** Whether a mapping names the field `item`. */
 export const namesItems = ({ transfers = [], holdings }: Mapping): boolean =>

@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { add, isNegative, negate, sum } from '../tables/decimal.ts';
 import type { Holding, Movement } from './applyMapping.ts';
 
@@ -5,13 +6,18 @@ export const negated = (holding: Holding): Holding => ({ ...holding, amount: neg
 
 /** Adds up the changes of each account and asset, and leaves out those that cancel each other. */
 export function netChanges(changes: readonly Holding[]): Holding[] {
-  const totals = new Map<string, Holding>();
-  for (const change of changes) {
-    const name = `${change.asset.length} ${change.asset}${change.account}`;
-    const earlier = totals.get(name);
-    totals.set(name, earlier === undefined ? change : { ...change, amount: add(earlier.amount, change.amount) });
+  const totals = new Map<string, Map<string, Holding>>();
+  const inOrder: Holding[] = [];
+  for (const { account, asset, amount } of changes) {
+    const ofAsset = getOrMake(totals, asset, () => new Map<string, Holding>());
+    const earlier = ofAsset.get(account);
+    if (earlier === undefined) {
+      ofAsset.set(account, inOrder[inOrder.push({ account, asset, amount }) - 1]!);
+    } else {
+      Object.assign(earlier, { amount: add(earlier.amount, amount) });
+    }
   }
-  return [...totals.values()].filter(({ amount }) => amount !== '0');
+  return inOrder.filter(({ amount }) => amount !== '0');
 }
 
 /** How transfers change the holdings. */

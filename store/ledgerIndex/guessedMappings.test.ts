@@ -41,6 +41,11 @@ const masked = (value: object, ...paths: string[]) => ({
   masked: paths,
 });
 
+const hidden = ({ writes, ...tx }: MadeTx): MadeTx => ({
+  ...tx,
+  writes: Object.fromEntries(Object.keys(writes).map((key) => [key, { form: 'masked', text: '', size: 2 }])),
+});
+
 describe('the recorded workflows', () => {
   it('gives every change of owner of the commercial papers, and invents no burn', async () => {
     const { assets } = await recorded('paper');
@@ -157,10 +162,6 @@ describe('a mask on an unrelated field', () => {
 
   it("leaves a token's holders, whose plain balances it hides, to the transfers", async () => {
     const token = new MadeLedger();
-    const hidden = ({ writes, ...tx }: MadeTx): MadeTx => ({
-      ...tx,
-      writes: Object.fromEntries(Object.keys(writes).map((key) => [key, { form: 'masked', text: '', size: 2 }])),
-    });
     const { assets } = await made([token.pay('0x0', 'a', 50n), hidden(token.pay('a', 'b', 20n))]);
     expect(assets!.holders({})).toMatchObject({
       items: [{ amount: '30' }, { amount: '20' }],

@@ -13,7 +13,7 @@ export class BlockShapes {
 
   add(effects: ChaincodeEffects, isValid: boolean): void {
     const counts = getOrMake(this.#counts, effects.chaincode, () => new Map<string, number>());
-    for (const shape of [...shapesOf(effects), ...(isValid && effects.writes.length > 0 ? [WRITING] : [])]) {
+    for (const shape of [...shapesOf(effects, counts), ...(isValid && effects.writes.length > 0 ? [WRITING] : [])]) {
       counts.set(shape, (counts.get(shape) ?? 0) + 1);
     }
   }
@@ -44,11 +44,11 @@ export const chaincodesBefore = (db: Database, end: number): string[] =>
 
 /** The results of `shapesOf` for a chaincode's transactions before a place. */
 export function shapesBefore(db: Database, chaincode: string, end: number): string[] {
-  const next = (sign: string) => `SELECT min(name) FROM shape WHERE chaincode = ? AND name ${sign} ?`;
+  const first = 'SELECT min(name) FROM shape WHERE chaincode = ?';
   const occurs = 'SELECT 1 FROM shape WHERE chaincode = ? AND name = ? AND place < ?';
-  return distinct((after) => db.get(next(after === null ? '>=' : '>'), chaincode, after ?? '')?.[0]).filter(
-    (shape) => shape !== WRITING && db.get(occurs, chaincode, shape, end) !== undefined,
-  );
+  return distinct(
+    (after) => db.get(`${first} AND name ${after === null ? '>=' : '>'} ?`, chaincode, after ?? '')?.[0],
+  ).filter((shape) => shape !== WRITING && db.get(occurs, chaincode, shape, end) !== undefined);
 }
 
 export const countWriting = (db: Database, chaincode: string, end: number): number =>
