@@ -1,7 +1,14 @@
 import { plainId } from '#trace/clientIds/clientId.ts';
-import { type DistinguishedName, ESCAPES, readCommaName, valuesOfType } from '#trace/clientIds/distinguishedName.ts';
+import {
+  type DistinguishedName,
+  ESCAPES,
+  type NameAttribute,
+  readCommaName,
+  valuesOfType,
+} from '#trace/clientIds/distinguishedName.ts';
 import { unescapedKey } from '#trace/keys/keyParts.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
+import { objectIdentifier } from './attributeTypes.ts';
 
 /** Go writes these attributes in this order, and leaves out all others. All types in this file have OpenSSL's names. */
 const GO_TYPES = ['serialNumber', 'CN', 'OU', 'O', 'postalCode', 'street', 'L', 'ST', 'C'];
@@ -9,18 +16,28 @@ const NODE_TYPES = new Map([
   ...['CN', 'C', 'L', 'ST', 'O', 'OU'].map((type) => [type, type] as const),
   ['emailAddress', 'E'],
 ]);
-/** Java writes the other common types in capitals. */
+/** Java has a name only for these types, and writes the object identifier of any other. */
 const JAVA_TYPES = new Map([
+  ...['CN', 'C', 'L', 'ST', 'O', 'OU', 'DC', 'UID', 'street', 'serialNumber', 'initials', 'emailAddress'].map(
+    (type) => [type, type.toUpperCase()] as const,
+  ),
   ['title', 'T'],
   ['SN', 'SURNAME'],
   ['GN', 'GIVENNAME'],
   ['dnQualifier', 'DNQ'],
   ['generationQualifier', 'GENERATION'],
-  ['description', 'OID.2.5.4.13'],
-  ['businessCategory', 'OID.2.5.4.15'],
-  ['postalCode', 'OID.2.5.4.17'],
-  ['pseudonym', 'OID.2.5.4.65'],
-  ['organizationIdentifier', 'OID.2.5.4.97'],
+  ['1.3.6.1.4.1.42.2.11.2.1', 'IP'],
+]);
+/** The standards of these types ask for a NumericString, but some authorities write an ordinary string. */
+const NUMERIC_TYPES: ReadonlySet<string> = new Set([
+  'INN',
+  'OGRN',
+  'OGRNIP',
+  'SNILS',
+  '1.2.643.100.4',
+  'n3',
+  'x121Address',
+  'internationaliSDNNumber',
 ]);
 
 /** Follows `getDN` of fabric-chaincode-go, which keeps only the last common name and serial number. */
@@ -45,14 +62,24 @@ const asNode =
       )
       .join('');
 
-const javaType = (type: string) => JAVA_TYPES.get(type) ?? (/^\d/.test(type) ? `OID.${type}` : type.toUpperCase());
+/** Java writes a NumericString as its DER encoding in hex. */
+const asNumericString = ({ type, value }: NameAttribute): string =>
+  NUMERIC_TYPES.has(type) && /^[\d ]{1,127}$/.test(value)
+    ? `#12${[value.length, ...new TextEncoder().encode(value)].map((byte) => byte.toString(16).padStart(2, '0')).join('')}`
+    : ESCAPES.java(value);
+
+const javaType = (type: string) => JAVA_TYPES.get(type) ?? `OID.${objectIdentifier(type)}`;
 
 /** Follows `getSubjectDN().getName()`, which fabric-chaincode-java calls. */
-const asJava = (name: DistinguishedName): string =>
-  name
-    .map((part) => part.map(({ type, value }) => `${javaType(type)}=${ESCAPES.java(value)}`).join(' + '))
-    .toReversed()
-    .join(', ');
+const asJava =
+  (writeValue: (attribute: NameAttribute) => string) =>
+  (name: DistinguishedName): string =>
+    name
+      .map((part) => part.map((one) => `${javaType(one.type)}=${writeValue(one)}`).join(' + '))
+      .toReversed()
+      .join(', ');
+
+const WRITERS = [asGo, asNode('/'), asNode('+'), asJava(({ value }) => ESCAPES.java(value)), asJava(asNumericString)];
 
 /**
  * The client IDs that Fabric's libraries derive from a certificate, before Base64. Callers compare whole texts, because the certificate's
@@ -60,8 +87,7 @@ const asJava = (name: DistinguishedName): string =>
  */
 export function certificateIds(certificate: Pick<Certificate, 'subject' | 'issuer'>): string[] {
   const [subject, issuer] = [certificate.subject, certificate.issuer].map((one) => readCommaName(unescapedKey(one)));
-  const writers = [asGo, asNode('/'), asNode('+'), asJava];
   return subject && issuer
-    ? [...new Set(writers.map((write) => plainId({ subject: write(subject), issuer: write(issuer) })))]
+    ? [...new Set(WRITERS.map((write) => plainId({ subject: write(subject), issuer: write(issuer) })))]
     : [];
 }

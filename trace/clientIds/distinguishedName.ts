@@ -7,7 +7,7 @@ export interface NameAttribute {
 /** The parts of a name in the order of the certificate. A part has several attributes if, for example, Fabric CA added an affiliation. */
 export type DistinguishedName = readonly (readonly NameAttribute[])[];
 
-export const ATTRIBUTE_TYPE = String.raw`[A-Za-z\d][A-Za-z\d.]{0,63}`;
+export const ATTRIBUTE_TYPE = String.raw`[A-Za-z\d][A-Za-z\d.-]{0,63}`;
 const WITH_COMMAS = new RegExp(
   String.raw`(${ATTRIBUTE_TYPE})=(?:"((?:[^"\\]|\\.)*)"|((?:[^,+"\\]|\\.)*?))(, ?(?!$)|(?: \+ |\+)(?!$)|$)`,
   'gsy',
@@ -54,6 +54,9 @@ export const ESCAPES = {
   go: (value: string): string => value.replaceAll(/[,+"\\<>;]|^[ #]| $/g, String.raw`\$&`),
   // The library escapes only the first slash.
   node: (value: string): string => value.replace('/', String.raw`\/`),
+  // Java leaves a value as it is if the value begins and ends with a quote.
   java: (value: string): string =>
-    /[,+=\n<>#;\\"]|^ | $| {2}/.test(value) ? `"${value.replaceAll(/["\\]/g, String.raw`\$&`)}"` : value,
+    !/^".*"$/s.test(value) && /[,+=\n<>#;\\"]|^ | $| {2}/.test(value)
+      ? `"${value.replaceAll(/["\\]/g, String.raw`\$&`)}"`
+      : value,
 };

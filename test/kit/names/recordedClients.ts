@@ -16,7 +16,7 @@ export const RECORDED_CLIENTS = JSON.parse(
 export const recordedClient = (name: string): RecordedClient => RECORDED_CLIENTS.find(({ client }) => client === name)!;
 
 /** Has only the fields that names need. */
-export function certificateOf({ pem, mspId: msp }: RecordedClient): Certificate {
+export function certificateOf({ pem, mspId: msp }: Pick<RecordedClient, 'pem' | 'mspId'>): Certificate {
   const { name, subject, issuer } = certificateFields(CertificateView.parse(Buffer.from(pem))!, {
     msp,
     role: 'client',
