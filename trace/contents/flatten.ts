@@ -184,12 +184,18 @@ function endOfLiteral(json: string, start: number): number {
   return at;
 }
 
+/** Beyond the end of the text if the string is not closed. */
 function endOfString(json: string, start: number): number {
-  let at = start + 1;
-  while (at < json.length && json[at] !== '"') {
-    at += json[at] === '\\' ? 2 : 1;
+  for (let quote = json.indexOf('"', start + 1); quote >= 0; quote = json.indexOf('"', quote + 1)) {
+    let backslashes = 0;
+    while (json[quote - backslashes - 1] === '\\') {
+      backslashes++;
+    }
+    if (backslashes % 2 === 0) {
+      return quote + 1;
+    }
   }
-  return at + 1;
+  return json.length + 1;
 }
 
 function endOfNested(json: string, start: number): number {

@@ -12,18 +12,24 @@ export function keyParts(key: string): KeyParts | null {
   if (!key.startsWith(SEPARATOR)) {
     return null;
   }
+  const joined = key.slice(SEPARATOR.length);
+  const parts = joined.includes('\\\\') ? splitWithBackslashes(joined) : joined.split(SEPARATOR);
+  const rest = parts.pop();
+  const [objectType, ...attributes] = parts;
+  return rest !== '' || objectType === undefined ? null : { objectType, attributes };
+}
+
+function splitWithBackslashes(joined: string): string[] {
   const parts = [''];
   // A doubled backslash is one token, so that the `u0000` after it stays text.
-  for (const [token] of key.slice(SEPARATOR.length).matchAll(/\\u0000|\\\\|[^\\]+|\\/g)) {
+  for (const [token] of joined.matchAll(/\\u0000|\\\\|[^\\]+|\\/g)) {
     if (token === SEPARATOR) {
       parts.push('');
     } else {
       parts[parts.length - 1] += token;
     }
   }
-  const rest = parts.pop();
-  const [objectType, ...attributes] = parts;
-  return rest !== '' || objectType === undefined ? null : { objectType, attributes };
+  return parts;
 }
 
 /** The composite key of these parts. It is also the prefix of all keys with further attributes. */
@@ -54,10 +60,12 @@ export const isCutKey = (key: string): boolean => key.length > MAX_KEY_LENGTH &&
 
 /** In records, non-printable characters are written as `\u0000` or `\u{10ffff}`, and a backslash is doubled. */
 export const unescapedKey = (shown: string): string =>
-  shown.replaceAll(/\\(?:u\{([0-9a-f]{1,6})\}|u([0-9a-f]{4})|\\)/g, (match, long?: string, short?: string) => {
-    const code = Number.parseInt(long ?? short ?? '5c', 16);
-    return code > 0x10ffff ? match : String.fromCodePoint(code);
-  });
+  !shown.includes('\\')
+    ? shown
+    : shown.replaceAll(/\\(?:u\{([0-9a-f]{1,6})\}|u([0-9a-f]{4})|\\)/g, (match, long?: string, short?: string) => {
+        const code = Number.parseInt(long ?? short ?? '5c', 16);
+        return code > 0x10ffff ? match : String.fromCodePoint(code);
+      });
 
 /** Whether a text can be the SHA-256 of a private key. */
 export const looksLikeHash = (text: string): boolean => /^[\da-f]{64}$/i.test(text);
