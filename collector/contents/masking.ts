@@ -1,14 +1,13 @@
 import { halfWidth, SEPARATOR } from '#base/settings/typedList.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
-import { type JsonScalar, MASK, scalarsOf } from '#trace/contents/flatten.ts';
+import { type JsonScalar, MASK, opensJson, scalarsOf } from '#trace/contents/flatten.ts';
+import { SoughtTexts } from './soughtTexts.ts';
 
 /** Shorter values, and these literals, are so common that masking their copies would reveal the masked value. */
 const MIN_COPY_BYTES = 3;
 const LITERALS: ReadonlySet<string> = new Set(['true', 'false', 'null']);
 /** A shorter number occurs inside too many other numbers, so only an exact match counts as its copy. */
 const MIN_SOUGHT_DIGITS = 6;
-/** With more masked values than this, every text is treated as a copy, because searching for them all would take too long. */
-const MAX_SOUGHT = 256;
 
 /**
  * Applies masks to the values of one transaction. A path alone is not enough: `Transfer(asset1, Zoe)` has the new owner in an argument and
@@ -21,12 +20,18 @@ export class Masking {
   readonly #scalars = new Map<ContentValue, readonly JsonScalar[]>();
   /** The masked values, in lower case because searches ignore case. */
   readonly #secrets = new Set<string>();
-  readonly #sought: readonly string[];
+  readonly #sought: SoughtTexts;
+  /** JSON that was not read may have masked values, so any text may be a copy of one. */
+  readonly #hasUnread: boolean;
   readonly #shown: Set<string>;
   #fields: Fields | undefined;
 
-  /** @param keys the keys that the transaction read or wrote, which its trace shows anyway */
-  constructor(paths: readonly string[], values: readonly ContentValue[], keys: readonly string[]) {
+  /**
+   * @param keys the keys that the transaction read or wrote, which its trace shows anyway
+   * @param lacksValues whether the transaction has further values
+   */
+  constructor(paths: readonly string[], values: readonly ContentValue[], keys: readonly string[], lacksValues = false) {
+    this.#hasUnread = lacksValues || values.some(({ cut, text }) => cut && (text === '' || opensJson(text)));
     this.#paths = paths.map(comparable);
     this.#quoted = this.#paths.flatMap(quotedForms);
     this.#shown = new Set(keys.flatMap((key) => [key, ...key.split('\0')]));
@@ -41,8 +46,10 @@ export class Masking {
         }
       }
     }
-    this.#sought = [...this.#secrets].filter(
-      (one) => isTelling(one) && (one.length >= MIN_SOUGHT_DIGITS || Number.isNaN(Number(one))),
+    this.#sought = new SoughtTexts(
+      [...this.#secrets].filter(
+        (one) => isTelling(one) && (one.length >= MIN_SOUGHT_DIGITS || Number.isNaN(Number(one))),
+      ),
     );
   }
 
@@ -76,10 +83,7 @@ export class Masking {
   /** Whether a text repeats a masked value. */
   repeats(text: string): boolean {
     const lower = text.toLowerCase();
-    return (
-      isTelling(lower) &&
-      (this.#sought.length > MAX_SOUGHT || this.#secrets.has(lower) || this.#sought.some((one) => lower.includes(one)))
-    );
+    return isTelling(lower) && (this.#hasUnread || this.#secrets.has(lower) || this.#sought.isAnyIn(lower));
   }
 
   #hides({ names, text, start }: JsonScalar, json: string): boolean {

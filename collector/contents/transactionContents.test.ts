@@ -8,6 +8,7 @@ import { vendoredRecording } from '#test/kit/blocks/recordedBlocks.ts';
 import { BlockMaker, type NamespaceWrites, readWriteSet, signedTransaction } from '#test/kit/blocks/signedBlocks.ts';
 import { makeOrganization } from '#test/kit/channel/signedChannel.ts';
 import { contentsOf } from '#trace/contents/contentsRecord.ts';
+import { flatten, MASK } from '#trace/contents/flatten.ts';
 import { TraceRecord } from '#trace/record/record.ts';
 import { BlockSource, decodeBlock } from '../blocks/blockSource.ts';
 import { type ContentsOptions, ContentsSettings } from './contentsSettings.ts';
@@ -156,9 +157,28 @@ describe('masks', () => {
     expect(event).toMatchObject({ name: '***', payload: { text: '{"to":"***"}' } });
   });
 
-  it('hides every text of a transaction that has too many masked values to search for', () => {
-    const assets = Array.from({ length: 300 }, (_, index) => ({ Owner: `Person${1000 + index}` }));
-    expect(written(JSON.stringify({ assets, note: 'last was Person1299' }), { masks })?.text).not.toContain('Person');
+  it('hides only the copies among the other fields of a batch with thousands of masked values', () => {
+    const assets = Array.from({ length: 3000 }, (_, index) => ({ Owner: `Person${1000 + index}` }));
+    const text = written(JSON.stringify({ assets, note: 'last was Person3999', colour: 'blue' }), { masks })?.text;
+    expect(text).not.toContain('Person');
+    expect(text).toContain('"note":"***","colour":"blue"');
+  });
+
+  it('hides the possible copies of a masked value that is beyond the size limit of the transaction', () => {
+    const writes = [
+      { key: 'a', value: '{"note":"sold to Zoe"}' },
+      { key: 'b', value: `{"pad":"${'x'.repeat(4_200_000)}","Owner":"Zoe"}` },
+    ];
+    expect(JSON.stringify(contents({ sets: [{ namespace: 'basic', writes }] }, { masks }))).not.toContain('Zoe');
+  });
+
+  it('shows no part of a masked value, wherever the value is cut', () => {
+    const value = '{"n":1,"note":"to Zoe","Owner":"Zoe","list":[{"owner":{"name":"Zoe"}}],"m":2}';
+    for (let maxValueBytes = 1; maxValueBytes <= value.length; maxValueBytes++) {
+      const kept = written(value, { masks, maxValueBytes })!;
+      expect(kept.text).not.toContain('Z');
+      expect(flatten(kept).filter(({ text, masked }) => text === MASK && !masked)).toEqual([]);
+    }
   });
 
   it('applies masks before truncating a value', () => {

@@ -42,7 +42,7 @@ export function transactionContents(
       return contents;
     }
     const keys = namespaces.flatMap(({ reads, writes }) => [...reads, ...writes].map(({ key }) => key));
-    const masking = new Masking(paths, valuesOf(contents), keys);
+    const masking = new Masking(paths, valuesOf(contents), keys, contents.omitted !== undefined);
     settings.noteMatches(involved, (path) => masking.hasField(path));
     return masked(contents, masking, settings.maxValueBytes);
   } catch (error) {

@@ -1,0 +1,37 @@
+/** Only the beginning of a longer text is sought, which bounds each comparison. That can find too much, but never too little. */
+const MAX_LENGTH = 256;
+
+/** Finds any of many texts within another text. The time grows only with the logarithm of their number. */
+export class SoughtTexts {
+  /** Sorted, and none begins with another. So only the last one that sorts before a text can be its beginning. */
+  readonly #sorted: string[] = [];
+  readonly #firstCodes = new Set<number>();
+
+  constructor(texts: readonly string[]) {
+    for (const text of texts.map((one) => one.slice(0, MAX_LENGTH)).toSorted()) {
+      const last = this.#sorted.at(-1);
+      if (last === undefined || !text.startsWith(last)) {
+        this.#sorted.push(text);
+        this.#firstCodes.add(text.charCodeAt(0));
+      }
+    }
+  }
+
+  isAnyIn(text: string): boolean {
+    for (let at = 0; at < text.length; at++) {
+      if (this.#firstCodes.has(text.charCodeAt(at)) && this.#begins(text.slice(at, at + MAX_LENGTH))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  #begins(text: string): boolean {
+    let [low, high] = [0, this.#sorted.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      [low, high] = this.#sorted[middle]! <= text ? [middle + 1, high] : [low, middle];
+    }
+    return low > 0 && text.startsWith(this.#sorted[low - 1]!);
+  }
+}
