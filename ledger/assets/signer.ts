@@ -5,7 +5,7 @@ import type { Transfer } from './answers.ts';
 export const signerOf = (creator: string | null): Account | null =>
   creator === null ? null : { id: creator, name: creator.slice(creator.indexOf('/') + 1), identity: creator };
 
-/** Whether the payer is a client other than the signer. Null if nobody can tell, because the account is plain text or the signer anonymous. */
+/** Whether the payer is a client other than the signer. Null if nobody can tell, as for a plain text or an anonymous signer. */
 export function isDelegated({ signer, from }: Pick<Transfer, 'signer' | 'from'>): boolean | null {
   if (from === null) {
     return false;
@@ -13,5 +13,9 @@ export function isDelegated({ signer, from }: Pick<Transfer, 'signer' | 'from'>)
   if (signer === null || from.name === null) {
     return null;
   }
-  return from.identity === null ? from.name !== signer.name : from.identity !== signer.identity;
+  if (from.identity !== null) {
+    return from.identity !== signer.identity;
+  }
+  // Clients of different organisations can have the same name.
+  return from.name === signer.name ? null : true;
 }

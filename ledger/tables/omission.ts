@@ -33,7 +33,7 @@ export const OMISSION_KINDS = [
   'undated',
   /** Transactions moved items to new keys, and the mapping cannot tell that they are the same items. */
   'unmapped',
-  /** The payers of transfers are not client IDs, or their signers are anonymous, so nobody can tell whether the payer signed. */
+  /** The payers of transfers are not known clients, or their signers are anonymous, so nobody can tell whether the payer signed. */
   'unknown_payer',
   /** The mapping does not have both transfers and holdings, so there is nothing to compare. */
   'not_comparable',

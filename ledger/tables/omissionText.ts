@@ -57,8 +57,8 @@ const TEXTS: Readonly<Record<OmissionKind, readonly [en: string, zh: string]>> =
     '部分交易#似乎将资产移到了新的键下。请在 ftl.yaml 中编写映射，并将 `asset` 设为资产 ID 所在的字段。',
   ],
   unknown_payer: [
-    'For some transfers#, FTL cannot tell whether the payer signed, because the account is not a client ID or the signer is anonymous.',
-    '部分转账#的账户不是客户端 ID，或签名者是匿名的，因此 FTL 无法判断是否由付款方签名。',
+    'For some transfers#, FTL cannot tell whether the payer signed, because the account is not a known client or the signer is anonymous.',
+    '部分转账#的账户不是已知的客户端，或签名者是匿名的，因此 FTL 无法判断是否由付款方签名。',
   ],
   not_comparable: [
     'FTL cannot compare transfers with balances, because the mapping reads only one of them.',

@@ -50,18 +50,19 @@ export function clocksOf(block: number, stated: readonly string[], witnesses: re
  * a quick run of blocks that are much older by their timestamps.
  */
 export function trustedWitnesses(blocks: readonly BlockClocks[]): (number | null)[] {
-  let lastTrusted = -Infinity;
+  const old = blocks.filter(
+    ({ witnessed, late, isSeenOrdered }) =>
+      !isSeenOrdered && witnessed !== null && late !== null && late < witnessed - TOLERANCE_US,
+  );
+  let [lastTrusted, passed] = [-Infinity, 0];
   // A timestamp from before an earlier block was made does not show that its block is old, but that it is backdated.
   const isOldBeside = (other: BlockClocks | undefined, time: number) =>
-    other !== undefined &&
-    other.witnessed !== null &&
-    other.late !== null &&
-    !other.isSeenOrdered &&
-    Math.abs(other.witnessed - time) < TOLERANCE_US &&
-    other.late < other.witnessed - TOLERANCE_US &&
-    other.late > lastTrusted - TOLERANCE_US;
-  return blocks.map(({ witnessed, isSeenOrdered }, at) => {
-    if (witnessed === null || (!isSeenOrdered && [at - 1, at + 1].some((n) => isOldBeside(blocks[n], witnessed)))) {
+    other !== undefined && Math.abs(other.witnessed! - time) < TOLERANCE_US && other.late! > lastTrusted - TOLERANCE_US;
+  return blocks.map((block) => {
+    const { witnessed, isSeenOrdered } = block;
+    const previous = old[passed - 1];
+    passed += Number(old[passed] === block);
+    if (witnessed === null || (!isSeenOrdered && [previous, old[passed]].some((one) => isOldBeside(one, witnessed)))) {
       return null;
     }
     lastTrusted = witnessed;

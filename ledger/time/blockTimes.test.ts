@@ -76,6 +76,16 @@ describe('with logs', () => {
     ).toEqual([10, 40, 70, 100]);
   });
 
+  it('recognises catching up across a block without a valid transaction', () => {
+    expect(
+      daysOf([
+        [10, 95],
+        [null, 95 + SECOND],
+        [70, 95 + 2 * SECOND],
+      ]),
+    ).toEqual([10, 10, 70]);
+  });
+
   it('ignores one commit by a clock that was reset', () => {
     expect(
       daysOf([
