@@ -1,6 +1,6 @@
 import { halfWidth, SEPARATOR } from '#base/settings/typedList.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
-import { type JsonScalar, MASK, opensJson, scalarsOf } from '#trace/contents/flatten.ts';
+import { isDecimal, type JsonScalar, MASK, opensJson, scalarsOf } from '#trace/contents/flatten.ts';
 import { SoughtTexts } from './soughtTexts.ts';
 
 /** Shorter values, and these literals, are so common that masking their copies would reveal the masked value. */
@@ -11,8 +11,8 @@ const MIN_SOUGHT_DIGITS = 6;
 
 /**
  * Applies masks to the values of one transaction. A path alone is not enough: `Transfer(asset1, Zoe)` has the new owner in an argument and
- * may return the previous one. So a value without a field name is only kept if the transaction shows it anyway, as a key or in a field
- * that is not masked.
+ * may return the previous one. So a value without a field name is only kept if the transaction shows it anyway, as a key, in a field
+ * that is not masked, or as a written number.
  */
 export class Masking {
   readonly #paths: readonly string[];
@@ -23,6 +23,7 @@ export class Masking {
   readonly #sought: SoughtTexts;
   /** JSON that was not read may have masked values, so any text may be a copy of one. */
   readonly #hasUnread: boolean;
+  readonly #hasMaskedNumber: boolean;
   readonly #shown: Set<string>;
   #fields: Fields | undefined;
 
@@ -46,11 +47,24 @@ export class Masking {
         }
       }
     }
+    this.#hasMaskedNumber = this.#secrets.values().some(isDecimal);
     this.#sought = new SoughtTexts(
       [...this.#secrets].filter(
         (one) => isTelling(one) && (one.length >= MIN_SOUGHT_DIGITS || Number.isNaN(Number(one))),
       ),
     );
+  }
+
+  /**
+   * Keeps a written value that is a bare number, such as a balance, if nothing connects it with a mask. A masked number may be the
+   * difference between two balances, and a key can name its value as a field does. Call it before `apply`.
+   */
+  showNumber(key: string, { form, text }: ContentValue): void {
+    const name = comparable(key);
+    const isNamed = this.#paths.some((path) => name.includes(path.slice(path.lastIndexOf('.') + 1)));
+    if (form === 'text' && isDecimal(text) && !this.#hasMaskedNumber && !this.#hasUnread && !isNamed) {
+      this.#shown.add(text);
+    }
   }
 
   /** @param value one of the values that were passed to the constructor */

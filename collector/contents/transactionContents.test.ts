@@ -152,6 +152,16 @@ describe('masks', () => {
     expect(found?.writes[0]?.value?.masked).toEqual(['Owner']);
   });
 
+  it.each([
+    ['an unrelated field is masked', 'note', '100'],
+    ['the mask finds nothing', 'iban', '100'],
+    ['a number is masked', 'value', ''],
+    ['the key names the masked field', 'Item', ''],
+  ])('keeps a written number only if nothing connects it with a mask, when %s', (_, mask, text) => {
+    const found = contents({ value: '100', event: ['Transfer', '{"value":25,"note":"rent 5"}'] }, { masks: [mask] });
+    expect(found?.writes[0]?.value?.text).toBe(text);
+  });
+
   it('applies masks to the name and the payload of the event', () => {
     const { event } = contents({ value: '{"Owner":"Zoe"}', event: ['To-Zoe', '{"to":"Zoe"}'] }, { masks }) ?? {};
     expect(event).toMatchObject({ name: '***', payload: { text: '{"to":"***"}' } });

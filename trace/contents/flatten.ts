@@ -31,6 +31,8 @@ export interface JsonScalar {
 
 const DECIMAL = /^-?\d{1,40}(\.\d{1,40})?([eE][-+]?\d{1,2})?$/;
 
+export const isDecimal = (text: string): boolean => DECIMAL.test(text);
+
 /**
  * Returns the scalars of a value in their order. JSON that was cut gives its leading fields. Text is one field with an empty path. Bytes,
  * and a value that is left out, have none.
@@ -118,7 +120,7 @@ export function valuesOf({ arguments: given = [], writes, response, event }: Rec
 }
 
 function fieldOf(path: string, place: string, text: string): ContentField {
-  return DECIMAL.test(text) ? { path, place, text, number: Number(text) } : { path, place, text };
+  return isDecimal(text) ? { path, place, text, number: Number(text) } : { path, place, text };
 }
 
 /**

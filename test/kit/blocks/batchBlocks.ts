@@ -1,0 +1,39 @@
+import { common } from '@hyperledger/fabric-protos';
+import { makeOrganization } from '../channel/signedChannel.ts';
+import { BlockMaker, type NamespaceWrites, readWriteSet, signedTransaction } from './signedBlocks.ts';
+
+export const BATCH_CHANNEL = 'trade';
+export const BATCH_CHAINCODE = 'batch';
+
+/** The keys sort like their numbers, as peers sort them. */
+export const batchKey = (number: number): string => `item${String(number).padStart(6, '0')}`;
+
+/** Writes so many keys, each with a value that no other key has. */
+export const batchWrites = (length: number, status: string) =>
+  Array.from({ length }, (_, n) => ({
+    key: batchKey(n),
+    value: JSON.stringify({ serial: `serial-${n}`, weight: n, owner: `owner-${n}`, status }),
+  }));
+
+/** Yields a peer's blocks from block 0 on, each with one valid transaction. That of block 0 has no keys. */
+export function* batchBlocks(sets: Iterable<Omit<NamespaceWrites, 'namespace'>>): Generator<Uint8Array> {
+  const { node: signer } = makeOrganization('Org1MSP', 'peer');
+  const maker = new BlockMaker(signer);
+  const blockOf = (set: Omit<NamespaceWrites, 'namespace'>) => {
+    const transaction = signedTransaction({
+      channelId: BATCH_CHANNEL,
+      creator: signer,
+      endorsers: [signer],
+      chaincode: BATCH_CHAINCODE,
+      results: readWriteSet([{ namespace: BATCH_CHAINCODE, ...set }]),
+    });
+    const block = common.Block.deserializeBinary(maker.next([transaction]));
+    const metadata = block.getMetadata()!;
+    metadata.setMetadataList(metadata.getMetadataList_asU8().with(common.BlockMetadataIndex.TRANSACTIONS_FILTER, Uint8Array.of(0)));
+    return block.serializeBinary();
+  };
+  yield blockOf({});
+  for (const set of sets) {
+    yield blockOf(set);
+  }
+}
