@@ -89,6 +89,12 @@ const Assets = z.object({
     channel: z.string(),
     chaincode: z.string(),
     mapping: z.string(),
+    firstBlock: z.int(),
+    lastBlock: z.int(),
+    blocks: z.string().describe("The period's blocks, and whose clocks chose them, in words"),
+    fit: z.string().describe('How much a guessed mapping explains').optional(),
+    isCertain: z.boolean().describe('False if missing data may change the figures. A 0 then means unknown'),
+    cannotTell: z.string().describe('Present if no transfers are known, but there may be some: why').optional(),
     transfers: z.int(),
     differing: z.int().describe('Number of transactions whose transfers are known to differ from the written balances'),
     omissions: Names.describe('Why the figures may be incomplete'),
@@ -102,6 +108,7 @@ const Assets = z.object({
     }).describe('At most 5. Single assets have none'),
     otherAssets: z.int().describe('Number of assets that `volumes` lacks'),
   }),
+  unread: Names.describe('Paragraphs about the chaincodes whose assets FTL cannot read'),
   isIndexing: z.boolean().describe('FTL is still reading a ledger, so chaincodes may be missing'),
 });
 

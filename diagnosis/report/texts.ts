@@ -7,8 +7,9 @@ export const TEXTS = defineTexts('periodReport', {
   fromTo: ['{from} to {to}', '{from} 至 {to}'],
   made: ['Times in {zone} · Generated on {time} with FTL {version}', '时区 {zone} · 由 FTL {version} 于 {time} 生成'],
   assetsOf: ['Assets of {chaincode} on {channel}', '通道 {channel} 上 {chaincode} 的资产'],
-  transferCount: ['Transfers: {count}', '转账：{count} 笔'],
+  transferCount: ['Transfers: {count}', '转账笔数：{count}'],
   assetMapping: ['Mapping: {mapping}', '映射：{mapping}'],
+  unreadChaincodes: ['Chaincodes whose assets FTL cannot read', 'FTL 无法读取其资产的链码'],
   assetsUnread: [
     'FTL is still reading the ledger, so assets may be missing. Create the report again later.',
     'FTL 仍在读取账本，因此可能缺少部分资产。请稍后重新生成报告。',

@@ -2,7 +2,7 @@ import { BYTE_ORDER_MARK, csvLine } from '#base/csvLine.ts';
 import type { Coverage, Holder, Statement, Transfer } from '#ledger/assets/answers.ts';
 import type { Account } from '#ledger/names/account.ts';
 import { accountLabel } from '#ledger/names/accountLabel.ts';
-import { omissionText } from '#ledger/tables/omissionText.ts';
+import { caveatsOf, hasCertainFigures } from '#ledger/wording/certainty.ts';
 
 /** The cells of a row by their headings. */
 export type Row = Readonly<Record<string, string | number | null | undefined>>;
@@ -17,20 +17,26 @@ export interface Table<Item> {
   readonly headings: readonly string[];
   /** Further headings that only a file has, because their cells are long. */
   readonly details: readonly string[];
+  /** Whether its rows come from `transferRow`. */
+  readonly hasTransfers?: true;
   readonly rowsOf: (item: Item) => Row | readonly Row[];
 }
 
 export const ACCOUNT_DETAILS = ['Account identity', 'Account ID'];
+
+/** The time by which a transfer belongs to a period, if that is not its client's timestamp. */
+export const COUNTS_AT = 'Counts at (UTC)';
 
 export const accountCells = (role: string, account: Account | null): Row =>
   account === null
     ? {}
     : { [role]: accountLabel(account), [`${role} identity`]: account.identity, [`${role} ID`]: account.id };
 
-export const transferRow = ({ block, time, txId, signer, from, to, asset, amount }: Transfer): Row => ({
+export const transferRow = ({ block, time, blockTime, txId, signer, from, to, asset, amount }: Transfer): Row => ({
   Type: from === null ? 'mint' : to === null ? 'burn' : 'payment',
   Block: block,
   'Time (UTC)': time,
+  [COUNTS_AT]: blockTime,
   'Transaction ID': txId,
   Asset: asset,
   Amount: amount,
@@ -39,13 +45,41 @@ export const transferRow = ({ block, time, txId, signer, from, to, asset, amount
   ...accountCells('Payee', to),
 });
 
-/** Each omission has a row below the headings, so that a file never looks complete when it is not. */
+/** The blocks that a question by date covers. Any other question has no such cells. */
+export function periodCells({ firstBlock, lastBlock, dating }: Coverage): Row {
+  const hasBlocks = firstBlock <= lastBlock;
+  return dating === undefined
+    ? {}
+    : {
+        'First block': hasBlocks ? firstBlock : null,
+        'Last block': hasBlocks ? lastBlock : null,
+        'Dated by': dating.by,
+        'Ledger ends (UTC)': dating.lastBlockAt,
+      };
+}
+
+/** What each row says about the whole answer. Programs read the columns by position, so those that only some files have come last. */
+const coverageCells = (coverage: Coverage): Row => ({
+  Channel: coverage.channel,
+  Chaincode: coverage.chaincode,
+  Mapping: coverage.mapping.name,
+  ...periodCells(coverage),
+  ...(!hasCertainFigures(coverage) && { Complete: 'no' }),
+});
+
+/** Each caveat has a row below the headings, so that a file never looks complete when it is not. */
 export async function* csvParts<Item>(table: Table<Item>, { coverage, pages }: Listed<Item>): AsyncGenerator<string> {
-  const headings = [...table.headings, ...table.details];
-  const { channel, chaincode, mapping, omissions } = coverage;
-  const line = (row: Row) => csvLine([...headings.map((name) => row[name] ?? null), channel, chaincode, mapping.name]);
-  yield BYTE_ORDER_MARK + csvLine([...headings, 'Channel', 'Chaincode', 'Mapping']);
-  yield* omissions.map((one) => line({ [headings[0]!]: `Incomplete: ${omissionText(one).en}` }));
+  const shared = coverageCells(coverage);
+  const hasTransfersByDate = coverage.dating !== undefined && table.hasTransfers === true;
+  const headings = [
+    ...table.headings,
+    ...table.details,
+    ...Object.keys(shared),
+    ...(hasTransfersByDate ? [COUNTS_AT] : []),
+  ];
+  const line = (row: Row) => csvLine(headings.map((name) => row[name] ?? shared[name] ?? null));
+  yield BYTE_ORDER_MARK + csvLine(headings);
+  yield* caveatsOf(coverage).map(({ en }) => line({ [headings[0]!]: `Incomplete: ${en}` }));
   for await (const page of pages) {
     yield page.flatMap(table.rowsOf).map(line).join('');
   }
@@ -54,6 +88,7 @@ export async function* csvParts<Item>(table: Table<Item>, { coverage, pages }: L
 export const TRANSFER_TABLE: Table<Transfer> = {
   headings: ['Type', 'Block', 'Time (UTC)', 'Transaction ID', 'Signer', 'Payer', 'Payee', 'Asset', 'Amount'],
   details: ['Signer identity', 'Payer identity', 'Payee identity', 'Payer ID', 'Payee ID'],
+  hasTransfers: true,
   rowsOf: transferRow,
 };
 
@@ -92,6 +127,7 @@ export function statementCsv(statement: Statement, transfers: Pages<Transfer>): 
   const table: Table<Row> = {
     headings: ['Entry', 'Account', ...TRANSFER_TABLE.headings, 'Balance'],
     details: [...TRANSFER_TABLE.details, ...ACCOUNT_DETAILS],
+    hasTransfers: true,
     rowsOf: (row) => ({ ...row, ...owner }),
   };
   return csvParts(table, { coverage: statement, pages: pages() });

@@ -10,7 +10,7 @@ import { allHolders, allTransfers } from './wholeList.ts';
 const AS_TABLE = {
   ...OF_CHAINCODE,
   long: { reads: 'ledger', module: import.meta.url },
-  description: `If anything may be missing, the first rows begin with \`Incomplete:\` and say why. ${NEEDS_RIGHT}`,
+  description: `If anything may be missing, the first rows begin with \`Incomplete:\` and say why. With \`from\` or \`to\`, the last columns give the period's blocks. ${NEEDS_RIGHT}`,
   answer: { mediaType: 'text/csv', description: 'All matching rows' },
 } as const;
 

@@ -1,8 +1,20 @@
 import { z } from 'zod';
-import type { Coverage } from '#ledger/assets/answers.ts';
+import type { AssetOverview, Coverage } from '#ledger/assets/answers.ts';
+import { fitText } from '#ledger/assets/fitText.ts';
 import type { Account } from '#ledger/names/account.ts';
-import { omissionText } from '#ledger/tables/omissionText.ts';
+import {
+  type Basis,
+  cannotTell,
+  caveatsOf,
+  hasCertainFigures,
+  reconciliationBasis,
+} from '#ledger/wording/certainty.ts';
+import { periodText } from '#ledger/wording/periodText.ts';
+import { withShortNames } from '#ledger/wording/shortNames.ts';
+import { unmappedTexts } from '#ledger/wording/unmappedText.ts';
 import { assetPath, flowPath, statementPath } from '#trace/pagePaths.ts';
+import { english } from '#trace/texts/render.ts';
+import type { Text } from '#trace/texts/text.ts';
 import {
   getAssetOverview,
   getFlows,
@@ -14,6 +26,7 @@ import {
   listTransfers,
 } from '../assets/routes.ts';
 import { type AssetList, FlowStepQuery, HolderListQuery, TransferListQuery } from '../assets/schemas.ts';
+import { MAX_TEXT } from './quotedAnswer.ts';
 import { CHANNEL, omit, optionalText, paging, TIME_RANGE, tool } from './tool.ts';
 
 const AT_BLOCK = {
@@ -25,16 +38,36 @@ const AT_BLOCK = {
 };
 const SCOPE = { ...AT_BLOCK, firstBlock: z.int().optional(), from: TIME_RANGE.from };
 const AccountText = z.string().describe('A name, an `identity`, or id: followed by an `id`');
+const NO_CONTENTS: Basis = { omissions: [{ kind: 'contents' }] };
 const PARTS = { figures: getAssetOverview, patterns: listPatterns, discrepancies: listDiscrepancies };
 
+type Answer = Coverage &
+  Partial<Record<'items' | 'flows' | 'assets', readonly unknown[]> & Pick<AssetOverview, 'reconciliation'>>;
 type OfAccount = Coverage & { readonly account: Account };
 
-/** Words the omissions, and leaves out a client's long ID if its identity names it. */
-function brief(answer: Coverage, link = assetPath(answer)) {
-  const text = JSON.stringify(answer, (_, value: Partial<Account> | null) =>
+const inWords = (text: Text | null | undefined) => (text ? english(text) : undefined);
+
+/** The sentences that keep an assistant from taking an empty list, or a figure that rests on missing data, for a fact. */
+function wordsOf(answer: Answer) {
+  const { dating, fit, items, flows, assets } = answer;
+  const isEmpty = (items ?? flows ?? assets)?.length === 0;
+  const isUnreconciled = 'reconciliation' in answer && !answer.reconciliation?.differing;
+  return {
+    answer: inWords(isEmpty ? cannotTell(answer) : null),
+    figures: hasCertainFigures(answer) ? undefined : 'Balances, sums and counts are uncertain, and a 0 means unknown.',
+    discrepancies: inWords(isUnreconciled ? cannotTell(reconciliationBasis(answer as AssetOverview)) : null),
+    period: inWords(dating && periodText(answer, (time) => time)),
+    mappingFit: inWords(fit && fitText(fit)),
+    omissions: caveatsOf(answer).map(({ en }) => en),
+  };
+}
+
+/** Adds the words, and leaves out a client's long ID if its identity names it. Names that are too long to quote stay distinguishable. */
+function brief(answer: Answer, link = assetPath(answer)) {
+  const text = JSON.stringify(withShortNames(answer, MAX_TEXT), (_, value: Partial<Account> | null) =>
     typeof value?.identity === 'string' && !value.hasNamesake ? omit(value, 'id') : value,
   );
-  return { ...(JSON.parse(text) as object), omissions: answer.omissions.map((one) => omissionText(one).en), link };
+  return { ...(JSON.parse(text) as object), ...wordsOf(answer), link };
 }
 
 export const ASSET_TOOLS = {
@@ -43,7 +76,12 @@ export const ASSET_TOOLS = {
     CHANNEL,
     async (input, ask) => {
       const list = await ask<AssetList>(listAssets, input);
-      return { ...list, items: list.items.map((one) => brief(omit(one, 'assets') as Coverage)), link: '/assets' };
+      return {
+        ...list,
+        items: list.items.map((one) => brief(omit(one, 'assets') as Coverage)),
+        omissions: (list.hasContents ? unmappedTexts(list.unmapped) : [cannotTell(NO_CONTENTS)!]).map(english),
+        link: '/assets',
+      };
     },
   ),
   get_assets: tool(
@@ -52,7 +90,7 @@ export const ASSET_TOOLS = {
     async ({ part, ...scope }, ask) => brief(await ask(PARTS[part], scope)),
   ),
   list_transfers: tool(
-    'Who paid whom, and who signed? Only valid transactions, the latest first. `from` is null for a mint, and `to` for a burn.',
+    'Who paid whom, and who signed? Only valid transactions, the latest first. `from` is null for a mint, and `to` for a burn. A transfer with `blockTime` counts at that time, although its client dated it `time`.',
     {
       ...SCOPE,
       account: AccountText.optional(),

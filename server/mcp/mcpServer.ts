@@ -16,7 +16,7 @@ import { TRANSACTION_TOOLS } from './transactionTools.ts';
 
 const INSTRUCTIONS = `FTL traces the transactions of a Hyperledger Fabric network and diagnoses its faults. All tools are read-only.
 Pass on FTL's certainty: only an "established" cause is proven. The state "unknown" is neither success nor failure, and a null creator or function is unknown or hidden. The field "application" is only the claim of a client.
-Amounts are exact, unless "omissions" says why an answer is incomplete.
+Amounts are exact, unless "omissions" says why an answer is incomplete. An empty answer with omissions means "cannot tell", not "none".
 Give people the links. Times are in UTC, and fields that end in Us are microseconds. Empty lists are omitted. ${NOTICE}`;
 
 const TOOLS = { ...NETWORK_TOOLS, ...TRANSACTION_TOOLS, ...STATE_TOOLS, ...ASSET_TOOLS };

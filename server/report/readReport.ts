@@ -59,7 +59,7 @@ export async function readReport(sources: ReportSources, query: ReportQuery, now
     ledgers: ledgers.map(ledgerOf).toSorted((a, b) => WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state)),
     ...lackingOf(basis, request),
     // An organisation's report has no assets, because an account need not belong to an organisation.
-    ...(organization === undefined && (await sources.readAssets?.({ channel, period, language }))),
+    ...(organization === undefined && (await sources.readAssets?.({ channel, period, language, timeZone }))),
     ...(query.appendix === 'true' && { appendix: await readAppendix(sources, request, statistics, ledgers) }),
   };
 }

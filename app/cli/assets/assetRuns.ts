@@ -7,6 +7,9 @@ import type { FlowStep } from '#ledger/assets/answers.ts';
 import type { AssetReader, FlowQuery } from '#ledger/assets/assetReader.ts';
 import type { Account } from '#ledger/names/account.ts';
 import { accountLabel } from '#ledger/names/accountLabel.ts';
+import { cannotTell, caveatsOf, hasCertainFigures } from '#ledger/wording/certainty.ts';
+import { withShortNames } from '#ledger/wording/shortNames.ts';
+import { unmappedTexts } from '#ledger/wording/unmappedText.ts';
 import { holderTable, statementCsv, TRANSFER_TABLE } from '#server/assets/assetCsv.ts';
 import { withAccountId } from '#server/assets/chooseAccount.ts';
 import { askAllAssets, assetsIn } from '#server/assets/openAssets.ts';
@@ -19,19 +22,22 @@ import {
 } from '#server/assets/schemas.ts';
 import { allHolders, allTransfers, cutAt } from '#server/assets/wholeList.ts';
 import { channelNotices } from '#server/names/knownNames.ts';
+import { figureText } from '#trace/texts/figureText.ts';
+import { english } from '#trace/texts/render.ts';
 import { withStore } from '../refreshedStore.ts';
 import { contentsAdvice, withLedger, withLedgers } from '../withLedger.ts';
 import {
   CHAINCODE_HEADINGS,
   chaincodeRow,
   DISCREPANCY_TABLE,
+  drawnChaincodeRow,
   FIGURES_TABLE,
   flowTable,
   PATTERN_TABLE,
   STATEMENT_HEADINGS,
   statementRows,
 } from './assetTables.ts';
-import { drawRows, type Format, jsonLines, note, noteCoverage, print, printList } from './printList.ts';
+import { drawRows, emptyText, type Format, jsonLines, note, noteCoverage, print, printList } from './printList.ts';
 import { queryOfFlags } from './queryOfFlags.ts';
 
 export interface AssetFlags extends Format {
@@ -68,24 +74,30 @@ const listChaincodes: Run = async (options, flags) => {
   if (!hasContents) {
     throw new ConfigError(`No arguments and values are stored. ${contentsAdvice()}`);
   }
-  items.filter(({ omissions }) => omissions.length > 0).forEach(noteCoverage);
-  if (unmapped.length > 0) {
-    const names = [...new Set(unmapped.map(({ chaincode }) => chaincode))].join(', ');
-    note(`FTL recognises no assets in ${names}. If there are any, add a mapping to \`assets\` in ftl.yaml.`);
-  }
-  const rows = items.map(chaincodeRow);
+  items.filter((one) => one.dating !== undefined || caveatsOf(one).length > 0).forEach(noteCoverage);
+  unmappedTexts(unmapped).forEach((text) => note(english(text)));
   if (flags.csv) {
-    const cells = rows.map((row) => CHAINCODE_HEADINGS.map((name) => row[name] ?? null));
-    return print([BYTE_ORDER_MARK, csvLine(CHAINCODE_HEADINGS), ...cells.map(csvLine)]);
+    const rows = items.map(chaincodeRow);
+    const headings = [...new Set([...CHAINCODE_HEADINGS, ...Object.keys(rows[0] ?? {})])];
+    const cells = rows.map((row) => headings.map((name) => row[name] ?? null));
+    return print([BYTE_ORDER_MARK, csvLine(headings), ...cells.map(csvLine)]);
   }
-  return print([flags.json ? jsonLines(items) : drawRows(CHAINCODE_HEADINGS, rows)]);
+  return print([flags.json ? jsonLines(items) : drawRows(CHAINCODE_HEADINGS, items.map(drawnChaincodeRow))]);
 };
 
 const listAssets = ofChaincode(ScopeQuery, (reader, query, flags) => {
   const overview = reader.overview(query);
   const { assets, assetCount } = overview;
   const coverage = assetCount > assets.length ? cutAt(overview, assets.length) : overview;
-  return printList(flags, { coverage, pages: [assets] }, { ...FIGURES_TABLE, ifEmpty: 'No assets match.' });
+  return printList(
+    flags,
+    { coverage, pages: [assets] },
+    {
+      ...FIGURES_TABLE,
+      figures: ['Supply', 'Holders', 'Payments', 'Paid', 'Burnt', 'Minted'],
+      ifEmpty: 'No assets match.',
+    },
+  );
 });
 
 const brief = (account: Account | null) =>
@@ -95,9 +107,10 @@ const transfers = ofChaincode(TransferListQuery, (assets, query, flags) =>
   printList(flags, allTransfers(assets, query), {
     ...TRANSFER_TABLE,
     ifEmpty: 'No transfers match.',
-    jsonOf: ({ txId, block, signer, from, to, asset, amount }) => ({
+    jsonOf: ({ txId, block, time, blockTime, signer, from, to, asset, amount }) => ({
       txId,
       block,
+      ...(blockTime !== undefined && { time, blockTime }),
       signer: brief(signer),
       from: brief(from),
       to: brief(to),
@@ -112,6 +125,7 @@ const holders = ofChaincode(HolderListQuery, (assets, query, flags) => {
   const list = allHolders(assets, query);
   return printList(flags, list, {
     ...holderTable(list.coverage),
+    figures: ['Amount', 'Paid', 'Received'],
     ifEmpty: 'No holders match.',
     jsonOf: (one) => ({ account: brief(one.account), asset: one.asset, amount: one.amount, [sort]: one[sort] }),
   });
@@ -123,11 +137,12 @@ const statement = ofChaincode(StatementQuery, (assets, query, { json, csv }) => 
   if (json || csv) {
     return print(csv ? statementCsv(found, allTransfers(assets, query).pages) : [jsonLines([found])]);
   }
-  const tables = found.assets.map((one) => {
-    const title = terminalText(`Statement of ${accountLabel(found.account)} for ${one.asset}`);
-    return `${title}\n${drawRows(STATEMENT_HEADINGS, statementRows(one))}`;
+  const shown = withShortNames(found);
+  const tables = shown.assets.map((one) => {
+    const title = terminalText(`Statement of ${accountLabel(shown.account)} for ${one.asset}`);
+    return `${title}\n${drawRows(STATEMENT_HEADINGS, statementRows(one, found))}`;
   });
-  return print([tables.join('\n') || 'No balances or transfers match.\n']);
+  return print([tables.join('\n') || `${emptyText(found, 'No balances or transfers match.')}\n`]);
 });
 
 const follow = ofChaincode(FlowStepQuery.omit({ direction: true }), async (assets, query, flags) => {
@@ -140,6 +155,11 @@ const follow = ofChaincode(FlowStepQuery.omit({ direction: true }), async (asset
     { coverage: { ...first, omissions }, pages: [numbered] },
     { ...flowTable(flags.back === true), ifEmpty: 'No transfers match.' },
   );
+  const last = steps.at(-1)!;
+  const doubt = last !== first && last.flows.length === 0 ? cannotTell(last) : null;
+  if (doubt !== null) {
+    note(`Step ${steps.length}: ${english(doubt)}`);
+  }
   if (steps.some(({ isProven }) => !isProven)) {
     note('This is only a possible path, because the ledger does not say which receipt paid for which payment.');
   }
@@ -173,14 +193,15 @@ const reconcile = ofChaincode(ScopeQuery, async (assets, query, flags) => {
   const { reconciliation } = assets.overview(query);
   if (reconciliation === null) {
     noteCoverage(found);
-    note('Nothing can be compared, because the mapping does not have both transfers and holdings.');
     process.exitCode = 3;
     return;
   }
   const ifEmpty = 'No differences between transfers and written balances were found.';
   await printList(flags, { coverage: found, pages: [found.items] }, { ...DISCREPANCY_TABLE, ifEmpty });
+  const { differing, unchecked } = reconciliation;
+  const isCertain = hasCertainFigures(found) && unchecked === 0;
   note(
-    `Transactions that differ: ${reconciliation.differing}. Transactions that could not be checked: ${reconciliation.unchecked}.`,
+    `Transactions that differ: ${english(figureText(String(differing), isCertain))}. Transactions that could not be checked: ${unchecked}.`,
   );
   process.exitCode = found.items.length === 0 ? 0 : 2;
 });

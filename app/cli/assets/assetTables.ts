@@ -9,14 +9,17 @@ import type {
 } from '#ledger/assets/answers.ts';
 import { accountLabel } from '#ledger/names/accountLabel.ts';
 import { formatDecimal } from '#ledger/tables/decimal.ts';
+import { cannotTell, caveatsOf, hasCertainFigures, reconciliationBasis } from '#ledger/wording/certainty.ts';
 import {
   ACCOUNT_DETAILS,
   accountCells,
+  periodCells,
   type Row,
   type Table,
   TRANSFER_TABLE,
   transferRow,
 } from '#server/assets/assetCsv.ts';
+import { withDoubts } from './printList.ts';
 
 export const CHAINCODE_HEADINGS = [
   'Channel',
@@ -37,8 +40,16 @@ export const chaincodeRow = (one: AssetOverview): Row => ({
   Assets: one.assetCount,
   Transfers: one.transferCount,
   Differing: one.reconciliation?.differing,
-  Complete: one.omissions.length === 0 ? 'yes' : 'no',
+  Complete: caveatsOf(one).length === 0 ? 'yes' : 'no',
+  ...periodCells(one),
 });
+
+export const drawnChaincodeRow = (one: AssetOverview): Row => {
+  const row = withDoubts(chaincodeRow(one), ['Assets', 'Transfers'], one);
+  return row['Differing'] === 0 && cannotTell(reconciliationBasis(one)) !== null
+    ? { ...row, Differing: 'unknown' }
+    : row;
+};
 
 const minterText = ({ account, amount }: Counterparty) =>
   `${account === null ? 'anonymous' : accountLabel(account)} ${formatDecimal(amount)}`;
@@ -60,14 +71,16 @@ export const FIGURES_TABLE: Table<AssetFigures> = {
 
 export const STATEMENT_HEADINGS = ['Entry', 'Transfers', 'Amount'];
 
-export function statementRows(one: Statement['assets'][number]): Row[] {
+export function statementRows(one: Statement['assets'][number], statement: Statement): Row[] {
+  const figures = (Entry: string, Amount: string | null, Transfers: number | '' = '') =>
+    withDoubts({ Entry, Transfers, Amount }, ['Transfers', 'Amount'], statement);
   const side = (
     title: string,
     word: string,
     ofNobody: string,
     { count, amount, counterparties, others }: typeof one.in,
   ) => [
-    { Entry: title, Transfers: count, Amount: amount },
+    figures(title, amount, count),
     ...counterparties.map((party) => ({
       Entry: party.account === null ? `  ${ofNobody}` : `  ${word} ${accountLabel(party.account)}`,
       Transfers: party.count,
@@ -79,11 +92,18 @@ export function statementRows(one: Statement['assets'][number]): Row[] {
   ];
   const differs = (one.ledgerBalance ?? one.closing) !== one.closing;
   return [
-    { Entry: 'Opening balance', Transfers: '', Amount: one.opening },
+    figures('Opening balance', one.opening),
     ...side('In', 'from', 'minted', one.in),
     ...side('Out', 'to', 'burnt', one.out),
-    { Entry: 'Closing balance', Transfers: '', Amount: one.closing },
-    ...(differs ? [{ Entry: 'Different balance in the ledger', Transfers: '', Amount: one.ledgerBalance }] : []),
+    figures('Closing balance', one.closing),
+    ...(differs
+      ? [
+          figures(
+            hasCertainFigures(statement) ? 'Different balance in the ledger' : 'Last known balance in the ledger',
+            one.ledgerBalance,
+          ),
+        ]
+      : []),
   ];
 }
 
@@ -110,6 +130,7 @@ export const flowTable = (isBack: boolean): Table<FlowStep & { readonly step: nu
 export const PATTERN_TABLE: Table<Pattern & { readonly number: number }> = {
   headings: ['Pattern', 'Block', 'Transaction ID', 'Payer', 'Payee', 'Asset', 'Amount'],
   details: TRANSFER_TABLE.details,
+  hasTransfers: true,
   rowsOf({ number, kind, count, transfers }) {
     const part = count > transfers.length ? ` (first ${transfers.length} of ${count})` : '';
     return transfers.map((one) => Object.assign({ Pattern: `${number}: ${kind}${part}` }, transferRow(one)));

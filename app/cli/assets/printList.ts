@@ -1,9 +1,14 @@
 import { once } from 'node:events';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
 import type { Coverage } from '#ledger/assets/answers.ts';
+import { fitText } from '#ledger/assets/fitText.ts';
 import { formatDecimal } from '#ledger/tables/decimal.ts';
-import { omissionText } from '#ledger/tables/omissionText.ts';
-import { csvParts, type Listed, type Row, type Table } from '#server/assets/assetCsv.ts';
+import { type Basis, cannotTell, caveatsOf, hasCertainFigures } from '#ledger/wording/certainty.ts';
+import { periodText } from '#ledger/wording/periodText.ts';
+import { withShortNames } from '#ledger/wording/shortNames.ts';
+import { COUNTS_AT, csvParts, type Listed, type Row, type Table } from '#server/assets/assetCsv.ts';
+import { figureText } from '#trace/texts/figureText.ts';
+import { english } from '#trace/texts/render.ts';
 import { textTable } from '../textTable.ts';
 import { secondOf } from '../secondOf.ts';
 
@@ -12,16 +17,40 @@ export interface Format {
   readonly csv?: true;
 }
 
+interface Drawn<Item> extends Table<Item> {
+  /** What an empty list says if nothing is missing. */
+  readonly ifEmpty: string;
+  /** The headings of the columns with balances, sums and counts, which missing data would change. */
+  readonly figures?: readonly string[];
+  readonly jsonOf?: (item: Item) => object;
+}
+
 const AMOUNTS = new Set(['Amount', 'Paid', 'Received', 'Supply', 'Minted', 'Burnt', 'Claimed', 'Written']);
 
 export const note = (text: string): void => void process.stderr.write(`${terminalText(text)}\n`);
 
 /** Says on standard error what an answer rests on, so that standard output has only its rows. */
-export function noteCoverage({ channel, chaincode, mapping, firstBlock, lastBlock, omissions }: Coverage): void {
+export function noteCoverage(coverage: Coverage): void {
+  const { channel, chaincode, mapping, fit } = coverage;
   const origin = mapping.isConfigured ? 'as configured' : 'recognised by the shape of the contents';
-  const blocks = firstBlock > lastBlock ? 'no blocks' : `blocks ${firstBlock} to ${lastBlock}`;
-  note(`${chaincode} on ${channel}, ${blocks}. Mapping: ${mapping.name}, ${origin}.`);
-  omissions.forEach((one) => note(`Incomplete: ${omissionText(one).en}`));
+  const blocks = english(periodText(coverage, (time) => `${secondOf(time)} UTC`));
+  const explained = fit === undefined ? '' : ` ${english(fitText(fit))}`;
+  note(`${chaincode} on ${channel}, ${blocks}. Mapping: ${mapping.name}, ${origin}.${explained}`);
+  caveatsOf(coverage).forEach(({ en }) => note(`Incomplete: ${en}`));
+}
+
+/** The line that stands for an empty answer. */
+export function emptyText(answer: Basis, none: string): string {
+  const doubt = cannotTell(answer);
+  return doubt === null ? none : english(doubt);
+}
+
+/** Marks the cells with these headings if the answer's figures are uncertain. */
+export function withDoubts(row: Row, headings: readonly string[], answer: Basis): Row {
+  const marked = headings
+    .filter((heading) => (row[heading] ?? '') !== '')
+    .map((heading) => [heading, english(figureText(String(row[heading]), hasCertainFigures(answer)))] as const);
+  return { ...row, ...Object.fromEntries(marked) };
 }
 
 /** Waits for a slow reader, so that a long list does not pile up in memory. */
@@ -39,7 +68,7 @@ export const jsonLines = (items: readonly object[]): string => items.map((one) =
 export async function printList<Item extends object>(
   { json, csv }: Format,
   list: Listed<Item>,
-  table: Table<Item> & { readonly ifEmpty: string; readonly jsonOf?: (item: Item) => object },
+  table: Drawn<Item>,
 ): Promise<void> {
   noteCoverage(list.coverage);
   if (csv) {
@@ -49,10 +78,28 @@ export async function printList<Item extends object>(
     if (json) {
       await print([jsonLines(page.map((item) => table.jsonOf?.(item) ?? item))]);
     } else {
-      const rows = page.flatMap((item) => table.rowsOf(item));
-      await print([rows.length === 0 ? `${table.ifEmpty}\n` : drawRows(table.headings, rows)]);
+      await print([drawPage(table, page, list.coverage)]);
     }
   }
+}
+
+function drawPage<Item>(table: Drawn<Item>, page: readonly Item[], coverage: Coverage): string {
+  const rows = withShortNames(page)
+    .flatMap((item) => table.rowsOf(item))
+    .map((row) => withDoubts(row, table.figures ?? [], coverage));
+  if (rows.length === 0) {
+    return `${emptyText(coverage, table.ifEmpty)}\n`;
+  }
+  if (rows.every((row) => row[COUNTS_AT] === undefined)) {
+    return drawRows(table.headings, rows);
+  }
+  note(
+    'A transfer with a time under COUNTS AT counts at that time of its block, although its client dated it otherwise.',
+  );
+  return drawRows(
+    table.headings.flatMap((heading) => (heading === 'Transaction ID' ? [COUNTS_AT, heading] : heading)),
+    rows,
+  );
 }
 
 export function drawRows(headings: readonly string[], rows: readonly Row[]): string {
@@ -66,7 +113,7 @@ export function drawRows(headings: readonly string[], rows: readonly Row[]): str
 
 function cellText(heading: string, value: Row[string]): string {
   const text = terminalText(String(value ?? '-'));
-  if (heading === 'Time (UTC)') {
+  if (heading.endsWith('(UTC)')) {
     return secondOf(text);
   }
   return heading === 'Transaction ID' ? text.slice(0, 8) : AMOUNTS.has(heading) ? formatDecimal(text) : text;

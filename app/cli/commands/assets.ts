@@ -23,7 +23,8 @@ const helpOf = (examples: readonly string[], status = '') => `
 Examples:
 ${examples.map((example) => `  ftl assets ${example}`).join('\n')}
 
-FTL reads assets from the contents that --contents collects. Standard error names the mapping, and says if anything may be missing.
+FTL reads assets from the contents that --contents collects. Standard error names the blocks and the mapping, and says if anything may
+be missing. A table then marks uncertain figures with ?. It also shortens long names, which --json and --csv keep whole.
 
 Exit status: 0, even if the answer is incomplete; 1 if the chaincode, its assets or the account are unknown or ambiguous${status}.`;
 

@@ -3,12 +3,15 @@ import { Button } from 'antd';
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import type { Coverage } from '#ledger/assets/answers.ts';
+import { fitText } from '#ledger/assets/fitText.ts';
+import { periodText } from '#ledger/wording/periodText.ts';
 import { assetPath } from '#trace/pagePaths.ts';
+import { shownText } from '../shared/assets/transferParts.tsx';
 import { Omissions } from '../shared/contents/omissions.tsx';
 import { formatMinute } from '../shared/model/time.ts';
 import { timeZone } from '../shared/model/timeZone.ts';
 import { userText } from '../shared/model/userText.ts';
-import { blocksText } from './model/blocksText.ts';
+import { shownName, WholeName } from '../shared/names/longNames.tsx';
 import type { Scope } from './scope.ts';
 import { assetTexts } from './texts.ts';
 
@@ -24,14 +27,15 @@ interface Props {
 /** The first panel of a page about one chaincode. It says what the page covers, and what it may lack. */
 export function AssetHead({ title, scope: { asset, from, to }, coverage, actions, children }: Props) {
   const text = assetTexts.useText();
-  const { channel, chaincode, mapping, firstBlock, lastBlock } = coverage;
+  const { channel, chaincode, mapping, fit, dating, firstBlock, lastBlock } = coverage;
   const facts = [
     channel,
     from !== undefined &&
       text(to === undefined ? 'since' : 'between', { from: formatMinute(from), to: formatMinute(to) }),
-    firstBlock <= 1 ? text('wholeLedger', { lastBlock }) : blocksText(coverage),
+    dating === undefined && firstBlock <= 1
+      ? text('wholeLedger', { lastBlock })
+      : shownText(periodText(coverage, formatMinute)),
     text('timesIn', { zone: timeZone() }),
-    text(mapping.isConfigured ? 'configured' : 'recognised', { name: mapping.name }),
   ];
   return (
     <section className="panel pad stack">
@@ -41,7 +45,13 @@ export function AssetHead({ title, scope: { asset, from, to }, coverage, actions
             <Link to={assetPath(coverage)} className="node-link">
               {userText(chaincode)}
             </Link>
-            {asset !== undefined && asset !== chaincode && ` / ${userText(asset)}`}
+            {asset !== undefined && asset !== chaincode && (
+              <>
+                {' '}
+                / {shownName(asset)}
+                <WholeName of={asset} />
+              </>
+            )}
             {title !== undefined && <> / {title}</>}
           </h1>
           <span className="actions screen-only">
@@ -50,6 +60,10 @@ export function AssetHead({ title, scope: { asset, from, to }, coverage, actions
           </span>
         </div>
         <p className="muted">{userText(facts.filter(Boolean).join(' · '))}</p>
+        <p className="muted">
+          {text(mapping.isConfigured ? 'configured' : 'recognised', { name: mapping.name })}{' '}
+          {fit !== undefined && shownText(fitText(fit))}
+        </p>
       </div>
       <Omissions items={coverage.omissions} />
       {children}

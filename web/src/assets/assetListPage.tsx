@@ -1,19 +1,22 @@
 import { Link } from 'react-router';
 import type { AssetOverview } from '#ledger/assets/answers.ts';
-import { formatDecimal } from '#ledger/tables/decimal.ts';
+import { unmappedTexts } from '#ledger/wording/unmappedText.ts';
 import { assetPath } from '#trace/pagePaths.ts';
 import type { AssetList } from '../../../server/assets/schemas.ts';
 import { useAssets } from '../shared/assets/assetQueries.ts';
+import { shownText } from '../shared/assets/transferParts.tsx';
 import { Omissions } from '../shared/contents/omissions.tsx';
 import { userText } from '../shared/model/userText.ts';
+import { Panel } from '../shared/parts/panel.tsx';
 import { Notice, PendingPage } from '../shared/parts/states.tsx';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { withCode } from '../shared/parts/withCode.tsx';
 import { AccountFinder } from './accountFinder.tsx';
 import { AddressForm } from './addressForm.tsx';
 import { RefreshButton } from './assetHead.tsx';
-import { AmountCell, Reconciliation, Table } from './assetParts.tsx';
+import { Reconciliation, Table } from './assetParts.tsx';
 import { AssetsFrame } from './assetsFrame.tsx';
+import { FigureCell } from './certainty.tsx';
 import { assetTexts } from './texts.ts';
 
 const EXAMPLE = `assets:
@@ -35,15 +38,13 @@ function Chaincodes() {
   if (query.data === undefined) {
     return <PendingPage query={query} />;
   }
-  const { items, unmapped, hasContents, isIndexing } = query.data;
-  const names = userText([...new Set(unmapped.map(({ chaincode }) => chaincode))].join(', '));
+  const { items, unmapped, isIndexing } = query.data;
   if (items.length === 0) {
     return isIndexing ? (
       <Notice symbol="⇣" title={text('indexing')} />
     ) : (
       <Notice symbol="∅" title={text('noAssets')}>
-        {names !== '' && <p>{text('unmapped', { names })}</p>}
-        {hasContents ? <MappingHelp /> : <p>{withCode(text('contentsOff'))}</p>}
+        {unmapped.length > 0 ? <Unmapped chaincodes={unmapped} /> : <p>{withCode(text('contentsOff'))}</p>}
         <RefreshButton />
       </Notice>
     );
@@ -70,11 +71,10 @@ function Chaincodes() {
             ))}
         </Table>
       </section>
-      {names !== '' && (
-        <details className="panel pad">
-          <summary>{text('unmapped', { names })}</summary>
-          <MappingHelp />
-        </details>
+      {unmapped.length > 0 && (
+        <Panel title={text('unmapped')} className="pad">
+          <Unmapped chaincodes={unmapped} />
+        </Panel>
       )}
     </>
   );
@@ -93,20 +93,31 @@ function ChaincodeRow({ overview }: { readonly overview: AssetOverview }) {
       <td>
         {text(mapping.kind)} <span className="muted">{mapping.name}</span>
       </td>
-      <AmountCell of={assetCount} />
-      <td className="number">{only === undefined ? '–' : formatDecimal(only.supply)}</td>
-      <AmountCell of={overview.transferCount} />
+      <FigureCell of={assetCount} answer={overview} />
+      {only === undefined ? <td className="number">–</td> : <FigureCell of={only.supply} answer={overview} />}
+      <FigureCell of={overview.transferCount} answer={overview} />
       <td className="wrapping">
-        <Reconciliation of={overview} />
+        <Reconciliation of={overview} isNamed />
         <Omissions items={overview.omissions} />
       </td>
     </tr>
   );
 }
 
-const MappingHelp = () => (
-  <>
-    <p>{withCode(assetTexts.text('writeMapping'))}</p>
-    <pre className="record-json">{EXAMPLE}</pre>
-  </>
-);
+function Unmapped({ chaincodes }: { readonly chaincodes: AssetList['unmapped'] }) {
+  const text = assetTexts.useText();
+  return (
+    <>
+      {unmappedTexts(chaincodes)
+        .map(shownText)
+        .map((words) => (
+          <p key={words}>{withCode(words)}</p>
+        ))}
+      <details>
+        <summary>{text('example')}</summary>
+        <p>{withCode(text('writeMapping'))}</p>
+        <pre className="record-json">{EXAMPLE}</pre>
+      </details>
+    </>
+  );
+}

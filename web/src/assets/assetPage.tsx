@@ -37,7 +37,7 @@ function Overview() {
   return (
     <>
       <AssetHead scope={scope} coverage={overview} actions={<Reconciliation of={overview} />}>
-        {!isItems && !isSeveral && first !== undefined && <Supply figures={first} />}
+        {!isItems && !isSeveral && first !== undefined && <Supply figures={first} overview={overview} />}
         <div className="header-line">
           <AddressForm fields={[(isSeveral || scope.asset !== undefined) && 'asset', 'block']} button="show" />
           <div className="actions">

@@ -1,14 +1,16 @@
 import { Button } from 'antd';
 import type { ReactNode } from 'react';
 import { Link, useSearchParams } from 'react-router';
-import type { AssetOverview, Coverage } from '#ledger/assets/answers.ts';
+import type { AssetOverview, Coverage, Transfer } from '#ledger/assets/answers.ts';
 import type { Account } from '#ledger/names/account.ts';
 import { type Decimal, formatDecimal } from '#ledger/tables/decimal.ts';
+import { cannotTell, reconciliationBasis } from '#ledger/wording/certainty.ts';
 import { paths } from '../shared/api/client.ts';
 import type { AssetPlace, AssetQuery } from '../shared/assets/assetQueries.ts';
-import { AccountLink, SignerLink } from '../shared/assets/transferParts.tsx';
+import { AccountLink, shownText, SignerLink } from '../shared/assets/transferParts.tsx';
 import { Omissions } from '../shared/contents/omissions.tsx';
-import { userText } from '../shared/model/userText.ts';
+import { shownName, WholeName } from '../shared/names/longNames.tsx';
+import { Figure, type FigureProps } from './certainty.tsx';
 import { assetTexts } from './texts.ts';
 
 export type TextName = Parameters<typeof assetTexts.text>[0];
@@ -84,7 +86,29 @@ export const Signer = ({ account }: { readonly account: Account | null }) =>
 /** Narrows the current page to one asset. */
 export function AssetLink({ asset }: { readonly asset: string }) {
   const [params] = useSearchParams();
-  return <Link to={`?${new URLSearchParams({ ...Object.fromEntries(params), asset })}`}>{userText(asset)}</Link>;
+  return (
+    <>
+      <Link to={`?${new URLSearchParams({ ...Object.fromEntries(params), asset })}`}>{shownName(asset)}</Link>
+      <WholeName of={asset} />
+    </>
+  );
+}
+
+/** The time at which a transfer counts. If its client dated it otherwise, that time follows. */
+export function TransferTime({
+  of: { time, blockTime },
+  format,
+}: {
+  readonly of: Transfer;
+  readonly format: (iso: string) => string;
+}) {
+  const text = assetTexts.useText();
+  return (
+    <>
+      {format(blockTime ?? time)}
+      {blockTime !== undefined && <small className="other-time">{text('clientTime', { time: format(time) })}</small>}
+    </>
+  );
 }
 
 export const CsvButton = ({ route, query }: { readonly route: string; readonly query: AssetQuery }) => (
@@ -96,18 +120,19 @@ export const CsvButton = ({ route, query }: { readonly route: string; readonly q
 /** A large amount with its name and details, within a `dl`. */
 export function Sum({
   name,
-  amount,
   children,
-}: {
+  ...figure
+}: FigureProps & {
   readonly name: TextName;
-  readonly amount: Decimal;
   readonly children?: ReactNode;
 }) {
   return (
     <div>
       <dt>{assetTexts.text(name)}</dt>
       <dd>
-        <b>{formatDecimal(amount)}</b>
+        <b>
+          <Figure {...figure} />
+        </b>
         {children}
       </dd>
     </div>
@@ -128,15 +153,17 @@ export function FurtherOmissions({
   );
 }
 
-/** It is green only if every transaction was checked. */
-export function Reconciliation({ of: { reconciliation, omissions } }: { readonly of: AssetOverview }) {
+/** It is green only if every transaction was checked. @param isNamed whether a heading says already what it is about */
+export function Reconciliation({ of, isNamed = false }: { readonly of: AssetOverview; readonly isNamed?: boolean }) {
   const text = assetTexts.useText();
-  if (reconciliation === null) {
-    return <span className="muted">{text('notReconciled')}</span>;
+  const count = of.reconciliation?.differing ?? 0;
+  if (count > 0) {
+    return <span className="bad-text">{text('differing', { count })}</span>;
   }
-  if (reconciliation.differing > 0) {
-    return <span className="bad-text">{text('differing', { count: reconciliation.differing })}</span>;
+  const reason = cannotTell(reconciliationBasis(of));
+  if (reason === null) {
+    return <span className="good-text">{text('reconciled')}</span>;
   }
-  const isComplete = reconciliation.unchecked === 0 && omissions.length === 0;
-  return <span className={isComplete ? 'good-text' : 'muted'}>{text(isComplete ? 'reconciled' : 'noneDiffer')}</span>;
+  const doubt = shownText(reason);
+  return <span className="muted">{isNamed ? doubt : text('reconciliationInDoubt', { doubt })}</span>;
 }

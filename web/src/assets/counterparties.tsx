@@ -1,12 +1,11 @@
 import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import type { Statement, Total } from '#ledger/assets/answers.ts';
-import { accountLabel } from '#ledger/names/accountLabel.ts';
 import { formatDecimal, sum } from '#ledger/tables/decimal.ts';
 import { flowPath } from '#trace/pagePaths.ts';
 import { transferTexts } from '../shared/assets/texts.ts';
 import { keyed } from '../shared/assets/transferParts.tsx';
-import { userText } from '../shared/model/userText.ts';
+import { shownLabel } from '../shared/names/longNames.tsx';
 import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { Party } from './assetParts.tsx';
 import { shareOfLargest } from './model/share.ts';
@@ -96,7 +95,7 @@ export function Counterparties({ statement, figures, isPrinted }: Props) {
           </svg>
         </div>
       ))}
-      <b className="path-account">{userText(accountLabel(statement.account))}</b>
+      <b className="path-account">{shownLabel(statement.account)}</b>
     </div>
   );
 }

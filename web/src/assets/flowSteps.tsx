@@ -1,11 +1,13 @@
 import { quantityText } from '#ledger/assets/transferText.ts';
-import { accountLabel } from '#ledger/names/accountLabel.ts';
+import { blocksText } from '#ledger/wording/periodText.ts';
+import { withShortNames } from '#ledger/wording/shortNames.ts';
 import { keyed, shownText } from '../shared/assets/transferParts.tsx';
+import { shownLabel } from '../shared/names/longNames.tsx';
 import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { Panel } from '../shared/parts/panel.tsx';
 import { TraceLink } from '../shared/parts/transactionCells.tsx';
 import { AmountCell, Party, Table } from './assetParts.tsx';
-import { blocksText } from './model/blocksText.ts';
+import { Empty } from './certainty.tsx';
 import type { Direction, Step } from './model/trail.ts';
 import type { Choice } from './model/trailLayout.ts';
 import { assetTexts } from './texts.ts';
@@ -25,19 +27,19 @@ export function FlowSteps({ direction, steps, onChoose }: Props) {
       {keyed(steps).map(({ item: step, key: depth }) => (
         <details key={depth} open>
           <summary className="pad">
-            {text(`step_${direction}`, { number: depth + 1, name: shownText(accountLabel(step.account)) })}
+            {text(`step_${direction}`, { number: depth + 1, name: shownLabel(step.account) })}
           </summary>
           {step.flows.length === 0 ? (
-            <p className="pad muted">{text('none')}</p>
+            <Empty answer={step} className="pad" />
           ) : (
             <Table columns={[isBack ? 'from' : 'to', 'amount', 'transfers', 'largestTransfer', 'follow']}>
               {keyed(step.flows).map(({ item: flow, key: index }) => (
                 <tr key={index} aria-current={index === step.chosen}>
                   <td className="wrapping">
                     <Party account={flow.account} place={step} otherwise={isBack ? 'mint' : 'burn'} />{' '}
-                    <small className="muted">{blocksText(flow)}</small>
+                    <small className="muted">{shownText(blocksText(flow))}</small>
                   </td>
-                  <td className="number">{shownText(quantityText(flow, step))}</td>
+                  <td className="number">{shownText(quantityText(withShortNames(flow), step))}</td>
                   <AmountCell of={flow.count} />
                   <td>
                     <TraceLink of={{ channel: step.channel, txId: flow.txId }} />

@@ -1,9 +1,10 @@
 import { Segmented } from 'antd';
 import { useSearchParams } from 'react-router';
-import type { Holder } from '#ledger/assets/answers.ts';
+import type { Coverage, Holder } from '#ledger/assets/answers.ts';
 import { AccountLink, keyed } from '../shared/assets/transferParts.tsx';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
-import { AmountCell, AssetLink, CsvButton, Table } from './assetParts.tsx';
+import { AssetLink, CsvButton, Table } from './assetParts.tsx';
+import { FigureCell } from './certainty.tsx';
 import { shareOfLargest } from './model/share.ts';
 import { PagedList, usePagedList } from './pagedList.tsx';
 import { endOf, type PanelProps } from './scope.ts';
@@ -23,7 +24,7 @@ export function Holders({ scope, overview }: PanelProps) {
   const query = { ...endOf(scope), sort };
   const list = usePagedList<Holder>('/holders', { ...query, limit: PAGE });
   const hasNames = overview.assets.some(({ asset }) => asset !== (scope.asset ?? scope.chaincode));
-  const table = (holders: readonly Holder[]) => (
+  const table = (holders: readonly Holder[], answer: Coverage) => (
     <Table columns={[hasNames && 'asset', 'account', 'balance', 'paid', 'received']}>
       {keyed(holders).map(({ item, key }) => {
         const comparable = holders.filter(({ asset }) => asset === item.asset).map((one) => one[sort]);
@@ -42,7 +43,7 @@ export function Holders({ scope, overview }: PanelProps) {
               <AccountLink account={item.account} place={scope} />
             </td>
             {SORTS.map((figure) => (
-              <AmountCell key={figure} of={item[figure]} />
+              <FigureCell key={figure} of={item[figure]} answer={answer} />
             ))}
           </tr>
         );

@@ -1,6 +1,6 @@
 import type { Holder, Transfer } from '#ledger/assets/answers.ts';
 import { AccountLink, keyed } from '../shared/assets/transferParts.tsx';
-import { userText } from '../shared/model/userText.ts';
+import { shownName } from '../shared/names/longNames.tsx';
 import { Panel } from '../shared/parts/panel.tsx';
 import { TraceLink } from '../shared/parts/transactionCells.tsx';
 import { AssetLink, CsvButton, Party, Table } from './assetParts.tsx';
@@ -78,7 +78,7 @@ export function ItemPath({ scope, overview }: PanelProps) {
   const list = usePagedList<Transfer>('/transfers', { ...scope, order: 'asc' });
   const path = (transfers: readonly Transfer[]) => <TransferPath transfers={transfers} source={overview} />;
   return (
-    <Panel title={text('pathOf', { asset: userText(scope.asset ?? '') })} className="pad">
+    <Panel title={text('pathOf', { asset: shownName(scope.asset ?? '') })} className="pad">
       <PagedList list={list} head={overview} show={path} />
     </Panel>
   );

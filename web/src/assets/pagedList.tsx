@@ -6,6 +6,7 @@ import { type ApiError, getJson, paths } from '../shared/api/client.ts';
 import { type AssetQuery, whileIndexing } from '../shared/assets/assetQueries.ts';
 import { PendingPart, QueryError } from '../shared/parts/inlineError.tsx';
 import { FurtherOmissions } from './assetParts.tsx';
+import { Empty } from './certainty.tsx';
 import { assetTexts } from './texts.ts';
 
 type Page<Item> = Coverage & { readonly items: readonly Item[]; readonly next: string | null };
@@ -24,7 +25,7 @@ interface Props<Item> {
   readonly list: ReturnType<typeof usePagedList<Item>>;
   /** The answer that the head of the page describes. */
   readonly head: Coverage;
-  readonly show: (items: readonly Item[]) => ReactNode;
+  readonly show: (items: readonly Item[], answer: Coverage) => ReactNode;
 }
 
 /** The loaded items of a list, and a button that loads more. */
@@ -33,11 +34,18 @@ export function PagedList<Item>({ list, head, show }: Props<Item>) {
   if (list.data === undefined) {
     return <PendingPart query={list} className="pad" />;
   }
+  const first = list.data.pages[0]!;
   const items = list.data.pages.flatMap((page) => page.items);
   return (
     <>
-      <FurtherOmissions answers={list.data.pages} head={head} />
-      {items.length === 0 ? <p className="pad muted">{text('none')}</p> : show(items)}
+      {items.length === 0 ? (
+        <Empty answer={first} className="pad" />
+      ) : (
+        <>
+          <FurtherOmissions answers={list.data.pages} head={head} />
+          {show(items, first)}
+        </>
+      )}
       <QueryError query={list} />
       {list.hasNextPage && (
         <div className="pages screen-only">

@@ -2,11 +2,13 @@ import { useState } from 'react';
 import type { PatternList } from '#ledger/assets/answers.ts';
 import { useAssets } from '../shared/assets/assetQueries.ts';
 import { transferTexts } from '../shared/assets/texts.ts';
-import { keyed, shownText } from '../shared/assets/transferParts.tsx';
+import { keyed } from '../shared/assets/transferParts.tsx';
+import { shownName } from '../shared/names/longNames.tsx';
 import { PendingPart } from '../shared/parts/inlineError.tsx';
 import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { Panel } from '../shared/parts/panel.tsx';
 import { FurtherOmissions } from './assetParts.tsx';
+import { Empty } from './certainty.tsx';
 import type { PanelProps } from './scope.ts';
 import { assetTexts } from './texts.ts';
 import { TransferPath } from './transferPath.tsx';
@@ -22,16 +24,18 @@ export function Patterns({ scope, overview }: PanelProps) {
     <Panel title={text('patterns')} className="pad">
       {query.data === undefined ? (
         <PendingPart query={query} />
+      ) : patterns.length === 0 ? (
+        <Empty answer={query.data} />
       ) : (
         <div className="stack">
-          <p className="muted">{text(patterns.length === 0 ? 'none' : 'patternHint')}</p>
+          <p className="muted">{text('patternHint')}</p>
           <FurtherOmissions answers={[query.data]} head={overview} />
           {keyed(patterns.slice(0, shown)).map(({ item: { kind, count, transfers }, key }) => (
             <div key={key} data-pattern={kind}>
               <h3>
                 {text(kind === 'ring' && overview.mapping.kind === 'items' ? 'itemRing' : kind, {
                   count,
-                  asset: shownText(transfers[0]?.asset ?? ''),
+                  asset: shownName(transfers[0]?.asset ?? ''),
                 })}
               </h3>
               <TransferPath transfers={transfers} source={overview} />

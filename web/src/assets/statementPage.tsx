@@ -3,12 +3,12 @@ import { Button } from 'antd';
 import { useEffect } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import type { Statement, Transfer } from '#ledger/assets/answers.ts';
-import { accountLabel } from '#ledger/names/accountLabel.ts';
 import { flowPath } from '#trace/pagePaths.ts';
 import { useAssets } from '../shared/assets/assetQueries.ts';
 import { transferTexts } from '../shared/assets/texts.ts';
 import { EvidenceButton } from '../shared/evidence/evidenceButton.tsx';
 import { AccountName } from '../shared/names/accountName.tsx';
+import { shownLabel } from '../shared/names/longNames.tsx';
 import { Panel } from '../shared/parts/panel.tsx';
 import { PendingPage } from '../shared/parts/states.tsx';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
@@ -17,6 +17,7 @@ import { AddressForm } from './addressForm.tsx';
 import { AssetHead } from './assetHead.tsx';
 import { CsvButton } from './assetParts.tsx';
 import { AssetsFrame } from './assetsFrame.tsx';
+import { Empty } from './certainty.tsx';
 import { Counterparties } from './counterparties.tsx';
 import { PagedList, usePagedList } from './pagedList.tsx';
 import { type Scope, useScope } from './scope.ts';
@@ -66,7 +67,7 @@ function StatementView({ scope, statement }: { readonly scope: Scope; readonly s
       reset();
     }
   }, [isPrintable, reset]);
-  usePageTitle(`FTL: ${text('statement')} ${accountLabel(account)} ${scope.chaincode}`);
+  usePageTitle(`FTL: ${text('statement')} ${shownLabel(account)} ${scope.chaincode}`);
   const only = assets.length === 1 ? assets[0] : undefined;
   const asset = only?.asset ?? scope.asset;
   const table = (transfers: readonly Transfer[]) => (
@@ -98,11 +99,11 @@ function StatementView({ scope, statement }: { readonly scope: Scope; readonly s
           </>
         }
       >
-        {assets.length === 0 && <p>{text('noEntries')}</p>}
-        {assets.length > 1 && <BalanceTable assets={assets} omissions={statement.omissions} />}
+        {assets.length === 0 && <Empty answer={statement} none={text('noEntries')} />}
+        {assets.length > 1 && <BalanceTable statement={statement} />}
         {only !== undefined && (
           <>
-            <Balances of={only} omissions={statement.omissions} />
+            <Balances of={only} statement={statement} />
             {only.in.count + only.out.count > 0 && (
               <Counterparties statement={statement} figures={only} isPrinted={isPrintable} />
             )}

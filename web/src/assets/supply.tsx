@@ -1,38 +1,39 @@
 import type { AssetFigures, AssetOverview } from '#ledger/assets/answers.ts';
 import { formatDecimal } from '#ledger/tables/decimal.ts';
 import { Panel } from '../shared/parts/panel.tsx';
-import { AmountCell, AssetLink, Signer, Sum, Table } from './assetParts.tsx';
+import { AssetLink, Signer, Sum, Table } from './assetParts.tsx';
+import { CountOf, FigureCell } from './certainty.tsx';
 import { assetTexts } from './texts.ts';
 
-export function Supply({ figures }: { readonly figures: AssetFigures }) {
-  const text = assetTexts.useText();
+export function Supply({ figures, overview }: { readonly figures: AssetFigures; readonly overview: AssetOverview }) {
   const { supply, holders, minted, minters, burnt, paid } = figures;
   return (
     <dl className="asset-sums">
-      <Sum name="supply" amount={supply}>
-        {text('holderCount', { count: holders })}
+      <Sum name="supply" of={supply} answer={overview}>
+        <CountOf name="holder" count={holders} answer={overview} />
       </Sum>
-      <Sum name="minted" amount={minted.amount}>
-        {text('transferCount', minted)}
+      <Sum name="minted" of={minted.amount} answer={overview}>
+        <CountOf name="transfer" count={minted.count} answer={overview} />
         {minters.map(({ account, amount }) => (
           <p key={account?.id ?? ''}>
             {assetTexts.rich('mintedBy', { account: <Signer account={account} /> }, { amount: formatDecimal(amount) })}
           </p>
         ))}
       </Sum>
-      <Sum name="burnt" amount={burnt.amount}>
-        {text('transferCount', burnt)}
+      <Sum name="burnt" of={burnt.amount} answer={overview}>
+        <CountOf name="transfer" count={burnt.count} answer={overview} />
       </Sum>
-      <Sum name="payments" amount={paid.amount}>
-        {text('transferCount', paid)}
+      <Sum name="payments" of={paid.amount} answer={overview}>
+        <CountOf name="transfer" count={paid.count} answer={overview} />
       </Sum>
     </dl>
   );
 }
 
 /** A row for each asset of a chaincode. There is no total, because different assets cannot be added. */
-export function SupplyTable({ overview: { assets, assetCount } }: { readonly overview: AssetOverview }) {
+export function SupplyTable({ overview }: { readonly overview: AssetOverview }) {
   const text = assetTexts.useText();
+  const { assets, assetCount } = overview;
   return (
     <Panel title={text('assets')}>
       <Table columns={['asset', 'supply', 'holders', 'minted', 'burnt', 'payments']}>
@@ -41,11 +42,11 @@ export function SupplyTable({ overview: { assets, assetCount } }: { readonly ove
             <td className="wrapping">
               <AssetLink asset={asset} />
             </td>
-            <AmountCell of={supply} />
-            <AmountCell of={holders} />
-            <AmountCell of={minted.amount} />
-            <AmountCell of={burnt.amount} />
-            <AmountCell of={paid.amount} />
+            <FigureCell of={supply} answer={overview} />
+            <FigureCell of={holders} answer={overview} />
+            <FigureCell of={minted.amount} answer={overview} />
+            <FigureCell of={burnt.amount} answer={overview} />
+            <FigureCell of={paid.amount} answer={overview} />
           </tr>
         ))}
       </Table>

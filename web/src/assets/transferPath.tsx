@@ -2,11 +2,12 @@ import { Link } from 'react-router';
 import type { Transfer } from '#ledger/assets/answers.ts';
 import { isDelegated } from '#ledger/assets/signer.ts';
 import { quantityText } from '#ledger/assets/transferText.ts';
+import { withShortNames } from '#ledger/wording/shortNames.ts';
 import { tracePath } from '#trace/pagePaths.ts';
 import type { AssetSource } from '../shared/assets/assetQueries.ts';
 import { keyed, shownText } from '../shared/assets/transferParts.tsx';
 import { formatDate } from '../shared/model/time.ts';
-import { Party, Signer } from './assetParts.tsx';
+import { Party, Signer, TransferTime } from './assetParts.tsx';
 import { assetTexts } from './texts.ts';
 
 /** Transfers as accounts with arrows between them. A payer is not repeated if it was the previous payee. */
@@ -29,9 +30,11 @@ export function TransferPath({
           )}
           <span className="path-arrow">
             {source.mapping.kind === 'items' ? (
-              <small>{formatDate(item.time)}</small>
+              <small>
+                <TransferTime of={item} format={formatDate} />
+              </small>
             ) : (
-              <b>{shownText(quantityText(item, source))}</b>
+              <b>{shownText(quantityText(withShortNames(item), source))}</b>
             )}
             <small>
               <Link to={tracePath(source.channel, item.txId)} title={item.txId}>

@@ -1,18 +1,20 @@
-import type { Transfer } from '#ledger/assets/answers.ts';
+import type { Coverage, Transfer } from '#ledger/assets/answers.ts';
 import { isDelegated } from '#ledger/assets/signer.ts';
 import { negate } from '#ledger/tables/decimal.ts';
-import type { AssetSource } from '../shared/assets/assetQueries.ts';
 import { FollowLink, keyed } from '../shared/assets/transferParts.tsx';
 import { formatDateTime } from '../shared/model/time.ts';
 import { TraceLink } from '../shared/parts/transactionCells.tsx';
-import { AmountCell, AssetLink, Party, Signer, Table } from './assetParts.tsx';
+import { AmountCell, AssetLink, Party, Signer, Table, TransferTime } from './assetParts.tsx';
+import { FigureCell } from './certainty.tsx';
 
 interface Props {
   readonly transfers: readonly Transfer[];
-  readonly source: AssetSource;
+  readonly source: Coverage;
   /** In a statement, this is the account's ID. Its payments are then negative, and each row has its balance. */
   readonly own?: string;
 }
+
+const formatSecond = (iso: string) => formatDateTime(iso).slice(0, 19);
 
 export function TransferTable({ transfers, source, own }: Props) {
   const hasAmounts = source.mapping.kind !== 'items';
@@ -36,7 +38,9 @@ export function TransferTable({ transfers, source, own }: Props) {
       {keyed(transfers).map(({ item, key }) => (
         <tr key={key}>
           <td>{item.block}</td>
-          <td>{formatDateTime(item.time).slice(0, 19)}</td>
+          <td>
+            <TransferTime of={item} format={formatSecond} />
+          </td>
           <td>
             <TraceLink of={{ channel: source.channel, txId: item.txId }} />
           </td>
@@ -52,7 +56,7 @@ export function TransferTable({ transfers, source, own }: Props) {
             </td>
           )}
           {hasAmounts && <AmountCell of={hasBalances && item.from?.id === own ? negate(item.amount) : item.amount} />}
-          {hasBalances && <AmountCell of={item.balance ?? ''} />}
+          {hasBalances && <FigureCell of={item.balance!} answer={source} />}
           <td className="wrapping" data-column="signer" data-delegated={isDelegated(item)}>
             <Signer account={item.signer} />
           </td>

@@ -3,12 +3,11 @@ import { useState } from 'react';
 import { useSearchParams } from 'react-router';
 import type { Transfer } from '#ledger/assets/answers.ts';
 import { TRANSFER_TYPES } from '#ledger/assets/assetReader.ts';
-import { accountLabel } from '#ledger/names/accountLabel.ts';
 import { type AssetQuery, useAccounts } from '../shared/assets/assetQueries.ts';
-import { userText } from '../shared/model/userText.ts';
+import { shownLabel } from '../shared/names/longNames.tsx';
 import { PendingPart } from '../shared/parts/inlineError.tsx';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
-import { accountsIn } from './accountFinder.tsx';
+import { itemsIn, NoAccount } from './accountFinder.tsx';
 import { AddressForm } from './addressForm.tsx';
 import { CsvButton } from './assetParts.tsx';
 import { PagedList, usePagedList } from './pagedList.tsx';
@@ -24,7 +23,7 @@ export function Transfers({ scope, overview }: PanelProps) {
   const type = TRANSFER_TYPES.find((one) => one === params.get('type'));
   const name = params.get('party') ?? '';
   const found = useAccounts(name);
-  const accounts = found.data === undefined ? [] : accountsIn(found.data, scope).map((one) => one.account);
+  const accounts = found.data === undefined ? [] : itemsIn(found.data, scope).map((one) => one.account);
   const [chosen, choose] = useState<string | null>(null);
   // A name most likely means the client, even if an account has that name as its plain text.
   const account =
@@ -52,17 +51,13 @@ export function Transfers({ scope, overview }: PanelProps) {
             <Segmented
               aria-label={text('whichAccount')}
               value={account?.id ?? ''}
-              options={accounts.map((one) => ({ value: one.id, label: userText(accountLabel(one)) }))}
+              options={accounts.map((one) => ({ value: one.id, label: shownLabel(one) }))}
               onChange={choose}
             />
           )}
         </div>
         {!isResolved &&
-          (found.data === undefined ? (
-            <PendingPart query={found} />
-          ) : (
-            <output>{text(found.data.isIndexing ? 'indexing' : 'noAccount', { name: userText(name) })}</output>
-          ))}
+          (found.data === undefined ? <PendingPart query={found} /> : <NoAccount name={name} place={scope} />)}
       </div>
       {isResolved && <Matches query={query} overview={overview} />}
     </section>

@@ -1,10 +1,12 @@
 import { quantityText } from '#ledger/assets/transferText.ts';
 import type { Account } from '#ledger/names/account.ts';
 import { accountLabel } from '#ledger/names/accountLabel.ts';
+import { cannotTell } from '#ledger/wording/certainty.ts';
+import { blocksText } from '#ledger/wording/periodText.ts';
+import { withShortNames } from '#ledger/wording/shortNames.ts';
 import { shownText } from '../../shared/assets/transferParts.tsx';
 import { lettersIn, shortened } from '../../shared/graph/textWidth.ts';
 import { assetTexts } from '../texts.ts';
-import { blocksText } from './blocksText.ts';
 import { shareOfLargest } from './share.ts';
 import { type Direction, DIRECTIONS, type Flow, type Step, type Trail } from './trail.ts';
 
@@ -14,7 +16,10 @@ const ROW = 80;
 const GAP = 44;
 const LETTER = 8;
 const PADDING = 16;
-const MAX_LETTERS = 34;
+/** A box has less room than a table, so it shortens names sooner. */
+const MAX_NAME = 32;
+/** This leaves room for a name with its checksum, or an amount of such an asset. */
+const MAX_LETTERS = 72;
 /** The tables below the graph have the smaller flows. */
 const DRAWN_FLOWS = 4;
 
@@ -51,15 +56,15 @@ const widthOf = (lines: readonly string[]) => PADDING + LETTER * Math.max(...lin
 
 /** The organisation gets its own line, so that more steps fit side by side. */
 function nameLines(account: Account): string[] {
-  const label = accountLabel(account);
+  const label = accountLabel(withShortNames(account, MAX_NAME));
   const at = account.identity === null ? -1 : label.lastIndexOf(' (');
   return at < 0 ? [label, ''] : [label.slice(0, at), label.slice(at + 1)];
 }
 
 function linesOf(flow: Flow, step: Step, direction: Direction): string[] {
   const name = flow.account === null ? [text(direction === 'back' ? 'mint' : 'burn'), ''] : nameLines(flow.account);
-  const when = flow.count === 1 ? blocksText(flow) : text('transferCount', { count: flow.count });
-  return [...name, shownText(quantityText(flow, step)), when].map((line) => fitted(line));
+  const when = flow.count === 1 ? shownText(blocksText(flow)) : text('transferCount', { count: flow.count });
+  return [...name, shownText(quantityText(withShortNames(flow, MAX_NAME), step)), when].map((line) => fitted(line));
 }
 
 /** Gives each step a column with its largest flow at the top. Money flows from left to right. */
@@ -105,7 +110,12 @@ function columnOf(step: Step, direction: Direction, depth: number, parent: Box):
     .map((flow, index) => ({ flow, index, lines: linesOf(flow, step, direction) }))
     .filter(({ index }) => index < DRAWN_FLOWS || index === step.chosen);
   const more = step.flows.length - drawn.length + step.more;
-  const note = drawn.length === 0 ? [text('none')] : more > 0 ? [text('moreAccounts', { count: more })] : [];
+  const note =
+    drawn.length === 0
+      ? [text(cannotTell(step) === null ? 'none' : 'cannotTell')]
+      : more > 0
+        ? [text('moreAccounts', { count: more })]
+        : [];
   const width = widthOf([...drawn.flatMap(({ lines }) => lines), ...note]);
   const x = parent.x + (direction === 'back' ? -1 : 1) * (GAP + (parent.width + width) / 2);
   const inRow = (row: number) => ({

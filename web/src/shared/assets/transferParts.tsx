@@ -2,7 +2,7 @@ import { Link } from 'react-router';
 import type { Discrepancy, Transfer } from '#ledger/assets/answers.ts';
 import { discrepancyText, transferText } from '#ledger/assets/transferText.ts';
 import type { Account } from '#ledger/names/account.ts';
-import { accountLabel } from '#ledger/names/accountLabel.ts';
+import { withShortNames } from '#ledger/wording/shortNames.ts';
 import { assetPath, flowPath, statementPath } from '#trace/pagePaths.ts';
 import { renderIn } from '#trace/texts/render.ts';
 import { templateIn } from '#trace/texts/templates.ts';
@@ -10,6 +10,7 @@ import type { Text } from '#trace/texts/text.ts';
 import { currentLanguage } from '../i18n/i18n.ts';
 import { userText } from '../model/userText.ts';
 import { AccountName } from '../names/accountName.tsx';
+import { shownLabel } from '../names/longNames.tsx';
 import { IdentityLink } from '../parts/identityLink.tsx';
 import type { AssetPlace, AssetSource } from './assetQueries.ts';
 import { transferTexts } from './texts.ts';
@@ -24,7 +25,7 @@ export const AccountLink = ({ account, place }: { readonly account: Account; rea
 
 /** A signer is an identity and not an account of the chaincode, so it has no statement. */
 export const SignerLink = ({ account }: { readonly account: Account }) => (
-  <IdentityLink id={account.id}>{userText(accountLabel(account))}</IdentityLink>
+  <IdentityLink id={account.id}>{shownLabel(account)}</IdentityLink>
 );
 
 interface TransferProps {
@@ -34,7 +35,7 @@ interface TransferProps {
 
 /** A transfer in words. It splits the template and not the finished sentence, so that no name can pass for a placeholder. */
 export function TransferSentence({ transfer, source }: TransferProps) {
-  const sentence = transferText(transfer, source);
+  const sentence = transferText(withShortNames(transfer), source);
   const parts = (templateIn(currentLanguage(), sentence) ?? '').matchAll(/\{(\w+)\}|[^{]+/g);
   return Array.from(parts, ([words, name]) => {
     if (name === undefined) {
@@ -66,7 +67,7 @@ export function FollowLink({ transfer: { from, to, asset, block, txIndex }, sour
 
 export const DiscrepancySentence = ({ of }: { readonly of: Discrepancy }) => (
   <>
-    <b className="bad-text">✘ {transferTexts.text('discrepancy')}</b> {shownText(discrepancyText(of))}
+    <b className="bad-text">✘ {transferTexts.text('discrepancy')}</b> {shownText(discrepancyText(withShortNames(of)))}
   </>
 );
 

@@ -1,11 +1,11 @@
 import { useContext } from 'react';
 import { Link } from 'react-router';
 import type { Account } from '#ledger/names/account.ts';
-import { accountLabel } from '#ledger/names/accountLabel.ts';
 import { type ClientId, readClientId, taggedName } from '#trace/clientIds/clientId.ts';
 import { identityPath, searchPath } from '../model/paths.ts';
 import { userText } from '../model/userText.ts';
 import { AreLinked } from '../parts/nodeLink.tsx';
+import { shownLabel, WholeName } from './longNames.tsx';
 import { RawToggle } from './rawToggle.tsx';
 import { namesTexts } from './texts.ts';
 
@@ -23,7 +23,7 @@ export function AccountName({ account, to, isPassive = false }: Props) {
   const isLinked = useContext(AreLinked) && !isPassive;
   const client = readClientId(account.id);
   const target = to ?? (account.identity === null ? null : identityPath(account.identity));
-  const label = userText(accountLabel(account));
+  const label = shownLabel(account);
   const name = (
     <bdi className={client ? 'client-name' : undefined} title={client ? undefined : text('plain')}>
       {label}
@@ -43,6 +43,7 @@ export function AccountName({ account, to, isPassive = false }: Props) {
           <RawId client={client} isMatched={account.identity !== null} />
         </RawToggle>
       )}
+      {!client && !isPassive && <WholeName of={account.id} />}
     </span>
   );
 }

@@ -1,4 +1,5 @@
 import type { TextPiece } from '#trace/clientIds/splitAtClientIds.ts';
+import { shortName } from '#trace/texts/shortName.ts';
 
 /** The organisation or checksum after a name takes about this many characters. */
 const AFTER_NAME = 10;
@@ -7,7 +8,7 @@ const AFTER_NAME = 10;
 export function firstPieces(pieces: readonly TextPiece[], length: number): readonly TextPiece[] {
   let room = length;
   for (const [n, { text, client }] of pieces.entries()) {
-    const needed = client === null ? text.length : client.name.length + AFTER_NAME;
+    const needed = client === null ? text.length : shortName(client.name).length + AFTER_NAME;
     if (needed > room) {
       const start = client === null ? text.slice(0, room).replace(/[\ud800-\udbff]$/, '') : '';
       return [...pieces.slice(0, n), { text: `${start}…`, client: null }];

@@ -3,6 +3,7 @@ import { definePageTexts } from '../i18n/pageTexts.ts';
 export const namesTexts = definePageTexts('accountNames', {
   showId: ['Client ID of {name}', '{name} 的客户端 ID'],
   showKey: ['Key with its client IDs', '含客户端 ID 的键'],
+  showWhole: ['Whole text of {name}', '{name} 的完整文本'],
   plain: ['Plain text, not a client ID', '纯文本，不是客户端 ID'],
   subject: ['Subject: {name}', '主题：{name}'],
   issuer: ['Issuer: {name}', '颁发者：{name}'],

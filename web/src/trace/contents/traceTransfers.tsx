@@ -1,7 +1,14 @@
 import type { TransactionTransfers } from '#ledger/assets/answers.ts';
+import { cannotTell } from '#ledger/wording/certainty.ts';
 import type { Trace } from '../../shared/api/types.ts';
 import { transferTexts } from '../../shared/assets/texts.ts';
-import { DiscrepancySentence, FollowLink, keyed, TransferSentence } from '../../shared/assets/transferParts.tsx';
+import {
+  DiscrepancySentence,
+  FollowLink,
+  keyed,
+  shownText,
+  TransferSentence,
+} from '../../shared/assets/transferParts.tsx';
 import { Omissions } from '../../shared/contents/omissions.tsx';
 import './traceTransfers.css';
 import { useContents } from './useContents.ts';
@@ -18,6 +25,7 @@ export function TraceTransfers({ trace }: { readonly trace: Trace }) {
 function Moved({ channel, moved }: { readonly channel: string; readonly moved: TransactionTransfers }) {
   const text = transferTexts.useText();
   const source = { channel, ...moved };
+  const doubt = moved.transfers.length === 0 ? cannotTell(moved) : null;
   const sentences = keyed(moved.transfers).map(({ item, key }) => (
     <p key={key} className="trace-transfer">
       <span>
@@ -40,7 +48,11 @@ function Moved({ channel, moved }: { readonly channel: string; readonly moved: T
           <DiscrepancySentence of={item} />
         </p>
       ))}
-      <Omissions items={moved.omissions} />
+      {doubt === null ? (
+        <Omissions items={moved.omissions} />
+      ) : (
+        <p className="omissions">{text('transfers', { doubt: shownText(doubt) })}</p>
+      )}
     </>
   );
 }
