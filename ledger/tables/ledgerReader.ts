@@ -1,5 +1,6 @@
 import type { ContentValue } from '#trace/record/contents.ts';
 import type { Period, TimeRange } from '../time/period.ts';
+import type { KeyVersions } from './keyVersions.ts';
 import type { Omission } from './omission.ts';
 
 /** A key with its value, and the transaction that wrote it. */
@@ -24,6 +25,9 @@ export interface LedgerReader {
    * @param chaincode the chaincode that the question is about, or null for any
    */
   period(range: TimeRange, chaincode: string | null): Period;
+  /** The time by which periods choose a block, in microseconds. Null if nothing dates it. */
+  timeOf(block: number): number | null;
+  readonly versions: KeyVersions;
   /** The keys that exist after a block, sorted, in pages. Other work runs between the pages. */
   state(chaincode: string, block: number): AsyncIterable<readonly StateEntry[]>;
   /** Why writes from `first` (0) to `block` may be missing. It does not cover masked and cut values, because each says that itself. */

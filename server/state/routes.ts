@@ -1,4 +1,5 @@
 import { accountNamesOf } from '#ledger/names/accountNames.ts';
+import { NO_VERSIONS } from '#ledger/tables/keyVersions.ts';
 import type { LedgerReader } from '#ledger/tables/ledgerReader.ts';
 import { openState } from '#ledger/tables/stateTable.ts';
 import { channelOfChaincode } from '../contents/chaincodeChannel.ts';
@@ -22,6 +23,8 @@ const WITHOUT_CONTENTS: LedgerReader = {
   lastBlock: 0,
   chaincodes: () => [],
   period: () => ({ firstBlock: 0, lastBlock: 0, dating: { by: 'clients' }, omissions: [] }),
+  timeOf: () => null,
+  versions: NO_VERSIONS,
   async *state() {},
   omissions: () => [{ kind: 'contents' }],
 };

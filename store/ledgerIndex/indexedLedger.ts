@@ -1,5 +1,6 @@
 import { giveWay } from '#base/priority.ts';
 import { approximateTime, formatTime } from '#base/timestamps.ts';
+import type { KeyVersions } from '#ledger/tables/keyVersions.ts';
 import type { LedgerReader, StateEntry } from '#ledger/tables/ledgerReader.ts';
 import type { Omission, OmissionKind } from '#ledger/tables/omission.ts';
 import type { BlockTimes } from '#ledger/time/blockTimes.ts';
@@ -10,6 +11,7 @@ import { StoreError } from '../errors.ts';
 import type { Database } from '../sqlite/database.ts';
 import { blockTimesIn } from './blockDates.ts';
 import { blockOf, startOf } from './indexDatabase.ts';
+import { indexedVersions } from './indexedVersions.ts';
 import { readProgress } from './progress.ts';
 import { chaincodesBefore } from './shapes.ts';
 
@@ -38,11 +40,13 @@ export class IndexedLedger implements LedgerReader {
   readonly #db: Database;
   readonly extent: Extent;
   readonly lastBlock: number;
+  readonly versions: KeyVersions;
 
   constructor(db: Database, extent: Extent) {
     this.#db = db;
     this.extent = extent;
     this.lastBlock = extent.lastBlock;
+    this.versions = indexedVersions(db);
   }
 
   chaincodes(): string[] {
@@ -72,6 +76,10 @@ export class IndexedLedger implements LedgerReader {
         ...(undated > 0 ? [{ kind: 'undated', count: undated } as const] : []),
       ],
     };
+  }
+
+  timeOf(block: number): number | null {
+    return this.blockTimes().timeOf(block);
   }
 
   blockTimes(): BlockTimes {
