@@ -3,6 +3,9 @@ import { withNames } from '#ledger/names/withNames.ts';
 import { formatDecimal } from '#ledger/tables/decimal.ts';
 import { isKeyColumn, StateRow } from '#ledger/tables/stateRow.ts';
 import type { OpenState } from '#ledger/tables/stateTable.ts';
+import { stateDatingText, unknownStateText } from '#ledger/tables/stateText.ts';
+import { english } from '#trace/texts/render.ts';
+import { utcSecondOf } from './secondOf.ts';
 import { textTable } from './textTable.ts';
 
 /** This length fits the 78 digits of a 256-bit integer. */
@@ -12,11 +15,20 @@ const MAX_CELL = 80;
 export async function drawState(title: string, state: OpenState): Promise<string> {
   const { block, count, groups, nextOffset } = state.head;
   const rows = groups === null ? await keyRows(state) : groupRows(state);
+  const counted = `${formatDecimal(String(count))} ${count === 1 ? 'key' : 'keys'}`;
+  const unknown = unknownStateText(state.head);
   return [
-    `${terminalText(title)} · after block ${block} · ${formatDecimal(String(count))} ${count === 1 ? 'key' : 'keys'}\n`,
+    `${terminalText(title)} · after block ${block} · ${unknown === null ? counted : english(unknown)}\n`,
+    datingLine(state),
     rows.length > 1 ? textTable(rows.map((cells) => cells.map(terminalText))) : '',
     nextOffset === null ? '' : `These are the first ${nextOffset} rows. Use --limit, --csv or --json for more.\n`,
   ].join('');
+}
+
+/** Empty unless a time chose the block. */
+export function datingLine({ head }: OpenState): string {
+  const text = stateDatingText(head, utcSecondOf);
+  return text === null ? '' : `Up to this time: ${english(text)}.\n`;
 }
 
 const cellText = ({ names }: OpenState, column: string, texts: readonly string[]): string =>
@@ -41,7 +53,7 @@ function groupRows(state: OpenState): string[][] {
     ...(groups ?? []).map(({ values, count, sum }) =>
       groupBy
         .map((column, n) => cellText(state, column, [values[n] ?? '–']))
-        .concat(formatDecimal(String(count)), formatDecimal(sum ?? '')),
+        .concat(formatDecimal(String(count)), summed === null ? '' : formatDecimal(sum ?? '–')),
     ),
   ];
 }

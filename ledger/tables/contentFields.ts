@@ -1,6 +1,7 @@
-import { type ContentField, flatten, isCutField, MASK } from '#trace/contents/flatten.ts';
+import { type ContentField, flatten, isCutField, keptJson, MASK, scalarsOf } from '#trace/contents/flatten.ts';
 import type { Contents, ContentValue } from '#trace/record/contents.ts';
 import { folded } from '#trace/search/contentsMatch.ts';
+import { mayHideFields } from './binaryValues.ts';
 import type { OmissionKind } from './omission.ts';
 
 /** One value of a field in a transaction. */
@@ -12,6 +13,10 @@ export interface Occurrence {
   readonly text: string;
   /** The chaincode of a written key, which need not be the chaincode that the client called. */
   readonly namespace?: string | undefined;
+  /** The written key, for a field of a write. */
+  readonly key?: string | undefined;
+  /** The text is a whole object or array in JSON, or a binary value in hex. */
+  readonly isWhole?: true;
 }
 
 export interface FieldValues {
@@ -22,22 +27,27 @@ export interface FieldValues {
 
 const ROOT = /^(?:arg\d+|write|response|event)(?=\.|$)/;
 
+/** Whether written values can have a field of this name. */
+export const mayBeWritten = (name: string): boolean => (ROOT.exec(folded(name))?.[0] ?? 'write') === 'write';
+
 /**
  * Returns the values of a field, ignoring case. A name such as `event.to` or `arg1` is a whole path, and `event` is the event's name.
- * Any other name is the end of a path, as in searches. The empty name selects all fields.
+ * Any other name is the end of a path, as in searches. The empty name selects all fields. The name of an object gives its JSON, and
+ * `event.*` the whole payload.
  */
 export function contentField(contents: Contents, name: string): FieldValues {
-  const wanted = folded(name);
+  const wanted = folded(name).replace(/(?<=.)\.\*$/, '');
   const root = ROOT.exec(wanted)?.[0];
   const isWanted = (path: string) => (root ? path === wanted : wanted === '' || path.endsWith(`.${wanted}`));
   let omitted = missingParts(contents, root);
-  if (wanted === 'event' && contents.event !== undefined) {
+  if (folded(name) === 'event' && contents.event !== undefined) {
     const text = contents.event.name;
     return text === MASK ? { found: [], omitted: 'masked' } : { found: [{ path: 'event', place: 'event', text }] };
   }
   const found: Occurrence[] = [];
-  let mayBeInMask = false;
-  for (const { value, namespace, ...part } of partsOf(contents)) {
+  /** Why a transaction in which the field is not found may have it all the same. */
+  let hiddenBy: OmissionKind | undefined;
+  for (const { value, namespace, key, ...part } of partsOf(contents)) {
     if (!value || part.path !== (root ?? part.path)) {
       continue;
     }
@@ -51,19 +61,47 @@ export function contentField(contents: Contents, name: string): FieldValues {
     if (value.cut && isCutField(value, root ? fields.filter(isWhole) : [])) {
       omitted ??= 'cut';
     }
+    const before = found.length;
     for (const { text, masked, ...field } of fields) {
       const path = field.path === '' ? part.path : `${part.path}.${field.path}`;
       if (masked && (isWanted(folded(path)) || wanted.startsWith(`${folded(path)}.`))) {
         omitted ??= 'masked';
       } else if (masked) {
         // A mask may have replaced a whole object.
-        mayBeInMask = root === undefined;
+        hiddenBy = root === undefined ? 'masked' : hiddenBy;
       } else if (isWanted(folded(path))) {
-        found.push({ path, place: `${part.place}.${field.place}`, text, namespace });
+        found.push({ path, place: `${part.place}.${field.place}`, text, namespace, key });
       }
     }
+    if (found.length === before && wanted !== '') {
+      const isAsked = (path: string) => isWanted(folded(path === '' ? part.path : `${part.path}.${path}`));
+      for (const { path, place, text } of wholeParts(value, fields, isAsked)) {
+        const whole = { path: [part.path, path].filter(Boolean).join('.'), place: `${part.place}.${place}` };
+        found.push({ ...whole, text, namespace, key, isWhole: true });
+        omitted ??= value.masked !== undefined && text.includes(MASK) ? 'masked' : undefined;
+      }
+    }
+    hiddenBy ??= mayHideFields(value) ? 'binary' : undefined;
   }
-  return { found, omitted: omitted ?? (mayBeInMask && found.length === 0 ? 'masked' : undefined) };
+  return { found, omitted: omitted ?? (found.length === 0 ? hiddenBy : undefined) };
+}
+
+/** The objects of a value whose paths are asked for. A binary value has only the empty path. */
+function wholeParts(
+  value: ContentValue,
+  fields: readonly ContentField[],
+  isAsked: (path: string) => boolean,
+): Pick<ContentField, 'path' | 'place' | 'text'>[] {
+  if (isAsked('')) {
+    const text = value.form === 'bytes' ? `0x${value.text}` : value.text;
+    return value.cut ? [] : [{ path: '', place: '', text }];
+  }
+  const hasAskedParent = ({ path }: ContentField) =>
+    path.includes('.') && path.matchAll(/\./g).some(({ index }) => isAsked(path.slice(0, index)));
+  const json = fields.some(hasAskedParent) ? keptJson(value)?.json : undefined;
+  return scalarsOf(json ?? '', (names) => isAsked(names.join('.')))
+    .map(({ names, place, text }) => ({ path: names.join('.'), place, text }))
+    .filter(({ path }) => isAsked(path));
 }
 
 function missingParts({ arguments: given, omitted }: Contents, root: string | undefined): OmissionKind | undefined {
@@ -78,9 +116,9 @@ interface Part extends Omit<Occurrence, 'text'> {
   readonly value: ContentValue | null | undefined;
 }
 
-const partsOf = ({ arguments: given = [], event, writes, response }: Contents): Part[] => [
+export const partsOf = ({ arguments: given = [], event, writes, response }: Contents): Part[] => [
   { path: 'event', place: 'event', value: event?.payload },
   ...given.map((value, n) => ({ path: `arg${n + 1}`, place: `arg${n + 1}`, value })),
-  ...writes.map(({ namespace, value }, n) => ({ path: 'write', place: `write[${n}]`, namespace, value })),
+  ...writes.map((write, n) => ({ path: 'write', place: `write[${n}]`, ...write })),
   { path: 'response', place: 'response', value: response },
 ];

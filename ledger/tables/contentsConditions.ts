@@ -1,12 +1,29 @@
-import { fieldNameOf, wordsOf } from '#trace/search/contentsMatch.ts';
+import type { Contents } from '#trace/record/contents.ts';
+import { type FieldCondition, fieldNameOf, readFieldCondition, wordsOf } from '#trace/search/contentsMatch.ts';
 import { type Expression, termsOf } from '#trace/search/expression.ts';
-import type { SearchTerm, TraceQuery } from '#trace/search/traceQuery.ts';
+import { type SearchTerm, searchTerms, type TraceQuery } from '#trace/search/traceQuery.ts';
+import { isUncompared } from '#trace/search/uncompared.ts';
+import { contentField } from './contentFields.ts';
+
+const wordsOfTerm = ({ field = [], text = '', not }: SearchTerm): string[] =>
+  [field, not?.field ?? [], wordsOf(text)].flat();
 
 /** The fields of the contents that a term tests. The empty name stands for all fields. */
-export const testedFields = ({ field = [], content, text = '', not }: SearchTerm): string[] => [
-  ...[field, not?.field ?? [], wordsOf(text)].flat().map((word) => fieldNameOf(word) ?? ''),
-  ...((content ?? not?.content) === undefined ? [] : ['']),
+export const testedFields = (term: SearchTerm): string[] => [
+  ...wordsOfTerm(term).map((word) => fieldNameOf(word) ?? ''),
+  ...((term.content ?? term.not?.content) === undefined ? [] : ['']),
 ];
+
+/** The conditions of a search that compare a field with numbers or dates. */
+export const comparisonsOf = (query: TraceQuery): FieldCondition[] =>
+  searchTerms(query)
+    .flatMap(wordsOfTerm)
+    .flatMap((word) => readFieldCondition(word) ?? [])
+    .filter((condition) => !('values' in condition));
+
+/** A value that may meet the condition, although a search passes over it. */
+export const uncomparedValue = (contents: Contents, condition: FieldCondition): string | undefined =>
+  contentField(contents, condition.path).found.find(({ text }) => isUncompared(text, condition))?.text;
 
 /** Widens a search to all transactions that could match it, whatever their contents are. */
 export const withAnyContents = ({ where, ...query }: TraceQuery): TraceQuery => ({

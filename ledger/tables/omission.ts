@@ -19,6 +19,10 @@ export const OMISSION_KINDS = [
   'cut',
   /** Transactions have more keys or arguments than FTL records. */
   'too_many_keys',
+  /** Values are binary, such as protobuf, so their fields are unknown. */
+  'binary',
+  /** Values may be in the range of a filter, but are not plain numbers or unambiguous dates. */
+  'uncompared',
   /** A field is missing, or is not a number. */
   'unreadable',
   /** The value that a transaction replaced is unknown, so its transfers are unknown too. */
@@ -39,8 +43,10 @@ export const OMISSION_KINDS = [
   'not_comparable',
   /** Transactions could not be compared with the balances, because the earlier balances are unknown. */
   'unchecked',
-  /** Transactions wrote a record again with the same number, which a sum of all writes counts each time. */
+  /** Writes replaced an earlier version of their record, and a sum of all writes counts every version. */
   'repeated',
+  /** Records were rewritten, and FTL could not compare them with their earlier versions. */
+  'earlier_record',
   /** The answer stopped at a limit. The count is that limit. */
   'limit',
 ] as const;

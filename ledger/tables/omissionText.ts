@@ -28,6 +28,14 @@ const TEXTS: Readonly<Record<OmissionKind, readonly [en: string, zh: string]>> =
     'Some transactions# have more keys or arguments than FTL records.',
     '部分交易#的键或参数数量超过了 FTL 的记录上限。',
   ],
+  binary: [
+    'Some values# are binary, such as protobuf, so FTL cannot read their fields.',
+    '部分值#是二进制数据（例如 protobuf），因此 FTL 无法读取其字段。',
+  ],
+  uncompared: [
+    'Some values# could not be compared with the filter. FTL compares plain numbers with a number, and unambiguous dates with a date such as 2027-01-31.',
+    '部分值#无法与筛选条件比较。FTL 只将纯数字与数字比较，将无歧义的日期与日期（例如 2027-01-31）比较。',
+  ],
   unreadable: [
     'In some cases#, a field is missing, is ambiguous, or is not a number.',
     '部分记录#的字段缺失、不唯一或不是数字。',
@@ -69,8 +77,12 @@ const TEXTS: Readonly<Record<OmissionKind, readonly [en: string, zh: string]>> =
     '部分交易#的余额未知，因此无法比对。',
   ],
   repeated: [
-    'Some transactions# wrote a record again with the same number. A sum of all writes counts such a record more than once.',
-    '部分交易#以相同的数值重写了记录。对所有写入求和会重复计算这些记录。',
+    'Some writes# replace an earlier version of their record, and the sum of all writes counts every version. Use the sum that counts each record once, with its last number.',
+    '部分写入#替换了同一记录的较早版本，而所有写入的总和会计入每个版本。请使用每条记录只按其最后数值计入一次的总和。',
+  ],
+  earlier_record: [
+    'Some records# may be counted more than once, or in an earlier period too, because FTL could not compare them with their earlier versions.',
+    'FTL 无法将部分记录#与其较早版本比对，因此它们可能被重复计入，或也被计入较早的时段。',
   ],
   limit: ['The answer stopped at a limit#. Narrow the selection.', '结果已达到上限#。请缩小选择范围。'],
 };

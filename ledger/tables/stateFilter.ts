@@ -1,5 +1,6 @@
 import { isSought, soughtClients } from '#trace/clientIds/soughtClients.ts';
 import { splitAtClientIds, type TextPiece } from '#trace/clientIds/splitAtClientIds.ts';
+import { isInDates, withJoinedBounds } from '#trace/search/comparedDates.ts';
 import {
   clientNamesIn,
   type FieldCondition,
@@ -9,7 +10,9 @@ import {
   readFieldCondition,
   WITH_QUOTED_VALUE,
 } from '#trace/search/contentsMatch.ts';
+import { isUncompared } from '#trace/search/uncompared.ts';
 import type { AccountNames } from '../names/accountNames.ts';
+import { mayHideFields } from './binaryValues.ts';
 import { compareDecimals, parseDecimal } from './decimal.ts';
 import { isKeyColumn, type StateRow, type Unknown } from './stateRow.ts';
 
@@ -27,7 +30,8 @@ const UNSUPPORTED = /^(?:OR$|NOT$|[()|&<>=!:≤≥≠＜＞＝：])|^[^"]*"[^"]*
 /** Reads conditions that must all hold, such as `Owner:Zoe Value>100`. */
 export function readStateFilter(filter: string): StateCondition[] | { readonly invalid: string } {
   const conditions: StateCondition[] = [];
-  for (const [whole, negation, word = ''] of filter.matchAll(WORD)) {
+  const joined = filter.replaceAll(/"[^"]*"?|[^"]+/g, (part) => (part.startsWith('"') ? part : withJoinedBounds(part)));
+  for (const [whole, negation, word = ''] of joined.matchAll(WORD)) {
     const text = folded(/^"(.*)"$/s.exec(word)?.[1]?.replaceAll('""', '"') ?? word);
     const condition = fieldNameOf(word) === null ? { text } : withDecimals(readFieldCondition(word));
     if (condition === null || UNSUPPORTED.test(word)) {
@@ -42,7 +46,7 @@ export function readStateFilter(filter: string): StateCondition[] | { readonly i
 }
 
 function withDecimals(condition: FieldCondition | null): FieldCondition | null {
-  if (condition === null || 'values' in condition) {
+  if (condition === null || !('isStrict' in condition)) {
     return condition;
   }
   const [min, max] = [condition.min, condition.max].map((bound) => bound && parseDecimal(bound));
@@ -72,7 +76,10 @@ function meets(row: StateRow, condition: StateCondition, names: AccountNames): b
     const contains = ({ text, client }: TextPiece) =>
       client ? folded(text) === condition.text : folded(text).includes(condition.text);
     const pieces = ['key', ...row.fields.keys()].flatMap(piecesOf).flat();
-    return pieces.some((piece) => contains(piece) || isNamed(piece)) || (row.unknown() ?? false);
+    return (
+      pieces.some((piece) => contains(piece) || isNamed(piece)) ||
+      (row.unknown() ?? (mayHideFields(row.entry.value) && 'binary'))
+    );
   }
   const { path: column } = condition;
   const unknown = row.unknown(column);
@@ -80,7 +87,13 @@ function meets(row: StateRow, condition: StateCondition, names: AccountNames): b
     return unknown;
   }
   if (!('values' in condition)) {
-    return row.cell(column).some((text) => isWithin(parseDecimal(text), condition));
+    const isInRange = (text: string) =>
+      'dates' in condition ? isInDates(text, condition.dates) : isWithin(parseDecimal(text), condition);
+    const isInDoubt = (text: string) => isUncompared(text, condition) && ('dates' in condition || !parseDecimal(text));
+    if (column === 'value' && mayHideFields(row.entry.value)) {
+      return 'binary';
+    }
+    return row.cell(column).some(isInRange) || (row.cell(column).some(isInDoubt) && 'uncompared');
   }
   const texts = row.cell(column).map(folded);
   const hasValue = (value: string) =>

@@ -1,6 +1,7 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { type ContentField, flatten, isCutField, MASK } from '#trace/contents/flatten.ts';
 import { isCutKey, keyParts } from '#trace/keys/keyParts.ts';
+import { mayHideFields } from './binaryValues.ts';
 import type { StateEntry } from './ledgerReader.ts';
 
 /** The columns about the transaction that wrote a key's value. */
@@ -14,8 +15,8 @@ const isReserved = (column: string): boolean => isKeyColumn(column) || LAST_CHAN
 /** A value cannot imitate its key or its writer, because a field with such a name gets a prefix. */
 const columnOf = (path: string): string => (path === '' ? 'value' : isReserved(path) ? `value.${path}` : path);
 
-/** Why FTL does not know a cell. */
-export type Unknown = 'masked' | 'cut';
+/** Why FTL does not know a cell, or whether it meets a condition. */
+export type Unknown = 'masked' | 'cut' | 'binary' | 'uncompared';
 
 /** A key and its value, divided into columns. */
 export class StateRow {
@@ -64,6 +65,9 @@ export class StateRow {
       column === undefined || `${column}.`.startsWith(`${path}.`) || column === columnOf(path);
     if (value.form === 'masked' || value.masked?.some(hides)) {
       return 'masked';
+    }
+    if (column !== undefined && column !== 'value' && mayHideFields(value)) {
+      return 'binary';
     }
     return isCutField(value, (column !== undefined && this.#leading?.get(column)) || []) ? 'cut' : null;
   }

@@ -75,7 +75,7 @@ export class StateScan {
     const { sort = 'key' } = this.selection;
     const [text] = row.unknown(sort) === null ? row.cell(sort) : [];
     this.sorted?.add(row.entry, text && withNames(text, this.#names, isKeyColumn(sort)));
-    return row.unknown();
+    return (row.unknown(sort) === 'binary' ? 'binary' : null) ?? row.unknown();
   }
 
   #addToGroup(row: StateRow, sums: GroupedSums): OmissionKind | null {

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { compositeKey } from '#trace/keys/keyParts.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
 import { AccountNames } from '../names/accountNames.ts';
+import { NO_VERSIONS } from './keyVersions.ts';
 import type { LedgerReader, StateEntry } from './ledgerReader.ts';
 import { type StateCondition, readStateFilter } from './stateFilter.ts';
 import { openState, type StateQuestion } from './stateTable.ts';
@@ -15,6 +16,8 @@ function entryOf([key, given]: [string, Values[string]]): StateEntry {
 
 async function table(values: Values, filter: string, more: Partial<StateQuestion> = {}) {
   const ledger: LedgerReader = {
+    timeOf: () => null,
+    versions: NO_VERSIONS,
     lastBlock: 9,
     chaincodes: () => ['cars'],
     period: () => ({ firstBlock: 0, lastBlock: 0, dating: { by: 'clients' }, omissions: [] }),
@@ -58,6 +61,54 @@ it.each([
 
 it.each(['a OR b', '(a)', 'Value>x', 'Value > 1', 'Owner:', 'Owner:"Zoe'])('refuses the filter %s', (filter) => {
   expect(readStateFilter(filter)).toHaveProperty('invalid');
+});
+
+const PAPERS: Values = {
+  a: '{"due":"2026-12-31"}',
+  b: '{"due":"2027-01-01T07:30:00+08:00"}',
+  c: '{"due":"2027-01-01T10:00:00Z"}',
+  d: '{"due":null}',
+};
+
+it.each([
+  ['due<2027-01-01', 'a b'],
+  ['due<=2027-01-01', 'a b c'],
+  ['due>2027-01-01', ''],
+  ['due>=2027-01-01 10:00', 'c'],
+  ['due<2027-01-01T07:00+08:00', 'a'],
+  ['due:2026-12-31 12:00..2027-01', 'b c'],
+  ['last.time<2026-02 -due<2027-01-01', 'c d'],
+])('compares the dates of %s', async (filter, keys) => {
+  expect(await table(PAPERS, filter)).toMatchObject({ keys, omissions: [] });
+});
+
+it.each([
+  'due<2027-02-30',
+  'due<01/09/2027',
+  'due:2027-02-01..2027-01-01',
+  'due:2027-01-01..',
+  'due<2027-01-01 10:00 CST',
+])('refuses the bound of %s', (filter) => {
+  expect(readStateFilter(filter)).toHaveProperty('invalid');
+});
+
+it.each([
+  ['due<2027-01-01', '01/09/2026'],
+  ['-due<2027-01-01', 1_798_761_600],
+  ['due<2027', '2026-12-31'],
+  ['due>100', '500g'],
+])('says that %s cannot be decided for %s', async (filter, due) => {
+  const omissions = [{ kind: 'uncompared', count: 1 }];
+  expect(await table({ a: JSON.stringify({ due }) }, filter)).toMatchObject({ keys: '', omissions });
+});
+
+it('reports binary values where their fields matter, but not the entries of an index', async () => {
+  const values: Values = { a: { form: 'bytes', text: '0a03426f62', size: 5 }, b: { form: 'bytes', text: '00' } };
+  const omissions = [{ kind: 'binary', count: 1 }];
+  expect(await table(values, '')).toMatchObject({ keys: 'a b', omissions: [] });
+  expect(await table(values, 'owner:Bob')).toMatchObject({ keys: '', omissions });
+  expect(await table(values, 'Bob')).toMatchObject({ keys: '', omissions });
+  expect(await table(values, '', { sum: 'price' })).toMatchObject({ groups: [{ sum: null }], omissions });
 });
 
 it('sorts numbers exactly, puts empty cells last, and divides the rows into pages', async () => {

@@ -1,11 +1,13 @@
+import { unknownStateText } from '#ledger/tables/stateText.ts';
 import { statePath } from '#trace/pagePaths.ts';
+import { english } from '#trace/texts/render.ts';
 import { getState } from '../state/routes.ts';
 import { type StatePage, StateQuery } from '../state/schemas.ts';
 import { omit, paging, tool } from './tool.ts';
 
 export const STATE_TOOLS = {
   get_state: tool(
-    'Which keys and values does a chaincode have, now or in the past? Filters, sorts, groups and sums by JSON fields and parts of keys (key.type, key.1). Mention `omissions` and `unknownColumns`.',
+    'Which keys and values does a chaincode have, now or in the past? Filters, sorts, groups and sums by JSON fields and parts of keys (key.type, key.1). Mention `block`, `dating`, `omissions` and `unknownColumns`. With `omissions`, no match means unknown.',
     { ...StateQuery.shape, limit: paging(10).limit },
     async (input, ask) => {
       const state = await ask<StatePage>(getState, input);
@@ -14,7 +16,13 @@ export const STATE_TOOLS = {
         Object.assign(omit(item, 'value'), { fields: Object.entries(item.fields) }),
       );
       const { q, sort, order, groupBy, sum } = input;
-      return { ...state, items, link: statePath(state, { block: String(state.block), q, sort, order, groupBy, sum }) };
+      const unknown = unknownStateText(state);
+      return {
+        ...(unknown && { message: english(unknown) }),
+        ...state,
+        items,
+        link: statePath(state, { block: String(state.block), q, sort, order, groupBy, sum }),
+      };
     },
   ),
 };

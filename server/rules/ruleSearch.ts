@@ -33,8 +33,8 @@ const TEXTS = defineTexts('ruleSearch', {
     '您是指 {meant} 吗？如需检查交易内容中的同名字段，请在前面加上 field:',
   ],
   noNumber: [
-    '{word} is not a valid condition on a field. Compare with a number, as in Value>1000',
-    '{word} 不是有效的字段条件。请与数字比较，例如 Value>1000',
+    '{word} is not a valid condition on a field. Compare with a number, as in Value>1000, or with a date, as in due<2027-01-31',
+    '{word} 不是有效的字段条件。请与数字比较，例如 Value>1000；或与日期比较，例如 due<2027-01-31',
   ],
   tooLong: ['has too many words outside its filters', '筛选条件之外的词过多'],
   count: [

@@ -9,11 +9,13 @@ export const StateQuery = z.strictObject({
   chaincode: KeyQuery.shape.chaincode.describe('The chaincode that owns the keys'),
   channel: KeyQuery.shape.channel.describe('Needed only if several channels have the chaincode'),
   block: KeyQuery.shape.block.describe('Shows the state after this block'),
-  time: Iso.describe('Shows the state after the block of the last transaction before this time').optional(),
+  time: Iso.describe(
+    'Shows the state after the last block before this time. `dating` says whose clocks chose it',
+  ).optional(),
   q: z
     .string()
     .max(2048)
-    .describe('Conditions on columns that must all hold, such as `Owner:Zoe Value>100`')
+    .describe('Conditions on columns that must all hold, such as `Owner:Zoe Value>100 due<2027-01-31`')
     .optional(),
   sort: Column.describe('The column by which keys are sorted').optional(),
   order: z.enum(['asc', 'desc']).optional(),

@@ -25,17 +25,20 @@ export async function* stateCsv(state: OpenState): AsyncGenerator<string> {
       return [texts, ...named].map((list) => list.join('; '));
     });
   const figures = (count: string, sum: string) => (head.sum === null ? [count] : [count, sum]);
+  const { block, dating } = head;
+  const dated = dating === undefined ? [] : [block, dating.by, dating.lastBlockAt ?? null];
   const headings = [
     ...columns.flatMap((column) => (withClients.includes(column) ? [column, `${column} (name)`] : column)),
     ...(head.groups === null ? [] : figures('count', `sum of ${head.sum}`)),
+    ...(dating === undefined ? [] : ['After block', 'Dated by', 'Collected ledger ends (UTC)']),
   ];
   yield BYTE_ORDER_MARK + csvLine(headings);
   for (const { values, count, sum } of head.groups ?? []) {
-    yield csvLine([...cells((_, n) => [values[n] ?? '']), ...figures(String(count), sum ?? '')]);
+    yield csvLine([...cells((_, n) => [values[n] ?? '']), ...figures(String(count), sum ?? ''), ...dated]);
   }
   for await (const item of state.items()) {
     const row = new StateRow(item);
-    yield csvLine(cells((column) => row.cell(column)));
+    yield csvLine([...cells((column) => row.cell(column)), ...dated]);
   }
   yield* stateWarnings(head).map((warning) => csvLine(headings.map((_, n) => (n === 0 ? warning : null))));
 }

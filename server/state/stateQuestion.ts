@@ -7,8 +7,8 @@ import type { StateQuery } from './schemas.ts';
 
 const TEXTS = defineTexts('stateQuestion', {
   invalidFilter: [
-    'FTL cannot read “{word}” in the filter. Write conditions like Owner:Zoe,Max Value>100 Color!=red, without OR or brackets. Put other text in quotes.',
-    '无法识别筛选条件中的“{word}”。请写成 Owner:Zoe,Max Value>100 Color!=red 的形式，不要使用 OR 或括号。其他文本请加引号。',
+    'FTL cannot read “{word}” in the filter. Write conditions like Owner:Zoe,Max Value>100 due<2027-01-31 Color!=red, without OR or brackets. Put other text in quotes.',
+    '无法识别筛选条件中的“{word}”。请写成 Owner:Zoe,Max Value>100 due<2027-01-31 Color!=red 的形式，不要使用 OR 或括号。其他文本请加引号。',
   ],
   tooMany: ['Use at most {most} conditions.', '最多只能使用 {most} 个条件。'],
   blockAndTime: ['Give either a block or a time.', '区块和时间只能指定其一。'],

@@ -1,8 +1,10 @@
 import { accountNamesOf } from '#ledger/names/accountNames.ts';
 import { cellTexts, columnCell } from '#ledger/tables/columnCells.ts';
+import { contentField } from '#ledger/tables/contentFields.ts';
 import { isOfContents, joinContents, type Transaction } from '#ledger/tables/transactionFields.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { readFieldMatch } from '#trace/search/contentsMatch.ts';
+import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { csvRow } from '#trace/traceCsv.ts';
 import type { ContentsAccess } from '../contents/contentsAccess.ts';
@@ -63,24 +65,39 @@ export async function withColumns(
 export const csvRowWithColumns = (trace: ListedTrace, columns: readonly string[]): string =>
   csvRow(trace, cellTexts(trace.columns, columns));
 
-/** Says which fields no contents have, because an empty column or sum would read as "it never happened". @param asked by parameter */
+/**
+ * Says which fields no contents have, because an empty column or sum would read as "it never happened".
+ * @param asked by parameter
+ * @param query the search to which the fields are added
+ */
 export async function fieldNotices(
-  { store, contents }: FieldSource,
+  source: FieldSource,
   asked: Readonly<Record<string, string | readonly string[] | null | undefined>>,
+  query: TraceQuery = {},
 ): Promise<InputIssue[]> {
+  const { store, contents } = source;
   const notices = new Map<string, InputIssue>();
   for (const [path, names] of Object.entries(asked)) {
-    // The check is that of searches, so each name becomes a condition with an arbitrary value.
-    const field = [names ?? []]
-      .flat()
-      .filter(isOfContents)
-      .map((name) => `${name}:0`)
-      .filter(readFieldMatch);
-    for (const issue of field.length === 0
-      ? []
-      : await contentsObstacles(store, { field, withContents: true }, contents)) {
-      notices.set(issue.message, { ...issue, path });
+    for (const name of [names ?? []].flat().filter(isOfContents)) {
+      // The check is that of searches, so the name becomes a condition with an arbitrary value.
+      const field = `${name}:0`;
+      const issues = readFieldMatch(field)
+        ? await contentsObstacles(store, { field, withContents: true }, contents)
+        : [];
+      if (issues.length > 0 && !(await isObject(source, name, query))) {
+        issues.forEach((issue) => notices.set(issue.message, { ...issue, path }));
+      }
     }
   }
   return [...notices.values()];
+}
+
+/** No index has the names of whole objects and binary values, so the newest matches are read. */
+async function isObject(source: FieldSource, name: string, query: TraceQuery): Promise<boolean> {
+  if (!source.contents.isAllowed) {
+    return false;
+  }
+  const { cursor: _cursor, ...search } = query;
+  const { items } = await source.store.traces({ ...search, blocks: [0, Infinity], limit: AT_ONCE });
+  return (await source.contents.read(source.store, items)).some((one) => contentField(one, name).found.length > 0);
 }

@@ -7,6 +7,7 @@ import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { InputIssue } from '../http/parseInput.ts';
 import { purgeNotices } from './purgeNotices.ts';
+import { uncomparedNotices } from './uncomparedNotices.ts';
 import { type ContentsReader, unknownFields } from './unknownFields.ts';
 import { reportedNotices } from './reportedSearch.ts';
 import { namesakeNotices } from './searchedClients.ts';
@@ -21,8 +22,8 @@ const TEXTS = defineTexts('contentsNotices', {
     '没有可供您搜索的交易内容。FTL 只为 --contents 指定的链码收集交易内容',
   ],
   noNumber: [
-    '{word} is not a valid condition on a field. Compare with a number, as in Value>1000 or Value:10..20',
-    '{word} 不是有效的字段条件。请与数字比较，例如 Value>1000 或 Value:10..20',
+    '{word} is not a valid condition on a field. Compare with a number, as in Value>1000 or Value:10..20, or with a date, as in due<2027-01-31',
+    '{word} 不是有效的字段条件。请与数字比较，例如 Value>1000 或 Value:10..20；或与日期比较，例如 due<2027-01-31',
   ],
   asField: [
     '{word} was also looked up as a field of the stored contents, except for masked fields',
@@ -69,6 +70,7 @@ export async function contentsNotices(store: UserStore, query: TraceQuery, searc
   const notices = [
     ...(await purgeNotices(store, query)),
     ...(await noticesOfFields(store, query, searched)),
+    ...(await uncomparedNotices(store, query, searched)),
     ...(await namesakeNotices(store, query)),
     ...reportedNotices(query),
   ];

@@ -96,7 +96,7 @@ function exportOperation({ id, extension, mediaType, summary, description, headi
       const linesOf = async (traces: readonly ListedTrace[]) =>
         (await withColumns({ store, contents }, traces, column)).map((trace) => line(trace, column)).join('');
       const firstLines = await linesOf(first);
-      setNoticeHeader(response, await fieldNotices({ store, contents }, { column }), query.strict);
+      setNoticeHeader(response, await fieldNotices({ store, contents }, { column }, asked), query.strict);
       setNoticeHeader(response, await contentsNotices(store, asked, { contents, isEmpty }), false);
       setNoticeHeader(response, await unknownNamesOfSearch(store, asked, isEmpty), query.strict);
       async function* parts() {

@@ -64,7 +64,7 @@ For a user with the right to see contents, the words of \`text\` are also search
       asked.cursor === undefined
         ? [
             ...(await contentsNotices(store, asked, { contents, isEmpty })),
-            ...(await fieldNotices({ store, contents }, { column })),
+            ...(await fieldNotices({ store, contents }, { column }, asked)),
           ]
         : [];
     // A word that looks like an unknown field is not an error even with `strict`, because it may be a key.

@@ -14,8 +14,8 @@ import { ofVisible } from '../http/unknownText.ts';
 
 const TEXTS = defineTexts('unknownFields', {
   absent: [
-    'no stored contents have a searchable field {name}. Masked fields are not searched',
-    '存储的交易内容中没有可搜索的字段 {name}。已屏蔽的字段不会被搜索',
+    'no stored contents have a searchable field {name}. Masked fields and binary values are not searched',
+    '存储的交易内容中没有可搜索的字段 {name}。已屏蔽的字段和二进制值不会被搜索',
   ],
   misspelt: [
     'no stored contents have a searchable field {name}. Did you mean {meant}?',

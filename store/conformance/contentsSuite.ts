@@ -168,6 +168,32 @@ export function contentsSuite(newStore: NewStore): void {
       expect([first.items, second.items, second.next]).toMatchObject([[keyOf('bb')], [keyOf('aa')], null]);
     });
 
+    it('compares dates in their usual spellings and zones', async () => {
+      const dues = [
+        '2026-12-31',
+        '2027-01-01T07:59:59.999+08:00',
+        '2026-12-31 19:00:00 -0500',
+        'Feb 3, 2027',
+        '01/09/2026',
+      ];
+      const store = await filled(
+        NAMES.map((name, txIndex) => exampleContents(name, { due: dues[txIndex] }, { txIndex })),
+      );
+      for (const [field, expected] of [
+        ['due<2027-01-01', 'aa bb'],
+        ['due<=2027-01-01', 'aa bb cc'],
+        ['write.due>2027-01-01', 'dd'],
+        ['due>=2027-01', 'cc dd'],
+        ['due>2026-12-31T00:00', 'bb cc dd'],
+        ['due<2026-12-31T09:00+09:00', ''],
+        ['due:2027-01-01..2027-02-03', 'cc dd'],
+        ['due:0001-01-01..9999-12-31', 'aa bb cc dd'],
+      ] as const) {
+        expect([field, await found(store, { field, withContents: true })]).toEqual([field, expected]);
+      }
+      await expect(store.traces({ field: 'due<2027-02-30', withContents: true })).rejects.toThrow('due<2027-01-31');
+    });
+
     it('does not search contents unless the query allows it', async () => {
       const store = await filled();
       expect(await found(store, { text: 'Zoe' })).toBe('');

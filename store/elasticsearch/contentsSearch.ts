@@ -1,9 +1,11 @@
 import { inBatches } from '#base/inBatches.ts';
+import { DAY_MS } from '#base/timeUnits.ts';
 import { contentsOf } from '#trace/contents/contentsRecord.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import type { RecordedContents } from '#trace/record/contents.ts';
 import type { ContentsTest, Test } from '#trace/search/condition.ts';
 import { clientHints, ID_STARTS } from '#trace/search/clientHints.ts';
+import type { DateRange } from '#trace/search/comparedDates.ts';
 import { MAX_SEARCHED_LENGTH, matchesContents, searchedContents } from '#trace/search/searchedContents.ts';
 import { all, anyOf, type Clause, literal } from './clause.ts';
 import { type Cluster, type Hit, PAGE } from './cluster.ts';
@@ -77,7 +79,21 @@ function sortable(number: number): string {
     .padStart(16, '0');
 }
 
-/** For the name of a client, it selects only candidates. */
+/** Any text that does not begin like `2027-01`. */
+const NOT_ISO = String.raw`(.{0,6}|(.{0,3}|.{5,6})[^0-9].*|.{4}[^\-].*)`;
+
+const monthOf = (millis: number): string =>
+  new Date(Math.min(Math.max(millis, Date.parse('0000-01')), Date.parse('9999-12'))).toISOString().slice(0, 7);
+
+/** Dates in ISO 8601 sort as text, so the months around the range contain them, whatever their zones are. */
+function dateClause(start: string, { from = -Infinity, to = Infinity }: DateRange): Clause {
+  return anyOf([
+    { range: { fields: { gte: start + monthOf(from - DAY_MS), lt: `${start}${monthOf(to + DAY_MS)}~` } } },
+    { regexp: { fields: `"${start}"${NOT_ISO}` } },
+  ]);
+}
+
+/** For the name of a client and for dates, it selects only candidates. */
 function matchClause(match: ContentsTest['match']): Clause {
   if ('clients' in match) {
     const indexed = all(anyOf(ID_STARTS.map(gramClause)), anyOf(clientHints(match).map(gramClause)));
@@ -90,6 +106,9 @@ function matchClause(match: ContentsTest['match']): Clause {
     return match.exists === '' ? { exists: { field: 'fields' } } : { prefix: { fields: `${match.exists}\t` } };
   }
   const start = `${match.name}\t`;
+  if ('dates' in match) {
+    return dateClause(start, match.dates);
+  }
   return 'values' in match
     ? { terms: { fields: match.values.map((value) => start + value) } }
     : { range: { numbers: { gte: start + sortable(match.min), lte: start + sortable(match.max) } } };
@@ -121,9 +140,9 @@ export async function listPassing(cluster: Cluster, tests: readonly ContentsTest
   return passing;
 }
 
-/** Returns the trace IDs of the hits that pass the test. For the name of a client, only their records can decide that. */
+/** Returns the trace IDs of the hits that pass the test. For clients and dates, only their records can decide that. */
 async function confirmed(cluster: Cluster, { match }: ContentsTest, hits: readonly Hit[]): Promise<string[]> {
-  if (!('clients' in match)) {
+  if (!('clients' in match || 'dates' in match)) {
     return traceIdsOf(hits);
   }
   const passes = ({ source }: Hit) => {

@@ -4,6 +4,7 @@ import { contentsOf } from '#trace/contents/contentsRecord.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import type { ContentsTest, TraceKey } from '#trace/search/condition.ts';
 import { clientHints, ID_STARTS } from '#trace/search/clientHints.ts';
+import { isInDates } from '#trace/search/comparedDates.ts';
 import type { ClientMatch } from '#trace/search/contentsMatch.ts';
 import { matchesContents, searchedContents } from '#trace/search/searchedContents.ts';
 import { normalId } from '../core/normalId.ts';
@@ -128,6 +129,10 @@ function matchSql(match: ContentsTest['match']): Sql {
       match.values.map((value) => ({ sql, values: [`${start}${value}\n`] })),
     );
   }
+  if ('dates' in match) {
+    const values = [start, start, match.dates.from ?? -Infinity, match.dates.to ?? Infinity];
+    return { sql: 'instr(fields, ?) > 0 AND has_date(fields, ?, ?, ?)', values };
+  }
   const sql = 'instr(numbers, ?) > 0 AND has_number(numbers, ?, ?, ?)';
   return { sql, values: [start, start, match.min, match.max] };
 }
@@ -135,9 +140,18 @@ function matchSql(match: ContentsTest['match']): Sql {
 /** The SQL function `has_number`: whether a line whose path ends like `start` has a number in the range. */
 export function hasNumber(...values: unknown[]): number {
   const [lines, start, min, max] = values as [string, string, number, number];
+  return hasValue(lines, start, (text) => Number(text) >= min && Number(text) <= max);
+}
+
+/** The SQL function `has_date`, which is like `has_number`. */
+export function hasDate(...values: unknown[]): number {
+  const [lines, start, from, to] = values as [string, string, number, number];
+  return hasValue(lines, start, (text) => isInDates(text, { from, to }));
+}
+
+function hasValue(lines: string, start: string, isWanted: (text: string) => boolean): number {
   for (let at = lines.indexOf(start); at !== -1; at = lines.indexOf(start, at + 1)) {
-    const number = Number(lines.slice(at + start.length, lines.indexOf('\n', at)));
-    if (number >= min && number <= max) {
+    if (isWanted(lines.slice(at + start.length, lines.indexOf('\n', at)))) {
       return 1;
     }
   }

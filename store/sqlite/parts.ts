@@ -1,7 +1,7 @@
 import type { KnownGaps } from '../core/keys/keyIndexRows.ts';
 import { Blocks } from './blocks.ts';
 import { Channels } from './channels.ts';
-import { hasNumber, namesClient } from './contents.ts';
+import { hasDate, hasNumber, namesClient } from './contents.ts';
 import type { Database } from './database.ts';
 import { Dictionary } from './dictionary.ts';
 import { Dirty } from './dirty.ts';
@@ -44,6 +44,7 @@ export class Parts {
   constructor(db: Database, clock: () => number = Date.now, levels = LEVELS) {
     this.db = db;
     this.#clock = clock;
+    db.define('has_date', hasDate);
     db.define('has_number', hasNumber);
     db.define('names_client', namesClient);
     this.channels = new Channels(db);

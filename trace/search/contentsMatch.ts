@@ -1,4 +1,5 @@
 import type { SoughtClient } from '../clientIds/soughtClients.ts';
+import { type DateRange, looksLikeDate, spanOf } from './comparedDates.ts';
 
 /** A value contains the ID of one of the clients. With `field`, the whole value of such a field is the ID, however long it is. */
 export interface ClientMatch {
@@ -15,6 +16,8 @@ export type ContentsMatch =
   | { readonly name: string; readonly values: readonly string[] }
   /** Such a field is a number in this range, which includes both ends. */
   | { readonly name: string; readonly min: number; readonly max: number }
+  /** Such a field is a date in this range. */
+  | { readonly name: string; readonly dates: DateRange }
   /** Tests that the field exists. An empty name matches any field. */
   | { readonly exists: string };
 
@@ -54,6 +57,7 @@ export const isInequality = (written: string): boolean => IS_UNEQUAL.test(FIELD_
 /** A condition on a field, with its path and the digits of its bounds as they were written. `isStrict` excludes the bounds. */
 export type FieldCondition = { readonly path: string } & (
   | { readonly values: readonly string[] }
+  | { readonly dates: DateRange }
   | { readonly min?: string | undefined; readonly max?: string | undefined; readonly isStrict: boolean }
 );
 
@@ -67,13 +71,16 @@ export function readFieldMatch(written: string): ContentsMatch | null {
   if ('values' in condition) {
     return { name, values: condition.values };
   }
+  if ('dates' in condition) {
+    return { name, dates: condition.dates };
+  }
   const end = (bound: string, inward: 1 | -1) =>
     condition.isStrict ? neighbour(Number(bound), inward) : Number(bound);
   const { min, max } = condition;
   return { name, min: min === undefined ? -Infinity : end(min, 1), max: max === undefined ? Infinity : end(max, -1) };
 }
 
-/** Reads `Owner:Zoe`, `Owner:Zoe,Max`, `Owner:"Zoe, Jr."`, `Value>1000` or `Value:10..20`. Null for any other text. */
+/** Reads `Owner:Zoe`, `Owner:Zoe,Max`, `Owner:"Zoe, Jr."`, `Value>1000`, `Value:10..20` or `due<2027-01-01`. Null for any other text. */
 export function readFieldCondition(written: string): FieldCondition | null {
   const [, path, sign = '', value = ''] = FIELD_CONDITION.exec(written) ?? [];
   if (path === undefined) {
@@ -83,11 +90,21 @@ export function readFieldCondition(written: string): FieldCondition | null {
     const bound = numberOf(value);
     const isAbove = /[>＞≥≧⩾]/.test(sign);
     const isStrict = !/[=＝≤≥≦≧⩽⩾]/.test(sign);
-    return bound === null ? null : { path, isStrict, ...(isAbove ? { min: bound } : { max: bound }) };
+    if (bound !== null) {
+      return { path, isStrict, ...(isAbove ? { min: bound } : { max: bound }) };
+    }
+    // A date is its whole day, so `>` begins after that day, and `<=` ends with it.
+    const edge = spanOf(value.replace(/^"(.*)"$/s, '$1'))?.[isAbove === isStrict ? 'to' : 'from'];
+    return edge === undefined ? null : { path, dates: isAbove ? { from: edge } : { to: edge } };
   }
-  const [min = null, max = null, ...more] = value.split(/[.．。]{2}/).map(numberOf);
+  const ends = value.split(/[.．。]{2}/);
+  const [min = null, max = null, ...more] = ends.map(numberOf);
   if (min !== null && max !== null && more.length === 0) {
     return Number(min) <= Number(max) ? { path, min, max, isStrict: false } : null;
+  }
+  if (ends.length === 2 && ends.some(looksLikeDate)) {
+    const [first, last] = ends.map(spanOf);
+    return first && last && first.from < last.to ? { path, dates: { from: first.from, to: last.to } } : null;
   }
   const quoted = /^"(.*)"$/s.exec(value)?.[1];
   const values = quoted === undefined ? listed(value) : withPlainSpaces(quoted.replaceAll('""', '"'));

@@ -358,8 +358,8 @@ export const SEARCH_FIELDS = {
       invalid: {
         kind: 'field',
         text: [
-          '{token} is not a condition on a field. Try Owner:Zoe, Value>1000 or Value:10..20.',
-          '{token} 不是字段条件。例如 Owner:Zoe、Value>1000 或 Value:10..20。',
+          '{token} is not a condition on a field. Try Owner:Zoe, Value>1000, Value:10..20 or due<2027-01-31.',
+          '{token} 不是字段条件。例如 Owner:Zoe、Value>1000、Value:10..20 或 due<2027-01-31。',
         ],
       },
     },
@@ -452,7 +452,9 @@ function onField(written: string, known: Known): Condition | null {
 function fieldCondition(written: string, known: Known): Condition {
   const condition = onField(written, known);
   if (condition === null) {
-    throw new InvalidCondition(`"${written}" is not a condition on a field: write Owner:Zoe or Value>1000`);
+    throw new InvalidCondition(
+      `"${written}" is not a condition on a field: write Owner:Zoe, Value>1000 or due<2027-01-31`,
+    );
   }
   return condition;
 }

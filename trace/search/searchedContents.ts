@@ -1,6 +1,7 @@
 import { MAX_TOTAL_BYTES } from '../record/contentLimits.ts';
 import type { ContentValue, RecordedContents } from '../record/contents.ts';
 import { flatten } from '../contents/flatten.ts';
+import { isInDates } from './comparedDates.ts';
 import { type ClientMatch, type ContentsMatch, folded, MAX_PATH_NAMES } from './contentsMatch.ts';
 import { type ClientId, readClientId } from '../clientIds/clientId.ts';
 import { isSought } from '../clientIds/soughtClients.ts';
@@ -96,6 +97,9 @@ export function matchesContents(match: ContentsMatch | ClientMatch, contents: Re
   }
   if ('exists' in match) {
     return fields.some(({ path }) => match.exists === '' || path.endsWith(`.${match.exists}`));
+  }
+  if ('dates' in match) {
+    return fields.some(({ path, text }) => path.endsWith(`.${match.name}`) && isInDates(text, match.dates));
   }
   return fields.some(
     ({ path, text, number }) =>

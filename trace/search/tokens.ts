@@ -1,3 +1,4 @@
+import { withJoinedBounds } from './comparedDates.ts';
 import { COMPARISON, EQUALITY, fieldWordsOf, NUMBER_START, WITH_QUOTED_VALUE } from './contentsMatch.ts';
 import { conjunctsOf, type Expression, mapTerms } from './expression.ts';
 import { type FieldName, FIELDS } from './fields.ts';
@@ -111,7 +112,7 @@ function usualForm(text: string): string {
       DATE_FILTER,
       (_, key: string, date: string) => `${key}:${quote(isoSpelling(date))}`,
     );
-    return SPACES.reduce((written, [spaced, joined]) => written.replaceAll(spaced, joined), dated);
+    return withJoinedBounds(SPACES.reduce((written, [spaced, joined]) => written.replaceAll(spaced, joined), dated));
   });
   const isSearch = ONLY_FILTERS.test(parts.join('"'));
   return parts.map((part, index) => (isSearch && index % 2 === 0 ? part.replaceAll(/:\s+/g, ':') : part)).join('"');

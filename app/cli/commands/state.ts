@@ -14,7 +14,7 @@ import { OptionWithValues } from '../completion/optionWithValues.ts';
 import { issueText } from '../issueText.ts';
 import { moment } from '../moment.ts';
 import { withStore } from '../refreshedStore.ts';
-import { drawState } from '../stateDrawing.ts';
+import { datingLine, drawState } from '../stateDrawing.ts';
 import { textTable } from '../textTable.ts';
 import { contentsAdvice, withLedger, withLedgers } from '../withLedger.ts';
 
@@ -91,6 +91,7 @@ export function stateCommand(): Command {
         await print(
           csv ? stateCsv(state) : json ? jsonLines(state) : [await drawState(`${chaincode} · ${place.channel}`, state)],
         );
+        process.stderr.write(csv || json ? datingLine(state) : '');
         stateWarnings(state.head).forEach((warning) => process.stderr.write(`${terminalText(warning)}\n`));
       });
     });

@@ -74,6 +74,9 @@ export function requiredTerms(match: ContentsMatch): TermRange[][] {
     return match.exists === '' ? [] : [[termOf(`.${match.exists}\t`)]];
   }
   const start = `.${match.name}\t`;
+  if ('dates' in match) {
+    return [[termOf(start)]];
+  }
   return 'values' in match
     ? [match.values.map((value) => termOf(start + value))]
     : [[{ list: hashOf(start), min: match.min, max: match.max }]];

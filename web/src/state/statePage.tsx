@@ -1,10 +1,14 @@
 import { Button, Checkbox, Select } from 'antd';
 import { Link, useSearchParams } from 'react-router';
+import { stateDatingText, unknownStateText } from '#ledger/tables/stateText.ts';
+import { renderIn } from '#trace/texts/render.ts';
 import type { StatePage as State } from '../../../server/state/schemas.ts';
 import { paths } from '../shared/api/client.ts';
 import { ContentsHint } from '../shared/contents/contentsHint.tsx';
 import { Omissions } from '../shared/contents/omissions.tsx';
+import { useWording } from '../shared/i18n/i18n.ts';
 import { keysPath } from '../shared/model/paths.ts';
+import { formatMinute } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { PendingPart, QueryError } from '../shared/parts/inlineError.tsx';
 import { Notice } from '../shared/parts/states.tsx';
@@ -115,6 +119,8 @@ function Result({
   const text = stateTexts.useText();
   const put = usePutAddress('push');
   const { channel, chaincode, block, count, nextOffset } = state;
+  const { language } = useWording();
+  const [unknown, dating] = [unknownStateText(state), stateDatingText(state, formatMinute)];
   if (!state.hasContents && !isIndexing(state)) {
     return <NoValues reason="not_stored" chaincode={chaincode} />;
   }
@@ -126,7 +132,8 @@ function Result({
       <Omissions items={state.omissions} />
       <section className="panel" aria-label={text('state')}>
         <div className="pad state-count" aria-live="polite">
-          <b>{text('count', { count, block: String(block) })}</b>
+          <b>{unknown === null ? text('count', { count, block: String(block) }) : renderIn(language, unknown)}</b>
+          {dating !== null && <p className="muted">{text('dating', { period: renderIn(language, dating) })}</p>}
           {state.unknownColumns.map((name) => (
             <p key={name}>
               {text('unknownColumn', {

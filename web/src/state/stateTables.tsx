@@ -76,10 +76,11 @@ export function KeyValueTable({ state: { channel, chaincode, columns, items }, s
   );
 }
 
-export function GroupTable({ state: { groups, groupBy, sum: summed } }: Pick<Props, 'state'>) {
+export function GroupTable({ state: { groups, groupBy, sum: summed, omissions } }: Pick<Props, 'state'>) {
   const text = stateTexts.useText();
   type Group = NonNullable<typeof groups>[number];
   const none = <i className="muted">{text('none')}</i>;
+  const noSum = omissions.length === 0 ? none : <i className="muted">{text('unknownSum')}</i>;
   const grouped = groupBy.map((column, n) => ({
     title: userText(column),
     render: ({ values: { [n]: value = null } }: Group) =>
@@ -89,7 +90,7 @@ export function GroupTable({ state: { groups, groupBy, sum: summed } }: Pick<Pro
   const sums = {
     title: text('sumOf', { column: userText(summed ?? '') }),
     isNumber: true,
-    render: ({ sum }: Group) => (sum === null ? none : formatDecimal(sum)),
+    render: ({ sum }: Group) => (sum === null ? noSum : formatDecimal(sum)),
   } as const;
   return (
     <DataTable
