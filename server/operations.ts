@@ -71,6 +71,7 @@ import { healthz, livez, metrics, readyz, version } from './service/routes.ts';
 import { changeOwnPassword, createFirstAccount, getSession, signIn, signOut } from './access/routes/signIn.ts';
 import { endSessions, listSessions } from './access/routes/sessions.ts';
 import { addSilence, endSilence, listSilences } from './silences/routes.ts';
+import { findHashUses } from './sums/hashRoutes.ts';
 import { exportEvents, exportSums, getSums, listEvents, listFields } from './sums/routes.ts';
 import { listSources } from './sources/routes.ts';
 import { getStatistics } from './statistics/routes.ts';
@@ -93,6 +94,7 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   getSums,
   exportSums,
   listFields,
+  findHashUses,
   listEvents,
   exportEvents,
   searchErrorMessages,

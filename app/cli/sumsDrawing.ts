@@ -4,7 +4,8 @@ import { clientColumns, valueLabel } from '#ledger/tables/fieldValue.ts';
 import { omissionText } from '#ledger/tables/omissionText.ts';
 import type { Sums, SumTable } from '#ledger/tables/sumAnswers.ts';
 import { sumsCsv } from '#ledger/tables/sumsCsv.ts';
-import { countedText, scopeText } from '#ledger/tables/sumsText.ts';
+import { countedText, hasRepeats, periodTexts, scopeText } from '#ledger/tables/sumsText.ts';
+import { utcSecondOf } from './secondOf.ts';
 import { textTable } from './textTable.ts';
 
 export type ListFormat = 'line' | 'json' | 'csv';
@@ -26,17 +27,20 @@ export function sumNotes(sums: Sums, isOfEvents: boolean): string {
   const more = sums.tables.reduce((count, { moreGroups }) => count + moreGroups, 0);
   return [
     countedText(sums, isOfEvents).en,
+    ...periodTexts(sums, utcSecondOf).map(({ en }) => terminalText(en)),
     ...(more > 0 ? [`Smaller groups that are not listed: ${more}. Raise --limit to see them.`] : []),
-    ...sums.omissions.map((one) => `May be incomplete: ${omissionText(one).en}`),
+    ...sums.omissions.map(
+      (one) => `${one.kind === 'repeated' ? 'Note' : 'May be incomplete'}: ${omissionText(one).en}`,
+    ),
     '',
   ].join('\n');
 }
 
-function* jsonLines({ groupBy, tables, isValidOnly, omissions }: Sums): Generator<string> {
+function* jsonLines({ groupBy, tables, isValidOnly, omissions, periods }: Sums): Generator<string> {
   for (const { groups, moreGroups: _moreGroups, ...scope } of tables) {
-    for (const { values, count, sum } of groups) {
+    for (const { values, ...figures } of groups) {
       const group = Object.fromEntries(groupBy.map((name, n) => [name, values[n]]));
-      yield `${terminalJson({ ...scope, group, count, sum, isValidOnly, omissions })}\n`;
+      yield `${terminalJson({ ...scope, group, ...figures, isValidOnly, omissions, ...(periods && { periods }) })}\n`;
     }
   }
 }
@@ -48,9 +52,14 @@ function drawTable(table: SumTable, { groupBy }: Sums): string {
     values.map((value, n) => (value === null ? '-' : shortened(valueLabel(value, hasClients[n]), LONGEST_VALUE))),
   );
   const counts = alignedRight(['TRANSACTIONS', ...groups.map(({ count }) => formatDecimal(String(count)))]);
-  const amounts =
-    field === null ? [] : alignedRight([`SUM OF ${field}`, ...groups.map(({ sum }) => formatDecimal(sum ?? ''))]);
-  const rows = [groupBy, ...labels].map((cells, n) => cells.concat(counts[n] ?? [], amounts[n] ?? []));
+  const column = (heading: string, figure: 'sum' | 'sumOnce') =>
+    alignedRight([heading, ...groups.map((group) => formatDecimal(group[figure] ?? ''))]);
+  const amounts = hasRepeats(table)
+    ? [column(`SUM OF ${field}, EACH RECORD ONCE`, 'sumOnce'), column('ALL WRITES', 'sum')]
+    : field === null
+      ? []
+      : [column(`SUM OF ${field}`, 'sum')];
+  const rows = [groupBy, ...labels].map((cells, n) => cells.concat([counts, ...amounts].map((one) => one[n]!)));
   const title = terminalText(scopeText(table).en);
   return (title && `${title}\n`) + textTable(terminalTexts(rows));
 }

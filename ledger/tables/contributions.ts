@@ -1,6 +1,7 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import type { Occurrence } from './contentFields.ts';
 import { add, type Decimal, parseDecimal } from './decimal.ts';
+import type { StateKey } from './keyVersions.ts';
 import type { OmissionKind } from './omission.ts';
 import type { SumScope } from './sumAnswers.ts';
 import { isOfContents, type Transaction, transactionField } from './transactionFields.ts';
@@ -17,15 +18,28 @@ export interface Contribution {
   readonly amount: Decimal | null;
 }
 
+/** What one written value adds to the groups. A record is a key from its creation to its deletion. */
+export interface RecordWrite extends StateKey {
+  /** Names the channel, the key and the summed field. */
+  readonly id: string;
+  readonly items: readonly Contribution[];
+  /** Equal for two writes of a record if they put the same numbers into the same groups, as far as the record decides the groups. */
+  readonly figures: string;
+}
+
+export interface Contributions {
+  readonly items: readonly Contribution[];
+  /** The part of `items` that comes from written values. */
+  readonly records: readonly RecordWrite[];
+  readonly omitted: ReadonlySet<OmissionKind>;
+}
+
 export const fieldsOf = ({ groupBy, sum }: Grouping): string[] => [...groupBy, ...(sum === null ? [] : [sum])];
 
 const EVERYWHERE: SumScope = { channel: null, chaincode: null, function: null, event: null, field: null };
 
 /** Returns what a transaction adds to each of its groups, and why that may be incomplete. */
-export function contributionsOf(
-  transaction: Transaction,
-  { groupBy, sum }: Grouping,
-): { readonly items: Contribution[]; readonly omitted: ReadonlySet<OmissionKind> } {
+export function contributionsOf(transaction: Transaction, { groupBy, sum }: Grouping): Contributions {
   const grouped = groupBy.map((name) => transactionField(transaction, name));
   const ofContents = grouped.filter((_, n) => isOfContents(groupBy[n] as string));
   const summed = sum === null ? null : transactionField(transaction, sum);
@@ -36,12 +50,15 @@ export function contributionsOf(
   if (leading === undefined) {
     const { channel, chaincode } = transaction.trace;
     const scope = groupBy.includes('function') ? { ...EVERYWHERE, channel, chaincode } : EVERYWHERE;
-    return { items: [{ scope, values: grouped.map(({ found }) => found[0]?.text ?? null), amount: null }], omitted };
+    const values = grouped.map(({ found }) => found[0]?.text ?? null);
+    return { items: [{ scope, values, amount: null }], records: [], omitted };
   }
   const lookups = grouped.map(({ found }) => textsBeside(found));
   const groupPaths = ofContents.flatMap(({ found }) => found.at(-1)?.path ?? []);
-  const items = new Map<string, Contribution>();
-  for (const row of leading.found) {
+  const rows: Row[] = [];
+  // Beside a number, an object or a binary value with the same name is something else, such as the entry of an index.
+  const scalars = leading.found.filter(({ isWhole }) => !isWhole);
+  for (const row of summed !== null && scalars.length > 0 ? scalars : leading.found) {
     const amount = summed && parseDecimal(row.text);
     if (summed !== null && amount === null) {
       omitted.add('unreadable');
@@ -53,10 +70,34 @@ export function contributionsOf(
     }
     const values = texts.map(([text = null, other]) => (other === undefined ? text : null));
     const scope = scopeOf(transaction, row, summed === null ? null : groupPaths);
+    rows.push({ scope, values, amount, key: row.key });
+  }
+  const isOfRecord = grouped.map(({ found }) => found.some(({ key }) => key !== undefined));
+  return { items: byGroup(rows), records: summed === null ? [] : recordsOf(rows, isOfRecord), omitted };
+}
+
+type Row = Contribution & Pick<Occurrence, 'key'>;
+
+function byGroup(rows: readonly Row[]): Contribution[] {
+  const items = new Map<string, Contribution>();
+  for (const { scope, values, amount } of rows) {
     const id = JSON.stringify([scope, values]);
     items.set(id, { scope, values, amount: amount && add(items.get(id)?.amount ?? '0', amount) });
   }
-  return { items: [...items.values()], omitted };
+  return [...items.values()];
+}
+
+/** @param isOfRecord says for each field of the groups whether it is part of the written value */
+function recordsOf(rows: readonly Row[], isOfRecord: readonly boolean[]): RecordWrite[] {
+  const written = Map.groupBy(
+    rows.filter(({ key }) => key !== undefined),
+    ({ scope, key }) => JSON.stringify([scope.channel, scope.chaincode, key, scope.field]),
+  );
+  return Array.from(written, ([id, own]) => {
+    const items = byGroup(own);
+    const figures = items.map(({ values, amount }) => JSON.stringify([amount, values.filter((_, n) => isOfRecord[n])]));
+    return { id, chaincode: own[0]!.scope.chaincode!, key: own[0]!.key!, items, figures: figures.toSorted().join() };
+  });
 }
 
 /** @param groupPaths null if nothing is summed. Counts of transactions may span functions and events. */

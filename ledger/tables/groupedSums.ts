@@ -1,5 +1,5 @@
 import { compareText } from '#base/compareText.ts';
-import { add, compareDecimals, type Decimal } from './decimal.ts';
+import { add, compareDecimals, type Decimal, subtract } from './decimal.ts';
 
 export const MAX_GROUPS = 50_000;
 /** Clients choose the values, so the total length of the keys is limited too. */
@@ -11,11 +11,21 @@ export interface Group {
   readonly count: number;
   /** Null if no row of the group has a number. */
   readonly sum: Decimal | null;
+  /** The sum without repeated records. Present if a record of the group is repeated. */
+  readonly sumOnce?: Decimal;
+}
+
+/** The running figures of a group. */
+export interface Tally {
+  count: number;
+  sum: Decimal | null;
+  /** The part of `sum` that repeats a record. */
+  repeated?: Decimal;
 }
 
 /** Counts rows and adds their numbers exactly, by group, in bounded memory. */
 export class GroupedSums {
-  readonly #groups = new Map<string, { count: number; sum: Decimal | null }>();
+  readonly #groups = new Map<string, Tally>();
   readonly #maxGroups: number;
   #characters = 0;
   #isFull = false;
@@ -48,11 +58,22 @@ export class GroupedSums {
     return true;
   }
 
-  /** The largest sum comes first, then the largest count. */
+  /** Undefined if there was no room for the group. */
+  tallyOf(key: Group['key']): Tally | undefined {
+    return this.#groups.get(JSON.stringify(key));
+  }
+
+  /** The largest sum comes first, without repeated records, and then the largest count. */
   groups(): Group[] {
-    return [...this.#groups]
-      .toSorted(([idA, a], [idB, b]) => compareSums(b.sum, a.sum) || b.count - a.count || compareText(idA, idB))
-      .map(([id, { count, sum }]) => ({ key: JSON.parse(id) as Group['key'], count, sum }));
+    return Array.from(this.#groups, ([id, { count, sum, repeated }]) => ({
+      id,
+      figures: { count, sum, ...(repeated !== undefined && { sumOnce: subtract(sum ?? '0', repeated) }) },
+    }))
+      .toSorted(
+        ({ id: idA, figures: a }, { id: idB, figures: b }) =>
+          compareSums(b.sumOnce ?? b.sum, a.sumOnce ?? a.sum) || b.count - a.count || compareText(idA, idB),
+      )
+      .map(({ id, figures }) => Object.assign({ key: JSON.parse(id) as Group['key'] }, figures));
   }
 }
 

@@ -159,3 +159,47 @@ test('raises a sum only above the threshold, within one window and one event nam
     { raised: 12, sum: '11.5', matches: [9, 10, 12, 13].map((time) => ({ time })) },
   ]);
 });
+
+test('gives the sum of a finding with each record once too, and counts a key anew that was created again', () => {
+  const versions = [
+    [0, 6],
+    [1, 2],
+    [2, 4, null],
+    [3, 3],
+  ] as const;
+  const matches = versions.map(([time, v, version = '1:0']) => {
+    const amounts = amountsOf(transaction(writes({ v })), 'write.v', [{ namespace: 'basic', key: 'k0', version }]);
+    return Object.assign(matchOf(SUMMARY_EXAMPLE)!, { time, summed: amounts });
+  });
+  expect([...sumBursts(matches, 10, 10)]).toMatchObject([{ raised: 2, sum: '15', sumOnce: '5' }]);
+});
+
+test.each([
+  ['arg1', '{"id":7,"buyer":{"name":"Zoe"}}'],
+  ['arg2', '0x0a0142'],
+  ['arg1.buyer', '{"name":"Zoe"}'],
+  ['BUYER', '{"name":"Zoe"}'],
+  ['write', '{"items":[{"v":1}],"tags":["a","b"]}'],
+  ['write.items', '[{"v":1}]'],
+  ['write.tags', 'a; b'],
+  ['response', '[{"ok":true}]'],
+  ['event', 'Paid'],
+  ['event.*', '{"v":1}'],
+  ['arg2.price', '(binary)'],
+  ['arg1.price', ''],
+])('shows the column %s as %s', (name, text) => {
+  const one = transaction({
+    arguments: [contentValue({ id: 7, buyer: { name: 'Zoe' } }), { form: 'bytes', text: '0a0142', size: 3 }],
+    response: contentValue([{ ok: true }]),
+    ...writes({ items: [{ v: 1 }], tags: ['a', 'b'] }),
+    ...event({ v: 1 }),
+  });
+  expect(cellTexts({ [name]: columnCell(one, name, NAMES) }, [name])).toEqual([text]);
+});
+
+test('says that an object is not a number, and marks a whole value that has a mask', () => {
+  expect(summed([transaction(writes({ v: { value: 1 } }))], 'v').omissions).toEqual([{ kind: 'unreadable', count: 1 }]);
+  expect(cellTexts({ write: columnCell(written({ masked: ['a'] }), 'write', NAMES) }, ['write'])).toEqual([
+    '{"a":"***"}; (masked)',
+  ]);
+});

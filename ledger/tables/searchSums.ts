@@ -1,9 +1,9 @@
 import { compareText } from '#base/compareText.ts';
-import { contributionsOf, type Grouping } from './contributions.ts';
+import { type Contribution, contributionsOf, type Grouping, type RecordWrite } from './contributions.ts';
 import { fieldValue, type Names } from './fieldValue.ts';
-import { GroupedSums } from './groupedSums.ts';
+import { type Group, GroupedSums, type Tally } from './groupedSums.ts';
 import type { OmissionKind } from './omission.ts';
-import type { Sums, SumScope } from './sumAnswers.ts';
+import type { Sums, SumScope, SumTable } from './sumAnswers.ts';
 import type { Transaction } from './transactionFields.ts';
 
 /** Clients choose the names of events and fields, and so the number of tables. */
@@ -22,9 +22,10 @@ export class SearchSums {
     this.#isValidOnly = isValidOnly;
   }
 
-  add(transaction: Transaction): void {
+  /** Returns the records that the transaction wrote into the sums. Only a valid transaction writes any. */
+  add(transaction: Transaction): readonly RecordWrite[] {
     const { code, block } = transaction.trace;
-    const { items, omitted } = contributionsOf(transaction, this.#grouping);
+    const { items, records, omitted } = contributionsOf(transaction, this.#grouping);
     const isLeftOut = this.#isValidOnly && code !== 'VALID';
     if (items.length === 0 && omitted.size === 0) {
       this.#counts.withoutField += Number(!isLeftOut);
@@ -34,12 +35,15 @@ export class SearchSums {
       this.#counts.notValid += Number(code !== null && items.length > 0);
     } else {
       omitted.forEach((kind) => this.#omit(kind));
-      const kept = items.filter(({ scope, values, amount }) =>
-        this.#sums.add([JSON.stringify(scope), ...values], amount),
-      );
+      const kept = items.filter((item) => this.#sums.add(groupKeyOf(item), item.amount));
       this.#counts.counted += Number(kept.length > 0);
       this.#counts.notValid += Number(kept.length > 0 && code !== 'VALID');
     }
+    return code === 'VALID' ? records : [];
+  }
+
+  tallyOf(item: Contribution): Tally | undefined {
+    return this.#sums.tallyOf(groupKeyOf(item));
   }
 
   /** The table with the most transactions comes first. @param limit the number of listed groups in each table */
@@ -55,16 +59,7 @@ export class SearchSums {
     return {
       groupBy: [...groupBy],
       sum,
-      tables: listed.map(({ scope, groups }) =>
-        Object.assign(JSON.parse(scope) as SumScope, {
-          groups: groups.slice(0, limit).map((group) => ({
-            values: group.key.slice(1).map((text) => (text === null ? null : fieldValue(text, names))),
-            count: group.count,
-            sum: group.sum,
-          })),
-          moreGroups: Math.max(0, groups.length - limit),
-        }),
-      ),
+      tables: listed.map(({ scope, groups }) => tableOf(JSON.parse(scope) as SumScope, groups, names, limit)),
       isValidOnly: this.#isValidOnly,
       ...this.#counts,
       omissions: [
@@ -77,4 +72,18 @@ export class SearchSums {
   #omit(kind: OmissionKind): void {
     this.#omitted.set(kind, (this.#omitted.get(kind) ?? 0) + 1);
   }
+}
+
+const groupKeyOf = ({ scope, values }: Contribution): Group['key'] => [JSON.stringify(scope), ...values];
+
+function tableOf(scope: SumScope, groups: readonly Group[], names: Names, limit: number): SumTable {
+  const hasRepeats = groups.some(({ sumOnce }) => sumOnce !== undefined);
+  return {
+    ...scope,
+    groups: groups.slice(0, limit).map(({ key, count, sum, sumOnce = sum ?? '0' }) => {
+      const values = key.slice(1).map((text) => (text === null ? null : fieldValue(text, names)));
+      return hasRepeats ? { values, count, sum, sumOnce } : { values, count, sum };
+    }),
+    moreGroups: Math.max(0, groups.length - limit),
+  };
 }

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { ContentValue } from '#trace/record/contents.ts';
 import { Account } from '../names/account.ts';
+import { Dating } from '../time/period.ts';
 import { Omission } from './omission.ts';
 
 export const FieldValue = z.object({
@@ -31,11 +32,21 @@ export const SumTable = SumScope.extend({
       values: z.array(FieldValue.nullable()).describe('One for each field of `groupBy`; null if missing or unknown'),
       count: z.int().describe('Number of transactions'),
       sum: z.string().nullable().describe('An exact decimal number; null without `sum`'),
+      sumOnce: z
+        .string()
+        .describe(
+          'Present in a table with rewritten records, whose every version is in `sum`. It counts each record once, with its last number',
+        )
+        .optional(),
     }),
   ),
   moreGroups: z.int().describe('Number of smaller groups that are not listed'),
 });
 export type SumTable = z.infer<typeof SumTable>;
+
+/** `firstBlock` is `lastBlock + 1` if the period has no blocks. */
+export const ChannelPeriod = z.object({ channel: z.string(), firstBlock: z.int(), lastBlock: z.int(), dating: Dating });
+export type ChannelPeriod = z.infer<typeof ChannelPeriod>;
 
 export const Sums = z.object({
   groupBy: z.array(z.string()),
@@ -48,6 +59,10 @@ export const Sums = z.object({
     .describe('Transactions that are not valid. With `isValidOnly` they are left out, otherwise counted'),
   withoutField: z.int().describe('Transactions that are left out because they do not have the field'),
   omissions: z.array(Omission),
+  periods: z
+    .array(ChannelPeriod)
+    .describe('The blocks of each channel. Present if the times of blocks chose the period, the days or the months')
+    .optional(),
   checkedOnly: z
     .int()
     .describe('Present if only this many transactions were checked for contents that the search cannot test')

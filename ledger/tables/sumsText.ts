@@ -1,7 +1,26 @@
+import { render } from '#trace/texts/render.ts';
 import type { Bilingual } from '#trace/texts/text.ts';
+import { cannotTell } from '../wording/certainty.ts';
+import { periodText } from '../wording/periodText.ts';
 import { formatDecimal } from './decimal.ts';
 import type { OmissionKind } from './omission.ts';
-import type { Sums, SumScope } from './sumAnswers.ts';
+import type { Sums, SumScope, SumTable } from './sumAnswers.ts';
+
+/** What an answer without groups says instead of a count of 0. Null if it has groups, or if nothing is missing. */
+export function unknownSumsText({ tables, omissions, periods = [] }: Sums): Bilingual | null {
+  const unproven = periods.find((period) => cannotTell({ ...period, omissions: [] }) !== null);
+  const text = tables.length === 0 ? cannotTell({ ...unproven, omissions }) : null;
+  return text && render(text);
+}
+
+/** Names the blocks of each channel. */
+export const periodTexts = ({ periods = [] }: Sums, formatTime: (iso: string) => string): Bilingual[] =>
+  periods.map((period) => {
+    const { en, zh } = render(periodText(period, formatTime));
+    return { en: `Channel ${period.channel}: ${en}.`, zh: `通道 ${period.channel}：${zh}。` };
+  });
+
+export const hasRepeats = ({ groups }: SumTable): boolean => groups[0]?.sumOnce !== undefined;
 
 /** Says which transactions were counted. */
 export function countedText(sums: Sums, isOfEvents = false): Bilingual {
@@ -9,7 +28,10 @@ export function countedText(sums: Sums, isOfEvents = false): Bilingual {
     (count = 0) => formatDecimal(String(count)),
   );
   const sentences: (readonly [en: string, zh: string])[] = [];
-  if (isOfEvents) {
+  const unknown = unknownSumsText(sums);
+  if (unknown !== null) {
+    sentences.push([unknown.en, unknown.zh]);
+  } else if (isOfEvents) {
     sentences.push([
       `Events emitted: ${counted}. Left out, because invalid transactions emit none: ${notValid}.`,
       `已发出的事件：${counted} 个。因无效交易不发出事件而未计入：${notValid} 个。`,
@@ -50,6 +72,7 @@ const MARKS: Partial<Record<OmissionKind, Bilingual>> = {
   contents: { en: '(not stored)', zh: '（未保存）' },
   hidden: { en: '(hidden)', zh: '（已隐藏）' },
   masked: { en: '(masked)', zh: '（已脱敏）' },
+  binary: { en: '(binary)', zh: '（二进制）' },
   cut: { en: '(cut)', zh: '（已截断）' },
 };
 

@@ -1,17 +1,23 @@
 import { z } from 'zod';
 import type { ExplainedText } from '#diagnosis/causes/explanation.ts';
+import { HASH_TEXTS, type HashUses, hashUsesText } from '#ledger/tables/hashAnswers.ts';
+import { unknownSumsText } from '#ledger/tables/sumsText.ts';
 import { keyPath, searchPath, sumsPath, tracePath } from '#trace/pagePaths.ts';
 import { TRACE_SORTS } from '#trace/search/traceQuery.ts';
+import { readHash } from '#trace/search/writtenHash.ts';
+import { english } from '#trace/texts/render.ts';
 import type { Trace, TraceSummary } from '#trace/trace.ts';
+import { ApiProblem } from '../http/problems.ts';
 import { getKeyHistory } from '../keys/routes.ts';
 import { type KeyHistoryPage, KeyHistoryQuery } from '../keys/schemas.ts';
 import { getStatistics } from '../statistics/routes.ts';
 import type { Statistics } from '../statistics/schemas.ts';
+import { findHashUses } from '../sums/hashRoutes.ts';
 import { getSums } from '../sums/routes.ts';
 import type { SumsAnswer } from '../sums/schemas.ts';
 import { explainError } from '../traces/explainRoutes.ts';
 import { getTrace, searchTraces } from '../traces/routes.ts';
-import { CHANNEL, omit, optionalText, paging, TIME_RANGE, tool } from './tool.ts';
+import { type Ask, CHANNEL, omit, optionalText, paging, TIME_RANGE, tool } from './tool.ts';
 
 const briefTrace = (trace: TraceSummary) => ({
   ...omit(trace, 'type', 'endedAt', 'stages', 'participants', 'endorsers', 'committed', 'missing', 'unobserved'),
@@ -26,9 +32,21 @@ function searchText({ q = '', ...filters }: Record<string, string | undefined>):
   return [q.includes(' OR ') ? `(${q})` : q, ...terms].join(' ').trim();
 }
 
+async function hashInContents(ask: Ask, query: object): Promise<object> {
+  try {
+    const uses = await ask<HashUses>(findHashUses, query);
+    return { message: hashUsesText(uses).en, ...uses };
+  } catch (error) {
+    if (error instanceof ApiProblem && error.code === 'forbidden') {
+      return { message: english(HASH_TEXTS.noRight()) };
+    }
+    throw error;
+  }
+}
+
 export const TRANSACTION_TOOLS = {
   search_traces: tool(
-    'Which transactions match, and how many? `total` counts all matches. get_trace says why one failed. A filter cannot match an unknown value, and the creator and function of calls outside blocks are often unknown.',
+    'Which transactions match, and how many? `total` counts all matches. get_trace says why one failed. A filter cannot match an unknown value, and the creator and function of calls outside blocks are often unknown. If `q` is only the SHA-256 of a document, `hashInContents` says where it occurs.',
     {
       q: optionalText(
         'Words and filters, with OR, NOT and brackets: org:Org1MSP (the creator), client:NAME, peer:NAME, endorsedby:Org1MSP, chaincode:NAME, function:NAME, key:NAME, code:MVCC_READ_CONFLICT, finding:CODE, block:7, duration:>2s, is:purge (purged private data)',
@@ -45,13 +63,21 @@ export const TRANSACTION_TOOLS = {
       ...paging(10),
     },
     async ({ sort, order, limit, cursor, column, ...filters }, ask) => {
-      const query = { ...filters, sort, order, limit, cursor, column, count: true };
+      const hash = readHash(filters.q ?? '');
+      const search = { ...filters, ...(hash !== null && { q: hash }) };
+      const query = { ...search, sort, order, limit, cursor, column, count: true };
       const page = await ask<{ items: TraceSummary[] }>(searchTraces, query);
-      return { ...page, items: page.items.map(briefTrace), link: searchPath(searchText(filters)) };
+      const isDocument = hash !== null && page.items.length === 0;
+      return {
+        ...page,
+        items: page.items.map(briefTrace),
+        ...(isDocument && { hashInContents: await hashInContents(ask, { hash, channel: filters.channel, limit }) }),
+        link: searchPath(searchText(search)),
+      };
     },
   ),
   sum_traces: tool(
-    'How many, and how much, by group? Counts the valid transactions of a search, and adds up a field of their contents exactly. groupBy=event counts the emitted events. Never add different tables. `omissions` says why the answer may be incomplete.',
+    'How many, and how much, by group? Counts the valid transactions of a search, and adds up a field of their contents exactly. groupBy=event counts the emitted events. Never add different tables. If a group has `sumOnce`, report that, because `sum` counts every version of a rewritten record. Name the blocks in `periods`. With `omissions`, an empty answer means unknown.',
     {
       q: optionalText('As in search_traces. It can also test the contents: event:Transfer event.to:NAME'),
       groupBy: optionalText(
@@ -64,7 +90,12 @@ export const TRANSACTION_TOOLS = {
     },
     async ({ groupBy, sum, limit, ...filters }, ask) => {
       const sums = await ask<SumsAnswer>(getSums, { ...filters, groupBy, sum, limit });
-      return { ...sums, link: sumsPath(searchText(filters), sums.groupBy, sums.sum) };
+      const unknown = unknownSumsText(sums);
+      return {
+        ...(unknown && { message: unknown.en }),
+        ...sums,
+        link: sumsPath(searchText(filters), sums.groupBy, sums.sum),
+      };
     },
   ),
   get_trace: tool(

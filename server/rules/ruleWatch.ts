@@ -1,4 +1,5 @@
 import { approximateTime, formatTime } from '#base/timestamps.ts';
+import { mayBeWritten } from '#ledger/tables/contentFields.ts';
 import { amountsOf, sumBursts } from '#ledger/tables/sumBursts.ts';
 import { allTraces } from '#store/allTraces.ts';
 import type { UserStore } from '#store/traceStore.ts';
@@ -64,10 +65,12 @@ export class RuleWatch {
     if (sum === undefined) {
       return traces.flatMap((trace) => matchOf(trace) ?? []);
     }
+    const keySets = mayBeWritten(sum) ? await this.#store.keySets(traces) : [];
+    const reads = new Map(keySets.map((keys) => [nameOfTrace(keys), keys.reads]));
     // A rule runs without a request. The right to see contents is checked when the rule is saved, and whenever it is shown.
     const matches = await Array.fromAsync(transactionsOf(uncheckedSource(this.#store), traces, [sum]), (one) => {
       const match = matchOf(one.trace);
-      return match && { ...match, summed: amountsOf(one, sum) };
+      return match && { ...match, summed: amountsOf(one, sum, reads.get(nameOfTrace(one.trace))) };
     });
     return matches.filter((match) => match !== null);
   }

@@ -21,6 +21,10 @@ const RuleFinding = z.object({
   lastAt: z.string(),
   count: z.int().describe('Number of its transactions'),
   sum: z.string().describe('For a threshold with `sum`: the exact sum of its transactions').optional(),
+  sumOnce: z
+    .string()
+    .describe('Present if these transactions rewrote a record: the sum that counts each record once')
+    .optional(),
   isOpen: z.boolean().describe('Nobody has acknowledged it'),
   transactions: z
     .array(
@@ -146,6 +150,7 @@ export function outcomeOf(result: RuleResult, open: readonly Finding[]): Frozen<
       lastAt: lastOf(finding).startedAt,
       count: finding.matches.length,
       sum: finding.sum,
+      sumOnce: finding.sumOnce,
       isOpen: opened.has(finding),
       transactions: finding.matches
         .slice(0, LISTED_TRANSACTIONS)

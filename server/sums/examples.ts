@@ -1,7 +1,8 @@
+import type { HashUses } from '#ledger/tables/hashAnswers.ts';
 import type { EmittedEvent, Sums } from '#ledger/tables/sumAnswers.ts';
 import { SUMMARY_EXAMPLE } from '../traces/examples.ts';
 
-const { channel, txId, creator } = SUMMARY_EXAMPLE;
+const { channel, txId, creator, block, startedAt } = SUMMARY_EXAMPLE;
 
 export const SUMS_EXAMPLE: Sums = {
   groupBy: ['event.Owner'],
@@ -35,4 +36,23 @@ export const EVENT_EXAMPLE: EmittedEvent = {
   payload: { form: 'json', text: '{"Owner":"Zoe"}', size: 15 },
   fields: [{ name: 'Owner', text: 'Zoe' }],
   moreFields: 0,
+};
+
+export const HASH_EXAMPLE: HashUses = {
+  hash: '9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08',
+  items: [
+    {
+      channel,
+      txId,
+      block,
+      startedAt,
+      code: 'VALID',
+      creator,
+      chaincode: 'notary',
+      function: 'Notarise',
+      places: ['arg1', 'write.digest'],
+    },
+  ],
+  hasMore: false,
+  omissions: [],
 };

@@ -4,32 +4,45 @@ import type { EmittedEvent, Sums } from '#ledger/tables/sumAnswers.ts';
 import { allTraces } from '#store/allTraces.ts';
 import type { Page, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
-import { type FieldSource, transactionsOf } from '../traces/columns.ts';
-import { readSums, type SumOptions } from './readSums.ts';
+import { transactionsOf } from '../traces/columns.ts';
+import { blockSearchOf, readSums, type SumOptions } from './readSums.ts';
+import type { SumSource } from './sumSource.ts';
+
+const BY_NAME = { groupBy: ['event'], sum: null, isValidOnly: true };
+
+/** A list selects the same blocks as its counts. */
+const emitting = async (source: SumSource, query: TraceQuery): Promise<TraceQuery> => ({
+  code: 'VALID',
+  ...((await blockSearchOf(source, query, BY_NAME))?.query ?? query),
+});
 
 /** Counts the emitted events by channel, chaincode and name. @throws ApiProblem `forbidden` */
 export const countEvents = (
-  source: FieldSource,
+  source: SumSource,
   query: TraceQuery,
   limits: Pick<SumOptions, 'limit' | 'maxTransactions'> = {},
-): Promise<Sums> => readSums(source, query, { ...limits, groupBy: ['event'], sum: null, isValidOnly: true });
+): Promise<Sums> => readSums(source, query, { ...limits, ...BY_NAME });
 
 /** @throws ApiProblem `forbidden` */
-export async function eventPage(source: FieldSource, query: TraceQuery): Promise<Page<EmittedEvent>> {
+export async function eventPage(source: SumSource, query: TraceQuery): Promise<Page<EmittedEvent>> {
   source.contents.noteShown();
-  const { items, next } = await source.store.traces({ code: 'VALID', ...query, hasField: 'event', withContents: true });
+  const { items, next } = await source.store.traces({
+    ...(await emitting(source, query)),
+    hasField: 'event',
+    withContents: true,
+  });
   return { items: await Array.fromAsync(eventsOf(source, items)), next };
 }
 
 /** All emitted events of a search, newest first. @throws ApiProblem `forbidden` */
-export async function* allEvents(source: FieldSource, query: TraceQuery): AsyncGenerator<EmittedEvent> {
+export async function* allEvents(source: SumSource, query: TraceQuery): AsyncGenerator<EmittedEvent> {
   // Unlike a page, this does not rely on the index of fields, which lacks the event of a transaction with thousands of fields.
-  for await (const traces of allTraces(source.store, { code: 'VALID', ...query })) {
+  for await (const traces of allTraces(source.store, await emitting(source, query))) {
     yield* eventsOf(source, traces);
   }
 }
 
-async function* eventsOf(source: FieldSource, traces: readonly TraceSummary[]): AsyncGenerator<EmittedEvent> {
+async function* eventsOf(source: SumSource, traces: readonly TraceSummary[]): AsyncGenerator<EmittedEvent> {
   const names = await accountNamesOf(source.store);
   for await (const one of transactionsOf(source, traces, ['event'])) {
     const event = emittedEvent(one, names);

@@ -1,14 +1,23 @@
 import { accountNamesOf } from '#ledger/names/accountNames.ts';
+import { mayBeWritten } from '#ledger/tables/contentFields.ts';
 import { fieldsOf, type Grouping } from '#ledger/tables/contributions.ts';
 import { countsValidOnly } from '#ledger/tables/countsValidOnly.ts';
 import { type Omission, OMISSION_KINDS } from '#ledger/tables/omission.ts';
+import { RewrittenRecords } from '#ledger/tables/rewrittenRecords.ts';
 import { SearchSums } from '#ledger/tables/searchSums.ts';
 import type { Sums } from '#ledger/tables/sumAnswers.ts';
+import { isOfContents } from '#ledger/tables/transactionFields.ts';
 import { allTraces } from '#store/allTraces.ts';
 import { valuesOf } from '#store/core/searchQuery.ts';
 import { searchTerms, type TraceQuery } from '#trace/search/traceQuery.ts';
-import { type FieldSource, transactionsOf } from '../traces/columns.ts';
+import { transactionsOf } from '../traces/columns.ts';
+import { BlockCalendar, isCalendarField } from './blockCalendar.ts';
+import { compareWithEarlierVersions } from './earlierVersions.ts';
+import { missingBlocks } from './missingBlocks.ts';
+import { newestBlocksFirst } from './newestBlocksFirst.ts';
+import { type BlockSearch, hasPeriod, searchByBlocks, searchedChaincode } from './searchByBlocks.ts';
 import { searchOmissions } from './searchOmissions.ts';
+import type { SumSource } from './sumSource.ts';
 
 export interface SumOptions extends Grouping {
   /** The number of listed groups in each table. */
@@ -23,23 +32,64 @@ export interface SumOptions extends Grouping {
  * Groups the transactions of a search. The store selects them, but they are added here, because neither store adds decimals exactly.
  * @throws ApiProblem `forbidden`
  */
-export async function readSums(source: FieldSource, query: TraceQuery, options: SumOptions): Promise<Sums> {
-  const { limit, maxTransactions = Infinity, isValidOnly = countsValidOnly(query, options.groupBy) } = options;
+export async function readSums(source: SumSource, asked: TraceQuery, options: SumOptions): Promise<Sums> {
+  const { groupBy, sum, limit, maxTransactions = Infinity, isValidOnly = countsValidOnly(asked, groupBy) } = options;
+  const byBlocks = await blockSearchOf(source, asked, { ...options, isValidOnly });
+  const query = byBlocks?.query ?? asked;
   const { omissions, ...checked } = await searchOmissions(source, query, isValidOnly);
+  omissions.push(...(byBlocks?.omissions ?? (await missingBlocks(source.store, query))));
+  const calendar = byBlocks !== null && groupBy.some(isCalendarField) ? new BlockCalendar(source, groupBy) : null;
   const sums = new SearchSums(options, isValidOnly);
+  const records = new RewrittenRecords(
+    (item) => sums.tallyOf(item),
+    async (channel) => (await source.ledger(channel)).versions,
+  );
+  const pagesOf = sum !== null && isOfContents(sum) && mayBeWritten(sum) ? newestBlocksFirst : allTraces;
   let read = 0;
-  for await (const traces of allTraces(source.store, withoutUncounted(query, isValidOnly), maxTransactions + 1)) {
-    for await (const one of transactionsOf(source, traces.slice(0, maxTransactions - read), fieldsOf(options))) {
-      sums.add(one);
+  for await (const traces of pagesOf(source.store, withoutUncounted(query, isValidOnly), maxTransactions + 1)) {
+    const wanted = traces.slice(0, Math.max(0, maxTransactions - read));
+    for await (const one of transactionsOf(source, wanted, fieldsOf(options))) {
+      for (const write of sums.add((await calendar?.dated(one)) ?? one)) {
+        const { channel, block, txIndex: index } = one.contents!;
+        await records.add(write, { channel, block, index });
+      }
     }
     read += traces.length;
-    if (read > maxTransactions) {
-      omissions.push({ kind: 'limit', count: maxTransactions });
-      break;
-    }
+  }
+  if (read > maxTransactions) {
+    omissions.push({ kind: 'limit', count: maxTransactions });
+  } else if (byBlocks?.withoutPeriod) {
+    await compareWithEarlierVersions(source, byBlocks.withoutPeriod, options, records);
+  }
+  omissions.push(...records.omissions(), ...((await calendar?.omissions(searchedChaincode(asked))) ?? []));
+  for (const ledger of await Promise.all(source.opened.values())) {
+    omissions.push(...ledger.omissions('', 0).filter(({ kind }) => kind === 'indexing'));
   }
   const result = sums.result(await accountNamesOf(source.store), limit);
-  return { ...result, ...checked, omissions: onePerKind([...omissions, ...result.omissions]) };
+  return {
+    ...result,
+    ...checked,
+    omissions: onePerKind([...omissions, ...result.omissions]),
+    ...(byBlocks && { periods: byBlocks.periods }),
+  };
+}
+
+/**
+ * Figures about what valid transactions did are dated by their blocks. Counts of calls are dated by their own times, like the list of
+ * transactions, and so need no ledger index.
+ * @throws ApiProblem `forbidden`
+ */
+export async function blockSearchOf(
+  source: SumSource,
+  query: TraceQuery,
+  options: Grouping & { readonly isValidOnly: boolean },
+): Promise<BlockSearch | null> {
+  const isDated = hasPeriod(query) || options.groupBy.some(isCalendarField);
+  if (!isDated || !options.isValidOnly || !fieldsOf(options).some(isOfContents)) {
+    return null;
+  }
+  source.contents.noteShown();
+  return (await source.store.hasContents()) ? searchByBlocks(source, query) : null;
 }
 
 /** Like all figures, sums leave out the calls that only an application reported, unless the search asks for them. */

@@ -13,6 +13,7 @@ import type { ServerOptions } from '../options.ts';
 import { uncheckedSource } from '../traces/columns.ts';
 import { TraceList } from '../traces/schemas.ts';
 import { readSums } from './readSums.ts';
+import { sumSource } from './sumSource.ts';
 import { EventList, FieldList, SumsAnswer } from './schemas.ts';
 
 const QUESTIONS = JSON.parse(readFileSync(vectorPath('fabric-applications', 'questions.json'), 'utf8')) as {
@@ -149,7 +150,7 @@ it('marks a sum as incomplete for gaps, missing contents, a limited account and 
       { writes, missing: 'block' },
       { writes, missing: 'contents' },
       { writes },
-      { writes, msp: 'Org2MSP' },
+      { writes: { van: writes.car }, msp: 'Org2MSP' },
     ]),
   );
   onTestFinished(() => server.stop());
@@ -166,6 +167,10 @@ it('marks a sum as incomplete for gaps, missing contents, a limited account and 
   expect((await sums(later)).omissions).toEqual([]);
   expect(printed(await sums(later))).toContain(String.raw`\x1b[2J`);
   expect(await sums(later, { 'x-msp': 'Org1MSP' })).toMatchObject({ counted: 1, omissions: [{ kind: 'hidden' }] });
-  const stopped = await readSums(uncheckedSource(server.store), {}, { groupBy: [], sum: 'Value', maxTransactions: 1 });
+  const stopped = await readSums(
+    sumSource(uncheckedSource(server.store), () => Promise.reject(new Error('one write needs no ledger'))),
+    {},
+    { groupBy: [], sum: 'Value', maxTransactions: 1 },
+  );
   expect([stopped.counted, stopped.omissions.at(-1)]).toEqual([1, { kind: 'limit', count: 1 }]);
 });

@@ -1,9 +1,9 @@
 import type { Response } from 'express';
-import { contentField } from '#ledger/tables/contentFields.ts';
+import { contentField, partsOf } from '#ledger/tables/contentFields.ts';
 import { parseDecimal } from '#ledger/tables/decimal.ts';
 import { omissionText } from '#ledger/tables/omissionText.ts';
 import type { Sums } from '#ledger/tables/sumAnswers.ts';
-import { EVENT_CSV_HEADING, eventCsvRow, sumsCsv } from '#ledger/tables/sumsCsv.ts';
+import { eventCsvRow, eventCsvStart, sumsCsv } from '#ledger/tables/sumsCsv.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { given } from '../http/given.ts';
 import { jsonOperation, rawOperation, type RequestContext } from '../http/operation.ts';
@@ -18,6 +18,7 @@ import { allEvents, countEvents, eventPage } from './readEvents.ts';
 import { readSums } from './readSums.ts';
 import { EventList, EventListQuery, FieldList, Selection, SumsAnswer, SumsFileQuery, SumsQuery } from './schemas.ts';
 import { searchNotices } from './searchNotices.ts';
+import { requestSource } from './sumSource.ts';
 
 type Context = RequestContext & ContentsContext;
 
@@ -29,26 +30,28 @@ const MAX_FIELDS = 300;
 
 const OF_SEARCHES = {
   tag: 'traces',
-  long: { reads: 'store', module: import.meta.url },
+  long: { reads: 'ledger', module: import.meta.url },
   problems: ['forbidden', 'incident_not_found'],
 } as const;
-const OF_FILES = 'The last column and the header `FTL-Notice` say why the file may be incomplete.';
+const OF_PERIODS =
+  'For the contents of valid transactions, a time range selects whole blocks, and `periods` names them.';
+const OF_FILES = 'The column `May be incomplete` and the header `FTL-Notice` say why the file may be incomplete.';
 
 export const getSums = jsonOperation({
   id: 'getSums',
   path: '/api/v1/sums',
   ...OF_SEARCHES,
   summary: 'Count and add up matching transactions by group',
-  description: `The search is that of \`/traces\`. Only valid transactions count, unless the search selects another outcome, or \`groupBy\` has \`code\` or \`state\`. Sums are exact, and each channel, chaincode and event name has its own table. \`omissions\` says why they may be incomplete. It reads the newest ${MAX_TRANSACTIONS} matches.`,
+  description: `The search is that of \`/traces\`. Only valid transactions count, unless the search selects another outcome, or \`groupBy\` has \`code\` or \`state\`. Sums are exact, and each channel, chaincode and event name has its own table. \`omissions\` says why they may be incomplete. If it has \`repeated\`, use \`sumOnce\`. ${OF_PERIODS} It reads the newest ${MAX_TRANSACTIONS} matches.`,
   query: SumsQuery,
   answer: { name: 'Sums', schema: SumsAnswer, description: 'The groups, largest first', example: SUMS_EXAMPLE },
   exampleQuery: 'groupBy=function',
   async handle({ query: { groupBy = [], sum = null, limit = LISTED_GROUPS, ...search } }, context: Context) {
     const asked = await readTraceQuery(context.store, search, context.contents);
     const options = { groupBy, sum, limit, maxTransactions: MAX_TRANSACTIONS };
-    const sums = await readSums(context, asked, options);
+    const sums = await readSums(requestSource(context), asked, options);
     const notices = [
-      ...(await fieldNotices(context, { groupBy, sum })),
+      ...(await fieldNotices(context, { groupBy, sum }, asked)),
       ...(await searchNotices(context, asked, sums)),
     ];
     return { body: { ...sums, ...noticesOf(notices, search.strict) } };
@@ -70,9 +73,9 @@ export const exportSums = rawOperation({
   exampleQuery: 'groupBy=function',
   async handle({ query: { groupBy = [], sum = null, ...search } }, context: Context, response) {
     const asked = await readTraceQuery(context.store, search, context.contents);
-    const sums = await readSums(context, asked, { groupBy, sum });
+    const sums = await readSums(requestSource(context, { isExport: true }), asked, { groupBy, sum });
     const notices = [
-      ...(await fieldNotices(context, { groupBy, sum })),
+      ...(await fieldNotices(context, { groupBy, sum }, asked)),
       ...(await searchNotices(context, asked, sums)),
     ];
     setFileNotice(response, sums, notices, search.strict);
@@ -85,7 +88,7 @@ export const listEvents = jsonOperation({
   path: '/api/v1/events',
   ...OF_SEARCHES,
   summary: 'The events that chaincodes emitted',
-  description: `The search is that of \`/traces\`, and \`field=event:NAME\` selects a name. Invalid transactions emit no events, and \`counts.notValid\` says how many were left out. The counts cover the newest ${MAX_TRANSACTIONS} matching transactions. A page may be short although more follow. It needs the right to see contents.`,
+  description: `The search is that of \`/traces\`, and \`field=event:NAME\` selects a name. Invalid transactions emit no events, and \`counts.notValid\` says how many were left out. The counts cover the newest ${MAX_TRANSACTIONS} matching transactions. ${OF_PERIODS} A page may be short although more follow. It needs the right to see contents.`,
   query: EventListQuery,
   answer: {
     name: 'EventList',
@@ -95,12 +98,13 @@ export const listEvents = jsonOperation({
   },
   async handle({ query: { order, limit, cursor, ...search } }, context: Context) {
     const asked = await readTraceQuery(context.store, search, context.contents);
-    const page = await eventPage(context, { ...asked, ...given({ order, limit, cursor }) });
+    const source = requestSource(context);
+    const page = await eventPage(source, { ...asked, ...given({ order, limit, cursor }) });
     if (cursor !== undefined) {
       return { body: page };
     }
     const limits = { limit: LISTED_GROUPS, maxTransactions: MAX_TRANSACTIONS };
-    const counts = await countEvents(context, asked, limits);
+    const counts = await countEvents(source, asked, limits);
     return { body: { ...page, counts, ...noticesOf(await searchNotices(context, asked, counts), search.strict) } };
   },
 });
@@ -115,16 +119,17 @@ export const exportEvents = rawOperation({
   answer: {
     mediaType: 'text/csv',
     description: 'One row for each event',
-    example: EVENT_CSV_HEADING.trimStart() + eventCsvRow(EVENT_EXAMPLE, []),
+    example: eventCsvStart(SUMS_EXAMPLE).trimStart() + eventCsvRow(EVENT_EXAMPLE, SUMS_EXAMPLE),
   },
   async handle({ query }, context: Context, response) {
     const asked = await readTraceQuery(context.store, query, context.contents);
-    const counts = await countEvents(context, asked);
+    const source = requestSource(context, { isExport: true });
+    const counts = await countEvents(source, asked);
     setFileNotice(response, counts, await searchNotices(context, asked, counts), query.strict);
     async function* lines() {
-      yield EVENT_CSV_HEADING;
-      for await (const event of allEvents(context, asked)) {
-        yield eventCsvRow(event, counts.omissions);
+      yield eventCsvStart(counts);
+      for await (const event of allEvents(source, asked)) {
+        yield eventCsvRow(event, counts);
       }
     }
     await sendExport(response, 'events.csv', 'text/csv', lines());
@@ -135,6 +140,7 @@ export const listFields = jsonOperation({
   id: 'listFields',
   path: '/api/v1/fields',
   ...OF_SEARCHES,
+  long: { reads: 'store', module: import.meta.url },
   summary: 'Fields of the contents, for columns and sums',
   description: `At most ${MAX_FIELDS} fields of the newest ${SAMPLED_TRANSACTIONS} matching transactions with contents. It needs the right to see contents.`,
   query: Selection.omit({ strict: true }),
@@ -150,7 +156,11 @@ export const listFields = jsonOperation({
     const { items } = await store.traces({ ...asked, hasField: '', withContents: true, limit: SAMPLED_TRANSACTIONS });
     const fields = new Map<string, boolean>();
     for (const one of await contents.read(store, items)) {
-      for (const { path, text } of ['event', ''].flatMap((name) => contentField(one, name).found)) {
+      const wholes = partsOf(one).flatMap(({ path, value }) =>
+        value ? { path: path === 'event' ? 'event.*' : path, text: '' } : [],
+      );
+      const fieldsFound = ['event', ''].flatMap((name) => contentField(one, name).found);
+      for (const { path, text } of [...wholes, ...fieldsFound]) {
         if (fields.has(path) || (fields.size < MAX_FIELDS && FieldName.safeParse(path).success)) {
           fields.set(path, fields.get(path) === true || parseDecimal(text) !== null);
         }

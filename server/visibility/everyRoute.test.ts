@@ -187,6 +187,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   listDiscrepancies: assetCalls('discrepancies'),
   getSums: get(`${API}/sums?groupBy=function,creator,code`, `${API}/sums?groupBy=creator&function=NoFunction`),
   exportSums: get(`${API}/sums.csv?groupBy=function,creator,code`),
+  findHashUses: { ...get(`${API}/hash-uses?hash=${'ab'.repeat(32)}`), others: [403] },
   listFields: { ...get(`${API}/fields`), others: [403] },
   listEvents: { ...get(`${API}/events`), others: [403] },
   exportEvents: { ...get(`${API}/events.csv`), others: [403] },

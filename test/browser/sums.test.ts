@@ -57,3 +57,41 @@ test('counts what a client signed, sums its payments, and lists the emitted even
   expect(await page.getByRole('row', { name: 'Org1MSP/alice' }).innerText()).toContain('84,550');
   expect(complaints).toEqual([]);
 });
+
+test('counts a rewritten record once, finds the hash of a video, and cannot tell what protobuf contains', async () => {
+  using blocks = temporaryFolder();
+  const folder = temporaryFolder();
+  onTestFinished(folder.remove);
+  for (const name of ['spice', 'bonds']) {
+    const packed = gunzipSync(readFileSync(vectorPath('fabric-workflows', `${name}.blocks.gz`)));
+    unpackBlocks(packed).forEach((block, number) => writeFileSync(join(blocks.path, `${name}${number}.block`), block));
+  }
+  const store = ['--store', storeIn(folder.path)];
+  await runFtl(['import', blocks.path, '--contents', '*', ...store]);
+  const ftl = spawnServing(['serve', ...store]);
+  onTestFinished(async () => void (await ftl.end()));
+  const [url, browser] = await Promise.all([ftl.url, openChromium()]);
+  onTestFinished(() => browser.close());
+  await using opened = await openPage(browser, url, { locale: 'en-GB' });
+  const { page, complaints } = opened;
+
+  await page.goto(
+    new URL('/transactions?q=cc:spice since:2027-01-01&groupBy=write.farmerId&sum=write.totalPrice', url).href,
+  );
+  await page.getByRole('row', { name: 'farid 4 46,500 93,000' }).waitFor();
+  await page.getByText(/Channel spice: blocks \d+ to 16, by the clients’ clocks/).waitFor();
+
+  await page.goto(new URL('/transactions', url).href);
+  const box = page.locator('.search-panel input').first();
+  await box.fill('a14db4abb326443bd8e01e74c388720406cc3b67cdfc8ad539e4e523f8cda8d7  test video.mp4');
+  await box.press('Enter');
+  await page.getByRole('row', { name: /spice 6 VALID spice.testCardamom .* arg3, write.videoHash/ }).waitFor();
+  await box.fill(`sha256:${'AB'.repeat(32)}`);
+  await box.press('Enter');
+  await page.getByText('Private data and encrypted values are not searched.').waitFor();
+
+  await page.goto(new URL('/state?chaincode=bonds&q=owner:DuneFund&time=2027-01-04T00:00:00Z', url).href);
+  await page.getByText('Cannot tell, because some values are binary.').waitFor();
+  await page.getByText('Up to this time: blocks 0 to 8').waitFor();
+  expect(complaints).toEqual([]);
+});

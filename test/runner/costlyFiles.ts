@@ -116,6 +116,7 @@ export const SLOW: readonly string[] = [
   'server/monitoring/scraping/scraper.test.ts',
   'server/rules/rules.test.ts',
   'server/sums/routes.test.ts',
+  'server/sums/workflows.test.ts',
   'server/traces/{contentsRoutes,routes}.test.ts',
   'server/visibility/{contentsSweep,everyRoute,markerSweep}.test.ts',
   'store/core/factEffects.test.ts',

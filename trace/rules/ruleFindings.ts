@@ -5,6 +5,13 @@ import { parseDuration } from '../search/writtenValues.ts';
 import type { TraceSummary } from '../trace.ts';
 import type { Rule, Threshold } from './rule.ts';
 
+export interface RuleAmount {
+  readonly scope: string;
+  readonly amount: string;
+  /** For a written value: a hash of its key and field, and whether the transaction created the key. */
+  readonly record?: { readonly id: string; readonly isNew: boolean };
+}
+
 /** A transaction that a rule's search selects. */
 export interface RuleMatch
   extends Pick<TraceSummary, 'channel' | 'txId' | 'chaincode' | 'function' | 'state' | 'code' | 'block'> {
@@ -16,7 +23,7 @@ export interface RuleMatch
   readonly organization: string | null;
   /** For a rule with a sum: the decimal amounts that the transaction adds. Amounts of different scopes are never added. */
   readonly summed?: {
-    readonly amounts: readonly { readonly scope: string; readonly amount: string }[];
+    readonly amounts: readonly RuleAmount[];
     readonly isComplete: boolean;
   };
 }
@@ -31,10 +38,12 @@ export interface RuleFinding {
   /** The oldest first. Never empty. */
   readonly matches: readonly RuleMatch[];
   readonly sum?: string;
+  /** Present if `sum` has several versions of a record. It counts only the last of them. */
+  readonly sumOnce?: string;
 }
 
 /** The matches of one subject that exceed a threshold within one window. */
-export interface Burst extends Pick<RuleFinding, 'raised' | 'matches' | 'sum'> {
+export interface Burst extends Pick<RuleFinding, 'raised' | 'matches' | 'sum' | 'sumOnce'> {
   readonly scope?: string;
 }
 

@@ -48,6 +48,8 @@ export type NamedConditions = Pick<FieldValues, Excludable>;
 export interface SearchTerm extends Omit<FieldValues, 'incident' | 'q'> {
   /** Excludes traces that meet any of these conditions. */
   readonly not?: NamedConditions;
+  /** Selects the transactions in any of these ranges of blocks, which include both ends. No parameter sets it. */
+  readonly periods?: readonly { readonly channel: string; readonly firstBlock: number; readonly lastBlock: number }[];
 }
 
 /** A search without its order and pages. */
@@ -121,7 +123,18 @@ export function queryCondition(query: TraceConditions): Condition {
 }
 
 const termCondition = (term: SearchTerm, { clients }: TraceConditions): Condition =>
-  all(...fieldConditions({ ...term, clients }), ...fieldConditions({ ...term.not, clients }).map(not));
+  all(
+    ...fieldConditions({ ...term, clients }),
+    ...fieldConditions({ ...term.not, clients }).map(not),
+    term.periods === undefined ? ALWAYS : inPeriods(term.periods),
+  );
+
+const inPeriods = (periods: NonNullable<SearchTerm['periods']>): Condition =>
+  any(
+    ...periods.map(({ channel, firstBlock, lastBlock }) =>
+      firstBlock > lastBlock ? NEVER : all(has('channel', 'is', [channel]), between('block', firstBlock, lastBlock)),
+    ),
+  );
 
 const withIdStarts = (condition: Condition, starts: readonly string[] | undefined): Condition =>
   starts === undefined

@@ -3,10 +3,10 @@ import { type Command, Option } from 'commander';
 import { shortened, terminalJson, terminalTexts } from '#base/terminalText.ts';
 import { payloadText } from '#ledger/tables/emittedEvent.ts';
 import type { EmittedEvent } from '#ledger/tables/sumAnswers.ts';
-import { EVENT_CSV_HEADING, eventCsvRow } from '#ledger/tables/sumsCsv.ts';
+import { eventCsvRow, eventCsvStart } from '#ledger/tables/sumsCsv.ts';
 import { allEvents, countEvents } from '#server/sums/readEvents.ts';
 import { searchNotices } from '#server/sums/searchNotices.ts';
-import { uncheckedSource } from '#server/traces/columns.ts';
+import type { SumSource } from '#server/sums/sumSource.ts';
 import { readTraceQuery } from '#server/traces/traceConditions.ts';
 import { knownOrganizations } from '#server/traces/writtenNames.ts';
 import { withOptionNames } from '#trace/texts/optionNames.ts';
@@ -16,6 +16,7 @@ import { SearchCommand } from '../searchArguments.ts';
 import { printSums, sumNotes } from '../sumsDrawing.ts';
 import { textTable } from '../textTable.ts';
 import { secondOf } from '../secondOf.ts';
+import { withSumSource } from '../withSumSource.ts';
 
 const HEADINGS = ['BLOCK', 'STARTED (UTC)', 'TRANSACTION', 'CHAINCODE', 'EVENT', 'PAYLOAD'];
 const USUAL_LIMIT = 50;
@@ -57,8 +58,9 @@ Exit status: 0, even if there are no events; 1 for an invalid filter.`,
       } = command.opts<{ json?: true; csv?: true; counts?: true; limit?: number }>();
       // The search is parsed before the store is opened, so that a mistake is reported at once.
       command.readSearch();
-      await withStore(optionsOf(command, STORE_OPTIONS).options, async (store) => {
-        const source = uncheckedSource(store);
+      const { options } = optionsOf(command, STORE_OPTIONS);
+      const print = async (source: SumSource) => {
+        const { store } = source;
         const asked = await readTraceQuery(store, command.readSearch(await knownOrganizations(store)), {
           search: async (_, named) => ({ ...named, withContents: true }),
         });
@@ -72,9 +74,9 @@ Exit status: 0, even if there are no events; 1 for an invalid filter.`,
         if (isOnlyCounts) {
           printSums(counts, json ? 'json' : csv ? 'csv' : 'line', true);
         } else if (json || csv) {
-          process.stdout.write(csv ? EVENT_CSV_HEADING : '');
+          process.stdout.write(csv ? eventCsvStart(counts) : '');
           for await (const event of events) {
-            const line = csv ? eventCsvRow(terminalTexts(event), counts.omissions) : `${terminalJson(event)}\n`;
+            const line = csv ? eventCsvRow(terminalTexts(event), counts) : `${terminalJson(event)}\n`;
             if (!process.stdout.write(line)) {
               await once(process.stdout, 'drain');
             }
@@ -85,7 +87,8 @@ Exit status: 0, even if there are no events; 1 for an invalid filter.`,
           process.stdout.write(rows.length === 0 ? '' : `${textTable([HEADINGS, ...terminalTexts(rows)])}\n`);
           printSums(counts, 'line', true);
         }
-      });
+      };
+      await withStore(options, (store) => withSumSource(options, store, print));
     });
 }
 

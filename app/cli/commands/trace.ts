@@ -1,6 +1,7 @@
 import { Command } from 'commander';
 import { storedReportFor } from '#app/store/storedReport.ts';
 import { maskedTrace } from '#trace/contents/endorsedValues.ts';
+import { readHash } from '#trace/search/writtenHash.ts';
 import { transactionContents } from '#server/contents/transactionContents.ts';
 import { withIncidents } from '#server/incidents/findIncidents.ts';
 import { mapStrings } from '#base/mapStrings.ts';
@@ -29,15 +30,22 @@ Examples:
   ftl trace be8ab01d
   ftl trace be8ab01d0afab9121a7de06e94f71f70767c7842172d1c8920f20747bc844ff7 --json --store sqlite:/var/lib/ftl/ftl.db
 
+If no transaction has this ID, FTL also looks for it in the contents, as the SHA-256 of a document.
+
 Exit status: 0 if found, 1 if not found or ambiguous.`,
     )
-    .action(async (txId: string) => {
+    .action(async (written: string) => {
+      const hash = readHash(written);
+      const txId = hash ?? written;
       requireLongPrefix(command, txId);
       const { options } = optionsOf(command);
       await withStore(options, async (store) => {
         const { channel } = command.opts<{ channel?: string }>();
         const found = await lookUpTrace(store, txId, channel === '-' ? '' : channel);
         if (found === null) {
+          if (hash !== null && (await store.find(hash, { limit: 1 })).length === 0 && (await store.hasContents())) {
+            await (await import('../hashLookup.ts')).describeHash(store, hash, channel);
+          }
           return;
         }
         const trace = await withIncidents(store, await maskedTrace(store, found), await storedReportFor(store, found));

@@ -14,6 +14,7 @@ import { knownOrganizations } from '#server/traces/writtenNames.ts';
 import { allTraces } from '#store/allTraces.ts';
 import { namesOrganization } from '#trace/search/tokens.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
+import { readHash } from '#trace/search/writtenHash.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { csvHeading } from '#trace/traceCsv.ts';
@@ -79,7 +80,8 @@ export function tracesCommand(): Command {
 Filters of a search, which must all match:
 ${filterExamples()}
 Other words must appear in the ID, chaincode, function, participants, code or findings, or be a key that the transaction used.
-If contents are collected, a word may also match the contents, or test one of their fields: Owner:Zoe, 'Value>1000'.
+If contents are collected, a word may also match the contents, or test one of their fields: Owner:Zoe, 'Value>1000', 'due<2027-01-31'.
+A SHA-256 that is no transaction's ID is looked up in the contents, as hex, Base64 and bytes.
 Separate several values with commas; any of them may match. A minus excludes values: -code:VALID.
 Combine conditions with AND, OR, NOT and brackets.
 Put the whole search in single quotes if it contains >, <, brackets or double quotes.
@@ -126,10 +128,13 @@ and with --send if the destination does not accept all traces.`,
       const { options } = optionsOf(command, OPTIONS);
       await withStore(options, async (store) => {
         const mspIds = namesOrganization(command.searchText) ? await knownOrganizations(store) : null;
-        const asked = await readTraceQuery(store, mspIds === null ? query : command.readSearch(mspIds), {
+        const written = await readTraceQuery(store, mspIds === null ? query : command.readSearch(mspIds), {
           // No right is checked, because a user who can open the store can read its contents anyway.
           search: async (_, named) => ({ ...named, withContents: true }),
         });
+        const hash = written.among === undefined ? readHash(command.searchText) : null;
+        const asked =
+          hash === null ? written : await (await import('../hashLookup.ts')).searchOfHash(store, hash, written);
         const isEmpty = (await store.traces({ ...asked, limit: 1 })).items.length === 0;
         const source = uncheckedSource(store);
         const unknown = [
@@ -140,7 +145,7 @@ and with --send if the destination does not accept all traces.`,
         const misspelling = isEmpty ? command.misspelling() : null;
         const notes = [
           command.issueText(unknown, label),
-          issueText(await fieldNotices(source, { column, groupBy, sum }), label),
+          issueText(await fieldNotices(source, { column, groupBy, sum }, asked), label),
           misspelling && `${label}: ${misspelling}`,
         ].filter(Boolean);
         if (notes.length > 0) {
@@ -158,11 +163,13 @@ and with --send if the destination does not accept all traces.`,
         const isForPeople = format === 'line' && !send;
         const most = limit ?? (isForPeople ? USUAL_LIMIT : Infinity);
         if (groupBy.length > 0 || sum !== null) {
-          const [{ readSums }, { printSums }] = await Promise.all([
+          const [{ readSums }, { printSums }, { withSumSource }] = await Promise.all([
             import('#server/sums/readSums.ts'),
             import('../sumsDrawing.ts'),
+            import('../withSumSource.ts'),
           ]);
-          printSums(await readSums(source, asked, { groupBy, sum, limit: most }), format);
+          const grouping = { groupBy, sum, limit: most };
+          printSums(await withSumSource(options, store, (from) => readSums(from, asked, grouping)), format);
           return;
         }
         const pages = limitedTraces(store, asked, most);

@@ -3,13 +3,11 @@ import { Alert, Button, Input, Skeleton } from 'antd';
 import { useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import type { SumTable } from '#ledger/tables/sumAnswers.ts';
-import { countedText } from '#ledger/tables/sumsText.ts';
 import { FINDING_CODES } from '#trace/findings/codes.ts';
 import { problemText } from '#trace/search/problems.ts';
 import type { EventList } from '../../../server/sums/schemas.ts';
 import { type ApiError, getJson, paths } from '../shared/api/client.ts';
 import { ContentsHint } from '../shared/contents/contentsHint.tsx';
-import { Omissions } from '../shared/contents/omissions.tsx';
 import { currentLanguage } from '../shared/i18n/i18n.ts';
 import { apiQuery, parseQuery } from '../shared/model/parseQuery.ts';
 import { withToken } from '../shared/model/query.ts';
@@ -20,6 +18,7 @@ import { useOrganizations } from '../shared/parts/useOrganizations.ts';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { useSession } from '../shared/session/useSession.ts';
+import { pollInterval, SumsBasis } from '../shared/sums/sumsBasis.tsx';
 import { SumTableView, tableKey } from '../shared/sums/sumTableView.tsx';
 import { EventTable } from './eventTable.tsx';
 import { eventTexts } from './texts.ts';
@@ -72,6 +71,7 @@ function Events({ search }: { readonly search: string }) {
     queryFn: ({ pageParam: cursor, signal }) => getJson(paths.ofSearch('events', { ...query, cursor }), signal),
     getNextPageParam: ({ next }) => next,
     select: ({ pages }) => pages,
+    refetchInterval: ({ state }) => pollInterval(state.data?.pages[0]?.counts),
   });
   if (problem !== undefined) {
     return <Alert type="warning" title={userText(problemText(problem, currentLanguage()))} />;
@@ -85,13 +85,15 @@ function Events({ search }: { readonly search: string }) {
   return (
     <>
       {notices !== undefined && <Alert type="warning" title={<ParameterIssues issues={notices} />} />}
-      <div className="sums-head">
-        <output>{countedText(counts, true)[currentLanguage()]}</output>
-        <Button href={paths.ofSearch('events.csv', query)} download>
-          {text('csv')}
-        </Button>
-      </div>
-      <Omissions items={counts.omissions} />
+      <SumsBasis
+        sums={counts}
+        isOfEvents
+        download={
+          <Button href={paths.ofSearch('events.csv', query)} download>
+            {text('csv')}
+          </Button>
+        }
+      />
       {counts.counted === 0 && counts.omissions.some(({ kind }) => kind === 'contents') && (
         <ContentsHint reason="not_stored" />
       )}

@@ -42,7 +42,10 @@ export function RuleOutcomeView({ outcome, isSaved }: Props) {
       key: 'sum',
       title: text('findingSum'),
       align: 'right',
-      render: (_, { sum = '' }) => formatDecimal(sum),
+      render: (_, { sum = '', sumOnce }) =>
+        sumOnce === undefined
+          ? formatDecimal(sum)
+          : text('sumOnce', { once: formatDecimal(sumOnce), all: formatDecimal(sum) }),
     });
   }
   if (isSaved) {

@@ -3,6 +3,7 @@ import { Button, Skeleton, Switch } from 'antd';
 import { useMemo, useState } from 'react';
 import { useNavigate, useSearchParams } from 'react-router';
 import { problemText } from '../../../trace/search/problems.ts';
+import { readHash } from '../../../trace/search/writtenHash.ts';
 import { useChannels } from '../shared/api/channels.ts';
 import { tracePath } from '../shared/api/client.ts';
 import { FINDING_CODES } from '#trace/findings/codes.ts';
@@ -21,6 +22,7 @@ import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { Choices } from './choices.tsx';
 import { ErrorExplanation } from './explanation.tsx';
 import { FieldChoices } from './fieldChoices.tsx';
+import { HashUses, useHashUses } from './hashUses.tsx';
 import { isGrouped, useFieldChoice } from './useFieldChoice.ts';
 import { fitForAddress } from './model/errorText.ts';
 import { admit, type LiveState, NO_LIVE, receive, rowKey, settlingRange, shownRows } from './model/live.ts';
@@ -99,6 +101,9 @@ export function SearchPage() {
   const empty = list.isSuccess && rows.length === 0;
   const searchedTo = isList ? list.data?.at(-1)?.searchedTo : undefined;
   const hasNoMatch = isList && empty && searchedTo === undefined;
+  const hash = isList && list.isSuccess ? readHash(text) : null;
+  const hashLookup = useHashUses(hash);
+  const mayHaveHash = hashLookup.query.isLoading || (hashLookup.query.data?.items.length ?? 0) > 0;
   // Missing IDs are reported only once all pages are loaded, because a later page may contain them.
   const missing = empty || !list.isSuccess || list.hasNextPage ? [] : missingIds(parsed.filter.txId, rows);
   const onScreen = useMemo(() => new Set(rows.map(rowKey)), [rows]);
@@ -134,7 +139,9 @@ export function SearchPage() {
   });
   usePageTitle(text === '' ? words('pageTitle') : `FTL: ${text}`);
 
-  const search = async (typed: string) => {
+  const search = async (written: string) => {
+    // The name of a file or the spaces in a hash would be read as further words of the search.
+    const typed = (/[\s:]/.test(written.trim()) && readHash(written)) || written;
     const pasted = readPasted(typed);
     const { blockHash, txIds } = pasted;
     const [txId, ...others] = txIds;
@@ -231,7 +238,8 @@ export function SearchPage() {
       {rows.length === 0 && list.isFetchNextPageError && (
         <ErrorNotice error={list.error} onRetry={() => void list.fetchNextPage()} />
       )}
-      {hasNoMatch && text !== '' && (
+      {hash !== null && <HashUses lookup={hashLookup} />}
+      {hasNoMatch && text !== '' && !mayHaveHash && (
         <NothingFound text={text} isUnknownError={asked.isSuccess} onShowAll={() => put({ q: null })} />
       )}
       {!isList && conditions !== null && <SearchSums conditions={conditions} choice={choice} />}

@@ -1,12 +1,10 @@
 import { Button, Skeleton } from 'antd';
-import { countedText } from '#ledger/tables/sumsText.ts';
 import type { SumsAnswer } from '../../../server/sums/schemas.ts';
 import { paths } from '../shared/api/client.ts';
 import type { TraceListQuery } from '../shared/api/types.ts';
 import { useApi } from '../shared/api/useApi.ts';
-import { Omissions } from '../shared/contents/omissions.tsx';
-import { currentLanguage } from '../shared/i18n/i18n.ts';
 import { ErrorNotice } from '../shared/parts/states.tsx';
+import { pollInterval, SumsBasis } from '../shared/sums/sumsBasis.tsx';
 import { SumTableView, tableKey } from '../shared/sums/sumTableView.tsx';
 import { sumTexts } from '../shared/sums/texts.ts';
 import type { FieldChoice } from './useFieldChoice.ts';
@@ -22,7 +20,13 @@ export function SearchSums({ conditions, choice: { groupBy, sum } }: Props) {
   const text = sumTexts.useText();
   const query = { ...conditions, groupBy, sum };
   const path = paths.ofSearch('sums', query);
-  const { data: sums, error, refetch } = useApi<SumsAnswer>(['sums', path], () => path);
+  const {
+    data: sums,
+    error,
+    refetch,
+  } = useApi<SumsAnswer>(['sums', path], () => path, {
+    refetchInterval: ({ state }) => pollInterval(state.data),
+  });
   if (sums === undefined) {
     return error ? (
       <ErrorNotice error={error} onRetry={() => void refetch()} />
@@ -33,13 +37,14 @@ export function SearchSums({ conditions, choice: { groupBy, sum } }: Props) {
   return (
     <section className="stack" aria-label={text('title')}>
       <NameNotices notices={sums.notices} />
-      <div className="sums-head">
-        <output>{countedText(sums)[currentLanguage()]}</output>
-        <Button href={paths.ofSearch('sums.csv', query)} download>
-          {text('csv')}
-        </Button>
-      </div>
-      <Omissions items={sums.omissions} />
+      <SumsBasis
+        sums={sums}
+        download={
+          <Button href={paths.ofSearch('sums.csv', query)} download>
+            {text('csv')}
+          </Button>
+        }
+      />
       {sums.tables.map((table) => (
         <SumTableView key={tableKey(table)} table={table} groupBy={sums.groupBy} />
       ))}

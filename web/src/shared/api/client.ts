@@ -171,7 +171,7 @@ export const paths = {
     format: 'csv' | 'ndjson',
     query: TraceListQuery & { readonly timeZone: string; readonly column?: readonly string[] },
   ) => `${api()}/traces.${format}${search(query)}`,
-  ofSearch: (what: 'sums' | 'sums.csv' | 'fields' | 'events' | 'events.csv', query: Query) =>
+  ofSearch: (what: 'sums' | 'sums.csv' | 'fields' | 'events' | 'events.csv' | 'hash-uses', query: Query) =>
     `${api()}/${what}${search(query)}`,
   trace: (txId: string, channel?: string, exact = false) =>
     `${api()}/traces/${encodeURIComponent(txId)}${search({ channel: channel === '' ? '-' : channel, exact: exact ? 'true' : null })}`,

@@ -22,6 +22,7 @@ export const ruleTexts = definePageTexts('rules', {
   raise: ['Raise a finding', '何时产生问题'],
   each: ['For each transaction', '每笔交易'],
   many: ['Above a threshold', '超出阈值时'],
+  sumOnce: ['{once} with each record once, {all} in all writes', '每条记录只计一次为 {once}，所有写入合计为 {all}'],
   large: ['Above a sum', '总和超出时'],
   sum: ['Sum of', '求和字段'],
   sumHint: ['A field of the contents', '交易内容中的字段'],

@@ -3,7 +3,7 @@ import { compareText } from '#base/compareText.ts';
 import { formatDecimal } from '#ledger/tables/decimal.ts';
 import { clientColumns } from '#ledger/tables/fieldValue.ts';
 import type { FieldValue, SumTable } from '#ledger/tables/sumAnswers.ts';
-import { scopeText } from '#ledger/tables/sumsText.ts';
+import { hasRepeats, scopeText } from '#ledger/tables/sumsText.ts';
 import { currentLanguage } from '../i18n/i18n.ts';
 import { userText } from '../model/userText.ts';
 import { IdentityLink } from '../parts/identityLink.tsx';
@@ -32,7 +32,8 @@ export function SumTableView({ table, groupBy, renderValue }: Props) {
   const groups = isSeries
     ? table.groups.toSorted((a, b) => compareText(a.values[0]?.text ?? '', b.values[0]?.text ?? ''))
     : table.groups;
-  const bars = barsOf(groups.map(({ sum, count }) => Number(sum ?? count)));
+  const bars = barsOf(groups.map(({ sumOnce, sum, count }) => Number(sumOnce ?? sum ?? count)));
+  const isRepeated = hasRepeats(table);
   const hasClients = clientColumns(table);
   const shown = (value: FieldValue, n: number) =>
     renderValue?.(value) ??
@@ -57,20 +58,30 @@ export function SumTableView({ table, groupBy, renderValue }: Props) {
               </th>
               {field !== null && (
                 <th scope="col" className="number">
-                  {text('sumOf', { field: userText(field) })}
+                  {text(isRepeated ? 'sumOnceOf' : 'sumOf', { field: userText(field) })}
+                </th>
+              )}
+              {isRepeated && (
+                <th scope="col" className="number muted">
+                  {text('allWrites')}
                 </th>
               )}
               <td className="sum-chart" aria-hidden />
             </tr>
           </thead>
           <tbody>
-            {groups.map(({ values, count, sum }, row) => (
+            {groups.map(({ values, count, sum, sumOnce }, row) => (
               <tr key={JSON.stringify(values)}>
                 {values.map((value, n) => (
                   <td key={groupBy[n]}>{value === null ? <i className="muted">{text('none')}</i> : shown(value, n)}</td>
                 ))}
                 <td className="number">{count.toLocaleString('en')}</td>
-                {sum !== null && <td className="number">{formatDecimal(sum)}</td>}
+                {sumOnce !== undefined && (
+                  <td className="number">
+                    <b>{formatDecimal(sumOnce)}</b>
+                  </td>
+                )}
+                {sum !== null && <td className={isRepeated ? 'number muted' : 'number'}>{formatDecimal(sum)}</td>}
                 <td aria-hidden>
                   <div
                     className="sum-bar"

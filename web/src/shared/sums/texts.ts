@@ -10,6 +10,8 @@ export const sumTexts = definePageTexts('sums', {
   all: ['All matching transactions', '所有匹配的交易'],
   count: ['Transactions', '交易数'],
   sumOf: ['Sum of {field}', '{field} 的总和'],
+  sumOnceOf: ['Sum of {field}, each record once', '{field} 的总和（每条记录只计一次）'],
+  allWrites: ['All writes', '所有写入'],
   none: ['none or unknown', '无或未知'],
   more: [
     '{count} smaller groups are not shown. The CSV file has them.',

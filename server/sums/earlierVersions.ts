@@ -1,0 +1,61 @@
+import { inBatches } from '#base/inBatches.ts';
+import { contributionsOf, fieldsOf, type Grouping } from '#ledger/tables/contributions.ts';
+import type { KnownRecord, RewrittenRecords } from '#ledger/tables/rewrittenRecords.ts';
+import type { TraceQuery } from '#trace/search/traceQuery.ts';
+import { transactionsOf } from '../traces/columns.ts';
+import { newestBlocksFirst } from './newestBlocksFirst.ts';
+import type { SumSource } from './sumSource.ts';
+
+const RECORDS_AT_ONCE = 500;
+/** The previous write decides for most records. For the others, this many earlier writes are searched. */
+const DEPTHS = [1, 20];
+
+/**
+ * Compares the records of a period with the writes that the same search finds before it. Otherwise a record that is rewritten every month
+ * would count in every month.
+ */
+export async function compareWithEarlierVersions(
+  source: SumSource,
+  withoutPeriod: TraceQuery,
+  grouping: Grouping,
+  records: RewrittenRecords,
+): Promise<void> {
+  for await (const batch of inBatches([...records.known()], RECORDS_AT_ONCE)) {
+    let open: readonly KnownRecord[] = batch;
+    for (const depth of DEPTHS) {
+      const pending = new Map<string, KnownRecord & { readonly txIds: readonly string[] }>();
+      for (const record of open) {
+        const { txIds, hasUnknown } = (await source.ledger(record.channel)).versions.writesBefore(
+          record,
+          record,
+          depth,
+        );
+        if (hasUnknown) {
+          records.addUnknown();
+        } else if (txIds.length > 0) {
+          pending.set(record.id, { ...record, txIds });
+        }
+      }
+      const among = [...pending.values()].flatMap(({ channel, txIds }) => txIds.map((txId) => ({ channel, txId })));
+      const pages = among.length === 0 ? [] : newestBlocksFirst(source.store, { ...withoutPeriod, among });
+      for await (const traces of pages) {
+        for await (const one of transactionsOf(source, traces, fieldsOf(grouping))) {
+          const { records: writes, omitted } = contributionsOf(one, grouping);
+          const isEarlierWrite = (id: string) => pending.get(id)?.txIds.includes(one.trace.txId) === true;
+          for (const write of writes.filter(({ id }) => isEarlierWrite(id))) {
+            records.addEarlier(write);
+            pending.delete(write.id);
+          }
+          // A mask or a cut may hide that the earlier version had the number too.
+          for (const id of omitted.has('masked') || omitted.has('cut')
+            ? [...pending.keys()].filter(isEarlierWrite)
+            : []) {
+            records.addUnknown();
+            pending.delete(id);
+          }
+        }
+      }
+      open = [...pending.values()];
+    }
+  }
+}

@@ -1,0 +1,138 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { DAY_MS } from '#base/timeUnits.ts';
+import { at, stored } from '#store/conformance/exampleRecords.ts';
+import { type LedgerTransaction, ledgerWithContents } from '#test/kit/server/ledgerWithContents.ts';
+import { testServer } from '#test/kit/server/runningServer.ts';
+import { EventList, SumsAnswer } from './schemas.ts';
+
+const day = (n: number) => at(n * DAY_MS);
+
+/** Block `n` is made on day `n`. There are no logs, so only the clients' timestamps date the blocks. */
+async function ledgerOf(...transactions: readonly LedgerTransaction[]) {
+  const records = ledgerWithContents(transactions, DAY_MS)
+    .filter(({ record }) => record.ftl.source === 'block')
+    .map(({ record }) =>
+      record.ftl.point === 'block.tx'
+        ? stored({ ...record, ftl: { ...record.ftl, client_time: record['@timestamp'] } })
+        : stored(record),
+    );
+  const server = await testServer({ authorize: () => ({ name: 'Ann', contents: true }) }, records);
+  onTestFinished(() => server.stop());
+  const text = async (path: string) => (await server.get(`/api/v1/${path}`)).text();
+  async function sums(query: string) {
+    // An export waits for the index, so the answer after it is complete on a slow machine too.
+    await text(`sums.csv?${query}`);
+    const answer = SumsAnswer.parse(JSON.parse(await text(`sums?${query}`)));
+    const rows = answer.tables
+      .flatMap(({ groups }) => groups)
+      .map(({ values, sum, sumOnce }) => [values[0]?.text, sumOnce, sum].filter(Boolean).join(' '));
+    return { ...answer, rows };
+  }
+  return { text, sums };
+}
+
+const repeated = (count: number) => [{ kind: 'repeated', count }];
+
+it.each([
+  [
+    'the same number',
+    [
+      { o: 'a', v: 5 },
+      { o: 'a', v: 5, status: 'paid' },
+    ],
+    ['a 5 10'],
+  ],
+  [
+    'a changed number',
+    [
+      { o: 'a', v: 5 },
+      { o: 'a', v: 3 },
+    ],
+    ['a 3 8'],
+  ],
+  [
+    'a changed group',
+    [
+      { o: 'a', v: 5 },
+      { o: 'b', v: 5 },
+    ],
+    ['b 5 5', 'a 0 5'],
+  ],
+  [
+    'a longer list',
+    [
+      { o: 'a', v: [5] },
+      { o: 'a', v: [5, 5] },
+    ],
+    ['a 10 15'],
+  ],
+])('counts a record once that is rewritten with %s', async (_, values, rows) => {
+  const { sums } = await ledgerOf(...values.map((lot) => ({ writes: { lot } })));
+  expect(await sums('groupBy=o&sum=write.v')).toMatchObject({ rows, omissions: repeated(1) });
+});
+
+it('has no caveat for new keys, a replaced zero, an invalid rewrite, or a key that was created again', async () => {
+  const { sums } = await ledgerOf(
+    { writes: { a: { v: 5 }, b: { v: 0 } } },
+    { writes: { a: { v: 5 } }, code: 'MVCC_READ_CONFLICT' },
+    { writes: { a: null }, msp: 'Org2MSP' },
+    { writes: { a: { v: 5 }, b: { v: 1 } } },
+  );
+  // The search does not select the deletion.
+  expect(await sums('q=org:Org1MSP&sum=v')).toMatchObject({ rows: ['11'], omissions: [] });
+  expect(await sums(`from=${day(4)}&sum=v`)).toMatchObject({ rows: ['6'], omissions: [] });
+});
+
+it('counts a record in the period and for the client that gave it its number', async () => {
+  const { sums } = await ledgerOf(
+    { writes: { lot: { v: 5 }, other: { v: 1 } } },
+    { writes: { lot: { v: 5 } }, msp: 'Org2MSP' },
+    { writes: { lot: { v: 5 }, other: { v: 2 }, third: { v: 10 } } },
+  );
+  expect((await sums('groupBy=organization&sum=v')).rows).toEqual(['Org1MSP 17 23', 'Org2MSP 0 5']);
+  expect(await sums(`from=${day(3)}&sum=v`)).toMatchObject({ rows: ['12 17'], omissions: repeated(2) });
+  expect(await sums(`q=org:Org1MSP since:${day(3)}&sum=v`)).toMatchObject({ rows: ['12 17'] });
+  // No earlier write matches this search.
+  expect(await sums(`q=org:Org2MSP&from=${day(2)}&sum=v`)).toMatchObject({ rows: ['5'], omissions: [] });
+});
+
+it('says that a period rewrote a record whose earlier version was not collected', async () => {
+  const { sums } = await ledgerOf(
+    { writes: { lot: { v: 5 } }, missing: 'block' },
+    { writes: {} },
+    { writes: { lot: { v: 5 } }, reads: { lot: '1:0' } },
+  );
+  expect((await sums(`from=${day(3)}&sum=v`)).omissions).toEqual([{ kind: 'earlier_record', count: 1 }]);
+});
+
+const paid = (n: number, more: Partial<LedgerTransaction> = {}) => ({ writes: { [`k${n}`]: { v: 2 ** n } }, ...more });
+
+it('does not let a backdated transaction move into an earlier period or day', async () => {
+  const { sums, text } = await ledgerOf(...[1, 2, 3, 4].map((n) => paid(n)), paid(5, { ms: DAY_MS }), paid(6), paid(7));
+  const first = { channel: 'mychannel', lastBlock: 2, dating: { by: 'clients' } };
+  expect(await sums(`to=${day(3)}&sum=v`)).toMatchObject({ rows: ['6'], periods: [first], omissions: [] });
+  expect((await sums(`q=until:${day(3)} OR since:${day(7)}&sum=v`)).rows).toEqual(['134']);
+  expect(await sums(`from=${day(6)}&sum=v`)).toMatchObject({ rows: ['224'], omissions: [{ kind: 'undated' }] });
+  const byDay = await sums('groupBy=day&sum=v');
+  expect(byDay.rows).toContain(`${day(1).slice(0, 10)} 2`);
+  expect(byDay.omissions).toEqual([{ kind: 'undated' }]);
+  const events = EventList.parse(JSON.parse(await text(`events?to=${day(3)}`)));
+  expect(events).toMatchObject({ items: [{ block: 2 }, { block: 1 }], counts: { counted: 2, periods: [first] } });
+  expect(await text(`events.csv?from=${day(2)}&to=${day(3)}`)).toMatch(/"Dated by".*\r\n.*,2,2,clients,\r\n$/);
+  // A count of calls is dated like the list of transactions.
+  const calls = await sums(`to=${day(3)}&groupBy=function`);
+  expect([calls.counted, calls.periods]).toEqual([3, undefined]);
+});
+
+it('says that it cannot tell for a period in a gap, even if the next block is backdated, or after the ledger', async () => {
+  const gap = paid(4, { missing: 'block' });
+  const { sums, text } = await ledgerOf(paid(1), paid(2), paid(3), gap, paid(5, { ms: 1 }), paid(6), paid(7));
+  const period = `from=${day(4)}&to=${day(4.5)}`;
+  for (const query of ['sum=v', 'groupBy=function']) {
+    expect((await sums(`${period}&${query}`)).omissions).toContainEqual({ kind: 'blocks', count: 1 });
+    expect((await sums(`from=${day(7)}&${query}`)).omissions).toEqual([]);
+  }
+  expect(await text(`sums.csv?${period}&sum=v`)).toContain('Cannot tell, because some blocks were not collected');
+  expect(await text(`events.csv?from=${day(9)}`)).toContain('Cannot tell, because the collected ledger ends');
+  expect(await text(`state.csv?chaincode=basic&time=${day(2)}`)).toMatch(/"Dated by".*\r\nk1,.*,1,clients,\r\n$/);
+});
