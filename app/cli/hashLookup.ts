@@ -1,5 +1,6 @@
 import { terminalText, terminalTexts } from '#base/terminalText.ts';
-import { type HashUses, hashUsesText } from '#ledger/tables/hashAnswers.ts';
+import type { HashUses } from '#ledger/tables/hashAnswers.ts';
+import { hashUsesText } from '#ledger/tables/hashText.ts';
 import { omissionText } from '#ledger/tables/omissionText.ts';
 import { findHash, type HashOptions, USUAL_CHECKED } from '#server/sums/findHash.ts';
 import { uncheckedSource } from '#server/traces/columns.ts';

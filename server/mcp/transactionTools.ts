@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { ExplainedText } from '#diagnosis/causes/explanation.ts';
-import { HASH_TEXTS, type HashUses, hashUsesText } from '#ledger/tables/hashAnswers.ts';
+import type { HashUses } from '#ledger/tables/hashAnswers.ts';
+import { HASH_TEXTS, hashUsesText } from '#ledger/tables/hashText.ts';
 import { unknownSumsText } from '#ledger/tables/sumsText.ts';
 import { keyPath, searchPath, sumsPath, tracePath } from '#trace/pagePaths.ts';
 import { TRACE_SORTS } from '#trace/search/traceQuery.ts';

@@ -1,7 +1,8 @@
 import { Skeleton } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
-import { HASH_TEXTS, type HashUses as Answer, hashUsesText } from '#ledger/tables/hashAnswers.ts';
+import type { HashUses as Answer } from '#ledger/tables/hashAnswers.ts';
+import { HASH_TEXTS, hashUsesText } from '#ledger/tables/hashText.ts';
 import { renderIn } from '#trace/texts/render.ts';
 import { paths, tracePath } from '../shared/api/client.ts';
 import { useApi } from '../shared/api/useApi.ts';
