@@ -42,8 +42,8 @@ export const keyTexts = definePageTexts('keys', {
 
   notFound: ['No history of this key', '没有此键的历史'],
   notFoundWhy: [
-    'FTL has no record of a write. The key may never have existed, or it was written in blocks that FTL has not collected, or by a transaction with more than 100 writes.',
-    'FTL 没有写入该键的记录。该键可能从未存在，也可能写在 FTL 未收集的区块中，或由写入超过 100 个键的交易写入。',
+    'FTL has no record of a write. The key may never have existed, or it was written in blocks that FTL has not collected, or by a transaction with more writes than FTL records.',
+    'FTL 没有写入该键的记录。该键可能从未存在，也可能写在 FTL 未收集的区块中，或由写入的键多于 FTL 记录数量的交易写入。',
   ],
   searchUses: ['Search for transactions that read it', '搜索读取过它的交易'],
   privateIn: ['Show the private key in {collection}', '查看 {collection} 中的私有键'],

@@ -1,4 +1,5 @@
-import { useContext } from 'react';
+import { Button } from 'antd';
+import { useContext, useState } from 'react';
 import { Link } from 'react-router';
 import type { KeyInChannel } from '../../../trace/keys/keySet.ts';
 import { tracePath } from '../shared/api/client.ts';
@@ -13,6 +14,9 @@ import { keysOf } from './model/keysOf.ts';
 import { traceTexts } from './texts.ts';
 
 const OPERATIONS = { write: 'written', delete: 'deleted', policy: 'keyPolicyWritten' } as const;
+
+/** The reads and the writes that are shown at first. Each click shows five times as many. */
+const FIRST_ROWS = 100;
 
 /** The keys that a transaction read and wrote, by chaincode. */
 export function ReadWriteSets({ trace }: { readonly trace: Trace }) {
@@ -33,6 +37,11 @@ export function ReadWriteSets({ trace }: { readonly trace: Trace }) {
 function ReadWriteSet({ trace, set }: { readonly trace: Trace; readonly set: Trace['readWriteSets'][number] }) {
   const text = traceTexts.useText();
   const { reads, writes, truncated } = keysOf(set);
+  const [rows, setRows] = useState(FIRST_ROWS);
+  // The reads that caused a conflict are always shown.
+  const conflicts = new Set(trace.conflictingWrites?.map(({ key }) => key));
+  const shownReads = reads.filter(({ key }, at) => at < rows || conflicts.has(key));
+  const more = reads.length - shownReads.length + Math.max(0, writes.length - rows);
   const isInvalid = trace.state === 'invalid';
   return (
     <section>
@@ -40,7 +49,7 @@ function ReadWriteSet({ trace, set }: { readonly trace: Trace; readonly set: Tra
       <table className="trace-table">
         <TableHead columns={['columnKey', 'columnOperation', 'columnVersion']} text={text} />
         <tbody>
-          {reads.map((read) => (
+          {shownReads.map((read) => (
             <tr key={JSON.stringify(read)}>
               <KeyCell channel={trace.channel} name={read} />
               <td>{text('read')}</td>
@@ -50,7 +59,7 @@ function ReadWriteSet({ trace, set }: { readonly trace: Trace; readonly set: Tra
               </td>
             </tr>
           ))}
-          {writes.map((write) => (
+          {writes.slice(0, rows).map((write) => (
             <tr key={JSON.stringify(write)}>
               <KeyCell channel={trace.channel} name={write} />
               <td>{text(write.isPurge === true ? 'purged' : OPERATIONS[write.action])}</td>
@@ -59,6 +68,11 @@ function ReadWriteSet({ trace, set }: { readonly trace: Trace; readonly set: Tra
           ))}
         </tbody>
       </table>
+      {more > 0 && (
+        <Button size="small" onClick={() => setRows(5 * rows)}>
+          {text('moreKeys', { count: more })}
+        </Button>
+      )}
       {writes.some(({ isPurge }) => isPurge === true) && (
         <p className="muted">{text(isInvalid ? 'purgeInvalid' : 'purgeProves')}</p>
       )}

@@ -258,6 +258,7 @@ export const traceTexts = definePageTexts('trace', {
     '期间被区块 {block} 中的 <tx>{id}</tx> 更改',
   ],
   truncated: ['The set is truncated.', '该集合已截断。'],
+  moreKeys: ['Show more keys ({count} remain)', '显示更多键（还有 {count} 个）', 'Show more keys ({count} remains)'],
   noRecords: ['No records are stored.', '没有存储的记录。'],
   noRecordsInFile: ['The file contains the trace without its records.', '该文件只包含追踪，不包含其记录。'],
   showRecord: ['Show the whole record', '显示完整记录'],

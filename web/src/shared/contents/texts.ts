@@ -26,6 +26,7 @@ export const contentsTexts = definePageTexts('contents', {
   deleted: ['deleted', '已删除'],
   unchanged: ['same value as before', '与之前的值相同'],
   sameFields: ['same fields, written differently', '字段相同，仅写法不同'],
+  maybeMore: ['the value is cut, so further fields may have changed', '该值已截断，其他字段可能也有变化'],
   sameUnmasked: ['no change outside the masked fields', '脱敏字段之外没有变化'],
   moreChanges: ['and {count} more fields', '及另外 {count} 个字段', 'and {count} more field'],
   showFields: ['Show {count} more fields', '显示另外 {count} 个字段', 'Show {count} more field'],

@@ -5,6 +5,7 @@ import {
   fieldChanges,
   isChange,
   isUnchanged,
+  leadingChanges,
   type Side,
 } from '../../../../trace/contents/difference.ts';
 import { userText } from '../model/userText.ts';
@@ -30,14 +31,15 @@ export function ValueChange({ before, after, compact = false }: Props) {
   if (after === undefined) {
     return <span className="muted">{text('unknown')}</span>;
   }
-  const fields = after === null ? null : fieldChanges(before, after);
+  const leading = leadingChanges(before, after);
+  const fields = after === null ? null : (leading ?? fieldChanges(before, after));
   const isKnown = before !== null && before !== undefined;
   if (fields !== null && !compact) {
     return (
       <FieldTable
         fields={fields}
         hasBefore={isKnown}
-        note={isKnown && !fields.some(isChange) && text(sameness(before, after, fields))}
+        note={leading ? text('maybeMore') : isKnown && !fields.some(isChange) && text(sameness(before, after, fields))}
       />
     );
   }
@@ -46,6 +48,13 @@ export function ValueChange({ before, after, compact = false }: Props) {
   }
   if (fields !== null) {
     const changed = fields.filter(isChange);
+    if (leading !== null) {
+      return (
+        <span>
+          <FieldLine changed={changed} /> <span className="muted">{text('maybeMore')}</span>
+        </span>
+      );
+    }
     return changed.length === 0 ? (
       <span className="muted">{text(sameness(before, after, fields))}</span>
     ) : (
