@@ -33,3 +33,9 @@ it('accepts the trace of an older file that does not list a write without a valu
   expect(verification.result).toBe('correct');
   expect(codesOf(verification, 'proved')).toContain('trace_matches');
 });
+
+it('accepts the trace of an older file that lists only the first 100 keys of a transaction', async () => {
+  const verification = await verifyEvidence(evidenceVector('many-keys-1.zip'));
+  expect(verification.result).toBe('correct');
+  expect(codesOf(verification, 'proved')).toContain('trace_matches');
+});

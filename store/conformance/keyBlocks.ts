@@ -14,6 +14,7 @@ export interface GivenTx {
   readonly msp?: string;
   readonly sets?: readonly Partial<ReadWriteSummary>[];
   readonly details?: WriteDetails[];
+  readonly keyLimit?: number;
   readonly chaincode?: string;
   /** Defaults to a peer of Org1MSP. */
   readonly endorser?: PartialIdentity;
@@ -37,6 +38,7 @@ export function block(number: number, txs: readonly GivenTx[], of = CHANNEL): St
         ...(tx.chaincode !== undefined && { chaincode: tx.chaincode }),
         ...codeOf(tx),
         ...(tx.details && { write_details: tx.details }),
+        ...(tx.keyLimit !== undefined && { key_limit: tx.keyLimit }),
         rw_sets: (tx.sets ?? []).map((set) => Object.assign({ namespace: 'basic', reads: [], writes: [] }, set)),
       }),
     ),

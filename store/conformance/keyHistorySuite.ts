@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KeyHistoryQuery } from '#trace/keys/keyHistory.ts';
 import { compositeKey } from '#trace/keys/keyParts.ts';
+import { LONG_LIST } from '#trace/record/keyLimits.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { View } from '#trace/search/view.ts';
 import { historyKey, type HistoryMark } from '#trace/checkpoints/history.ts';
@@ -156,6 +157,18 @@ export function keyHistorySuite(newStore: NewStore): void {
         block(1, [update('a'), many('below', 'a'), many('above', 'z'), many('away', 'a', 'else')]),
       );
       expect(await gapsOf(store)).toMatchObject([{ kind: 'truncated', count: 1, txId: 'below', before: null }]);
+    });
+
+    it('closes the gap of a truncated write set when the block is imported again with long lists', async () => {
+      const store = await storeWith(block(1, [many('batch', 'a')]));
+      expect(await gapsOf(store)).toMatchObject([{ kind: 'truncated' }]);
+      const keys = [...Array.from({ length: 1200 }, (_, n) => `a${100 + n}`), 'k'];
+      const again = block(1, [{ id: 'batch', sets: [writes(...keys)], keyLimit: LONG_LIST }]);
+      await store.append(again);
+      while ((await store.refresh()).remaining > 0) {}
+      expect([await told(store), await gapsOf(store)]).toEqual([['batch applied write'], []]);
+      expect((await store.keyHistory({ ...K, key: 'z' })).gaps).toEqual([]);
+      expect((await store.trace({ channel, txId: 'batch' }))?.readWriteSets[0]?.writes).toHaveLength(1201);
     });
 
     it('lists transactions with truncated read sets as possible readers and possible failed attempts', async () => {

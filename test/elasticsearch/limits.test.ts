@@ -14,6 +14,7 @@ import { exampleRecords, P1, record, txIdOf } from '#store/conformance/exampleRe
 import { readEverything } from '#store/conformance/readEverything.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
+import { askAboutLargeTransactions, LARGE_ANSWERS } from '#test/kit/blocks/largeTransactions.ts';
 import { askCluster } from './askCluster.ts';
 import { type StorePlace, storePlace } from './freshStore.ts';
 
@@ -195,4 +196,8 @@ it('rolls over by age, and by size', async () => {
     expect(await indices()).toBe(expected);
   }
   expect(await readEverything(await place.open())).toMatchObject({ records: 3, count: 3 });
+});
+
+it('keeps the keys and fields of large transactions up to the limits, and names a gap beyond them', async () => {
+  expect(await askAboutLargeTransactions(await place.open())).toEqual(LARGE_ANSWERS);
 });
