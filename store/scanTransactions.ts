@@ -1,4 +1,5 @@
-import type { KeySet } from '#trace/keys/keySet.ts';
+import { SizedBatches } from '#base/sizedBatches.ts';
+import { type KeySet, keySetBytes, MAX_KEY_SETS } from '#trace/keys/keySet.ts';
 import type { TraceReader } from '#trace/reader.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
@@ -27,11 +28,14 @@ export async function scanTransactions(
 ): Promise<Scan> {
   let found = 0;
   for await (const all of allTraces(store, query, max + 1)) {
-    const page = all.slice(0, max - found);
+    const pages = new SizedBatches(all.slice(0, max - found), MAX_KEY_SETS);
     found += all.length;
-    const sets = await store.keySets(page.filter(({ block }) => block !== null));
-    const byName = new Map(sets.map((set) => [nameOfTrace(set), set]));
-    await visit(page.map((summary) => ({ summary, keys: byName.get(nameOfTrace(summary)) ?? null })));
+    for (const page of pages) {
+      const sets = await store.keySets(page.filter(({ block }) => block !== null));
+      pages.weigh(keySetBytes(sets));
+      const byName = new Map(sets.map((set) => [nameOfTrace(set), set]));
+      await visit(page.map((summary) => ({ summary, keys: byName.get(nameOfTrace(summary)) ?? null })));
+    }
   }
   return { scanned: Math.min(found, max), isCut: found > max };
 }

@@ -1,6 +1,9 @@
 import type { KeyInChannel, KeySet } from '#trace/keys/keySet.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 
+/** Advice keeps the keys of all examined transactions in memory, so it leaves out those of large batches. */
+const MAX_KEYS = 500;
+
 export const MVCC = 'MVCC_READ_CONFLICT';
 
 /** A key with its namespace, as one string. Names of chaincodes and collections contain neither `/` nor `$`. */
@@ -28,7 +31,7 @@ export interface Position {
 /** A transaction in a block. Each rule receives the transactions of one channel, in ledger order. */
 export interface OrderedTransaction extends Position {
   readonly summary: TraceSummary;
-  /** Null if its block was not collected, or if the set is truncated or hidden. */
+  /** Null if its block was not collected, or if the set is truncated, hidden or too large. */
   readonly keys: UsedKeys | null;
 }
 
@@ -38,7 +41,12 @@ export function orderedTransaction(summary: TraceSummary, set: KeySet | null): O
   if (summary.block === null || index === null || summary.type === 'CONFIG') {
     return null;
   }
-  return { summary, block: summary.block.number, index, keys: set === null || set.truncated ? null : usedKeys(set) };
+  return {
+    summary,
+    block: summary.block.number,
+    index,
+    keys: set === null || set.truncated || set.reads.length + set.writes.length > MAX_KEYS ? null : usedKeys(set),
+  };
 }
 
 function usedKeys({ reads, writes, ranges }: KeySet): UsedKeys {

@@ -41,7 +41,7 @@ export const Effects = RecordedContents.extend({
     .array(WrittenValue.pick({ namespace: true, key: true }))
     .optional()
     .describe(
-      'The keys whose endorsement policy it set or removed, up to 100 of a chaincode. Absent if there are none',
+      'The keys whose endorsement policy it set or removed, up to 10,000 of a chaincode. Absent if there are none',
     ),
   privateWrites: z.int().describe('Number of known writes of private data. Blocks contain only their hashes'),
   otherChaincodes: z.array(z.string()).describe('Other chaincodes whose keys it wrote, and whose contents are missing'),

@@ -1,8 +1,9 @@
-import { inBatches } from '#base/inBatches.ts';
+import { setImmediate } from 'node:timers/promises';
+import { SizedBatches } from '#base/sizedBatches.ts';
 import type { Compared } from '#trace/differences/compareGroups.ts';
 import { type IncidentSource, shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { keyPrefix } from '#trace/keys/keyParts.ts';
-import { type KeySet, MAX_KEY_SETS } from '#trace/keys/keySet.ts';
+import { type KeySet, keySetBytes, MAX_KEY_SETS } from '#trace/keys/keySet.ts';
 import { starterOf } from '#trace/organizationOf.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import type { TraceSummary } from '#trace/trace.ts';
@@ -15,8 +16,11 @@ export async function withValues(store: IncidentSource, traces: readonly TraceSu
   const isOrderer = (id: string) => orderers.has(id) || orderers.has(id.slice(id.indexOf('/') + 1));
   const incidents = new Map([...affected].flatMap(([id, keys]) => keys.map((key) => [nameOfTrace(key), id] as const)));
   const compared: Compared[] = [];
-  for await (const page of inBatches(traces, MAX_KEY_SETS)) {
+  const pages = new SizedBatches(traces, MAX_KEY_SETS);
+  for (const page of pages) {
+    await setImmediate();
     const sets = await store.keySets(page.map(({ channel, txId }) => ({ channel, txId })));
+    pages.weigh(keySetBytes(sets));
     const setOf = new Map(sets.map((set) => [nameOfTrace(set), set]));
     for (const trace of page) {
       const incident = incidents.get(nameOfTrace(trace));

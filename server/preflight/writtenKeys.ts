@@ -1,7 +1,7 @@
 import { inBatches } from '#base/inBatches.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { type KeyPolicy, MAX_KEY_POLICIES, NO_KEY_POLICY, NOT_LOOKED_UP } from '#trace/keys/keyPolicy.ts';
-import { isSameKey, type KeyChange, type KeyInChannel, type KeySet } from '#trace/keys/keySet.ts';
+import type { KeyChange, KeyInChannel, KeySet } from '#trace/keys/keySet.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 
@@ -33,11 +33,13 @@ function kindOf({ chaincode, function: called, creator, endorsers, keys }: Keyed
   return JSON.stringify([chaincode, called, mspIdOf(creator ?? ''), organizations, [...new Set(writes)].toSorted()]);
 }
 
+const nameOf = ({ namespace, collection, key }: KeyInChannel): string => JSON.stringify([namespace, collection, key]);
+
 async function lookUp(store: UserStore, { channel, block, index, reads, writes }: KeySet): Promise<WrittenKey[]> {
   const policies = await store.keyPolicies(channel, writes.slice(0, MAX_KEY_POLICIES), { block, index });
   // A key that did not exist had no policy, whichever blocks FTL lacks.
-  const isNew = (key: KeyInChannel) => reads.some((read) => read.version === null && isSameKey(read, key));
-  return writes.map((key, n) => withOwn(key, isNew(key) ? NO_KEY_POLICY : (policies[n] ?? NOT_LOOKED_UP)));
+  const absent = new Set(reads.filter(({ version }) => version === null).map(nameOf));
+  return writes.map((key, n) => withOwn(key, absent.has(nameOf(key)) ? NO_KEY_POLICY : (policies[n] ?? NOT_LOOKED_UP)));
 }
 
 const withOwn = (key: KeyChange, own: KeyPolicy): WrittenKey => ({ ...key, own });
@@ -82,7 +84,7 @@ export async function readGuardedKeys(
   const latest = new Map<string, { readonly key: KeyInChannel; readonly policy: string }>();
   const note = ({ namespace, collection, key }: KeyInChannel, expression: string | null | undefined) =>
     expression &&
-    latest.set(JSON.stringify([namespace, collection, key]), {
+    latest.set(nameOf({ namespace, collection, key }), {
       key: { namespace, collection, key },
       policy: `${namespace} ${expression}`,
     });

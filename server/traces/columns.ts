@@ -1,8 +1,10 @@
+import { SizedBatches } from '#base/sizedBatches.ts';
 import { accountNamesOf } from '#ledger/names/accountNames.ts';
 import { cellTexts, columnCell } from '#ledger/tables/columnCells.ts';
 import { contentField } from '#ledger/tables/contentFields.ts';
 import { isOfContents, joinContents, type Transaction } from '#ledger/tables/transactionFields.ts';
 import type { UserStore } from '#store/traceStore.ts';
+import { contentsBytes } from '#trace/contents/flatten.ts';
 import { readFieldMatch } from '#trace/search/contentsMatch.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
@@ -24,7 +26,6 @@ export const uncheckedSource = (store: UserStore): FieldSource => ({
   contents: { isAllowed: true, read: (all, keys) => all.contents(keys), noteShown: () => undefined },
 });
 
-/** One transaction can have 256 KiB of contents, so few are in memory at once. */
 const AT_ONCE = 200;
 
 /**
@@ -40,9 +41,11 @@ export async function* transactionsOf<Summary extends TraceSummary>(
   if (needsContents) {
     contents.noteShown();
   }
-  for (let first = 0; first < traces.length; first += AT_ONCE) {
-    const part = traces.slice(first, first + AT_ONCE);
-    yield* joinContents(part, needsContents ? await contents.read(store, part) : []);
+  const parts = new SizedBatches(traces, AT_ONCE);
+  for (const part of parts) {
+    const stored = needsContents ? await contents.read(store, part) : [];
+    parts.weigh(contentsBytes(stored));
+    yield* joinContents(part, stored);
   }
 }
 

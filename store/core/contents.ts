@@ -8,7 +8,7 @@ import { invalidQuery } from './searchQuery.ts';
 import { complete, load, PAUSE } from './task.ts';
 
 const MAX_KEYS = 1000;
-/** Contents are loaded in batches, because those of one transaction can have 256 KiB. */
+/** Contents are loaded in batches, because those of one transaction can have megabytes. */
 const KEYS_AT_ONCE = 250;
 
 export const CONTENTS_RULES: Rules<ContentsLookup> = {

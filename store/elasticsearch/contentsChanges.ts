@@ -6,7 +6,7 @@ import { contentsRecordOf } from './contents.ts';
 import { headsOf, inRange, searchShard } from './feed.ts';
 import type { Range } from './unread.ts';
 
-/** The block is not an indexed field, so whole documents are read, and each can have 256 KiB. */
+/** The block is not an indexed field, so whole documents are read, and each can have megabytes. */
 const AT_ONCE = 250;
 
 /**

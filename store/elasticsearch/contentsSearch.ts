@@ -16,7 +16,7 @@ const OVERLAP = 4 * MAX_SEARCHED_LENGTH;
 const GRAM = 3;
 /** The number of characters per transaction that get trigrams, which take four times the space. A search scans the rest. */
 const MAX_WITH_GRAMS = 4000;
-/** The number is small because a record can have 256 KiB. */
+/** The number is small because a record can have megabytes. */
 const RECORDS_AT_ONCE = 250;
 export const ONLY_IDS = { _source: false, docvalue_fields: ['traceId'] } as const;
 

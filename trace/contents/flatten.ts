@@ -119,6 +119,10 @@ export function valuesOf({ arguments: given = [], writes, response, event }: Rec
   return [...given, ...writes.map(({ value }) => value), response, event?.payload].filter((value) => !!value);
 }
 
+/** Roughly the bytes that these contents take in memory. */
+export const contentsBytes = (all: readonly RecordedContents[]): number =>
+  all.flatMap(valuesOf).reduce((sum, { text }) => sum + 100 + text.length, 0);
+
 function fieldOf(path: string, place: string, text: string): ContentField {
   return isDecimal(text) ? { path, place, text, number: Number(text) } : { path, place, text };
 }

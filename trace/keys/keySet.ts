@@ -45,12 +45,16 @@ export interface KeySet {
   readonly ranges: readonly RangeQuery[];
   /** Size of the envelope. Null if an earlier release collected the block. */
   readonly bytes: number | null;
-  /** Keys are missing: a list had more than 100, or the block was not collected and `reads` has only the conflict that a peer logged. */
+  /** Keys are missing: a list was cut, or the block was not collected and `reads` has only the conflict that a peer logged. */
   readonly truncated: boolean;
 }
 
 /** Maximum number of transactions in one call of `keySets`. */
 export const MAX_KEY_SETS = 1000;
+
+/** Roughly the bytes that these sets take in memory. */
+export const keySetBytes = (sets: readonly (KeySet | null)[]): number =>
+  sets.reduce((sum, set) => sum + (set === null ? 0 : 100 * (set.reads.length + set.writes.length)), 0);
 
 export const isSameKey = (a: KeyInChannel, b: KeyInChannel): boolean =>
   a.key === b.key && a.namespace === b.namespace && a.collection === b.collection;

@@ -1,5 +1,6 @@
+import { SizedBatches } from '#base/sizedBatches.ts';
 import type { Position } from '#trace/keys/keyHistory.ts';
-import { isSameKey, type KeySet } from '#trace/keys/keySet.ts';
+import { isSameKey, type KeySet, keySetBytes, MAX_KEY_SETS } from '#trace/keys/keySet.ts';
 import { recordedKeys } from '#trace/keys/recordedKeys.ts';
 import { keyDetail } from '#trace/record/keyLimits.ts';
 import type { FtlFields, ReadConflict, TraceRecord } from '#trace/record/record.ts';
@@ -20,6 +21,22 @@ export function* loadKeySets(rows: KeyIndexRows, asked: readonly Asked[]): Task<
     const conflict = best?.conflict ?? others.find((ftl) => ftl.conflict !== undefined)?.conflict;
     return best === undefined ? null : keySetOf(one, best, conflict);
   });
+}
+
+/** Keeps only what `pick` takes from each set, because the whole sets of many large transactions may not fit in memory. */
+export function* pickFromKeySets<T>(
+  rows: KeyIndexRows,
+  asked: readonly Asked[],
+  pick: (set: KeySet | null) => T,
+): Task<T[]> {
+  const picked: T[] = [];
+  const batches = new SizedBatches(asked, MAX_KEY_SETS);
+  for (const some of batches) {
+    const sets = yield* loadKeySets(rows, some);
+    batches.weigh(keySetBytes(sets));
+    picked.push(...sets.map((set) => pick(set)));
+  }
+  return picked;
 }
 
 /** Sorts a transaction's records that have a position, so that the first has the keys of its valid copy, or else of its first copy. */

@@ -1,11 +1,11 @@
 import type { KeyEntry, KeyTransaction, Position } from '#trace/keys/keyHistory.ts';
-import { isSameKey, type KeySet } from '#trace/keys/keySet.ts';
+import { isSameKey, type KeyInChannel, type KeySet } from '#trace/keys/keySet.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { compareTerms } from '../order.ts';
 import { placeOf, POSITIONS } from '../keyUses.ts';
 import { load, type Task } from '../task.ts';
 import { type Between, isUnlisted, type KeyIndexRows, type KeyRole, type ShownKey } from './keyIndexRows.ts';
-import { loadKeySets } from './keySets.ts';
+import { pickFromKeySets } from './keySets.ts';
 
 /** Higher than the position of any transaction in the key index, which supports 2^34 blocks. */
 export const END = 2 ** 50;
@@ -27,6 +27,7 @@ export function placeOfVersion(version: string | null | undefined): number {
 export interface KeyUser extends Pick<KeyEntry, 'action' | 'read' | 'isPurge' | 'policy' | 'valueHash'> {
   readonly transaction: KeyTransaction;
   readonly place: number;
+  /** Has the other keys only if they tell which keys the record or the index lacks. */
   readonly set: KeySet;
 }
 
@@ -61,9 +62,10 @@ export function* keyUsers(
   for (let size = limit; users.size < limit; size = Math.max(limit, 100)) {
     const summaries = yield* load(rows.keyUsers(key, role, { ...range, order, limit: size }));
     const found = summaries.flatMap((summary) => transactionOf(summary) ?? []);
-    const sets = yield* loadKeySets(
+    const sets = yield* pickFromKeySets(
       rows,
       found.map((at) => ({ channel: name.channel, txId: at.txId, at })),
+      (set) => (set === null || set.truncated || isUnlisted(role) ? set : onlyKey(set, name)),
     );
     for (const [n, transaction] of found.entries()) {
       const set = sets[n];
@@ -90,6 +92,12 @@ export function* keyUsers(
   }
   return inOrder([...users.values()], order).slice(0, limit);
 }
+
+const onlyKey = (set: KeySet, name: KeyInChannel): KeySet => ({
+  ...set,
+  reads: set.reads.filter((one) => isSameKey(one, name)),
+  writes: set.writes.filter((one) => isSameKey(one, name)),
+});
 
 function fitsRole(role: KeyRole, action: KeyUser['action'], hasRead: boolean): boolean {
   if (action === 'read') {

@@ -1,7 +1,9 @@
-import { inBatches } from '#base/inBatches.ts';
+import { setImmediate } from 'node:timers/promises';
+import { SizedBatches } from '#base/sizedBatches.ts';
 import { approximateTime } from '#base/timestamps.ts';
 import { actOf, isAct } from '#trace/behaviour/acts.ts';
-import { MAX_KEY_SETS } from '#trace/keys/keySet.ts';
+import { contentsBytes } from '#trace/contents/flatten.ts';
+import { keySetBytes, MAX_KEY_SETS } from '#trace/keys/keySet.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import { CONTENTS_RULES } from '../../core/contents.ts';
 import { loadKeySets } from '../../core/keys/keySets.ts';
@@ -23,7 +25,9 @@ export async function summedTraces(parts: Parts, range: TimeRange): Promise<Summ
   const hits = await cluster.all<SummaryDocument>(cluster.names.traces, { query: startedIn(range) });
   const hasContents = await runAsync(CONTENTS_RULES.hasContents(rows));
   const traces: SummedTrace[] = [];
-  for await (const some of inBatches(hits, MAX_KEY_SETS)) {
+  const batches = new SizedBatches(hits, MAX_KEY_SETS);
+  for (const some of batches) {
+    await setImmediate();
     const documents = some.map(({ source }) => Object.assign(source, { summary: toSummary(source, Infinity) }));
     const inBlocks = documents.filter(({ summary }) => isAct(summary) && summary.block !== null);
     const withoutHint = documents.filter(
@@ -31,10 +35,9 @@ export async function summedTraces(parts: Parts, range: TimeRange): Promise<Summ
     );
     const sets = await runAsync(loadKeySets(rows, withoutHint));
     const keys = new Map(withoutHint.map((document, n) => [document, sets[n]]));
-    const contents = Map.groupBy(
-      hasContents ? await runAsync(CONTENTS_RULES.contents(rows, inBlocks)) : [],
-      nameOfTrace,
-    );
+    const stored = hasContents ? await runAsync(CONTENTS_RULES.contents(rows, inBlocks)) : [];
+    batches.weigh(keySetBytes(sets) + contentsBytes(stored));
+    const contents = Map.groupBy(stored, nameOfTrace);
     for (const document of documents) {
       const { summary, started, blockEdges, from, until, deletions } = document;
       const copies = contents.get(nameOfTrace(summary)) ?? [];

@@ -8,7 +8,7 @@ import {
   ownContents,
 } from '#trace/behaviour/acts.ts';
 import { type Act, hoursOf } from '#trace/behaviour/hours.ts';
-import { loadKeySets } from '../../core/keys/keySets.ts';
+import { pickFromKeySets } from '../../core/keys/keySets.ts';
 import type { TimeRange } from '../../core/statistics/slices.ts';
 import { runSync, type Task } from '../../core/task.ts';
 import { storedContentsOf } from '../contents.ts';
@@ -93,8 +93,8 @@ export class PeriodBehaviour implements PartReader {
 
   #readDeletions(acts: readonly OpenAct[]): number {
     const asked = acts.map(({ channel, txId }) => ({ channel, txId }));
-    const sets = acts.length === 0 ? [] : runSync(loadKeySets(rowsOf(this.#parts), asked));
-    sets.forEach((keys, n) => (acts[n]!.deletions = deletionsIn(keys)));
+    const counts = acts.length === 0 ? [] : runSync(pickFromKeySets(rowsOf(this.#parts), asked, deletionsIn));
+    counts.forEach((count, n) => (acts[n]!.deletions = count));
     return acts.length;
   }
 
