@@ -27,7 +27,7 @@ import {
 import { CopyWatch } from './store/copyWatch.ts';
 import { derivationSocketOf } from './store/derivationSocket.ts';
 import { IncidentKeeper } from './store/incidentKeeper.ts';
-import { ledgerOptions } from './store/ledgerOptions.ts';
+import { ledgerOptions, ledgerPlace } from './store/ledgerOptions.ts';
 import { keepsLines, linesPath } from './store/rawLogs.ts';
 import { guardRetention } from './store/retentionGuard.ts';
 import { retentionOptions } from './store/retentionOptions.ts';
@@ -113,7 +113,10 @@ export async function startNetwork(
     const plan = collects ? collectorPlan(options, store) : null;
     if (!isReadOnly) {
       const when = isSharedStore(options) ? { pollMs: SHARED_POLL_MS } : { once: !collects };
-      upkeep = new StoreUpkeep({ ...retention, mayDelete, ...when }, { store, logger, registry, incidents, onWritten });
+      upkeep = new StoreUpkeep(
+        { ...retention, mayDelete, ...when },
+        { store, logger, registry, ledgers: ledgerPlace(options), incidents, onWritten },
+      );
       const { summaries } = upkeep;
       collector = plan && (await MovableCollector.start(plan, { store, logger, summaries, onWritten }, registry));
     }
@@ -178,7 +181,7 @@ export async function startNetwork(
       networkWarnings: warnings,
       monitoring: { ...monitoringOptions(options, logger, name), succession: recreation },
       rules: options.rules === '' ? [] : readRuleFile(options.rules),
-      ledgers: ledgerOptions(options),
+      ledgers: { ...ledgerOptions(options), isServer: true },
       // Each worker would make its own copy of an older store.
       storeFile: isFile && !copy.isCopy ? sqliteFileOf(options)! : undefined,
       evidence: evidenceExport(options, logger, store),

@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import { StoreError } from '#store/errors.ts';
+import { INDEX_ERRORS, StoreError } from '#store/errors.ts';
 import { sentenceOf } from '#trace/texts/phrases.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { AccountsFileError } from './access/accountsFileError.ts';
@@ -39,6 +39,10 @@ function asProblem(error: unknown): ApiProblem {
   }
   if (error instanceof AccountsFileError) {
     return new ApiProblem('accounts_unavailable', { cause: error, headers: { 'Retry-After': '5' } });
+  }
+  if (error instanceof StoreError && (error.code === 'index_changed' || error.code === 'index_too_large')) {
+    const detail = INDEX_ERRORS[error.code];
+    return new ApiProblem('store_unavailable', { detail, cause: error, headers: { 'Retry-After': '5' } });
   }
   if (error instanceof StoreError) {
     return error.code === 'invalid_query'

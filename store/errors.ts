@@ -9,6 +9,14 @@ const TEXTS = defineTexts('storeTrouble', {
   diskFull: ['the disk of the store is full', '存储所在磁盘已满'],
   notAStore: ['the file at the path of the store is not a store', '存储路径上的文件不是存储'],
   corrupt: ['the store is damaged', '存储已损坏'],
+  indexChanged: [
+    'FTL is updating its index of the ledger, because earlier blocks have changed or the index was damaged. Repeat the request.',
+    '由于较早的区块已更改或索引已损坏，FTL 正在更新账本索引。请重试该请求。',
+  ],
+  indexTooLarge: [
+    'The disk has too little room for the index of the ledger. FTL has deleted the index to leave room for the store. Free some space or enlarge the disk: the index needs about 1 KB for each transaction, plus its contents.',
+    '磁盘空间不足，无法容纳账本索引。FTL 已删除该索引，以便为存储留出空间。请释放空间或扩大磁盘：索引中每笔交易约需 1 KB，另加其内容所占的空间。',
+  ],
 });
 
 /** Error codes that all store implementations share. */
@@ -36,6 +44,10 @@ export const STORE_ERROR_CODES = [
   'corrupt',
   'closed',
   'io',
+  /** The ledger index was changed or discarded during a question. The question can be repeated at once. */
+  'index_changed',
+  /** The ledger index would leave too little room on its disk. */
+  'index_too_large',
 ] as const;
 export type StoreErrorCode = (typeof STORE_ERROR_CODES)[number];
 
@@ -43,6 +55,15 @@ export type StoreErrorCode = (typeof STORE_ERROR_CODES)[number];
 export class StoreError extends CodedError<StoreErrorCode> {
   override readonly name = 'StoreError';
 }
+
+/** The errors of the ledger index. Their texts name no file, so every user may see them. */
+export const INDEX_ERRORS = { index_changed: TEXTS.indexChanged(), index_too_large: TEXTS.indexTooLarge() } as const;
+
+export const indexError = (code: keyof typeof INDEX_ERRORS, cause?: unknown): StoreError =>
+  new StoreError(code, english(INDEX_ERRORS[code]), { cause });
+
+export const hasIndexChanged = (error: unknown): boolean =>
+  error instanceof StoreError && error.code === 'index_changed';
 
 const TROUBLES: Readonly<Partial<Record<StoreErrorCode, Text>>> = {
   gone: TEXTS.gone(),

@@ -83,7 +83,8 @@ export interface ContentsChanges {
   readonly cursor: string;
   /**
    * The lowest block whose contents were added or replaced since the given cursor, or null if there is none. It is 0 if anything may have
-   * changed: without a cursor, with the cursor of another store, after a deletion, and whenever the store cannot tell.
+   * changed: without a cursor, with the cursor of another store, and whenever the store cannot tell. Retention is not reported. It
+   * deletes contents in the order of their times, so the oldest contents that a caller knows show it.
    */
   readonly firstBlock: number | null;
 }

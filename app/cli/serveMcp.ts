@@ -20,7 +20,7 @@ export async function serveMcp(options: Options, showsContents: boolean): Promis
   await withIndexes(options, () => askStore(options, (store) => store.revision()));
   const logger = pino(process.stderr);
   const principal = { name: 'assistant', contents: showsContents };
-  // Indexes of Elasticsearch have no files, so they stay open between the calls.
+  // Without a data folder, the indexes of Elasticsearch have no files, so they stay open between the calls.
   const kept = isSharedStore(options) ? new LedgerIndexes(ledgerOptions(options)) : null;
   const inTurn = pLimit(1);
   const session: McpSession = {

@@ -1,7 +1,9 @@
+import { fstatSync } from 'node:fs';
 import { ConfigError } from '#app/config/loadOptions.ts';
 import type { Options } from '#app/config/options.ts';
 import { ledgerOptions } from '#app/store/ledgerOptions.ts';
 import { type ChaincodeChoice, channelOfChaincode } from '#server/contents/chaincodeChannel.ts';
+import { hasIndexChanged } from '#store/errors.ts';
 import { LedgerIndexes, type OpenLedger } from '#store/ledgerIndex/ledgerIndexes.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { progressBar } from './progressBar.ts';
@@ -58,10 +60,20 @@ export function withLedgers<T>(
   );
 }
 
-/** @throws ConfigError for a wrong mapping */
+/** Node counts the output only if it goes to a terminal or a pipe. */
+const printedBytes = (): number => process.stdout.bytesWritten ?? fstatSync(1).size;
+
+/** Repeats `use` if an index changes under it before it has printed anything. @throws ConfigError for a wrong mapping */
 export async function withIndexes<T>(options: Options, use: (indexes: LedgerIndexes) => Promise<T>): Promise<T> {
   const indexes = new LedgerIndexes(ledgerOptions(options));
+  const printed = printedBytes();
   try {
+    return await use(indexes);
+  } catch (error) {
+    // The second attempt builds a damaged index again, or waits until retention has left it.
+    if (!hasIndexChanged(error) || printedBytes() !== printed) {
+      throw error;
+    }
     return await use(indexes);
   } finally {
     indexes.close();

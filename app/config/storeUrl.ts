@@ -41,7 +41,8 @@ export function isSameStore(one: string, other: string): boolean {
   return placesOf(other).some((place) => places.has(place));
 }
 
-function placesOf(store: string): string[] {
+/** The file of a store, or each of its nodes with its prefix. */
+export function placesOf(store: string): string[] {
   const file = sqliteFile(store);
   if (file === ':memory:') {
     return [];

@@ -10,6 +10,7 @@ import { olderFormatText } from '#store/olderFormat.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { MASK_MARK_PREFIX, maskMark } from '#trace/checkpoints/maskMarks.ts';
+import { cleanLedgerIndexes } from '../store/ledgerOptions.ts';
 import { dropExpired, RETENTION_EVERY_MS, type RetentionOptions } from '../store/retention.ts';
 
 /** The operator's retention and masks. They also apply to the stores of earlier networks. */
@@ -96,7 +97,8 @@ async function applyTo(archive: string, rules: DataRules, logger: Logger, signal
       // Refresh first, because retention that keeps sums waits for summaries, and nothing else computes them for this store.
       await store.refresh();
     }
-    await dropExpired(rules, { store, logger });
+    const cleanIndexes = (hasDeleted: boolean) => cleanLedgerIndexes(store, { storeFile: archive }, hasDeleted);
+    await dropExpired(rules, { store, logger, cleanIndexes });
   } finally {
     signal.removeEventListener('abort', close);
     await store.close();

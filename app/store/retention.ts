@@ -19,6 +19,8 @@ export interface RetentionOptions {
 interface Modules {
   readonly store: Pick<TraceStore, 'append' | 'checkpoints' | 'dropBefore' | 'dropContentsBefore'>;
   readonly logger: Logger;
+  /** Removes expired values from the ledger indexes. */
+  readonly cleanIndexes?: (hasDeleted: boolean) => Promise<void>;
 }
 
 export const RETENTION_EVERY_MS = 600_000;
@@ -31,7 +33,7 @@ export const ago = (ms: number): string => new Date(Math.max(0, Date.now() - ms)
  */
 export function startRetention(
   { keepMs, keepContentsMs = null, keepSumsMs = null, mayDelete, everyMs = RETENTION_EVERY_MS }: RetentionOptions,
-  { store, logger }: Modules,
+  modules: Modules,
 ): () => void {
   if (keepMs === null && keepContentsMs === null) {
     return () => {};
@@ -40,17 +42,27 @@ export function startRetention(
   void repeatEvery(
     everyMs,
     ending.signal,
-    async () =>
-      (await mayDelete?.()) !== false && dropExpired({ keepMs, keepContentsMs, keepSumsMs }, { store, logger }),
-    (err) => logger.error({ err }, 'failed to delete old records, retrying later'),
+    async () => (await mayDelete?.()) !== false && dropExpired({ keepMs, keepContentsMs, keepSumsMs }, modules),
+    (err) => modules.logger.error({ err }, 'failed to delete old records, retrying later'),
   );
   return () => ending.abort();
 }
 
-export async function dropExpired(
+export async function dropExpired(options: RetentionOptions, modules: Modules): Promise<void> {
+  // A deletion that fails may have deleted a part, and one that finds nothing may follow one that was interrupted.
+  let hasDeleted = true;
+  try {
+    hasDeleted = (await dropFromStore(options, modules)) > 0;
+  } finally {
+    await modules.cleanIndexes?.(hasDeleted);
+  }
+}
+
+/** Returns the number of deleted records. */
+async function dropFromStore(
   { keepMs, keepContentsMs = null, keepSumsMs = null }: RetentionOptions,
   { store, logger }: Modules,
-): Promise<void> {
+): Promise<number> {
   const contents = keepContentsMs === null ? 0 : await store.dropContentsBefore(ago(keepContentsMs));
   if (contents > 0) {
     logger.info({ records: contents }, 'deleted contents older than their retention time');
@@ -60,4 +72,5 @@ export async function dropExpired(
   if (dropped !== null && dropped.records > 0) {
     logger.info(dropped, 'deleted records older than the retention time');
   }
+  return contents + (dropped?.records ?? 0);
 }

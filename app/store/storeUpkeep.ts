@@ -1,11 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import { Counter, type Registry } from 'prom-client';
+import type { IndexPlace } from '#store/ledgerIndex/files/indexFolder.ts';
 import { SummaryLoop, type SummaryLoopOptions } from '#store/summaryLoop.ts';
 import type { StoreMaintenance, TraceStore } from '#store/traceStore.ts';
 import type { SummaryThread } from '../threads/threads.ts';
 import type { StoreAccess } from './configuredStore.ts';
 import type { IncidentKeeper } from './incidentKeeper.ts';
+import { cleanLedgerIndexes } from './ledgerOptions.ts';
 import { type RetentionOptions, startRetention } from './retention.ts';
 import { StepLimit } from './stepLimit.ts';
 
@@ -15,6 +17,7 @@ interface Modules {
   readonly store: TraceStore;
   readonly logger: Logger;
   readonly registry: Registry;
+  readonly ledgers: IndexPlace;
   readonly incidents: Pick<IncidentKeeper, 'keep'>;
   /** Called with the number of traces that the main thread has summarised. */
   readonly onWritten: (traces: number) => void;
@@ -41,7 +44,7 @@ export class StoreUpkeep {
 
   constructor(
     { keepMs, keepContentsMs = null, keepSumsMs = null, mayDelete, ...options }: UpkeepOptions,
-    { store, logger, registry, incidents, onWritten }: Modules,
+    { store, logger, registry, ledgers, incidents, onWritten }: Modules,
   ) {
     const errors = createRefreshErrors(registry);
     const step = new StepLimit();
@@ -72,7 +75,10 @@ export class StoreUpkeep {
       },
     };
     this.summaries = new SummaryLoop(options, { store: placed, logger, onFailure: () => errors.inc() });
-    this.#endRetention = startRetention({ keepMs, keepContentsMs, keepSumsMs, mayDelete }, { store: placed, logger });
+    this.#endRetention = startRetention(
+      { keepMs, keepContentsMs, keepSumsMs, mayDelete },
+      { store: placed, logger, cleanIndexes: (hasDeleted) => cleanLedgerIndexes(store, ledgers, hasDeleted) },
+    );
   }
 
   get isMoved(): boolean {

@@ -2,6 +2,7 @@ import { LRUCache } from 'lru-cache';
 import type { LimitFunction } from 'p-limit';
 import type { Registry } from 'prom-client';
 import { LedgerIndexes } from '#store/ledgerIndex/ledgerIndexes.ts';
+import { keepIndexesCurrent } from '#store/ledgerIndex/upkeep.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { ApiContext, ServerContext } from '../context.ts';
 import { VisibleStore } from '#store/visible/visibleStore.ts';
@@ -54,6 +55,7 @@ export class NetworkApi implements SeenNetwork {
     max: MAX_VISIBILITIES,
   });
   readonly #traceMetrics: TraceMetrics | null;
+  #stopIndexing: (() => void) | undefined;
 
   /** @param metrics with the registry for this network's metrics */
   constructor(
@@ -132,6 +134,9 @@ export class NetworkApi implements SeenNetwork {
   start(): void {
     this.#traceMetrics?.start();
     this.#monitoring.start();
+    this.#stopIndexing ??= keepIndexesCurrent(this.#store, this.ledgers, (err) =>
+      this.context.logger.warn({ err }, 'failed to update the ledger index, retrying later'),
+    );
   }
 
   /** Ends the live streams. */
@@ -140,6 +145,8 @@ export class NetworkApi implements SeenNetwork {
   }
 
   async close(): Promise<void> {
+    // The round ends at its next step. It is not awaited, because a request to the store may hang.
+    this.#stopIndexing?.();
     this.ledgers.close();
     // In parallel, because restoring the log specification of a node that hangs takes until its timeout.
     await Promise.all([this.#changes.close(), this.#traceMetrics?.close(), this.#monitoring.close()]);

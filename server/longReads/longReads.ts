@@ -2,11 +2,13 @@ import { statSync } from 'node:fs';
 import type { Response } from 'express';
 import type { Logger } from 'pino';
 import { tryOr } from '#base/tryOr.ts';
+import { hasIndexChanged } from '#store/errors.ts';
 import type { Answer, Call } from '../http/answer.ts';
 import type { ServerLimits } from '../http/limits.ts';
 import type { ServerMetrics } from '../http/metrics.ts';
 import { accountOf } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
+import { keepWhileWorking } from '../http/transport/keepWhileWorking.ts';
 import { untilDoneOrSlow } from '../http/transport/slowClients.ts';
 import { FairQueue } from './fairQueue.ts';
 import type { ReadSource } from './messages.ts';
@@ -73,12 +75,17 @@ export class LongReads {
     }
     const { response } = client;
     const clientGone = whenGone(response);
+    const endKeeping = keepWhileWorking(response, this.#limits.idleMs);
     try {
       const turn = await this.#queue.run(accountOf(response), clientGone, async () => {
         const source = sourceOf();
         this.#reads++;
-        const reading =
+        const read = () =>
           source === null ? call.answerHere(clientGone) : this.#place({ ...call, ...client, long, source }, clientGone);
+        // The second attempt builds a damaged index again, or waits until retention has left it.
+        const reading = read().catch((error: unknown) =>
+          hasIndexChanged(error) && !response.headersSent ? read() : Promise.reject(error as Error),
+        );
         const answer = reading.finally(() => this.#reads--);
         await untilDoneOrSlow(response, answer);
         return { answer };
@@ -87,6 +94,8 @@ export class LongReads {
     } catch (error) {
       // Cancelled work may throw any error, which must not be logged as a server error.
       throw clientGone.aborted ? clientGone.reason : error;
+    } finally {
+      endKeeping();
     }
   }
 

@@ -47,6 +47,20 @@ export function ledgerChangesSuite(newStore: NewStore): void {
       expect(await gapsIn(store)).toEqual(['retention 1-4', 'blocks 9-19', 'blocks 25-2999', 3000]);
     });
 
+    it('finds a misdated block that has expired alone', async () => {
+      const { store } = await newStore();
+      await collect(store, [1, 2, 4]);
+      const misdated = block(3, [{ id: txIdOf('03') }]).map(({ id, record }) => ({
+        id,
+        record: { ...record, '@timestamp': at(0) },
+      }));
+      await store.append(misdated);
+      await store.refresh();
+      expect(await gapsIn(store)).toEqual([4]);
+      await applyRetention(store, at(500));
+      expect(await gapsIn(store)).toEqual(['blocks 3-3', 4]);
+    });
+
     it('merges more than 100 gaps, and still covers every missing block', async () => {
       const { store } = await newStore();
       await collect(
@@ -59,7 +73,7 @@ export function ledgerChangesSuite(newStore: NewStore): void {
       expect(numbers(1, 260).filter((n) => n % 2 === 1 && !isCovered(n))).toEqual([]);
     });
 
-    it('reports the lowest block whose contents another process added or replaced, and 0 after a deletion', async () => {
+    it('reports the lowest block whose contents another process added or replaced, also across deletions', async () => {
       const { store, again } = await newStore();
       let cursor: string | null = null;
       const changed = async (reader: Pick<TraceStore, 'contentsChanges'> = store) => {
@@ -79,13 +93,20 @@ export function ledgerChangesSuite(newStore: NewStore): void {
       expect([await changed(), await changed(other)]).toEqual([5, null]);
       await other.append([contentsInBlock(200, 'masked')]);
       expect(await changed(limitedTo(store, CHANNEL))).toBe(200);
-      // SQLite gives the replacement of its newest row the same key.
       await other.append([contentsInBlock(200, 'masked again')]);
-      expect([0, 200]).toContain(await changed());
+      expect(await changed()).toBe(200);
       await other.dropContentsBefore(at(1000));
       expect(await changed()).toBeNull();
       await other.dropContentsBefore(at(6000));
-      expect([await changed(), await changed()]).toEqual([0, null]);
+      expect(await changed()).toBeNull();
+      await other.append([contentsInBlock(3)]);
+      expect(await changed()).toBe(3);
+      // The row that was written last expires, and the next row must not be mistaken for it.
+      await other.append([contentsInBlock(250, 'masked'), contentsInBlock(4)]);
+      expect(await changed()).toBe(4);
+      await other.dropContentsBefore(at(6000));
+      await other.append([contentsInBlock(260, 'masked')]);
+      expect([await changed(), await changed()]).toEqual([260, null]);
       await changed(limitedTo(store, 'other'));
       await other.append([contentsInBlock(302)]);
       expect(await changed(limitedTo(store, 'other'))).toBeNull();

@@ -9,13 +9,8 @@ import type { Range } from './unread.ts';
 /** The block is not an indexed field, so whole documents are read, and each can have megabytes. */
 const AT_ONCE = 250;
 
-/**
- * New and replaced contents get higher sequence numbers than a shard's `head`. A deletion leaves nothing to search for, but retention
- * deletes the oldest contents first. So `oldest` is the sequence number of the shard's oldest document, which must still exist.
- */
-const ShardCursor = z.object({ head: z.int(), oldest: z.int().nullable() });
-type ShardCursor = z.infer<typeof ShardCursor>;
-const Cursor = z.object({ uuid: z.string(), shards: z.record(z.string(), ShardCursor) });
+/** New and replaced contents get higher sequence numbers than their shard had. */
+const Cursor = z.object({ uuid: z.string(), shards: z.record(z.string(), z.int()) });
 
 export async function contentsChanges(
   cluster: Cluster,
@@ -28,7 +23,7 @@ export async function contentsChanges(
   const known = Cursor.safeParse(tryParseJson(since ?? '')).data;
   const isOwn = known?.uuid === uuid;
   const shards = isOwn ? known.shards : {};
-  const changed = heads.filter(([shard, head]) => shards[shard]?.head !== head);
+  const changed = heads.filter(([shard, head]) => shards[shard] !== head);
   if (changed.length > 0) {
     // The refresh also lets the caller read all contents that the new cursor covers.
     await cluster.refresh(index);
@@ -36,12 +31,9 @@ export async function contentsChanges(
   let first = isOwn ? Infinity : 0;
   for (const [shard, head] of changed) {
     const earlier = shards[shard];
-    // The new oldest document is chosen before the earlier one is checked, so that no deletion can fall between the two.
-    const { hits } = await searchShard(cluster, shard, { size: 1, _source: false, sort: ['time', '_seq_no'] });
-    const current = { head, oldest: hits[0] === undefined ? null : Number(hits[0].sort?.[1]) };
-    const isContinued = first > 0 && earlier !== undefined && (await hasLostNothing(cluster, shard, earlier, current));
-    first = isContinued ? Math.min(first, await lowestBlock(cluster, shard, channel, [earlier.head, head])) : 0;
-    shards[shard] = current;
+    const isContinued = first > 0 && earlier !== undefined && earlier < head;
+    first = isContinued ? Math.min(first, await lowestBlock(cluster, shard, channel, [earlier, head])) : 0;
+    shards[shard] = head;
   }
   return { cursor: JSON.stringify({ uuid, shards }), firstBlock: first === Infinity ? null : first };
 }
@@ -54,17 +46,6 @@ async function uuidOf(cluster: Cluster, index: string): Promise<string> {
     query: { ignore_unavailable: true, flat_settings: true },
   });
   return Object.values(body[index]?.settings ?? {}).join();
-}
-
-async function hasLostNothing(cluster: Cluster, shard: string, earlier: ShardCursor, current: ShardCursor) {
-  if (current.head < earlier.head || current.oldest === null) {
-    return false;
-  }
-  if (earlier.oldest === null || earlier.oldest === current.oldest) {
-    return true;
-  }
-  const query = inRange([earlier.oldest - 1, earlier.oldest]);
-  return (await searchShard(cluster, shard, { size: 1, _source: false, query })).hits.length > 0;
 }
 
 async function lowestBlock(cluster: Cluster, shard: string, channel: string, [start, last]: Range): Promise<number> {

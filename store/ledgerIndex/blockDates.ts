@@ -1,10 +1,10 @@
 import { countUntil } from '#base/countUntil.ts';
-import { getOrMake } from '#base/getOrMake.ts';
 import { type BlockClocks, clocksOf, witnessOf } from '#ledger/time/blockClocks.ts';
 import { BlockTimes } from '#ledger/time/blockTimes.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import type { Database } from '../sqlite/database.ts';
 import { blockOf, startOf } from './indexDatabase.ts';
+import { readProgress } from './progress.ts';
 
 /** Each further commit moves a block's time a little, which is not worth reading the block again. */
 const NOTABLE_US = 1_000_000;
@@ -17,7 +17,7 @@ export interface DatedTransaction {
 
 const placeOfBlock = (block: number): number => startOf(block) + 1;
 
-/** Saves what the clocks say about a block. Blocks must be added in ascending order. */
+/** Saves what the clocks say about a block. Only expiry may add blocks out of their order. */
 export function addBlockClocks(db: Database, block: number, transactions: readonly DatedTransaction[]): void {
   const stated = transactions.flatMap(({ summary: { code }, time }) =>
     time !== null && (code === 'VALID' || code === null) ? time : [],
@@ -40,6 +40,7 @@ export function hasNewWitness(db: Database, block: number, summary: TraceSummary
 type ClockRow = [place: number, early: number | null, late: number | null, witnessed: number | null, ordered: number];
 
 interface Loaded {
+  readonly edition: number;
   clocks: BlockClocks[];
   lastId: number;
   times: BlockTimes | null;
@@ -49,10 +50,14 @@ const LOADED = new WeakMap<Database, Loaded>();
 
 /** The times of an index's blocks. Only the rows that were added since the previous call are read. */
 export function blockTimesIn(db: Database): BlockTimes {
-  const loaded = getOrMake(LOADED, db, (): Loaded => ({ clocks: [], lastId: 0, times: null }));
-  const ends = 'SELECT (SELECT min(place) FROM clock), (SELECT max(place) FROM clock), (SELECT max(id) FROM clock)';
-  const [first, last, lastId] = db.get(ends)!.map(Number) as [number, number, number];
-  const sql = 'SELECT place, early, late, witnessed, ordered FROM clock WHERE id > ? AND id <= ? ORDER BY id';
+  const { edition } = readProgress(db);
+  const cached = LOADED.get(db);
+  // Expiry can change any block.
+  const loaded = cached?.edition === edition ? cached : { edition, clocks: [], lastId: 0, times: null };
+  LOADED.set(db, loaded);
+  const ends = 'SELECT (SELECT max(place) FROM clock), (SELECT max(id) FROM clock)';
+  const [last, lastId] = db.get(ends)!.map(Number) as [number, number];
+  const sql = 'SELECT place, early, late, witnessed, ordered FROM clock WHERE id > ? AND id <= ? ORDER BY +place';
   const added = (db.all(sql, loaded.lastId, lastId) as ClockRow[]).map(([place, early, late, witnessed, ordered]) => ({
     block: blockOf(place),
     early,
@@ -60,12 +65,11 @@ export function blockTimesIn(db: Database): BlockTimes {
     witnessed,
     isSeenOrdered: ordered === 1,
   }));
-  // Retention deletes the first blocks, and a rewind replaces the last ones.
+  // A rewind replaces the last blocks.
   const end = Math.min(added[0]?.block ?? Infinity, last === 0 ? 0 : blockOf(last) + 1);
-  const below = (block: number) => countUntil(loaded.clocks, (one) => one.block < block);
-  const [from, to] = [below(blockOf(first)), below(end)];
-  if (loaded.times === null || added.length > 0 || to - from < loaded.clocks.length) {
-    loaded.clocks = loaded.clocks.slice(from, to).concat(added);
+  const kept = countUntil(loaded.clocks, (one) => one.block < end);
+  if (loaded.times === null || added.length > 0 || kept < loaded.clocks.length) {
+    loaded.clocks = loaded.clocks.slice(0, kept).concat(added);
     loaded.times = new BlockTimes(loaded.clocks);
   }
   loaded.lastId = Math.max(loaded.lastId, lastId);

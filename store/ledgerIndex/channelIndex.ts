@@ -8,15 +8,18 @@ import { accountNamesOf } from '#ledger/names/accountNames.ts';
 import type { LedgerReader } from '#ledger/tables/ledgerReader.ts';
 import { uncollectedTail } from '#trace/history/uncollectedTail.ts';
 import type { AnyReader } from '#trace/reader.ts';
-import type { Database } from '../sqlite/database.ts';
+import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
 import { bookedUntil, findBook, openBook } from './books/book.ts';
 import { bookReader } from './books/bookReader.ts';
 import { bookTransactions } from './books/bookTransactions.ts';
 import { testBook } from './books/testBook.ts';
-import { copyBlocks } from './copyBlocks.ts';
+import { BlockCopier, dropOutdated } from './copyBlocks.ts';
+import { dropExpired, isExpiring } from './expiry/dropExpired.ts';
+import { scrubFile } from './expiry/scrubFile.ts';
+import type { IndexFile } from './files/indexFile.ts';
 import { blockOf, startOf } from './indexDatabase.ts';
-import { type Extent, IndexedLedger } from './indexedLedger.ts';
-import { JobQueue } from './jobQueue.ts';
+import { type Extent, hidesOthers, IndexedLedger } from './indexedLedger.ts';
+import { JobQueue, type Pace } from './jobQueue.ts';
 import { readProgress } from './progress.ts';
 import { shapesBefore } from './shapes.ts';
 import { lastWholeBlock, noticeBlocks, noticeSummaries, waitingSummaries } from './storeChanges.ts';
@@ -36,34 +39,75 @@ export interface OpenOptions {
 
 /** The ledger index of one channel, for the users with one visibility. Each question first brings it up to date. */
 export class ChannelIndex {
-  readonly #db: Database;
+  readonly #db: IndexFile;
   readonly #channel: string;
   readonly #mappings: readonly AssetEntry[];
-  readonly #copying = new JobQueue();
+  readonly #copying: JobQueue;
   /** By the ID of the book. */
   readonly #booking = new Map<number, JobQueue>();
 
-  constructor(db: Database, channel: string, mappings: readonly AssetEntry[]) {
+  constructor(db: IndexFile, channel: string, mappings: readonly AssetEntry[]) {
     this.#db = db;
     this.#channel = channel;
     this.#mappings = mappings;
+    this.#copying = new JobQueue(db);
   }
 
-  async open(reader: AnyReader, { waitMs = Infinity, onProgress }: OpenOptions): Promise<OpenLedger> {
+  open(reader: AnyReader, { waitMs = Infinity, onProgress }: OpenOptions): Promise<OpenLedger> {
+    return this.#open(reader, { deadline: performance.now() + waitMs, isGentle: false }, onProgress);
+  }
+
+  /** Removes what the store no longer has, without copying anything. */
+  async clean(reader: AnyReader): Promise<void> {
     const [db, channel] = [this.#db, this.#channel];
-    const deadline = performance.now() + waitMs;
+    await noticeBlocks(db, reader, channel);
+    await this.#copying.run(
+      { deadline: Infinity, isGentle: false },
+      async () => dropOutdated(db) || (await dropExpired(db, reader, channel)) || scrubFile(db),
+    );
+  }
+
+  /** Gently does all that the next question would have to do. */
+  async advance(reader: AnyReader): Promise<void> {
+    // While many summaries are missing, each late one would make the index read its blocks again.
+    if ((await waitingSummaries(reader)) === 'many') {
+      return this.clean(reader);
+    }
+    const ledger = await this.#open(reader, { deadline: Infinity, isGentle: true }, undefined);
+    for (const chaincode of ledger.extent.isIndexing ? [] : ledger.chaincodes()) {
+      await (SYSTEM_CHAINCODES.has(chaincode) || ledger.assets(chaincode));
+    }
+  }
+
+  async #open(
+    reader: AnyReader,
+    pace: Pace,
+    onProgress: OpenOptions['onProgress'],
+  ): Promise<OpenLedger & IndexedLedger> {
+    const [db, channel] = [this.#db, this.#channel];
     // This part has no deadline, because a value that a new mask hides must not be shown any more.
     await noticeBlocks(db, reader, channel);
     const target = readProgress(db).lastBlock;
     const waiting = await waitingSummaries(reader);
     const revision = await reader.revision();
-    const isDone = await this.#copying.run(deadline, async () => {
+    const copier = new BlockCopier(db, reader, channel);
+    const isDone = await this.#copying.run(pace, async (transactions) => {
       const hasMore =
-        (await noticeSummaries(db, reader, channel, revision)) || (await copyBlocks(db, reader, channel, target));
+        (await dropExpired(db, reader, channel)) ||
+        (await noticeSummaries(db, reader, channel, revision)) ||
+        scrubFile(db) ||
+        (await copier.step(target, transactions));
       onProgress?.(Math.min(target, readProgress(db).next), target);
-      return hasMore;
+      return hasMore || scrubFile(db);
     });
-    const { next, gaps } = readProgress(db);
+    const progress = readProgress(db);
+    const { gaps, edition } = progress;
+    // Until expiry has ended, the running totals of any block may be wrong.
+    const next = isExpiring(db, progress) ? 0 : progress.next;
+    if (isDone && next <= Math.min(target, progress.lastBlock)) {
+      // Another request has noticed a further change.
+      return this.#open(reader, pace, onProgress);
+    }
     const read = Math.max(0, Math.min(target, next - 1));
     const whole = waiting === 'recent' && isDone ? await lastWholeBlock(db, reader, channel, read) : read;
     const [highest] = (await reader.blocks({ channel, limit: 1 })).items;
@@ -73,9 +117,10 @@ export class ChannelIndex {
       gaps,
       lastBlock: whole ?? read,
       isIndexing: !isDone || waiting === 'many' || whole === null,
-      isHidden: (reader.visibility?.organizations ?? null) !== null,
+      isHidden: hidesOthers(reader),
+      edition,
     };
-    const choose = (chaincode: string) => this.#assets(reader, extent, chaincode, deadline, onProgress);
+    const choose = (chaincode: string) => this.#assets(reader, extent, chaincode, pace, onProgress);
     return Object.assign(new IndexedLedger(db, extent), {
       assets: async (chaincode: string) => (await choose(chaincode)).assets,
       rejectedMappings: async (chaincode: string) => (await choose(chaincode)).rejected,
@@ -96,10 +141,6 @@ export class ChannelIndex {
     return this.#candidates(chaincode, [...this.#shapes(chaincode), ...own]).find(isUsable) ?? null;
   }
 
-  close(): void {
-    this.#db.close();
-  }
-
   #shapes(chaincode: string): string[] {
     return shapesBefore(this.#db, chaincode, startOf(readProgress(this.#db).next));
   }
@@ -113,15 +154,15 @@ export class ChannelIndex {
     reader: AnyReader,
     extent: Extent,
     chaincode: string,
-    deadline: number,
+    pace: Pace,
     onProgress: OpenOptions['onProgress'],
   ): Promise<{ readonly assets: AssetReader | null; readonly rejected: RejectedMapping[] }> {
     const rejected: RejectedMapping[] = [];
     for (const mapping of this.#candidates(chaincode, this.#shapes(chaincode))) {
       const book = openBook(this.#db, chaincode, mapping);
       const booked = () => Math.max(0, Math.min(extent.lastBlock, blockOf(bookedUntil(book)) - 1));
-      await getOrMake(this.#booking, book.id, () => new JobQueue()).run(deadline, () => {
-        const hasMore = bookTransactions(book, extent);
+      await getOrMake(this.#booking, book.id, () => new JobQueue(this.#db)).run(pace, (transactions) => {
+        const hasMore = bookTransactions(book, extent, transactions);
         onProgress?.(booked(), extent.lastBlock);
         return hasMore;
       });

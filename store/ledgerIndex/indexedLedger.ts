@@ -6,8 +6,9 @@ import type { Omission, OmissionKind } from '#ledger/tables/omission.ts';
 import type { BlockTimes } from '#ledger/time/blockTimes.ts';
 import type { Period, TimeRange } from '#ledger/time/period.ts';
 import type { BlockGaps } from '#trace/keys/keyReader.ts';
+import type { AnyReader } from '#trace/reader.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
-import { StoreError } from '../errors.ts';
+import { indexError } from '../errors.ts';
 import type { Database } from '../sqlite/database.ts';
 import { blockTimesIn } from './blockDates.ts';
 import { blockOf, startOf } from './indexDatabase.ts';
@@ -25,15 +26,21 @@ export interface Extent extends BlockGaps {
   readonly isIndexing: boolean;
   /** Whether the user sees only the transactions of certain organisations. */
   readonly isHidden: boolean;
+  /** The index's edition (`progress.ts`) to which the gaps belong. */
+  readonly edition: number;
 }
 
-export const ledgerChanged = (): StoreError =>
-  new StoreError('busy', 'Earlier blocks have changed in the store, so FTL is reading them again. Repeat the request.');
+export const hidesOthers = ({ visibility }: AnyReader): boolean => (visibility?.organizations ?? null) !== null;
 
 export const storedValue = (json: unknown): ContentValue | null =>
   json === null ? null : (JSON.parse(json as string) as ContentValue);
 
 type StateRow = [key: string, value: string | null, txId: string, place: number, time: string, creator: string | null];
+
+function toEntry([key, json, txId, place, time, creator]: StateRow): StateEntry | [] {
+  const value = storedValue(json);
+  return value === null ? [] : { key, value, txId, block: blockOf(place), time, creator };
+}
 
 /** The keys and values in an index. */
 export class IndexedLedger implements LedgerReader {
@@ -47,6 +54,16 @@ export class IndexedLedger implements LedgerReader {
     this.extent = extent;
     this.lastBlock = extent.lastBlock;
     this.versions = indexedVersions(db);
+  }
+
+  /** Reads from one snapshot. @throws StoreError `index_changed` if data has expired since the ledger was opened */
+  read<T>(work: () => T): T {
+    return this.#db.read(() => {
+      if (this.lastBlock > 0 && readProgress(this.#db).edition !== this.extent.edition) {
+        throw indexError('index_changed');
+      }
+      return work();
+    });
   }
 
   chaincodes(): string[] {
@@ -100,11 +117,11 @@ export class IndexedLedger implements LedgerReader {
   async *state(chaincode: string, block: number): AsyncIterable<readonly StateEntry[]> {
     const last = Math.min(block, this.lastBlock);
     for (let from = '', sign = '>='; ; sign = '>') {
-      const rows = this.#keysFrom(chaincode, last, sign, from);
-      yield rows.flatMap(([key, json, txId, place, time, creator]) => {
-        const value = storedValue(json);
-        return value === null ? [] : { key, value, txId, block: blockOf(place), time, creator };
+      const [rows, entries] = this.read(() => {
+        const found = this.#keysFrom(chaincode, last, sign, from);
+        return [found, found.flatMap(toEntry)] as const;
       });
+      yield entries;
       if (rows.length < KEYS_AT_ONCE) {
         return;
       }
@@ -117,12 +134,10 @@ export class IndexedLedger implements LedgerReader {
     const sql = `SELECT key, value, tx.id, tx.place, time, creator FROM name
       LEFT JOIN version ON version.rowid = (SELECT rowid FROM version WHERE name = name.id AND place < ? ORDER BY place DESC LIMIT 1)
       LEFT JOIN tx ON tx.place = version.place WHERE name.chaincode = ? AND key ${sign} ? ORDER BY key LIMIT ?`;
-    return this.#db.read(() => {
-      if (readProgress(this.#db).held < block) {
-        throw ledgerChanged();
-      }
-      return this.#db.all(sql, startOf(block + 1), chaincode, key, KEYS_AT_ONCE) as StateRow[];
-    });
+    if (block > 0 && readProgress(this.#db).held < block) {
+      throw indexError('index_changed');
+    }
+    return this.#db.all(sql, startOf(block + 1), chaincode, key, KEYS_AT_ONCE) as StateRow[];
   }
 
   omissions(chaincode: string, block: number, first = 0): Omission[] {

@@ -1,28 +1,50 @@
+import { sleep } from '#base/clock.ts';
 import { giveWay } from '#base/priority.ts';
+import type { Database } from '../sqlite/database.ts';
+import { TRANSACTIONS_PER_STEP } from './indexDatabase.ts';
+
+/** A step of this size keeps requests and alerts waiting for some tens of milliseconds. */
+const GENTLE_STEP = 250;
+const MAX_PAUSE_MS = 500;
+
+export interface Pace {
+  /** When the caller stops waiting (`performance.now`). */
+  readonly deadline: number;
+  /** A gentle job takes small steps, pauses as long as it works, and leaves its work to any question that needs it. */
+  readonly isGentle: boolean;
+}
+
+/** Gets the number of transactions to handle, and returns whether more steps follow. */
+type Step = (transactions: number) => boolean | Promise<boolean>;
 
 /** Runs jobs on the same data one after another, so that none repeats another's work. */
 export class JobQueue {
+  readonly #db: Database;
   #last: Promise<unknown> = Promise.resolve();
   readonly #waiting = new Set<{ readonly deadline: number; readonly resolve: (isDone: boolean) => void }>();
+
+  constructor(db: Database) {
+    this.#db = db;
+  }
 
   /**
    * Repeats a step until it returns false. Returns false if work remains after the deadline, and the job then continues in the background.
    * Deadlines are checked only between steps, so a short job is finished even on a busy machine.
    */
-  run(deadline: number, step: () => boolean | Promise<boolean>): Promise<boolean> {
+  run({ deadline, isGentle }: Pace, step: Step): Promise<boolean> {
     const { promise, resolve, reject } = Promise.withResolvers<boolean>();
     const caller = { deadline, resolve };
     this.#waiting.add(caller);
     // If a job fails after its deadline, the next job repeats the step, and its caller gets the error.
     this.#last = this.#last
-      .then(() => this.#repeat(step))
-      .then(() => resolve(true), reject)
+      .then(() => (isGentle ? this.#repeatGently(step) : this.#repeat(step)))
+      .then(resolve, reject)
       .finally(() => this.#waiting.delete(caller));
     return promise;
   }
 
-  async #repeat(step: () => boolean | Promise<boolean>): Promise<void> {
-    while (await step()) {
+  async #repeat(step: Step): Promise<boolean> {
+    while (await step(TRANSACTIONS_PER_STEP)) {
       for (const { deadline, resolve } of this.#waiting) {
         if (deadline <= performance.now()) {
           resolve(false);
@@ -30,5 +52,19 @@ export class JobQueue {
       }
       await giveWay();
     }
+    return true;
+  }
+
+  async #repeatGently(step: Step): Promise<boolean> {
+    for (let began = performance.now(); await step(GENTLE_STEP); began = performance.now()) {
+      const version = this.#db.dataVersion();
+      await sleep(this.#waiting.size > 1 ? 0 : Math.min(MAX_PAUSE_MS, performance.now() - began));
+      await giveWay();
+      // Another thread or process that writes to the index would only take the same steps.
+      if (this.#waiting.size > 1 || this.#db.dataVersion() !== version) {
+        return false;
+      }
+    }
+    return true;
   }
 }

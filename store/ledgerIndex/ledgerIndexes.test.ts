@@ -1,22 +1,18 @@
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { AssetReader } from '#ledger/assets/assetReader.ts';
 import { CHAINCODE, MadeLedger, madeValue } from '#test/kit/ledger/madeLedger.ts';
-import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { compositeKey } from '#trace/keys/keyParts.ts';
 import type { AnyReader } from '#trace/reader.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { at, P1, record as exampleRecord } from '../conformance/exampleRecords.ts';
 import { CHANNEL, MVCC } from '../conformance/keyBlocks.ts';
-import { ledgerIndexFolder } from '../sqlite/ledgerIndexFolder.ts';
 import { openSqliteStore } from '../sqlite/sqliteStore.ts';
 import { VisibleStore } from '../visible/visibleStore.ts';
 import { LedgerIndexes, type LedgerIndexOptions } from './ledgerIndexes.ts';
 
-async function setUp(path = ':memory:') {
-  const store = await openSqliteStore(path);
+async function setUp() {
+  const store = await openSqliteStore(':memory:');
   onTestFinished(() => store.close());
   const add = async (...blocks: StoredRecord[][]) => {
     await store.append(blocks.flat());
@@ -93,32 +89,6 @@ describe('an index that follows its store', () => {
     expect((await read()).holders({}).omissions).toEqual([{ kind: 'masked', count: 1 }]);
     await store.dropContentsBefore(at(1500));
     expect((await read()).holders({}).omissions).toEqual([{ kind: 'contents', count: 1 }]);
-  });
-
-  it('keeps a large index in a file, rebuilds a damaged one, and loses it with the contents', async () => {
-    const folder = temporaryFolder();
-    onTestFinished(folder.remove);
-    const storeFile = join(folder.path, 'ftl.db');
-    const { store, add, newIndex, made } = await setUp(storeFile);
-    await add(
-      ...[1200, 400, 400].map((length) => made.next(...Array.from({ length }, () => made.pay('0x0', 'a', 1n)))),
-    );
-    const [one, other] = [newIndex({ storeFile }), newIndex({ storeFile })];
-    const early = await one.indexes.open(store, CHANNEL, { waitMs: 0 });
-    expect(early.omissions(CHAINCODE, 3)).toEqual([{ kind: 'indexing' }]);
-    expect((await Promise.all([one(), other()])).map(holdersOf)).toEqual([{ a: '2000' }, { a: '2000' }]);
-
-    const contents = vi.spyOn(store, 'contents');
-    const later = newIndex({ storeFile });
-    expect(holdersOf(await later())).toEqual({ a: '2000' });
-    expect(contents).not.toHaveBeenCalled();
-
-    [one, other, later].forEach(({ indexes }) => indexes.close());
-    const kept = ledgerIndexFolder(storeFile);
-    writeFileSync(join(kept, readdirSync(kept)[0]!), 'This is not a database any more.');
-    expect(holdersOf(await newIndex({ storeFile })())).toEqual({ a: '2000' });
-    await store.dropContentsBefore(at(1500));
-    expect(existsSync(kept)).toBe(false);
   });
 });
 

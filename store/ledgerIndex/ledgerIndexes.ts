@@ -1,4 +1,6 @@
+import { existsSync } from 'node:fs';
 import { BoundedMap } from '#base/boundedMap.ts';
+import { tryOr } from '#base/tryOr.ts';
 import type { TransactionTransfers } from '#ledger/assets/answers.ts';
 import { candidateMappings, shapesOf } from '#ledger/assets/chooseMapping.ts';
 import type { AssetEntry } from '#ledger/assets/mapping.ts';
@@ -6,95 +8,210 @@ import { type PlacedContents, transactionTransfers } from '#ledger/assets/transa
 import { accountNamesOf } from '#ledger/names/accountNames.ts';
 import type { AnyReader } from '#trace/reader.ts';
 import type { Trace } from '#trace/trace.ts';
-import { asStoreError, TEMPORARY } from '../sqlite/database.ts';
+import { hasIndexChanged, indexError, StoreError } from '../errors.ts';
+import { TEMPORARY } from '../sqlite/database.ts';
+import { temporaryFolderOfSqlite } from '../sqlite/fileFormat.ts';
 import { ChannelIndex, type OpenLedger, type OpenOptions } from './channelIndex.ts';
-import { openIndexDatabase } from './indexDatabase.ts';
-import { deleteIfDamaged, fileIdentity, openIndexFile } from './indexFile.ts';
+import { releaseDeletedFiles } from './expiry/scrubFile.ts';
+import { spareBytes } from './files/diskRoom.ts';
+import { deleteIndexFile, IndexFile, SMALL_CACHE_KIB, WHOLE_CACHE_KIB } from './files/indexFile.ts';
+import { IndexFolder, type IndexName, type IndexPlace, labelOf } from './files/indexFolder.ts';
 
 export type { OpenLedger, OpenOptions };
 
-export interface LedgerIndexOptions {
+/** Without a place, all indexes are temporary. */
+export interface LedgerIndexOptions extends IndexPlace {
   readonly mappings?: readonly AssetEntry[] | undefined;
-  /** The file of a SQLite store. Without it, all indexes are temporary. */
-  readonly storeFile?: string | null | undefined;
 }
 
 interface Entry {
+  readonly name: IndexName;
   readonly index: ChannelIndex;
-  readonly file: { readonly path: string; readonly identity: number | null } | null;
+  readonly db: IndexFile;
 }
 
 /** An index that is pushed out may still serve an export, so it is left to the garbage collector, which closes its database. */
 const MAX_OPEN = 64;
+/** A smaller channel is indexed in about a second, which is not worth a file. */
+const MIN_TRANSACTIONS = 2000;
+/** Up to this size, a channel gets a temporary index if the disk has no room for a file. */
+const MAX_WITHOUT_ROOM = 20_000;
+/** The space of a deleted file is free only when every connection has closed it. */
+const LOOK_MS = 10_000;
 
-const keyOf = ({ visibility }: AnyReader, channel: string): string => JSON.stringify([channel, visibility]);
+const nameOf = ({ visibility }: AnyReader, channel: string): IndexName => ({ channel, visibility: visibility ?? null });
+
+const hasAtLeast = async (reader: AnyReader, channel: string, count: number): Promise<boolean> =>
+  (await reader.countTraces({ channel }, count)) >= count;
 
 /**
  * The ledger indexes of one store. An index has a channel's valid writes and transfers in the order of the ledger. It is derived from a
  * user's reader, so it is the same for both stores, and contains nothing that this user may not see.
  */
 export class LedgerIndexes {
+  /** Null if all indexes are temporary. */
+  readonly folder: IndexFolder | null;
   readonly #mappings: readonly AssetEntry[];
-  readonly #storeFile: string | null;
+  /** By label. */
   readonly #entries = new BoundedMap<string, Entry>(MAX_OPEN);
+  /** The sizes at which indexes were given up. Another attempt needs twice the room, so that FTL does not build them again and again. */
+  readonly #outgrown = new BoundedMap<string, number>(MAX_OPEN);
+  #timer: NodeJS.Timeout | undefined;
+  #isClosed = false;
 
-  constructor({ mappings = [], storeFile = null }: LedgerIndexOptions = {}) {
+  constructor({ mappings = [], ...place }: LedgerIndexOptions = {}) {
     this.#mappings = mappings;
-    this.#storeFile = storeFile;
+    this.folder = IndexFolder.of(place);
   }
 
-  /** @throws StoreError */
+  /** Its questions throw `index_changed` if retention or damage has come in between. @throws StoreError */
   async open(reader: AnyReader, channel: string, options: OpenOptions = {}): Promise<OpenLedger> {
-    const { index, file } = await this.#entry(reader, channel);
-    try {
-      return await index.open(reader, options);
-    } catch (error) {
-      if (file !== null && deleteIfDamaged(file.path, error)) {
-        return (await this.#entry(reader, channel)).index.open(reader, options);
-      }
-      throw asStoreError(error, file?.path ?? 'The temporary index of the ledger');
-    }
+    const open = async () => (await this.#entry(reader, channel)).index.open(reader, options);
+    this.folder?.noteQuestion(nameOf(reader, channel));
+    return open().catch((error: unknown) => (hasIndexChanged(error) ? open() : Promise.reject(error as Error)));
   }
 
   /** What one transaction moved. It never waits for an index: without one, the transaction's own shape selects the mapping. */
   async transfersOf(reader: AnyReader, trace: Trace, contents: PlacedContents): Promise<TransactionTransfers[]> {
     const { channel } = trace;
-    return transactionTransfers(trace, contents, await accountNamesOf(reader), (effects) => {
-      const index = this.#current(keyOf(reader, channel))?.index;
-      const place = { channel, chaincode: effects.chaincode };
-      return index
-        ? index.mappingOf(effects)
-        : (candidateMappings(this.#mappings, place, shapesOf(effects))[0] ?? null);
-    });
+    const names = await accountNamesOf(reader);
+    const read = () =>
+      transactionTransfers(trace, contents, names, (effects) => {
+        const index = this.#current(nameOf(reader, channel))?.index;
+        const place = { channel, chaincode: effects.chaincode };
+        return index
+          ? index.mappingOf(effects)
+          : (candidateMappings(this.#mappings, place, shapesOf(effects))[0] ?? null);
+      });
+    return Promise.try(read).catch((error: unknown) =>
+      hasIndexChanged(error) ? read() : Promise.reject(error as Error),
+    );
+  }
+
+  /** The indexes that are open here or have a file. Deletes the files that are no longer needed. */
+  list(): IndexName[] {
+    const filed = this.folder?.isUsable === true ? this.folder.tidy() : [];
+    this.#closeDeleted();
+    const open = this.#entries.entries().map(([, { name }]) => name);
+    return [...new Map([...filed, ...open].map((name) => [labelOf(name), name])).values()];
+  }
+
+  /** Removes expired and replaced values from an index, if it exists. A file for which that fails is deleted. */
+  async clean(reader: AnyReader, channel: string): Promise<void> {
+    const name = nameOf(reader, channel);
+    if (this.#current(name) === undefined && !this.#hasFile(name)) {
+      return;
+    }
+    try {
+      await (await this.#entry(reader, channel)).index.clean(reader);
+    } catch (error) {
+      // An index must outlive a store that is closed or cannot be reached, but not a failure of its own.
+      if (!(error instanceof StoreError) || error.message.includes(this.folder?.path ?? TEMPORARY)) {
+        this.#current(name)?.db.discard('index_changed', error);
+      }
+      if (!hasIndexChanged(error)) {
+        throw error;
+      }
+    }
+  }
+
+  /** Gently brings an index that deserves a file up to date, with all its books. A smaller one is only cleaned. */
+  async advance(reader: AnyReader, channel: string): Promise<void> {
+    const name = nameOf(reader, channel);
+    const mayHaveFile = this.folder?.isUsable === true && !this.#lacksRoom(name);
+    if (this.#hasFile(name) || (mayHaveFile && (await hasAtLeast(reader, channel, MIN_TRANSACTIONS)))) {
+      const { db, index } = await this.#entry(reader, channel);
+      db.requireRoom();
+      await index.advance(reader);
+    } else {
+      await this.clean(reader, channel);
+    }
   }
 
   close(): void {
-    for (const [, { index }] of this.#entries) {
-      index.close();
+    this.#isClosed = true;
+    clearInterval(this.#timer);
+    for (const [, { db }] of this.#entries) {
+      db.close();
     }
     this.#entries.clear();
   }
 
-  /** Undefined also if the store has deleted the index's file. */
-  #current(key: string): Entry | undefined {
-    const entry = this.#entries.get(key);
-    return entry?.file && fileIdentity(entry.file.path) !== entry.file.identity ? undefined : entry;
+  #closeDeleted(): void {
+    this.#entries.entries().forEach(([, { name }]) => this.#current(name));
+    releaseDeletedFiles();
+  }
+
+  /** Undefined also if the index was given up, or its file was deleted. */
+  #current(name: IndexName): Entry | undefined {
+    const label = labelOf(name);
+    const entry = this.#entries.get(label);
+    if (entry === undefined || entry.db.isInPlace) {
+      return entry;
+    }
+    entry.db.discard('index_changed');
+    this.#entries.delete(label);
+    this.#outgrown.set(label, entry.db.outgrownBytes);
+    releaseDeletedFiles();
+    return undefined;
+  }
+
+  #hasFile(name: IndexName): boolean {
+    return this.folder?.isUsable === true && existsSync(this.folder.fileOf(name));
+  }
+
+  #lacksRoom(name: IndexName): boolean {
+    this.#current(name);
+    const path = this.folder?.isUsable === true ? this.folder.path : temporaryFolderOfSqlite();
+    return spareBytes(path) < 2 * (this.#outgrown.get(labelOf(name)) ?? 0);
   }
 
   async #entry(reader: AnyReader, channel: string): Promise<Entry> {
-    const key = keyOf(reader, channel);
-    const db =
-      this.#current(key) || this.#storeFile === null ? null : await openIndexFile(this.#storeFile, reader, channel);
-    // Another request may have opened the index meanwhile.
-    const known = this.#current(key);
-    if (known !== undefined) {
-      db?.close();
+    const name = nameOf(reader, channel);
+    const earlier = this.#current(name);
+    const hasFile = earlier !== undefined && earlier.db.path !== TEMPORARY;
+    const wantsFile = !hasFile && (this.#hasFile(name) || (await this.#deservesFile(reader, name, earlier)));
+    if (this.#isClosed) {
+      throw new StoreError('closed', 'The store is closed.');
     }
-    const entry = known ?? {
-      index: new ChannelIndex(db ?? openIndexDatabase(TEMPORARY), channel, this.#mappings),
-      file: db && { path: db.path, identity: fileIdentity(db.path) },
-    };
-    this.#entries.set(key, entry);
+    // Another request may have opened the index meanwhile.
+    const known = this.#current(name);
+    const file = wantsFile && (known?.db.path ?? TEMPORARY) === TEMPORARY ? this.#openFile(name) : null;
+    if (file !== null) {
+      known?.db.discard('index_changed');
+    }
+    const db = file ?? known?.db ?? new IndexFile(TEMPORARY, SMALL_CACHE_KIB);
+    const entry = db === known?.db ? known : { name, db, index: new ChannelIndex(db, channel, this.#mappings) };
+    this.#entries.set(labelOf(name), entry);
+    if (file !== null) {
+      this.#timer ??= setInterval(() => this.#closeDeleted(), LOOK_MS).unref();
+    }
     return entry;
+  }
+
+  /** @throws StoreError `index_too_large` */
+  async #deservesFile(reader: AnyReader, name: IndexName, temporary: Entry | undefined): Promise<boolean> {
+    if (!this.#lacksRoom(name)) {
+      return this.folder?.isUsable === true && hasAtLeast(reader, name.channel, MIN_TRANSACTIONS);
+    }
+    if (temporary === undefined && (await hasAtLeast(reader, name.channel, MAX_WITHOUT_ROOM))) {
+      throw indexError('index_too_large');
+    }
+    return false;
+  }
+
+  /** A read-only medium only costs time, and so does a file that cannot be opened. */
+  #openFile(name: IndexName): IndexFile | null {
+    const folder = this.folder!;
+    const open = () => new IndexFile(folder.add(name), name.visibility === null ? WHOLE_CACHE_KIB : SMALL_CACHE_KIB);
+    try {
+      return open();
+    } catch (error) {
+      if (!(error instanceof StoreError) || error.code === 'busy') {
+        return null;
+      }
+      deleteIndexFile(folder.fileOf(name));
+      return tryOr(open, null);
+    }
   }
 }

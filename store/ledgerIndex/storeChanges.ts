@@ -1,38 +1,74 @@
+import { readRetentionMark } from '#trace/checkpoints/retentionMark.ts';
 import type { BlockGaps } from '#trace/keys/keyReader.ts';
 import { readLag } from '#trace/lag.ts';
 import { type AnyReader, isLimited } from '#trace/reader.ts';
 import type { Database } from '../sqlite/database.ts';
 import { hasNewWitness } from './blockDates.ts';
-import { placeOfSummary } from './copyBlocks.ts';
+import { hasLostContents } from './expiry/dropExpired.ts';
+import { doubtAssumptions } from './expiry/rebook.ts';
 import { blockOf, startOf } from './indexDatabase.ts';
-import { readProgress, saveStep } from './progress.ts';
+import { type Progress, readProgress, saveStep, type SuspectBlocks } from './progress.ts';
+import { placeOfSummary } from './readBlocks.ts';
 
 const CHANGES_AT_ONCE = 1000;
 /** A store that keeps up has summarised all transactions before this many newest blocks. */
 const RECENT_BLOCKS = 20;
 
-/** Finds the store's new blocks, and the first block whose contents have changed or whose gap has closed. */
+type Blocks = readonly [first: number, last: number];
+
+/** Finds the store's new blocks, the first block whose contents have changed or whose gap has closed, and signs of retention. */
 export async function noticeBlocks(db: Database, reader: AnyReader, channel: string): Promise<void> {
   for (let isSaved = false; !isSaved; ) {
-    const known = readProgress(db);
+    const known = db.read(() => readProgress(db));
+    // The mark is read first, because retention sets it after its last deletion.
+    const mark = await (isLimited(reader) ? reader.retentionMark() : readRetentionMark(reader));
     const [newest, contents, { lastBlock, gaps }] = await Promise.all([
       reader.revision(),
       reader.contentsChanges(channel, known.contents),
       reader.blockGaps(channel),
     ]);
-    const next = Math.min(known.next, lastBlock + 1, contents.firstBlock ?? Infinity, firstChange(known.gaps, gaps));
-    // An index that starts over need not look at earlier changes of summaries.
-    const revision = next === 0 ? newest : known.revision;
-    isSaved = saveStep(db, known, { lastBlock, gaps, next, revision, contents: contents.cursor });
+    // A store whose revision is lower than before was restored or replaced.
+    const replaced = Math.min(lastBlock + 1, contents.firstBlock ?? Infinity, newest < known.revision ? 0 : Infinity);
+    const next = Math.min(known.next, replaced, onlyIn(known.gaps, gaps, Infinity)[0]?.[0] ?? Infinity);
+    const retained = Number.isFinite(mark) ? mark : null;
+    const deleted = onlyIn(gaps, known.gaps, next);
+    const suspects = [
+      ...deleted.map(([first, last]): SuspectBlocks => [first, last, true]),
+      // A gap has the transactions that only logs show, and for a moment those of a block that is being deleted.
+      ...(retained === known.retained ? [] : onlyIn(gaps, [], next)).map(
+        ([first, last]): SuspectBlocks => [first, last, false],
+      ),
+    ];
+    const change: Partial<Progress> = {
+      lastBlock,
+      gaps,
+      next,
+      // An index that starts over need not look at earlier changes of summaries.
+      revision: next === 0 ? newest : known.revision,
+      contents: contents.cursor,
+      retained,
+      suspects: [...known.suspects, ...suspects],
+      hasLostContents: known.hasLostContents || (await hasLostContents(db, reader, channel, next)),
+      ...(replaced <= known.lastBlock && known.lastBlock > 0 && { scrubFrom: 0 }),
+    };
+    isSaved = saveStep(db, known, change, () =>
+      deleted.forEach(([first, last]) => doubtAssumptions(db, null, startOf(first), startOf(last + 1))),
+    );
   }
 }
 
-function firstChange(before: BlockGaps['gaps'], after: BlockGaps['gaps']): number {
-  const onlyIn = (some: typeof before, others: typeof before) =>
-    some.filter(
-      (one) => !others.some((other) => other.firstBlock === one.firstBlock && other.lastBlock === one.lastBlock),
-    );
-  return Math.min(...[...onlyIn(before, after), ...onlyIn(after, before)].map(({ firstBlock }) => firstBlock));
+/** The ranges of blocks before `end` that are in some gaps, but not in the others. */
+function onlyIn(some: BlockGaps['gaps'], others: BlockGaps['gaps'], end: number): Blocks[] {
+  return some.flatMap((gap) => {
+    const ranges: Blocks[] = [];
+    const last = Math.min(gap.lastBlock, end - 1);
+    let first = gap.firstBlock;
+    for (const other of others) {
+      ranges.push([first, Math.min(last, other.firstBlock - 1)]);
+      first = Math.max(first, other.lastBlock + 1);
+    }
+    return [...ranges, [first, last] as const].filter(([from, to]) => from <= to);
+  });
 }
 
 /** Looks at one page of changed summaries for transactions that arrived late, or got their code or time. Returns whether more follow. */

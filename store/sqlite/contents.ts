@@ -9,7 +9,7 @@ import type { ClientMatch } from '#trace/search/contentsMatch.ts';
 import { matchesContents, searchedContents } from '#trace/search/searchedContents.ts';
 import { normalId } from '../core/normalId.ts';
 import type { ContentsRows } from '../core/rows.ts';
-import { contentsChanges, invalidateContentsCursors } from './contentsChanges.ts';
+import { contentsChanges, LAST_CONTENTS_KEY, noteDeletedContents } from './contentsChanges.ts';
 import { type Database, IN_LIST } from './database.ts';
 import { joinSql, type Sql } from './shapeSql.ts';
 import { fromStoredId, type StoredTxId, toStoredId } from './txId.ts';
@@ -25,8 +25,8 @@ export function addContents(
   const place = [toStoredId(normalId(contents.txId)), normalId(contents.channel), contents.block, contents.txIndex];
   const insert = () =>
     db.run(
-      `INSERT OR IGNORE INTO contents (tx, channel, block, position, id, time, msp, numbers, texts, fields, json)
-       VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+      `INSERT OR IGNORE INTO contents (key, tx, channel, block, position, id, time, msp, numbers, texts, fields, json)
+       VALUES (${LAST_CONTENTS_KEY} + 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
       ...place,
       id,
       approximateTime(contents.time),
@@ -40,20 +40,22 @@ export function addContents(
     return 'added';
   }
   const replaced = 'DELETE FROM contents WHERE tx = ? AND channel = ? AND block = ? AND position = ? AND id <> ?';
-  if (db.run(replaced, ...place, id) === 0) {
+  const key = db.number(`${replaced} RETURNING key`, ...place, id);
+  if (key === 0) {
     return 'known';
   }
+  noteDeletedContents(db, key);
   insert();
   return 'replaced';
 }
 
-/** Returns the transactions of the deleted records, at most `limit`. Requires a write transaction. */
+/** Deletes the oldest records first, and returns their transactions, at most `limit`. Requires a write transaction. */
 export function dropContents(db: Database, before: number, limit: number): TraceKey[] {
-  const sql =
-    'DELETE FROM contents WHERE key IN (SELECT key FROM contents WHERE time < ? LIMIT ?) RETURNING channel, tx';
-  const rows = db.all(sql, before, limit) as [string, StoredTxId][];
+  const sql = `DELETE FROM contents WHERE key IN (SELECT key FROM contents WHERE time < ? ORDER BY time LIMIT ?)
+    RETURNING channel, tx, key`;
+  const rows = db.all(sql, before, limit) as [string, StoredTxId, number][];
   if (rows.length > 0) {
-    invalidateContentsCursors(db);
+    noteDeletedContents(db, Math.max(...rows.map((row) => row[2])));
   }
   return rows.map(([channel, id]) => ({ channel, txId: fromStoredId(id) }));
 }

@@ -31,7 +31,6 @@ it('rejects a cursor after a backup was restored, even if the store has reached 
 
 const CHANGES: Record<string, (store: TraceStore, file: string) => Promise<unknown>> = {
   'contents are replaced': (store) => store.append([contentsInBlock(1, 'masked')]),
-  'contents expire': (store) => store.dropContentsBefore(at(1500)),
   'the file is replaced': (_store, file) =>
     replaceStoreFile(file, async (next) => (await openSqliteStore(next)).close()),
   async 'the open file is moved'(store, file) {
@@ -49,9 +48,9 @@ it.each(Object.entries(CHANGES))('keeps the ledger indexes until %s', async (nam
   const file = join(folder.path, `${name}.db`);
   const store = await openSqliteStore(file);
   mkdirSync(join(ledgerIndexFolder(file), 'index'), { recursive: true });
-  await store.append([contentsInBlock(1)]);
+  await store.append([contentsInBlock(0), contentsInBlock(1)]);
   await store.append([contentsInBlock(1), contentsInBlock(2)]);
-  await store.dropContentsBefore(at(0));
+  expect(await store.dropContentsBefore(at(500))).toBe(1);
   expect(existsSync(ledgerIndexFolder(file))).toBe(true);
   await change(store, file);
   expect(existsSync(ledgerIndexFolder(file))).toBe(false);

@@ -5,16 +5,20 @@ import { PAUSE, type Task } from '../core/task.ts';
 import type { Database } from './database.ts';
 
 /**
- * New and replaced contents get the highest key, so a cursor is a key. But a key alone proves nothing: SQLite reuses keys after a
- * deletion, and a restored file gives them to other rows. So the table `meta` divides the keys into epochs with random IDs, and a cursor
- * is valid only while its key has the same row and epoch.
+ * New and replaced contents get a key that no row has had, so a cursor is a key. But a key alone proves nothing, because a restored file
+ * gives it to another row. So the table `meta` divides the keys into epochs with random IDs, and a cursor is valid only while its key has
+ * the same epoch, and no other row.
  */
 const EPOCH = 'contentsEpoch:';
 const epochName = (firstKey: number): string => EPOCH + String(firstKey).padStart(16, '0');
 
 const KEYS_PER_STEP = 5000;
 
-const lastKey = (db: Database): number => db.number('SELECT max(key) FROM contents');
+/** An SQL expression for the highest key that a row has or had. */
+export const LAST_CONTENTS_KEY = `max(coalesce((SELECT max(key) FROM contents), 0),
+  coalesce((SELECT CAST(value AS INTEGER) FROM meta WHERE name = 'contentsLastKey'), 0))`;
+
+const lastKey = (db: Database): number => db.number(`SELECT ${LAST_CONTENTS_KEY}`);
 
 const startEpoch = (db: Database, firstKey: number) =>
   db.run('INSERT OR REPLACE INTO meta (name, value) VALUES (?, ?)', epochName(firstKey), randomUUID());
@@ -24,17 +28,21 @@ export function startContentsEpoch(db: Database, writtenRows: number): void {
   startEpoch(db, Math.max(1, lastKey(db) - writtenRows + 1));
 }
 
-/** Must be called in each transaction that deletes contents. */
-export function invalidateContentsCursors(db: Database): void {
-  db.run(`DELETE FROM meta WHERE name GLOB '${EPOCH}*'`);
-  startEpoch(db, 0);
+/** Keeps cursors valid if the newest row is deleted. Call it in the same transaction, with the highest of the deleted keys. */
+export function noteDeletedContents(db: Database, key: number): void {
+  if (key > lastKey(db)) {
+    db.run(`INSERT OR REPLACE INTO meta (name, value) VALUES ('contentsLastKey', ?)`, String(key));
+  }
+  if (epochAt(db, key) === undefined) {
+    startEpoch(db, 0);
+  }
 }
 
 export function* contentsChanges(db: Database, channel: string, since: string | null): Task<ContentsChanges> {
   const last = lastKey(db);
   const cursor = cursorAt(db, last);
   const known = Number.parseInt(since ?? '', 10);
-  if (!(known >= 0 && known <= last) || cursorAt(db, known) !== since) {
+  if (!(known >= 0 && known <= last) || !isSamePlace(cursorAt(db, known), since!)) {
     return { cursor, firstBlock: 0 };
   }
   let first = Infinity;
@@ -47,9 +55,17 @@ export function* contentsChanges(db: Database, channel: string, since: string | 
   return { cursor, firstBlock: first === Infinity ? null : first };
 }
 
-function cursorAt(db: Database, key: number): string {
+function epochAt(db: Database, key: number): string | undefined {
   const sql = 'SELECT value FROM meta WHERE name > ? AND name <= ? ORDER BY name DESC LIMIT 1';
-  const [epoch = withoutEpoch(db, key)] = db.get(sql, EPOCH, epochName(key)) ?? [];
+  return db.get(sql, EPOCH, epochName(key))?.[0] as string | undefined;
+}
+
+/** The row of a cursor may have been deleted since. */
+const isSamePlace = (now: string, earlier: string): boolean =>
+  now === earlier || now === earlier.replace(/:\w+:/, '::');
+
+function cursorAt(db: Database, key: number): string {
+  const epoch = epochAt(db, key) ?? withoutEpoch(db, key);
   const [id = ''] = db.get('SELECT hex(id) FROM contents WHERE key = ?', key) ?? [];
   return [key, id, epoch].join(':');
 }

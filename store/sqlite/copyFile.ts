@@ -6,6 +6,7 @@ import { backup, DatabaseSync } from '#base/sqlite.ts';
 import { StoreError } from '../errors.ts';
 import { asStoreError, BUSY_TIMEOUT_MS, readableLocation, removeUnusedLog } from './database.ts';
 import { formatOfStore } from './openDatabase.ts';
+import { unusedPartOf } from './unusedSpace.ts';
 
 /** Pages per step (16 MB). Progress is reported after each step. */
 const PAGES = 4096;
@@ -60,21 +61,17 @@ export async function copyStoreFile(
   }
 }
 
-/**
- * When SQLite moves rows between pages, copies can stay in the unallocated middle of a page, where `secure_delete` does not reach. This
- * clears that part of the copy's pages of contents, their index and sums: https://sqlite.org/fileformat2.html#b_tree_pages
- */
+/** Clears the unallocated part of the copy's pages of contents, their index and sums. */
 function clearUnusedSpace(snapshot: DatabaseSync, copy: string): void {
-  const pages = snapshot.prepare(`SELECT pgoffset, pgsize, pagetype FROM dbstat
+  const pages = snapshot.prepare(`SELECT pgoffset, pgsize FROM dbstat
     WHERE name IN ('contents', 'contents_page', 'contents_page_term', 'behaviour_sum') AND pagetype <> 'overflow'`);
   const header = Buffer.alloc(8);
   const file = openSync(copy, 'r+');
   try {
-    for (const { pgoffset, pgsize, pagetype } of pages.iterate()) {
+    for (const { pgoffset, pgsize } of pages.iterate()) {
       const offset = Number(pgoffset);
       readSync(file, header, 0, header.length, offset);
-      const start = (pagetype === 'leaf' ? 8 : 12) + 2 * header.readUInt16BE(3);
-      const end = header.readUInt16BE(5) || Number(pgsize);
+      const [start, end] = unusedPartOf(header, Number(pgsize));
       writeSync(file, Buffer.alloc(end - start), 0, end - start, offset + start);
     }
   } finally {

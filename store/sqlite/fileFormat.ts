@@ -1,5 +1,6 @@
 import { accessSync, constants, statfsSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
+import { tryOr } from '#base/tryOr.ts';
 import { StoreError } from '../errors.ts';
 import type { OlderFormatListener } from '../olderFormat.ts';
 import { asStoreError, CACHE_KIB, Database } from './database.ts';
@@ -86,16 +87,13 @@ export function openConvertedCopy(path: string, format: FileFormat, finish?: (co
   }
 }
 
-/** The free space in the folder that SQLite chooses for temporary files (https://www.sqlite.org/tempfiles.html). */
+/** The folder that SQLite chooses for temporary files (https://www.sqlite.org/tempfiles.html). It skips unusable ones. */
+export const temporaryFolderOfSqlite = (): string =>
+  [process.env['SQLITE_TMPDIR'], process.env['TMPDIR'], '/var/tmp'].find((folder) =>
+    tryOr(() => accessSync(folder ?? '', constants.W_OK) === undefined, false),
+  ) ?? tmpdir();
+
 function freeTemporaryBytes(): number {
-  for (const folder of [process.env['SQLITE_TMPDIR'], process.env['TMPDIR'], '/var/tmp', tmpdir()]) {
-    try {
-      accessSync(folder ?? '', constants.W_OK);
-      const { bavail, bsize } = statfsSync(folder ?? '');
-      return bavail * bsize;
-    } catch {
-      // SQLite also skips an unusable folder and tries the next one.
-    }
-  }
-  return 0;
+  const disk = tryOr(() => statfsSync(temporaryFolderOfSqlite()), null);
+  return disk === null ? 0 : disk.bavail * disk.bsize;
 }

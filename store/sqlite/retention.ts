@@ -9,7 +9,6 @@ import { markSelected, NORMAL } from './dirty.ts';
 import { countExpired, type KeptSums } from './expired/countExpired.ts';
 import { dropExpiredDay } from './expired/expiredTables.ts';
 import { Expiry } from './expiry.ts';
-import { deleteLedgerIndexes } from './ledgerIndexFolder.ts';
 import { listedKeys } from './listedKeys.ts';
 import type { Parts } from './parts.ts';
 import { timeOf } from './recordDecoder.ts';
@@ -121,10 +120,6 @@ export class Retention {
     const dropped = transactions.length;
     this.records += dropped;
     this.#hasDroppedContents ||= dropped > 0;
-    // This also runs in the step after the last deletion, because another process may have built an index in between.
-    if (this.#hasDroppedContents) {
-      deleteLedgerIndexes(this.#parts.db.path);
-    }
     if (dropped === 0) {
       this.#next(this.#afterContents);
     }

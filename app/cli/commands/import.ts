@@ -53,6 +53,7 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
       const { withStoredReport } = await import('#app/store/storedReport.ts');
       const { drawStatus, outputDrawing } = await import('../incidentDrawing.ts');
       const { findRecreation } = await import('#app/recreation/findRecreation.ts');
+      const { cleanLedgerIndexes, ledgerPlace } = await import('#app/store/ledgerOptions.ts');
       const store = await openConfiguredStore(options).catch((error: unknown) => {
         const cannotWrite = ['disk_full', 'io'].includes(codeOf(error) ?? '');
         throw cannotWrite ? storeFailure('Nothing was imported', error) : error;
@@ -72,6 +73,8 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
         });
         if (result.blocks > 0) {
           await store.append([], importedPathMarks(files.map((file) => resolve(file))));
+          // A new mask has replaced contents, of which an index may have copies.
+          await cleanLedgerIndexes(store, ledgerPlace(options), options.contentsMask.length > 0);
         }
         for (const mask of result.unmatchedMasks) {
           process.stderr.write(

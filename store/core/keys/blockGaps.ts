@@ -16,8 +16,9 @@ const RECOUNT_US = 60_000_000;
 export function* blockGaps(rows: Rows, asked: string): Task<BlockGaps> {
   const channel = normalId(asked);
   const { knownGaps } = rows;
-  const none = { lastBlock: 0, ranges: [], countedUs: rows.now() };
-  const known = (yield* confirmed(rows, channel, knownGaps.get(channel) ?? none)) ?? none;
+  const mark = (yield* load(rows.checkpoints(RETENTION_MARK))).get(RETENTION_MARK);
+  const none = { lastBlock: 0, ranges: [], countedUs: rows.now(), mark };
+  const known = (yield* confirmed(rows, channel, knownGaps.get(channel) ?? none, mark)) ?? none;
   const later = yield* load(rows.collectedBlocks(channel, known.lastBlock + 1, Math.floor(END / POSITIONS)));
   const lastBlock = later.last ?? known.lastBlock;
   const added = missingRanges(later, known.lastBlock + 1, lastBlock);
@@ -25,7 +26,7 @@ export function* blockGaps(rows: Rows, asked: string): Task<BlockGaps> {
   if (lastBlock > 0) {
     knownGaps.set(channel, { ...known, lastBlock, ranges });
   }
-  const hasExpired = ranges[0]?.firstBlock === 1 && (yield* load(rows.checkpoints(RETENTION_MARK))).has(RETENTION_MARK);
+  const hasExpired = ranges[0]?.firstBlock === 1 && mark !== undefined;
   return {
     lastBlock,
     gaps: ranges.map((range, n) => ({
@@ -36,18 +37,21 @@ export function* blockGaps(rows: Rows, asked: string): Task<BlockGaps> {
   };
 }
 
-/** Null if the gaps have changed. Collectors fill gaps and retention deletes the oldest blocks, so both show before the last gap's end. */
-function* confirmed(rows: Rows, channel: string, known: KnownGaps): Task<KnownGaps | null> {
+/**
+ * Null if the gaps have changed. Collectors fill gaps and retention deletes the oldest blocks, so both show before the last gap's end. But
+ * a misdated block can expire anywhere, so all blocks are counted after retention.
+ */
+function* confirmed(rows: Rows, channel: string, known: KnownGaps, mark: string | undefined): Task<KnownGaps | null> {
   const { lastBlock, ranges, countedUs } = known;
   if (lastBlock === 0) {
     return known;
   }
-  const isDue = Math.abs(rows.now() - countedUs) > RECOUNT_US;
+  const isDue = mark !== known.mark || Math.abs(rows.now() - countedUs) > RECOUNT_US;
   const end = isDue ? lastBlock : (ranges.at(-1)?.lastBlock ?? 0) + 1;
   const { count, first } = yield* load(rows.collectedBlocks(channel, 1, end));
   const isSame =
     count === end - merged(ranges).count && first === (ranges[0]?.firstBlock === 1 ? ranges[0].lastBlock + 1 : 1);
-  return isSame ? { ...known, countedUs: isDue ? rows.now() : countedUs } : null;
+  return isSame ? { ...known, mark, countedUs: isDue ? rows.now() : countedUs } : null;
 }
 
 /** Halves the ranges that contain collected blocks, until all ranges are exact or there are too many. */

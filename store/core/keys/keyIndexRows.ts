@@ -68,6 +68,8 @@ export interface KnownGaps {
   readonly ranges: readonly MissingRange[];
   /** When all blocks were last counted. */
   readonly countedUs: number;
+  /** The retention mark at that time. */
+  readonly mark: string | undefined;
 }
 
 export interface KeyIndexRows {

@@ -1,4 +1,6 @@
 import type { ChosenMapping } from '#ledger/assets/chooseMapping.ts';
+import { SHIPPED_MAPPINGS } from '#ledger/assets/shippedMappings.ts';
+import { add } from '#ledger/tables/decimal.ts';
 import type { Database } from '../../sqlite/database.ts';
 
 /** The transfers and balances of one chaincode under one mapping. A changed mapping gets a new book, so it applies to the past. */
@@ -16,9 +18,16 @@ export function findBook(db: Database, chaincode: string, mapping: ChosenMapping
 }
 
 export function openBook(db: Database, chaincode: string, mapping: ChosenMapping): Book {
-  const add = () => db.insert('INSERT INTO book VALUES (NULL, ?, ?, 0)', chaincode, JSON.stringify(mapping));
+  const insert = () => db.insert('INSERT INTO book VALUES (NULL, ?, ?, 0)', chaincode, JSON.stringify(mapping));
   const find = () => findBook(db, chaincode, mapping);
-  return find() ?? db.write(() => find() ?? { db, id: add(), chaincode, mapping });
+  return find() ?? db.write(() => find() ?? { db, id: insert(), chaincode, mapping });
+}
+
+/** A book with the mapping that it was opened with. JSON lacks the functions of a shipped mapping. */
+export function storedBook(db: Database, id: number): Book {
+  const [chaincode, json] = db.get('SELECT chaincode, mapping FROM book WHERE id = ?', id) as [string, string];
+  const mapping = JSON.parse(json) as ChosenMapping;
+  return { db, id, chaincode, mapping: { ...SHIPPED_MAPPINGS.find(({ name }) => name === mapping.name), ...mapping } };
 }
 
 /** The book has all transactions before this place. */
@@ -31,10 +40,20 @@ export const accountRow = ({ db, id }: Book, account: string): number =>
 export const holderRow = ({ db, id }: Book, asset: string, account: number): number =>
   db.number('SELECT id FROM holder WHERE book = ? AND asset = ? AND account = ?', id, asset, account);
 
-export type Totals = [amount: string, paid: string, received: string];
+/** Sorts accounts as the book first names them. Their rows have no such order after retention. */
+export const inOrderOfAccounts = (column: string): string =>
+  `(SELECT place FROM account WHERE id = ${column}), (SELECT text FROM account WHERE id = ${column})`;
+
+export type Totals = readonly [amount: string, paid: string, received: string];
+
+export const NO_TOTALS: Totals = ['0', '0', '0'];
+
+const plus = (a: string, b: string): string => (b === '0' ? a : a === '0' ? b : add(a, b));
+
+export const addTotals = (a: Totals, b: Totals): Totals => [plus(a[0], b[0]), plus(a[1], b[1]), plus(a[2], b[2])];
 
 /** A holder's running totals up to and including a place. */
-export function totalsAt({ db }: Book, holder: number, place: number): Totals {
+export function totalsAt({ db }: Pick<Book, 'db'>, holder: number, place: number): Totals {
   const sql = 'SELECT amount, paid, received FROM balance WHERE holder = ? AND place <= ? ORDER BY place DESC LIMIT 1';
-  return (db.get(sql, holder, place) ?? ['0', '0', '0']) as Totals;
+  return (db.get(sql, holder, place) as Totals | undefined) ?? NO_TOTALS;
 }

@@ -3,7 +3,8 @@ import type { AssetReader, AssetScope } from '#ledger/assets/assetReader.ts';
 import { usedMapping } from '#ledger/assets/chooseMapping.ts';
 import type { Account } from '#ledger/names/account.ts';
 import type { AccountNames } from '#ledger/names/accountNames.ts';
-import { type IndexedLedger, ledgerChanged } from '../indexedLedger.ts';
+import { indexError } from '../../errors.ts';
+import type { IndexedLedger } from '../indexedLedger.ts';
 import { type Book, bookedUntil } from './book.ts';
 import { bookTransactions } from './bookTransactions.ts';
 import { flowStep } from './flowStep.ts';
@@ -21,10 +22,10 @@ export function bookReader(book: Book, ledger: IndexedLedger, names: AccountName
   const ask = <T>(scope: AssetScope, answer: (selection: Selection) => T): T => {
     // Another request may have read the newest blocks again since the book was opened.
     bookTransactions(book, ledger.extent);
-    return book.db.read(() => {
+    return ledger.read(() => {
       const selection = new Selection({ book, ledger, names, fit }, scope);
-      if (bookedUntil(book) < selection.end) {
-        throw ledgerChanged();
+      if (ledger.lastBlock > 0 && bookedUntil(book) < selection.end) {
+        throw indexError('index_changed');
       }
       return answer(selection);
     });

@@ -5,7 +5,7 @@ import { invalidQuery } from '../../core/searchQuery.ts';
 import { IN_LIST } from '../../sqlite/database.ts';
 import { joinSql } from '../../sqlite/shapeSql.ts';
 import { blockOf, txIndexOf } from '../indexDatabase.ts';
-import { accountRow } from './book.ts';
+import { accountRow, inOrderOfAccounts } from './book.ts';
 import { linkedByCoins, MAX_COIN_TRANSACTIONS } from './coinPath.ts';
 import type { Selection } from './selection.ts';
 import { largestFirst, otherParty, transactionAt, transferTable } from './transferRows.ts';
@@ -39,7 +39,7 @@ export function flowStep(selection: Selection, { account, direction, at, limit =
   const transfers = `FROM ${transferTable(selection, selection.asset, party)} WHERE ${sql}`;
   const rows = book.db.all(
     `SELECT ${otherParty(party)} AS other, asset, count(*), exact_sum(amount) AS total, min(place), max(place), count(*) OVER ()
-     ${transfers} GROUP BY other, asset ${kind === 'balances' ? '' : ', place'} ORDER BY ${largestFirst('total')}, 5, other, asset LIMIT ?`,
+     ${transfers} GROUP BY other, asset ${kind === 'balances' ? '' : ', place'} ORDER BY ${largestFirst('total')}, 5, ${inOrderOfAccounts('other')}, asset LIMIT ?`,
     ...values,
     limit,
   ) as FlowRow[];

@@ -1,55 +1,87 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import type { ChangedKey } from '#ledger/assets/applyMapping.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
 import { blockOf } from '../indexDatabase.ts';
 import { type Extent, storedValue } from '../indexedLedger.ts';
+import { StepCache } from '../stepCache.ts';
 import type { Book } from './book.ts';
+
+export type Completeness = Pick<Extent, 'gaps' | 'isHidden'>;
+
+interface Version {
+  readonly place: number;
+  readonly value: ContentValue | null;
+}
 
 export interface IndexedWrite extends ChangedKey {
   /** The row of the key. */
   readonly name: number;
   /** The last earlier version that the index has. Unlike `before`, it may be outdated by a missing transaction. */
-  readonly known: { readonly place: number; readonly value: ContentValue | null };
+  readonly known: Version;
+  /** Whether `before` is certain only because nothing is missing since the known version. */
+  readonly isAssumed: boolean;
 }
 
-type WriteRow = [
-  name: number,
-  key: string,
-  value: string | null,
-  read: number | null,
-  earlier: number | null,
-  earlierValue: string | null,
-];
+type WriteRow = [place: number, name: number, value: string | null, read: number | null];
 
-const WRITES = `SELECT name.id, key, own.value, own.read, earlier.place, earlier.value FROM version AS own
-  CROSS JOIN name ON name.id = own.name LEFT JOIN version AS earlier
-    ON earlier.rowid = (SELECT rowid FROM version WHERE name = own.name AND place < own.place ORDER BY place DESC LIMIT 1)
-  WHERE own.place = ? AND chaincode = ? ORDER BY own.rowid`;
+const WRITES = `SELECT own.place, own.name, value, read FROM version AS own INDEXED BY version_place
+  CROSS JOIN name ON name.id = own.name WHERE own.place >= ? AND own.place < ? AND chaincode = ? ORDER BY own.place, own.rowid`;
+const EARLIER = `SELECT key, version.place, value FROM name LEFT JOIN version
+  ON version.rowid = (SELECT rowid FROM version WHERE name = name.id AND place < ? ORDER BY place DESC LIMIT 1) WHERE name.id = ?`;
 
-/** The writes of a transaction in the book's chaincode, each with its earlier value if that is certain. */
-export function indexedWrites(book: Book, extent: Extent, place: number): IndexedWrite[] {
-  return (book.db.all(WRITES, place, book.chaincode) as WriteRow[]).map(([name, key, value, read, earlier, json]) => {
-    const known = { place: earlier ?? 0, value: storedValue(json) };
-    // Validation guarantees that the version that a valid transaction read was the last one.
-    const isCertain =
-      read === known.place || (hasSameValue(book, known, read) && isComplete(book, extent, known.place, place));
-    return {
-      name,
-      key,
-      value: storedValue(value),
-      known,
-      before: read === 0 ? null : isCertain ? known.value : undefined,
-    };
-  });
+/** A parsed value, with what is derived from it, takes about this many times the room of its JSON. */
+const PARSED_FACTOR = 4;
+
+/** Reads the writes of a book's chaincode in consecutive ranges of places. It remembers the last version of each key. */
+export class WriteReader {
+  readonly #book: Book;
+  readonly #last = new StepCache<number, Version & { readonly key: string; readonly bytes: number }>();
+
+  constructor(book: Book) {
+    this.#book = book;
+  }
+
+  /** By place. Each write has its earlier value if that is certain. */
+  between(start: number, end: number, completeness: Completeness): Map<number, IndexedWrite[]> {
+    const book = this.#book;
+    const writes = new Map<number, IndexedWrite[]>();
+    for (const [place, name, json, read] of book.db.all(WRITES, start, end, book.chaincode) as WriteRow[]) {
+      const known = this.#last.get(name) ?? this.#earlier(name, place);
+      const [{ key }, value] = [known, storedValue(json)];
+      const bytes = key.length + PARSED_FACTOR * (json?.length ?? 0);
+      this.#last.set(name, { key, place, value, bytes }, bytes - known.bytes);
+      // Validation guarantees that the version that a valid transaction read was the last one.
+      const isRead = read === known.place;
+      const isAssumed =
+        !isRead && read !== 0 && hasSameValue(book, known, read) && isComplete(book, completeness, known.place, place);
+      const before = read === 0 ? null : isRead || isAssumed ? known.value : undefined;
+      getOrMake(writes, place, (): IndexedWrite[] => []).push({ name, key, value, known, before, isAssumed });
+    }
+    return writes;
+  }
+
+  endStep(): void {
+    this.#last.endStep();
+  }
+
+  #earlier(name: number, before: number) {
+    const [key, place, json] = this.#book.db.get(EARLIER, before, name) as [string, number | null, string | null];
+    return { key, place: place ?? 0, value: storedValue(json), bytes: 0 };
+  }
 }
+
+/** The writes of one transaction in the book's chaincode. */
+export const indexedWrites = (book: Book, completeness: Completeness, place: number): IndexedWrite[] =>
+  new WriteReader(book).between(place, place + 1, completeness).get(place) ?? [];
 
 /** A change of a key's policy makes a new version with the same value. Any other unknown version is a missing write. */
-const hasSameValue = ({ db }: Book, known: IndexedWrite['known'], read: number | null): boolean =>
+const hasSameValue = ({ db }: Book, known: Version, read: number | null): boolean =>
   read === null || (known.value !== null && db.get('SELECT 1 FROM tx WHERE place = ?', read) !== undefined);
 
 /** Whether the index has every write of the chaincode between two places. */
 export const isComplete = (
   { db, chaincode }: Book,
-  { gaps, isHidden }: Extent,
+  { gaps, isHidden }: Completeness,
   after: number,
   before: number,
 ): boolean =>

@@ -1,7 +1,7 @@
 import type { HolderList } from '#ledger/assets/answers.ts';
 import type { HolderQuery } from '#ledger/assets/assetReader.ts';
 import { foreignCursor, readCursor, writeCursor } from '../../core/cursor.ts';
-import type { Totals } from './book.ts';
+import { inOrderOfAccounts, type Totals } from './book.ts';
 import { countDiffering } from './listDiscrepancies.ts';
 import type { Selection } from './selection.ts';
 import { largestFirst } from './transferRows.ts';
@@ -26,7 +26,7 @@ export function listHolders(selection: Selection, { sort = 'amount', limit = 50,
   const [, first = '', skipped = 0] = cursor === undefined ? [] : readHolderCursor(cursor);
   const sql = `SELECT asset, account, amount, paid, received FROM ${HOLDERS_BEFORE}
     WHERE book = ? AND asset ${only === undefined ? '>=' : '='} ? AND ${sort} <> '0'
-    ORDER BY asset, ${largestFirst(sort)}, account LIMIT ? OFFSET ?`;
+    ORDER BY asset, ${largestFirst(sort)}, ${inOrderOfAccounts('holder.account')} LIMIT ? OFFSET ?`;
   const rows = book.db.all(sql, end, book.id, only ?? first, limit + 1, skipped) as [string, number, ...Totals][];
   const items = rows.slice(0, limit).map(([asset, row, amount, paid, received]) => ({
     account: selection.account(row),

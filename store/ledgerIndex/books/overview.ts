@@ -71,7 +71,7 @@ export function largestFlows(selection: Selection, asset: string, limit: number)
   const { sql, values } = selection.where({ asset });
   // SQLite's own rounded sums rank the pairs much faster. Only the listed pairs get an exact sum.
   const ranked = `SELECT payer, payee, count(*) FROM ${transferTable(selection, asset)} WHERE ${sql} AND payer NOT NULL AND payee NOT NULL
-    GROUP BY payer, payee ORDER BY total(amount) DESC, payer, payee LIMIT ?`;
+    GROUP BY payer, payee ORDER BY total(amount) DESC, min(format('%019d %9d', place, n)) LIMIT ?`;
   const exact = `SELECT exact_sum(amount) FROM ${transferTable(selection, asset, 'payer')} WHERE ${sql} AND payer = ? AND payee = ?`;
   return (db.all(ranked, ...values, limit) as [number, number, number][]).map(([payer, payee, count]) => {
     const [amount] = db.get(exact, ...values, payer, payee) as [string];

@@ -132,7 +132,9 @@ export class Selection {
 
 /** Whether a rule that has never applied suggests a mistake in the mapping. */
 function hasUnmatchedRule({ db, id, mapping: { transfers = [], holdings } }: Book): boolean {
-  const matched = db.all('SELECT rule FROM matched WHERE book = ?', id).flat();
+  const matched = ['holdings', ...transfers.keys()]
+    .map(String)
+    .filter((rule) => db.get('SELECT 1 FROM matched WHERE book = ? AND rule = ?', id, rule) !== undefined);
   if (holdings === undefined) {
     return matched.length < transfers.length;
   }

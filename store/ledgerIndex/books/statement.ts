@@ -1,6 +1,6 @@
 import type { Statement, Total } from '#ledger/assets/answers.ts';
 import { add, subtract, sum } from '#ledger/tables/decimal.ts';
-import { accountRow, totalsAt } from './book.ts';
+import { accountRow, inOrderOfAccounts, totalsAt } from './book.ts';
 import { MAX_ASSETS } from './overview.ts';
 import type { Selection } from './selection.ts';
 import { largestFirst, otherParty, type Party, transferTable } from './transferRows.ts';
@@ -32,7 +32,7 @@ function sideOf(selection: Selection, party: Party, account: number, asset: stri
   const { sql, values } = selection.where({ asset });
   const groups = selection.book.db.all(
     `SELECT ${otherParty(party)} AS other, count(*), exact_sum(amount) AS total FROM ${transferTable(selection, asset, party)}
-     WHERE ${party} = ? AND ${sql} GROUP BY other ORDER BY ${largestFirst('total')}, other`,
+     WHERE ${party} = ? AND ${sql} GROUP BY other ORDER BY ${largestFirst('total')}, ${inOrderOfAccounts('other')}`,
     account,
     ...values,
   ) as Group[];

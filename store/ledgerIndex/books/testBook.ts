@@ -1,10 +1,9 @@
 import type { Movement } from '#ledger/assets/applyMapping.ts';
 import { type Objection, OBJECTIONS, testMapping } from '#ledger/assets/testMapping.ts';
 import { IN_LIST } from '../../sqlite/database.ts';
-import type { Extent } from '../indexedLedger.ts';
 import { countWriting } from '../shapes.ts';
 import { type Book, bookedUntil } from './book.ts';
-import { isComplete } from './indexedWrites.ts';
+import { type Completeness, isComplete } from './indexedWrites.ts';
 
 /** Tests a guessed mapping against all that its book has, so that every period is answered with the same mapping. */
 export function testBook(book: Book): ReturnType<typeof testMapping> {
@@ -24,15 +23,23 @@ export function testBook(book: Book): ReturnType<typeof testMapping> {
 /**
  * Whether a transaction that was just booked has minted an item that somebody else holds. Only an item that several keys can stand for
  * can have two owners, and a missing transaction may have deleted the other key.
+ * @param flush writes the balances that are still buffered
  */
-export function mintsHeldItem(book: Book, extent: Extent, place: number, movements: readonly Movement[]): boolean {
+export function mintsHeldItem(
+  book: Book,
+  completeness: Completeness,
+  place: number,
+  movements: readonly Movement[],
+  flush: () => void,
+): boolean {
   const { db, id, mapping } = book;
   const held = `SELECT total((SELECT amount FROM balance WHERE holder = holder.id ORDER BY place DESC LIMIT 1))
     FROM holder WHERE book = ? AND asset = ?`;
-  return (
-    mapping.kind === 'items' &&
-    mapping.moving !== undefined &&
-    movements.some(({ from, asset }) => from === null && db.number(held, id, asset) > 1) &&
-    isComplete(book, extent, 0, place)
-  );
+  const minted =
+    mapping.kind === 'items' && mapping.moving !== undefined ? movements.filter(({ from }) => from === null) : [];
+  if (minted.length === 0 || !isComplete(book, completeness, 0, place)) {
+    return false;
+  }
+  flush();
+  return minted.some(({ asset }) => db.number(held, id, asset) > 1);
 }

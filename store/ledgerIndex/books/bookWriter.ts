@@ -1,0 +1,197 @@
+import { getOrMake } from '#base/getOrMake.ts';
+import { type Holding, matchingRules, type Movement } from '#ledger/assets/applyMapping.ts';
+import type { Call } from '#ledger/assets/fields.ts';
+import { interpret } from '#ledger/assets/interpret.ts';
+import { type Objection, objectionsOf } from '#ledger/assets/testMapping.ts';
+import type { OmissionKind } from '#ledger/tables/omission.ts';
+import { RowBuffer } from '../../sqlite/rowBuffer.ts';
+import { StepCache } from '../stepCache.ts';
+import { accountRow, addTotals, type Book, holderRow, NO_TOTALS, type Totals, totalsAt } from './book.ts';
+import { type Completeness, type IndexedWrite, WriteReader } from './indexedWrites.ts';
+import { mintsHeldItem } from './testBook.ts';
+
+const COLUMNS = {
+  transfer: 'place, n, book, asset, payer, payee, amount',
+  balance: 'place, holder, amount, paid, received, added_amount, added_paid, added_received',
+  discrepancy: 'place, book, asset, account, claimed, written',
+  matched: 'place, book, rule',
+  doubt: 'place, book, kind',
+  assumed: 'place, book, since',
+} as const;
+
+interface Holder {
+  readonly row: number;
+  totals: Totals;
+}
+
+/** Writes the rows of a book. It remembers totals and values, so nobody else may change the book while it is in use. */
+export class BookWriter {
+  readonly #book: Book;
+  readonly #rows: Readonly<Record<keyof typeof COLUMNS, RowBuffer>>;
+  readonly #writes: WriteReader;
+  readonly #accounts = new StepCache<string, number>();
+  readonly #holders = new StepCache<string, Holder>();
+  /** Whether later transactions are booked already. */
+  #isInserting = false;
+
+  constructor(book: Book) {
+    this.#book = book;
+    this.#writes = new WriteReader(book);
+    const rows = (table: keyof typeof COLUMNS) => new RowBuffer(book.db, `INSERT INTO ${table} (${COLUMNS[table]})`);
+    this.#rows = {
+      transfer: rows('transfer'),
+      balance: rows('balance'),
+      discrepancy: rows('discrepancy'),
+      matched: rows('matched'),
+      doubt: rows('doubt'),
+      assumed: rows('assumed'),
+    };
+  }
+
+  /** Books the transactions that follow those of the previous call. Requires a write transaction. */
+  addRange(start: number, end: number, completeness: Completeness): void {
+    this.#addAll(start, end, completeness, this.#writes);
+    this.#endStep();
+  }
+
+  /** Books single transactions in ascending order. The caller must have the running totals added up again from there. */
+  addAgain(places: readonly number[], completeness: Completeness): void {
+    this.#isInserting = true;
+    for (const place of places) {
+      this.#addAll(place, place + 1, completeness, new WriteReader(this.#book));
+    }
+    this.#endStep();
+  }
+
+  #endStep(): void {
+    Object.values(this.#rows).forEach((rows) => rows.flush());
+    [this.#accounts, this.#holders, this.#writes].forEach((cache) => cache.endStep());
+  }
+
+  #addAll(start: number, end: number, completeness: Completeness, reader: WriteReader): void {
+    const { db, chaincode } = this.#book;
+    const range = [chaincode, start, end];
+    const holes = `SELECT place FROM hole WHERE chaincode = ? AND place >= ? AND place < ? AND kind = 'too_many_keys'`;
+    const truncated = new Set(db.all(holes, ...range).flat());
+    const calls = 'SELECT place, iif(chaincode = ?, call, NULL) FROM tx WHERE place >= ? AND place < ? ORDER BY place';
+    const written = reader.between(start, end, completeness);
+    for (const [place, json] of db.all(calls, ...range) as [number, string | null][]) {
+      const writes = written.get(place);
+      if (json !== null || writes !== undefined) {
+        const call = json === null ? null : (JSON.parse(json) as Call);
+        this.#add(place, { chaincode, call, writes: writes ?? [], isTruncated: truncated.has(place) }, completeness);
+      }
+    }
+  }
+
+  #add(
+    place: number,
+    effects: { chaincode: string; call: Call | null; writes: readonly IndexedWrite[]; isTruncated: boolean },
+    completeness: Completeness,
+  ): void {
+    const [{ id, mapping }, rows, { chaincode, call, writes }] = [this.#book, this.#rows, effects];
+    const meaning = interpret(mapping, effects);
+    const { movements, changes, differences, omissions } = meaning;
+    const party = (text: string | null) => (text === null ? null : this.#account(place, text));
+    movements.forEach(({ from, to, asset, amount }, n) =>
+      rows.transfer.add(place, n, id, asset, party(from), party(to), amount),
+    );
+    for (const { account, asset, claimed, written } of differences ?? []) {
+      rows.discrepancy.add(place, id, asset, party(account), claimed, written);
+    }
+    for (const rule of mapping.isConfigured ? matchingRules(mapping, effects) : []) {
+      rows.matched.add(place, id, rule);
+    }
+    // A balance is the sum of the last known values of its keys, so it is right again once they are written after a gap.
+    const followsGap = mapping.holdings !== undefined && writes.some(({ before, known }) => before !== known.value);
+    const sinceKnown = () => writes.map(({ key, value, known }) => ({ key, value, before: known.value }));
+    this.#addBalances(
+      place,
+      followsGap ? interpret(mapping, { chaincode, call, writes: sinceKnown() }).changes : changes,
+      movements,
+    );
+    const hasRivalOwner = mintsHeldItem(this.#book, completeness, place, movements, () => rows.balance.flush());
+    const doubts: (OmissionKind | Objection)[] = [
+      ...omissions,
+      ...(differences === null ? (['unchecked'] as const) : []),
+      ...(mapping.isConfigured || writes.length === 0 ? [] : objectionsOf(mapping, meaning)),
+      ...(hasRivalOwner ? (['several_owners'] as const) : []),
+    ];
+    doubts.forEach((kind) => rows.doubt.add(place, id, kind));
+    const since = writes.reduce(
+      (first, { known, isAssumed }) => (isAssumed ? Math.min(first, known.place) : first),
+      place,
+    );
+    if (hasRivalOwner || since < place) {
+      rows.assumed.add(place, id, hasRivalOwner ? 0 : since);
+    }
+  }
+
+  #addBalances(place: number, changes: readonly Holding[], movements: readonly Movement[]): void {
+    const added = new Map<Holder, Totals>();
+    const raise = (account: string, asset: string, more: Totals) => {
+      const holder = this.#holder(place, this.#account(place, account), asset);
+      added.set(
+        holder,
+        addTotals(
+          getOrMake(added, holder, () => NO_TOTALS),
+          more,
+        ),
+      );
+    };
+    for (const { account, asset, amount } of changes) {
+      raise(account, asset, [amount, '0', '0']);
+    }
+    for (const { from, to, asset, amount } of movements) {
+      if (from !== null) {
+        raise(from, asset, ['0', to === null ? '0' : amount, '0']);
+      }
+      if (to !== null) {
+        raise(to, asset, ['0', '0', from === null ? '0' : amount]);
+      }
+    }
+    for (const [holder, more] of added) {
+      holder.totals = addTotals(holder.totals, more);
+      this.#rows.balance.add(place, holder.row, ...holder.totals, ...more);
+    }
+  }
+
+  #holder(place: number, account: number, asset: string): Holder {
+    const key = `${account} ${asset}`;
+    const cached = this.#holders.get(key);
+    if (cached !== undefined) {
+      return cached;
+    }
+    const { db, id } = this.#book;
+    const row = this.#notBefore('holder', holderRow(this.#book, asset, account), place);
+    const holder =
+      row === 0
+        ? {
+            row: db.insert('INSERT INTO holder VALUES (NULL, ?, ?, ?, ?)', place, id, asset, account),
+            totals: NO_TOTALS,
+          }
+        : { row, totals: totalsAt(this.#book, row, place) };
+    return this.#holders.set(key, holder, key.length);
+  }
+
+  #account(place: number, text: string): number {
+    const { db, id } = this.#book;
+    return (
+      this.#accounts.get(text) ??
+      this.#accounts.set(
+        text,
+        this.#notBefore('account', accountRow(this.#book, text), place) ||
+          db.insert('INSERT INTO account VALUES (NULL, ?, ?, ?)', place, id, text),
+        text.length,
+      )
+    );
+  }
+
+  /** Keeps the place of a row at its first use, on which `rewind` relies. Returns the row. */
+  #notBefore(table: 'account' | 'holder', row: number, place: number): number {
+    if (this.#isInserting) {
+      this.#book.db.run(`UPDATE ${table} SET place = ?2 WHERE id = ?1 AND +place > ?2`, row, place);
+    }
+    return row;
+  }
+}

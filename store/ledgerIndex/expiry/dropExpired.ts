@@ -1,0 +1,132 @@
+import type { AnyReader } from '#trace/reader.ts';
+import { placeOf } from '../../core/keyUses.ts';
+import { type Database, IN_LIST } from '../../sqlite/database.ts';
+import { blockOf, startOf } from '../indexDatabase.ts';
+import { afterExpiry, type Progress, readProgress, saveStep } from '../progress.ts';
+import { readBlocks, type StoredTransaction } from '../readBlocks.ts';
+import { describeBlock, TransactionWriter } from '../transactionWriter.ts';
+import { doubtAssumptions, isRebooking, rebook, rebookLaterWrites, unbook } from './rebook.ts';
+
+/** Transactions that one step compares with the store. */
+const STEP = 250;
+
+const oldestContents = (db: Database, next: number) =>
+  db.get('SELECT place, id FROM tx WHERE stored NOT NULL AND +place < ? ORDER BY stored LIMIT 1', startOf(next)) as
+    | [place: number, txId: string]
+    | undefined;
+
+/** Retention deletes contents in the order of their times, so it has deleted none of the index's if the oldest are still there. */
+export async function hasLostContents(
+  db: Database,
+  reader: AnyReader,
+  channel: string,
+  next: number,
+): Promise<boolean> {
+  const [place, txId] = oldestContents(db, next) ?? [];
+  return (
+    txId !== undefined &&
+    !(await reader.contents([{ channel, txId }])).some(({ block, txIndex }) => placeOf(block, txIndex) === place)
+  );
+}
+
+/** Whether the index still has expired data, or rows that were derived from it. */
+export const isExpiring = (db: Database, { suspects, hasLostContents: hasLost }: Progress): boolean =>
+  suspects.length > 0 || hasLost || isRebooking(db);
+
+/** Takes one step of removing what the store no longer has. Returns whether more may follow. */
+export async function dropExpired(db: Database, reader: AnyReader, channel: string): Promise<boolean> {
+  const known = readProgress(db);
+  const [suspect, ...others] = known.suspects;
+  if (suspect !== undefined) {
+    const [first, last, isWhole] = suspect;
+    await compareBlocks(db, reader, channel, known, [first, last], (end, hasLost) => ({
+      suspects: end < last && (isWhole || hasLost) ? [[end + 1, last, isWhole], ...others] : others,
+    }));
+    return true;
+  }
+  if (known.hasLostContents) {
+    const first = blockOf(oldestContents(db, known.next)?.[0] ?? startOf(known.next));
+    await compareBlocks(db, reader, channel, known, [first, known.next], (_, hasLost) => ({
+      hasLostContents: hasLost,
+    }));
+    return true;
+  }
+  return rebook(db, reader);
+}
+
+type HeldRow = [place: number, txId: string, code: string | null, hasContents: number];
+
+/**
+ * Reads the first few blocks of a range again, and removes what they have lost.
+ * @param advance gets the last block that was compared
+ */
+async function compareBlocks(
+  db: Database,
+  reader: AnyReader,
+  channel: string,
+  known: Progress,
+  [first, last]: readonly [number, number],
+  advance: (end: number, hasLost: boolean) => Partial<Progress>,
+): Promise<void> {
+  const places = 'SELECT place FROM tx WHERE place > ? AND place < ? ORDER BY place LIMIT ?';
+  const [low, high] = db.get(
+    `SELECT min(place), max(place) FROM (${places})`,
+    startOf(first),
+    startOf(Math.min(last + 1, known.next)),
+    STEP,
+  ) as [number, number] | [null, null];
+  if (low === null) {
+    saveStep(db, known, advance(last, false));
+    return;
+  }
+  const { transactions, lastBlock } = await readBlocks(reader, channel, [blockOf(low), blockOf(high)], STEP);
+  const sql = 'SELECT place, id, code, stored NOT NULL FROM tx WHERE place >= ? AND place < ?';
+  const held = new Map((db.all(sql, low, startOf(lastBlock + 1)) as HeldRow[]).map((row) => [row[0], row]));
+  // A block that has also gained something is copied again with all later ones, as after any late arrival.
+  const gained = transactions.find(({ place, summary, contents }) => {
+    const [, txId, code, hasContents] = held.get(place) ?? [];
+    return txId !== summary.txId || code !== summary.code || (contents !== undefined && hasContents === 0);
+  });
+  const next = gained === undefined ? known.next : blockOf(gained.place);
+  const stored = new Map(transactions.map((one) => [one.place, one]));
+  const lost = [...held.values()]
+    .filter(([place, , , hasContents]) => (hasContents === 1 ? !stored.get(place)?.contents : !stored.has(place)))
+    .map(([place]) => place);
+  const change = { ...advance(lastBlock, lost.length > 0), ...(lost.length > 0 && afterExpiry(known)), next };
+  saveStep(db, known, change, () =>
+    removeTransactions(
+      db,
+      lost.filter((place) => blockOf(place) < next),
+      transactions,
+    ),
+  );
+}
+
+/** @param stored what the store still has of their blocks. A transaction that has lost only its contents stays as a hole */
+function removeTransactions(db: Database, places: readonly number[], stored: readonly StoredTransaction[]): void {
+  const list = JSON.stringify(places);
+  const names = JSON.stringify(db.all(`SELECT DISTINCT name FROM version WHERE place ${IN_LIST}`, list).flat());
+  rebookLaterWrites(db, list);
+  unbook(db, list, null);
+  for (const table of ['tx', 'version', 'hole']) {
+    db.run(`DELETE FROM ${table} WHERE place ${IN_LIST}`, list);
+  }
+  db.run(`UPDATE name SET place = (SELECT min(place) FROM version WHERE name = name.id) WHERE id ${IN_LIST}`, names);
+  db.run(`DELETE FROM name WHERE id ${IN_LIST} AND +place IS NULL`, names);
+
+  const lost = new Set(places);
+  new TransactionWriter(db).add(stored.filter(({ place }) => lost.has(place)));
+  const holes = `SELECT chaincode, min(place), max(place) FROM hole WHERE place ${IN_LIST} GROUP BY +chaincode`;
+  for (const [chaincode, first, last] of db.all(holes, list) as [string, number, number][]) {
+    doubtAssumptions(db, chaincode, first, last);
+  }
+  const blocks = Map.groupBy(stored, ({ place }) => blockOf(place));
+  for (const block of new Set(places.map(blockOf))) {
+    for (const table of ['clock', 'shape']) {
+      db.run(`DELETE FROM ${table} WHERE place BETWEEN ? AND ?`, startOf(block), startOf(block + 1));
+    }
+    if (blocks.has(block)) {
+      describeBlock(db, block, blocks.get(block)!);
+    }
+  }
+}

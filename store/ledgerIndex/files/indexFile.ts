@@ -1,0 +1,142 @@
+import { rmSync, statSync } from 'node:fs';
+import type { SQLInputValue } from 'node:sqlite';
+import { dirname } from 'node:path';
+import { tryOr } from '#base/tryOr.ts';
+import { add } from '#ledger/tables/decimal.ts';
+import { indexError, type StoreError } from '../../errors.ts';
+import { asStoreError, Database, type Row, TEMPORARY } from '../../sqlite/database.ts';
+import { temporaryFolderOfSqlite } from '../../sqlite/fileFormat.ts';
+import { SCHEMA } from '../indexDatabase.ts';
+import { spareBytes } from './diskRoom.ts';
+
+/** In a long history, each holder's last balance is on another page. */
+export const WHOLE_CACHE_KIB = 65_536;
+/** The indexes of limited accounts and the temporary ones get less, because there can be many. */
+export const SMALL_CACHE_KIB = 8192;
+/** A temporary index of this size is no danger to any disk. */
+const HARMLESS_BYTES = 32 << 20;
+
+/** `SQLITE_CORRUPT`, `SQLITE_NOTADB`, and `SQLITE_CONSTRAINT`, which shows that tables and their indexes disagree. */
+const DAMAGE: ReadonlySet<number> = new Set([11, 26, 19]);
+const FULL = 13;
+
+function sqliteCodeOf(error: unknown): number {
+  const { errcode } = (error ?? {}) as { errcode?: unknown };
+  return typeof errcode === 'number' ? errcode & 0xff : 0;
+}
+
+const identityOf = (path: string): number | null => tryOr(() => statSync(path).ino, null);
+
+export function deleteIndexFile(path: string): void {
+  for (const suffix of ['', '-wal', '-shm']) {
+    tryOr(() => rmSync(path + suffix, { force: true }), undefined);
+  }
+}
+
+/**
+ * The database of one index. It is only a cache, so it deletes itself as soon as any statement finds it damaged, or before its disk gets
+ * full. Each further use then throws `index_changed` or `index_too_large`.
+ */
+export class IndexFile extends Database {
+  /** The size at which it was given up for lack of room, or 0. */
+  outgrownBytes = 0;
+  readonly #identity: number | null;
+  #loss: StoreError | null = null;
+
+  /** @param path a file, or `TEMPORARY` @throws StoreError */
+  constructor(path: string, cacheKiB: number) {
+    super(path, { cacheKiB });
+    this.#identity = identityOf(this.path);
+    try {
+      this.#guard(() => this.#setUp());
+    } catch (error) {
+      this.close();
+      throw error;
+    }
+  }
+
+  /** False after it was given up, or after the store or anybody else has deleted or replaced its file. */
+  get isInPlace(): boolean {
+    return this.#loss === null && (this.path === TEMPORARY || identityOf(this.path) === this.#identity);
+  }
+
+  override get(sql: string, ...values: SQLInputValue[]): Row | undefined {
+    try {
+      return super.get(sql, ...values);
+    } catch (error) {
+      throw this.#explain(error);
+    }
+  }
+
+  override all(sql: string, ...values: SQLInputValue[]): Row[] {
+    return this.#guard(() => super.all(sql, ...values));
+  }
+
+  override read<T>(work: () => T): T {
+    return this.#guard(() => super.read(work));
+  }
+
+  override write<T>(work: () => T): T {
+    return this.#guard(() => {
+      this.requireRoom();
+      return super.write(work);
+    });
+  }
+
+  /** @throws StoreError `index_too_large` */
+  requireRoom(): void {
+    const isTemporary = this.path === TEMPORARY;
+    if (isTemporary && this.bytes() < HARMLESS_BYTES) {
+      return;
+    }
+    if (spareBytes(isTemporary ? temporaryFolderOfSqlite() : dirname(this.path)) < 0) {
+      throw this.discard('index_too_large');
+    }
+  }
+
+  /** Closes and deletes it. Returns the error that its users get from now on. */
+  discard(code: 'index_changed' | 'index_too_large', cause?: unknown): StoreError {
+    if (this.#loss === null) {
+      const isOwnFile = this.path !== TEMPORARY && this.isInPlace;
+      this.outgrownBytes = code === 'index_too_large' ? tryOr(() => this.bytes(), 1) : 0;
+      this.#loss = indexError(code, cause);
+      // The file goes first, so that closing does not copy the log into it.
+      if (isOwnFile) {
+        deleteIndexFile(this.path);
+      }
+      tryOr(() => this.close(), undefined);
+    }
+    return this.#loss;
+  }
+
+  #setUp(): void {
+    // Large sorts go to disk, so that memory does not grow with the ledger.
+    this.exec(`PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA temp_store = FILE; PRAGMA secure_delete = ON;
+      PRAGMA wal_autocheckpoint = 10000`);
+    this.defineAggregate('exact_sum', '0', add);
+    const isEmpty = () => this.number('SELECT count(*) FROM sqlite_schema') === 0;
+    if (isEmpty()) {
+      this.write(() => isEmpty() && this.exec(SCHEMA.join(';')));
+    }
+  }
+
+  #guard<T>(work: () => T): T {
+    try {
+      return work();
+    } catch (error) {
+      throw this.#explain(error);
+    }
+  }
+
+  #explain(error: unknown): unknown {
+    const code = sqliteCodeOf(error);
+    // SQLite does not check the pages of a long text, so damage there shows only in its JSON.
+    if (this.#loss !== null || DAMAGE.has(code) || error instanceof SyntaxError) {
+      return this.discard('index_changed', error);
+    }
+    if (code === FULL) {
+      return this.discard('index_too_large', error);
+    }
+    return code === 0 ? error : asStoreError(error, this.path);
+  }
+}

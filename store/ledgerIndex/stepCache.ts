@@ -1,0 +1,27 @@
+const MAX_BYTES = 16 << 20;
+const ENTRY_BYTES = 150;
+
+/** What a job remembers of the rows that it has written. It forgets only between steps, because a step's rows may still be buffered. */
+export class StepCache<K, V> {
+  readonly #entries = new Map<K, V>();
+  #bytes = 0;
+
+  get(key: K): V | undefined {
+    return this.#entries.get(key);
+  }
+
+  /** @param bytes the length of the entry's texts, or by how much it has grown */
+  set(key: K, value: V, bytes: number): V {
+    const { size } = this.#entries;
+    this.#entries.set(key, value);
+    this.#bytes += bytes + (this.#entries.size - size) * ENTRY_BYTES;
+    return value;
+  }
+
+  endStep(): void {
+    if (this.#bytes > MAX_BYTES) {
+      this.#entries.clear();
+      this.#bytes = 0;
+    }
+  }
+}

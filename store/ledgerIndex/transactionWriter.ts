@@ -1,0 +1,133 @@
+import { getOrMake } from '#base/getOrMake.ts';
+import { approximateTime } from '#base/timestamps.ts';
+import type { ChaincodeEffects } from '#ledger/assets/applyMapping.ts';
+import { effectsOf } from '#ledger/assets/transactionTransfers.ts';
+import type { OmissionKind } from '#ledger/tables/omission.ts';
+import { isCutKey } from '#trace/keys/keyParts.ts';
+import { placeOfVersion } from '../core/keys/keyUsers.ts';
+import type { Database } from '../sqlite/database.ts';
+import { RowBuffer } from '../sqlite/rowBuffer.ts';
+import { addBlockClocks } from './blockDates.ts';
+import { blockOf } from './indexDatabase.ts';
+import type { StoredTransaction } from './readBlocks.ts';
+import { BlockShapes } from './shapes.ts';
+import { StepCache } from './stepCache.ts';
+
+const effectsIn = ({ contents, summary }: StoredTransaction): ChaincodeEffects[] =>
+  contents === undefined ? [] : effectsOf(contents, summary.function);
+
+/** Adds the rows that describe a block as a whole. */
+export function describeBlock(db: Database, block: number, transactions: readonly StoredTransaction[]): void {
+  const shapes = new BlockShapes();
+  const dated = transactions.map((transaction) => {
+    const { summary, contents } = transaction;
+    effectsIn(transaction).forEach((effects) => shapes.add(effects, summary.code === 'VALID'));
+    return { summary, time: contents?.time ?? summary.startedAt };
+  });
+  addBlockClocks(db, block, dated);
+  shapes.save(db, block);
+}
+
+/** Writes the rows of copied transactions. It remembers the rows of keys, so it must not be used after rows were deleted. */
+export class TransactionWriter {
+  readonly #db: Database;
+  readonly #transactions: RowBuffer;
+  readonly #versions: RowBuffer;
+  readonly #holes: RowBuffer;
+  /** By chaincode and key. */
+  readonly #names = new Map<string, StepCache<string, number>>();
+
+  constructor(db: Database) {
+    this.#db = db;
+    this.#transactions = new RowBuffer(
+      db,
+      'INSERT INTO tx (place, id, code, time, creator, chaincode, stored, size, call)',
+    );
+    this.#versions = new RowBuffer(db, 'INSERT OR REPLACE INTO version (place, name, value, read)');
+    this.#holes = new RowBuffer(db, 'INSERT OR IGNORE INTO hole (place, chaincode, kind)');
+  }
+
+  /** Takes whole blocks in the order of the ledger. Requires a write transaction. */
+  addBlocks(transactions: readonly StoredTransaction[]): void {
+    this.add(transactions);
+    for (const [block, own] of Map.groupBy(transactions, ({ place }) => blockOf(place))) {
+      describeBlock(this.#db, block, own);
+    }
+  }
+
+  add(transactions: readonly StoredTransaction[]): void {
+    // Ledgers that have diverged can have two transactions at one position. Then nobody can tell which is valid.
+    transactions.forEach((one, at) => this.#add(one, transactions[at - 1]?.place === one.place));
+    [this.#transactions, this.#versions, this.#holes].forEach((rows) => rows.flush());
+    this.#names.forEach((names) => names.endStep());
+  }
+
+  #add(transaction: StoredTransaction, isRival: boolean): void {
+    const { place, summary, contents, keys } = transaction;
+    const { txId, code, creator, startedAt } = summary;
+    const chaincode = contents?.chaincode ?? summary.chaincode;
+    const effects = code === 'VALID' && !isRival ? effectsIn(transaction) : [];
+    if (code === 'VALID' || code === null) {
+      const missing = new Set([chaincode]);
+      for (const { namespace, collection, action } of keys?.writes ?? []) {
+        missing.add(collection === undefined && action !== 'policy' ? namespace : null);
+      }
+      effects.forEach((one) => missing.delete(one.chaincode));
+      missing.forEach(
+        (of) => of === null || this.#addHole(place, of, code === null || isRival ? 'unvalidated' : 'contents'),
+      );
+    }
+    if (!isRival) {
+      const call = effects.find((one) => one.call !== null)?.call;
+      const json = call ? JSON.stringify(call) : null;
+      const size = effects.reduce((all, one) => all + this.#addWrites(transaction, one), json?.length ?? 0);
+      const stored = contents === undefined ? null : approximateTime(contents.time);
+      this.#transactions.add(place, txId, code, contents?.time ?? startedAt, creator, chaincode, stored, size, json);
+    }
+  }
+
+  /** Returns their size. */
+  #addWrites({ place, keys }: StoredTransaction, { chaincode, writes, isTruncated }: ChaincodeEffects): number {
+    if (isTruncated) {
+      this.#addHole(place, chaincode, 'too_many_keys');
+    }
+    if (writes.some(({ key }) => isCutKey(key))) {
+      this.#addHole(place, chaincode, 'cut');
+    }
+    const reads = new Map<string, string | null>();
+    for (const { namespace, collection, key, version } of keys?.reads ?? []) {
+      if (namespace === chaincode && collection === undefined) {
+        reads.set(key, version);
+      }
+    }
+    let size = 0;
+    for (const { key, value } of writes) {
+      const [json, read] = [value && JSON.stringify(value), reads.get(key)];
+      this.#versions.add(
+        place,
+        this.#nameOf(place, chaincode, key),
+        json,
+        read === undefined ? null : placeOfVersion(read),
+      );
+      size += key.length + (json?.length ?? 0);
+    }
+    return size;
+  }
+
+  #addHole(place: number, chaincode: string, kind: OmissionKind): void {
+    this.#holes.add(place, chaincode, kind);
+  }
+
+  #nameOf(place: number, chaincode: string, key: string): number {
+    const names = getOrMake(this.#names, chaincode, () => new StepCache<string, number>());
+    return (
+      names.get(key) ??
+      names.set(
+        key,
+        this.#db.number('SELECT id FROM name WHERE chaincode = ? AND key = ?', chaincode, key) ||
+          this.#db.insert('INSERT INTO name VALUES (NULL, ?, ?, ?)', place, chaincode, key),
+        key.length,
+      )
+    );
+  }
+}
