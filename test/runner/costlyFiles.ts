@@ -53,7 +53,7 @@ export const HEAVY: readonly string[] = [
   'test/unit/{commitRecorded,commitRules,cuts,greyFailures,incidentCuts,incidentHorizon}.test.ts',
   'test/unit/{incidentChecker,incidentClaims}.test.ts',
   'test/unit/{incidentRetention,incidentsOfRecordings,operationsFaults,ownCluster,productionFaults,reportedFaults}.test.ts',
-  'test/unit/{policiesOfGo,sharedNames,states,storedIncidents}.test.ts',
+  'test/unit/{ledgerReference,policiesOfGo,sharedNames,states,storedIncidents}.test.ts',
   'test/unit/docs/commands.test.ts',
   'test/unit/grafana/grafanaFiles.test.ts',
   'trace/behaviour/observe.test.ts',

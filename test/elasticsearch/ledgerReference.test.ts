@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import type { WithStore } from '../kit/ledger/reference/compare.ts';
+import { compareLedgers } from '../kit/ledger/reference/compareLedgers.ts';
+import { simulationSeeds } from '../kit/simulation/seeds.ts';
+import { newPlace } from './freshStore.ts';
+
+const USUAL_LEDGERS = 12;
+
+const inCluster: WithStore = async (use) => {
+  const place = newPlace();
+  try {
+    return await use(await place.open());
+  } finally {
+    await place.destroy();
+  }
+};
+
+test('answers as a replay of the whole ledger does, or names an omission that applies', async () => {
+  const seeds = simulationSeeds(USUAL_LEDGERS);
+  const counts = await compareLedgers(inCluster, seeds, 30);
+  const wanted = ['statement by block: exact', 'statement by date: exact', 'statement by date: excused'];
+  expect(seeds.length < USUAL_LEDGERS ? [] : wanted.filter((name) => !counts.has(name))).toEqual([]);
+});

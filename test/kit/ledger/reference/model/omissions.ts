@@ -1,0 +1,193 @@
+import { CLIENTS, type Grouping, type Value } from '../generator/application.ts';
+import { type TrueTransaction, VALUE_LIMIT, valueIn } from '../generator/trueLedger.ts';
+import { AssetAnswers, isClient } from './assetAnswers.ts';
+import { type Dates, monthEdges } from './dates.ts';
+import type { Evidence } from './evidence.ts';
+import {
+  type AssetSubject,
+  type BlockRange,
+  dependsOnPast,
+  isAboutTables,
+  type Question,
+  type TableSubject,
+} from './question.ts';
+import { stateAfter } from './replay.ts';
+import { versionsIn } from './tableAnswers.ts';
+
+/**
+ * `excuses`: the evidence lacks something, so the figures may differ from the truth. `remarks`: the answer may say so, but its figures must
+ * be true. `owed`: the same, and an answer that names no excuse must say so. An answer must not name a kind that has no role.
+ */
+export type Role = 'excuses' | 'remarks' | 'owed';
+
+type Roles = Readonly<Record<string, Role | false>>;
+
+const when = (applies: boolean, role: Role = 'excuses'): Role | false => applies && role;
+
+const isLong = (value: Value | null | undefined): boolean => JSON.stringify(value ?? '').length > VALUE_LIMIT;
+const hasField = (value: Value | null | undefined, field: string): boolean =>
+  typeof value === 'object' && value !== null && field in value;
+
+/**
+ * Decides which kinds of omission apply to a question.
+ * @param range the blocks of the answer
+ */
+export function omissionRoles(evidence: Evidence, dates: Dates, question: Question, range: BlockRange): Roles {
+  const { application } = question;
+  const first = dependsOnPast(question) ? 0 : range.first;
+  const own = evidence.blocks
+    .filter(({ number }) => number >= first && number <= range.last)
+    .flatMap(({ transactions }) => transactions.filter((one) => one.application === application));
+  const leftTraces = (one: TrueTransaction) =>
+    evidence.hasBlock(evidence.blockOf(one)) || evidence.hasLogs(evidence.blockOf(one));
+  const readable = own.filter((one) => one.isValid && evidence.isReadable(one));
+  return {
+    ...missingBlocks(evidence, dates, question),
+    contents: when(own.some((one) => evidence.mayBeValid(one) && leftTraces(one) && !evidence.hasContents(one))),
+    unvalidated: when(own.some((one) => leftTraces(one) && !evidence.hasCodes(evidence.blockOf(one)))),
+    // A limited account must not learn whether other organisations did anything, so it is always told.
+    hidden: when(evidence.scenario.organization !== null),
+    undated: undatedRole(evidence, dates, question),
+    ...(isAboutTables(question)
+      ? ofTables(evidence, question, range, readable)
+      : ofAssets(evidence, question, range, readable)),
+  };
+}
+
+/** An answer about a period names its blocks, so its figures can still be checked. Groups by month do not. */
+function undatedRole({ blocks }: Evidence, dates: Dates, { kind, scope }: Question): Role | false {
+  const edges = kind === 'eventsByMonth' ? blocks.flatMap(monthEdges) : [scope.from, scope.to];
+  const applies = edges.some((edge) => edge !== undefined && dates.isUndated(edge));
+  return when(applies, kind === 'eventsByMonth' ? 'excuses' : 'remarks');
+}
+
+/** A store keeps no list of the blocks that it deleted. It takes the missing blocks before its first block for the deleted ones. */
+function missingBlocks(evidence: Evidence, dates: Dates, question: Question): Roles {
+  const { blocks, scenario } = evidence;
+  const { first, last } = dates.widestRange(question.scope);
+  const missing = blocks.filter(
+    (block) => (dependsOnPast(question) || block.number >= first) && block.number <= last && !evidence.hasBlock(block),
+  );
+  const firstKept = blocks.find((block) => evidence.hasBlock(block))?.number ?? Infinity;
+  const { firstBlock = 0, block = 0 } = question.scope;
+  return {
+    blocks: when(
+      Math.max(firstBlock, block) > blocks.length ||
+        missing.some((one) => one.collected === 'nothing' || one.number > firstKept),
+    ),
+    retention: when(
+      scenario.dropBefore !== null && missing.some((one) => evidence.isExpired(one) || one.number < firstKept),
+    ),
+  };
+}
+
+/** Whether the account cannot know the value that a transaction replaced, because it cannot read the writer or cannot rule one out. */
+function replacesUnknown(evidence: Evidence, transaction: TrueTransaction): boolean {
+  const { previous, isBlind, block, application } = transaction;
+  const mayHideWrite = evidence.blocks
+    .slice(0, block)
+    .some(
+      (earlier) =>
+        !evidence.hasBlock(earlier) ||
+        earlier.transactions.some(
+          (one) => one.application === application && evidence.mayBeValid(one) && !evidence.isReadable(one),
+        ),
+    );
+  return (
+    [...previous.values()].some((writer) => !evidence.isReadable(writer)) ||
+    (isBlind && (mayHideWrite || evidence.scenario.organization !== null))
+  );
+}
+
+/** The values that a transaction wrote, replaced or announced. */
+const valuesAround = ({ writes, previous, event }: TrueTransaction): (Value | null | undefined)[] => [
+  ...writes.flatMap(([key, value]) => [value, valueIn(previous.get(key), key)]),
+  event?.payload,
+];
+
+function ofAssets(
+  evidence: Evidence,
+  question: Question<AssetSubject>,
+  range: BlockRange,
+  readable: readonly TrueTransaction[],
+): Roles {
+  const { kind, application } = question;
+  const { fields, mapping, hasClaims = false } = application.assets!;
+  const { mask } = evidence.scenario;
+  const answers = new AssetAnswers(evidence, question, range);
+  const values = readable.flatMap(valuesAround);
+  const isMasked = mask !== null && fields.includes(mask) && values.some((one) => hasField(one, mask));
+  const lacksEarlier = readable.some((one) => replacesUnknown(evidence, one));
+  const isCut = values.some(isLong);
+  const asksForSigners = kind === 'transfers' && question.type === 'delegated';
+  const payers = answers.transfers.flatMap(({ from }) => from ?? []);
+  const isKnown = (id: string) => evidence.knownClients.has(id) && evidence.scenario.organization === null;
+  // Without the payer's certificate, another client of the same name cannot be told from the payer.
+  const hasNamesake = answers.transfers.some(({ from, transaction: { signer } }) =>
+    CLIENTS.some(({ id, name }) => id === from && id !== signer.id && name === signer.name && !isKnown(id)),
+  );
+  return {
+    masked: when(isMasked),
+    cut: when(isCut),
+    // Events name the transfers, whatever the balances were.
+    earlier_value: when(lacksEarlier && !hasClaims),
+    unchecked: when(
+      hasClaims && (kind === 'discrepancies' || kind === 'overview') && (lacksEarlier || isMasked || isCut),
+    ),
+    unattributed: when(
+      readable.some((one) => one.isUnattributed),
+      kind === 'discrepancies' ? 'remarks' : 'owed',
+    ),
+    unexplained: when(
+      readable.some((one) => answers.discrepanciesOf(one).length > 0),
+      kind === 'holders' ? 'owed' : 'remarks',
+    ),
+    unmapped: when(mapping === null),
+    unmatched: when(evidence.scenario.isConfigured && !evidence.showsAssets(application), 'remarks'),
+    not_comparable: when(kind === 'discrepancies' && !hasClaims, 'owed'),
+    unknown_payer: asksForSigners && (when(hasNamesake) || when(!payers.every(isClient), 'owed')),
+  };
+}
+
+function ofTables(
+  evidence: Evidence,
+  question: Question<TableSubject>,
+  range: BlockRange,
+  readable: readonly TrueTransaction[],
+): Roles {
+  const { kind, application } = question;
+  const { mask } = evidence.scenario;
+  const payloads = readable.map(({ event }) => event?.payload);
+  const current = Array.from(stateAfter(readable).values(), ([value]) => value);
+  const written = readable.flatMap(({ writes }) => writes.map(([, value]) => value));
+  const [values, grouping] = {
+    state: [current, undefined],
+    stateGroups: [current, application.ofValues],
+    writeSums: [written, application.ofValues],
+    eventSums: [payloads, application.ofEvents],
+    events: [payloads, undefined],
+    eventsByMonth: [[], undefined],
+  }[kind] as [(Value | null | undefined)[], Grouping | undefined];
+  const isAsked = grouping === undefined || mask === grouping.groupBy || mask === grouping.sum;
+  // A bare number may repeat a masked number, so the mask hides it too.
+  const hidesNumbers = mask === application.ofEvents?.sum;
+  const isMasked = (value: Value | null | undefined) =>
+    mask !== null && isAsked && (typeof value === 'string' ? hidesNumbers : hasField(value, mask));
+  const versions = kind === 'writeSums' ? versionsIn(evidence.blocks, application, range) : [];
+  const lacksVersion = (one: TrueTransaction) =>
+    replacesUnknown(evidence, one) || valuesAround(one).some((value) => isLong(value) || isMasked(value));
+  return {
+    masked: when(values.some(isMasked)),
+    cut: when(values.some(isLong)),
+    earlier_record: when(kind === 'writeSums' && readable.some(lacksVersion)),
+    repeated:
+      when(
+        versions.some(({ counts, amount }) => !counts && amount !== 0n),
+        'owed',
+      ) ||
+      when(
+        versions.some(({ isFirst }) => !isFirst),
+        'remarks',
+      ),
+  };
+}
