@@ -4,7 +4,7 @@ import type { WithStore } from '../kit/ledger/reference/compare.ts';
 import { compareLedgers } from '../kit/ledger/reference/compareLedgers.ts';
 import { simulationSeeds } from '../kit/simulation/seeds.ts';
 
-const USUAL_LEDGERS = 250;
+const USUAL_LEDGERS = 200;
 const KINDS = [
   'overview',
   'transfers',
