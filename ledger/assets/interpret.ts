@@ -50,7 +50,7 @@ export function interpret(mapping: Mapping, effects: ChaincodeEffects): Interpre
   }
   return {
     movements,
-    // Any mask hides plain numbers, because they have no field name. The transfers then stand in for the balances.
+    // Where a mask hides the balances, the transfers stand in for them.
     changes: doubts.includes('masked') ? claimed : changes,
     holds,
     differences: doubts.length > 0 ? null : differencesOf(claimed, changes),

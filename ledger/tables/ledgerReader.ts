@@ -30,6 +30,9 @@ export interface LedgerReader {
   readonly versions: KeyVersions;
   /** The keys that exist after a block, sorted, in pages. Other work runs between the pages. */
   state(chaincode: string, block: number): AsyncIterable<readonly StateEntry[]>;
-  /** Why writes from `first` (0) to `block` may be missing. It does not cover masked and cut values, because each says that itself. */
+  /**
+   * Why writes from `first` (0) to `block` may be missing. It does not cover masked and cut values, because each says that itself.
+   * @param block Infinity for the present state, which also lacks the blocks that only logs show so far
+   */
   omissions(chaincode: string, block: number, first?: number): Omission[];
 }

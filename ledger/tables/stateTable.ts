@@ -44,7 +44,10 @@ export async function openState(
   const [groups, sorted, end] = [scan.sums?.groups(), scan.sorted?.entries(), offset + limit];
   const isShort = sorted !== undefined && sorted.length < Math.min(end, scan.count);
   const omissions: Omission[] = [
-    ...addOmissions(ledger.omissions(chaincode, block), period?.omissions ?? []),
+    ...addOmissions(
+      ledger.omissions(chaincode, question.block ?? period?.lastBlock ?? Infinity),
+      period?.omissions ?? [],
+    ),
     ...Array.from(scan.omitted, ([kind, count]) => ({ kind, count })),
   ];
   if (wanted > lastBlock && !omissions.some(({ kind }) => kind === 'blocks' || kind === 'indexing')) {

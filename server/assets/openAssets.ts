@@ -53,7 +53,7 @@ export async function assetsIn(ledger: OpenLedger, chaincode: string): Promise<A
   const rejected = (await ledger.rejectedMappings(chaincode)).map(rejectionText);
   const reason = ledger.chaincodes().includes(chaincode) ? TEXTS.noMapping : TEXTS.noContents;
   // The advice for missing contents is part of the reason already.
-  const missing = ledger.omissions(chaincode, ledger.lastBlock).filter(({ kind }) => kind !== 'contents');
+  const missing = ledger.omissions(chaincode, Infinity).filter(({ kind }) => kind !== 'contents');
   const detail = paragraph(reason({ chaincode }), ...rejected, ...missing.map((one) => verbatim(omissionText(one))));
   throw new ApiProblem('assets_not_found', { detail });
 }

@@ -160,7 +160,7 @@ describe('a mask on an unrelated field', () => {
     expect(assets!.holders({})).toMatchObject({ items: [{ account: { id: 'b' } }], omissions: [] });
   });
 
-  it("leaves a token's holders, whose plain balances it hides, to the transfers", async () => {
+  it("derives a token's holders from its transfers if it hides the balances too", async () => {
     const token = new MadeLedger();
     const { assets } = await made([token.pay('0x0', 'a', 50n), hidden(token.pay('a', 'b', 20n))]);
     expect(assets!.holders({})).toMatchObject({

@@ -77,7 +77,9 @@ export class IndexedLedger implements LedgerReader {
     const isOpen = following > this.lastBlock;
     // Blocks without a time may lie between the dated ones, and the missing ones among them may belong to either side.
     const lastBlock = end?.after == null ? this.lastBlock : Math.min(this.lastBlock, end.before ?? 0);
-    const firstBlock = Math.min(lastBlock + 1, start ? (start.before ?? 0) + 1 : 0);
+    const next = start ? (start.before ?? 0) + 1 : 0;
+    const isAfterLedger = start?.before != null && start.after === null && this.#missing(next, lastBlock).length === 0;
+    const firstBlock = isAfterLedger ? lastBlock + 1 : Math.min(lastBlock + 1, next);
     const edges = [start, end].filter((edge) => !!edge);
     const undated = this.#countChanging(new Set(edges.flatMap((edge) => edge.undated)), chaincode);
     const lastTime = isOpen ? times.timeOf(this.lastBlock) : null;
@@ -89,7 +91,7 @@ export class IndexedLedger implements LedgerReader {
         ...(lastTime !== null && { lastBlockAt: formatTime(lastTime) }),
       },
       omissions: [
-        ...this.#missing(lastBlock + 1, Math.min(this.lastBlock, following - 1)),
+        ...this.#missing(lastBlock + 1, following - 1),
         ...(undated > 0 ? [{ kind: 'undated', count: undated } as const] : []),
       ],
     };
@@ -141,22 +143,23 @@ export class IndexedLedger implements LedgerReader {
   }
 
   omissions(chaincode: string, block: number, first = 0): Omission[] {
-    const { tail, isIndexing, isHidden } = this.extent;
+    const { isIndexing, isHidden } = this.extent;
+    const end = startOf(Math.min(block, this.lastBlock) + 1);
     const sql = 'SELECT kind, count(*) FROM hole WHERE chaincode = ? AND place BETWEEN ? AND ? GROUP BY kind';
-    const holes = this.#db.all(sql, chaincode, startOf(first), startOf(block + 1)) as [OmissionKind, number][];
+    const holes = this.#db.all(sql, chaincode, startOf(first), end) as [OmissionKind, number][];
     return [
       ...(isIndexing ? [{ kind: 'indexing' } as const] : []),
       ...(isHidden ? [{ kind: 'hidden' } as const] : []),
-      ...this.#missing(first, block, block >= this.lastBlock ? tail : 0),
+      ...this.#missing(first, block),
       ...holes.map(([kind, count]) => ({ kind, count })),
     ];
   }
 
   /** Counts the blocks of a range that were deleted or not collected. */
-  #missing(first: number, last: number, tail = 0): Omission[] {
-    const counts = { retention: 0, blocks: tail };
+  #missing(first: number, last: number): Omission[] {
+    const counts = { retention: 0, blocks: last > this.lastBlock ? this.extent.tail : 0 };
     for (const { kind, firstBlock, lastBlock } of this.extent.gaps) {
-      counts[kind] += Math.max(0, Math.min(last, lastBlock) - Math.max(first, firstBlock) + 1);
+      counts[kind] += Math.max(0, Math.min(last, lastBlock, this.lastBlock) - Math.max(first, firstBlock) + 1);
     }
     return (['retention', 'blocks'] as const)
       .map((kind) => ({ kind, count: counts[kind] }))

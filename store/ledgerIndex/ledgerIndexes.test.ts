@@ -150,7 +150,8 @@ describe('missing evidence', () => {
     expect((await read()).holders({ block: 9 }).omissions).toEqual([{ kind: 'blocks' }]);
     await add([exampleRecord({ point: 'gossip.commit', channel: CHANNEL, block: { number: 5 }, node: P1, ms: 5000 })]);
     expect((await read()).holders({}).omissions).toEqual([{ kind: 'blocks', count: 3 }]);
-    expect((await read()).holders({ block: 1 }).omissions).toEqual([]);
+    expect((await read()).holders({ to: at(9000) }).omissions).toEqual([{ kind: 'blocks', count: 3 }]);
+    expect((await read()).holders({ block: 2 }).omissions).toEqual([]);
   });
 });
 

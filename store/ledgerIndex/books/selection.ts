@@ -36,6 +36,8 @@ export class Selection {
   readonly end: number;
   /** Whether the question names a block that was not collected. */
   readonly #isBeyondEnd: boolean;
+  /** The last block of the question, which is infinite if it has no end. */
+  readonly #askedBlock: number;
   #times: BlockTimes | undefined;
   readonly #accounts = new Map<number, Account>();
 
@@ -51,7 +53,8 @@ export class Selection {
     this.fit = fit;
     this.asset = asset;
     this.period = (from ?? to) === undefined ? null : ledger.period(scope, book.chaincode);
-    this.lastBlock = Math.min(block, this.period?.lastBlock ?? ledger.lastBlock);
+    this.#askedBlock = Math.min(block, this.period?.lastBlock ?? Infinity);
+    this.lastBlock = Math.min(this.#askedBlock, ledger.lastBlock);
     this.firstBlock = Math.min(this.lastBlock + 1, Math.max(firstBlock, this.period?.firstBlock ?? 0));
     this.start = startOf(this.firstBlock);
     this.end = startOf(this.lastBlock + 1);
@@ -111,7 +114,7 @@ export class Selection {
     const isUnmatched = book.mapping.isConfigured && !ledger.extent.isIndexing && hasUnmatchedRule(book);
     const all: Omission[] = [
       ...(this.#isBeyondEnd ? [{ kind: 'blocks' } as const] : []),
-      ...addOmissions(ledger.omissions(book.chaincode, lastBlock, first), period?.omissions ?? []),
+      ...addOmissions(ledger.omissions(book.chaincode, this.#askedBlock, first), period?.omissions ?? []),
       ...addOmissions(doubts, [{ kind: 'unreadable', count: shared }]),
       ...(isUnmatched ? [{ kind: 'unmatched' } as const] : []),
       ...own.filter((one) => one !== false),
