@@ -34,6 +34,13 @@ export const LIMITS = {
   lineBytes: 8 * MIB,
   /** A certificate, a key or a signature. */
   certificateBytes: 64 * 1024,
+  /** A larger statement is not recomputed. */
+  statementBytes: 32 * MIB,
+  statementRows: 100_000,
+  mappingBytes: 64 * 1024,
+  /** The transactions that wrote the values from which a statement follows, and the memory for these values. */
+  earlierVersions: 20_000,
+  versionBytes: 64 * MIB,
   totalBytes: 64 * 1024 * MIB,
 } as const;
 
@@ -107,6 +114,7 @@ export const Subject = z.discriminatedUnion('kind', [
   }),
 ]);
 export type Subject = z.infer<typeof Subject>;
+export type StatementSubject = Extract<Subject, { readonly kind: 'statement' }>;
 
 /** A transaction that the file is about, with the outcome that FTL states. */
 export const ExportedTransaction = z.object({
@@ -144,6 +152,20 @@ export const Manifest = z.object({
    * files whose list is from the store alone.
    */
   searchedBlocks: z.literal(true).optional(),
+  /** What is needed to recompute a statement. Absent in files of release 0.3.0. */
+  statement: z
+    .object({
+      /** The whole mapping. The verifier checks it separately, so that it can check the rest of a later release's file. */
+      mapping: z.record(z.string(), z.unknown()),
+      /** The transactions that wrote the values that the listed ones replaced (`positionText`). Absent if they were left out. */
+      earlier: z
+        .custom<string[]>(
+          (value) => Array.isArray(value) && value.every((one) => typeof one === 'string'),
+          'must be a list of positions',
+        )
+        .optional(),
+    })
+    .optional(),
   transactions: z.array(ExportedTransaction),
   parts: z.array(Part),
   missing: z.array(Missing),
@@ -163,6 +185,10 @@ export const recordsPrefix = (node: string, stream: string): string => `records/
 /** The start of a path, before the fingerprint that tells certificates of the same name apart. */
 export const certificatePrefix = (msp: string, name: string): string =>
   `certificates/${pathPart(msp)}/${pathPart(name)}`;
+
+/** As Fabric writes the version of a key. */
+export const positionText = ({ block, txIndex }: { readonly block: number; readonly txIndex: number }): string =>
+  `${block}:${txIndex}`;
 
 export const keyOf = ({ channel, txId }: { readonly channel: string; readonly txId: string }): string =>
   `${channel}\0${txId}`;

@@ -50,7 +50,7 @@ export class EvidenceWriter {
 
   /** Writes the manifest, its signature and the exporter's public key. */
   async finish(
-    about: Pick<Manifest, 'subject' | 'ftl' | 'searchedBlocks'> & {
+    about: Pick<Manifest, 'subject' | 'ftl' | 'searchedBlocks' | 'statement'> & {
       readonly transactions: readonly ExportedTransaction[];
     },
     exporter: Exporter,
@@ -63,6 +63,7 @@ export class EvidenceWriter {
       subject: about.subject,
       exporter: { key: keyFingerprint(exporter.publicKey), certificate: exporter.certificate },
       ...(about.searchedBlocks === true && { searchedBlocks: true }),
+      ...(about.statement && { statement: about.statement }),
       transactions: [...about.transactions],
       missing: this.#missing,
       parts: this.#parts,

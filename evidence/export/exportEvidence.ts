@@ -5,7 +5,15 @@ import type { IncidentSource } from '#diagnosis/incidents/readIncidents.ts';
 import type { Visibility } from '#trace/visibility.ts';
 import { completenessOf } from '#trace/history/readCompleteness.ts';
 import type { Exporter } from '../exporter.ts';
-import { DERIVED_RECORDS, type ExportedTransaction, type Manifest, README, STATEMENT, TRACES } from '../format.ts';
+import {
+  DERIVED_RECORDS,
+  type ExportedTransaction,
+  type Manifest,
+  positionText,
+  README,
+  STATEMENT,
+  TRACES,
+} from '../format.ts';
 import { Certificates } from './certificates.ts';
 import { EvidenceWriter } from './evidenceWriter.ts';
 import { exportChannel } from './exportBlocks.ts';
@@ -109,6 +117,7 @@ class Export {
       ftl,
       transactions: this.#transactions,
       ...(plan.hasSearchedBlocks && { searchedBlocks: true as const }),
+      ...(statement && { statement: { mapping: { ...statement.mapping }, earlier: plan.earlier?.map(positionText) } }),
     };
     await writer.add(README, { kind: 'readme' }, [readme({ ...about, isLimited: limits !== null }, writer)]);
     return writer.finish(about, this.#modules.exporter);

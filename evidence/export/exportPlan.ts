@@ -1,3 +1,5 @@
+import type { LedgerPosition } from '#ledger/assets/assetReader.ts';
+import type { ChosenMapping } from '#ledger/assets/chooseMapping.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { Visibility } from '#trace/visibility.ts';
 import { EvidenceError } from '../evidenceError.ts';
@@ -15,6 +17,10 @@ export interface PlanOptions {
   readonly statement?: {
     readonly transactions: readonly PlacedTransaction[];
     readonly missing: readonly Missing[];
+    /** Without its functions, so that it can be passed between threads. */
+    readonly mapping: Omit<ChosenMapping, 'fitsKey'>;
+    /** The transactions that wrote the values from which the statement follows. */
+    readonly earlier: readonly LedgerPosition[];
     /** The parts of a CSV file. */
     readonly table: readonly string[];
   };
@@ -41,6 +47,10 @@ export interface PlanModules {
 export class ExportPlan {
   readonly transactions: readonly PlacedTransaction[];
   readonly missing: readonly Missing[];
+  /** The earlier versions of a statement. Undefined if they are left out. */
+  readonly earlier: readonly LedgerPosition[] | undefined;
+  /** The hashes of the blocks of `earlier` as the store has them, by number. */
+  readonly #earlierBlocks = new Map<number, string | null>();
   readonly #options: PlanOptions;
   /** Null unless the file must list all transactions of its subject that its blocks contain. */
   readonly #search: (BlockSearch & { readonly selection: Selection }) | null;
@@ -53,6 +63,8 @@ export class ExportPlan {
   ) {
     this.missing = missing;
     this.#options = options;
+    const earlier = options.statement?.earlier;
+    this.earlier = isWithoutOthers(options) || (earlier?.length ?? 0) > LIMITS.earlierVersions ? undefined : earlier;
     this.#search = search;
     this.transactions = [...fromStore, ...(search?.transactions ?? [])];
   }
@@ -69,7 +81,12 @@ export class ExportPlan {
       if (transactions.length === 0) {
         throw new EvidenceError('not_found', 'The account has no known transfers in this period.');
       }
-      return new ExportPlan(options, transactions, null, missing);
+      const plan = new ExportPlan(options, transactions, null, missing);
+      for (const block of new Set(plan.earlier?.map((one) => one.block))) {
+        const { items } = await store.traces({ channel: subject.channel, block, limit: 1 });
+        plan.#earlierBlocks.set(block, items[0]?.block?.hash ?? null);
+      }
+      return plan;
     }
     const fromStore = await findTransactions(store, subject, mostTransactions);
     if (subject.kind === 'transaction' || isWithoutOthers(options)) {
@@ -93,7 +110,7 @@ export class ExportPlan {
     const keys = new Set(listed.map(keyOf));
     return [...Map.groupBy(listed, ({ channel }) => channel)].map(([channel, transactions]) => ({
       channel,
-      blocks: wantedBlocks(transactions, search?.ranges.get(channel)),
+      blocks: wantedBlocks(transactions, search?.ranges.get(channel), this.#earlierBlocks),
       withoutOthers: isWithoutOthers(this.#options),
       creators: visibility?.organizations ?? null,
       maxHeaders,
@@ -109,8 +126,11 @@ const isWithoutOthers = ({ withoutOthers, visibility }: PlanOptions): boolean =>
 function wantedBlocks(
   transactions: readonly PlacedTransaction[],
   range: { readonly first: number; readonly last: number } | undefined,
+  further: ReadonlyMap<number, string | null>,
 ): ReadonlyMap<number, WantedBlock> {
-  const wanted = new Map<number, WantedBlock>();
+  const wanted = new Map<number, WantedBlock>(
+    Array.from(further, ([number, hash]) => [number, { transactions: [], hash }]),
+  );
   const placed = transactions.flatMap(({ txId, block }) => (block === null ? [] : [{ txId, ...block }]));
   for (const [number, inBlock] of Map.groupBy(placed, (one) => one.number)) {
     wanted.set(number, { transactions: inBlock, hash: inBlock[0]?.hash ?? null });

@@ -91,7 +91,10 @@ const CONTENTS: readonly (readonly [Part['kind'], readonly string[]])[] = [
   ['traces', ["  ftl/traces.ndjson   FTL's view of each transaction"]],
   [
     'statement',
-    ["  ftl/statement.csv   FTL's statement of the account. Its transfers and balances are stated, not proved"],
+    [
+      "  ftl/statement.csv   FTL's statement of the account. `ftl evidence verify` recomputes it from the blocks",
+      '                      with the mapping in manifest.json, and says which figures are only stated',
+    ],
   ],
   ['derived_records', ['  ftl/records.ndjson  what FTL read from blocks and logs. Nobody signed it']],
 ];

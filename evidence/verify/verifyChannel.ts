@@ -13,6 +13,7 @@ import type { VouchingConfiguration } from './exporterCertificate.ts';
 import type { FileCertificates } from './fileCertificates.ts';
 import type { PartReader } from './partReader.ts';
 import { type Report, transactionName } from './report.ts';
+import type { StatementCheck } from './statement/statementCheck.ts';
 import { ownsId } from './transactionId.ts';
 import { checkSignatures } from './transactionSignatures.ts';
 import type { Trust } from './trust.ts';
@@ -25,6 +26,7 @@ export interface ChannelModules {
   readonly trust: Trust;
   readonly authorities: Authorities;
   readonly certificates: FileCertificates;
+  readonly statement: StatementCheck | null;
 }
 
 /** A transaction from the blocks, with which a trace is compared. */
@@ -59,6 +61,7 @@ export async function verifyChannel(
   const blocks = new ChannelBlocks(channel, trust, report);
   const search = new TransactionSearch(listed, modules);
   const completeness = isPeriodSubject(subject) ? new Completeness(new Selection(subject), manifest) : null;
+  const statement = channel === subject.channel ? modules.statement : null;
   const blockParts = parts.filter(({ kind }) => kind === 'block');
   const check = async (bytes: Uint8Array | null, part: Part): Promise<void> => {
     const block = decoded(bytes, part, report);
@@ -73,6 +76,7 @@ export async function verifyChannel(
     const transactions = await search.inBlock(block, added.under, blocks.headers.dialect);
     // As in `transactionsOf`, block 0 belongs to no period.
     completeness?.add(block.number, block.number === 0 ? [] : transactions, (txId) => search.isListed(txId));
+    statement?.add(block);
   };
   for (const part of blockParts.toSorted((one, other) => (one.number ?? 0) - (other.number ?? 0))) {
     const bytes = await reader.bytes(part, LIMITS.blockBytes);
@@ -111,6 +115,7 @@ export async function verifyChannel(
     proof,
     report,
   );
+  statement?.report(proof);
   const { latest } = blocks;
   const isUsable = latest !== null && proof.identifiesSigners(latest.block);
   return { transactions, latest: isUsable ? { bundle: latest.bundle, restOn: proof.basisOf(latest.block) } : null };

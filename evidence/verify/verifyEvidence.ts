@@ -18,6 +18,7 @@ import { FileCertificates } from './fileCertificates.ts';
 import { PartReader } from './partReader.ts';
 import { readManifest } from './readManifest.ts';
 import { Report, type Statement } from './report.ts';
+import { StatementCheck } from './statement/statementCheck.ts';
 import { isTrustGiven, NO_TRUST, type Trust } from './trust.ts';
 import { type ChannelModules, type KnownTransaction, verifyChannel } from './verifyChannel.ts';
 import { reportExporterName, verifyExporterSignature } from './verifyExporter.ts';
@@ -83,6 +84,7 @@ export async function verifyEvidence(
     trust,
     authorities,
     certificates,
+    statement: await StatementCheck.of(manifest, reader, report),
   });
   certificates.reportUnrelated();
   const exporter = reportExporterName(certificate, configurations, trust, report);
@@ -92,7 +94,7 @@ export async function verifyEvidence(
   for (const part of ofKind('traces')) {
     await verifyTraces(reader.lines(part), manifest, known, report);
   }
-  for (const part of ofKind('derived_records', 'statement', 'readme')) {
+  for (const part of ofKind('derived_records', 'readme')) {
     await reader.skip(part);
   }
   reportClaims(manifest, trust, report);
@@ -176,12 +178,23 @@ function reportClaims({ subject, missing }: Manifest, trust: Trust, report: Repo
   if (subject.kind === 'key') {
     report.add('stated', 'not_complete', 'Nothing shows that no other transactions wrote the key.');
   } else if (subject.kind === 'statement') {
-    report.add('stated', 'not_complete', 'Nothing shows that the account had no other transfers.');
+    report.add(
+      'stated',
+      'not_complete',
+      "Nothing shows that the account had no other transfers, so its totals and closing balances are the exporter's word.",
+    );
     report.add(
       'stated',
       'statement',
-      `The names, amounts and balances in ${STATEMENT} are the exporter's reading of the ledger. They were not compared with the blocks.`,
+      `The organisations beside the names of accounts in ${STATEMENT} are the exporter's word, because an account's ID names none.`,
     );
+    if ((subject.from ?? subject.to) !== undefined) {
+      report.add(
+        'stated',
+        'client_times',
+        `Blocks have no timestamp, so it is the exporter's word that the period consists of blocks ${subject.firstBlock} to ${subject.lastBlock}.`,
+      );
+    }
   } else if (subject.kind !== 'transaction') {
     if ((subject.from ?? subject.to) !== undefined) {
       report.add(

@@ -145,7 +145,7 @@ it('reports volumes and the largest flows only with the right to see contents', 
   expect(await ask(PeriodReport, 'report?month=2025-01')).not.toHaveProperty('assets');
 });
 
-it('exports a statement as evidence, whose figures count only as stated', async () => {
+it('exports a statement as evidence, whose figures count only as stated without its blocks', async () => {
   const path = join(folder.path, 'statement.zip');
   writeFileSync(path, await (await get(`evidence.zip?${TOKEN}&statement=oscar`)).bytes());
   const verification = await verifyEvidence(path);
@@ -157,9 +157,9 @@ it('exports a statement as evidence, whose figures count only as stated', async 
   expect(files.text(STATEMENT)).toMatch(/^"closing balance","oscar \(Org3MSP\)",.*,32631,/m);
   files.edit(STATEMENT, (text) => text.replaceAll('32631', '12631'));
   await files.write(path);
-  expect(codesOf(await verifyEvidence(path), 'failed')).toEqual(['file_changed']);
+  expect(codesOf(await verifyEvidence(path), 'failed')).toEqual(['file_changed', 'statement_balance']);
   Object.assign(files.manifest.subject, { lastBlock: 60 });
-  expect(codesOf(await files.verified(folder.path), 'failed')).toEqual(['other_subject']);
+  expect(codesOf(await files.verified(folder.path), 'failed')).toEqual(['other_subject', 'statement_table']);
 });
 
 it('lets an assistant follow money back, and makes it choose between a client and plain text', async () => {

@@ -1,4 +1,7 @@
 import { type PlacedTransaction, requireAtMost } from '#evidence/export/findTransactions.ts';
+import { earlierVersions } from '#evidence/statement/earlierVersions.ts';
+import { runningBalances } from '#evidence/statement/runningBalances.ts';
+import type { Statement, Transfer } from '#ledger/assets/answers.ts';
 import type { AssetReader, AssetScope } from '#ledger/assets/assetReader.ts';
 import { omissionText } from '#ledger/tables/omissionText.ts';
 import { statementCsv } from '../assets/assetCsv.ts';
@@ -17,7 +20,7 @@ export async function statementEvidence(
   mostTransactions: number,
 ): Promise<EvidenceTopic> {
   const statement = assets.statement(account, scope);
-  const { channel, chaincode: namespace, firstBlock, lastBlock, omissions } = statement;
+  const { channel, chaincode: namespace, firstBlock, lastBlock } = statement;
   const transactions = new Map<string, PlacedTransaction>();
   const pages = [];
   for await (const page of allTransfers(assets, { ...scope, account }).pages) {
@@ -28,6 +31,11 @@ export async function statementEvidence(
     requireAtMost(transactions.size, mostTransactions);
   }
   const { asset, from, to } = scope;
+  const transfers = pages.flat();
+  const isUnexplained = statement.omissions.length === 0 && hasUnexplainedBalance(statement, transfers);
+  const omissions = isUnexplained ? [{ kind: 'unexplained' } as const] : statement.omissions;
+  const positions = [...new Map(transfers.map((one) => [one.txId, one])).values()];
+  const { fitsKey: _, ...mapping } = assets.wholeMapping;
   return {
     subject: { kind: 'statement', channel, namespace, account, firstBlock, lastBlock, ...given({ asset, from, to }) },
     statement: {
@@ -36,7 +44,21 @@ export async function statementEvidence(
       missing: omissions
         .filter(({ kind }) => kind !== 'hidden')
         .map((one) => ({ what: 'other_transactions', text: omissionText(one).en })),
-      table: await Array.fromAsync(statementCsv(statement, pages)),
+      mapping,
+      earlier: earlierVersions(assets, { chaincode: namespace, account }, positions),
+      table: await Array.fromAsync(statementCsv({ ...statement, omissions }, pages)),
     },
   };
+}
+
+/** The verifier takes such a balance for a forgery, unless the statement says that it is incomplete. */
+function hasUnexplainedBalance({ account, assets }: Statement, transfers: readonly Transfer[]): boolean {
+  const running = runningBalances(
+    new Map(assets.map(({ asset, opening }) => [asset, opening])),
+    transfers.map(({ txId, asset, amount, to }) => ({ txId, asset, amount, isIncoming: to?.id === account.id })),
+  );
+  return (
+    transfers.some(({ balance }, at) => balance !== running[at]) ||
+    assets.some(({ closing, ledgerBalance }) => (ledgerBalance ?? closing) !== closing)
+  );
 }

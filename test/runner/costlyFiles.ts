@@ -27,6 +27,7 @@ export const HEAVY: readonly string[] = [
   'diagnosis/incidents/deriveIncidents.test.ts',
   'evidence/export/exportEvidence.test.ts',
   'evidence/verify/{channelProof,completeness,forgedFiles,headerChain,tampering}.test.ts',
+  'evidence/verify/statement/*.test.ts',
   'fabric/channel/bundle.test.ts',
   'fabric/idemix/goVerdicts.test.ts',
   'fabric/msp/hostileIdentities.test.ts',

@@ -1,5 +1,6 @@
 import { createHash, hash, randomBytes } from 'node:crypto';
 import { common, ledger, peer } from '@hyperledger/fabric-protos';
+import timestamps from 'google-protobuf/google/protobuf/timestamp_pb.js';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import { blockHeaderBytes, blockHeaderHash } from '#fabric/protos/blockHeader.ts';
 import { encodeBlock } from '#fabric/protos/blockEncoder.ts';
@@ -112,6 +113,8 @@ export interface TransactionParts {
   readonly txId?: string;
   readonly type?: number;
   readonly epoch?: number;
+  /** The client's timestamp. */
+  readonly time?: Date;
   /** The chaincode name in the chaincode action, if it differs from the name in the proposal. */
   readonly ranChaincode?: string;
   readonly event?: Uint8Array;
@@ -137,6 +140,7 @@ export function signedTransaction(parts: TransactionParts): Uint8Array {
   channelHeader.setChannelId(parts.channelId);
   channelHeader.setTxId(parts.txId ?? hash('sha256', Buffer.concat([nonce, creator.identity]), 'hex'));
   channelHeader.setEpoch(parts.epoch ?? 0);
+  channelHeader.setTimestamp(parts.time && timestamps.Timestamp.fromDate(parts.time));
   const extension = new peer.ChaincodeHeaderExtension();
   extension.setChaincodeId(chaincodeId(parts.chaincode));
   channelHeader.setExtension$(instead.headerExtension ?? extension.serializeBinary());

@@ -2,6 +2,7 @@ import { createWriteStream, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { BlockSource } from '#collector/blocks/blockSource.ts';
+import type { ContentsOptions } from '#collector/contents/contentsSettings.ts';
 import { decodeRecord } from '#collector/decoders/ftlRecord.ts';
 import { contentId } from '#collector/pipeline/recordId.ts';
 import { type BlockProvider, headersOf } from '#evidence/export/blockProvider.ts';
@@ -52,9 +53,10 @@ export async function evidenceOfBlocks(
   }: { readonly channel: string; readonly blocks: readonly { readonly number: number; readonly bytes: Uint8Array }[] },
   folder: string,
   seenBy: SeenBy | null = null,
+  contents?: ContentsOptions,
 ): Promise<RecordedEvidence> {
   const store = await openSqliteStore(':memory:');
-  const source = new BlockSource();
+  const source = new BlockSource(contents && { contents });
   for (const { bytes } of recorded) {
     await store.append(source.decode(bytes));
   }

@@ -1,0 +1,40 @@
+import { afterAll, describe, expect, it } from 'vitest';
+import { allTransfers } from '#server/assets/wholeList.ts';
+import { codesOf } from '#test/kit/evidence/changedEvidence.ts';
+import { packedChannel, statementFiles } from '#test/kit/evidence/statementFiles.ts';
+import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
+
+const folder = temporaryFolder();
+afterAll(folder.remove);
+
+describe.each([
+  ['assets/samples-blocks.gz', {}],
+  ['assets/samples-blocks.gz', { masks: ['value', 'amount', 'Color'] }],
+  ['assets/samples-blocks.gz', { maxValueBytes: 400 }],
+  ['assets/others-blocks.gz', {}],
+  ['fabric-applications/blocks.gz', {}],
+  ['fabric-workflows/paper.blocks.gz', {}],
+  ['fabric-workflows/spice.blocks.gz', {}],
+])('the statements of %s, collected with %j', (name, options) => {
+  it('verify for every account, from the first block or from the middle of its transfers', async () => {
+    await using files = await statementFiles(packedChannel(name), folder.path, options);
+    let checked = 0;
+    for (const chaincode of files.ledger.chaincodes()) {
+      const assets = await files.ledger.assets(chaincode);
+      const transfers = assets === null ? [] : (await Array.fromAsync(allTransfers(assets, {}).pages)).flat();
+      const blocks = transfers.flatMap(({ from, to, block }) =>
+        [from, to].flatMap((one) => (one ? { id: one.id, block } : [])),
+      );
+      for (const [at, [account, own]] of [...Map.groupBy(blocks, ({ id }) => id)].entries()) {
+        const scope = at % 2 === 0 ? {} : { firstBlock: own[own.length >> 1]!.block };
+        const verification = await (await files.exported(chaincode, account, scope)).verified(folder.path);
+        expect(verification.statements.filter(({ verdict }) => verdict === 'failed')).toEqual([]);
+        if (assets!.statement(account, scope).omissions.length === 0) {
+          expect(codesOf(verification, 'missing')).toEqual([]);
+        }
+        checked++;
+      }
+    }
+    expect(checked).toBeGreaterThan(0);
+  });
+});
