@@ -28,6 +28,8 @@ export interface BlockTransaction {
   readonly txId: string;
   /** The client's timestamp in microseconds; null if it set none. */
   readonly time: number | null;
+  /** Whether the block's metadata say so. An orderer's copy has no validation codes. */
+  readonly isInvalid: boolean;
   /** MSP IDs of the creator and the endorsers. */
   readonly organizations: readonly string[];
   readonly contents: Contents;
@@ -51,6 +53,7 @@ export function blockTransaction(block: BlockView, index: number): BlockTransact
     }),
     txId: fields.tx_id,
     time: time === null ? null : approximateTime(time),
+    isInvalid: (fields.code ?? 'VALID') !== 'VALID',
     organizations: [...new Set([sender, ...endorsers].flatMap((one) => one?.msp ?? []))],
     ...(fields.write_details?.some(({ policies }) => policies) && { writeDetails: fields.write_details }),
     contents: {

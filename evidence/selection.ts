@@ -7,6 +7,9 @@ export type PeriodSubject = Extract<Subject, { readonly kind: 'period' | 'organi
 export const isPeriodSubject = (subject: Subject): subject is PeriodSubject =>
   subject.kind === 'period' || subject.kind === 'organization';
 
+/** How many blocks must confirm that a period has not begun, or is over. One block may have a late or a future timestamp. */
+export const CONFIRMING_BLOCKS = 2;
+
 /** Which transactions of a block belong to a period or an organisation. The exporter and the verifier use this one rule. */
 export class Selection {
   readonly subject: PeriodSubject;
@@ -40,6 +43,17 @@ export class Selection {
     return (
       !transactions.some(({ time }) => this.hasTime(time)) &&
       transactions.some(({ time }) => time !== null && (side === 'start' ? time < this.from : time >= this.to))
+    );
+  }
+
+  /** Whether a block is a boundary even without its invalid transactions, which any client can repeat at any time. */
+  confirmsBoundary(side: 'start' | 'end', transactions: readonly BlockTransaction[]): boolean {
+    return (
+      this.isBoundary(side, transactions) &&
+      this.isBoundary(
+        side,
+        transactions.filter(({ isInvalid }) => !isInvalid),
+      )
     );
   }
 }

@@ -2,7 +2,7 @@ import { hasHeaderHash } from '#fabric/protos/blockDialect.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { type BlockTransaction, transactionsOf } from '../blockTransaction.ts';
 import { keyOf, type Missing } from '../format.ts';
-import type { Selection } from '../selection.ts';
+import { CONFIRMING_BLOCKS, type Selection } from '../selection.ts';
 import type { BlockProvider } from './blockProvider.ts';
 import type { PlacedTransaction } from './findTransactions.ts';
 
@@ -106,16 +106,17 @@ class Search {
     }
   }
 
-  /** Goes outwards up to a block that lies beyond the period. Returns the last block for the file. */
+  /** Goes outwards until enough blocks lie beyond the period. Returns the last block for the file. */
   async #extend(channel: string, from: number, side: 'start' | 'end'): Promise<number> {
     const { blocks, now } = this.#modules;
     const step = side === 'start' ? -1 : 1;
     let reached = from;
+    let [hasBoundary, confirming] = [false, 0];
     while (reached + step >= 0 && Math.abs(reached - from) < this.#maxBlocks) {
       const block = await blocks.block(channel, reached + step);
       if (block === null) {
         // Before the period's start, the block must exist, so include it and let the export report that it has no copy.
-        return side === 'start' ? reached + step : reached;
+        return side === 'start' && !hasBoundary ? reached + step : reached;
       }
       const transactions = transactionsOf(block);
       if (!(await this.#list(channel, transactions))) {
@@ -126,7 +127,8 @@ class Search {
         return reached;
       }
       reached += step;
-      if (this.#selection.isBoundary(side, transactions)) {
+      hasBoundary ||= this.#selection.isBoundary(side, transactions);
+      if (this.#selection.confirmsBoundary(side, transactions) && ++confirming === CONFIRMING_BLOCKS) {
         break;
       }
     }

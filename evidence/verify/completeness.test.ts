@@ -2,7 +2,8 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { realBlock } from '#test/kit/blocks/changedBlock.ts';
 import { codesOf, EvidenceFiles } from '#test/kit/evidence/changedEvidence.ts';
-import { type RecordedEvidence, recordedEvidence } from '#test/kit/evidence/recordedEvidence.ts';
+import { madeChannel } from '#test/kit/evidence/madeChannel.ts';
+import { evidenceOfBlocks, type RecordedEvidence, recordedEvidence } from '#test/kit/evidence/recordedEvidence.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { P1, peer, record, txIdOf } from '#store/conformance/exampleRecords.ts';
 import type { Trace } from '#trace/trace.ts';
@@ -41,13 +42,13 @@ function without(isDropped: (trace: Trace) => boolean, ...blocks: number[]): Evi
 const none = (): boolean => false;
 const invalid = ({ state }: Trace): boolean => state === 'invalid';
 
-it('proves a period complete from the block before it to the block after it', async () => {
+it('proves a period complete from two blocks before it to two blocks after it', async () => {
   const verification = await new EvidenceFiles(files).verified(folder.path, trust);
   expect(verification.result).toBe('correct');
   expect(verification.statements).toContainEqual({
     verdict: 'proved',
     code: 'complete',
-    text: expect.stringContaining('in blocks 35 to 46 of mychannel'),
+    text: expect.stringContaining('in blocks 34 to 47 of mychannel'),
   });
   expect(codesOf(verification, 'stated')).toEqual(expect.arrayContaining(['client_times', 'channels', 'code']));
 });
@@ -80,12 +81,12 @@ it.each([
   ],
   ['a block in the middle', 'missing', 'not_complete', () => without(none, 41)],
   ['its first blocks', 'missing', 'open_start', () => without(none, 35, 36, 37)],
-  ['its last blocks, whose headers remain', 'missing', 'open_end', () => without(none, 44, 45, 46)],
+  ['its last blocks, whose headers remain', 'missing', 'open_end', () => without(none, 44, 45, 46, 47)],
   [
     'its last blocks and all signs of them',
     'stated',
     'open_end',
-    () => changed((one) => one.removeParts(({ kind }) => kind === 'headers'), without(none, 44, 45, 46)),
+    () => changed((one) => one.removeParts(({ kind }) => kind === 'headers'), without(none, 44, 45, 46, 47)),
   ],
   ['its true start, claiming an earlier one', 'failed', 'not_listed', about({ from: '2020-01-01T00:00:00Z' })],
   ['its true end, claiming a later one', 'failed', 'not_listed', about({ to: '2030-01-01T00:00:00Z' })],
@@ -189,4 +190,46 @@ it.each([
   const evidence = await exported(period);
   expect(evidence.manifest.transactions.some(({ block }) => block === 41)).toBe(isStored);
   expect((await evidence.verified(folder.path, trust)).result).toBe(result);
+});
+
+/** Exports February from a ledger with one transaction in each block, dated on these days of 2026. */
+async function february(days: string): Promise<EvidenceFiles> {
+  const blocks = days.split(' ').map((day) => ({ writes: { [day]: '1' }, time: `2026-${day}T12:00:00Z` }));
+  await using made = await evidenceOfBlocks(madeChannel(blocks), folder.path);
+  const subject = { kind: 'period', from: '2026-02-01T00:00:00Z', to: '2026-03-01T00:00:00Z' } as const;
+  return new EvidenceFiles(await EvidenceFiles.read((await made.write('february.zip', { subject })).path));
+}
+
+describe.each([
+  ['late', '01-05', 'open_start', (block: number) => block > 0 && block < 5],
+  ['future', '06-05', 'open_end', (block: number) => block > 5],
+])('a period with a %s timestamp in one of its blocks', (_name, day, code, isCut) => {
+  const days = `01-20 01-25 02-03 02-06 ${day} 02-15 02-20 03-02 03-05`;
+
+  it('names the transaction that it does not list, and is not called complete', async () => {
+    const verification = await (await february(days)).verified(folder.path);
+    expect(verification.result).toBe('correct');
+    expect(codesOf(verification, 'proved')).not.toContain('complete');
+    expect(verification.statements.filter((one) => one.code === 'misdated')).toMatchObject([
+      { text: expect.stringMatching(/^Block 5 of made: .* does not list/) as string },
+    ]);
+  });
+
+  it('cannot be cut off at that block', async () => {
+    const evidence = await february(days);
+    evidence.editTraces((trace) => (isCut(trace.block!.number) ? null : trace));
+    evidence.removeParts(({ number }) => isCut(number ?? 0));
+    const verification = await evidence.verified(folder.path);
+    expect(codesOf(verification, 'proved')).not.toContain('complete');
+    expect(codesOf(verification, 'stated')).toContain(code);
+  });
+});
+
+it('says that a listed transaction was committed long after the period', async () => {
+  const evidence = await february('01-20 01-25 02-03 02-06 03-02 03-05 03-09 02-27 04-01 04-02');
+  const verification = await evidence.verified(folder.path);
+  expect(codesOf(verification, 'proved')).toContain('complete');
+  expect(verification.statements.filter(({ code }) => code === 'misdated')).toMatchObject([
+    { text: expect.stringMatching(/^Block 8 of made: .* outside the period/) as string },
+  ]);
 });

@@ -1,7 +1,8 @@
 import type { BlockTransaction } from '../blockTransaction.ts';
 import type { Manifest } from '../format.ts';
-import type { Selection } from '../selection.ts';
+import { CONFIRMING_BLOCKS, type Selection } from '../selection.ts';
 import type { ChannelProof } from './channelProof.ts';
+import { MisdatedTransactions } from './misdatedTransactions.ts';
 import { blocksText, inSentence, type Report, transactionName } from './report.ts';
 
 /** The store selects by the first record of a node, which follows the client's timestamp by about this many microseconds at most. */
@@ -14,11 +15,14 @@ export class Completeness {
   readonly #admitsGaps: boolean;
   /** Blocks with a transaction of the subject. */
   readonly #inside: number[] = [];
-  readonly #boundaries = { start: new Set<number>(), end: new Set<number>() };
+  /** The blocks beyond the period, and whether they confirm it. */
+  readonly #boundaries = { start: new Map<number, boolean>(), end: new Map<number, boolean>() };
+  readonly #misdated: MisdatedTransactions;
   readonly #unlisted = { count: 0, first: '', blocks: new Set<number>(), areAtEdges: true };
 
   constructor(selection: Selection, { searchedBlocks, missing }: Pick<Manifest, 'searchedBlocks' | 'missing'>) {
     this.#selection = selection;
+    this.#misdated = new MisdatedTransactions(selection);
     this.#hasSearched = searchedBlocks === true;
     this.#admitsGaps = missing.some(({ what }) => what === 'other_transactions');
   }
@@ -29,6 +33,7 @@ export class Completeness {
     if (inside.length > 0) {
       this.#inside.push(block);
     }
+    this.#misdated.add(block, transactions, isListed);
     const unlisted = this.#unlisted;
     for (const { txId, time } of inside.filter((one) => !isListed(one.txId))) {
       unlisted.count++;
@@ -38,7 +43,7 @@ export class Completeness {
     }
     for (const side of ['start', 'end'] as const) {
       if (selection.isBoundary(side, transactions)) {
-        this.#boundaries[side].add(block);
+        this.#boundaries[side].set(block, selection.confirmsBoundary(side, transactions));
       }
     }
   }
@@ -55,6 +60,7 @@ export class Completeness {
     const before = isPeriod && numbers.length === 0 ? this.#blockBefore(proof) : undefined;
     const [first, last] = [numbers[0] ?? before, numbers.at(-1) ?? before];
     this.#reportUnlisted(channel, report);
+    const lacksMisdated = this.#misdated.report(channel, report);
     if (first === undefined || last === undefined) {
       report.add(
         isPeriod && !mayHaveNoBlocks ? 'missing' : 'stated',
@@ -72,14 +78,14 @@ export class Completeness {
       );
       return;
     }
-    const start = before === undefined ? this.#extend(first, 'start', proof) : { block: before, isClosed: true };
+    const start = this.#extend(first, 'start', proof);
     const end = this.#extend(last, 'end', proof);
     const lowest = Math.max(start.block, 1);
     const range = lowest >= end.block ? `block ${end.block}` : `blocks ${lowest} to ${end.block}`;
     if (this.#unlisted.count === 0) {
-      const listed = `The file lists every transaction of ${this.#subject} in ${range} of ${channel}.`;
+      const listed = `The file lists every transaction of ${this.#subject} in ${range} of ${channel}${lacksMisdated ? ', going by their timestamps' : ''}.`;
       const begins = start.block === 0 ? 'is the first of the channel' : 'is from before the period';
-      if (start.isClosed && end.isClosed) {
+      if (start.isClosed && end.isClosed && !lacksMisdated) {
         const bounds = `Block ${start.block} ${begins}, and block ${end.block} is from after the period.`;
         report.add('proved', 'complete', `${listed} ${bounds}`);
       } else {
@@ -90,14 +96,14 @@ export class Completeness {
     const isOwed = isPeriod && this.#hasSearched;
     if (!start.isClosed) {
       report.add(
-        isOwed ? 'missing' : 'stated',
+        isOwed && !start.hasBoundary ? 'missing' : 'stated',
         'open_start',
         `Nothing shows that the blocks of ${channel} before ${start.block} have no transactions of ${this.#subject}.`,
       );
     }
     if (!end.isClosed) {
       report.add(
-        isOwed && proof.continuesAfter(end.block) ? 'missing' : 'stated',
+        isOwed && !end.hasBoundary && proof.continuesAfter(end.block) ? 'missing' : 'stated',
         'open_end',
         `Nothing shows that the blocks of ${channel} after ${end.block} have no transactions of ${this.#subject}. Compare ${end.block} with the last block of a peer.`,
       );
@@ -106,21 +112,26 @@ export class Completeness {
 
   /** The last authentic block from before the period; block 0 if the period begins before block 1. */
   #blockBefore(proof: ChannelProof): number | undefined {
-    const last = [...this.#boundaries.start].findLast((block) => proof.isAuthentic(block));
+    const last = [...this.#boundaries.start.keys()].findLast((block) => proof.isAuthentic(block));
     return last ?? (proof.isUnbroken(0, 1) ? 0 : undefined);
   }
 
-  /** Follows the chain outwards, up to a block that lies beyond the period. */
-  #extend(from: number, side: 'start' | 'end', proof: ChannelProof): { block: number; isClosed: boolean } {
+  /** Follows the chain outwards, until enough blocks lie beyond the period. Earlier releases exported only one, which is `hasBoundary`. */
+  #extend(
+    from: number,
+    side: 'start' | 'end',
+    proof: ChannelProof,
+  ): { block: number; isClosed: boolean; hasBoundary: boolean } {
     const step = side === 'start' ? -1 : 1;
-    let block = from;
-    while (proof.isUnbroken(Math.min(block, block + step), Math.max(block, block + step))) {
-      block += step;
-      if (this.#boundaries[side].has(block)) {
-        return { block, isClosed: true };
+    let [hasBoundary, confirming] = [false, 0];
+    for (let block = from; ; block += step) {
+      hasBoundary ||= this.#boundaries[side].has(block);
+      confirming += Number(this.#boundaries[side].get(block) === true);
+      const isClosed = confirming === CONFIRMING_BLOCKS || (side === 'start' && block === 0);
+      if (isClosed || !proof.isUnbroken(Math.min(block, block + step), Math.max(block, block + step))) {
+        return { block, isClosed, hasBoundary };
       }
     }
-    return { block, isClosed: side === 'start' && block === 0 };
   }
 
   #reportUnlisted(channel: string, report: Report): void {
