@@ -135,9 +135,10 @@ function reportStated(txId: string, reason: Reason, { manifest, report }: Compar
   );
 }
 
+const keyOf = ({ from, to, asset, amount }: Movement) => JSON.stringify([from, to, asset, amount]);
+
 /** Each element of `others` removes one equal transfer. */
 function without(transfers: readonly Movement[], others: readonly Movement[]): Movement[] {
-  const keyOf = ({ from, to, asset, amount }: Movement) => JSON.stringify([from, to, asset, amount]);
   const left = Map.groupBy(others, keyOf);
   return transfers.filter((one) => left.get(keyOf(one))?.pop() === undefined);
 }

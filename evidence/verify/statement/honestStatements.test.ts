@@ -29,9 +29,8 @@ describe.each([
         const scope = at % 2 === 0 ? {} : { firstBlock: own[own.length >> 1]!.block };
         const verification = await (await files.exported(chaincode, account, scope)).verified(folder.path);
         expect(verification.statements.filter(({ verdict }) => verdict === 'failed')).toEqual([]);
-        if (assets!.statement(account, scope).omissions.length === 0) {
-          expect(codesOf(verification, 'missing')).toEqual([]);
-        }
+        const isSound = assets!.statement(account, scope).omissions.length === 0;
+        expect(isSound ? codesOf(verification, 'missing') : []).toEqual([]);
         checked++;
       }
     }
