@@ -6,9 +6,9 @@ import { writeDetails } from './writeDetails.ts';
 
 type KeyFields = Pick<FtlFields, 'rw_sets' | 'write_details' | 'key_limit'>;
 
-/** A transaction gets short lists if its long lists would have more entries together, or more characters as JSON. */
+/** A transaction gets short lists if its long lists would have more entries together, or more bytes as JSON. */
 const MAX_ENTRIES = 5 * LONG_LIST;
-const MAX_CHARACTERS = 6_000_000;
+const MAX_BYTES = 6_000_000;
 
 /**
  * Returns the fields of a record that list a transaction's keys.
@@ -28,7 +28,7 @@ export function keyFields(set: ReadWriteSetView): KeyFields {
   }
   if ((longest > SHORT_LIST || listed >= SHORT_INDEX) && listed <= MAX_ENTRIES) {
     const fields = { ...listsOf(set, LONG_LIST), key_limit: LONG_LIST };
-    if (JSON.stringify(fields).length <= MAX_CHARACTERS) {
+    if (Buffer.byteLength(JSON.stringify(fields)) <= MAX_BYTES) {
       return fields;
     }
   }

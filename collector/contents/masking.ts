@@ -57,10 +57,11 @@ export class Masking {
 
   /**
    * Keeps a written value that is a bare number, such as a balance, if nothing connects it with a mask. A masked number may be the
-   * difference between two balances, and a key can name its value as a field does. Call it before `apply`.
+   * difference between two balances, and a key or a function can name a value as a field does. Call it before `apply`.
+   * @param names the value's key, and the function that the client called
    */
-  showNumber(key: string, { form, text }: ContentValue): void {
-    const name = comparable(key);
+  showNumber(names: readonly string[], { form, text }: ContentValue): void {
+    const name = comparable(names.join('.'));
     const isNamed = this.#paths.some((path) => name.includes(path.slice(path.lastIndexOf('.') + 1)));
     if (form === 'text' && isDecimal(text) && !this.#hasMaskedNumber && !this.#hasUnread && !isNamed) {
       this.#shown.add(text);

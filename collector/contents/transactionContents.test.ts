@@ -157,6 +157,7 @@ describe('masks', () => {
     ['the mask finds nothing', 'iban', '100'],
     ['a number is masked', 'value', ''],
     ['the key names the masked field', 'Item', ''],
+    ['the function names the masked field', 'put', ''],
   ])('keeps a written number only if nothing connects it with a mask, when %s', (_, mask, text) => {
     const found = contents({ value: '100', event: ['Transfer', '{"value":25,"note":"rent 5"}'] }, { masks: [mask] });
     expect(found?.writes[0]?.value?.text).toBe(text);

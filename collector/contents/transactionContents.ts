@@ -43,7 +43,8 @@ export function transactionContents(
     }
     const keys = namespaces.flatMap(({ reads, writes }) => [...reads, ...writes].map(({ key }) => key));
     const masking = new Masking(paths, valuesOf(contents), keys, contents.omitted !== undefined);
-    contents.writes.forEach(({ key, value }) => value && masking.showNumber(key, value));
+    const called = action.functionName ?? '';
+    contents.writes.forEach(({ key, value }) => value && masking.showNumber([key, called], value));
     settings.noteMatches(involved, (path) => masking.hasField(path));
     return masked(contents, masking, settings.maxValueBytes);
   } catch (error) {
