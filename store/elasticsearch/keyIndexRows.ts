@@ -41,6 +41,7 @@ const KEY_FIELDS = [
   'key_limit',
   'conflict',
   'tx_bytes',
+  'client_time',
 ];
 
 /** The kinds of older summaries of which a store has none. That never changes back, so it is checked only until it is true. */

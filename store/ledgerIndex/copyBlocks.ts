@@ -5,6 +5,8 @@ import { type Progress, readProgress, saveStep } from './progress.ts';
 import { readBlocks } from './readBlocks.ts';
 import { TransactionWriter } from './transactionWriter.ts';
 
+/** The largest page of a search. */
+const MAX_STEP = 1000;
 /** Transactions that one step deletes. The write-ahead log must hold all that a step changes. */
 const REWIND_STEP = 2000;
 
@@ -14,8 +16,10 @@ export class BlockCopier {
   readonly #reader: AnyReader;
   readonly #channel: string;
   #written: { readonly writer: TransactionWriter; readonly deletions: number } | undefined;
-  /** After large transactions, a step asks for fewer, because it would not use the others. */
-  #limit = Infinity;
+  /** Steps grow while the transactions turn out to be small. */
+  #limit = 50;
+  /** A step names only the blocks that it expects to take, because Elasticsearch would sort all that follow. */
+  #blocksPerTransaction = Infinity;
 
   constructor(db: Database, reader: AnyReader, channel: string) {
     this.#db = db;
@@ -31,13 +35,11 @@ export class BlockCopier {
     if (known.next > lastBlock || firstToRewind(db, known) > known.next) {
       return dropOutdated(db);
     }
-    const limit = Math.min(this.#limit, maxTransactions);
-    const { transactions, lastBlock: held } = await readBlocks(
-      this.#reader,
-      this.#channel,
-      [known.next, lastBlock],
-      limit,
-    );
+    const limit = Math.min(this.#limit, maxTransactions, MAX_STEP);
+    const blocks = Math.max(1, Math.floor(limit * this.#blocksPerTransaction));
+    const range = [known.next, Math.min(lastBlock, known.next + blocks - 1)] as const;
+    const { transactions, lastBlock: held } = await readBlocks(this.#reader, this.#channel, range, limit);
+    this.#blocksPerTransaction = (held + 1 - known.next) / transactions.length;
     this.#limit = 2 * transactions.length + 50;
     const deletions = known.deletions + Number(known.held >= known.next);
     const writer = this.#written?.deletions === deletions ? this.#written.writer : new TransactionWriter(db);

@@ -2,10 +2,10 @@ import { POSITIONS } from '../core/keyUses.ts';
 import type { Database } from '../sqlite/database.ts';
 
 /** Part of an index's file name. Raise it whenever the tables or the rules of `ledger/assets/` change, so that indexes are built again. */
-export const INDEX_VERSION = 3;
+export const INDEX_VERSION = 4;
 
 /** A step of any job handles at most this many transactions, and about this many bytes of them. A block is never split. */
-export const TRANSACTIONS_PER_STEP = 1000;
+export const TRANSACTIONS_PER_STEP = 4000;
 export const STEP_BYTES = 8 << 20;
 
 /** Each row has the `place` (`placeOf`) of the transaction that caused it. That makes `rewind` simple. Only expiry changes rows. */

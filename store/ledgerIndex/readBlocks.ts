@@ -6,7 +6,7 @@ import { allTraces } from '../allTraces.ts';
 import { placeOf } from '../core/keyUses.ts';
 import { blockOf, STEP_BYTES } from './indexDatabase.ts';
 
-const KEY_SETS_AT_ONCE = 250;
+const KEY_SETS_AT_ONCE = 500;
 const CONTENTS_AT_ONCE = 1000;
 /** Stands for a key and its value if the size of the transaction is not recorded. */
 const BYTES_PER_KEY = 500;

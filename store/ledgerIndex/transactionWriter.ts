@@ -20,9 +20,10 @@ const effectsIn = ({ contents, summary }: StoredTransaction): ChaincodeEffects[]
 export function describeBlock(db: Database, block: number, transactions: readonly StoredTransaction[]): void {
   const shapes = new BlockShapes();
   const dated = transactions.map((transaction) => {
-    const { summary, contents } = transaction;
+    const { summary, contents, keys } = transaction;
     effectsIn(transaction).forEach((effects) => shapes.add(effects, summary.code === 'VALID'));
-    return { summary, time: contents?.time ?? summary.startedAt };
+    // A summary begins with the first log line, which may be that of a peer that was catching up.
+    return { summary, time: contents?.time ?? keys?.clientTime ?? null };
   });
   addBlockClocks(db, block, dated);
   shapes.save(db, block);
@@ -41,7 +42,7 @@ export class TransactionWriter {
     this.#db = db;
     this.#transactions = new RowBuffer(
       db,
-      'INSERT INTO tx (place, id, code, time, creator, chaincode, stored, size, call)',
+      'INSERT OR FAIL INTO tx (place, id, code, time, creator, chaincode, stored, size, call)',
     );
     this.#versions = new RowBuffer(db, 'INSERT OR REPLACE INTO version (place, name, value, read)');
     this.#holes = new RowBuffer(db, 'INSERT OR IGNORE INTO hole (place, chaincode, kind)');

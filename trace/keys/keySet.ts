@@ -45,6 +45,8 @@ export interface KeySet {
   readonly ranges: readonly RangeQuery[];
   /** Size of the envelope. Null if an earlier release collected the block. */
   readonly bytes: number | null;
+  /** The client's timestamp. Absent if the block was not collected. */
+  readonly clientTime?: string;
   /** Keys are missing: a list was cut, or the block was not collected and `reads` has only the conflict that a peer logged. */
   readonly truncated: boolean;
 }

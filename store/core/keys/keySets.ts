@@ -66,5 +66,6 @@ function keySetOf({ channel, txId }: TraceKey, ftl: FtlFields, conflict: ReadCon
   }
   const [block, index] = [ftl.block!.number, ftl.tx_index!];
   const bytes = typeof ftl.tx_bytes === 'number' ? ftl.tx_bytes : null;
-  return { channel, txId, block, index, reads, writes, ranges, bytes, truncated };
+  const set = { channel, txId, block, index, reads, writes, ranges, bytes, truncated };
+  return typeof ftl.client_time === 'string' ? Object.assign(set, { clientTime: ftl.client_time }) : set;
 }

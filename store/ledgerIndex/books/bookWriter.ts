@@ -37,7 +37,8 @@ export class BookWriter {
   constructor(book: Book) {
     this.#book = book;
     this.#writes = new WriteReader(book);
-    const rows = (table: keyof typeof COLUMNS) => new RowBuffer(book.db, `INSERT INTO ${table} (${COLUMNS[table]})`);
+    // With `OR FAIL`, SQLite keeps no copies of the pages that a statement changes. An error rolls the whole step back anyway.
+    const rows = (table: keyof typeof COLUMNS) => new RowBuffer(book.db, `INSERT OR FAIL INTO ${table} (${COLUMNS[table]})`);
     this.#rows = {
       transfer: rows('transfer'),
       balance: rows('balance'),
