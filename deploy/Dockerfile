@@ -19,7 +19,8 @@ COPY --from=build /src/node_modules /app/node_modules
 COPY --from=build /src/dist /app
 COPY LICENSE /app/
 COPY elk/kibana /app/elk/kibana
-# The only folder that FTL writes to. The user is `node`; Kubernetes accepts only a number as proof that it is not root.
+# The only folder that FTL writes to, also for the ledger index of a store in Elasticsearch.
+# The user is `node`; Kubernetes accepts only a number as proof that it is not root.
 COPY --from=build --chown=1000:1000 /src/data /data
 WORKDIR /data
 USER 1000:1000

@@ -146,6 +146,7 @@ services:
       # The source of the nodes' charts on FTL's pages.
       FTL_PROMETHEUS_URL: http://prometheus:9090
     volumes:
+      # The accounts, and the ledger index in ftl-data/.
       - ftl:/data
       - type: volume
         source: certificates

@@ -97,7 +97,7 @@ async function applyTo(archive: string, rules: DataRules, logger: Logger, signal
       // Refresh first, because retention that keeps sums waits for summaries, and nothing else computes them for this store.
       await store.refresh();
     }
-    const cleanIndexes = (hasDeleted: boolean) => cleanLedgerIndexes(store, { storeFile: archive }, hasDeleted);
+    const cleanIndexes = (hasDeleted: boolean) => cleanLedgerIndexes(store, { storeFile: archive }, hasDeleted, signal);
     await dropExpired(rules, { store, logger, cleanIndexes });
   } finally {
     signal.removeEventListener('abort', close);

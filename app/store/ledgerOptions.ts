@@ -28,9 +28,14 @@ export function ledgerOptions(options: Pick<Options, 'assets' | 'store' | 'netwo
 }
 
 /** Removes what the store no longer has from the files of its ledger indexes. Their code is loaded only if there is a folder. */
-export async function cleanLedgerIndexes(store: TraceStore, place: IndexPlace, hasDeleted: boolean): Promise<void> {
+export async function cleanLedgerIndexes(
+  store: TraceStore,
+  place: IndexPlace,
+  hasDeleted: boolean,
+  signal?: AbortSignal,
+): Promise<void> {
   if (IndexFolder.of(place)?.exists === true) {
     const { cleanIndexFiles } = await import('#store/ledgerIndex/upkeep.ts');
-    await cleanIndexFiles(store, place, hasDeleted);
+    await cleanIndexFiles(store, place, hasDeleted, signal);
   }
 }

@@ -40,6 +40,7 @@ export const createRefreshErrors = (registry: Registry): Counter =>
 export class StoreUpkeep {
   readonly summaries: SummaryLoop;
   readonly #endRetention: () => void;
+  readonly #stopping = new AbortController();
   #moved: Pick<StoreMaintenance, 'refresh' | 'dropBefore' | 'dropContentsBefore' | 'close'> | null = null;
 
   constructor(
@@ -77,7 +78,11 @@ export class StoreUpkeep {
     this.summaries = new SummaryLoop(options, { store: placed, logger, onFailure: () => errors.inc() });
     this.#endRetention = startRetention(
       { keepMs, keepContentsMs, keepSumsMs, mayDelete },
-      { store: placed, logger, cleanIndexes: (hasDeleted) => cleanLedgerIndexes(store, ledgers, hasDeleted) },
+      {
+        store: placed,
+        logger,
+        cleanIndexes: (hasDeleted) => cleanLedgerIndexes(store, ledgers, hasDeleted, this.#stopping.signal),
+      },
     );
   }
 
@@ -106,6 +111,7 @@ export class StoreUpkeep {
   async stop(): Promise<void> {
     this.summaries.stop();
     this.#endRetention();
+    this.#stopping.abort();
     await this.moveBack();
   }
 }

@@ -85,4 +85,5 @@ spec:
     - metadata: { name: data }
       spec:
         accessModes: [ReadWriteOnce]
+        # With --contents, the ledger index needs about 1 KB for each transaction, plus its contents.
         resources: { requests: { storage: 1Gi } }

@@ -281,7 +281,16 @@ export function keyHistorySuite(newStore: NewStore): void {
         block(2, [remove('b'), { id: 'a', sets: [definition, { ...reads('k', '1:0'), ...range }] }]),
       );
       const sets = await store.keySets(['a', 'unknown', 'b'].map((txId) => ({ channel, txId })));
-      const common = { channel, block: 2, reads: [], writes: [], ranges: [], bytes: null, truncated: false, clientTime: at(2000) };
+      const common = {
+        channel,
+        block: 2,
+        reads: [],
+        writes: [],
+        ranges: [],
+        bytes: null,
+        truncated: false,
+        clientTime: at(2000),
+      };
       const name = { namespace: 'basic', key: 'k' };
       const ranges = [{ namespace: 'basic', startKey: 'a', endKey: '' }];
       expect(sets).toEqual([

@@ -105,13 +105,12 @@ export class LedgerIndexes {
     try {
       await (await this.#entry(reader, channel)).index.clean(reader);
     } catch (error) {
-      // An index must outlive a store that is closed or cannot be reached, but not a failure of its own.
-      if (!(error instanceof StoreError) || error.message.includes(this.folder?.path ?? TEMPORARY)) {
-        this.#current(name)?.db.discard('index_changed', error);
+      // An index outlives a store that is closed or cannot be reached, but not a failure of its own.
+      const db = this.#current(name)?.db;
+      if (db !== undefined && db.lastError === error && !this.#isClosed) {
+        db.discard('index_changed', error);
       }
-      if (!hasIndexChanged(error)) {
-        throw error;
-      }
+      throw error;
     }
   }
 

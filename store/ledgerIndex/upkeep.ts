@@ -34,13 +34,15 @@ export async function cleanIndexFiles(
   store: TraceStore,
   options: LedgerIndexOptions,
   hasDeleted: boolean,
+  signal?: AbortSignal,
 ): Promise<void> {
   const indexes = new LedgerIndexes(options);
   try {
     if (hasDeleted && indexes.folder?.isUsable === false) {
       indexes.folder.remove();
     }
-    await withLowPriority(() => forEach(indexes.list(), (name) => indexes.clean(readerOf(store, name), name.channel)));
+    const clean = (name: IndexName) => indexes.clean(readerOf(store, name), name.channel);
+    await withLowPriority(() => forEach(indexes.list(), clean), signal);
   } finally {
     indexes.close();
   }
@@ -63,7 +65,7 @@ export async function advanceIndexes(store: TraceStore, indexes: LedgerIndexes):
   );
 }
 
-/** Keeps a server's indexes current in the background. Returns a function that stops it. */
+/** Keeps a server's indexes current in the background, and reports a lasting error once. Returns a function that stops it. */
 export function keepIndexesCurrent(
   store: TraceStore,
   indexes: LedgerIndexes,
@@ -71,7 +73,13 @@ export function keepIndexesCurrent(
 ): () => void {
   const stopping = new AbortController();
   const { signal } = stopping;
-  const round = () => withLowPriority(() => advanceIndexes(store, indexes), signal);
-  void repeatEvery(PAUSE_MS, signal, round, onError);
+  let failure = '';
+  const round = () => withLowPriority(() => advanceIndexes(store, indexes), signal).then(() => (failure = ''));
+  void repeatEvery(PAUSE_MS, signal, round, (error) => {
+    if (failure !== String(error)) {
+      onError(error);
+    }
+    failure = String(error);
+  });
   return () => stopping.abort();
 }

@@ -1,8 +1,10 @@
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { refreshAll } from '#store/conformance/readEverything.ts';
 import { LedgerIndexes } from '#store/ledgerIndex/ledgerIndexes.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { importedVectors } from '../kit/collector/importedRecording.ts';
+import { followStore, STORE_HISTORY } from '../kit/ledger/followStore.ts';
 import { testServer } from '../kit/server/runningServer.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 import { newPlace } from './freshStore.ts';
@@ -50,4 +52,10 @@ test('gives the same state, sums, events, transfers and holders of the recorded 
     'token_erc20 158': { transfers: { items: { length: 257 } } },
   });
   expect(answers).toEqual(await answersOf(embedded));
+});
+
+test.for(fc.sample(STORE_HISTORY, 4))('equals a new index at each step of history %#', async (history) => {
+  await followStore(await newPlace().open(), history, (kept, fresh) =>
+    expect({ history, ...kept }).toEqual({ history, ...fresh }),
+  );
 });

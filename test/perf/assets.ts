@@ -114,7 +114,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
 };
 
 async function measureQuestions(url: string): Promise<void> {
-  const place = ledgerPlace({ store: url, networkFolder: null });
+  const place = ledgerPlace({ store: url });
   let [store, indexes] = [await openStore(url), new LedgerIndexes(place)];
   const stop = () => {
     indexes.close();
@@ -143,7 +143,10 @@ async function measureQuestions(url: string): Promise<void> {
     }
     print(`${name}, ms: repeated / after a restart / after a server's first round / after retention`, ...figures);
   }
-  print(`removing ${EXPIRING_BLOCKS * BLOCK} transactions from the index, ms`, await median(cleaning.length, async () => cleaning.pop()!));
+  print(
+    `removing ${EXPIRING_BLOCKS * BLOCK} transactions from the index, ms`,
+    await median(cleaning.length, async () => cleaning.pop()!),
+  );
   await stop();
 }
 
@@ -158,7 +161,7 @@ for (const count of values.counts.split(',').map(Number)) {
   const store = await openStore(url);
   await ((await store.hasContents()) || fill(store, count));
   await store.close();
-  const { path } = IndexFolder.of(ledgerPlace({ store: url, networkFolder: null }))!;
+  const { path } = IndexFolder.of(ledgerPlace({ store: url }))!;
   for (const checkout of [...(before ? [before] : []), resolve(import.meta.dirname, '../..')]) {
     rmSync(path, { recursive: true, force: true });
     await listHolders(checkout === before ? 'building, before' : 'building', checkout, url);

@@ -60,7 +60,7 @@ elasticsearch:
   caSecret: { name: '', key: ca.crt }
 
 persistence:
-  # Without it everything that FTL has stored is lost with the pod.
+  # Without it everything that FTL has stored is lost with the pod. With Elasticsearch, it still has the ledger index.
   enabled: true
   size: 10Gi
   # Empty: the cluster's default.

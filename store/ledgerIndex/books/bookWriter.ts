@@ -38,7 +38,8 @@ export class BookWriter {
     this.#book = book;
     this.#writes = new WriteReader(book);
     // With `OR FAIL`, SQLite keeps no copies of the pages that a statement changes. An error rolls the whole step back anyway.
-    const rows = (table: keyof typeof COLUMNS) => new RowBuffer(book.db, `INSERT OR FAIL INTO ${table} (${COLUMNS[table]})`);
+    const rows = (table: keyof typeof COLUMNS) =>
+      new RowBuffer(book.db, `INSERT OR FAIL INTO ${table} (${COLUMNS[table]})`);
     this.#rows = {
       transfer: rows('transfer'),
       balance: rows('balance'),

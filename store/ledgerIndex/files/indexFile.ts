@@ -40,6 +40,8 @@ export function deleteIndexFile(path: string): void {
 export class IndexFile extends Database {
   /** The size at which it was given up for lack of room, or 0. */
   outgrownBytes = 0;
+  /** Tells its errors from those of the store. */
+  lastError: unknown;
   readonly #identity: number | null;
   #loss: StoreError | null = null;
 
@@ -137,6 +139,7 @@ export class IndexFile extends Database {
     if (code === FULL) {
       return this.discard('index_too_large', error);
     }
-    return code === 0 ? error : asStoreError(error, this.path);
+    this.lastError = code === 0 ? error : asStoreError(error, this.path);
+    return this.lastError;
   }
 }

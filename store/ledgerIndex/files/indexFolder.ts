@@ -98,13 +98,16 @@ export class IndexFolder {
     return this.#pathOf(name, 'db');
   }
 
-  /** Prepares a new index, and returns the path of its database. @throws errors of the file system */
+  /** Prepares an index, and returns the path of its database. @throws errors of the file system */
   add(name: IndexName): string {
     if (!this.#place.storeFile) {
       makeFolder(dirname(dirname(this.path)));
     }
     makeFolder(this.path, 0o700);
-    writeFileSync(this.#pathOf(name, 'json'), labelOf(name));
+    // Writing it again would count as a question, and another process might find it empty and delete the index.
+    if (!existsSync(this.#pathOf(name, 'json'))) {
+      writeFileSync(this.#pathOf(name, 'json'), labelOf(name));
+    }
     this.tidy();
     return this.fileOf(name);
   }
