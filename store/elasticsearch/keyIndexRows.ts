@@ -30,20 +30,6 @@ const IN_BLOCK = { range: { place: { gt: 0, lt: END } } };
 /** The key sample contains one in every 64 transactions. */
 const KEY_SAMPLE = 64;
 
-const KEY_FIELDS = [
-  'channel',
-  'tx_id',
-  'block.number',
-  'tx_index',
-  'code',
-  'rw_sets',
-  'write_details',
-  'key_limit',
-  'conflict',
-  'tx_bytes',
-  'client_time',
-];
-
 /** The kinds of older summaries of which a store has none. That never changes back, so it is checked only until it is true. */
 const REPLACED = new WeakMap<Cluster, Set<object>>();
 
@@ -94,10 +80,8 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
         { terms: { 'ftl.tx_id': [...new Set(keys.map(({ txId }) => txId))] } },
         anyOf([{ term: { 'ftl.point': 'block.tx' } }, conflict]),
       ];
-      const hits = await cluster.all(records, {
-        query: { bool: { filter } },
-        _source: ['ftl_record', ...KEY_FIELDS.map((field) => `ftl.${field}`)],
-      });
+      // Keys are most of these records, and selecting fields would make the cluster parse each one.
+      const hits = await cluster.all(records, { query: { bool: { filter } } });
       return hits
         .map((hit) => unwrap(hit).record)
         .filter(({ ftl }) => ftl.rw_sets !== undefined || ftl.conflict !== undefined);
