@@ -19,7 +19,7 @@ export const PROBLEMS = {
   channel_not_found: { status: 404, title: ['Channel not found', '未找到通道'] },
   block_not_found: { status: 404, title: ['Block not found', '未找到区块'] },
   chaincode_not_found: { status: 404, title: ['Chaincode not found', '未找到链码'] },
-  assets_not_found: { status: 404, title: ['No assets found', '未找到资产'] },
+  assets_not_found: { status: 404, title: ['Assets or account unknown', '资产或账户未知'] },
   key_not_found: { status: 404, title: ['Key not found', '未找到该键'] },
   account_not_found: { status: 404, title: ['Account not found', '未找到账户'] },
   token_not_found: { status: 404, title: ['Token not found', '未找到令牌'] },

@@ -7,6 +7,7 @@ import { OMISSION_KINDS } from '../tables/omission.ts';
 import { type Basis, cannotTell, hasCertainFigures } from './certainty.ts';
 import { periodText } from './periodText.ts';
 import { withShortNames } from './shortNames.ts';
+import { unmappedTexts } from './unmappedText.ts';
 
 const ENDED = { by: 'clients', lastBlockAt: '2027-01-31T12:00:00Z' } as const;
 const figures = (answer: Basis) => ['0', '2,900'].map((one) => english(figureText(one, hasCertainFigures(answer))));
@@ -51,6 +52,15 @@ it('says which blocks a period has, whose clocks chose them, and where the ledge
   expect(english(periodText({ firstBlock: 10, lastBlock: 9, dating: ENDED }, day))).toBe(
     'no collected blocks, by the clients’ clocks; the collected ledger ends at 2027-01-31',
   );
+});
+
+it('says why the ledger contradicts a guess, and what to do', () => {
+  const rejected = [{ name: 'erc-20', reason: 'writes', explained: 1, transactions: 40 }] as const;
+  expect(unmappedTexts([{ channel: 'trade', chaincode: 'lots', rejected }]).map(english)).toEqual([
+    expect.stringMatching(/^FTL cannot read the assets of lots on trade\. .* erc-20, .* only 1 of the 40 /),
+    expect.stringContaining('add a mapping'),
+  ]);
+  expect(unmappedTexts([])).toEqual([]);
 });
 
 it('keeps long names apart that differ only in the middle, or that copy a short form', () => {

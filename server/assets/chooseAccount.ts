@@ -2,6 +2,7 @@ import type { AssetReader } from '#ledger/assets/assetReader.ts';
 import type { Account } from '#ledger/names/account.ts';
 import { accountLabel } from '#ledger/names/accountLabel.ts';
 import { omissionText } from '#ledger/tables/omissionText.ts';
+import { withShortNames } from '#ledger/wording/shortNames.ts';
 import { joined, SEMICOLON, verbatim } from '#trace/texts/phrases.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
@@ -38,7 +39,8 @@ export function chooseAccount(
   if (id !== null && assets.accounts(id)[0]?.id === id) {
     return id;
   }
-  const found = accountsCalled(assets, text);
+  // A long ID may be given in its short form.
+  const found = byName && id?.includes('…') ? assets.accounts(id) : accountsCalled(assets, text);
   if (found[0] === undefined) {
     const reasons = assets.transfers({ limit: 1 }).omissions.map((one) => verbatim(omissionText(one)));
     const detail = paragraph(TEXTS.unknown({ text }), ...reasons);
@@ -63,9 +65,13 @@ export function withAccountId<Query extends { readonly account?: string | undefi
 
 /** People also copy the labels that FTL prints, such as `bob (Org1MSP)` and `bob#3fa9c1`. */
 function accountsCalled(assets: AssetReader, text: string): Account[] {
-  const name = text.replace(/ \([^ ()]+\)$/, '').replace(/#[\da-f]+$/, '');
-  const labelled = name === text ? [] : assets.accounts(name);
-  return [...assets.accounts(text), ...labelled.filter((one) => `${accountLabel(one)} `.startsWith(`${text} `))];
+  const tagged = text.replace(/ \([^ ()]+\)$/, '');
+  // The short form of a long name ends with a checksum of its own.
+  const names = new Set([tagged, tagged.replace(/#[\da-f]+$/, '')]).difference(new Set([text]));
+  const labelled = [...names]
+    .flatMap((name) => assets.accounts(name))
+    .filter((one) => [one, withShortNames(one)].some((shown) => `${accountLabel(shown)} `.startsWith(`${text} `)));
+  return [...assets.accounts(text), ...labelled];
 }
 
 function choiceText(assets: AssetReader, { id, name, identity }: Account, mark: string): Text {

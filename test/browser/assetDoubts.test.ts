@@ -72,7 +72,7 @@ test("shows a statement's blocks and a backdated entry, and no opening balance t
   await Promise.all([sound, expired].map(({ page }) => page.goto(`${APP}/statement?account=ann&${MARCH}`)));
   await expect
     .poll(() => wordsOf(sound.page))
-    .toContain('2026-03-12 12:00:00 its block’s time; the client dated it 2026-01-31 12:00:00');
+    .toContain('2026-03-12 12:00:00 counts at its block’s time; the client dated it 2026-01-31 12:00:00');
   expect(await wordsOf(sound.page)).toMatch(
     /blocks 4 to 5, by the clients’ clocks .* explains 99 of the 99 .* Opening balance 4,300 In 100 /,
   );

@@ -11,6 +11,7 @@ import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import { MadeLedger } from '#test/kit/ledger/madeLedger.ts';
 import { LONG_NAMES, monthlyLedger } from '#test/kit/ledger/monthlyLedger.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
+import { shortName } from '#trace/texts/shortName.ts';
 import { assetsCommand } from '../commands/assets.ts';
 import { traceCommand } from '../commands/trace.ts';
 
@@ -163,7 +164,7 @@ it('marks the figures that rest on deleted blocks in a table, and keeps them as 
   expect((await runOn(expired, `statement app ann ${MARCH}`)).stdout).toMatch(
     /Opening balance +unknown\nIn +1\? +100\?\n/,
   );
-  expect((await runOn(expired, `list ${JANUARY}`)).stdout).toMatch(/unknown +unknown +unknown +no\n/);
+  expect((await runOn(expired, `list ${JANUARY}`)).stdout).toMatch(/unknown +unknown +unknown +no +96 of 96\n/);
   const [, , opening] = rowsOf((await runOn(expired, `statement app ann ${MARCH} --csv`)).stdout);
   expect(opening).toMatchObject({ Entry: 'opening balance', Balance: '0', Complete: 'no' });
 });
@@ -211,6 +212,11 @@ it.each(['transfers app', 'holders app', 'follow app ann --limit 5', 'patterns a
     }
   },
 );
+
+it.each(['', 'id:'])('accepts the short form of a long name after "%s"', async (mark) => {
+  const { stdout } = await runOn(months, `statement app ${mark}${shortName(LONG_NAMES[1])} --json`);
+  expect(objectsOf(stdout)).toMatchObject([{ account: plain(LONG_NAMES[1]) }]);
+});
 
 it('tells two long names apart at the top of a trace', async () => {
   const { stdout } = await runOn(months, sha256Hex('7:0'), traceCommand());

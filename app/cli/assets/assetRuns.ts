@@ -82,7 +82,9 @@ const listChaincodes: Run = async (options, flags) => {
     const cells = rows.map((row) => headings.map((name) => row[name] ?? null));
     return print([BYTE_ORDER_MARK, csvLine(headings), ...cells.map(csvLine)]);
   }
-  return print([flags.json ? jsonLines(items) : drawRows(CHAINCODE_HEADINGS, items.map(drawnChaincodeRow))]);
+  return print([
+    flags.json ? jsonLines(items) : drawRows([...CHAINCODE_HEADINGS, 'Explains'], items.map(drawnChaincodeRow)),
+  ]);
 };
 
 const listAssets = ofChaincode(ScopeQuery, (reader, query, flags) => {

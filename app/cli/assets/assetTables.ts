@@ -45,7 +45,11 @@ export const chaincodeRow = (one: AssetOverview): Row => ({
 });
 
 export const drawnChaincodeRow = (one: AssetOverview): Row => {
-  const row = withDoubts(chaincodeRow(one), ['Assets', 'Transfers'], one);
+  const row = withDoubts(
+    { ...chaincodeRow(one), Explains: one.fit && `${one.fit.explained} of ${one.fit.transactions}` },
+    ['Assets', 'Transfers'],
+    one,
+  );
   return row['Differing'] === 0 && cannotTell(reconciliationBasis(one)) !== null
     ? { ...row, Differing: 'unknown' }
     : row;

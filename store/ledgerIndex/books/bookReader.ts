@@ -3,6 +3,7 @@ import type { AssetReader, AssetScope } from '#ledger/assets/assetReader.ts';
 import { usedMapping } from '#ledger/assets/chooseMapping.ts';
 import type { Account } from '#ledger/names/account.ts';
 import type { AccountNames } from '#ledger/names/accountNames.ts';
+import { shortName } from '#trace/texts/shortName.ts';
 import { indexError } from '../../errors.ts';
 import type { IndexedLedger } from '../indexedLedger.ts';
 import { type Book, bookedUntil } from './book.ts';
@@ -58,9 +59,14 @@ function findAccounts({ book, names, end }: Selection, text: string): Account[] 
     return exact;
   }
   const wanted = text.toLowerCase();
+  // People copy the short form in which tables show a long name.
+  const isShortened = (name: string) => text.includes('…') && name !== text && shortName(name) === text;
   const named = accounts(book.db.all(`${sql} ORDER BY text`, book.id, end));
   return [
     ...exact,
-    ...named.filter(({ name, identity }) => name?.toLowerCase() === wanted || identity?.toLowerCase() === wanted),
+    ...named.filter(
+      ({ id, name, identity }) =>
+        name?.toLowerCase() === wanted || identity?.toLowerCase() === wanted || isShortened(name ?? id),
+    ),
   ];
 }

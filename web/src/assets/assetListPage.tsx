@@ -1,5 +1,7 @@
 import { Link } from 'react-router';
 import type { AssetOverview } from '#ledger/assets/answers.ts';
+import { fitText } from '#ledger/assets/fitText.ts';
+import { formatDecimal } from '#ledger/tables/decimal.ts';
 import { unmappedTexts } from '#ledger/wording/unmappedText.ts';
 import { assetPath } from '#trace/pagePaths.ts';
 import type { AssetList } from '../../../server/assets/schemas.ts';
@@ -82,7 +84,7 @@ function Chaincodes() {
 
 function ChaincodeRow({ overview }: { readonly overview: AssetOverview }) {
   const text = assetTexts.useText();
-  const { chaincode, channel, mapping, assets, assetCount } = overview;
+  const { chaincode, channel, mapping, fit, assets, assetCount } = overview;
   const only = assetCount === 1 && mapping.kind !== 'items' ? assets[0] : undefined;
   return (
     <tr>
@@ -91,12 +93,20 @@ function ChaincodeRow({ overview }: { readonly overview: AssetOverview }) {
       </td>
       <td>{userText(channel)}</td>
       <td>
-        {text(mapping.kind)} <span className="muted">{mapping.name}</span>
+        {text(mapping.kind)} <span className="muted">{mapping.name}</span>{' '}
+        {fit !== undefined && (
+          <small className="muted" title={shownText(fitText(fit))}>
+            {text('explains', {
+              explained: formatDecimal(String(fit.explained)),
+              transactions: formatDecimal(String(fit.transactions)),
+            })}
+          </small>
+        )}
       </td>
       <FigureCell of={assetCount} answer={overview} />
       {only === undefined ? <td className="number">–</td> : <FigureCell of={only.supply} answer={overview} />}
       <FigureCell of={overview.transferCount} answer={overview} />
-      <td className="wrapping">
+      <td className="wrapping" data-column="reconciliation">
         <Reconciliation of={overview} isNamed />
         <Omissions items={overview.omissions} />
       </td>

@@ -12,6 +12,8 @@ import { type Direction, DIRECTIONS, type Flow, type Step, type Trail } from './
 
 /** The sizes are in pixels. */
 export const BOX_HEIGHT = 72;
+/** The centre of the first row. G6 does not centre a drawing whose middle is at y = 0, and cuts off its upper half. */
+const TOP = BOX_HEIGHT / 2;
 const ROW = 80;
 const GAP = 44;
 const LETTER = 8;
@@ -52,7 +54,9 @@ export interface Arrow {
 
 const { text } = assetTexts;
 const fitted = (line: string) => shortened(shownText(line).replaceAll(/\s/g, ' '), MAX_LETTERS);
-const widthOf = (lines: readonly string[]) => PADDING + LETTER * Math.max(...lines.map((line) => lettersIn(line)));
+/** The widest Latin letters count twice, so that the checksum at the end of a name stays inside its box. */
+const widthOf = (lines: readonly string[]) =>
+  PADDING + LETTER * Math.max(...lines.map((line) => lettersIn(line.replaceAll(/[MW…]/g, 'xx'))));
 
 /** The organisation gets its own line, so that more steps fit side by side. */
 function nameLines(account: Account): string[] {
@@ -72,7 +76,7 @@ export function layoutTrail(trail: Trail) {
   const name = nameLines(trail.back[0]!.account)
     .filter(Boolean)
     .map((line) => fitted(line));
-  const start: Box = { id: 'start', x: 0, y: 0, width: widthOf(name), lines: name, look: 'start' };
+  const start: Box = { id: 'start', x: 0, y: TOP, width: widthOf(name), lines: name, look: 'start' };
   const all = [...trail.back, ...trail.forward].flatMap(({ flows }) => flows);
   const boxes = [start];
   const arrows: Arrow[] = [];
@@ -101,7 +105,7 @@ export function layoutTrail(trail: Trail) {
     boxes,
     arrows,
     width: Math.max(...edges) - Math.min(...edges),
-    height: Math.max(...boxes.map(({ y }) => y)) + BOX_HEIGHT,
+    height: Math.max(...boxes.map(({ y }) => y)) - TOP + BOX_HEIGHT,
   };
 }
 
@@ -121,7 +125,7 @@ function columnOf(step: Step, direction: Direction, depth: number, parent: Box):
   const inRow = (row: number) => ({
     id: `${direction} ${depth} ${row}`,
     x,
-    y: drawn.length === 0 ? parent.y : row * ROW,
+    y: drawn.length === 0 ? parent.y : TOP + row * ROW,
     width,
   });
   const column = drawn.map(({ flow, index, lines }, row) => {
