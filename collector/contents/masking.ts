@@ -1,4 +1,5 @@
 import { halfWidth, SEPARATOR } from '#base/settings/typedList.ts';
+import { splitAtClientIds } from '#trace/clientIds/splitAtClientIds.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
 import { isDecimal, type JsonScalar, MASK, opensJson, scalarsOf } from '#trace/contents/flatten.ts';
 import { SoughtTexts } from './soughtTexts.ts';
@@ -61,7 +62,9 @@ export class Masking {
    * @param names the value's key, and the function that the client called
    */
   showNumber(names: readonly string[], { form, text }: ContentValue): void {
-    const name = comparable(names.join('.'));
+    // A client ID names no field, and its Base64 contains short words by chance.
+    const pieces = names.flatMap((one) => splitAtClientIds(one, true)).filter(({ client }) => client === null);
+    const name = comparable(pieces.map((piece) => piece.text).join('.'));
     const isNamed = this.#paths.some((path) => name.includes(path.slice(path.lastIndexOf('.') + 1)));
     if (form === 'text' && isDecimal(text) && !this.#hasMaskedNumber && !this.#hasUnread && !isNamed) {
       this.#shown.add(text);

@@ -7,6 +7,7 @@ import { finalValues, recordedState } from '#test/kit/blocks/finalValues.ts';
 import { vendoredRecording } from '#test/kit/blocks/recordedBlocks.ts';
 import { BlockMaker, type NamespaceWrites, readWriteSet, signedTransaction } from '#test/kit/blocks/signedBlocks.ts';
 import { makeOrganization } from '#test/kit/channel/signedChannel.ts';
+import { recordedClient } from '#test/kit/names/recordedClients.ts';
 import { contentsOf } from '#trace/contents/contentsRecord.ts';
 import { flatten, MASK } from '#trace/contents/flatten.ts';
 import { TraceRecord } from '#trace/record/record.ts';
@@ -161,6 +162,11 @@ describe('masks', () => {
   ])('keeps a written number only if nothing connects it with a mask, when %s', (_, mask, text) => {
     const found = contents({ value: '100', event: ['Transfer', '{"value":25,"note":"rent 5"}'] }, { masks: [mask] });
     expect(found?.writes[0]?.value?.text).toBe(text);
+  });
+
+  it('keeps a balance whose key has the name of a mask only within a client ID', () => {
+    const writes = [{ key: `\0balance\0${recordedClient('bob2').go}\0`, value: '100' }];
+    expect(contents({ sets: [{ namespace: 'basic', writes }] }, { masks: ['to'] })?.writes[0]?.value?.text).toBe('100');
   });
 
   it('applies masks to the name and the payload of the event', () => {
