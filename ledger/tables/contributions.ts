@@ -1,6 +1,7 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import type { Occurrence } from './contentFields.ts';
 import { add, type Decimal, parseDecimal } from './decimal.ts';
+import { keyMoves } from './keyMoves.ts';
 import type { StateKey } from './keyVersions.ts';
 import type { OmissionKind } from './omission.ts';
 import type { SumScope } from './sumAnswers.ts';
@@ -22,6 +23,8 @@ export interface Contribution {
 export interface RecordWrite extends StateKey {
   /** Names the channel, the key and the summed field. */
   readonly id: string;
+  /** The `id` that the record had before, if this transaction moved it to a new key. */
+  readonly formerId?: string | undefined;
   readonly items: readonly Contribution[];
   /** Equal for two writes of a record if they put the same numbers into the same groups, as far as the record decides the groups. */
   readonly figures: string;
@@ -73,7 +76,7 @@ export function contributionsOf(transaction: Transaction, { groupBy, sum }: Grou
     rows.push({ scope, values, amount, key: row.key });
   }
   const isOfRecord = grouped.map(({ found }) => found.some(({ key }) => key !== undefined));
-  return { items: byGroup(rows), records: summed === null ? [] : recordsOf(rows, isOfRecord), omitted };
+  return { items: byGroup(rows), records: summed === null ? [] : recordsOf(transaction, rows, isOfRecord), omitted };
 }
 
 type Row = Contribution & Pick<Occurrence, 'key'>;
@@ -87,16 +90,28 @@ function byGroup(rows: readonly Row[]): Contribution[] {
   return [...items.values()];
 }
 
+const recordId = ({ channel, chaincode, field }: SumScope, key: string): string =>
+  JSON.stringify([channel, chaincode, key, field]);
+
 /** @param isOfRecord says for each field of the groups whether it is part of the written value */
-function recordsOf(rows: readonly Row[], isOfRecord: readonly boolean[]): RecordWrite[] {
+function recordsOf({ contents }: Transaction, rows: readonly Row[], isOfRecord: readonly boolean[]): RecordWrite[] {
   const written = Map.groupBy(
     rows.filter(({ key }) => key !== undefined),
-    ({ scope, key }) => JSON.stringify([scope.channel, scope.chaincode, key, scope.field]),
+    ({ scope, key }) => recordId(scope, key!),
   );
+  const formerKeys = new Map<string | null, ReadonlyMap<string, string>>();
+  const formerKeysIn = (chaincode: string | null) =>
+    getOrMake(formerKeys, chaincode, () => {
+      const moves = keyMoves(contents?.writes.filter(({ namespace }) => namespace === chaincode) ?? []);
+      return new Map(moves.map(({ from, to }) => [to, from]));
+    });
   return Array.from(written, ([id, own]) => {
     const items = byGroup(own);
     const figures = items.map(({ values, amount }) => JSON.stringify([amount, values.filter((_, n) => isOfRecord[n])]));
-    return { id, chaincode: own[0]!.scope.chaincode!, key: own[0]!.key!, items, figures: figures.toSorted().join() };
+    const { scope, key = '' } = own[0]!;
+    const formerKey = formerKeysIn(scope.chaincode).get(key);
+    const formerId = formerKey && recordId(scope, formerKey);
+    return { id, formerId, chaincode: scope.chaincode!, key, items, figures: figures.toSorted().join() };
   });
 }
 

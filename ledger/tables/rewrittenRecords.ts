@@ -52,6 +52,16 @@ export class RewrittenRecords {
 
   /** Writes must be added in the order of the ledger, the newest first, and after their amounts were added to the groups. */
   async add(write: RecordWrite, place: LedgerPlace): Promise<void> {
+    await this.#compare(write, place);
+    const { id, formerId } = write;
+    const entry = this.#entries.get(id);
+    if (formerId !== undefined && entry !== undefined) {
+      this.#entries.delete(id);
+      this.#entries.set(formerId, entry);
+    }
+  }
+
+  async #compare(write: RecordWrite, place: LedgerPlace): Promise<void> {
     const { id, figures } = write;
     const { channel, block, index } = place;
     const later = this.#entries.get(id);
@@ -60,7 +70,10 @@ export class RewrittenRecords {
       if (this.#entries.size < this.#maxRecords && this.#characters < MAX_CHARACTERS) {
         this.#characters += id.length + figures.length;
         this.#entries.set(id, own);
-      } else if ((await this.#versionsOf(channel)).writesBefore(write, place, 1).txIds.length > 0) {
+      } else if (
+        write.formerId !== undefined ||
+        (await this.#versionsOf(channel)).writesBefore(write, place, 1).txIds.length > 0
+      ) {
         this.#counts.earlier_record++;
       }
     } else if (isCutKey(write.key)) {

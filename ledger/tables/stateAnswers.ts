@@ -33,6 +33,10 @@ export const StateTable = z.object({
   lastBlock: z.int(),
   dating: Dating.describe('Present if a time chose the block').optional(),
   columns: z.array(z.string()).describe('The parts of keys and the fields of values that the matching keys have'),
+  moreColumns: z
+    .boolean()
+    .describe('Present if the most deeply nested fields have no columns. Each `value` is still whole')
+    .optional(),
   allColumns: z.array(z.string()).describe('The same for all keys'),
   unknownColumns: z.array(z.string()).describe('Names in the request that match no column, or several'),
   groupBy: z.array(z.string()),

@@ -4,11 +4,16 @@ import { isKeyColumn, LAST_CHANGE } from './stateRow.ts';
 /** Some chaincodes use data as the names of fields, so that each key has other columns. */
 export const MAX_COLUMNS = 200;
 
-/** Collects the columns that rows have. */
+const depthOf = (column: string): number => (isKeyColumn(column) ? 0 : column.split('.').length);
+
+/** Collects the columns that rows have. If there are too many, it keeps those that are nested least deeply. */
 export class StateColumns {
   readonly #seen = new Set<string>();
   readonly #asked: readonly string[];
-  isFull = false;
+  /** No column is nested more deeply than this. */
+  #deepest = Infinity;
+  /** Whether a field of the values themselves has no column, and whether a field of a nested object has none. */
+  readonly lacks = { own: false, nested: false };
 
   /** @param asked the columns that are kept even beyond the limit */
   constructor(asked: readonly string[]) {
@@ -21,11 +26,26 @@ export class StateColumns {
 
   add(columns: Iterable<string>): void {
     for (const column of columns) {
-      if (this.#seen.size < MAX_COLUMNS || this.#asked.includes(column)) {
-        this.#seen.add(column);
+      if (this.#seen.has(column)) {
+        continue;
       }
-      this.isFull ||= !this.#seen.has(column);
+      const isFull = this.#seen.size >= MAX_COLUMNS && !this.#asked.includes(column);
+      const dropped = isFull ? (this.#deeperThan(depthOf(column)) ?? column) : null;
+      this.#seen.add(column);
+      if (dropped !== null) {
+        this.#seen.delete(dropped);
+        this.lacks[depthOf(dropped) > 1 ? 'nested' : 'own'] = true;
+      }
     }
+  }
+
+  #deeperThan(depth: number): string | undefined {
+    if (depth >= this.#deepest) {
+      return undefined;
+    }
+    const others = [...this.#seen].filter((column) => !this.#asked.includes(column));
+    this.#deepest = Math.max(...others.map(depthOf));
+    return depth < this.#deepest ? others.findLast((column) => depthOf(column) === this.#deepest) : undefined;
   }
 
   /** The parts of keys come first. */

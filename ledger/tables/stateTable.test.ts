@@ -172,6 +172,13 @@ it('does not let a value imitate the columns of its key or writer', async () => 
   );
 });
 
+it('drops the most deeply nested columns first, which leaves the table complete', async () => {
+  const history = Object.fromEntries(Array.from({ length: 300 }, (_, n) => [`b${n}`, { size: n }]));
+  const { columns, ...state } = await table({ a: JSON.stringify({ history }), b: '{"Owner":"Zoe"}' }, '');
+  expect(state).toMatchObject({ keys: 'a b', moreColumns: true, omissions: [] });
+  expect([columns.length, columns.at(-1)]).toEqual([200, 'Owner']);
+});
+
 it('limits the columns and the memory of a sorted table, and says so', async () => {
   const wide = Object.fromEntries(Array.from({ length: 300 }, (_, n) => [`k${n}`, `{"f${n}":1}`]));
   expect(await table(wide, '')).toMatchObject({ columns: { length: 200 }, omissions: [{ kind: 'limit', count: 200 }] });

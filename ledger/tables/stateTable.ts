@@ -56,7 +56,7 @@ export async function openState(
   if (isShort || scan.sums?.isFull) {
     omissions.push({ kind: 'limit', count: (sorted ?? groups)!.length });
   }
-  if (groups === undefined && scan.columns.isFull) {
+  if (groups === undefined && scan.columns.lacks.own) {
     omissions.push({ kind: 'limit', count: MAX_COLUMNS });
   }
   const head = {
@@ -64,6 +64,7 @@ export async function openState(
     lastBlock,
     ...(period && { dating: period.dating }),
     columns: scan.columns.list(),
+    ...(groups === undefined && scan.columns.lacks.nested && { moreColumns: true }),
     allColumns: scan.allColumns.list(),
     unknownColumns: scan.asked.filter((name) => scan.allColumns.resolve(name) === null),
     groupBy: [...groupBy],

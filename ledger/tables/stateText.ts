@@ -1,7 +1,17 @@
+import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { cannotTell } from '../wording/certainty.ts';
 import { periodText } from '../wording/periodText.ts';
 import type { StateTable } from './stateAnswers.ts';
+
+const TEXTS = defineTexts('stateText', {
+  moreColumns: [
+    'The most deeply nested fields have no columns. The history of a key shows its whole value.',
+    '嵌套最深的字段没有对应的列。可在键的历史中查看完整的值。',
+  ],
+});
+
+export const moreColumnsText = TEXTS.moreColumns;
 
 type Head = Omit<StateTable, 'items'>;
 

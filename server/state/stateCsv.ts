@@ -3,12 +3,15 @@ import { withNames } from '#ledger/names/withNames.ts';
 import { omissionText } from '#ledger/tables/omissionText.ts';
 import { isKeyColumn, LAST_CHANGE, StateRow } from '#ledger/tables/stateRow.ts';
 import type { OpenState } from '#ledger/tables/stateTable.ts';
+import { moreColumnsText } from '#ledger/tables/stateText.ts';
+import { english } from '#trace/texts/render.ts';
 
 /** What a reader must know before trusting the table, in English. */
-export const stateWarnings = ({ omissions, unknownColumns, allColumns }: OpenState['head']): string[] => [
+export const stateWarnings = ({ omissions, unknownColumns, allColumns, moreColumns }: OpenState['head']): string[] => [
   ...unknownColumns.map(
     (name) => `No single column is named ${name}. The columns are: ${['key', ...allColumns].join(', ')}`,
   ),
+  ...(moreColumns ? [english(moreColumnsText())] : []),
   ...omissions.map((one) => `May be incomplete: ${omissionText(one).en}`),
 ];
 

@@ -3,6 +3,7 @@ import { DAY_MS } from '#base/timeUnits.ts';
 import { at, stored } from '#store/conformance/exampleRecords.ts';
 import { type LedgerTransaction, ledgerWithContents } from '#test/kit/server/ledgerWithContents.ts';
 import { testServer } from '#test/kit/server/runningServer.ts';
+import { compositeKey } from '#trace/keys/keyParts.ts';
 import { EventList, SumsAnswer } from './schemas.ts';
 
 const day = (n: number) => at(n * DAY_MS);
@@ -94,6 +95,24 @@ it('counts a record in the period and for the client that gave it its number', a
   expect(await sums(`q=org:Org1MSP since:${day(3)}&sum=v`)).toMatchObject({ rows: ['12 17'] });
   // No earlier write matches this search.
   expect(await sums(`q=org:Org2MSP&from=${day(2)}&sum=v`)).toMatchObject({ rows: ['5'], omissions: [] });
+});
+
+it.each([
+  ['a composite key', (owner: string) => compositeKey('deed', [owner, 'n1'])],
+  ['a simple key', (owner: string) => `${owner}_deed1`],
+])('follows a record that moves, because its owner is in %s', async (_, keyOf) => {
+  const moved = (from: string, owner: string) => ({ writes: { [keyOf(from)]: null, [keyOf(owner)]: { owner, v: 9 } } });
+  const created = { writes: { [keyOf('Ann')]: { owner: 'Ann', v: 9 } } };
+  const { sums } = await ledgerOf(created, moved('Ann', 'Bob'), moved('Bob', 'Ann'));
+  expect(await sums('sum=v')).toMatchObject({ rows: ['9 27'], omissions: repeated(2) });
+  expect(await sums(`from=${day(3)}&sum=v`)).toMatchObject({ rows: ['0 9'], omissions: repeated(1) });
+});
+
+it('does not take a new coin for the coin that it spends', async () => {
+  const [first, second] = [compositeKey('coin', ['Ann', 'tx1']), compositeKey('coin', ['Ann', 'tx2'])];
+  const coin = { owner: 'Ann', v: 9 };
+  const { sums } = await ledgerOf({ writes: { [first]: coin } }, { writes: { [first]: null, [second]: coin } });
+  expect(await sums('sum=v')).toMatchObject({ rows: ['18'], omissions: [] });
 });
 
 it('says that a period rewrote a record whose earlier version was not collected', async () => {

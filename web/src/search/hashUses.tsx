@@ -89,7 +89,9 @@ export function HashUses({ lookup }: { readonly lookup: ReturnType<typeof useHas
                   <td>{code ?? words('hashUnknownCode')}</td>
                   <td>{userText([call.chaincode, call.function].filter(Boolean).join('.'))}</td>
                   <td>{creator !== null && <IdentityLink id={creator} />}</td>
-                  <td>{userText(places.join(', '))}</td>
+                  <td>
+                    <bdi>{userText(places.join(', '))}</bdi>
+                  </td>
                 </tr>
               ))}
             </tbody>

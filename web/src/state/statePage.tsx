@@ -1,6 +1,6 @@
 import { Button, Checkbox, Select } from 'antd';
 import { Link, useSearchParams } from 'react-router';
-import { stateDatingText, unknownStateText } from '#ledger/tables/stateText.ts';
+import { moreColumnsText, stateDatingText, unknownStateText } from '#ledger/tables/stateText.ts';
 import { renderIn } from '#trace/texts/render.ts';
 import type { StatePage as State } from '../../../server/state/schemas.ts';
 import { paths } from '../shared/api/client.ts';
@@ -134,6 +134,7 @@ function Result({
         <div className="pad state-count" aria-live="polite">
           <b>{unknown === null ? text('count', { count, block: String(block) }) : renderIn(language, unknown)}</b>
           {dating !== null && <p className="muted">{text('dating', { period: renderIn(language, dating) })}</p>}
+          {state.moreColumns && <p className="muted">{renderIn(language, moreColumnsText())}</p>}
           {state.unknownColumns.map((name) => (
             <p key={name}>
               {text('unknownColumn', {
