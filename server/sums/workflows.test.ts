@@ -38,8 +38,11 @@ it('finds the papers that are overdue', async () => {
 });
 
 it('says which values a comparison passes over', async () => {
-  const notices = [{ message: expect.stringMatching(/such as “\d+g”, are not plain numbers/) }];
+  const notices = [{ message: expect.stringContaining('no value of weight is a plain number') }];
   expect(await json('traces?field=weight>200')).toMatchObject({ items: [], notices });
+  expect(await json('traces?field=faceValue<2027-01-01')).toMatchObject({
+    notices: [{ message: expect.stringMatching(/such as “\d+”, are not dates/) }],
+  });
   expect(await json('sums?chaincode=spice&field=weight>200&sum=price')).toMatchObject({
     omissions: [{ kind: 'uncompared' }],
   });

@@ -34,7 +34,7 @@ const NEWEST = 200;
 /** The limit is needed because clients can create any number of fields. */
 const MAX_COMPARED = 5000;
 
-export type ContentsReader = Pick<ContentsAccess, 'isAllowed' | 'read'>;
+export type ContentsReader = Pick<ContentsAccess, 'isAllowed' | 'read' | 'noteShown'>;
 
 /**
  * Lists the fields of a search that occur in no contents, each with the most similar known field. The names of fields are contents too, so

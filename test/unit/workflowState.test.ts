@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, it } from 'vitest';
 import { AccountNames } from '#ledger/names/accountNames.ts';
-import { MAX_COLUMNS } from '#ledger/tables/stateColumns.ts';
 import { readStateFilter, type StateCondition } from '#ledger/tables/stateFilter.ts';
 import { openState, type StateQuestion } from '#ledger/tables/stateTable.ts';
 import { LedgerIndexes } from '#store/ledgerIndex/ledgerIndexes.ts';
@@ -27,12 +26,12 @@ const QUESTIONS = JSON.parse(readFileSync(vectorPath('fabric-workflows/questions
 }[];
 const truth = (question: string) => QUESTIONS.find(({ id }) => id === question)!.answer;
 
-/** Fails if the answer names an omission, other than that a table does not show all the columns of the embedded ancestors. */
+/** Fails if the answer names an omission. */
 async function state(chaincode: string, filter: string, more: Partial<StateQuestion> = {}) {
   const conditions = readStateFilter(filter) as StateCondition[];
   const question = { chaincode, conditions, groupBy: [], offset: 0, limit: Infinity, ...more };
   const table = await openState(await indexes.open(store, chaincode), question, new AccountNames([]));
-  expect(table.head.omissions.filter(({ kind, count }) => kind !== 'limit' || count !== MAX_COLUMNS)).toEqual([]);
+  expect(table.head.omissions).toEqual([]);
   return { items: await Array.fromAsync(table.items()), groups: table.head.groups ?? [] };
 }
 

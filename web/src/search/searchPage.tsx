@@ -101,8 +101,10 @@ export function SearchPage() {
   const empty = list.isSuccess && rows.length === 0;
   const searchedTo = isList ? list.data?.at(-1)?.searchedTo : undefined;
   const hasNoMatch = isList && empty && searchedTo === undefined;
-  const hash = isList && list.isSuccess ? readHash(text) : null;
-  const hashLookup = useHashUses(hash);
+  const hash = isList && !list.isLoading && !asked.isLoading ? readHash(text) : null;
+  // The ID of a listed transaction is not the hash of a document.
+  const isListed = listed.some(({ txId }) => txId === hash);
+  const hashLookup = useHashUses(isListed ? null : hash);
   const mayHaveHash = hashLookup.query.isLoading || (hashLookup.query.data?.items.length ?? 0) > 0;
   // Missing IDs are reported only once all pages are loaded, because a later page may contain them.
   const missing = empty || !list.isSuccess || list.hasNextPage ? [] : missingIds(parsed.filter.txId, rows);
@@ -238,7 +240,7 @@ export function SearchPage() {
       {rows.length === 0 && list.isFetchNextPageError && (
         <ErrorNotice error={list.error} onRetry={() => void list.fetchNextPage()} />
       )}
-      {hash !== null && <HashUses lookup={hashLookup} />}
+      {hash !== null && !isListed && <HashUses lookup={hashLookup} />}
       {hasNoMatch && text !== '' && !mayHaveHash && (
         <NothingFound text={text} isUnknownError={asked.isSuccess} onShowAll={() => put({ q: null })} />
       )}
