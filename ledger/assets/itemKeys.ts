@@ -1,20 +1,13 @@
-import { getOrMake } from '#base/getOrMake.ts';
 import { flatten } from '#trace/contents/flatten.ts';
 import { compositeKey, keyLabel, type KeyParts, keyParts, unescapedKey } from '#trace/keys/keyParts.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
+import { changingFields, changingTest, keyMoves, type Write } from '../tables/keyMoves.ts';
 
 // Chaincodes put an item's status or owner into its key to query by them, and move the item to a new key when they change. An attribute
 // that merely equals the owner, such as an issuer, looks the same in one value. Only such a move shows the difference.
 
 /** An attribute of the composite keys of one type and length, as `POSITION/LENGTH TYPE`. Positions start with 1. */
 export type KeyAttribute = string;
-
-interface Write {
-  readonly key: string;
-  readonly value: ContentValue | null;
-}
-
-const CHANGING_FIELD = /status|state|stage|phase|owner|holder/i;
 
 const attributeOf = ({ objectType, attributes }: KeyParts, at: number): KeyAttribute =>
   `${at + 1}/${attributes.length} ${objectType}`;
@@ -25,40 +18,15 @@ export function itemName(parts: KeyParts, moving: readonly KeyAttribute[] = []):
   return unescapedKey(keyLabel(compositeKey(parts.objectType, lasting.length > 0 ? lasting : parts.attributes)));
 }
 
-const changingFields = (value: ContentValue) => flatten(value).filter(({ path }) => CHANGING_FIELD.test(path));
-
-/** Whether a text repeats a value's status or owner. If a mask hides one of these, any text does that no other field shows. */
-function changingTest(value: ContentValue): (text: string) => boolean {
-  const changing = changingFields(value);
-  const shown = changing.some(({ masked }) => masked) ? flatten(value) : null;
-  return (text) => changing.some((one) => one.text === text) || shown?.every((one) => one.text !== text) === true;
-}
-
-/** Finds where a transaction replaces a key by one that differs only in attributes that repeat the new status or owner. */
+/** The attributes in which a transaction's new composite keys differ from the keys that they replace. */
 export function movedAttributes(writes: readonly Write[]): KeyAttribute[] {
-  const deleted = writes.flatMap(({ key, value }) => (value === null ? (keyParts(key) ?? []) : []));
-  const moved = new Set<KeyAttribute>();
-  /** For each choice of changing attributes, the deleted keys by the rest. */
-  const lookups = new Map<string, ReadonlyMap<string, KeyParts>>();
-  for (const { key, value } of deleted.length === 0 ? [] : writes) {
-    const parts = value && keyParts(key);
-    if (!parts) {
-      continue;
-    }
-    const isChanging = parts.attributes.map(unescapedKey).map(changingTest(value));
-    if (!isChanging.includes(true) || !isChanging.includes(false)) {
-      continue;
-    }
-    const rest = ({ objectType, attributes }: KeyParts) =>
-      JSON.stringify([objectType, attributes.map((attribute, at) => (isChanging[at] ? null : attribute))]);
-    const lookup = getOrMake(lookups, isChanging.join(), () => new Map(deleted.map((one) => [rest(one), one])));
-    for (const [at, earlier] of lookup.get(rest(parts))?.attributes.entries() ?? []) {
-      if (earlier !== parts.attributes[at]) {
-        moved.add(attributeOf(parts, at));
-      }
-    }
-  }
-  return [...moved];
+  const moved = keyMoves(writes).flatMap(({ from, to }) => {
+    const [earlier, parts] = [keyParts(from), keyParts(to)];
+    return (
+      parts?.attributes.flatMap((one, at) => (one === earlier?.attributes[at] ? [] : attributeOf(parts, at))) ?? []
+    );
+  });
+  return [...new Set(moved)];
 }
 
 export interface HeldKey {
@@ -69,19 +37,27 @@ export interface HeldKey {
 
 /**
  * Says why a deleted and a new item may be one item under another name, so that a burn and a mint would be invented. That happens if a
- * simple key contains the status or the owner, or if a mask hides which attribute does.
+ * simple key contains the status or the owner, if a key has a part that its value does not repeat, or if a mask hides which part changes.
  */
 export function renamedItem(deleted: readonly HeldKey[], created: readonly HeldKey[]): 'masked' | 'unmapped' | null {
   const kept = new Set(created.map(({ asset }) => asset));
-  const outlines = new Set(deleted.filter(({ asset }) => !kept.has(asset)).map(outlineOf));
+  const marks = new Set(deleted.filter(({ asset }) => !kept.has(asset)).flatMap(marksOf));
   const known = new Set(deleted.map(({ asset }) => asset));
-  const renamed = created.find((one) => !known.has(one.asset) && outlines.has(outlineOf(one)));
+  const renamed = created.find((one) => !known.has(one.asset) && marksOf(one).some((mark) => marks.has(mark)));
   return renamed === undefined
     ? null
     : changingFields(renamed.value).some(({ masked }) => masked)
       ? 'masked'
       : 'unmapped';
 }
+
+/** What an item keeps when it moves: the rest of its key, and its field `id`. */
+const marksOf = (held: HeldKey): string[] => [
+  `key ${outlineOf(held)}`,
+  ...flatten(held.value).flatMap(({ place, text, masked }) =>
+    place.toLowerCase() === 'id' && !masked ? `id ${text}` : [],
+  ),
+];
 
 /** What remains of a key without its value's status and owner. */
 function outlineOf({ key, value }: HeldKey): string {

@@ -105,9 +105,10 @@ describe('items', () => {
 
   it.each<[string, MadeTx['writes'], string]>([
     ['moves to a simple key with its new owner', { ann_car: null, bob_car: { owner: 'bob' } }, 'unmapped'],
+    ['moves to a key of a later version', { ann_car: null, car_v2: { id: 7, owner: 'bob' } }, 'unmapped'],
     ['loses its owner field', { ann_car: { keeper: 'bob' } }, 'unreadable'],
   ])('invents no burn for an item that %s', async (_, writes, kind) => {
-    const { assets } = await made([{ ann_car: { owner: 'ann' } }, writes]);
+    const { assets } = await made([{ ann_car: { id: 7, owner: 'ann' } }, writes]);
     expect(assets!.transfers({})).toMatchObject({ items: [{ to: { id: 'ann' } }], omissions: [{ kind, count: 1 }] });
   });
 
