@@ -34,6 +34,8 @@ interface Entry {
 const MAX_OPEN = 64;
 /** A smaller channel is indexed in about a second, which is not worth a file. */
 const MIN_TRANSACTIONS = 2000;
+/** Few transactions can be large too, and the temporary folder may be in memory. */
+const MAX_TEMPORARY_BYTES = 8 << 20;
 /** Up to this size, a channel gets a temporary index if the disk has no room for a file. */
 const MAX_WITHOUT_ROOM = 20_000;
 /** The space of a deleted file is free only when every connection has closed it. */
@@ -118,7 +120,7 @@ export class LedgerIndexes {
   async advance(reader: AnyReader, channel: string): Promise<void> {
     const name = nameOf(reader, channel);
     const mayHaveFile = this.folder?.isUsable === true && !this.#lacksRoom(name);
-    if (this.#hasFile(name) || (mayHaveFile && (await hasAtLeast(reader, channel, MIN_TRANSACTIONS)))) {
+    if (this.#hasFile(name) || (mayHaveFile && (await this.#isLarge(reader, name)))) {
       const { db, index } = await this.#entry(reader, channel);
       db.requireRoom();
       await index.advance(reader);
@@ -159,6 +161,11 @@ export class LedgerIndexes {
     return this.folder?.isUsable === true && existsSync(this.folder.fileOf(name));
   }
 
+  async #isLarge(reader: AnyReader, name: IndexName): Promise<boolean> {
+    const bytes = this.#current(name)?.db.bytes() ?? 0;
+    return bytes > MAX_TEMPORARY_BYTES || hasAtLeast(reader, name.channel, MIN_TRANSACTIONS);
+  }
+
   #lacksRoom(name: IndexName): boolean {
     this.#current(name);
     const path = this.folder?.isUsable === true ? this.folder.path : temporaryFolderOfSqlite();
@@ -191,7 +198,7 @@ export class LedgerIndexes {
   /** @throws StoreError `index_too_large` */
   async #deservesFile(reader: AnyReader, name: IndexName, temporary: Entry | undefined): Promise<boolean> {
     if (!this.#lacksRoom(name)) {
-      return this.folder?.isUsable === true && hasAtLeast(reader, name.channel, MIN_TRANSACTIONS);
+      return this.folder?.isUsable === true && this.#isLarge(reader, name);
     }
     if (temporary === undefined && (await hasAtLeast(reader, name.channel, MAX_WITHOUT_ROOM))) {
       throw indexError('index_too_large');

@@ -12,7 +12,7 @@ import {
   placeOfMark,
   seenBy,
 } from '#test/kit/ledger/indexFiles.ts';
-import { CHAINCODE, MadeLedger } from '#test/kit/ledger/madeLedger.ts';
+import { CHAINCODE, MadeLedger, madeValue } from '#test/kit/ledger/madeLedger.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import type { AnyReader } from '#trace/reader.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
@@ -92,6 +92,19 @@ describe('the files of indexes', () => {
     const ledger = await start().open(large, CHANNEL, { waitMs: 0 });
     expect((await ledger.assets(CHAINCODE))!.overview({})).toMatchObject({ transferCount: 2000, omissions: [] });
     expect(countRead()).toBe(1);
+  });
+
+  it('take over from a temporary index that a few large transactions have filled', async () => {
+    const { start, files } = setUp();
+    const [made, indexes] = [new MadeLedger(), start()];
+    const scan = { ...madeValue('x'), text: 'x'.repeat(200_000) };
+    const store = await storeWith(
+      Array.from({ length: 50 }, () => made.next({ writes: { car: { owner: 'a' }, scan } })),
+    );
+    onTestFinished(() => store.close());
+    expect([await holders(indexes, store), files()]).toEqual([['a 1'], []]);
+    await advanceIndexes(store, indexes);
+    expect([await holders(indexes, store), files().length]).toEqual([['a 1'], 1]);
   });
 
   it('are not made by a command where there is no data folder', async () => {
