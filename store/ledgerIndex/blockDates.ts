@@ -55,8 +55,7 @@ export function blockTimesIn(db: Database): BlockTimes {
   // Expiry can change any block.
   const loaded = cached?.edition === edition ? cached : { edition, clocks: [], lastId: 0, times: null };
   LOADED.set(db, loaded);
-  const ends = 'SELECT (SELECT max(place) FROM clock), (SELECT max(id) FROM clock)';
-  const [last, lastId] = db.get(ends)!.map(Number) as [number, number];
+  const lastId = db.number('SELECT max(id) FROM clock');
   const sql = 'SELECT place, early, late, witnessed, ordered FROM clock WHERE id > ? AND id <= ? ORDER BY +place';
   const added = (db.all(sql, loaded.lastId, lastId) as ClockRow[]).map(([place, early, late, witnessed, ordered]) => ({
     block: blockOf(place),
@@ -65,9 +64,9 @@ export function blockTimesIn(db: Database): BlockTimes {
     witnessed,
     isSeenOrdered: ordered === 1,
   }));
-  // A rewind replaces the last blocks.
-  const end = Math.min(added[0]?.block ?? Infinity, last === 0 ? 0 : blockOf(last) + 1);
-  const kept = countUntil(loaded.clocks, (one) => one.block < end);
+  // A rewind deletes the last blocks, and only those that the store still has come back.
+  const last = db.number('SELECT place FROM clock WHERE +id <= ? ORDER BY place DESC LIMIT 1', loaded.lastId);
+  const kept = countUntil(loaded.clocks, (one) => placeOfBlock(one.block) <= last);
   if (loaded.times === null || added.length > 0 || kept < loaded.clocks.length) {
     loaded.clocks = loaded.clocks.slice(0, kept).concat(added);
     loaded.times = new BlockTimes(loaded.clocks);

@@ -5,6 +5,7 @@ import { CHAINCODE, MadeLedger, madeValue } from '#test/kit/ledger/madeLedger.ts
 import { compositeKey } from '#trace/keys/keyParts.ts';
 import type { AnyReader } from '#trace/reader.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
+import { applyRetention } from '../applyRetention.ts';
 import { at, P1, record as exampleRecord } from '../conformance/exampleRecords.ts';
 import { CHANNEL, MVCC } from '../conformance/keyBlocks.ts';
 import { openSqliteStore } from '../sqlite/sqliteStore.ts';
@@ -78,6 +79,16 @@ describe('an index that follows its store', () => {
     expect((await read()).overview({})).toMatchObject({ lastBlock: 1, transferCount: 1 });
     await store.refresh();
     expect((await read()).overview({})).toMatchObject({ lastBlock: 2, transferCount: 3 });
+  });
+
+  it('forgets the time of a block that is gone when it reads the blocks again', async () => {
+    const { store, add, read, made } = await setUp();
+    const blocks = [1n, 2n, 3n].map((amount) => made.next(made.pay('0x0', 'a', amount)));
+    await add(...blocks);
+    expect((await read()).transfers({ from: at(2500) }).firstBlock).toBe(3);
+    await applyRetention(store, at(2500));
+    await add(blocks[0]!);
+    expect((await read()).transfers({ from: at(2500) }).firstBlock).toBe(2);
   });
 
   it('applies a new mask and the retention of contents to the past', async () => {
