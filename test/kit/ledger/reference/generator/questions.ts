@@ -27,9 +27,7 @@ export function generateQuestions(
       const subjects = [...assetSubjects(dice, application, within), ...tableSubjects(application)];
       return subjects.flatMap((subject) => {
         const narrowed = scopeFor(subject.kind, scope);
-        // FTL still counts a record again when it moves to another key.
-        const isKnownWrong = subject.kind === 'writeSums' && ['lots', 'deeds'].includes(application.name);
-        return narrowed === null || isKnownWrong ? [] : Object.assign({ application, scope: narrowed }, subject);
+        return narrowed === null ? [] : Object.assign({ application, scope: narrowed }, subject);
       });
     }),
   );

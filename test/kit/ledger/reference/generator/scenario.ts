@@ -80,7 +80,7 @@ export function generateScenario(seed: number): Scenario {
     }),
   );
   const someMidnight = () => Math.floor(dice.pick(times) / DAY_MS) * DAY_MS;
-  const scenario = {
+  return {
     seed,
     blocks,
     isConfigured: dice.chance(0.3),
@@ -89,12 +89,6 @@ export function generateScenario(seed: number): Scenario {
     dropContentsBefore: dice.chance(0.08) ? someMidnight() : null,
     organization: dice.chance(0.1) ? dice.pick(CLIENTS).msp : null,
     isIndexedEarly: dice.chance(0.3),
-  };
-  // FTL still answers wrongly after a peer has caught up, and just after retention has deleted a block between two others.
-  return {
-    ...scenario,
-    blocks: blocks.map((block) => (block.logs === 'catchUp' ? Object.assign(block, { logs: 'commit' }) : block)),
-    isIndexedEarly: scenario.isIndexedEarly && scenario.dropBefore === null,
   };
 }
 

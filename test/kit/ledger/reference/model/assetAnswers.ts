@@ -37,7 +37,8 @@ const transferLine = ({ transaction: { block, index, signer }, from, to, asset, 
 export class AssetAnswers {
   readonly #rules: AssetRules;
   readonly #knownClients: ReadonlySet<string>;
-  /** The valid transactions before the range, within it, and up to its end. */
+  /** The valid transactions of the whole ledger, before the range, within it, and up to its end. */
+  readonly #all: readonly TrueTransaction[];
   readonly #before: readonly TrueTransaction[];
   readonly #within: readonly TrueTransaction[];
   readonly #until: readonly TrueTransaction[];
@@ -46,6 +47,7 @@ export class AssetAnswers {
   constructor({ blocks, knownClients }: Evidence, { application }: Question, { first, last }: BlockRange) {
     this.#rules = application.assets!;
     this.#knownClients = knownClients;
+    this.#all = validIn(blocks, application, { first: 0, last: Infinity });
     this.#before = validIn(blocks, application, { first: 0, last: first - 1 });
     this.#within = validIn(blocks, application, { first, last });
     this.#until = [...this.#before, ...this.#within];
@@ -206,7 +208,7 @@ export class AssetAnswers {
   /** The transactions through which the asset may have come to the account before a transfer, or left it afterwards. */
   #linked({ account, direction }: Asked<'flows'>, at: NonNullable<Asked<'flows'>['at']>): TrueTransaction[] {
     const isBack = direction === 'back';
-    const beyond = this.#until.filter((one) => (isBack ? placeOf(one) < placeOf(at) : placeOf(one) > placeOf(at)));
+    const beyond = this.#all.filter((one) => (isBack ? placeOf(one) < placeOf(at) : placeOf(one) > placeOf(at)));
     const nearestFirst = isBack ? beyond.toReversed() : beyond;
     if (this.#rules.kind === 'balances') {
       return beyond;
@@ -218,7 +220,7 @@ export class AssetAnswers {
       [...spender.previous].some(
         ([key, writer]) => writer === maker && this.#rules.holdingIn(key, valueIn(maker, key)!)?.account === account,
       );
-    const path = this.#until.filter((one) => placeOf(one) === placeOf(at));
+    const path = this.#all.filter((one) => placeOf(one) === placeOf(at));
     for (const next of nearestFirst) {
       if (path.some((known) => (isBack ? spendsCoinOf(known, next) : spendsCoinOf(next, known)))) {
         path.push(next);

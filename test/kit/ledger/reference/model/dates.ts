@@ -20,6 +20,14 @@ interface Dated {
 const runsBackwards = (earlier: readonly Claim[], later: readonly Claim[]) =>
   earlier.some((one) => later.some(({ time }) => time < one.time - TOLERANCE_MS));
 
+function contradicts({ block, claims }: Dated, others: readonly Dated[]): boolean {
+  return others.some(
+    (other) =>
+      (other.block.number <= block.number && runsBackwards(other.claims, claims)) ||
+      (other.block.number >= block.number && runsBackwards(claims, other.claims)),
+  );
+}
+
 /** The start and the end of the month in which a block was really ordered. */
 export function monthEdges({ time }: TrueBlock): number[] {
   const date = new Date(time);
@@ -30,7 +38,7 @@ export function monthEdges({ time }: TrueBlock): number[] {
  * A period has the blocks whose true time is in it. This class knows those times, and says where the evidence cannot tell them. It never
  * estimates a time. A block may be on the wrong side of a period's edge without an omission in three cases only:
  *
- * 1. All its own times are false, and agree with the order of the blocks. That is a valid transaction with a false timestamp that no node
+ * 1. All its own times are false, and agree with the true times of the other blocks. That is a valid transaction with a false timestamp that no node
  *    witnessed, or a single block that a peer committed late. Such a block moves only itself.
  * 2. Several false times are at least as many as the honest blocks among them. The honest blocks then look like the false ones.
  * 3. The edge is within 15 minutes of the block, and so is a block with a false time.
@@ -38,12 +46,22 @@ export function monthEdges({ time }: TrueBlock): number[] {
 export class Dates {
   readonly #evidence: Evidence;
   readonly #dated: readonly Dated[];
+  /** The same blocks with only their true times. */
+  readonly #honest: readonly Dated[];
+  readonly #contradicting: ReadonlySet<Dated>;
+  readonly #outvoted: ReadonlySet<Dated>;
 
   constructor(evidence: Evidence) {
     this.#evidence = evidence;
     this.#dated = evidence.blocks
       .map((block) => ({ block, claims: this.#claimsOf(block) }))
       .filter(({ claims }) => claims.length > 0);
+    this.#honest = this.#dated.map(({ block, claims }) => ({
+      block,
+      claims: claims.filter(({ isFalse }) => !isFalse),
+    }));
+    this.#contradicting = new Set(this.#dated.filter((one) => contradicts(one, this.#dated)));
+    this.#outvoted = new Set(this.#dated.filter((one) => this.#isOutvoted(one)));
   }
 
   /** The last block that was really ordered before a time. */
@@ -69,18 +87,14 @@ export class Dates {
     };
   }
 
-  isDated(block: TrueBlock): boolean {
-    return this.#dated.some((one) => one.block === block);
-  }
-
   /** Whether the evidence cannot show that a block belongs on its true side of an edge. */
   mayMove(block: TrueBlock, edge: number): boolean {
     const own = this.#dated.find((one) => one.block === block);
     const isNear = ({ time }: TrueBlock) => Math.abs(time - edge) < TOLERANCE_MS;
     return (
       own !== undefined &&
-      ((own.claims.every(({ time }) => time < edge !== block.time < edge) && !this.#contradicts(own)) ||
-        this.#isOutvoted(own) ||
+      ((own.claims.every(({ time }) => time < edge !== block.time < edge) && !contradicts(own, this.#honest)) ||
+        this.#outvoted.has(own) ||
         (isNear(block) && this.#dated.some((one) => isNear(one.block) && one.claims.some(({ isFalse }) => isFalse))))
     );
   }
@@ -93,7 +107,7 @@ export class Dates {
     return this.#dated.some((one, at) => {
       const [from, to] = [this.#dated[at - 2]?.block.time ?? -Infinity, this.#dated[at + 2]?.block.time ?? Infinity];
       const isBetween = one.claims.some(({ isFalse }) => isFalse) && from < edge && edge <= to;
-      return (isBetween || this.#isOutvoted(one)) && this.#contradicts(one);
+      return (isBetween || this.#outvoted.has(one)) && this.#contradicting.has(one);
     });
   }
 
@@ -115,22 +129,20 @@ export class Dates {
       : [];
   }
 
-  /** Whether the peer committed another block at about the same time, which is much older by a timestamp. */
+  /**
+   * Whether the peer committed another block at about the same time, which is much older by a timestamp. A false timestamp can make a peer
+   * seem to catch up, but nobody can rely on it to reveal that a peer does.
+   */
   #seemsToCatchUp(block: TrueBlock): boolean {
     return this.#evidence.blocks.some(
       (other) =>
         other !== block &&
         this.#evidence.hasLogs(other) &&
         Math.abs(other.committedAt - block.committedAt) < TOLERANCE_MS &&
-        this.#stamped(other).some(({ stated }) => stated < other.committedAt - TOLERANCE_MS),
-    );
-  }
-
-  #contradicts({ block, claims }: Dated): boolean {
-    return this.#dated.some(
-      (other) =>
-        (other.block.number <= block.number && runsBackwards(other.claims, claims)) ||
-        (other.block.number >= block.number && runsBackwards(claims, other.claims)),
+        this.#stamped(other).some(
+          ({ stated, falseBy }) =>
+            stated < other.committedAt - TOLERANCE_MS && (falseBy === 0 || block.logs !== 'catchUp'),
+        ),
     );
   }
 
@@ -138,7 +150,7 @@ export class Dates {
     const at = this.#dated.indexOf(own);
     return this.#dated
       .slice(Math.max(0, at - 1), at + 2)
-      .some((one) => one.claims.some(({ isFalse }) => isFalse) && this.#contradicts(one));
+      .some((one) => one.claims.some(({ isFalse }) => isFalse) && this.#contradicting.has(one));
   }
 
   /** Whether some stretch of blocks around this one has several false times, and no more honest blocks than that. */

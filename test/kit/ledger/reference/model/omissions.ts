@@ -24,7 +24,8 @@ type Roles = Readonly<Record<string, Role | false>>;
 
 const when = (applies: boolean, role: Role = 'excuses'): Role | false => applies && role;
 
-const isLong = (value: Value | null | undefined): boolean => JSON.stringify(value ?? '').length > VALUE_LIMIT;
+const isLong = (value: Value | null | undefined): boolean =>
+  typeof value === 'object' && String(value?.['note']).length >= VALUE_LIMIT;
 const hasField = (value: Value | null | undefined, field: string): boolean =>
   typeof value === 'object' && value !== null && field in value;
 
