@@ -9,7 +9,7 @@ export interface StateKey {
 export interface EarlierWrites {
   /** The transactions that wrote the key since it was created, the latest first. */
   readonly txIds: readonly string[];
-  /** Whether the transaction read a version of the key that FTL does not have. */
+  /** Whether the transaction may have replaced a version of the key that FTL does not have. */
   readonly hasUnknown: boolean;
 }
 

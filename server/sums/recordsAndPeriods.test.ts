@@ -115,11 +115,14 @@ it('does not take a new coin for the coin that it spends', async () => {
   expect(await sums('sum=v')).toMatchObject({ rows: ['18'], omissions: [] });
 });
 
-it('says that a period rewrote a record whose earlier version was not collected', async () => {
+it.each([
+  ['reads', { lot: '1:0' }],
+  ['does not read', {}],
+])('says that a period may repeat a version that was not collected, if it %s the key', async (_, reads) => {
   const { sums } = await ledgerOf(
     { writes: { lot: { v: 5 } }, missing: 'block' },
     { writes: {} },
-    { writes: { lot: { v: 5 } }, reads: { lot: '1:0' } },
+    { writes: { lot: { v: 5 } }, reads },
   );
   expect((await sums(`from=${day(3)}&sum=v`)).omissions).toEqual([{ kind: 'earlier_record', count: 1 }]);
 });
@@ -145,7 +148,8 @@ it('does not let a backdated transaction move into an earlier period or day', as
 
 it('says that it cannot tell for a period in a gap, even if the next block is backdated, or after the ledger', async () => {
   const gap = paid(4, { missing: 'block' });
-  const { sums, text } = await ledgerOf(paid(1), paid(2), paid(3), gap, paid(5, { ms: 1 }), paid(6), paid(7));
+  const created = paid(7, { reads: { k7: null } });
+  const { sums, text } = await ledgerOf(paid(1), paid(2), paid(3), gap, paid(5, { ms: 1 }), paid(6), created);
   const period = `from=${day(4)}&to=${day(4.5)}`;
   for (const query of ['sum=v', 'groupBy=function']) {
     expect((await sums(`${period}&${query}`)).omissions).toContainEqual({ kind: 'blocks', count: 1 });

@@ -150,7 +150,7 @@ it('marks a sum as incomplete for gaps, missing contents, a limited account and 
       { writes, missing: 'block' },
       { writes, missing: 'contents' },
       { writes },
-      { writes: { van: writes.car }, msp: 'Org2MSP' },
+      { writes: { van: writes.car }, reads: { van: null }, msp: 'Org2MSP' },
     ]),
   );
   onTestFinished(() => server.stop());
@@ -164,9 +164,13 @@ it('marks a sum as incomplete for gaps, missing contents, a limited account and 
   }
   expect((await lines('sums.csv?sum=Value'))[1]).toContain('"blocks; contents"');
   const later = `sum=Value&groupBy=Owner&from=${at(2500)}`;
-  expect((await sums(later)).omissions).toEqual([]);
+  // The missing transactions are before the period, but they wrote the car too.
+  expect((await sums(later)).omissions).toEqual([{ kind: 'earlier_record', count: 1 }]);
   expect(printed(await sums(later))).toContain(String.raw`\x1b[2J`);
-  expect(await sums(later, { 'x-msp': 'Org1MSP' })).toMatchObject({ counted: 1, omissions: [{ kind: 'hidden' }] });
+  expect(await sums(later, { 'x-msp': 'Org1MSP' })).toMatchObject({
+    counted: 1,
+    omissions: [{ kind: 'hidden' }, { kind: 'earlier_record' }],
+  });
   const stopped = await readSums(
     sumSource(uncheckedSource(server.store), () => Promise.reject(new Error('one write needs no ledger'))),
     {},

@@ -53,7 +53,7 @@ export class IndexedLedger implements LedgerReader {
     this.#db = db;
     this.extent = extent;
     this.lastBlock = extent.lastBlock;
-    this.versions = indexedVersions(db);
+    this.versions = indexedVersions(db, extent);
   }
 
   /** Reads from one snapshot. @throws StoreError `index_changed` if data has expired since the ledger was opened */

@@ -2,6 +2,7 @@ import type { KeyVersions } from '#ledger/tables/keyVersions.ts';
 import type { Position } from '#trace/keys/keyHistory.ts';
 import { placeOf } from '../core/keyUses.ts';
 import type { Database } from '../sqlite/database.ts';
+import { type Completeness, isComplete } from './completeness.ts';
 
 const OF_KEY = 'name = (SELECT id FROM name WHERE chaincode = ? AND key = ?)';
 
@@ -10,7 +11,7 @@ type VersionRow = [place: number, txId: string, isDeleted: number, read: number 
 const placeAt = ({ block, index }: Position): number => placeOf(block, index);
 
 /** The versions of keys in an index. */
-export const indexedVersions = (db: Database): KeyVersions => ({
+export const indexedVersions = (db: Database, completeness: Completeness): KeyVersions => ({
   isDeletedBetween({ chaincode, key }, earlier, later) {
     const sql = `SELECT 1 FROM version WHERE ${OF_KEY} AND place > ? AND place < ? AND value IS NULL`;
     return db.get(sql, chaincode, key, placeAt(earlier), placeAt(later)) !== undefined;
@@ -31,6 +32,9 @@ export const indexedVersions = (db: Database): KeyVersions => ({
       (writes.length > 0 &&
         db.get('SELECT 1 FROM tx WHERE place = ?', place) !== undefined &&
         db.get('SELECT 1 FROM hole WHERE chaincode = ? AND place = ?', chaincode, place) === undefined);
-    return { txIds: writes.map(([, txId]) => txId), hasUnknown: read !== null && !isKnown(read) };
+    // A write without a read names no version, so any missing transaction since the last known version may have written the key.
+    const isCertain =
+      read === null ? isComplete({ db, chaincode }, completeness, earlier[0]?.[0] ?? 0, own[0]) : isKnown(read);
+    return { txIds: writes.map(([, txId]) => txId), hasUnknown: !isCertain };
   },
 });

@@ -7,7 +7,8 @@ import type { OmissionKind } from '#ledger/tables/omission.ts';
 import { RowBuffer } from '../../sqlite/rowBuffer.ts';
 import { StepCache } from '../stepCache.ts';
 import { accountRow, addTotals, type Book, holderRow, NO_TOTALS, type Totals, totalsAt } from './book.ts';
-import { type Completeness, type IndexedWrite, WriteReader } from './indexedWrites.ts';
+import type { Completeness } from '../completeness.ts';
+import { type IndexedWrite, WriteReader } from './indexedWrites.ts';
 import { mintsHeldItem } from './testBook.ts';
 
 const COLUMNS = {

@@ -1,12 +1,10 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import type { ChangedKey } from '#ledger/assets/applyMapping.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
-import { blockOf } from '../indexDatabase.ts';
-import { type Extent, storedValue } from '../indexedLedger.ts';
+import { type Completeness, isComplete } from '../completeness.ts';
+import { storedValue } from '../indexedLedger.ts';
 import { StepCache } from '../stepCache.ts';
 import type { Book } from './book.ts';
-
-export type Completeness = Pick<Extent, 'gaps' | 'isHidden'>;
 
 interface Version {
   readonly place: number;
@@ -77,14 +75,3 @@ export const indexedWrites = (book: Book, completeness: Completeness, place: num
 /** A change of a key's policy makes a new version with the same value. Any other unknown version is a missing write. */
 const hasSameValue = ({ db }: Book, known: Version, read: number | null): boolean =>
   read === null || (known.value !== null && db.get('SELECT 1 FROM tx WHERE place = ?', read) !== undefined);
-
-/** Whether the index has every write of the chaincode between two places. */
-export const isComplete = (
-  { db, chaincode }: Book,
-  { gaps, isHidden }: Completeness,
-  after: number,
-  before: number,
-): boolean =>
-  !isHidden &&
-  !gaps.some(({ firstBlock, lastBlock }) => lastBlock >= blockOf(after) && firstBlock <= blockOf(before)) &&
-  db.get('SELECT 1 FROM hole WHERE chaincode = ? AND place > ? AND place < ?', chaincode, after, before) === undefined;

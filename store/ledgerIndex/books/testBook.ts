@@ -1,9 +1,9 @@
 import type { Movement } from '#ledger/assets/applyMapping.ts';
 import { type Objection, OBJECTIONS, testMapping } from '#ledger/assets/testMapping.ts';
 import { IN_LIST } from '../../sqlite/database.ts';
+import { type Completeness, isComplete } from '../completeness.ts';
 import { countWriting } from '../shapes.ts';
 import { type Book, bookedUntil } from './book.ts';
-import { type Completeness, isComplete } from './indexedWrites.ts';
 
 /** Tests a guessed mapping against all that its book has, so that every period is answered with the same mapping. */
 export function testBook(book: Book): ReturnType<typeof testMapping> {
