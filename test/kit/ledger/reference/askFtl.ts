@@ -35,20 +35,32 @@ export interface Answer {
 const iso = (time: number | undefined) => (time === undefined ? undefined : new Date(time).toISOString());
 const kindsOf = ({ omissions }: Pick<Coverage, 'omissions'>): string[] => omissions.map(({ kind }) => kind);
 
+/** FTL keeps a reader's names of clients for a while if reading them was slow. A new reader makes the answers independent of the load. */
+function readerOf(store: TraceStore, organization: string | null): UserStore {
+  if (organization !== null) {
+    const decisions = { shown: async () => [], check: async () => {} };
+    return new VisibleStore(store, { organizations: [organization], channels: null }, decisions);
+  }
+  return new Proxy(store, {
+    get(target, name) {
+      const member: unknown = Reflect.get(target, name);
+      return typeof member === 'function' ? (member.bind(target) as unknown) : member;
+    },
+  });
+}
+
 /** Asks the product as the scenario's account. This is the only file of the comparison that imports from `ledger/`. */
 export class Ftl {
-  readonly #reader: UserStore;
+  readonly #newReader: () => UserStore;
+  #reader: UserStore;
   readonly #indexes: LedgerIndexes;
   readonly #applications: readonly Application[];
   #ledger: OpenLedger | undefined;
   readonly #assets = new Map<Application, AssetReader | null>();
 
   constructor(store: TraceStore, { blocks, organization, isConfigured }: Scenario) {
-    const decisions = { shown: async () => [], check: async () => {} };
-    this.#reader =
-      organization === null
-        ? store
-        : new VisibleStore(store, { organizations: [organization], channels: null }, decisions);
+    this.#newReader = () => readerOf(store, organization);
+    this.#reader = this.#newReader();
     this.#applications = [...new Set(blocks.flatMap(({ calls }) => calls.map(({ application }) => application)))];
     const mappings = this.#applications.flatMap(({ name, assets }) =>
       isConfigured && assets?.mapping ? ({ chaincode: name, use: assets.mapping } as AssetEntry) : [],
@@ -58,6 +70,7 @@ export class Ftl {
 
   /** Brings the index and its books up to date with the store. */
   async read(): Promise<void> {
+    this.#reader = this.#newReader();
     this.#ledger = await this.#indexes.open(this.#reader, CHANNEL);
     for (const application of this.#applications) {
       this.#assets.set(application, await this.#ledger.assets(application.name));
