@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import type { WithStore } from '../kit/ledger/reference/compare.ts';
 import { compareLedgers } from '../kit/ledger/reference/compareLedgers.ts';
+import { IS_LONG } from '../kit/setup/testRuns.ts';
 import { simulationSeeds } from '../kit/simulation/seeds.ts';
 
 const USUAL_LEDGERS = 200;
@@ -46,6 +47,13 @@ const inMemory: WithStore = async (use) => {
 test('answers as a replay of the whole ledger does, or names an omission that applies', async () => {
   const seeds = simulationSeeds(USUAL_LEDGERS);
   const counts = await compareLedgers(inMemory, seeds, 500);
+  if (IS_LONG) {
+    process.stdout.write(
+      Array.from(counts, ([name, count]) => `${name} ${count}\n`)
+        .toSorted()
+        .join(''),
+    );
+  }
   // The comparison proves nothing if omissions excuse every answer, or if the damage never shows. A replay of a few seeds may lack some.
   const wanted = [
     ...KINDS.flatMap((kind) => [`${kind} by block: exact`, `${kind} by date: exact`]),

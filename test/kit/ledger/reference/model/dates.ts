@@ -38,8 +38,8 @@ export function monthEdges({ time }: TrueBlock): number[] {
  * A period has the blocks whose true time is in it. This class knows those times, and says where the evidence cannot tell them. It never
  * estimates a time. A block may be on the wrong side of a period's edge without an omission in three cases only:
  *
- * 1. All its own times are false, and agree with the true times of the other blocks. That is a valid transaction with a false timestamp that no node
- *    witnessed, or a single block that a peer committed late. Such a block moves only itself.
+ * 1. All its own times are false, and agree with the true times of the other blocks. That is a valid transaction with a false
+ *    timestamp that no node witnessed, or a single block that a peer committed late. Such a block moves only itself.
  * 2. Several false times are at least as many as the honest blocks among them. The honest blocks then look like the false ones.
  * 3. The edge is within 15 minutes of the block, and so is a block with a false time.
  */
