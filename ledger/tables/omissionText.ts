@@ -77,8 +77,8 @@ const TEXTS: Readonly<Record<OmissionKind, readonly [en: string, zh: string]>> =
     '部分交易#的余额未知，因此无法比对。',
   ],
   repeated: [
-    'Some writes# replace an earlier version of their record, and the sum of all writes counts every version. Use the sum that counts each record once, with its last number.',
-    '部分写入#替换了同一记录的较早版本，而所有写入的总和会计入每个版本。请使用每条记录只按其最后数值计入一次的总和。',
+    'Some writes# replace an earlier version of their record, and the sum of all writes counts every version. Use the sum that counts each record once, in its last version. A record that has lost the field adds nothing to that sum.',
+    '部分写入#替换了同一记录的较早版本，而所有写入的总和会计入每个版本。请使用每条记录只按其最后版本计入一次的总和。最后版本没有该字段的记录不计入此总和。',
   ],
   earlier_record: [
     'Some records# may be counted more than once, or in an earlier period too, because FTL could not compare them with their earlier versions.',

@@ -5,6 +5,7 @@ import { add, type Decimal } from './decimal.ts';
 import type { Tally } from './groupedSums.ts';
 import type { KeyVersions, StateKey } from './keyVersions.ts';
 import type { Omission } from './omission.ts';
+import { keyId, type WrittenVersion } from './writtenVersions.ts';
 
 export const MAX_RECORDS = 200_000;
 /** Clients choose the keys and the values, so their total length is limited too. */
@@ -21,6 +22,8 @@ export interface KnownRecord extends StateKey, LedgerPlace {
 
 type Share = readonly [tally: Tally, amount: Decimal];
 
+const isBefore = (a: Position, b: Position): boolean => (a.block - b.block || a.index - b.index) < 0;
+
 interface Entry extends Position {
   /** Those of the record's last write. Null once an older write had other figures. */
   readonly figures: string | null;
@@ -28,16 +31,20 @@ interface Entry extends Position {
 }
 
 /**
- * Finds the writes that a sum must leave out to count each record once. A record counts with its last figures, and belongs to the
- * transaction that first wrote these figures. So a later change of its status does not move its price to another month or client.
+ * Finds the writes that a sum must leave out to count each record once. A record counts with the figures of its last version, if that
+ * has any, and belongs to the transaction that first wrote these figures. So a later change of its status does not move its price to
+ * another month or client.
  */
 export class RewrittenRecords {
   readonly #tallyOf: (item: Contribution) => Tally | undefined;
   readonly #versionsOf: (channel: string) => Promise<KeyVersions>;
   readonly #maxRecords: number;
   readonly #entries = new Map<string, Entry>();
+  /** For each key, the oldest version that was added so far, with or without the field. */
+  readonly #versions = new Map<string, Position>();
   readonly #counts = { repeated: 0, earlier_record: 0 };
   #characters = 0;
+  #keyCharacters = 0;
 
   /** @param versionsOf is not called while all keys differ and there is room for them */
   constructor(
@@ -61,21 +68,44 @@ export class RewrittenRecords {
     }
   }
 
+  /** Adds the versions of a transaction, after its writes. */
+  async addVersions(versions: readonly WrittenVersion[], place: LedgerPlace): Promise<void> {
+    for (const version of versions) {
+      const { chaincode, key, formerKey = key, hasField } = version;
+      const id = keyId(place.channel, { chaincode, key: formerKey });
+      if (this.#versions.delete(keyId(place.channel, version))) {
+        this.#versions.set(id, place);
+      } else if (this.#versions.size < this.#maxRecords && this.#keyCharacters < MAX_CHARACTERS) {
+        this.#keyCharacters += id.length;
+        this.#versions.set(id, place);
+      } else if (!hasField && (await this.#isRewrite(version, place, formerKey !== key))) {
+        this.#counts.earlier_record++;
+      }
+    }
+  }
+
+  async #isRewrite(key: StateKey, place: LedgerPlace, isMoved: boolean): Promise<boolean> {
+    return isMoved || (await this.#versionsOf(place.channel)).writesBefore(key, place, 1).txIds.length > 0;
+  }
+
   async #compare(write: RecordWrite, place: LedgerPlace): Promise<void> {
     const { id, figures } = write;
     const { channel, block, index } = place;
-    const later = this.#entries.get(id);
+    const known = this.#entries.get(id);
     const own = { block, index, figures, shares: this.#sharesOf(write) };
-    if (later === undefined) {
-      if (this.#entries.size < this.#maxRecords && this.#characters < MAX_CHARACTERS) {
-        this.#characters += id.length + figures.length;
-        this.#entries.set(id, own);
-      } else if (
-        write.formerId !== undefined ||
-        (await this.#versionsOf(channel)).writesBefore(write, place, 1).txIds.length > 0
-      ) {
-        this.#counts.earlier_record++;
+    if (known === undefined) {
+      if (this.#entries.size >= this.#maxRecords || this.#characters >= MAX_CHARACTERS) {
+        const isRewrite = await this.#isRewrite(write, place, write.formerId !== undefined);
+        this.#counts.earlier_record += Number(isRewrite);
+        return;
       }
+      this.#characters += id.length + figures.length;
+    }
+    const next = this.#versions.get(keyId(channel, write));
+    const losesField = next !== undefined && (known === undefined || isBefore(next, known));
+    const later: Entry | undefined = losesField ? { ...next, figures: null, shares: [] } : known;
+    if (later === undefined) {
+      this.#entries.set(id, own);
     } else if (isCutKey(write.key)) {
       this.#counts.earlier_record++;
     } else if ((await this.#versionsOf(channel)).isDeletedBetween(write, place, later)) {

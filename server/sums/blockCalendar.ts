@@ -2,7 +2,9 @@ import { getOrMake } from '#base/getOrMake.ts';
 import { DAY_MS } from '#base/timeUnits.ts';
 import { formatTime } from '#base/timestamps.ts';
 import type { Omission } from '#ledger/tables/omission.ts';
+import type { ChannelPeriod } from '#ledger/tables/sumAnswers.ts';
 import type { Transaction } from '#ledger/tables/transactionFields.ts';
+import { datedByClients } from './searchByBlocks.ts';
 import type { SumSource } from './sumSource.ts';
 
 export const isCalendarField = (name: string): boolean => name === 'day' || name === 'month';
@@ -20,7 +22,11 @@ export class BlockCalendar {
   }
 
   async dated({ trace, contents }: Transaction): Promise<Transaction> {
-    const time = trace.block && (await this.#source.ledger(trace.channel)).timeOf(trace.block.number);
+    // A transaction without contents joins no group, and its channel may have no index.
+    const time =
+      contents === undefined
+        ? null
+        : trace.block && (await this.#source.ledger(trace.channel)).timeOf(trace.block.number);
     if (time !== null) {
       const day = new Date(Math.floor(time / 1000 / DAY_MS) * DAY_MS);
       const monthStart = (later: number) => Date.UTC(day.getUTCFullYear(), day.getUTCMonth() + later);
@@ -31,16 +37,26 @@ export class BlockCalendar {
     return { trace: { ...trace, startedAt: time === null ? null : formatTime(time) }, contents };
   }
 
-  /** Says whether transactions may belong to a neighbouring group. */
-  async omissions(chaincode: string | null): Promise<Omission[]> {
-    for (const [channel, edges] of this.#edges) {
-      const ledger = await this.#source.ledger(channel);
-      const isInDoubt = (edge: number) =>
-        ledger.period({ to: formatTime(edge * 1000) }, chaincode).omissions.some(({ kind }) => kind === 'undated');
-      if (edges.values().some(isInDoubt)) {
-        return [{ kind: 'undated' }];
-      }
+  /**
+   * Says whose clocks dated the groups of each channel, and whether transactions may belong to a neighbouring group.
+   * @param hasEdges whether the search has a time range of its own
+   */
+  async check(
+    searched: readonly ChannelPeriod[],
+    chaincode: string | null,
+    hasEdges: boolean,
+  ): Promise<{ periods: ChannelPeriod[]; omissions: Omission[] }> {
+    const periods: ChannelPeriod[] = [];
+    let isInDoubt = false;
+    for (const period of searched) {
+      const ledger = await this.#source.ledger(period.channel);
+      const edges = Array.from(this.#edges.get(period.channel) ?? [], (edge) =>
+        ledger.period({ to: formatTime(edge * 1000) }, chaincode),
+      );
+      const isWitnessed = edges.length === 0 ? hasEdges : edges.every(({ dating }) => dating.by === 'nodes');
+      periods.push(isWitnessed ? period : datedByClients(period));
+      isInDoubt ||= edges.some(({ omissions }) => omissions.some(({ kind }) => kind === 'undated'));
     }
-    return [];
+    return { periods, omissions: isInDoubt ? [{ kind: 'undated' }] : [] };
   }
 }

@@ -1,6 +1,7 @@
 import { inBatches } from '#base/inBatches.ts';
 import { contributionsOf, fieldsOf, type Grouping } from '#ledger/tables/contributions.ts';
 import type { KnownRecord, RewrittenRecords } from '#ledger/tables/rewrittenRecords.ts';
+import { keyId, writtenVersions } from '#ledger/tables/writtenVersions.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import { transactionsOf } from '../traces/columns.ts';
 import { newestBlocksFirst } from './newestBlocksFirst.ts';
@@ -37,6 +38,7 @@ export async function compareWithEarlierVersions(
         }
       }
       const among = [...pending.values()].flatMap(({ channel, txIds }) => txIds.map((txId) => ({ channel, txId })));
+      const byKey = Map.groupBy(pending.values(), (record) => keyId(record.channel, record));
       const pages = among.length === 0 ? [] : newestBlocksFirst(source.store, { ...withoutPeriod, among });
       for await (const traces of pages) {
         for await (const one of transactionsOf(source, traces, fieldsOf(grouping))) {
@@ -45,6 +47,12 @@ export async function compareWithEarlierVersions(
           for (const write of writes.filter(({ id }) => isEarlierWrite(id))) {
             records.addEarlier(write);
             pending.delete(write.id);
+          }
+          // After a version without the field, the number is new.
+          const versions = one.contents && grouping.sum ? writtenVersions(one.contents, grouping.sum, writes) : [];
+          for (const version of versions.filter(({ hasField }) => !hasField || omitted.size === 0)) {
+            const rewritten = byKey.get(keyId(one.trace.channel, version)) ?? [];
+            rewritten.filter(({ id }) => isEarlierWrite(id)).forEach(({ id }) => pending.delete(id));
           }
           // A mask or a cut may hide that the earlier version had the number too.
           for (const id of omitted.has('masked') || omitted.has('cut')

@@ -10,6 +10,7 @@ import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import { spellingsOf } from '#trace/search/writtenHash.ts';
 import { type FieldSource, transactionsOf } from '../traces/columns.ts';
 import { missingBlocks } from './missingBlocks.ts';
+import { searchedChannels } from './searchedChannels.ts';
 import { searchOmissions } from './searchOmissions.ts';
 
 /** The number of transactions that are read one by one while somebody waits. */
@@ -77,12 +78,13 @@ export async function findHash(source: FieldSource, hash: string, options: HashO
     oldest.forEach((use) => found.set(nameOfTrace(use), use));
   }
   const { omissions } = await searchOmissions(source, scope, false);
+  const missing = await missingBlocks(store, scope, (await searchedChannels(store, scope)).own);
   return {
     hash,
     items: kept().slice(0, limit),
     hasMore: found.size > limit,
     ...(checked > maxChecked && { checkedOnly: maxChecked }),
-    omissions: addOmissions(omissions, await missingBlocks(store, scope), omitted),
+    omissions: addOmissions(omissions, missing, omitted),
   };
 }
 

@@ -5,7 +5,8 @@ import { BlockTimes } from '#ledger/time/blockTimes.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { uncollectedTail } from '#trace/history/uncollectedTail.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
-import { rangeOf, searchedChannels } from './searchByBlocks.ts';
+import type { ChannelSummary } from '#trace/topology/summaries.ts';
+import { rangeOf } from './searchByBlocks.ts';
 
 /** Dating a gap costs two searches, so only the first gaps of a channel are compared with the time range. */
 const MAX_DATED_GAPS = 10;
@@ -13,10 +14,14 @@ const MAX_DATED_GAPS = 10;
 const NEIGHBOURS = 50;
 
 /** The missing blocks of a search that selects by the times of transactions, or by no time. It needs no ledger index. */
-export async function missingBlocks(store: UserStore, query: TraceQuery): Promise<Omission[]> {
+export async function missingBlocks(
+  store: UserStore,
+  query: TraceQuery,
+  channels: readonly ChannelSummary[],
+): Promise<Omission[]> {
   const { from } = rangeOf(query);
   const missing: Omission[] = [];
-  for (const { channel, height } of await searchedChannels(store, query)) {
+  for (const { channel, height } of channels) {
     const { gaps, lastBlock: collected } = await store.blockGaps(channel);
     missing.push({ kind: 'blocks', count: await uncollectedTail(store, channel, collected, (height ?? 0) - 1) });
     for (const [n, { kind, firstBlock, lastBlock }] of gaps.entries()) {

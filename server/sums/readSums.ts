@@ -2,11 +2,12 @@ import { accountNamesOf } from '#ledger/names/accountNames.ts';
 import { mayBeWritten } from '#ledger/tables/contentFields.ts';
 import { fieldsOf, type Grouping } from '#ledger/tables/contributions.ts';
 import { countsValidOnly } from '#ledger/tables/countsValidOnly.ts';
-import { type Omission, OMISSION_KINDS } from '#ledger/tables/omission.ts';
+import { addOmissions, type Omission, OMISSION_KINDS } from '#ledger/tables/omission.ts';
 import { RewrittenRecords } from '#ledger/tables/rewrittenRecords.ts';
 import { SearchSums } from '#ledger/tables/searchSums.ts';
 import type { Sums } from '#ledger/tables/sumAnswers.ts';
 import { isOfContents } from '#ledger/tables/transactionFields.ts';
+import { writtenVersions } from '#ledger/tables/writtenVersions.ts';
 import { allTraces } from '#store/allTraces.ts';
 import { valuesOf } from '#store/core/searchQuery.ts';
 import { searchTerms, type TraceQuery } from '#trace/search/traceQuery.ts';
@@ -16,6 +17,7 @@ import { compareWithEarlierVersions } from './earlierVersions.ts';
 import { missingBlocks } from './missingBlocks.ts';
 import { newestBlocksFirst } from './newestBlocksFirst.ts';
 import { type BlockSearch, hasPeriod, searchByBlocks, searchedChaincode } from './searchByBlocks.ts';
+import { type SearchedChannels, searchedChannels } from './searchedChannels.ts';
 import { searchOmissions } from './searchOmissions.ts';
 import type { SumSource } from './sumSource.ts';
 
@@ -34,24 +36,30 @@ export interface SumOptions extends Grouping {
  */
 export async function readSums(source: SumSource, asked: TraceQuery, options: SumOptions): Promise<Sums> {
   const { groupBy, sum, limit, maxTransactions = Infinity, isValidOnly = countsValidOnly(asked, groupBy) } = options;
-  const byBlocks = await blockSearchOf(source, asked, { ...options, isValidOnly });
+  const channels = await searchedChannels(source.store, asked);
+  const byBlocks = await blockSearchOf(source, asked, { ...options, isValidOnly }, channels);
   const query = byBlocks?.query ?? asked;
   const { omissions, ...checked } = await searchOmissions(source, query, isValidOnly);
-  omissions.push(...(byBlocks?.omissions ?? (await missingBlocks(source.store, query))));
   const calendar = byBlocks !== null && groupBy.some(isCalendarField) ? new BlockCalendar(source, groupBy) : null;
   const sums = new SearchSums(options, isValidOnly);
   const records = new RewrittenRecords(
     (item) => sums.tallyOf(item),
     async (channel) => (await source.ledger(channel)).versions,
   );
-  const pagesOf = sum !== null && isOfContents(sum) && mayBeWritten(sum) ? newestBlocksFirst : allTraces;
+  const isOfRecords = sum !== null && isOfContents(sum) && mayBeWritten(sum);
+  const pagesOf = isOfRecords ? newestBlocksFirst : allTraces;
   let read = 0;
   for await (const traces of pagesOf(source.store, withoutUncounted(query, isValidOnly), maxTransactions + 1)) {
     const wanted = traces.slice(0, Math.max(0, maxTransactions - read));
     for await (const one of transactionsOf(source, wanted, fieldsOf(options))) {
-      for (const write of sums.add((await calendar?.dated(one)) ?? one)) {
-        const { channel, block, txIndex: index } = one.contents!;
-        await records.add(write, { channel, block, index });
+      const writes = sums.add((await calendar?.dated(one)) ?? one);
+      if (isOfRecords && one.trace.code === 'VALID' && one.contents !== undefined) {
+        const { channel, block, txIndex: index } = one.contents;
+        const place = { channel, block, index };
+        for (const write of writes) {
+          await records.add(write, place);
+        }
+        await records.addVersions(writtenVersions(one.contents, sum, writes), place);
       }
     }
     read += traces.length;
@@ -61,16 +69,21 @@ export async function readSums(source: SumSource, asked: TraceQuery, options: Su
   } else if (byBlocks?.withoutPeriod) {
     await compareWithEarlierVersions(source, byBlocks.withoutPeriod, options, records);
   }
-  omissions.push(...records.omissions(), ...((await calendar?.omissions(searchedChaincode(asked))) ?? []));
+  const dated = byBlocks && (await calendar?.check(byBlocks.periods, searchedChaincode(asked), hasPeriod(asked)));
+  omissions.push(...records.omissions(), ...(dated?.omissions ?? []));
   for (const ledger of await Promise.all(source.opened.values())) {
     omissions.push(...ledger.omissions('', 0).filter(({ kind }) => kind === 'indexing'));
   }
   const result = sums.result(await accountNamesOf(source.store), limit);
+  // Another channel cannot change a table that names its channel. A total of all channels, or an empty answer, speaks for that channel too.
+  const isByChannel = result.tables.length > 0 && result.tables.every(({ channel }) => channel !== null);
+  const unindexed = [...(byBlocks?.unindexed ?? channels.own), ...(isByChannel ? [] : channels.others)];
+  const missing = addOmissions(byBlocks?.omissions ?? [], await missingBlocks(source.store, asked, unindexed));
   return {
     ...result,
     ...checked,
-    omissions: onePerKind([...omissions, ...result.omissions]),
-    ...(byBlocks && { periods: byBlocks.periods }),
+    omissions: onePerKind([...omissions, ...missing, ...result.omissions]),
+    ...(byBlocks && { periods: dated?.periods ?? byBlocks.periods }),
   };
 }
 
@@ -83,13 +96,14 @@ export async function blockSearchOf(
   source: SumSource,
   query: TraceQuery,
   options: Grouping & { readonly isValidOnly: boolean },
+  channels?: SearchedChannels,
 ): Promise<BlockSearch | null> {
   const isDated = hasPeriod(query) || options.groupBy.some(isCalendarField);
   if (!isDated || !options.isValidOnly || !fieldsOf(options).some(isOfContents)) {
     return null;
   }
   source.contents.noteShown();
-  return (await source.store.hasContents()) ? searchByBlocks(source, query) : null;
+  return searchByBlocks(source, query, (channels ?? (await searchedChannels(source.store, query))).own);
 }
 
 /** Like all figures, sums leave out the calls that only an application reported, unless the search asks for them. */

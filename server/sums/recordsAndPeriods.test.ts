@@ -59,6 +59,7 @@ it.each([
     ],
     ['b 5 5', 'a 0 5'],
   ],
+  ['no number', [{ o: 'a', v: 5 }, { o: 'a' }], ['a 0 5']],
   [
     'a longer list',
     [
@@ -108,6 +109,22 @@ it.each([
   expect(await sums(`from=${day(3)}&sum=v`)).toMatchObject({ rows: ['0 9'], omissions: repeated(1) });
 });
 
+it('counts a number as new after a version without it', async () => {
+  const [full, empty] = [{ writes: { ann: { v: 5 } } }, { writes: { ann: {} } }];
+  const { sums } = await ledgerOf(full, empty, { ...full, msp: 'Org2MSP' });
+  expect((await sums('groupBy=organization&sum=v')).rows).toEqual(['Org2MSP 5 5', 'Org1MSP 0 5']);
+  expect(await sums(`from=${day(3)}&sum=v`)).toMatchObject({ rows: ['5'], omissions: [] });
+});
+
+it('drops a number that a record loses while it moves, but not one of a deleted record', async () => {
+  const { sums } = await ledgerOf(
+    { writes: { Ann_deed1: { owner: 'Ann', v: 9 }, lot: { v: 5 } } },
+    { writes: { Ann_deed1: null, Bob_deed1: { owner: 'Bob' }, lot: null } },
+    { writes: { lot: {} } },
+  );
+  expect(await sums('sum=v')).toMatchObject({ rows: ['5 14'], omissions: repeated(1) });
+});
+
 it('does not take a new coin for the coin that it spends', async () => {
   const [first, second] = [compositeKey('coin', ['Ann', 'tx1']), compositeKey('coin', ['Ann', 'tx2'])];
   const coin = { owner: 'Ann', v: 9 };
@@ -144,6 +161,13 @@ it('does not let a backdated transaction move into an earlier period or day', as
   // A count of calls is dated like the list of transactions.
   const calls = await sums(`to=${day(3)}&groupBy=function`);
   expect([calls.counted, calls.periods]).toEqual([3, undefined]);
+});
+
+it('does not say that nodes dated a sum of a ledger without logs', async () => {
+  const { sums } = await ledgerOf(paid(1), paid(2), paid(3));
+  for (const query of ['groupBy=month', 'groupBy=month&q=function:None', `q=until:${day(2)} OR since:${day(3)}`]) {
+    expect((await sums(`${query}&sum=v`)).periods).toMatchObject([{ dating: { by: 'clients' } }]);
+  }
 });
 
 it('says that it cannot tell for a period in a gap, even if the next block is backdated, or after the ledger', async () => {

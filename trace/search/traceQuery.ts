@@ -44,12 +44,17 @@ export type FieldParameters = {
 /** Conditions that accept several values and that can be negated. */
 export type NamedConditions = Pick<FieldValues, Excludable>;
 
+/** A channel's range of blocks, which includes both ends, or its range of time. */
+type SearchedPeriod =
+  | { readonly channel: string; readonly firstBlock: number; readonly lastBlock: number }
+  | { readonly channel: string; readonly from: string | undefined; readonly to: string | undefined };
+
 /** Conditions that must all hold. The fields are described in fields.ts. */
 export interface SearchTerm extends Omit<FieldValues, 'incident' | 'q'> {
   /** Excludes traces that meet any of these conditions. */
   readonly not?: NamedConditions;
-  /** Selects the transactions in any of these ranges of blocks, which include both ends. No parameter sets it. */
-  readonly periods?: readonly { readonly channel: string; readonly firstBlock: number; readonly lastBlock: number }[];
+  /** Selects the transactions in any of these periods. No parameter sets it. */
+  readonly periods?: readonly SearchedPeriod[];
 }
 
 /** A search without its order and pages. */
@@ -126,15 +131,16 @@ const termCondition = (term: SearchTerm, { clients }: TraceConditions): Conditio
   all(
     ...fieldConditions({ ...term, clients }),
     ...fieldConditions({ ...term.not, clients }).map(not),
-    term.periods === undefined ? ALWAYS : inPeriods(term.periods),
+    term.periods === undefined ? ALWAYS : any(...term.periods.map(inPeriod)),
   );
 
-const inPeriods = (periods: NonNullable<SearchTerm['periods']>): Condition =>
-  any(
-    ...periods.map(({ channel, firstBlock, lastBlock }) =>
-      firstBlock > lastBlock ? NEVER : all(has('channel', 'is', [channel]), between('block', firstBlock, lastBlock)),
-    ),
-  );
+function inPeriod(period: SearchedPeriod): Condition {
+  if (!('firstBlock' in period)) {
+    return all(...fieldConditions({ ...period }));
+  }
+  const { channel, firstBlock, lastBlock } = period;
+  return firstBlock > lastBlock ? NEVER : all(has('channel', 'is', [channel]), between('block', firstBlock, lastBlock));
+}
 
 const withIdStarts = (condition: Condition, starts: readonly string[] | undefined): Condition =>
   starts === undefined
