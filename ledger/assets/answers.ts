@@ -30,8 +30,10 @@ export type MappingFit = z.infer<typeof MappingFit>;
 export const RejectedMapping = MappingFit.extend({
   name: z.string(),
   reason: z
-    .enum(['owners', 'amounts', 'writes'])
-    .describe('An item would have several owners, amounts would not be conserved, or it does not explain the writes'),
+    .enum(['owners', 'accounts', 'amounts', 'writes'])
+    .describe(
+      'An item would have several owners, its items are accounts, amounts would not be conserved, or it does not explain the writes',
+    ),
 });
 export type RejectedMapping = z.infer<typeof RejectedMapping>;
 

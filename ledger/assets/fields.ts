@@ -53,13 +53,17 @@ export function chosenKey({ objectType, prefix = '', except }: KeyChoice, key: s
 
 /** Returns the texts of a field. It has several if it is in an array. */
 function readField(field: Field, source: FieldSource): Texts | Unread {
+  let missing: Unread = 'unreadable';
   for (const name of typeof field === 'string' ? [field] : field) {
-    const found = readOne(name, source);
-    if (found !== 'unreadable') {
+    // A later field may be among the leading ones of a cut value. The chaincode's name would only hide that the field is unknown.
+    const found: Texts | Unread = missing === 'cut' && name === 'chaincode' ? missing : readOne(name, source);
+    if (found === 'cut') {
+      missing = found;
+    } else if (found !== 'unreadable') {
       return found;
     }
   }
-  return 'unreadable';
+  return missing;
 }
 
 function readOne(name: string, { chaincode, call, key, value, moving }: FieldSource): Texts | Unread {

@@ -12,9 +12,13 @@ const TEXTS = defineTexts('mappingFit', {
     'FTL does not use the mapping {name}, because an item would have several owners at once.',
     'FTL 未使用映射 {name}，因为按该映射，同一资产会同时有多个所有者。',
   ],
+  accounts: [
+    'FTL does not use the mapping {name}, because amounts pass between its items, which are therefore accounts.',
+    'FTL 未使用映射 {name}，因为金额在其资产之间流转，说明它们其实是账户。',
+  ],
   amounts: [
-    'FTL does not use the mapping {name}, because the amounts would not add up in most payments.',
-    'FTL 未使用映射 {name}，因为按该映射，多数付款的金额无法对平。',
+    'FTL does not use the mapping {name}, because the amounts would often not add up, or would count twice.',
+    'FTL 未使用映射 {name}，因为按该映射，金额经常无法对平，或会被重复计算。',
   ],
   writes: [
     'FTL does not use the mapping {name}, because it explains only {explained} of the {transactions} transactions that wrote keys.',

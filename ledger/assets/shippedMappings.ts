@@ -9,7 +9,7 @@ const BATCH = { ...PARTIES, asset: 'event.ids', amount: 'event.values' };
 
 /** The usual names of a currency, so that the general mappings do not add different assets. */
 const currencyIn = (root: string) => [
-  ...['currency', 'symbol', 'denom', 'token', 'tokenId', 'tokenName', 'asset', 'assetId'].map(
+  ...['currency', 'currencyCode', 'ccy', 'symbol', 'denom', 'token', 'tokenId', 'tokenName', 'asset', 'assetId'].map(
     (name) => `${root}.${name}`,
   ),
   'chaincode',
@@ -76,7 +76,7 @@ const RULES: Readonly<Record<ShippedName, Omit<Mapping, 'name'>>> = {
   'owner-field': {
     kind: 'items',
     holdings: {
-      account: ['owner', 'ownerOrg', 'ownerId', 'ownerName', 'currentOwner', 'owner.id'].map((name) => `value.${name}`),
+      account: ['currentOwner', 'owner', 'ownerOrg', 'ownerId', 'ownerName', 'owner.id'].map((name) => `value.${name}`),
       asset: 'item',
     },
   },

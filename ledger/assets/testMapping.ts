@@ -1,68 +1,41 @@
-import { isNegative, sum } from '../tables/decimal.ts';
 import type { MappingFit, RejectedMapping } from './answers.ts';
-import type { Holding } from './applyMapping.ts';
-import type { ChosenMapping } from './chooseMapping.ts';
-import type { Interpretation } from './interpret.ts';
-
-/**
- * What one transaction says against a guessed mapping. `unexplained_writes`: the mapping reads nothing in it. `unbalanced`: it takes from
- * one account and gives to another, but the amounts differ. `several_owners`: it leaves an item with more than one owner.
- */
-export const OBJECTIONS = ['unexplained_writes', 'unbalanced', 'several_owners'] as const;
-export type Objection = (typeof OBJECTIONS)[number];
-
-/** A rest below this share of a payment is a rounding error of floating-point numbers. */
-const ROUNDING = 1e-6;
-
-/** The objections that a transaction with writes shows by itself. Whatever is unknown about it is not an objection. */
-export function objectionsOf(mapping: ChosenMapping, meaning: Interpretation): Objection[] {
-  const { movements, changes, omissions, holds } = meaning;
-  if (omissions.some((kind) => kind !== 'unattributed')) {
-    return [];
-  }
-  if (!holds && movements.length === 0) {
-    return ['unexplained_writes'];
-  }
-  return restsOnBalances(mapping) && isUnbalanced(changes) ? ['unbalanced'] : [];
-}
-
-/** Transfers that a chaincode claims are reconciled instead, so that a dishonest token is not mistaken for a wrong guess. */
-const restsOnBalances = ({ kind, transfers }: ChosenMapping): boolean => kind !== 'items' && transfers === undefined;
-
-function isUnbalanced(changes: readonly Holding[]): boolean {
-  const taken = changes.filter(({ amount }) => isNegative(amount)).length;
-  return (
-    taken > 0 &&
-    taken < changes.length &&
-    [...Map.groupBy(changes, ({ asset }) => asset).values()].some((own) => {
-      const amounts = own.map(({ amount }) => amount);
-      return Math.abs(Number(sum(amounts))) > ROUNDING * Math.abs(Number(amounts[0]));
-    })
-  );
-}
+import type { Mapping } from './mapping.ts';
+import { type Objection, restsOnBalances } from './objections.ts';
 
 /** What the whole ledger says about a guessed mapping. */
 export interface Trial {
   /** The valid transactions that wrote keys of the chaincode. */
   readonly transactions: number;
   readonly objections: Readonly<Partial<Record<Objection, number>>>;
-  /** Counts the transactions in which amounts passed between accounts and added up, up to a limit. */
+  /** Counts the transactions in which something passed between accounts and added up, up to a limit. */
   countPayments(limit: number): number;
+  /** Counts the transactions with a mint or a burn, up to a limit. */
+  countIssues(limit: number): number;
 }
 
-/** Says how much a guessed mapping explains, and why it must not be used if the ledger contradicts it. */
-export function testMapping(
-  mapping: ChosenMapping,
-  trial: Trial,
-): { readonly fit: MappingFit; readonly reason?: RejectedMapping['reason'] } {
+export interface TrialResult {
+  readonly fit: MappingFit;
+  /** Present if the ledger contradicts the mapping. */
+  readonly reason?: RejectedMapping['reason'];
+}
+
+/** Says how much a guessed mapping explains, and whether it may be used. */
+export function testMapping(mapping: Mapping, trial: Trial): TrialResult {
   const { transactions, objections } = trial;
-  const { unexplained_writes: unexplained = 0, unbalanced = 0, several_owners: shared = 0 } = objections;
+  const { unexplained_writes: unexplained = 0, mirrored = 0 } = objections;
   const fit = { transactions, explained: Math.max(0, transactions - unexplained) };
-  if (shared > 0) {
+  // One odd payment among sound ones may be the very fraud that a regulator seeks, so only a majority refutes a guess.
+  const outnumbersPayments = (count = 0) => count > 0 && trial.countPayments(count) < count;
+  if (objections.several_owners !== undefined) {
     return { fit, reason: 'owners' };
   }
-  // One unbalanced payment among sound ones may be the very fraud that a regulator seeks.
-  if (unbalanced > 0 && trial.countPayments(unbalanced) < unbalanced) {
+  if (outnumbersPayments(objections.pays_between_items)) {
+    return { fit, reason: 'accounts' };
+  }
+  if (
+    outnumbersPayments(objections.unbalanced) ||
+    (mirrored > 1 && trial.countIssues(2 * mirrored + 1) <= 2 * mirrored)
+  ) {
     return { fit, reason: 'amounts' };
   }
   // A field named `balance` proves little. Either payments confirm it, or it is what the chaincode mostly writes.

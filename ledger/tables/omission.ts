@@ -35,7 +35,7 @@ export const OMISSION_KINDS = [
   'unexplained',
   /** The times of transactions contradict the order of the blocks, so they may be on the other side of a period's edge. */
   'undated',
-  /** Transactions moved items to new keys, and the mapping cannot tell that they are the same items. */
+  /** Transactions may have changed holdings in a way that the mapping does not see. */
   'unmapped',
   /** The payers of transfers are not known clients, or their signers are anonymous, so nobody can tell whether the payer signed. */
   'unknown_payer',

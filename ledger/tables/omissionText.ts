@@ -61,8 +61,8 @@ const TEXTS: Readonly<Record<OmissionKind, readonly [en: string, zh: string]>> =
     '部分交易#的时间戳与区块顺序矛盾，因此可能属于其他时段。请按区块查询，或收集节点的日志。',
   ],
   unmapped: [
-    'Some transactions# seem to move an item to a new key. Write a mapping in ftl.yaml whose `asset` is the field with its ID.',
-    '部分交易#似乎将资产移到了新的键下。请在 ftl.yaml 中编写映射，并将 `asset` 设为资产 ID 所在的字段。',
+    'Some transactions# may have changed holdings in a way that the mapping does not see: without an event, in another field, or under a new key. Write a mapping in ftl.yaml.',
+    '部分交易#可能以映射无法识别的方式改变了持有情况：没有事件、使用了其他字段或换用了新的键。请在 ftl.yaml 中编写映射。',
   ],
   unknown_payer: [
     'For some transfers#, FTL cannot tell whether the payer signed, because the account is not a known client or the signer is anonymous.',

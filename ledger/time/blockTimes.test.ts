@@ -33,6 +33,11 @@ describe('without logs', () => {
     expect(daysOf([10, 900, 20, 40])).toEqual([10, 20, 20, 40]);
   });
 
+  it('doubts a last block that lies in the future, and lets the ledger end before it', () => {
+    const blocks = [10, 40, (Date.now() * 1000) / DAY_US + 900];
+    expect([daysOf(blocks), undatedAt(blocks, 31), undatedAt(blocks, 59)]).toEqual([[10, 40, 40], [], [3]]);
+  });
+
   it('doubts both blocks if either timestamp may be the false one', () => {
     expect(undatedAt([10, 34, 20, 40], 31)).toEqual([2, 3]);
   });

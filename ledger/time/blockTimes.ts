@@ -35,7 +35,7 @@ export class BlockTimes {
   readonly #undated: { readonly block: number; readonly from: number; readonly to: number }[] = [];
 
   /** @param clocks ascending by block */
-  constructor(clocks: readonly BlockClocks[]) {
+  constructor(clocks: readonly BlockClocks[], nowUs = Date.now() * 1000) {
     const votes: number[] = [];
     /** The votes of the block at position `n` end before `ends[n]`. */
     const ends: number[] = [];
@@ -48,7 +48,14 @@ export class BlockTimes {
         this.#isWitnessed.push(witnessed !== null);
       }
     }
-    const chains = longestChains(votes);
+    // Nothing later contradicts the last block. If it alone lies in the future, its time is false, and not this machine's clock.
+    const last = ends.at(-2) ?? votes.length;
+    const isFuture = (time: number) => time > nowUs + TOLERANCE_US;
+    const credible = isFuture(votes[last - 1]!)
+      ? votes.length
+      : last + votes.slice(last).filter((time) => !isFuture(time)).length;
+    const chains = longestChains(votes.slice(0, credible));
+    votes.fill(Number.NaN, credible);
     // A transaction can be submitted late, but not before it exists. So if the evidence leaves a choice, the later times count.
     const [latest, earliest] = [rangesUnder(chains.latest, votes, ends), rangesUnder(chains.earliest, votes, ends)];
     this.#times = timesWithin(latest);

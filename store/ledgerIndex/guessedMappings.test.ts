@@ -112,6 +112,27 @@ describe('items', () => {
     expect(assets!.transfers({})).toMatchObject({ items: [{ to: { id: 'ann' } }], omissions: [{ kind, count: 1 }] });
   });
 
+  it('prefers the current owner to a field that keeps the first one', async () => {
+    const { assets } = await made([{ x: { owner: 'a', currentOwner: 'a' } }, { x: { owner: 'a', currentOwner: 'b' } }]);
+    expect(transfersOf(assets)).toEqual(['>a x', 'a>b x']);
+  });
+
+  it.each(['VIN1_v2', compositeKey('history', ['VIN1', '2'])])(
+    'does not take the version %s for an item',
+    async (key) => {
+      const { rejected } = await made([{ VIN1: { vin: 'VIN1', owner: 'a' } }, { [key]: { vin: 'VIN1', owner: 'b' } }]);
+      expect(rejected).toMatchObject([{ reason: 'owners' }]);
+    },
+  );
+
+  it('does not take wallets for items', async () => {
+    const { rejected } = await made([
+      { w1: { owner: 'a', amount: 9 }, w2: { owner: 'b', amount: 0 } },
+      { w1: { owner: 'a', amount: 5 }, w2: { owner: 'b', amount: 4 } },
+    ]);
+    expect(rejected).toMatchObject([{ name: 'owner-field', reason: 'accounts' }]);
+  });
+
   it('reports a burn and a mint if one item is made of another', async () => {
     const { assets } = await made([{ wool: { owner: 'ann' } }, { wool: null, yarn: { owner: 'ann' } }]);
     expect(transfersOf(assets)?.toSorted()).toEqual(['>ann wool', '>ann yarn', 'ann> wool']);
@@ -127,6 +148,28 @@ describe('balances', () => {
       { a: { balance: 70 }, b: { balance: 30 }, entry2: { account: 'a', balance: 70 } },
     ]);
     expect([assets, rejected]).toMatchObject([null, [{ name: 'balance-field', reason: 'amounts' }]]);
+  });
+
+  it.each<[string, (balance: number, total: number) => MadeTx['writes']]>([
+    ['a total', (_, total) => ({ BANK: { balance: total } })],
+    ['a receipt', (balance) => ({ [`slip${balance}`]: { balance } })],
+  ])('refuses a guess that counts each deposit again in %s', async (_, copy) => {
+    const deposits = [10, 30, 70].map((balance) => Object.assign({ a: { balance } }, copy(balance, balance + 5)));
+    const { rejected } = await made([{ b: { balance: 5 }, ...copy(5, 5) }, ...deposits]);
+    expect(rejected).toMatchObject([{ reason: 'amounts' }]);
+  });
+
+  it('doubts a burn that another field has set aside', async () => {
+    const { assets } = await made([{ a: { balance: 9, locked: 0 } }, { a: { balance: 6, locked: 3 } }]);
+    expect(assets!.overview({}).omissions).toEqual([{ kind: 'unmapped', count: 1 }]);
+  });
+
+  it('doubts the sums of events if other transactions write keys too', async () => {
+    const { assets } = await made([
+      { writes: { a: { points: 9 } }, event: ['Earned', { by: 'a', points: 9 }] },
+      { writes: { a: { points: 5 }, b: { points: 4 } }, event: ['Transfer', { from: 'a', to: 'b', value: 4 }] },
+    ]);
+    expect(assets!.holders({}).omissions).toEqual([{ kind: 'unmapped', count: 1 }]);
   });
 
   it('shows a payment that creates money among sound ones, and ignores rounding errors', async () => {

@@ -2,7 +2,7 @@ import { POSITIONS } from '../core/keyUses.ts';
 import type { Database } from '../sqlite/database.ts';
 
 /** Part of an index's file name. Raise it whenever the tables or the rules of `ledger/assets/` change, so that indexes are built again. */
-export const INDEX_VERSION = 4;
+export const INDEX_VERSION = 5;
 
 /** A step of any job handles at most this many transactions, and about this many bytes of them. A block is never split. */
 export const TRANSACTIONS_PER_STEP = 4000;

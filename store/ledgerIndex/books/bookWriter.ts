@@ -2,7 +2,7 @@ import { getOrMake } from '#base/getOrMake.ts';
 import { type Holding, matchingRules, type Movement } from '#ledger/assets/applyMapping.ts';
 import type { Call } from '#ledger/assets/fields.ts';
 import { interpret } from '#ledger/assets/interpret.ts';
-import { type Objection, objectionsOf } from '#ledger/assets/testMapping.ts';
+import { type Objection, objectionsOf } from '#ledger/assets/objections.ts';
 import type { OmissionKind } from '#ledger/tables/omission.ts';
 import { RowBuffer } from '../../sqlite/rowBuffer.ts';
 import { StepCache } from '../stepCache.ts';
@@ -117,7 +117,7 @@ export class BookWriter {
     const doubts: (OmissionKind | Objection)[] = [
       ...omissions,
       ...(differences === null ? (['unchecked'] as const) : []),
-      ...(mapping.isConfigured || writes.length === 0 ? [] : objectionsOf(mapping, meaning)),
+      ...(mapping.isConfigured || writes.length === 0 ? [] : objectionsOf(mapping, effects, meaning)),
       ...(hasRivalOwner ? (['several_owners'] as const) : []),
     ];
     doubts.forEach((kind) => rows.doubt.add(place, id, kind));

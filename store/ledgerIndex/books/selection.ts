@@ -3,7 +3,7 @@ import { approximateTime, formatTime } from '#base/timestamps.ts';
 import type { Coverage, MappingFit } from '#ledger/assets/answers.ts';
 import type { AssetScope } from '#ledger/assets/assetReader.ts';
 import { usedMapping } from '#ledger/assets/chooseMapping.ts';
-import type { Objection } from '#ledger/assets/testMapping.ts';
+import type { Objection } from '#ledger/assets/objections.ts';
 import type { Account } from '#ledger/names/account.ts';
 import type { AccountNames } from '#ledger/names/accountNames.ts';
 import { addOmissions, type Omission, type OmissionKind } from '#ledger/tables/omission.ts';

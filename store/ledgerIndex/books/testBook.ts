@@ -1,22 +1,26 @@
 import type { Movement } from '#ledger/assets/applyMapping.ts';
-import { type Objection, OBJECTIONS, testMapping } from '#ledger/assets/testMapping.ts';
+import { type Objection, OBJECTIONS } from '#ledger/assets/objections.ts';
+import { testMapping, type TrialResult } from '#ledger/assets/testMapping.ts';
 import { IN_LIST } from '../../sqlite/database.ts';
 import { type Completeness, isComplete } from '../completeness.ts';
 import { countWriting } from '../shapes.ts';
 import { type Book, bookedUntil } from './book.ts';
 
 /** Tests a guessed mapping against all that its book has, so that every period is answered with the same mapping. */
-export function testBook(book: Book): ReturnType<typeof testMapping> {
+export function testBook(book: Book): TrialResult {
   const { db, id, chaincode, mapping } = book;
   const doubts = `SELECT kind, count(*) FROM doubt WHERE book = ? AND kind ${IN_LIST} GROUP BY kind`;
   const payments = `SELECT count(*) FROM (SELECT DISTINCT place FROM (
       SELECT place FROM transfer WHERE book = ?1 AND +payer NOT NULL AND +payee NOT NULL
       UNION ALL SELECT place FROM doubt WHERE book = ?1 AND kind = 'unattributed') AS paid
     WHERE NOT EXISTS (SELECT 1 FROM doubt WHERE book = ?1 AND kind = 'unbalanced' AND place = paid.place) LIMIT ?2)`;
+  const issues = `SELECT count(*) FROM (SELECT place FROM transfer INDEXED BY transfer_payer WHERE payer IS NULL AND book = ?1
+    UNION SELECT place FROM transfer INDEXED BY transfer_payee WHERE payee IS NULL AND book = ?1 LIMIT ?2)`;
   return testMapping(mapping, {
     transactions: countWriting(db, chaincode, bookedUntil(book)),
     objections: Object.fromEntries(db.all(doubts, id, JSON.stringify(OBJECTIONS)) as [Objection, number][]),
     countPayments: (limit) => db.number(payments, id, limit),
+    countIssues: (limit) => db.number(issues, id, limit),
   });
 }
 
