@@ -57,7 +57,8 @@ export function objectionsOf(
   }
   const taken = changes.filter(({ amount }) => isNegative(amount)).length;
   const held = mapping.kind === 'balances' ? heldIn(mapping, effects) : [];
-  if (held.some((one) => [...numberChanges(one).keys()].some((path) => SET_ASIDE.test(path)))) {
+  const setsAside = (one: HeldWrite) => [...numberChanges(one).keys()].some((path) => SET_ASIDE.test(path));
+  if (held.some(setsAside) || effects.writes.some((one) => losesHolding(mapping, effects.chaincode, one))) {
     return ['unmapped'];
   }
   return taken > 0 && taken < changes.length ? ['unbalanced'] : isMirrored(changes, held) ? ['mirrored'] : [];
@@ -70,6 +71,16 @@ const heldIn = (mapping: Mapping, { chaincode, writes }: ChaincodeEffects): Held
     const held = holdingsIn(mapping, chaincode, key, value);
     return value === null || typeof held === 'string' || !held[0] ? [] : { key, value, before, holding: held[0] };
   });
+
+/** Go leaves out a balance of 0. But if the value has a new field instead, an upgrade has probably renamed the balance. */
+function losesHolding(mapping: Mapping, chaincode: string, { key, value, before }: ChangedKey): boolean {
+  const holds = (one: ContentValue) => holdingsIn(mapping, chaincode, key, one).length > 0;
+  if (!value || !before || holds(value) || !holds(before)) {
+    return false;
+  }
+  const earlier = new Set(flatten(before).map(({ path }) => path));
+  return flatten(value).some(({ path }) => !earlier.has(path));
+}
 
 const hasRest = (changes: readonly Holding[]): boolean =>
   [...Map.groupBy(changes, ({ asset }) => asset).values()].some((own) => {

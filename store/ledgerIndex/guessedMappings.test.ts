@@ -164,6 +164,15 @@ describe('balances', () => {
     expect(assets!.overview({}).omissions).toEqual([{ kind: 'unmapped', count: 1 }]);
   });
 
+  it.each([
+    ['renamed', { id: 'a', available: 9 }, [{ kind: 'unmapped', count: 1 }]],
+    ['wrapped', { id: 'a', balance: { amount: 9 } }, [{ kind: 'unmapped', count: 1 }]],
+    ['left out because it is 0', { id: 'a' }, []],
+  ])('judges a burn of a balance that is %s', async (_, a, omissions) => {
+    const { assets } = await made([{ a: { id: 'a', balance: 9 } }, { a }]);
+    expect(assets!.holders({}).omissions).toEqual(omissions);
+  });
+
   it('doubts the sums of events if other transactions write keys too', async () => {
     const { assets } = await made([
       { writes: { a: { points: 9 } }, event: ['Earned', { by: 'a', points: 9 }] },

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { CHAINCODE, MadeLedger, type MadeTx } from '#test/kit/ledger/madeLedger.ts';
-import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
 import type { StoredRecord, TraceRecord } from '#trace/record/record.ts';
+import { applyRetention } from '../applyRetention.ts';
 import { at, P1, record, START, stored } from '../conformance/exampleRecords.ts';
 import { CHANNEL, MVCC } from '../conformance/keyBlocks.ts';
 import { openSqliteStore } from '../sqlite/sqliteStore.ts';
@@ -41,7 +41,8 @@ async function setUp(blocks: readonly StoredRecord[][]) {
     await store.refresh();
   };
   await add(blocks.flat());
-  const assets = async () => (await (await indexes.open(store, CHANNEL)).assets(CHAINCODE))!;
+  const open = () => indexes.open(store, CHANNEL);
+  const assets = async () => (await (await open()).assets(CHAINCODE))!;
   /** What Bob received in each of the four months, with the omissions of his list of transfers. */
   const received = async () => {
     const reader = await assets();
@@ -50,7 +51,7 @@ async function setUp(blocks: readonly StoredRecord[][]) {
       return [...items.map(({ amount }) => amount), ...omissions.map(({ kind }) => kind)].join(' ');
     });
   };
-  return { store, add, assets, received };
+  return { store, add, open, assets, received };
 }
 
 describe('a transaction that is dated January and committed in April', () => {
@@ -88,9 +89,18 @@ describe('a month without collected blocks', () => {
 
   it('names retention', async () => {
     const { store, received } = await setUp(monthlyBlocks({ code: MVCC }).toSpliced(4, 2));
-    await store.dropBefore(month(3).from);
-    await store.append([], new Map([[RETENTION_MARK, month(3).from]]));
+    await applyRetention(store, month(3).from);
     expect(await received()).toEqual(['retention', 'retention', '4200 retention', '']);
+  });
+
+  it('names retention if it has deleted a backdated last block, or all blocks', async () => {
+    const { store, assets, open } = await setUp(monthlyBlocks({ code: 'VALID' }).slice(0, 5));
+    await applyRetention(store, month(2).from);
+    expect((await assets()).transfers(month(4)).omissions).toEqual([{ kind: 'retention', count: 1 }]);
+    await applyRetention(store, month(8).from);
+    const ledger = await open();
+    const { firstBlock, lastBlock } = ledger.period(month(1), null);
+    expect(ledger.omissions(CHAINCODE, lastBlock, firstBlock)).toEqual([{ kind: 'retention', count: 5 }]);
   });
 
   it('says when the collected ledger ends, if it is later', async () => {

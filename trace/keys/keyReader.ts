@@ -15,7 +15,7 @@ import type { KeyInChannel, KeySet } from './keySet.ts';
 import type { Direction, Provenance } from './provenance.ts';
 
 export interface BlockGaps {
-  /** The last collected block, or 0. */
+  /** The last collected block, or 0. If retention has deleted it, it is in the last gap. */
   readonly lastBlock: number;
   /** The uncollected ranges from block 1 on, ascending. Beyond about 100 they are merged, and then include collected blocks. */
   readonly gaps: readonly {

@@ -1,4 +1,4 @@
-import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
+import { lastBlockMark, RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
 import type { BlockGaps } from '#trace/keys/keyReader.ts';
 import { POSITIONS } from '../keyUses.ts';
 import { normalId } from '../normalId.ts';
@@ -16,7 +16,8 @@ const RECOUNT_US = 60_000_000;
 export function* blockGaps(rows: Rows, asked: string): Task<BlockGaps> {
   const channel = normalId(asked);
   const { knownGaps } = rows;
-  const mark = (yield* load(rows.checkpoints(RETENTION_MARK))).get(RETENTION_MARK);
+  const marks = yield* load(rows.checkpoints(RETENTION_MARK));
+  const mark = marks.get(RETENTION_MARK);
   const none = { lastBlock: 0, ranges: [], countedUs: rows.now(), mark };
   const known = (yield* confirmed(rows, channel, knownGaps.get(channel) ?? none, mark)) ?? none;
   const later = yield* load(rows.collectedBlocks(channel, known.lastBlock + 1, Math.floor(END / POSITIONS)));
@@ -27,14 +28,15 @@ export function* blockGaps(rows: Rows, asked: string): Task<BlockGaps> {
     knownGaps.set(channel, { ...known, lastBlock, ranges });
   }
   const hasExpired = ranges[0]?.firstBlock === 1 && mark !== undefined;
-  return {
-    lastBlock,
-    gaps: ranges.map((range, n) => ({
-      kind: n === 0 && hasExpired ? 'retention' : 'blocks',
-      firstBlock: range.firstBlock,
-      lastBlock: range.lastBlock,
-    })),
-  };
+  const gaps: BlockGaps['gaps'] = ranges.map((range, n) => ({
+    kind: n === 0 && hasExpired ? 'retention' : 'blocks',
+    firstBlock: range.firstBlock,
+    lastBlock: range.lastBlock,
+  }));
+  const expired = Number(marks.get(lastBlockMark(channel)) ?? 0);
+  return expired > lastBlock
+    ? { lastBlock: expired, gaps: [...gaps, { kind: 'retention', firstBlock: lastBlock + 1, lastBlock: expired }] }
+    : { lastBlock, gaps };
 }
 
 /**

@@ -29,7 +29,9 @@ export function* batchBlocks(sets: Iterable<Omit<NamespaceWrites, 'namespace'>>)
     });
     const block = common.Block.deserializeBinary(maker.next([transaction]));
     const metadata = block.getMetadata()!;
-    metadata.setMetadataList(metadata.getMetadataList_asU8().with(common.BlockMetadataIndex.TRANSACTIONS_FILTER, Uint8Array.of(0)));
+    metadata.setMetadataList(
+      metadata.getMetadataList_asU8().with(common.BlockMetadataIndex.TRANSACTIONS_FILTER, Uint8Array.of(0)),
+    );
     return block.serializeBinary();
   };
   yield blockOf({});

@@ -7,7 +7,7 @@ interface ItemKeys {
   readonly name: string;
   /** The fields that must be readable besides `owner`. */
   readonly fields?: readonly string[];
-  keyOf(item: Fields): string;
+  readonly keyOf: (item: Fields) => string;
   /** The part of the key that changes with the item. */
   readonly changing?: readonly string[];
 }
