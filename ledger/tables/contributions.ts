@@ -4,12 +4,16 @@ import { add, type Decimal, parseDecimal } from './decimal.ts';
 import { keyMoves } from './keyMoves.ts';
 import type { StateKey } from './keyVersions.ts';
 import type { OmissionKind } from './omission.ts';
+import { textsBeside } from './placedValues.ts';
+import type { ValueSelection } from './selectedValues.ts';
 import type { SumScope } from './sumAnswers.ts';
 import { isOfContents, type Transaction, transactionField } from './transactionFields.ts';
 
 export interface Grouping {
   readonly groupBy: readonly string[];
   readonly sum: string | null;
+  /** By default, all values of a transaction count. */
+  readonly select?: ValueSelection | undefined;
 }
 
 /** What one transaction adds to one group. */
@@ -35,6 +39,8 @@ export interface Contributions {
   /** The part of `items` that comes from written values. */
   readonly records: readonly RecordWrite[];
   readonly omitted: ReadonlySet<OmissionKind>;
+  /** The number of values that the search does not ask about. */
+  readonly unselected: number;
 }
 
 export const fieldsOf = ({ groupBy, sum }: Grouping): string[] => [...groupBy, ...(sum === null ? [] : [sum])];
@@ -42,7 +48,7 @@ export const fieldsOf = ({ groupBy, sum }: Grouping): string[] => [...groupBy, .
 const EVERYWHERE: SumScope = { channel: null, chaincode: null, function: null, event: null, field: null };
 
 /** Returns what a transaction adds to each of its groups, and why that may be incomplete. */
-export function contributionsOf(transaction: Transaction, { groupBy, sum }: Grouping): Contributions {
+export function contributionsOf(transaction: Transaction, { groupBy, sum, select }: Grouping): Contributions {
   const grouped = groupBy.map((name) => transactionField(transaction, name));
   const ofContents = grouped.filter((_, n) => isOfContents(groupBy[n] as string));
   const summed = sum === null ? null : transactionField(transaction, sum);
@@ -54,14 +60,16 @@ export function contributionsOf(transaction: Transaction, { groupBy, sum }: Grou
     const { channel, chaincode } = transaction.trace;
     const scope = groupBy.includes('function') ? { ...EVERYWHERE, channel, chaincode } : EVERYWHERE;
     const values = grouped.map(({ found }) => found[0]?.text ?? null);
-    return { items: [{ scope, values, amount: null }], records: [], omitted };
+    return { items: [{ scope, values, amount: null }], records: [], omitted, unselected: 0 };
   }
   const lookups = grouped.map(({ found }) => textsBeside(found));
   const groupPaths = ofContents.flatMap(({ found }) => found.at(-1)?.path ?? []);
   const rows: Row[] = [];
   // Beside a number, an object or a binary value with the same name is something else, such as the entry of an index.
   const scalars = leading.found.filter(({ isWhole }) => !isWhole);
-  for (const row of summed !== null && scalars.length > 0 ? scalars : leading.found) {
+  const all = summed !== null && scalars.length > 0 ? scalars : leading.found;
+  const selected = select && transaction.contents && all.length > 0 ? select(transaction.contents, all) : all;
+  for (const row of selected) {
     const amount = summed && parseDecimal(row.text);
     if (summed !== null && amount === null) {
       omitted.add('unreadable');
@@ -76,7 +84,8 @@ export function contributionsOf(transaction: Transaction, { groupBy, sum }: Grou
     rows.push({ scope, values, amount, key: row.key });
   }
   const isOfRecord = grouped.map(({ found }) => found.some(({ key }) => key !== undefined));
-  return { items: byGroup(rows), records: summed === null ? [] : recordsOf(transaction, rows, isOfRecord), omitted };
+  const records = summed === null ? [] : recordsOf(transaction, rows, isOfRecord);
+  return { items: byGroup(rows), records, omitted, unselected: all.length - selected.length };
 }
 
 type Row = Contribution & Pick<Occurrence, 'key'>;
@@ -126,34 +135,3 @@ function scopeOf({ trace, contents }: Transaction, row: Occurrence, groupPaths: 
     field: paths[0] ?? null,
   };
 }
-
-/**
- * Returns a function that finds the texts of a field that belong to another field's value. These are the texts in the innermost write or
- * element that both fields share. It returns at most two, which is enough to know that the field is ambiguous.
- */
-function textsBeside(occurrences: readonly Occurrence[]): (other: Occurrence) => readonly string[] {
-  const texts = new Map<string, string[]>();
-  for (const one of occurrences) {
-    for (const container of containersOf(one)) {
-      const known = getOrMake(texts, container, () => []);
-      if (known.length < 2 && !known.includes(one.text)) {
-        known.push(one.text);
-      }
-    }
-  }
-  const shapes = new Set([...texts.keys()].map(shapeOf));
-  return (other) => texts.get(containersOf(other).findLast((one) => shapes.has(shapeOf(one))) ?? '') ?? [];
-}
-
-/** This is above the depth to which JSON is read. The limit is needed because the name of a field can contain brackets too. */
-const MAX_CONTAINERS = 20;
-
-/** For `write[1].items[2].price`, these are the transaction (empty), `write[1]` and `write[1].items[2]`. */
-const containersOf = ({ place }: Occurrence): string[] => [
-  '',
-  ...Array.from(place.matchAll(/^\w+\.|\[\d+\]/g).take(MAX_CONTAINERS), ({ index, 0: found }) =>
-    place.slice(0, index + found.length),
-  ),
-];
-
-const shapeOf = (container: string): string => container.replaceAll(/\[\d+\]/g, '[]');

@@ -16,6 +16,7 @@ export class SearchSums {
   readonly #sums = new GroupedSums();
   readonly #omitted = new Map<OmissionKind, number>();
   readonly #counts = { counted: 0, notValid: 0, withoutField: 0 };
+  #unselected = 0;
 
   constructor(grouping: Grouping, isValidOnly: boolean) {
     this.#grouping = grouping;
@@ -25,10 +26,11 @@ export class SearchSums {
   /** Returns the records that the transaction wrote into the sums. Only a valid transaction writes any. */
   add(transaction: Transaction): readonly RecordWrite[] {
     const { code, block } = transaction.trace;
-    const { items, records, omitted } = contributionsOf(transaction, this.#grouping);
+    const { items, records, omitted, unselected } = contributionsOf(transaction, this.#grouping);
     const isLeftOut = this.#isValidOnly && code !== 'VALID';
+    this.#unselected += isLeftOut ? 0 : unselected;
     if (items.length === 0 && omitted.size === 0) {
-      this.#counts.withoutField += Number(!isLeftOut);
+      this.#counts.withoutField += Number(!isLeftOut && unselected === 0);
     } else if (isLeftOut && code === null && block !== null) {
       this.#omit('unvalidated');
     } else if (isLeftOut) {
@@ -62,6 +64,7 @@ export class SearchSums {
       tables: listed.map(({ scope, groups }) => tableOf(JSON.parse(scope) as SumScope, groups, names, limit)),
       isValidOnly: this.#isValidOnly,
       ...this.#counts,
+      ...(this.#unselected > 0 && { unselected: this.#unselected }),
       omissions: [
         ...Array.from(this.#omitted, ([kind, count]) => ({ kind, count })),
         ...(reached === null ? [] : [{ kind: 'limit', count: reached } as const]),

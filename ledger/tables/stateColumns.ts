@@ -53,7 +53,7 @@ export class StateColumns {
     return [...this.#seen].toSorted((a, b) => Number(isKeyColumn(b)) - Number(isKeyColumn(a)));
   }
 
-  /** The column with this very name, or else the only one that has it in another case or, as in searches, at the end of its path. */
+  /** The column with this very name, or else one that has it in another case, or the only one that has it at the end of its path. */
   resolve(name: string): string | null {
     const all = ['key', ...this.#seen, ...LAST_CHANGE];
     const candidates = [
@@ -61,6 +61,6 @@ export class StateColumns {
       all.filter((column) => folded(column) === folded(name)),
       all.filter((column) => folded(column).endsWith(`.${folded(name)}`)),
     ].find((found) => found.length > 0);
-    return candidates?.length === 1 ? candidates[0]! : null;
+    return new Set(candidates?.map(folded)).size === 1 ? candidates![0]! : null;
   }
 }

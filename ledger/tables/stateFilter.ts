@@ -1,6 +1,6 @@
 import { isSought, soughtClients } from '#trace/clientIds/soughtClients.ts';
 import { splitAtClientIds, type TextPiece } from '#trace/clientIds/splitAtClientIds.ts';
-import { isInDates, withJoinedBounds } from '#trace/search/comparedDates.ts';
+import { isInDates, periodsIn, withJoinedBounds } from '#trace/search/comparedDates.ts';
 import {
   clientNamesIn,
   type FieldCondition,
@@ -16,12 +16,16 @@ import { mayHideFields } from './binaryValues.ts';
 import { compareDecimals, parseDecimal } from './decimal.ts';
 import { isKeyColumn, type StateRow, type Unknown } from './stateRow.ts';
 
-/** A condition on a column, or else a text that any cell must contain. */
-export type StateCondition = {
+interface Tested {
   readonly isNegated: boolean;
   /** The values that may be names of clients, in their own case. */
   readonly clients: readonly string[];
-} & (FieldCondition | { readonly text: string });
+}
+
+export type ColumnCondition = Tested & FieldCondition;
+
+/** A condition on a column, or else a text that any cell must contain. */
+export type StateCondition = ColumnCondition | (Tested & { readonly text: string });
 
 const WORD = new RegExp(String.raw`(NOT\s+|-(?=[^\d\s]))?(${WITH_QUOTED_VALUE}|"(?:[^"]|"")+"(?!\S)|\S+)`, 'gu');
 /** Read as text, operators, brackets and stray signs would silently select the wrong keys. */
@@ -68,16 +72,13 @@ export function matchesState(
 
 function meets(row: StateRow, condition: StateCondition, names: AccountNames): boolean | Unknown {
   const piecesOf = (column: string) => row.cell(column).map((text) => splitAtClientIds(text, isKeyColumn(column)));
-  const isNamed = ({ client }: TextPiece) =>
-    client !== null &&
-    condition.clients.some((name) => isSought(client, soughtClients(name, names.clientsNamed(name))));
   if ('text' in condition) {
     // A part of a client ID does not match, because Base64 contains short words by chance.
     const contains = ({ text, client }: TextPiece) =>
       client ? folded(text) === condition.text : folded(text).includes(condition.text);
     const pieces = ['key', ...row.fields.keys()].flatMap(piecesOf).flat();
     return (
-      pieces.some((piece) => contains(piece) || isNamed(piece)) ||
+      pieces.some((piece) => contains(piece) || isNamed(piece, condition, names)) ||
       (row.unknown() ?? (mayHideFields(row.entry.value) && 'binary'))
     );
   }
@@ -86,23 +87,40 @@ function meets(row: StateRow, condition: StateCondition, names: AccountNames): b
   if (unknown !== null) {
     return unknown;
   }
-  if (!('values' in condition)) {
-    const isInRange = (text: string) =>
-      'dates' in condition ? isInDates(text, condition.dates) : isWithin(parseDecimal(text), condition);
-    const isInDoubt = (text: string) => isUncompared(text, condition) && ('dates' in condition || !parseDecimal(text));
-    if (column === 'value' && mayHideFields(row.entry.value)) {
-      return 'binary';
-    }
-    return row.cell(column).some(isInRange) || (row.cell(column).some(isInDoubt) && 'uncompared');
+  if (!('values' in condition) && column === 'value' && mayHideFields(row.entry.value)) {
+    return 'binary';
   }
-  const texts = row.cell(column).map(folded);
-  const hasValue = (value: string) =>
-    isKeyColumn(column) && value.endsWith('*')
-      ? texts.some((text) => text.startsWith(value.slice(0, -1)))
-      : texts.includes(value);
+  const texts = row.cell(column);
+  return (
+    texts.some((text) => meetsText(column, text, condition, names)) ||
+    (texts.some((text) => isInDoubt(text, condition)) && 'uncompared')
+  );
+}
+
+function isInDoubt(text: string, condition: FieldCondition): boolean {
+  if ('values' in condition) {
+    return periodsIn(condition.values).length > 0 && isUncompared(text, { path: condition.path, dates: {} });
+  }
+  return isUncompared(text, condition) && ('dates' in condition || !parseDecimal(text));
+}
+
+const isNamed = ({ client }: TextPiece, { clients }: Tested, names: AccountNames): boolean =>
+  client !== null && clients.some((name) => isSought(client, soughtClients(name, names.clientsNamed(name))));
+
+/** Whether one text of a column meets a condition, apart from its negation. */
+export function meetsText(column: string, text: string, condition: ColumnCondition, names: AccountNames): boolean {
+  if (!('values' in condition)) {
+    return 'dates' in condition ? isInDates(text, condition.dates) : isWithin(parseDecimal(text), condition);
+  }
+  const [own, isKey] = [folded(text), isKeyColumn(column)];
+  const isEqual = (value: string) =>
+    isKey && value.endsWith('*') ? own.startsWith(value.slice(0, -1)) : own === value;
+  if (condition.values.some(isEqual) || periodsIn(condition.values).some((dates) => isInDates(text, dates))) {
+    return true;
+  }
+  const pieces = splitAtClientIds(text, isKey);
   // As in searches, a key may contain the client's ID, but a field must be the ID.
-  const hasClient = (pieces: readonly TextPiece[]) => (column === 'key' || pieces.length === 1) && pieces.some(isNamed);
-  return condition.values.some(hasValue) || piecesOf(column).some(hasClient);
+  return (column === 'key' || pieces.length === 1) && pieces.some((piece) => isNamed(piece, condition, names));
 }
 
 function isWithin(

@@ -1,8 +1,12 @@
 import { getOrMake } from '#base/getOrMake.ts';
-import { type ContentField, flatten, isCutField, MASK } from '#trace/contents/flatten.ts';
+import { tryParseJson } from '#base/json.ts';
+import { type ContentField, flatten, isCutField, MASK, opensJson } from '#trace/contents/flatten.ts';
 import { isCutKey, keyParts } from '#trace/keys/keyParts.ts';
+import type { ContentValue } from '#trace/record/contents.ts';
+import { folded } from '#trace/search/contentsMatch.ts';
 import { mayHideFields } from './binaryValues.ts';
 import type { StateEntry } from './ledgerReader.ts';
+import type { PlacedText } from './placedValues.ts';
 
 /** The columns about the transaction that wrote a key's value. */
 export const LAST_CHANGE = ['last.block', 'last.time', 'last.creator', 'last.txId'];
@@ -15,6 +19,13 @@ const isReserved = (column: string): boolean => isKeyColumn(column) || LAST_CHAN
 /** A value cannot imitate its key or its writer, because a field with such a name gets a prefix. */
 const columnOf = (path: string): string => (path === '' ? 'value' : isReserved(path) ? `value.${path}` : path);
 
+/** A chaincode that stores the JSON of an argument may encode it a second time. */
+function fieldsOf(value: ContentValue): ContentField[] {
+  const fields = value.form === 'json' || value.cut ? flatten(value).filter(({ cut }) => cut !== 'text') : [];
+  const text = value.form === 'json' && value.text.startsWith('"') ? (fields[0]?.text ?? '') : '';
+  return opensJson(text) && tryParseJson(text) !== undefined ? flatten({ ...value, text }) : fields;
+}
+
 /** Why FTL does not know a cell, or whether it meets a condition. */
 export type Unknown = 'masked' | 'cut' | 'binary' | 'uncompared';
 
@@ -23,6 +34,7 @@ export class StateRow {
   readonly entry: StateEntry;
   /** The parts of the key and the fields of the value. */
   readonly fields = new Map<string, string[]>();
+  readonly #scalars: readonly ContentField[];
   /** The leading fields of JSON that was cut, by column. */
   readonly #leading: ReadonlyMap<string, readonly ContentField[]> | undefined;
 
@@ -34,7 +46,8 @@ export class StateRow {
       parts.attributes.forEach((text, n) => this.fields.set(`key.${n + 1}`, [text]));
     }
     const { form, text, cut } = entry.value;
-    const fields = form === 'json' || cut ? flatten(entry.value).filter((field) => field.cut !== 'text') : [];
+    const fields = fieldsOf(entry.value);
+    this.#scalars = fields;
     if (fields.length > 0) {
       fields.forEach((field) => getOrMake(this.fields, columnOf(field.path), () => []).push(field.text));
       this.#leading = cut && Map.groupBy(fields, ({ path }) => columnOf(path));
@@ -48,11 +61,29 @@ export class StateRow {
   cell(column: string): readonly string[] {
     const { key, block, time, creator, txId } = this.entry;
     const own = column === 'key' ? key : [String(block), time, creator, txId][LAST_CHANGE.indexOf(column)];
-    return typeof own === 'string' ? [own] : (this.fields.get(column) ?? []);
+    return typeof own === 'string' ? [own] : (this.fields.get(this.#spelling(column)) ?? []);
+  }
+
+  /** The texts of a column, with their positions in arrays. */
+  placed(column: string): PlacedText[] {
+    const own = this.#spelling(column);
+    const scalars = this.#scalars.filter(({ path }) => columnOf(path) === own);
+    return this.cell(column).map((text, n) => ({ text, place: scalars[n]?.place ?? own }));
+  }
+
+  /** A value that lacks `owner` may have `Owner`, because an upgrade or another language wrote it. FTL's own columns are exact. */
+  #spelling(column: string): string {
+    if (this.fields.has(column) || isReserved(column) || column === 'value') {
+      return column;
+    }
+    const wanted = folded(column);
+    const found = this.#scalars.find(({ path }) => path.length === wanted.length && folded(path) === wanted);
+    return found === undefined ? column : columnOf(found.path);
   }
 
   /** Why the ledger may have something else in a column than `cell` returns. Without a column, it covers the whole row. */
-  unknown(column?: string): Unknown | null {
+  unknown(asked?: string): Unknown | null {
+    const column = asked === undefined ? undefined : this.#spelling(asked);
     const { key, value } = this.entry;
     if (isCutKey(key) && isKeyColumn(column ?? 'key')) {
       return 'cut';

@@ -1,13 +1,15 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { clientIdsIn } from '#trace/clientIds/splitAtClientIds.ts';
 import type { AccountNames } from '../names/accountNames.ts';
 import { withNames } from '../names/withNames.ts';
-import { parseDecimal, sum } from './decimal.ts';
+import { type Decimal, parseDecimal, sum } from './decimal.ts';
 import { GroupedSums } from './groupedSums.ts';
 import type { StateEntry } from './ledgerReader.ts';
 import type { OmissionKind } from './omission.ts';
+import { type PlacedText, selectedRows, textsBeside } from './placedValues.ts';
 import { SortedEntries } from './sortedEntries.ts';
 import { StateColumns } from './stateColumns.ts';
-import { matchesState, type StateCondition } from './stateFilter.ts';
+import { matchesState, meetsText, type StateCondition } from './stateFilter.ts';
 import { isKeyColumn, StateRow } from './stateRow.ts';
 
 export interface StateSelection {
@@ -80,20 +82,46 @@ export class StateScan {
 
   #addToGroup(row: StateRow, sums: GroupedSums): OmissionKind | null {
     const { groupBy, sum: summed } = this.selection;
-    for (const column of groupBy) {
-      // A key with several values belongs to no single group, and counting it in each would inflate the sums.
-      const reason = row.unknown(column) ?? (new Set(row.cell(column)).size > 1 ? 'unreadable' : null);
-      if (reason !== null) {
-        return reason;
-      }
+    const unknownGroup = groupBy.map((column) => row.unknown(column)).find((reason) => reason !== null);
+    if (unknownGroup) {
+      return unknownGroup;
     }
     const unknown = summed === undefined ? null : row.unknown(summed);
-    const texts = summed === undefined || unknown !== null ? [] : row.cell(summed);
-    const numbers = texts.flatMap((text) => parseDecimal(text) ?? []);
-    sums.add(
-      groupBy.map((column) => row.cell(column)[0] ?? null),
-      numbers.length === 0 ? null : sum(numbers),
-    );
-    return unknown ?? (numbers.length < texts.length ? 'unreadable' : null);
+    const amounts = summed === undefined || unknown !== null ? [] : this.#selected(row, row.placed(summed));
+    const lookups = groupBy.map((column) => textsBeside(row.placed(column)));
+    const groups = new Map<string, { key: (string | null)[]; numbers: Decimal[] }>();
+    let isReadable = true;
+    for (const amount of amounts.length === 0 ? [null] : amounts) {
+      const texts = lookups.map((lookup) => lookup(amount ?? { place: '' }));
+      // An amount with several values belongs to no single group, and counting it in each would inflate the sums.
+      if (texts.some(({ length }) => length > 1)) {
+        return 'unreadable';
+      }
+      const key = texts.map(([text = null]) => text);
+      const { numbers } = getOrMake(groups, JSON.stringify(key), () => ({ key, numbers: [] }));
+      const number = amount === null ? null : parseDecimal(amount.text);
+      if (number !== null) {
+        numbers.push(number);
+      }
+      isReadable &&= amount === null || number !== null;
+    }
+    groups.forEach(({ key, numbers }) => sums.add(key, numbers.length === 0 ? null : sum(numbers)));
+    return unknown ?? (isReadable ? null : 'unreadable');
+  }
+
+  /** A condition on the elements of an array also chooses among the amounts of that array. */
+  #selected(row: StateRow, amounts: readonly PlacedText[]): readonly PlacedText[] {
+    const isInArray = amounts.some(({ place }) => place.includes('['));
+    const selections = (isInArray ? this.selection.conditions : []).flatMap((condition) => {
+      if ('text' in condition || condition.isNegated) {
+        return [];
+      }
+      const tested = row.placed(condition.path).map(({ place, text }) => ({
+        place,
+        isMet: meetsText(condition.path, text, condition, this.#names),
+      }));
+      return [selectedRows(amounts, tested)];
+    });
+    return amounts.filter((_, n) => selections.every((selected) => selected[n]));
   }
 }

@@ -187,3 +187,36 @@ it('limits the columns and the memory of a sorted table, and says so', async () 
   const { keys, omissions } = await table({ a: value, b: value, c: value }, '', { order: 'desc' });
   expect([keys, omissions]).toEqual(['c b', [{ kind: 'limit', count: 2 }]]);
 });
+
+it('sums and groups the elements of an array one by one', async () => {
+  const batch = { a: '{"total":71,"items":[{"to":"ann","net":1},{"to":"bob","net":70}]}' };
+  expect((await table(batch, 'items.to:ann', { sum: 'items.net' })).groups).toMatchObject([{ sum: '1' }]);
+  expect((await table(batch, 'items.to:ann', { sum: 'total' })).groups).toMatchObject([{ sum: '71' }]);
+  expect(await table(batch, '', { groupBy: ['items.to'], sum: 'items.net' })).toMatchObject({
+    groups: [
+      { values: ['bob'], count: 1, sum: '70' },
+      { values: ['ann'], count: 1, sum: '1' },
+    ],
+    omissions: [],
+  });
+  const ambiguous = await table(batch, '', { groupBy: ['items.to'], sum: 'total' });
+  expect(ambiguous).toMatchObject({ groups: [], omissions: [{ kind: 'unreadable', count: 1 }] });
+});
+
+it.each(['owner', 'OWNER'])('finds %s in any case, and in JSON that was encoded twice', async (name) => {
+  const values = {
+    a: JSON.stringify('{"owner":"ann","amount":5}'),
+    b: '{"owner":"ann","amount":7}',
+    c: '{"Owner":"ann","Amount":11}',
+  };
+  expect(await table(values, `${name}:ann`, { sum: 'amount' })).toMatchObject({ groups: [{ count: 3, sum: '23' }] });
+});
+
+it('takes a month or a day for its whole period', async () => {
+  const dates = { a: '{"due":"2026-03-01"}', b: '{"due":"2026-03-02T10:00:00Z"}', c: '{"due":"2026-04-01"}' };
+  expect(await table(dates, 'due:2026-03')).toMatchObject({ keys: 'a b', omissions: [] });
+  expect(await table({ ...dates, d: '{"due":"02/03/2026"}' }, 'due:2026-03-02')).toMatchObject({
+    keys: 'b',
+    omissions: [{ kind: 'uncompared', count: 1 }],
+  });
+});

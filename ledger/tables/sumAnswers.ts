@@ -35,7 +35,7 @@ export const SumTable = SumScope.extend({
       sumOnce: z
         .string()
         .describe(
-          'Present in a table with rewritten records, whose every version is in `sum`. It counts each record once, with its last number',
+          'Present in a table with rewritten records, whose every version is in `sum`. It counts each record once, in its last version',
         )
         .optional(),
     }),
@@ -59,6 +59,10 @@ export const Sums = z.object({
     .describe('Transactions that are not valid. With `isValidOnly` they are left out, otherwise counted'),
   withoutField: z.int().describe('Transactions that are left out because they do not have the field'),
   omissions: z.array(Omission),
+  unselected: z
+    .int()
+    .describe('The values that are left out, because only other values of their transactions match the search')
+    .optional(),
   periods: z
     .array(ChannelPeriod)
     .describe('The blocks of each channel. Present if the times of blocks chose the period, the days or the months')

@@ -4,6 +4,7 @@ import type { Threshold } from '#trace/rules/rule.ts';
 import type { Burst, RuleAmount, RuleMatch } from '#trace/rules/ruleFindings.ts';
 import { contributionsOf } from './contributions.ts';
 import { add, compareDecimals, type Decimal, isNegative, parseDecimal, subtract } from './decimal.ts';
+import type { ValueSelection } from './selectedValues.ts';
 import type { Transaction } from './transactionFields.ts';
 
 /** A rule keeps its matches in memory, and clients choose how many fields end with the same name. */
@@ -26,8 +27,9 @@ export function amountsOf(
   transaction: Transaction,
   sum: string,
   reads: readonly KeyRead[] = [],
+  select?: ValueSelection,
 ): NonNullable<RuleMatch['summed']> {
-  const { items, records, omitted } = contributionsOf(transaction, { groupBy: [], sum });
+  const { items, records, omitted, unselected } = contributionsOf(transaction, { groupBy: [], sum, select });
   const added = items.filter(({ amount }) => amount !== null && !isNegative(amount)).slice(0, MAX_SCOPES);
   const amounts = added.flatMap((item): RuleAmount[] => {
     const scope = JSON.stringify(item.scope);
@@ -41,7 +43,7 @@ export function amountsOf(
     const rest = parts.reduce((left, { amount }) => subtract(left, amount), item.amount!);
     return parts.length > 0 && rest === '0' ? parts : [...parts, { scope, amount: rest }];
   });
-  return { amounts, isComplete: omitted.size === 0 && items.length > 0 && added.length === items.length };
+  return { amounts, isComplete: omitted.size === 0 && items.length + unselected > 0 && added.length === items.length };
 }
 
 /**

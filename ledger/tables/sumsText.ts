@@ -50,6 +50,13 @@ export function countedText(sums: Sums, isOfEvents = false): Bilingual {
   if (sums.withoutField > 0 && !isOfEvents) {
     sentences.push([`Transactions without the field: ${without}.`, `没有该字段的交易：${without} 笔。`]);
   }
+  if (sums.unselected !== undefined) {
+    const count = formatDecimal(String(sums.unselected));
+    sentences.push([
+      `Values left out, because only other values of their transactions match the search: ${count}.`,
+      `因所在交易中只有其他值符合搜索条件而未计入的值：${count} 个。`,
+    ]);
+  }
   if (sums.checkedOnly !== undefined) {
     sentences.push([
       `The search cannot find missing, masked or cut values. FTL looked for such values only in the oldest ${checked} transactions.`,

@@ -1,11 +1,14 @@
 import { approximateTime, formatTime } from '#base/timestamps.ts';
+import { accountNamesOf } from '#ledger/names/accountNames.ts';
 import { mayBeWritten } from '#ledger/tables/contentFields.ts';
+import { valueSelection } from '#ledger/tables/selectedValues.ts';
 import { amountsOf, sumBursts } from '#ledger/tables/sumBursts.ts';
 import { allTraces } from '#store/allTraces.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import type { Rule } from '#trace/rules/rule.ts';
 import { findingsOf, matchOf, type RuleFinding, type RuleMatch, windowOf } from '#trace/rules/ruleFindings.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
+import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { transactionsOf, uncheckedSource } from '../traces/columns.ts';
 import { ruleQuery } from './ruleSearch.ts';
@@ -45,7 +48,7 @@ export class RuleWatch {
     const query = await ruleQuery(this.#store, rule, rule.usesContents);
     const found: RuleMatch[] = [];
     for await (const page of allTraces(this.#store, { ...query, from: formatTime(from) }, MAX_MATCHES + 1)) {
-      found.push(...(await this.#matchesOf(page)));
+      found.push(...(await this.#matchesOf(page, query)));
     }
     const again = new Set(found.map(nameOfTrace));
     const kept = before?.matches.filter((match) => match.time < from && !again.has(nameOfTrace(match))) ?? [];
@@ -60,17 +63,18 @@ export class RuleWatch {
     return this.result;
   }
 
-  async #matchesOf(traces: readonly TraceSummary[]): Promise<RuleMatch[]> {
+  async #matchesOf(traces: readonly TraceSummary[], query: TraceQuery): Promise<RuleMatch[]> {
     const sum = this.rule.usesContents ? this.rule.threshold?.sum : undefined;
     if (sum === undefined) {
       return traces.flatMap((trace) => matchOf(trace) ?? []);
     }
     const keySets = mayBeWritten(sum) ? await this.#store.keySets(traces) : [];
     const reads = new Map(keySets.map((keys) => [nameOfTrace(keys), keys.reads]));
+    const select = valueSelection(query, await accountNamesOf(this.#store));
     // A rule runs without a request. The right to see contents is checked when the rule is saved, and whenever it is shown.
     const matches = await Array.fromAsync(transactionsOf(uncheckedSource(this.#store), traces, [sum]), (one) => {
       const match = matchOf(one.trace);
-      return match && { ...match, summed: amountsOf(one, sum, reads.get(nameOfTrace(one.trace))) };
+      return match && { ...match, summed: amountsOf(one, sum, reads.get(nameOfTrace(one.trace)), select) };
     });
     return matches.filter((match) => match !== null);
   }

@@ -5,6 +5,7 @@ import { countsValidOnly } from '#ledger/tables/countsValidOnly.ts';
 import { addOmissions, type Omission, OMISSION_KINDS } from '#ledger/tables/omission.ts';
 import { RewrittenRecords } from '#ledger/tables/rewrittenRecords.ts';
 import { SearchSums } from '#ledger/tables/searchSums.ts';
+import { valueSelection } from '#ledger/tables/selectedValues.ts';
 import type { Sums } from '#ledger/tables/sumAnswers.ts';
 import { isOfContents } from '#ledger/tables/transactionFields.ts';
 import { writtenVersions } from '#ledger/tables/writtenVersions.ts';
@@ -41,7 +42,9 @@ export async function readSums(source: SumSource, asked: TraceQuery, options: Su
   const query = byBlocks?.query ?? asked;
   const { omissions, ...checked } = await searchOmissions(source, query, isValidOnly);
   const calendar = byBlocks !== null && groupBy.some(isCalendarField) ? new BlockCalendar(source, groupBy) : null;
-  const sums = new SearchSums(options, isValidOnly);
+  const names = await accountNamesOf(source.store);
+  const grouping = { groupBy, sum, select: valueSelection(asked, names) };
+  const sums = new SearchSums(grouping, isValidOnly);
   const records = new RewrittenRecords(
     (item) => sums.tallyOf(item),
     async (channel) => (await source.ledger(channel)).versions,
@@ -67,14 +70,14 @@ export async function readSums(source: SumSource, asked: TraceQuery, options: Su
   if (read > maxTransactions) {
     omissions.push({ kind: 'limit', count: maxTransactions });
   } else if (byBlocks?.withoutPeriod) {
-    await compareWithEarlierVersions(source, byBlocks.withoutPeriod, options, records);
+    await compareWithEarlierVersions(source, byBlocks.withoutPeriod, grouping, records);
   }
   const dated = byBlocks && (await calendar?.check(byBlocks.periods, searchedChaincode(asked), hasPeriod(asked)));
   omissions.push(...records.omissions(), ...(dated?.omissions ?? []));
   for (const ledger of await Promise.all(source.opened.values())) {
     omissions.push(...ledger.omissions('', 0).filter(({ kind }) => kind === 'indexing'));
   }
-  const result = sums.result(await accountNamesOf(source.store), limit);
+  const result = sums.result(names, limit);
   // Another channel cannot change a table that names its channel. A total of all channels, or an empty answer, speaks for that channel too.
   const isByChannel = result.tables.length > 0 && result.tables.every(({ channel }) => channel !== null);
   const unindexed = [...(byBlocks?.unindexed ?? channels.own), ...(isByChannel ? [] : channels.others)];

@@ -125,6 +125,34 @@ it('drops a number that a record loses while it moves, but not one of a deleted 
   expect(await sums('sum=v')).toMatchObject({ rows: ['5 14'], omissions: repeated(1) });
 });
 
+it('adds only the values of a transaction that the search asks about', async () => {
+  const items = [
+    { to: 'ann', v: 1 },
+    { to: 'bob', v: 70 },
+  ];
+  const { sums } = await ledgerOf(
+    { writes: { p1: { to: 'ann', v: 100, due: '2026-03-01' }, p2: { to: 'bob', v: 5000 }, p3: { to: 'cy', v: 20 } } },
+    { writes: { batch: { items, total: 71 } } },
+    { writes: { dan: { to: 'dan' }, eve: { to: 'eve', v: 900 } } },
+  );
+  expect(await sums('q=write.to:ann&sum=write.v')).toMatchObject({ rows: ['100'], unselected: 2, omissions: [] });
+  const expected = {
+    'q=key:p1&sum=write.v': ['100'],
+    'q=write.v>1000&sum=write.v': ['5000'],
+    'q=write.due:2026-03&sum=write.v': ['100'],
+    'q=write.to:ann OR write.to:cy&sum=write.v': ['120'],
+    'q=write.to:ann OR org:Org1MSP&sum=write.v': ['6020'],
+    'q=write.to:ann write.v>1000&sum=write.v': [],
+    'q=write.to:dan&sum=write.v': [],
+    'q=items.to:ann&sum=items.v': ['1'],
+    'q=items.to:ann&sum=total': ['71'],
+    'q=arg1:argument&sum=write.v': ['6020'],
+    'q=write.to:ann&groupBy=write.to': ['ann'],
+  };
+  const found = await Array.fromAsync(Object.keys(expected), async (query) => [query, (await sums(query)).rows]);
+  expect(Object.fromEntries(found)).toEqual(expected);
+});
+
 it('does not take a new coin for the coin that it spends', async () => {
   const [first, second] = [compositeKey('coin', ['Ann', 'tx1']), compositeKey('coin', ['Ann', 'tx2'])];
   const coin = { owner: 'Ann', v: 9 };

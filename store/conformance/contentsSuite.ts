@@ -187,6 +187,7 @@ export function contentsSuite(newStore: NewStore): void {
         ['due>2026-12-31T00:00', 'bb cc dd'],
         ['due<2026-12-31T09:00+09:00', ''],
         ['due:2027-01-01..2027-02-03', 'cc dd'],
+        ['due:2026-12', 'aa bb'],
         ['due:0001-01-01..9999-12-31', 'aa bb cc dd'],
       ] as const) {
         expect([field, await found(store, { field, withContents: true })]).toEqual([field, expected]);

@@ -20,6 +20,10 @@ export function spanOf(bound: string): { readonly from: number; readonly to: num
   return from === null || to === null ? null : { from, to: Math.max(to, from + 1) };
 }
 
+/** The months and days among the values of a condition such as `due:2027-01`. */
+export const periodsIn = (values: readonly string[]): DateRange[] =>
+  values.flatMap((value) => (/^\d{4}-\d\d(?:-\d\d)?$/.test(value) ? (spanOf(value) ?? []) : []));
+
 export function isInDates(text: string, { from = -Infinity, to = Infinity }: DateRange): boolean {
   const date = dateOf(text);
   return date !== null && date >= from && date < to;

@@ -6,6 +6,7 @@ import { PURGE_MARK } from '../keys/keyMarks.ts';
 import { SEVERITIES, type Severity } from '../severities.ts';
 import { FAILED_STATES, TX_STATES } from '../states.ts';
 import { VALIDATION_CODES } from '../validationCodes.ts';
+import { periodsIn } from './comparedDates.ts';
 import { all, any, between, type Condition, has, inContents, InvalidCondition, NEVER, not } from './condition.ts';
 import {
   clientNamesIn,
@@ -445,7 +446,8 @@ function onField(written: string, known: Known): Condition | null {
   }
   const field = match.name;
   const clients = clientNamesIn(written).flatMap((name) => soughtClients(name, known));
-  const equal = any(inContents(match), clients.length === 0 ? NEVER : inContents({ clients, field }));
+  const periods = 'values' in match ? periodsIn(match.values).map((dates) => inContents({ name: field, dates })) : [];
+  const equal = any(inContents(match), ...periods, clients.length === 0 ? NEVER : inContents({ clients, field }));
   return isInequality(written) ? all(hasField(field), not(equal)) : equal;
 }
 
