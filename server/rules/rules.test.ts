@@ -130,6 +130,18 @@ test('raises a finding above a sum, and keeps it from alerts and from users with
   expect(await alertsOf('holder')).toContain(`Rule ${String(id)} has new findings`);
 });
 
+test('adds only the values of a transaction that the search of a rule asks about', async () => {
+  const items = [
+    { to: 'ann', net: 2 },
+    { to: 'bob', net: 70 },
+  ];
+  const batch = exampleContents('', { items }, { txId: txIdOf('a4'), block: 4, time: at(4 * 60_000), arguments: [] });
+  await server.store.append([storedContents(batch)]);
+  await server.store.refresh();
+  const { body } = await ask('holder', 'rules/preview?search=items.to:ann&sum=items.net&moreThan=1');
+  expect(body).toMatchObject({ findings: [{ sum: '2' }] });
+});
+
 test('keeps the ID, scope and acknowledgements of an edited rule with the same search, and includes past matches on request', async () => {
   const { id } = (await ask('org1', 'rules', { ...LARGE, includesPast: false })).body;
   expect(await rulesOf('org1')).toMatchObject([{ outcome: { total: 0 } }]);

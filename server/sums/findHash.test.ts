@@ -51,6 +51,16 @@ it('finds a hash in all its spellings, and in the oldest transactions as far as 
   expect((await server.get('/api/v1/hash-uses?hash=abc')).status).toBe(400);
 });
 
+it('refers an empty search for a hash to the lookup in contents', async () => {
+  const server = await serverOf([{ writes: { doc: { digest: HEX } } }]);
+  const list = async (q: string): Promise<unknown> => (await server.get(`/api/v1/traces?strict=true&q=${q}`)).json();
+  expect(await list(HEX)).toMatchObject({
+    items: [],
+    notices: [{ message: expect.stringContaining('/api/v1/hash-uses') }],
+  });
+  expect(await list(txIdAt(1))).not.toHaveProperty('notices');
+});
+
 it.each([
   [true, { message: expect.stringContaining('cannot tell'), omissions: [{ kind: 'blocks' }, { kind: 'contents' }] }],
   [false, { message: expect.stringContaining('needs the right to see contents') }],

@@ -3,6 +3,7 @@ import type { Trace as TraceDocument } from '#trace/trace.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { fieldNotices, withColumns } from './columns.ts';
 import { contentsNotices } from './contentsNotices.ts';
+import { hashNotices } from './hashNotices.ts';
 import { withIncidents } from '../incidents/findIncidents.ts';
 import { RECORD_EXAMPLE, SPAN_EXAMPLE, SUMMARY_EXAMPLE, TRACE_EXAMPLE } from './examples.ts';
 import { given } from '../http/given.ts';
@@ -69,7 +70,8 @@ For a user with the right to see contents, the words of \`text\` are also search
         : [];
     // A word that looks like an unknown field is not an error even with `strict`, because it may be a key.
     noticesOf([...unknown, ...ofContents.filter(({ path }) => path !== 'text')], query.strict);
-    const page = { ...found, items, ...noticesOf([...unknown, ...ofContents], false) };
+    const ofHash = isEmpty ? hashNotices(query.q) : [];
+    const page = { ...found, items, ...noticesOf([...unknown, ...ofContents, ...ofHash], false) };
     if (!isCounted) {
       return { body: page };
     }
