@@ -14,23 +14,33 @@ export const contentsAdvice = (chaincode = 'NAME'): string =>
 
 /**
  * Opens the store and the ledger of a chaincode's channel, and closes both after use. No right is checked, because a user who can open the
- * store can read its contents anyway.
+ * store can read its contents anyway. `use` gets a stack for its snapshots.
  * @throws ConfigError if no contents of the chaincode are stored, ApiProblem if its channel is unknown or ambiguous
  */
 export function withLedger<T>(
   options: Options,
   choice: ChaincodeChoice,
-  use: (ledger: OpenLedger, place: { readonly store: TraceStore; readonly channel: string }) => Promise<T>,
+  use: (
+    ledger: OpenLedger,
+    place: { readonly store: TraceStore; readonly channel: string },
+    ending: DisposableStack,
+  ) => Promise<T>,
 ): Promise<T> {
   const { chaincode } = choice;
   return withStore(options, (store) =>
-    withLedgers(options, store, async (open) => {
+    withLedgers(options, store, async (open, indexes) => {
       const channel = await channelOfChaincode(store, choice);
       const ledger = (await store.hasContents()) ? await open(channel) : null;
       if (ledger?.chaincodes().includes(chaincode) !== true) {
         throw new ConfigError(`No arguments and values of ${chaincode} are stored. ${contentsAdvice(chaincode)}`);
       }
-      return use(ledger, { store, channel });
+      try {
+        using ending = new DisposableStack();
+        return await use(ledger, { store, channel }, ending);
+      } finally {
+        // A snapshot may have kept expired values on disk. A failure here does not spoil the answer, and the next process tries again.
+        await indexes.clean(store, channel).catch(() => {});
+      }
     }),
   );
 }
@@ -39,7 +49,7 @@ export function withLedger<T>(
 export function withLedgers<T>(
   options: Options,
   store: TraceStore,
-  use: (open: (channel: string) => Promise<OpenLedger>) => Promise<T>,
+  use: (open: (channel: string) => Promise<OpenLedger>, indexes: LedgerIndexes) => Promise<T>,
 ): Promise<T> {
   return withIndexes(options, (indexes) =>
     use(async (channel) => {
@@ -51,12 +61,12 @@ export function withLedgers<T>(
       const assetsOf = ledger.assets.bind(ledger);
       // The first question about a chaincode's assets goes through the blocks again.
       return Object.assign(ledger, {
-        assets(chaincode: string) {
+        assets(chaincode: string, ending?: DisposableStack) {
           phase = chaincode;
-          return assetsOf(chaincode).finally(stop);
+          return assetsOf(chaincode, ending).finally(stop);
         },
       });
-    }),
+    }, indexes),
   );
 }
 

@@ -21,7 +21,8 @@ export const exportTransfers = rawOperation({
   summary: 'Transfers as a table',
   query: TransferListQuery.omit({ limit: true, cursor: true }),
   async handle({ query }, context: AssetsContext, response) {
-    const assets = await openAssets(context, query, true);
+    using ending = new DisposableStack();
+    const assets = await openAssets(context, query, true, ending);
     const list = allTransfers(assets, withAccountId(assets, query));
     await sendExport(response, 'transfers.csv', 'text/csv', csvParts(TRANSFER_TABLE, list));
   },
@@ -34,7 +35,8 @@ export const exportHolders = rawOperation({
   summary: 'Holders as a table',
   query: HolderListQuery.omit({ limit: true, cursor: true }),
   async handle({ query }, context: AssetsContext, response) {
-    const list = allHolders(await openAssets(context, query, true), query);
+    using ending = new DisposableStack();
+    const list = allHolders(await openAssets(context, query, true, ending), query);
     await sendExport(response, 'holders.csv', 'text/csv', csvParts(holderTable(list.coverage), list));
   },
 });
@@ -47,7 +49,8 @@ export const exportStatement = rawOperation({
   query: StatementQuery,
   exampleQuery: 'channel=mychannel&chaincode=token&account=bob',
   async handle({ query }, context: AssetsContext, response) {
-    const assets = await openAssets(context, query, true);
+    using ending = new DisposableStack();
+    const assets = await openAssets(context, query, true, ending);
     const asked = withAccountId(assets, query);
     const parts = statementCsv(assets.statement(asked.account, asked), allTransfers(assets, asked).pages);
     await sendExport(response, 'statement.csv', 'text/csv', parts);

@@ -27,20 +27,24 @@ const TEXTS = defineTexts('openAssets', {
 export type AssetsContext = RequestContext & ContentsContext;
 export type OpenChannel = (channel: string) => Promise<OpenLedger>;
 
-/** @throws ApiProblem `forbidden`, `chaincode_not_found`, `assets_not_found`, `busy`, `audit_trail_unavailable` */
+/**
+ * @param ending makes it read from one snapshot, which ends with this stack
+ * @throws ApiProblem `forbidden`, `chaincode_not_found`, `assets_not_found`, `busy`, `audit_trail_unavailable`
+ */
 export async function openAssets(
   { store, contents }: AssetsContext,
   choice: ChaincodeChoice,
   isExport = false,
+  ending?: DisposableStack,
 ): Promise<AssetReader> {
   contents.require();
   const channel = await channelOfChaincode(store, choice);
-  return assetsIn(await contents.ledger(store, channel, { isExport }), choice.chaincode);
+  return assetsIn(await contents.ledger(store, channel, { isExport }), choice.chaincode, ending);
 }
 
 /** @throws ApiProblem `assets_not_found`, or `busy` if the blocks that are not read yet may have assets */
-export async function assetsIn(ledger: OpenLedger, chaincode: string): Promise<AssetReader> {
-  const assets = await ledger.assets(chaincode);
+export async function assetsIn(ledger: OpenLedger, chaincode: string, ending?: DisposableStack): Promise<AssetReader> {
+  const assets = await ledger.assets(chaincode, ending);
   if (assets !== null) {
     return assets;
   }

@@ -29,12 +29,15 @@ const WITHOUT_CONTENTS: LedgerReader = {
   omissions: () => [{ kind: 'contents' }],
 };
 
-async function requestedState({ store, contents }: StateContext, query: StateQuery, isExport: boolean) {
+/** @param ending is given by an export, whose snapshot ends with it */
+async function requestedState({ store, contents }: StateContext, query: StateQuery, ending?: DisposableStack) {
+  const isExport = ending !== undefined;
   contents.require();
   const question = stateQuestion(query, isExport ? Infinity : PAGE);
   const { chaincode } = query;
   const channel = await channelOfChaincode(store, query);
-  const ledger = (await store.hasContents()) ? await contents.ledger(store, channel, { isExport }) : WITHOUT_CONTENTS;
+  const open = (await store.hasContents()) ? await contents.ledger(store, channel, { isExport }) : null;
+  const ledger = (isExport ? open?.snapshot(ending) : open) ?? WITHOUT_CONTENTS;
   const state = await openState(ledger, question, await accountNamesOf(store));
   return { state, channel, chaincode, hasContents: ledger.chaincodes().includes(chaincode) };
 }
@@ -73,7 +76,7 @@ export const getState = jsonOperation({
   problems: PROBLEMS,
   exampleQuery: 'chaincode=basic&q=Owner:Zoe',
   async handle({ query }, context: StateContext) {
-    const { state, ...place } = await requestedState(context, query, false);
+    const { state, ...place } = await requestedState(context, query);
     return { body: { ...place, ...state.head, items: await Array.fromAsync(state.items()) } };
   },
 });
@@ -90,7 +93,8 @@ export const exportState = rawOperation({
   problems: PROBLEMS,
   exampleQuery: 'chaincode=basic',
   async handle({ query }, context: StateContext, response) {
-    const { state, chaincode } = await requestedState(context, query, true);
+    using ending = new DisposableStack();
+    const { state, chaincode } = await requestedState(context, query, ending);
     const fileName = `state-${chaincode.replaceAll(/\W/g, '_').slice(0, 40)}-block-${state.head.block}.csv`;
     await sendExport(response, fileName, 'text/csv', stateCsv(state));
   },

@@ -25,8 +25,13 @@ import { shapesBefore } from './shapes.ts';
 import { lastWholeBlock, noticeBlocks, noticeSummaries, waitingSummaries } from './storeChanges.ts';
 
 export interface OpenLedger extends LedgerReader {
-  /** Null if no mapping fits the chaincode. */
-  assets(chaincode: string): Promise<AssetReader | null>;
+  /**
+   * The ledger for an export, which retention does not change until `ending` is disposed of. Expired values stay on disk that long.
+   * @throws StoreError
+   */
+  snapshot(ending: DisposableStack): LedgerReader;
+  /** Null if no mapping fits the chaincode. With `ending`, it reads from a snapshot, which is taken when the book is complete. */
+  assets(chaincode: string, ending?: DisposableStack): Promise<AssetReader | null>;
   /** The guessed mappings that the ledger contradicts. */
   rejectedMappings(chaincode: string): Promise<RejectedMapping[]>;
 }
@@ -120,9 +125,11 @@ export class ChannelIndex {
       isHidden: hidesOthers(reader),
       edition,
     };
-    const choose = (chaincode: string) => this.#assets(reader, extent, chaincode, pace, onProgress);
+    const choose = (chaincode: string, ending?: DisposableStack) =>
+      this.#assets(reader, extent, chaincode, pace, onProgress, ending);
     return Object.assign(new IndexedLedger(db, extent), {
-      assets: async (chaincode: string) => (await choose(chaincode)).assets,
+      snapshot: (ending: DisposableStack) => new IndexedLedger(db.snapshot(ending), extent),
+      assets: async (chaincode: string, ending?: DisposableStack) => (await choose(chaincode, ending)).assets,
       rejectedMappings: async (chaincode: string) => (await choose(chaincode)).rejected,
     });
   }
@@ -156,6 +163,7 @@ export class ChannelIndex {
     chaincode: string,
     pace: Pace,
     onProgress: OpenOptions['onProgress'],
+    ending: DisposableStack | undefined,
   ): Promise<{ readonly assets: AssetReader | null; readonly rejected: RejectedMapping[] }> {
     const rejected: RejectedMapping[] = [];
     for (const mapping of this.#candidates(chaincode, this.#shapes(chaincode))) {
@@ -170,8 +178,9 @@ export class ChannelIndex {
       const trial = mapping.isConfigured ? undefined : testBook(book);
       // A part of the ledger refutes nothing, and such answers say that FTL is still reading.
       if (trial?.reason === undefined || booked() < extent.lastBlock) {
-        const ledger = new IndexedLedger(this.#db, own);
-        return { assets: bookReader(book, ledger, await accountNamesOf(reader), trial?.fit), rejected };
+        const db = ending === undefined ? this.#db : this.#db.snapshot(ending);
+        const ledger = new IndexedLedger(db, own);
+        return { assets: bookReader({ ...book, db }, ledger, await accountNamesOf(reader), trial?.fit), rejected };
       }
       rejected.push({ name: mapping.name, reason: trial.reason, ...trial.fit });
     }

@@ -66,7 +66,7 @@ export class LedgerIndexes {
     this.folder = IndexFolder.of(place);
   }
 
-  /** Its questions throw `index_changed` if retention or damage has come in between. @throws StoreError */
+  /** Its questions throw `index_changed` if retention or damage has come in between, unless they go to a snapshot. @throws StoreError */
   async open(reader: AnyReader, channel: string, options: OpenOptions = {}): Promise<OpenLedger> {
     const open = async () => (await this.#entry(reader, channel)).index.open(reader, options);
     this.folder?.noteQuestion(nameOf(reader, channel));
@@ -150,7 +150,7 @@ export class LedgerIndexes {
     if (entry === undefined || entry.db.isInPlace) {
       return entry;
     }
-    entry.db.discard('index_changed');
+    entry.db.retire();
     this.#entries.delete(label);
     this.#outgrown.set(label, entry.db.outgrownBytes);
     releaseDeletedFiles();
@@ -184,7 +184,7 @@ export class LedgerIndexes {
     const known = this.#current(name);
     const file = wantsFile && (known?.db.path ?? TEMPORARY) === TEMPORARY ? this.#openFile(name) : null;
     if (file !== null) {
-      known?.db.discard('index_changed');
+      known?.db.retire();
     }
     const db = file ?? known?.db ?? new IndexFile(TEMPORARY, SMALL_CACHE_KIB);
     const entry = db === known?.db ? known : { name, db, index: new ChannelIndex(db, channel, this.#mappings) };

@@ -218,9 +218,9 @@ export class Database {
     }
   }
 
-  /** Empties the write-ahead log, which has earlier versions of pages. Gives up if another connection holds a long snapshot. */
-  emptyLog(): void {
-    this.#checkpoint('TRUNCATE');
+  /** Empties the write-ahead log, which has earlier versions of pages. Returns false if another connection holds a long snapshot. */
+  emptyLog(): boolean {
+    return this.#checkpoint('TRUNCATE');
   }
 
   /** A number that changes whenever another connection writes. */

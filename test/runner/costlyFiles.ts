@@ -103,7 +103,7 @@ export const SLOW: readonly string[] = [
   'server/access/{access,watchAccess}.test.ts',
   'server/access/openid/providerQuirks.test.ts',
   'server/advice/routes.test.ts',
-  'server/assets/routes.test.ts',
+  'server/assets/{routes,slowExports}.test.ts',
   'server/contents/endorsedValues.test.ts',
   'server/contract/routes.test.ts',
   'server/decisions/decisions.test.ts',

@@ -56,8 +56,8 @@ function ofChaincode<Schema extends z.ZodObject>(
 ): Run {
   return (options, flags) => {
     const query = queryOfFlags(schema, flags) as z.output<Schema> & z.output<typeof TransferListQuery>;
-    return withLedger(options, query, async (ledger) => {
-      const assets = await assetsIn(ledger, query.chaincode);
+    return withLedger(options, query, async (ledger, _place, ending) => {
+      const assets = await assetsIn(ledger, query.chaincode, ending);
       await use(assets, withAccountId(assets, query), flags);
     });
   };

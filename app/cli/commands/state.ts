@@ -86,8 +86,8 @@ export function stateCommand(): Command {
         command.error(issueText(parsed.issues));
       }
       const question = stateQuestion(parsed.data, json || csv ? Infinity : TABLE_ROWS);
-      await withLedger(options, parsed.data, async (ledger, place) => {
-        const state = await openState(ledger, question, await accountNamesOf(place.store));
+      await withLedger(options, parsed.data, async (ledger, place, ending) => {
+        const state = await openState(ledger.snapshot(ending), question, await accountNamesOf(place.store));
         await print(
           csv ? stateCsv(state) : json ? jsonLines(state) : [await drawState(`${chaincode} · ${place.channel}`, state)],
         );

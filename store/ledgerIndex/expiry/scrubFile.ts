@@ -8,6 +8,11 @@ import { isExpiring } from './dropExpired.ts';
 const STEP_BYTES = 16 << 20;
 /** SQLite never uses the page at this offset, and Windows refuses to read it. It is a multiple of `STEP_BYTES`. */
 const LOCK_PAGE = 2 ** 30;
+/** Waiting for the snapshot of an export blocks the thread, so not every step and every question tries again. */
+const RETRY_MS = 5000;
+
+/** When another connection last kept the log from being emptied (`performance.now`). */
+const HINDERED = new WeakMap<Database, number>();
 
 /**
  * Closing any descriptor of a file releases all locks that the process has on it, including those of SQLite. So these stay open until their
@@ -36,17 +41,21 @@ function descriptorOf(path: string): number {
 
 /**
  * Takes one step of overwriting the remnants of deleted values, which are in the write-ahead log and in the unused part of pages. Returns
- * whether more follow. If another connection is in the way, the work stays for the next call.
+ * whether more follow. If another connection is in the way, the work stays for a later call.
  */
 export function scrubFile(db: Database & { readonly isInPlace: boolean }): boolean {
   const isDue = () => {
     const progress = readProgress(db);
     return progress.scrubFrom !== null && progress.held < progress.next && !isExpiring(db, progress);
   };
-  if (!isMainThread || db.path === TEMPORARY || !isDue()) {
+  const isPausing = performance.now() < (HINDERED.get(db) ?? -Infinity) + RETRY_MS;
+  if (!isMainThread || db.path === TEMPORARY || isPausing || !isDue()) {
     return false;
   }
-  db.emptyLog();
+  if (!db.emptyLog()) {
+    HINDERED.set(db, performance.now());
+    return false;
+  }
   return db.write(() => {
     // With an empty log and the write lock, the file has the current version of each page, and nobody else changes it.
     if (!db.isInPlace || statSync(`${db.path}-wal`).size > 0 || !isDue()) {

@@ -7,6 +7,7 @@ import { indexError, type StoreError } from '../../errors.ts';
 import { asStoreError, Database, type Row, TEMPORARY } from '../../sqlite/database.ts';
 import { temporaryFolderOfSqlite } from '../../sqlite/fileFormat.ts';
 import { SCHEMA } from '../indexDatabase.ts';
+import { readProgress } from '../progress.ts';
 import { spareBytes } from './diskRoom.ts';
 
 /** In a long history, each holder's last balance is on another page. */
@@ -44,10 +45,17 @@ export class IndexFile extends Database {
   lastError: unknown;
   readonly #identity: number | null;
   #loss: StoreError | null = null;
+  /** The number of exports that read this temporary index. */
+  #exports = 0;
+  #isRetired = false;
 
-  /** @param path a file, or `TEMPORARY` @throws StoreError */
-  constructor(path: string, cacheKiB: number) {
-    super(path, { cacheKiB });
+  /**
+   * @param path a file, or `TEMPORARY`
+   * @param isSnapshot whether it only reads, and sees the file as it is now until it is closed
+   * @throws StoreError
+   */
+  constructor(path: string, cacheKiB: number, isSnapshot = false) {
+    super(path, { cacheKiB, readOnly: isSnapshot });
     this.#identity = identityOf(this.path);
     try {
       this.#guard(() => this.#setUp());
@@ -59,7 +67,42 @@ export class IndexFile extends Database {
 
   /** False after it was given up, or after the store or anybody else has deleted or replaced its file. */
   get isInPlace(): boolean {
-    return this.#loss === null && (this.path === TEMPORARY || identityOf(this.path) === this.#identity);
+    return (
+      this.#loss === null && (this.path === TEMPORARY ? !this.#isRetired : identityOf(this.path) === this.#identity)
+    );
+  }
+
+  /**
+   * Returns a database that keeps all present rows until `ending` is disposed of. A temporary index cannot have a second connection, so it
+   * serves the export itself, and retires instead of changing a row.
+   * @throws StoreError
+   */
+  snapshot(ending: DisposableStack): IndexFile {
+    this.#requireInPlace();
+    if (this.path !== TEMPORARY) {
+      try {
+        return ending.use(new IndexFile(this.path, SMALL_CACHE_KIB, true));
+      } finally {
+        // Another process may have deleted or replaced the file just now.
+        this.#requireInPlace();
+      }
+    }
+    ending.defer(() => {
+      this.#exports--;
+      if (this.#isRetired) {
+        this.retire();
+      }
+    });
+    this.#exports++;
+    return this;
+  }
+
+  /** Gives it up, but lets its exports finish first. */
+  retire(): void {
+    this.#isRetired = true;
+    if (this.#exports === 0) {
+      this.discard('index_changed');
+    }
   }
 
   override get(sql: string, ...values: SQLInputValue[]): Row | undefined {
@@ -75,13 +118,13 @@ export class IndexFile extends Database {
   }
 
   override read<T>(work: () => T): T {
-    return this.#guard(() => super.read(work));
+    return this.#guard(() => (this.readOnly ? work() : super.read(work)));
   }
 
   override write<T>(work: () => T): T {
     return this.#guard(() => {
       this.requireRoom();
-      return super.write(work);
+      return super.write(this.#exports === 0 ? work : () => this.#onlyAdding(work));
     });
   }
 
@@ -111,11 +154,35 @@ export class IndexFile extends Database {
     return this.#loss;
   }
 
+  #requireInPlace(): void {
+    if (!this.isInPlace) {
+      throw this.#loss ?? indexError('index_changed');
+    }
+  }
+
+  /** The error rolls the step back, and its caller starts again with a new index. */
+  #onlyAdding<T>(work: () => T): T {
+    const { deletions } = readProgress(this);
+    const result = work();
+    if (readProgress(this).deletions !== deletions) {
+      this.retire();
+    }
+    this.#requireInPlace();
+    return result;
+  }
+
   #setUp(): void {
     // Large sorts go to disk, so that memory does not grow with the ledger.
-    this.exec(`PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA temp_store = FILE; PRAGMA secure_delete = ON;
-      PRAGMA wal_autocheckpoint = 10000`);
+    this.exec('PRAGMA temp_store = FILE');
     this.defineAggregate('exact_sum', '0', add);
+    if (this.readOnly) {
+      // A reader writes only if blocks were replaced just before the snapshot, which begins with its first read.
+      this.refuseWrites(indexError('index_changed'));
+      this.exec('BEGIN; SELECT 1 FROM progress');
+      return;
+    }
+    this.exec(`PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA secure_delete = ON;
+      PRAGMA wal_autocheckpoint = 10000`);
     const isEmpty = () => this.number('SELECT count(*) FROM sqlite_schema') === 0;
     if (isEmpty()) {
       this.write(() => isEmpty() && this.exec(SCHEMA.join(';')));
