@@ -1,14 +1,16 @@
 import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
 import { sha256Hex } from '#base/sha256.ts';
 import { applyRetention } from '#store/applyRetention.ts';
 import { at } from '#store/conformance/exampleRecords.ts';
 import { cleanIndexFiles } from '#store/ledgerIndex/upkeep.ts';
+import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import { emptyIndexFile, foundInFiles, MARKS, placeOfMark } from '#test/kit/ledger/indexFiles.ts';
 import { CHAINCODE, MadeLedger } from '#test/kit/ledger/madeLedger.ts';
+import { finished, spawnFtl } from '#test/kit/processes/ftlProcess.ts';
 import { testServer } from '#test/kit/server/runningServer.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 
@@ -22,7 +24,7 @@ const EXPORTS = [
   `/api/v1/state.csv?chaincode=${CHAINCODE}`,
 ];
 const [BLOCKS, ITEMS] = [8, 1000];
-const TIMEOUT_MS = 120_000;
+const TIMEOUT_MS = 300_000;
 
 function largeBlocks() {
   const made = new MadeLedger();
@@ -41,8 +43,10 @@ async function setUp({ hasFile = true, inWorker = false }) {
   if (hasFile) {
     emptyIndexFile(ledgers);
   }
-  const threads = inWorker ? { storeFile: join(data.path, 'ftl.db'), limits: { longReadMs: 0 } } : {};
-  const server = await testServer({ ledgers, ...threads }, largeBlocks());
+  const limits = { idleMs: TIMEOUT_MS, longReadMs: 0 };
+  // Only a store in a file is read by workers.
+  const place = inWorker ? { storeFile: join(data.path, 'ftl.db') } : {};
+  const server = await testServer({ ledgers, limits, ...place }, largeBlocks());
   onTestFinished(async () => {
     await server.stop();
     data.remove();
@@ -104,6 +108,37 @@ it.each([
     expect(await retain()).toHaveLength(BLOCKS);
     response.destroy();
     await expect.poll(retain, { timeout: 30_000 }).toEqual([BLOCKS]);
+  },
+  TIMEOUT_MS,
+);
+
+it.each(['assets transfers', 'state'])(
+  'finishes `ftl %s --csv` for a slow reader although retention runs, and then removes the expired values from the disk',
+  async (command) => {
+    using data = temporaryFolder();
+    const storeFile = join(data.path, 'ftl.db');
+    const store = await openSqliteStore(storeFile);
+    try {
+      await store.append(largeBlocks());
+      await store.refresh();
+      const folder = dirname(emptyIndexFile({ storeFile }));
+      const child = spawnFtl([...command.split(' '), CHAINCODE, '--csv', '--store', `sqlite:${storeFile}`]);
+      onTestFinished(() => void child.kill());
+      const ended = finished(child);
+      await Promise.race([once(child.stdout!, 'data'), ended]);
+      child.stdout!.pause();
+
+      await applyRetention(store, at(BLOCKS * 1000 - 500));
+      await cleanIndexFiles(store, { storeFile }, true);
+      expect(blocksOf(foundInFiles(folder, MARKS))).toHaveLength(BLOCKS);
+      child.stdout!.resume();
+      const { status, stdout, stderr } = await ended;
+      expect({ status, stderr }).toMatchObject({ status: 0 });
+      expect(new Set(stdout.match(MARKS)).size).toBe(BLOCKS * ITEMS);
+      expect(blocksOf(foundInFiles(folder, MARKS))).toEqual([BLOCKS]);
+    } finally {
+      await store.close();
+    }
   },
   TIMEOUT_MS,
 );
