@@ -29,7 +29,7 @@ const contentsOf = (flags: Partial<Record<OptionKey, unknown>>, environment = {}
 describe('options of contents', () => {
   it('collects no contents unless a chaincode is named', () => {
     expect(contentsOf({ contentsMask: ['Owner'] })).toBeUndefined();
-    expect(contentsOf({}, { FTL_CONTENTS: 'a,b' })).toMatchObject({ chaincodes: ['a', 'b'], maxValueBytes: 8192 });
+    expect(contentsOf({}, { FTL_CONTENTS: 'a,b' })).toMatchObject({ chaincodes: ['a', 'b'], maxValueBytes: 262_144 });
   });
 
   it.each(['basci:Owner', 'items[0].name', 'items.*.name', '$.Owner', 'a..b', 'basic:', 'basic: Owner'])(

@@ -15,7 +15,7 @@ export const StateQuery = z.strictObject({
   q: z
     .string()
     .max(2048)
-    .describe('Conditions on columns that must all hold, such as `Owner:Zoe Value>100 due<2027-01-31`')
+    .describe('Conditions on columns that must all hold, such as `Owner:Zoe Value>100 due<YYYY-MM-DD`')
     .optional(),
   sort: Column.describe('The column by which keys are sorted').optional(),
   order: z.enum(['asc', 'desc']).optional(),

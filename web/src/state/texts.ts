@@ -10,8 +10,8 @@ export const stateTexts = definePageTexts('ledgerState', {
   badMoment: ['Enter a block number, or a time as YYYY-MM-DD HH:MM.', '请输入区块号，或形如 YYYY-MM-DD HH:MM 的时间。'],
   filter: ['Filter', '筛选'],
   filterHint: [
-    'Conditions on columns, such as Owner:Zoe Value>100 due<2027-01-31',
-    '按列筛选，如 Owner:Zoe Value>100 due<2027-01-31',
+    'Conditions on columns, such as Owner:Zoe Value>100 due<YYYY-MM-DD',
+    '按列筛选，如 Owner:Zoe Value>100 due<YYYY-MM-DD',
   ],
   groupBy: ['Group by', '分组依据'],
   sum: ['Sum', '求和'],
