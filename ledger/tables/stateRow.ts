@@ -21,9 +21,11 @@ const columnOf = (path: string): string => (path === '' ? 'value' : isReserved(p
 
 /** A chaincode that stores the JSON of an argument may encode it a second time. */
 function fieldsOf(value: ContentValue): ContentField[] {
-  const fields = value.form === 'json' || value.cut ? flatten(value).filter(({ cut }) => cut !== 'text') : [];
-  const text = value.form === 'json' && value.text.startsWith('"') ? (fields[0]?.text ?? '') : '';
-  return opensJson(text) && tryParseJson(text) !== undefined ? flatten({ ...value, text }) : fields;
+  const text = value.text.startsWith('"') ? tryParseJson(value.text) : undefined;
+  if (typeof text === 'string' && opensJson(text) && tryParseJson(text) !== undefined) {
+    return flatten({ ...value, form: 'json', text });
+  }
+  return value.form === 'json' || value.cut ? flatten(value).filter(({ cut }) => cut !== 'text') : [];
 }
 
 /** Why FTL does not know a cell, or whether it meets a condition. */

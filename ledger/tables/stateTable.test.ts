@@ -205,7 +205,7 @@ it('sums and groups the elements of an array one by one', async () => {
 
 it.each(['owner', 'OWNER'])('finds %s in any case, and in JSON that was encoded twice', async (name) => {
   const values = {
-    a: JSON.stringify('{"owner":"ann","amount":5}'),
+    a: { form: 'text' as const, text: JSON.stringify('{"owner":"ann","amount":5}') },
     b: '{"owner":"ann","amount":7}',
     c: '{"Owner":"ann","Amount":11}',
   };
