@@ -17,7 +17,7 @@ export interface RetentionOptions {
 }
 
 interface Modules {
-  readonly store: Pick<TraceStore, 'append' | 'checkpoints' | 'dropBefore' | 'dropContentsBefore'>;
+  readonly store: Parameters<typeof applyRetention>[0] & Pick<TraceStore, 'dropContentsBefore'>;
   readonly logger: Logger;
   /** Removes expired values from the ledger indexes. */
   readonly cleanIndexes?: (hasDeleted: boolean) => Promise<void>;

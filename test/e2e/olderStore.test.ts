@@ -27,7 +27,7 @@ const READERS: Readonly<Record<string, readonly [args: readonly string[], answer
   trace: [[TX_ID], 'TransferAsset'],
   traces: [['state:valid'], TX_ID],
   key: [['basic', 'mwpq7013-3'], '3 versions'],
-  events: [[], 'Events emitted'],
+  events: [[], 'the contents of some transactions are missing'],
   state: [[], 'No arguments and values are stored'],
   'assets list': [[], '--contents NAME'],
   'assets transfers': [['basic'], '--contents basic'],
