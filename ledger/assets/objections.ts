@@ -57,7 +57,6 @@ export function objectionsOf(
   }
   const taken = changes.filter(({ amount }) => isNegative(amount)).length;
   const held = mapping.kind === 'balances' ? heldIn(mapping, effects) : [];
-  const setsAside = (one: HeldWrite) => [...numberChanges(one).keys()].some((path) => SET_ASIDE.test(path));
   if (held.some(setsAside) || effects.writes.some((one) => losesHolding(mapping, effects.chaincode, one))) {
     return ['unmapped'];
   }
@@ -71,6 +70,8 @@ const heldIn = (mapping: Mapping, { chaincode, writes }: ChaincodeEffects): Held
     const held = holdingsIn(mapping, chaincode, key, value);
     return value === null || typeof held === 'string' || !held[0] ? [] : { key, value, before, holding: held[0] };
   });
+
+const setsAside = (held: HeldWrite): boolean => [...numberChanges(held).keys()].some((path) => SET_ASIDE.test(path));
 
 /** Go leaves out a balance of 0. But if the value has a new field instead, an upgrade has probably renamed the balance. */
 function losesHolding(mapping: Mapping, chaincode: string, { key, value, before }: ChangedKey): boolean {

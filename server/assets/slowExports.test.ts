@@ -55,14 +55,14 @@ async function setUp({ hasFile = true, inWorker = false }) {
     server,
     download: async (path: string) => (await server.get(path)).text(),
     /** Resolves when the export has begun, and reads no further. */
-    async begin(path: string) {
+    begin: async (path: string) => {
       const request = get(server.url + path, { agent: false });
       onTestFinished(() => void request.destroy());
       const [response] = (await once(request, 'response')) as [IncomingMessage];
       return response;
     },
     /** Runs retention, which leaves only the last block, and returns the blocks that the index's files still have. */
-    async retain() {
+    retain: async () => {
       await applyRetention(server.store, at(BLOCKS * 1000 - 500));
       await cleanIndexFiles(server.store, ledgers, true);
       return blocksOf(foundInFiles(folder, MARKS));
