@@ -26,15 +26,13 @@ export const indexedVersions = (db: Database, completeness: Completeness): KeyVe
     }
     const deletion = earlier.findIndex(([, , isDeleted]) => isDeleted === 1);
     const writes = deletion === -1 ? earlier : earlier.slice(0, deletion);
-    // A new endorsement policy gives a key a new version too, but leaves its value as it is.
-    const isKnown = (place: number) =>
-      place === writes[0]?.[0] ||
-      (writes.length > 0 &&
-        db.get('SELECT 1 FROM tx WHERE place = ?', place) !== undefined &&
-        db.get('SELECT 1 FROM hole WHERE chaincode = ? AND place = ?', chaincode, place) === undefined);
-    // A write without a read names no version, so any missing transaction since the last known version may have written the key.
+    // A write without a read names no version, and a new endorsement policy makes a version with the same value. In both cases, any
+    // missing transaction since the last known version may have written the key.
+    const mayBeSame =
+      read === null || (writes.length > 0 && db.get('SELECT 1 FROM tx WHERE place = ?', read) !== undefined);
     const isCertain =
-      read === null ? isComplete({ db, chaincode }, completeness, earlier[0]?.[0] ?? 0, own[0]) : isKnown(read);
+      read === writes[0]?.[0] ||
+      (mayBeSame && isComplete({ db, chaincode }, completeness, earlier[0]?.[0] ?? 0, own[0]));
     return { txIds: writes.map(([, txId]) => txId), hasUnknown: !isCertain };
   },
 });

@@ -61,3 +61,8 @@ test('answers as a replay of the whole ledger does, or names an omission that ap
   ];
   expect(seeds.length < USUAL_LEDGERS ? [] : wanted.filter((name) => !counts.has(name))).toEqual([]);
 });
+
+test('doubts a sum whose record was last written in a block that only the logs show', async () => {
+  const counts = await compareLedgers(inMemory, [3347, 7205], 500);
+  expect(counts.get('omission earlier_record')).toBeGreaterThan(0);
+});
