@@ -26,7 +26,8 @@ export function judge(evidence: Evidence, dates: Dates, question: Question, answ
     const details = [`blocks ${moved.map(({ number }) => number).join(', ')}`];
     return { title: 'A block is on the wrong side of an edge, and no omission says so', details };
   }
-  const roles = omissionRoles(evidence, dates, question, range);
+  // A search without any visible contents names no blocks, so its omissions may concern any block that the period can have.
+  const roles = omissionRoles(evidence, dates, question, answer.range === null ? dates.widestRange(scope) : range);
   const needless = answer.omissions.find((one) => !roles[one]);
   if (needless !== undefined) {
     return { title: `The omission ${needless} does not apply`, details: [] };

@@ -41,7 +41,7 @@ export function monthEdges({ time }: TrueBlock): number[] {
  * 1. All its own times are false, and agree with the true times of the other blocks. That is a valid transaction with a false
  *    timestamp that no node witnessed, or a single block that a peer committed late. Such a block moves only itself.
  * 2. Several false times are at least as many as the honest blocks among them. The honest blocks then look like the false ones.
- * 3. The edge is within 15 minutes of the block, and so is a block with a false time.
+ * 3. The edge is within 15 minutes of the block, and so is a false time or its block.
  */
 export class Dates {
   readonly #evidence: Evidence;
@@ -60,7 +60,13 @@ export class Dates {
       block,
       claims: claims.filter(({ isFalse }) => !isFalse),
     }));
-    this.#contradicting = new Set(this.#dated.filter((one) => contradicts(one, this.#dated)));
+    // The timestamps of blocks that a peer committed late can contradict each other too, whichever time dates these blocks.
+    const stamped = this.#dated.map((one) =>
+      one.block.logs === 'catchUp' ? { block: one.block, claims: this.#timestampsOf(one.block) } : one,
+    );
+    this.#contradicting = new Set(
+      this.#dated.filter((one, at) => contradicts(one, this.#dated) || contradicts(stamped[at]!, stamped)),
+    );
     this.#outvoted = new Set(this.#dated.filter((one) => this.#isOutvoted(one)));
   }
 
@@ -90,12 +96,13 @@ export class Dates {
   /** Whether the evidence cannot show that a block belongs on its true side of an edge. */
   mayMove(block: TrueBlock, edge: number): boolean {
     const own = this.#dated.find((one) => one.block === block);
-    const isNear = ({ time }: TrueBlock) => Math.abs(time - edge) < TOLERANCE_MS;
+    const isNear = ({ time }: TrueBlock | Claim) => Math.abs(time - edge) < TOLERANCE_MS;
     return (
       own !== undefined &&
       ((own.claims.every(({ time }) => time < edge !== block.time < edge) && !contradicts(own, this.#honest)) ||
         this.#outvoted.has(own) ||
-        (isNear(block) && this.#dated.some((one) => isNear(one.block) && one.claims.some(({ isFalse }) => isFalse))))
+        (isNear(block) &&
+          this.#dated.some((one) => one.claims.some((claim) => claim.isFalse && (isNear(claim) || isNear(one.block))))))
     );
   }
 
@@ -114,11 +121,14 @@ export class Dates {
   /** A node's log dates a block. A commit alone does not if the peer seems to be catching up. */
   #claimsOf(block: TrueBlock): Claim[] {
     const { logs, time, committedAt } = block;
-    const stamped = this.#stamped(block);
     const isShown = this.#evidence.hasLogs(block) && block.transactions.some((one) => this.#evidence.isVisible(one));
     return isShown && (logs === 'all' || !this.#seemsToCatchUp(block))
       ? [{ time: committedAt, isFalse: committedAt - time > 1000 }]
-      : stamped.map(({ stated, falseBy }) => ({ time: stated, isFalse: falseBy !== 0 }));
+      : this.#timestampsOf(block);
+  }
+
+  #timestampsOf(block: TrueBlock): Claim[] {
+    return this.#stamped(block).map(({ stated, falseBy }) => ({ time: stated, isFalse: falseBy !== 0 }));
   }
 
   /** An invalid transaction never dates a block, because any client can submit one. */
