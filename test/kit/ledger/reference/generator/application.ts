@@ -112,6 +112,8 @@ export interface Application {
   readonly assets: AssetRules | null;
   /** The fields that a scenario may mask, besides `note`. */
   readonly masks: readonly string[];
+  /** The type of the keys whose values are bare numbers. A mask of this name hides these numbers. */
+  readonly numberKeys?: string;
   readonly ofValues?: Grouping;
   readonly ofEvents?: Grouping;
   /** Names the record in a key, if it is not the key itself because records move. */

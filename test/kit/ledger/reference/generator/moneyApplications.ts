@@ -43,7 +43,7 @@ export const TOKEN: Application = {
     kind: 'balances',
     mapping: 'erc-20',
     hasClaims: true,
-    fields: ['to', 'value'],
+    fields: ['to', 'value', 'balance'],
     accounts: TOKEN_ACCOUNTS,
     holdingIn(key, value) {
       const [type, account = ''] = partsOf(key);
@@ -51,6 +51,7 @@ export const TOKEN: Application = {
     },
   },
   masks: ['to', 'value'],
+  numberKeys: 'balance',
   ofEvents: { groupBy: 'to', sum: 'value' },
   run({ dice, world, signer, noted }) {
     const balanceOf = (account: string) => amountOf((world.get(compositeKey('balance', account)) as string) ?? '0');

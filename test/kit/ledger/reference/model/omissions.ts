@@ -117,7 +117,10 @@ function ofAssets(
   const { mask } = evidence.scenario;
   const answers = new AssetAnswers(evidence, question, range);
   const values = readable.flatMap(valuesAround);
-  const isMasked = mask !== null && fields.includes(mask) && values.some((one) => hasField(one, mask));
+  const isMasked =
+    mask !== null &&
+    fields.includes(mask) &&
+    values.some((one) => hasField(one, mask) || (typeof one === 'string' && mask === application.numberKeys));
   const lacksEarlier = readable.some((one) => replacesUnknown(evidence, one));
   const isCut = values.some(isLong);
   const asksForSigners = kind === 'transfers' && question.type === 'delegated';
@@ -171,7 +174,7 @@ function ofTables(
   }[kind] as [(Value | null | undefined)[], Grouping | undefined];
   const isAsked = grouping === undefined || mask === grouping.groupBy || mask === grouping.sum;
   // A bare number may repeat a masked number, so the mask hides it too.
-  const hidesNumbers = mask === application.ofEvents?.sum;
+  const hidesNumbers = mask === application.ofEvents?.sum || mask === application.numberKeys;
   const isMasked = (value: Value | null | undefined) =>
     mask !== null && isAsked && (typeof value === 'string' ? hidesNumbers : hasField(value, mask));
   const versions = kind === 'writeSums' ? versionsIn(evidence.blocks, application, range) : [];
