@@ -51,13 +51,15 @@ export function clocksOf(block: number, stated: readonly string[], witnesses: re
  */
 export function trustedWitnesses(blocks: readonly BlockClocks[]): (number | null)[] {
   const old = blocks.filter(
-    ({ witnessed, late, isSeenOrdered }) =>
-      !isSeenOrdered && witnessed !== null && late !== null && late < witnessed - TOLERANCE_US,
+    ({ witnessed, early, late, isSeenOrdered }) =>
+      !isSeenOrdered && witnessed !== null && late !== null && (early ?? late) < witnessed - TOLERANCE_US,
   );
   let [lastTrusted, passed] = [-Infinity, 0];
   // A timestamp from before an earlier block was made does not show that its block is old, but that it is backdated.
   const isOldBeside = (other: BlockClocks | undefined, time: number) =>
-    other !== undefined && Math.abs(other.witnessed! - time) < TOLERANCE_US && other.late! > lastTrusted - TOLERANCE_US;
+    other !== undefined &&
+    Math.abs(other.witnessed! - time) < TOLERANCE_US &&
+    (other.early ?? other.late!) > lastTrusted - TOLERANCE_US;
   return blocks.map((block) => {
     const { witnessed, isSeenOrdered } = block;
     const previous = old[passed - 1];
