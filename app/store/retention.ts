@@ -16,8 +16,10 @@ export interface RetentionOptions {
   readonly mayDelete?: (() => Promise<boolean>) | undefined;
 }
 
+export type RetainedStore = Parameters<typeof applyRetention>[0] & Pick<TraceStore, 'dropContentsBefore'>;
+
 interface Modules {
-  readonly store: Parameters<typeof applyRetention>[0] & Pick<TraceStore, 'dropContentsBefore'>;
+  readonly store: RetainedStore;
   readonly logger: Logger;
   /** Removes expired values from the ledger indexes. */
   readonly cleanIndexes?: (hasDeleted: boolean) => Promise<void>;

@@ -8,7 +8,7 @@ import type { SummaryThread } from '../threads/threads.ts';
 import type { StoreAccess } from './configuredStore.ts';
 import type { IncidentKeeper } from './incidentKeeper.ts';
 import { cleanLedgerIndexes } from './ledgerOptions.ts';
-import { type RetentionOptions, startRetention } from './retention.ts';
+import { type RetainedStore, type RetentionOptions, startRetention } from './retention.ts';
 import { StepLimit } from './stepLimit.ts';
 
 export type UpkeepOptions = SummaryLoopOptions & Omit<RetentionOptions, 'everyMs'>;
@@ -49,8 +49,10 @@ export class StoreUpkeep {
   ) {
     const errors = createRefreshErrors(registry);
     const step = new StepLimit();
-    const placed: Pick<TraceStore, 'append' | 'checkpoints' | 'dropBefore' | 'dropContentsBefore' | 'refresh'> = {
+    const placed: RetainedStore & Pick<TraceStore, 'refresh'> = {
       append: (...values) => store.append(...values),
+      blockGaps: (channel) => store.blockGaps(channel),
+      channels: () => store.channels(),
       checkpoints: (prefix) => store.checkpoints(prefix),
       dropBefore: async (time, sumsTime) => {
         await incidents.keep(time);
