@@ -157,6 +157,8 @@ export interface Incident {
   readonly transactions: Readonly<Record<Effect, number>>;
   /** Set for an open error if calls are missing or still waiting, so that `transactions` cannot count them. */
   readonly hasUncountedHarm?: true;
+  /** FTL cannot see all calls that the fault may have harmed, so `transactions` is a lower bound, also after the incident has ended. */
+  readonly isCountPartial?: true;
   /** The largest group comes first. Absent if no failed call has an error. */
   readonly errors?: readonly ErrorGroup[];
   /** The observations other than the one that the title states, sorted by time. Absent if there are none. */

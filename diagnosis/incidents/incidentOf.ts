@@ -14,6 +14,7 @@ import type { Signals } from '../observations/signals.ts';
 import type { Judgement } from '../proofs/judge.ts';
 import { placeOfGroup } from '../relations/placeOfGroup.ts';
 import { affectedOf } from '../relations/tieTransactions.ts';
+import { mayHaveUnseenCalls } from '../relations/unseenCalls.ts';
 import { type Seen, seenAt } from '../signals/seen.ts';
 import { byTime, groupedBy, isoOf, laterEnd } from '../signals/time.ts';
 import { narrativeOf } from '../wording/groupNarrative.ts';
@@ -72,6 +73,7 @@ export function incidentOf(signals: Signals, { group, ties, clues }: Examined, j
     ...(transactions.lost > 0 && { remedy: paragraph(statement.remedy, TEXTS.resubmit()) }),
     transactions,
     ...(isOpenError && (missing !== null || group.harm !== undefined) && { hasUncountedHarm: true }),
+    ...((missing !== null || mayHaveUnseenCalls(signals, group)) && { isCountPartial: true }),
     ...(errors.length > 0 && { errors }),
     ...(observations.length > 0 && { observations }),
     ...(candidates.length > 0 && { candidates }),

@@ -165,6 +165,8 @@ function incidentOf(
     relapses: 0,
     ...description,
     transactions: countEffects(affected),
+    // Only the applications that report their calls are counted.
+    isCountPartial: true,
     evidence: [first, last].map(observationOf),
     clues: [],
     lanes: [],

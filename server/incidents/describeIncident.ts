@@ -110,6 +110,7 @@ export function summarizeIncident(incident: Incident, acknowledgements: Acknowle
     to,
     relapses,
     transactions,
+    ...(incident.isCountPartial && { isCountPartial: true }),
     ...inLanguages({ title, cause, remedy }),
     clues: incident.clues?.slice(0, 1).map(summarizeClue) ?? [],
     acknowledgement: currentAcknowledgement(acknowledgements, { type: 'incident', id }),

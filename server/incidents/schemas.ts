@@ -180,6 +180,12 @@ export const IncidentSummary = z.object({
   transactions: z
     .record(z.enum(EFFECTS), z.int())
     .describe('Number of affected transactions that the user may see. `/traces?incident=ID` lists them'),
+  isCountPartial: z
+    .literal(true)
+    .optional()
+    .describe(
+      'FTL cannot see all calls that the fault may have harmed. Read `transactions` as “at least”, even if zero',
+    ),
   clues: z.array(Clue.omit({ series: true, links: true })).describe('Only the first clue. `/incidents/{id}` has all'),
   acknowledgement: z
     .object({ at: z.string(), by: z.string(), verified: z.boolean(), note: z.string().nullable() })

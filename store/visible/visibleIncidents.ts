@@ -270,7 +270,7 @@ class IncidentFilter {
     // Each field is named, so that a new field stays hidden until it is limited here. `errors` and `observations` are left out, because
     // they describe the calls and nodes of all organisations and channels. A proof may cite any node's records.
     const { id, isWithdrawn, kind, area, severity, certainty, proof, accusation, hasUncountedHarm } = incident;
-    const { from, to, relapses } = incident;
+    const { from, to, relapses, isCountPartial } = incident;
     return {
       id,
       kind,
@@ -284,6 +284,7 @@ class IncidentFilter {
       ...(isWithdrawn && { isWithdrawn }),
       ...(accusation && { accusation }),
       ...(hasUncountedHarm && { hasUncountedHarm }),
+      ...(isCountPartial && { isCountPartial }),
       ...(proof && { proof: { kind: proof.kind, records: [] } }),
       place: mayBeOfHidden
         ? { ...place, chaincode: null, ...(nodes.length === 0 && place.party !== 'ordering' && NOWHERE) }

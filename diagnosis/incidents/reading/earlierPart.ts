@@ -154,6 +154,7 @@ export function earlierPart(
         from: whole.incident.from,
         relapses: incident.relapses + whole.incident.relapses - part.incident.relapses,
         transactions: countEffects(affected),
+        ...(whole.incident.isCountPartial && { isCountPartial: true }),
         // Clues compare the start of an incident with the time before it, which the recent evidence lacks.
         clues: whole.incident.clues ?? [],
         evidence: withoutRepetitions([
