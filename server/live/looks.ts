@@ -5,6 +5,7 @@ import type { Demonstration } from '../incidents/demonstration.ts';
 import { readStatus } from '../incidents/describeVerdict.ts';
 import type { Journal } from '../journal/journal.ts';
 import { activeAlerts } from '../monitoring/alerts/activeAlerts.ts';
+import { describeAlert } from '../monitoring/alerts/describeAlert.ts';
 import type { MonitoringView } from '../monitoring/monitoring.ts';
 import type { ServerLimits } from '../http/limits.ts';
 import type { OwnRules } from '../rules/ownRules.ts';
@@ -40,7 +41,8 @@ export function looksAt(modules: Looked): Readonly<Record<Notice, Look>> {
     },
     async alerts() {
       const ofRules = await modules.rules.alerts({ contents: true });
-      return JSON.stringify([await activeAlerts(modules), ofRules, monitoring.push?.states()]);
+      const { alerts, trouble } = await activeAlerts(modules);
+      return JSON.stringify([alerts.map(describeAlert), trouble, ofRules, monitoring.push?.states()]);
     },
     /** Reports a change at every poll, because new data points keep arriving as long as there is a node to scrape. */
     async metrics() {

@@ -3,8 +3,9 @@ import { isBound } from '#trace/visibility.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { activeAlerts, type AlertModules } from './alerts/activeAlerts.ts';
-import { type Alert as ActiveAlert, sortAlerts } from './alerts/alerts.ts';
-import { type AlertSubject, concerns, subjectOf } from './alerts/alertSubject.ts';
+import { type Alert, sortAlerts } from './alerts/alerts.ts';
+import { affectedNodes, concerns } from './alerts/alertSubject.ts';
+import { describeAlert, type ListedAlert } from './alerts/describeAlert.ts';
 import { alertOfIncident } from './alerts/incidentAlerts.ts';
 import { type RuleAlertsContext, withRuleAlerts } from './alerts/ruleAlerts.ts';
 import { nodeRefsOf } from './metricsSource.ts';
@@ -105,12 +106,12 @@ export const sendTestAlert = jsonOperation({
 export async function listedAlerts(context: AlertsContext, principal: Principal) {
   const { alerts, trouble } = await activeAlerts(context);
   const all = sortAlerts(withRuleAlerts(alerts, await context.rules.alerts(principal)));
-  return { items: await withSubjects(all, context), trouble };
+  return { items: await listed(all, context), trouble };
 }
 
 async function endedAlerts(context: AlertModules): ReturnType<typeof listedAlerts> {
   const ended = (await shownIncidents(context.store)).incidents.filter(({ to }) => to !== null);
-  return { items: await withSubjects(ended.map(alertOfIncident), context), trouble: null };
+  return { items: await listed(ended.map(alertOfIncident), context), trouble: null };
 }
 
 /** Returns a notice if the node is unknown, because an empty list of alerts would make the node look healthy. */
@@ -129,15 +130,14 @@ async function unknownNode(id: string, { monitoring, store }: MonitoringContext)
   return [{ path: 'node', ...messageOf(message) }];
 }
 
-/** Adds the nodes of each alert. Nodes that FTL does not monitor are looked up in the store, if it can be read. */
-async function withSubjects(
-  alerts: readonly ActiveAlert[],
-  { monitoring, store }: AlertModules,
-): Promise<(ActiveAlert & AlertSubject)[]> {
+/** Describes each alert with its nodes. Nodes that FTL does not monitor are looked up in the store, if it can be read. */
+async function listed(alerts: readonly Alert[], { monitoring, store }: AlertModules): Promise<ListedAlert[]> {
   const targets = monitoring.targets();
-  const isUnresolved = (alert: ActiveAlert): boolean =>
-    alert.node !== null && subjectOf(alert, targets).nodes.length === 0;
+  const isUnresolved = (alert: Alert): boolean =>
+    alert.node !== null && affectedNodes(alert, targets).nodes.length === 0;
   const stored = alerts.some(isUnresolved) ? await store.nodes().catch(() => []) : [];
   const known = [...targets, ...nodeRefsOf(stored)];
-  return alerts.map((alert) => Object.assign({}, alert, subjectOf(alert, isUnresolved(alert) ? known : targets)));
+  return alerts.map((alert) =>
+    Object.assign(describeAlert(alert), affectedNodes(alert, isUnresolved(alert) ? known : targets)),
+  );
 }

@@ -1,11 +1,10 @@
 import type { IncidentReport } from '#diagnosis/basics/incident.ts';
 import { incidentById } from '#diagnosis/incidents/incidentById.ts';
 import type { Journal } from '../journal/journal.ts';
+import { causeOf, type Labels } from '../monitoring/alerts/alerts.ts';
 import { matchesIncident, matchesLabels, matchesRule } from './matching.ts';
 import { endOf, type SavedSilence, SILENCES } from './savedSilences.ts';
 import type { SilenceMatch } from './schemas.ts';
-
-type Labels = Readonly<Record<string, string>>;
 
 /** Tells which alerts are silenced. It caches the silences, so that they still begin and end while the store is failing. */
 export class Silencer {
@@ -37,12 +36,13 @@ export class Silencer {
   }
 
   #matches(match: SilenceMatch, labels: Labels): boolean {
-    const { rule, incident: id, kind = '', channel, node, msp = '' } = labels;
-    if (rule !== undefined) {
-      return matchesRule(match, rule);
+    const { kind = '', channel, node, msp = '' } = labels;
+    const { type, id } = causeOf(labels);
+    if (type === 'custom_rule') {
+      return matchesRule(match, id);
     }
-    if (id === undefined) {
-      return ('expires' in labels || 'builtin' in labels) && matchesLabels(match, labels);
+    if (type !== 'incident') {
+      return (type === 'expiry' || 'builtin' in labels) && matchesLabels(match, labels);
     }
     // An alert's labels do not follow its incident to further nodes, so they are used only while the incident is unknown.
     const nodes = node?.split(',').map((name) => `${msp}/${name}`) ?? [];

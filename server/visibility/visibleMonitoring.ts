@@ -4,8 +4,9 @@ import { mspIdOf } from '#trace/organizationOf.ts';
 import { isOwn } from '#trace/search/view.ts';
 import { isBound } from '#trace/visibility.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { subjectOf } from '../monitoring/alerts/alertSubject.ts';
+import { affectedNodes } from '../monitoring/alerts/alertSubject.ts';
 import type { Alert } from '../monitoring/alerts/alerts.ts';
+import { describeAlert } from '../monitoring/alerts/describeAlert.ts';
 import type { Heights, NodeHeights } from '../monitoring/heights.ts';
 import type { MetricsSource, PanelLines } from '../monitoring/metricsSource.ts';
 import type { MonitoringView } from '../monitoring/monitoring.ts';
@@ -19,8 +20,9 @@ const TEXTS = defineTexts('visibleMonitoring', {
 
 const HIDDEN_CHECK = { component: HIDDEN_TEXT, reason: HIDDEN_TEXT };
 
-function withoutTexts({ translations: _summaries, descriptionTranslations: _descriptions, ...alert }: Alert): Alert {
-  return { ...alert, summary: alert.name, description: null };
+function withoutTexts(alert: Alert): Alert {
+  const { runbook_url: runbook } = alert.annotations;
+  return { ...alert, annotations: runbook === undefined ? {} : { runbook_url: runbook } };
 }
 
 /** Health, metrics, alerts and log specifications of the nodes of the user's own organisations, on visible channels. */
@@ -72,7 +74,7 @@ export function visibleMonitoring(
 
   /** A user limited to organisations sees no alert that lacks a node and an organisation, because it may concern any of them. */
   const isSeenAlert = (alert: Alert): boolean => {
-    const { nodes, organisation } = subjectOf(alert, all.targets());
+    const { nodes, organisation } = affectedNodes(alert, all.targets());
     const msps = [...nodes.map(mspIdOf), ...(organisation === null ? [] : [organisation])];
     const isAboutOwn =
       visibility.organizations === null || (msps.length > 0 && msps.every((msp) => isOwn(visibility, msp)));
@@ -86,9 +88,10 @@ export function visibleMonitoring(
       return alerts;
     }
     const reports = await store.reports();
-    return alerts.map((alert) =>
-      reports.showsWords(`${alert.summary} ${alert.description ?? ''}`) ? alert : withoutTexts(alert),
-    );
+    return alerts.map((alert) => {
+      const { summary, description } = describeAlert(alert);
+      return reports.showsWords(`${summary} ${description ?? ''}`) ? alert : withoutTexts(alert);
+    });
   };
 
   /** Replaces the failed health checks that contain hidden names, such as the name of a hidden channel. */

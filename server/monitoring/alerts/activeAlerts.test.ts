@@ -8,6 +8,7 @@ import { MonitoringError } from '../monitoringError.ts';
 import { activeAlerts } from './activeAlerts.ts';
 import { type Alert, alertOf } from './alerts.ts';
 import { describeAsAlert } from './incidentAlerts.ts';
+import { describeAlert } from './describeAlert.ts';
 import { createIncidentGauge } from './incidentMetric.ts';
 
 const DOWN = sampleIncident();
@@ -24,18 +25,18 @@ function alertsOf(rules: readonly Alert[] | Error, incidents: readonly Incident[
 
 test('lists the open incidents with their causes in both languages, and omits ended incidents', async () => {
   const { alerts } = await alertsOf([], [DOWN, sampleIncident({ id: 'ended', to: DOWN.from })]);
-  expect(alerts).toMatchObject([
+  expect(alerts.map(describeAlert)).toMatchObject([
     {
       name: 'FtlIncident',
       severity: 'critical',
       incident: DOWN.id,
-      nodes: DOWN.nodes,
       since: DOWN.from,
       summary: 'peer0.org1 is down',
       translations: { 'zh-CN': 'peer0.org1 已停止运行' },
       description: 'It refuses connections. Start it.',
     },
   ]);
+  expect(alerts[0]?.nodes).toEqual(DOWN.nodes);
 });
 
 test('merges an incident only with the rule alert for the same fault and node', async () => {
@@ -65,7 +66,9 @@ test.each(['node_down', 'disk_full', 'state_database_unavailable'] as const)(
 test('takes only the silenced flag from Alertmanager’s copies of incident alerts', async () => {
   const repeated = [DOWN.id, 'ended'].map((incident) => ofRule({ alertname: 'FtlIncident', incident }, true));
   const { alerts } = await alertsOf(repeated, [DOWN]);
-  expect(alerts).toMatchObject([{ incident: DOWN.id, silenced: true, summary: 'peer0.org1 is down' }]);
+  expect(alerts.map(describeAlert)).toMatchObject([
+    { incident: DOWN.id, silenced: true, summary: 'peer0.org1 is down' },
+  ]);
 });
 
 test('says which alerts are missing if Prometheus or the store fails', async () => {

@@ -2,6 +2,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { answers, standIn } from '#test/kit/server/standIn.ts';
 import { alertOf, sortAlerts } from './alerts.ts';
 import { alertmanagerAlerts, prometheusAlerts } from './alertSources.ts';
+import { describeAlert } from './describeAlert.ts';
 import { PrometheusClient } from '../prometheus/prometheusClient.ts';
 
 const stack = new AsyncDisposableStack();
@@ -32,7 +33,7 @@ describe('Alertmanager', () => {
       },
     });
     const source = alertmanagerAlerts({ url: `${url}am/`, timeoutMs });
-    expect(await source.active()).toMatchObject([
+    expect((await source.active()).map(describeAlert)).toMatchObject([
       {
         name: 'FtlPeerDown',
         severity: 'critical',
@@ -79,7 +80,7 @@ const make = (name: string, severity: string, since: string | null, silenced = f
 
 describe('alert parsing and sorting', () => {
   it('fills in defaults and sanitises fields for the alert of a third-party rule', () => {
-    expect(alertOf({}, {}, null, false)).toEqual({
+    expect(describeAlert(alertOf({}, {}, null))).toEqual({
       name: 'unnamed',
       severity: 'warning',
       node: null,
@@ -98,10 +99,10 @@ describe('alert parsing and sorting', () => {
       ['javascript:alert(1)', null],
       [`https://example.org/${'x'.repeat(1000)}`, null],
     ] as const) {
-      expect(alertOf({}, { runbook_url: runbook }, null, false).runbook).toBe(link);
+      expect(describeAlert(alertOf({}, { runbook_url: runbook }, null)).runbook).toBe(link);
     }
     const told = alertOf({ alertname: 'A', severity: 'page', peer: 'p' }, { message: 'x'.repeat(2000) }, null, true);
-    expect(told).toMatchObject({
+    expect(describeAlert(told)).toMatchObject({
       name: 'A',
       severity: 'warning',
       node: 'p',

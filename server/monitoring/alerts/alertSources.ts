@@ -45,7 +45,7 @@ export function prometheusAlerts(client: PrometheusClient): AlertSource {
       const { data } = await client.get('/api/v1/alerts', {}, PrometheusAlerts);
       return data.alerts
         .filter(({ state }) => state === 'firing')
-        .map(({ labels, annotations, activeAt }) => alertOf(labels, annotations, activeAt ?? null, false));
+        .map(({ labels, annotations, activeAt }) => alertOf(labels, annotations, activeAt ?? null));
     },
   };
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { targetAt } from '#test/kit/server/nodeTargets.ts';
 import { alertOf } from './alerts.ts';
-import { concerns, subjectOf } from './alertSubject.ts';
+import { concerns, affectedNodes } from './alertSubject.ts';
 
 const NODE = 'peer0.org1.example.com';
 const ID = `Org1MSP/${NODE}`;
@@ -12,7 +12,7 @@ const known = [
   { id: 'bare', node: 'bare', msp: '', kind: 'peer' } as const,
 ];
 const of = (labels: Record<string, string>) =>
-  subjectOf(alertOf({ alertname: 'A', ...labels }, {}, null, false), known);
+  affectedNodes(alertOf({ alertname: 'A', ...labels }, {}, null, false), known);
 
 it.each([
   ['a node name and MSP', { node: NODE, msp: 'Org1MSP' }, [ID]],

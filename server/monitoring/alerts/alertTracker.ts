@@ -4,7 +4,7 @@ import { keyOf } from '../promql/seriesStore.ts';
 import { type Alert, alertOf } from './alerts.ts';
 
 /** An alert of a rule on metrics. Times are milliseconds since 1970. */
-export interface TrackedAlert extends RuleResult {
+export interface TrackedAlert extends Alert, RuleResult {
   /** Since when its condition has been true. */
   readonly activeAt: number;
   /** Null while it is pending. */
@@ -17,11 +17,6 @@ export interface TrackedAlert extends RuleResult {
 export const REMEMBERED_MS = HOUR_MS;
 
 export const isFiring = ({ firedAt, endedAt }: TrackedAlert): boolean => firedAt !== null && endedAt === null;
-
-export const firingAlerts = (alerts: readonly TrackedAlert[]): Alert[] =>
-  alerts
-    .filter(isFiring)
-    .map(({ labels, annotations, activeAt }) => alertOf(labels, annotations, new Date(activeAt).toISOString(), false));
 
 /** Takes alerts from pending to firing to ended. */
 export class AlertTracker {
@@ -39,7 +34,7 @@ export class AlertTracker {
       const known = this.#alerts.get(key)?.endedAt === null ? this.#alerts.get(key) : undefined;
       const activeAt = since ?? known?.activeAt ?? now;
       const firedAt = now - activeAt >= forMs ? (known?.firedAt ?? now) : null;
-      next.set(key, { labels, annotations, forMs, activeAt, firedAt, endedAt: null });
+      next.set(key, { ...alertOf(labels, annotations, activeAt), forMs, activeAt, firedAt, endedAt: null });
     }
     for (const [key, alert] of this.#alerts) {
       const endedAt = alert.endedAt ?? now;

@@ -2,10 +2,9 @@ import type { Registry } from 'prom-client';
 import { MINUTE_MS } from '#base/timeUnits.ts';
 import type { NodeTarget } from '../nodes/nodeTarget.ts';
 import { RuleSet } from '../promql/ruleSet.ts';
-import type { Labels } from '../promql/seriesStore.ts';
 import type { Scraped } from '../scraping/scraped.ts';
-import type { Alert, AlertSource } from './alerts.ts';
-import { AlertTracker, firingAlerts, REMEMBERED_MS, type TrackedAlert } from './alertTracker.ts';
+import type { Alert, AlertSource, Labels } from './alerts.ts';
+import { AlertTracker, isFiring, REMEMBERED_MS, type TrackedAlert } from './alertTracker.ts';
 import type { OwnAlerts } from './ownAlerts.ts';
 import { evaluatedRule } from './ruleCoverage.ts';
 import { RuleSampler } from './ruleSampler.ts';
@@ -52,7 +51,7 @@ export class BuiltInAlerts implements AlertSource, BuiltInState {
   #evaluatedAt: number;
   #evaluating: Promise<void> | null = null;
   /** When each rule last had a result in this process. */
-  readonly #activeAt = new Map<string | undefined, number>();
+  readonly #activeAt = new Map<string, number>();
 
   constructor(modules: BuiltInModules) {
     this.#modules = modules;
@@ -66,7 +65,7 @@ export class BuiltInAlerts implements AlertSource, BuiltInState {
   }
 
   active(): Promise<readonly Alert[]> {
-    return Promise.resolve(firingAlerts(this.alerts));
+    return Promise.resolve(this.alerts.filter(isFiring));
   }
 
   addScrape(target: NodeTarget, at: number, text: string): void {
@@ -79,8 +78,8 @@ export class BuiltInAlerts implements AlertSource, BuiltInState {
       this.#evaluating ??= this.#evaluateRules().finally(() => (this.#evaluating = null));
     }
     await Promise.all([this.#evaluating, this.#modules.checks.evaluate()]);
-    for (const { labels } of this.alerts.filter(({ endedAt }) => endedAt === null)) {
-      this.#activeAt.set(labels['alertname'], this.#now());
+    for (const { name } of this.alerts.filter(({ endedAt }) => endedAt === null)) {
+      this.#activeAt.set(name, this.#now());
     }
   }
 

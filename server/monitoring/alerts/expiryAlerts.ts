@@ -3,10 +3,8 @@ import { type ExpiryBatch, type Stage, STAGES, stageOf } from '#diagnosis/config
 import { expiryImpact, expiryRemedy, expiryTitle } from '#diagnosis/configuration/expiry/expiryWords.ts';
 import { distinct } from '#trace/findings/wording.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
-import { render } from '#trace/texts/render.ts';
 import { paragraph } from '#trace/texts/templates.ts';
-import { type Alert, alertOf } from './alerts.ts';
-import type { PageAlert } from './ruleAlerts.ts';
+import { type Alert, alertOf, annotationsOf } from './alerts.ts';
 
 /** The names and severities of the Prometheus rules, whose runbooks apply. The last day has no rule of its own. */
 const RULES = {
@@ -32,39 +30,27 @@ function holderLabels({ certificates }: ExpiryBatch): Record<string, string> {
 }
 
 /** The one alert about a batch. `expires` identifies the batch, and `within` changes with each stage, which notifies again. */
-export function expiryAlert(batch: ExpiryBatch, stage: Stage, now: number): PageAlert {
-  const summary = render(expiryTitle(batch, now));
-  const remedy = render(expiryRemedy(batch));
-  const description = render(paragraph(expiryImpact(batch), expiryRemedy(batch)));
-  return {
-    labels: { ...RULES[stage], expires: new Date(batch.at).toISOString(), within: `${stage}d`, ...holderLabels(batch) },
-    annotations: {
-      summary: summary.en,
-      summary_zh: summary.zh,
-      description: description.en,
-      description_zh: description.zh,
-      remedy: remedy.en,
-      remedy_zh: remedy.zh,
-    },
-    startsAt: batch.at - stage * DAY_MS,
-    path: '/alerts',
-  };
+export function expiryAlert(batch: ExpiryBatch, stage: Stage, now: number): Alert {
+  const expires = new Date(batch.at).toISOString();
+  const labels = { ...RULES[stage], expires, within: `${stage}d`, ...holderLabels(batch) };
+  const remedy = expiryRemedy(batch);
+  const texts = { summary: expiryTitle(batch, now), description: paragraph(expiryImpact(batch), remedy), remedy };
+  const nodes = distinct(batch.certificates.flatMap((one) => one.nodes));
+  return { ...alertOf(labels, annotationsOf(texts), batch.at - stage * DAY_MS), nodes };
 }
 
 /** Adds the alerts of batches, except those of which a Prometheus rule reports every holder. Alertmanager's copies only supply `silenced`. */
 export function withExpiryAlerts(others: readonly Alert[], batches: readonly ExpiryBatch[], now: number): Alert[] {
   const ofRules = others.filter(({ name }) => EXPIRY_ALERT_NAMES.includes(name));
-  const copies = ofRules.filter(({ labels }) => 'expires' in labels);
+  const copies = ofRules.filter(({ cause }) => cause.type === 'expiry');
   const reported = new Set(ofRules.filter((one) => !copies.includes(one)).map(({ node }) => node));
   const own = batches.flatMap((batch): Alert | [] => {
     const stage = stageOf(batch, now);
     if (stage === null || batch.certificates.every(({ holder }) => reported.has(nameOf(holder)))) {
       return [];
     }
-    const { labels, annotations, startsAt } = expiryAlert(batch, stage, now);
-    const silenced = copies.some((copy) => copy.silenced && copy.labels['expires'] === labels['expires']);
-    const nodes = distinct(batch.certificates.flatMap((one) => one.nodes));
-    return { ...alertOf(labels, annotations, new Date(startsAt).toISOString(), silenced), nodes };
+    const alert = expiryAlert(batch, stage, now);
+    return Object.assign(alert, { silenced: copies.some((copy) => copy.silenced && copy.cause.id === alert.cause.id) });
   });
   return [...others.filter((one) => !copies.includes(one)), ...own];
 }

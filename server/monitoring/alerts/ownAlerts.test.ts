@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { MINUTE_MS } from '#base/timeUnits.ts';
 import { targetAt } from '#test/kit/server/nodeTargets.ts';
-import type { Alert } from './alerts.ts';
+import { describeAlert } from './describeAlert.ts';
 import type { MonitoringErrorCode } from '../monitoringError.ts';
 import type { NodeState } from '../nodes/nodeStates.ts';
 import type { NodeTarget } from '../nodes/nodeTarget.ts';
@@ -70,10 +70,10 @@ beforeEach(() => {
   );
 });
 /** Evaluates the rules at that minute, and returns the firing alerts. */
-async function lookAt(minute: number): Promise<readonly Alert[]> {
+async function lookAt(minute: number) {
   now = at(minute);
   await own.evaluate();
-  return own.active();
+  return (await own.active()).map(describeAlert);
 }
 const namesAt = async (minute: number) => (await lookAt(minute)).map(({ name, node }) => [name, node]);
 
@@ -151,7 +151,7 @@ describe('built-in alerts', () => {
     ]);
     // The alert starts when the condition became true, even though nobody had requested the alerts then.
     expect(firing.map(({ since }) => since)).toEqual(Array(2).fill(new Date(at(1)).toISOString()));
-    expect(await own.active()).toEqual(firing);
+    expect((await own.active()).map(describeAlert)).toEqual(firing);
 
     // The pending period starts again after the condition was false once.
     nodes = all.slice(0, 2);

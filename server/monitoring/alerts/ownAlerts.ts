@@ -1,9 +1,8 @@
 import { blocksBehind } from '#trace/figures.ts';
-import { english, render } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import type { Alert } from './alerts.ts';
-import { AlertTracker, firingAlerts, type TrackedAlert } from './alertTracker.ts';
+import { type Alert, annotationsOf, type Labels } from './alerts.ts';
+import { AlertTracker, isFiring, type TrackedAlert } from './alertTracker.ts';
 import { heightsMinuteAgo, lastHeights } from '../scraping/scrapedHeights.ts';
 import { NO_ANSWER } from '../monitoringError.ts';
 import type { NodeState, NodeStates } from '../nodes/nodeStates.ts';
@@ -53,7 +52,7 @@ type OwnAlertName = (typeof OWN_ALERT_NAMES)[number];
 
 /** An alert condition that is true in one evaluation. */
 interface Condition {
-  readonly labels: Readonly<Record<string, string>> & { readonly alertname: OwnAlertName };
+  readonly labels: Labels & { readonly alertname: OwnAlertName };
   readonly summary: Text;
   /** Why scraping fails. */
   readonly failure?: Pick<NonNullable<Scraped['failure']>, 'message' | 'translations'>;
@@ -87,7 +86,7 @@ export class OwnAlerts {
 
   /** The alerts that fired in the last evaluation. */
   active(): Promise<readonly Alert[]> {
-    return Promise.resolve(firingAlerts(this.alerts));
+    return Promise.resolve(this.alerts.filter(isFiring));
   }
 
   /** Evaluates the rules. Called after each round of scrapes, so that the start of each condition is known. */
@@ -109,8 +108,7 @@ export class OwnAlerts {
     const conditions = [...this.#silent(scraped), ...this.#behind(scraped, now), ...unhealthy(health)];
     const results = conditions.map(({ labels, summary, failure, since, forMs }) => {
       const annotations = {
-        summary: english(summary),
-        summary_zh: render(summary).zh,
+        ...annotationsOf({ summary }),
         ...(failure !== undefined && { description: failure.message }),
         ...(failure?.translations !== undefined && { description_zh: failure.translations['zh-CN'] }),
       };

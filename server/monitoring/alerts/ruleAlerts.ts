@@ -1,20 +1,10 @@
 import type { Principal } from '../../http/principal.ts';
-import { type Alert, alertOf } from './alerts.ts';
+import type { Alert } from './alerts.ts';
 
 export const RULE_ALERT_NAME = 'FtlRuleMatched';
 
-/** An alert that links to one of FTL's pages. */
-export interface PageAlert {
-  readonly labels: Readonly<Record<string, string>>;
-  readonly annotations: Readonly<Record<string, string>>;
-  /** Milliseconds since 1970. */
-  readonly startsAt: number;
-  /** The path of the page. */
-  readonly path: string;
-}
-
 /** The alert of a rule that a user has written (server/rules/). */
-export interface RuleAlert extends PageAlert {
+export interface RuleAlert extends Alert {
   /** The count of findings and the time of the latest finding. Both only decide when to notify again, and are not sent. */
   readonly findings: { readonly count: number; readonly latest: number };
 }
@@ -31,12 +21,10 @@ export interface RuleAlertsContext {
 
 /** Adds the alerts of custom rules. Alertmanager's copies only supply `silenced`, because they are not limited to what the user may see. */
 export function withRuleAlerts(others: readonly Alert[], own: readonly RuleAlert[]): Alert[] {
-  const isSilenced = (rule: string | undefined) =>
+  const isSilenced = (rule: string) =>
     others.some(({ name, silenced, labels }) => name === RULE_ALERT_NAME && silenced && labels['rule'] === rule);
   return [
     ...others.filter(({ name }) => name !== RULE_ALERT_NAME),
-    ...own.map(({ labels, annotations, startsAt }) =>
-      alertOf(labels, annotations, new Date(startsAt).toISOString(), isSilenced(labels['rule'])),
-    ),
+    ...own.map((alert) => Object.assign({}, alert, { silenced: isSilenced(alert.cause.id) })),
   ];
 }

@@ -4,7 +4,7 @@ import type { FindingCode } from '#trace/findings/codes.ts';
 import type { NetworkFindingCode } from '#diagnosis/configuration/kinds.ts';
 import { type NodeRef, nodeRefOf } from '../metricsSource.ts';
 import type { Alert } from './alerts.ts';
-import { subjectOf } from './alertSubject.ts';
+import { affectedNodes } from './alertSubject.ts';
 
 type AlertName = `Ftl${string}`;
 /** All misconfigurations are incidents of one kind, so the table names them by the text ID of their title. */
@@ -99,5 +99,5 @@ export function isSameFault(alert: Alert, { kind, channel, nodes }: Incident, ta
     return false;
   }
   const known = [...targets, ...nodes.map((id) => nodeRefOf(id, 'peer'))];
-  return !equal.includes('node') || subjectOf(alert, known).nodes.some((id) => nodes.includes(id));
+  return !equal.includes('node') || affectedNodes(alert, known).nodes.some((id) => nodes.includes(id));
 }

@@ -7,13 +7,14 @@ import type { ReceiverSettings } from '#base/settings/receivers.ts';
 import { StoreError } from '#store/errors.ts';
 import type { RecordWriter } from '#store/traceStore.ts';
 import type { ReportWithLag } from '../alerts/notificationDelay.ts';
-import type { PageAlert, RuleAlerts } from '../alerts/ruleAlerts.ts';
+import type { RuleAlerts } from '../alerts/ruleAlerts.ts';
 import type { Evaluation, Expiries } from './evaluation.ts';
+import { linkTo, type Origin, withNetwork } from './firing.ts';
 import { Heartbeat, HEARTBEAT_ALERT } from './heartbeat.ts';
-import type { Firing, IsSilenced } from './outbox.ts';
+import type { IsSilenced } from './outbox.ts';
 import { type DestinationState, PushDestination } from './pushDestination.ts';
 import { openReceiver, openReceivers, type ReceiversOptions } from './receivers/openReceivers.ts';
-import type { PushedAlert, Receiver } from './receivers/receiver.ts';
+import type { Receiver } from './receivers/receiver.ts';
 import { reserveFile } from './reserveFile.ts';
 import { deliverTestAlert } from './testAlert.ts';
 
@@ -29,9 +30,7 @@ const RECREATED = {
   description_zh: '网络已重新创建。本告警针对的是之前的网络。',
 };
 
-export interface AlertPushOptions extends ReceiversOptions {
-  /** Value of the label `network`; null for the unnamed network. */
-  readonly network: string | null;
+export interface AlertPushOptions extends ReceiversOptions, Origin {
   /** The folder for the fallback files that hold the outboxes while the store cannot be written. */
   readonly reserveFolder?: string;
   /** A dead man's switch. */
@@ -89,14 +88,13 @@ export class AlertPush {
     this.#options = options;
     this.#modules = modules;
     this.#now = now;
-    const complete = (alert: PageAlert) => this.#complete(alert);
     this.#destinations = (modules.receivers ?? openReceivers(options, now)).map((receiver) => {
       const reserve = reserveFolder === undefined ? undefined : reserveFile(join(reserveFolder, receiver.key));
-      return new PushDestination(receiver, { store, reserve, isSilenced, complete, logger, now });
+      return new PushDestination(receiver, { store, reserve, isSilenced, origin: options, logger, now });
     });
     const heartbeat = modules.heartbeat ?? (options.heartbeat && openReceiver(options.heartbeat, options.pageUrl, now));
-    const labels = this.#withNetwork(HEARTBEAT_ALERT.labels);
-    const beat = { ...HEARTBEAT_ALERT, labels, startsAt: now(), link: this.#link('/') };
+    const labels = withNetwork(HEARTBEAT_ALERT.labels, options);
+    const beat = { ...HEARTBEAT_ALERT, labels, startsAt: now(), link: linkTo('/', options) };
     this.#heartbeat = heartbeat && new Heartbeat(heartbeat, beat, logger);
     createPushGauge(registry, () => this.states());
   }
@@ -183,26 +181,6 @@ export class AlertPush {
       this.#checkedIds = new Set(incidents.map(({ id }) => id));
     }
     return this.#modules.succession?.isUndecided === true;
-  }
-
-  #complete({ labels, annotations, startsAt, path }: PageAlert): Firing {
-    const runbook = this.#link(`/runbooks/${labels['alertname']}`);
-    return {
-      labels: this.#withNetwork(labels),
-      annotations: { ...annotations, ...(runbook !== '' && { runbook_url: runbook }) },
-      startsAt,
-      link: this.#link(path),
-    };
-  }
-
-  #withNetwork(labels: PushedAlert['labels']): PushedAlert['labels'] {
-    const { network } = this.#options;
-    return network === null ? labels : { ...labels, network };
-  }
-
-  #link(path: string): string {
-    const { pageUrl } = this.#options;
-    return pageUrl === '' ? '' : pageUrl + path;
   }
 }
 

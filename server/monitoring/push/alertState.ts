@@ -2,10 +2,9 @@ import { z } from 'zod';
 import { CERTAINTIES } from '#diagnosis/basics/incident.ts';
 import type { IncidentKind } from '#diagnosis/basics/kinds.ts';
 import { redactEarlierQuote } from '#trace/record/redactQuote.ts';
-import type { PageAlert } from '../alerts/ruleAlerts.ts';
+import type { Alert } from '../alerts/alerts.ts';
 
 export const StringMap = z.record(z.string(), z.string()).readonly();
-export type Labels = z.infer<typeof StringMap>;
 
 /** Saved annotations are redacted when they are loaded, because an earlier release may have left them in the outbox. */
 export const Annotations = z.record(z.string(), z.string().transform(redactEarlierQuote)).readonly();
@@ -26,7 +25,7 @@ export const NotifiedIncident = z.object({
 /** The number and time of a rule's last notification, with the count of its findings and the time of the latest finding. */
 export const NotifiedRule = z.object({ number: z.number(), at: z.number(), count: z.number(), latest: z.number() });
 
-/** The saved state of the alert about one subject. */
+/** The saved state of the alert about one cause. */
 export const AlertState = z.object({
   /** The labels of the last notification. Receivers notify again only if they change. */
   labels: StringMap,
@@ -40,9 +39,5 @@ export type AlertState = z.infer<typeof AlertState>;
 
 /** An alert whose condition is true in an evaluation. */
 export interface Condition extends Pick<AlertState, 'incident' | 'rule'> {
-  readonly alert: PageAlert;
+  readonly alert: Alert;
 }
-
-/** Identifies what an alert is about: a rule, an incident, a batch of certificates, or else its name. It stays the same when other labels change. */
-export const subjectKey = (labels: Labels): string =>
-  'rule' in labels ? `rule ${labels['rule']}` : (labels['incident'] ?? labels['expires'] ?? labels['alertname']!);

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { currentId } from '#diagnosis/incidents/incidentById.ts';
+import { type Alert, causeKey, causeOf, type Labels } from '../alerts/alerts.ts';
 import { OverdueIncidents, RECENT_MS } from '../alerts/notificationDelay.ts';
-import type { PageAlert } from '../alerts/ruleAlerts.ts';
 import { GROUP_INTERVAL_MS, KEEP_FIRING_MS } from '../alerts/sharedAlerts.ts';
-import { type AlertEnd, AlertState, type Labels, subjectKey } from './alertState.ts';
+import { type AlertEnd, AlertState } from './alertState.ts';
 import { builtInConditions, endOfBuiltIn } from './builtInConditions.ts';
 import { type Evaluation, isBehind } from './evaluation.ts';
 import { endOfExpiry, expiryConditions } from './expiryConditions.ts';
@@ -27,7 +27,8 @@ type SavedAlerts = z.infer<typeof SavedAlerts>;
 
 /** The end of an alert in the phase `ending`, or of an alert that has just been resolved. */
 export interface EndedAlert extends AlertEnd {
-  readonly subject: string;
+  /** The result of `causeKey`. */
+  readonly cause: string;
   readonly isResolved: boolean;
 }
 
@@ -60,7 +61,7 @@ export class AlertStateMachine {
   }
 
   /** Applies an evaluation. An alert for which the evaluation is inconclusive is in neither of the returned lists. */
-  update(evaluation: Evaluation, now: number): { firing: PageAlert[]; ended: EndedAlert[] } {
+  update(evaluation: Evaluation, now: number): { firing: Alert[]; ended: EndedAlert[] } {
     const { report, rules, storeFailure } = evaluation;
     const { alerts } = this.#saved;
     const isWatching = report?.isLive === true && !isBehind(evaluation);
@@ -76,8 +77,8 @@ export class AlertStateMachine {
       ...expiryConditions(alerts, evaluation, now),
       ...builtInConditions(alerts, evaluation, now),
     ];
-    const active = new Set(conditions.map(({ alert }) => subjectKey(alert.labels)));
-    const inactive = alerts.filter(({ labels }) => !active.has(subjectKey(labels)));
+    const active = new Set(conditions.map(({ alert }) => causeKey(alert)));
+    const inactive = alerts.filter((state) => !active.has(causeKey(state)));
     const ended = inactive.flatMap((state) => advanceEnd(state, endOf(state, alerts, evaluation, now), now));
     const isRemembered = ({ labels: { incident }, endSeenAt }: AlertState) =>
       incident !== undefined &&
@@ -126,25 +127,23 @@ function advanceEnd(state: AlertState, end: AlertEnd | null, now: number, waitMs
   state.endSeenAt ??= now;
   const isResolved = now - state.endSeenAt >= waitMs;
   state.phase = isResolved ? 'resolved' : 'ending';
-  return [{ ...end, endsAt: Math.min(end.endsAt, state.endSeenAt), subject: subjectKey(state.labels), isResolved }];
+  return [{ ...end, endsAt: Math.min(end.endsAt, state.endSeenAt), cause: causeKey(state), isResolved }];
 }
 
 /** Returns the end of an alert whose condition is not true, or null if the evaluation does not prove an end. */
 function endOf(state: AlertState, all: readonly AlertState[], evaluation: Evaluation, now: number): AlertEnd | null {
-  const { labels } = state;
-  const { incident, rule, expires } = labels;
   const { report, rules, storeFailure } = evaluation;
-  if (rule !== undefined) {
-    return rules.isKnown(rule) ? { annotations: {}, endsAt: now } : null;
+  const { type, id } = causeOf(state.labels);
+  switch (type) {
+    case 'custom_rule':
+      return rules.isKnown(id) ? { annotations: {}, endsAt: now } : null;
+    case 'metrics':
+      return endOfBuiltIn(state.labels, evaluation, now);
+    case 'expiry':
+      return endOfExpiry(id, evaluation, now);
+    case 'incident':
+      return endOfIncident(state, all, evaluation, now);
+    case 'store':
+      return report !== null && storeFailure === null ? { annotations: STORE_RECOVERED, endsAt: now } : null;
   }
-  if ('builtin' in labels) {
-    return endOfBuiltIn(labels, evaluation, now);
-  }
-  if (expires !== undefined) {
-    return endOfExpiry(expires, evaluation, now);
-  }
-  if (incident !== undefined) {
-    return endOfIncident(state, all, evaluation, now);
-  }
-  return report !== null && storeFailure === null ? { annotations: STORE_RECOVERED, endsAt: now } : null;
 }

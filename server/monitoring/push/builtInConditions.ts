@@ -2,11 +2,11 @@ import { MINUTE_MS } from '#base/timeUnits.ts';
 import { EFFECTS, type Incident } from '#diagnosis/basics/incident.ts';
 import { isBlindSpot } from '#diagnosis/incidents/blindness.ts';
 import { distinct } from '#trace/findings/wording.ts';
-import { alertOf } from '../alerts/alerts.ts';
+import { alertOf, causeKey, causeOf, type Labels } from '../alerts/alerts.ts';
 import { isFiring, type TrackedAlert } from '../alerts/alertTracker.ts';
 import { evaluatedRule } from '../alerts/ruleCoverage.ts';
 import { isSameFault, labelsToAgree } from '../alerts/sameFault.ts';
-import type { AlertEnd, AlertState, Condition, Labels } from './alertState.ts';
+import type { AlertEnd, AlertState, Condition } from './alertState.ts';
 import { type Evaluation, isBehind } from './evaluation.ts';
 
 /** A firing alert waits this long for other nodes with the same alert. */
@@ -23,16 +23,15 @@ const LOST = {
   description_zh: 'FTL 已不再拥有本告警所需的指标或历史数据。故障可能仍然存在。',
 };
 
-const nameOf = ({ labels }: { readonly labels: Labels }): string => labels['alertname']!;
-const isCritical = ({ labels }: TrackedAlert): boolean => labels['severity'] === 'critical';
+const nameOf = ({ name }: TrackedAlert): string => name;
+const isCritical = ({ severity }: TrackedAlert): boolean => severity === 'critical';
 const isSymptom = (alert: TrackedAlert): boolean => evaluatedRule(nameOf(alert))?.isSymptom === true;
 const isOfFtl = (alert: TrackedAlert): boolean => evaluatedRule(nameOf(alert))?.data === 'ftl';
 
 /** Returns one alert for each rule on metrics that reports a fault of its own, however many nodes and channels it fires for. */
 export function builtInConditions(states: readonly AlertState[], evaluation: Evaluation, now: number): Condition[] {
   const active = evaluation.builtIn?.alerts.filter(({ endedAt }) => endedAt === null) ?? [];
-  const sentOf = (alert: TrackedAlert) =>
-    states.find((one) => 'builtin' in one.labels && nameOf(one) === nameOf(alert));
+  const sentOf = (alert: TrackedAlert) => states.find((one) => causeKey(one) === causeKey(alert));
   // A pending alert continues a sent one, because each rule is pending again after a restart of FTL.
   const notified = active.filter((alert) => covers(sentOf(alert)?.labels, alert));
   const news = active.filter((alert) => isFiring(alert) && !notified.includes(alert));
@@ -48,7 +47,7 @@ export function builtInConditions(states: readonly AlertState[], evaluation: Eva
     const isKnown = sent !== undefined && alerts.every((alert) => covers(sent, alert));
     const labels = isKnown ? sent : sharedLabels([...alerts.map((alert) => alert.labels), ...(sent ? [sent] : [])]);
     const startsAt = Math.min(...alerts.map(({ activeAt }) => activeAt));
-    return { alert: { labels, annotations: describe(alerts), startsAt, path: '/alerts' } };
+    return { alert: alertOf(labels, describe(alerts), startsAt) };
   });
 }
 
@@ -81,7 +80,8 @@ function isExplained(
     return true;
   }
   return report === null
-    ? isSymptom(alert) && states.some(({ labels, phase }) => 'incident' in labels && phase !== 'resolved')
+    ? isSymptom(alert) &&
+        states.some(({ labels, phase }) => causeOf(labels).type === 'incident' && phase !== 'resolved')
     : report.incidents.some((one) => isRecent(one.to === null ? null : Date.parse(one.to)) && explains(one, alert));
 }
 
@@ -94,10 +94,7 @@ function explains(incident: Incident, alert: TrackedAlert): boolean {
   const isRelated =
     Date.parse(from) >= alert.activeAt - TOGETHER_MS || EFFECTS.some((effect) => transactions[effect] > 0);
   // A blind spot explains nothing in the network, where metrics may be all that FTL still sees.
-  return (
-    isSameFault(alertOf(alert.labels, {}, null, false), incident, []) ||
-    (isSymptom(alert) && (isBlindSpot(incident) ? isOfFtl(alert) : isRelated))
-  );
+  return isSameFault(alert, incident, []) || (isSymptom(alert) && (isBlindSpot(incident) ? isOfFtl(alert) : isRelated));
 }
 
 /** Whether a notification with these labels has told of the alert. */

@@ -5,6 +5,7 @@ import {
   STAGES,
   stageOf,
 } from '#diagnosis/configuration/expiry/expiry.ts';
+import { withLabels } from '../alerts/alerts.ts';
 import { expiryAlert } from '../alerts/expiryAlerts.ts';
 import type { AlertEnd, AlertState, Condition } from './alertState.ts';
 import type { Evaluation } from './evaluation.ts';
@@ -39,7 +40,7 @@ export function expiryConditions(states: readonly AlertState[], evaluation: Eval
     const isNearer = stage !== null && stage < sentStage && now < batch.at;
     const alert = expiryAlert(batch, isNearer ? stage : sentStage, now);
     return {
-      alert: { ...alert, labels: isNearer ? { ...alert.labels, expires: sent.labels['expires']! } : sent.labels },
+      alert: withLabels(alert, isNearer ? { ...alert.labels, expires: sent.labels['expires']! } : sent.labels),
     };
   });
 }

@@ -1,7 +1,7 @@
 import type { Incident } from '#diagnosis/basics/incident.ts';
 import { currentId } from '#diagnosis/incidents/incidentById.ts';
-import { incidentPath } from '#trace/pagePaths.ts';
-import { alertLabels, describeAsAlert } from '../alerts/incidentAlerts.ts';
+import { type Labels, withLabels } from '../alerts/alerts.ts';
+import { alertLabels, alertOfIncident, describeAsAlert } from '../alerts/incidentAlerts.ts';
 import {
   isCurrent,
   isPending,
@@ -19,7 +19,7 @@ import {
   totalCost,
   withRecurrences,
 } from '../alerts/sharedAlerts.ts';
-import { type AlertEnd, type AlertState, type Condition, type Labels, NotifiedIncident } from './alertState.ts';
+import { type AlertEnd, type AlertState, type Condition, NotifiedIncident } from './alertState.ts';
 import { type Evaluation, isBehind } from './evaluation.ts';
 
 /** Tells receivers that the end of the alert is not a recovery. */
@@ -139,12 +139,7 @@ const newNotification = (incident: Incident, id: string, at: number): Sent => ({
 
 /** The alert has the current texts of the incident, and the labels of its last notification. */
 const conditionOf = (incident: Incident, sent: Sent): Condition => ({
-  alert: {
-    labels: sent.labels,
-    annotations: describeAsAlert(incident).annotations,
-    startsAt: Date.parse(incident.from),
-    path: incidentPath(incident.id),
-  },
+  alert: withLabels(alertOfIncident(incident), sent.labels),
   incident: sent.incident,
 });
 

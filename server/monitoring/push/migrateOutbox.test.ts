@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { PushWorld } from '#test/kit/monitoring/pushWorld.ts';
 import { ALERT_OUTBOX_PREFIX } from '#trace/checkpoints/alertMarks.ts';
+import { alertOf } from '../alerts/alerts.ts';
 
 const SAVED = readFileSync(new URL('../../../test/vectors/alerts/outbox-1.json', import.meta.url), 'utf8');
 const KEY = `${ALERT_OUTBOX_PREFIX}receiver`;
@@ -9,7 +10,7 @@ const KEY = `${ALERT_OUTBOX_PREFIX}receiver`;
 test('continues an outbox of format 1 without repeating or losing a notification', async () => {
   const world = new PushWorld();
   const setRule = (count: number) => {
-    const alert = { labels: { alertname: 'Rule', rule: 'r' }, annotations: {}, startsAt: 0, path: '' };
+    const alert = alertOf({ alertname: 'Rule', rule: 'r' }, {}, 0);
     world.rules = { alerts: [{ ...alert, findings: { count, latest: count * 10 } }], isKnown: () => true };
   };
   // The receiver already has both notifications of the rule, all incidents except `unsent`, and the resolution of `done`.

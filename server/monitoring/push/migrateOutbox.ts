@@ -1,6 +1,7 @@
 import { z } from 'zod';
+import { causeKey } from '../alerts/alerts.ts';
 import { alertLabels } from '../alerts/incidentAlerts.ts';
-import { AlertEnd, type AlertState, NotifiedIncident, NotifiedRule, subjectKey } from './alertState.ts';
+import { AlertEnd, type AlertState, NotifiedIncident, NotifiedRule } from './alertState.ts';
 import { OutboxEntry } from './outbox.ts';
 
 const Incident = NotifiedIncident.extend({ id: z.string(), channel: z.string().nullable() });
@@ -28,13 +29,14 @@ export function migrateOutbox(saved: unknown): unknown {
   const states = new Map<string, AlertState>();
   for (const { labelled, goneAt } of incidents.fired) {
     const phase = goneAt === null ? 'firing' : 'resolved';
-    states.set(labelled.id, { labels: alertLabels(labelled), phase, endSeenAt: goneAt, incident: labelled });
+    const labels = alertLabels(labelled);
+    states.set(causeKey({ labels }), { labels, phase, endSeenAt: goneAt, incident: labelled });
   }
   for (const { alert, end } of entries.filter((entry) => entry.end?.isFinal !== true)) {
-    const subject = subjectKey(alert.labels);
+    const cause = causeKey(alert);
     const rule = rules.find((one) => one.rule === alert.labels['rule']);
     const phase = end === null ? 'firing' : 'ending';
-    states.set(subject, { labels: alert.labels, ...states.get(subject), rule, phase, endSeenAt: end?.seenAt ?? null });
+    states.set(cause, { labels: alert.labels, ...states.get(cause), rule, phase, endSeenAt: end?.seenAt ?? null });
   }
   for (const entry of entries) {
     entry.end = entry.end?.isFinal === true ? entry.end : null;

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { StoreError } from '#store/errors.ts';
 import { OUTAGE, PushWorld } from '#test/kit/monitoring/pushWorld.ts';
+import { alertOf } from '../alerts/alerts.ts';
 import type { RuleAlerts } from '../alerts/ruleAlerts.ts';
 import { DELIVERED, type Receiver } from './receivers/receiver.ts';
 
@@ -17,9 +18,7 @@ async function running(receiver: Partial<Receiver> = {}) {
 }
 
 const ruleWith = (count: number, latest: number): RuleAlerts => ({
-  alerts: [
-    { labels: { alertname: 'Rule', rule: 'r' }, annotations: {}, startsAt: 0, path: '', findings: { count, latest } },
-  ],
+  alerts: [{ ...alertOf({ alertname: 'Rule', rule: 'r' }, {}, 0), findings: { count, latest } }],
   isKnown: () => true,
 });
 

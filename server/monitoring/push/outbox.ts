@@ -1,6 +1,8 @@
 import { z } from 'zod';
-import { AlertEnd, Annotations, type Labels, StringMap, subjectKey } from './alertState.ts';
+import { causeKey, type Labels } from '../alerts/alerts.ts';
+import { AlertEnd } from './alertState.ts';
 import type { EndedAlert } from './alertStateMachine.ts';
+import { Firing } from './firing.ts';
 import { fingerprintOf, type PushedAlert, type Receiver } from './receivers/receiver.ts';
 
 /** Delays resolutions, because Alertmanager drops an alert that is resolved within `group_wait`, which is 30 s by default. */
@@ -9,7 +11,7 @@ const REFUSED_RETRY_MS = 60_000;
 const REFUSED_KEPT_MS = 86_400_000;
 const MAX_ENDED = 500;
 /** Limits the open entries of a rule that keeps matching for days. */
-const MAX_PER_SUBJECT = 10;
+const MAX_PER_CAUSE = 10;
 /** These formats keep each set of labels open until it is resolved. Chat and e-mail get only one resolved message for a fault. */
 const STATEFUL: ReadonlySet<string> = new Set(['alertmanager', 'webhook', 'pagerduty']);
 const REPLACED = {
@@ -17,9 +19,6 @@ const REPLACED = {
   description: 'A later alert replaces this alert. The cause still exists.',
   description_zh: '本告警已由之后的告警取代，其原因仍然存在。',
 };
-
-const Firing = z.object({ labels: StringMap, annotations: Annotations, startsAt: z.number(), link: z.string() });
-export type Firing = z.infer<typeof Firing>;
 
 /** An alert stays in the outbox until the receiver has accepted its resolution. */
 export const OutboxEntry = z.object({
@@ -42,7 +41,6 @@ export interface Notification {
 
 export type IsSilenced = (labels: Labels, at: number) => boolean;
 
-const subjectOf = ({ labels }: Firing): string => subjectKey(labels);
 const keyOf = ({ labels }: Firing): string => fingerprintOf(labels);
 
 /** The notifications that one receiver has to get: each alert as firing, and then as resolved. */
@@ -50,7 +48,7 @@ export class Outbox {
   readonly #state: { entries: OutboxEntry[] };
   readonly #receiver: Receiver;
   readonly #isSilenced: IsSilenced;
-  /** The end times of the alerts that ended in the last update, by subject. */
+  /** The end times of the alerts that ended in the last update, by cause. */
   #endTimes: ReadonlyMap<string, number> = new Map();
 
   /** @param state is changed in place; its entries are in the order in which they fired */
@@ -64,13 +62,13 @@ export class Outbox {
   update(firing: readonly Firing[], ended: readonly EndedAlert[], now: number): void {
     const open = Map.groupBy(
       this.#state.entries.filter(({ end }) => end === null),
-      ({ alert }) => subjectOf(alert),
+      ({ alert }) => causeKey(alert),
     );
     for (const alert of firing) {
-      // A subject has one entry for each set of labels that it has had.
-      const entries = open.get(subjectOf(alert)) ?? [];
+      // A cause has one entry for each set of labels that it has had.
+      const entries = open.get(causeKey(alert)) ?? [];
       for (const [index, entry] of entries.entries()) {
-        const isSurplus = entries.length - index > MAX_PER_SUBJECT;
+        const isSurplus = entries.length - index > MAX_PER_CAUSE;
         entry.alert = { ...alert, labels: entry.alert.labels };
         entry.end = isSurplus ? { annotations: REPLACED, endsAt: now, seenAt: now } : null;
       }
@@ -80,13 +78,13 @@ export class Outbox {
         this.#state.entries.push({ alert, sent: null, isTried: false, end: null, refusedAt: null });
       }
     }
-    for (const { subject, annotations, endsAt } of ended.filter(({ isResolved }) => isResolved)) {
-      open.get(subject)?.forEach((entry) => (entry.end = { annotations, endsAt, seenAt: now }));
+    for (const { cause, annotations, endsAt } of ended.filter(({ isResolved }) => isResolved)) {
+      open.get(cause)?.forEach((entry) => (entry.end = { annotations, endsAt, seenAt: now }));
     }
-    this.#endTimes = new Map(ended.map(({ subject, endsAt }) => [subject, endsAt]));
+    this.#endTimes = new Map(ended.map(({ cause, endsAt }) => [cause, endsAt]));
     // An alert that began and ended during a silence is never sent.
     this.#remove(({ alert, sent, end }) => {
-      const endsAt = end?.endsAt ?? this.#endTimes.get(subjectOf(alert));
+      const endsAt = end?.endsAt ?? this.#endTimes.get(causeKey(alert));
       return sent === null && endsAt !== undefined && this.#isSilenced(alert.labels, endsAt);
     });
   }
@@ -114,14 +112,14 @@ export class Outbox {
 
   /**
    * A refused alert is sent alone and last, so that it delays no other alert. A receiver may also fail on one alert without naming it,
-   * so retries send each subject in turn.
+   * so retries send each cause in turn.
    */
   nextBatch(now: number, retries: number): Notification[] {
     const waiting = this.waiting(now);
     const fresh = waiting.filter(({ entry }) => entry.refusedAt === null);
-    const subjects = [...Map.groupBy(fresh, ({ alert }) => subjectOf(alert)).values()];
+    const causes = [...Map.groupBy(fresh, ({ alert }) => causeKey(alert)).values()];
     return fresh.length > 0
-      ? (retries === 0 ? fresh : subjects[(retries - 1) % subjects.length]!).slice(0, this.#receiver.batchSize)
+      ? (retries === 0 ? fresh : causes[(retries - 1) % causes.length]!).slice(0, this.#receiver.batchSize)
       : waiting
           .filter(({ entry }) => now - entry.refusedAt! >= REFUSED_RETRY_MS)
           .toSorted((a, b) => a.entry.refusedAt! - b.entry.refusedAt!)
@@ -171,7 +169,7 @@ export class Outbox {
       return null;
     }
     // An alert that expired in Alertmanager would look like a recovery, so it is repeated even during a silence.
-    const isCurrent = !this.#endTimes.has(subjectOf(alert)) && this.#siblingsOf(entry).at(-1) === entry;
+    const isCurrent = !this.#endTimes.has(causeKey(alert)) && this.#siblingsOf(entry).at(-1) === entry;
     return mustRepeat || (isCurrent && !this.#isSilenced(alert.labels, now)) ? firing : null;
   }
 
@@ -182,7 +180,7 @@ export class Outbox {
   /** The entries that are resolved together with the given entry, including that entry. */
   #siblingsOf({ alert, end }: OutboxEntry): OutboxEntry[] {
     return this.#state.entries.filter(
-      (one) => subjectOf(one.alert) === subjectOf(alert) && one.end?.seenAt === end?.seenAt,
+      (one) => causeKey(one.alert) === causeKey(alert) && one.end?.seenAt === end?.seenAt,
     );
   }
 

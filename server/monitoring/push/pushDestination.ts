@@ -3,12 +3,12 @@ import { backoffDelay } from '#base/backoff.ts';
 import { BACKGROUND_CLOCK } from '#base/clock.ts';
 import { orTimeout } from '#base/race.ts';
 import type { RecordWriter } from '#store/traceStore.ts';
-import type { PageAlert } from '../alerts/ruleAlerts.ts';
 import { type MonitoringError, NO_TROUBLE, type Trouble, troubleOf } from '../monitoringError.ts';
 import type { AlertEnd } from './alertState.ts';
 import { AlertStateMachine } from './alertStateMachine.ts';
 import type { Evaluation } from './evaluation.ts';
-import { type Firing, type IsSilenced, Outbox } from './outbox.ts';
+import { firingOf, type Origin } from './firing.ts';
+import { type IsSilenced, Outbox } from './outbox.ts';
 import { OutboxStore } from './outboxStore.ts';
 import type { Delivery, PushedAlert, Receiver } from './receivers/receiver.ts';
 import type { Reserve } from './reserveFile.ts';
@@ -35,8 +35,7 @@ interface DestinationModules {
   readonly store: RecordWriter | undefined;
   readonly reserve: Reserve | undefined;
   readonly isSilenced: IsSilenced;
-  /** Adds the network and the links. */
-  readonly complete: (alert: PageAlert) => Firing;
+  readonly origin: Origin;
   readonly logger: Logger;
   readonly now: () => number;
 }
@@ -155,7 +154,7 @@ export class PushDestination {
   }
 
   async #update(): Promise<void> {
-    const { complete, logger } = this.#modules;
+    const { origin, logger } = this.#modules;
     await this.#followLease();
     if (this.#own === null) {
       return;
@@ -163,7 +162,11 @@ export class PushDestination {
     const { alerts, outbox } = this.#own;
     const now = this.#modules.now();
     const { firing, ended } = alerts.update(this.#evaluation!, now);
-    outbox.update(firing.map(complete), ended, now);
+    outbox.update(
+      firing.map((alert) => firingOf(alert, origin)),
+      ended,
+      now,
+    );
     const dropped = outbox.trim(now);
     if (dropped > 0) {
       logger.error(

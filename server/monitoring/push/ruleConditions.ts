@@ -1,4 +1,5 @@
 import { backoffDelay } from '#base/backoff.ts';
+import { causeKey, withLabels } from '../alerts/alerts.ts';
 import type { RuleAlert, RuleAlerts } from '../alerts/ruleAlerts.ts';
 import type { AlertState, Condition } from './alertState.ts';
 
@@ -8,11 +9,11 @@ const PAUSE = { firstMs: 10_000, maxMs: 3_600_000 };
 /** Returns the alerts that fire for custom rules. */
 export function ruleConditions(states: readonly AlertState[], { alerts }: RuleAlerts, now: number): Condition[] {
   return alerts.map((alert) => {
-    const last = states.find(({ labels }) => labels['rule'] === alert.labels['rule'])?.rule;
+    const last = states.find((state) => causeKey(state) === causeKey(alert))?.rule;
     const rule = nextNotification(last, alert, now);
     // A repeat gets a numbered label, because receivers do not notify again about the same labels.
     const labels = { ...alert.labels, ...(rule.number > 1 && { notification: String(rule.number) }) };
-    return { alert: { ...alert, labels }, rule };
+    return { alert: withLabels(alert, labels), rule };
   });
 }
 

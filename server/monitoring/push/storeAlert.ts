@@ -1,6 +1,6 @@
 import { StoreError, storeTroubleText } from '#store/errors.ts';
-import { render } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import { alertOf, annotationsOf, STORE_ALERT_NAME } from '../alerts/alerts.ts';
 import type { Condition } from './alertState.ts';
 import type { Evaluation } from './evaluation.ts';
 
@@ -32,18 +32,9 @@ export function storeConditions(failure: Evaluation['storeFailure'], now: number
     return [];
   }
   const { error, since } = failure;
-  const summary = render(TEXTS.summary({ reason: storeTroubleText(error) ?? TEXTS.fails() }));
-  const description = render(TEXTS.description({ remedy: isFull ? TEXTS.freeSpace() : TEXTS.readLog() }));
-  const alert = {
-    labels: { alertname: 'FtlStoreFails', severity: 'critical' },
-    annotations: {
-      summary: summary.en,
-      summary_zh: summary.zh,
-      description: description.en,
-      description_zh: description.zh,
-    },
-    startsAt: since,
-    path: '/runbooks/FtlStoreFails',
-  };
-  return [{ alert }];
+  const annotations = annotationsOf({
+    summary: TEXTS.summary({ reason: storeTroubleText(error) ?? TEXTS.fails() }),
+    description: TEXTS.description({ remedy: isFull ? TEXTS.freeSpace() : TEXTS.readLog() }),
+  });
+  return [{ alert: alertOf({ alertname: STORE_ALERT_NAME, severity: 'critical' }, annotations, since) }];
 }

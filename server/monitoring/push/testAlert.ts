@@ -1,17 +1,14 @@
 import { randomUUID } from 'node:crypto';
+import { linkTo, type Origin, withNetwork } from './firing.ts';
 import type { Delivery, PushedAlert, Receiver } from './receivers/receiver.ts';
 
 interface TestTarget extends Pick<Receiver, 'format'> {
   send(alerts: readonly PushedAlert[]): Promise<Delivery>;
 }
 
-interface TestAlertOptions {
+interface TestAlertOptions extends Origin {
   /** The name of the user who asked for the test. */
   readonly by: string;
-  /** Value of the label `network`; null for the unnamed network. */
-  readonly network: string | null;
-  /** Address of the network's page; empty if unknown. */
-  readonly pageUrl: string;
   /** The channels in the receiver's filter that no record contains. */
   readonly unknownChannels?: readonly string[];
   readonly now: () => number;
@@ -32,16 +29,11 @@ export async function deliverTestAlert(target: TestTarget, options: TestAlertOpt
   return { firing, resolved: mustResolve ? await target.send([{ ...alert, endsAt: options.now() }]) : null };
 }
 
-function testAlertOf({ by, network, pageUrl, unknownChannels = [], now }: TestAlertOptions): PushedAlert {
+function testAlertOf({ by, unknownChannels = [], now, ...origin }: TestAlertOptions): PushedAlert {
   const unknown = unknownChannels.join(', ');
   return {
-    labels: {
-      alertname: 'FtlTestAlert',
-      severity: 'warning',
-      // This label is random, because Alertmanager would not notify again about the same labels.
-      test: randomUUID().slice(0, 8),
-      ...(network !== null && { network }),
-    },
+    // The label `test` is random, because Alertmanager would not notify again about the same labels.
+    labels: withNetwork({ alertname: 'FtlTestAlert', severity: 'warning', test: randomUUID().slice(0, 8) }, origin),
     annotations: {
       summary: 'Test alert from FTL',
       summary_zh: '来自 FTL 的测试告警',
@@ -50,6 +42,6 @@ function testAlertOf({ by, network, pageUrl, unknownChannels = [], now }: TestAl
     },
     startsAt: now(),
     endsAt: null,
-    link: pageUrl === '' ? '' : `${pageUrl}/alerts`,
+    link: linkTo('/alerts', origin),
   };
 }

@@ -7,6 +7,7 @@ import { OWN_ALERT_NAMES } from '#server/monitoring/alerts/ownAlerts.ts';
 import { RULE_ALERT_NAME } from '#server/monitoring/alerts/ruleAlerts.ts';
 import { DEFAULT_FOLDER } from '#app/cli/localnet/networkOptions.ts';
 import { alertOf } from '#server/monitoring/alerts/alerts.ts';
+import { describeAlert } from '#server/monitoring/alerts/describeAlert.ts';
 import { ALERTS, GRAFANA, RULES, yamlFiles } from '../../kit/monitoring/ruleFiles.ts';
 
 const RUNBOOKS = join(GRAFANA, '../docs/runbooks');
@@ -58,7 +59,7 @@ describe('each alert', () => {
       expect(annotations?.['description']).toMatch(/\b(?:Check|Free|Preserve|Renew|Read|Search)\b|FTL’s log names/);
       expect(annotations?.['runbook_url']).toBe(`http://localhost:3850/runbooks/${name}`);
       // FTL's own page links to the runbook at its own address.
-      expect(alertOf({ alertname: name }, annotations ?? {}, null, false).runbook).toBeNull();
+      expect(describeAlert(alertOf({ alertname: name }, annotations ?? {}, null)).runbook).toBeNull();
       const page = readFileSync(join(RUNBOOKS, `${name}.md`), 'utf8');
       const headings = page.match(/^#+ .*$/gm);
       expect(headings).toEqual([`# ${name}`, '## Meaning', '## Impact', '## Diagnosis', '## Remediation']);

@@ -1,8 +1,7 @@
 import { hash } from 'node:crypto';
 import { ALERT_SEVERITIES, type ReceiverFormat } from '#base/settings/receivers.ts';
+import type { Labels } from '../../alerts/alerts.ts';
 import type { MonitoringError } from '../../monitoringError.ts';
-
-type Labels = Readonly<Record<string, string>>;
 
 /** An alert as FTL sends it. Times in milliseconds since 1970. */
 export interface PushedAlert {

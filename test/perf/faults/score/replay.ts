@@ -3,6 +3,7 @@ import { currentId } from '#diagnosis/incidents/incidentById.ts';
 import { IncidentReader } from '#diagnosis/incidents/reading/incidentReader.ts';
 import { ExpiryWatch, readExpiriesToSend } from '#server/monitoring/alerts/expiryWatch.ts';
 import { AlertStateMachine } from '#server/monitoring/push/alertStateMachine.ts';
+import { firingOf } from '#server/monitoring/push/firing.ts';
 import { Outbox } from '#server/monitoring/push/outbox.ts';
 import { openReceiver } from '#server/monitoring/push/receivers/openReceivers.ts';
 import { openStore } from '#store/openStore.ts';
@@ -57,7 +58,7 @@ export async function* replay(
       await watch.refresh(at);
       const { firing, ended } = alerts.update({ report, rules, expiries: watch.current(at), storeFailure: null }, at);
       outbox.update(
-        firing.map((alert) => Object.assign({ link: '' }, alert)),
+        firing.map((alert) => firingOf(alert, { network: null, pageUrl: '' })),
         ended,
         at,
       );
