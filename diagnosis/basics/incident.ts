@@ -4,6 +4,8 @@ import type { STAGE_NAMES } from '#trace/trace.ts';
 import type { CauseProof } from './proofKinds.ts';
 import type { Area, IncidentKind } from './kinds.ts';
 import type { Relation } from './relations.ts';
+import type { Standstill } from './standstill.ts';
+import type { IncidentSubject } from './subject.ts';
 
 /** What an incident did to a transaction. */
 export const EFFECTS = ['lost', 'rejected', 'invalid', 'delayed'] as const;
@@ -130,6 +132,8 @@ export interface Incident {
   /** Later evidence does not support the incident. It is no longer listed, and can be found only by its ID. */
   readonly isWithdrawn?: true;
   readonly kind: IncidentKind;
+  /** Absent if the kind, the channel and the nodes say what the incident is about. */
+  readonly subject?: IncidentSubject;
   readonly area: Area;
   /** `critical`: a channel cannot work, or its ledgers differ. `error`: a node or transactions fail. */
   readonly severity: 'warning' | 'error' | 'critical';
@@ -150,6 +154,8 @@ export interface Incident {
   readonly to: string | null;
   /** How often the fault recurred before it was over, such as crashes after a restart. */
   readonly relapses: number;
+  /** The channels that the fault stopped. A channel is null if it is hidden or unknown. Absent if there are none. */
+  readonly standstills?: readonly Standstill<string | null>[];
   /** A headline without a full stop. */
   readonly title: Text;
   readonly cause: Text;

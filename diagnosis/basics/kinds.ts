@@ -66,3 +66,11 @@ export const WITHOUT_CAUSE: ReadonlySet<IncidentKind> = new Set<IncidentKind>([
   'node_unreachable',
   'peer_behind',
 ]);
+
+/** Unrelated faults have these kinds in common, so only the subject tells them apart. */
+export const GENERAL_KINDS: ReadonlySet<IncidentKind> = new Set([
+  'repeated_error',
+  'misconfiguration',
+  'conflict_storm',
+  'transactions_failing',
+]);

@@ -92,6 +92,7 @@ function findingOf(
       differences.length > 0 ? TEXTS.approveAgain() : TEXTS.repeat({ fields: { list: fields } }),
     ],
     subject: chaincode,
+    chaincode,
     key: [sequence],
     organizations: [...organizations, ...others],
     firstSeenAt: latest.map(({ at }) => at).toSorted()[0] as string,

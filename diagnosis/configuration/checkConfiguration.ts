@@ -33,7 +33,7 @@ function checkNewestConfig(evidence: ChannelEvidence): ChannelFinding[] {
 /** Finds past and future failures caused by the channel's configuration and chaincode definitions. Has no side effects. */
 export const checkChannel = (evidence: ChannelEvidence): NetworkFinding[] =>
   RULES.flatMap((rule) => rule(evidence)).map(({ code, key, subject = evidence.channel, ...details }) =>
-    networkFinding(code, [evidence.channel, subject, ...key], { subject, ...details }),
+    networkFinding(code, [evidence.channel, subject, ...key], { subject, channel: evidence.channel, ...details }),
   );
 
 /**

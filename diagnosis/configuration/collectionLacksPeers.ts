@@ -65,6 +65,7 @@ export const collectionsLackingPeers = (evidence: ChannelEvidence): ChannelFindi
     severity: isObserved ? 'warning' : 'info',
     sentences,
     subject: collection,
+    chaincode,
     key: [chaincode, required],
     organizations: members,
     firstSeenAt: definedAt,

@@ -14,6 +14,10 @@ export interface NetworkFinding extends BaseFinding<NetworkFindingCode> {
   readonly text: Text;
   /** What the finding is about, such as an identity ID or an address. */
   readonly subject: string;
+  /** Set if the finding is about one channel. */
+  readonly channel?: string;
+  /** Set if it is about one chaincode of that channel. */
+  readonly chaincode?: string;
   /** IDs of the nodes and clients concerned. */
   readonly identities: readonly string[];
   /** MSP IDs of the organisations concerned. */
@@ -40,6 +44,8 @@ export const networkFinding = (
   severity: details.severity ?? NETWORK_FINDINGS[code].severity,
   text: paragraph(...details.sentences),
   subject: details.subject,
+  ...(details.channel !== undefined && { channel: details.channel }),
+  ...(details.chaincode !== undefined && { chaincode: details.chaincode }),
   identities: details.identities ?? [],
   organizations: [...new Set(details.organizations)].toSorted(),
   firstSeenAt: details.firstSeenAt ?? null,

@@ -110,6 +110,7 @@ function chaincodePolicies(config: ChannelConfig, evidence: ChannelEvidence): Ch
         collection === null ? TEXTS.remedy() : TEXTS.collectionRemedy(),
       ],
       subject: collection === null ? chaincode : `${chaincode}/${collection}`,
+      chaincode,
       key: [expression],
       organizations: [...lacking, ...principalsOf(rule).flatMap((one) => roleOf(one)?.msp ?? [])],
       firstSeenAt: at,

@@ -22,6 +22,7 @@ import { missingTraffic } from '../wording/missingTraffic.ts';
 import { statementOf } from '../wording/statement.ts';
 import { lanesOf } from './lanes.ts';
 import { countEffects, type TiedIncident } from './stored/storedIncident.ts';
+import { standstillsOf, subjectOf } from './subjectOf.ts';
 
 const TEXTS = defineTexts('incident.remedy', {
   resubmit: ['Submit the lost transactions again.', '请重新提交丢失的交易。'],
@@ -51,14 +52,16 @@ export function incidentOf(signals: Signals, { group, ties, clues }: Examined, j
   const candidates = judgement.candidates.flatMap(listedCandidate).slice(0, MAX_CANDIDATES);
   // Later evidence may change the state of a node's outage. The ID must stay the same, so it depends only on the node.
   const [node] = group.nodes;
-  const subject = group.subject ?? (group.type === 'outage' ? node : `${group.kind} ${group.channel} ${node}`);
+  const origin = group.subject ?? (group.type === 'outage' ? node : `${group.kind} ${group.channel} ${node}`);
   // A clue has its own limits of visibility, so its words must not become evidence.
   const ownDetails = details.filter(
     (text) => !clues.some((clue) => [clue.text, ...valuesIn(clue.text)].some((part) => isDeepStrictEqual(part, text))),
   );
+  const [subject, standstills] = [subjectOf(group, judgement), standstillsOf(group)];
   const incident: Incident = {
-    id: hash('sha256', `${subject}\0${from}`).slice(0, 12),
+    id: hash('sha256', `${origin}\0${from}`).slice(0, 12),
     kind,
+    ...(subject && { subject }),
     area: proof !== null && kind === 'chaincode_slow' ? 'chaincode' : group.area,
     severity: isPlanned ? 'warning' : severity,
     channel: guess?.channel ?? (isOfOneChannel ? group.channel : null),
@@ -67,6 +70,7 @@ export function incidentOf(signals: Signals, { group, ties, clues }: Examined, j
     from: isoOf(waitingSince === undefined ? from : Math.min(from, waitingSince, harmed[0]?.at ?? from)),
     to: to === null ? null : isoOf(Math.max(from, to)),
     relapses,
+    ...(standstills.length > 0 && { standstills }),
     ...statement,
     ...(proof !== null && { proof }),
     place: placeOfGroup(timeline, proof === null ? group : assumed),

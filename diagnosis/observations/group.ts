@@ -1,7 +1,8 @@
 import type { Relation } from '../basics/relations.ts';
+import type { Standstill } from '../basics/standstill.ts';
 import { laterEnd } from '../signals/time.ts';
 import type { FactType } from './facts.ts';
-import { type Fit, FITS, type Observation, type Standstill } from './observation.ts';
+import { type Fit, FITS, type Observation } from './observation.ts';
 
 /** The observations of one fault. It has the fact of its main observation, and the time, place and transactions of them all. */
 export interface Group<Type extends FactType = FactType> extends Observation<Type> {

@@ -1,5 +1,6 @@
 import type { Incident } from '../basics/incident.ts';
 import { WITHOUT_CAUSE } from '../basics/kinds.ts';
+import type { Standstill } from '../basics/standstill.ts';
 import type { Cause } from '../causes/findCause.ts';
 import type { Harm } from '../harm/harm.ts';
 import type { Outage } from '../outages/outages.ts';
@@ -19,12 +20,6 @@ import type { Element } from './dependencies.ts';
 export const FITS = ['late', 'by_time', 'by_node', 'by_cause'] as const;
 
 export type Fit = (typeof FITS)[number];
-
-/** A time in which a channel did not work. `never_led`: it has never had a leader. `alone` and `all_away`: no orderer was left. */
-export type Standstill = { readonly channel: string } & (
-  | { readonly state: 'never_led' | 'leaderless' | 'alone' | 'all_away' }
-  | { readonly state: 'was_leaderless' | 'ordered_nothing' | 'saw_no_block'; readonly ms: number }
-);
 
 /** One typed fact with its time, its place and its records. `kind` and `nodes` follow from the fact alone. */
 export interface Observation<Type extends FactType = FactType>

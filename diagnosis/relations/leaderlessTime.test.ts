@@ -2,9 +2,8 @@ import { expect, test } from 'vitest';
 import { observationOf } from '#test/kit/trace/exampleObservation.ts';
 import { stubTimeline } from '#test/kit/trace/stubTimeline.ts';
 import { withLeaderlessTime } from './leaderlessTime.ts';
-import { standstillMs, standstillText } from '../wording/standstills.ts';
+import { standstillMs } from '../basics/standstill.ts';
 import { stub } from '#test/kit/trace/exampleHarm.ts';
-import { paragraph } from '#trace/texts/templates.ts';
 import type { Observation } from '../observations/observation.ts';
 
 const periodOf = ({ isLed = false, hasNeverHadOne = false, ...fields }: Record<string, unknown>) =>
@@ -56,6 +55,6 @@ test.for<[string, object, Record<string, unknown>, number | null, object]>([
     observationOf('node_down', [], cause),
     periodOf(period),
   );
-  expect(standstillMs(paragraph(...(merged.standstills ?? []).map(standstillText)))).toBe(ms);
+  expect(standstillMs(merged)).toBe(ms);
   expect(merged).toMatchObject(expected);
 });

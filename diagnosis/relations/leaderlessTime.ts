@@ -1,5 +1,6 @@
+import type { Standstill } from '../basics/standstill.ts';
 import { type Group, withStandstill } from '../observations/group.ts';
-import type { Observation, Standstill } from '../observations/observation.ts';
+import type { Observation } from '../observations/observation.ts';
 import { CONSENTER_CUT, didLeaderKeepQuorum } from '../reach/stalls.ts';
 import { IN_FLIGHT_MS, STALL_MS } from '../signals/durations.ts';
 import { gapAround } from '../signals/terms.ts';

@@ -1,6 +1,5 @@
-import { isText, valuesIn } from '#trace/texts/mapValues.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import type { Standstill } from '../observations/observation.ts';
+import type { Standstill } from '../basics/standstill.ts';
 import { durationValue } from '../signals/time.ts';
 import type { Text } from '#trace/texts/text.ts';
 
@@ -37,24 +36,4 @@ export function standstillText(standstill: Standstill): Text {
   return 'ms' in standstill
     ? BY_STATE[state]({ channel, time: durationValue(standstill.ms) })
     : BY_STATE[standstill.state]({ channel });
-}
-
-/**
- * How long a channel did not work, according to the text of an incident's cause. Stored incidents keep the duration only there. Null if the
- * text has none.
- */
-export function standstillMs(cause: Text): number | null {
-  const ids = [TEXTS.hadNoLeader, STALL.stood, STALL.unseen].map((write) => write({ channel: '', time: '' }).id);
-  const times = valuesIn(cause)
-    .filter(isText)
-    // `adoptTemplate` appends a suffix to the ID of an earlier wording.
-    .filter(({ id }) => ids.some((known) => id.startsWith(known)))
-    .flatMap(({ values: { time } }) => (typeof time === 'object' && 'durationUs' in time ? time.durationUs : []));
-  return times.length === 0 ? null : Math.ceil(times.reduce((sum, us) => sum + us) / 1000);
-}
-
-/** Whether the text of an incident's cause says that a channel does not work now. An incident stays critical after its channel has recovered. */
-export function statesStandstill(cause: Text): boolean {
-  const ids = new Set([TEXTS.noLeader, TEXTS.never, TEXTS.only].map((write) => write({ channel: '' }).id));
-  return [cause, ...valuesIn(cause)].filter(isText).some(({ id }) => ids.has(id));
 }

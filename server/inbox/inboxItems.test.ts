@@ -53,6 +53,18 @@ test.each<[string, object, string]>([
   expect(rows.map(({ id, group }) => `${id} ${group}`).join()).toBe(expected);
 });
 
+test.each<[string, object, number]>([
+  ['its channel and chaincode', {}, 1],
+  ['another channel', { channel: 'other' }, 2],
+  ['another chaincode', { chaincode: 'other' }, 2],
+  ['another cause', { code: 'collection_lacks_peers' }, 2],
+])('compares a misconfiguration with a configuration check of %s', (_, fields, count) => {
+  const place = { chaincode: 'basic' };
+  const incidents = [{ ...incident, kind: 'misconfiguration', causeId: 'no_peer_combination', channel: 'c', place }];
+  const check = { ...finding, code: 'policy_unsatisfiable', subject: 'basic', channel: 'c', ...place, ...fields };
+  expect(itemsOf({ incidents, networkFindings: [check] })).toHaveLength(count);
+});
+
 const onNode = (name: string, node: string) => ({ name, severity: 'warning', labels: { alertname: name, node } });
 
 test('nests an alert under the alert that causes it, if both concern the same node', () => {

@@ -1,5 +1,4 @@
 import { gravestFirst } from '#trace/severities.ts';
-import { valuesIn } from '#trace/texts/mapValues.ts';
 import { type Acknowledgements, currentAcknowledgement } from '../incidents/describeIncident.ts';
 import { textOfSubject } from '../journal/subjects.ts';
 import { labelsToAgree } from '../monitoring/alerts/sameFault.ts';
@@ -92,7 +91,8 @@ function reportsOfSources(sources: InboxSources): Report[] {
 function isRepeat({ alert, finding, kind, rule }: Report, cause: Report): boolean {
   const { incident } = cause;
   const labels = cause.alert?.labels;
-  const name = incident?.kind === 'misconfiguration' ? incident.texts.title.id : (incident?.kind ?? cause.alert!.name);
+  const name =
+    incident?.kind === 'misconfiguration' ? `cause.${incident.causeId}` : (incident?.kind ?? cause.alert!.name);
   const equal = labelsToAgree(name, (kind ?? finding)?.code ?? alert?.name ?? '');
   if (rule !== undefined) {
     return labels?.['rule'] === rule.id;
@@ -109,11 +109,10 @@ function isRepeat({ alert, finding, kind, rule }: Report, cause: Report): boolea
   if (equal.includes('node')) {
     return (incident ?? cause.alert)!.nodes.some((id) => finding.subject === id || finding.identities.includes(id));
   }
-  // The names are taken from the text, because a configuration check names its channel and its chaincode only there.
-  const names = finding.text === undefined ? [] : valuesIn(finding.text);
   const { channel, place } = incident!;
-  const isSameChaincode = finding.subject === channel || place.chaincode === null || names.includes(place.chaincode);
-  return names.includes(channel ?? '') && isSameChaincode;
+  const isSameChaincode =
+    finding.subject === channel || place.chaincode === null || finding.chaincode === place.chaincode;
+  return finding.channel === channel && isSameChaincode;
 }
 
 const isFollowed = ({ followUp }: Report): boolean => followUp !== undefined && followUp.state !== 'closed';

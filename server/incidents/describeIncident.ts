@@ -9,6 +9,7 @@ import type {
 } from '#diagnosis/basics/incident.ts';
 import { type CauseProof, PROOF_TEXTS } from '#diagnosis/basics/proofKinds.ts';
 import { RELATION_TEXTS } from '#diagnosis/basics/relations.ts';
+import { causeIdOf } from '#diagnosis/basics/subject.ts';
 import { largestGroups } from '#diagnosis/harm/errorGroups.ts';
 import { english, messageOf, render } from '#trace/texts/render.ts';
 import type { Text } from '#trace/texts/text.ts';
@@ -95,9 +96,11 @@ export function currentAcknowledgement(acknowledgements: Acknowledgements, subje
 
 export function summarizeIncident(incident: Incident, acknowledgements: Acknowledgements): IncidentSummaryJson {
   const { id, kind, area, severity, channel, nodes, from, to, relapses, transactions, title, cause, remedy } = incident;
+  const causeId = causeIdOf(incident);
   return {
     id,
     kind,
+    ...(causeId !== null && { causeId }),
     area,
     severity,
     channel,

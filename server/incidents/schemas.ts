@@ -150,6 +150,10 @@ const Clue = Observation.extend({
 
 export const IncidentSummary = z.object({
   ...HEAD,
+  causeId: z
+    .string()
+    .optional()
+    .describe('Present if the incident is about an error that the catalogue of causes knows: the ID of its entry'),
   area: z.enum(AREAS),
   severity: z.enum(['warning', 'error', 'critical']),
   channel: z

@@ -21,6 +21,8 @@ export const NetworkFindingList = z.object({
       text: Text.optional(),
       explanation: z.string().describe('What the code means, and what to do'),
       subject: z.string().describe('What it is about, such as the ID of a node or client, or an address'),
+      channel: z.string().optional().describe('Present if the finding is about one channel'),
+      chaincode: z.string().optional().describe('Present if the finding is about one chaincode of that channel'),
       identities: z.array(z.string()).describe('IDs of the nodes and clients concerned'),
       organizations: z.array(z.string()).describe('MSP IDs of the organisations concerned'),
       firstSeenAt: z.string().nullable(),

@@ -1,12 +1,10 @@
 import { expect, test } from 'vitest';
 import { sampleIncident } from '#test/kit/server/sampleIncident.ts';
-import { paragraph } from '#trace/texts/templates.ts';
-import { standstillText } from '#diagnosis/wording/standstills.ts';
 import type { Incident } from '#diagnosis/basics/incident.ts';
 import { type AvailabilityEvidence, availabilityOf, timelineOf } from './availability.ts';
 import { inIso, lengthOf } from '#diagnosis/report/period.ts';
 
-const STANDSTILL = standstillText({ channel: 'a', state: 'ordered_nothing', ms: 12 });
+const STANDSTILL = { standstills: [{ channel: 'a', state: 'ordered_nothing', ms: 12 }] } as const;
 const PERIOD = { from: 0, to: 1_000_000 };
 const ALL_SEEN: AvailabilityEvidence = {
   now: 2e6,
@@ -46,7 +44,7 @@ test.for([
   ['overlapping incidents once', [incident(-500, 300), incident(200, 400)], 400],
   ['an open incident until the end of the records', [incident(100, 0, { to: null })], 800],
   ['a planned stop', [incident(0, 70, { kind: 'network_stopped', severity: 'warning' })], 70],
-  ['only the standstill that a dead leader caused', [incident(0, 900, { cause: paragraph(STANDSTILL) })], 12],
+  ['only the standstill that a dead leader caused', [incident(0, 900, STANDSTILL)], 12],
   ['no failure of one peer', [incident(0, 70, { severity: 'error' })], 0],
   ['no divergence of ledgers', [incident(0, 70, { kind: 'ledgers_diverge' })], 0],
 ] as const)('counts as unavailable %s', ([, incidents, ms]) => {
@@ -54,7 +52,7 @@ test.for([
 });
 
 test('counts a standstill once, at the time when clients experienced it', () => {
-  const cutOff = incident(0, 900, { cause: paragraph(STANDSTILL) });
+  const cutOff = incident(0, 900, STANDSTILL);
   const stalls = [{ channel: 'a', incident: cutOff.id, from: 500, to: 520 }];
   expect(timeline({ incidents: [cutOff], stalls }).get('unavailable')).toEqual([{ from: 500, to: 520 }]);
 });

@@ -3,9 +3,7 @@ import { isBlindSpot } from '#diagnosis/incidents/blindness.ts';
 import type { Incident } from '#diagnosis/basics/incident.ts';
 import { lengthOf, outside, type Period, within } from '#diagnosis/report/period.ts';
 import type { Availability, UNSEEN_REASONS } from '#diagnosis/report/periodReport.ts';
-import { paragraph } from '#trace/texts/templates.ts';
-import { PROBE_TEXTS } from '#diagnosis/observations/ofNodes/probeTexts.ts';
-import { standstillMs } from '#diagnosis/wording/standstills.ts';
+import { standstillMs } from '#diagnosis/basics/standstill.ts';
 
 /** A longer time without a logged transaction counts as not observed, because an idle network and a lost log leave the same records. */
 export const MAX_PAUSE_MS = 5 * MINUTE_MS;
@@ -42,17 +40,14 @@ const spanOf = ({ from, to }: Incident, until: number): Period => ({
 
 /** The time for which an incident stopped ordering, if it did. */
 export function outageOf(incident: Incident, diagnosedUntil: number, stalls: readonly Stall[] = []): Period[] {
-  const { kind, severity, relapses, cause, evidence } = incident;
+  const { kind, severity, relapses } = incident;
   if (kind === 'ledgers_diverge' || (severity !== 'critical' && kind !== 'network_stopped')) {
     return [];
   }
   const { from, to } = spanOf(incident, diagnosedUntil);
-  // Prefer the duration in the cause text, because a replaced leader may stay down for days. That text covers only the first halt.
-  const stated =
-    relapses === 0 && kind !== 'quorum_lost'
-      ? (standstillMs(cause) ?? standstillMs(paragraph(...evidence.map(({ text }) => text))))
-      : null;
-  // The text does not say when the standstill began. A stall that is as long replaces it, so that it is not counted twice.
+  // Prefer the measured duration, because a replaced leader may stay down for days. That duration covers only the first halt.
+  const stated = relapses === 0 && kind !== 'quorum_lost' ? standstillMs(incident) : null;
+  // The start of a standstill is not recorded. A stall that is as long replaces it, so that it is not counted twice.
   if (stated !== null && stalls.some((one) => one.incident === incident.id && one.to - one.from >= stated)) {
     return [];
   }
@@ -60,7 +55,7 @@ export function outageOf(incident: Incident, diagnosedUntil: number, stalls: rea
 }
 
 /** Logs show the transactions whether or not the probes reach the nodes. */
-const lacksLog = (one: Incident) => isBlindSpot(one) && one.title.id !== PROBE_TEXTS.own_link({ nodes: '' }).id;
+const lacksLog = (one: Incident) => isBlindSpot(one) && one.subject?.type !== 'probe';
 
 const before = (to: number) => [{ from: -Infinity, to }];
 

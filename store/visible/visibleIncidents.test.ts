@@ -3,6 +3,7 @@ import { stored } from '../conformance/exampleRecords.ts';
 import { openStore } from '../openStore.ts';
 import { settle } from '#test/truth/incidents/incidentsOf.ts';
 import { CHANNEL, P01, P02, stored as storedAt, T0 } from '#test/kit/trace/exampleNetwork.ts';
+import { exampleIncident, exampleReport } from '#test/kit/server/exampleIncident.ts';
 import { on, recordsOf } from '#test/kit/trace/faultScenario.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import { VisibleIncidents } from './visibleIncidents.ts';
@@ -31,6 +32,21 @@ it('names no function or chaincode of a hidden channel in an incident of two cha
   expect(await seenWith(channels)).toMatch(/basicOf.*SettleOf/);
   expect(await seenWith(['north'])).not.toContain('south');
   expect(await seenWith(['south'])).not.toContain('north');
+  await store.close();
+});
+
+it('hides the details of a subject, and the hidden channels among the standstills', async () => {
+  const store = await openStore('sqlite::memory:');
+  const incident = exampleIncident('a', {
+    channel: null,
+    subject: { type: 'error', cause: 'no_anchor_peers', details: { key: 'SECRET' } },
+    standstills: ['north', 'south'].map((channel) => ({ channel, state: 'ordered_nothing', ms: 12 })),
+  });
+  const whole = Object.assign(store, { incidents: () => Promise.resolve(exampleReport([incident])) });
+  const [shown] = (await new VisibleIncidents(whole, store, { organizations: null, channels: ['north'] }).report())
+    .incidents;
+  expect(shown!.subject).toEqual({ type: 'error', cause: 'no_anchor_peers' });
+  expect(shown!.standstills).toEqual(['north', null].map((channel) => ({ channel, state: 'ordered_nothing', ms: 12 })));
   await store.close();
 });
 

@@ -9,6 +9,7 @@ import {
   type ListedCandidate,
   type RetiredIncident,
 } from '#diagnosis/basics/incident.ts';
+import type { IncidentSubject } from '#diagnosis/basics/subject.ts';
 import { HIDDEN_VALUE } from '#trace/texts/hiddenValue.ts';
 import { isText, mapValues, valuesIn, quotesIn } from '#trace/texts/mapValues.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
@@ -124,6 +125,8 @@ function limitCandidate(candidate: ListedCandidate, limit: (text: Text) => Text)
   const parts = { against: against && limit(against), test: test && limit(test), remedy: remedy && limit(remedy) };
   return isDeepStrictEqual(text, HIDDEN_VALUE) ? [] : { text, ...parts, ...(isUnranked && { isUnranked }) };
 }
+
+const withoutDetails = ({ details: _details, ...subject }: IncidentSubject): IncidentSubject => subject;
 
 /** The node or client that a value names or quotes. */
 const partyIn = (value: Exclude<TextValue, string | number>): string | undefined =>
@@ -270,7 +273,7 @@ class IncidentFilter {
     // Each field is named, so that a new field stays hidden until it is limited here. `errors` and `observations` are left out, because
     // they describe the calls and nodes of all organisations and channels. A proof may cite any node's records.
     const { id, isWithdrawn, kind, area, severity, certainty, proof, accusation, hasUncountedHarm } = incident;
-    const { from, to, relapses, isCountPartial } = incident;
+    const { from, to, relapses, isCountPartial, subject, standstills } = incident;
     return {
       id,
       kind,
@@ -282,6 +285,12 @@ class IncidentFilter {
       to,
       relapses,
       ...(isWithdrawn && { isWithdrawn }),
+      ...(subject && { subject: withoutDetails(subject) }),
+      ...(standstills && {
+        standstills: standstills.map((one) =>
+          this.#reports.showsChannel(one.channel) ? one : { ...one, channel: null },
+        ),
+      }),
       ...(accusation && { accusation }),
       ...(hasUncountedHarm && { hasUncountedHarm }),
       ...(isCountPartial && { isCountPartial }),

@@ -13,6 +13,7 @@ import type {
 import { INCIDENT_KIND_NAMES } from '../../basics/kinds.ts';
 import type { IncidentRow } from './incidentStore.ts';
 import { redactIncident } from './migrations/unredactedIncidents.ts';
+import { withTypedFacts } from './migrations/untypedIncidents.ts';
 import type { PeriodBasis } from './periodBasis.ts';
 
 /** A stored format: releases add optional fields, and never change the meaning of existing ones. */
@@ -80,7 +81,7 @@ export const endedAtOf = ({ incident, retired }: StoredIncident): string | null 
 /** Texts are stored unrendered, so they can be filtered for limited accounts, and with templates, which a later release may lack. */
 export function encodeIncident(stored: StoredIncident): IncidentRow {
   const templates = Object.fromEntries(textsIn(stored.incident).map(({ id }) => [id, templateOf(id)]));
-  const json = JSON.stringify({ ...stored, templates, isRedacted: true });
+  const json = JSON.stringify({ ...stored, templates, isRedacted: true, isTyped: true });
   return { id: stored.incident.id, endedAt: endedAtOf(stored), json };
 }
 
@@ -88,6 +89,8 @@ interface EncodedIncident extends StoredIncident {
   readonly templates: Readonly<Record<string, Template>>;
   /** Set if the incident was derived from records without secrets. */
   readonly isRedacted?: boolean;
+  /** Set if the incident has its subject and its standstills in fields of their own. */
+  readonly isTyped?: boolean;
 }
 
 const List = z.custom(Array.isArray);
@@ -103,12 +106,13 @@ export function decodeIncident(json: string): StoredIncident | null {
   try {
     const parsed: unknown = JSON.parse(json);
     Readable.parse(parsed);
-    const { templates, isRedacted = false, ...stored } = parsed as EncodedIncident;
+    const { templates, isRedacted = false, isTyped = false, ...stored } = parsed as EncodedIncident;
     for (const text of textsIn(stored.incident)) {
       const template = templates[text.id];
       Object.assign(text, template && { id: adoptTemplate(text.id, template) });
     }
-    return isRedacted ? stored : { ...stored, incident: redactIncident(stored.incident) };
+    const incident = isRedacted ? stored.incident : redactIncident(stored.incident);
+    return { ...stored, incident: isTyped ? incident : withTypedFacts(incident) };
   } catch {
     return null;
   }

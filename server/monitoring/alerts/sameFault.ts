@@ -7,8 +7,8 @@ import type { Alert } from './alerts.ts';
 import { affectedNodes } from './alertSubject.ts';
 
 type AlertName = `Ftl${string}`;
-/** All misconfigurations are incidents of one kind, so the table names them by the text ID of their title. */
-type Misconfiguration = `cause.${string}.title`;
+/** All misconfigurations are incidents of one kind, so the table names them by their error's ID in the catalogue. */
+type Misconfiguration = `cause.${string}`;
 
 type SameFault = readonly [
   causes: readonly (IncidentKind | Misconfiguration | AlertName)[],
@@ -80,11 +80,11 @@ export const SAME_FAULT: readonly SameFault[] = [
   [['certificate_expired', 'FtlCertificateExpires7d'], EXPIRY_FINDINGS, NODE],
   [['FtlCertificateExpires30d'], ['consenter_expires', 'certificate_expires'], NODE],
   [['certificate_wrong_name'], ['consenter_wrong_name'], NODE],
-  [['cause.no_anchor_peers.title'], ['no_anchor_peers'], CHANNEL],
-  [['cause.no_peer_combination.title'], ['policy_unsatisfiable'], CHANNEL],
-  [['cause.required_peer_count.title'], ['collection_lacks_peers'], CHANNEL],
-  [['cause.definition_not_agreed.title'], ['definition_pending', 'approvals_differ'], CHANNEL],
-  [['cause.definition_not_approved.title'], ['definition_pending'], CHANNEL],
+  [['cause.no_anchor_peers'], ['no_anchor_peers'], CHANNEL],
+  [['cause.no_peer_combination'], ['policy_unsatisfiable'], CHANNEL],
+  [['cause.required_peer_count'], ['collection_lacks_peers'], CHANNEL],
+  [['cause.definition_not_agreed'], ['definition_pending', 'approvals_differ'], CHANNEL],
+  [['cause.definition_not_approved'], ['definition_pending'], CHANNEL],
 ];
 
 /** Returns the labels that must be equal for the two to be the same fault, or undefined if they are never the same fault. */

@@ -1,7 +1,6 @@
 import { Registry } from 'prom-client';
 import { describe, expect, test } from 'vitest';
 import type { Incident } from '#diagnosis/basics/incident.ts';
-import { standstillText } from '#diagnosis/wording/standstills.ts';
 import { PushWorld } from '#test/kit/monitoring/pushWorld.ts';
 import { reportOf, sampleIncident } from '#test/kit/server/sampleIncident.ts';
 import { createIncidentGauge } from './incidentMetric.ts';
@@ -20,7 +19,7 @@ const ordering = (kind: Incident['kind'], names: readonly string[], more: Partia
 const DOWN = ordering('node_down', ['o1']);
 const EXPIRED = ordering('certificate_expired', ['o1', 'o2', 'o3'], {
   severity: 'critical',
-  cause: standstillText({ channel: 'a', state: 'leaderless' }),
+  standstills: [{ channel: 'a', state: 'leaderless' }],
 });
 const QUORUM = ordering('quorum_lost', ['o1', 'o2'], { severity: 'critical' });
 const LEADERLESS = ordering('no_leader', [], { severity: 'critical' });
@@ -77,8 +76,8 @@ describe('overlapping incidents of one ordering service', () => {
   test.for<Partial<Incident>>([QUORUM, LEADERLESS, { kind: 'node_cut_off', transactions: LOSS }])(
     'notify of $kind while an incident stays critical although its channel works again',
     async (second) => {
-      const cause = standstillText({ channel: 'a', state: 'was_leaderless', ms: 12_000 });
-      const world = await notifiedOf({ ...EXPIRED, cause });
+      const standstills = [{ channel: 'a', state: 'was_leaderless', ms: 12_000 }] as const;
+      const world = await notifiedOf({ ...EXPIRED, standstills });
       await world.run(600);
       world.set('second', second);
       expect(await world.run(2)).toEqual(['firing second']);

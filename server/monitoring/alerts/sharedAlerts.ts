@@ -1,10 +1,10 @@
 // Decides which incidents need no notification of their own, because the alert of another incident stands for them.
+import { isDeepStrictEqual } from 'node:util';
 import { EFFECTS, type Incident } from '#diagnosis/basics/incident.ts';
-import { type IncidentKind, WITHOUT_CAUSE } from '#diagnosis/basics/kinds.ts';
+import { GENERAL_KINDS, type IncidentKind, WITHOUT_CAUSE } from '#diagnosis/basics/kinds.ts';
+import { standsStill } from '#diagnosis/basics/standstill.ts';
 import { responsibleFor } from '#diagnosis/incidents/isFaultOf.ts';
 import { APART_MS, NOTICE_MS } from '#diagnosis/signals/durations.ts';
-import { statesStandstill } from '#diagnosis/wording/standstills.ts';
-import { english } from '#trace/texts/render.ts';
 import { incidentLabels } from './incidentAlerts.ts';
 import { TRANSIENT_KINDS } from './notificationDelay.ts';
 
@@ -23,14 +23,6 @@ export interface Notified {
   readonly at: number;
 }
 
-/** Unrelated faults have these kinds in common, so only the title tells them apart. */
-const GENERAL_KINDS: ReadonlySet<IncidentKind> = new Set([
-  'repeated_error',
-  'misconfiguration',
-  'conflict_storm',
-  'transactions_failing',
-]);
-
 /** Nothing is ordered while an incident of these kinds is open. */
 const STANDSTILLS: ReadonlySet<string | undefined> = new Set<IncidentKind>(['quorum_lost', 'no_leader']);
 
@@ -47,7 +39,7 @@ const isAlike = (a: Incident, b: Incident): boolean =>
   a.kind === b.kind &&
   a.channel === b.channel &&
   a.place.chaincode === b.place.chaincode &&
-  (!GENERAL_KINDS.has(a.kind) || english(a.title) === english(b.title));
+  (!GENERAL_KINDS.has(a.kind) || isDeepStrictEqual(a.subject, b.subject));
 
 /** Whether an incident begins after another has ended, in the same place, and is no graver. */
 function follows(first: Incident, next: Incident): boolean {
@@ -111,9 +103,7 @@ function standsFor(notified: Notified, next: Incident, now: number): boolean {
   const looksCutOff = next.kind === 'node_cut_off' && mayShareChannel(first, next);
   const isCaused = looksCutOff || (isOfService && isEffect(next) && isRoutedAlike(notified, next));
   const isInStandstill =
-    first.to === null
-      ? STANDSTILLS.has(first.kind) || statesStandstill(first.cause)
-      : at - endOf(first) < GROUP_INTERVAL_MS;
+    first.to === null ? STANDSTILLS.has(first.kind) || standsStill(first) : at - endOf(first) < GROUP_INTERVAL_MS;
   const isConsequence = first.area === 'ordering' && first.severity === 'critical' && isInStandstill && isCaused;
   // When a node fails again, FTL often sees only an effect at first.
   const mayRecur = isEffect(next) && next.nodes.length > 0 && next.area === first.area && follows(first, next);

@@ -1,0 +1,76 @@
+import { wordsWithoutNumbers } from '#base/wordsWithoutNumbers.ts';
+import { failedCollection } from '#trace/record/probe.ts';
+import type { Standstill } from '../basics/standstill.ts';
+import type { IncidentSubject } from '../basics/subject.ts';
+import type { Cause } from '../causes/findCause.ts';
+import type { FactType } from '../observations/facts.ts';
+import { type Group, membersBy } from '../observations/group.ts';
+import { factOf } from '../observations/observation.ts';
+import { clearestOf } from '../observations/ofErrors/errorEpisodes.ts';
+import { reasonOf } from '../observations/ofNodes/outageCase.ts';
+import type { Judgement } from '../proofs/judge.ts';
+
+type Subjects = { readonly [Type in FactType]?: (group: Group<Type>) => IncidentSubject };
+
+/** A known error is one fault on all nodes that report it. */
+const ofError = (cause: Cause | null, message: string, nodes: readonly string[]): IncidentSubject =>
+  cause === null
+    ? { type: 'error', cause, details: { nodes: nodes.toSorted(), message: wordsWithoutNumbers(message) } }
+    : { type: 'error', cause: cause.id };
+
+const ofCalls = (effect: string, step: string | null, nodes: readonly string[]): IncidentSubject => ({
+  type: 'calls',
+  effect,
+  step,
+  details: { nodes: nodes.toSorted() },
+});
+
+/** Of the other types of observations, the incident's kind, channel and nodes say all. */
+const SUBJECTS: Subjects = {
+  errors(group) {
+    const errors = [group, ...membersBy(group, 'relapse')].flatMap((one) => factOf(one, 'errors')!.errors);
+    const { cause, report } = clearestOf(errors);
+    return ofError(cause, report.message, group.main.affectedNodes!);
+  },
+  denial: ({ fact: { report } }) => ({
+    type: 'error',
+    cause: reasonOf(report)?.id ?? null,
+    details: { nodes: [report.node] },
+  }),
+  harm: ({ fact: { harm, reason } }) =>
+    reason === null ? ofCalls(harm.effect, harm.step, harm.place.nodes) : { type: 'error', cause: reason.id },
+  untraced: ({ fact, main }) => ofCalls(main.kind === 'transactions_slow' ? 'slow' : 'rejected', null, fact.gateways),
+  conflicts: ({ fact: { namespace, key } }) => ({
+    type: 'conflict',
+    details: { chaincode: namespace, ...(key !== null && { key }) },
+  }),
+  change({ fact: { blames } }) {
+    const { element, chaincode, nodes } = blames[0]!.change;
+    return { type: 'change', details: { element, ...(chaincode && { chaincode }), ...(nodes && { nodes }) } };
+  },
+  links: ({ fact: { pattern } }) => ({
+    type: 'link',
+    pattern: pattern.name,
+    details: { nodes: pattern.nodes.toSorted() },
+  }),
+  probe({ fact: { failure }, main: { nodes } }) {
+    const [{ chaincode }, collection] = [failure.answer, failedCollection(failure.answer)];
+    const details = { nodes: nodes.toSorted(), ...(chaincode && { chaincode }), ...(collection && { collection }) };
+    return { type: 'probe', topic: failure.topic, details };
+  },
+};
+
+const observedSubject = <Type extends FactType>(group: Group<Type>) => SUBJECTS[group.type]?.(group);
+
+/** Equal symptoms are different faults if different causes are suspected. */
+export function subjectOf(group: Group, { proof, lead }: Judgement): IncidentSubject | undefined {
+  const subject = observedSubject(group);
+  const guess = proof === null ? lead?.suspicion : undefined;
+  return subject && guess?.name ? { ...subject, details: { ...subject.details, suspect: guess.id } } : subject;
+}
+
+/** The standstills that a group's fault caused, or that its main observation is. */
+export function standstillsOf(group: Group): readonly Standstill[] {
+  const isNeverLed = group.standstills === undefined && factOf(group, 'leaderless')?.hasNeverHadOne === true;
+  return isNeverLed ? [{ channel: group.main.channel!, state: 'never_led' }] : (group.standstills ?? []);
+}
