@@ -1,5 +1,6 @@
 // Applies generated faults to a real network, and scores FTL against what its clients saw. See docs/internals/fault-benchmark.md.
 import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { findProgram } from '../kit/processes/program.ts';
 import { Draw } from './faults/draw.ts';
@@ -10,8 +11,9 @@ import { recordIsolated } from './faults/production/recordIsolated.ts';
 
 const USAGE = `node test/perf/faults.ts record NEW_FOLDER [--seed N] [--count N] [--kinds KIND,…] [--healthy MINUTES]
 node test/perf/faults.ts record NEW_FOLDER --production etcdraft|bft [--seed N] [--pause SECONDS] [--kinds KIND,KIND+OVERLAPPING_KIND,…]
+                                [--watch NAME=CHECKOUT,…]
 node test/perf/faults.ts truth FOLDER…
-node test/perf/faults.ts score FOLDER… [--views all,Org1MSP] [--kinds KIND,…] [--replay SECONDS [--pages]] [--without all|CHECK,…] [--verbose]`;
+node test/perf/faults.ts score FOLDER… [--views Org1MSP,all,sent] [--kinds KIND,…] [--replay SECONDS] [--pages] [--without all|CHECK,…] [--verbose]`;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -22,6 +24,7 @@ const { values, positionals } = parseArgs({
     healthy: { type: 'string' },
     production: { type: 'string' },
     pause: { type: 'string' },
+    watch: { type: 'string' },
     views: { type: 'string' },
     replay: { type: 'string' },
     without: { type: 'string' },
@@ -38,6 +41,21 @@ function integer(name: 'seed' | 'count' | 'healthy' | 'pause' | 'replay'): numbe
     throw new Error(`--${name} must be a positive integer`);
   }
   return text === undefined ? null : Number(text);
+}
+
+function checkoutsToWatch(): Map<string, string> {
+  const entries = values.watch?.split(',') ?? [];
+  const checkouts = new Map<string, string>();
+  for (const entry of entries) {
+    const [, name, path] = /^([\w-]+)=(.+)$/.exec(entry) ?? [];
+    if (name === undefined || path === undefined || checkouts.has(name) || !existsSync(join(path, 'bin/ftl.js'))) {
+      throw new Error(
+        `--watch takes NAME=CHECKOUT, with a new name and a folder that has bin/ftl.js, but got ${entry}`,
+      );
+    }
+    checkouts.set(name, resolve(path));
+  }
+  return checkouts;
 }
 
 function isAvailable(kind: string): boolean {
@@ -57,18 +75,19 @@ if (isNewRecording && (production === 'etcdraft' || production === 'bft')) {
   if (!process.env['FABRIC_BIN'] || kinds.flatMap(partsOf).some((kind) => scenarioOf(kind).consensus === undefined)) {
     throw new Error('--production needs FABRIC_BIN, and takes only the kinds of test/perf/faults/production');
   }
-  const pauseSeconds = integer('pause');
+  const [pauseSeconds, checkouts] = [integer('pause'), checkoutsToWatch()];
   if (isIsolated()) {
     const { record } = await import('./faults/recorder.ts');
     const { writeTruth } = await import('./faults/truth.ts');
     process.stdin.on('end', () => process.exit(1)).resume();
-    await record(folder, seed, planInOrder(new Draw(seed), kinds, (pauseSeconds ?? 0) * 1000), production);
+    await record(folder, seed, planInOrder(new Draw(seed), kinds, (pauseSeconds ?? 0) * 1000), production, checkouts);
     writeTruth(folder);
     process.exit();
   }
   const pause = pauseSeconds === null ? [] : ['--pause', String(pauseSeconds)];
-  await recordIsolated(folder, kinds, ['--production', production, '--seed', values.seed, ...pause]);
-} else if (isNewRecording && production === undefined) {
+  const watch = values.watch === undefined ? [] : ['--watch', values.watch];
+  await recordIsolated(folder, kinds, ['--production', production, '--seed', values.seed, ...pause, ...watch]);
+} else if (isNewRecording && production === undefined && values.watch === undefined) {
   const { record } = await import('./faults/recorder.ts');
   const { writeTruth } = await import('./faults/truth.ts');
   const [seed, minutes] = [integer('seed') as number, integer('healthy')];

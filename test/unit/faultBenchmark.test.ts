@@ -4,6 +4,7 @@ import { Draw } from '#test/perf/faults/draw.ts';
 import { KINDS, planFaults } from '#test/perf/faults/plan.ts';
 import { type Diagnosis, Judge, type Score } from '#test/perf/faults/score/judge.ts';
 import { judgeReplay } from '#test/perf/faults/score/judgeReplay.ts';
+import { pageOf } from '#test/perf/faults/score/page.ts';
 import { PEERS } from '#test/perf/faults/topology.ts';
 import { attributeHarm } from '#test/perf/faults/truth.ts';
 
@@ -101,14 +102,14 @@ test('scores an incident as a false alarm during maintenance, and as neutral dur
   expect(scoreOf({ from: 401_000 })).toMatchObject({ falseAlarms: [], neutral: [{ id: '1' }] });
 });
 
-const pageOf = (incident: string) => ({ incident, severity: 'critical', summary: '', description: '', cost: '' });
+const pageAbout = (incident: string) => pageOf({ labels: { incident, severity: 'critical' }, annotations: {} });
 
 test('a replay counts additional incident IDs, repeated and needless notifications, and differences from the import', async () => {
   const [first, second] = [diagnosis({}), diagnosis({ id: '2', from: 105_000 })];
   const steps = [
-    { at: 110_000, diagnoses: [first], pages: [pageOf('1')] },
-    { at: 120_000, diagnoses: [second], pages: [pageOf('2')] },
-    { at: 310_000, diagnoses: [second, diagnosis({ id: '3', from: 301_000 })], pages: [pageOf('3')] },
+    { at: 110_000, diagnoses: [first], pages: [pageAbout('1')] },
+    { at: 120_000, diagnoses: [second], pages: [pageAbout('2')] },
+    { at: 310_000, diagnoses: [second, diagnosis({ id: '3', from: 301_000 })], pages: [pageAbout('3')] },
     { at: 320_000, diagnoses: [second], pages: [] },
   ];
   const replayed = await judgeReplay(judge(), steps, [first]);

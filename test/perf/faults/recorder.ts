@@ -10,21 +10,28 @@ import { Clients } from './clients.ts';
 import { Draw } from './draw.ts';
 import { FaultNetwork } from './network.ts';
 import { type Episode, scenarioOf } from './plan.ts';
+import { type SaveSent, startMemberServer } from './production/memberServer.ts';
 import { durationOf, hasFailed, type Injection, METRICS_FILE, type Notes, now } from './recording.ts';
 import { Scraper } from './scraper.ts';
 import { type Consensus, COUCHDB_PEER, nodesOf, organizationOf, PEERS } from './topology.ts';
 
 /** Healthy load before the first episode. */
 const BASELINE_MS = 90_000;
+/** Healthy load after the last episode, in which watching servers can still send notifications about it. */
+const LAST_NOTIFICATIONS_MS = 30_000;
 const MAX_REST_MS = 110_000;
 const SLOW_CALL_MS = 4500;
 
-/** Runs the episodes on a new network. The folder is saved after each episode, so an interrupted run is still usable. */
+/**
+ * Runs the episodes on a new network. The folder is saved after each episode, so an interrupted run is still usable.
+ * @param checkouts the folders of the checkouts whose servers watch the production network, by name
+ */
 export async function record(
   folder: string,
   seed: number,
   episodes: readonly Episode[],
   production: Consensus | null,
+  checkouts: ReadonlyMap<string, string> = new Map(),
 ): Promise<void> {
   const draw = new Draw(seed).fork();
   const [go = null] = await GoTools.all();
@@ -43,8 +50,9 @@ export async function record(
   if (production !== null) {
     await network.createIndex();
   }
+  const savers = await Promise.all([...checkouts].map((checkout) => startMemberServer(checkout, network, stack)));
   clients.startLoad(draw.fork(), production !== null);
-  using recorder = new Recorder(folder, seed, network, clients);
+  using recorder = new Recorder(folder, seed, network, clients, savers);
   await recorder.save();
   console.log(`${now()} the load runs: ${JSON.stringify(options)}`);
   await delay(BASELINE_MS);
@@ -57,6 +65,7 @@ export async function record(
     }
     await Promise.all([recorder.save(), delay(pauseMs)]);
   }
+  await delay(checkouts.size > 0 ? LAST_NOTIFICATIONS_MS : 0);
   await clients.stop();
   await recorder.save();
 }
@@ -66,17 +75,19 @@ class Recorder implements Disposable {
   readonly #seed: number;
   readonly #network: FaultNetwork;
   readonly #clients: Clients;
+  readonly #savers: readonly SaveSent[];
   readonly #loadFrom = now();
   readonly #injections: Injection[] = [];
   readonly #dropped: { readonly host: string; readonly start: number; readonly end: number }[] = [];
   readonly #lastBlocks = new Map<string, number>();
   readonly #scraper: Scraper;
 
-  constructor(folder: string, seed: number, network: FaultNetwork, clients: Clients) {
+  constructor(folder: string, seed: number, network: FaultNetwork, clients: Clients, savers: readonly SaveSent[]) {
     this.#folder = folder;
     this.#seed = seed;
     this.#network = network;
     this.#clients = clients;
+    this.#savers = savers;
     this.#scraper = new Scraper(network.context.layout);
     mkdirSync(join(folder, 'logs'), { recursive: true });
     mkdirSync(join(folder, 'blocks'));
@@ -140,6 +151,7 @@ class Recorder implements Disposable {
   async save(): Promise<void> {
     const { layout } = this.#network.context;
     await this.#saveLedgers();
+    this.#savers.forEach((save) => save(this.#folder));
     writeFileSync(join(this.#folder, METRICS_FILE), gzipSync(this.#scraper.dump(), { level: 1 }));
     for (const service of this.#network.packageIds.keys()) {
       this.#saveLog(service, 'chaincode-logs', this.#network.processes.plan(service).log);

@@ -5,6 +5,9 @@ import { gunzipSync } from 'node:zlib';
 
 export const METRICS_FILE = 'metrics.om.gz';
 
+/** The bodies of the requests that a watching server sent to one receiver, one on each line, with the time `at`. */
+export const sentFile = (server: string, format: 'webhook' | 'slack'): string => `sent/${server}.${format}.ndjson.gz`;
+
 /** A client's record of one call. */
 export interface Call {
   readonly txId: string;
@@ -58,6 +61,10 @@ export interface Notes {
   readonly calls: readonly Call[];
 }
 
+export type OwnSide = 'own_node' | 'own_application' | 'own_connection';
+/** Whose problem a fault is for a member. Another member is named by its MSP ID. */
+export type Side = OwnSide | 'ordering_service' | `other_member:${string}`;
+
 /** An entry of `incidents.json`. */
 export interface Fault extends Injection {
   /** The end of the last harmed call, or `to` if there is none. */
@@ -67,6 +74,8 @@ export interface Fault extends Injection {
   readonly harm: boolean;
   /** A regular expression. An incident names the cause correctly if its title and cause match it. */
   readonly words: string | null;
+  /** Replaces `words` for the notifications that the member got, if the member's sources cannot show the whole cause. */
+  readonly ownWords?: string | undefined;
   /** A regular expression for a title, a line break and a cause. What matches it is false. */
   readonly untrue?: string | undefined;
   /** A regular expression for statements that are false even as a suspicion. */
@@ -77,6 +86,8 @@ export interface Fault extends Injection {
   readonly firstHarm?: string | null;
   /** For each MSP ID, whether its clients were harmed. */
   readonly seenBy: Readonly<Record<string, boolean>>;
+  /** For each MSP ID, the right answers to whose problem it is. Absent for maintenance, and in older recordings. */
+  readonly sides?: Readonly<Record<string, readonly Side[]>>;
   /** The IDs of the harmed calls, by effect. The IDs under `no_trace` appear in no log and no block. */
   readonly affected: Readonly<Record<string, readonly string[]>>;
 }
@@ -89,6 +100,9 @@ export interface Expected extends Pick<Notes, 'loadFrom' | 'nodes'> {
   readonly harmedWithoutFault: readonly string[];
   readonly transactions: readonly (Call & { readonly state: string })[];
 }
+
+/** The MSP ID of the member whose view is scored by default, and whose server watches a recording. */
+export const memberOf = (faults: readonly Fault[]): string => Object.keys(faults[0]?.seenBy ?? {})[0] ?? 'Org1MSP';
 
 export const now = (): string => new Date().toISOString();
 

@@ -5,6 +5,7 @@ export const CHANNEL = 'supply';
 export const CHAINCODE = 'basic';
 export const BATCH_TIMEOUT = '2s';
 export const ORGANIZATIONS = ['Org1', 'Org2', 'Org3'];
+export const MEMBERS = ORGANIZATIONS.map((name) => `${name}MSP`);
 export const ORDERERS = ['orderer1', 'orderer2', 'orderer3'].map((name) => `${name}.example.com`);
 export const PEERS = ['peer0.org1', 'peer1.org1', 'peer0.org2', 'peer0.org3'].map((name) => `${name}.example.com`);
 

@@ -17,7 +17,8 @@ import {
   readLog,
   shortId,
 } from './recording.ts';
-import { CHANNEL, organizationOf, ORGANIZATIONS } from './topology.ts';
+import { sidesOf } from './sides.ts';
+import { CHANNEL, MEMBERS, organizationOf, ORGANIZATIONS } from './topology.ts';
 
 const SLOW_FACTOR = 3;
 const SLOW_BY_MS = 2000;
@@ -114,7 +115,7 @@ export function writeTruth(folder: string): void {
   };
   const harm = attributeHarm(notes);
   const faultOf = (injection: Injection): Fault => {
-    const { words, untrue, never, decisive, consensus, clientError } = scenarioOf(injection.kind);
+    const { words, ownWords, untrue, never, decisive, consensus, clientError } = scenarioOf(injection.kind);
     const calls = harm.calls.get(injection) ?? [];
     const refused = notes.calls.filter(
       (call) => call.tag === 'burst' && hasFailed(call) && overlaps(call, injection.from, injection.to),
@@ -129,12 +130,16 @@ export function writeTruth(folder: string): void {
       harm: victims.size > 0,
       words: words?.source ?? null,
       ...(consensus && {
+        ownWords: ownWords?.source,
         untrue: untrue?.source,
         never: never?.source,
         decisive: decisive?.source,
         firstHarm: calls[0]?.client.proposed ?? null,
       }),
       seenBy: Object.fromEntries(ORGANIZATIONS.map((name) => [`${name}MSP`, victims.has(name)])),
+      ...(words !== null && {
+        sides: Object.fromEntries(MEMBERS.map((mspId) => [mspId, sidesOf(injection, mspId, notes.nodes)])),
+      }),
       affected: Object.fromEntries([...Map.groupBy(calls, effectOf)].map(([effect, some]) => [effect, idsOf(some)])),
     };
   };

@@ -12,7 +12,10 @@ export const [ORDERER1 = '', ORDERER2 = '', ORDERER3 = '', ORDERER4 = ''] = BFT_
 export const ROLLING_PAUSE_MS = 8000;
 
 interface Design
-  extends Pick<Scenario, 'consensus' | 'words' | 'untrue' | 'never' | 'decisive' | 'isFinal' | 'clientError'> {
+  extends Pick<
+    Scenario,
+    'consensus' | 'words' | 'ownWords' | 'untrue' | 'never' | 'decisive' | 'isFinal' | 'clientError'
+  > {
   /** The fault in plain words. */
   readonly what: string;
   /** A function, if the place depends on the state of the network. */

@@ -27,6 +27,8 @@ export interface Scenario {
   readonly falseTitle?: RegExp;
   /** An incident names the cause correctly if its title and cause match this. Null for maintenance. */
   readonly words: RegExp | null;
+  /** Replaces `words` for the first organisation's server, if its sources cannot show the whole cause. */
+  readonly ownWords?: RegExp;
   /** Set for scenarios of the production network. */
   readonly consensus?: Consensus;
   /** Matches false statements in a title, a line break and a cause. */

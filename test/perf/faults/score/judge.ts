@@ -64,7 +64,7 @@ function cached<Key extends object, Value>(compute: (key: Key) => Value): (key: 
   return (key) => known.get(key) ?? known.set(key, compute(key)).get(key)!;
 }
 
-export function beginsIn(diagnosis: Diagnosis, from: string, to = from): boolean {
+export function beginsIn(diagnosis: Pick<Diagnosis, 'from'>, from: string, to = from): boolean {
   return diagnosis.from >= Date.parse(from) - TOLERANCE_MS && diagnosis.from <= Date.parse(to) + TOLERANCE_MS;
 }
 

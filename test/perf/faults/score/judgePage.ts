@@ -1,6 +1,6 @@
 // Grades a notification by the patterns in `incidents.json`. They miss some wordings, so `score --pages` prints the texts too.
 import type { Fault } from '../recording.ts';
-import type { Page } from './judgeReplay.ts';
+import type { Page } from './page.ts';
 import { matches } from './productionJudge.ts';
 
 const textOf = ({ summary, description }: Page): string => `${summary}\n${description}`;
@@ -16,3 +16,8 @@ export const namesCause = (page: Page, fault: Fault): boolean =>
 export const deniesHarm = ({ cost }: Page, { affected }: Fault): boolean =>
   cost.includes('no affected transaction') &&
   Object.entries(affected).some(([effect, ids]) => effect !== 'no_trace' && ids.length > 0);
+
+export function gradeOf(page: Page, fault: Fault): string {
+  const grade = misleads(page, fault) ? 'MISLEADS' : namesCause(page, fault) ? 'names the cause' : 'names no cause';
+  return deniesHarm(page, fault) ? `${grade}, DENIES HARM` : grade;
+}

@@ -1,21 +1,7 @@
 // Compares what FTL said at each step of a replay with the truth.
 import type { Fault } from '../recording.ts';
 import type { Diagnosis, Judge } from './judge.ts';
-
-/** A notification as it was sent. */
-export interface Page {
-  /** Null if the alert is not about an incident. */
-  readonly incident: string | null;
-  readonly severity: string;
-  readonly summary: string;
-  /** The cause and the remedy. */
-  readonly description: string;
-  readonly cost: string;
-}
-
-export interface SentPage extends Page {
-  readonly at: number;
-}
+import type { Page, SentPage } from './page.ts';
 
 export interface Step {
   readonly at: number;

@@ -2,17 +2,24 @@ import { existsSync, globSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { temporaryFolder } from '../../../kit/temporaryFolder.ts';
-import { type Expected, type Fault, METRICS_FILE, readJson, readLog } from '../recording.ts';
+import { type Expected, type Fault, memberOf, METRICS_FILE, readJson, readLog } from '../recording.ts';
 import { diagnose, switchOff } from './diagnose.ts';
+import { clockOf, shortened } from './figures.ts';
 import { type Diagnosis, type FaultScore, Judge } from './judge.ts';
-import { deniesHarm, misleads, namesCause } from './judgePage.ts';
-import { judgeReplay, type Replayed, type SentPage, type Statement } from './judgeReplay.ts';
+import { gradeOf } from './judgePage.ts';
+import { judgeReplay, type Replayed, type Statement } from './judgeReplay.ts';
+import { Member } from './memberRows.ts';
+import type { SentPage } from './page.ts';
+import { printSent } from './printSent.ts';
 import { FIRST_CLUES, isProduction, ProductionJudge } from './productionJudge.ts';
 import { replay } from './replay.ts';
 import { type Result, tableOf } from './table.ts';
 
 export interface ScoreOptions {
-  /** `all`, or the MSP ID of the organisation whose logs and metrics FTL gets. Null for `all` and the first organisation with clients. */
+  /**
+   * The MSP ID of the organisation whose logs and metrics FTL gets, `all`, or `sent` for what the watching servers sent. Null for the
+   * member and the other two.
+   */
   readonly views: readonly string[] | null;
   readonly replaySeconds: number | null;
   /** Checks to switch off. */
@@ -20,7 +27,7 @@ export interface ScoreOptions {
   /** Scores only the faults of these kinds, and replays only their time. Null for all. */
   readonly kinds: readonly string[] | null;
   readonly verbose: boolean;
-  /** Prints each notification of a replay. */
+  /** Prints each notification of a replay in full, and each chat message that was sent. */
   readonly pages: boolean;
 }
 
@@ -28,10 +35,25 @@ export interface ScoreOptions {
 const [LEAD_MS, AFTERMATH_MS] = [10_000, 130_000];
 
 export async function printScores(folders: readonly string[], options: ScoreOptions): Promise<void> {
+  const first = readJson(folders[0]!, 'incidents.json') as Fault[];
+  const views = options.views ?? [memberOf(first), 'all', 'sent'];
+  const imports = views.filter((view) => view !== 'sent');
+  if (imports.length > 0) {
+    console.log(`\n${tableOf(await scoreViews(folders, imports, options), isProduction(first))}`);
+  }
+  if (views.includes('sent')) {
+    printSent(folders, options.pages);
+  }
+}
+
+/** Prints the result of each recording in each view, and returns the results by view. */
+async function scoreViews(
+  folders: readonly string[],
+  views: readonly string[],
+  options: ScoreOptions,
+): Promise<Map<string, Result[]>> {
   switchOff(options.without);
   using scratch = temporaryFolder();
-  const first = readJson(folders[0]!, 'incidents.json') as Fault[];
-  const views = options.views ?? ['all', ...Object.keys(first[0]?.seenBy ?? {}).slice(0, 1)];
   const byView = new Map(views.map((view): [string, Result[]] => [view, []]));
   for (const folder of folders) {
     const expected = readJson(folder, 'expected.json') as Expected;
@@ -58,13 +80,14 @@ export async function printScores(folders: readonly string[], options: ScoreOpti
       const result = {
         ...score,
         faults: score.faults.filter(({ fault }) => chosen.includes(fault)),
+        member: view === 'all' ? null : new Member(view, expected.nodes),
         replayed: steps && (await judgeReplay(judge, steps, diagnoses)),
       };
       printResult(result, options);
       results.push(result);
     }
   }
-  console.log(`\n${tableOf(byView, isProduction(first))}`);
+  return byView;
 }
 
 const timeAround = (faults: readonly Fault[]) => ({
@@ -85,7 +108,7 @@ function metricsOf(folder: string, view: string, scratch: string): string[] {
 }
 
 function printResult(
-  { faults, falseAlarms, neutral, replayed }: Result,
+  { faults, falseAlarms, neutral, replayed, member }: Result,
   { verbose, pages, kinds }: ScoreOptions,
 ): void {
   const print = (label: string, diagnosis: Diagnosis): void => {
@@ -111,6 +134,9 @@ function printResult(
     printAll('FURTHER ID', replayed?.incidents.get(score.fault)?.slice(1));
     for (const page of replayed?.notifications.get(score.fault) ?? []) {
       printPage(gradeOf(page, score.fault), page, pages);
+      if (member !== null) {
+        console.log(`        ${member.describe(page, score.fault)}`);
+      }
     }
   }
   falseAlarms.forEach((one) => print('FALSE ALARM', one));
@@ -123,11 +149,6 @@ function printResult(
     replayed?.onlyReplayed.forEach((one) => print(`only in the replay, with ${one.txIds.length} tied:`, one));
     replayed?.onlyImported.forEach((one) => print(`only in the import, with ${one.txIds.length} tied:`, one));
   }
-}
-
-function gradeOf(page: SentPage, fault: Fault): string {
-  const grade = misleads(page, fault) ? 'MISLEADS' : namesCause(page, fault) ? 'names the cause' : 'names no cause';
-  return deniesHarm(page, fault) ? `${grade}, DENIES HARM` : grade;
 }
 
 function printPage(grade: string, { at, severity, summary, description, cost }: SentPage, isWhole: boolean): void {
@@ -152,12 +173,4 @@ function outcomeOf(
     `${transactions.tied} of ${transactions.traceable} tied, ${transactions.tiedElsewhere} elsewhere`,
     ...(afterMs === undefined ? [] : [`noticed after ${Math.round(afterMs / 1000)} s`]),
   ].join(', ');
-}
-
-function clockOf(time: string | number): string {
-  return new Date(time).toISOString().slice(11, 19);
-}
-
-function shortened(text: string): string {
-  return text.replaceAll('.example.com', '');
 }

@@ -16,6 +16,7 @@ import type { StoredRecord } from '#trace/record/record.ts';
 import { settle } from '../../../truth/incidents/incidentsOf.ts';
 import { diagnosesIn, type Imported } from './diagnose.ts';
 import type { Step } from './judgeReplay.ts';
+import { pageOf } from './page.ts';
 
 /** Only its filters and its pace are used, so nothing is sent to this address. */
 const PAGER = openReceiver({ format: 'pagerduty', url: 'http://127.0.0.1' }, '', Date.now);
@@ -67,13 +68,8 @@ export async function* replay(
       const pages = due
         .map(({ alert }) => alert)
         .filter(({ endsAt }) => endsAt === null)
-        .map(({ labels: { incident, severity = '' }, annotations: { summary = '', description = '', cost = '' } }) => ({
-          incident: incident === undefined ? null : currentId(report, incident),
-          severity,
-          summary,
-          description,
-          cost,
-        }));
+        .map(pageOf)
+        .map((page) => Object.assign(page, { incident: page.incident && currentId(report, page.incident) }));
       yield { at, diagnoses: diagnosesIn(report), pages };
     }
   } finally {

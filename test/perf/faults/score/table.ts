@@ -1,24 +1,29 @@
 import type { Fault } from '../recording.ts';
+import { type Column, markdownOf, mean, share } from './figures.ts';
 import type { Diagnosis, FaultScore, Score } from './judge.ts';
 import { deniesHarm, misleads, namesCause } from './judgePage.ts';
 import type { Replayed } from './judgeReplay.ts';
+import { type Member, messageRows, sideRows } from './memberRows.ts';
+import { chatMessageOf } from './page.ts';
 
 const NOTICE_MS = 30_000;
 
 /** The score of one recording in one view. */
 export interface Result extends Score {
   readonly replayed: Replayed | null;
+  /** Null for the view with all logs. */
+  readonly member: Member | null;
 }
 
-const share = (part: number, whole: number): string =>
-  whole === 0 ? '–' : `${part} of ${whole} (${Math.round((100 * part) / whole)} %)`;
+const among = (some: readonly FaultScore[], test: (one: FaultScore) => boolean): string =>
+  share(some.filter(test).length, some.length);
 
 function bySeverity(diagnoses: readonly Diagnosis[]): string {
   const warnings = diagnoses.filter(({ severity }) => severity === 'warning').length;
   return `${diagnoses.length - warnings}, ${warnings}`;
 }
 
-function column(results: readonly Result[]): Record<string, string | number> {
+function column(results: readonly Result[]): Column {
   const all = results.flatMap(({ faults }) => faults);
   const harmful = all.filter(({ counts }) => counts);
   const replays = results.flatMap(({ replayed }) => replayed ?? []);
@@ -56,13 +61,11 @@ function column(results: readonly Result[]): Record<string, string | number> {
   };
 }
 
-function productionColumn(results: readonly Result[]): Record<string, string | number> {
+function productionColumn(results: readonly Result[]): Column {
   const all = results.flatMap(({ faults }) => faults);
   const harmful = all.filter(({ counts }) => counts);
   const noticed = harmful.filter(({ diagnoses }) => diagnoses.length > 0);
   const replays = results.flatMap(({ replayed }) => replayed ?? []);
-  const among = (some: readonly FaultScore[], test: (one: FaultScore) => boolean): string =>
-    share(some.filter(test).length, some.length);
   return {
     noticed: share(noticed.length, harmful.length),
     'right place': among(harmful, ({ isPlaced }) => isPlaced),
@@ -82,7 +85,7 @@ function productionColumn(results: readonly Result[]): Record<string, string | n
 }
 
 /** The grades of the notifications as they were sent. */
-function pageRows(harmful: readonly FaultScore[], replays: readonly Replayed[]): Record<string, string | number> {
+function pageRows(harmful: readonly FaultScore[], replays: readonly Replayed[]): Column {
   const pagesOf = (fault: Fault | null) => replays.flatMap((one) => one.notifications.get(fault) ?? []);
   const paged = harmful.filter(({ fault }) => pagesOf(fault).length > 0);
   const withPage = (test: typeof misleads): string =>
@@ -100,14 +103,25 @@ function pageRows(harmful: readonly FaultScore[], replays: readonly Replayed[]):
   };
 }
 
-function mean(counts: readonly number[]): string {
-  return counts.length === 0 ? '–' : (counts.reduce((a, b) => a + b) / counts.length).toFixed(2);
+/** The rows on whose problem it is, which only a member's view has, and on the messages. */
+function memberRows(results: readonly Result[]): Column {
+  const replays = results.flatMap(({ replayed }) => replayed ?? []);
+  const notified = results.flatMap(({ faults, member, replayed }) =>
+    member === null
+      ? []
+      : faults.map(({ fault }) => ({ fault, member, pages: replayed?.notifications.get(fault) ?? [] })),
+  );
+  const pages = replays.flatMap(({ notifications, otherPages }) => [...notifications.values(), otherPages].flat());
+  const rows = { ...(notified.length > 0 && sideRows(notified)), ...messageRows(pages, pages.map(chatMessageOf)) };
+  return Object.fromEntries(
+    Object.entries(replays.length > 0 ? rows : {}).map(([name, cell]) => [`replay: ${name}`, cell]),
+  );
 }
 
 /** Markdown, with one column for each view. */
 export function tableOf(byView: ReadonlyMap<string, readonly Result[]>, isProduction: boolean): string {
-  const columns = [...byView.values()].map(isProduction ? productionColumn : column);
-  const head = ['', ...byView.keys()];
-  const rows = Object.keys(columns[0] ?? {}).map((name) => [name].concat(columns.map((one) => String(one[name]))));
-  return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+  const columnOf = isProduction ? productionColumn : column;
+  return markdownOf(
+    new Map([...byView].map(([view, results]) => [view, { ...columnOf(results), ...memberRows(results) }])),
+  );
 }
