@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { INCIDENT_KINDS } from '#diagnosis/basics/kinds.ts';
-import { SAME_FAULT } from '#server/monitoring/alerts/sameFault.ts';
+import { SAME_FAULT } from '#server/monitoring/grouping/sameFault.ts';
 import { ALERTS } from '#test/kit/monitoring/ruleFiles.ts';
 
 const SEVERITIES = new Map(ALERTS.map(({ alert, labels }) => [alert, labels?.['severity']]));

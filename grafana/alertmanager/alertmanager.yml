@@ -20,7 +20,7 @@ route:
       repeat_interval: 1h
 
 # An alert does not notify while the incident or alert that is its cause is firing. `npm run docs` generates these rules from
-# server/monitoring/alerts/sameFault.ts.
+# server/monitoring/grouping/sameFault.ts.
 inhibit_rules:
   - source_matchers: ['alertname=~"FtlIncident"', 'kind=~"node_down|network_stopped|node_frozen|node_unreachable|node_crashing|node_not_starting|quorum_lost"', 'node!=""']
     target_matchers: ['alertname=~"FtlPeerDown|FtlOrdererDown"']

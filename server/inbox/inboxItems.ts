@@ -1,7 +1,7 @@
 import { gravestFirst } from '#trace/severities.ts';
 import { type Acknowledgements, currentAcknowledgement } from '../incidents/describeIncident.ts';
 import { textOfSubject } from '../journal/subjects.ts';
-import { labelsToAgree } from '../monitoring/alerts/sameFault.ts';
+import { groupByFault } from '../monitoring/grouping/faults.ts';
 import { GROUPS, type InboxItem, type Report } from './schemas.ts';
 
 type ListOf<Field extends keyof Report> = readonly NonNullable<Report[Field]>[];
@@ -87,34 +87,6 @@ function reportsOfSources(sources: InboxSources): Report[] {
   ];
 }
 
-/** Whether a report is about the same fault as an open incident or a firing alert. */
-function isRepeat({ alert, finding, kind, rule }: Report, cause: Report): boolean {
-  const { incident } = cause;
-  const labels = cause.alert?.labels;
-  const name =
-    incident?.kind === 'misconfiguration' ? `cause.${incident.causeId}` : (incident?.kind ?? cause.alert!.name);
-  const equal = labelsToAgree(name, (kind ?? finding)?.code ?? alert?.name ?? '');
-  if (rule !== undefined) {
-    return labels?.['rule'] === rule.id;
-  }
-  if (alert !== undefined) {
-    // The list of alerts has already linked each alert to its incident.
-    return alert.incident !== undefined || labels === undefined
-      ? alert.incident === cause.id
-      : equal?.every((label) => labels[label] === alert.labels[label]) === true;
-  }
-  if (equal === undefined || finding === undefined) {
-    return equal !== undefined;
-  }
-  if (equal.includes('node')) {
-    return (incident ?? cause.alert)!.nodes.some((id) => finding.subject === id || finding.identities.includes(id));
-  }
-  const { channel, place } = incident!;
-  const isSameChaincode =
-    finding.subject === channel || place.chaincode === null || finding.chaincode === place.chaincode;
-  return finding.channel === channel && isSameChaincode;
-}
-
 const isFollowed = ({ followUp }: Report): boolean => followUp !== undefined && followUp.state !== 'closed';
 
 /** Whether incidents explain all transactions with this finding, and nobody is following it up. */
@@ -123,13 +95,5 @@ export const isExplained = (report: Report): boolean =>
 
 /** Returns one item per fault, in group order. A duplicate report is nested under its cause, unless it has a follow-up. */
 export function oneForEachFault(reports: readonly Report[]): InboxItem[] {
-  const causes = reports.filter(({ incident, alert }) => incident?.to === null || alert !== undefined);
-  const byCause = Map.groupBy(reports, (report) =>
-    isFollowed(report) ? undefined : causes.find((cause) => isRepeat(report, cause)),
-  );
-  const repeatsOf = (cause: Report): Report[] =>
-    byCause.get(cause)?.flatMap((one) => [one].concat(repeatsOf(one))) ?? [];
-  return (byCause.get(undefined) ?? [])
-    .map((report) => Object.assign({}, report, { repeats: repeatsOf(report) }))
-    .toSorted((a, b) => GROUPS.indexOf(a.group) - GROUPS.indexOf(b.group));
+  return groupByFault(reports, isFollowed).toSorted((a, b) => GROUPS.indexOf(a.group) - GROUPS.indexOf(b.group));
 }

@@ -5,13 +5,13 @@ import type { UserStore } from '#store/traceStore.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import { linkToIncident } from '../grouping/faults.ts';
 import type { NodeRef } from '../metricsSource.ts';
 import { MonitoringError, type Trouble, troubleOf } from '../monitoringError.ts';
 import type { Alert, AlertSource } from './alerts.ts';
 import { withExpiryAlerts } from './expiryAlerts.ts';
 import { ExpiryWatch } from './expiryWatch.ts';
 import { alertOfIncident, INCIDENT_ALERT_NAMES } from './incidentAlerts.ts';
-import { isSameFault } from './sameFault.ts';
 
 const TEXTS = defineTexts('activeAlerts', {
   storeUnreadable: ['The store cannot be read, so incidents are missing', '无法读取存储，因此缺少故障'],
@@ -66,23 +66,18 @@ async function shownExpiries(store: UserStore, now: number): Promise<readonly Ex
  * use its name and labels. Copies of incident alerts in Prometheus or Alertmanager may be outdated, so they only supply `silenced`.
  */
 function mergeAlerts(ofRules: readonly Alert[], open: readonly Incident[], targets: readonly NodeRef[]): Alert[] {
-  const { true: repeated = [], false: others = [] } = Object.groupBy(ofRules, ({ name }) =>
-    INCIDENT_ALERT_NAMES.some((one) => one === name) ? 'true' : 'false',
-  );
-  const alerts = others.map((alert) => {
-    const incident = open.find((one) => isSameFault(alert, one, targets));
-    if (incident === undefined) {
-      return alert;
-    }
+  const copies = ofRules.filter(({ name }) => INCIDENT_ALERT_NAMES.some((one) => one === name));
+  const copiesOf = (id: string | undefined) => copies.filter(({ cause }) => cause.id === id);
+  const linked = ofRules
+    .filter((alert) => !copies.includes(alert))
+    .map((alert) => linkToIncident(alert, open, targets))
     // The rule's alert is not shown as silenced if the incident's own alert inhibits it and notifies in its place.
-    const isNotified = repeated.some(({ silenced, labels }) => !silenced && labels['incident'] === incident.id);
-    return Object.assign({}, alert, { incident: incident.id, silenced: alert.silenced && !isNotified });
-  });
+    .map((alert) => withSilence(alert, alert.silenced && copiesOf(alert.incident).every(isSilenced)));
   const own = open
-    .filter(({ id }) => !alerts.some(({ incident }) => incident === id))
-    .map((incident) => {
-      const silenced = repeated.some((alert) => alert.silenced && alert.labels['incident'] === incident.id);
-      return Object.assign(alertOfIncident(incident), { silenced });
-    });
-  return [...own, ...alerts];
+    .filter(({ id }) => !linked.some(({ incident }) => incident === id))
+    .map((incident) => withSilence(alertOfIncident(incident), copiesOf(incident.id).some(isSilenced)));
+  return [...own, ...linked];
 }
+
+const isSilenced = ({ silenced }: Alert): boolean => silenced;
+const withSilence = (alert: Alert, silenced: boolean): Alert => ({ ...alert, silenced });

@@ -4,7 +4,7 @@ import { orTimeout } from '#base/race.ts';
 import type { Incident } from '#diagnosis/basics/incident.ts';
 import { alertLabels, incidentLabels } from './incidentAlerts.ts';
 import { isPending, OverdueIncidents, type ReportWithLag } from './notificationDelay.ts';
-import { byImportance, covers, type Notified } from './sharedAlerts.ts';
+import { byImportance, covers, type Notified } from '../grouping/relatedIncidents.ts';
 
 /** How long a scrape waits for the store. */
 const READ_MS = 2000;

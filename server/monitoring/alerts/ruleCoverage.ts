@@ -5,10 +5,7 @@ export type RuleData = 'nodes' | 'probes' | 'ftl';
 
 /** How a user without Prometheus gets an alert. */
 export type Coverage =
-  /**
-   * `rule`: FTL evaluates the shipped rule itself. `check`: ownAlerts.ts does, because it also knows why a scrape fails. A symptom can have
-   * many causes, so it waits for any incident that may explain it.
-   */
+  /** `rule`: FTL evaluates the shipped rule itself. `check`: ownAlerts.ts does, because it also knows why a scrape fails. */
   | { readonly by: 'rule' | 'check'; readonly data: RuleData; readonly isSymptom: boolean }
   /** FTL sends an alert of this name with or without Prometheus. */
   | { readonly by: 'ftl' }

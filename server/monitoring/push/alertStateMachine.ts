@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { currentId } from '#diagnosis/incidents/incidentById.ts';
 import { type Alert, causeKey, causeOf, type Labels } from '../alerts/alerts.ts';
 import { OverdueIncidents, RECENT_MS } from '../alerts/notificationDelay.ts';
-import { GROUP_INTERVAL_MS, KEEP_FIRING_MS } from '../alerts/sharedAlerts.ts';
+import { GROUP_INTERVAL_MS, KEEP_FIRING_MS } from '../grouping/relatedIncidents.ts';
 import { type AlertEnd, AlertState } from './alertState.ts';
 import { builtInConditions, endOfBuiltIn } from './builtInConditions.ts';
 import { type Evaluation, isBehind } from './evaluation.ts';
@@ -143,7 +143,7 @@ function endOf(state: AlertState, all: readonly AlertState[], evaluation: Evalua
       return endOfExpiry(id, evaluation, now);
     case 'incident':
       return endOfIncident(state, all, evaluation, now);
-    case 'store':
+    default:
       return report !== null && storeFailure === null ? { annotations: STORE_RECOVERED, endsAt: now } : null;
   }
 }

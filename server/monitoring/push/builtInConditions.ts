@@ -1,11 +1,9 @@
 import { MINUTE_MS } from '#base/timeUnits.ts';
-import { EFFECTS, type Incident } from '#diagnosis/basics/incident.ts';
-import { isBlindSpot } from '#diagnosis/incidents/blindness.ts';
 import { distinct } from '#trace/findings/wording.ts';
 import { alertOf, causeKey, causeOf, type Labels } from '../alerts/alerts.ts';
 import { isFiring, type TrackedAlert } from '../alerts/alertTracker.ts';
-import { evaluatedRule } from '../alerts/ruleCoverage.ts';
-import { isSameFault, labelsToAgree } from '../alerts/sameFault.ts';
+import { repeatsAlert } from '../grouping/faults.ts';
+import { cameWith, explains, isCritical, isSymptom } from '../grouping/symptoms.ts';
 import type { AlertEnd, AlertState, Condition } from './alertState.ts';
 import { type Evaluation, isBehind } from './evaluation.ts';
 
@@ -13,8 +11,6 @@ import { type Evaluation, isBehind } from './evaluation.ts';
 const WAIT_MS = MINUTE_MS;
 /** A symptom also waits for an incident that explains it, and longer while incidents may be missing. */
 const SYMPTOM_WAIT_MS = { current: 2 * MINUTE_MS, behind: 5 * MINUTE_MS };
-/** A symptom that begins within this time of another fault is taken for its consequence. */
-const TOGETHER_MS = 15 * MINUTE_MS;
 const MAX_LISTED = 5;
 
 const LOST = {
@@ -24,9 +20,6 @@ const LOST = {
 };
 
 const nameOf = ({ name }: TrackedAlert): string => name;
-const isCritical = ({ severity }: TrackedAlert): boolean => severity === 'critical';
-const isSymptom = (alert: TrackedAlert): boolean => evaluatedRule(nameOf(alert))?.isSymptom === true;
-const isOfFtl = (alert: TrackedAlert): boolean => evaluatedRule(nameOf(alert))?.data === 'ftl';
 
 /** Returns one alert for each rule on metrics that reports a fault of its own, however many nodes and channels it fires for. */
 export function builtInConditions(states: readonly AlertState[], evaluation: Evaluation, now: number): Condition[] {
@@ -65,36 +58,15 @@ function isExplained(
 ): boolean {
   // A rule outlasts its cause by its window. If it fires for a further `for`, it reports a fault of its own.
   const isRecent = (end: number | null) =>
-    end === null || now - end < builtIn!.echoMs(nameOf(alert)) + alert.forMs + WAIT_MS;
-  const isCause = ({ labels, endedAt }: TrackedAlert) =>
-    isRecent(endedAt) &&
-    labelsToAgree(labels['alertname']!, nameOf(alert))?.every((name) => labels[name] === alert.labels[name]) === true;
-  const cameWith = (other: TrackedAlert) =>
-    nameOf(other) !== nameOf(alert) &&
-    !isOfFtl(other) &&
-    !isOfFtl(alert) &&
-    (other.labels['node'] ?? alert.labels['node']) === (alert.labels['node'] ?? other.labels['node']) &&
-    (isCritical(other) || !isCritical(alert)) &&
-    Math.abs(other.activeAt - alert.activeAt) <= TOGETHER_MS;
-  if (builtIn!.alerts.some(isCause) || (isSymptom(alert) && notified.some(cameWith))) {
+    end === null || now - end < builtIn!.echoMs(alert.name) + alert.forMs + WAIT_MS;
+  const isCause = (other: TrackedAlert) => isRecent(other.endedAt) && repeatsAlert(alert, other);
+  if (builtIn!.alerts.some(isCause) || notified.some((other) => cameWith(alert, other))) {
     return true;
   }
   return report === null
     ? isSymptom(alert) &&
         states.some(({ labels, phase }) => causeOf(labels).type === 'incident' && phase !== 'resolved')
     : report.incidents.some((one) => isRecent(one.to === null ? null : Date.parse(one.to)) && explains(one, alert));
-}
-
-function explains(incident: Incident, alert: TrackedAlert): boolean {
-  const { kind, severity, from, to, transactions } = incident;
-  // A receiver that takes only critical alerts would hear of neither. Stopping a whole network is deliberate.
-  if (severity === 'warning' && to === null && isCritical(alert) && kind !== 'network_stopped') {
-    return false;
-  }
-  const isRelated =
-    Date.parse(from) >= alert.activeAt - TOGETHER_MS || EFFECTS.some((effect) => transactions[effect] > 0);
-  // A blind spot explains nothing in the network, where metrics may be all that FTL still sees.
-  return isSameFault(alert, incident, []) || (isSymptom(alert) && (isBlindSpot(incident) ? isOfFtl(alert) : isRelated));
 }
 
 /** Whether a notification with these labels has told of the alert. */

@@ -18,7 +18,7 @@ import {
   recurrencesOf,
   totalCost,
   withRecurrences,
-} from '../alerts/sharedAlerts.ts';
+} from '../grouping/relatedIncidents.ts';
 import { type AlertEnd, type AlertState, type Condition, NotifiedIncident } from './alertState.ts';
 import { type Evaluation, isBehind } from './evaluation.ts';
 

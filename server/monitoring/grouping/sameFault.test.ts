@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ALERTS } from '#test/kit/monitoring/ruleFiles.ts';
-import { OWN_ALERT_NAMES } from './ownAlerts.ts';
+import { OWN_ALERT_NAMES } from '../alerts/ownAlerts.ts';
 import { SAME_FAULT } from './sameFault.ts';
 
 test('names only alerts that exist', () => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Incident } from '#diagnosis/basics/incident.ts';
 import { PushWorld } from '#test/kit/monitoring/pushWorld.ts';
 import { reportOf, sampleIncident } from '#test/kit/server/sampleIncident.ts';
-import { createIncidentGauge } from './incidentMetric.ts';
+import { createIncidentGauge } from '../alerts/incidentMetric.ts';
 
 const LOSS = { lost: 1, rejected: 0, invalid: 0, delayed: 0 };
 const NOWHERE = { stage: null, party: null, organization: null, nodes: [], chaincode: null };

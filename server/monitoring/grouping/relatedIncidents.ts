@@ -5,8 +5,9 @@ import { GENERAL_KINDS, type IncidentKind, WITHOUT_CAUSE } from '#diagnosis/basi
 import { standsStill } from '#diagnosis/basics/standstill.ts';
 import { responsibleFor } from '#diagnosis/incidents/isFaultOf.ts';
 import { APART_MS, NOTICE_MS } from '#diagnosis/signals/durations.ts';
-import { incidentLabels } from './incidentAlerts.ts';
-import { TRANSIENT_KINDS } from './notificationDelay.ts';
+import type { Labels } from '../alerts/alerts.ts';
+import { incidentLabels } from '../alerts/incidentAlerts.ts';
+import { TRANSIENT_KINDS } from '../alerts/notificationDelay.ts';
 
 /** A fault that returns within this time continues its alert, like `keep_firing_for` in a Prometheus rule. */
 export const KEEP_FIRING_MS = 60_000;
@@ -19,7 +20,7 @@ export const GROUP_INTERVAL_MS = 120_000;
 /** An incident as it is now, with the labels and the time of its last notification. */
 export interface Notified {
   readonly incident: Incident;
-  readonly labels: Readonly<Record<string, string>>;
+  readonly labels: Labels;
   readonly at: number;
 }
 
@@ -83,36 +84,47 @@ function isRoutedAlike({ labels }: Notified, next: Incident): boolean {
 }
 
 /** Whether a further orderer has failed and stopped a channel. This cannot wait, because the first one may have been stopped on purpose. */
-export function hasLostQuorumSince({ kind, node }: Notified['labels'], incident: Incident): boolean {
+export function hasLostQuorumSince({ kind, node }: Labels, incident: Incident): boolean {
   const named = node?.split(',') ?? [];
   const blamed = incidentLabels(incident)['node']?.split(',') ?? [];
   return incident.kind === 'quorum_lost' && !STANDSTILLS.has(kind) && blamed.some((one) => !named.includes(one));
 }
 
-function standsFor(notified: Notified, next: Incident, now: number): boolean {
-  const { incident: first, labels } = notified;
-  // Misbehaviour needs other people and other steps than an outage, and a warning may not have woken anybody.
-  const isMoreUrgent = labels['severity'] === 'warning' && next.severity !== 'warning';
-  if (next.accusation !== undefined || isMoreUrgent || (next.to === null && hasLostQuorumSince(labels, next))) {
-    return false;
-  }
-  const at = Math.min(now, endOf(next));
-  const isOfService = shareOrderingService(first, next);
-  const isRelated = isOfService || (isAlike(first, next) && next.place.chaincode !== null);
-  // Peers also fail to reach an ordering service that stands still, and look cut off until they have connected again.
-  const looksCutOff = next.kind === 'node_cut_off' && mayShareChannel(first, next);
-  const isCaused = looksCutOff || (isOfService && isEffect(next) && isRoutedAlike(notified, next));
+/** Misbehaviour needs other people and other steps than an outage, and a warning may not have woken anybody. */
+const cannotWait = ({ labels }: Notified, next: Incident): boolean =>
+  next.accusation !== undefined ||
+  (labels['severity'] === 'warning' && next.severity !== 'warning') ||
+  (next.to === null && hasLostQuorumSince(labels, next));
+
+/** A reason why a notification stands for an overlapping incident. `at` is now, or the end of that incident. */
+type Rule = (notified: Notified, next: Incident, at: number) => boolean;
+
+const followsFromStandstill: Rule = (notified, next, at) => {
+  const first = notified.incident;
   const isInStandstill =
     first.to === null ? STANDSTILLS.has(first.kind) || standsStill(first) : at - endOf(first) < GROUP_INTERVAL_MS;
-  const isConsequence = first.area === 'ordering' && first.severity === 'critical' && isInStandstill && isCaused;
-  // When a node fails again, FTL often sees only an effect at first.
-  const mayRecur = isEffect(next) && next.nodes.length > 0 && next.area === first.area && follows(first, next);
-  return (
-    isConsequence ||
-    (isRelated && at - notified.at < GROUP_INTERVAL_MS) ||
-    (mayRecur && at - endOf(first) < GROUP_INTERVAL_MS)
-  );
-}
+  // Peers also fail to reach an ordering service that stands still, and look cut off until they have connected again.
+  const looksCutOff = next.kind === 'node_cut_off' && mayShareChannel(first, next);
+  const isOfService = shareOrderingService(first, next) && isEffect(next) && isRoutedAlike(notified, next);
+  return first.area === 'ordering' && first.severity === 'critical' && isInStandstill && (looksCutOff || isOfService);
+};
+
+/** Further incidents of the same ordering service, or the same fault of a chaincode on other peers, wait for the group interval. */
+const isEarlyNews: Rule = ({ incident: first, at: notifiedAt }, next, at) =>
+  at - notifiedAt < GROUP_INTERVAL_MS &&
+  (shareOrderingService(first, next) || (isAlike(first, next) && next.place.chaincode !== null));
+
+/** When a node fails again, FTL often sees only an effect at first. */
+const mayBeRelapse: Rule = ({ incident: first }, next, at) =>
+  at - endOf(first) < GROUP_INTERVAL_MS &&
+  isEffect(next) &&
+  next.nodes.length > 0 &&
+  next.area === first.area &&
+  follows(first, next);
+
+const standsFor = (notified: Notified, next: Incident, now: number): boolean =>
+  !cannotWait(notified, next) &&
+  [followsFromStandstill, isEarlyNews, mayBeRelapse].some((rule) => rule(notified, next, Math.min(now, endOf(next))));
 
 /** The recurrences of an incident's fault, oldest first. Each begins within a minute after the end of an earlier one. */
 export function recurrencesOf(first: Incident, incidents: readonly Incident[]): Incident[] {

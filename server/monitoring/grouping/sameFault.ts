@@ -1,10 +1,6 @@
-import type { Incident } from '#diagnosis/basics/incident.ts';
 import type { IncidentKind } from '#diagnosis/basics/kinds.ts';
 import type { FindingCode } from '#trace/findings/codes.ts';
 import type { NetworkFindingCode } from '#diagnosis/configuration/kinds.ts';
-import { type NodeRef, nodeRefOf } from '../metricsSource.ts';
-import type { Alert } from './alerts.ts';
-import { affectedNodes } from './alertSubject.ts';
 
 type AlertName = `Ftl${string}`;
 /** All misconfigurations are incidents of one kind, so the table names them by their error's ID in the catalogue. */
@@ -42,8 +38,8 @@ const EXPIRY_FINDINGS = [
 ] as const;
 
 /**
- * Says which incidents, alerts and findings report the same fault. The inbox shows a duplicate inside the row of its cause, the list of
- * alerts links a duplicate to its incident, FTL does not send a duplicate, and `npm run docs` writes the inhibit rules of grafana/alertmanager/alertmanager.yml.
+ * Says which incidents, alerts and findings can report the same fault. `faults.ts` applies it, and `npm run docs` writes the inhibit rules
+ * of grafana/alertmanager/alertmanager.yml from it.
  */
 export const SAME_FAULT: readonly SameFault[] = [
   // Alerts that report the same fault as an incident.
@@ -92,12 +88,3 @@ export const labelsToAgree = (cause: string, repeat: string): readonly string[] 
   SAME_FAULT.find(
     ([causes, repeats]) => causes.some((one) => one === cause) && repeats.some((one) => one === repeat),
   )?.[2];
-
-export function isSameFault(alert: Alert, { kind, channel, nodes }: Incident, targets: readonly NodeRef[]): boolean {
-  const equal = labelsToAgree(kind, alert.name);
-  if (equal === undefined || (alert.channel !== null && channel !== null && alert.channel !== channel)) {
-    return false;
-  }
-  const known = [...targets, ...nodes.map((id) => nodeRefOf(id, 'peer'))];
-  return !equal.includes('node') || affectedNodes(alert, known).nodes.some((id) => nodes.includes(id));
-}
