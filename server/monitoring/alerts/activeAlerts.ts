@@ -40,11 +40,11 @@ export async function activeAlerts({ monitoring, store }: AlertModules): Promise
   ]);
   const batches = expiries.status === 'fulfilled' ? expiries.value : [];
   const open = report.status === 'fulfilled' ? report.value.incidents.filter(({ to }) => to === null) : [];
+  const ofRules = withExpiryAlerts(rules.status === 'fulfilled' ? rules.value : [], batches, now);
+  const alerts = withIncidentAlerts(ofRules, open, monitoring.targets());
   if (rules.status === 'fulfilled') {
-    const alerts = withExpiryAlerts(mergeAlerts(rules.value, open, monitoring.targets()), batches, now);
     return { alerts, trouble: report.status === 'rejected' ? STORE_UNREADABLE : null };
   }
-  const alerts = withExpiryAlerts(open.map(alertOfIncident), batches, now);
   if (alerts.length === 0 || !(rules.reason instanceof MonitoringError)) {
     throw rules.reason;
   }
@@ -63,9 +63,14 @@ async function shownExpiries(store: UserStore, now: number): Promise<readonly Ex
 
 /**
  * Lists each fault once. If a rule reports the same fault as an incident, the rule's alert stands for both, because programs and silences
- * use its name and labels. Copies of incident alerts in Prometheus or Alertmanager may be outdated, so they only supply `silenced`.
+ * use its name and labels. The warning about a batch of certificates is only linked, because it does not say that anything has failed.
+ * Copies of incident alerts in Prometheus or Alertmanager may be outdated, so they only supply `silenced`.
  */
-function mergeAlerts(ofRules: readonly Alert[], open: readonly Incident[], targets: readonly NodeRef[]): Alert[] {
+export function withIncidentAlerts(
+  ofRules: readonly Alert[],
+  open: readonly Incident[],
+  targets: readonly NodeRef[],
+): Alert[] {
   const copies = ofRules.filter(({ name }) => INCIDENT_ALERT_NAMES.some((one) => one === name));
   const copiesOf = (id: string | undefined) => copies.filter(({ cause }) => cause.id === id);
   const linked = ofRules
@@ -74,7 +79,7 @@ function mergeAlerts(ofRules: readonly Alert[], open: readonly Incident[], targe
     // The rule's alert is not shown as silenced if the incident's own alert inhibits it and notifies in its place.
     .map((alert) => withSilence(alert, alert.silenced && copiesOf(alert.incident).every(isSilenced)));
   const own = open
-    .filter(({ id }) => !linked.some(({ incident }) => incident === id))
+    .filter(({ id }) => !linked.some(({ cause, incident }) => incident === id && cause.type !== 'expiry'))
     .map((incident) => withSilence(alertOfIncident(incident), copiesOf(incident.id).some(isSilenced)));
   return [...own, ...linked];
 }
