@@ -106,6 +106,7 @@ export const DIAGNOSIS_LAYERS: readonly string[] = [
   'clues',
   'proofs',
   'wording',
+  'responsibility',
   'incidents',
   'traces',
   'verdict',

@@ -6,6 +6,7 @@ import type { Area, IncidentKind } from './kinds.ts';
 import type { Relation } from './relations.ts';
 import type { Standstill } from './standstill.ts';
 import type { IncidentSubject } from './subject.ts';
+import type { Responsibility } from './responsibility.ts';
 
 /** What an incident did to a transaction. */
 export const EFFECTS = ['lost', 'rejected', 'invalid', 'delayed'] as const;
@@ -146,6 +147,8 @@ export interface Incident {
   readonly proof?: CauseProof;
   /** A suspicion does not change the place. */
   readonly place: Place;
+  /** Whose problem it is. Incidents that an earlier release stored do not say. */
+  readonly responsibility?: Responsibility;
   /** Set for incidents of misbehaviour. The suspect is in `nodes` only if the misbehaviour is proved. */
   readonly accusation?: Accusation;
   /** Time of the first evidence. */

@@ -59,3 +59,9 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
 };
 
 export const CAUSE_ENTRIES = Object.values(SUBJECTS).flatMap((subject) => Object.entries(subject));
+
+const PEER_SUBJECTS: readonly Subject[] = [LEDGER, COUCHDB, ROLES, DEFECTS, DOCKER, KUBERNETES];
+
+/** Whether an entry is about the peer that returns the error, and not about the request. */
+export const isAboutPeer = (id: string | undefined): boolean =>
+  id !== undefined && PEER_SUBJECTS.some((subject) => id in subject);

@@ -11,6 +11,7 @@ import { cutLinks, cutOffNode } from './linkCauses.ts';
 import { leaderlessOrderer, quorumLoss, stalledLeader } from './orderingCauses.ts';
 import { failedHost, lostProcess, wrongClock } from './processCauses.ts';
 import { causeOfResults } from './resultCauses.ts';
+import { unansweredOrderers } from './unansweredOrderers.ts';
 import { lastWords } from './lastWords.ts';
 
 export const CHECKS: Readonly<Record<string, Check>> = {
@@ -26,6 +27,7 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   wrongClock,
   cutOffNode,
   cutLinks,
+  unansweredOrderers,
   quorumLoss,
   stalledLeader,
   leaderlessOrderer,

@@ -15,6 +15,8 @@ import type { Judgement } from '../proofs/judge.ts';
 import { placeOfGroup } from '../relations/placeOfGroup.ts';
 import { affectedOf } from '../relations/tieTransactions.ts';
 import { mayHaveUnseenCalls } from '../relations/unseenCalls.ts';
+import { adviceOf } from '../responsibility/advice.ts';
+import { placeOnSide, responsibilityOf } from '../responsibility/responsibilityOf.ts';
 import { type Seen, seenAt } from '../signals/seen.ts';
 import { byTime, groupedBy, isoOf, laterEnd } from '../signals/time.ts';
 import { narrativeOf } from '../wording/groupNarrative.ts';
@@ -43,6 +45,12 @@ export function incidentOf(signals: Signals, { group, ties, clues }: Examined, j
   const missing = missingTraffic(timeline, group);
   const { details, ...statement } = statementOf(signals, group, judgement, missing);
   const guess = proof === null ? lead?.suspicion : undefined;
+  // A new message or a deviating metric may be a mere effect, so only a suspected change can decide the side.
+  const suspects = lead?.type === 'change' ? guess?.suspects : undefined;
+  const place = placeOfGroup(timeline, proof === null ? group : assumed);
+  const fault = { timeline, assumed: { ...assumed, nodes: suspects ?? assumed.nodes }, place, harmed };
+  const responsibility = responsibilityOf(fault, proof !== null);
+  const advice = adviceOf(fault, responsibility, statement);
   const isPlanned = group.ifHarmless === 'warn' && harmed.length === 0;
   const isOpenError = to === null && !isPlanned && severity === 'error';
   const isOfOneChannel = harmed.every(({ summary: { channel } }) => channel === '' || channel === group.channel);
@@ -73,8 +81,9 @@ export function incidentOf(signals: Signals, { group, ties, clues }: Examined, j
     ...(standstills.length > 0 && { standstills }),
     ...statement,
     ...(proof !== null && { proof }),
-    place: placeOfGroup(timeline, proof === null ? group : assumed),
-    ...(transactions.lost > 0 && { remedy: paragraph(statement.remedy, TEXTS.resubmit()) }),
+    place: placeOnSide(place, responsibility),
+    responsibility,
+    remedy: transactions.lost > 0 ? paragraph(advice, TEXTS.resubmit()) : advice,
     transactions,
     ...(isOpenError && (missing !== null || group.harm !== undefined) && { hasUncountedHarm: true }),
     ...((missing !== null || mayHaveUnseenCalls(signals, group)) && { isCountPartial: true }),

@@ -6,6 +6,8 @@ import { between, isoOf, overlaps, runsBy, runsOf } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { TroubledTransaction } from '../signals/troubledTransaction.ts';
 import type { Incident, Citation } from '../basics/incident.ts';
+import { CANNOT_TELL } from '../basics/responsibility.ts';
+import { asGuess, sideOfNodes } from '../responsibility/parties.ts';
 import { countEffects, periodOf, type TiedIncident } from './stored/storedIncident.ts';
 
 const TEXTS = defineTexts('incident.gateway', {
@@ -114,11 +116,13 @@ function describe(timeline: Timeline, run: Run, others: readonly Incident[]): Ti
   const isSilent = recoveredAt === null && timeline.at - last.at > SILENCE_MS;
   const to = isSilent ? last.at : recoveredAt;
   const gateway = peer === undefined ? { quote: name ?? address } : { node: id };
+  const side = isFaulty || hasWorked ? sideOfNodes(timeline, [id], isFaulty ? 'own_node' : 'own_connection') : null;
   return incidentOf(run, [channel, address, name], to, {
     // The gateway's own incident already alerts somebody.
     severity: isFaulty ? 'warning' : 'error',
     channel,
     place: { ...NOWHERE, nodes: peer === undefined ? [] : [id] },
+    responsibility: asGuess(side ?? CANNOT_TELL),
     title: TEXTS.title({ gateway }),
     cause: paragraph(
       TEXTS.cause({ count: run.length, address: { quote: address } }),
@@ -137,6 +141,7 @@ function describeCombined(timeline: Timeline, run: Run): TiedIncident {
     severity: 'error',
     channel: run.every((failure) => failure.channel === channel) ? channel : null,
     place: NOWHERE,
+    responsibility: CANNOT_TELL,
     title: TEXTS.manyTitle(),
     cause: paragraph(TEXTS.manyCause({ count: MAX_GATEWAYS }), isSilent ? TEXTS.silent() : null),
     remedy: TEXTS.manyRemedy(),
@@ -150,7 +155,7 @@ function incidentOf(
   run: Run,
   subject: readonly (string | undefined)[],
   to: number | null,
-  description: Pick<Incident, 'severity' | 'channel' | 'place' | 'title' | 'cause' | 'remedy'>,
+  description: Pick<Incident, 'severity' | 'channel' | 'place' | 'responsibility' | 'title' | 'cause' | 'remedy'>,
 ): TiedIncident {
   const [first, last] = [run[0]!, run.at(-1)!];
   const affected = run.map(({ channel, txId }) => ({ channel, txId, effect: 'rejected' as const }));

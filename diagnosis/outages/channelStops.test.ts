@@ -67,7 +67,7 @@ test('ends the incident of a stopped channel when its orderer is removed and sto
 test('does not advise starting orderers that are running when their stopped channel broke the quorum', async () => {
   const incidents = await told(stop(stop(new Scenario().blocks(0, 20), 21, O1), 30, O2));
   expect(incidents.map(({ kind }) => kind)).toEqual(['quorum_lost', 'channel_stopped']);
-  expect(incidents[0]!.remedy).toMatch(/^No record proves this cause. Repair the channel on /);
+  expect(incidents[0]!.remedy).toMatch(/^Repair the channel on .* No record proves this cause.$/);
 });
 
 test("does not take the same event in a Go orderer's log for a failure of FTL's orderer", async () => {

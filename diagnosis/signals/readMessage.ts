@@ -51,6 +51,7 @@ const STATEMENTS = {
   refused_as_expired: /remote error: tls: expired/,
   /** The other peer has responded, with a certificate that is not valid. */
   identity_refused: /unacceptable identity/,
+  client_identity: /client identity|creator (?:certificate|org|is malformed)/,
   certificate_checked: /x509: /,
   caller_address: /called from/,
 

@@ -22,9 +22,9 @@ const CHANGE = defineTexts('incident.harmfulChange', {
     '当前负载无法很快填满区块，因此交易要等待此超时。',
   ],
   undone: ['The harm began with this change, and ended when it was undone.', '损害随此变更开始，并在其撤销后结束。'],
-  resubmit: [
-    'Submit the invalid transactions again as new ones. If failures continue, update the clients that choose their endorsers themselves.',
-    '请将无效的交易作为新交易重新提交。如果仍然失败，请更新自行选择背书节点的客户端。',
+  endorseAgain: [
+    'Let the gateway choose the endorsers, or add those that the new policy requires. Only then submit the invalid transactions again as new ones, because the same endorsers would fail again.',
+    '请让网关选择背书节点，或补上新策略所要求的背书节点。之后再将无效的交易作为新交易重新提交，因为使用同样的背书节点仍会失败。',
   ],
 });
 
@@ -100,7 +100,7 @@ export const CALL_NARRATIVES: Narratives<'change' | 'conflicts' | 'results' | 'd
     return {
       title: CHANGE_TEXTS[calls.some(hasFailed) && sign !== 'batching' ? 'failing' : 'slow']({ name: change.name }),
       statements: [change.text, other ?? null, (!isMinor && said) || null],
-      nextStep: main.kind === 'policy_changed' && !isMinor ? CHANGE.resubmit() : remedyFor(change),
+      nextStep: main.kind === 'policy_changed' && !isMinor ? CHANGE.endorseAgain() : remedyFor(change),
     };
   },
 

@@ -63,7 +63,11 @@ it.for<[string, Harm]>([
 it.for<[Partial<Harm['place']>, string, RegExp]>([
   [{ stage: 'order', party: 'ordering' }, 'ordering', /^Compare the logs and metrics of the orderers/],
   [{ stage: 'endorse', chaincode: 'basic' }, 'chaincode', /^Read the logs of the endorsers/],
-  [{ nodes: ['B/peer0'], chaincode: 'basic', party: 'other', organization: 'B' }, 'peers', /^Ask B/],
+  [
+    { nodes: ['B/peer0'], chaincode: 'basic', party: 'other', organization: 'B' },
+    'peers',
+    /^Read the logs of the clients/,
+  ],
   [{}, 'peers', /^Read the logs of the clients/],
 ])('gives the area and the next step of the search for the place %j', ([place, area, step]) => {
   const observed = described({ timeline: TIMELINE }, observedHarm(TIMELINE, harmWith(ONE, place)));

@@ -38,7 +38,7 @@ const ABSENCE = defineTexts('incident.absence', {
 
 export const HARM_NARRATIVES: Narratives<'harm' | 'untraced' | 'absence' | 'idle'> = {
   harm({ fact: { harm, reason, lackEndorsements } }) {
-    const { effect, step, from, place } = harm;
+    const { effect, step, from } = harm;
     if (reason !== null) {
       const statements = [lackEndorsements ? HARM.tooFew() : reason.cause, describeHarm(harm)];
       return { title: reason.title, statements, nextStep: reason.remedy };
@@ -46,11 +46,7 @@ export const HARM_NARRATIVES: Narratives<'harm' | 'untraced' | 'absence' | 'idle
     return {
       title: HARM_TITLES[effect]({ place: placeText(harm) }),
       statements: [describeHarm(harm)],
-      nextStep: paragraph(
-        place.party === 'other' ? NEXT_STEPS.other({ organization: place.organization! }) : null,
-        NEXT_STEPS[step ?? 'client'](),
-        NEXT_STEPS.since({ time: timeValue(from) }),
-      ),
+      nextStep: paragraph(NEXT_STEPS[step ?? 'client'](), NEXT_STEPS.since({ time: timeValue(from) })),
       isUnexplained: true,
     };
   },

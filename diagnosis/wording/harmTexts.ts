@@ -60,5 +60,4 @@ export const NEXT_STEPS = defineTexts('incident.harm.nextStep', {
   commit: ['Compare the logs and metrics of the committing peers.', '请比较各提交节点的日志和指标。'],
   client: ['Read the logs of the clients and of their gateway peers.', '请阅读客户端及其网关节点的日志。'],
   since: ['Look for what changed around {time}.', '请查找 {time} 前后的变化。'],
-  other: ['Ask {organization}, whose logs are not collected.', '请询问 {organization}，其日志未被采集。'],
 });

@@ -93,7 +93,7 @@ test.for<[string, string, { misbehaviour?: object; accusation?: object; fact?: o
 test.for<[string, object, string]>([
   ['batching', {}, 'slow changed batching undo'],
   ['undone', {}, 'failing changed undone undo'],
-  ['oldPolicy', {}, 'failing changed oldPolicy resubmit'],
+  ['oldPolicy', {}, 'failing changed oldPolicy endorseAgain'],
   ['oldPolicy', { isMinor: true }, 'failing changed undo'],
 ])('describes a change with the sign %s and %j', ([sign, fact, texts]) => {
   const change = { text: { id: 'example.changed' }, element: '/Channel/Readers', channel: 'c' };

@@ -121,7 +121,7 @@ function selected(texts: readonly (Text | null)[], stressed: readonly (Text | nu
   return { cause: inOne(withoutRepetitions(stated)), details: rest.filter((text) => quotesIn(text).length === 0) };
 }
 
-/** The step that decides comes first. What to do about an unproved cause is only a condition. */
+/** The step that decides comes first, because a short message has room for little else. What to do about an unproved cause is only a condition. */
 function remedyOf({ nextStep }: Narrative, { proof, checked, lead, assumed, candidates }: Judgement): Text[] {
   const { against, test, remedy, name = null } = checked ?? {};
   if (proof !== null) {
@@ -131,10 +131,13 @@ function remedyOf({ nextStep }: Narrative, { proof, checked, lead, assumed, cand
   const isOneOfSeveral =
     checked === undefined && !isSymptom(assumed) && candidates.some(({ isUnranked }) => isUnranked);
   const doubt = name === null ? (isOneOfSeveral ? TEXTS.several() : null) : TEXTS.unproved();
-  const own = [against ?? doubt, test ?? (remedy ? null : nextStep)];
+  const own = [
+    test ?? (remedy ? null : nextStep),
+    against ?? (remedy ? null : doubt),
+    remedy && TEXTS.ifSo({ remedy }),
+  ];
   const guess = lead?.suspicion;
   // A clue replaces the guess of a check, and the general advice for a symptom.
-  const steps =
-    guess === undefined || (name === null && !isSymptom(assumed)) ? [...own, remedy && TEXTS.ifSo({ remedy })] : [];
+  const steps = guess === undefined || (name === null && !isSymptom(assumed)) ? own : [];
   return [guess?.test, guess?.remedy && TEXTS.ifSo({ remedy: guess.remedy }), ...steps].filter((text) => text != null);
 }

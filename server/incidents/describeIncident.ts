@@ -10,6 +10,7 @@ import type {
 import { type CauseProof, PROOF_TEXTS } from '#diagnosis/basics/proofKinds.ts';
 import { RELATION_TEXTS } from '#diagnosis/basics/relations.ts';
 import { causeIdOf } from '#diagnosis/basics/subject.ts';
+import { type Responsibility, responsibilityText } from '#diagnosis/basics/responsibility.ts';
 import { largestGroups } from '#diagnosis/harm/errorGroups.ts';
 import { english, messageOf, render } from '#trace/texts/render.ts';
 import type { Text } from '#trace/texts/text.ts';
@@ -50,6 +51,8 @@ function describeObservation({ at, node, text, records }: Citation) {
 }
 
 const describeProof = (proof: CauseProof) => ({ ...proof, ...messageOf(PROOF_TEXTS[proof.kind]()) });
+
+const describeResponsibility = (one: Responsibility) => ({ ...one, ...messageOf(responsibilityText(one)) });
 
 const describeErrors = (group: ErrorGroup) => ({
   ...group,
@@ -108,6 +111,7 @@ export function summarizeIncident(incident: Incident, acknowledgements: Acknowle
     certainty: incident.certainty,
     ...(incident.proof !== undefined && { proof: describeProof(incident.proof) }),
     place: incident.place,
+    ...(incident.responsibility && { responsibility: describeResponsibility(incident.responsibility) }),
     ...(incident.accusation !== undefined && { accusation: describeAccusation(incident.accusation) }),
     from,
     to,

@@ -40,6 +40,13 @@ const SUMMARY: IncidentSummaryJson = {
     nodes: ['Org2MSP/peer0.org2.example.com'],
     chaincode: null,
   },
+  responsibility: {
+    side: 'own_node',
+    organizations: ['Org2MSP'],
+    isCertain: true,
+    message: 'our node (Org2MSP)',
+    translations: { 'zh-CN': '我方节点（Org2MSP）' },
+  },
   relapses: 0,
   transactions: { lost: 0, rejected: 22, invalid: 0, delayed: 1 },
   clues: [],

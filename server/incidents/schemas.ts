@@ -11,6 +11,7 @@ import {
 import { AREAS, INCIDENT_KIND_NAMES } from '#diagnosis/basics/kinds.ts';
 import { PROOF_KINDS } from '#diagnosis/basics/proofKinds.ts';
 import { RELATION_NAMES } from '#diagnosis/basics/relations.ts';
+import { SIDES } from '#diagnosis/basics/responsibility.ts';
 import { Text } from '#trace/texts/text.ts';
 import { SEVERITIES, STAGE_NAMES, Translations } from '#trace/trace.ts';
 import { Completeness } from '#trace/history/completeness.ts';
@@ -179,6 +180,16 @@ export const IncidentSummary = z.object({
       chaincode: z.string().nullable(),
     })
     .describe('Where the fault is. A field is null or empty if the evidence does not determine it'),
+  responsibility: z
+    .object({
+      side: z.enum(SIDES).describe('An organisation is `own` if FTL reads the log of one of its nodes'),
+      organizations: z.array(z.string()).describe('MSP IDs of the members on that side'),
+      isCertain: z.boolean().describe('False if the side is only the most likely one, or `unknown`'),
+      message: z.string(),
+      translations: Translations,
+    })
+    .optional()
+    .describe('Whose problem it is. Incidents that a release before 0.5.0 stored do not say'),
   accusation: Accusation.optional().describe('Present if the incident is about the misbehaviour of an orderer'),
   relapses: z.int().describe('How often the fault returned before the incident ended, such as crashes after a restart'),
   transactions: z

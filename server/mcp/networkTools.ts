@@ -14,7 +14,8 @@ const LATEST_ENDED = 3;
 
 function briefIncident(incident: IncidentSummaryJson) {
   const { id, title, severity, certainty, channel, nodes, from, to, transactions } = incident;
-  return { id, title, severity, certainty, channel, nodes, from, to, transactions, link: incidentPath(id) };
+  const whose = incident.responsibility?.message;
+  return { id, title, whose, severity, certainty, channel, nodes, from, to, transactions, link: incidentPath(id) };
 }
 
 /** Pages a list that the API returns whole. */
@@ -48,7 +49,7 @@ export const NETWORK_TOOLS = {
     },
   ),
   get_incident: tool(
-    'Why did an incident happen, and what should be done? Gives its cause, certainty, place, remedy, unproved candidates (the order of those with isUnranked means nothing), further observations, and a page of clues and evidence. search_traces lists its transactions.',
+    'Why did an incident happen, and what should be done? Gives whose problem it is, its cause, certainty, place, remedy, unproved candidates (the order of those with isUnranked means nothing), further observations, and a page of clues and evidence. search_traces lists its transactions.',
     { id: z.string(), ...paging(4) },
     async ({ id, limit, cursor }, ask) => {
       const incident = await ask<IncidentJson>(getIncident, {}, { id });

@@ -87,3 +87,22 @@ it('shows the error of a call without a trace to no limited account, because it 
   expect((await seenWith({ organizations: [P01.msp] }))[1]).toContain(status);
   await store.close();
 });
+
+it.each([
+  [['Org1MSP'], { side: 'own_application', organizations: ['Org1MSP'], isCertain: true }],
+  [['Org3MSP'], { side: 'other_member', organizations: ['Org2MSP'], isCertain: true }],
+  [null, { side: 'own_application', organizations: ['Org2MSP'], isCertain: true }],
+])(
+  'gives an account of %j its own side, and names only the other organisations of the place',
+  async (organizations, side) => {
+    const store = await openStore('sqlite::memory:');
+    const incident = exampleIncident('a', {
+      place: { stage: 'commit', party: 'own', organization: 'Org2MSP', nodes: [], chaincode: null },
+      responsibility: { side: 'own_application', organizations: ['Org1MSP', 'Org2MSP'], isCertain: true },
+    });
+    const whole = Object.assign(store, { incidents: () => Promise.resolve(exampleReport([incident])) });
+    const { incidents } = await new VisibleIncidents(whole, store, { organizations, channels: ['mychannel'] }).report();
+    expect(incidents[0]!.responsibility).toEqual(side);
+    await store.close();
+  },
+);

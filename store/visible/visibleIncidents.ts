@@ -7,9 +7,11 @@ import {
   type IncidentReport,
   type Citation,
   type ListedCandidate,
+  type Place,
   type RetiredIncident,
 } from '#diagnosis/basics/incident.ts';
 import type { IncidentSubject } from '#diagnosis/basics/subject.ts';
+import { CANNOT_TELL, type Responsibility } from '#diagnosis/basics/responsibility.ts';
 import { HIDDEN_VALUE } from '#trace/texts/hiddenValue.ts';
 import { isText, mapValues, valuesIn, quotesIn } from '#trace/texts/mapValues.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
@@ -273,7 +275,12 @@ class IncidentFilter {
     // Each field is named, so that a new field stays hidden until it is limited here. `errors` and `observations` are left out, because
     // they describe the calls and nodes of all organisations and channels. A proof may cite any node's records.
     const { id, isWithdrawn, kind, area, severity, certainty, proof, accusation, hasUncountedHarm } = incident;
-    const { from, to, relapses, isCountPartial, subject, standstills } = incident;
+    const { from, to, relapses, isCountPartial, subject, standstills, responsibility } = incident;
+    const shownPlace = mayBeOfHidden
+      ? { ...place, chaincode: null, ...(nodes.length === 0 && place.party !== 'ordering' && NOWHERE) }
+      : place;
+    // The holder of a revoked certificate is a client, so only its own organisation sees the name.
+    const shownNodes = nodes.filter((node) => kind !== 'certificate_revoked' || isOwn(this.#visibility, mspIdOf(node)));
     return {
       id,
       kind,
@@ -295,11 +302,9 @@ class IncidentFilter {
       ...(hasUncountedHarm && { hasUncountedHarm }),
       ...(isCountPartial && { isCountPartial }),
       ...(proof && { proof: { kind: proof.kind, records: [] } }),
-      place: mayBeOfHidden
-        ? { ...place, chaincode: null, ...(nodes.length === 0 && place.party !== 'ordering' && NOWHERE) }
-        : place,
-      // The holder of a revoked certificate is a client, so only its own organisation sees the name.
-      nodes: nodes.filter((node) => kind !== 'certificate_revoked' || isOwn(this.#visibility, mspIdOf(node))),
+      place: shownPlace,
+      ...(responsibility && { responsibility: this.#responsibility(responsibility, shownPlace, shownNodes) }),
+      nodes: shownNodes,
       ...stated,
       ...(candidates && { candidates }),
       transactions,
@@ -311,6 +316,24 @@ class IncidentFilter {
       lanes: lanes.filter(({ node }) => this.#isOwn(node) || this.#isOrderer(node) || nodes.includes(node)),
       blockTimes: mayBeOfHidden ? [] : blockTimes,
     };
+  }
+
+  /**
+   * The side as this account sees it: the organisations whose logs FTL reads are other members unless they are the account's. It names
+   * another organisation only if the place or the nodes do, because the side may follow from hidden calls.
+   */
+  #responsibility(whole: Responsibility, place: Place, nodes: readonly string[]): Responsibility {
+    const { organizations: limit } = this.#visibility;
+    const named = new Set([place.organization, ...nodes.map(mspIdOf)]);
+    const own = whole.organizations.filter((msp) => limit?.includes(msp));
+    const organizations = own.length > 0 ? own : whole.organizations.filter((msp) => named.has(msp));
+    if (organizations.length === 0) {
+      return whole.side === 'ordering_service' ? whole : CANNOT_TELL;
+    }
+    const isOwnSide = limit === null || own.length > 0;
+    // FTL does not read the logs of the account's organisation, so it cannot tell which of its parts is at fault.
+    const isUnread = own.length > 0 && whole.side === 'other_member';
+    return isUnread ? CANNOT_TELL : { ...whole, organizations, ...(!isOwnSide && { side: 'other_member' }) };
   }
 
   /** Hides the details of calls, because an incident of several channels describes the calls of one channel, which may be hidden. */

@@ -11,6 +11,7 @@ const ENDED = { ...INCIDENT_EXAMPLE, id: 'earlier', from: '2026-11-21T00:10:00Z'
 
 test('draws the open incident first, then the areas, then the ended incidents', () => {
   expect(drawStatus({ ...STATUS_EXAMPLE, ended: [ENDED], endedCount: 1 }, PLAIN)).toBe(`✖ peer0.org2.example.com is down
+  Whose         our node (Org2MSP)
   When          since 2026-11-21 00:20:41 UTC (1 min 12 s)
   Where         Org2MSP, peer0.org2.example.com, endorsement
   Cause         peer0.org2.example.com refuses connections.

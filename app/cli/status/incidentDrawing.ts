@@ -206,6 +206,7 @@ function incidentBody(incident: IncidentSummaryJson, at: string | null, drawing:
   const place = placeText(incident.place);
   const clue = incident.clues[0]?.message ?? '';
   const fields = {
+    Whose: incident.responsibility?.message ?? '',
     When: `${period}${duration === '' ? '' : ` (${duration})`}${channel === null ? '' : `, channel ${channel}`}`,
     Where: place === null ? '' : english(place),
     [CAUSE_LABELS[incident.certainty]]: cause,

@@ -68,7 +68,7 @@ test.for<[string, number[], { at?: number; change?: object; call?: object }, ...
       from: 100_000,
       isAmbiguous: true,
       candidates: [{ name: null, against: { id: 'incident.errorCause.untested' } }],
-      nextStep: { id: 'incident.harmfulChange.resubmit' },
+      nextStep: { id: 'incident.harmfulChange.endorseAgain' },
     },
   ],
   ['it is suspected no longer', [400_001], { change: ENDORSEMENT, call: POLICY }],

@@ -56,7 +56,7 @@ describe('a chaincode service that is started after its definition was committed
     expect(await judged(deployed())).toMatchObject({
       state: 'unknown',
       chaincode: 'unknown',
-      words: expect.stringMatching(/The chaincode basic .*Call the chaincode.*different addresses/),
+      words: expect.stringMatching(/The chaincode basic .*different addresses.*Call the chaincode/),
     });
   });
 

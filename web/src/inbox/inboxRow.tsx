@@ -16,6 +16,7 @@ import {
   incidentText,
   periodWords,
   statesSuspicion,
+  responsibilityWords,
 } from '../shared/incidents/incidentWords.ts';
 import { incidentTexts } from '../shared/incidents/texts.ts';
 import { findingTitle } from '../shared/model/findingTitles.ts';
@@ -60,7 +61,9 @@ export function InboxRow(props: Props) {
         <span className={kind || item.rule ? 'muted' : 'visually-hidden'}>
           {text(kind || item.rule ? 'concerns' : 'whose')}
         </span>{' '}
-        {userText(ownersOf(item).join(', ')) || <span className="muted">{text('unknown')}</span>}
+        {userText((incident && responsibilityWords(incident)) ?? ownersOf(item).join(', ')) || (
+          <span className="muted">{text('unknown')}</span>
+        )}
       </p>
       <p className="muted">{whenOf(props, useNow(60_000))}</p>
       <p className="muted inbox-cost">

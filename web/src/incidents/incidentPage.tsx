@@ -7,7 +7,13 @@ import { DecidedBy } from '../shared/decisions/decisionHistory.tsx';
 import { FollowUpButton } from '../shared/decisions/followUpButton.tsx';
 import { decisionTexts } from '../shared/decisions/texts.ts';
 import { IncidentCost, IncidentFacts, IncidentState } from '../shared/incidents/incidentParts.tsx';
-import { affectedSearch, effectsOf, incidentText, placeWords } from '../shared/incidents/incidentWords.ts';
+import {
+  affectedSearch,
+  effectsOf,
+  incidentText,
+  placeWords,
+  responsibilityWords,
+} from '../shared/incidents/incidentWords.ts';
 import { localSentence } from '../shared/incidents/localSentence.ts';
 import { incidentTexts } from '../shared/incidents/texts.ts';
 import { RawLogs } from '../shared/logs/rawLogs.tsx';
@@ -47,7 +53,7 @@ function IncidentView({ incident, openAt }: ShownIncident) {
   const names = useNodeNames();
   const title = withShortNames(incidentText(incident, 'title'), names);
   usePageTitle(`FTL: ${title}`);
-  const place = placeWords(incident);
+  const [whose, place] = [responsibilityWords(incident), placeWords(incident)];
   const subject = { type: 'incident', id } as const;
   return (
     <div className="incidents-page">
@@ -63,6 +69,14 @@ function IncidentView({ incident, openAt }: ShownIncident) {
           </span>
         </div>
         <dl className="incident-summary">
+          {whose !== null && (
+            <>
+              <dt>{incidentTexts.text('whose')}</dt>
+              <dd>
+                <b>{whose}</b>
+              </dd>
+            </>
+          )}
           <dt>{text(`cause_${incident.certainty}`)}</dt>
           <dd>
             {withCode(incidentText(incident, 'cause'))}{' '}

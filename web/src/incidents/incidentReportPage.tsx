@@ -4,7 +4,14 @@ import type { TraceList } from '../shared/api/types.ts';
 import { useApi } from '../shared/api/useApi.ts';
 import { DecidedBy } from '../shared/decisions/decisionHistory.tsx';
 import { IncidentCost } from '../shared/incidents/incidentParts.tsx';
-import { effectsOf, formatLength, incidentText, millisOf, placeWords } from '../shared/incidents/incidentWords.ts';
+import {
+  effectsOf,
+  formatLength,
+  incidentText,
+  millisOf,
+  placeWords,
+  responsibilityWords,
+} from '../shared/incidents/incidentWords.ts';
 import { incidentTexts } from '../shared/incidents/texts.ts';
 import { outcomeOf } from '../shared/model/outcome.ts';
 import { incidentPath } from '../shared/model/paths.ts';
@@ -37,6 +44,7 @@ export function IncidentReportPage() {
 function Report({ incident, openAt }: ShownIncident) {
   const text = incidentsTexts.useText();
   const { id, kind, channel, accusation, from, to, acknowledgement } = incident;
+  const whose = responsibilityWords(incident);
   const end = millisOf(to) ?? openAt;
   const open = openAt === null ? incidentTexts.text('open') : text('stillOpen', { time: formatExact(isoOf(openAt)) });
   const facts = [
@@ -83,6 +91,11 @@ function Report({ incident, openAt }: ShownIncident) {
           )}
         </tbody>
       </table>
+      {whose !== null && (
+        <ReportPart title={incidentTexts.text('whose')}>
+          <p>{whose}</p>
+        </ReportPart>
+      )}
       <ReportPart title={incidentTexts.text('whatToDo')}>
         <p>{withCode(incidentText(incident, 'remedy'))}</p>
       </ReportPart>

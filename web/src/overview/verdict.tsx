@@ -4,7 +4,13 @@ import { useServerHealth, useStoreFault } from '../shared/api/health.ts';
 import { useAlerts } from '../shared/api/monitoring.ts';
 import type { AreaStatus, IncidentSummary, Status } from '../shared/api/types.ts';
 import { IncidentCost, IncidentFacts } from '../shared/incidents/incidentParts.tsx';
-import { formatSecond, incidentText, millisOf, VERDICT_SYMBOLS } from '../shared/incidents/incidentWords.ts';
+import {
+  formatSecond,
+  incidentText,
+  millisOf,
+  responsibilityWords,
+  VERDICT_SYMBOLS,
+} from '../shared/incidents/incidentWords.ts';
 import { localSentence } from '../shared/incidents/localSentence.ts';
 import { incidentTexts } from '../shared/incidents/texts.ts';
 import { withShortNames } from '../shared/model/names.ts';
@@ -93,8 +99,14 @@ export function Verdict({ status, now, isWall }: Props) {
 
 function Explanation({ incident }: { readonly incident: IncidentSummary }) {
   const text = verdictTexts.useText();
+  const whose = responsibilityWords(incident);
   return (
     <>
+      {whose !== null && (
+        <p className="verdict-text">
+          <b>{incidentTexts.text('whose')}</b> {whose}
+        </p>
+      )}
       <p className="verdict-text">{withCode(incidentText(incident, 'cause'))}</p>
       <p className="verdict-text">
         <b>{incidentTexts.text('whatToDo')}</b> {withCode(incidentText(incident, 'remedy'))}

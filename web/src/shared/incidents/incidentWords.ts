@@ -2,6 +2,7 @@ import { isText, valuesIn } from '#trace/texts/mapValues.ts';
 import { render } from '#trace/texts/render.ts';
 import type { IncidentSummary, Status } from '../api/types.ts';
 import { withToken } from '../model/query.ts';
+import { serverText } from '../model/serverText.ts';
 import { formatClock, formatDay, formatDuration, formatWhen } from '../model/time.ts';
 import { localSentence } from './localSentence.ts';
 import { incidentTexts } from './texts.ts';
@@ -24,6 +25,10 @@ const SUSPICION_ID = /^incident\.suspicion\.(?:afterObservation|title|alone)(?:\
 /** Whether a title itself says that its cause is only suspected. */
 export const statesSuspicion = (title: IncidentSummary['texts']['title']): boolean =>
   [title, ...valuesIn(title).filter(isText)].some(({ id }) => SUSPICION_ID.test(id));
+
+/** Whose problem the incident is. Null if an earlier release stored it. */
+export const responsibilityWords = ({ responsibility }: Pick<IncidentSummary, 'responsibility'>): string | null =>
+  responsibility === undefined ? null : serverText(responsibility.message, responsibility.translations).text;
 
 /** Null if nothing is known about the place. */
 export function placeWords({ place }: Pick<IncidentSummary, 'place'>): string | null {

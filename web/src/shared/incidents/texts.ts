@@ -18,6 +18,7 @@ export const incidentTexts = definePageTexts('incident', {
   delayed: ['{number} delayed', '{number} 笔延迟'],
   noneAffected: ['No affected transaction is known', '没有已知的受影响交易'],
   comma: [', ', '，'],
+  whose: ['Whose problem', '责任方'],
   whatToDo: ['What to do', '处理方法'],
   all: ['All incidents', '全部故障'],
   more: ['and {count} more', '另有 {count} 项'],

@@ -1,0 +1,56 @@
+import { defineTexts, paragraph } from '#trace/texts/templates.ts';
+import type { Text } from '#trace/texts/text.ts';
+import { uniqueIds } from '../basics/distinct.ts';
+import type { Incident } from '../basics/incident.ts';
+import type { Responsibility } from '../basics/responsibility.ts';
+import { nodeList } from '../signals/seen.ts';
+import { isOwnNode, readsLogs, readsOrderers } from './parties.ts';
+import type { Fault } from './sideRules.ts';
+
+const TEXTS = defineTexts('incident.advice', {
+  callMember: [
+    'Call {organizations}, and send them this incident’s report.',
+    '请联系 {organizations}，并将本故障的报告发送给对方。',
+  ],
+  callOrdering: [
+    'Call the operator of the ordering service, and send them this incident’s report.',
+    '请联系排序服务的运维方，并将本故障的报告发送给对方。',
+  ],
+  passOn: ['The advice for them is: {remedy}', '给对方的建议：{remedy}'],
+  testFirst: [
+    'Test whether {peers} can reach the orderers. If so, call the operator of the ordering service, and send them this incident’s report.',
+    '请测试 {peers} 能否连接排序节点。如果可以，请联系排序服务的运维方，并将本故障的报告发送给对方。',
+  ],
+});
+
+/** Whom the reader has to call. Null if the reader operates the nodes at fault, or if FTL does not know who its reader is. */
+function callOf({ timeline, assumed: { nodes } }: Fault, { side, organizations }: Responsibility): Text | null {
+  if (side === 'other_member') {
+    return TEXTS.callMember({ organizations: { list: organizations } });
+  }
+  const orderers = nodes.filter((id) => timeline.isOrderer(id));
+  const isOperated = orderers.length === 0 ? readsOrderers(timeline) : orderers.some((id) => isOwnNode(timeline, id));
+  return side === 'ordering_service' && readsLogs(timeline) && !isOperated ? TEXTS.callOrdering() : null;
+}
+
+/** The remedy as the reader can follow it. Steps on other people's nodes are only passed on, and only if they rest on a cause. */
+export function adviceOf(
+  fault: Fault,
+  responsibility: Responsibility,
+  { remedy, certainty }: Pick<Incident, 'remedy' | 'certainty'>,
+): Text {
+  const { timeline, assumed, place } = fault;
+  if (
+    responsibility.side === 'unknown' &&
+    place.party === 'ordering' &&
+    readsLogs(timeline) &&
+    !readsOrderers(timeline)
+  ) {
+    const peers = timeline.nodes.filter(
+      ({ id, channels }) => timeline.hasLog(id) && channels.has(assumed.channel ?? ''),
+    );
+    return TEXTS.testFirst({ peers: nodeList(uniqueIds(peers.map(({ id }) => id))) });
+  }
+  const call = callOf(fault, responsibility);
+  return call === null ? remedy : certainty === 'unknown' ? call : paragraph(call, TEXTS.passOn({ remedy }));
+}

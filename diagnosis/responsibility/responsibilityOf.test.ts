@@ -1,0 +1,100 @@
+import { describe, expect, test } from 'vitest';
+import {
+  CHANNEL,
+  type ExampleNode,
+  O1,
+  ORDERERS,
+  P01,
+  P02,
+  PEERS,
+  stored,
+  T0,
+} from '#test/kit/trace/exampleNetwork.ts';
+import { FAULTS } from '#test/kit/trace/faults.ts';
+import { type Effects, type FaultScenario, recordsOf } from '#test/kit/trace/faultScenario.ts';
+import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
+import { english } from '#trace/texts/render.ts';
+import { responsibilityText } from '../basics/responsibility.ts';
+
+const CONFIG = stored(T0 - 1, null, {
+  point: 'channel.config',
+  channel: CHANNEL,
+  block: { number: 5 },
+  config: { sequence: 5, organizations: [], max_message_count: 10, batch_timeout_us: 2e6 },
+});
+
+const VIEWS = {
+  all: [...PEERS, ...ORDERERS],
+  Org1: PEERS.filter(({ msp }) => msp === P01.msp),
+  Org2: PEERS.filter(({ msp }) => msp === P02.msp),
+  blocks: [],
+} satisfies Record<string, readonly ExampleNode[]>;
+
+/** The first incident that FTL derives from the blocks and from the logs of one view. */
+async function seenBy(view: keyof typeof VIEWS, scenario: FaultScenario) {
+  const names = [undefined, ...VIEWS[view].map(({ name }) => name)];
+  const records = [CONFIG, ...recordsOf(scenario)].filter(({ record }) => names.includes(record['service.node.name']));
+  const [incident] = (await incidentsOf(records)).incidents;
+  const { responsibility, title, cause, remedy, place } = incident!;
+  const texts = { title: english(title), cause: english(cause), remedy: english(remedy) };
+  return { whose: english(responsibilityText(responsibility!)), ...texts, place };
+}
+
+const CALL_ORDERING = /^Call the operator of the ordering service, and send them this incident’s report\./;
+
+test.each([
+  ['a slow state database', 'all', 'our node (Org2MSP)', /^(?!Call)/],
+  ['a slow link', 'all', 'most likely our connection (Org2MSP)', /^Check the latency/],
+  ['delays without a cause', 'all', 'most likely our node (Org2MSP)', /^Read the logs/],
+  ['a slow leader', 'all', 'most likely the ordering service', /^(?!Call)/],
+  ['a slow leader', 'Org1', 'most likely the ordering service', CALL_ORDERING],
+  ['clients that submit late', 'all', 'most likely our application (Org2MSP)', /^Read the logs of the clients/],
+  ['a function with oversized transactions', 'Org1', 'most likely our application (Org1MSP)', /^(?!Call)/],
+  ['failures without a cause', 'Org2', 'most likely our application (Org2MSP)', /^(?!Call)/],
+  ['failures without a cause', 'Org1', 'most likely another member (Org2MSP)', /^Call Org2MSP, [^.]*report\.$/],
+  ['an organisation that drops out', 'Org1', 'most likely another member (Org2MSP)', /^Call Org2MSP, [^.]*report\.$/],
+  ['an organisation that drops out', 'blocks', 'cannot tell', /^Read the logs of the peers and clients of Org2MSP/],
+] as const)('%s, with the logs of %s, is the problem of %s', async (fault, view, whose, remedy) => {
+  expect(await seenBy(view, FAULTS[fault]!)).toMatchObject({ whose, remedy: expect.stringMatching(remedy) });
+});
+
+describe('while a member’s peers get no blocks', () => {
+  const TIMEOUT = { status: undefined, error: 'submit timeout expired while broadcasting to ordering service' };
+  const unanswered: Effects = { order: Infinity, accept: 5, response: TIMEOUT };
+
+  test('suspects its own connection if no orderer responds', async () => {
+    expect(await seenBy('Org1', { until: 85, fault: () => unanswered })).toMatchObject({
+      whose: 'most likely our connection (Org1MSP)',
+      title: expect.stringContaining('Most likely: Our peers cannot reach the ordering service'),
+      remedy: expect.stringMatching(/^Check the firewall.* from peer0.org1.* to orderer\d.*If they work, call/),
+      place: { party: null, nodes: [] },
+    });
+  });
+
+  test('blames the ordering service if one orderer responds that it has no leader', async () => {
+    const response = { status: 503, error: 'SERVICE_UNAVAILABLE: no Raft leader' };
+    const fault: FaultScenario['fault'] = ({ orderer }) =>
+      orderer === O1 ? { order: Infinity, response } : unanswered;
+    expect(await seenBy('Org1', { until: 85, fault })).toMatchObject({
+      whose: expect.stringMatching(/the ordering service$/),
+      remedy: expect.stringMatching(CALL_ORDERING),
+    });
+  });
+
+  test('cannot tell if the orderers accept its transactions, and begins with what it can test itself', async () => {
+    expect(await seenBy('Org1', FAULTS['a standstill']!)).toMatchObject({
+      whose: 'cannot tell',
+      remedy: expect.stringMatching(/^Test whether peer0.org1.* can reach the orderers\. If so, call/),
+      place: { party: null },
+    });
+  });
+
+  test('names its connection afterwards if the late blocks were cut in the meantime', async () => {
+    const fault: FaultScenario['fault'] = ({ second, gateway }) =>
+      gateway.msp === P01.msp ? unanswered : { deliver: ({ msp }) => (msp === P01.msp ? 92 - second : 0) };
+    expect(await seenBy('Org1', { fault })).toMatchObject({
+      whose: 'most likely our connection (Org1MSP)',
+      cause: expect.stringContaining('the orderers kept working for other members'),
+    });
+  });
+});
