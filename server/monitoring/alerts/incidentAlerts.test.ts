@@ -10,27 +10,15 @@ const NONE = { lost: 0, rejected: 0, invalid: 0, delayed: 0 };
 test.each<[string, Partial<Incident>, isComplete: boolean]>([
   ['Not known yet.', {}, false],
   ['FTL has found no affected transaction.', {}, true],
-  ['Missing or waiting calls are not counted yet.', { hasUncountedHarm: true }, false],
-  ['Transactions so far: 2 lost, 1 delayed.', { transactions: { ...NONE, lost: 2, delayed: 1 } }, false],
+  ['Unknown, because FTL does not see all calls.', { isCountPartial: true }, true],
+  ['Transactions: at least 2 lost.', { transactions: { ...NONE, lost: 2 }, isCountPartial: true }, true],
+  ['Transactions: at least 2 lost, 1 delayed.', { transactions: { ...NONE, lost: 2, delayed: 1 } }, false],
   ['Transactions: 2 lost.', { transactions: { ...NONE, lost: 2 } }, true],
 ])('states the cost of an incident in its alert: %s', (cost, incident, isComplete) => {
   expect(
     describeAsAlert(sampleIncident({ kind: 'disk_full', transactions: NONE, ...incident }), { isComplete }).annotations,
   ).toMatchObject({ cost });
 });
-
-test.each([
-  ['other', 'FTL has found no affected transaction. Clients’ calls to a peer that is down leave no record there.'],
-  ['ordering', 'FTL has found no affected transaction.'],
-] as const)(
-  'warns that affected transactions may be missing only if the node that is down is a peer (party: %s)',
-  (party, cost) => {
-    const down = sampleIncident({ kind: 'node_down', transactions: NONE });
-    expect(
-      describeAsAlert({ ...down, place: { ...down.place, party } }, { isComplete: true }).annotations,
-    ).toMatchObject({ cost });
-  },
-);
 
 const OBSERVED = { stage: 'endorse', party: 'own', organization: 'A', nodes: ['A/seen'], chaincode: null } as const;
 

@@ -97,7 +97,7 @@ export function helloOf({ pageUrl, from = '' }: Pick<Sending, 'pageUrl' | 'from'
 
 function mailOf(alert: PushedAlert, sending: Sending) {
   const { from = '', to = [] } = sending;
-  const message = messageOf(alert, sending, MAX_TEXT_BYTES);
+  const message = messageOf(alert, sending, MAX_TEXT_BYTES, 'full');
   const text = plainText(message);
   const domain = from.slice(from.indexOf('@'));
   return {

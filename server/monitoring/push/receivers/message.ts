@@ -3,9 +3,11 @@ import { offsetOf, offsetText } from '#base/timeZone.ts';
 import { render } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
+import { briefTopics, type Topics } from './briefTopics.ts';
 import { inertText } from './inertText.ts';
 import { fingerprintOf, type PushedAlert, severityOf, timesOf } from './receiver.ts';
 import type { Sending } from './sender.ts';
+import { wordCount } from './sentences.ts';
 
 const TEXTS = defineTexts('alertMessage', {
   critical: ['Critical: {value}', '严重：{value}'],
@@ -13,6 +15,7 @@ const TEXTS = defineTexts('alertMessage', {
   info: ['Info: {value}', '提示：{value}'],
   resolved: ['Resolved: {value}', '已解除：{value}'],
   withdrawn: ['Withdrawn: {value}', '已撤回：{value}'],
+  whose: ['Whose problem: {value}', '责任方：{value}'],
   since: ['Since: {from}', '开始时间：{from}'],
   period: ['When: {from} to {to} ({duration})', '时间：{from} 至 {to}（{duration}）'],
   channel: ['Channel: {value}', '通道：{value}'],
@@ -26,8 +29,13 @@ const TEXTS = defineTexts('alertMessage', {
 });
 
 const MAX_TITLE_BYTES = 400;
+/** Somebody who has just been woken reads about this many words. The link leads to the rest. */
+const BRIEF_WORDS = 65;
 /** Matches a UTC time of day in an incident's text. A time with a date or a zone belongs to a quotation, and is not matched. */
 const TIME_OF_DAY = /(?<!\d[ T])\b\d\d:\d\d:\d\d\.\d{3}\b(?! ?(?:[A-Z]{3}|[+-]\d))/g;
+
+/** Chats get the brief form. Mail and the details of a PagerDuty alert have room for all topics. */
+type Form = 'brief' | 'full';
 
 /** An alert as a message for people. Except for `link`, it contains no mention and no link. */
 export interface Message {
@@ -38,7 +46,7 @@ export interface Message {
 }
 
 /** @param maxBytes of its `plainText`, in UTF-8 */
-export function messageOf(alert: PushedAlert, sending: Sending, maxBytes: number): Message {
+export function messageOf(alert: PushedAlert, sending: Sending, maxBytes: number, form: Form = 'brief'): Message {
   const { labels, annotations, link, endsAt } = alert;
   const { language = 'en', timeZone = 'UTC' } = sending;
   const nodes = labels['node']?.split(',') ?? [];
@@ -55,17 +63,30 @@ export function messageOf(alert: PushedAlert, sending: Sending, maxBytes: number
   // Omit the remedy if the description no longer ends with it, as in a superseded alert, whose description was replaced.
   const remedy = said('description').endsWith(said('remedy')) ? said('remedy') : '';
   const isSuspected = remedy !== '' && annotations['certainty'] === 'suspected';
-  const clues = remedy === '' ? [] : said('clues').split('\n');
-  const lines = [
-    render(periodOf(alert, sending))[language],
-    line(TEXTS.channel, labels['channel']),
-    line(TEXTS.place, said('place')),
-    line(TEXTS.cost, said('cost')),
-    line(isSuspected ? TEXTS.suspicion : TEXTS.description, said('description').replace(remedy, '')),
-    ...clues.filter((clue) => !said('description').includes(clue)).map((clue) => line(TEXTS.clue, clue)),
-    line(TEXTS.remedy, remedy),
-    line(TEXTS.key, fingerprintOf(labels)),
-  ].filter((one) => one !== '');
+  const linesOf = ({ whose, place, cost, cause, remedy: steps, clues }: Topics) =>
+    [
+      line(TEXTS.whose, whose),
+      render(periodOf(alert, sending))[language],
+      line(TEXTS.channel, labels['channel']),
+      line(TEXTS.place, place),
+      line(TEXTS.cost, cost),
+      line(isSuspected ? TEXTS.suspicion : TEXTS.description, cause),
+      line(TEXTS.remedy, steps),
+      ...clues.split('\n').map((clue) => (cause.includes(clue) ? '' : line(TEXTS.clue, clue))),
+      line(TEXTS.key, fingerprintOf(labels)),
+    ].filter((one) => one !== '');
+  const all: Topics = {
+    whose: ending === 'withdrawn' ? '' : said('responsibility'),
+    place: said('place'),
+    cost: said('cost'),
+    cause: said('description').replace(remedy, ''),
+    remedy,
+    clues: remedy === '' ? '' : said('clues'),
+  };
+  // The place is worth its words only if it names a node that the title does not.
+  const brief = { ...all, place: nodes.every((node) => title.includes(node)) ? '' : all.place };
+  const fits = (topics: Topics) => wordCount([title, ...linesOf(topics)].join(' ')) <= BRIEF_WORDS;
+  const lines = linesOf(form === 'full' || remedy === '' ? all : briefTopics(brief, endsAt !== null, fits));
   return { title, lines: fitted(lines, maxBytes - Buffer.byteLength(title + link) - lines.length - 1), link };
 }
 

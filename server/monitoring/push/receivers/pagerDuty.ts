@@ -16,7 +16,7 @@ export const PAGERDUTY = httpSender({
     if (endsAt !== null) {
       return { ...keys, event_action: 'resolve' };
     }
-    const { title, lines, link } = messageOf(alert!, sending, MAX_DETAILS_BYTES);
+    const { title, lines, link } = messageOf(alert!, sending, MAX_DETAILS_BYTES, 'full');
     return {
       ...keys,
       event_action: 'trigger',

@@ -7,7 +7,7 @@ import type { MonitoringError } from '../../monitoringError.ts';
 export interface PushedAlert {
   readonly labels: Labels;
   /**
-   * Messages for people show `summary`, `place`, `cost`, `description` and `remedy`, or their Chinese forms with `_zh`. An end with
+   * Messages for people show `summary`, `responsibility`, `place`, `cost`, `description` and `remedy`, or their Chinese forms with `_zh`. An end with
    * `withdrawn` is not a recovery.
    */
   readonly annotations: Labels;
