@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { INCIDENT_KINDS } from '#diagnosis/basics/kinds.ts';
+import { JUDGED_BY_INCIDENT } from '#server/monitoring/alerts/alertSeverity.ts';
 import { SAME_FAULT } from '#server/monitoring/grouping/sameFault.ts';
 import { ALERTS } from '#test/kit/monitoring/ruleFiles.ts';
 
@@ -11,10 +12,10 @@ export function alertmanagerFile(path: string): string {
     const kinds = causes.filter((cause) => Object.hasOwn(INCIDENT_KINDS, cause));
     const alerts = repeats.filter((name) => SEVERITIES.has(name));
     return Array.from(
-      Map.groupBy(alerts, (name) => SEVERITIES.get(name)),
-      ([severity, targets]) => {
+      Map.groupBy(alerts, (name) => SEVERITIES.get(name) === 'critical' && !JUDGED_BY_INCIDENT.has(name)),
+      ([outranksWarnings, targets]) => {
         // An incident that is only a warning must not inhibit an alert that pages somebody.
-        const names = severity === 'critical' ? ['FtlIncident'] : ['FtlIncident', 'FtlIncidentWarning'];
+        const names = outranksWarnings ? ['FtlIncident'] : ['FtlIncident', 'FtlIncidentWarning'];
         const ofIncident = [
           anyOf('alertname', names),
           anyOf('kind', kinds),

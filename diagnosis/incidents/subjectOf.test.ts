@@ -17,7 +17,10 @@ const error = (id: string | null, message: string, node = 'a') => {
 };
 const storm = (key: string, ms: number) => subject(group('conflicts', { namespace: 'basic', key, ms }));
 const calls = (step: string, nodes: string[], suspect?: string) =>
-  subject(group('harm', { harm: { effect: 'rejected', step, place: { nodes } }, reason: null }), suspect);
+  subject(
+    group('harm', { harm: { effect: 'rejected', outcome: 'rejected', step, place: { nodes } }, reason: null }),
+    suspect,
+  );
 
 test.for([
   [
@@ -34,6 +37,14 @@ test.for([
 ] as const)('gives %s the same subject each time, and another fault a different one', ([, first, again, other]) => {
   expect(again).toStrictEqual(first);
   expect(other).not.toEqual(first);
+});
+
+test('gives read conflicts without a common key the subject of a conflict', () => {
+  const types = ['MVCC_READ_CONFLICT', 'ENDORSEMENT_POLICY_FAILURE'].map((outcome) => {
+    const harm = { effect: 'invalid', outcome, step: null, place: { nodes: [] } };
+    return subject(group('harm', { harm, reason: null }))?.type;
+  });
+  expect(types).toEqual(['conflict', 'calls']);
 });
 
 test('lists a channel that never had a leader as a standstill', () => {

@@ -37,8 +37,13 @@ const SUBJECTS: Subjects = {
     cause: reasonOf(report)?.id ?? null,
     details: { nodes: [report.node] },
   }),
-  harm: ({ fact: { harm, reason } }) =>
-    reason === null ? ofCalls(harm.effect, harm.step, harm.place.nodes) : { type: 'error', cause: reason.id },
+  harm({ fact: { harm, reason } }) {
+    if (reason !== null) {
+      return { type: 'error', cause: reason.id };
+    }
+    const calls = ofCalls(harm.effect, harm.step, harm.place.nodes);
+    return harm.outcome.endsWith('READ_CONFLICT') ? { type: 'conflict', details: { ...calls.details } } : calls;
+  },
   untraced: ({ fact, main }) => ofCalls(main.kind === 'transactions_slow' ? 'slow' : 'rejected', null, fact.gateways),
   conflicts: ({ fact: { namespace, key } }) => ({
     type: 'conflict',

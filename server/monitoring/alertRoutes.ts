@@ -111,7 +111,13 @@ export async function listedAlerts(context: AlertsContext, principal: Principal)
 
 async function endedAlerts(context: AlertModules): ReturnType<typeof listedAlerts> {
   const ended = (await shownIncidents(context.store)).incidents.filter(({ to }) => to !== null);
-  return { items: await listed(ended.map(alertOfIncident), context), trouble: null };
+  return {
+    items: await listed(
+      ended.map((incident) => alertOfIncident(incident)),
+      context,
+    ),
+    trouble: null,
+  };
 }
 
 /** Returns a notice if the node is unknown, because an empty list of alerts would make the node look healthy. */

@@ -6,13 +6,15 @@ import { RunningAlertmanager } from '#test/kit/monitoring/prometheus.ts';
 import { readRuleGroups } from '#test/kit/monitoring/ruleFiles.ts';
 import { sampleIncident } from '#test/kit/server/sampleIncident.ts';
 
-const OF_STOPPED_NODE = ['PeerDown', 'OrdererDown', 'PeerBehind', 'PeerStuck', 'PeerSilentInGossip'];
+const OF_STOPPED_NODE = ['PeerDown', 'PeerBehind', 'PeerStuck', 'PeerSilentInGossip'];
 
 type Case = readonly [Partial<Incident>, string];
 
 /** Pairs of an incident and the alert rule that reports the same fault. */
 const CASES: Case[] = [
   ...OF_STOPPED_NODE.map((rule) => [{}, `Ftl${rule}`] as const),
+  // The failure of an orderer that harms no call is a warning.
+  [{ area: 'ordering' }, 'FtlOrdererDown'],
   [{ kind: 'node_slow' }, 'FtlCommitSlow'],
   [{ kind: 'state_database_slow', severity: 'warning' }, 'FtlStateDatabaseSlow'],
   [{ kind: 'chaincode_unavailable' }, 'FtlEndorsementsFail'],
@@ -27,6 +29,7 @@ const CASES: Case[] = [
 const NOT_INHIBITED: Case[] = [
   [{ kind: 'node_slow' }, 'FtlPeerDown'],
   [{ kind: 'peer_behind', severity: 'warning' }, 'FtlPeerStuck'],
+  [{ kind: 'disk_full', area: 'ordering' }, 'FtlDiskFull'],
 ];
 
 const labelsOf = (alertname: string, place = alertname) => ({ alertname, node: place, msp: 'Org1MSP', channel: place });

@@ -12,11 +12,19 @@
 groups:
   # Without `for`, because FTL decides when an incident is due. Delete this group if FTL pushes to the same Alertmanager (--alert-push).
   # An alert keeps firing while all targets of FTL's job are down, and for two minutes after that, so that a restart does not resolve it.
+  # `ftl_incident_critical` says which of the two alerts fires. Without that metric, the incident's severity does. A critical alert stays critical.
   - name: ftl-incidents
     rules:
       - alert: FtlIncident
         expr: |
-          max without (instance, pod, severity) (ftl_incident_open{severity=~"critical|error"} == 1 unless on (instance, network, incident) ftl_incident_pending)
+          max without (instance, pod, severity) (
+            (
+              ftl_incident_open and on (network, incident) (ftl_incident_critical == 1 or ALERTS{alertname="FtlIncident"})
+                or
+              ftl_incident_open{severity=~"critical|error"} unless on (instance, network, incident) ftl_incident_critical
+            )
+              unless on (instance, network, incident) ftl_incident_pending
+          )
             or
           max without (alertname, alertstate, severity) (ALERTS{alertname="FtlIncident", alertstate="firing"})
             and on (job) max by (job) (min_over_time(up[2m])) == 0
@@ -30,9 +38,13 @@ groups:
 
       - alert: FtlIncidentWarning
         expr: |
-          max without (instance, pod) (ftl_incident_open{severity="warning"} == 1 unless on (instance, network, incident) ftl_incident_pending)
+          max without (instance, pod, severity) (
+            (ftl_incident_open{severity="warning"} or ftl_incident_open and on (instance, network, incident) ftl_incident_critical == 0)
+              unless on (network, incident) (ftl_incident_critical == 1 or ALERTS{alertname="FtlIncident"})
+              unless on (instance, network, incident) ftl_incident_pending
+          )
             or
-          max without (alertname, alertstate) (ALERTS{alertname="FtlIncidentWarning", alertstate="firing"})
+          max without (alertname, alertstate, severity) (ALERTS{alertname="FtlIncidentWarning", alertstate="firing"})
             and on (job) max by (job) (min_over_time(up[2m])) == 0
         labels: { severity: warning }
         annotations:
@@ -402,13 +414,24 @@ groups:
       - alert: FtlCertificateExpires7d
         expr: (ftl_certificate_expiry_seconds or label_replace(min without (instance, pod) (ftl_probe_certificate_expiry_seconds), "certificate", "server TLS", "", "") unless on (node) ftl_certificate_expiry_seconds) < 7 * 86400
         for: 5m
-        labels: { severity: critical }
+        labels: { severity: warning }
         annotations:
           summary: 'The {{ $labels.certificate }} certificate of {{ $labels.node }} {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value | humanizeDuration }}{{ end }}'
           summary_zh: '{{ $labels.node }} 的 {{ $labels.certificate }} 证书{{ if lt $value 0.0 }}已过期{{ else }}将在 {{ $value | humanizeDuration }} 后过期{{ end }}'
           description: 'Other nodes refuse connections from a node with an expired certificate. Renew the certificate and restart the node. If the channel configuration contains it, renew it with the same key.'
           description_zh: '如果节点的证书已过期，其他节点会拒绝它的连接。请更新该证书并重启节点。如果通道配置中包含该证书，请使用原密钥更新。'
           runbook_url: http://localhost:3850/runbooks/FtlCertificateExpires7d
+
+      - alert: FtlCertificateExpires1d
+        expr: (ftl_certificate_expiry_seconds or label_replace(min without (instance, pod) (ftl_probe_certificate_expiry_seconds), "certificate", "server TLS", "", "") unless on (node) ftl_certificate_expiry_seconds) < 86400
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: 'The {{ $labels.certificate }} certificate of {{ $labels.node }} {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value | humanizeDuration }}{{ end }}'
+          summary_zh: '{{ $labels.node }} 的 {{ $labels.certificate }} 证书{{ if lt $value 0.0 }}已过期{{ else }}将在 {{ $value | humanizeDuration }} 后过期{{ end }}'
+          description: 'Other nodes refuse connections from a node with an expired certificate. Renew the certificate and restart the node. If the channel configuration contains it, renew it with the same key.'
+          description_zh: '如果节点的证书已过期，其他节点会拒绝它的连接。请更新该证书并重启节点。如果通道配置中包含该证书，请使用原密钥更新。'
+          runbook_url: http://localhost:3850/runbooks/FtlCertificateExpires1d
 
   - name: ftl-evidence
     rules:

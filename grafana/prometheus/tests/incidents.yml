@@ -41,6 +41,27 @@ tests:
         eval_time: 10m
         exp_samples: []
 
+  # The error a first fails no call, and then does. A restart of FTL forgets that. The warning b fails calls.
+  - name: The severity of an incident's alert follows the harm, and never falls
+    interval: 1m
+    input_series:
+      - { series: 'ftl_incident_open{job="ftl",instance="ftl:3850",incident="a",severity="error"}', values: '1x9' }
+      - { series: 'ftl_incident_critical{job="ftl",instance="ftl:3850",incident="a"}', values: '0 0 0 1 1 1 0 0 0 0' }
+      - { series: 'ftl_incident_open{job="ftl",instance="ftl:3850",incident="b",severity="warning"}', values: '1x9' }
+      - { series: 'ftl_incident_critical{job="ftl",instance="ftl:3850",incident="b"}', values: '1x9' }
+    promql_expr_test:
+      - expr: 'count by (alertname, incident, severity) (ALERTS{alertname=~"FtlIncident.*"})'
+        eval_time: 2m
+        exp_samples:
+          - { labels: '{alertname="FtlIncidentWarning",incident="a",severity="warning"}', value: 1 }
+          - { labels: '{alertname="FtlIncident",incident="b",severity="critical"}', value: 1 }
+      - expr: 'count by (alertname, severity) (ALERTS{alertname=~"FtlIncident.*"})'
+        eval_time: 3m
+        exp_samples: [{ labels: '{alertname="FtlIncident",severity="critical"}', value: 2 }]
+      - expr: 'count by (alertname, severity) (ALERTS{alertname=~"FtlIncident.*"})'
+        eval_time: 9m
+        exp_samples: [{ labels: '{alertname="FtlIncident",severity="critical"}', value: 2 }]
+
   # FTL is down in minutes 3 to 9, and its first scrape after that has no incidents. The incident b ends meanwhile.
   - name: FtlIncident keeps firing while the only FTL restarts
     interval: 1m

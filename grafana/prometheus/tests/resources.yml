@@ -95,6 +95,24 @@ tests:
         eval_time: 40m
         exp_samples: []
 
+  # peer1's certificate has two more days, which is only a warning.
+  - name: FtlCertificateExpires1d
+    interval: 1m
+    input_series:
+      - { series: 'ftl_certificate_expiry_seconds{job="fabric",instance="peer0",node="peer0",msp="Org1MSP",kind="peer",certificate="server TLS"}', values: '1e5x10 8e4x20 3e7x60' }
+      - { series: 'ftl_certificate_expiry_seconds{job="fabric",instance="peer1",node="peer1",msp="Org1MSP",kind="peer",certificate="identity"}', values: '2e5x100' }
+    promql_expr_test:
+      - expr: 'count by (node, severity) (ALERTS{alertname="FtlCertificateExpires1d", alertstate="firing"})'
+        eval_time: 10m
+        exp_samples: []
+      - expr: 'count by (node, severity) (ALERTS{alertname="FtlCertificateExpires1d", alertstate="firing"})'
+        eval_time: 25m
+        exp_samples:
+          - { labels: '{node="peer0", severity="critical"}', value: 1 }
+      - expr: 'count by (node, severity) (ALERTS{alertname="FtlCertificateExpires1d", alertstate="firing"})'
+        eval_time: 40m
+        exp_samples: []
+
   # The node starts while somebody copies a few gigabytes. A quarter of an hour is too short to predict a day.
   - name: FtlDiskFilling after a start
     interval: 1m

@@ -19,7 +19,14 @@ groups:
             model:
               refId: A
               expr: |-
-                max without (instance, pod, severity) (ftl_incident_open{severity=~"critical|error"} == 1 unless on (instance, network, incident) ftl_incident_pending)
+                max without (instance, pod, severity) (
+                  (
+                    ftl_incident_open and on (network, incident) (ftl_incident_critical == 1 or ALERTS{alertname="FtlIncident"})
+                      or
+                    ftl_incident_open{severity=~"critical|error"} unless on (instance, network, incident) ftl_incident_critical
+                  )
+                    unless on (instance, network, incident) ftl_incident_pending
+                )
                   or
                 max without (alertname, alertstate, severity) (ALERTS{alertname="FtlIncident", alertstate="firing"})
                   and on (job) max by (job) (min_over_time(up[2m])) == 0
@@ -55,9 +62,13 @@ groups:
             model:
               refId: A
               expr: |-
-                max without (instance, pod) (ftl_incident_open{severity="warning"} == 1 unless on (instance, network, incident) ftl_incident_pending)
+                max without (instance, pod, severity) (
+                  (ftl_incident_open{severity="warning"} or ftl_incident_open and on (instance, network, incident) ftl_incident_critical == 0)
+                    unless on (network, incident) (ftl_incident_critical == 1 or ALERTS{alertname="FtlIncident"})
+                    unless on (instance, network, incident) ftl_incident_pending
+                )
                   or
-                max without (alertname, alertstate) (ALERTS{alertname="FtlIncidentWarning", alertstate="firing"})
+                max without (alertname, alertstate, severity) (ALERTS{alertname="FtlIncidentWarning", alertstate="firing"})
                   and on (job) max by (job) (min_over_time(up[2m])) == 0
               instant: true
               range: false
@@ -958,13 +969,45 @@ groups:
         execErrState: Error
         for: 5m
         labels:
-          severity: critical
+          severity: warning
         annotations:
           summary: The {{ (index $labels "certificate") }} certificate of {{ (index $labels "node") }} {{ if lt $values.A.Value 0.0 }}has expired{{ else }}expires in {{ $values.A.Value | humanizeDuration }}{{ end }}
           summary_zh: '{{ (index $labels "node") }} 的 {{ (index $labels "certificate") }} 证书{{ if lt $values.A.Value 0.0 }}已过期{{ else }}将在 {{ $values.A.Value | humanizeDuration }} 后过期{{ end }}'
           description: Other nodes refuse connections from a node with an expired certificate. Renew the certificate and restart the node. If the channel configuration contains it, renew it with the same key.
           description_zh: 如果节点的证书已过期，其他节点会拒绝它的连接。请更新该证书并重启节点。如果通道配置中包含该证书，请使用原密钥更新。
           runbook_url: http://localhost:3850/runbooks/FtlCertificateExpires7d
+        isPaused: false
+      - uid: 0532b6788db3cf4f
+        title: FtlCertificateExpires1d
+        condition: B
+        data:
+          - refId: A
+            relativeTimeRange:
+              from: 600
+              to: 0
+            datasourceUid: ftl-prometheus
+            model:
+              refId: A
+              expr: (ftl_certificate_expiry_seconds or label_replace(min without (instance, pod) (ftl_probe_certificate_expiry_seconds), "certificate", "server TLS", "", "") unless on (node) ftl_certificate_expiry_seconds) < 86400
+              instant: true
+              range: false
+          - refId: B
+            datasourceUid: __expr__
+            model:
+              refId: B
+              type: math
+              expression: is_number($A)
+        noDataState: OK
+        execErrState: Error
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: The {{ (index $labels "certificate") }} certificate of {{ (index $labels "node") }} {{ if lt $values.A.Value 0.0 }}has expired{{ else }}expires in {{ $values.A.Value | humanizeDuration }}{{ end }}
+          summary_zh: '{{ (index $labels "node") }} 的 {{ (index $labels "certificate") }} 证书{{ if lt $values.A.Value 0.0 }}已过期{{ else }}将在 {{ $values.A.Value | humanizeDuration }} 后过期{{ end }}'
+          description: Other nodes refuse connections from a node with an expired certificate. Renew the certificate and restart the node. If the channel configuration contains it, renew it with the same key.
+          description_zh: 如果节点的证书已过期，其他节点会拒绝它的连接。请更新该证书并重启节点。如果通道配置中包含该证书，请使用原密钥更新。
+          runbook_url: http://localhost:3850/runbooks/FtlCertificateExpires1d
         isPaused: false
   - orgId: 1
     name: ftl-evidence

@@ -9,9 +9,11 @@ import { linkToIncident } from '../grouping/faults.ts';
 import type { NodeRef } from '../metricsSource.ts';
 import { MonitoringError, type Trouble, troubleOf } from '../monitoringError.ts';
 import type { Alert, AlertSource } from './alerts.ts';
+import { FiredSeverities } from './alertSeverity.ts';
 import { withExpiryAlerts } from './expiryAlerts.ts';
 import { ExpiryWatch } from './expiryWatch.ts';
 import { alertOfIncident, INCIDENT_ALERT_NAMES } from './incidentAlerts.ts';
+import { isPending } from './notificationDelay.ts';
 
 const TEXTS = defineTexts('activeAlerts', {
   storeUnreadable: ['The store cannot be read, so incidents are missing', '无法读取存储，因此缺少故障'],
@@ -40,8 +42,13 @@ export async function activeAlerts({ monitoring, store }: AlertModules): Promise
   ]);
   const batches = expiries.status === 'fulfilled' ? expiries.value : [];
   const open = report.status === 'fulfilled' ? report.value.incidents.filter(({ to }) => to === null) : [];
+  const severities = SEVERITIES.get(store) ?? new FiredSeverities();
+  SEVERITIES.set(store, severities);
+  if (report.status === 'fulfilled') {
+    severities.update(open.filter((one) => severities.has(one) || !isPending(one, report.value, now)));
+  }
   const ofRules = withExpiryAlerts(rules.status === 'fulfilled' ? rules.value : [], batches, now);
-  const alerts = withIncidentAlerts(ofRules, open, monitoring.targets());
+  const alerts = withIncidentAlerts(ofRules, open, monitoring.targets(), severities);
   if (rules.status === 'fulfilled') {
     return { alerts, trouble: report.status === 'rejected' ? STORE_UNREADABLE : null };
   }
@@ -51,6 +58,7 @@ export async function activeAlerts({ monitoring, store }: AlertModules): Promise
   return { alerts, trouble: troubleOf(rules.reason) };
 }
 
+const SEVERITIES = new WeakMap<UserStore, FiredSeverities>();
 const WATCHES = new WeakMap<UserStore, ExpiryWatch<readonly ExpiryBatch[]>>();
 
 /** Reads the user's own store, so that an account with limits learns only of the certificates and channels that it may see. */
@@ -70,8 +78,9 @@ export function withIncidentAlerts(
   ofRules: readonly Alert[],
   open: readonly Incident[],
   targets: readonly NodeRef[],
+  severities = new FiredSeverities(),
 ): Alert[] {
-  const copies = ofRules.filter(({ name }) => INCIDENT_ALERT_NAMES.some((one) => one === name));
+  const copies = ofRules.filter(({ name }) => Object.values(INCIDENT_ALERT_NAMES).some((one) => one === name));
   const copiesOf = (id: string | undefined) => copies.filter(({ cause }) => cause.id === id);
   const linked = ofRules
     .filter((alert) => !copies.includes(alert))
@@ -80,7 +89,9 @@ export function withIncidentAlerts(
     .map((alert) => withSilence(alert, alert.silenced && copiesOf(alert.incident).every(isSilenced)));
   const own = open
     .filter(({ id }) => !linked.some(({ cause, incident }) => incident === id && cause.type !== 'expiry'))
-    .map((incident) => withSilence(alertOfIncident(incident), copiesOf(incident.id).some(isSilenced)));
+    .map((incident) =>
+      withSilence(alertOfIncident(incident, severities.of(incident)), copiesOf(incident.id).some(isSilenced)),
+    );
   return [...own, ...linked];
 }
 

@@ -6,10 +6,10 @@ import { mspIdOf } from '#trace/organizationOf.ts';
 import { paragraph } from '#trace/texts/templates.ts';
 import { type Alert, alertOf, annotationsOf } from './alerts.ts';
 
-/** The names and severities of the Prometheus rules, whose runbooks apply. The last day has no rule of its own. */
+/** The names of the Prometheus rules, whose runbooks apply. Only the last day wakes somebody. It keeps the name by which users route it. */
 const RULES = {
   30: { alertname: 'FtlCertificateExpires30d', severity: 'warning' },
-  7: { alertname: 'FtlCertificateExpires7d', severity: 'critical' },
+  7: { alertname: 'FtlCertificateExpires7d', severity: 'warning' },
   1: { alertname: 'FtlCertificateExpires7d', severity: 'critical' },
 } as const satisfies Record<Stage, object>;
 export const EXPIRY_ALERT_NAMES: readonly string[] = distinct(STAGES.map((stage) => RULES[stage].alertname));

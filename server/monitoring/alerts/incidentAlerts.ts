@@ -1,13 +1,13 @@
 import type { Incident } from '#diagnosis/basics/incident.ts';
 import { type Attributed, responsibleFor } from '#diagnosis/incidents/isFaultOf.ts';
-import { type Alert, alertOf } from './alerts.ts';
+import { type Alert, alertOf, type Labels } from './alerts.ts';
+import { alertSeverityOf, type IncidentAlertSeverity } from './alertSeverity.ts';
 import { type AlertScope, incidentAnnotations } from './incidentAnnotations.ts';
 
-type Labels = Readonly<Record<string, string>>;
 type LabelFields = Pick<Incident, 'id' | 'kind' | 'severity' | 'channel'> & Attributed;
 
 /** The names of the Prometheus rules on `ftl_incident_open`. Each has a runbook. */
-export const INCIDENT_ALERT_NAMES = ['FtlIncident', 'FtlIncidentWarning'] as const;
+export const INCIDENT_ALERT_NAMES = { critical: 'FtlIncident', warning: 'FtlIncidentWarning' } as const;
 
 /**
  * The labels of the metric. An incident is one series and one alert, so `node` lists several nodes with commas. Alerts are routed by `node`
@@ -27,22 +27,20 @@ export function incidentLabels(incident: LabelFields): Labels {
   };
 }
 
-export function alertLabels(incident: LabelFields): Labels {
-  // An incident of severity `error` becomes `critical`, because alerts have no such severity and a failed node needs action at once.
-  const [alertname, severity] =
-    incident.severity === 'warning' ? [INCIDENT_ALERT_NAMES[1], 'warning'] : [INCIDENT_ALERT_NAMES[0], 'critical'];
-  return { alertname, ...incidentLabels(incident), severity };
+/** The labels of an incident's alert. Its `severity` follows the harm, and can differ from that of the incident. */
+export function alertLabels(incident: LabelFields, severity: IncidentAlertSeverity): Labels {
+  return { alertname: INCIDENT_ALERT_NAMES[severity], ...incidentLabels(incident), severity };
 }
 
 /** Returns the labels and annotations of an incident's alert, in the form of a Prometheus rule. */
 export const describeAsAlert = (incident: Incident, scope: AlertScope = {}) => ({
-  labels: alertLabels(incident),
+  labels: alertLabels(incident, alertSeverityOf(incident)),
   annotations: incidentAnnotations(incident, scope),
 });
 
-export function alertOfIncident(incident: Incident): Alert {
-  const { labels, annotations } = describeAsAlert(incident);
+export function alertOfIncident(incident: Incident, severity = alertSeverityOf(incident)): Alert {
   const { id, from, to } = incident;
   const { nodes } = responsibleFor(incident);
-  return { ...alertOf(labels, annotations, from, false), incident: id, nodes, ...(to !== null && { until: to }) };
+  const alert = alertOf(alertLabels(incident, severity), incidentAnnotations(incident, {}), from);
+  return { ...alert, incident: id, nodes, ...(to !== null && { until: to }) };
 }

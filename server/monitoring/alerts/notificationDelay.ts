@@ -3,6 +3,7 @@ import { holdsDespiteLag, isBlindSpot, restsOnSilence } from '#diagnosis/inciden
 import { EFFECTS, type Incident, type IncidentReport } from '#diagnosis/basics/incident.ts';
 import type { IncidentKind } from '#diagnosis/basics/kinds.ts';
 import type { Lag } from '#trace/lagSchema.ts';
+import { alertSeverityOf, isBehindGateway } from './alertSeverity.ts';
 import { OWN_ALERTS } from './ownAlerts.ts';
 
 export interface ReportWithLag extends IncidentReport {
@@ -40,6 +41,10 @@ function delayOf(incident: Incident): number {
   // A clock that is stepped harms no client either, and NTP may set it right again.
   if (isBlindSpot(incident) || (kind === 'clock_skew' && severity === 'warning')) {
     return BLIND_SPOT_MS;
+  }
+  // The first failed calls may show only seconds after a node has failed. A warning before them would be a second notification.
+  if (severity === 'error' && isBehindGateway(incident) && alertSeverityOf(incident) === 'warning') {
+    return OWN_ALERTS.downMs;
   }
   const isDoubtful = severity === 'warning' && incident.certainty === 'suspected';
   const cost = EFFECTS.reduce((sum, effect) => sum + transactions[effect], 0);

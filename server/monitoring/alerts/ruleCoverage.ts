@@ -48,6 +48,7 @@ export const RULE_COVERAGE: Readonly<Record<string, Coverage>> = {
   FtlDiskFull: fault('nodes'),
   FtlCertificateExpires30d: FTL,
   FtlCertificateExpires7d: FTL,
+  FtlCertificateExpires1d: FTL,
   FtlLedgersDiverge: incident('ledgers_diverge'),
   FtlRecordsAltered: fault('ftl'),
   FtlPartlyCommitted: incident('peer_behind'),

@@ -19,7 +19,14 @@ test('says for each shipped rule how a user without Prometheus gets it, or why n
   );
   expect(new Set(namesBy('rule'))).toEqual(new Set(SHIPPED_RULES.flatMap(({ alert }) => alert ?? [])));
   expect(new Set(namesBy('check'))).toEqual(new Set(OWN_ALERT_NAMES));
-  expect(new Set(namesBy('ftl'))).toEqual(new Set([...INCIDENT_ALERT_NAMES, ...EXPIRY_ALERT_NAMES, 'FtlStoreFails']));
+  expect(new Set(namesBy('ftl'))).toEqual(
+    new Set([
+      ...Object.values(INCIDENT_ALERT_NAMES),
+      ...EXPIRY_ALERT_NAMES,
+      'FtlCertificateExpires1d',
+      'FtlStoreFails',
+    ]),
+  );
 });
 
 /** The checks of a promtool test that concern rules which FTL evaluates. */

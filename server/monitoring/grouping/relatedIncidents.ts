@@ -6,6 +6,7 @@ import { standsStill } from '#diagnosis/basics/standstill.ts';
 import { responsibleFor } from '#diagnosis/incidents/isFaultOf.ts';
 import { APART_MS, NOTICE_MS } from '#diagnosis/signals/durations.ts';
 import type { Labels } from '../alerts/alerts.ts';
+import { alertSeverityOf, isMoreUrgent } from '../alerts/alertSeverity.ts';
 import { incidentLabels } from '../alerts/incidentAlerts.ts';
 import { TRANSIENT_KINDS } from '../alerts/notificationDelay.ts';
 
@@ -90,11 +91,9 @@ export function hasLostQuorumSince({ kind, node }: Labels, incident: Incident): 
   return incident.kind === 'quorum_lost' && !STANDSTILLS.has(kind) && blamed.some((one) => !named.includes(one));
 }
 
-/** Misbehaviour needs other people and other steps than an outage, and a warning may not have woken anybody. */
+/** Misbehaviour needs other people and other steps than an outage. */
 const cannotWait = ({ labels }: Notified, next: Incident): boolean =>
-  next.accusation !== undefined ||
-  (labels['severity'] === 'warning' && next.severity !== 'warning') ||
-  (next.to === null && hasLostQuorumSince(labels, next));
+  next.accusation !== undefined || (next.to === null && hasLostQuorumSince(labels, next));
 
 /** A reason why a notification stands for an overlapping incident. `at` is now, or the end of that incident. */
 type Rule = (notified: Notified, next: Incident, at: number) => boolean;
@@ -122,9 +121,14 @@ const mayBeRelapse: Rule = ({ incident: first }, next, at) =>
   next.area === first.area &&
   follows(first, next);
 
+/** Applications report that a gateway does not respond, and the notification was about that gateway. */
+const isReportOfGateway: Rule = ({ incident: first }, { kind, place }) =>
+  kind === 'gateway_unreachable' && place.nodes.some((id) => first.nodes.includes(id));
+
+const RULES = [followsFromStandstill, isEarlyNews, mayBeRelapse, isReportOfGateway];
+
 const standsFor = (notified: Notified, next: Incident, now: number): boolean =>
-  !cannotWait(notified, next) &&
-  [followsFromStandstill, isEarlyNews, mayBeRelapse].some((rule) => rule(notified, next, Math.min(now, endOf(next))));
+  !cannotWait(notified, next) && RULES.some((rule) => rule(notified, next, Math.min(now, endOf(next))));
 
 /** The recurrences of an incident's fault, oldest first. Each begins within a minute after the end of an earlier one. */
 export function recurrencesOf(first: Incident, incidents: readonly Incident[]): Incident[] {
@@ -143,10 +147,8 @@ export function recurrencesOf(first: Incident, incidents: readonly Incident[]): 
 export function covers(notified: Notified, next: Incident, incidents: readonly Incident[], now: number): boolean {
   const first = notified.incident;
   const overlaps = startOf(next) - endOf(first) <= KEEP_FIRING_MS && startOf(first) - endOf(next) <= NOTICE_MS;
-  return (
-    (overlaps && standsFor(notified, next, now)) ||
-    (recurs(first, next) && recurrencesOf(first, incidents).includes(next))
-  );
+  const isRecurrence = recurs(first, next) && recurrencesOf(first, incidents).includes(next);
+  return !isMoreUrgent(next, notified.labels) && (isRecurrence || (overlaps && standsFor(notified, next, now)));
 }
 
 /** A fault and its recurrences as one incident, which has the texts of the part that ends last and the cost of all parts. */
@@ -163,6 +165,7 @@ export function totalCost(incidents: readonly Incident[]): Incident['transaction
 
 /** Of incidents that are due together, the one that says most notifies first: the gravest, then a cause before its effects. */
 export const byImportance = (a: Incident, b: Incident): number =>
+  Number(alertSeverityOf(b) === 'critical') - Number(alertSeverityOf(a) === 'critical') ||
   SEVERITIES.indexOf(b.severity) - SEVERITIES.indexOf(a.severity) ||
   Number(isEffect(a)) - Number(isEffect(b)) ||
   startOf(a) - startOf(b);

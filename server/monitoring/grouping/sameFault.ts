@@ -48,7 +48,7 @@ export const SAME_FAULT: readonly SameFault[] = [
   [['peer_behind', 'certificate_expired', ...NODE_FAULTS, ...COMMIT_FAULTS], ['FtlProbeFails'], NODE],
   [COMMIT_FAULTS, ['FtlNodeUnhealthy'], NODE],
   [['disk_full'], ['FtlDiskFull'], NODE],
-  [['certificate_expired'], ['FtlCertificateExpires7d'], NODE],
+  [['certificate_expired'], ['FtlCertificateExpires7d', 'FtlCertificateExpires1d'], NODE],
   [['node_slow', 'state_database_slow'], ['FtlCommitSlow'], NODE],
   [['state_database_slow'], ['FtlStateDatabaseSlow'], NODE],
   [['chaincode_unavailable', 'state_database_unavailable'], ['FtlEndorsementsFail'], NODE],
@@ -62,6 +62,7 @@ export const SAME_FAULT: readonly SameFault[] = [
   [['FtlStateDatabaseSlow'], ['FtlCommitSlow'], [...NODE, ...CHANNEL]],
   [['FtlDiskFull'], ['FtlDiskFilling'], NODE],
   [['FtlPeerStuck'], ['FtlPeerBehind'], [...NODE, ...CHANNEL]],
+  [['FtlCertificateExpires1d'], ['FtlCertificateExpires7d'], [...NODE, 'certificate']],
   [['FtlDown'], ['FtlCollectorBehind'], ['instance']],
 
   // Findings of transactions.

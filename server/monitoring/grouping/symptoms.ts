@@ -2,6 +2,7 @@
 import { MINUTE_MS } from '#base/timeUnits.ts';
 import { EFFECTS, type Incident } from '#diagnosis/basics/incident.ts';
 import { isBlindSpot } from '#diagnosis/incidents/blindness.ts';
+import { alertSeverityOf, JUDGED_BY_INCIDENT } from '../alerts/alertSeverity.ts';
 import type { TrackedAlert } from '../alerts/alertTracker.ts';
 import { evaluatedRule } from '../alerts/ruleCoverage.ts';
 import { repeatsIncident } from './faults.ts';
@@ -33,10 +34,11 @@ function mayCause(incident: Incident, symptom: TrackedAlert): boolean {
 }
 
 export function explains(incident: Incident, alert: TrackedAlert): boolean {
-  const { kind, severity, to } = incident;
+  const isSameFault = repeatsIncident(alert, incident);
   // A receiver that takes only critical alerts would hear of neither. Stopping a whole network is deliberate.
-  if (severity === 'warning' && to === null && isCritical(alert) && kind !== 'network_stopped') {
-    return false;
+  const isLessUrgent = isCritical(alert) && incident.to === null && alertSeverityOf(incident) === 'warning';
+  if (isLessUrgent && incident.kind !== 'network_stopped') {
+    return isSameFault && JUDGED_BY_INCIDENT.has(alert.name);
   }
-  return repeatsIncident(alert, incident) || (isSymptom(alert) && mayCause(incident, alert));
+  return isSameFault || (isSymptom(alert) && mayCause(incident, alert));
 }

@@ -11,6 +11,7 @@ import { allReports, oneForEachFault } from '../../inbox/inboxItems.ts';
 import { summarizeIncident } from '../../incidents/describeIncident.ts';
 import { withIncidentAlerts } from '../alerts/activeAlerts.ts';
 import { type Alert, alertOf } from '../alerts/alerts.ts';
+import { alertSeverityOf } from '../alerts/alertSeverity.ts';
 import { affectedNodes } from '../alerts/alertSubject.ts';
 import type { TrackedAlert } from '../alerts/alertTracker.ts';
 import { describeAlert } from '../alerts/describeAlert.ts';
@@ -34,6 +35,7 @@ const randomIncidents = (dice: Dice): Incident[] =>
       severity: dice.pick(['warning', 'error', 'critical'] as const),
       channel: dice.pick([null, ...CHANNELS]),
       nodes: [`M/${dice.pick(NODES)}`],
+      place: { ...sampleIncident().place, party: dice.pick(['own', 'other'] as const) },
     }),
   );
 
@@ -90,7 +92,8 @@ function compareViews(seed: number) {
   // Each item notifies once. An alert inside an item notifies only if it is more urgent than the item.
   const sent = notified(incidents, alerts);
   const nested = items.flatMap((item) => item.repeats.map((repeat) => ({ item, repeat })));
-  const moreUrgent = nested.filter(({ item, repeat }) => item.severity === 'warning' && repeat.severity === 'critical');
+  const warnings = new Set(incidents.filter((one) => alertSeverityOf(one) === 'warning').map(({ id }) => id));
+  const moreUrgent = nested.filter(({ item, repeat }) => warnings.has(item.id) && repeat.severity === 'critical');
   const others = sent.filter((id) => !moreUrgent.some(({ repeat }) => repeat.alert!.name === id));
   expect(others.toSorted()).toEqual(items.map(({ id, alert }) => alert?.name ?? id).toSorted());
   return {

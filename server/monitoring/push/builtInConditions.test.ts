@@ -22,9 +22,11 @@ class Site {
   readonly peers: Map<string, string | null>;
   registry = new Registry();
   readonly #scraped = new Map<string, Scraped>();
+  readonly #kind: 'peer' | 'orderer';
   #running!: { server: Server; builtIn: BuiltInAlerts };
 
-  constructor(peers: Readonly<Record<string, string>>) {
+  constructor(peers: Readonly<Record<string, string>>, kind: 'peer' | 'orderer' = 'peer') {
+    this.#kind = kind;
     this.peers = new Map(Object.entries(peers));
     this.#start();
   }
@@ -67,7 +69,7 @@ class Site {
     const before = new Map(this.#scraped);
     this.#scraped.clear();
     for (const [name, text] of this.peers) {
-      const target = targetAt(new URL('http://h:1'), name, 'peer');
+      const target = targetAt(new URL('http://h:1'), name, this.#kind);
       const since = before.get(name)?.failure?.since ?? this.world.now;
       const failure = text === null ? { since, code: 'timeout' as const, message: 'no answer' } : null;
       this.#scraped.set(name, { target, history: new SampleHistory(PANELS, 1, 1), failure });
@@ -140,6 +142,22 @@ test('sends a symptom that outlasts its incident, or that begins long after a ha
   site.world.end('a');
   expect(await site.run(5)).toEqual(['resolved a', 'firing FtlPeerDown p1']);
 });
+
+test.for([
+  ['orderer', 'ordering', ['firing a']],
+  ['peer', 'other', ['firing a', 'firing FtlPeerDown n1']],
+] as const)(
+  'lets a warning hold back the critical alert of a failed node only if it is an orderer (%s)',
+  async ([kind, party, sent]) => {
+    const site = new Site({ n1: '' }, kind);
+    const place = { stage: null, party, organization: null, nodes: [], chaincode: null };
+    const { id } = targetAt(new URL('http://h:1'), 'n1', kind);
+    site.peers.set('n1', null);
+    site.world.set('a', { kind: 'node_down', area: kind === 'peer' ? 'peers' : 'ordering', nodes: [id], place });
+    expect(await site.run(20)).toEqual(sent);
+    expect(site.world.received[0]?.labels['severity']).toBe('warning');
+  },
+);
 
 test('sends a fault of its own beside an incident', async () => {
   const site = new Site({ p1: FULL });

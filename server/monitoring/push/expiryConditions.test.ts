@@ -38,9 +38,9 @@ test('notifies once 30, 7 and 1 days ahead, and resolves all after the renewal',
   for (const days of [31, 30, 8, 7, 2, 1, 0.5]) {
     course.push((await sentAt(days * DAY_MS)).join());
   }
-  expect(course).toEqual(['', 'firing 30d warning', '', 'firing 7d critical', '', 'firing 1d critical', '']);
+  expect(course).toEqual(['', 'firing 30d warning', '', 'firing 7d warning', '', 'firing 1d critical', '']);
   world.expiries = { batches: [] };
-  expect(await sentAt()).toEqual(['resolved 30d warning', 'resolved 7d critical', 'resolved 1d critical']);
+  expect(await sentAt()).toEqual(['resolved 30d warning', 'resolved 7d warning', 'resolved 1d critical']);
 });
 
 test('notifies only of the nearest stage if FTL starts two minutes ahead, and withdraws it a day after the expiry', async () => {
@@ -65,7 +65,7 @@ test('neither repeats nor resolves when the batch changes, FTL restarts, or anot
 test('notifies of each batch', async () => {
   const { world, at, sentAt } = worldWith(2 * DAY_MS);
   world.expiries = { batches: [batchOf({ o1: at }), batchOf({ o2: at + DAY_MS })] };
-  expect(await sentAt()).toEqual(['firing 7d critical', 'firing 7d critical']);
+  expect(await sentAt()).toEqual(['firing 7d warning', 'firing 7d warning']);
 });
 
 test('notifies nobody of a past expiry, of imported history, or of what Alertmanager reports', async () => {
@@ -80,11 +80,12 @@ test('notifies nobody of a past expiry, of imported history, or of what Alertman
   expect(await sentAt(-HOUR_MS)).toEqual([]);
 });
 
-test('has the name and the severity of the Prometheus rule that fires at each stage', () => {
+test('has the name of a Prometheus rule that fires at each stage, and the severity of that stage’s rule', () => {
   for (const stage of STAGES) {
     const { labels } = expiryAlert(batchOf({ o1: 0 }), stage, 0);
     const rule = ALERTS.find(({ alert }) => alert === labels['alertname']);
-    expect(rule?.labels?.['severity']).toBe(labels['severity']);
+    const ofStage = ALERTS.find(({ alert }) => alert === `FtlCertificateExpires${stage}d`);
+    expect(ofStage?.labels?.['severity']).toBe(labels['severity']);
     expect(rule?.expr).toContain(`< ${Math.max(stage, 7)} * 86400`);
   }
 });

@@ -1,6 +1,7 @@
 import type { Incident } from '#diagnosis/basics/incident.ts';
 import { currentId } from '#diagnosis/incidents/incidentById.ts';
 import { type Labels, withLabels } from '../alerts/alerts.ts';
+import { alertSeverityOf, isMoreUrgent } from '../alerts/alertSeverity.ts';
 import { alertLabels, alertOfIncident, describeAsAlert } from '../alerts/incidentAlerts.ts';
 import {
   isCurrent,
@@ -65,17 +66,19 @@ export function incidentConditions(states: readonly AlertState[], report: Report
   };
 
   for (const incident of report.incidents.filter(({ id }) => byIncident.has(id))) {
-    // The latest notification is what the receiver knows.
-    const [latest, ...others] = byIncident.get(incident.id)!.toSorted(latestFirst) as [AlertState, ...AlertState[]];
+    // Of merged incidents, the gravest and then the latest notification is what the receiver knows.
+    const [latest, ...others] = byIncident.get(incident.id)!.toSorted(gravestFirst) as [AlertState, ...AlertState[]];
     const isResolved = latest.phase === 'resolved' && incident.to !== null;
     const whole = isResolved ? incident : withRecurrences(incident, report.incidents);
-    const isNews = whole.to === null && needsNewNotification(whole, latest, watch);
-    // The labels keep the alert's own incident ID, because a merge can be undone.
-    const sent = isNews ? newNotification(whole, latest.labels['incident']!, now) : latest;
-    if (whole.to === null) {
+    const isNews =
+      whole.to === null
+        ? needsNewNotification(whole, latest, watch)
+        : recent.includes(incident) && hasFailedCalls(whole) && isMoreUrgent(whole, latest.labels);
+    const sent = isNews ? newNotification(whole, now, latest.labels) : latest;
+    if (whole.to === null || isNews) {
       [sent, ...others.filter(({ phase }) => phase === 'firing')].forEach((one) => fire(whole, one));
     }
-    carry(incident, sent, isResolved);
+    carry(incident, sent, isResolved && !isNews);
   }
 
   const isDue = (one: Incident) =>
@@ -86,7 +89,7 @@ export function incidentConditions(states: readonly AlertState[], report: Report
     const isOpen = incident.to === null;
     const carrier = carriers.find((one) => !(isOpen && one.isResolved) && covers(one, incident, report.incidents, now));
     if (carrier === undefined) {
-      const sent = newNotification(incident, incident.id, now);
+      const sent = newNotification(incident, now);
       fire(incident, sent);
       carry(incident, sent, false);
     } else if (isOpen && !conditions.has(carrier.labels['incident']!)) {
@@ -97,8 +100,10 @@ export function incidentConditions(states: readonly AlertState[], report: Report
   return [...conditions.values()];
 }
 
-const latestFirst = (a: AlertState, b: AlertState): number =>
-  Number(a.phase === 'resolved') - Number(b.phase === 'resolved') || (b.incident?.at ?? 0) - (a.incident?.at ?? 0);
+const gravestFirst = (a: AlertState, b: AlertState): number =>
+  Number(a.phase === 'resolved') - Number(b.phase === 'resolved') ||
+  Number(a.labels['severity'] === 'warning') - Number(b.labels['severity'] === 'warning') ||
+  (b.incident?.at ?? 0) - (a.incident?.at ?? 0);
 
 /** Returns null unless the evaluation proves that the incident has ended or was withdrawn. */
 export function endOfIncident(
@@ -132,8 +137,12 @@ export function endOfIncident(
   return { annotations: describeAsAlert(whole, { isComplete, sharedCost }).annotations, endsAt: Date.parse(whole.to) };
 }
 
-const newNotification = (incident: Incident, id: string, at: number): Sent => ({
-  labels: alertLabels({ ...incident, id }),
+/** After an earlier notification, the labels keep its incident ID, because a merge can be undone. */
+const nextLabels = (incident: Incident, earlier: Labels): Labels =>
+  alertLabels({ ...incident, id: earlier['incident'] ?? incident.id }, alertSeverityOf(incident, earlier['severity']));
+
+const newNotification = (incident: Incident, at: number, earlier: Labels = {}): Sent => ({
+  labels: nextLabels(incident, earlier),
   incident: NotifiedIncident.parse({ ...incident, at }),
 });
 
@@ -143,23 +152,24 @@ const conditionOf = (incident: Incident, sent: Sent): Condition => ({
   incident: sent.incident,
 });
 
-function wasMissed(ended: Incident, { resumedAt }: Watch): boolean {
+/** Failed calls always get an alert: a short fault often ends before they are known, and somebody has to submit them again. */
+function hasFailedCalls(ended: Incident): boolean {
   const { lost, rejected, invalid } = ended.transactions;
-  // Failed calls always get an alert: a short fault often ends before they are known, and somebody has to submit them again.
-  const hasFailedCalls = ended.severity !== 'warning' && lost + rejected + invalid > 0;
-  return resumedAt !== null && (hasFailedCalls || (Date.parse(ended.to!) <= resumedAt && outlastedDelay(ended)));
+  return lost + rejected + invalid > 0 && (ended.severity !== 'warning' || alertSeverityOf(ended) === 'critical');
 }
 
+const wasMissed = (ended: Incident, { resumedAt }: Watch): boolean =>
+  resumedAt !== null && (hasFailedCalls(ended) || (Date.parse(ended.to!) <= resumedAt && outlastedDelay(ended)));
+
 /**
- * Receivers are notified again at once if a warning has become urgent, if a further orderer has cost the quorum, or if the incident now
+ * Receivers are notified again at once if a warning has become critical, if a further orderer has cost the quorum, or if the incident now
  * concerns them. Other news waits for the group interval, and counts only if it still holds then.
  */
 function needsNewNotification(incident: Incident, { labels, incident: sent }: AlertState, watch: Watch): boolean {
   if (sent === undefined) {
     return false;
   }
-  const isMoreUrgent = sent.severity === 'warning' && incident.severity !== 'warning';
-  const isNewlyHeard = !watch.isHeard(labels) && watch.isHeard(alertLabels({ ...incident, id: labels['incident']! }));
+  const isNewlyHeard = !watch.isHeard(labels) && watch.isHeard(nextLabels(incident, labels));
   const hasMoreNodes =
     sent.severity !== 'critical' && sent.nodes.length > 0 && incident.nodes.length > sent.nodes.length;
   const hasMoreChannels = labels['channel'] !== undefined && incident.channel === null;
@@ -172,6 +182,9 @@ function needsNewNotification(incident: Incident, { labels, incident: sent }: Al
     ![sent.kind, incident.kind].includes('repeated_error');
   const hasWaited = watch.now - (sent.at ?? -Infinity) >= GROUP_INTERVAL_MS;
   return (
-    isMoreUrgent || isNewlyHeard || hasLostQuorumSince(labels, incident) || (hasWaited && (hasSpread || isCorrected))
+    isMoreUrgent(incident, labels) ||
+    isNewlyHeard ||
+    hasLostQuorumSince(labels, incident) ||
+    (hasWaited && (hasSpread || isCorrected))
   );
 }

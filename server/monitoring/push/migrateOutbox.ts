@@ -29,7 +29,7 @@ export function migrateOutbox(saved: unknown): unknown {
   const states = new Map<string, AlertState>();
   for (const { labelled, goneAt } of incidents.fired) {
     const phase = goneAt === null ? 'firing' : 'resolved';
-    const labels = alertLabels(labelled);
+    const labels = alertLabels(labelled, labelled.severity === 'warning' ? 'warning' : 'critical');
     states.set(causeKey({ labels }), { labels, phase, endSeenAt: goneAt, incident: labelled });
   }
   for (const { alert, end } of entries.filter((entry) => entry.end?.isFinal !== true)) {

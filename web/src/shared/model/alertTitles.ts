@@ -4,6 +4,7 @@ import { translated } from './serverText.ts';
 
 /** The titles of FTL's alerts. A title heads the alert's runbook, and replaces a summary that the rule has only in English. */
 export const ALERT_TITLES: Readonly<Record<string, Template>> = {
+  FtlCertificateExpires1d: ['A certificate expires within a day or has expired', '证书将在一天内过期，或已过期'],
   FtlCertificateExpires30d: ['A certificate expires within 30 days', '证书将在 30 天内过期'],
   FtlCertificateExpires7d: ['A certificate expires within 7 days or has expired', '证书将在 7 天内过期，或已过期'],
   FtlChaincodeDoesNotStart: ['A chaincode does not start', '链码无法启动'],
@@ -17,8 +18,8 @@ export const ALERT_TITLES: Readonly<Record<string, Template>> = {
   FtlDown: ['FTL is unreachable', 'FTL 没有响应'],
   FtlEndorsementsFail: ['A peer rejects many proposals', '节点拒绝了大量提案'],
   FtlGossipPeersLost: ['A peer sees fewer peers on a channel', '节点在通道上看到的节点减少'],
-  FtlIncident: ['An incident is open', '存在未结束的故障'],
-  FtlIncidentWarning: ['An incident of severity warning is open', '存在警告级别的未结束故障'],
+  FtlIncident: ['An incident needs action at once', '存在需要立即处理的故障'],
+  FtlIncidentWarning: ['An incident is open that can wait for working hours', '存在可以等到工作时间再处理的故障'],
   FtlLedgersDiverge: ['Peers have different ledgers', '节点之间的账本不一致'],
   FtlMetricsUnreadable: ['A node’s metrics cannot be read', '无法读取节点的指标'],
   FtlNeverOrdered: ['Submitted transactions are not in any block', '已提交的交易未进入区块'],
