@@ -7,6 +7,7 @@ import { heightsMinuteAgo, lastHeights } from '../scraping/scrapedHeights.ts';
 import { NO_ANSWER } from '../monitoringError.ts';
 import type { NodeState, NodeStates } from '../nodes/nodeStates.ts';
 import type { NodeTarget } from '../nodes/nodeTarget.ts';
+import type { RuleResult } from '../promql/ruleSet.ts';
 import type { Scraped } from '../scraping/scraped.ts';
 
 const TEXTS = defineTexts('ownAlerts', {
@@ -48,19 +49,13 @@ export const OWN_ALERT_NAMES = [
   'FtlPeerBehind',
   'FtlNodeUnhealthy',
 ] as const;
-type OwnAlertName = (typeof OWN_ALERT_NAMES)[number];
+type OwnLabels = Labels & { readonly alertname: (typeof OWN_ALERT_NAMES)[number] };
 
-/** An alert condition that is true in one evaluation. */
-interface Condition {
-  readonly labels: Labels & { readonly alertname: OwnAlertName };
-  readonly summary: Text;
-  /** Why scraping fails. */
-  readonly failure?: Pick<NonNullable<Scraped['failure']>, 'message' | 'translations'>;
-  /** Start of the condition, in milliseconds since 1970. Defaults to the first evaluation in which it was true. */
-  readonly since?: number;
-  /** Milliseconds for which the condition must be true before the alert fires. */
-  readonly forMs: number;
-}
+const resultOf = (labels: OwnLabels, summary: Text, forMs: number): RuleResult => ({
+  labels,
+  annotations: annotationsOf({ summary }),
+  forMs,
+});
 
 /**
  * The built-in alerts that use more than metrics, such as the reason why a scrape fails. They have the same names, texts and durations as
@@ -105,19 +100,10 @@ export class OwnAlerts {
     const scraped = scrapedNow();
     const health = states.last(answering(scraped));
     const now = this.#now();
-    const conditions = [...this.#silent(scraped), ...this.#behind(scraped, now), ...unhealthy(health)];
-    const results = conditions.map(({ labels, summary, failure, since, forMs }) => {
-      const annotations = {
-        ...annotationsOf({ summary }),
-        ...(failure !== undefined && { description: failure.message }),
-        ...(failure?.translations !== undefined && { description_zh: failure.translations['zh-CN'] }),
-      };
-      return { labels, annotations, since, forMs };
-    });
-    this.#tracker.update(results, now);
+    this.#tracker.update([...this.#silent(scraped), ...this.#behind(scraped, now), ...unhealthy(health)], now);
   }
 
-  *#silent(scraped: readonly Scraped[]): Generator<Condition> {
+  *#silent(scraped: readonly Scraped[]): Generator<RuleResult & { readonly since: number }> {
     for (const { target, failure, history } of scraped) {
       if (failure === null || failure.isStarved) {
         continue;
@@ -135,16 +121,19 @@ export class OwnAlerts {
       }
       const alertname = down ? (`Ftl${name}Down` as const) : 'FtlMetricsUnreadable';
       yield {
-        labels: { alertname, severity: down ? 'critical' : 'warning', node, msp, kind },
-        summary: down ? unreachable : TEXTS.unreadable({ of }),
-        failure,
+        labels: { alertname, severity: down ? 'critical' : 'warning', node, msp, kind } satisfies OwnLabels,
+        annotations: {
+          ...annotationsOf({ summary: down ? unreachable : TEXTS.unreadable({ of }) }),
+          description: failure.message,
+          ...(failure.translations !== undefined && { description_zh: failure.translations['zh-CN'] }),
+        },
         since: failure.since,
         forMs: this.#options.downMs,
       };
     }
   }
 
-  *#behind(scraped: readonly Scraped[], now: number): Generator<Condition> {
+  *#behind(scraped: readonly Scraped[], now: number): Generator<RuleResult> {
     const minuteAgo = heightsMinuteAgo(scraped, now);
     const latest = Map.groupBy(
       scraped.flatMap((one) => lastHeights(one, now)),
@@ -163,11 +152,9 @@ export class OwnAlerts {
           height,
           Math.max(minuteAgo.get(channel)!, ...latest.get(channel)!.map((known) => known.height)),
         );
-        yield {
-          labels: { alertname: 'FtlPeerBehind', severity: 'warning', node, msp, channel },
-          summary: blocks === 1 ? TEXTS.behindByOne({ node, channel }) : TEXTS.behind({ node, blocks, channel }),
-          forMs: this.#options.behindMs,
-        };
+        const summary = blocks === 1 ? TEXTS.behindByOne({ node, channel }) : TEXTS.behind({ node, blocks, channel });
+        const labels = { alertname: 'FtlPeerBehind', severity: 'warning', node, msp, channel } as const;
+        yield resultOf(labels, summary, this.#options.behindMs);
       }
     }
   }
@@ -180,17 +167,14 @@ function answering(scraped: readonly Scraped[]): NodeTarget[] {
     .map(({ target }) => target);
 }
 
-function* unhealthy(states: readonly NodeState[]): Generator<Condition> {
+function* unhealthy(states: readonly NodeState[]): Generator<RuleResult> {
   for (const { target, health, failedChecks } of states) {
     if (health !== 'failing') {
       continue;
     }
     const { node, msp } = target;
     const reasons = failedChecks.map(({ component, reason }) => `${component}: ${reason}`).join('; ');
-    yield {
-      labels: { alertname: 'FtlNodeUnhealthy', severity: 'critical', node, msp },
-      summary: TEXTS.unhealthy({ node, reasons }),
-      forMs: 0,
-    };
+    const labels = { alertname: 'FtlNodeUnhealthy', severity: 'critical', node, msp } as const;
+    yield resultOf(labels, TEXTS.unhealthy({ node, reasons }), 0);
   }
 }

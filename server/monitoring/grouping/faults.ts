@@ -22,7 +22,7 @@ interface ReportedFinding {
 }
 
 /** Something that tells of a fault. It has at most one of these fields. */
-export interface FaultReport {
+interface FaultReport {
   readonly incident?: ReportedIncident | undefined;
   /** An alert that `linkToIncident` has returned. */
   readonly alert?: (ReportedAlert & { readonly nodes: readonly string[] }) | undefined;

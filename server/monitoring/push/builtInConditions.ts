@@ -19,8 +19,6 @@ const LOST = {
   description_zh: 'FTL 已不再拥有本告警所需的指标或历史数据。故障可能仍然存在。',
 };
 
-const nameOf = ({ name }: TrackedAlert): string => name;
-
 /** Returns one alert for each rule on metrics that reports a fault of its own, however many nodes and channels it fires for. */
 export function builtInConditions(states: readonly AlertState[], evaluation: Evaluation, now: number): Condition[] {
   const active = evaluation.builtIn?.alerts.filter(({ endedAt }) => endedAt === null) ?? [];
@@ -30,12 +28,12 @@ export function builtInConditions(states: readonly AlertState[], evaluation: Eva
   const news = active.filter((alert) => isFiring(alert) && !notified.includes(alert));
   const symptomWaitMs = SYMPTOM_WAIT_MS[evaluation.report === null || isBehind(evaluation) ? 'behind' : 'current'];
   const byUrgency = news.toSorted((a, b) => Number(isCritical(b)) - Number(isCritical(a)) || a.activeAt - b.activeAt);
-  for (const alerts of Map.groupBy(byUrgency, nameOf).values()) {
+  for (const alerts of Map.groupBy(byUrgency, causeKey).values()) {
     const own = alerts.filter((alert) => !isExplained(alert, { states, notified }, evaluation, now));
     const waitMs = isSymptom(alerts[0]!) ? symptomWaitMs : WAIT_MS;
     notified.push(...(own.some(({ firedAt }) => now - firedAt! >= waitMs) ? own : []));
   }
-  return Array.from(Map.groupBy(notified, nameOf).values(), (alerts) => {
+  return Array.from(Map.groupBy(notified, causeKey).values(), (alerts) => {
     const sent = sentOf(alerts[0]!)?.labels;
     const isKnown = sent !== undefined && alerts.every((alert) => covers(sent, alert));
     const labels = isKnown ? sent : sharedLabels([...alerts.map((alert) => alert.labels), ...(sent ? [sent] : [])]);

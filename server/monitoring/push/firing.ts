@@ -3,7 +3,7 @@ import { incidentPath } from '#trace/pagePaths.ts';
 import type { Alert, Labels } from '../alerts/alerts.ts';
 import { Annotations, StringMap } from './alertState.ts';
 
-/** An alert as an outbox saves it and a receiver gets it. `startsAt` is in milliseconds since 1970. */
+/** An alert as an outbox saves it and a receiver gets it. `startsAt` is in milliseconds since 1970, and `link` is empty if unknown. */
 export const Firing = z.object({ labels: StringMap, annotations: Annotations, startsAt: z.number(), link: z.string() });
 export type Firing = z.infer<typeof Firing>;
 

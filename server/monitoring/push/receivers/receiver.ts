@@ -2,20 +2,15 @@ import { hash } from 'node:crypto';
 import { ALERT_SEVERITIES, type ReceiverFormat } from '#base/settings/receivers.ts';
 import type { Labels } from '../../alerts/alerts.ts';
 import type { MonitoringError } from '../../monitoringError.ts';
+import type { Firing } from '../firing.ts';
 
-/** An alert as FTL sends it. Times in milliseconds since 1970. */
-export interface PushedAlert {
-  readonly labels: Labels;
-  /**
-   * Messages for people show `summary`, `responsibility`, `place`, `cost`, `description` and `remedy`, or their Chinese forms with `_zh`. An end with
-   * `withdrawn` is not a recovery.
-   */
-  readonly annotations: Labels;
-  readonly startsAt: number;
-  /** Null while it fires. */
+/**
+ * An alert as FTL sends it. Messages for people show the annotations `summary`, `responsibility`, `place`, `cost`, `description` and
+ * `remedy`. An end with `withdrawn` is not a recovery.
+ */
+export interface PushedAlert extends Readonly<Firing> {
+  /** Milliseconds since 1970; null while it fires. */
   readonly endsAt: number | null;
-  /** Address of its page; empty if unknown. */
-  readonly link: string;
 }
 
 /** The key by which receivers recognise a repeated or resolved alert. */
