@@ -11,3 +11,6 @@ export class SourceProblem extends Error {
     this.text = text;
   }
 }
+
+/** A file that a source needs does not exist. */
+export class MissingFile extends SourceProblem {}

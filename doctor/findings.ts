@@ -19,6 +19,8 @@ export interface Flaw {
   readonly isAwaited?: boolean;
   /** Whether only an addition to the network needs `missing`, such as an organisation that joins later. */
   readonly isOfAddition?: boolean;
+  /** Whether a certificate is refused because its issuer has a namesake with another key, as after generating a network again. */
+  readonly isLeftOver?: boolean;
 }
 
 type JudgedFlaw = Flaw & BaseFinding;
@@ -27,9 +29,12 @@ type JudgedFlaw = Flaw & BaseFinding;
 const WORDS = { info: 'note', warning: 'warning', error: 'error', critical: 'error' } as const;
 
 /** A finding as the report has it. */
-export interface SetupFinding extends Required<Omit<Flaw, 'missing' | 'isAwaited' | 'isOfAddition'>> {
+export interface SetupFinding extends Required<Omit<Flaw, 'missing' | 'isAwaited' | 'isOfAddition' | 'isLeftOver'>> {
   readonly severity: (typeof WORDS)[Severity];
 }
+
+/** A finding with what `foldFindings` needs to know about its cause. */
+export type UnfoldedFinding = SetupFinding & Pick<Flaw, 'isLeftOver'>;
 
 export interface NotChecked {
   readonly file: string;
@@ -79,7 +84,8 @@ function oneForAll({ folders, flaws, awaitsGeneration }: MissingFolders<JudgedFl
   ];
 }
 
-const reported = ({ severity, code, file, problem, fix, related = [] }: JudgedFlaw): SetupFinding => ({
+const reported = ({ severity, code, file, problem, fix, related = [], isLeftOver }: JudgedFlaw): UnfoldedFinding => ({
+  ...(isLeftOver && { isLeftOver }),
   severity: WORDS[severity],
   code,
   file: withoutPastedKeys(shown(file)),
@@ -130,7 +136,7 @@ export class Findings {
   }
 
   /** The most severe first. */
-  get all(): SetupFinding[] {
+  get all(): UnfoldedFinding[] {
     const flaws = [...this.#findings.values()];
     const byCause = groupByMissingFolder(flaws.filter(isAboutMissingPath)).flatMap(oneForAll);
     return gravestFirst([...byCause, ...flaws.filter((one) => !isAboutMissingPath(one))]).map(reported);

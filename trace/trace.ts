@@ -269,6 +269,8 @@ export const Trace = TraceHead.extend({
   conflictingWrites: z
     .array(z.object({ namespace: z.string(), key: z.string(), txId: z.string(), block: z.int(), index: z.int() }))
     .optional(),
+  /** For a limited account that sees none of `conflictingWrites`: the write that the finding describes without its transaction. */
+  hiddenWrite: z.object({ key: z.string(), block: z.int() }).optional(),
   /** For a configuration update: its author, the changes and the signers. (`creator` is the orderer that created the configuration transaction.) */
   configUpdate: z
     .object({

@@ -35,10 +35,8 @@ export function foundNodes(watches: readonly NodeWatch[], statuses: readonly Cha
     const channels = watch.channels(watches);
     const failed = statuses.filter((status) => status.address === address && status.fault !== null);
     const fault = failed[0]?.fault ?? (channels.length > 0 && watch.fault?.code === 'no_access' ? null : watch.fault);
-    const blocks =
-      fault === null
-        ? watch.hasAsked && channels.length === 0 && DELIVER_TEXTS.noChannelYet({ address })
-        : textOfFault(fault);
+    const hasNoChannel = fault === null && watch.hasAsked && channels.length === 0;
+    const blocks = fault === null ? hasNoChannel && DELIVER_TEXTS.noChannelYet({ address }) : textOfFault(fault);
     const read = channels.filter((channel) => !failed.some((status) => status.channel === channel));
     nodes.set(id, {
       id,
@@ -47,6 +45,7 @@ export function foundNodes(watches: readonly NodeWatch[], statuses: readonly Cha
       kind: service,
       ...(operations !== undefined && { operations }),
       channels: [...new Set([...(nodes.get(id)?.channels ?? []), ...read])],
+      ...(hasNoChannel && { hasNoChannel }),
       lacks: { ...nodes.get(id)?.lacks, ...(blocks && { blocks }) },
     });
   }

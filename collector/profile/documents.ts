@@ -4,7 +4,7 @@ import { isObject, tryParseJson } from '#base/json.ts';
 import { textOf } from '#base/textEncoding.ts';
 import { recovering } from '#base/tryOr.ts';
 import { encodePem } from '#fabric/crypto/pem.ts';
-import { SourceProblem } from '../sourceProblem.ts';
+import { MissingFile, SourceProblem } from '../sourceProblem.ts';
 import { PROFILE_TEXTS } from './texts.ts';
 
 // These files contain private keys, so errors must not quote them, as the errors of parsers and of `readText` would.
@@ -14,9 +14,9 @@ const PEM = /-----BEGIN ([A-Z ]+)-----([^-]+)-----END \1-----/g;
 
 export function fileProblem(path: string, error: unknown): SourceProblem {
   const { code = 'EIO' } = error as NodeJS.ErrnoException;
-  return new SourceProblem(
-    code === 'ENOENT' ? PROFILE_TEXTS.missing({ path }) : PROFILE_TEXTS.unreadable({ path, reason: code }),
-  );
+  return code === 'ENOENT'
+    ? new MissingFile(PROFILE_TEXTS.missing({ path }))
+    : new SourceProblem(PROFILE_TEXTS.unreadable({ path, reason: code }));
 }
 
 /** @throws SourceProblem */

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { isPastedKey } from '#base/pastedKey.ts';
-import { SourceProblem } from '../sourceProblem.ts';
+import { MissingFile, SourceProblem } from '../sourceProblem.ts';
 import { PROFILE_TEXTS } from './texts.ts';
 
 const MATERIAL_FOLDERS = ['.', 'organizations', 'crypto-config', 'crypto'];
@@ -40,7 +40,7 @@ export function locate(path: string, profile: string, wallet = ''): string {
       : around.flatMap((base) => MATERIAL_FOLDERS.map((name) => resolve(base, name, mounted)))),
   ].find((candidate) => existsSync(candidate));
   if (found === undefined) {
-    throw new SourceProblem(PROFILE_TEXTS[mounted?.startsWith('peer') === true ? 'notMounted' : 'missing']({ path }));
+    throw new MissingFile(PROFILE_TEXTS[mounted?.startsWith('peer') === true ? 'notMounted' : 'missing']({ path }));
   }
   return found;
 }

@@ -1,5 +1,4 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import type { Text } from '#trace/texts/text.ts';
 
 export const PROFILE_TEXTS = defineTexts('connectionProfile', {
   missing: [
@@ -79,6 +78,3 @@ export const PROFILE_TEXTS = defineTexts('connectionProfile', {
     '{label} 的证书已于 {date} 过期：请重新登记。',
   ],
 });
-
-export const isAboutMissingFile = ({ id }: Text): boolean =>
-  [PROFILE_TEXTS.missing, PROFILE_TEXTS.notMounted].some((text) => text({ path: '' }).id === id);

@@ -38,6 +38,8 @@ export interface Clue extends Citation {
   readonly type: (typeof CLUE_TYPES)[number];
   /** A metric's values or a message's counts around the incident, as pairs of milliseconds since 1970 and value. */
   readonly series?: readonly { readonly node: string; readonly points: readonly (readonly [number, number])[] }[];
+  /** The block that made a change. */
+  readonly block?: number;
   /** The links that failed. */
   readonly links?: readonly { readonly from: string; readonly to: string }[];
 }
@@ -56,6 +58,8 @@ export interface RelatedObservation extends Citation {
   /** Its type in `observations/facts.ts`. */
   readonly type: string;
   readonly relation: Relation;
+  /** Equal for observations of the same kind, place and error. Absent if a release before 0.5.0 stored it. */
+  readonly key?: string;
 }
 
 /** A possible cause of an incident that has no proof. */
@@ -161,7 +165,11 @@ export interface Incident {
   readonly standstills?: readonly Standstill<string | null>[];
   /** A headline without a full stop. */
   readonly title: Text;
+  /** Set if the title ends with the most likely cause. */
+  readonly hasGuessInTitle?: true;
   readonly cause: Text;
+  /** The blocks of the changes on the incident's channel that the cause names. Absent if there are none. */
+  readonly blamedBlocks?: readonly number[];
   readonly remedy: Text;
   readonly transactions: Readonly<Record<Effect, number>>;
   /** Set for an open error if calls are missing or still waiting, so that `transactions` cannot count them. */

@@ -2,7 +2,7 @@ import { wordsWithoutNumbers } from '#base/wordsWithoutNumbers.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { type Cause, type CauseFinder, findCause, hasForeignText, isChaincodeText } from './findCause.ts';
 import { plainMessage, unescaped } from './plainMessage.ts';
-import { callOf, placeOf, WRAPPERS } from './wrappers.ts';
+import { callOf, placeOf, placeTexts, WRAPPERS } from './wrappers.ts';
 
 /** The inner part of an error whose outer parts only say where it happened. */
 export interface InnerError {
@@ -93,11 +93,10 @@ function unwrap(message: string, outer: Cause | null, find: CauseFinder) {
   if (!part) {
     return null;
   }
-  const distinct = places.filter(({ id }, n) => places.findLastIndex((one) => one.id === id) === n);
   return {
     text: part.replaceAll(/\s+/g, ' '),
     cause: hasForeignText(message) ? null : find(message.slice(message.lastIndexOf(part))),
-    places: distinct.filter(({ id }, n) => id !== 'wrapper.response' || n === distinct.length - 1).slice(-MAX_PLACES),
+    places: placeTexts(places).slice(-MAX_PLACES),
     isResponse,
     outer,
   };

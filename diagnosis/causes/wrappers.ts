@@ -161,8 +161,14 @@ export const WRAPPERS: readonly Wrapper[] = [
 ];
 
 /** The gateway puts the same words before the errors of the peer and of the chaincode. Only the rest of the message tells them apart. */
-export const placeOf = ({ where }: Wrapper, isFromChaincode: boolean): Text | undefined =>
-  (where === WHERE.response && isFromChaincode ? WHERE.chaincode : where)?.();
+export const placeOf = ({ where }: Wrapper, isFromChaincode: boolean): Wrapper['where'] =>
+  where === WHERE.response && isFromChaincode ? WHERE.chaincode : where;
+
+/** Says where an error happened, each place once. That a peer responded adds nothing to a more precise place inside the response. */
+export function placeTexts(places: readonly NonNullable<Wrapper['where']>[]): Text[] {
+  const distinct = places.filter((where, n) => places.lastIndexOf(where) === n);
+  return distinct.filter((where, n) => where !== WHERE.response || n === distinct.length - 1).map((where) => where());
+}
 
 /** The place of a connection's error. Null if the wrapper adds nothing to such an error. */
 export const callOf = ({ where, isResponse }: Wrapper): Text | null =>

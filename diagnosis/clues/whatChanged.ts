@@ -36,7 +36,7 @@ export const whatChanged: Question =
   (scene) =>
     Array.from(Map.groupBy(effectsOn(timeline, scene), ({ change }) => change.text).values(), (effects): Answer => {
       const { change } = effects[0]!;
-      const { at, name, text, node = null, channel = null, group = [change] } = change;
+      const { at, name, text, node = null, channel = null, block, group = [change] } = change;
       const match = Math.max(...effects.map((effect) => matchOf(scene, effect)));
       // Of two changes that match equally well, the one closer to the harm comes first.
       const score = match - Math.min(0.02, Math.abs(scene.from - at) / CHANGE_REACH_MS);
@@ -57,5 +57,9 @@ export const whatChanged: Question =
       const undoneAt = Math.max(...group.map(({ isUndone, next }) => (isUndone ? next!.at : Infinity)));
       const told = undoneAt < Infinity ? paragraph(text, CHANGE_TEXTS.undone({ time: timeValue(undoneAt) })) : text;
       const answer = { type: 'change', at, node, text: told, records: [], about: { channel }, score } as const;
-      return Object.assign(answer, score > 0.5 && (isPublic || givesChannel) ? { suspicion } : {});
+      return Object.assign(
+        answer,
+        block === undefined ? {} : { block },
+        score > 0.5 && (isPublic || givesChannel) ? { suspicion } : {},
+      );
     });

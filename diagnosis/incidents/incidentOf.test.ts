@@ -101,6 +101,7 @@ test('lists the first eight other observations, one for each type and place', ()
   const { observations } = incidentFor(members.reduce((all, one) => withMember(all, one, 'needs'), slow()));
   expect(observations!.map(({ node }) => node).join()).toBe('p8,p7,p6,p5,p4,p3,p2,p1');
   expect(observations![0]).toEqual({
+    key: 'peer_behind,d,p8,',
     type: 'idle',
     relation: 'needs',
     at: isoOf(0),

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import { valuesIn } from '#trace/texts/mapValues.ts';
+import { hasValue } from '#trace/texts/mapValues.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Citation, Clue, Incident, ListedCandidate, RelatedObservation } from '../basics/incident.ts';
 import type { Candidate } from '../checks/candidate.ts';
@@ -24,7 +24,7 @@ import { missingTraffic } from '../wording/missingTraffic.ts';
 import { statementOf } from '../wording/statement.ts';
 import { lanesOf } from './lanes.ts';
 import { countEffects, type TiedIncident } from './stored/storedIncident.ts';
-import { standstillsOf, subjectOf } from './subjectOf.ts';
+import { blamedBlocksOf, standstillsOf, subjectOf } from './subjectOf.ts';
 
 const TEXTS = defineTexts('incident.remedy', {
   resubmit: ['Submit the lost transactions again.', '请重新提交丢失的交易。'],
@@ -63,16 +63,21 @@ export function incidentOf(signals: Signals, { group, ties, clues }: Examined, j
   const origin = group.subject ?? (group.type === 'outage' ? node : `${group.kind} ${group.channel} ${node}`);
   // A clue has its own limits of visibility, so its words must not become evidence.
   const ownDetails = details.filter(
-    (text) => !clues.some((clue) => [clue.text, ...valuesIn(clue.text)].some((part) => isDeepStrictEqual(part, text))),
+    (text) =>
+      !clues.some(
+        (clue) => isDeepStrictEqual(clue.text, text) || hasValue(clue.text, (part) => isDeepStrictEqual(part, text)),
+      ),
   );
   const [subject, standstills] = [subjectOf(group, judgement), standstillsOf(group)];
+  const channel = guess?.channel ?? (isOfOneChannel ? group.channel : null);
+  const blamedBlocks = blamedBlocksOf(timeline, group, judgement, channel);
   const incident: Incident = {
     id: hash('sha256', `${origin}\0${from}`).slice(0, 12),
     kind,
     ...(subject && { subject }),
     area: proof !== null && kind === 'chaincode_slow' ? 'chaincode' : group.area,
     severity: isPlanned ? 'warning' : severity,
-    channel: guess?.channel ?? (isOfOneChannel ? group.channel : null),
+    channel,
     nodes: guess?.suspects ?? assumed.nodes,
     ...(accusation !== undefined && { accusation }),
     from: isoOf(waitingSince === undefined ? from : Math.min(from, waitingSince, harmed[0]?.at ?? from)),
@@ -80,6 +85,7 @@ export function incidentOf(signals: Signals, { group, ties, clues }: Examined, j
     relapses,
     ...(standstills.length > 0 && { standstills }),
     ...statement,
+    ...(blamedBlocks.length > 0 && { blamedBlocks }),
     ...(proof !== null && { proof }),
     place: placeOnSide(place, responsibility),
     responsibility,
@@ -123,7 +129,16 @@ function observationsOf(signals: Signals, group: Group): RelatedObservation[] {
       const { type, from, nodes, channel, evidence } = member.main;
       const records = evidence.flatMap((one) => one.records).slice(0, 1);
       const text = narrativeOf(signals, groupOf(member.main)).title;
-      return { type, relation, at: isoOf(from), node: nodes[0] ?? null, text, records, about: { channel } };
+      return {
+        type,
+        relation,
+        key: keyOf(member),
+        at: isoOf(from),
+        node: nodes[0] ?? null,
+        text,
+        records,
+        about: { channel },
+      };
     });
 }
 

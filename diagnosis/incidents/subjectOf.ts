@@ -4,11 +4,13 @@ import type { Standstill } from '../basics/standstill.ts';
 import type { IncidentSubject } from '../basics/subject.ts';
 import type { Cause } from '../causes/findCause.ts';
 import type { FactType } from '../observations/facts.ts';
-import { type Group, membersBy } from '../observations/group.ts';
+import type { Group } from '../observations/group.ts';
 import { factOf } from '../observations/observation.ts';
-import { clearestOf } from '../observations/ofErrors/errorEpisodes.ts';
+import { clearestOf, withRelapses } from '../observations/ofErrors/errorEpisodes.ts';
+import { changeBehind } from '../observations/ofErrors/settings.ts';
 import { reasonOf } from '../observations/ofNodes/outageCase.ts';
 import type { Judgement } from '../proofs/judge.ts';
+import type { Timeline } from '../signals/timeline.ts';
 
 type Subjects = { readonly [Type in FactType]?: (group: Group<Type>) => IncidentSubject };
 
@@ -28,8 +30,7 @@ const ofCalls = (effect: string, step: string | null, nodes: readonly string[]):
 /** Of the other types of observations, the incident's kind, channel and nodes say all. */
 const SUBJECTS: Subjects = {
   errors(group) {
-    const errors = [group, ...membersBy(group, 'relapse')].flatMap((one) => factOf(one, 'errors')!.errors);
-    const { cause, report } = clearestOf(errors);
+    const { cause, report } = clearestOf(withRelapses(group).fact.errors);
     return ofError(cause, report.message, group.main.affectedNodes!);
   },
   denial: ({ fact: { report } }) => ({
@@ -78,4 +79,19 @@ export function subjectOf(group: Group, { proof, lead }: Judgement): IncidentSub
 export function standstillsOf(group: Group): readonly Standstill[] {
   const isNeverLed = group.standstills === undefined && factOf(group, 'leaderless')?.hasNeverHadOne === true;
   return isNeverLed ? [{ channel: group.main.channel!, state: 'never_led' }] : (group.standstills ?? []);
+}
+
+/** The blocks of the changes on a channel that the calls, the errors or the leading clue point to. */
+export function blamedBlocksOf(
+  timeline: Timeline,
+  group: Group,
+  { lead }: Judgement,
+  channel: string | null,
+): number[] {
+  const changes = [
+    ...(factOf(group, 'change')?.blames.map(({ change }) => change) ?? []),
+    group.type === 'errors' ? changeBehind(timeline, withRelapses(group as Group<'errors'>)) : undefined,
+    lead && { channel: lead.about?.channel, block: lead.block },
+  ];
+  return [...new Set(changes.flatMap((one) => (one?.channel === channel ? (one.block ?? []) : [])))];
 }

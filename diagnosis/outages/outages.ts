@@ -198,7 +198,7 @@ function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outag
   if (next?.isStart === true || hasMissed) {
     return true;
   }
-  const certain = complaints.filter(({ seen }) => seen.text.id !== 'incident.symptom.lostLeader');
+  const certain = complaints.filter(({ isOfLostLeader }) => !isOfLostLeader);
   // A leader that cannot reach agreement on a block writes no records, so its silence does not confirm the complaint of a single follower.
   if (certain.length === 0 && complaints.length === 1 && node.life.length > 0) {
     return false;

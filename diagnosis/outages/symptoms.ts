@@ -45,6 +45,8 @@ export interface Complaint extends Sign {
   readonly isOfCall?: true;
   /** The complaint is about a stream between orderers that had already ended at some earlier time. */
   readonly isOfStream?: boolean;
+  /** A follower only reported that it no longer has this node as its leader. */
+  readonly isOfLostLeader?: true;
 }
 
 /** A sign that a node does not work. */
@@ -221,7 +223,17 @@ function* lostLeaders(timeline: Timeline): Generator<Complaint> {
       const last = timeline.lastLife(former, at);
       const since =
         at - ended < MINUTE_MS && at - last > BRIEF_MS ? Math.min(at, Math.max(ended, last + 0.2 * SECOND_MS)) : at;
-      yield { type: 'complaint', at: since, node: former, by, channel, failure: 'inactive', source: 'log', seen };
+      yield {
+        type: 'complaint',
+        at: since,
+        node: former,
+        by,
+        channel,
+        failure: 'inactive',
+        source: 'log',
+        seen,
+        isOfLostLeader: true,
+      };
     }
   }
 }

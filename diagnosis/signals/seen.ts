@@ -1,3 +1,4 @@
+import { templateRules } from '#trace/texts/templateRules.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { ListValue, Text, TextValue } from '#trace/texts/text.ts';
 import type { Citation } from '../basics/incident.ts';
@@ -40,8 +41,10 @@ export function explained(cause: Cause | null, { node, message }: Pick<Report, '
     : cause.cause;
 }
 
+const meaningIn = templateRules({ meaning: TEXTS.meaning }, { meaning: ({ meaning }) => meaning });
+
 /** The catalogue's words in an explanation, without the quote before them. Any other text stays as it is. */
-export const meaningOf = (text: Text): TextValue => text.values['meaning'] ?? text;
+export const meaningOf = (text: Text): TextValue => meaningIn(text) ?? text;
 
 const MAX_NAMES = 5;
 

@@ -23,6 +23,8 @@ interface Judged extends Pick<AreaVerdict, 'state' | 'summary' | 'hint'> {
   readonly isImminent?: true;
   /** Only blocks show the area's state, because no log of its nodes is collected. */
   readonly isFromBlocks?: true;
+  /** The records show nothing about the area. */
+  readonly lacksEvidence?: true;
 }
 export type JudgedArea = AreaVerdict & Judged;
 
@@ -36,6 +38,7 @@ const USUAL_FAILURES = 0.25;
 
 const ok = (summary: Text, hint: Text | null = null): Judged => ({ state: 'ok', summary, hint });
 const unknown = (summary: Text, hint: Text): Judged => ({ state: 'unknown', summary, hint });
+const unseen = (summary: Text, hint: Text): Judged => ({ ...unknown(summary, hint), lacksEvidence: true });
 const suspect = (summary: Text, hint: Text): Judged => ({ ...unknown(summary, hint), isSuspect: true });
 
 const JUDGES: Readonly<Record<Area, (evidence: VerdictEvidence) => Judged>> = {
@@ -45,17 +48,6 @@ const JUDGES: Readonly<Record<Area, (evidence: VerdictEvidence) => Judged>> = {
   chaincode: judgeChaincode,
   certificates: judgeCertificates,
 };
-
-const NO_EVIDENCE = new Set(
-  [
-    TEXTS.noOrdererLogs,
-    TEXTS.noOrderingYet,
-    TEXTS.noPeerLogs,
-    TEXTS.noCommits,
-    TEXTS.noCalls,
-    TEXTS.noCertificates,
-  ].map((text) => text().id),
-);
 
 const NODE_KINDS: Partial<Record<Area, NodeSummary['kind']>> = { ordering: 'orderer', peers: 'peer' };
 
@@ -87,7 +79,7 @@ export function judgeAreas(
 /** Probes decide an area only where logs show nothing, because real transactions prove more than answers. */
 function judgeArea(area: Area, evidence: VerdictEvidence): Judged {
   const judged = JUDGES[area](evidence);
-  const isOpen = judged.isFromBlocks === true || NO_EVIDENCE.has(judged.summary.id);
+  const isOpen = judged.isFromBlocks === true || judged.lacksEvidence === true;
   return (isOpen ? judgeProbed(area, evidence.probed ?? []) : null) ?? judged;
 }
 
@@ -115,8 +107,8 @@ function judgeOrdering(evidence: VerdictEvidence): Judged {
   }
   if (ordered[0] === undefined) {
     return count === 0
-      ? unknown(TEXTS.noOrdererLogs(), TEXTS.addOrdererLogs())
-      : unknown(TEXTS.noOrderingYet(), TEXTS.submitOne());
+      ? unseen(TEXTS.noOrdererLogs(), TEXTS.addOrdererLogs())
+      : unseen(TEXTS.noOrderingYet(), TEXTS.submitOne());
   }
   const summary =
     ordered.length === 1
@@ -136,10 +128,10 @@ function judgePeers(evidence: VerdictEvidence): Judged {
     return unknown(TEXTS.peersHidden(), TEXTS.askOthers());
   }
   if (count === 0) {
-    return unknown(TEXTS.noPeerLogs(), TEXTS.addPeerLogs());
+    return unseen(TEXTS.noPeerLogs(), TEXTS.addPeerLogs());
   }
   if (!ledgers.some(({ peers }) => peers.some(({ lastBlock }) => lastBlock !== null))) {
-    return unknown(TEXTS.noCommits(), TEXTS.awaitCommit());
+    return unseen(TEXTS.noCommits(), TEXTS.awaitCommit());
   }
   const lagging = ledgers
     .flatMap(({ peers }) => peers)
@@ -194,7 +186,7 @@ function judgeLedgers(evidence: VerdictEvidence): Judged {
   // Leave out channels without commits, such as a system channel, which no peer joins.
   const joined = ledgers.filter(({ peers }) => peers.some(({ lastBlock }) => lastBlock !== null));
   if (joined[0] === undefined) {
-    return unknown(TEXTS.noCommits(), TEXTS.needTwoPeers());
+    return unseen(TEXTS.noCommits(), TEXTS.needTwoPeers());
   }
   const unsure = joined.find(({ state }) => state !== 'same');
   if (unsure === undefined) {
@@ -213,7 +205,7 @@ function judgeLedgers(evidence: VerdictEvidence): Judged {
 function judgeChaincode({ calls, proposals, nodes, report }: VerdictEvidence): Judged {
   // Without a peer's log the state is unknown, because blocks show only the calls that succeeded.
   if (!nodes.some(({ kind, observed }) => kind === 'peer' && observed)) {
-    return unknown(TEXTS.noPeerLogs(), TEXTS.addPeerLogs());
+    return unseen(TEXTS.noPeerLogs(), TEXTS.addPeerLogs());
   }
   // Leave out calls that failed during an incident. They say nothing about the time after it, or about the chaincode.
   const counted = calls.filter(
@@ -239,7 +231,7 @@ function judgeChaincode({ calls, proposals, nodes, report }: VerdictEvidence): J
     kind === 'chaincode_unavailable' &&
     counted.every(({ at, result }) => result === 'failed' || Date.parse(at ?? '') < Date.parse(from));
   if (report.incidents.some(isUntried)) {
-    return unknown(TEXTS.noCalls(), TEXTS.callOne());
+    return unseen(TEXTS.noCalls(), TEXTS.callOne());
   }
   const [count, open] = [countOf(calls, 'succeeded'), countOf(calls, 'unknown')];
   const note = counted.length < calls.length ? TEXTS.failedInIncident() : null;
@@ -257,9 +249,10 @@ function judgeChaincode({ calls, proposals, nodes, report }: VerdictEvidence): J
     const sum = (name: 'failed' | 'total') => chaincodes.reduce((all, { metrics }) => all + (metrics?.[name] ?? 0), 0);
     return ok(TEXTS.proposalsEndorsed({ count: sum('total') - sum('failed'), total: sum('total') }), note);
   }
-  return countOf(counted, 'unknown') > 0
-    ? unknown(TEXTS.resultsUnknown({ count: open, total: calls.length }), TEXTS.resultsUnknownHint())
-    : unknown(count === 0 ? TEXTS.noCalls() : TEXTS.fewCalls(), TEXTS.callOne());
+  if (countOf(counted, 'unknown') > 0) {
+    return unknown(TEXTS.resultsUnknown({ count: open, total: calls.length }), TEXTS.resultsUnknownHint());
+  }
+  return count === 0 ? unseen(TEXTS.noCalls(), TEXTS.callOne()) : unknown(TEXTS.fewCalls(), TEXTS.callOne());
 }
 
 const countOf = (calls: readonly Call[], result: Call['result']): number =>
@@ -279,7 +272,7 @@ function judgeCertificates({ certificates, expiries = [], report }: VerdictEvide
   const needed = currentCertificates(ofNetwork, now);
   const [first] = needed.toSorted((a, b) => Date.parse(a.notAfter) - Date.parse(b.notAfter));
   if (first === undefined) {
-    return unknown(TEXTS.noCertificates(), TEXTS.addBlocks());
+    return unseen(TEXTS.noCertificates(), TEXTS.addBlocks());
   }
   const day = dayOf(first.notAfter);
   return Date.parse(first.notAfter) < now

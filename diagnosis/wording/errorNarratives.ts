@@ -3,12 +3,12 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { theOnly } from '../basics/distinct.ts';
 import type { IncidentKind } from '../basics/kinds.ts';
 import { declareFigures } from '../basics/runningFigures.ts';
-import { factOf, type Observation } from '../observations/observation.ts';
-import { clearestOf } from '../observations/ofErrors/errorEpisodes.ts';
+import type { Observation } from '../observations/observation.ts';
+import { clearestOf, withRelapses } from '../observations/ofErrors/errorEpisodes.ts';
 import { isOfOpenFiles } from '../observations/ofErrors/nodeLimits.ts';
 import type { Errors } from '../observations/ofErrors/reportedCauses.ts';
 import { revokedHolder } from '../observations/ofErrors/revocations.ts';
-import { changeBefore, isOfChaincode } from '../observations/ofErrors/settings.ts';
+import { changeBehind } from '../observations/ofErrors/settings.ts';
 import type { Signals } from '../observations/signals.ts';
 import { explained, nodeList } from '../signals/seen.ts';
 import { runsOf, timeValue } from '../signals/time.ts';
@@ -16,7 +16,6 @@ import type { Narratives, ErrorWording, ErrorWords } from './narrative.ts';
 import { certificateWords } from './certificateWords.ts';
 import { chaincodeWords } from './chaincodeWords.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { membersBy } from '../observations/group.ts';
 
 const TEXTS = defineTexts('incident.cause', {
   title: ['{nodes} logged the same error repeatedly', '{nodes} 反复记录同一错误'],
@@ -58,8 +57,7 @@ export const ERROR_NARRATIVES: Narratives<'errors'> = {
   // The catalogue's title restates the error. It claims too much if a passing fault can cause the same error.
   errors(group, signals) {
     // The counts include the relapses.
-    const errors = [group, ...membersBy(group, 'relapse')].flatMap((one) => factOf(one, 'errors')!.errors);
-    const main = { ...group.main, fact: { errors } };
+    const main = withRelapses(group);
     const { cause, report } = clearestOf(main.fact.errors);
     const {
       details,
@@ -105,10 +103,9 @@ function refusedCalls(errors: Errors): Text | null {
   return count < 2 ? null : (isExact ? LIMIT.refused : LIMIT.manyRefused)({ count });
 }
 
-function settingWords({ fact: { errors }, area, element }: Observation<'errors'>, { timeline }: Signals): ErrorWords {
-  const chaincode = element?.chaincode ?? null;
-  const isOfOne = isOfChaincode(errors) && (area === 'ordering' || chaincode !== null);
-  const change = isOfOne ? changeBefore(timeline, errors) : undefined;
+function settingWords(errors: Observation<'errors'>, { timeline }: Signals): ErrorWords {
+  const chaincode = errors.element?.chaincode ?? null;
+  const change = changeBehind(timeline, errors);
   return { details: [change?.text ?? (chaincode === null ? null : TEXTS.called({ chaincode }))] };
 }
 

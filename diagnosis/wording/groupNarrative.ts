@@ -2,6 +2,7 @@ import type { ContainerFact, FactType } from '../observations/facts.ts';
 import { type Group, latestOf, membersBy } from '../observations/group.ts';
 import { isSymptom, type Observation } from '../observations/observation.ts';
 import type { Signals } from '../observations/signals.ts';
+import type { Exit } from '../signals/containers.ts';
 import { groupedBy } from '../signals/time.ts';
 import type { Narrative, Narratives } from './narrative.ts';
 import { CALL_NARRATIVES } from './callNarratives.ts';
@@ -49,8 +50,12 @@ export function narrativeOf(signals: Signals, group: Group): Narrative {
   return { ...own, title, nextStep, statements };
 }
 
-const kindOf = (one: Observation<'container'>) =>
-  one.fact.proves === 'nothing' ? `${one.nodes[0]} ${one.evidence[0]!.text.id}` : one;
+function kindOf(one: Observation<'container'>) {
+  const [{ proves, signals }, [node]] = [one.fact, one.nodes];
+  const { event, exit_code: code, requestedAt }: Partial<Exit> = signals[0]!;
+  const ending = requestedAt !== undefined ? 'requested' : code === undefined ? 'no_code' : 'code';
+  return proves === 'nothing' ? `${node} ${event} ${ending}` : one;
+}
 
 /** What Docker or Kubernetes add to a group. A restart loop has the same event again and again, so only the first of each kind counts. */
 export function platformNarratives(signals: Signals, group: Group): (Narrative & ContainerFact)[] {

@@ -31,7 +31,7 @@ const TEXTS = defineTexts('incident.suspicion', {
 const MAX_STATEMENTS = 3;
 const MAX_TITLES = 5;
 
-export interface Statement extends Pick<Incident, 'certainty' | 'title' | 'cause' | 'remedy'> {
+export interface Statement extends Pick<Incident, 'certainty' | 'title' | 'hasGuessInTitle' | 'cause' | 'remedy'> {
   /** The statements for which the cause has no room. */
   readonly details: readonly Text[];
 }
@@ -80,6 +80,7 @@ export function statementOf(signals: Signals, group: Group, judgement: Judgement
         ? 'unknown'
         : 'suspected',
     title: proof !== null || name === null ? observed : TEXTS.afterObservation({ observed, guess: name }),
+    ...(proof === null && name !== null && { hasGuessInTitle: true }),
     ...selected(all, stressed),
     remedy: inOne([...ofReasons, ...remedyOf(narrative, judgement)]),
   };

@@ -9,6 +9,7 @@ import { nameOf } from '../tls/validity.ts';
 import { type Channel, type Defined, definedIn, howToChange, isInUse } from './channel.ts';
 import { checkTlsRoots } from './checkTlsRoots.ts';
 import { isMeantFor } from './networkOf.ts';
+import { isLeftOver } from '../tls/trust.ts';
 
 /** The channels in use come first. A consortium counts for a peer only if no channel with peers has its organisation. */
 function definitionsFor({ kind }: Server, mspId: string | null, channels: readonly Channel[]): Defined[] {
@@ -105,11 +106,13 @@ function reportStranger(
     });
   } else if (namesake !== undefined) {
     const { channel, msp, folder } = namesake;
+    const reason = membershipIn(msp, certificate).refusal?.reason;
     if (folder === null || !findings.hasErrorBelow(folder)) {
       findings.add(errorIf(isInUse(channel) && isMeantFor(channel, server, servers)), {
         code: 'untrusted',
         file: pem.file,
-        problem: `${mspId} of ${channel.title} refuses ${nameOf(certificate)}: ${membershipIn(msp, certificate).refusal?.reason}.`,
+        problem: `${mspId} of ${channel.title} refuses ${nameOf(certificate)}: ${reason}.`,
+        isLeftOver: isLeftOver(reason),
         fix: `Enrol the node with a CA of ${mspId}, or ${howToChange(channel)}.`,
         related: [channel.file, file],
       });

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { errorIf, shown } from '../findings.ts';
 import type { Inspection } from '../inspection.ts';
 import type { Server } from '../tls/server.ts';
-import { distrust, tlsAuthoritiesOf } from '../tls/trust.ts';
+import { distrust, tlsAuthoritiesOf, isLeftOver } from '../tls/trust.ts';
 import { type Defined, definedIn, howToChange, isInUse } from './channel.ts';
 
 /** Nodes trust the TLS CAs of all organisations in a section of the channel. */
@@ -37,6 +37,7 @@ export function checkTlsRoots(
         problem: hasNone
           ? `${mspId} has no TLS CA in ${channel.title}, so other nodes do not trust its nodes.`
           : `The TLS CAs of ${mspId} in ${channel.title} (${shown(definition)}) do not verify this certificate: ${reason}.`,
+        isLeftOver: !hasNone && isLeftOver(reason),
         fix: `Use a TLS CA that is in the organisation's tlscacerts. If you add one, ${howToChange(channel)}.`,
         related: hasNone ? [channel.file] : [definition],
       });

@@ -5,8 +5,7 @@ import type { Route } from '#collector/deliver/targets.ts';
 import { parseProfile, profileRoutes } from '#collector/profile/connectionProfile.ts';
 import { attempt } from '#collector/profile/documents.ts';
 import { locate } from '#collector/profile/profilePaths.ts';
-import { isAboutMissingFile } from '#collector/profile/texts.ts';
-import { SourceProblem } from '#collector/sourceProblem.ts';
+import { MissingFile, SourceProblem } from '#collector/sourceProblem.ts';
 import { pemBlocks } from '#fabric/crypto/pem.ts';
 import { entryAt, type Scan } from '../files/scanFolders.ts';
 import type { Usage } from '../files/usage.ts';
@@ -14,7 +13,7 @@ import { errorIf, shown } from '../findings.ts';
 import type { Inspection } from '../inspection.ts';
 import { parseAddress } from '../tls/address.ts';
 import { serversAt } from '../tls/server.ts';
-import { distrust, hasName, namesText } from '../tls/trust.ts';
+import { distrust, hasName, namesText, isLeftOver } from '../tls/trust.ts';
 import { checkWalletIdentity, type Network } from './checkWallet.ts';
 import { findByEnding } from './findByEnding.ts';
 
@@ -43,9 +42,9 @@ export function checkProfile(
     return guessed;
   };
   // The advice of the collector about missing files names options that the doctor does not take.
-  const skip = ({ text, message }: SourceProblem) => {
+  const skip = (problem: SourceProblem) => {
     if (!findings.hasError(file)) {
-      findings.skip(file, isAboutMissingFile(text) ? NOT_FOUND : message);
+      findings.skip(file, problem instanceof MissingFile ? NOT_FOUND : problem.message);
     }
   };
   const profile = attempt(() => parseProfile(document, find));
@@ -180,6 +179,7 @@ function checkRoute(
   if (!reasons.includes(null)) {
     findings.add(errorIf(isProven), {
       code: 'tls_untrusted',
+      isLeftOver: isLeftOver(reasons[0]),
       file,
       problem: `The tlsCACerts of ${name} do not verify its certificate ${shown(tls.file)}: ${reasons[0]}.`,
       fix: "Generate the profile again, with the certificate of the node's current TLS CA and any intermediate CAs.",

@@ -11,7 +11,7 @@ import type { Inspection } from '../inspection.ts';
 import { authoritiesOf, membershipIn } from '../msp/identity.ts';
 import { hasKey } from '../tls/keyPair.ts';
 import type { Server } from '../tls/server.ts';
-import { hasNamesakeIssuer } from '../tls/trust.ts';
+import { hasNamesakeIssuer, isLeftOver } from '../tls/trust.ts';
 import { checkValidity } from '../tls/validity.ts';
 
 /** An MSP whose ID a channel or a node tells, or else an MSP folder. */
@@ -109,6 +109,7 @@ export function checkWalletIdentity(
       file,
       problem: `The MSP in ${shown(refusing.file)} refuses the identity ${label}: ${reason}.`,
       fix,
+      isLeftOver: isLeftOver(reason),
       related: [refusing.file],
     });
   }

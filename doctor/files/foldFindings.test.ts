@@ -1,4 +1,7 @@
+import { mkdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import type { SetupFinding } from '../findings.ts';
 import { foldFindings } from './foldFindings.ts';
 
@@ -30,4 +33,27 @@ describe('one statement about several things', () => {
   it('keeps each error', () => {
     expect(folded('error', 'a: X is file.', 'b: X is file.')).toHaveLength(2);
   });
+});
+
+it.each([
+  [true, ["Refused. 2 more checks of this organisation's certificates fail in this way."]],
+  [false, ['Refused.', 'Refused.', 'Refused.']],
+])('folds the refused certificates of an organisation only if they are left over: %s', (isLeftOver, problems) => {
+  using folder = temporaryFolder();
+  const findings = ['peer0', 'peer1', 'peer2'].map((peer) => {
+    const file = join(folder.path, 'peers', peer, 'tls', 'server.crt');
+    mkdirSync(dirname(file), { recursive: true });
+    return {
+      severity: 'error',
+      code: 'tls_untrusted',
+      file,
+      problem: 'Refused.',
+      fix: '',
+      related: [],
+      isLeftOver,
+    } as const;
+  });
+  const shown = foldFindings(findings);
+  expect(shown.map(({ problem }) => problem)).toEqual(problems);
+  expect(shown[0]).not.toHaveProperty('isLeftOver');
 });

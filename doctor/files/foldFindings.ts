@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { SetupFinding } from '../findings.ts';
+import type { SetupFinding, UnfoldedFinding } from '../findings.ts';
 import { organizationAbove } from './layout.ts';
 
 /** Two findings that differ in their words are easier to read one by one. */
@@ -37,7 +37,7 @@ function sameElsewhere(count: number, group: readonly SetupFinding[]): string {
     : `The same is true in ${count} more ${count === 1 ? 'place' : 'places'}.`;
 }
 
-function causeOf({ severity, code, file, problem, fix, related }: SetupFinding): Cause | null {
+function causeOf({ severity, code, file, problem, fix, related }: SetupFinding, isLeftOver: boolean): Cause | null {
   if (code in LIFETIMES) {
     const organization = organizationAbove(resolve(file));
     const owner = organization === null ? '' : ' of this organisation';
@@ -52,7 +52,7 @@ function causeOf({ severity, code, file, problem, fix, related }: SetupFinding):
       rest: (count) => `${count} more private keys are missing. A .gitignore may have kept them out of this copy.`,
     };
   }
-  if (code.endsWith('untrusted') && problem.includes('left over from an earlier network')) {
+  if (code.endsWith('untrusted') && isLeftOver) {
     const organization = organizationAbove(resolve(file));
     if (organization !== null) {
       return {
@@ -75,10 +75,11 @@ function causeOf({ severity, code, file, problem, fix, related }: SetupFinding):
 
 /**
  * Gives one finding for a cause that shows in many certificates, keys, folders, nodes or channels. The other files become its related files.
- * @param findings the most severe first, so that the finding that stays is the most severe of its cause
+ * @param unfolded the most severe first, so that the finding that stays is the most severe of its cause
  */
-export function foldFindings(findings: readonly SetupFinding[]): SetupFinding[] {
-  const causes = new Map(findings.map((one) => [one, causeOf(one)]));
+export function foldFindings(unfolded: readonly UnfoldedFinding[]): SetupFinding[] {
+  const causes = new Map(unfolded.map(({ isLeftOver = false, ...one }) => [one, causeOf(one, isLeftOver)]));
+  const findings = [...causes.keys()];
   const groups = Map.groupBy(findings, (one) => causes.get(one)?.key);
   return findings.flatMap((finding) => {
     const cause = causes.get(finding) ?? null;
@@ -91,6 +92,9 @@ export function foldFindings(findings: readonly SetupFinding[]): SetupFinding[] 
     }
     const related = new Set([...finding.related, ...group.map(({ file }) => file)]);
     related.delete(finding.file);
-    return { ...finding, problem: `${finding.problem} ${cause.rest(group.length - 1, group)}`, related: [...related] };
+    return Object.assign(finding, {
+      problem: `${finding.problem} ${cause.rest(group.length - 1, group)}`,
+      related: [...related],
+    });
   });
 }

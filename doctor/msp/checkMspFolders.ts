@@ -11,6 +11,7 @@ import { hasKey, keyMismatch } from '../tls/keyPair.ts';
 import { checkValidity, nameOf } from '../tls/validity.ts';
 import { type Identity, isIssuedBy, partOf, readIdentity } from './identity.ts';
 import type { MspFolder, MspFolders } from './mspFolders.ts';
+import { isLeftOver } from '../tls/trust.ts';
 
 /** How a node or `configtx.yaml` uses an MSP folder. */
 export interface MspUse {
@@ -193,6 +194,7 @@ function checkIssuer(inspection: Inspection, identity: Identity, msps: MspFolder
     const fix = `Copy the certificate of the intermediate CA ${nameOf(issuer)} into intermediatecerts.`;
     findings.add(severity, {
       code: 'untrusted',
+      isLeftOver: isLeftOver(refusal.reason),
       file: join(folder.path, 'intermediatecerts'),
       problem,
       fix,
@@ -209,6 +211,7 @@ function checkIssuer(inspection: Inspection, identity: Identity, msps: MspFolder
       areRootsWrong === true
         ? `Replace the CA certificates with those in ${shown(path!)}, which accept it.`
         : "Enrol the identity with the organisation's current CA, and keep that CA's chain in cacerts and intermediatecerts.",
+    isLeftOver: isLeftOver(refusal.reason),
     related: [roots, pem.file],
   });
 }

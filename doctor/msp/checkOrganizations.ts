@@ -7,6 +7,7 @@ import type { Inspection } from '../inspection.ts';
 import { checkValidity, nameOf } from '../tls/validity.ts';
 import { type Identity, type Membership, membershipIn, partOf } from './identity.ts';
 import type { MspFolder, MspFolders } from './mspFolders.ts';
+import { isLeftOver } from '../tls/trust.ts';
 
 interface Judged {
   readonly identity: Identity;
@@ -67,6 +68,7 @@ function checkRefusals(
         code: isUnit ? 'node_ou' : 'untrusted',
         file: definition,
         problem: `The organisation's MSP refuses all ${members.length} of its members, such as ${nameOf(identity.certificate)}: ${reason}.`,
+        isLeftOver: isLeftOver(reason),
         fix: `Use the same CA certificates and config.yaml as in ${shown(identity.folder.path)}, or enrol all members again.`,
         related: [identity.pem.file],
       });
@@ -80,6 +82,7 @@ function checkRefusals(
       fix: isUnit
         ? 'Use the same config.yaml in all MSP folders of the organisation, and enrol each identity with its type.'
         : "Enrol the identity again with the organisation's current CA, and replace its whole MSP folder.",
+      isLeftOver: isLeftOver(reason),
       related: [definition, identity.pem.file],
     });
   }

@@ -7,7 +7,7 @@ import type { Inspection } from '../inspection.ts';
 import type { MspUse } from '../msp/checkMspFolders.ts';
 import { lacksAdminPair } from '../settings/checkOrderer.ts';
 import type { Server } from '../tls/server.ts';
-import { distrust } from '../tls/trust.ts';
+import { distrust, isLeftOver } from '../tls/trust.ts';
 import { checkBootstrapBlock } from './checkBootstrapBlock.ts';
 import { checkMspIsNamed } from './checkMspIsNamed.ts';
 import { NodePaths } from './nodePaths.ts';
@@ -141,6 +141,7 @@ function checkOwnRoots(
       code: 'tls_untrusted',
       file,
       problem: `${name} names ${shown(first.file)}, which does not verify the node's own TLS certificate ${shown(own.file)}: ${reason}.`,
+      isLeftOver: isLeftOver(reason),
       fix: "Name the certificate of the organisation's TLS CA.",
       related: [first.file, own.file],
     });

@@ -10,7 +10,7 @@ import type { Identity } from '../msp/identity.ts';
 import type { NodeSetup } from '../nodes/nodeSetup.ts';
 import { checkTlsPair, hasKey } from './keyPair.ts';
 import type { Server } from './server.ts';
-import { distrust } from './trust.ts';
+import { distrust, isLeftOver } from './trust.ts';
 
 const ROOT_LISTS = ['General.TLS.RootCAs', 'General.Cluster.RootCAs'];
 
@@ -133,6 +133,7 @@ function checkIssuer(
       fix: isCaWrong
         ? `Replace it with the organisation's TLS CA certificate from ${shown(dirname(roots[0]?.file ?? folder))}.`
         : "Issue the TLS certificate with the organisation's current TLS CA, and put that CA's certificate into ca.crt.",
+      isLeftOver: isLeftOver(byCa),
       related: [tls.file, ca.file],
     });
   } else if (typeof byOrganization === 'string' && roots[0] !== undefined) {
@@ -145,6 +146,7 @@ function checkIssuer(
         ? "The organisation's MSP folder lacks the TLS CA that issued its members' TLS certificates."
         : `The organisation's TLS CA ${shown(roots[0].file)} does not verify this certificate: ${byOrganization}.`,
       fix: "Issue TLS certificates with the CA in the organisation's tlscacerts, or add their CA there and to the channels.",
+      isLeftOver: !isRootWrong && isLeftOver(byOrganization),
       related: isRootWrong ? [] : [roots[0].file],
     });
   }

@@ -20,6 +20,9 @@ export function hasNamesakeIssuer(certificate: Certificate, authorities: readonl
 export const NAMESAKE =
   'its issuer has the same name but another key, which suggests that one of them is left over from an earlier network';
 
+/** Whether a certificate was refused for that reason. */
+export const isLeftOver = (reason: string | null | undefined): boolean => reason === NAMESAKE;
+
 /**
  * Why a TLS client that trusts these CAs would refuse a certificate. Null if it would not, or if the certificate itself has expired.
  * @param chain the certificate, and any intermediate certificates

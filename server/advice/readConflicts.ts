@@ -2,7 +2,6 @@ import { listOf } from '#trace/keys/recordedKeys.ts';
 import { allTraces } from '#store/allTraces.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { CONFLICT_CODES, type Conflict, type WinningWrite } from '#diagnosis/advice/conflicts.ts';
-import { hiddenWriteIn } from '#trace/findings/readConflict.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import type { TraceConditions } from '#trace/search/traceQuery.ts';
 import type { Trace } from '#trace/trace.ts';
@@ -41,7 +40,7 @@ export async function readConflicts(store: UserStore, scope: TraceConditions): P
 }
 
 async function writesOf(store: UserStore, trace: Omit<Trace, 'policy'>): Promise<Write[]> {
-  const { conflictingWrites = [], findings, readWriteSets } = trace;
+  const { conflictingWrites = [], hiddenWrite, readWriteSets } = trace;
   const own = trace.block?.number;
   if (conflictingWrites.length > 0) {
     return conflictingWrites.map(({ namespace, key, txId, block }) => ({
@@ -52,9 +51,8 @@ async function writesOf(store: UserStore, trace: Omit<Trace, 'policy'>): Promise
       isInSameBlock: block === own,
     }));
   }
-  const [hidden] = findings.flatMap(({ text }) => (text && hiddenWriteIn(text)) ?? []);
-  if (hidden !== undefined) {
-    const { key, block } = hidden;
+  if (hiddenWrite !== undefined) {
+    const { key, block } = hiddenWrite;
     const set = readWriteSets.find(({ reads }) => reads.some((read) => read.key === key));
     return [
       {

@@ -182,7 +182,13 @@ async function definitionItem(
   };
 }
 
-export const inWords = ({ text, ...change }: RuleChange): Listed['changes'][number] => ({
+export const inWords = ({
+  text,
+  element: _element,
+  policy: _policy,
+  transition: _transition,
+  ...change
+}: RuleChange): Listed['changes'][number] => ({
   ...change,
   ...messageOf(text),
 });

@@ -3,8 +3,8 @@ import type { RuleChange } from '#trace/changes/ruleChange.ts';
 import { verbatim } from '#trace/texts/phrases.ts';
 import { leadingUpTo, withUndos } from './undos.ts';
 
-function update(minute: number, policy = 'Admins', [before, after] = ['MAJORITY', 'ANY']) {
-  const change = { kind: 'policy', text: verbatim(''), policy, before, after } as RuleChange;
+function update(minute: number, element = 'Admins', [before, after] = ['MAJORITY', 'ANY']) {
+  const change: RuleChange = { kind: 'policy', text: verbatim(''), element, before, after };
   return { at: new Date(minute * 60_000).toISOString(), channel: 'mychannel', block: minute, changes: [change] };
 }
 type Update = ReturnType<typeof update>;

@@ -14,27 +14,18 @@ export interface UnloadedUpdate<U> {
   readonly load: () => Promise<U>;
 }
 
-interface Transition {
-  /** Identifies the policy or setting that changed. */
-  readonly element: string;
-  readonly before: unknown;
-  readonly after: unknown;
-}
-
-function transitionOf(channel: string, change: RuleChange): Transition {
-  const { kind: _kind, strength: _strength, text, ...stated } = change;
-  const { before, after, policy, ...names }: Partial<typeof text.values> = { ...text.values, ...stated };
-  return { element: JSON.stringify([channel, policy ?? [text.id, names]]), before, after };
-}
-
 const elementsOf = ({ channel, changes }: Update): string[] =>
-  changes.map((change) => transitionOf(channel, change).element);
+  changes.flatMap(({ element }) => (element === undefined ? [] : `${channel} ${element}`));
 
 /** Marks each change that soon reversed another change of the list. @param updates newest first */
 export function withUndos<U extends Update>(updates: readonly U[]): U[] {
   const latest = new Map<string, { readonly reverse: string; readonly block: number; readonly until: number }>();
   const marked = ({ at, channel, block }: Update, change: RuleChange): RuleChange => {
-    const { element, before, after } = transitionOf(channel, change);
+    if (change.element === undefined) {
+      return change;
+    }
+    const element = `${channel} ${change.element}`;
+    const [before, after] = change.transition ?? [change.before, change.after];
     const last = latest.get(element);
     const isUndo = before !== after && last?.reverse === JSON.stringify([before, after]) && Date.parse(at) < last.until;
     // To undo an undo is to make the change again.

@@ -86,7 +86,11 @@ function describeCandidates({ title, cause, remedy, candidates = [], isWithdrawn
   });
 }
 
-const summarizeClue = (clue: Clue) => ({ type: clue.type, ...describeObservation(clue) });
+const summarizeClue = (clue: Clue) => ({
+  type: clue.type,
+  ...(clue.block !== undefined && { block: clue.block }),
+  ...describeObservation(clue),
+});
 
 function describeClue({ series, links, ...clue }: Clue) {
   return { ...summarizeClue(clue), ...(series && { series }), ...(links && { links }) };
@@ -109,6 +113,7 @@ export function summarizeIncident(incident: Incident, acknowledgements: Acknowle
     channel,
     nodes,
     certainty: incident.certainty,
+    ...(incident.hasGuessInTitle && { hasGuessInTitle: true }),
     ...(incident.proof !== undefined && { proof: describeProof(incident.proof) }),
     place: incident.place,
     ...(incident.responsibility && { responsibility: describeResponsibility(incident.responsibility) }),

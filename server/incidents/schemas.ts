@@ -139,6 +139,7 @@ const Candidate = z.object({
 
 const Clue = Observation.extend({
   type: z.enum(CLUE_TYPES).describe('A change, a new log message, a deviating metric, or failed links between nodes'),
+  block: z.int().optional().describe('The block that made the change'),
   series: z
     .array(z.object({ node: z.string(), points: z.array(z.array(z.number()).length(2)) }))
     .optional()
@@ -165,6 +166,7 @@ export const IncidentSummary = z.object({
   certainty: z
     .enum(CERTAINTIES)
     .describe('How sure the cause is. With `unknown`, only the harm and its place are known'),
+  hasGuessInTitle: z.literal(true).optional().describe('Present if the title ends with the most likely cause'),
   proof: CauseProof.optional().describe(
     'Why the cause is established. Incidents that a release before 0.3.0 stored have none',
   ),

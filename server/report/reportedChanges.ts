@@ -4,7 +4,6 @@ import { inIso } from '#diagnosis/report/period.ts';
 import type { PeriodReport } from '#diagnosis/report/periodReport.ts';
 import { TEXTS } from '#diagnosis/report/texts.ts';
 import type { UserStore } from '#store/traceStore.ts';
-import { changedBlocks } from '#trace/changes/changedBlocks.ts';
 import type { RuleChange } from '#trace/changes/ruleChange.ts';
 import { readUpdates } from '../changes/routes.ts';
 import type { ReportRequest } from './reportQuery.ts';
@@ -33,7 +32,7 @@ function rankOf(change: Reported): number {
 /** The changes of a period, each with the incident whose cause names its block, and with the change that it undid. */
 export async function reportedChanges(store: UserStore, incidents: readonly Incident[], request: ReportRequest) {
   const list = await readUpdates(store, { ...inIso(request.period), channel: request.channel, limit: MAX_UPDATES });
-  const blamed = new Map(incidents.flatMap((one) => changedBlocks(one.cause).map((n) => [`${one.channel} ${n}`, one])));
+  const blamed = new Map(incidents.flatMap((one) => (one.blamedBlocks ?? []).map((n) => [`${one.channel} ${n}`, one])));
   const changes: Reported[] = [];
   for (const { at, channel, block, author, signers, changes: all } of list.items.toReversed()) {
     const harm = blamed.get(`${channel} ${block}`);
@@ -45,8 +44,8 @@ export async function reportedChanges(store: UserStore, incidents: readonly Inci
       signers,
       incident: harm && { id: harm.id, title: sentenceOf(request, harm.title) },
     };
-    for (const { kind, text, strength, undoes } of all) {
-      const [isUndo, { policy }] = [undoes !== undefined, text.values];
+    for (const { kind, text, strength, undoes, policy } of all) {
+      const isUndo = undoes !== undefined;
       const message = sentenceOf(request, isUndo && policy !== undefined ? TEXTS.restored({ policy }) : text);
       changes.push({
         ...update,

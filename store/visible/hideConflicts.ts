@@ -1,4 +1,4 @@
-import { withoutKeyOfRange, withoutWriter } from '#trace/findings/readConflict.ts';
+import { type WriteAccess, writeSeenWith } from '#trace/findings/readConflict.ts';
 import type { StoredRecord, TxRef } from '#trace/record/record.ts';
 import type { Trace } from '#trace/trace.ts';
 import { changeValues } from './hideTrace.ts';
@@ -23,14 +23,23 @@ export function conflictSeenBy(trace: Trace, { invisible, own }: Writers): Trace
     return trace;
   }
   const shown = writes?.filter(({ txId }) => (isPhantom ? own.includes(txId) : !invisible.includes(txId)));
-  const findings = trace.findings.map((finding) =>
-    changeValues(finding, (value) => withoutWriter(isPhantom ? withoutKeyOfRange(value, own) : value, invisible)),
-  );
+  const access: WriteAccess = {
+    seesWriter: (txId) => !invisible.includes(txId),
+    seesKey: (txId) => !isPhantom || (txId !== undefined && own.includes(txId)),
+  };
+  const findings = trace.findings.map((finding) => changeValues(finding, (value) => writeSeenWith(access, value)));
+  const named = isPhantom || shown?.length !== 0 ? undefined : writes?.[0];
   const isSame =
     shown?.length === writes?.length && findings.every(({ message }, n) => message === trace.findings[n]?.message);
   return isSame
     ? trace
-    : { ...trace, ...(shown && { conflictingWrites: shown }), findings, hidden: [...hidden, 'conflictingWrites'] };
+    : {
+        ...trace,
+        ...(shown && { conflictingWrites: shown }),
+        ...(named && { hiddenWrite: { key: named.key, block: named.block } }),
+        findings,
+        hidden: [...hidden, 'conflictingWrites'],
+      };
 }
 
 const withoutReason = ({ reason: _reason, ...tx }: TxRef): TxRef => tx;

@@ -265,10 +265,11 @@ class IncidentFilter {
       node,
       records: node !== null && this.#isOwn(node) ? records : [],
     });
-    const limitClue = ({ type, text, series, links, ...source }: Clue): Clue => ({
+    const limitClue = ({ type, text, series, links, block, ...source }: Clue): Clue => ({
       ...sourceOf(source),
       type,
       text: limitWithClues(text),
+      ...(block !== undefined && { block }),
       ...(series && { series: series.filter(({ node }) => this.#isOwn(node)) }),
       ...(links && { links: links.filter((link) => this.#showsEnd(link.from) && this.#showsEnd(link.to)) }),
     });
@@ -292,10 +293,12 @@ class IncidentFilter {
       to,
       relapses,
       ...(isWithdrawn && { isWithdrawn }),
+      ...(incident.hasGuessInTitle && { hasGuessInTitle: true }),
+      ...(incident.blamedBlocks && { blamedBlocks: incident.blamedBlocks }),
       ...(subject && { subject: withoutDetails(subject) }),
       ...(standstills && {
         standstills: standstills.map((one) =>
-          this.#reports.showsChannel(one.channel) ? one : { ...one, channel: null },
+          this.#reports.showsChannel(one.channel) ? one : Object.assign({}, one, { channel: null }),
         ),
       }),
       ...(accusation && { accusation }),

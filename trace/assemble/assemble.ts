@@ -1,4 +1,5 @@
 import { buildNetwork } from '../topology/buildNetwork.ts';
+import { conflictingWritesOf } from '../findings/readConflict.ts';
 import type { Point } from '../record/points.ts';
 import type { StoredRecord } from '../record/record.ts';
 import type { BareTrace } from '../trace.ts';
@@ -77,7 +78,7 @@ export function assembleBare(records: readonly StoredRecord[], context: Assemble
     ...(bft !== null && { bft }),
     ...(differences.length > 0 && { endorsementDifferences: differences }),
     ...(trace.richQueries !== undefined && { richQueries: trace.richQueries }),
-    ...(trace.writers.length > 0 && { conflictingWrites: [...trace.writers] }),
+    ...(trace.writers.length > 0 && { conflictingWrites: conflictingWritesOf(trace) }),
   };
 }
 

@@ -9,6 +9,8 @@ type Collection = NonNullable<ChaincodeDefinition['collections']>[number];
 type Policies = NonNullable<Collection['policies']>;
 type Names = { readonly name: string; readonly collection: string };
 
+const elementOf = ({ name, collection }: Names, field: string) => `${name}/${collection}/${field}`;
+
 /** The earlier definition with which a definition's collections are compared. */
 export interface Earlier {
   readonly collections: readonly Collection[];
@@ -33,7 +35,13 @@ export function collectionChanges({ name, collections = [] }: ChaincodeDefinitio
     const [before, after] = [old.required_peer_count, now.required_peer_count];
     const changes = memberChanges(names, old, now);
     if (before !== after) {
-      changes.push({ kind: 'collection', text: TEXTS.collectionPeers({ ...names, before, after }) });
+      const text = TEXTS.collectionPeers({ ...names, before, after });
+      changes.push({
+        kind: 'collection',
+        element: elementOf(names, 'requiredPeerCount'),
+        text,
+        transition: [before, after],
+      });
     }
     return old.policies === undefined || now.policies === undefined
       ? [...changes, { kind: 'unknown', text: TEXTS.noCollectionPolicies(names) }]
@@ -75,7 +83,8 @@ function memberChanges(names: Names, old: Collection, now: Collection): RuleChan
     return [];
   }
   const { strength } = comparePolicies(was, is);
-  return [{ kind, text: TEXTS[strength]({ policy: TEXTS.ofCollectionMembers(names) }), strength, before, after }];
+  const [element, policy] = [elementOf(names, 'policy'), TEXTS.ofCollectionMembers(names)];
+  return [{ kind, element, policy, text: TEXTS[strength]({ policy }), strength, before, after }];
 }
 
 const ACCESS = [
@@ -96,10 +105,10 @@ function endorsementChanges(names: Names, old: Policies, now: Policies, { inheri
   }
   const before = old.endorsement === undefined ? inherited[0] : resolve(old.endorsement);
   const after = now.endorsement === undefined ? inherited[1] : resolve(now.endorsement);
-  const policy = TEXTS.ofCollection(names);
+  const [element, policy] = [elementOf(names, 'endorsementPolicy'), TEXTS.ofCollection(names)];
   return [
     before === null || after === null
-      ? { kind: 'policy', text: TEXTS.unknown({ policy }), strength: 'unknown' }
-      : policyChange(policy, before, after),
+      ? { kind: 'policy', element, policy, text: TEXTS.unknown({ policy }), strength: 'unknown' }
+      : policyChange({ element, policy }, before, after),
   ];
 }

@@ -144,7 +144,7 @@ function isAmong(compared: readonly RuleChange[], { path, kind, change, before, 
 
 function describe(of: ConfigChange, old: ChannelConfig | null, now: ChannelConfig): RuleChange {
   const { path, kind, change, before, after } = of;
-  const values = { ...(before !== undefined && { before }), ...(after !== undefined && { after }) };
+  const values = { element: path, ...(before !== undefined && { before }), ...(after !== undefined && { after }) };
   const [parent = '', name] = path.split('/').slice(-2);
   if (kind === 'policy') {
     const policy = path === CHANNEL_ENDORSEMENT ? TEXTS.ofChannel() : TEXTS.ofPath({ path });
@@ -154,12 +154,12 @@ function describe(of: ConfigChange, old: ChannelConfig | null, now: ChannelConfi
         rule: resolvePolicy(expression, path, config),
       });
       const [was, is] = [resolved(before, old), resolved(after, now)];
-      return parent === 'Channel' ? groupPolicyChange(policy, was, is) : policyChange(policy, was, is);
+      return (parent === 'Channel' ? groupPolicyChange : policyChange)({ element: path, policy }, was, is);
     }
     // A missing `after` means that both texts were equal. Otherwise the previous configuration, and so the old text, is unknown.
     const changed = after === undefined ? TEXTS.policyRewritten : TEXTS.unknown;
     const sentence = change === 'added' ? TEXTS.policyAdded : change === 'removed' ? TEXTS.policyRemoved : changed;
-    return { kind, text: sentence({ policy }), ...values };
+    return { kind, policy, text: sentence({ policy }), ...values };
   }
   if (kind === 'group') {
     return change === 'changed'

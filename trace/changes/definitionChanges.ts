@@ -28,16 +28,24 @@ export function definitionChanges({ block, value: now }: Committed, history: Cha
   while (inForce?.expression === 'unchanged') {
     inForce = numbered(inForce.sequence - 1);
   }
-  const isUpgrade = old.version !== undefined && now.version !== undefined && old.version !== now.version;
-  const text = isUpgrade
-    ? TEXTS.upgraded({ name, before: old.version ?? '', after: version })
-    : TEXTS.defined({ name, sequence, version: now.version ?? old.version ?? version });
-  const changes: RuleChange[] = [{ kind: 'chaincode', text }];
+  const [before, after] = [old.version, now.version];
+  const changes: RuleChange[] = [
+    before !== undefined && after !== undefined && before !== after
+      ? {
+          kind: 'chaincode',
+          element: `${name}/version`,
+          text: TEXTS.upgraded({ name, before, after }),
+          transition: [before, after],
+        }
+      : { kind: 'chaincode', text: TEXTS.defined({ name, sequence, version: after ?? before ?? version }) },
+  ];
   const earlier = inForce && policyOf(inForce, config);
   if (policy && !earlier) {
     changes.push({ kind: 'unknown', text: TEXTS.noEarlierDefinition(), after: policy.expression });
   } else if (policy && earlier && now.expression !== inForce?.expression) {
-    changes.push(policyChange(TEXTS.ofChaincode({ name }), earlier, policy));
+    changes.push(
+      policyChange({ element: `${name}/endorsementPolicy`, policy: TEXTS.ofChaincode({ name }) }, earlier, policy),
+    );
   }
   return [
     ...changes,

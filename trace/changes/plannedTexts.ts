@@ -1,4 +1,6 @@
+import { templateRules } from '../texts/templateRules.ts';
 import { defineTexts, type Template } from '../texts/templates.ts';
+import type { Text } from '../texts/text.ts';
 import type { RuleChange } from './ruleChange.ts';
 import { CHANGE_TEXTS } from './texts.ts';
 
@@ -122,11 +124,11 @@ const TEMPLATES = {
 } as const satisfies Partial<Record<keyof typeof CHANGE_TEXTS, Template>>;
 
 const PLANNED = defineTexts('plannedChanges', TEMPLATES);
-const NAMES = Object.keys(TEMPLATES) as (keyof typeof TEMPLATES)[];
-const IDS = new Map(NAMES.map((name) => [CHANGE_TEXTS[name]({} as never).id, PLANNED[name]({} as never).id]));
+const REPORTED = Object.fromEntries(Object.entries(CHANGE_TEXTS).filter(([name]) => name in PLANNED));
+const asPlan = templateRules(REPORTED, PLANNED as never);
 
 /** Words a change as a plan. */
 export const asPlanned = (change: RuleChange): RuleChange => ({
   ...change,
-  text: { ...change.text, id: IDS.get(change.text.id) ?? change.text.id },
+  text: (asPlan(change.text) ?? change.text) as Text,
 });

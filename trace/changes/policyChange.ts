@@ -1,5 +1,4 @@
 import type { PolicyRule } from '../record/recordedNetwork.ts';
-import type { Text } from '../texts/text.ts';
 import { comparePolicies } from './policyStrength.ts';
 import type { RuleChange } from './ruleChange.ts';
 import { CHANGE_TEXTS as TEXTS } from './texts.ts';
@@ -10,8 +9,10 @@ export interface Policy {
   readonly rule: PolicyRule | null;
 }
 
-/** @param policy the name of the policy, as the subject of a sentence */
-export function policyChange(policy: Text, old: Policy, now: Policy): RuleChange {
+export type NamedPolicy = Required<Pick<RuleChange, 'element' | 'policy'>>;
+
+export function policyChange(named: NamedPolicy, old: Policy, now: Policy): RuleChange {
+  const { policy } = named;
   const { strength, before, after } = comparePolicies(old.rule, now.rule);
   let text = TEXTS[strength]({ policy });
   if (before !== null && after !== null && after < before) {
@@ -19,15 +20,22 @@ export function policyChange(policy: Text, old: Policy, now: Policy): RuleChange
   } else if (before !== null && after !== null && after > before && strength === 'strengthened') {
     text = TEXTS.strengthenedTo({ policy, before, after });
   }
-  return { kind: 'policy', text, strength, before: old.expression, after: now.expression };
+  return { kind: 'policy', ...named, text, strength, before: old.expression, after: now.expression };
 }
 
 /** Compares a policy of the whole channel. An implicit one counts groups, not organisations, so only two implicit ones are compared. */
-export function groupPolicyChange(policy: Text, old: Policy, now: Policy): RuleChange {
+export function groupPolicyChange(named: NamedPolicy, old: Policy, now: Policy): RuleChange {
   const implicit = [old, now].filter(({ expression }) => /^(ANY|ALL|MAJORITY) /.test(expression)).length;
   if (implicit === 0) {
-    return policyChange(policy, old, now);
+    return policyChange(named, old, now);
   }
   const strength = implicit === 2 ? comparePolicies(old.rule, now.rule).strength : 'unknown';
-  return { kind: 'policy', text: TEXTS[strength]({ policy }), strength, before: old.expression, after: now.expression };
+  return {
+    kind: 'policy',
+    ...named,
+    text: TEXTS[strength]({ policy: named.policy }),
+    strength,
+    before: old.expression,
+    after: now.expression,
+  };
 }

@@ -17,6 +17,12 @@ export const CHANGE_KINDS = [
 export interface RuleChange {
   readonly kind: (typeof CHANGE_KINDS)[number];
   readonly text: Text;
+  /** Identifies the policy or setting within its channel. Only a change with an element can be undone. */
+  readonly element?: string;
+  /** The name of the policy, as the subject of a sentence. */
+  readonly policy?: Text;
+  /** The old and the new value, if they are not `before` and `after`. */
+  readonly transition?: readonly [before: string | number, after: string | number];
   /** For a policy that replaced another: how its strength compares. */
   readonly strength?: Strength;
   /** A policy or setting in Fabric's notation. */

@@ -18,6 +18,8 @@ export interface FoundNode {
   readonly isCut?: true;
   /** The channels whose blocks are read from it. */
   readonly channels: readonly string[];
+  /** Set if the node has joined no channel, so that it has no blocks to lack. `lacks.blocks` says so. */
+  readonly hasNoChannel?: true;
   /** The data that FTL lacks for this node, each with the step that adds it. */
   readonly lacks: Readonly<Partial<Record<'log' | 'blocks' | 'metrics', Text>>>;
 }

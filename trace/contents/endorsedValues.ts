@@ -1,9 +1,9 @@
 import { hasMasks } from '../checkpoints/maskMarks.ts';
-import { withoutValue } from '../findings/endorserResults.ts';
+import { isContents, withoutValue } from '../findings/endorserResults.ts';
 import { withMessage } from '../findings/withMessages.ts';
 import type { AnyReader } from '../reader.ts';
 import type { StoredRecord, TraceRecord } from '../record/record.ts';
-import { mapValues, valuesIn } from '../texts/mapValues.ts';
+import { hasValue, mapValues } from '../texts/mapValues.ts';
 import type { Finding, Trace } from '../trace.ts';
 
 /**
@@ -31,8 +31,7 @@ export function traceWithoutValues(trace: Trace): Trace {
 }
 
 /** Whether a finding quotes an endorsed value. It may do so even if the log does not name the endorsers. */
-const quotesValue = ({ code, text }: Finding): boolean =>
-  code === 'endorsements_differ' && text !== undefined && valuesIn(text).some((value) => withoutValue(value) !== value);
+const quotesValue = ({ text }: Finding): boolean => text !== undefined && hasValue(text, isContents);
 
 /**
  * With any mask, the values are withheld as a whole. Logs cut them, and name neither the other values of the transaction nor the

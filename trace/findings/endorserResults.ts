@@ -1,6 +1,5 @@
 import type { ResultPart } from '../record/resultParts.ts';
 import { HIDDEN_VALUE } from '../texts/hiddenValue.ts';
-import { isText } from '../texts/mapValues.ts';
 import { defineTexts } from '../texts/templates.ts';
 import type { Text, TextValue } from '../texts/text.ts';
 
@@ -20,9 +19,7 @@ const HAS = defineTexts('endorserHas', {
   private: ['wrote private data', '写入了私有数据'],
 });
 
-/** These texts quote contents. */
-const QUOTING = 'endorserQuotes';
-const QUOTES = defineTexts(QUOTING, {
+const QUOTES = defineTexts('endorserQuotes', {
   write: ['wrote “{value}”', '写入了“{value}”'],
   policy: ['set the endorsement policy “{value}”', '设置了背书策略“{value}”'],
   metadata: ['set the metadata “{value}”', '设置了元数据“{value}”'],
@@ -39,9 +36,10 @@ export function resultText(part: ResultPart | null, side: string | null): Text {
   if (part === 'read') {
     return HAS.read({ block: { quote: side } });
   }
-  return part === 'private' ? HAS.private() : QUOTES[part ?? 'unknown']({ value: { quote: side } });
+  return part === 'private' ? HAS.private() : QUOTES[part ?? 'unknown']({ value: { quote: side, isContents: true } });
 }
 
+export const isContents = (value: TextValue): boolean => typeof value === 'object' && 'isContents' in value;
+
 /** A value of a finding's text, without the data that an endorser would have written or returned. */
-export const withoutValue = (value: TextValue): TextValue =>
-  isText(value) && value.id.startsWith(`${QUOTING}.`) ? { ...value, values: { value: HIDDEN_VALUE } } : value;
+export const withoutValue = (value: TextValue): TextValue => (isContents(value) ? HIDDEN_VALUE : value);

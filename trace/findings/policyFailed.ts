@@ -1,5 +1,5 @@
 import { whyApplied } from '../policies/whyApplied.ts';
-import { isText } from '../texts/mapValues.ts';
+import { templateRules } from '../texts/templateRules.ts';
 import { defineTexts } from '../texts/templates.ts';
 import type { Text, TextValue } from '../texts/text.ts';
 import type { BareAppliedPolicy } from '../trace.ts';
@@ -20,8 +20,6 @@ const TEXTS = defineTexts('policyFailed', {
   endorsers: ['Endorsed by {peers}.', '背书节点：{peers}。'],
   policy: ['Policy: {expression}.', '策略：{expression}。'],
   needs: ['It requires {expression}.', '该策略要求 {expression}。'],
-  setBy: ['Transaction {txId} set it in block {block}.', '该策略由交易 {txId} 在区块 {block} 中设置。'],
-  changedBy: ['That transaction is {txId}.', '该交易为 {txId}。'],
   more: [
     '{count} further policies were not satisfied.',
     '另有 {count} 个策略未被满足。',
@@ -32,6 +30,13 @@ const TEXTS = defineTexts('policyFailed', {
     '该交易背书时的策略为 {before}，该策略在提交前已被区块 {block} 替换。',
   ],
 });
+
+/** These texts name another transaction, which a limited account may not see. */
+const SETTERS = defineTexts('policyFailed', {
+  setBy: ['Transaction {txId} set it in block {block}.', '该策略由交易 {txId} 在区块 {block} 中设置。'],
+  changedBy: ['That transaction is {txId}.', '该交易为 {txId}。'],
+});
+const setterIn = templateRules(SETTERS, { setBy: ({ txId }) => txId, changedBy: ({ txId }) => txId });
 
 const MAX_NAMED = 3;
 
@@ -50,17 +55,16 @@ function policiesAtFault(expression: string | null, applied: readonly BareApplie
 function failureOf(policy: BareAppliedPolicy): Text[] {
   const { kind, expression, setBy, changedBy } = policy;
   if (changedBy?.isCertain === true) {
-    return [whyApplied(policy), TEXTS.changedBy({ txId: changedBy.txId ?? '' })];
+    return [whyApplied(policy), SETTERS.changedBy({ txId: changedBy.txId ?? '' })];
   }
-  const setter = kind === 'key' && setBy?.txId ? [TEXTS.setBy({ txId: setBy.txId, block: `${setBy.block}` })] : [];
+  const setter = kind === 'key' && setBy?.txId ? [SETTERS.setBy({ txId: setBy.txId, block: `${setBy.block}` })] : [];
   return [whyApplied(policy), TEXTS.needs({ expression: expression ?? '' }), ...setter];
 }
 
 /** A value of the finding's text, without a sentence that names one of these transactions. */
 export function withoutSetter(value: TextValue, txIds: readonly string[]): TextValue {
-  const isHidden =
-    isText(value) && value.id.startsWith('policyFailed.') && txIds.some((id) => id === value.values['txId']);
-  return isHidden ? '' : value;
+  const setter = setterIn(value);
+  return txIds.some((id) => id === setter) ? '' : value;
 }
 
 export const policyFailed: FindingRule = ({

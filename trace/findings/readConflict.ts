@@ -1,8 +1,8 @@
 import type { Reason } from '../assemble/outcome/reason.ts';
 import type { TraceWithoutFindings } from '../assemble/traceWithoutFindings.ts';
 import { HIDDEN_VALUE } from '../texts/hiddenValue.ts';
-import { isText, valuesIn } from '../texts/mapValues.ts';
 import { joined, LIST_COMMA } from '../texts/phrases.ts';
+import { templateRules } from '../texts/templateRules.ts';
 import { defineTexts } from '../texts/templates.ts';
 import type { Text, TextValue } from '../texts/text.ts';
 import { distinct, quoted } from './wording.ts';
@@ -10,6 +10,12 @@ import { distinct, quoted } from './wording.ts';
 const TEXTS = defineTexts('readConflict', {
   keysRead: ['Keys read: {keys}{more}.', '读取的键：{keys}{more}。'],
   andMore: [' and more', ' 等'],
+  fetchThatBlock: ['To see its ID, fetch that block from a peer.', '要查看其 ID，请从节点获取该区块。'],
+  fetchTheBlock: ['To see its ID, fetch the block from a peer.', '要查看其 ID，请从节点获取该区块。'],
+});
+
+/** These texts tell of another transaction's write, so each needs a rule in `limited`. */
+const WRITES = defineTexts('readConflict', {
   peerReported: ['A peer reported: “{reason}”.', '一个节点报告：“{reason}”。'],
   writer: ['Transaction {txId} wrote {key} in block {number}.', '交易 {txId} 在区块 {number} 中写入了 {key}。'],
   hiddenWriter: ['That transaction wrote {key} in block {number}.', '该交易在区块 {number} 中写入了 {key}。'],
@@ -17,12 +23,10 @@ const TEXTS = defineTexts('readConflict', {
     'The transaction at position {index} in block {number} wrote {key}.',
     '区块 {number} 中位置 {index} 的交易写入了 {key}。',
   ],
-  fetchThatBlock: ['To see its ID, fetch that block from a peer.', '要查看其 ID，请从节点获取该区块。'],
   writerInSameBlock: [
     'An earlier transaction in block {number} wrote {key}.',
     '区块 {number} 中较早的一笔交易写入了 {key}。',
   ],
-  fetchTheBlock: ['To see its ID, fetch the block from a peer.', '要查看其 ID，请从节点获取该区块。'],
 });
 
 const MAX_KEYS = 3;
@@ -57,46 +61,50 @@ export const firstReason = (reasons: readonly Reason[]): Reason | undefined =>
   reasons.toSorted((a, b) => (a.text < b.text ? -1 : a.text > b.text ? 1 : a.record < b.record ? -1 : 1))[0];
 
 export const peerReported = (reason: Reason | undefined): Text[] =>
-  reason === undefined ? [] : [TEXTS.peerReported({ reason: quoted(reason.text, reason.peer) })];
+  reason === undefined ? [] : [WRITES.peerReported({ reason: quoted(reason.text, reason.peer) })];
 
-/** A value of a finding's text, without the ID of the conflicting transaction if that ID is in `txIds`. */
-export function withoutWriter(value: TextValue, txIds: readonly string[]): TextValue {
-  if (!isText(value) || value.id !== 'readConflict.writer' || !txIds.some((id) => id === value.values['txId'])) {
-    return value;
-  }
-  const { key = '', number = '' } = value.values;
-  return TEXTS.hiddenWriter({ key, number });
+/** What a viewer may learn of a conflicting write. Without an ID, the writer is unknown. */
+export interface WriteAccess {
+  readonly seesWriter: (txId: string) => boolean;
+  readonly seesKey: (txId?: string) => boolean;
 }
 
-/** A value of a phantom read's text, without the key that changed the range, unless one of these transactions wrote it. */
-export function withoutKeyOfRange(value: TextValue, txIds: readonly string[]): TextValue {
-  if (!isText(value)) {
-    return value;
-  }
-  const { id, values } = value;
-  if (id === 'readConflict.peerReported') {
-    return '';
-  }
-  const isHidden = id.startsWith('readConflict.') && 'key' in values && !txIds.some((txId) => txId === values['txId']);
-  return isHidden ? { id, values: { ...values, key: HIDDEN_VALUE } } : value;
-}
+const withKeyOf = <Values>(values: Values, access: WriteAccess, txId?: string): Values =>
+  access.seesKey(txId) ? values : { ...values, key: HIDDEN_VALUE };
 
-/** The key and block of the conflicting write that remain after `withoutWriter` has hidden its ID. */
-export function hiddenWriteIn(text: Text): { readonly key: string; readonly block: number } | null {
-  const sentence = valuesIn(text).find((value) => isText(value) && value.id === 'readConflict.hiddenWriter');
-  const { key, number } = sentence !== undefined && isText(sentence) ? sentence.values : {};
-  return typeof key === 'object' && 'key' in key ? { key: key.key, block: Number(number) } : null;
+const limited = templateRules<typeof WRITES, WriteAccess>(WRITES, {
+  // A peer's report may name any key.
+  peerReported: (values, access) => (access.seesKey() ? WRITES.peerReported(values) : ''),
+  writer(values, access) {
+    const txId = values.txId as string;
+    const { key, number } = withKeyOf(values, access, txId);
+    return access.seesWriter(txId) ? WRITES.writer({ txId, key, number }) : WRITES.hiddenWriter({ key, number });
+  },
+  hiddenWriter: (values, access) => WRITES.hiddenWriter(withKeyOf(values, access)),
+  writerAt: (values, access) => WRITES.writerAt(withKeyOf(values, access)),
+  writerInSameBlock: (values, access) => WRITES.writerInSameBlock(withKeyOf(values, access)),
+});
+
+/** A value of a finding's text, without the parts of a conflicting write that the viewer may not see. */
+export const writeSeenWith = (access: WriteAccess, value: TextValue): TextValue => limited(value, access) ?? value;
+
+const firstConflict = ({ conflicts }: TraceWithoutFindings) =>
+  conflicts.toSorted((a, b) => (a.record < b.record ? -1 : 1))[0];
+
+/** The conflicting writes. The one that a peer reported comes first, and the finding names it. */
+export function conflictingWritesOf(half: TraceWithoutFindings): TraceWithoutFindings['writers'][number][] {
+  const conflict = firstConflict(half);
+  const reported = half.writers.find(({ key, namespace }) => key === conflict?.key && namespace === conflict.namespace);
+  return reported === undefined ? [...half.writers] : [reported, ...half.writers.filter((one) => one !== reported)];
 }
 
 /** The conflicting transaction, by its ID if a collected block contains it, otherwise by its position. */
-function winnerOf({ conflicts, writers, block }: TraceWithoutFindings): Text[] {
-  const [conflict] = conflicts.toSorted((a, b) => (a.record < b.record ? -1 : 1));
-  const writer =
-    writers.find(({ key, namespace }) => key === conflict?.key && namespace === conflict.namespace) ?? writers[0];
+function winnerOf(half: TraceWithoutFindings): Text[] {
+  const [conflict, [writer]] = [firstConflict(half), conflictingWritesOf(half)];
   if (writer !== undefined) {
     const { txId, key, block: number } = writer;
     return [
-      TEXTS.writer({
+      WRITES.writer({
         txId,
         key: { key },
         number,
@@ -109,12 +117,12 @@ function winnerOf({ conflicts, writers, block }: TraceWithoutFindings): Text[] {
   const { key, committed } = conflict;
   if (committed !== undefined) {
     const [number = '', index = ''] = committed.split(':');
-    return [TEXTS.writerAt({ number, index, key: { key } }), TEXTS.fetchThatBlock()];
+    return [WRITES.writerAt({ number, index, key: { key } }), TEXTS.fetchThatBlock()];
   }
   return conflict.same_block === true
     ? [
-        TEXTS.writerInSameBlock({
-          number: `${block?.number}`,
+        WRITES.writerInSameBlock({
+          number: `${half.block?.number}`,
           key: { key },
         }),
         TEXTS.fetchTheBlock(),

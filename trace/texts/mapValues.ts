@@ -34,4 +34,10 @@ export function valuesIn(text: Text): TextValue[] {
 export const quotesIn = (text: Text): string[] =>
   valuesIn(text).flatMap((value) => (typeof value === 'object' && 'quote' in value ? value.quote : []));
 
+/** Whether any value of a text, at any depth, passes a test. */
+export const hasValue = (text: Text, test: (value: TextValue) => boolean): boolean => valuesIn(text).some(test);
+
+/** Equal for texts that differ only in their values. Use it only to find repetitions. */
+export const wordingOf = ({ id }: Text): unknown => id;
+
 export const isText = (value: TextValue): value is Text => typeof value === 'object' && 'id' in value;

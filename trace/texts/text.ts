@@ -12,6 +12,8 @@ export interface ClientValue {
 export interface QuoteValue {
   readonly quote: string;
   readonly by?: string;
+  /** The words are contents of a transaction, such as a written value. */
+  readonly isContents?: true;
 }
 /** A key of a chaincode's state. */
 export interface KeyValue {

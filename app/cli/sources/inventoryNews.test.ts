@@ -25,9 +25,9 @@ it('reports the discovered nodes, and then each change once', () => {
 
 it('does not report missing blocks for a peer that has joined no channel', () => {
   const lacks = { blocks: DELIVER_TEXTS.noChannelYet({ address: 'peer0.org1.example.com' }) };
-  expect(new InventoryNews().of([withRenderedTexts(inventoryOf([foundPeer(1, { lacks })]))]).at(-1)).toBe(
-    'peer0.org1.example.com has no channel yet. FTL will read each channel that it joins.',
-  );
+  expect(
+    new InventoryNews().of([withRenderedTexts(inventoryOf([foundPeer(1, { lacks, hasNoChannel: true })]))]).at(-1),
+  ).toBe('peer0.org1.example.com has no channel yet. FTL will read each channel that it joins.');
 });
 
 it('reports a problem of a source once, and reports when it is resolved', () => {

@@ -1,4 +1,3 @@
-import { DELIVER_TEXTS } from '#collector/deliver/texts.ts';
 import { ASPECTS, isFabricNode, mergeFoundNodes } from '#trace/checkpoints/foundNodes.ts';
 import type { FoundNode, Inventory } from '#trace/checkpoints/inventory.ts';
 import { english } from '#trace/texts/render.ts';
@@ -60,15 +59,16 @@ export class InventoryNews {
         .filter(isFabricNode)
         // Skip nodes outside containers, because files or a list of targets may cover them. The Sources page takes that into account.
         .filter(({ container }) => aspect === 'blocks' || container !== undefined)
-        .flatMap(({ name, lacks: { [aspect]: lack } }) =>
-          lack === undefined ? [] : [{ name, step: english(lack), opening: openingOf(lack, inventories) }],
+        .flatMap(({ name, hasNoChannel, lacks: { [aspect]: lack } }) =>
+          lack === undefined
+            ? []
+            : [{ name, hasNoChannel, step: english(lack), opening: openingOf(lack, inventories) }],
         )
         .filter(({ step }) => !problems.some((problem) => step.includes(problem)))
         .filter(({ name, step }) => this.#isNew(`${aspect} ${name} ${step}`));
       return Array.from(Map.groupBy(lacks, ({ opening, step }) => opening + step).values(), (same) => {
-        const { name: address, opening, step } = same[0]!;
-        // A peer without a channel has no blocks to lack. Its text is compared, because saved inventories contain no text IDs.
-        return step === english(DELIVER_TEXTS.noChannelYet({ address }))
+        const { hasNoChannel, opening, step } = same[0]!;
+        return aspect === 'blocks' && hasNoChannel
           ? step
           : `${opening} the ${aspect} of ${listOf(same.map(({ name }) => name))}. ${step}`;
       });

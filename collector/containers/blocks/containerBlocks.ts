@@ -106,7 +106,13 @@ export class ContainerBlocks {
         : reasons.length > 1
           ? paragraph(...reasons)
           : (reasons[0] ?? (isEmpty && DELIVER_TEXTS.noChannelYet({ address: found.name })));
-      return { ...found, channels, lacks: { ...found.lacks, ...(blocks && { blocks }) } };
+      const hasNoChannel = !told && reasons.length === 0 && isEmpty;
+      return {
+        ...found,
+        channels,
+        ...(hasNoChannel && { hasNoChannel }),
+        lacks: { ...found.lacks, ...(blocks && { blocks }) },
+      };
     };
   }
 

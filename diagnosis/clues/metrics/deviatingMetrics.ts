@@ -5,6 +5,7 @@ import { STEP_MS } from '#trace/metrics/metricChunk.ts';
 import { type MetricSeries, seriesIn } from '#trace/metrics/metricSeries.ts';
 import { nodeOfTarget, selectorOf } from '#trace/metrics/metricLabels.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
+import { wordingOf } from '#trace/texts/mapValues.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { median } from '../../basics/statistics.ts';
 import { between, durationValue, endOf, groupedBy } from '../../signals/time.ts';
@@ -102,7 +103,7 @@ function isMinor(scene: Scene, series: MetricSeries, change: number): boolean {
 
 const countNodes = (all: readonly OfNode[]) => new Set(all.map(({ node }) => node)).size;
 
-function answerOf(scene: Scene, own: OfNode, all: readonly OfNode[]): { meaning: string; answer: Answer } {
+function answerOf(scene: Scene, own: OfNode, all: readonly OfNode[]): { meaning: unknown; answer: Answer } {
   const { node, how, name, labels } = own;
   const { at, usual, value, isNew, hasRecovered } = own.deviation!;
   const [selector, change] = [selectorOf(own), value - (usual ?? 0)];
@@ -144,7 +145,7 @@ function answerOf(scene: Scene, own: OfNode, all: readonly OfNode[]): { meaning:
     ...(weight === 1 &&
       isAtPlace && { suspicion: { id: `${node} ${name}`, name: title, reasons: [text], test: nextStep!(subject) } }),
   };
-  return { meaning: subject.what.id, answer };
+  return { meaning: wordingOf(subject.what), answer };
 }
 
 const rounded = (value: number, digits = 2) => Number(value.toPrecision(digits));

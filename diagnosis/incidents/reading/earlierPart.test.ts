@@ -43,6 +43,7 @@ const observed = (node: string, hour: number) =>
   ({
     type: 'outage',
     relation: 'needs',
+    key: node,
     at: `2026-11-21T0${hour}:30:00.000000Z`,
     node,
     text: said(''),

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { compareText } from '#base/compareText.ts';
+import { wordingOf } from '#trace/texts/mapValues.ts';
 import { keyOfGroup, largestGroups } from '../../harm/errorGroups.ts';
 import type { ErrorGroup, Incident, RelatedObservation } from '../../basics/incident.ts';
 import { joinLanes } from '../lanes.ts';
@@ -75,8 +76,7 @@ function joinErrors(whole: Incident, part: Incident, recent: Incident): Pick<Inc
   return errors.length === 0 ? {} : { errors: largestGroups(errors) };
 }
 
-const keyOfObservation = ({ type, node, about, text }: RelatedObservation) =>
-  `${type} ${node} ${about?.channel} ${text.id}`;
+const keyOfObservation = ({ key }: RelatedObservation) => key;
 
 /** As in a whole derivation, the first of several similar observations stands for all. */
 function joinObservations(
@@ -98,7 +98,7 @@ function joinObservations(
 }
 
 const causesOf = ({ certainty, candidates = [] }: Incident) =>
-  [certainty, ...candidates.map(({ text }) => text.id)].join();
+  [certainty, ...candidates.map(({ text }) => wordingOf(text))].join();
 
 /** Candidates may rest on earlier evidence, so those of the whole derivation stay until the recent evidence suggests other causes. */
 function joinCandidates(whole: Incident, part: Incident, recent: Incident): Pick<Incident, 'candidates'> {

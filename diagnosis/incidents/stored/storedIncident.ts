@@ -89,7 +89,7 @@ interface EncodedIncident extends StoredIncident {
   readonly templates: Readonly<Record<string, Template>>;
   /** Set if the incident was derived from records without secrets. */
   readonly isRedacted?: boolean;
-  /** Set if the incident has its subject and its standstills in fields of their own. */
+  /** Set if the incident has its facts in typed fields, and not only in its texts. */
   readonly isTyped?: boolean;
 }
 

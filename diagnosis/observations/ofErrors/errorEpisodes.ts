@@ -10,7 +10,8 @@ import { locateFailure } from '../../harm/locate.ts';
 import { onlyFailing } from '../../harm/place.ts';
 import { sum } from '../../basics/statistics.ts';
 import { APART_MS } from '../../signals/durations.ts';
-import { type Observation, type Observer, statedError } from '../observation.ts';
+import { type Group, membersBy } from '../group.ts';
+import { factOf, type Observation, type Observer, statedError } from '../observation.ts';
 import type { Signals } from '../signals.ts';
 
 /** After this time without an error, the failing call is considered abandoned, like the installation of a package that was given up. */
@@ -78,6 +79,12 @@ export function refusalEnd(timeline: Timeline, errors: Errors, overdueMs: number
   const { report } = errors.at(-1)!;
   const isEachSeen = errors.some(({ transaction, at }) => transaction !== null && report.at - at < CLIENT_QUIET_MS);
   return quietEnd(timeline, report, Math.max(overdueMs, isEachSeen ? CLIENT_QUIET_MS : NODE_QUIET_MS));
+}
+
+/** The main observation of a group, with the errors of its relapses too. */
+export function withRelapses(group: Group<'errors'>): Observation<'errors'> {
+  const errors = [group, ...membersBy(group, 'relapse')].flatMap((one) => factOf(one, 'errors')!.errors);
+  return { ...group.main, fact: { errors } };
 }
 
 /** The reason that held longest. A later failed connection or timeout is only a consequence of the first reason. */

@@ -7,6 +7,7 @@ import { theOnly, uniqueIds } from '../../basics/distinct.ts';
 import type { End } from '../../signals/episodes.ts';
 import type { Errors, ReportedCause } from './reportedCauses.ts';
 import { APART_MS, NOTICE_MS, STARTUP_MS } from '../../signals/durations.ts';
+import type { Observation } from '../observation.ts';
 import type { Signals } from '../signals.ts';
 import { chaincodeOf, errorObserver, type Particulars, refusalEnd, successEnd } from './errorEpisodes.ts';
 
@@ -39,13 +40,23 @@ const subjectOf = ({ kind, cause }: ReportedCause): string =>
     : `misconfiguration ${cause?.id === 'no_peer_combination' || cause?.id === 'no_anchor_peers' ? 'peers' : cause?.id}`;
 
 /** The latest change that the errors name, or that concerns their chaincode. */
-export function changeBefore(timeline: Timeline, errors: Errors): Change | undefined {
+function changeBefore(timeline: Timeline, errors: Errors): Change | undefined {
   const { at, report } = errors[0]!;
   return between(changesOf(timeline), at - MINUTE_MS, report.at).findLast(
     (one) =>
       (isNamedIn(one, report.message) || one.chaincode === chaincodeOf(errors)) &&
       errors.every((error) => error.report.channel === one.channel),
   );
+}
+
+/** The change that an incident of these errors names as their likely reason. */
+export function changeBehind(
+  timeline: Timeline,
+  { kind, fact, area, element }: Observation<'errors'>,
+): Change | undefined {
+  const isOfSetting = kind === 'misconfiguration' || kind === 'transactions_failing';
+  const isOfOne = isOfChaincode(fact.errors) && (area === 'ordering' || element?.chaincode != null);
+  return isOfSetting && isOfOne ? changeBefore(timeline, fact.errors) : undefined;
 }
 
 function aboutChaincode(timeline: Timeline, errors: Errors): Particulars {

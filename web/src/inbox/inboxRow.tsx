@@ -15,7 +15,6 @@ import {
   formatSecond,
   incidentText,
   periodWords,
-  statesSuspicion,
   responsibilityWords,
 } from '../shared/incidents/incidentWords.ts';
 import { incidentTexts } from '../shared/incidents/texts.ts';
@@ -92,7 +91,7 @@ function Title({ item: { id, incident, alert, finding, kind, rule, followUp } }:
     const title = withShortNames(incidentText(incident, 'title'), names);
     const notes = [
       channel !== null && !title.includes(channel) && userText(channel),
-      certainty !== 'established' && !statesSuspicion(incident.texts.title) && incidentTexts.text(certainty),
+      certainty !== 'established' && !incident.hasGuessInTitle && incidentTexts.text(certainty),
     ];
     return (
       <>

@@ -1,5 +1,4 @@
 import { Link } from 'react-router';
-import { changedBlocks } from '#trace/changes/changedBlocks.ts';
 import { nodePath } from '../shared/api/client.ts';
 import { localSentence } from '../shared/incidents/localSentence.ts';
 import { placeOf, stretchOf } from '../shared/incidents/timeAxis.ts';
@@ -41,12 +40,12 @@ export function ClueTracks({ incident: { clues, channel }, timeline: { updates, 
   const { change = [], message: [message] = [], metric: [metric] = [] } = Object.groupBy(clues, ({ type }) => type);
   const marks = updates.toReversed().map(({ at, block, changes }) => ({
     at,
-    isClue: change.some((one) => changedBlocks(one.text).includes(block)),
+    isClue: change.some((one) => one.block === block),
     words: changes.map((one) => serverText(one.message, one.translations).text).join(' '),
     path: `/changes?from=${isoOf(Date.parse(at))}&to=${isoOf(Date.parse(at) + 1000)}`,
   }));
-  for (const clue of change.filter((one) => !updates.some(({ block }) => changedBlocks(one.text).includes(block)))) {
-    const [block] = changedBlocks(clue.text);
+  for (const clue of change.filter((one) => !updates.some(({ block }) => one.block === block))) {
+    const { block } = clue;
     marks.push({
       at: clue.at,
       isClue: true,

@@ -22,6 +22,7 @@ test.for([
   expect(stored).toHaveLength(9);
   expect(ofKind('conflict_storm').subject).toEqual({ type: 'conflict', details: { chaincode: 'basic', key: 'hot' } });
   expect(ofKind('node_frozen').standstills).toEqual([{ channel: 'trade', state, ms }]);
+  expect(ofKind('policy_changed').blamedBlocks).toEqual([13]);
   expect(ofKind('state_database_unavailable').standstills).toBeUndefined();
   expect(stored.map((one) => decodeIncident(encodeIncident(one).json))).toEqual(stored);
 });
@@ -37,6 +38,22 @@ test.for([
   text('incident.suspicion.more', { title: ANCHORS, count: 2 }),
 ])('finds the cause in the title $id', (title) => {
   expect(subjectOf(title)).toEqual({ type: 'error', cause: 'no_anchor_peers' });
+});
+
+test.for<[Text, true?]>([
+  [text('incident.suspicion.afterObservation'), true],
+  [text('incident.suspicion.title.earlier'), true],
+  [text('incident.suspicion.more', { title: text('incident.suspicion.afterObservation') }), true],
+  [text('incident.suspicion.more', { title: { quote: 'Most likely: a quote' } })],
+])('recognises a guess in the title %j', ([title, expected]) => {
+  expect(withTypedFacts(exampleIncident('a', { title })).hasGuessInTitle).toBe(expected);
+});
+
+test('finds the block of a change in a clue', () => {
+  const clue = (id: string) =>
+    ({ type: 'change', at: '', node: null, text: paragraph(text(id, { block: 7 })), records: [] }) as const;
+  const { clues } = withTypedFacts(exampleIncident('a', { clues: ['networkChanges.byUpdate', 'other'].map(clue) }));
+  expect(clues!.map(({ block }) => block)).toEqual([7, undefined]);
 });
 
 test('tells the loss of FTL’s own link from a missing log', () => {

@@ -1,9 +1,9 @@
-// Releases before 0.5.0 kept an incident's subject and its standstills only in its texts. No other code may read facts from texts. The IDs
+// Releases before 0.5.0 kept some facts about an incident only in its texts. No other code may read facts from texts. The IDs
 // here are those that these releases stored, so they never change.
 import { hash } from 'node:crypto';
 import { isText, valuesIn } from '#trace/texts/mapValues.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
-import type { Incident } from '../../../basics/incident.ts';
+import type { Clue, Incident } from '../../../basics/incident.ts';
 import { GENERAL_KINDS } from '../../../basics/kinds.ts';
 import type { Standstill } from '../../../basics/standstill.ts';
 import type { IncidentSubject } from '../../../basics/subject.ts';
@@ -72,8 +72,27 @@ function subjectOf({ kind, title: whole }: Incident): IncidentSubject | undefine
   return GENERAL_KINDS.has(kind) ? { type: 'unknown', details } : undefined;
 }
 
+const blocksIn = (text: Text): number[] =>
+  withParts(text).flatMap((one) => (idOf(one).startsWith('networkChanges.by') ? Number(one.values['block']) : []));
+
+function withBlock(clue: Clue): Clue {
+  const [block] = blocksIn(clue.text);
+  return block === undefined ? clue : { ...clue, block };
+}
+
+const GUESSES = /^incident\.suspicion\.(?:afterObservation|title|alone)$/;
+
 /** Adds the facts that an earlier release had put only into words. */
 export function withTypedFacts(incident: Incident): Incident {
   const [subject, standstills] = [subjectOf(incident), standstillsOf(incident)];
-  return { ...incident, ...(subject && { subject }), ...(standstills.length > 0 && { standstills }) };
+  const { channel, title, cause, clues } = incident;
+  const blamedBlocks = channel === null ? [] : blocksIn(cause);
+  return {
+    ...incident,
+    ...(subject && { subject }),
+    ...(standstills.length > 0 && { standstills }),
+    ...(blamedBlocks.length > 0 && { blamedBlocks }),
+    ...(withParts(title).some((one) => GUESSES.test(idOf(one))) && { hasGuessInTitle: true }),
+    ...(clues && { clues: clues.map(withBlock) }),
+  };
 }

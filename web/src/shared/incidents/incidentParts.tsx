@@ -9,7 +9,7 @@ import { userText } from '../model/userText.ts';
 import { useNodeNames } from '../parts/useNodeNames.ts';
 import { useNow } from '../parts/useNow.ts';
 import './incidents.css';
-import { affectedSearch, effectsOf, incidentText, periodWords, statesSuspicion } from './incidentWords.ts';
+import { affectedSearch, effectsOf, incidentText, periodWords } from './incidentWords.ts';
 import { incidentTexts } from './texts.ts';
 
 interface Props {
@@ -26,7 +26,7 @@ export function IncidentFacts({ incident, openAt }: Props) {
   const facts = [
     channel !== null && userText(channel),
     periodWords(incident, openAt, now),
-    certainty !== 'established' && !statesSuspicion(incident.texts.title) && text(certainty),
+    certainty !== 'established' && !incident.hasGuessInTitle && text(certainty),
     relapses > 0 && text('relapses', { count: relapses }),
     acknowledgement !== null && text('acknowledged'),
   ];

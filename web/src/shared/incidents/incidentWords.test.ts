@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parseQuery } from '../model/parseQuery.ts';
 import { showTimeZone } from '../model/timeZone.ts';
-import { affectedSearch, periodWords, statesSuspicion } from './incidentWords.ts';
+import { affectedSearch, periodWords } from './incidentWords.ts';
 import { localSentence } from './localSentence.ts';
 
 beforeAll(() => showTimeZone('UTC'));
@@ -34,13 +34,4 @@ test('converts times in server messages to the time zone of the page, except ins
   const sentence = localSentence('Down since 22:12:19.400. It wrote “deadline 22:12:20”.', null, text);
   showTimeZone('UTC');
   expect(sentence).toBe('Down since 06:12:19. It wrote “deadline 22:12:20”.');
-});
-
-const titled = (id: string, values = {}) => ({ id: `incident.suspicion.${id}`, values });
-
-test('recognises a title with a suspicion by its ID, also inside another title or from an earlier release', () => {
-  expect(statesSuspicion(titled('afterObservation'))).toBe(true);
-  expect(statesSuspicion(titled('title.earlier'))).toBe(true);
-  expect(statesSuspicion(titled('more', { title: titled('afterObservation') }))).toBe(true);
-  expect(statesSuspicion(titled('more', { title: { quote: 'Most likely: a quote' } }))).toBe(false);
 });

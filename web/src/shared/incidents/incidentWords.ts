@@ -1,4 +1,3 @@
-import { isText, valuesIn } from '#trace/texts/mapValues.ts';
 import { render } from '#trace/texts/render.ts';
 import type { IncidentSummary, Status } from '../api/types.ts';
 import { withToken } from '../model/query.ts';
@@ -18,13 +17,6 @@ export const incidentText = (
   incident: Pick<IncidentSummary, 'title' | 'cause' | 'remedy' | 'translations' | 'texts'>,
   field: 'title' | 'cause' | 'remedy',
 ): string => localSentence(incident[field], incident.translations['zh-CN'][field], incident.texts[field]);
-
-/** The IDs of the titles that name a suspicion. Only stored incidents of earlier versions have `title` and `alone`. */
-const SUSPICION_ID = /^incident\.suspicion\.(?:afterObservation|title|alone)(?:\.|$)/;
-
-/** Whether a title itself says that its cause is only suspected. */
-export const statesSuspicion = (title: IncidentSummary['texts']['title']): boolean =>
-  [title, ...valuesIn(title).filter(isText)].some(({ id }) => SUSPICION_ID.test(id));
 
 /** Whose problem the incident is. Null if an earlier release stored it. */
 export const responsibilityWords = ({ responsibility }: Pick<IncidentSummary, 'responsibility'>): string | null =>
