@@ -16,6 +16,7 @@ import { placeOfGroup } from '../relations/placeOfGroup.ts';
 import { affectedOf } from '../relations/tieTransactions.ts';
 import { mayHaveUnseenCalls } from '../relations/unseenCalls.ts';
 import { adviceOf } from '../responsibility/advice.ts';
+import { faultOf } from '../responsibility/fault.ts';
 import { placeOnSide, responsibilityOf } from '../responsibility/responsibilityOf.ts';
 import { type Seen, seenAt } from '../signals/seen.ts';
 import { byTime, groupedBy, isoOf, laterEnd } from '../signals/time.ts';
@@ -45,10 +46,8 @@ export function incidentOf(signals: Signals, { group, ties, clues }: Examined, j
   const missing = missingTraffic(timeline, group);
   const { details, ...statement } = statementOf(signals, group, judgement, missing);
   const guess = proof === null ? lead?.suspicion : undefined;
-  // A new message or a deviating metric may be a mere effect, so only a suspected change can decide the side.
-  const suspects = lead?.type === 'change' ? guess?.suspects : undefined;
   const place = placeOfGroup(timeline, proof === null ? group : assumed);
-  const fault = { timeline, assumed: { ...assumed, nodes: suspects ?? assumed.nodes }, place, harmed };
+  const fault = faultOf(signals, judgement, place, harmed);
   const responsibility = responsibilityOf(fault, proof !== null);
   const advice = adviceOf(fault, responsibility, statement);
   const isPlanned = group.ifHarmless === 'warn' && harmed.length === 0;

@@ -1,11 +1,10 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { uniqueIds } from '../basics/distinct.ts';
 import type { Incident } from '../basics/incident.ts';
 import type { Responsibility } from '../basics/responsibility.ts';
 import { nodeList } from '../signals/seen.ts';
+import { type Fault, isOfLinks } from './fault.ts';
 import { isOwnNode, readsLogs, readsOrderers } from './parties.ts';
-import type { Fault } from './sideRules.ts';
 
 const TEXTS = defineTexts('incident.advice', {
   callMember: [
@@ -17,6 +16,10 @@ const TEXTS = defineTexts('incident.advice', {
     '请联系排序服务的运维方，并将本故障的报告发送给对方。',
   ],
   passOn: ['The advice for them is: {remedy}', '给对方的建议：{remedy}'],
+  checkPath: [
+    'Check the firewall, proxy and DNS through which the peers of {organizations} call the other nodes. If they work, call the operators of those nodes.',
+    '请检查 {organizations} 的节点调用其他节点时经过的防火墙、代理和 DNS。如果它们正常，请联系那些节点的运维方。',
+  ],
   testFirst: [
     'Test whether {peers} can reach the orderers. If so, call the operator of the ordering service, and send them this incident’s report.',
     '请测试 {peers} 能否连接排序节点。如果可以，请联系排序服务的运维方，并将本故障的报告发送给对方。',
@@ -33,24 +36,30 @@ function callOf({ timeline, assumed: { nodes } }: Fault, { side, organizations }
   return side === 'ordering_service' && readsLogs(timeline) && !isOperated ? TEXTS.callOrdering() : null;
 }
 
+/** The step on the reader's own network, if the side is not the one that the remedy of the observation has in mind. */
+function ownStepOf(
+  { timeline, assumed: { kind, channel }, place }: Fault,
+  { side, organizations }: Responsibility,
+): Text | null {
+  if (side === 'own_connection') {
+    return isOfLinks(kind) || kind === 'blind_spot'
+      ? null
+      : TEXTS.checkPath({ organizations: { list: organizations } });
+  }
+  const peers = timeline.nodes.filter(({ id, channels }) => timeline.hasLog(id) && channels.has(channel ?? ''));
+  const mayBeOfPath = side === 'unknown' && place.party === 'ordering' && peers.length > 0 && !readsOrderers(timeline);
+  return mayBeOfPath ? TEXTS.testFirst({ peers: nodeList(peers.map(({ id }) => id)) }) : null;
+}
+
 /** The remedy as the reader can follow it. Steps on other people's nodes are only passed on, and only if they rest on a cause. */
 export function adviceOf(
   fault: Fault,
   responsibility: Responsibility,
   { remedy, certainty }: Pick<Incident, 'remedy' | 'certainty'>,
 ): Text {
-  const { timeline, assumed, place } = fault;
-  if (
-    responsibility.side === 'unknown' &&
-    place.party === 'ordering' &&
-    readsLogs(timeline) &&
-    !readsOrderers(timeline)
-  ) {
-    const peers = timeline.nodes.filter(
-      ({ id, channels }) => timeline.hasLog(id) && channels.has(assumed.channel ?? ''),
-    );
-    return TEXTS.testFirst({ peers: nodeList(uniqueIds(peers.map(({ id }) => id))) });
-  }
   const call = callOf(fault, responsibility);
-  return call === null ? remedy : certainty === 'unknown' ? call : paragraph(call, TEXTS.passOn({ remedy }));
+  if (call === null) {
+    return ownStepOf(fault, responsibility) ?? remedy;
+  }
+  return certainty === 'unknown' ? call : paragraph(call, TEXTS.passOn({ remedy }));
 }

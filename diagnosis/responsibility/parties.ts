@@ -8,7 +8,8 @@ type OwnSide = Extract<Side, `own_${string}`>;
 
 export const ORDERING_SERVICE: Responsibility = { side: 'ordering_service', organizations: [], isCertain: true };
 
-export const asGuess = (responsibility: Responsibility): Responsibility => ({ ...responsibility, isCertain: false });
+export const asGuess = <Found extends Responsibility | null>(found: Found): Found =>
+  found && { ...found, isCertain: false };
 
 export const organizationOf = ({ evidence }: Timeline, node: string): string | null =>
   mspIdOf(node) ?? evidence.network.resolve({ id: node }).msp;

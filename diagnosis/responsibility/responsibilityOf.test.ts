@@ -32,8 +32,8 @@ const VIEWS = {
 
 /** The first incident that FTL derives from the blocks and from the logs of one view. */
 async function seenBy(view: keyof typeof VIEWS, scenario: FaultScenario) {
-  const names = [undefined, ...VIEWS[view].map(({ name }) => name)];
-  const records = [CONFIG, ...recordsOf(scenario)].filter(({ record }) => names.includes(record['service.node.name']));
+  const names = new Set([undefined, ...VIEWS[view].map(({ name }) => name)]);
+  const records = [CONFIG, ...recordsOf(scenario)].filter(({ record }) => names.has(record['service.node.name']));
   const [incident] = (await incidentsOf(records)).incidents;
   const { responsibility, title, cause, remedy, place } = incident!;
   const texts = { title: english(title), cause: english(cause), remedy: english(remedy) };
@@ -61,6 +61,9 @@ test.each([
 describe('while a member’s peers get no blocks', () => {
   const TIMEOUT = { status: undefined, error: 'submit timeout expired while broadcasting to ordering service' };
   const unanswered: Effects = { order: Infinity, accept: 5, response: TIMEOUT };
+
+  const firewall: FaultScenario['fault'] = ({ second, gateway }) =>
+    gateway.msp === P01.msp ? unanswered : { deliver: ({ msp }) => (msp === P01.msp ? 92 - second : 0) };
 
   test('suspects its own connection if no orderer responds', async () => {
     expect(await seenBy('Org1', { until: 85, fault: () => unanswered })).toMatchObject({
@@ -90,9 +93,7 @@ describe('while a member’s peers get no blocks', () => {
   });
 
   test('names its connection afterwards if the late blocks were cut in the meantime', async () => {
-    const fault: FaultScenario['fault'] = ({ second, gateway }) =>
-      gateway.msp === P01.msp ? unanswered : { deliver: ({ msp }) => (msp === P01.msp ? 92 - second : 0) };
-    expect(await seenBy('Org1', { fault })).toMatchObject({
+    expect(await seenBy('Org1', { fault: firewall })).toMatchObject({
       whose: 'most likely our connection (Org1MSP)',
       cause: expect.stringContaining('the orderers kept working for other members'),
     });

@@ -1,14 +1,50 @@
 import type { Place } from '../basics/incident.ts';
 import { CANNOT_TELL, type Responsibility } from '../basics/responsibility.ts';
+import type { Fault, SideRule } from './fault.ts';
 import { asGuess } from './parties.ts';
-import { type Fault, SIDE_RULES } from './sideRules.ts';
+import * as applications from './rules/applications.ts';
+import * as connections from './rules/connections.ts';
+import * as nodes from './rules/nodes.ts';
+
+/** The first rule that applies decides. */
+export const SIDE_RULES: readonly SideRule[] = [
+  // These explain why a node only seems to be at fault.
+  connections.monitoring,
+  nodes.accusedOrderer,
+  connections.pathToMembers,
+  connections.brokenConnection,
+  connections.pathToOrderers,
+  applications.changedPolicy,
+  applications.partlyWorkingChaincode,
+  applications.slowFunction,
+  nodes.untracedCalls,
+  connections.unexplainedStandstill,
+
+  // The observation or its cause names who is at fault.
+  nodes.blamedNodes,
+  nodes.blamedOrganization,
+  nodes.channelSetting,
+
+  // Nobody stands out, so the errors and the callers decide.
+  connections.missingEndorsers,
+  applications.invalidRequests,
+  nodes.orderingService,
+  nodes.failingPeers,
+  applications.scatteredResults,
+  nodes.disagreeingMember,
+  applications.sufficientEndorsers,
+  applications.callingApplication,
+  applications.refusedClient,
+  nodes.observedPlace,
+  nodes.ownErrors,
+];
 
 /** Decides whose problem a fault is. Without a proof of the cause, the answer is only the most likely one. */
 export function responsibilityOf(fault: Fault, isEstablished: boolean): Responsibility {
-  const found = Iterator.from(Object.values(SIDE_RULES))
+  const found = SIDE_RULES.values()
     .map((rule) => rule(fault))
     .find((side) => side !== null);
-  return isEstablished ? (found ?? CANNOT_TELL) : asGuess(found ?? CANNOT_TELL);
+  return (isEstablished ? found : asGuess(found ?? null)) ?? CANNOT_TELL;
 }
 
 /**

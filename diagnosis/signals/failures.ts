@@ -33,3 +33,7 @@ export const failureOf = (message: string): Failure | null =>
 /** Whether the failure shows that the process is gone. A frozen process causes none of these failures. */
 export const isOfLostProcess = (failure: Failure | null): boolean =>
   failure === 'refused' || failure === 'unresolved' || failure === 'unroutable' || failure === 'closed';
+
+/** Whether the failure shows no sign of the called node's host, so that the caller's own network may be broken instead. */
+export const isWithoutResponse = (failure: Failure | null): boolean =>
+  failure === 'silent' || failure === 'inactive' || failure === 'unresolved' || failure === 'unroutable';

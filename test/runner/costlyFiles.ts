@@ -53,7 +53,7 @@ export const HEAVY: readonly string[] = [
   'store/sqlite/sums/sums.test.ts',
   'test/unit/{assembleRecorded,blockDialects,blocksOfIncidents,causesInFindings,commitForms,commitFuzzed}.test.ts',
   'test/unit/{commitRecorded,commitRules,cuts,greyFailures,incidentCuts,incidentHorizon}.test.ts',
-  'test/unit/{derivationWithoutClock,expiryWarning,incidentChecker,incidentClaims,incidentErrors,pagesOfCommonFaults}.test.ts',
+  'test/unit/{derivationWithoutClock,expiryWarning,incidentChecker,incidentClaims,incidentErrors,pagesOfCommonFaults,sidesOfRecordings}.test.ts',
   'test/unit/{incidentRetention,incidentsOfRecordings,operationsFaults,ownCluster,productionFaults,reportedFaults}.test.ts',
   'test/unit/{ledgerReference,policiesOfGo,sharedNames,states,storedIncidents}.test.ts',
   'test/unit/docs/commands.test.ts',

@@ -1,0 +1,112 @@
+import { starterOf } from '#trace/organizationOf.ts';
+import { theOnly, uniqueIds } from '../../basics/distinct.ts';
+import { CANNOT_TELL } from '../../basics/responsibility.ts';
+import { shareOf } from '../../basics/statistics.ts';
+import { isSymptom } from '../../observations/observation.ts';
+import { blockGapsAt, orderersInGap } from '../../reach/blockGaps.ts';
+import { failedLinksOf, type Link } from '../../reach/matrix.ts';
+import { IN_FLIGHT_MS, NOTICE_MS, STARTUP_MS } from '../../signals/durations.ts';
+import { isWithoutResponse } from '../../signals/failures.ts';
+import { between } from '../../signals/time.ts';
+import { errorsOf, type Fault, isOfLinks, type SideRule } from '../fault.ts';
+import {
+  asGuess,
+  isOwnNode,
+  organizationOf,
+  ownOrganizations,
+  readsOrderers,
+  sideOfNodes,
+  sideOfOrganizations,
+} from '../parties.ts';
+
+/** FTL lacks a log, or cannot reach nodes that work. */
+export const monitoring: SideRule = ({ timeline, assumed }) =>
+  assumed.kind === 'blind_spot' ? sideOfOrganizations(timeline, ownOrganizations(timeline), 'own_connection') : null;
+
+/** The links to peers that began to fail at about the time of the fault. */
+const lostPeerLinks = ({ timeline, assumed: { from } }: Fault): Link[] =>
+  failedLinksOf(timeline).filter((link) => Math.abs(link.from - from) <= NOTICE_MS && timeline.isPeer(link.ends[1]));
+
+const lacksEndorsers = (fault: Fault): boolean =>
+  shareOf([...errorsOf(fault), ...fault.harmed.flatMap(({ errors }) => errors.slice(-1))], ({ says }) =>
+    says.has('too_few_peers'),
+  ) > 0.5;
+
+/** Whether a third member's transaction was endorsed by the called peer while the link to it failed. */
+function isReachedByOthers({ timeline }: Fault, { ends: [caller, called], from, failedUntil }: Link): boolean {
+  const parties = new Set([null, organizationOf(timeline, caller), organizationOf(timeline, called)]);
+  const until = Math.min(failedUntil - IN_FLIGHT_MS, from + STARTUP_MS);
+  return timeline.channels
+    .flatMap((channel) => timeline.evidence.traffic.calls({ channel, chaincode: null }, from, until))
+    .some(({ summary }) => summary.endorsers.includes(called) && !parties.has(starterOf(summary)));
+}
+
+/** Other members' peers seem gone, but two members rarely fail at once, and a peer that serves a third member has not failed. */
+export const pathToMembers: SideRule = (fault) => {
+  const { timeline, assumed } = fault;
+  const blamesOnlyOthers = assumed.nodes.every((id) => timeline.isPeer(id) && !isOwnNode(timeline, id));
+  if (assumed.kind !== 'node_cut_off' && !(blamesOnlyOthers && (isSymptom(assumed) || lacksEndorsers(fault)))) {
+    return null;
+  }
+  const links = lostPeerLinks(fault).filter(
+    ({ ends, reports }) =>
+      !isOwnNode(timeline, ends[1]) &&
+      reports.every(({ failure }) => failure !== 'refused') &&
+      reports.some(({ failure }) => isWithoutResponse(failure)),
+  );
+  const members = uniqueIds(links.map(({ ends }) => organizationOf(timeline, ends[1])));
+  const isOurs =
+    assumed.area !== 'ordering' && (members.length > 1 || links.some((link) => isReachedByOthers(fault, link)));
+  return isOurs
+    ? asGuess(
+        sideOfNodes(
+          timeline,
+          links.map(({ ends }) => ends[0]),
+          'own_connection',
+        ),
+      )
+    : null;
+};
+
+/** The nodes that failed links have in common. Of a single link to another member, that member's end is the likelier one to be broken. */
+export const brokenConnection: SideRule = ({ timeline, assumed: { kind, nodes } }) => {
+  if (!isOfLinks(kind)) {
+    return null;
+  }
+  const foreign = nodes.filter((id) => timeline.isPeer(id) && !isOwnNode(timeline, id));
+  const side = sideOfNodes(timeline, foreign.length === 1 && nodes.length === 2 ? foreign : nodes, 'own_connection');
+  return uniqueIds(nodes.map((id) => organizationOf(timeline, id))).length > 1 ? asGuess(side) : side;
+};
+
+/** A peer that gets blocks late, or whose submissions go unanswered while the channel works, is most likely cut off from the orderers. */
+export const pathToOrderers: SideRule = ({ timeline, transactions, assumed }) => {
+  const { nodes, harm, from } = assumed;
+  const peers = isSymptom(assumed) ? nodes.filter((id) => timeline.isPeer(id)) : [];
+  const isUnanswered = between(transactions, from - IN_FLIGHT_MS, from + NOTICE_MS).some(({ errors }) =>
+    errors.some(
+      ({ by, isOfOrdering, failure }) => isOfOrdering && peers.includes(by ?? '') && isWithoutResponse(failure),
+    ),
+  );
+  const isOfPath =
+    harm?.step === 'submit' || (isUnanswered && (assumed.kind === 'peer_behind' || harm?.step === 'deliver'));
+  return isOfPath ? asGuess(sideOfNodes(timeline, peers, 'own_connection')) : null;
+};
+
+/** A channel stands still, and FTL has neither an orderer's log nor its response. Our own connection would look the same. */
+export const unexplainedStandstill: SideRule = ({ timeline, transactions, assumed }) =>
+  assumed.kind === 'blocks_overdue' &&
+  !readsOrderers(timeline) &&
+  !blockGapsAt(timeline, assumed).some((gap) => orderersInGap(timeline, transactions, gap).wasReached)
+    ? CANNOT_TELL
+    : null;
+
+/** Gateways do not say whose peers they lack. If they have just lost the peers of one member, that member is the likely reason. */
+export const missingEndorsers: SideRule = (fault) => {
+  if (!lacksEndorsers(fault)) {
+    return null;
+  }
+  const { timeline } = fault;
+  const peers = uniqueIds(lostPeerLinks(fault).map(({ ends }) => ends[1]));
+  const isOfOne = theOnly(peers.map((id) => organizationOf(timeline, id))) !== null;
+  return asGuess(isOfOne ? sideOfNodes(timeline, peers, 'own_node') : null) ?? CANNOT_TELL;
+};
