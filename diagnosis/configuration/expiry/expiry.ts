@@ -53,6 +53,8 @@ export interface ExpiryBatch {
   readonly withoutQuorum: readonly string[];
   /** The channels of which every known peer has an expired certificate by then. */
   readonly withoutPeers: readonly string[];
+  /** The MSP IDs of the holders that the reader has to call, because FTL reads the logs of other organisations only. */
+  readonly others?: readonly string[];
 }
 
 /** The nearest stage that has begun; null if no warning is due yet. */

@@ -7,7 +7,7 @@ import type { Certificate } from '#trace/topology/certificates.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import { type ExpiryEvidence, stageOf } from './expiry.ts';
 import { expiryBatches } from './expiryBatches.ts';
-import { expiryImpact, expiryTitle } from './expiryWords.ts';
+import { expiryImpact, expiryRemedy, expiryTitle } from './expiryWords.ts';
 
 const NOW = Date.parse('2027-01-01T00:00:00Z');
 const inDays = (days: number, ms = 0) => new Date(NOW + days * DAY_MS + ms).toISOString();
@@ -201,4 +201,14 @@ describe('a node’s log', () => {
     const message = 'The server TLS certificate expires within 1 days and 23 hours';
     expect(summed(withEvents(logged(message, -1), logged(message, 0)))).toEqual([]);
   });
+});
+
+test.each([
+  ['M/peer', /^Renew the nodes’ certificates(?!.*Send this)/],
+  ['Member/peer', /^Send this warning to M, and ask whether their certificates have been renewed\.$/],
+])('with the log of %s, advises only what its reader can do', (id, remedy) => {
+  const nodes = [node('peer', { id, kind: 'peer' }), node('o1', { observed: false })];
+  const certificates = [certificate('o1', 5, { use: 'identity' })];
+  const [batch] = expiryBatches({ certificates, nodes, channels: [], probed: [] }, NOW);
+  expect(english(expiryRemedy(batch!))).toMatch(remedy);
 });

@@ -2,7 +2,9 @@ import { quorumOf } from '#base/quorums.ts';
 import { compareText } from '#base/compareText.ts';
 import { DAY_MS } from '#base/timeUnits.ts';
 import { type ProbeReader, readProbes } from '#trace/checkpoints/probeStates.ts';
+import { mspIdOf } from '#trace/organizationOf.ts';
 import type { TraceReader } from '#trace/reader.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
 import { NOTICE_DAYS } from '../kinds.ts';
 import { certificatesInUse, consenterId } from './certificatesInUse.ts';
 import { BATCH_MS, type ExpiringCertificate, type ExpiryBatch, type ExpiryEvidence } from './expiry.ts';
@@ -54,8 +56,23 @@ export function expiryBatches(evidence: ExpiryEvidence, now: number): ExpiryBatc
     // Earlier batches count too, because a channel loses its quorum with the last consenter that it needs.
     const expired = all.filter(({ at }) => at <= certificates.at(-1)!.at);
     const { withoutQuorum, withoutPeers } = stoppedChannels(evidence, certificates, expired);
-    return { at: certificates[0]!.at, certificates, withoutQuorum, withoutPeers };
+    return {
+      at: certificates[0]!.at,
+      certificates,
+      withoutQuorum,
+      withoutPeers,
+      others: othersOf(evidence, certificates),
+    };
   });
+}
+
+function othersOf({ nodes }: ExpiryEvidence, certificates: readonly ExpiringCertificate[]): string[] {
+  const own = new Set(nodes.filter(({ observed }) => observed).map(({ id, msp }) => mspIdOf(id) ?? msp));
+  // A log whose organisation is unknown may be that of any holder.
+  const isReaderKnown = own.size > 0 && !own.has(null);
+  return isReaderKnown
+    ? uniqueIds(certificates.map(({ holder }) => mspIdOf(holder))).filter((msp) => !own.has(msp))
+    : [];
 }
 
 const nodesOf = (certificates: readonly ExpiringCertificate[]) => new Set(certificates.flatMap(({ nodes }) => nodes));

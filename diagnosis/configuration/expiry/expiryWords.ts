@@ -1,4 +1,5 @@
 import { distinct, enumerate } from '#trace/findings/wording.ts';
+import { mspIdOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
 import type { ExpiringCertificate, ExpiryBatch } from './expiry.ts';
@@ -39,6 +40,10 @@ const TEXTS = defineTexts('expiry', {
   renewClients: [
     'Enrol the clients again (fabric-ca-client reenroll), and give their applications the new certificates.',
     '请为客户端重新登记（fabric-ca-client reenroll），并将新证书提供给其应用程序。',
+  ],
+  askOthers: [
+    'Send this warning to {organizations}, and ask whether their certificates have been renewed.',
+    '请将此警告发送给 {organizations}，并询问其证书是否已更新。',
   ],
   renewAuthorities: [
     'Renew the CA’s certificate, and put it into the organisation’s MSP in each channel and on each node before the expiry.',
@@ -82,11 +87,13 @@ export function expiryImpact({ certificates, withoutQuorum, withoutPeers }: Expi
   );
 }
 
-export function expiryRemedy({ certificates }: ExpiryBatch): Text {
-  const has = (kind: ExpiringCertificate['kind']) => certificates.some((one) => one.kind === kind);
+export function expiryRemedy({ certificates, others = [] }: ExpiryBatch): Text {
+  const own = certificates.filter(({ holder }) => !others.includes(mspIdOf(holder) ?? ''));
+  const has = (kind: ExpiringCertificate['kind']) => own.some((one) => one.kind === kind);
   return paragraph(
     has('ca') ? TEXTS.renewAuthorities() : null,
     has('node') ? TEXTS.renewNodes() : null,
     has('client') ? TEXTS.renewClients() : null,
+    others.length === 0 ? null : TEXTS.askOthers({ organizations: enumerate(others) }),
   );
 }
