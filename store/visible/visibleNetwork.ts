@@ -163,7 +163,7 @@ export class VisibleNetwork {
   }
 }
 
-function publicPart({ ambiguousZone: _zone, ...node }: NodeSummary): NodeSummary {
+function publicPart({ ambiguousZone: _zone, loadedCertificates: _certificates, ...node }: NodeSummary): NodeSummary {
   return {
     ...node,
     addresses: node.addresses.slice(-1),

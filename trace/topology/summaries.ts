@@ -4,6 +4,7 @@ import { Identity } from '../record/identity.ts';
 import { NodeEvent } from '../record/nodeEvents.ts';
 import type { ChaincodeApproval, ChaincodeDefinition, ChannelConfig } from '../record/recordedNetwork.ts';
 import { HIDDEN_OF_NODES } from '../visibility.ts';
+import { LoadedCertificate } from './loadedCertificates.ts';
 import { StreamBreak } from './streamBreaks.ts';
 
 export type AddressTime = NodeSummary['addresses'][number];
@@ -53,6 +54,12 @@ export const NodeSummary = Identity.extend({
   streamBreaks: z.array(StreamBreak.omit({ node: true })),
   /** Problems that the node reported, the latest last; at most 100. */
   events: z.array(NodeEvent),
+  loadedCertificates: z
+    .array(LoadedCertificate)
+    .describe(
+      'The certificates that a Go node logged at its starts, the latest last; at most 20. Absent if there are none, or if `events` is hidden',
+    )
+    .optional(),
   hidden: z
     .array(z.enum(HIDDEN_OF_NODES))
     .describe(

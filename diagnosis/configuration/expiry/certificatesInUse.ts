@@ -2,9 +2,10 @@ import { DAY_MS } from '#base/timeUnits.ts';
 import { identityId } from '#trace/record/identity.ts';
 import { type Certificate, currentCertificates } from '#trace/topology/certificates.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
+import { isExpiryRefuted } from '../../refutations/expiryRefuters.ts';
 import { type Consenter, consenterOwner } from '../consenterCertificates.ts';
 import { AFTER_EXPIRY_MS, BATCH_MS, type ExpiringCertificate, type ExpiryEvidence, STAGES } from './expiry.ts';
-import { isSameAsLogged, loggedExpiries, startedWithoutWarning } from './loggedExpiries.ts';
+import { isSameAsLogged, loggedExpiries } from './loggedExpiries.ts';
 
 /** A participant is no longer in use if the rest of the network has worked this long without it. An idle network loses nobody. */
 const UNUSED_MS = 7 * DAY_MS;
@@ -57,7 +58,7 @@ export function certificatesInUse(evidence: ExpiryEvidence, now: number): Expiri
     (one) =>
       one.stages.length > 0 &&
       one.at > now - AFTER_EXPIRY_MS &&
-      (isPresented(one) || !startedWithoutWarning(byId.get(one.holder), one.at)),
+      (isPresented(one) || !isExpiryRefuted(one, byId.get(one.holder))),
   );
 }
 

@@ -35,7 +35,7 @@ export interface ExpiringCertificate {
   readonly use: Certificate['use'];
   /** Milliseconds. */
   readonly at: number;
-  /** False if only a node's log tells the time, which is then up to an hour earlier. */
+  /** False if only a node's warning tells the time, which is then up to an hour earlier. */
   readonly isExact: boolean;
   /** The stages at which it is worth a warning. */
   readonly stages: readonly Stage[];

@@ -212,3 +212,44 @@ test.each([
   const [batch] = expiryBatches({ certificates, nodes, channels: [], probed: [] }, NOW);
   expect(english(expiryRemedy(batch!))).toMatch(remedy);
 });
+
+const loadedAt = (started: number, days: number, role = 'server TLS') =>
+  ({ use: 'tls', role, notAfter: inDays(days), loadedAt: inDays(started) }) as const;
+
+describe('the certificates that a node logs at its starts', () => {
+  const warning = logged('The server TLS certificate expires within 5 days and 23 hours', -1);
+
+  test('give the second of an expiry of which it has warned', () => {
+    const loadedCertificates = [loadedAt(-1, 4.99)];
+    const [batch] = batchesOf({ nodes: [node('p1', { events: [warning], loadedCertificates })] });
+    expect(english(expiryTitle(batch!, NOW))).toMatch(/expires on 2027-01-05 23:45:36 UTC$/);
+  });
+
+  test.for([
+    ['end a warning as soon as it starts with another one', [loadedAt(-1, 5), loadedAt(0, 365)], []],
+    [
+      'keep it if only one of two was renewed',
+      [loadedAt(-1, 5), loadedAt(0, 5, 'client TLS'), loadedAt(0, 365)],
+      ['7 p1'],
+    ],
+    ['keep it if the old one is back', [loadedAt(-0.5, 365), loadedAt(0, 5)], ['7 p1']],
+    ['keep it if the node has warned since', [loadedAt(-1.5, 365)], ['7 p1']],
+  ] as const)('%s', ([, loadedCertificates, expected]) => {
+    expect(summed({ nodes: [node('p1', { events: [warning], loadedCertificates })] })).toEqual(expected);
+  });
+
+  test.for([
+    ['end the warning about a consenter’s certificate that it has replaced', [loadedAt(-9, 20), loadedAt(-1, 365)], []],
+    ['keep it if the certificate may be that of its cluster port', [loadedAt(-1, 365)], ['30 o1 a']],
+  ] as const)('%s', ([, loadedCertificates, expected]) => {
+    expect(ofChannel(orderers(20), { nodes: [node('o1', { loadedCertificates })] })).toEqual(expected);
+  });
+});
+
+test.for([
+  ['stays ended while later starts fail', [-0.5, -1e-4, -5e-5], []],
+  ['is not ended by starts that fail before the node checks its certificates', [-2e-4, -1e-4, -5e-5], ['7 p1']],
+] as const)('a warning %s', ([, starts, expected]) => {
+  const events = [logged('The server TLS certificate expires within 5 days and 23 hours', -1)];
+  expect(summed({ nodes: [node('p1', { events, starts: starts.map((days) => inDays(days)) })] })).toEqual(expected);
+});

@@ -1,5 +1,7 @@
 import { writerOf } from '#trace/topology/eventRecords.ts';
+import { type LoadedCertificate, loadedCertificateIn } from '#trace/topology/loadedCertificates.ts';
 import type { Network } from '#trace/topology/network.ts';
+import { memoised } from '#base/memoised.ts';
 import { formatTime } from '#base/timestamps.ts';
 import type { NodeSummary, StreamSeen } from '#trace/topology/summaries.ts';
 
@@ -41,6 +43,7 @@ export function nodeSummaries(
   }
   const breaks = breaksByNode(network);
   const zones = ambiguousZones(network);
+  const certificates = loadedByNode(network);
   const events = Map.groupBy(network.events, ({ node }) => node);
   return [...nodes.values()]
     .toSorted((a, b) => (a.id < b.id ? -1 : 1))
@@ -53,6 +56,7 @@ export function nodeSummaries(
         firstSeenAt: seen === undefined ? null : formatTime(seen.first),
         lastSeenAt: seen === undefined ? null : formatTime(seen.last),
         ...(zones.has(node.id) && { ambiguousZone: zones.get(node.id)! }),
+        ...(certificates.has(node.id) && { loadedCertificates: certificates.get(node.id)! }),
         observed: seen !== undefined,
         channels: inChannels,
         streamBreaks: breaks.get(node.id) ?? [],
@@ -75,6 +79,22 @@ function ambiguousZones(network: Network): Map<string, string> {
   }
   return zones;
 }
+
+/** Each certificate is listed once, with its latest start. */
+const loadedByNode = memoised((network: Network): ReadonlyMap<string, LoadedCertificate[]> => {
+  const byNode = new Map<string, LoadedCertificate[]>();
+  for (const { record } of network.factsAt('node.identity')) {
+    const loaded = loadedCertificateIn(record);
+    if (loaded !== null) {
+      const { id } = network.resolve({ name: record['service.node.name'], ...record.ftl.sender });
+      const others = (byNode.get(id) ?? []).filter(
+        (one) => one.role !== loaded.role || one.notAfter !== loaded.notAfter,
+      );
+      byNode.set(id, [...others, loaded].slice(-MAX_CERTIFICATES));
+    }
+  }
+  return byNode;
+});
 
 const kindOf = (serviceType: string | null | undefined) => (serviceType === 'fabric-orderer' ? 'orderer' : 'peer');
 
@@ -101,6 +121,7 @@ const UNSEEN = {
 /** Maximum number of entries per node. The latest entries are kept. */
 const MAX_BREAKS = 100;
 const MAX_EVENTS = 100;
+const MAX_CERTIFICATES = 20;
 
 function breaksByNode(network: Network): ReadonlyMap<string, NodeSummary['streamBreaks']> {
   const breaks = Map.groupBy(network.streamBreaks, ({ node }) => node);
