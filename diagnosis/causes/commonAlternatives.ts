@@ -4,6 +4,7 @@ import { USE_CURRENT_IDENTITY } from './programRemedies.ts';
 // These causes are behind the messages of several entries of the catalogue.
 
 export const NODE_DOWN: Alternative = {
+  kind: 'node_down',
   cause: ['The node is not running.', '节点未运行。'],
   test: [
     '`docker ps -a` or `kubectl get pods` shows that it has exited or keeps restarting.',
@@ -102,6 +103,7 @@ export const ROLE_MISSING: Alternative = {
 };
 
 export const CHANNEL_NOT_JOINED: Alternative = {
+  kind: 'channel_not_joined',
   cause: ['The peer has not joined the channel, or the channel’s name is wrong.', '节点未加入该通道，或通道名称有误。'],
   test: ['`peer channel list` does not show the channel.', '`peer channel list` 未显示该通道。'],
   remedy: [
@@ -111,6 +113,7 @@ export const CHANNEL_NOT_JOINED: Alternative = {
 };
 
 export const PEERS_UNKNOWN: Alternative = {
+  kind: 'peers_unknown',
   cause: ['The peer does not know the peers of other organisations.', '节点不知道其他组织的节点。'],
   test: [
     '`discover peers --channel CHANNEL` lacks a whole organisation whose peers run.',
@@ -132,6 +135,7 @@ export const PEER_DOWN: Alternative = {
 };
 
 export const CHAINCODE_MISSING: Alternative = {
+  kind: 'chaincode_missing',
   cause: ['A required peer lacks the chaincode.', '所需的节点没有该链码。'],
   test: [
     '`discover peers --channel CHANNEL` lists the peer without the chaincode.',
@@ -144,6 +148,7 @@ export const CHAINCODE_MISSING: Alternative = {
 };
 
 export const CHAINCODE_NAME_WRONG: Alternative = {
+  kind: 'chaincode_unknown',
   cause: ['The call names the wrong chaincode or channel.', '调用指定的链码或通道有误。'],
   test: [
     '`peer lifecycle chaincode querycommitted -C CHANNEL` lists the chaincode under another name, or in another channel.',

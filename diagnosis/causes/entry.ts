@@ -21,8 +21,18 @@ export interface ForPrograms {
   readonly remedies?: readonly ProgramRemedy[];
 }
 
+/** The alternatives that stored facts can rule out. */
+export type AlternativeKind =
+  | 'node_down'
+  | 'channel_not_joined'
+  | 'chaincode_unknown'
+  | 'chaincode_missing'
+  | 'peers_unknown';
+
 /** One of several causes that give the same message. */
 export interface Alternative extends ForPrograms {
+  /** What it claims about the network. An incident does not list it if the records refute that claim. */
+  readonly kind?: AlternativeKind;
   /** A message that matches proves this cause, which then replaces the entry's cause and remedy. Unlike other patterns, it respects case. */
   readonly shownBy?: RegExp;
   /** Only a message that matches `shownBy` can have this cause. */

@@ -20,6 +20,7 @@ import type { IncidentKind } from '../basics/kinds.ts';
 
 /** A cause that the message neither proves nor rules out. */
 export interface PossibleCause {
+  readonly kind: Alternative['kind'];
   readonly cause: Text;
   readonly test: Text;
   readonly remedy: Text;
@@ -107,6 +108,7 @@ function compile(id: string, entry: CauseEntry) {
     })),
     remedy: remedyOf(id, 'remedy', entry),
     alternatives: (entry.alternatives ?? []).map(({ shownBy, ruledOutBy, title, cause, test, ...rest }, n) => ({
+      kind: rest.kind,
       programs: rest.programs,
       isOnlyIfShown: rest.isOnlyIfShown,
       shownBy: shownBy && new RegExp(bounded(shownBy), ''),
@@ -302,6 +304,7 @@ function described(
     cause: joined(defect?.statement, cause(values), ...further)!,
     remedy: joined(defect?.remedy, entry.destroysData ? TEXTS.backUp() : undefined, remedy(values, programs))!,
     alternatives: open.map((one) => ({
+      kind: one.kind,
       cause: one.cause(values),
       test: one.test(values),
       remedy: one.remedy(values, programs),

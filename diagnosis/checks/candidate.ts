@@ -22,6 +22,8 @@ export interface Candidate {
   readonly records?: readonly string[];
   /** The evidence against it, or the other causes that would look the same. With this, no proof establishes it. */
   readonly against?: Text;
+  /** Its evidence tells apart the causes that an ambiguous observation leaves open, so it rules out the other candidates. */
+  readonly isDecisive?: boolean;
   /** The command or the look that would decide. By default, the next step of the observation. */
   readonly test?: Text;
   /** What to do if this is the cause. */

@@ -12,9 +12,11 @@ import { leaderlessOrderer, quorumLoss, stalledLeader } from './orderingCauses.t
 import { failedHost, lostProcess, wrongClock } from './processCauses.ts';
 import { causeOfResults } from './resultCauses.ts';
 import { unansweredOrderers } from './unansweredOrderers.ts';
+import { knownExpiry } from './knownExpiry.ts';
 import { lastWords } from './lastWords.ts';
 
 export const CHECKS: Readonly<Record<string, Check>> = {
+  knownExpiry,
   overload,
   slowChaincode,
   slowStateDatabase,

@@ -1,7 +1,8 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Cause } from '../causes/findCause.ts';
-import { statedReason } from '../observations/ofCalls/harms.ts';
+import { commonErrors, statedReason } from '../observations/ofCalls/harms.ts';
 import { chaincodeOf, clearestOf } from '../observations/ofErrors/errorEpisodes.ts';
+import { withoutRuledOut } from '../refutations/possibleCauses.ts';
 import { type Candidate, checkOf, doubting } from './candidate.ts';
 
 const TEXTS = defineTexts('incident.errorCause', {
@@ -43,9 +44,10 @@ export const causesOfErrors = checkOf('errors', ({ fact: { errors }, kind, isAmb
   return [...(isAmbiguous ? [doubt()] : []), ...alternativesOf(cause)];
 });
 
-export const causesOfHarm = checkOf('harm', ({ fact: { harm, reason, lackEndorsements } }) =>
-  lackEndorsements ? null : alternativesOf(reason ?? statedReason(harm)),
-);
+export const causesOfHarm = checkOf('harm', ({ fact: { harm, reason, lackEndorsements } }, signals) => {
+  const cause = lackEndorsements ? null : (reason ?? statedReason(harm));
+  return cause && alternativesOf(withoutRuledOut(signals, cause, commonErrors(harm), harm.place.chaincode));
+});
 
 /** A node that lacks blocks may have logged why. The observation explains that error, so the candidate only names it. */
 export const causeOfLag = checkOf('outage', ({ fact: { state } }) =>

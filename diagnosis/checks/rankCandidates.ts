@@ -20,7 +20,7 @@ export const assuming = ({ candidate, observed }: Offer): Observation => ({
   ...observed,
   kind: candidate.kind ?? observed.kind,
   nodes: candidate.suspects ?? observed.nodes,
-  isAmbiguous: observed.isAmbiguous === true || candidate.against !== undefined,
+  isAmbiguous: (observed.isAmbiguous === true && candidate.isDecisive !== true) || candidate.against !== undefined,
   evidence: observed.evidence.concat(candidate.evidence ?? []),
   ...(candidate.records && { records: (observed.records ?? []).concat(candidate.records) }),
   // A surge of load is the element of a harm only as long as nothing else explains the harm.
@@ -42,6 +42,10 @@ export function rankCandidates(timeline: Timeline, group: Group, check: (observe
     .flatMap((member) => (member.group.type === 'harm' ? offersOf(member.group) : []))
     .filter((offer) => group.type === 'harm' || explains(timeline, assuming(offer), group) !== null);
   const all = [...own, ...ofHarms.filter((one, n) => isNewKind(one, [...own, ...ofHarms.slice(0, n)]))];
+  const decisive = all.find(({ candidate }) => candidate.isDecisive === true && candidate.against === undefined);
+  if (decisive !== undefined) {
+    return [decisive.candidate];
+  }
   const isEffect = (one: Offer) =>
     one.candidate.kind !== undefined &&
     all.some(

@@ -14,6 +14,7 @@ import type { Answer, Question } from './clue.ts';
 import { MIN_STREAK } from '../harm/findHarms.ts';
 import { onlyFailing } from '../harm/place.ts';
 import type { Scene } from '../harm/scene.ts';
+import { withoutRuledOut } from '../refutations/possibleCauses.ts';
 import type { Signals } from '../observations/signals.ts';
 
 const TEXTS = defineTexts('clue.message', {
@@ -82,7 +83,9 @@ function answerOf(signals: Signals, scene: Scene, alike: Lines, harmShare: numbe
   const isAtPlace = ({ report: { node, other } }: LoggedLine) => scene.involved.has(node) || scene.involved.has(other!);
   const { report, template } = lines.find(isAtPlace) ?? lines[0]!;
   const known = causeOf(report.message, report.release);
-  const cause = known === null || isHearsay(report.message, known) ? null : known;
+  const reports = lines.map((line) => line.report);
+  const cause =
+    known === null || isHearsay(report.message, known) ? null : withoutRuledOut(signals, known, reports, null);
   const novelty = Math.max(harmShare, noveltyOf(lines, past, pastMs) * timingOf(signals, scene, lines));
   const count = totalOf(lines);
   // Calls without a trace are the harm, if there are no others.

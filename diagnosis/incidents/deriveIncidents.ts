@@ -12,6 +12,8 @@ import { OBSERVERS } from '../observations/observers.ts';
 import { withoutEarlyCalls } from '../observations/ofCalls/deployments.ts';
 import { outagesOf } from '../outages/outages.ts';
 import { judge } from '../proofs/judge.ts';
+import { unrefutedGuesses, withoutRefutedGuess } from '../refutations/possibleCauses.ts';
+import { withoutRefuted } from '../refutations/withoutRefuted.ts';
 import { sceneOf } from '../relations/placeOfGroup.ts';
 import { relate } from '../relations/relate.ts';
 import { tieTransactions } from '../relations/tieTransactions.ts';
@@ -47,10 +49,11 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
     harms: attempt('harms', () => findHarms(timeline, transactions)) ?? [],
   };
 
-  const observations = Object.entries(OBSERVERS).flatMap(([name, observe]) => {
+  const seen = Object.entries(OBSERVERS).flatMap(([name, observe]) => {
     const guarded = (one: Observation): Observation => ({ ...one, fit: (call) => attempt(name, () => one.fit(call)) });
     return attempt(name, () => observe(signals).map(guarded)) ?? [];
   });
+  const observations = attempt('refutations', () => withoutRefuted(signals, seen)) ?? seen;
   const questions = Object.entries(QUESTIONS).map(([name, question]) => {
     const ask = attempt(name, () => question(signals));
     return (scene: Scene) => attempt(name, () => ask?.(scene)) ?? [];
@@ -60,13 +63,16 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
       .filter(([{ ifHarmless }, { harmed }]) => ifHarmless !== 'drop' || harmed.length > 0)
       .map(([group, ties]) => {
         const scene = sceneOf(timeline, group, ties);
-        return { group, ties, clues: rankClues(questions.flatMap((ask) => ask(scene))) };
+        const clues = questions.flatMap((ask) => ask(scene)).map((clue) => withoutRefutedGuess(signals, group, clue));
+        return { group, ties, clues: rankClues(clues) };
       });
   const examined = attempt('relations', () => withCommonSuspects(examine(relate(signals, observations)))) ?? [];
 
   // The time, the place and the cost of each incident are settled before any check runs.
   const check = (observed: Group) =>
-    Object.entries(CHECKS).flatMap(([name, test]) => attempt(name, () => test(observed, signals)) ?? []);
+    Object.entries(CHECKS).flatMap(
+      ([name, test]) => attempt(name, () => unrefutedGuesses(signals, observed, test(observed, signals))) ?? [],
+    );
   const describe = (one: Examined) =>
     incidentOf(signals, one, judge(signals, one, rankCandidates(timeline, one.group, check)));
   const found = examined.flatMap((one) => attempt(one.group.kind, () => describe(one)) ?? []);

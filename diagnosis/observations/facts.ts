@@ -93,6 +93,8 @@ export interface Facts {
   clock: ClockOffset;
   /** The log of a node has a gap. `workedAt` is when a block or another log showed the node at work. */
   gap: { readonly workedAt: number | null };
+  /** Nodes did not respond to FTL. `working` are those whose records show that they ran meanwhile. */
+  route: { readonly working: readonly string[] };
   /** The platform stopped delivering logs. */
   unobserved: None;
   /** An organisation disappeared from the blocks. `share` is its usual part in them. */
@@ -118,6 +120,8 @@ export interface ContainerFact {
 }
 
 export interface LeaderlessFact {
+  /** The reports that the channel had no leader, sorted by time. */
+  readonly signs: readonly Report[];
   readonly reporters: readonly string[];
   /** The orderer that alone lacked a leader, while the next block followed within seconds. */
   readonly loner: string | null;

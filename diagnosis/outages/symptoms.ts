@@ -18,6 +18,7 @@ import { backlogsOf, type Lag, lagsOf } from '../signals/lags.ts';
 import { APART_MS, BRIEF_MS, SETTLING_MS, STARTUP_MS } from '../signals/durations.ts';
 import { isRetirement } from './channelStops.ts';
 import { type ProbeFailure, probeFailuresOf } from '../signals/probeFailures.ts';
+import { isSilence } from '../signals/silences.ts';
 
 const TEXTS = defineTexts('incident.symptom', {
   lostLeader: ['{node} lost its leader {leader}', '{node} 失去了领导者 {leader}'],
@@ -69,6 +70,10 @@ export const probeFailuresIn = (symptoms: readonly Symptom[]): ProbeFailure[] =>
 
 export const isOnlyProbed = (symptoms: readonly Symptom[]) =>
   symptoms.length > 0 && probeFailuresIn(symptoms).length === symptoms.length;
+
+/** Whether only FTL's own requests show a fault: those of `--probe`, or those to the node's operations port. */
+export const isOnlySeenByFtl = (symptoms: readonly Symptom[]): boolean =>
+  isOnlyProbed(symptoms) || (symptoms.length > 0 && symptoms.every((one) => 'report' in one && isSilence(one.report)));
 
 export const isOfLag = (one: Symptom): boolean =>
   one.type === 'lag' || ('report' in one && one.report.kind === 'behind');

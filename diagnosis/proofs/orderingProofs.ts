@@ -6,6 +6,7 @@ import { claimsOf } from '../observations/ofMisbehaviour/claims.ts';
 import { ProofChecker } from '../observations/ofMisbehaviour/proofs.ts';
 import { canAvoid } from '../observations/ofOrdering/quorum.ts';
 import { mutualCutsOf } from '../reach/cuts.ts';
+import type { Claim } from '../refutations/claim.ts';
 import { consentersOf } from '../signals/consenters.ts';
 import { nodeOfContainer } from '../signals/containers.ts';
 import { APART_MS, NOTICE_MS } from '../signals/durations.ts';
@@ -14,7 +15,7 @@ import { between, endOf, groupedBy, isWithin, overlaps } from '../signals/time.t
 import type { Timeline } from '../signals/timeline.ts';
 import type { CitedRecords } from './citedRecords.ts';
 import { startBetween } from './ownRecords.ts';
-import { allOf, type Claim, firstProof, prover } from './prover.ts';
+import { allOf, firstProof, prover } from './prover.ts';
 import { complaintsAbout, resumption } from './silenceProofs.ts';
 
 /** The configurations that were in force during a claim. The first collected one also stands for the time before it. */

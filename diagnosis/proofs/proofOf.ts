@@ -6,6 +6,7 @@ import { differingHashes, measuredCommits, steadyOffset } from './blockProofs.ts
 import { measuredExecutions, scatteredResults, validationCodes } from './callProofs.ts';
 import { changedPolicy, namedChange, raisedTimeout, undoneChange, unreachedAddress } from './changeProofs.ts';
 import { CitedRecords } from './citedRecords.ts';
+import { outlivedCertificate } from './expiryProofs.ts';
 import {
   comparedConsenters,
   conflictingSignatures,
@@ -44,7 +45,7 @@ export const ACCEPTED: Partial<Record<IncidentKind, readonly Prover[]>> = {
   resource_pressure: [platformEvent],
   state_database_unavailable: [ownLog, platformEvent, statingError, probeResponse],
   chaincode_unavailable: [platformEvent, statingError],
-  certificate_expired: [statingError, probeResponse],
+  certificate_expired: [statingError, probeResponse, outlivedCertificate],
   certificate_revoked: [statingError],
   certificate_wrong_name: [statingError, probeResponse],
   limit_reached: [statingError],

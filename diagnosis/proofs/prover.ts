@@ -1,10 +1,7 @@
 import type { ProofKind } from '../basics/proofKinds.ts';
-import type { Observation } from '../observations/observation.ts';
+import type { Claim } from '../refutations/claim.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { CitedRecords } from './citedRecords.ts';
-
-/** What is to be proved. It lacks the observation's type and fact, so that a prover cannot just repeat them. */
-export type Claim = Pick<Observation, 'kind' | 'nodes' | 'channel' | 'from' | 'to'>;
 
 export type RecordIds = readonly [string, ...string[]];
 

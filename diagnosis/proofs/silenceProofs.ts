@@ -1,12 +1,13 @@
 // The proofs that a node's log was silent while the network expected more of it.
+import type { Claim } from '../refutations/claim.ts';
 import { containersOf } from '../signals/containers.ts';
 import { APART_MS, BRIEF_MS, IN_FLIGHT_MS } from '../signals/durations.ts';
-import { probeFailuresOf } from '../signals/probeFailures.ts';
+import { silencesOf } from '../signals/silences.ts';
 import { between, byTime, endOf } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { CitedRecords } from './citedRecords.ts';
 import { type OwnRecord, recordAfter, recordUntil } from './ownRecords.ts';
-import { allOf, type Claim, prover } from './prover.ts';
+import { allOf, prover } from './prover.ts';
 
 /** The record with which a node ended its first silence during a claim, unless a new process wrote it. */
 export function resumption(timeline: Timeline, id: string, claim: Claim): OwnRecord | undefined {
@@ -71,7 +72,7 @@ export const gapInLog = prover('recomputed', (claim, _cited, timeline) =>
 /** FTL recorded for each node that the platform did not deliver its log, or that its probes did not get through. */
 export const lostSight = prover('recomputed', ({ nodes }, cited, timeline) => {
   const gaps = containersOf(timeline).unobserved;
-  const probes = probeFailuresOf(timeline).filter(({ topic }) => topic === 'own_link');
+  const probes = silencesOf(timeline).map(({ report }) => report);
   const losses = [...gaps, ...probes].filter(({ record }) => cited.has(record));
   return allOf(nodes.map((id) => losses.find(({ node }) => node === id)?.record));
 });

@@ -5,6 +5,7 @@ import { absencesOf } from '../observations/ofCalls/absences.ts';
 import { withLostQuorums } from '../observations/ofOrdering/quorum.ts';
 import type { Signals } from '../observations/signals.ts';
 import { wasStoppedAlone } from '../outages/tearDowns.ts';
+import { withoutRefuted } from '../refutations/withoutRefuted.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { withHarms } from './assignHarms.ts';
 import { joinRoots, joinStarved } from './joinRoots.ts';
@@ -28,14 +29,17 @@ export function relate(signals: Signals, observations: readonly Observation[]): 
     ...withLostQuorums(
       timeline,
       outages.filter((one) => isOfType(one, 'outage')),
+      (loss) => withoutRefuted(signals, [loss]).length === 0,
     ),
     ...observations.filter(({ type }) => type !== 'outage' && type !== 'container'),
   ];
   const groups = withHarms(signals, withEvents(ofNodes.map(groupOf), 'failure', 'reason'));
   groups.push(...untracedHarms(signals, groups).map(groupOf));
   groups.push(...[...idleGateways(timeline, groups), ...absencesOf(timeline)].map(groupOf));
+  const tested = new Set(ofNodes.concat(ofPlatform).map((one) => groupOf(one).main));
+  const standing = groups.flatMap((one) => (tested.has(one.main) ? one : withoutRefuted(signals, [one]).map(groupOf)));
   // What proves nothing comes last, so that no harm is attributed to it.
-  return withEvents(joinRoots(timeline, groups), 'nothing').map((one) => sparingMaintenance(timeline, one));
+  return withEvents(joinRoots(timeline, standing), 'nothing').map((one) => sparingMaintenance(timeline, one));
 }
 
 /**

@@ -6,6 +6,7 @@ import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { Traffic } from './traffic.ts';
 import type { BlockWork } from './blockWork.ts';
 import { causeOf } from '../causes/findCause.ts';
+import { readMessage, type Statement } from './readMessage.ts';
 import type { TroubledTransaction } from './troubledTransaction.ts';
 
 /** Asks for the first transaction or query that succeeded after a time. */
@@ -30,7 +31,7 @@ export interface IncidentEvidence {
   readonly nodes: readonly NodeSummary[];
   /** The last line of each imported log, by the name of its node. */
   readonly logEnds: ReadonlyMap<string, number>;
-  /** The certificates in blocks, the first to expire first. May be empty unless a certificate was revoked or refused as expired. */
+  /** The certificates in blocks, the first to expire first. May be empty unless a certificate was revoked or refused. */
   readonly certificates: readonly Certificate[];
   /** By channel, ascending. At least the latest blocks, and those around each report of a problem. */
   readonly blocks: ReadonlyMap<string, readonly BlockWork[]>;
@@ -53,9 +54,14 @@ export interface IncidentEvidence {
   readonly isBehind?: boolean;
 }
 
-const isExpiry = (error: string | null): boolean =>
-  error !== null && causeOf(error)?.incident === 'certificate_expired';
+/** The refusals that do not give their reason. */
+const REFUSALS: readonly Statement[] = ['certificate_rejected', 'identity_refused', 'forbidden'];
 
+const isExpiry = (error: string | null): boolean =>
+  error !== null &&
+  (causeOf(error)?.incident === 'certificate_expired' || REFUSALS.some((one) => readMessage(error).says.has(one)));
+
+/** Whether an error may be due to an expired certificate. */
 export const reportsExpiry = ({ events }: Network, transactions: readonly TroubledTransaction[]): boolean =>
   events.some(({ message }) => isExpiry(message)) ||
   transactions.some(({ details }) => details?.steps.some(({ error }) => isExpiry(error)) === true);

@@ -14,6 +14,7 @@ export interface ProbeFailure extends Period, Report {
   readonly topic: ReturnType<typeof topicOf>;
   /** The latest failed answer. */
   readonly answer: ProbeAnswer;
+  readonly failedAt: number;
   /** False if the period ended only because FTL stopped asking. */
   readonly isMended: boolean;
 }
@@ -56,7 +57,7 @@ export const probeFailuresOf = memoised((timeline: Timeline): ProbeFailure[] => 
       const report = { at, node, kind, channel, failure, record, other: null, isEnd: false, source: 'probe' } as const;
       const period = { from: at, to: (starts[n + 1] ?? end)?.at ?? lapsed, isMended: end?.answer.outcome === 'ok' };
       const read = readMessage(first.error ?? first.reason ?? first.question);
-      return Object.assign({ topic, answer: last.answer } as const, { ...read, ...report }, period);
+      return Object.assign({ topic, answer: last.answer, failedAt: last.at } as const, { ...read, ...report }, period);
     });
   });
   // An orderer that lacks a leader confirms that the silent orderers are missed by others too.

@@ -31,6 +31,7 @@ const STATEMENTS = {
   // Delivery, gossip and the parts of a peer
   service_unavailable: /SERVICE_UNAVAILABLE/,
   blocks_denied: /(?:bad status |received: status:)(?:FORBIDDEN|NOT_FOUND|BAD_REQUEST)/,
+  blocks_forbidden: /(?:bad status |received: status:)FORBIDDEN/,
   /** A node that denies a client its blocks or events still ends the stream with the status OK. */
   reader_refused: /^(?:\[channel: \S+ )?Client (?:\S+ is not authorized|authorization revoked)/,
   censorship: /censorship/i,
@@ -93,6 +94,7 @@ const VALUES = {
   missingChannel: /^(?:(?!channel)[^])*channel:? ([^\s\]]+)(?:\]| not found)(?![^]*(?:\] | not found))/,
   missingOrganization: /any endorsing peers for org\(s\): ([\w.-]+)(?:$| \()/,
   certifiedNames: /certificate is valid for (.+?), not /,
+  expiredAt: /x509: certificate has expired .* is after (\d[\dTZ:+-]+)/,
   pkiId: /\bPKI(?:id:|-ID: )([\da-f]{64})\b/,
   consenterAddress: /connection to \d+\((\S+:\d+)\)/,
   callMs: /^\w+ returned \w+ after (\d+) ms/,
@@ -148,6 +150,8 @@ function interpret(message: string) {
     missingOrganization: value('missingOrganization'),
     /** The names in a certificate that lacks the name that was called. */
     certifiedNames: value('certifiedNames')?.split(', ') ?? [],
+    /** The end of the certificate that was refused as expired. */
+    expiredAt: Date.parse(value('expiredAt') ?? '') || null,
     /** The PKI-ID of the peer that gossip could not reach. */
     pkiId: value('pkiId'),
     /** The address that could not be connected to. */

@@ -80,7 +80,7 @@ const PROBE_STEPS = {
 };
 
 export const NODE_NARRATIVES: Narratives<
-  'outage' | 'links' | 'restarts' | 'stops' | 'silence' | 'gap' | 'clock' | 'probe'
+  'outage' | 'links' | 'restarts' | 'stops' | 'silence' | 'gap' | 'clock' | 'probe' | 'route'
 > = {
   outage: ({ fact }, { timeline }) => outageNarrative(timeline, fact),
 
@@ -129,6 +129,12 @@ export const NODE_NARRATIVES: Narratives<
     title: CLOCK.title({ node: { node } }),
     statements: [CLOCK.cause({ seen: main.evidence[0]!.text })],
     nextStep: CLOCK.compare(),
+  }),
+
+  route: ({ fact: { working }, main: { nodes, from } }) => ({
+    title: PROBE_TEXTS.own_link({ nodes: nodeList(nodes) }),
+    statements: [PROBE_TEXTS.keptWorking({ nodes: nodeList(working), time: timeValue(from) })],
+    nextStep: PROBE_TEXTS.checkLink({ nodes: nodeList(nodes) }),
   }),
 
   probe({ fact: { failure, asked }, main }) {

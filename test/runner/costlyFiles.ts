@@ -56,6 +56,7 @@ export const HEAVY: readonly string[] = [
   'test/unit/{derivationWithoutClock,expiryWarning,incidentChecker,incidentClaims,incidentErrors,pagesOfCommonFaults,sidesOfRecordings}.test.ts',
   'test/unit/{incidentRetention,incidentsOfRecordings,operationsFaults,ownCluster,productionFaults,reportedFaults}.test.ts',
   'test/unit/{ledgerReference,policiesOfGo,sharedNames,states,storedIncidents}.test.ts',
+  'test/unit/contraryEvidence.test.ts',
   'test/unit/docs/commands.test.ts',
   'test/unit/grafana/grafanaFiles.test.ts',
   'trace/behaviour/observe.test.ts',

@@ -9,7 +9,7 @@ import { BATCH_MS, type ExpiringCertificate, STAGES } from './expiry.ts';
  */
 export function loggedExpiries(node: NodeSummary): ExpiringCertificate[] {
   const { id, loadedCertificates = [] } = node;
-  const warnings = ownWarningsOf(node).flatMap(({ at, ...warning }) => (at === null ? [] : { ...warning, at }));
+  const warnings = ownWarningsOf(node).flatMap(({ use, loggedAt, at }) => (at === null ? [] : { use, loggedAt, at }));
   return [...Map.groupBy(warnings, ({ use }) => use)].flatMap(([use, own]) => {
     const { at, loggedAt } = own.toSorted((a, b) => a.loggedAt - b.loggedAt).at(-1)!;
     // A renewal that left less than a week again shows that the certificates are short-lived by design.

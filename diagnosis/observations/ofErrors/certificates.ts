@@ -3,6 +3,7 @@ import { firstAfter } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import { theOnly, uniqueIds } from '../../basics/distinct.ts';
 import { type End, NODE_QUIET_MS, quietEnd } from '../../signals/episodes.ts';
+import { holdersNamedBy } from '../../signals/expiredCertificates.ts';
 import { type CauseEpisode, type Errors, isForbidden, type ReportedCause } from './reportedCauses.ts';
 import type { Signals } from '../signals.ts';
 import { clearestOf, errorObserver, lastEnd, type Particulars, refusalEnd, refuseClient } from './errorEpisodes.ts';
@@ -13,12 +14,15 @@ const SAME_START_MS = 2 * SECOND_MS;
 /** Finds certificates that have expired, or that lack the host name by which their node is called. */
 export const certificate = errorObserver({ kinds: ['certificate_expired', 'certificate_wrong_name'], endOf, locate });
 
+const isAddress = (id: string | null): boolean => /^(?:[\d.]+|\[.*\]):\d+$/.test(id ?? '');
+
 function holdersOf(timeline: Timeline, errors: Errors): string[] {
   const all = uniqueIds(
     errors.map((one) => (one.kind === 'certificate_expired' ? expiredNode : misnamedNode)(timeline, one)),
   );
-  // A handshake error gives only the IP address of a node that other errors name.
-  const named = all.filter((id) => !/^(?:[\d.]+|\[.*\]):\d+$/.test(id));
+  // A handshake error gives only an IP address. Other errors may name the node, or the time of the expiry identifies its certificate.
+  const dated = errors.flatMap(({ report }) => (isAddress(report.other) ? holdersNamedBy(timeline, report) : []));
+  const named = uniqueIds([...all.filter((id) => !isAddress(id)), ...dated]);
   return named.length > 0 ? named : all;
 }
 

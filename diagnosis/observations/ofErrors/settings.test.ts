@@ -34,7 +34,7 @@ test.for<[string, number, Sketch, object?]>([
   [
     'before a new configuration',
     1,
-    { ...committed(110_000), network: { configs: () => [0, 110_000].map((at) => ({ at: isoOf(at) })) } },
+    { ...committed(110_000), network: { configs: () => [0, 110_000].map((at) => ({ at: isoOf(at), value: {} })) } },
   ],
 ])('missing endorsers %s make %i faults', ([, count, sketch, outage]) => {
   const outages = outage ? [{ node: 'B/p', from: 0, to: null, ...outage }] : [];

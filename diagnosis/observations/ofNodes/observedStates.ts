@@ -143,6 +143,6 @@ function probedBehind({ outage }: Case): OutageState | null {
   return outage.probes[0]?.kind === 'behind' ? { name: 'probed_behind', kind: 'peer_behind', basis: 'blocks' } : null;
 }
 
-function unreachable(): OutageState {
+export function unreachable(): OutageState {
   return { name: 'unreachable', kind: 'node_unreachable', basis: 'complaints' };
 }

@@ -24,6 +24,10 @@ export const PROBE_TEXTS = defineTexts('incident.probe', {
     '可能是 FTL 自身的连接故障，也可能是所有节点都已故障。',
   ],
   running: ['Logs, transactions or other peers showed signs of life.', '日志、交易或其他节点表明其仍在运行。'],
+  keptWorking: [
+    'FTL got no response from {time} on, but {nodes} kept working.',
+    'FTL 自 {time} 起未收到响应，但 {nodes} 仍在工作。',
+  ],
   behind: ['Other nodes of {channel} had blocks that {node} lacked.', '{channel} 的其他节点拥有 {node} 缺少的区块。'],
   onlyProbed: [
     'Only FTL saw this, so the fault may be in its own link.',

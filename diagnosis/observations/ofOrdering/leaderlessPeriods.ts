@@ -33,18 +33,29 @@ export function leaderlessPeriods(signals: Signals): Observation<'leaderless'>[]
   return timeline.channels.flatMap((channel) => {
     const { isOnKafkaAt } = consentersOf(timeline, channel);
     const signs = timeline.reports.filter((one) => one.channel === channel && isSign(one) && !isOnKafkaAt(one.at));
-    const periods: Observation<'leaderless'>[] = [];
-    for (let index = 0; index < signs.length; ) {
-      const own = [signs[index++]!];
-      let end = endOfSigns(timeline, channel, own);
-      for (; index < signs.length && signs[index]!.at <= (end?.holdsAt ?? Infinity); index++) {
-        own.push(signs[index]!);
-        end = endOfSigns(timeline, channel, own);
-      }
-      periods.push(periodOf(signals, channel, own, end));
-    }
-    return periods;
+    return periodsOf(signals, channel, signs);
   });
+}
+
+function periodsOf(signals: Signals, channel: string, signs: readonly Report[]): Observation<'leaderless'>[] {
+  const { timeline } = signals;
+  const periods: Observation<'leaderless'>[] = [];
+  for (let index = 0; index < signs.length; ) {
+    const own = [signs[index++]!];
+    let end = endOfSigns(timeline, channel, own);
+    for (; index < signs.length && signs[index]!.at <= (end?.holdsAt ?? Infinity); index++) {
+      own.push(signs[index]!);
+      end = endOfSigns(timeline, channel, own);
+    }
+    periods.push(periodOf(signals, channel, own, end));
+  }
+  return periods;
+}
+
+/** Ends a period at a time when the channel had a leader. Its later signs form new periods, which must last by themselves. */
+export function splitPeriod(signals: Signals, { channel, fact: { signs } }: Observation<'leaderless'>, at: number) {
+  const { earlier = [], later = [] } = Object.groupBy(signs, (sign) => (sign.at < at ? 'earlier' : 'later'));
+  return [periodOf(signals, channel!, earlier, { at, holdsAt: at, seen: [] }), ...periodsOf(signals, channel!, later)];
 }
 
 type Return = End & { readonly seen: readonly Seen[] };
@@ -125,7 +136,15 @@ function periodOf(
   const isBrief = isLed || (end === null && isElected) || lasted < usualMs;
   return {
     type: 'leaderless',
-    fact: { reporters, loner: isOfOne ? orderers[0]! : null, hasNeverHadOne, isLed, complaint: stall, failingUntil },
+    fact: {
+      signs,
+      reporters,
+      loner: isOfOne ? orderers[0]! : null,
+      hasNeverHadOne,
+      isLed,
+      complaint: stall,
+      failingUntil,
+    },
     kind: 'no_leader',
     area: 'ordering',
     // Only a critical incident counts against the channel's availability.

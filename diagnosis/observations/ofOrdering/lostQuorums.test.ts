@@ -29,7 +29,7 @@ function merged(all: Away[], sketch: Sketch = {}) {
     life: { o1: [0], o2: [0], o3: [101_001] },
     ...sketch,
   });
-  return withLostQuorums(timeline, all).map((one) => described({ timeline }, one));
+  return withLostQuorums(timeline, all, () => false).map((one) => described({ timeline }, one));
 }
 const BOTH = [away('o1'), away('o2')];
 const stopped = (node: string, channel = 'c') => away(node, 100_000, null, {}, { kind: 'channel_stopped', channel });

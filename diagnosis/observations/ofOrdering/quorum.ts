@@ -3,7 +3,7 @@ import { MINUTE_MS, SECOND_MS } from '#base/timeUnits.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { theOnly, uniqueIds } from '../../basics/distinct.ts';
 import type { Cause } from '../../causes/findCause.ts';
-import { isOnlyProbed, probeFailuresIn, type Symptom } from '../../outages/symptoms.ts';
+import { isOnlySeenByFtl, probeFailuresIn, type Symptom } from '../../outages/symptoms.ts';
 import { mutualCutsOf } from '../../reach/cuts.ts';
 import { nodesOf } from '../../reach/describeLinks.ts';
 import type { Link } from '../../reach/matrix.ts';
@@ -21,18 +21,19 @@ import { fitOfStandstill, stopping } from './orderingFit.ts';
 
 type Away = Observation<'outage'>;
 
-/** Groups the outages that broke a channel's quorum. */
-export function withLostQuorums(timeline: Timeline, outages: readonly Away[]): Observation[] {
+/** Groups the outages that broke a channel's quorum. If the loss of a quorum is refuted, its outages stay apart. */
+export function withLostQuorums(
+  timeline: Timeline,
+  outages: readonly Away[],
+  isRefuted: (loss: Observation) => boolean,
+): Observation[] {
   const quorums: Observation[] = [];
   const kept = new Map<Away, Observation>(outages.map((one) => [one, one]));
   for (const channel of timeline.channels) {
     const consenters = consentersOf(timeline, channel);
     for (const { period, away } of standstills(timeline, channel, outages)) {
-      // Without logs, blocks have no times. A transaction that was committed meanwhile shows that only FTL lost the orderers.
-      const committedAt = () =>
-        timeline.evidence.firstSuccess({ after: period.from + APART_MS, channel, isCommitted: true });
-      const until = Math.min(endOf(period) - NOTICE_MS, period.from + NOTICE_MS);
-      if (away.some(isOfProbes) && (committedAt() ?? Infinity) < until) {
+      let quorum: Observation = lostQuorum(timeline, channel, period, away);
+      if (isRefuted(quorum)) {
         continue;
       }
       const isAlone = consenters.at(period.from).length === 1;
@@ -49,7 +50,6 @@ export function withLostQuorums(timeline: Timeline, outages: readonly Away[]): O
       if (!consenters.isComplete && uniqueIds(away.flatMap(({ nodes }) => nodes)).length < 2) {
         continue;
       }
-      let quorum: Observation = lostQuorum(timeline, channel, period, away);
       const hasCommonReason = commonReason(away.map(({ fact }) => fact)) !== null;
       for (const one of away) {
         // An orderer without a collected log counts as back with the quorum, because its return may leave no record.
@@ -71,7 +71,7 @@ export function withLostQuorums(timeline: Timeline, outages: readonly Away[]): O
   return [...kept.values(), ...acrossChannels(timeline, quorums)];
 }
 
-const isOfProbes = ({ fact }: Away): boolean => isOnlyProbed(fact.outage.symptoms);
+const isOfProbes = ({ fact }: Away): boolean => isOnlySeenByFtl(fact.outage.symptoms);
 
 /** Groups a fault that the same orderers have on every channel. Fewer channels stay apart, because no channel means all channels. */
 export function acrossChannels(timeline: Timeline, faults: readonly Observation[]): Observation[] {
@@ -210,8 +210,14 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
   // The peers of one organisation often share their connection to the orderers.
   const side = theOnly(witnesses.map((id) => (id && timeline.isPeer(id) ? (mspIdOf(id) ?? id) : id)));
   const oneSide = side === null ? [] : uniqueIds(witnesses);
+  // FTL's own route fails in this way too, and the next block would show that.
+  const mayBeOwnLink =
+    areAll &&
+    away.every((one) => isOfProbes(one) && one.fact.outage.probes.every(({ failure }) => failure === 'silent')) &&
+    Math.min(endOf(period), timeline.at) - period.from < NOTICE_MS;
   return {
     ...quorumLost(channel, period),
+    ...(mayBeOwnLink && { ifHarmless: 'drop' }),
     fact: { away: away.map(({ fact }) => fact), unstarted, cuts: [], oneSide },
     nodes,
     isAmbiguous: side !== null || away.some(isOfProbes),

@@ -83,6 +83,7 @@ export function timelineOf(calls: readonly ReadTransaction[] = [], consensus = '
       network: buildNetwork(facts),
       nodes,
       logEnds: new Map(),
+      certificates: [],
       blocks: new Map([[CHANNEL, []]]),
       transactions: [],
       traffic: trafficOf(calls),

@@ -114,6 +114,7 @@ export function stubTimeline(sketch: Sketch = {}): Timeline {
       network: networkOf(sketch),
       nodes: [],
       blocks: new Map(),
+      certificates: [],
       ledgerChanges: [],
       traffic: { calls: () => [], count: () => 0 },
       transactions: [],

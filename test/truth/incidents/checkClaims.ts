@@ -8,6 +8,7 @@ import { orderProblems } from './checkOrders.ts';
 import { foreignErrors } from './checkErrors.ts';
 import { proofProblems } from './checkProofs.ts';
 import { STATEMENTS } from './checkStatements.ts';
+import { contraryRecords } from './contraryRecords.ts';
 import { Recorded } from './recorded.ts';
 import { REFUTATIONS, refutedFields } from './refutations.ts';
 import { caseOf, failing, statementsOf } from './statements.ts';
@@ -30,6 +31,7 @@ export function falseClaims(report: IncidentReport, part: readonly StoredRecord[
       ...failing({ ...STATEMENTS, ...CHANGES }, statements).map((text) => `its records do not show ${text}`),
       ...failing(REFUTATIONS, statements).map((text) => `the recording refutes ${text}`),
       ...refutedFields(one),
+      ...contraryRecords(one),
       ...orderProblems(one),
       ...foreignErrors(one),
     ]);

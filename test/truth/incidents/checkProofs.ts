@@ -18,6 +18,7 @@ import {
   loggedExit,
   loggedFault,
   mutualFailures,
+  refusedAfterEnd,
   statingError,
   statingResponse,
 } from './proofs/stated.ts';
@@ -44,7 +45,7 @@ export const PROOFS: Partial<Record<IncidentKind, Partial<Record<ProofKind, Proo
     probe: statingResponse,
   },
   chaincode_unavailable: { platform_event: EXITED_OR_PAUSED, error: statingError },
-  certificate_expired: { error: statingError, probe: statingResponse },
+  certificate_expired: { error: statingError, probe: statingResponse, recomputed: refusedAfterEnd },
   certificate_revoked: { error: statingError },
   certificate_wrong_name: { error: statingError, probe: statingResponse },
   limit_reached: { error: statingError },

@@ -107,6 +107,8 @@ export const REFUTATIONS: Tests = {
   },
   'node.title.noResponse node.title.unreachable node.title.wasUnreachable common.failed node.title.fellBehind': (one) =>
     !subjectsOf(one).some((id) => isCleared(one.whole, id, [one.at, one.span[1]])),
+  'probe.keptWorking': ({ whole, values, span }) =>
+    nodesIn(values['nodes']).every((id) => whole.log(id).length === 0 || during(whole.log(id), span).length > 0),
   'node.cause.since': ({ whole, values, at, span }) =>
     !textsIn(values)
       .filter(({ id }) => /\.(?:down|unreachable|refuses)$/.test(id))

@@ -74,7 +74,7 @@ export const lostSight: Proof = (one, cited) => {
   const isAbout = (row: Row, id: string) =>
     row.container?.event === 'unobserved'
       ? one.given.name(row.container.node) === one.given.name(id)
-      : row.probe?.outcome === 'failed' && one.given.is(row.sender, id);
+      : (row.probe?.outcome === 'failed' || row.event === 'not_answering') && one.given.is(row.sender, id);
   const { nodes } = one.incident;
   return nodes.length > 0 && areInTime(one, cited) && nodes.every((id) => cited.some((row) => isAbout(row, id)));
 };

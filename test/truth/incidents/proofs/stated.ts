@@ -1,5 +1,6 @@
 // Proofs in which a node, a probe or the platform states the fault.
 import type { IncidentKind } from '#diagnosis/basics/kinds.ts';
+import { loadedEnds } from '../contraryRecords.ts';
 import { isExit, isFailure, isStart, type Row } from '../recorded.ts';
 import { areInTime, inTime, isBlamed, isOnChannel, type Proof } from './proof.ts';
 
@@ -61,6 +62,18 @@ export const statingError: Proof = (one, cited) =>
 export const statingResponse: Proof = (one, cited) =>
   areInTime(one, cited) &&
   cited.every((row) => row.writer === undefined && row.event !== 'not_answering' && states(one.incident.kind, row));
+
+/** Each blamed node logged the end of a certificate, and the same process was refused after that time. */
+export const refusedAfterEnd: Proof = (one, cited) =>
+  one.incident.nodes.length > 0 &&
+  one.incident.nodes.every((id) => {
+    const line = cited.find(({ writer, trait }) => writer === one.given.name(id) && trait?.name === 'expiry');
+    const [end, use] = [Date.parse(`${line?.trait!.value}Z`), line?.trait!.of === 'enrollment' ? 'identity' : 'tls'];
+    const words = use === 'tls' ? /remote error: tls: / : /FORBIDDEN|unacceptable identity|denied/;
+    return inTime(one, cited).some(
+      ({ at, error = '' }) => words.test(error) && at >= end && loadedEnds(one.given, id, use, at).includes(end),
+    );
+  });
 
 /** Each of two nodes reported a failure about the other. */
 export const mutualFailures: Proof = (one, cited) => {
