@@ -110,8 +110,8 @@ export const DIAGNOSIS_LAYERS: readonly string[] = [
   'responsibility',
   'incidents',
   'traces',
-  'verdict',
   'report',
+  'verdict',
 ];
 
 /** The features of the server. Each imports only earlier ones, so there are no cycles. */

@@ -45,7 +45,7 @@ const JUDGES: Readonly<Record<Area, (evidence: VerdictEvidence) => Judged>> = {
   ordering: judgeOrdering,
   peers: judgePeers,
   ledgers: judgeLedgers,
-  chaincode: judgeChaincode,
+  chaincode: (evidence) => judgeHarmless(evidence) ?? judgeChaincode(evidence),
   certificates: judgeCertificates,
 };
 
@@ -200,6 +200,22 @@ function judgeLedgers(evidence: VerdictEvidence): Judged {
     state === 'unknown' ? TEXTS.notCompared({ channel }) : TEXTS.partlyKnown({ count, channel }),
     unread.length === 0 ? TEXTS.needTwoPeers() : (coverage(evidence, 'peer').hint ?? addLogsOf(unread)),
   );
+}
+
+/** These faults fail no call that FTL can see, so they are no incidents, and notify nobody. */
+function judgeHarmless({ missingChaincodes = [], silences = [] }: VerdictEvidence): Judged | null {
+  const [first, ...others] = [
+    ...missingChaincodes.map(({ peer, chaincode, at, remedy }) => ({
+      summary: TEXTS.notInstalled({ node: { node: peer }, chaincode }),
+      hint: paragraph(TEXTS.notInstalledHint({ time: { time: at } }), remedy),
+    })),
+    ...silences.map(({ organization, channel, since }) => ({
+      summary: TEXTS.silent({ organization, channel, time: { time: since } }),
+      hint: TEXTS.silentHint(),
+    })),
+  ];
+  const doubts = { list: others.slice(0, MAX_NAMED).map(({ summary }) => summary) };
+  return first ? suspect(first.summary, paragraph(first.hint, others[0] ? TEXTS.also({ doubts }) : null)) : null;
 }
 
 function judgeChaincode({ calls, proposals, nodes, report }: VerdictEvidence): Judged {

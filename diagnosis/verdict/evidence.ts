@@ -7,6 +7,7 @@ import type { NodeEvent } from '#trace/record/nodeEvents.ts';
 import type { LeaderTerm, NodeSummary } from '#trace/topology/summaries.ts';
 import type { Lag } from '#trace/lagSchema.ts';
 import type { ProbedNode } from '#trace/record/probe.ts';
+import type { Text } from '#trace/texts/text.ts';
 
 export interface Call {
   readonly chaincode: string;
@@ -26,6 +27,23 @@ export interface ProposalCount {
 
 /** By the ID of the peer. A peer without metrics is absent. */
 export type ProposalCounts = ReadonlyMap<string, readonly ProposalCount[]>;
+
+/** An organisation whose steady transactions on a channel have stopped, while those of others go on. */
+export interface Silence {
+  readonly organization: string;
+  readonly channel: string;
+  /** The end of its last transaction. */
+  readonly since: string;
+}
+
+/** A peer refused a proposal because it lacks a chaincode, and has not run that chaincode since. */
+export interface MissingChaincode {
+  readonly peer: string;
+  readonly chaincode: string;
+  /** The time of the latest refusal. */
+  readonly at: string;
+  readonly remedy: Text;
+}
 
 /** All the input for a verdict. */
 export interface VerdictEvidence {
@@ -60,6 +78,8 @@ export interface VerdictEvidence {
     readonly since: number;
     readonly isOfAllPeers: boolean;
   } | null;
+  readonly silences?: readonly Silence[];
+  readonly missingChaincodes?: readonly MissingChaincode[];
   /** The latest failed endorsement, if the peer itself could not serve the chaincode. */
   readonly lastFailure: Pick<NodeEvent, 'node' | 'to' | 'message'> | null;
 }

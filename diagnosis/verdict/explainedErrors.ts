@@ -38,7 +38,7 @@ const SETTLING_MS = 30_000;
  * @param isWorking the records show that blocks are ordered or committed, so an error that has stopped did no harm
  */
 export function explainedErrors(
-  { nodes, report, lastFailure }: VerdictEvidence,
+  { nodes, report, lastFailure, missingChaincodes = [] }: VerdictEvidence,
   at: string | null,
   isWorking: boolean,
 ): ExplainedError[] {
@@ -73,9 +73,10 @@ export function explainedErrors(
   );
   const failedAt = Date.parse(lastFailure?.to ?? '');
   const isCurrent = lastFailure !== null && isRecent(failedAt) && !isInIncident(failedAt, report.incidents);
-  const ofCalls = (isCurrent ? explained(lastFailure) : []).filter(
-    ({ message, cause }) => cause.id !== 'chaincode_error' && !isHearsay(message, cause),
-  );
+  const ofCalls = (isCurrent ? explained(lastFailure) : [])
+    .filter(({ message, cause }) => cause.id !== 'chaincode_error' && !isHearsay(message, cause))
+    // The area of chaincode already names a missing chaincode.
+    .filter(({ cause }) => cause.id !== 'chaincode_not_installed' || missingChaincodes.length === 0);
   const sorted = [...nodes.flatMap(unfixedDefects), ...ofEvents, ...ofCalls].toSorted(
     (a, b) => Number(isVague(a.cause)) - Number(isVague(b.cause)) || Date.parse(b.to) - Date.parse(a.to),
   );

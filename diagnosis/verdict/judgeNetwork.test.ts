@@ -448,3 +448,22 @@ test('says whose times are not in UTC, without changing the state', () => {
   expect(state).toBe('ok');
   expect(render(detail!).en).toContain('The times of peer.org1 are shown as printed, not in UTC, because CST');
 });
+
+const HARMLESS = {
+  missingChaincodes: [{ peer: PEER, chaincode: 'catalog', at: at(-5), remedy: exampleIncident('a').remedy }],
+  silences: [{ organization: 'Org1MSP', channel: 'trade', since: at(-40) }],
+};
+
+test('turns grey, not red, for a missing chaincode and a silence, and names both', () => {
+  const { state, headline, detail, open } = judgeNetwork({ ...HEALTHY, ...HARMLESS });
+  expect([state, open]).toEqual(['unknown', []]);
+  expect(render(headline).en).toBe('No open incident, but the chaincode catalog is not installed on peer.org1');
+  expect(render(detail!).en).toContain('Also, no transaction from Org1MSP has reached trade since 11:59:20');
+});
+
+test('leads with an open incident, and keeps a missing chaincode in its area', () => {
+  const incident = exampleIncident('a');
+  const verdict = judgeNetwork({ ...HEALTHY, ...HARMLESS, report: { ...live(1), incidents: [incident] } });
+  expect(verdict).toMatchObject({ state: 'incident', headline: incident.title });
+  expect(render(verdict.areas.find(({ area }) => area === 'chaincode')!.summary).en).toContain('is not installed');
+});

@@ -25,7 +25,7 @@ const beating = (...beats: object[]) => ({
 const ERROR = 'GET_STATE failed: transaction ID: 5e0c: private data matching public hash version is not available';
 const failing = (...edges: object[]) => ({
   countTraces: 1,
-  traces: { items: [{ chaincode: null }] },
+  traces: { items: [{ chaincode: null, findings: [] }] },
   records: [{ record: { ftl: { error: ERROR } } }],
   trace: {
     edges: edges.map((edge, n) => Object.assign({ point: 'endorse', to: `p${n}`, at: isoOf(NOW), error: ERROR }, edge)),

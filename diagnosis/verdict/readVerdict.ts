@@ -10,6 +10,8 @@ import { type IncidentSource, shownIncidents } from '../incidents/readIncidents.
 import { type CountProposals, readCalls, readProposals } from './chaincodeCalls.ts';
 import type { VerdictEvidence } from './evidence.ts';
 import { judgeNetwork } from './judgeNetwork.ts';
+import { readMissingChaincodes } from './missingChaincodes.ts';
+import { readSilences } from './silentApplications.ts';
 import type { Verdict } from './verdict.ts';
 import { readProbedNodes } from '#trace/checkpoints/probeStates.ts';
 
@@ -55,6 +57,8 @@ export async function readVerdict(
     isAllLeftOut: traces === 0 && (await hasLeftOutBlocks(store)),
     calls,
     proposals: await readProposals({ calls, nodes, report }, countProposals),
+    silences: await readSilences(store, { nodes, report, lag }),
+    missingChaincodes: await readMissingChaincodes(store, { nodes, report }),
     lastFailure,
   });
 }

@@ -172,6 +172,20 @@ export const AREA_TEXTS = defineTexts('verdict.area', {
     'Their traces show whether the application expects these errors.',
     '其追踪记录可表明这些错误是否在应用的预期之内。',
   ],
+  notInstalled: ['the chaincode {chaincode} is not installed on {node}', '{node} 上未安装链码 {chaincode}'],
+  notInstalledHint: [
+    'The peer last refused a proposal for this reason at {time}.',
+    '该节点最近一次因此拒绝提案是在 {time}。',
+  ],
+  silent: [
+    'no transaction from {organization} has reached {channel} since {time}',
+    '自 {time} 起，没有来自 {organization} 的交易到达通道 {channel}',
+  ],
+  silentHint: [
+    'Its applications sent transactions steadily until then, and those of others still reach the channel. If the pause is not intended, check the applications and their connection to the gateway.',
+    '此前其应用程序一直在持续发送交易，而其他组织的交易仍在到达该通道。如果并非有意暂停，请检查这些应用程序及其与网关的连接。',
+  ],
+  also: ['Also, {doubts}.', '此外，{doubts}。'],
   noCertificates: ['no certificates seen', '未见任何证书'],
   addBlocks: [
     'Certificates are in blocks. If a channel exists, add its blocks with --blocks or --deliver.',

@@ -49,9 +49,10 @@ test.for<[Text, true?]>([
   expect(withTypedFacts(exampleIncident('a', { title })).hasGuessInTitle).toBe(expected);
 });
 
+const clue = (id: string) =>
+  ({ type: 'change', at: '', node: null, text: paragraph(text(id, { block: 7 })), records: [] }) as const;
+
 test('finds the block of a change in a clue', () => {
-  const clue = (id: string) =>
-    ({ type: 'change', at: '', node: null, text: paragraph(text(id, { block: 7 })), records: [] }) as const;
   const { clues } = withTypedFacts(exampleIncident('a', { clues: ['networkChanges.byUpdate', 'other'].map(clue) }));
   expect(clues!.map(({ block }) => block)).toEqual([7, undefined]);
 });

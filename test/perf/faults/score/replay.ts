@@ -1,5 +1,6 @@
 // Feeds a recording to FTL as if its network were running.
 import { currentId } from '#diagnosis/incidents/incidentById.ts';
+import type { IncidentSource } from '#diagnosis/incidents/readIncidents.ts';
 import { IncidentReader } from '#diagnosis/incidents/reading/incidentReader.ts';
 import { ExpiryWatch, readExpiriesToSend } from '#server/monitoring/alerts/expiryWatch.ts';
 import { AlertStateMachine } from '#server/monitoring/push/alertStateMachine.ts';
@@ -30,10 +31,14 @@ export interface ReplayTimes {
   readonly stepMs: number;
 }
 
-/** Feeds the records and metrics to a new store as a running collector would. Yields the diagnoses and notifications of each step. */
+/**
+ * Feeds the records and metrics to a new store as a running collector would. Yields the diagnoses and notifications of each step.
+ * @param inspect is called at each step with the store, which shows that step's incidents
+ */
 export async function* replay(
   { records, metrics }: Pick<Imported, 'records' | 'metrics'>,
   { since, from, to, stepMs }: ReplayTimes,
+  inspect?: (store: IncidentSource) => Promise<void>,
 ): AsyncGenerator<Step> {
   const arrivalOf = arrivalTimes(records);
   const batches = Map.groupBy(records, (one) => Math.max(0, Math.ceil((arrivalOf(one) - from) / stepMs)));
@@ -56,6 +61,7 @@ export async function* replay(
       await store.append(batches.get(step) ?? [], checkpoints);
       await settle(store);
       const report = await reader.read();
+      await inspect?.(Object.assign(store, { incidents: () => Promise.resolve(report) }));
       await watch.refresh(at);
       const { firing, ended } = alerts.update({ report, rules, expiries: watch.current(at), storeFailure: null }, at);
       outbox.update(
