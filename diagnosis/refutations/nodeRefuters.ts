@@ -1,11 +1,12 @@
 // The facts that show that a node was not away.
 import { EXITS } from '#trace/record/nodeEvents.ts';
 import type { Signals } from '../observations/signals.ts';
+import type { Outage } from '../outages/outages.ts';
 import { isOnlySeenByFtl } from '../outages/symptoms.ts';
 import { exitAt } from '../signals/containers.ts';
-import { NOTICE_MS, STALL_MS } from '../signals/durations.ts';
+import { IN_FLIGHT_MS, NOTICE_MS, STALL_MS } from '../signals/durations.ts';
 import { silencesOf, workedDuring } from '../signals/silences.ts';
-import { overlaps, type Period } from '../signals/time.ts';
+import { between, overlaps, type Period } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { DROPPED, type Refuter } from './claim.ts';
 
@@ -61,4 +62,19 @@ export const sameProcess: Refuter = (claim, signals) => {
   }
   const wasMissed = signals.outages.some((one) => claim.nodes.includes(one.node) && overlaps(one, claim));
   return wasMissed ? { outcome: 'replaced', kind: 'node_unreachable' } : claim.nodes.length > 0 ? DROPPED : null;
+};
+
+/** Only open connections broke, as after a firewall has dropped them, and a caller that lost its connection got a new one at once. */
+export const reconnected: Refuter = (claim, { timeline, outages }) => {
+  const isStale = ({ node, symptoms, complaints, starts }: Outage) => {
+    const { contacts } = timeline.node(node);
+    const last = new Map(complaints.map(({ by, at }) => [by, at]));
+    return (
+      starts.length === 0 &&
+      symptoms.every((one) => one.type === 'complaint' && one.failure === 'closed') &&
+      [...last].some(([caller, at]) => between(contacts, at, at + IN_FLIGHT_MS).some(({ by }) => by === caller))
+    );
+  };
+  const own = outages.filter((one) => claim.nodes.includes(one.node) && overlaps(one, claim));
+  return own.length > 0 && own.every(isStale) ? DROPPED : null;
 };

@@ -1,7 +1,7 @@
 import type { Signals } from '../observations/signals.ts';
 import type { Claim, ClaimKind, Refutation, Refuter } from './claim.ts';
 import { committedChannel, definedChaincode, lostOrganization } from './endorsementRefuters.ts';
-import { keptWorking, sameProcess } from './nodeRefuters.ts';
+import { keptWorking, reconnected, sameProcess } from './nodeRefuters.ts';
 import { heldSubscription, orderedMeanwhile } from './orderingRefuters.ts';
 
 /** Why no stored fact can refute a kind of claim. */
@@ -17,7 +17,7 @@ type Exemption =
 export const REFUTERS: Readonly<Record<ClaimKind, readonly [Refuter, ...Refuter[]] | Exemption>> = {
   node_down: [keptWorking, sameProcess],
   node_frozen: [keptWorking],
-  node_unreachable: [keptWorking],
+  node_unreachable: [keptWorking, reconnected],
   quorum_lost: [orderedMeanwhile],
   no_leader: [heldSubscription],
 

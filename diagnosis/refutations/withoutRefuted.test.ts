@@ -112,6 +112,22 @@ test.for<[string, number | null, object[], boolean]>([
   expect(refutationOf(signalsFor({ reports, evidence: { firstSuccess } }), claim) !== null).toBe(isRefuted);
 });
 
+test.for<[string, string, number, number]>([
+  ['is dropped if a caller connects again at once', 'closed', 100_100, 0],
+  ['stands if that takes longer', 'closed', 102_500, 1],
+  ['stands if a new connection fails too', 'silent', 100_100, 1],
+])('the claim that a node with broken connections is unreachable %s', ([, failure, reachedAt, count]) => {
+  const reports = [
+    reportOf(100_000, 'p', 'orderer_unreachable', { other: 'o1', failure: 'closed' }),
+    reportOf(104_000, 'q', 'orderer_unreachable', { other: 'o1', failure }),
+  ];
+  const timeline = stubTimeline({ reports, contacts: { o1: [] }, followedSince: 0, at: 106_000 });
+  timeline.node('o1').contacts.push({ at: reachedAt, by: 'p', source: 'log' });
+  const signals = { timeline, outages: outagesOf(timeline), transactions: [], harms: [] };
+  const seen = nodeOutages(signals);
+  expect([seen.length, withoutRefuted(signals, seen).length]).toEqual([1, count]);
+});
+
 const refusal = (at: number) => reportOf(at, 'p', 'delivery_refused', { other: 'o1' }, 'service_unavailable');
 const hangUp = (at: number) => reportOf(at, 'p', 'orderer_unreachable', { other: 'o1' });
 
