@@ -26,6 +26,10 @@ const seen = (fields: object): Sketch => ({
 const CONSENTER = {
   network: { configs: () => [{ at: isoOf(0), value: { consenters: [{ name: 'o1', not_after: isoOf(90_000) }] } }] },
 };
+const SUBSCRIBED = [{ record: { '@timestamp': isoOf(95_000), ftl: { sender: { name: 'o1' } } } }];
+const RENEWED = {
+  network: { ...CONSENTER.network, factsAt: (point: string) => (point === 'deliver.subscribe' ? SUBSCRIBED : []) },
+};
 const CLIENT = seen({ use: 'identity', identity: 'A/app' });
 
 function verdictOf(error: Report, sketch: Sketch, fields: Partial<Observation> = {}): string {
@@ -76,6 +80,7 @@ test.for<[string, Report, Sketch, RegExp, Partial<Observation>?]>([
     CLIENT,
     /^suspected: .*app expired/,
   ],
+  ['a consenter that a peer has reached since', VAGUE, RENEWED, /^unexplained/, { kind: 'blocks_overdue', nodes: [] }],
   ['a client that was not refused', VAGUE, CLIENT, /^unexplained/],
 ])('judges %s', ([, error, sketch, expected, fields]) => {
   expect(verdictOf(error, sketch, fields)).toMatch(expected);

@@ -44,16 +44,27 @@ function ofBlocksAndProbes({ evidence: { certificates } }: Timeline): ExpiredCer
   });
 }
 
-const ofConsenters = (timeline: Timeline): ExpiredCertificate[] =>
-  timeline.channels.flatMap((channel) =>
+function ofConsenters(timeline: Timeline): ExpiredCertificate[] {
+  const { names, channels, evidence } = timeline;
+  const listed = channels.flatMap((channel) =>
     configsOf(timeline, channel).flatMap(({ value }, n, all) =>
       (value.consenters ?? []).map(({ address, name, msp, not_after: notAfter = '' }) => {
-        const [holder, from] = [timeline.names.of({ kind: 'orderer', address, name, msp }), Date.parse(notAfter)];
-        const to = Math.min(all[n + 1]?.at ?? Infinity, from + UNCONFIRMED_MS);
-        return { holder, use: 'tls', source: 'block', from, to } as const;
+        const [holder, from] = [names.of({ kind: 'orderer', address, name, msp }), Date.parse(notAfter)];
+        return { holder, from, to: Math.min(all[n + 1]?.at ?? Infinity, from + UNCONFIRMED_MS) };
       }),
     ),
   );
+  const expired = listed.filter(({ from, to }) => from <= timeline.at && from < to);
+  // A subscription needs a new handshake, so it shows a renewal. Orderers are renewed together, and a peer may not call them all.
+  const renewals = (expired.length === 0 ? [] : evidence.network.factsAt('deliver.subscribe')).flatMap(({ record }) => {
+    const [at, orderer] = [Date.parse(record['@timestamp']), names.of({ kind: 'orderer', ...record.ftl.sender })];
+    return expired.some(({ holder, from }) => holder === orderer && at > from + BRIEF_MS) ? { at } : [];
+  });
+  return expired.map(({ holder, from, to }) => {
+    const renewedAt = firstAfter(renewals, from)?.at ?? Infinity;
+    return { holder, use: 'tls', source: 'block', from, to: Math.min(to, renewedAt) };
+  });
+}
 
 /** The certificates that expired before they were replaced, those with the most direct evidence first. */
 export const expiredCertificatesOf = memoised((timeline: Timeline): ExpiredCertificate[] => {
