@@ -8,6 +8,7 @@ import { importedVectors } from '#test/kit/collector/importedRecording.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import type { Fault } from '#test/perf/faults/recording.ts';
 import { gradeSide } from '#test/perf/faults/score/judgeSide.ts';
+import { replay } from '#test/perf/faults/score/replay.ts';
 import { sidesOf } from '#test/perf/faults/sides.ts';
 import { readAndClose } from '#test/truth/incidents/readAndClose.ts';
 import { english } from '#trace/texts/render.ts';
@@ -64,4 +65,23 @@ test.each([
   }
   expect(grades.filter(({ grade, words }) => grade === 'wrong' && !words.startsWith(UNDECIDABLE))).toEqual([]);
   expect(grades.filter(({ grade }) => grade === 'right').length / grades.length).toBeGreaterThan(0.75);
+});
+
+test('the first notification about a firewall around a member suspects its connection, and not the orderers', async () => {
+  const paths = ['logs/*pharmacy*', 'firewall/*', '*blocks.gz'].flatMap((part) =>
+    globSync(vectorPath('fabric-member-faults', part)),
+  );
+  const { records } = await readAndClose(await importedVectors(paths));
+  const [from, to] = [Date.parse('2027-01-04T13:13:50Z'), Date.parse('2027-01-04T13:14:20Z')];
+  const steps = await Array.fromAsync(
+    replay({ records: [...records], metrics: [] }, { since: from, from, to, stepMs: 2000 }),
+  );
+  const pages = steps.flatMap((step) => step.pages).filter(({ labels }) => labels['channel'] === 'supply');
+  expect(pages.map(({ annotations }) => annotations)).toMatchObject([
+    {
+      side: 'own_connection',
+      summary: expect.stringContaining('Our peers cannot reach the ordering service'),
+      remedy: expect.stringMatching(/^Check the firewall, proxy and DNS on the path from peer0.pharmacy/),
+    },
+  ]);
 });
