@@ -5,6 +5,7 @@ import { COMMA, joined } from '#trace/texts/phrases.ts';
 import { render } from '#trace/texts/render.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { JoinedValue, Language, Text } from '#trace/texts/text.ts';
+import { annotationsOf, type Labels } from './alerts.ts';
 
 const COSTS = defineTexts('alertCost', {
   lost: ['{count} lost', '{count} 笔丢失'],
@@ -51,26 +52,23 @@ function costOf(incident: Incident, { isComplete = false, sharedCost }: AlertSco
   );
 }
 
-/** A text as an annotation, with its Chinese form beside it. */
-function inBothLanguages(name: string, text: Text | null | undefined): Record<string, string> {
-  const words = text && render(text);
-  return words ? { [name]: words.en, [`${name}_zh`]: words.zh } : {};
-}
-
 /** The texts of an incident's alert, as the annotations of a Prometheus rule. */
-export function incidentAnnotations(incident: Incident, scope: AlertScope): Readonly<Record<string, string>> {
+export function incidentAnnotations(incident: Incident, scope: AlertScope): Labels {
   const { title, cause, remedy, certainty, place, responsibility } = incident;
   const clues = (incident.clues ?? []).slice(0, MAX_CLUES).map(({ text }) => render(text));
   const listed = (language: Language) => clues.map((clue) => clue[language].replaceAll('\n', ' ')).join('\n');
+  const where = placeText(place);
   return {
-    ...inBothLanguages('summary', title),
-    ...inBothLanguages('description', paragraph(cause, remedy)),
-    ...inBothLanguages('cost', costOf(incident, scope)),
-    ...inBothLanguages('remedy', remedy),
+    ...annotationsOf({
+      summary: title,
+      description: paragraph(cause, remedy),
+      cost: costOf(incident, scope),
+      remedy,
+      ...(where && { place: where }),
+      ...(responsibility && { responsibility: responsibilityText(responsibility) }),
+    }),
     certainty,
-    ...inBothLanguages('place', placeText(place)),
     ...(clues.length > 0 && { clues: listed('en'), clues_zh: listed('zh') }),
-    ...inBothLanguages('responsibility', responsibility && responsibilityText(responsibility)),
     ...(responsibility && { side: responsibility.side }),
     ...(responsibility?.organizations.length && { side_organizations: responsibility.organizations.join(',') }),
   };
