@@ -2,6 +2,7 @@ import { BoundedMap } from '#base/boundedMap.ts';
 import {
   BLOCKS_BEFORE,
   BlockWindow,
+  isBefore,
   MAX_WANTED_BLOCKS,
   type WantedBlocks,
 } from '#trace/assemble/evidence/blocksWanted.ts';
@@ -45,10 +46,29 @@ export class TraceAssembler {
 
   /** Returns the wanted blocks in ascending order. */
   *laterBlocks(channel: string, wanted: WantedBlocks, network: Network): Task<BlockSummary[]> {
+    const first = yield* load(this.#rows.firstBlockSince(channel, wanted.from));
+    if (first === null) {
+      return [];
+    }
+    // Blocks are found by the times of their requests. If they reached the peers much later, the start lies further back.
+    for (let back = BLOCKS_BEFORE; ; back *= 4) {
+      const blocks = yield* this.#blocksFrom(first - back, channel, wanted, network);
+      const [start] = blocks;
+      if (
+        start?.number !== first - back ||
+        start.number === 0 ||
+        isBefore(start, wanted.from) ||
+        back > MAX_WANTED_BLOCKS / 8
+      ) {
+        return blocks;
+      }
+    }
+  }
+
+  *#blocksFrom(start: number, channel: string, wanted: WantedBlocks, network: Network): Task<BlockSummary[]> {
     const rows = this.#rows;
     const window = new BlockWindow(wanted);
-    const first = yield* load(rows.firstBlockSince(channel, wanted.from));
-    let next = first === null ? null : first - BLOCKS_BEFORE;
+    let next: number | null = start;
     for (let count = 0; next !== null && count < MAX_WANTED_BLOCKS; count += PAGE) {
       const page: readonly number[] =
         this.#pages.get(`${next} ${channel}`) ?? (yield* load(rows.blockNumbers(channel, next, PAGE)));
