@@ -68,7 +68,9 @@ function costOf(report: PeriodReport, incidents: PeriodReport['incidents']): str
     return count === 0 ? [] : say('affected', { count: formatCount(count), effect: say(effect) });
   });
   const down = downMs > 0 ? [say('downFor', { time: duration(downMs) })] : [];
-  return [...down, ...effects].join(say('comma')) || say('noCost');
+  const isPartial = incidents.some(({ isCountPartial }) => isCountPartial);
+  const counts = isPartial && effects.length > 0 ? [say('atLeast', { counts: effects.join(say('comma')) })] : effects;
+  return [...down, ...counts].join(say('comma')) || say(isPartial ? 'uncounted' : 'noCost');
 }
 
 const linkTo = ({ id, title }: { id: string; title: string }) => tag('a', title, { href: incidentPath(id) });

@@ -148,6 +148,7 @@ export const PeriodReport = z.object({
     unavailableMs: z.number().describe('Of ordering, within the period'),
     withoutCommitsMs: z.number().describe('The same for `commitAvailability`'),
     transactions: z.record(z.enum(EFFECTS), z.int()).describe('Of the period, channel and organisation'),
+    isCountPartial: z.literal(true).optional().describe('`transactions` is a lower bound'),
   }).describe('The most costly first'),
   changes: list({
     at: z.string(),

@@ -117,6 +117,8 @@ export const TEXTS = defineTexts('periodReport', {
   cost: ['Cost', '影响'],
   downFor: ['{time} unavailable', '不可用 {time}'],
   affected: ['{count}\u00a0{effect}', '{count} 笔{effect}'],
+  atLeast: ['at least {counts}', '至少 {counts}'],
+  uncounted: ['unknown', '未知'],
   noCost: ['none known', '无已知影响'],
   noIncidents: ['FTL found none in the observed time.', 'FTL 在已观测的时间内未发现故障。'],
   changes: ['Changes of membership, policy and code', '成员、策略与链码的变更'],

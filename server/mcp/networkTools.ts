@@ -13,9 +13,10 @@ import { CHANNEL, omit, paging, TIME_RANGE, tool } from './tool.ts';
 const LATEST_ENDED = 3;
 
 function briefIncident(incident: IncidentSummaryJson) {
-  const { id, title, severity, certainty, channel, nodes, from, to, transactions } = incident;
+  const { id, title, severity, certainty, channel, nodes, from, to, transactions, isCountPartial } = incident;
   const whose = incident.responsibility?.message;
-  return { id, title, whose, severity, certainty, channel, nodes, from, to, transactions, link: incidentPath(id) };
+  const cost = { transactions, ...(isCountPartial && { isCountPartial }) };
+  return { id, title, whose, severity, certainty, channel, nodes, from, to, ...cost, link: incidentPath(id) };
 }
 
 /** Pages a list that the API returns whole. */
@@ -41,7 +42,7 @@ export const NETWORK_TOOLS = {
     },
   ),
   list_incidents: tool(
-    'What went wrong, when, and how many transactions did it harm? Open incidents (`to` is null) come first, then the latest. get_incident has the cause.',
+    'What went wrong, when, and how many transactions did it harm? Open incidents (`to` is null) come first, then the latest. With isCountPartial, say “at least”. get_incident has the cause.',
     { ...TIME_RANGE, ...CHANNEL, open: z.boolean().optional(), ...paging(20) },
     async (input, ask) => {
       const page = await ask<{ items: IncidentSummaryJson[] }>(listIncidents, input);

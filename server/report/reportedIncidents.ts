@@ -36,7 +36,7 @@ export async function reportedIncidents(
   const { period, organization } = request;
   const reported: Reported[] = [];
   for (const incident of incidentsIn(all, request)) {
-    const { id, from, to, channel } = incident;
+    const { id, from, to, channel, isCountPartial } = incident;
     const transactions = await costOf(store, all, incident, request);
     const own = stalls.filter((one) => one.incident === id);
     const unavailableMs = lengthOf(within(outageOf(incident, diagnosedUntil(all)), period));
@@ -45,7 +45,8 @@ export async function reportedIncidents(
     const hasCost = withoutCommitsMs > 0 || EFFECTS.some((effect) => transactions[effect] > 0);
     if (organization === undefined || hasCost || isFaultOf(incident, organization)) {
       const [title, cause] = [sentenceOf(request, incident.title), sentenceOf(request, incident.cause)];
-      reported.push({ id, from, to, channel, title, cause, unavailableMs, withoutCommitsMs, transactions });
+      const cost = { unavailableMs, withoutCommitsMs, transactions, ...(isCountPartial && { isCountPartial }) };
+      reported.push({ id, from, to, channel, title, cause, ...cost });
     }
   }
   return reported.toSorted(

@@ -213,7 +213,7 @@ function incidentBody(incident: IncidentSummaryJson, at: string | null, drawing:
     'Known because': incident.proof?.message ?? '',
     'First clue': cause.includes(clue) ? '' : clue,
     Proof: incident.accusation?.proof ? `ftl incidents ${id} shows the proof and how to verify it` : '',
-    Transactions: impactOf(incident),
+    Transactions: impactOf(incident) || (incident.isCountPartial ? 'calls may have failed that FTL cannot see' : ''),
     'What to do': remedy,
     Acknowledged: by === null ? '' : `by ${by.by}, ${secondOf(by.at)} UTC${by.note === null ? '' : `: ${by.note}`}`,
     Incident: id,
@@ -241,5 +241,7 @@ function durationOf({ from, to }: IncidentSummaryJson, at: string | null): strin
   return ms > 0 ? formatMillis(ms) : '';
 }
 
-const impactOf = ({ transactions }: IncidentSummaryJson) =>
-  EFFECTS.flatMap((effect) => (transactions[effect] === 0 ? [] : `${transactions[effect]} ${effect}`)).join(', ');
+function impactOf({ transactions, isCountPartial }: IncidentSummaryJson): string {
+  const counts = EFFECTS.flatMap((effect) => (transactions[effect] === 0 ? [] : `${transactions[effect]} ${effect}`));
+  return `${isCountPartial && counts.length > 0 ? 'at least ' : ''}${counts.join(', ')}`;
+}

@@ -38,11 +38,11 @@ export function IncidentCost({ incident }: Pick<Props, 'incident'>) {
   const text = incidentTexts.useText();
   const effects = effectsOf(incident);
   if (effects.length === 0) {
-    return <span className="incident-cost">{text('noneAffected')}</span>;
+    return <span className="incident-cost">{text(incident.isCountPartial ? 'uncounted' : 'noneAffected')}</span>;
   }
   return (
     <span className="incident-cost">
-      {text('transactions')}{' '}
+      {text(incident.isCountPartial ? 'transactionsAtLeast' : 'transactions')}{' '}
       {effects.map((effect, index) => (
         <Fragment key={effect}>
           {index > 0 && text('comma')}
