@@ -5,6 +5,8 @@ import type { Relation } from '../basics/relations.ts';
 import { shareOf } from '../basics/statistics.ts';
 import { type Group, spanning } from '../observations/group.ts';
 import { isClear, isSymptom, outageOf } from '../observations/observation.ts';
+import { locatedAt } from '../harm/locate.ts';
+import { canHarm, canProduce } from '../relations/canProduce.ts';
 import type { Ties } from '../relations/tieTransactions.ts';
 import { NOTICE_MS, STALL_MS } from '../signals/durations.ts';
 import { byTime, groupsOf, isWithin } from '../signals/time.ts';
@@ -32,7 +34,10 @@ function isRestartOf({ group }: Examined, fault: Examined): boolean {
 
 /** Two observations can each show the same errors, such as by their meaning and by the change that they name. */
 const claimsCallsOf = ({ group }: Examined, { ties }: Examined): boolean =>
-  shareOf(ties.harmed, (one) => group.fit(one) === 'by_cause') > 0.5;
+  shareOf(ties.harmed, (one) => group.fit(one) === 'by_cause' && canProduce(group, locatedAt(one, null))) > 0.5;
+
+const canHarmCallsOf = ({ group }: Examined, { group: other }: Examined): boolean =>
+  other.harm === undefined ? !hasCause(other) : canHarm(group, other.harm);
 
 const failedAlike = (one: Group, other: Group): boolean =>
   one.kind === other.kind &&
@@ -56,7 +61,15 @@ export function relationOf(first: Examined, next: Examined): Relation | null {
   if (failedAlike(...both) || holds(claimsCallsOf)) {
     return 'error';
   }
-  return holds(isRestartOf) ? 'restart' : own !== undefined && own === its ? 'clue' : null;
+  if (holds(isRestartOf)) {
+    return 'restart';
+  }
+  // A change can harm calls in several ways. Any other suspect must be able to produce the calls of both groups.
+  const isOneCause = () =>
+    [first, next].every(({ clues }) => provedChange(clues) !== undefined) ||
+    both.every(({ harm }) => harm === undefined) ||
+    holds(canHarmCallsOf);
+  return own !== undefined && own === its && isOneCause() ? 'clue' : null;
 }
 
 /** A fault that is still open or critical describes a set best, and a mere restart worst. */

@@ -20,6 +20,9 @@ const MAX_LINKS = 200;
 export const whoReachesWhom: Question = ({ timeline }) => {
   const ofCuts = new Set(cutsOf(timeline).flatMap(({ reports }) => reports));
   return (scene) => {
+    if (scene.isOfRequests) {
+      return [];
+    }
     // A timer may report a fault long after its first call was harmed.
     const since = Math.min(scene.from, scene.transactions[0]?.at ?? Infinity);
     const near = failedLinksOf(timeline)

@@ -20,14 +20,21 @@ const line = (second: number, message = ODD, more: Partial<Report> = {}) => ({
 const call = (second: number, message: string) => ({
   at: second * 1000,
   isSampled: true,
-  summary: { channel: 'c', creator: null, participants: [] },
+  summary: { channel: 'c', creator: null, participants: [], state: 'rejected', block: null, findings: [] },
+  submittedAfter: null,
+  mismatches: [],
   errors: [{ ...line(second, message), by: 'a', called: null }],
 });
 
 /** The incident is at node `a` on channel `c`, from second 1000 to 1100. */
 function ask(
   reports: readonly object[],
-  { start = 0, sibling = [] as readonly object[], calls = [] as readonly object[] } = {},
+  {
+    start = 0,
+    sibling = [] as readonly object[],
+    calls = [] as readonly object[],
+    others = [] as readonly object[],
+  } = {},
 ) {
   const starts = [{ at: start * 1000 }];
   const timeline = {
@@ -46,7 +53,9 @@ function ask(
     involved: new Set(['a']),
     transactions: calls,
   };
-  return newMessages({ timeline, transactions: calls } as unknown as Signals)(scene as unknown as Scene);
+  return newMessages({ timeline, transactions: [...calls, ...others] } as unknown as Signals)(
+    scene as unknown as Scene,
+  );
 }
 const scores = (...given: Parameters<typeof ask>) => ask(...given).map(({ score }) => Math.round(score * 100));
 const steady = Array.from({ length: 10 }, (_, n) => line(400 + 60 * n));
@@ -149,4 +158,11 @@ test('does not conclude from NOT_FOUND that an orderer lacks the channel', () =>
   const [answer] = ask([line(1000, 'ERRO [BFTHeaderReceiver] [c][o:7050] Got bad status NOT_FOUND')]);
   expect(render(answer!.text).en).toMatch(/NOT_FOUND”\. FTL counted none there in the preceding 10 min\.$/);
   expect(answer!.suspicion?.name ?? null).toBeNull();
+});
+
+test('does not offer the error with which only other calls failed', () => {
+  const [own, other] = [call(1000, ODD), call(1001, 'access denied: channel [c] creator org [Org2MSP]')];
+  const quotes = (mine: object, theirs: object) =>
+    ask([], { calls: [mine], others: [theirs] }).map(({ text }) => /odd|access denied/.exec(render(text).en)?.[0]);
+  expect([quotes(own, other), quotes(other, own)]).toEqual([['odd'], ['access denied']]);
 });

@@ -1,3 +1,4 @@
+import { memoised } from '#base/memoised.ts';
 import { MINUTE_MS, SECOND_MS } from '#base/timeUnits.ts';
 import { EXITS } from '#trace/record/nodeEvents.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
@@ -11,6 +12,7 @@ import { type Report, isUntraced } from '../signals/reports.ts';
 import { between, durationValue, endOf, lastUntil } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { Answer, Question } from './clue.ts';
+import { failureOfCall, isStated } from '../harm/failureModes.ts';
 import { MIN_STREAK } from '../harm/findHarms.ts';
 import { onlyFailing } from '../harm/place.ts';
 import type { Scene } from '../harm/scene.ts';
@@ -42,6 +44,12 @@ const GAVE_UP = /cancell?ed|timed out|deadline ?exceeded/i;
 
 type Lines = readonly LoggedLine[];
 
+/** How the call failed, for each record of an error of a call. */
+const failuresByRecord = memoised(
+  ({ transactions }: Signals) =>
+    new Map(transactions.flatMap((call) => call.errors.map(({ record }) => [record, failureOfCall(call)] as const))),
+);
+
 /** Which warnings and errors are new or surging at the time and place of an incident? */
 export const newMessages: Question = (signals) => (scene) => {
   const from = scene.from - NOTICE_MS;
@@ -55,8 +63,16 @@ export const newMessages: Question = (signals) => (scene) => {
   );
   const calls = scene.transactions.filter(({ at, isSampled }) => isSampled && at <= to);
   const callOf = new Map(calls.flatMap((call) => call.errors.map(({ record }) => [record, call] as const)));
+  // The errors with which other calls failed say nothing about these calls. Without calls, only a node's trouble can be a clue.
+  const isOfOtherCall = ({ report }: LoggedLine) => {
+    const failure = failuresByRecord(signals).get(report.record) ?? null;
+    return calls.length > 0 ? failure !== null : isStated(failure);
+  };
   const answers = [...Map.groupBy(near, ({ template }) => template).values()].flatMap((alike) => {
     const harmed = new Set(alike.flatMap(({ report }) => callOf.get(report.record) ?? []));
+    if (harmed.size === 0 && ((scene.isOfRequests && calls.length > 0) || alike.every(isOfOtherCall))) {
+      return [];
+    }
     // The error of a single call may be chance.
     return answerOf(signals, scene, alike, harmed.size / Math.max(2, calls.length));
   });

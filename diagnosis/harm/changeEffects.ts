@@ -6,7 +6,7 @@ import { NEARLY_ALL, shareOf } from '../basics/statistics.ts';
 import { causeOf } from '../causes/findCause.ts';
 import { type Change, CHANGE_REACH_MS, changesOf, isNamedIn } from '../signals/changes.ts';
 import { failedPolicy, isEndorsedEnough } from '../signals/endorsements.ts';
-import { failingNodes, type ReadTransaction } from '../signals/readTransaction.ts';
+import { failingNodes, hasFailed, type ReadTransaction } from '../signals/readTransaction.ts';
 import { between, endOf } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { MIN_COMPARED } from '../harm/place.ts';
@@ -62,8 +62,11 @@ function touches({ node, chaincode, organization, element }: Change, scene: Scen
   const stages = STAGES.find(([pattern]) => pattern.test(element))?.[1];
   // Without harmed calls, a fault of a channel is one of its deliveries.
   const stage = place.stage ?? (transactions.length > 0 ? 'endorse' : scene.channel && 'deliver');
+  // An endorsement policy decides whether calls succeed, not how long they take.
+  const isOnlySlow = element.endsWith('/Endorsement') && shareOf(transactions, (one) => !hasFailed(one)) >= NEARLY_ALL;
   return (
     stage !== null &&
+    !isOnlySlow &&
     stages?.includes(stage) !== false &&
     ([undefined, place.chaincode].includes(chaincode) ||
       shareOf(transactions, ({ summary }) => summary.chaincode === chaincode) >= NEARLY_ALL) &&

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { times } from '#test/kit/trace/exampleHarm.ts';
+import { callOf, summaryOf, times } from '#test/kit/trace/exampleHarm.ts';
 import { failedCall } from '#test/kit/trace/stubTimeline.ts';
 import { innermostError } from '../signals/innermostError.ts';
 import { errorGroupsOf, splitByReason } from './errorGroups.ts';
@@ -10,6 +10,12 @@ const failed = (count: number, message: (n: number) => string, called: string | 
     submittedAfter: null,
     isSampled: true,
   }));
+const conflicts = (count: number, keyOf: (n: number) => string) =>
+  times(count, (n) =>
+    callOf(n, summaryOf(1, { state: 'invalid', code: 'MVCC_READ_CONFLICT' }), {
+      conflictKeys: [{ namespace: 'basic', key: keyOf(n) }],
+    }),
+  );
 const LOCKED = (n: number) => `chaincode response 500, cannot ship: batch b${n} is locked by order ${7 * n}`;
 const SEALED = () => 'chaincode response 500, cannot ship: the warehouse is sealed';
 const TIMED_OUT = () => 'rpc error: code = DeadlineExceeded desc = context deadline exceeded';
@@ -41,7 +47,9 @@ test('does not count a call whose own records were not read', () => {
 test.for([
   ['two reasons', [...failed(5, LOCKED), ...failed(4, SEALED)], [5, 4]],
   ['a reason beside timeouts', [...failed(4, SEALED), ...failed(2, TIMED_OUT)], [4, 2]],
-  ['a reason that too few calls have', [...failed(3, SEALED), ...failed(2, TIMED_OUT)], [5]],
+  ['reasons that too few calls have', [...failed(3, SEALED), ...failed(2, LOCKED)], [5]],
+  ['a few errors of the chaincode beside timeouts', [...failed(3, SEALED), ...failed(2, TIMED_OUT)], [3, 2]],
+  ['a hot key beside other conflicts', [...conflicts(4, () => 'hot'), ...conflicts(5, String)], [4, 5]],
 ] as const)('splits calls with %s', ([, calls, sizes]) => {
   expect(splitByReason(calls).map(({ length }) => length)).toEqual(sizes);
 });

@@ -3,9 +3,13 @@ import type { ErrorGroup } from '../basics/incident.ts';
 import { errorKey, innermostError } from '../signals/innermostError.ts';
 import type { ReadTransaction, TransactionError } from '../signals/readTransaction.ts';
 import { isoOf } from '../signals/time.ts';
+import { commonValues } from '../basics/statistics.ts';
+import { failureOfCall, lastError, STATED_MODES } from './failureModes.ts';
 
 /** Fewer calls with the same reason may be chance, so they do not become a harm of their own. */
 const MIN_CALLS = 4;
+/** A key is hot if this share of the conflicts is on it. */
+const HOT_SHARE = 1 / 3;
 const MAX_GROUPS = 8;
 
 /** Whether an error gives a reason, and does not just say that a node was missing or late. */
@@ -17,18 +21,28 @@ export const refusalOf = ({ errors, summary, submittedAfter }: ReadTransaction):
   summary.block === null && submittedAfter === null ? errors.find(givesReason) : undefined;
 
 /** Equal for calls that were refused for the same reason, also where nodes word it differently. Null if no error gives a reason. */
-function reasonOf(call: ReadTransaction): string | null {
-  const message = refusalOf(call)?.message;
+export function reasonOf(call: ReadTransaction): string | null {
+  const isAmbiguousDenial = failureOfCall(call) === 'denied' && refusalOf(call) === undefined;
+  const message = (isAmbiguousDenial || failureOfCall(call) === 'chaincode_error' ? lastError(call) : refusalOf(call))
+    ?.message;
   const known = message === undefined ? null : causeOf(message)?.id;
   return known === undefined || known === 'chaincode_error' ? errorKey(message!) : known;
 }
 
-/** Separates the calls that were refused for a common reason from the other calls, so that two faults at once stay two. */
+const keysOf = (call: ReadTransaction): string[] =>
+  failureOfCall(call) === 'conflict' ? call.conflictKeys.map((key) => JSON.stringify(key)) : [];
+
+/**
+ * Separates the calls that were refused for a common reason, or that conflicted on a hot key, so that two faults at once stay two. The
+ * other calls stay together, unless only some of them give a reason.
+ */
 export function splitByReason(calls: readonly ReadTransaction[]): ReadTransaction[][] {
-  const reasons = new Map(calls.map((call) => [call, reasonOf(call)]));
+  const [hotKey = ''] = commonValues(calls, keysOf, HOT_SHARE);
+  const reasons = new Map(calls.map((call) => [call, keysOf(call).includes(hotKey) ? hotKey : reasonOf(call)]));
   const groups = Map.groupBy(calls, (call) => reasons.get(call));
   const commonReason = (call: ReadTransaction) =>
-    groups.get(reasons.get(call))!.length >= MIN_CALLS ? reasons.get(call) : null;
+    (groups.get(reasons.get(call))!.length >= MIN_CALLS ? reasons.get(call) : null) ??
+    [...STATED_MODES, 'unordered'].find((mode) => mode === failureOfCall(call));
   return [...Map.groupBy(calls, commonReason).values()];
 }
 

@@ -1,15 +1,17 @@
 import { MINUTE_MS, SECOND_MS } from '#base/timeUnits.ts';
 import { isChaincodeText } from '../causes/findCause.ts';
 import { consentersOf } from '../signals/consenters.ts';
-import { isInvalidRequest, type ReadTransaction, readTransactions } from '../signals/readTransaction.ts';
+import { type ReadTransaction, readTransactions } from '../signals/readTransaction.ts';
 import { isUntraced } from '../signals/reports.ts';
 import { between, byTime, groupedBy, groupsOf, runsOf } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { DELAYED_US } from '../signals/troubledTransaction.ts';
 import { batchTimeoutsAt } from './batchTimeouts.ts';
 import { splitByReason } from './errorGroups.ts';
+import { failureOfCall, isStated } from './failureModes.ts';
 import type { Harm, Located } from './harm.ts';
-import { LATE_MS, locatedAt, locateDelays, locateFailure } from './locate.ts';
+import { LATE_MS, locatedAt, locateDelays, locateFailure, wasOnlySeenLate } from './locate.ts';
+import { withoutOrdinaryFailures } from './ordinaryFailures.ts';
 import { durationOf, exceedsChance, FELT_MS, isRare, outcomeOf, SLOW, steadyShare } from '../signals/normal.ts';
 import { awaitedEndorsers, MIN_COMPARED, missingFunction, placeOf, spanOf, splitByPlace } from './place.ts';
 import { commonValues, median } from '../basics/statistics.ts';
@@ -44,10 +46,18 @@ export function findHarms(timeline: Timeline, transactions: readonly ReadTransac
       runs.toSorted((a, b) => a[0]!.at - b[0]!.at),
       (earlier, [next]) => earlier[0]!.summary.channel === next!.summary.channel && next!.at <= earlier.at(-1)!.at,
     ).flatMap((group) => {
-      // Keep the rejections of invalid requests apart, because an outage at the same time does not explain them.
-      const parts = Map.groupBy(group.flat().toSorted(byTime), isInvalidRequest);
-      const runsOfReasons = [...parts.values()].flatMap(splitByReason);
-      return runsOfReasons.flatMap((run) => harmsOfRun(timeline, outcome, run));
+      const calls = group.flat().toSorted(byTime);
+      const period = { from: calls[0]!.at, to: calls.at(-1)!.at };
+      const parts = splitByReason(calls).map((part) => withoutOrdinaryFailures(timeline, part, transactions, period));
+      const most = Math.max(...parts.map(({ length }) => length));
+      // A smaller part with a reason of its own must be harm without the help of the others.
+      const isHarm = (part: readonly ReadTransaction[]) =>
+        part.length === most ||
+        !isStated(failureOfCall(part[0]!)) ||
+        byChaincode(part).some((own) => excessRuns(timeline, outcome, own).length > 0);
+      return parts
+        .filter((part) => part.length > 0 && isHarm(part))
+        .flatMap((part) => harmsOfRun(timeline, outcome, part));
     });
   });
   harms.forEach((harm) => harm.transactions.forEach((one) => outcomes.delete(one)));
@@ -81,10 +91,15 @@ function streaksOf(timeline: Timeline, outcomes: ReadonlyMap<ReadTransaction, st
     });
 }
 
-function harmfulOutcome(timeline: Timeline, { at, summary }: ReadTransaction): string | null {
+function harmfulOutcome(timeline: Timeline, call: ReadTransaction): string | null {
+  const { at, summary, gateway, isSampled } = call;
   const normal = timeline.evidence.traffic.normalAt(summary, at);
   const outcome = normal && outcomeOf(summary, normal);
   const isBatched = summary.state !== 'query' && summary.state !== 'rejected';
+  // The clients of another organisation do not wait for our peers.
+  if (outcome === SLOW && isSampled && gateway === null && wasOnlySeenLate(timeline, call)) {
+    return null;
+  }
   // BFT ignores the channel's batch timeout.
   if (outcome !== SLOW || !isBatched || consentersOf(timeline, summary.channel).isBft) {
     return outcome;
@@ -141,11 +156,14 @@ function excessRuns(timeline: Timeline, outcome: string, alike: readonly ReadTra
   return runs;
 }
 
-function unharmedBeside({ evidence: { traffic } }: Timeline, located: readonly Located[]): Call[] {
+function unharmedBeside(timeline: Timeline, located: readonly Located[]): Call[] {
+  const { traffic } = timeline.evidence;
   const [first, last] = [located[0]!.transaction, located.at(-1)!.transaction];
   return traffic
     .calls({ channel: first.summary.channel, chaincode: null }, first.at, Math.min(last.at, first.at + IDLE_MS))
-    .filter((call) => call.summary.state !== 'in_progress' && traffic.isUnharmed(call));
+    .filter(
+      (call) => call.summary.state !== 'in_progress' && (traffic.isUnharmed(call) || wasOnlySeenLate(timeline, call)),
+    );
 }
 
 const locate = (timeline: Timeline, outcome: string, run: readonly ReadTransaction[]): Located[] =>
@@ -177,7 +195,9 @@ export function harmOf(timeline: Timeline, outcome: string, located: readonly Lo
   const [state] = commonValues(transactions, ({ summary }) => [summary.state], 0);
   const effect =
     outcome === SLOW || outcome === 'waiting' ? outcome : state === 'lost' || state === 'invalid' ? state : 'rejected';
-  const moments = new Set(transactions.map(({ endedAt }) => Math.floor((endedAt - from) / FELT_MS))).size;
+  // Invalid transactions count when they were made, because their blocks may reach our peers at once.
+  const times = transactions.map(({ at, endedAt }) => (effect === 'invalid' ? at : endedAt));
+  const moments = new Set(times.map((time) => Math.floor((time - from) / FELT_MS))).size;
   const usual = median(transactions.map(({ summary }) => durationOf(summary)));
   const graveMs = transactions.length < MANY_CALLS ? SLOT_MS : DELAYED_US / 1000;
   const isGrave = effect === 'lost' || effect === 'waiting' || usual >= graveMs;

@@ -3,10 +3,13 @@ import { SECOND_MS } from '#base/timeUnits.ts';
 import { mspIdOf, starterOf } from '#trace/organizationOf.ts';
 import { consentersOf } from '../signals/consenters.ts';
 import type { OrderedBlock } from '../signals/channelBlocks.ts';
-import { failingNodes, type ReadTransaction } from '../signals/readTransaction.ts';
+import { failingNodes, hasFailed, type ReadTransaction } from '../signals/readTransaction.ts';
 import type { Timeline } from '../signals/timeline.ts';
+import type { Call } from '../signals/traffic.ts';
+import { failureOfCall } from './failureModes.ts';
+import { orderedBy, wasHeldUp } from './heldBlocks.ts';
 import type { Located } from './harm.ts';
-import { durationOf, type Normal } from '../signals/normal.ts';
+import { durationOf, FELT_MS, type Normal, usualDuration } from '../signals/normal.ts';
 import { NEARLY_ALL, sum } from '../basics/statistics.ts';
 
 /** A step that normally takes milliseconds counts as late if it takes at least this long. */
@@ -14,7 +17,11 @@ export const LATE_MS = SECOND_MS / 2;
 
 const byNumber = memoised((blocks: readonly OrderedBlock[]) => new Map(blocks.map((block) => [block.number, block])));
 
-export const blockOf = (timeline: Timeline, { summary }: ReadTransaction, offset = 0): OrderedBlock | undefined =>
+export const blockOf = (
+  timeline: Timeline,
+  { summary }: Pick<Call, 'summary'>,
+  offset = 0,
+): OrderedBlock | undefined =>
   summary.block === null ? undefined : byNumber(timeline.blocks(summary.channel)).get(summary.block.number + offset);
 
 /** The orderers that a gateway tried in turn. With BFT, it calls all at once, so their order points to none of them. */
@@ -65,6 +72,16 @@ function awaitedPeer({ names }: Timeline, { gateway, summary }: ReadTransaction,
   return gateway ?? own.toSorted((a, b) => a[1] - b[1])[0]?.[0];
 }
 
+/** Whether a valid transaction of an organisation without collected peers seems slow only because its block was held up on its way. */
+export function wasOnlySeenLate(timeline: Timeline, { summary }: Call): boolean {
+  const block = summary.state === 'valid' ? blockOf(timeline, { summary }) : undefined;
+  return (
+    block !== undefined &&
+    wasHeldUp(timeline, block) &&
+    block.times.keys().every((id) => mspIdOf(id) !== starterOf(summary))
+  );
+}
+
 const MAX_QUEUE = 100;
 
 /** How long the peer was still committing earlier blocks after the transaction's block was ordered. */
@@ -96,6 +113,10 @@ export function locateDelays(timeline: Timeline, run: readonly ReadTransaction[]
     const { at, summary, gateway, pauseMs } = transaction;
     const normal = traffic.normalAt(summary, at)!;
     const located = locateDelay(timeline, transaction, normal);
+    // The ordering service failed this call, wherever else it had waited.
+    if (located.stage === 'endorse' && failureOfCall(transaction) === 'unordered') {
+      return locateFailure(timeline, transaction);
+    }
     if (located.stage !== 'endorse' || pauseMs < NEARLY_ALL * located.ms || waiting.has(gateway)) {
       return located;
     }
@@ -108,7 +129,25 @@ export function locateDelays(timeline: Timeline, run: readonly ReadTransaction[]
   });
 }
 
-function locateDelay(timeline: Timeline, transaction: ReadTransaction, { ms: usual }: Normal): Located {
+/** Locates any troubled call. Null if it succeeded without a delay, such as after its gateway had turned to another node. */
+export function locateCall(timeline: Timeline, call: ReadTransaction): Located | null {
+  const { at, summary, gateway } = call;
+  const { traffic } = timeline.evidence;
+  if (failureOfCall(call) !== null && failureOfCall(call) !== 'chaincode_error') {
+    return locateFailure(timeline, call);
+  }
+  const normal = traffic.normalAt(summary, at) ?? { ms: {} };
+  const isDelayed = !traffic.isUnharmed(call) || durationOf(summary) >= (usualDuration(summary, normal) ?? 0) + FELT_MS;
+  if (isDelayed || hasFailed(call)) {
+    return locateDelay(timeline, call, normal);
+  }
+  // A trace's duration leaves out a commit that is missing or came much later, but the client waited for it.
+  const block = blockOf(timeline, call);
+  const lag = gateway === null || block === undefined ? 0 : (block.times.get(gateway) ?? timeline.at) - block.at;
+  return lag >= FELT_MS ? locatedAt(call, 'deliver', [gateway!], lag) : null;
+}
+
+function locateDelay(timeline: Timeline, transaction: ReadTransaction, { ms: usual }: Pick<Normal, 'ms'>): Located {
   const { at, summary, submission, gateway, isSampled } = transaction;
   const found = locatedAt.bind(null, transaction);
   const whole = durationOf(summary);
@@ -117,7 +156,8 @@ function locateDelay(timeline: Timeline, transaction: ReadTransaction, { ms: usu
   }
   const block = blockOf(timeline, transaction);
   const peer = block && awaitedPeer(timeline, transaction, block);
-  const lag = block === undefined || peer === undefined ? 0 : (block.times.get(peer) ?? block.at) - block.at;
+  const lag =
+    block === undefined || peer === undefined ? 0 : (block.times.get(peer) ?? block.at) - orderedBy(timeline, block);
   const commit = peer === undefined ? 0 : (summary.stages.commit ?? 0) / 1000;
   const measured = summary.block === null && submission === null ? whole : (summary.stages.endorse ?? 0) / 1000;
   const endorse = gateway !== null && submission !== null ? submission.at - at : measured;
@@ -128,6 +168,9 @@ function locateDelay(timeline: Timeline, transaction: ReadTransaction, { ms: usu
   const [inEndorsement, afterOrdering] = [endorse - (usual.endorse ?? 0), after - (usual.commit ?? 0)];
   if (inEndorsement >= Math.max(least, afterOrdering)) {
     return found('endorse', slowEndorsers(transaction, endorse), endorse);
+  }
+  if (peer !== undefined && wasHeldUp(timeline, block!) && commit < LATE_MS) {
+    return found('deliver', [peer], lag);
   }
   if (afterOrdering < least) {
     const orderers = triedOrderers(timeline, transaction);

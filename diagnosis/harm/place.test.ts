@@ -3,6 +3,7 @@ import { callOf, harmWith, stub, summaryOf, timelineOf, times } from '#test/kit/
 import { O1, O2, P01, P02, P11, P12 } from '#test/kit/trace/exampleNetwork.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import type { Failure } from '../signals/failures.ts';
+import { readMessage } from '../signals/readMessage.ts';
 import type { TransactionError } from '../signals/readTransaction.ts';
 import type { Located } from './harm.ts';
 import { locateFailure } from './locate.ts';
@@ -14,7 +15,9 @@ const valid = (count: number, fields: Partial<TraceSummary>) =>
   times(count, (at) => callOf(at, summaryOf(100, { block: stub<NonNullable<TraceSummary['block']>>({}), ...fields })));
 
 function failed(gateway: string, peers: readonly string[], failure: Failure | null, name: string | null = null) {
-  const errors = peers.map((called) => stub<TransactionError>({ by: gateway, called, failure }));
+  const errors = peers.map((called) =>
+    stub<TransactionError>({ ...readMessage('it failed'), by: gateway, called, failure }),
+  );
   return locateFailure(TIMELINE, callOf(0, summaryOf(9, { state: 'rejected', function: name }), { gateway, errors }));
 }
 

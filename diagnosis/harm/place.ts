@@ -5,6 +5,7 @@ import type { Place } from '../basics/incident.ts';
 import { isInvalidRequest } from '../signals/readTransaction.ts';
 import { groupsOf, overlaps } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
+import { failureOfCall, isStated } from './failureModes.ts';
 import type { Harm, Located } from './harm.ts';
 import { blockOf, LATE_MS } from './locate.ts';
 import { exceedsChance, functionsIn, type Normal, outcomeOf } from '../signals/normal.ts';
@@ -14,6 +15,8 @@ import type { Report } from '../signals/reports.ts';
 
 /** A comparison needs this many transactions, because fewer may have something in common by chance. */
 export const MIN_COMPARED = 3;
+/** This many transactions of others show that the ordering service worked, however many of ours failed. */
+const ENOUGH_COMPARED = 10;
 
 export const spanOf = (all: readonly Located[]): { from: number; to: number } => ({
   from: all.reduce((least, { transaction }) => Math.min(least, transaction.at), Infinity),
@@ -73,6 +76,10 @@ function outpacedGateways(located: readonly Located[]): string[] {
     : [];
 }
 
+const isShownAtEach = ({ transaction, nodes }: Located): boolean =>
+  isStated(failureOfCall(transaction)) ||
+  nodes.every((id) => transaction.simulations.some(({ node, ms }) => node === id && ms >= LATE_MS));
+
 /** The node, or the nodes of one organisation, to which nearly all of these transactions point. */
 function commonNodes(located: readonly Located[], unharmed: readonly Call[]): string[] {
   const named = located.filter(({ nodes }) => nodes.length > 0);
@@ -83,16 +90,23 @@ function commonNodes(located: readonly Located[], unharmed: readonly Call[]): st
     return named.length > MIN_COMPARED + 1 ? commonValues(named, ({ nodes }) => nodes, 0.9) : [];
   }
   const others = unharmed.filter(({ summary }) => summary.state !== 'query');
+  // A comparison can tell suspects apart. It cannot clear a node that itself refused the calls or measured their delay.
+  const areSuspects = shareOf(named, isShownAtEach) < 0.5;
+  // A chaincode's error comes from whichever peer is asked first, so one other peer that returns it too clears the rest.
+  const share = named.every(({ transaction }) => failureOfCall(transaction) === 'chaincode_error') ? 1 : 0.85;
   for (const unitOf of [(id: string) => id, (id: string) => mspIdOf(id) ?? id]) {
     // A node that takes part in every call also takes part in the harmed calls, which is not evidence against it.
     const cleared = (unit: string) => shareOf(others, ({ summary }) => summary.endorsers.map(unitOf).includes(unit));
-    const [first, second] = commonValues(named, ({ nodes }) => nodes.map(unitOf), 0.85).toSorted(
+    const [first, second] = commonValues(named, ({ nodes }) => nodes.map(unitOf), share).toSorted(
       (a, b) => cleared(a) - cleared(b),
     );
     const own = ({ nodes }: Located) => nodes.filter((id) => unitOf(id) === first);
     const isAlone = shareOf(named, (one) => own(one).length === one.nodes.length) >= 0.5;
     const bar = second === undefined ? NEARLY_ALL : cleared(second);
-    if (first !== undefined && (isAlone || (others.length >= MIN_COMPARED && cleared(first) < 0.6 * bar))) {
+    if (
+      first !== undefined &&
+      (isAlone || (areSuspects && others.length >= MIN_COMPARED && cleared(first) < 0.6 * bar))
+    ) {
       return commonValues(named, own, 0.1).toSorted();
     }
   }
@@ -122,15 +136,16 @@ function overtakenGateways(timeline: Timeline, located: readonly Located[], unha
 /** The gateway whose calls of other nodes failed or timed out, while the calls of other gateways worked. */
 function refusedGateways(located: readonly Located[], unharmed: readonly Call[]): string[] {
   const all = located.map(({ transaction }) => transaction).filter(({ isSampled }) => isSampled);
-  const gateways = commonValues(all, ({ gateway }) => [gateway], 0.9);
   const isOfOrderers = located[0]!.stage === 'order';
+  // The gateways of one organisation share their route to the orderers.
+  const isOfOne = isOfOrderers && new Set(all.map(({ gateway }) => mspIdOf(gateway ?? ''))).size === 1;
+  const gateways = commonValues(all, ({ gateway }) => [gateway], isOfOne ? 0.1 : 0.9).toSorted();
   const others = unharmed.filter(
     ({ summary }) => summary.state === 'valid' && (isOfOrderers || !summary.endorsers.includes(gateways[0]!)),
   );
   const isUnreached = shareOf(all, ({ errors }) => errors.some(({ failure }) => failure !== null)) >= NEARLY_ALL;
-  return others.length >= located.length / 2 && isUnreached && (isOfOrderers || all.length > MIN_COMPARED)
-    ? gateways
-    : [];
+  const isCompared = others.length >= Math.min(located.length / 2, isOfOrderers ? ENOUGH_COMPARED : Infinity);
+  return isCompared && isUnreached && (isOfOrderers || all.length > MIN_COMPARED) ? gateways : [];
 }
 
 /** The share of the transactions that an orderer accepted without delay, which rules out the link to it. */
@@ -172,6 +187,15 @@ const lacksComparison = (located: readonly Located[], shared: readonly string[],
     ({ stage, transaction: { summary } }) => stage === 'endorse' && summary.endorsers.every((id) => peers.includes(id)),
   ) > 0.5;
 
+/** Whether most slow calls of our gateways, which alone show the wait for other organisations, were also slow at their endorsers. */
+function wereOthersSlow(located: readonly Located[]): boolean {
+  const own = located.filter(
+    ({ stage, ms, transaction: { gateway, simulations } }) =>
+      stage === 'endorse' && gateway !== null && simulations.some((one) => one.ms >= Math.max(LATE_MS, ms / 4)),
+  );
+  return shareOf(own, ({ ms, transaction }) => sum(transaction.simulations.map((one) => one.ms)) < 0.7 * ms) > 0.5;
+}
+
 /** The peer that is at one end of nearly all failed calls between peers, both as the caller and as the endorser. */
 function commonEnd(located: readonly Located[]): string[] {
   const links = located.map(({ transaction }) =>
@@ -193,10 +217,14 @@ function refusedOrganization(located: readonly Located[], unharmed: readonly Cal
   return isWidelyRefused && shareOf(starters, (one) => one !== organization) > NEARLY_ALL ? organization : null;
 }
 
+/** A call that timed out is located like a slow one. */
+const hasFailedThere = ({ ms, transaction }: Located): boolean => ms === 0 || failureOfCall(transaction) !== null;
+
 function gatewaysAtFault(timeline: Timeline, located: readonly Located[], unharmed: readonly Call[]): string[] {
-  const { stage, ms } = located[0] ?? {};
+  const { stage } = located[0] ?? {};
   if (stage === 'order') {
-    return ms === 0 ? refusedGateways(located, unharmed) : overtakenGateways(timeline, located, unharmed);
+    const haveFailed = shareOf(located, hasFailedThere) >= NEARLY_ALL;
+    return haveFailed ? refusedGateways(located, unharmed) : overtakenGateways(timeline, located, unharmed);
   }
   return stage === 'endorse'
     ? [...new Set([...outpacedGateways(located), ...commonEnd(located), ...refusedGateways(located, unharmed)])]
@@ -226,11 +254,12 @@ export function placeOf(timeline: Timeline, located: readonly Located[], unharme
   const isOneSided = new Set(peers.map(mspIdOf)).size < 2;
   // An orderer that rejects an invalid request is not at fault.
   const isOfRequest = shareOf(own, ({ transaction }) => isInvalidRequest(transaction)) >= NEARLY_ALL;
-  const isUntold = isOneSided && (shareOf(own, isOnlyReported) > 0.5 || lacksComparison(own, shared, peers));
+  const isUntold =
+    isOneSided && (shareOf(own, isOnlyReported) > 0.5 || lacksComparison(own, shared, peers) || wereOthersSlow(own));
   const common = isOfRequest || isUntold ? [] : shared;
   const nodes = common.length > 0 ? common : gatewaysAtFault(timeline, own, unharmed);
   const isOfLink = most === 'order' && nodes.length > common.length;
-  const stage = isOfLink && own[0]!.ms > 0 ? 'deliver' : most;
+  const stage = isOfLink && !hasFailedThere(own[0]!) ? 'deliver' : most;
   const isInvalid = own[0]?.transaction.summary.state === 'invalid';
   const isSeenOfAll = !isOneSided || isInvalid || own.every(({ transaction }) => transaction.gateway === null);
   const clients = isSeenOfAll ? setsApart(own, unharmed, starterOf) : null;
@@ -241,7 +270,9 @@ export function placeOf(timeline: Timeline, located: readonly Located[], unharme
     ? placeAt(timeline, null, [], clients)
     : placeAt(timeline, stage, nodes, stage === 'order' ? null : clients);
   const [chaincode = null] = commonValues(own, ({ transaction }) => [transaction.summary.chaincode]);
-  const isOfCode = isOfRequest || stage === 'endorse' || isInvalid;
+  // An endorser refuses a caller before it runs any chaincode.
+  const isDenied = shareOf(own, ({ transaction }) => failureOfCall(transaction) === 'denied') >= NEARLY_ALL;
+  const isOfCode = isOfRequest || (stage === 'endorse' && !isDenied) || isInvalid;
   return {
     place: { ...place, stage, chaincode: isOfCode ? chaincode : null },
     step: isOfLink && stage === 'order' ? 'submit' : stage,
@@ -266,6 +297,13 @@ export function placeAt(
   return { stage, nodes, organization, chaincode: null, party: isOrdering ? 'ordering' : isOwn ? 'own' : other };
 }
 
+/** Whether the commits may have waited for simulations. That wait is a part of the step that commits the state. */
+const mayAwaitLock = (timeline: Timeline, commits: readonly Located[]): boolean =>
+  shareOf(commits, ({ transaction, nodes }) => {
+    const step = blockOf(timeline, transaction)?.work.steps.find(({ by }) => timeline.names.of(by) === nodes[0]);
+    return (step?.durationsUs?.['blockStore'] ?? 0) > (step?.durationsUs?.['state'] ?? Infinity);
+  }) < 0.5;
+
 const keyOf = ({ stage, nodes }: Located) =>
   stage === 'deliver' || stage === 'commit' ? `${stage} ${nodes[0]}` : stage;
 
@@ -289,7 +327,7 @@ export function splitByPlace(timeline: Timeline, located: readonly Located[], un
       passes(b, a) ||
       (a.stage === b.stage && (a.organization === b.organization || Math.abs(a.from - b.from) < SLOT_MS)) ||
       // Slow endorsements and slow commits can be one fault, because a simulation holds the lock that a commit needs.
-      (a.stage === 'endorse' && b.stage === 'commit' && a.nodes.length === 0));
+      (a.stage === 'endorse' && b.stage === 'commit' && a.nodes.length === 0 && mayAwaitLock(timeline, b.all)));
   const groups = groupsOf(parts.filter(isMajor), isOneFault);
   for (const part of parts.filter((one) => !isMajor(one))) {
     const isBystander = (other: Part) =>

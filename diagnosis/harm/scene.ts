@@ -12,4 +12,6 @@ export interface Scene extends Period {
   readonly transactions: readonly ReadTransaction[];
   /** Nodes responded to most of the harmed calls with an error, which says more than any metric. */
   readonly isRefused?: boolean;
+  /** Nearly all harmed calls failed because of their caller or their contents, which no trouble of a node or a link explains. */
+  readonly isOfRequests?: boolean;
 }

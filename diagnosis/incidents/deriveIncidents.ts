@@ -5,6 +5,7 @@ import { type Examined, withCommonSuspects } from '../clues/commonSuspects.ts';
 import { QUESTIONS } from '../clues/questions.ts';
 import { rankClues } from '../clues/rankClues.ts';
 import { findHarms } from '../harm/findHarms.ts';
+import { locateCall } from '../harm/locate.ts';
 import type { Scene } from '../harm/scene.ts';
 import type { Group } from '../observations/group.ts';
 import type { Observation } from '../observations/observation.ts';
@@ -59,7 +60,7 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
     return (scene: Scene) => attempt(name, () => ask?.(scene)) ?? [];
   });
   const examine = (groups: readonly Group[]): Examined[] =>
-    [...tieTransactions(groups, transactions)]
+    [...tieTransactions(groups, transactions, (call) => locateCall(timeline, call))]
       .filter(([{ ifHarmless }, { harmed }]) => ifHarmless !== 'drop' || harmed.length > 0)
       .map(([group, ties]) => {
         const scene = sceneOf(timeline, group, ties);

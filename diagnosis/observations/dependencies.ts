@@ -27,6 +27,8 @@ const DEPENDENCIES = {
   submission: { ordering: 'own', node: 'own', consenter: 'anyOrderer' },
   // A hanging chaincode holds the lock on the state, and a commit waits for missing private data.
   commit: { delivery: 'own', ledger: 'own', chaincode: 'own', private_data: 'own' },
+  /** A peer that is slow to write its blocks has received them, so no other node is the reason. */
+  writing: { chaincode: 'own', process: 'own' },
   /** A peer that refuses blocks does receive them, so a fault of its links or its identity need not be the reason. */
   verification: { process: 'own', ledger: 'own', delivery: 'sometimes' },
   delivery: { node: 'own', consenter: 'supplier', ordering: 'sometimes' },

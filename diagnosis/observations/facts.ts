@@ -61,6 +61,8 @@ export interface Facts {
   results: {
     readonly errors: readonly Disagreement[];
     readonly votes: readonly (readonly string[])[];
+    /** The function of all these calls, if the records name it. Other organisations must not see it. */
+    readonly function: string | null;
     readonly pattern: 'scattered' | 'one_side' | 'few_of_one_side' | 'undecided';
   };
   /** Peers have different commit hashes. */

@@ -30,7 +30,8 @@ const fault = (name: string, count: number, fields: object = {}) => ({
 
 /** @param peak the calls per second during the harm, after one call per second before it */
 function assigned(faults: object[], harm: Harm = HARM, peak = 1) {
-  const traffic = { rates: (_: unknown, from: number) => (from < 100_000 ? [1, 1, 1, 1, 1] : [peak]) };
+  const rates = (_: unknown, from: number) => (from < 100_000 ? [1, 1, 1, 1, 1] : [peak]);
+  const traffic = { rates, normalAt: () => HARM.normal, count: () => CALLS.length, calls: () => [] };
   const signals = { ...signalsOf(stubTimeline({ evidence: { traffic } })), harms: [harm] };
   return withHarms(
     signals,

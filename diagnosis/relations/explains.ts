@@ -13,7 +13,9 @@ import { type Need, needsOf, type Part } from '../observations/dependencies.ts';
 import { elementOf, hasExactPeriod, mayCause } from '../observations/elements.ts';
 import { factOf, isClear, isSymptom, type Observation, outageOf } from '../observations/observation.ts';
 import { isStarved } from '../observations/ofNodes/nodeOutages.ts';
-import { canBreak } from './canProduce.ts';
+import { SLOW_STAGE_US } from '#trace/figures.ts';
+import type { Outage } from '../outages/outages.ts';
+import { canBreak, canHarm } from './canProduce.ts';
 
 /** `needs`: the dependent element cannot work without the faulty one. `may_need`: it may. */
 export type Dependence = Extract<Relation, 'needs' | 'may_need'> | null;
@@ -44,16 +46,24 @@ export const beganWith = (root: Period, { from }: Period, dependence: Dependence
   isWithin(from, root, dependence === 'needs' ? NOTICE_MS : STALL_MS, SETTLING_MS) &&
   (dependence === 'needs' || from - root.from <= NOTICE_MS);
 
+/** Whether the node's own commits took seconds when it fell behind. */
+const wroteSlowly = ({ names }: Timeline, { node, lags }: Outage): boolean =>
+  lags.some(({ first }) =>
+    first.work.steps.some(({ by, durationUs = 0 }) => names.of(by) === node && durationUs > SLOW_STAGE_US.commit),
+  );
+
 /** A node that only lacks blocks may be healthy itself, and an error with a proved reason came from a node that worked. */
-function failedPartOf(symptom: Observation): Part {
+function failedPartOf(timeline: Timeline, symptom: Observation): Part {
   const hasReason = (symptom.kind === 'repeated_error' || symptom.kind === 'clock_skew') && isClear(symptom);
   const isRefusing = outageOf(symptom)?.own.some(({ kind }) => kind === 'block_refused');
-  return isRefusing ? 'verification' : isStarved(symptom) ? 'commit' : hasReason ? 'result' : elementOf(symptom).part;
+  const lagging = () =>
+    symptom.kind === 'node_cut_off' ? 'delivery' : wroteSlowly(timeline, outageOf(symptom)!) ? 'writing' : 'commit';
+  return isRefusing ? 'verification' : isStarved(symptom) ? lagging() : hasReason ? 'result' : elementOf(symptom).part;
 }
 
 const needsOfSymptom = memoised((timeline: Timeline) =>
   memoised((symptom: Observation) =>
-    needsOf(timeline, { ...elementOf(symptom), part: failedPartOf(symptom) }, symptom.from).slice(1),
+    needsOf(timeline, { ...elementOf(symptom), part: failedPartOf(timeline, symptom) }, symptom.from).slice(1),
   ),
 );
 
@@ -90,7 +100,11 @@ export function explains(timeline: Timeline, root: Observation, symptom: Observa
     isSymptom(symptom) ||
     (isStarved(symptom) && !isSymptom(root)) ||
     (dependence === 'needs' && isInTime && symptom.accusation === undefined && mayCause(root, symptom));
-  return isEnough && beganWith(root, symptom, dependence) ? dependence : null;
+  // A node that certainly needs the root passes its fault on, so its calls need not have gone through the root itself.
+  const isPassedOn = symptom.harm === undefined || (dependence === 'needs' && symptom.type !== 'harm');
+  return isEnough && (isPassedOn || canHarm(root, symptom.harm)) && beganWith(root, symptom, dependence)
+    ? dependence
+    : null;
 }
 
 /** A quorum can spare any one orderer, but it cannot work while one fault keeps all its missing orderers from being reached. */

@@ -50,10 +50,12 @@ function joinedToRoot(timeline: Timeline, symptom: Group, groups: readonly Group
     .filter((root) => overlaps(root, reach) && root !== symptom)
     .flatMap((root) => {
       const relation = isSameFault(root, symptom) ? ('same' as const) : explains(timeline, root, symptom);
+      // A delay that was measured at this very node says most about it.
+      const isAtPlace = relation === 'same' && symptom.type === 'outage' && root.nodes.length > 0;
       const distance = Math.abs(root.from - symptom.from);
       return relation === null
         ? []
-        : { root, relation, distance, merit: meritOf(root, symptom, relation !== 'may_need') };
+        : { root, relation, distance, merit: meritOf(root, symptom, relation !== 'may_need') + 16 * Number(isAtPlace) };
     })
     .toSorted((a, b) => b.merit - a.merit || a.distance - b.distance);
   return best && { root: best.root, joined: joined(timeline, best.root, symptom, best.relation) };

@@ -1,10 +1,12 @@
 import { uniqueIds } from '../basics/distinct.ts';
 import type { Place } from '../basics/incident.ts';
-import { shareOf } from '../basics/statistics.ts';
+import { NEARLY_ALL, shareOf } from '../basics/statistics.ts';
 import { refusalOf } from '../harm/errorGroups.ts';
+import { failureOfCall, isStated } from '../harm/failureModes.ts';
 import { placeAt } from '../harm/place.ts';
 import type { Scene } from '../harm/scene.ts';
 import { factOf, type Observation } from '../observations/observation.ts';
+import type { ReadTransaction } from '../signals/readTransaction.ts';
 import type { Report } from '../signals/reports.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { Ties } from './tieTransactions.ts';
@@ -20,14 +22,25 @@ export function placeOfGroup(timeline: Timeline, { harm, nodes, area, kind, elem
     (id) => timeline.names.kindOf(id) !== 'client' && timeline.nodes.some((node) => node.id === id),
   );
   const isOrdering = area === 'ordering' && named.every((id) => timeline.isOrderer(id));
+  // Results differ at the endorsers, whichever gateway compared them and whoever called it.
+  if (kind === 'endorsements_differ') {
+    return { ...placeAt(timeline, 'endorse', named), chaincode: element?.chaincode ?? null };
+  }
   const { stage = isOrdering ? 'order' : null } = harm?.place ?? {};
   // If a whole node fails, every chaincode is affected, so the incident names none.
   const isOfNode = kind.startsWith('node_') || kind.startsWith('state_database_');
   const chaincode = isOfNode ? null : (element?.chaincode ?? harm?.place.chaincode ?? null);
   // A peer that waited for the ordering service is not the place of that service's fault.
   const waited = isOrdering && harm?.place.nodes.some((id) => timeline.names.kindOf(id) === 'peer');
-  return (named.length === 0 && !waited ? harm?.place : null) ?? { ...placeAt(timeline, stage, named), chaincode };
+  if (named.length === 0 && harm !== undefined) {
+    return waited ? placeAt(timeline, 'order', []) : harm.place;
+  }
+  return { ...placeAt(timeline, stage, named), chaincode };
 }
+
+/** A chaincode's own error may still come from a node or a service that the chaincode needs. */
+const isOfRequest = (call: ReadTransaction): boolean =>
+  isStated(failureOfCall(call)) && failureOfCall(call) !== 'chaincode_error';
 
 const isRefusal = ({ kind, failure, says }: Report): boolean =>
   (kind === 'request_refused' || kind === 'call_failed') && failure === null && !says.has('timed_out');
@@ -47,5 +60,6 @@ export function sceneOf(timeline: Timeline, group: Observation, { harmed }: Ties
   const failing = harmed.flatMap(({ errors }) => errors.flatMap(({ by, called }) => [by, called]));
   const involved = [nodes, place.nodes, affectedNodes, element?.nodes ?? [], evidence.map(({ node }) => node), failing];
   const scene = { from, to, channel, place, involved: new Set(uniqueIds(involved.flat())), transactions: harmed };
-  return { ...scene, isRefused: wereRefused(group, harmed) };
+  const isOfRequests = shareOf(harmed, isOfRequest) >= NEARLY_ALL && nodes.length === 0;
+  return { ...scene, isRefused: isOfRequests || wereRefused(group, harmed), isOfRequests };
 }

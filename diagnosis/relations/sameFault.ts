@@ -3,6 +3,7 @@ import { factOf, type Observation, outageOf } from '../observations/observation.
 import { isStarved } from '../observations/ofNodes/nodeOutages.ts';
 import { BRIEF_MS, NOTICE_MS, STALL_MS } from '../signals/durations.ts';
 import { endOf, overlaps, type Period } from '../signals/time.ts';
+import { canHarm } from './canProduce.ts';
 import { isRefutedBy } from './explains.ts';
 
 const callsOf = ({ harm }: Observation): number => harm?.transactions.length ?? 0;
@@ -30,7 +31,8 @@ export function isSameFault(root: Observation, other: Observation): boolean {
     isAtPlace &&
     (other.harm === undefined || !isRefutedBy(other.harm, root)) &&
     // Repeated errors share one kind, but have many causes.
-    (root.kind === 'repeated_error' ? root.error?.id === other.error?.id : own.part === its.part)
+    (root.kind === 'repeated_error' ? root.error?.id === other.error?.id : own.part === its.part) &&
+    (other.type !== 'harm' || canHarm(root, other.harm!))
   );
 }
 

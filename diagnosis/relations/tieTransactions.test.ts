@@ -1,10 +1,15 @@
 import { expect, test } from 'vitest';
 import { callOf, summaryOf } from '#test/kit/trace/exampleHarm.ts';
+import { O1 } from '#test/kit/trace/exampleNetwork.ts';
 import { observationOf } from '#test/kit/trace/exampleObservation.ts';
+import { locatedAt } from '../harm/locate.ts';
+import type { ReadTransaction } from '../signals/readTransaction.ts';
 import { tieTransactions } from './tieTransactions.ts';
+import type { Group } from '../observations/group.ts';
 import type { Fit } from '../observations/observation.ts';
 
 const fitting = (fit: Fit, fields: object = {}) => observationOf('node_down', [], { fit: () => fit, ...fields });
+const locate = (call: ReadTransaction) => locatedAt(call, null);
 const CRITICAL = { severity: 'critical' };
 
 test.for([
@@ -26,7 +31,7 @@ test.for([
     [winner, loser],
     [loser, winner],
   ]) {
-    expect(tieTransactions(all, [callOf(30_000)]).get(winner)?.harmed).toHaveLength(1);
+    expect(tieTransactions(all, [callOf(30_000)], locate).get(winner)?.harmed).toHaveLength(1);
   }
 });
 
@@ -35,7 +40,20 @@ test.for([
   ['by_node', 'unknown', 'unknown'],
   ['by_node', 'in_progress', 'unknown'],
 ] as const)('a fit %s of a transaction that is %s only relates it', ([fit, state, effect]) => {
-  expect([...tieTransactions([fitting(fit)], [callOf(0, summaryOf(1, { state }))]).values()]).toMatchObject([
+  expect([...tieTransactions([fitting(fit)], [callOf(0, summaryOf(1, { state }))], locate).values()]).toMatchObject([
     { harmed: [], related: [{ effect }] },
   ]);
+});
+
+test('counts no call that neither failed nor waited', () => {
+  expect([...tieTransactions([fitting('by_node')], [callOf(0)], () => null).values()]).toEqual([
+    { harmed: [], related: [] },
+  ]);
+});
+
+test('only relates a call that may have failed in a standstill after one endorser had refused it', () => {
+  const [refusing, standstill] = [fitting('by_cause'), observationOf('quorum_lost', [O1], { severity: 'critical' })];
+  const tie = (...groups: Group[]) =>
+    tieTransactions(groups, [callOf(0, summaryOf(1, { state: 'rejected' }))], locate).get(refusing)!;
+  expect([tie(refusing).harmed.length, tie(refusing, standstill).related[0]?.effect]).toEqual([1, 'unknown']);
 });

@@ -1,12 +1,13 @@
 import { MINUTE_MS } from '#base/timeUnits.ts';
-import { endOf } from '../signals/time.ts';
+import { endOf, isWithin } from '../signals/time.ts';
 import { type AffectedTransaction, EFFECTS, type RelatedTransaction } from '../basics/incident.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 import { WITHOUT_CAUSE } from '../basics/kinds.ts';
 import { reachOf } from '../observations/elements.ts';
 import type { Group } from '../observations/group.ts';
 import { FITS, isClear } from '../observations/observation.ts';
-import { canProduce, isBystander } from './canProduce.ts';
+import type { Located } from '../harm/harm.ts';
+import { canProduce } from './canProduce.ts';
 
 export interface Ties {
   readonly related: RelatedTransaction[];
@@ -21,6 +22,7 @@ export const affectedOf = ({ harmed }: Ties): AffectedTransaction[] =>
     effect: EFFECTS.find((one) => one === state) ?? 'delayed',
   }));
 
+type Locate = (call: ReadTransaction) => Located | null;
 type Match = NonNullable<ReturnType<typeof matchOf>>;
 
 /** An incident is not matched with transactions that began more than this long before or after it. */
@@ -30,8 +32,13 @@ const REACH_MS = 5 * MINUTE_MS;
  * Gives each transaction to the incident that explains it best: by the kind of fit, then by the distance in time.
  *
  * @param transactions sorted by start
+ * @param locate returns null for a call that neither failed nor waited
  */
-export function tieTransactions(groups: readonly Group[], transactions: readonly ReadTransaction[]): Map<Group, Ties> {
+export function tieTransactions(
+  groups: readonly Group[],
+  transactions: readonly ReadTransaction[],
+  locate: Locate,
+): Map<Group, Ties> {
   const ties = new Map(groups.map((group): [Group, Ties] => [group, { related: [], harmed: [] }]));
   const waiting = groups.toSorted((a, b) => b.from - a.from);
   let near: Group[] = [];
@@ -42,13 +49,19 @@ export function tieTransactions(groups: readonly Group[], transactions: readonly
     while ((waiting.at(-1)?.from ?? Infinity) <= transaction.at + REACH_MS) {
       near.push(waiting.pop()!);
     }
-    const [best] = near.flatMap((group) => matchOf(group, transaction) ?? []).toSorted(byMerit);
+    const [best] = near.flatMap((group) => matchOf(group, transaction, locate) ?? []).toSorted(byMerit);
     if (best === undefined) {
       continue;
     }
     const own = ties.get(best.group)!;
     const { channel, txId, state } = transaction.summary;
-    if (best.fit === 'late' || state === 'unknown' || state === 'in_progress' || state === 'canary') {
+    if (
+      best.fit === 'late' ||
+      mayHaveFailedLater(transaction, near) ||
+      state === 'unknown' ||
+      state === 'in_progress' ||
+      state === 'canary'
+    ) {
       own.related.push({ channel, txId, effect: best.fit === 'late' ? 'late' : 'unknown' });
     } else {
       own.harmed.push(transaction);
@@ -57,13 +70,29 @@ export function tieTransactions(groups: readonly Group[], transactions: readonly
   return ties;
 }
 
-function matchOf(group: Group, transaction: ReadTransaction) {
+/**
+ * Without its gateway's log, a call counts as rejected because one endorser refused it and no block has it. While the channel stands
+ * still, other endorsers may have stepped in.
+ */
+const mayHaveFailedLater = (
+  { at, gateway, submittedAfter, summary }: ReadTransaction,
+  near: readonly Group[],
+): boolean =>
+  gateway === null &&
+  submittedAfter === null &&
+  summary.state === 'rejected' &&
+  near.some(
+    (one) =>
+      one.severity === 'critical' &&
+      one.area === 'ordering' &&
+      isWithin(at, one) &&
+      summary.channel === (one.channel ?? summary.channel),
+  );
+
+function matchOf(group: Group, transaction: ReadTransaction, locate: Locate) {
   const fit = group.fit(transaction);
-  if (
-    fit === null ||
-    (fit !== 'by_cause' && !canProduce(group, transaction)) ||
-    (fit === 'by_time' && isBystander(group, transaction))
-  ) {
+  const located = fit === null || fit === 'late' ? null : locate(transaction);
+  if (fit === null || (fit !== 'late' && (located === null || !canProduce(group, located)))) {
     return null;
   }
   const distance = Math.max(0, group.from - transaction.at, transaction.at - endOf(group));

@@ -21,6 +21,8 @@ export interface BlockWork {
   readonly signers: readonly PartialIdentity[];
   /** The timestamp in a collected copy of the block, which comes from a client's clock. */
   readonly requestedAt: number | null;
+  /** The size of that copy. */
+  readonly size?: { readonly transactions: number; readonly bytes: number };
   /** The record of that copy's header. */
   readonly record?: string | undefined;
   /** The headers of the copies that FTL has read itself. The signatures of a forged copy are invalid. */
@@ -45,8 +47,10 @@ export function blockWorkOf(number: number, records: readonly StoredRecord[]): B
   });
   const headers = records.filter(({ record }) => record.ftl.point === 'block.header');
   const [header] = headers.toSorted((a, b) => compareText(a.id, b.id));
+  const { txs, data_bytes: bytes } = header?.record.ftl ?? {};
   return {
     number,
+    ...(txs && bytes !== undefined && { size: { transactions: txs.length, bytes } }),
     steps,
     signers: header?.record.ftl.signers ?? [],
     requestedAt: header === undefined ? null : Date.parse(header.record['@timestamp']),

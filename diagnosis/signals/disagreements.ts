@@ -19,7 +19,7 @@ export interface Disagreement {
 }
 
 /** Whether a difference is in the reads. That is normal whenever one peer has committed a block before the other. */
-const isOfState = (type: string): boolean => partOf(type) === 'read';
+export const isOfState = (type: string): boolean => partOf(type) === 'read';
 
 /** Sorted by time. */
 export function disagreementsOf(timeline: Timeline, transactions: readonly ReadTransaction[]): Disagreement[] {
@@ -43,8 +43,11 @@ export function disagreementsOf(timeline: Timeline, transactions: readonly ReadT
 /** A gateway compares each result with the first result, so two other results agree if they differ from the first in the same way. */
 function ofTransaction({ names }: Timeline, transaction: ReadTransaction): Disagreement | null {
   const { at, summary, mismatches } = transaction;
-  const { channel, chaincode, state } = summary;
+  const { channel, state } = summary;
   const [first] = mismatches;
+  // A gateway that does not endorse the call itself names the chaincode only in the difference.
+  const chaincode =
+    summary.chaincode ?? mismatches.find(({ difference }) => difference.namespace)?.difference.namespace ?? null;
   if (first === undefined || chaincode === null || mismatches.some(({ difference }) => isOfState(difference.type))) {
     return null;
   }

@@ -77,9 +77,10 @@ export function outcomeOf(summary: TraceSummary, normal: Times | null): string |
   if (normal !== null && isMuchLonger(durationOf(summary), usualDuration(summary, normal), normal.isSparse)) {
     return SLOW;
   }
-  // The client got an error from Submit, although the transaction was ordered.
-  if (state === 'valid') {
-    return findings.find((one) => one.code === 'rejected_by_orderer')?.code ?? null;
+  // The client got an error from Submit, although the transaction was ordered or may have been.
+  const refusal = findings.find((one) => one.code === 'rejected_by_orderer')?.code ?? null;
+  if (state === 'valid' || (state === 'unknown' && refusal !== null)) {
+    return refusal;
   }
   // An endorser's error also counts as a failure, because without a gateway no node knows whether the client gave up.
   const hasFailed =

@@ -83,8 +83,8 @@ function readDetails({ steps, ...rest }: TransactionDetails, names: NodeNames) {
     submission: sent === undefined ? null : { at: sent.at, ms: accepted === undefined ? null : accepted.at - sent.at },
     /** The time without any record before the transaction was submitted. */
     pauseMs: lastBefore === undefined ? 0 : sent!.at - lastBefore.at,
-    /** Its gateway recorded the responses of the other endorsers. */
-    hasResponses: steps.some(({ point }) => point === 'endorse.result'),
+    /** Its gateway recorded the responses of the other endorsers. Go's logs have only their errors. */
+    hasResponses: steps.some(({ point, error }) => point === 'endorse.result' && error === null),
     /** A lower bound for the duration of the Endorse call, if Go's access log shows a wait in it. Otherwise 0. */
     endorseCallMs: (steps.find(({ stage }) => stage === 'gateway_call')?.durationUs ?? 0) / 1000,
     /** How long the chaincode ran on each endorser, with its reads of the state. */

@@ -49,6 +49,8 @@ export interface TransactionDetails {
   readonly steps: readonly Step[];
   /** For a read conflict: the key that a peer named, otherwise the keys that the transaction read and wrote. */
   readonly conflictKeys: readonly StateKey[];
+  /** A peer logged that the transaction conflicted with an earlier one of the same block. */
+  readonly isConflictInBlock?: true;
   readonly mismatches: readonly Mismatch[];
   /** The record that gives the transaction its validation code, or else its last record. */
   readonly outcome?: { readonly record: string; readonly code: string | undefined } | undefined;
@@ -101,6 +103,7 @@ export function detailsOf(records: readonly StoredRecord[]): TransactionDetails 
     steps: steps.toSorted(byTime),
     mismatches: own.flatMap(mismatchIn),
     conflictKeys,
+    ...(own.some(({ record }) => record.ftl.conflict?.same_block) && { isConflictInBlock: true }),
     outcome: outcomeOf(own, records),
     ...(unanswered && { unanswered }),
   };

@@ -63,6 +63,7 @@ const RESULTS = defineTexts('incident.results', {
     'Compare the package or image and the environment of the chaincode on {nodes} with those of the other organisations, and deploy the same version and settings. Until then, use other gateways and endorsers.',
     '请将 {nodes} 上链码的包或镜像及其环境与其他组织的进行比较，并部署相同的版本和设置。在此之前，请使用其他网关和背书节点。',
   ],
+  onlyFunction: ['All of these calls were to the function {name}.', '这些调用均针对函数 {name}。'],
   fewOdd: [
     'In the few calls that can be compared, only the results of {nodes} differed. That can be chance.',
     '在可供比较的少数调用中，只有 {nodes} 的结果不同。这可能是偶然的。',
@@ -114,12 +115,13 @@ export const CALL_NARRATIVES: Narratives<'change' | 'conflicts' | 'results' | 'd
     };
   },
 
-  results({ fact: { errors, votes, pattern }, main }) {
+  results({ fact: { errors, votes, pattern, function: key }, main }) {
+    const called = key === null ? null : RESULTS.onlyFunction({ name: { key } });
     const [{ chaincode }, outvoted, isOpen] = [errors[0]!, uniqueIds(votes.flat()), main.to === null];
     if (pattern === 'one_side') {
       const values = { chaincode, nodes: nodeList(outvoted), msp: mspIdOf(outvoted[0]!)! };
       const title = (isOpen ? RESULTS.odd : RESULTS.wasOdd)(values);
-      return { title, statements: [RESULTS.oddCause(values)], nextStep: RESULTS.oddRemedy(values) };
+      return { title, statements: [RESULTS.oddCause(values), called], nextStep: RESULTS.oddRemedy(values) };
     }
     const all = nodeList(uniqueIds(errors.flatMap(({ sides }) => sides.flat())));
     const statements = {
@@ -129,7 +131,7 @@ export const CALL_NARRATIVES: Narratives<'change' | 'conflicts' | 'results' | 'd
     }[pattern];
     return {
       title: (isOpen ? RESULTS.undecided : RESULTS.wasUndecided)({ chaincode }),
-      statements,
+      statements: [...statements, called],
       nextStep: RESULTS.compare(),
     };
   },

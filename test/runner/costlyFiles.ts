@@ -58,6 +58,7 @@ export const HEAVY: readonly string[] = [
   'test/unit/{incidentRetention,incidentsOfRecordings,operationsFaults,ownCluster,productionFaults,reportedFaults}.test.ts',
   'test/unit/{ledgerReference,policiesOfGo,sharedNames,states,storedIncidents}.test.ts',
   'test/unit/contraryEvidence.test.ts',
+  'test/unit/overlappingFaults.test.ts',
   'test/unit/docs/commands.test.ts',
   'test/unit/grafana/grafanaFiles.test.ts',
   'trace/behaviour/observe.test.ts',

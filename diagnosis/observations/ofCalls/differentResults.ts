@@ -4,6 +4,7 @@ import { type Disagreement, disagreementsOf } from '../../signals/disagreements.
 import { isWithin, runsOf } from '../../signals/time.ts';
 import { nodeList, seenAt } from '../../signals/seen.ts';
 import { uniqueIds } from '../../basics/distinct.ts';
+import { commonValues } from '../../basics/statistics.ts';
 import { CLIENT_QUIET_MS, type Episode, episodesOf, heldFor, NODE_QUIET_MS } from '../../signals/episodes.ts';
 import type { Facts } from '../facts.ts';
 import type { Observation, Observer } from '../observation.ts';
@@ -67,6 +68,9 @@ function patternOf(errors: readonly Disagreement[], votes: readonly string[][]):
   return !isOneSide ? 'undecided' : votes.length >= CERTAIN_CALLS ? 'one_side' : 'few_of_one_side';
 }
 
+const onlyFunctionOf = (errors: readonly Disagreement[]): string | null =>
+  commonValues(errors, ({ transaction }) => [transaction?.summary.function], 1)[0] ?? null;
+
 function observe(episode: Episode<Disagreement>): Observation<'results'> {
   const { subject, errors, to } = episode;
   const { channel, chaincode, at: from } = errors[0]!;
@@ -76,12 +80,13 @@ function observe(episode: Episode<Disagreement>): Observation<'results'> {
   const pattern = patternOf(errors, votes);
   return {
     type: 'results',
-    fact: { errors, votes, pattern },
+    fact: { errors, votes, pattern, function: onlyFunctionOf(errors) },
     kind: 'endorsements_differ',
     area: 'chaincode',
     // Only a warning if no call failed, because gateways may find enough endorsers that agree.
     severity: failed.size > 0 ? 'error' : 'warning',
     channel,
+    element: { chaincode },
     subject,
     from,
     to,

@@ -49,6 +49,8 @@ export function observedHarm(timeline: Timeline, harm: Harm): Observation<'harm'
   return {
     type: 'harm',
     fact: { harm, reason, lackEndorsements, surge },
+    // Gateways that reached no orderer, while others did, show a fault of their link.
+    ...(harm.step === 'submit' && { element: { part: 'link' } }),
     ...(surge !== null && { element: { part: 'load' } }),
     harm,
     kind: reason === null ? (KINDS[effect] ?? 'transactions_failing') : isStorm ? 'conflict_storm' : 'repeated_error',

@@ -6,7 +6,15 @@ import { hasForeignText, isSpecific, isVague } from '../../causes/findCause.ts';
 import { between, isWithin } from '../../signals/time.ts';
 import { BACKOFF_MS } from '../../signals/durations.ts';
 import { CLIENT_QUIET_MS } from '../../signals/episodes.ts';
-import { type CauseEpisode, type Errors, PROVED_KINDS, type ReportedCause, reportedCauses } from './reportedCauses.ts';
+import {
+  type CauseEpisode,
+  type Errors,
+  isForbidden,
+  PROVED_KINDS,
+  type ReportedCause,
+  reportedCauses,
+} from './reportedCauses.ts';
+import type { Observation } from '../observation.ts';
 import type { Signals } from '../signals.ts';
 import { errorObserver } from './errorEpisodes.ts';
 
@@ -46,11 +54,18 @@ export const repeatedError = errorObserver({
     const { errors } = episode;
     // Failed calls state their own reason, so they are never a consequence.
     if (failsCalls(errors)) {
-      return {};
+      return { fitOfOthers: fitOfSubmissions(errors) };
     }
     return lasts(errors) && !isConsequence(signals, episode, all) ? { severity: 'warning' } : null;
   },
 });
+
+/** Orderers refuse the same callers as endorsers do, but do not tell them why. */
+function fitOfSubmissions(errors: Errors): Observation['fit'] {
+  const denied = errors.flatMap(({ transaction }) => (transaction && isForbidden(transaction) ? transaction : []));
+  const gateways = new Set(denied.map(({ gateway }) => gateway));
+  return (call) => (call.submittedAfter !== null && isForbidden(call) && gateways.has(call.gateway) ? 'by_time' : null);
+}
 
 function isEvidence({ cause, report: { kind, other, says, failure, message }, transaction }: ReportedCause): boolean {
   // A failed handshake counts only if a certificate was checked, because a port scanner also fails handshakes but presents none.
