@@ -56,7 +56,8 @@ function holdersAt(timeline: Timeline, observed: Observation): (id: string) => b
     ...nodes,
     ...(isOfOrdering && channel !== null ? consentersOf(timeline, channel).at(from) : []),
     ...errors.flatMap(({ report }) => [report.node, report.other, report.refused]),
-    ...calls.map(({ summary }) => summary.creator),
+    // The creator of a transaction that reached a block had a valid certificate.
+    ...calls.map(({ summary }) => (summary.block === null ? summary.creator : null)),
   ]);
   const organization = observed.element?.organization;
   return (id) => ids.has(id) || (organization !== undefined && mspIdOf(id) === organization);

@@ -36,6 +36,7 @@ export function relate(signals: Signals, observations: readonly Observation[]): 
   const groups = withHarms(signals, withEvents(ofNodes.map(groupOf), 'failure', 'reason'));
   groups.push(...untracedHarms(signals, groups).map(groupOf));
   groups.push(...[...idleGateways(timeline, groups), ...absencesOf(timeline)].map(groupOf));
+  // The observations of calls exist only now, so they have yet to be tested against contrary evidence.
   const tested = new Set(ofNodes.concat(ofPlatform).map((one) => groupOf(one).main));
   const standing = groups.flatMap((one) => (tested.has(one.main) ? one : withoutRefuted(signals, [one]).map(groupOf)));
   // What proves nothing comes last, so that no harm is attributed to it.

@@ -23,6 +23,8 @@ const NETWORKS = [
   'shared-names',
 ];
 const CASES = globSync('{broken-networks,field-cases,reported-faults,user-reports}/*/', { cwd: VECTORS });
+/** Its faults fail no call, so only the verdict shows them. */
+const HARMLESS = 'fabric-harmless-faults';
 /** The cases include files that FTL is meant to refuse. */
 const REFUSALS = ['fabric_x'];
 
@@ -33,7 +35,7 @@ test.for([...NETWORKS, ...CASES].toSorted())(
     const { report, records } = await readAndClose(await store);
     const found = falseClaims(report, records).map((text) => `whole: ${text}`);
     const hasIncidents = report.incidents.length > 0;
-    expect(hasIncidents || !NETWORKS.includes(name)).toBe(true);
+    expect(hasIncidents || !NETWORKS.includes(name) || name === HARMLESS).toBe(true);
     const count = simulationRuns(records.length > MANY_RECORDS ? 1 : 2);
     for (const cut of hasIncidents ? randomCuts(records, SEED, count) : []) {
       const claims = falseClaims(await incidentsOf(cut.records), cut.records, records);
