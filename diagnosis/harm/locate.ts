@@ -52,7 +52,8 @@ function slowEndorsers({ at, summary, simulations, errors, gateway }: ReadTransa
   if (sum(simulations.map((one) => one.ms)) >= 0.7 * ms) {
     return slow;
   }
-  const failed = errors.flatMap(({ called, isOfOrdering }) => (isOfOrdering ? [] : (called ?? [])));
+  // An endorser that failed at once did not make the call wait.
+  const failed = errors.flatMap((error) => (error.isOfOrdering || error.at - at < LATE_MS ? [] : (error.called ?? [])));
   const unseen = summary.endorsers.filter((id) => !simulations.some(({ node }) => node === id));
   if (slow.length + failed.length === 0) {
     // A gateway runs the chaincode before it calls the others, so blame it if its own run began late, and otherwise the others.

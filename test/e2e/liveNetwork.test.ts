@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -19,14 +19,6 @@ afterAll(async () => {
   await runFtl(['network', 'down'], { cwd: folder });
   rmSync(folder, { recursive: true, force: true });
 });
-
-/** The default network, with ports that no other process can take between two starts. */
-const LAYOUT = `organizations:
-  - { name: Orderer, domain: example.com, orderers: [{ name: orderer, port: 0, adminPort: 0, operationsPort: 0 }] }
-  - { name: Org1, peers: &peers [{ port: 0, chaincodePort: 0, operationsPort: 0 }, { port: 0, chaincodePort: 0, operationsPort: 0 }] }
-  - { name: Org2, peers: *peers }
-chaincodes: [{ name: assets, port: 0 }, { name: token, sample: token, port: 0 }, { name: goods, sample: goods, port: 0 }]
-`;
 
 /** Runs `ftl start` without options. */
 async function start(cwd = folder) {
@@ -95,10 +87,7 @@ async function shownAfterSearch(url: string, txId: string): Promise<string> {
 describe('ftl start with no argument', () => {
   let before = 0;
 
-  beforeAll(async () => {
-    writeFileSync(join(folder, 'layout.yaml'), LAYOUT);
-    await runFtl(['network', 'create', '--layout', 'layout.yaml'], { cwd: folder });
-  });
+  beforeAll(() => createDemonstration(folder));
 
   it('runs a network and shows transactions that all four peers committed, also in the browser and the terminal', async () => {
     const ftl = await start();

@@ -22,13 +22,29 @@ test('incidents count their own calls and name true places when faults overlap, 
   expect([score.falsePlaces, score.falseTotals], mistakes).toEqual([0, 0]);
 });
 
+test('a member that is cut off from the orderers finds the fault at its own peers, and counts its failed submissions', async () => {
+  const generated = simulateOverlap(2);
+  const cut = generated.faults.find(({ kind }) => kind === 'link_cut')!;
+  const nodes = cut.cutOff!.map(({ id }) => id);
+  // A gateway's log names the channel only of the calls that the gateway endorses itself.
+  const failed = generated.calls.filter(
+    ({ outcome, causes, chaincode, gateway }) =>
+      outcome === 'rejected' && causes.includes(cut) && chaincode.endorsers.includes(gateway.msp),
+  );
+  const { incidents } = await incidentsOf(recordsIn(generated, cut.cutOff![0]!.msp));
+  expect(incidents).toMatchObject([
+    { place: { nodes, party: 'own' }, transactions: { rejected: failed.length }, isCountPartial: true },
+  ]);
+});
+
 test('the demonstration’s non-deterministic function gets neither the conflicts nor the denied calls of other functions', async () => {
   const store = await importedRecording('demonstration');
   try {
     const { incidents, affected } = await readIncidents(store);
     const place = { stage: 'endorse', organization: null, nodes: [], party: null, chaincode: 'assets' };
     expect(incidents).toMatchObject([{ kind: 'endorsements_differ', nodes: [], place, clues: [] }]);
-    const { id, cause } = incidents[0]!;
+    const { id, cause, isCountPartial } = incidents[0]!;
+    expect(isCountPartial).toBeUndefined();
     const traces = await Promise.all(affected.get(id)!.map((one) => store.trace(one)));
     expect(traces.map((trace) => trace!.function)).toEqual(Array.from({ length: 5 }, () => 'Disagree'));
     expect(english(cause)).toContain('the function Disagree');
