@@ -7,6 +7,7 @@ import { RecallPage } from '#server/lineage/schemas.ts';
 import { TraceList } from '#server/traces/schemas.ts';
 import { openChromium } from '../browser/chromium.ts';
 import { openPage } from '../browser/watchedPage.ts';
+import { createDemonstration } from '../kit/processes/demonstration.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
 import { type ServingFtl, spawnServing } from '../kit/processes/servingFtl.ts';
 

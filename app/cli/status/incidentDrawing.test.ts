@@ -27,6 +27,14 @@ Ended incidents:
 `);
 });
 
+test.for([
+  [INCIDENT_EXAMPLE.transactions, 'at least 22 rejected, 1 delayed'],
+  [{ lost: 0, rejected: 0, invalid: 0, delayed: 0 }, 'calls may have failed that FTL cannot see'],
+] as const)('says that a count is only a lower bound (%#)', ([transactions, words]) => {
+  const incidents = [{ ...INCIDENT_EXAMPLE, transactions, isCountPartial: true as const }];
+  expect(drawStatus({ ...STATUS_EXAMPLE, open: incidents }, PLAIN)).toContain(`Transactions  ${words}\n`);
+});
+
 test('shows the incident that delayed a transaction, with its cause and remedy', () => {
   const drawn = drawTrace({ ...TRACE_EXAMPLE, incidents: [INCIDENT_OF_TRACE_EXAMPLE] }, { ...PLAIN, width: 120 });
   expect(drawn.split('\n').slice(2, 6)).toEqual([

@@ -71,6 +71,14 @@ function compare(all: readonly StoredChunk[], from: number, to: number): Compare
 export const deviatingMetrics: Question = ({ timeline: { evidence } }) => {
   const nodeOf = memoised((target: MetricSeries['target']) => nodeOfTarget(target, evidence.nodes));
   return (scene) => {
+    // Metrics only count such refusals again, and would single out the gateway that the clients happened to call.
+    if (
+      scene.isOfRequests &&
+      scene.place.stage === 'endorse' &&
+      scene.transactions.every(({ summary }) => summary.block === null)
+    ) {
+      return [];
+    }
     const to = Math.min(endOf(scene), scene.from + MAX_PERIOD_MS) + STEP_MS;
     const isOnChannel = (channel = '') => channel === '' || (scene.channel ?? channel) === channel;
     const found = compare(evidence.metrics ?? [], scene.from, to).flatMap((alike) => {

@@ -19,10 +19,15 @@ export function didOrderingFail({ summary: { state }, errors, submittedAfter }: 
 }
 
 /** Whether the transaction reached a block late, or has no outcome because an orderer holds it back or did not accept it. */
-const waitedForOrdering = ({ summary: { block, state, stages, findings } }: ReadTransaction): boolean =>
+const waitedForOrdering = ({
+  summary: { block, state, stages, findings, durationUs },
+  submittedAfter,
+}: ReadTransaction): boolean =>
   block === null
     ? findings.some(({ code, severity }) => code === 'outcome_unknown' && severity === 'warning')
-    : state === 'valid' && (stages.order ?? 0) >= DELAYED_US;
+    : // Without the orderers' logs, only the time since the submission is known.
+      state === 'valid' &&
+      (stages.order ?? (submittedAfter === null ? 0 : (durationUs ?? 0) - submittedAfter * 1000)) >= DELAYED_US;
 
 /** Matches transactions to a period in which a channel ordered nothing. */
 export function fitOfStandstill(channel: string, period: Period): Observation['fit'] {
