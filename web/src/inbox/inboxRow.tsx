@@ -60,7 +60,7 @@ export function InboxRow(props: Props) {
         <span className={kind || item.rule ? 'muted' : 'visually-hidden'}>
           {text(kind || item.rule ? 'concerns' : 'whose')}
         </span>{' '}
-        {userText((incident && responsibilityWords(incident)) ?? ownersOf(item).join(', ')) || (
+        {userText(whoseOf(item)) || (
           <span className="muted">{text('unknown')}</span>
         )}
       </p>
@@ -190,6 +190,13 @@ function Decisions({ item }: Pick<Props, 'item'>) {
       )}
     </div>
   );
+}
+
+/** If an incident cannot tell whose problem it is, its place or another report of the fault may still name somebody. */
+function whoseOf(item: Props['item']): string {
+  const { incident } = item;
+  const isKnown = incident?.responsibility !== undefined && incident.responsibility.side !== 'unknown';
+  return isKnown ? responsibilityWords(incident)! : ownersOf(item).join(', ');
 }
 
 /** Returns the most specific owners that the evidence names: organisations, or else nodes, a service, a chaincode or a channel. */
