@@ -64,9 +64,9 @@ export function relationOf(first: Examined, next: Examined): Relation | null {
   if (holds(isRestartOf)) {
     return 'restart';
   }
-  // A change can harm calls in several ways. Any other suspect must be able to produce the calls of both groups.
+  // A change can harm calls in several ways, unless it is one of a policy. Any other suspect must be able to produce the calls of both groups.
   const isOneCause = () =>
-    [first, next].every(({ clues }) => provedChange(clues) !== undefined) ||
+    [first, next].every(({ group, clues }) => provedChange(clues) !== undefined && group.kind !== 'policy_changed') ||
     both.every(({ harm }) => harm === undefined) ||
     holds(canHarmCallsOf);
   return own !== undefined && own === its && isOneCause() ? 'clue' : null;
