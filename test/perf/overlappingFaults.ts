@@ -21,12 +21,15 @@ for (let seed = Number(values.seed); seed < Number(values.seed) + Number(values.
 }
 
 const share = (part: number, whole: number) => `${part} of ${whole} (${((100 * part) / whole).toFixed(1)} %)`;
-for (const [name, { mistakes, own, counted, kept, visible, falsePlaces, falseTotals, incidents }] of Object.entries(
-  scores,
-)) {
+for (const [
+  name,
+  { mistakes, own, counted, kept, visible, falsePlaces, falseTotals, incidents, ...sides },
+] of Object.entries(scores)) {
   console.log(values.verbose ? [...mistakes, name].join('\n') : name);
   console.log(`  calls that are the incident's own: ${share(own, counted)}`);
   console.log(`  visible calls that incidents keep: ${share(kept, visible)}`);
   console.log(`  incidents with a false place:      ${share(falsePlaces, incidents)}`);
+  console.log(`  incidents with the right side:     ${share(sides.rightSides, incidents)}`);
+  console.log(`  incidents with a wrong side:       ${share(sides.wrongSides, incidents)}`);
   console.log(`  lower bounds given as exact:       ${share(falseTotals, incidents)}`);
 }

@@ -20,6 +20,8 @@ test('incidents count their own calls and name true places when faults overlap, 
   expect(score.own / score.counted, mistakes).toBeGreaterThanOrEqual(0.99);
   expect(score.kept / score.visible, mistakes).toBeGreaterThanOrEqual(0.9);
   expect([score.falsePlaces, score.falseTotals], mistakes).toEqual([0, 0]);
+  expect(score.rightSides / score.incidents, mistakes).toBeGreaterThanOrEqual(0.85);
+  expect(score.wrongSides / score.incidents, mistakes).toBeLessThanOrEqual(0.02);
 });
 
 test('a member that is cut off from the orderers finds the fault at its own peers, and counts its failed submissions', async () => {

@@ -4,6 +4,7 @@ import type { StoredRecord } from '#trace/record/record.ts';
 import { MEMBERS, peersOf } from './consortium.ts';
 import type { Fault } from './faultKinds.ts';
 import type { OverlapCase, TrueCall } from './simulation.ts';
+import { isTrueSide } from './trueSides.ts';
 import { secondOf } from '../trace/scenario.ts';
 
 /** All sources, or the logs of one member's peers and the blocks. */
@@ -35,6 +36,9 @@ export interface Score {
   falsePlaces: number;
   /** Incidents that give an exact count, although their fault harmed calls that the view cannot show. */
   falseTotals: number;
+  /** Incidents of a fault that say truly, or falsely, whose problem it is. The others cannot tell. */
+  rightSides: number;
+  wrongSides: number;
   /** A line for each mistake. */
   readonly mistakes: string[];
 }
@@ -47,6 +51,8 @@ export const emptyScore = (): Score => ({
   incidents: 0,
   falsePlaces: 0,
   falseTotals: 0,
+  rightSides: 0,
+  wrongSides: 0,
   mistakes: [],
 });
 
@@ -121,6 +127,20 @@ export function addScore(
       note(
         `PLACE ${name} is at ${Object.values(incident.place).join('|')} [${incident.nodes.join()}], not ${fault?.place.nodes?.map((one) => one.name).join() ?? '-'}`,
       );
+    }
+    const responsibility = incident.responsibility!;
+    if (fault !== undefined && !isOrdinary) {
+      const isRight = isTrueSide(
+        responsibility,
+        fault,
+        view,
+        own.map(({ gateway }) => gateway.msp),
+      );
+      score.rightSides += Number(isRight);
+      score.wrongSides += Number(!isRight && responsibility.side !== 'unknown');
+      if (!isRight) {
+        note(`SIDE ${name} is ${Object.values(responsibility).join(' ')}`);
+      }
     }
     const isHidden = (call: TrueCall) => call.outcome !== 'valid' && call.causes[0] === fault && !isVisible(call, view);
     if (fault !== undefined && incident.isCountPartial !== true && calls.some(isHidden)) {
