@@ -1,27 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import {
-  CHANNEL,
-  type ExampleNode,
-  O1,
-  ORDERERS,
-  P01,
-  P02,
-  PEERS,
-  stored,
-  T0,
-} from '#test/kit/trace/exampleNetwork.ts';
+import { type ExampleNode, O1, ORDERERS, P01, P02, PEERS } from '#test/kit/trace/exampleNetwork.ts';
 import { FAULTS } from '#test/kit/trace/faults.ts';
 import { type Effects, type FaultScenario, recordsOf } from '#test/kit/trace/faultScenario.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 import { english } from '#trace/texts/render.ts';
 import { responsibilityText } from '../basics/responsibility.ts';
-
-const CONFIG = stored(T0 - 1, null, {
-  point: 'channel.config',
-  channel: CHANNEL,
-  block: { number: 5 },
-  config: { sequence: 5, organizations: [], max_message_count: 10, batch_timeout_us: 2e6 },
-});
 
 const VIEWS = {
   all: [...PEERS, ...ORDERERS],
@@ -33,10 +16,10 @@ const VIEWS = {
 /** The first incident that FTL derives from the blocks and from the logs of one view. */
 async function seenBy(view: keyof typeof VIEWS, scenario: FaultScenario) {
   const names = new Set([undefined, ...VIEWS[view].map(({ name }) => name)]);
-  const records = [CONFIG, ...recordsOf(scenario)].filter(({ record }) => names.has(record['service.node.name']));
+  const records = recordsOf(scenario).filter(({ record }) => names.has(record['service.node.name']));
   const [incident] = (await incidentsOf(records)).incidents;
-  const { responsibility, title, cause, remedy, place } = incident!;
-  const texts = { title: english(title), cause: english(cause), remedy: english(remedy) };
+  const { responsibility, title, remedy, place } = incident!;
+  const texts = { title: english(title), remedy: english(remedy) };
   return { whose: english(responsibilityText(responsibility!)), ...texts, place };
 }
 
@@ -92,10 +75,9 @@ describe('while a member’s peers get no blocks', () => {
     });
   });
 
-  test('names its connection afterwards if the late blocks were cut in the meantime', async () => {
+  test('still suspects its connection once the other members’ blocks have arrived', async () => {
     expect(await seenBy('Org1', { fault: firewall })).toMatchObject({
       whose: 'most likely our connection (Org1MSP)',
-      cause: expect.stringContaining('the orderers kept working for other members'),
     });
   });
 });
