@@ -8,7 +8,7 @@ import type { Answer } from '../clues/clue.ts';
 import type { Examined } from '../clues/commonSuspects.ts';
 import { rankClues } from '../clues/rankClues.ts';
 import { errorGroupsOf } from '../harm/errorGroups.ts';
-import { allMembers, type Group, groupOf } from '../observations/group.ts';
+import { allMembers, type Group, groupOf, membersBy } from '../observations/group.ts';
 import type { Observation } from '../observations/observation.ts';
 import type { Signals } from '../observations/signals.ts';
 import type { Judgement } from '../proofs/judge.ts';
@@ -18,6 +18,7 @@ import { mayHaveUnseenCalls } from '../relations/unseenCalls.ts';
 import { adviceOf } from '../responsibility/advice.ts';
 import { faultOf } from '../responsibility/fault.ts';
 import { placeOnSide, responsibilityOf } from '../responsibility/responsibilityOf.ts';
+import { STALL_MS } from '../signals/durations.ts';
 import { type Seen, seenAt } from '../signals/seen.ts';
 import { byTime, groupedBy, isoOf, laterEnd } from '../signals/time.ts';
 import { narrativeOf } from '../wording/groupNarrative.ts';
@@ -40,7 +41,7 @@ const clueOf = ({ score: _score, suspicion: _suspicion, ...clue }: Answer): Clue
 export function incidentOf(signals: Signals, { group, ties, clues }: Examined, judgement: Judgement): TiedIncident {
   const { timeline, outages } = signals;
   const { harmed, related } = ties;
-  const { severity, accusation, from, waitingSince, relapses = 0 } = group;
+  const { severity, accusation, from, relapses = 0 } = group;
   const { kind, proof, checked, lead, assumed } = judgement;
   const to = group.openUntil === undefined ? group.to : laterEnd(group.to, group.openUntil);
   const missing = missingTraffic(timeline, group);
@@ -79,7 +80,7 @@ export function incidentOf(signals: Signals, { group, ties, clues }: Examined, j
     channel,
     nodes: guess?.suspects ?? assumed.nodes,
     ...(accusation !== undefined && { accusation }),
-    from: isoOf(waitingSince === undefined ? from : Math.min(from, waitingSince, harmed[0]?.at ?? from)),
+    from: isoOf(startOf(group, harmed)),
     to: to === null ? null : isoOf(Math.max(from, to)),
     relapses,
     ...(standstills.length > 0 && { standstills }),
@@ -103,6 +104,16 @@ export function incidentOf(signals: Signals, { group, ties, clues }: Examined, j
     ...lanesOf(timeline, assumed, outages),
   };
   return { incident, affected, related };
+}
+
+/** A timer or another node may notice a fault long after its first calls were harmed. The incident then begins with those calls. */
+function startOf(group: Group, harmed: Examined['ties']['harmed']): number {
+  const { from, waitingSince } = group;
+  const earlier = membersBy(group, 'needs', 'may_need').filter(
+    (one) => one.type === 'harm' && one.from < from - STALL_MS,
+  );
+  const waits = waitingSince === undefined ? [] : [waitingSince, harmed[0]?.at ?? from];
+  return Math.min(from, ...waits, ...earlier.map((one) => one.from));
 }
 
 /** A candidate that only doubts the observation names no cause. */

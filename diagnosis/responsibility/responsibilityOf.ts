@@ -14,6 +14,7 @@ export const SIDE_RULES: readonly SideRule[] = [
   connections.pathToMembers,
   connections.brokenConnection,
   connections.pathToOrderers,
+  connections.lateBlocks,
   applications.changedPolicy,
   applications.partlyWorkingChaincode,
   applications.slowFunction,

@@ -92,6 +92,23 @@ export const pathToOrderers: SideRule = ({ timeline, transactions, assumed }) =>
   return isOfPath ? asGuess(sideOfNodes(timeline, peers, 'own_connection')) : null;
 };
 
+/** Blocks that arrive late at all our peers were delayed on their way. A single peer may be slow itself, or have a slow source. */
+export const lateBlocks: SideRule = ({ timeline, assumed }) => {
+  const { nodes, harm, channel } = assumed;
+  const peers = timeline.nodes.filter(
+    ({ id, channels }) => timeline.isPeer(id) && timeline.hasLog(id) && channels.has(channel ?? ''),
+  );
+  if (
+    !isSymptom(assumed) ||
+    harm?.step !== 'deliver' ||
+    peers.length === 0 ||
+    !peers.every(({ id }) => nodes.includes(id))
+  ) {
+    return null;
+  }
+  return peers.length === 1 ? CANNOT_TELL : asGuess(sideOfNodes(timeline, nodes, 'own_connection'));
+};
+
 /** A channel stands still, and FTL has neither an orderer's log nor its response. Our own connection would look the same. */
 export const unexplainedStandstill: SideRule = ({ timeline, transactions, assumed }) =>
   assumed.kind === 'blocks_overdue' &&
