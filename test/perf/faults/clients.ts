@@ -45,6 +45,9 @@ const ORDINARY_ERROR_EVERY = 97;
 
 /** How the clients of one gateway deviate from normal behaviour. */
 export interface Behaviour {
+  /** The deviation is limited to the calls of these functions. */
+  readonly only?: readonly string[];
+  readonly rewriteKey?: (key: string) => string;
   readonly movedTo?: string;
   readonly leaksConnections?: boolean;
   readonly endorsingOrganizations?: string[];
@@ -133,7 +136,9 @@ export class Clients implements AsyncDisposable {
 
   /** Never rejects. */
   async call(usualGateway: string, usualName: string, key: string, tag: Call['tag'] = 'load'): Promise<void> {
-    const active = [...this.#behaviours].flatMap(([one, gateways]) => (gateways.includes(usualGateway) ? [one] : []));
+    const active = [...this.#behaviours].flatMap(([one, gateways]) =>
+      gateways.includes(usualGateway) && (one.only?.includes(usualName) ?? true) ? [one] : [],
+    );
     const behaviour = Object.assign({}, ...active) as Behaviour;
     if (behaviour.isDrained === true) {
       return;
@@ -149,7 +154,7 @@ export class Clients implements AsyncDisposable {
       .getNetwork(channel)
       .getContract(chaincode)
       .newProposal(name, {
-        arguments: [key, `owner${this.calls.length}`],
+        arguments: [behaviour.rewriteKey?.(key) ?? key, `owner${this.calls.length}`],
         endorsingOrganizations,
         ...(name === 'AgreeTerms' && { transientData: { [transientField]: JSON.stringify({ key }) } }),
       });

@@ -30,14 +30,14 @@ type Tree = Record<string, unknown>;
 /** The changes that an operator can make to the production network. Disposal undoes them in reverse order. */
 export class Operator implements AsyncDisposable {
   readonly network: FaultNetwork;
+  readonly note: ScenarioContext['note'];
   readonly #clients: Clients;
-  readonly #note: ScenarioContext['note'];
   readonly #undo = new AsyncDisposableStack();
 
   constructor(context: ScenarioContext) {
     this.network = context.network;
     this.#clients = context.clients;
-    this.#note = context.note;
+    this.note = context.note;
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -53,7 +53,7 @@ export class Operator implements AsyncDisposable {
     const stopped = new AbortController();
     const loop = async (): Promise<void> => {
       while (await delay(pauseMs, true, { signal: stopped.signal }).catch(() => false)) {
-        await action().catch((error: unknown) => this.#note(`a repeated action failed: ${String(error)}`));
+        await action().catch((error: unknown) => this.note(`a repeated action failed: ${String(error)}`));
       }
     };
     const ended = loop();
@@ -115,7 +115,7 @@ export class Operator implements AsyncDisposable {
   async end(name: string, how: 'stop' | 'kill'): Promise<void> {
     this.onUndo(() => this.network.processes.start(name));
     await this.network.processes[how](name);
-    this.#note(`${name} has ended after ${how === 'kill' ? 'SIGKILL' : 'SIGTERM'}`);
+    this.note(`${name} has ended after ${how === 'kill' ? 'SIGKILL' : 'SIGTERM'}`);
   }
 
   /** Makes a change while the processes are stopped, and stops them again to undo it. */
@@ -163,6 +163,20 @@ export class Operator implements AsyncDisposable {
       this.replaceFile(which === 'ca' ? join(msp, 'signcerts', `${host}-cert.pem`) : tls.certificate, certificatePem);
       this.replaceFile(which === 'ca' ? join(msp, 'keystore', 'priv_sk') : tls.key, keyPem);
     });
+  }
+
+  /** Restarts a drained node with a new enrolment, which it keeps when the other changes are undone. */
+  async renewEnrolment(host: string, { certificatePem, keyPem }: Issued): Promise<void> {
+    const resume = await this.#stop([host]);
+    const { msp } = this.materialOf(host);
+    writeFileSync(join(msp, 'signcerts', `${host}-cert.pem`), certificatePem);
+    writeFileSync(join(msp, 'keystore', 'priv_sk'), keyPem);
+    await resume();
+  }
+
+  /** The clients of these gateways make no calls during the action. */
+  drained(gateways: readonly string[], action: () => Promise<void>): Promise<void> {
+    return this.#clients.withBehaviour(gateways, { isDrained: true }, action);
   }
 
   materialOf(host: string): MemberPaths {
@@ -244,14 +258,14 @@ export class Operator implements AsyncDisposable {
   /** Drains the gateways first, so that the restart itself does little harm. Returns the function that starts the processes again. */
   async #stop(names: readonly string[]): Promise<() => Promise<void>> {
     const { processes } = this.network;
-    const endDrain = begin((action) => this.#clients.withBehaviour(names, { isDrained: true }, action));
+    const endDrain = begin((action) => this.drained(names, action));
     const hasGateway = names.some((name) => PEERS.includes(name));
     await delay(hasGateway ? DRAIN_MS : 0);
     await Promise.all(names.map((name) => processes.stop(name)));
     return async () => {
-      this.#note(`restart of ${names.join(', ')}`);
+      this.note(`restart of ${names.join(', ')}`);
       await Promise.all(
-        names.map((name) => processes.start(name).catch(() => this.#note(`${name} exits during startup`))),
+        names.map((name) => processes.start(name).catch(() => this.note(`${name} exits during startup`))),
       );
       await delay(hasGateway ? WARM_UP_MS : 0);
       await endDrain();

@@ -12,6 +12,7 @@ import { DEPLOYMENTS } from './scenarios/deployments.ts';
 import { INFRASTRUCTURE } from './scenarios/infrastructure.ts';
 import { LIFECYCLE } from './scenarios/lifecycle.ts';
 import { LINKS } from './scenarios/links.ts';
+import { MEMBER_FAULTS } from './scenarios/memberFaults.ts';
 import { MEMBERSHIP } from './scenarios/membership.ts';
 import { NODE_SETTINGS } from './scenarios/nodeSettings.ts';
 import { OUTAGES } from './scenarios/outages.ts';
@@ -35,6 +36,7 @@ export const PRODUCTION_SCENARIOS: Scenarios = {
   ...INFRASTRUCTURE,
   ...LIFECYCLE,
   ...LINKS,
+  ...MEMBER_FAULTS,
   ...MEMBERSHIP,
   ...NODE_SETTINGS,
   ...OUTAGES,

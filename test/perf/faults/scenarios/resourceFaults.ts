@@ -1,10 +1,10 @@
-import { execFile, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFile } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { orderer } from '@hyperledger/fabric-protos';
 import { valueChange } from '#localnet/growth/ordererConfig.ts';
 import { updateOrdering } from '#localnet/growth/updateOrdering.ts';
+import { delayFsync } from '../delayFsync.ts';
 import type { Link } from '../link.ts';
 import type { Place } from '../recording.ts';
 import { BATCH_TIMEOUT, CHANNEL, ORDERERS, PEERS } from '../topology.ts';
@@ -79,16 +79,9 @@ export const RESOURCE_FAULTS: Scenarios = {
     async run({ network, draw, note, hold }) {
       const [node, delayMs] = [draw.oneOf(PEERS), draw.between(600, 1500)];
       note(`each fsync of ${node} takes ${delayMs} ms`);
-      const inject = ['-e', 'trace=fsync,fdatasync', '-e', `inject=fsync,fdatasync:delay_enter=${delayMs * 1000}`];
-      const tracer = spawn('strace', ['-f', ...inject, '-p', String(await network.processes.pid(node))], {
-        stdio: 'ignore',
-      });
-      const exited = once(tracer, 'exit');
+      const end = delayFsync((await network.processes.pid(node))!, delayMs, note);
       await hold();
-      if (!tracer.kill()) {
-        note('strace could not attach, so nothing was delayed');
-      }
-      await exited;
+      await end();
       return { node };
     },
   },
