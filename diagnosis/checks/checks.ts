@@ -11,6 +11,7 @@ import { cutLinks, cutOffNode } from './linkCauses.ts';
 import { leaderlessOrderer, quorumLoss, stalledLeader } from './orderingCauses.ts';
 import { failedHost, lostProcess, wrongClock } from './processCauses.ts';
 import { causeOfResults } from './resultCauses.ts';
+import { staleEndorser } from './staleEndorser.ts';
 import { unansweredOrderers } from './unansweredOrderers.ts';
 import { knownExpiry } from './knownExpiry.ts';
 import { lastWords } from './lastWords.ts';
@@ -30,6 +31,7 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   cutOffNode,
   cutLinks,
   unansweredOrderers,
+  staleEndorser,
   quorumLoss,
   stalledLeader,
   leaderlessOrderer,

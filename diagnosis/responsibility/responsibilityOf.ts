@@ -15,6 +15,7 @@ export const SIDE_RULES: readonly SideRule[] = [
   connections.brokenConnection,
   connections.pathToOrderers,
   connections.lateBlocks,
+  connections.slowWithoutBlocks,
   applications.changedPolicy,
   applications.partlyWorkingChaincode,
   applications.slowFunction,
@@ -27,6 +28,7 @@ export const SIDE_RULES: readonly SideRule[] = [
   nodes.channelSetting,
 
   // Nobody stands out, so the errors and the callers decide.
+  applications.undefinedChaincode,
   connections.missingEndorsers,
   applications.invalidRequests,
   nodes.orderingService,

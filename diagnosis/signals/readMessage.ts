@@ -93,6 +93,7 @@ const VALUES = {
   // A client may ask for a channel whose name contains another channel's name, so only the node's own words may surround the name.
   missingChannel: /^(?:(?!channel)[^])*channel:? ([^\s\]]+)(?:\]| not found)(?![^]*(?:\] | not found))/,
   missingOrganization: /any endorsing peers for org\(s\): ([\w.-]+)(?:$| \()/,
+  unservedChaincode: /(?:no peers available to evaluate|No metadata was found for) chaincode ([\w-]+) in channel/,
   certifiedNames: /certificate is valid for (.+?), not /,
   expiredAt: /x509: certificate has expired .* is after (\d[\dTZ:+-]+)/,
   pkiId: /\bPKI(?:id:|-ID: )([\da-f]{64})\b/,
@@ -148,6 +149,8 @@ function interpret(message: string) {
     missingChannel: says.has('no_channel') ? value('missingChannel') : null,
     /** The only organisation of which a gateway knew no endorser. */
     missingOrganization: value('missingOrganization'),
+    /** The chaincode for which a gateway knew no peer at all. */
+    unservedChaincode: value('unservedChaincode'),
     /** The names in a certificate that lacks the name that was called. */
     certifiedNames: value('certifiedNames')?.split(', ') ?? [],
     /** The end of the certificate that was refused as expired. */

@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Incident } from '#diagnosis/basics/incident.ts';
 import { commonValues } from '#diagnosis/basics/statistics.ts';
-import { importedVectors } from '#test/kit/collector/importedRecording.ts';
+import { importedRecording, importedVectors } from '#test/kit/collector/importedRecording.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import type { Fault } from '#test/perf/faults/recording.ts';
 import { gradeSide } from '#test/perf/faults/score/judgeSide.ts';
@@ -83,5 +83,22 @@ test('the first notification about a firewall around a member suspects its conne
       summary: expect.stringContaining('Our peers cannot reach the ordering service'),
       remedy: expect.stringMatching(/^Check the firewall, proxy and DNS on the path from peer0.pharmacy/),
     },
+  ]);
+});
+
+test('every notification about a wrong name, a partner’s outdated ledger and a member’s own firewall has the right side', async () => {
+  const { records } = await readAndClose(await importedRecording('fabric-member-variations'));
+  const from = Date.parse('2027-01-04T19:39:31Z');
+  const steps = await Array.fromAsync(
+    replay({ records: [...records], metrics: [] }, { since: from, from, to: Infinity, stepMs: 4000 }),
+  );
+  expect(steps.flatMap(({ pages }) => pages).map(({ annotations }) => annotations)).toMatchObject([
+    { side: 'own_application' },
+    {
+      side: 'other_member',
+      side_organizations: 'Org2MSP',
+      summary: expect.stringContaining('endorses on an outdated ledger'),
+    },
+    { side: 'own_connection' },
   ]);
 });

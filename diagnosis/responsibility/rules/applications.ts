@@ -46,6 +46,18 @@ export const slowFunction: SideRule = ({ timeline, assumed: { kind, harm, nodes 
   return side?.side === 'own_application' ? side : null;
 };
 
+/** Our gateways are asked for a chaincode that no channel defines, although FTL has the channels' other definitions. */
+export const undefinedChaincode: SideRule = (fault) => {
+  const { timeline } = fault;
+  const defined = timeline.channels.flatMap((channel) => timeline.evidence.network.definitions(channel));
+  const calls = errorsOf(fault).filter(({ unservedChaincode }) => unservedChaincode !== null);
+  const isUndefined =
+    defined.length > 0 && calls.every((one) => defined.every(({ value }) => value.name !== one.unservedChaincode));
+  return isUndefined
+    ? asGuess(sideOfNodes(timeline, uniqueIds(calls.map(({ node }) => node)), 'own_application'))
+    : null;
+};
+
 /** An orderer that rejects an invalid request works as it should. */
 export const invalidRequests: SideRule = ({ timeline, assumed, harmed }) =>
   assumed.type !== 'change' && shareOf(harmed, isInvalidRequest) >= NEARLY_ALL

@@ -5,9 +5,9 @@ import { shareOf } from '../../basics/statistics.ts';
 import { isSymptom } from '../../observations/observation.ts';
 import { blockGapsAt, orderersInGap } from '../../reach/blockGaps.ts';
 import { failedLinksOf, type Link } from '../../reach/matrix.ts';
-import { IN_FLIGHT_MS, NOTICE_MS, STARTUP_MS } from '../../signals/durations.ts';
+import { IN_FLIGHT_MS, NOTICE_MS, STALL_MS, STARTUP_MS } from '../../signals/durations.ts';
 import { isWithoutResponse } from '../../signals/failures.ts';
-import { between } from '../../signals/time.ts';
+import { between, endOf, overlaps } from '../../signals/time.ts';
 import { errorsOf, type Fault, isOfLinks, type SideRule } from '../fault.ts';
 import {
   asGuess,
@@ -45,27 +45,21 @@ function isReachedByOthers({ timeline }: Fault, { ends: [caller, called], from, 
 export const pathToMembers: SideRule = (fault) => {
   const { timeline, assumed } = fault;
   const blamesOnlyOthers = assumed.nodes.every((id) => timeline.isPeer(id) && !isOwnNode(timeline, id));
-  if (assumed.kind !== 'node_cut_off' && !(blamesOnlyOthers && (isSymptom(assumed) || lacksEndorsers(fault)))) {
+  const areMissing = isSymptom(assumed) || assumed.kind === 'node_down' || lacksEndorsers(fault);
+  if (assumed.area === 'ordering' || (assumed.kind !== 'node_cut_off' && !(blamesOnlyOthers && areMissing))) {
     return null;
   }
-  const links = lostPeerLinks(fault).filter(
-    ({ ends, reports }) =>
-      !isOwnNode(timeline, ends[1]) &&
-      reports.every(({ failure }) => failure !== 'refused') &&
-      reports.some(({ failure }) => isWithoutResponse(failure)),
-  );
-  const members = uniqueIds(links.map(({ ends }) => organizationOf(timeline, ends[1])));
-  const isOurs =
-    assumed.area !== 'ordering' && (members.length > 1 || links.some((link) => isReachedByOthers(fault, link)));
-  return isOurs
-    ? asGuess(
-        sideOfNodes(
-          timeline,
-          links.map(({ ends }) => ends[0]),
-          'own_connection',
-        ),
-      )
-    : null;
+  const memberOf = ({ ends }: Link) => organizationOf(timeline, ends[1]);
+  const links = lostPeerLinks(fault).filter((link) => memberOf(link) !== null && !isOwnNode(timeline, link.ends[1]));
+  const isOneOfTwo = (link: Link) =>
+    links.some((other) => memberOf(other) !== memberOf(link) && Math.abs(other.from - link.from) <= STALL_MS);
+  // A peer that refuses connections may have restarted, and endorsed again before we reconnected.
+  const isSilent = ({ reports }: Link) =>
+    assumed.kind !== 'node_down' &&
+    reports.every(({ failure }) => failure !== 'refused') &&
+    reports.some(({ failure }) => isWithoutResponse(failure));
+  const ours = links.filter((link) => isOneOfTwo(link) || (isSilent(link) && isReachedByOthers(fault, link)));
+  return asGuess(sideOfNodes(timeline, uniqueIds(ours.map(({ ends }) => ends[0])), 'own_connection'));
 };
 
 /** The nodes that failed links have in common. Of a single link to another member, that member's end is the likelier one to be broken. */
@@ -107,6 +101,30 @@ export const lateBlocks: SideRule = ({ timeline, assumed }) => {
     return null;
   }
   return peers.length === 1 ? CANNOT_TELL : asGuess(sideOfNodes(timeline, nodes, 'own_connection'));
+};
+
+/** A gateway that gets no blocks is slow whatever its own state, and a bad connection delays its calls to other endorsers too. */
+export const slowWithoutBlocks: SideRule = ({ timeline, assumed }) => {
+  const { kind, nodes, from } = assumed;
+  if (
+    kind !== 'transactions_slow' ||
+    nodes.length === 0 ||
+    !nodes.every((id) => timeline.isPeer(id) && timeline.hasLog(id))
+  ) {
+    return null;
+  }
+  const lost = failedLinksOf(timeline).filter(
+    ({ ends, reports, ...link }) =>
+      timeline.isOrderer(ends[1]) &&
+      nodes.some((id) => organizationOf(timeline, id) === organizationOf(timeline, ends[0])) &&
+      overlaps(link, { from, to: Math.min(endOf(assumed), from + NOTICE_MS) }) &&
+      reports.some(({ failure }) => isWithoutResponse(failure)),
+  );
+  // The loss of a single orderer may be that orderer's fault.
+  if (uniqueIds(lost.map(({ ends }) => ends[1])).length > 1) {
+    return asGuess(sideOfNodes(timeline, nodes, 'own_connection'));
+  }
+  return blockGapsAt(timeline, assumed).length > 0 ? CANNOT_TELL : null;
 };
 
 /** A channel stands still, and FTL has neither an orderer's log nor its response. Our own connection would look the same. */
