@@ -202,3 +202,22 @@ describe('the score of a change for a fault of the peer p from 100 s to 200 s', 
     expect(suspicion && (suspicion.channel ?? 'public')).toBe(expected);
   });
 });
+
+test.for([
+  [1, 0],
+  [2, 1],
+] as const)('the definition %i of a chaincode that works for other calls gives %i clues', async ([sequence, count]) => {
+  const calls = recordsOf({ fault: ({ isSettle }) => (isSettle ? { simulate: () => 3 } : {}) });
+  const definition = { name: 'basic', sequence, expression: 'MAJORITY Endorsement' };
+  const defined = stored(T0 + 58e6, null, {
+    point: 'chaincode.definition',
+    channel: CHANNEL,
+    block: { number: 4 },
+    definition,
+  });
+  const { changes } = await only(
+    calls.filter(({ record }) => record.ftl.point !== 'chaincode.definition'),
+    [defined],
+  );
+  expect(changes).toHaveLength(count);
+});

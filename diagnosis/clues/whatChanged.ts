@@ -1,10 +1,12 @@
+import { MINUTE_MS } from '#base/timeUnits.ts';
 import { paragraph } from '#trace/texts/templates.ts';
 import { hasFailed } from '../signals/readTransaction.ts';
-import { CHANGE_REACH_MS, isJoin } from '../signals/changes.ts';
+import { type Change, CHANGE_REACH_MS, isJoin } from '../signals/changes.ts';
 import { timeValue } from '../signals/time.ts';
 import type { Answer, Question } from './clue.ts';
 import { EFFECT_MS, effectsOn } from '../harm/changeEffects.ts';
 import type { Scene } from '../harm/scene.ts';
+import type { Timeline } from '../signals/timeline.ts';
 import { CHANGE_TEXTS, remedyFor } from './changeTexts.ts';
 
 function matchOf(scene: Scene, effect: ReturnType<typeof effectsOn>[number]): number {
@@ -30,11 +32,28 @@ function matchOf(scene: Scene, effect: ReturnType<typeof effectsOn>[number]): nu
   return endedWithNext ? 0.7 : isAtPlace ? 0.4 : 0.3;
 }
 
+/** Every call of a chaincode follows its first definition, so that is a clue only if the chaincode has not worked. */
+function isWorkingDeployment({ evidence: { network, traffic } }: Timeline, change: Change): boolean {
+  const { at, channel = '', chaincode = '', block = 0, element } = change;
+  if (!element.endsWith('/definition') || network.definition(channel, chaincode, block + 1)?.sequence !== 1) {
+    return false;
+  }
+  return traffic.calls({ channel, chaincode }, at, at + MINUTE_MS).some(({ summary }) => summary.state === 'valid');
+}
+
+/** The changes that came just before a harm. Those with the same text are one change of several nodes. */
+function changesBefore(timeline: Timeline, scene: Scene) {
+  const effects = effectsOn(timeline, scene).filter(
+    ({ change, isNamed }) => isNamed || !isWorkingDeployment(timeline, change),
+  );
+  return Map.groupBy(effects, ({ change }) => change.text).values();
+}
+
 /** Ranks the changes that came just before a harm. */
 export const whatChanged: Question =
   ({ timeline }) =>
   (scene) =>
-    Array.from(Map.groupBy(effectsOn(timeline, scene), ({ change }) => change.text).values(), (effects): Answer => {
+    Array.from(changesBefore(timeline, scene), (effects): Answer => {
       const { change } = effects[0]!;
       const { at, name, text, node = null, channel = null, block, group = [change] } = change;
       const match = Math.max(...effects.map((effect) => matchOf(scene, effect)));

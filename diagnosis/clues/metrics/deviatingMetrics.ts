@@ -7,7 +7,7 @@ import { nodeOfTarget, selectorOf } from '#trace/metrics/metricLabels.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { wordingOf } from '#trace/texts/mapValues.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { median } from '../../basics/statistics.ts';
+import { median, shareOf } from '../../basics/statistics.ts';
 import { between, durationValue, endOf, groupedBy } from '../../signals/time.ts';
 import type { Answer, Question } from '../clue.ts';
 import { BASELINE_MS, deviationOf } from './deviation.ts';
@@ -81,10 +81,13 @@ export const deviatingMetrics: Question = ({ timeline: { evidence } }) => {
     }
     const to = Math.min(endOf(scene), scene.from + MAX_PERIOD_MS) + STEP_MS;
     const isOnChannel = (channel = '') => channel === '' || (scene.channel ?? channel) === channel;
+    // An invalid transaction failed no call to a node, so counted failures are those of other calls.
+    const areInvalid = shareOf(scene.transactions, ({ summary }) => summary.state === 'invalid') === 1;
     const found = compare(evidence.metrics ?? [], scene.from, to).flatMap((alike) => {
       const all = alike.map((one) => Object.assign(one, { node: nodeOf(one.target) }));
       return all
         .filter((one) => one.deviation && isOnChannel(one.labels['channel']) && !NOISE.test(selectorOf(one)))
+        .filter((one) => !(areInvalid && countsFailures(one)))
         .map((one) => answerOf(scene, one, all));
     });
     // Many series measure the same thing, so only the best of them is named.
