@@ -160,9 +160,10 @@ test('does not conclude from NOT_FOUND that an orderer lacks the channel', () =>
   expect(answer!.suspicion?.name ?? null).toBeNull();
 });
 
+const quotes = (mine: object, theirs: object) =>
+  ask([], { calls: [mine], others: [theirs] }).map(({ text }) => /odd|access denied/.exec(render(text).en)?.[0]);
+
 test('does not offer the error with which only other calls failed', () => {
   const [own, other] = [call(1000, ODD), call(1001, 'access denied: channel [c] creator org [Org2MSP]')];
-  const quotes = (mine: object, theirs: object) =>
-    ask([], { calls: [mine], others: [theirs] }).map(({ text }) => /odd|access denied/.exec(render(text).en)?.[0]);
   expect([quotes(own, other), quotes(other, own)]).toEqual([['odd'], ['access denied']]);
 });
