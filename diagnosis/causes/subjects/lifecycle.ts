@@ -91,6 +91,7 @@ export const LIFECYCLE: Subject = {
       /namespace (?<chaincode>\S+) is not defined/,
       /could not find chaincode with name (?<chaincode>[\w-]+)/,
       /No metadata was found for chaincode (?<chaincode>\S+) in channel/,
+      /Chaincode (?<chaincode>[\w-]+) isn't defined in channel/,
     ],
     programs: FABRIC_PROGRAMS,
     example:

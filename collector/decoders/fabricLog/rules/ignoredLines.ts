@@ -80,6 +80,7 @@ export const IGNORED_LINES: readonly { readonly reason: string; readonly lines: 
       ['nodeCmd', 'peer.chaincodeListenAddress is not set'],
       [ANY, '`peer.authentication.timewindow` not set'],
       [ANY, 'Configuration key peer.gossip.pvtData.'],
+      ['chaincode', 'chaincode.logging.', 'has invalid log level . defaulting'],
       [ANY, 'General.Genesis'],
       [ANY, 'Config defines both orderer org specific endpoints and global endpoints'],
       [ANY, 'Normal message was validated against '],
