@@ -227,7 +227,10 @@ test("the inbox shows each incident's organisation, and omits the findings that 
     .getByText(/incidents explain/)
     .waitFor();
   await openEntry(page, 'Incidents');
-  await page.locator('[data-group="over"]', { hasText: quorum.title }).getByText('Whose: the ordering service').waitFor();
+  await page
+    .locator('[data-group="over"]', { hasText: quorum.title })
+    .getByText('Whose: the ordering service')
+    .waitFor();
   await page.locator('#mvcc_conflict', { hasText: '21 transactions' }).getByText('incidents explain 20').waitFor();
   await expect.poll(() => page.locator('#rejected_by_orderer').count()).toBe(0);
   await page.getByRole('link', { name: 'Incidents 1 needs attention' }).waitFor();

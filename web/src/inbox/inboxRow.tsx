@@ -60,9 +60,7 @@ export function InboxRow(props: Props) {
         <span className={kind || item.rule ? 'muted' : 'visually-hidden'}>
           {text(kind || item.rule ? 'concerns' : 'whose')}
         </span>{' '}
-        {userText(whoseOf(item)) || (
-          <span className="muted">{text('unknown')}</span>
-        )}
+        {userText(whoseOf(item)) || <span className="muted">{text('unknown')}</span>}
       </p>
       <p className="muted">{whenOf(props, useNow(60_000))}</p>
       <p className="muted inbox-cost">
