@@ -221,3 +221,16 @@ test.for([
   );
   expect(changes).toHaveLength(count);
 });
+
+test.for([
+  [0, 'valid', 0],
+  [0, 'rejected', 1],
+  [5, 'valid', 1],
+] as const)('a start with %i earlier calls and a %s later one gives %i clues', ([earlier, state, count]) => {
+  const ledgerChanges = [{ at: 99_000, node: 'p', element: 'start', words: [], text: { id: 'example.text' } }];
+  const traffic = { count: () => earlier, calls: () => [{ summary: { state } }] };
+  const ask = whatChanged(stub({ timeline: stubTimeline({ evidence: { ledgerChanges, traffic } }) }));
+  const transactions = [failedCall(100_000, 'odd', { channel: 'c', chaincode: 'basic' })];
+  const scene = { from: 100_000, to: null, channel: 'c', place: { nodes: ['p'] }, involved: new Set(), transactions };
+  expect(ask(stub(scene))).toHaveLength(count);
+});

@@ -7,6 +7,7 @@ import type { Answer, Question } from './clue.ts';
 import { EFFECT_MS, effectsOn } from '../harm/changeEffects.ts';
 import type { Scene } from '../harm/scene.ts';
 import type { Timeline } from '../signals/timeline.ts';
+import { SLOT_MS } from '../signals/traffic.ts';
 import { CHANGE_TEXTS, remedyFor } from './changeTexts.ts';
 
 function matchOf(scene: Scene, effect: ReturnType<typeof effectsOn>[number]): number {
@@ -32,19 +33,28 @@ function matchOf(scene: Scene, effect: ReturnType<typeof effectsOn>[number]): nu
   return endedWithNext ? 0.7 : isAtPlace ? 0.4 : 0.3;
 }
 
-/** Every call of a chaincode follows its first definition, so that is a clue only if the chaincode has not worked. */
-function isWorkingDeployment({ evidence: { network, traffic } }: Timeline, change: Change): boolean {
-  const { at, channel = '', chaincode = '', block = 0, element } = change;
-  if (!element.endsWith('/definition') || network.definition(channel, chaincode, block + 1)?.sequence !== 1) {
+/** Every call follows the starts, the joins and the first definition that set a network up. So these are clues only if no call has worked. */
+function isWorkingSetup({ evidence: { network, traffic } }: Timeline, scene: Scene, change: Change): boolean {
+  const { at, block = 0, element } = change;
+  const isOfNode = element === 'start' || isJoin(change);
+  const { channel, chaincode } = (isOfNode ? scene.transactions[0]?.summary : change) ?? {};
+  if (!channel || !chaincode) {
     return false;
   }
-  return traffic.calls({ channel, chaincode }, at, at + MINUTE_MS).some(({ summary }) => summary.state === 'valid');
+  // Calls are counted by slots, and the slot of the change may hold later calls.
+  const isFirst = isOfNode
+    ? traffic.count({ channel, chaincode }, at - CHANGE_REACH_MS, at - SLOT_MS) === 0
+    : element.endsWith('/definition') && network.definition(channel, chaincode, block + 1)?.sequence === 1;
+  return (
+    isFirst &&
+    traffic.calls({ channel, chaincode }, at, at + MINUTE_MS).some(({ summary }) => summary.state === 'valid')
+  );
 }
 
 /** The changes that came just before a harm. Those with the same text are one change of several nodes. */
 function changesBefore(timeline: Timeline, scene: Scene) {
   const effects = effectsOn(timeline, scene).filter(
-    ({ change, isNamed }) => isNamed || !isWorkingDeployment(timeline, change),
+    ({ change, isNamed }) => isNamed || !isWorkingSetup(timeline, scene, change),
   );
   return Map.groupBy(effects, ({ change }) => change.text).values();
 }
