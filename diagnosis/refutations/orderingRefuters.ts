@@ -36,7 +36,7 @@ export const orderedMeanwhile: Refuter = (claim, signals) => {
   return unconfirmed.length > 0 && channels.some(hasCommitted) ? DROPPED : null;
 };
 
-/** A peer's pause between two attempts grows by a fifth each time, so a silence this many times longer than the last pause is no pause. */
+/** A peer's pause between two attempts grows by a fifth each time, so a silence of this many times the last pause has another reason. */
 const PAUSES = 10;
 
 /** A peer's subscription to the blocks of a channel, or its failure. */

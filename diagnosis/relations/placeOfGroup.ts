@@ -22,7 +22,7 @@ export function placeOfGroup(timeline: Timeline, { harm, nodes, area, kind, elem
     (id) => timeline.names.kindOf(id) !== 'client' && timeline.nodes.some((node) => node.id === id),
   );
   const isOrdering = area === 'ordering' && named.every((id) => timeline.isOrderer(id));
-  // Results differ at the endorsers, whichever gateway compared them and whoever called it.
+  // Results differ at the endorsers, so the gateway and the caller are not part of the place.
   if (kind === 'endorsements_differ') {
     return { ...placeAt(timeline, 'endorse', named), chaincode: element?.chaincode ?? null };
   }

@@ -21,6 +21,9 @@ export interface ExpiredCertificate extends Period {
 /** The blocks do not show a renewal until the new certificate is used, and never if an orderer keeps its key. So they hold only for so long. */
 const UNCONFIRMED_MS = DAY_MS;
 
+/** Whether a certificate has reached its end, and was not replaced before that. */
+const hasExpired = ({ at }: Timeline, { from, to }: Period): boolean => from <= at && from < (to ?? Infinity);
+
 function ofLogs(timeline: Timeline) {
   return timeline.evidence.network.factsAt('node.identity').flatMap(({ id, record }): ExpiredCertificate | [] => {
     const loaded = loadedCertificateIn(record);
@@ -54,7 +57,7 @@ function ofConsenters(timeline: Timeline): ExpiredCertificate[] {
       }),
     ),
   );
-  const expired = listed.filter(({ from, to }) => from <= timeline.at && from < to);
+  const expired = listed.filter((one) => hasExpired(timeline, one));
   // A subscription needs a new handshake, so it shows a renewal. Orderers are renewed together, and a peer may not call them all.
   const renewals = (expired.length === 0 ? [] : evidence.network.factsAt('deliver.subscribe')).flatMap(({ record }) => {
     const [at, orderer] = [Date.parse(record['@timestamp']), names.of({ kind: 'orderer', ...record.ftl.sender })];
@@ -74,8 +77,7 @@ export const expiredCertificatesOf = memoised((timeline: Timeline): ExpiredCerti
     [...logged, ...(source === 'block' ? seen.filter((one) => one.source === 'probe') : [])].some(
       (one) => one.holder === holder && one.use === use,
     );
-  const hasExpired = ({ from, to }: Period) => from <= timeline.at && from < (to ?? Infinity);
-  return [...logged.filter(hasExpired), ...seen.filter(hasExpired).filter((one) => !isKnownBetter(one))];
+  return [...logged, ...seen.filter((one) => !isKnownBetter(one))].filter((one) => hasExpired(timeline, one));
 });
 
 /** Whether an error is what this certificate's holder gets, or causes, once the certificate has expired. */

@@ -15,7 +15,7 @@ const APPLICATION_KINDS: ReadonlySet<IncidentKind> = new Set(['conflict_storm', 
 
 const isInvalid = ({ summary }: ReadTransaction): boolean => summary.state === 'invalid';
 
-/** Transactions that lack endorsements are mended by their applications, whoever changed the policy. */
+/** The applications must collect the missing endorsements, even if another member changed the policy. */
 export const changedPolicy: SideRule = ({ timeline, assumed, harmed }) =>
   assumed.kind === 'policy_changed' && shareOf(harmed, isInvalid) > 0.5
     ? asGuess(sideOfCallers(timeline, harmed))

@@ -38,7 +38,7 @@ export function createIncidentGauge(registry: Registry, read: () => Promise<Repo
     registers: [registry],
     collect,
   });
-  // This is no label of `ftl_incident_open`, because a change of its labels would restart the alerts of users' own rules.
+  // This is not a label of `ftl_incident_open`, because a change of its labels would restart the alerts of users' own rules.
   const criticalGauge = new Gauge({
     name: 'ftl_incident_critical',
     help: 'For each open incident, 1 if its alert is critical, and 0 if it is a warning.',

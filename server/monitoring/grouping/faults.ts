@@ -21,7 +21,7 @@ interface ReportedFinding {
   readonly chaincode?: string | undefined;
 }
 
-/** Something that tells of a fault. It has at most one of these fields. */
+/** A report of a fault. It has at most one of these fields. */
 interface FaultReport {
   readonly incident?: ReportedIncident | undefined;
   /** An alert that `linkToIncident` has returned. */
