@@ -1,9 +1,10 @@
 import { dirname, resolve } from 'node:path';
 import { type Channel, definedIn } from './channels/channel.ts';
 import { checkChannels } from './channels/checkChannels.ts';
-import { currentBlocks, supersededFolders } from './channels/currentBlocks.ts';
+import { currentBlocks } from './channels/currentBlocks.ts';
 import { readBlocks } from './channels/readBlocks.ts';
 import { type Profile, readConfigtx } from './channels/readConfigtx.ts';
+import { supersededFolders } from './channels/supersededFolders.ts';
 import { checkProfile } from './clients/checkProfile.ts';
 import { checkWalletIdentity, type KnownMsp } from './clients/checkWallet.ts';
 import { foldFindings } from './files/foldFindings.ts';
