@@ -172,7 +172,7 @@ export interface Incident {
   readonly blamedBlocks?: readonly number[];
   readonly remedy: Text;
   readonly transactions: Readonly<Record<Effect, number>>;
-  /** Set for an open error if calls are missing or still waiting, so that `transactions` cannot count them. */
+  /** Set for an open error if calls are missing, still waiting or refused without an ID, so that `transactions` cannot count them. */
   readonly hasUncountedHarm?: true;
   /** FTL cannot see all calls that the fault may have harmed, so `transactions` is a lower bound, also after the incident has ended. */
   readonly isCountPartial?: true;

@@ -27,7 +27,7 @@ export const cutOffNode = checkOf('outage', ({ fact }, { timeline }) => {
     return null;
   }
   const others = calledInVain(timeline, outage, state.called);
-  return outage.complaints.some(({ by }) => state.called.includes(by))
+  return outage.failedContacts.some(({ by }) => state.called.includes(by))
     ? { name: cutOffText(subjectOfOutage(fact), others, outage.to === null), reasons: [] }
     : ofOneSide(outage.to === null);
 });

@@ -1,7 +1,7 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
 import type { OutageFact } from '../observations/ofNodes/outageCase.ts';
-import type { Outage } from '../outages/outages.ts';
+import type { Outage } from '../outages/outage.ts';
 import { keptUp } from '../signals/lags.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { endList } from '../reach/describeLinks.ts';

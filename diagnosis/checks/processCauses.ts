@@ -1,6 +1,6 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import { PROBE_TEXTS } from '../observations/ofNodes/probeTexts.ts';
-import { isOnlyProbed } from '../outages/symptoms.ts';
+import { isOnlyProbed } from '../outages/outageSignal.ts';
 import { nodeList } from '../signals/seen.ts';
 import { durationValue } from '../signals/time.ts';
 import { checkOf } from './candidate.ts';
@@ -29,12 +29,12 @@ const TEXTS = defineTexts('incident.process', {
 export const lostProcess = checkOf('outage', ({ fact }) => {
   const { outage, state } = fact;
   const [node, isOpen] = [subjectOfOutage(fact), outage.to === null];
-  const isOfProbes = state.name !== 'resumed' && isOnlyProbed(outage.symptoms);
+  const isOfProbes = state.name !== 'resumed' && isOnlyProbed(outage.signals);
   const doubt = state.isAmbiguous && { against: isOfProbes ? PROBE_TEXTS.onlyProbed() : TEXTS.mayBeCut() };
   if (state.kind === 'node_frozen') {
     return { name: (isOpen && state.name !== 'resumed' ? TEXTS.frozen : TEXTS.froze)({ node }), reasons: [], ...doubt };
   }
-  // The complaints of other nodes alone show no more than that one address is closed.
+  // The failed contacts of other nodes alone show no more than that one address is closed.
   return state.name === 'refusing' && doubt ? { name: downText(node, isOpen), reasons: [], ...doubt } : null;
 });
 

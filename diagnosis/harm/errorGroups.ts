@@ -7,7 +7,7 @@ import { commonValues } from '../basics/statistics.ts';
 import { failureOfCall, lastError, STATED_MODES } from './failureModes.ts';
 
 /** Fewer calls with the same reason may be chance, so they do not become a harm of their own. */
-const MIN_CALLS = 4;
+export const MIN_CALLS = 4;
 /** A key is hot if this share of the conflicts is on it. */
 const HOT_SHARE = 1 / 3;
 const MAX_GROUPS = 8;

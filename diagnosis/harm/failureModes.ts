@@ -67,7 +67,7 @@ export const failureOfCall = memoised((call: ReadTransaction): FailureMode | nul
 });
 
 /** The delays in which the reads of a conflicting transaction became stale. Transactions of one block conflict however fast they are. */
-function delaysBeforeBlock({ summary: { stages }, isConflictInBlock }: ReadTransaction): FailureMode[] {
+export function delaysBeforeBlock({ summary: { stages }, isConflictInBlock }: ReadTransaction): FailureMode[] {
   const isSlow = (stage: 'endorse' | 'order') => (stages[stage] ?? 0) > Math.max(FELT_MS * 1000, SLOW_STAGE_US[stage]);
   return isConflictInBlock
     ? []

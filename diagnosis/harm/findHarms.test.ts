@@ -13,6 +13,7 @@ const CALLS: Readonly<Record<string, TraceSummary>> = {
   F: summaryOf(20, { state: 'rejected' }),
   L: summaryOf(20, { state: 'lost' }),
   C: summaryOf(500, { state: 'invalid', code: 'MVCC_READ_CONFLICT' }),
+  D: summaryOf(500, { state: 'invalid', code: 'MVCC_READ_CONFLICT', function: 'Dispense' }),
   E: summaryOf(500, { findings: [stub({ code: 'rejected_by_orderer', severity: 'warning' })] }),
 };
 
@@ -75,4 +76,18 @@ test('separates sparse faults that have healthy calls between them', () => {
 
 test('ignores a delay of a second in dense traffic', () => {
   expect(wordsOf(`${'q'.repeat(100)}${'Q'.repeat(20)}`, 1)).toBe('');
+});
+
+test('finds the failures of one function among those that the application has all the time', () => {
+  const usual = 'C.........'.repeat(20);
+  expect(['D', 'C'].map((letter) => wordsOf(`${usual}${`C..${letter}......`.repeat(15)}${usual}`, 1))).toEqual([
+    '15 invalid',
+    '',
+  ]);
+});
+
+const harmsAmong = (letter: string) => wordsOf(`${'.'.repeat(60)}${`${letter}....`.repeat(8)}`, 1);
+
+test('asks more evidence of conflicts than of other failures', () => {
+  expect(['F', 'C'].map(harmsAmong)).toEqual(['8 rejected', '']);
 });

@@ -11,14 +11,27 @@ import { splitByReason } from './errorGroups.ts';
 import { failureOfCall, isStated } from './failureModes.ts';
 import type { Harm, Located } from './harm.ts';
 import { LATE_MS, locatedAt, locateDelays, locateFailure, wasOnlySeenLate } from './locate.ts';
-import { withoutOrdinaryFailures } from './ordinaryFailures.ts';
+import { type Failures, failuresByReason, withoutOrdinaryFailures } from './ordinaryFailures.ts';
 import { durationOf, exceedsChance, FELT_MS, isRare, outcomeOf, SLOW, steadyShare } from '../signals/normal.ts';
-import { awaitedEndorsers, MIN_COMPARED, missingFunction, placeOf, spanOf, splitByPlace } from './place.ts';
+import {
+  awaitedEndorsers,
+  MIN_COMPARED,
+  missingFunction,
+  placeOf,
+  spanOf,
+  splitByFunction,
+  splitByPlace,
+} from './place.ts';
 import { commonValues, median } from '../basics/statistics.ts';
 import { type Call, mayAwaitBlock, SLOT_MS } from '../signals/traffic.ts';
 
 /** The minimum log-likelihood ratio of a fault against a healthy network, given the observed calls. */
 export const MIN_EVIDENCE = 9;
+/**
+ * The sum overstates the evidence for conflicts, which come in clusters, and for a single reason, because each reason is a further chance
+ * that the baseline lacks a usual failure.
+ */
+const STRONG_EVIDENCE = 2 * MIN_EVIDENCE;
 /** A harm has ended after this time and `QUIET_CALLS` unaffected calls. Without any calls, it ends after `IDLE_MS`. */
 const QUIET_MS = 20 * SECOND_MS;
 const QUIET_CALLS = 10;
@@ -40,13 +53,18 @@ export function findHarms(timeline: Timeline, transactions: readonly ReadTransac
     if (outcome === null) {
       return [];
     }
-    const runs = byChaincode(alike).flatMap((all) => excessRuns(timeline, outcome, all));
+    const ofOutcome = (calls: readonly ReadTransaction[]) =>
+      excessRuns(timeline, outcome, { calls, steadyAt: (_, normal) => steadyShare(normal, outcome) });
+    const ofReasons = byChaincode(outcome === SLOW ? [] : alike)
+      .flatMap((all) => failuresByReason(timeline, outcome, all))
+      .flatMap((failures) => excessRuns(timeline, outcome, failures, STRONG_EVIDENCE));
+    const [runs, withNewReason] = [byChaincode(alike).flatMap(ofOutcome).concat(ofReasons), new Set(ofReasons.flat())];
     // Join overlapping runs of one channel, because one fault may harm several chaincodes.
     return groupsOf(
       runs.toSorted((a, b) => a[0]!.at - b[0]!.at),
       (earlier, [next]) => earlier[0]!.summary.channel === next!.summary.channel && next!.at <= earlier.at(-1)!.at,
     ).flatMap((group) => {
-      const calls = group.flat().toSorted(byTime);
+      const calls = [...new Set(group.flat())].toSorted(byTime);
       const period = { from: calls[0]!.at, to: calls.at(-1)!.at };
       const parts = splitByReason(calls).map((part) => withoutOrdinaryFailures(timeline, part, transactions, period));
       const most = Math.max(...parts.map(({ length }) => length));
@@ -54,7 +72,8 @@ export function findHarms(timeline: Timeline, transactions: readonly ReadTransac
       const isHarm = (part: readonly ReadTransaction[]) =>
         part.length === most ||
         !isStated(failureOfCall(part[0]!)) ||
-        byChaincode(part).some((own) => excessRuns(timeline, outcome, own).length > 0);
+        part.some((one) => withNewReason.has(one)) ||
+        byChaincode(part).some((own) => ofOutcome(own).length > 0);
       return parts
         .filter((part) => part.length > 0 && isHarm(part))
         .flatMap((part) => harmsOfRun(timeline, outcome, part));
@@ -120,12 +139,17 @@ const isQuiet = ({ evidence }: Timeline, { at, endedAt, summary }: ReadTransacti
  * Finds the runs in which an outcome exceeds its baseline share, using Page's cumulative sum (CUSUM). Each call with the outcome adds
  * evidence, and each other call removes some. A run lasts from the last zero to the maximum.
  */
-function excessRuns(timeline: Timeline, outcome: string, alike: readonly ReadTransaction[]): ReadTransaction[][] {
+function excessRuns(
+  timeline: Timeline,
+  outcome: string,
+  { calls: alike, steadyAt }: Failures,
+  needed = outcome.endsWith('READ_CONFLICT') ? STRONG_EVIDENCE : MIN_EVIDENCE,
+): ReadTransaction[][] {
   const { traffic } = timeline.evidence;
   const runs: ReadTransaction[][] = [];
   for (let first = 0; first < alike.length; ) {
     const normal = traffic.normalAt(alike[first]!.summary, alike[first]!.at)!;
-    const steady = steadyShare(normal, outcome);
+    const steady = steadyAt(alike[first]!.at, normal);
     const faulty = Math.max(0.1, (4 * steady) / (1 + 3 * steady));
     const [gain, loss] = [Math.log(faulty / steady), Math.log((1 - steady) / (1 - faulty))];
     let [score, best, last] = [gain, gain, first];
@@ -148,7 +172,7 @@ function excessRuns(timeline: Timeline, outcome: string, alike: readonly ReadTra
     // Waits for the same peers need less evidence, because our gateways may see only a few calls that another organisation's fault affects.
     const isOfOnePeer = () =>
       outcome === SLOW && isRare(normal, outcome, RARE) && awaitedEndorsers(locate(timeline, outcome, run)).length > 0;
-    if ((best >= MIN_EVIDENCE && exceedsChance(run.length, calls(), steady)) || isOfOnePeer()) {
+    if ((best >= needed && exceedsChance(run.length, calls(), steady)) || isOfOnePeer()) {
       runs.push(run);
     }
     first = last + 1;
@@ -171,7 +195,10 @@ const locate = (timeline: Timeline, outcome: string, run: readonly ReadTransacti
 
 function harmsOfRun(timeline: Timeline, outcome: string, run: readonly ReadTransaction[]): Harm[] {
   const all = locate(timeline, outcome, run);
-  return splitByPlace(timeline, all, unharmedBeside(timeline, all)).map((part) => harmOf(timeline, outcome, part));
+  const unharmed = unharmedBeside(timeline, all);
+  return splitByPlace(timeline, all, unharmed)
+    .flatMap((part) => splitByFunction(timeline, part, unharmed))
+    .map((part) => harmOf(timeline, outcome, part));
 }
 
 /** A few rejections by the application within a short time, or a single burst of its errors, are treated as someone's manual attempts. */

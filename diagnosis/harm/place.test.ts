@@ -57,6 +57,16 @@ test.for([
 );
 
 test.for([
+  [9, null],
+  [10, P02.msp],
+] as const)('with %i invalid transactions of one of two equally active organisations, names %s', ([count, named]) => {
+  const summary = summaryOf(9, { state: 'invalid', code: 'MVCC_READ_CONFLICT', creator: `${P02.msp}/user` });
+  const located = times(count, (at) => locateFailure(TIMELINE, callOf(at, summary)));
+  const unharmed = [P01, P02].flatMap(({ msp }) => valid(20, { creator: `${msp}/user` }));
+  expect(placeOf(TIMELINE, located, unharmed).place.organization).toBe(named);
+});
+
+test.for([
   [0, 10, 'Pay'],
   [0, 9, null],
   [24, 76, 'Pay'],

@@ -23,11 +23,21 @@ export const spanOf = (all: readonly Located[]): { from: number; to: number } =>
   to: all.reduce((most, { transaction }) => Math.max(most, transaction.at, transaction.endedAt), -Infinity),
 });
 
+/** A property of a call, and how probable it may be that the harmed calls share its value by chance. */
+interface Trait {
+  readonly valueOf: (summary: TraceSummary) => string | null;
+  readonly maxChance: number;
+}
+
+const FUNCTION: Trait = { valueOf: (summary) => summary.function, maxChance: 0.01 };
+/** To name an organisation accuses it, and each derivation tests every organisation again, which gives chance many attempts. */
+const STARTER: Trait = { valueOf: starterOf, maxChance: 0.001 };
+
 /** The value that nearly all harmed calls share, if that is unlikely to be chance given all calls of the period. */
 function setsApart(
   harmed: readonly Located[],
   unharmed: readonly Call[],
-  valueOf: (summary: TraceSummary) => string | null,
+  { valueOf, maxChance }: Trait,
 ): string | null {
   const own = harmed.map(({ transaction }) => valueOf(transaction.summary)).filter((one) => one !== null);
   const others = unharmed.flatMap(({ summary }) => valueOf(summary) ?? []);
@@ -36,7 +46,7 @@ function setsApart(
   const isKnown = own.length >= Math.max(MIN_COMPARED, harmed.length / 2) && others.length >= MIN_COMPARED;
   // Each harmed call with another value cancels one that has this value.
   const support = sum(own.map((one) => (one === value ? 1 : -1)));
-  return isKnown && share < 0.6 && share ** support < 0.01 ? (value ?? null) : null;
+  return isKnown && share < 0.6 && share ** support < maxChance ? (value ?? null) : null;
 }
 
 /** Go logs do not name functions. If the calls of one function fail, only that function loses its usual share of the blocks. */
@@ -80,6 +90,22 @@ const isShownAtEach = ({ transaction, nodes }: Located): boolean =>
   isStated(failureOfCall(transaction)) ||
   nodes.every((id) => transaction.simulations.some(({ node, ms }) => node === id && ms >= LATE_MS));
 
+/** Whether peers endorse nearly all healthy calls of the chaincode too, and no other peer is known to have run the failed calls. */
+function mayBeAskedFirst(
+  failed: readonly Located[],
+  healthy: readonly Call[],
+  isOne: (id: string) => boolean,
+): boolean {
+  const alike = healthy.filter(({ summary }) => summary.chaincode === failed[0]!.transaction.summary.chaincode);
+  const ranElsewhere = ({ transaction, nodes }: Located) =>
+    transaction.simulations.some(({ node }) => !isOne(node) && !nodes.includes(node));
+  return (
+    alike.length >= MIN_COMPARED &&
+    shareOf(alike, ({ summary }) => summary.endorsers.some(isOne)) >= NEARLY_ALL &&
+    !failed.some(ranElsewhere)
+  );
+}
+
 /** The node, or the nodes of one organisation, to which nearly all of these transactions point. */
 function commonNodes(located: readonly Located[], unharmed: readonly Call[]): string[] {
   const named = located.filter(({ nodes }) => nodes.length > 0);
@@ -93,7 +119,8 @@ function commonNodes(located: readonly Located[], unharmed: readonly Call[]): st
   // A comparison can tell suspects apart. It cannot clear a node that itself refused the calls or measured their delay.
   const areSuspects = shareOf(named, isShownAtEach) < 0.5;
   // A chaincode's error comes from whichever peer is asked first, so one other peer that returns it too clears the rest.
-  const share = named.every(({ transaction }) => failureOfCall(transaction) === 'chaincode_error') ? 1 : 0.85;
+  const isOfChaincode = named.every(({ transaction }) => failureOfCall(transaction) === 'chaincode_error');
+  const share = isOfChaincode ? 1 : 0.85;
   for (const unitOf of [(id: string) => id, (id: string) => mspIdOf(id) ?? id]) {
     // A node that takes part in every call also takes part in the harmed calls, which is not evidence against it.
     const cleared = (unit: string) => shareOf(others, ({ summary }) => summary.endorsers.map(unitOf).includes(unit));
@@ -101,13 +128,16 @@ function commonNodes(located: readonly Located[], unharmed: readonly Call[]): st
       (a, b) => cleared(a) - cleared(b),
     );
     const own = ({ nodes }: Located) => nodes.filter((id) => unitOf(id) === first);
-    const isAlone = shareOf(named, (one) => own(one).length === one.nodes.length) >= 0.5;
+    const alone = named.filter((one) => own(one).length === one.nodes.length);
+    const isAlone = alone.length >= named.length / 2;
     const bar = second === undefined ? NEARLY_ALL : cleared(second);
     if (
       first !== undefined &&
+      !(isOfChaincode && mayBeAskedFirst(named, others, (id) => unitOf(id) === first)) &&
       (isAlone || (areSuspects && others.length >= MIN_COMPARED && cleared(first) < 0.6 * bar))
     ) {
-      return commonValues(named, own, 0.1).toSorted();
+      // A call that also went wrong elsewhere may have another fault, so it adds no node.
+      return commonValues(isAlone ? alone : named, own, 0.1).toSorted();
     }
   }
   return [];
@@ -178,7 +208,7 @@ const isOnlyReported = ({ ms, nodes, transaction: { errors } }: Located) =>
 
 /** Whether all observed peers behaved alike and no other peer ran these calls. The calls may then behave the same everywhere. */
 const lacksComparison = (located: readonly Located[], shared: readonly string[], peers: readonly string[]): boolean =>
-  peers.length > 1 &&
+  peers.length > 0 &&
   peers.every(
     (id) => shared.includes(id) || shareOf(located, ({ ms, nodes }) => ms === 0 && nodes.includes(id)) > 0.25,
   ) &&
@@ -186,6 +216,17 @@ const lacksComparison = (located: readonly Located[], shared: readonly string[],
     located,
     ({ stage, transaction: { summary } }) => stage === 'endorse' && summary.endorsers.every((id) => peers.includes(id)),
   ) > 0.5;
+
+/** Whether one function was slow on all observed peers, and no gateway's log shows how long the other endorsers took. */
+const mayBeSlowEverywhere = (
+  located: readonly Located[],
+  shared: readonly string[],
+  peers: readonly string[],
+  unharmed: readonly Call[],
+): boolean =>
+  peers.every((id) => shared.includes(id)) &&
+  located.every(({ stage, ms, transaction }) => stage === 'endorse' && ms > 0 && transaction.gateway === null) &&
+  setsApart(located, unharmed, FUNCTION) !== null;
 
 /** Whether most slow calls of our gateways, which alone show the wait for other organisations, were also slow at their endorsers. */
 function wereOthersSlow(located: readonly Located[]): boolean {
@@ -255,14 +296,18 @@ export function placeOf(timeline: Timeline, located: readonly Located[], unharme
   // An orderer that rejects an invalid request is not at fault.
   const isOfRequest = shareOf(own, ({ transaction }) => isInvalidRequest(transaction)) >= NEARLY_ALL;
   const isUntold =
-    isOneSided && (shareOf(own, isOnlyReported) > 0.5 || lacksComparison(own, shared, peers) || wereOthersSlow(own));
+    isOneSided &&
+    (shareOf(own, isOnlyReported) > 0.5 ||
+      lacksComparison(own, shared, peers) ||
+      wereOthersSlow(own) ||
+      mayBeSlowEverywhere(own, shared, peers, unharmed));
   const common = isOfRequest || isUntold ? [] : shared;
   const nodes = common.length > 0 ? common : gatewaysAtFault(timeline, own, unharmed);
   const isOfLink = most === 'order' && nodes.length > common.length;
   const stage = isOfLink && !hasFailedThere(own[0]!) ? 'deliver' : most;
   const isInvalid = own[0]?.transaction.summary.state === 'invalid';
   const isSeenOfAll = !isOneSided || isInvalid || own.every(({ transaction }) => transaction.gateway === null);
-  const clients = isSeenOfAll ? setsApart(own, unharmed, starterOf) : null;
+  const clients = isSeenOfAll ? setsApart(own, unharmed, STARTER) : null;
   const [key] = commonValues(own, ({ transaction: { summary, conflictKeys } }) =>
     summary.state === 'invalid' ? conflictKeys.map((one) => JSON.stringify(one)) : [],
   );
@@ -276,7 +321,7 @@ export function placeOf(timeline: Timeline, located: readonly Located[], unharme
   return {
     place: { ...place, stage, chaincode: isOfCode ? chaincode : null },
     step: isOfLink && stage === 'order' ? 'submit' : stage,
-    function: isOfCode ? setsApart(own, unharmed, (summary) => summary.function) : null,
+    function: isOfCode ? setsApart(own, unharmed, FUNCTION) : null,
     key: key === undefined ? null : (JSON.parse(key) as Harm['key']),
   };
 }
@@ -336,8 +381,10 @@ export function splitByPlace(timeline: Timeline, located: readonly Located[], un
         part.all.some(({ transaction }) => !transaction.isSampled) ||
         part.organization === null ||
         part.organization === other.organization);
+    // A slow endorsement holds up no block.
+    const able = groups.filter((all) => part.stage !== 'deliver' || all.some(({ stage }) => stage !== 'endorse'));
     const group =
-      groups.find((all) => all.some((other) => isOneFault(other, part))) ?? groups.find((all) => all.some(isBystander));
+      able.find((all) => all.some((other) => isOneFault(other, part))) ?? able.find((all) => all.some(isBystander));
     if (group === undefined) {
       groups.push([part]);
     } else {
@@ -347,4 +394,29 @@ export function splitByPlace(timeline: Timeline, located: readonly Located[], un
     }
   }
   return groups.map((group) => group.flatMap(({ all }) => all).toSorted((a, b) => a.transaction.at - b.transaction.at));
+}
+
+const waitedBeyond = (calls: readonly Located[], peers: readonly (string | undefined)[]): Located[] =>
+  calls.filter(({ nodes }) => nodes.length === 0 || nodes.some((id) => !peers.includes(id)));
+
+/** Separates a function that is slow on every peer from the calls of other functions that waited for certain peers at the same time. */
+export function splitByFunction(timeline: Timeline, located: Located[], unharmed: readonly Call[]): Located[][] {
+  const waits = located.filter(({ stage, ms }) => stage === 'endorse' && ms > 0);
+  const [peer] = commonValues(waits, ({ nodes }) => nodes, 0);
+  // Either fault may have more calls.
+  const names = [waits, waitedBeyond(waits, [peer])].flatMap((all) =>
+    commonValues(all, ({ transaction }) => [transaction.summary.function], 0.5),
+  );
+  for (const name of new Set(names)) {
+    const { own = [], others = [] } = Object.groupBy(located, ({ transaction }) =>
+      transaction.summary.function === name ? 'own' : 'others',
+    );
+    const peers = others.length < MIN_COMPARED ? [] : placeOf(timeline, others, unharmed).place.nodes;
+    const found =
+      peers.length > 0 && waitedBeyond(own, peers).length >= MIN_COMPARED && placeOf(timeline, own, unharmed);
+    if (found && found.function === name && found.place.nodes.length === 0) {
+      return [own, others];
+    }
+  }
+  return [located];
 }

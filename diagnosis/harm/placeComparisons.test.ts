@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { callOf, summaryOf, times } from '#test/kit/trace/exampleHarm.ts';
 import { logLine, stubTimeline } from '#test/kit/trace/stubTimeline.ts';
 import type { Located } from './harm.ts';
-import { awaitedEndorsers, onlyFailing, placeAt, placeOf, spanOf, splitByPlace } from './place.ts';
+import { awaitedEndorsers, onlyFailing, placeAt, placeOf, spanOf, splitByFunction, splitByPlace } from './place.ts';
 import type { Call } from '../signals/traffic.ts';
 
 const [A, A2, B, B2] = ['A/p', 'A/q', 'B/p', 'B/q'];
@@ -35,6 +35,7 @@ test.for<[string, Located[][], Call[][], string[]]>([
   ['peers of one organisation are named together', [slowAt(3, A2), slowAt(2, A)], [], [A, A2]],
   ['peers of two organisations are not', [slowAt(3, B), slowAt(2, A)], [], []],
   ['a peer that is alone in half of the calls is named', [slowAt(2, A), slowAt(2, A, B)], [], [A]],
+  ['a sibling that is slow only with others is not named', [slowAt(6, A), slowAt(2, A2, B)], [], [A]],
   ['healthy calls clear one of two endorsers', [slowAt(3, A, B)], [endorsed(3, A)], [B]],
   ['two healthy calls and a query clear nobody', [slowAt(3, A, B)], [endorsed(2, A), fine(1, { state: 'query' })], []],
   ['an endorser of half as many healthy calls is named', [slowAt(3, A, B)], [endorsed(2, A), endorsed(2, A, B)], [B]],
@@ -269,6 +270,7 @@ test.for<[string, Located[][], number[]]>([
     [8],
   ],
   ['only the unread ones join slow commits', [LONG, harmed(3, null), harmed(1, null, [], { isSampled: false })], [5]],
+  ['a late block does not join slow endorsements', [slowAt(3, A), harmed(1, 'deliver', [A])], [3, 1]],
   ['all join if endorsement is slow too', [LONG, slowAt(3, A), harmed(3, null)], [10]],
 ])('%s', ([, located, sizes]) => {
   const groups = splitByPlace(ALL, located.flat(), OF_B).map((all) => all.map(({ transaction }) => transaction.at));
@@ -290,4 +292,44 @@ test.for<[string, string[], number, object, boolean]>([
   const timeline = stubTimeline({ life, evidence: { traffic: { calls } } });
   const errors = [1000, 90_000].map((time) => ({ report: logLine(time, '') }));
   expect(onlyFailing(timeline, peers, errors)).toEqual(isConfined ? peers : []);
+});
+
+test('does not name the only collected peer if no other peer is known to have run the slow calls', () => {
+  const timeline = stubTimeline({ life: { [A]: [0] }, contacts: { [B]: [0] } });
+  expect(placeOf(timeline, slowAt(4, A), []).place.nodes).toEqual([]);
+});
+
+const calling = (count: number, name: string, ...nodes: string[]) =>
+  harmed(count, 'endorse', nodes, {
+    summary: { function: name, endorsers: nodes },
+    simulations: nodes.map((node) => ({ node, at: 0, ms: 3000 })),
+  });
+
+test.for<[string, Located[][], number[]]>([
+  ['a slow function from a slow peer with more calls', [calling(9, 'Add', A), calling(4, 'Scan', A2, B)], [4, 9]],
+  ['a slow function from a slow peer with fewer calls', [calling(3, 'Add', A), calling(9, 'Scan', A2, B)], [9, 3]],
+  ['a slow function that the slow peer endorses too', [calling(9, 'Add', A), calling(4, 'Scan', A, B)], [4, 9]],
+  ['no function of a slow peer', [calling(9, 'Add', A), calling(4, 'Scan', A)], [13]],
+  ['no function if all peers are slow', [calling(9, 'Add', A, B2), calling(4, 'Scan', A2, B)], [13]],
+])('separates %s', ([, located, sizes]) => {
+  const parts = splitByFunction(ALL, located.flat(), fine(9, { function: 'Add', endorsers: [A2, B] }));
+  expect(parts.map(({ length }) => length)).toEqual(sizes);
+});
+
+test('does not name the only collected peer for one slow function, whose time on other peers is unknown', () => {
+  const timeline = stubTimeline({ life: { [A]: [0] }, contacts: { [B]: [0] } });
+  const slow = harmed(6, 'endorse', [A], { summary: { function: 'Scan', endorsers: [A, B] } });
+  const named = ['Add', 'Scan'].map((name) => placeOf(timeline, slow, fine(9, { function: name })).place.nodes);
+  expect(named).toEqual([[], [A]]);
+});
+
+test.for<[string, string[], string[], string[]]>([
+  ['is not named if it also endorses all healthy calls', [A, B], [], []],
+  ['is named if healthy calls do without it', [B], [], [A]],
+  ['is named if another peer ran the same calls', [A, B], [B], [A]],
+])('a peer that returns all errors of a chaincode %s', ([, endorsers, others, nodes]) => {
+  const errors = [errorOf({ by: B, called: A, message: 'chaincode response 500, the price list is missing' })];
+  const simulations = others.map((node) => ({ node, at: 0, ms: 5 }));
+  const failed = harmed(5, 'endorse', [A], { ms: 0, summary: { state: 'rejected' }, errors, simulations });
+  expect(placeOf(ALL, failed, endorsed(5, ...endorsers)).place.nodes).toEqual(nodes);
 });

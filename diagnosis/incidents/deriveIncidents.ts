@@ -1,4 +1,4 @@
-import type { IncidentReport } from '../basics/incident.ts';
+import type { Incident, IncidentReport } from '../basics/incident.ts';
 import { CHECKS } from '../checks/checks.ts';
 import { rankCandidates } from '../checks/rankCandidates.ts';
 import { type Examined, withCommonSuspects } from '../clues/commonSuspects.ts';
@@ -28,7 +28,12 @@ import { listsOf } from './stored/storedIncident.ts';
 import { unreachableGateways } from './unreachableGateways.ts';
 
 /** Finds the causes of what went wrong. Pure: the order in which the records arrived does not matter. */
-export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
+export const deriveIncidents = (evidence: IncidentEvidence): IncidentReport => explainFaults(findFaults(evidence));
+
+export type Faults = ReturnType<typeof findFaults>;
+
+/** The first half of a derivation, which finds what went wrong, when and where. It also returns the groups that no incident shows. */
+export function findFaults(evidence: IncidentEvidence) {
   const failedChecks = new Map<string, unknown>();
   // A defect in one step must not hide what the others find.
   function attempt<T>(name: string, run: () => T): T | null {
@@ -55,11 +60,23 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
     return attempt(name, () => observe(signals).map(guarded)) ?? [];
   });
   const observations = attempt('refutations', () => withoutRefuted(signals, seen)) ?? seen;
+  const groups = attempt('relations', () => relate(signals, observations)) ?? [];
+  const reported = evidence.transactions.filter(isOnlyReported);
+  /** The faults that only applications report. @param ofNodes the incidents that may explain their reports */
+  const ofApplications = (ofNodes: readonly Incident[]) =>
+    attempt('gateways', () => unreachableGateways(timeline, reported, ofNodes)) ?? [];
+  return { evidence, signals, groups, ofApplications, attempt, failedChecks };
+}
+
+/** The second half of a derivation, which gives each fault its transactions, its cause and its words. */
+export function explainFaults(faults: Faults): IncidentReport {
+  const { evidence, signals, groups, ofApplications, attempt, failedChecks } = faults;
+  const { timeline, transactions } = signals;
   const questions = Object.entries(QUESTIONS).map(([name, question]) => {
     const ask = attempt(name, () => question(signals));
     return (scene: Scene) => attempt(name, () => ask?.(scene)) ?? [];
   });
-  const examine = (groups: readonly Group[]): Examined[] =>
+  const examine = (): Examined[] =>
     [...tieTransactions(groups, transactions, (call) => locateCall(timeline, call))]
       .filter(([{ ifHarmless }, { harmed }]) => ifHarmless !== 'drop' || harmed.length > 0)
       .map(([group, ties]) => {
@@ -67,7 +84,7 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
         const clues = questions.flatMap((ask) => ask(scene)).map((clue) => withoutRefutedGuess(signals, group, clue));
         return { group, ties, clues: rankClues(clues) };
       });
-  const examined = attempt('relations', () => withCommonSuspects(examine(relate(signals, observations)))) ?? [];
+  const examined = attempt('relations', () => withCommonSuspects(examine())) ?? [];
 
   // The time, the place and the cost of each incident are settled before any check runs.
   const check = (observed: Group) =>
@@ -78,11 +95,10 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
     incidentOf(signals, one, judge(signals, one, rankCandidates(timeline, one.group, check)));
   const found = examined.flatMap((one) => attempt(one.group.kind, () => describe(one)) ?? []);
 
-  const [reported, ofNodes] = [evidence.transactions.filter(isOnlyReported), found.map(({ incident }) => incident)];
   return {
     at: isoOf(evidence.at),
     isLive: evidence.followedSince !== null,
-    ...listsOf(found.concat(attempt('gateways', () => unreachableGateways(timeline, reported, ofNodes)) ?? [])),
+    ...listsOf(found.concat(ofApplications(found.map(({ incident }) => incident)))),
     ...(failedChecks.size > 0 && { failedChecks }),
   };
 }

@@ -1,7 +1,16 @@
 import { expect, test } from 'vitest';
-import { callOf, harmWith, summaryOf, timelineOf, times } from '#test/kit/trace/exampleHarm.ts';
+import { callOf, harmWith, stub, summaryOf, timelineOf, times } from '#test/kit/trace/exampleHarm.ts';
 import { P01, P02 } from '#test/kit/trace/exampleNetwork.ts';
-import { answerOf, candidateOf, exampleOutage, signalsOf, textOf, titled } from '#test/kit/trace/exampleObservation.ts';
+import {
+  answerOf,
+  candidateOf,
+  exampleOutage,
+  observationOf,
+  signalsOf,
+  textOf,
+  titled,
+} from '#test/kit/trace/exampleObservation.ts';
+import { logLine } from '#test/kit/trace/stubTimeline.ts';
 import { english } from '#trace/texts/render.ts';
 import type { Candidate } from '../checks/candidate.ts';
 import type { Answer } from '../clues/clue.ts';
@@ -41,6 +50,16 @@ test.for<[string, object, true?]>([
   ['an error without a harm', { harm: undefined }],
 ])('decides whether calls are uncounted for %s', ([, fields, expected]) => {
   expect(incidentFor(slow({ to: null, harm: harmWith([]), ...fields })).hasUncountedHarm).toBe(expected);
+});
+
+test('has uncounted calls if it explains why gateways refuse calls', () => {
+  const errors = [{ at: 0, kind: 'transactions_failing', cause: null, report: logLine(0, 'no peers available') }];
+  const refusals = observationOf('transactions_failing', [], {
+    type: 'errors',
+    fact: stub({ errors }),
+    affectedNodes: [P01.id],
+  });
+  expect(incidentFor(withMember(slow({ to: null }), refusals, 'needs')).hasUncountedHarm).toBe(true);
 });
 
 test.for<[string, Group, Group, number]>([

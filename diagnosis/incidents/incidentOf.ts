@@ -91,7 +91,8 @@ export function incidentOf(signals: Signals, { group, ties, clues }: Examined, j
     responsibility,
     remedy: transactions.lost > 0 ? paragraph(advice, TEXTS.resubmit()) : advice,
     transactions,
-    ...(isOpenError && (missing !== null || group.harm !== undefined) && { hasUncountedHarm: true }),
+    ...(isOpenError &&
+      (missing !== null || group.harm !== undefined || hasRefusedCalls(group)) && { hasUncountedHarm: true }),
     ...((missing !== null || mayHaveUnseenCalls(signals, group)) && { isCountPartial: true }),
     ...(errors.length > 0 && { errors }),
     ...(observations.length > 0 && { observations }),
@@ -105,6 +106,10 @@ export function incidentOf(signals: Signals, { group, ties, clues }: Examined, j
   };
   return { incident, affected, related };
 }
+
+/** Whether the fault explains why gateways refuse calls. Such a call has no transaction ID, so it is in no count. */
+const hasRefusedCalls = (group: Group): boolean =>
+  allMembers(group).some(({ group: { main } }) => main.type === 'errors' && main.kind === 'transactions_failing');
 
 /** A timer or another node may notice a fault long after its first calls were harmed. The incident then begins with those calls. */
 function startOf(group: Group, harmed: Examined['ties']['harmed']): number {

@@ -4,7 +4,7 @@ import { BEFORE_START_MS } from '#trace/topology/consensusLeaders.ts';
 import { between, byTime, endOf, isoOf, lastUntil, type Moment, type Period, runsOf } from '../signals/time.ts';
 import type { NodeHistory, Timeline } from '../signals/timeline.ts';
 import { type Incident, type Lane, LANE_MARGIN_MS } from '../basics/incident.ts';
-import type { Outage } from '../outages/outages.ts';
+import type { Outage } from '../outages/outage.ts';
 import { consentersOf } from '../signals/consenters.ts';
 import { isCrash } from '../signals/reports.ts';
 import type { Observation } from '../observations/observation.ts';

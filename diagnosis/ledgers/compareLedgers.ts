@@ -74,7 +74,7 @@ async function compareChannel(
   }
   // The trace of a recent transaction names the channel's peers that have no known commits.
   const tx = (await blockOf(highest))?.txs.find(({ id }) => id !== '');
-  const trace = tx && (await store.trace({ channel, txId: tx.id }));
+  const trace = tx && (await store.trace({ channel, txId: tx.id }, { withoutPolicyLookups: true }));
   for (const id of trace?.unobserved ?? []) {
     if (!known.some((one) => one.id === id || one.id.endsWith(`/${id}`))) {
       peers.push({ id, lastBlock: null, ledger: 'unknown', reason: 'commits_not_collected', ...UNKNOWN_PROGRESS });

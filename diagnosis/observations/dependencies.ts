@@ -7,9 +7,9 @@ import type { Timeline } from '../signals/timeline.ts';
 /**
  * Whose part is needed. `own`: that of the same node. `leader` and `supplier`: that of the node which leads the channel, or which delivers
  * the blocks. `anyPeer` and `anyOrderer`: that of some node, which others may be able to replace. `sometimes`: that of the same node, but
- * only for some of its work.
+ * only for some of its work. `namedOrderer`: as `sometimes`, but never that of a peer or of an unknown node.
  */
-type Whose = 'own' | 'leader' | 'supplier' | 'anyPeer' | 'anyOrderer' | 'sometimes';
+type Whose = 'own' | 'leader' | 'supplier' | 'anyPeer' | 'anyOrderer' | 'namedOrderer' | 'sometimes';
 
 /** The parts of a Fabric network, each with the parts that it needs in order to work. */
 const DEPENDENCIES = {
@@ -33,7 +33,7 @@ const DEPENDENCIES = {
   verification: { process: 'own', ledger: 'own', delivery: 'sometimes' },
   delivery: { node: 'own', consenter: 'supplier', ordering: 'sometimes' },
   ordering: { quorum: 'own', consenter: 'leader' },
-  quorum: { node: 'sometimes', link: 'anyOrderer' },
+  quorum: { node: 'namedOrderer', link: 'anyOrderer' },
   consenter: { node: 'own' },
   /** A node as others see it. */
   node: { process: 'own', link: 'own' },
@@ -107,8 +107,10 @@ function nodesOf(timeline: Timeline, { nodes, channel }: Element, whose: Whose, 
   }
   const { peer = [], orderer = [] } = nodesByKind(timeline);
   const found = {
-    anyPeer: () => peer,
+    // No orderer needs a peer.
+    anyPeer: () => (nodes.length > 0 && nodes.every((id) => orderer.includes(id)) ? [] : peer),
     anyOrderer: () => orderer,
+    namedOrderer: () => nodes.filter((id) => !peer.includes(id)),
     leader: () => nodes.filter((id) => orderer.includes(id)).concat(leaderOf(timeline, channel ?? '', at) ?? orderer),
     supplier: () => nodes.flatMap((node) => suppliersOf(timeline, node, channel ?? '', at)),
   }[whose]();

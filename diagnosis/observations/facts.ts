@@ -151,7 +151,7 @@ export interface Blame {
   readonly to: number | null;
 }
 
-/** The silence of a node and its missing blocks are symptoms of outages instead. */
+/** The silence of a node and its missing blocks are signals of outages instead. */
 export type ProbedFault = ProbeFailure & {
   readonly topic: Exclude<ProbeFailure['topic'], 'silence' | 'height' | 'peers'>;
 };

@@ -3,7 +3,7 @@ import { WITHOUT_CAUSE } from '../basics/kinds.ts';
 import type { Standstill } from '../basics/standstill.ts';
 import type { Cause } from '../causes/findCause.ts';
 import type { Harm } from '../harm/harm.ts';
-import type { Outage } from '../outages/outages.ts';
+import type { Outage } from '../outages/outage.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 import type { Seen } from '../signals/seen.ts';
 import type { Timeline } from '../signals/timeline.ts';

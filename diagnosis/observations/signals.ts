@@ -1,5 +1,5 @@
 import type { Harm } from '../harm/harm.ts';
-import type { Outage } from '../outages/outages.ts';
+import type { Outage } from '../outages/outage.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 import type { Timeline } from '../signals/timeline.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Harm } from '../harm/harm.ts';
-import type { Outage } from './outages.ts';
-import { isBeyond } from './restarts.ts';
+import type { Outage } from './outage.ts';
+import { isTooBriefForHarm } from './restarts.ts';
 
 test.for([
   [true, 101, 130, false],
@@ -15,6 +15,8 @@ test.for([
   ([isBrief, first, last, expected]) => {
     const [from, to] = [first * 1000, last * 1000];
     const harm = { from, to, transactions: [{ at: from }, { at: to }] } as unknown as Harm;
-    expect(isBeyond({ isBrief, from: 100_000, starts: [101_000] } as unknown as Outage, [harm])).toBe(expected);
+    expect(isTooBriefForHarm({ isBrief, from: 100_000, starts: [101_000] } as unknown as Outage, [harm])).toBe(
+      expected,
+    );
   },
 );

@@ -1,29 +1,36 @@
 import { memoised } from '#base/memoised.ts';
+import { uniqueIds } from '../basics/distinct.ts';
 import { readTransactions } from '../signals/readTransaction.ts';
 import { byTime } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import { uniqueIds } from '../basics/distinct.ts';
+import type { TroubledTransaction } from '../signals/troubledTransaction.ts';
 
-/** The submissions that a gateway gave up, with the orderers that did not respond. Sorted by first error. */
+const lastSubmitFailed = ({ details }: TroubledTransaction): boolean =>
+  Boolean(details?.steps.findLast(({ point }) => point === 'gateway.submit')?.error);
+
+/**
+ * The submissions that a gateway gave up, sorted by their first error. Each reads like the gateway's report of that error, and also lists
+ * the orderers that did not respond.
+ */
 export const unansweredSubmissions = memoised(({ evidence, names }: Timeline) => {
-  const failed = evidence.transactions.filter(
-    ({ details, isSampled }) => isSampled && details?.steps.findLast(({ point }) => point === 'gateway.submit')?.error,
-  );
+  const failed = evidence.transactions.filter((one) => one.isSampled && lastSubmitFailed(one));
   return readTransactions(failed, names)
-    .flatMap(({ at: startedAt, gateway: node, errors, orderers, summary: { channel } }) => {
-      const own = errors.filter(
+    .flatMap(({ at: startedAt, gateway, errors, orderers, summary: { channel } }) => {
+      // An orderer that relays the error of its own connection to the leader has responded.
+      const connectionErrors = errors.filter(
         ({ by, isOfOrdering, failure, says }) =>
-          by === node && isOfOrdering && failure !== null && !says.has('relayed'),
+          by === gateway && isOfOrdering && failure !== null && !says.has('relayed'),
       );
       // Attribute a timeout without a name to the last orderer, because the client's deadline ends that call without naming it.
-      const missed = uniqueIds(
-        own.map(({ called, failure }) => called ?? (failure === 'silent' ? (orderers.at(-1) ?? null) : null)),
+      const lastOrderer = orderers.at(-1) ?? null;
+      const unreached = uniqueIds(
+        connectionErrors.map(({ called, failure }) => called ?? (failure === 'silent' ? lastOrderer : null)),
       );
-      if (node === null || missed.length === 0) {
+      if (gateway === null || unreached.length === 0) {
         return [];
       }
-      const origin = { source: 'log', kind: 'orderer_unreachable' } as const;
-      return Object.assign({ node, channel, startedAt, orderers: missed }, origin, own[0]!);
+      const submission = { node: gateway, channel, startedAt, orderers: unreached };
+      return Object.assign(submission, { source: 'log', kind: 'orderer_unreachable' } as const, connectionErrors[0]!);
     })
     .toSorted(byTime);
 });

@@ -1,8 +1,8 @@
 // The facts that show that a node was not away.
 import { EXITS } from '#trace/record/nodeEvents.ts';
 import type { Signals } from '../observations/signals.ts';
-import type { Outage } from '../outages/outages.ts';
-import { isOnlySeenByFtl } from '../outages/symptoms.ts';
+import type { Outage } from '../outages/outage.ts';
+import { isOnlySeenByFtl } from '../outages/outageSignal.ts';
 import { exitAt } from '../signals/containers.ts';
 import { IN_FLIGHT_MS, NOTICE_MS, STALL_MS } from '../signals/durations.ts';
 import { silencesOf, workedDuring } from '../signals/silences.ts';
@@ -13,7 +13,7 @@ import { DROPPED, type Refuter } from './claim.ts';
 /** Whether a node has an outage in this period, and only FTL's own unanswered requests show it. */
 export function isOnlySilentToFtl({ outages }: Signals, node: string, period: Period): boolean {
   const own = outages.filter((one) => one.node === node && overlaps(one, period));
-  return own.length > 0 && own.every(({ symptoms, starts }) => starts.length === 0 && isOnlySeenByFtl(symptoms));
+  return own.length > 0 && own.every(({ signals, starts }) => starts.length === 0 && isOnlySeenByFtl(signals));
 }
 
 /**
@@ -66,12 +66,12 @@ export const sameProcess: Refuter = (claim, signals) => {
 
 /** Only open connections broke, as after a firewall has dropped them, and a caller that lost its connection got a new one at once. */
 export const reconnected: Refuter = (claim, { timeline, outages }) => {
-  const isStale = ({ node, symptoms, complaints, starts }: Outage) => {
+  const isStale = ({ node, signals, failedContacts, starts }: Outage) => {
     const { contacts } = timeline.node(node);
-    const last = new Map(complaints.map(({ by, at }) => [by, at]));
+    const last = new Map(failedContacts.map(({ by, at }) => [by, at]));
     return (
       starts.length === 0 &&
-      symptoms.every((one) => one.type === 'complaint' && one.failure === 'closed') &&
+      signals.every((one) => one.type === 'failed_contact' && one.failure === 'closed') &&
       [...last].some(([caller, at]) => between(contacts, at, at + IN_FLIGHT_MS).some(({ by }) => by === caller))
     );
   };

@@ -14,7 +14,7 @@ type Exemption =
   | 'compared';
 
 /** The facts that refute each kind of claim, the strongest first. A new kind does not compile until it is listed. */
-export const REFUTERS: Readonly<Record<ClaimKind, readonly [Refuter, ...Refuter[]] | Exemption>> = {
+const REFUTERS: Readonly<Record<ClaimKind, readonly [Refuter, ...Refuter[]] | Exemption>> = {
   node_down: [keptWorking, sameProcess],
   node_frozen: [keptWorking],
   node_unreachable: [keptWorking, reconnected],

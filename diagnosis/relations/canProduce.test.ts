@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { callOf, summaryOf } from '#test/kit/trace/exampleHarm.ts';
+import { callOf, harmWith, stub, summaryOf } from '#test/kit/trace/exampleHarm.ts';
 import { type ExampleNode, O1, P01, P02, P11 } from '#test/kit/trace/exampleNetwork.ts';
 import { exampleOutage, observationOf } from '#test/kit/trace/exampleObservation.ts';
 import { failedCall, reportOf } from '#test/kit/trace/stubTimeline.ts';
@@ -92,4 +92,29 @@ const failingUntil = (last: number) => {
 
 test('a restart does not explain a link that finds nobody long afterwards', () => {
   expect([5000, 5001].map((last) => canBreak(RESTART, failingUntil(last)))).toEqual([true, false]);
+});
+
+const committed = (commit: number) => {
+  const summary = summaryOf(9000, { stages: { endorse: null, order: null, deliver: null, commit } });
+  return locatedAt(callOf(0, summary), 'commit', [P01.id], 8000);
+};
+
+test('a peer that is cut off simulates and commits as fast as ever', () => {
+  const calls = [{ ...simulatedOn(P01), ms: 4000 }, committed(4e6), committed(2e4)];
+  const producedBy = (kind: IncidentKind) => calls.map((call) => canProduce(observationOf(kind, [P01]), call));
+  expect(producedBy('node_cut_off')).toEqual([false, false, true]);
+  expect(producedBy('node_slow')).toEqual([true, true, true]);
+});
+
+const waitOf = (name: string | null) => locatedAt(callOf(0, summaryOf(9000, { function: name })), 'endorse');
+
+test('a slow function does not delay the endorsement of another', () => {
+  const harm = harmWith([locatedAt(callOf(0), 'endorse')], { stage: 'endorse' }, { function: 'Scan' });
+  const fault = observationOf('transactions_slow', [], { type: 'harm', harm, fact: stub({ harm }) });
+  expect(['Scan', null, 'Add'].map((name) => canProduce(fault, waitOf(name)))).toEqual([true, true, false]);
+});
+
+test('a fault that a call met on one peer does not account for its slow simulation on another', () => {
+  const fault = observationOf('chaincode_unavailable', [P01], { fit: () => 'by_cause' });
+  expect([P01, P02].map((peer) => canProduce(fault, { ...simulatedOn(peer), stage: null }))).toEqual([true, false]);
 });

@@ -1,4 +1,5 @@
 import { memoised } from '#base/memoised.ts';
+import { SLOW_STAGE_US } from '#trace/figures.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import type { IncidentKind } from '../basics/kinds.ts';
 import { NEARLY_ALL, shareOf } from '../basics/statistics.ts';
@@ -9,6 +10,7 @@ import { elementOf } from '../observations/elements.ts';
 import { allMembers, groupOf } from '../observations/group.ts';
 import { factOf, type Observation, outageOf } from '../observations/observation.ts';
 import { foundNobody, leftOverUntil } from '../reach/leftovers.ts';
+import { FELT_MS } from '../signals/normal.ts';
 import type { TransactionError } from '../signals/readTransaction.ts';
 
 type Modes = readonly FailureMode[];
@@ -99,7 +101,7 @@ const faultsOf = memoised((fault: Observation) => {
     const isHanging = part === 'chaincode' && factOf(one, 'errors')?.errors[0]!.report.says.has('timed_out') === true;
     const isUnlocated = isHanging || (places.size === 0 && organization === undefined);
     const isEverywhere = one.area === 'ordering' || one.standstills !== undefined || isUnlocated;
-    return { modes: modesOfFault(one), isAt: isEverywhere ? null : isAt };
+    return { one, modes: modesOfFault(one), isAt: isEverywhere ? null : isAt };
   });
 });
 
@@ -136,16 +138,37 @@ function suspectsOf({ transaction, stage, nodes }: Located, mode: FailureMode): 
   }
 }
 
+/** The endorsers whose simulations account for the call's wait. */
+function slowSimulations({ transaction: { summary, simulations, isSampled } }: Located, mode: FailureMode): string[] {
+  const endorseMs = (summary.stages.endorse ?? summary.durationUs ?? 0) / 1000;
+  const isWait = (ms: number) => mode === 'slow_endorse' || (mode === 'slow' && isSampled && ms >= FELT_MS);
+  return simulations.filter(({ ms }) => isWait(ms) && ms >= endorseMs / 4).map(({ node }) => node);
+}
+
+/** Whether the call waited for work that this fault does not slow down. */
+function waitedForOtherWork(fault: Observation, call: Located, mode: FailureMode): boolean {
+  const { chaincode, function: name, stages } = call.transaction.summary;
+  const harm = factOf(fault, 'harm')?.harm;
+  // A peer that is cut off simulates and writes as fast as ever.
+  if (fault.kind === 'node_cut_off' || harm?.step === 'submit') {
+    const wroteSlowly = mode === 'slow_commit' && (stages.commit ?? 0) > SLOW_STAGE_US.commit;
+    return wroteSlowly || (call.ms >= FELT_MS && slowSimulations(call, mode).length > 0);
+  }
+  if (mode !== 'slow_endorse' || harm?.function == null) {
+    return false;
+  }
+  // A function that is slow only on certain peers may need something there, such as the state database, that other chaincodes need too.
+  const maySharePlace = harm.place.nodes.length > 0 && chaincode !== (harm.place.chaincode ?? chaincode);
+  return !maySharePlace && (name ?? harm.function) !== harm.function;
+}
+
 function wentWrongAt(call: Located, mode: FailureMode, isAt: IsAt | null): boolean {
-  const { summary, simulations } = call.transaction;
+  const { summary } = call.transaction;
   // Endorsers that agree on a stale value were all behind.
   if (mode === 'stale_read' && summary.state === 'invalid') {
     return isAt !== null && summary.endorsers.length > 0 && summary.endorsers.every(isAt);
   }
-  const endorseMs = (summary.stages.endorse ?? summary.durationUs ?? 0) / 1000;
-  const measured = simulations
-    .filter(({ ms }) => mode === 'slow_endorse' && ms >= endorseMs / 4)
-    .map(({ node }) => node);
+  const measured = slowSimulations(call, mode);
   const suspects = suspectsOf(call, mode);
   return isAt === null || (measured.length > 0 ? measured.every(isAt) : suspects.length === 0 || suspects.some(isAt));
 }
@@ -166,7 +189,7 @@ function areAfterOutage(fault: Observation, errors: readonly Failed[]): boolean 
 export function canProduce(fault: Observation, call: Located): boolean {
   const { transaction } = call;
   const fit = fault.fit(transaction) ?? 'late';
-  if (fault.type === 'harm' && groupOf(fault).main.fit(transaction) !== null) {
+  if (fault.type === 'harm' && groupOf(fault).main.fit(transaction) === 'by_node') {
     return true;
   }
   const isTimeout =
@@ -175,20 +198,30 @@ export function canProduce(fault: Observation, call: Located): boolean {
     return false;
   }
   return modesOf(call).some((mode) =>
-    faultsOf(fault).some(({ modes, isAt }) => {
+    faultsOf(fault).some(({ one, modes, isAt }) => {
       // An error can show the place. But the gateway may then have turned to another endorser, and waited there.
-      const isShown = fit === 'by_cause' ? mode !== 'slow_endorse' : fit === 'by_node' && mode === 'unendorsed';
+      const hasWaited = mode === 'slow_endorse' || slowSimulations(call, mode).length > 0;
+      const isShown = fit === 'by_cause' ? !hasWaited : fit === 'by_node' && mode === 'unendorsed';
       return (
         (modes.includes(mode) || (fit === 'by_cause' && mode === 'unendorsed')) &&
+        !waitedForOtherWork(one, call, mode) &&
         (isStated(mode) ? fit !== 'late' : isShown || wentWrongAt(call, mode, isAt))
       );
     }),
   );
 }
 
+/** Whether the harm is one function that was slow on every peer. */
+export const isSlowFunction = ({ effect, place, function: name }: Harm): boolean =>
+  effect === 'slow' && name !== null && place.nodes.length === 0;
+
+/** Whether one function was slow on every peer, while the fault slowed all functions on certain peers. */
+export const isSlowBeyond = (harm: Harm, fault: Observation): boolean =>
+  isSlowFunction(harm) && fault.nodes.length > 0 && factOf(fault, 'harm')?.harm.function === null;
+
 /** Whether the fault can have caused most calls of a harm. */
-export const canHarm = (fault: Observation, { located }: Harm): boolean =>
-  shareOf(located, (call) => !canProduce(fault, call)) <= 0.5;
+export const canHarm = (fault: Observation, harm: Harm): boolean =>
+  !isSlowBeyond(harm, fault) && shareOf(harm.located, (call) => !canProduce(fault, call)) <= 0.5;
 
 /** Whether the fault can have broken all the links of an observation until their last failure. */
 export const canBreak = (fault: Observation, symptom: Observation): boolean =>

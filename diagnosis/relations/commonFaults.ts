@@ -3,7 +3,7 @@ import { theOnly, uniqueIds } from '../basics/distinct.ts';
 import { allMembers, type Group, including, membersBy, spanning } from '../observations/group.ts';
 import { factOf, type Observation } from '../observations/observation.ts';
 import { lastLifeBefore } from '../outages/onsets.ts';
-import type { Outage } from '../outages/outages.ts';
+import type { Outage } from '../outages/outage.ts';
 import { withoutSecondNames } from '../signals/consenters.ts';
 import { exitAt } from '../signals/containers.ts';
 import { BRIEF_MS, NOTICE_MS, SETTLING_MS, STALL_MS } from '../signals/durations.ts';

@@ -33,6 +33,10 @@ test.for<[string, Observation, Observation, Dependence]>([
   ['endorsement at no single peer on a peer', fault('node_down', [P02]), harmIn({ stage: 'endorse' }), 'may_need'],
   ['endorsement at no single peer on an orderer', fault('node_down', [O1]), harmIn({ stage: 'endorse' }), null],
   ['submission on the quorum', fault('quorum_lost'), harmIn({ stage: 'order' }), 'needs'],
+  ['a leader on a peer', fault('node_down', [P02]), fault('no_leader'), null],
+  ['a leader on a state database', DATABASE, fault('no_leader'), null],
+  ['a quorum on a peer', fault('node_down', [P02]), fault('leader_flapping'), null],
+  ['an orderer’s blocks on a peer', fault('node_down', [P02]), fault('peer_behind', [O1]), null],
   ['validation on a peer', DATABASE, harmIn({ stage: 'commit' }, { effect: 'invalid' }), null],
   [
     'scattered conflicts on a peer',
@@ -110,7 +114,7 @@ test.for<[string, Harm, Observation, boolean]>([
   expect(isRefutedBy(harm, root)).toBe(isRefuted);
 });
 
-const outage = (fields: object = {}) => exampleOutage(P01.id, fields, { starts: [1], symptoms: [] });
+const outage = (fields: object = {}) => exampleOutage(P01.id, fields, { starts: [1], signals: [] });
 
 test.for<[string, Observation, Observation, Dependence]>([
   [
@@ -139,4 +143,10 @@ test.for<[string, Observation, Observation, Dependence]>([
   ['a limit and a dead peer', fault('limit_reached', [P01]), fault('node_down', [P01]), null],
 ])('judges the dependence for %s', ([, root, symptom, dependence]) => {
   expect(explains(timeline, root, symptom)).toBe(dependence);
+});
+
+test('a function that is slow everywhere is not the harm of a peer that is slow for all functions', () => {
+  const slowPeer = fault('transactions_slow', [P01], { type: 'harm', fact: stub({ harm: harmWith([]) }) });
+  const isRefuted = (name: string | null) => isRefutedBy(harmWith([], {}, { function: name }), slowPeer);
+  expect(['Scan', null].map(isRefuted)).toEqual([true, false]);
 });

@@ -1,8 +1,8 @@
 import { memoised } from '#base/memoised.ts';
 import { SECOND_MS } from '#base/timeUnits.ts';
 import { BACKOFF_MS, NOTICE_MS, SETTLING_MS, STALL_MS, APART_MS } from '../signals/durations.ts';
-import { beganWithStop } from '../outages/outages.ts';
-import { isOnlyProbed } from '../outages/symptoms.ts';
+import { beganWithStop } from '../outages/outage.ts';
+import { isOnlyProbed } from '../outages/outageSignal.ts';
 import { between, endOf, isWithin, type Period } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { Harm } from '../harm/harm.ts';
@@ -14,8 +14,8 @@ import { elementOf, hasExactPeriod, mayCause } from '../observations/elements.ts
 import { factOf, isClear, isSymptom, type Observation, outageOf } from '../observations/observation.ts';
 import { isStarved } from '../observations/ofNodes/nodeOutages.ts';
 import { SLOW_STAGE_US } from '#trace/figures.ts';
-import type { Outage } from '../outages/outages.ts';
-import { canBreak, canHarm } from './canProduce.ts';
+import type { Outage } from '../outages/outage.ts';
+import { canBreak, canHarm, isSlowBeyond } from './canProduce.ts';
 
 /** `needs`: the dependent element cannot work without the faulty one. `may_need`: it may. */
 export type Dependence = Extract<Relation, 'needs' | 'may_need'> | null;
@@ -70,7 +70,7 @@ const needsOfSymptom = memoised((timeline: Timeline) =>
 /** How well the fault of one element explains the fault of another. Happening at the same time is not enough. */
 export function explains(timeline: Timeline, root: Observation, symptom: Observation): Dependence {
   // Probes measure a lag directly, so another peer that has recovered must not hide it.
-  const isMeasured = root.area === 'peers' && isStarved(symptom) && isOnlyProbed(outageOf(symptom)!.symptoms);
+  const isMeasured = root.area === 'peers' && isStarved(symptom) && isOnlyProbed(outageOf(symptom)!.signals);
   // Nodes may need minutes to connect again, but calls that keep failing so long after a fault have another cause.
   const hasCalls = symptom.type === 'harm' || factOf(symptom, 'errors')?.errors.at(-1)!.transaction != null;
   const aftermathMs = isSymptom(symptom) && !hasCalls ? BACKOFF_MS : NOTICE_MS;
@@ -128,8 +128,15 @@ function hasFailedAfter(timeline: Timeline, root: Observation, symptom: Period):
   return beganWithStop(outage) || work.some(({ block }) => block.at > symptom.from);
 }
 
-/** Whether a harm has another cause: it lasted much longer than a brief fault, or the endorsers gave a reason that the fault does not. */
-export function isRefutedBy({ transactions, effect, place }: Harm, root: Observation): boolean {
+/**
+ * Whether a harm has another cause: it is a function that was also slow elsewhere, it lasted much longer than a brief fault, or the
+ * endorsers gave a reason that the fault does not.
+ */
+export function isRefutedBy(harm: Harm, root: Observation): boolean {
+  const { transactions, effect, place } = harm;
+  if (isSlowBeyond(harm, root)) {
+    return true;
+  }
   if (root.ifHarmless === 'drop' && transactions.at(-1)!.at > endOf(root) + SETTLING_MS) {
     return true;
   }

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { harmWith, timelineOf } from '#test/kit/trace/exampleHarm.ts';
+import { callOf, harmWith, summaryOf, timelineOf } from '#test/kit/trace/exampleHarm.ts';
 import { P01, P02 } from '#test/kit/trace/exampleNetwork.ts';
 import { observationOf } from '#test/kit/trace/exampleObservation.ts';
+import { locatedAt } from '../harm/locate.ts';
 import { placeOfGroup } from './placeOfGroup.ts';
 
 const OF_ORG = { element: { organization: P01.msp } };
@@ -30,4 +31,14 @@ test.for<[string, object, object]>([
   ['a harm without a node at fault', { harm: harmWith([], { nodes: [P02.id] }) }, { nodes: [P02.id] }],
 ])('locates %s', ([, fields, place]) => {
   expect(placeOfGroup(timelineOf(), observationOf('misconfiguration', [], fields))).toMatchObject(place);
+});
+
+const lostBy = (...members: string[]) => {
+  const calls = members.map((msp) => locatedAt(callOf(0, summaryOf(1, { creator: `${msp}/User1` })), 'commit'));
+  const harm = harmWith(calls, { organization: P01.msp }, { key: { namespace: 'basic', key: 'counter' } });
+  return placeOfGroup(timelineOf(), observationOf('conflict_storm', [], { harm })).organization;
+};
+
+test('names the organisation that loses the race for a key only if no other one loses it too', () => {
+  expect([lostBy(P01.msp, P01.msp), lostBy(P01.msp, P02.msp)]).toEqual([P01.msp, null]);
 });

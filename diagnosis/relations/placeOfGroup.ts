@@ -1,3 +1,4 @@
+import { starterOf } from '#trace/organizationOf.ts';
 import { uniqueIds } from '../basics/distinct.ts';
 import type { Place } from '../basics/incident.ts';
 import { NEARLY_ALL, shareOf } from '../basics/statistics.ts';
@@ -32,6 +33,11 @@ export function placeOfGroup(timeline: Timeline, { harm, nodes, area, kind, elem
   const chaincode = isOfNode ? null : (element?.chaincode ?? harm?.place.chaincode ?? null);
   // A peer that waited for the ordering service is not the place of that service's fault.
   const waited = isOrdering && harm?.place.nodes.some((id) => timeline.names.kindOf(id) === 'peer');
+  // Who loses the race for a key depends on timing, so the losers are the place only if no other organisation lost as well.
+  const losers = harm?.key == null ? [] : uniqueIds(harm.transactions.map(({ summary }) => starterOf(summary)));
+  if (losers.length > 1) {
+    return { ...placeAt(timeline, stage, named), chaincode };
+  }
   if (named.length === 0 && harm !== undefined) {
     return waited ? placeAt(timeline, 'order', []) : harm.place;
   }

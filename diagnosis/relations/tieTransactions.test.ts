@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { callOf, summaryOf } from '#test/kit/trace/exampleHarm.ts';
+import { callOf, harmWith, summaryOf } from '#test/kit/trace/exampleHarm.ts';
 import { O1 } from '#test/kit/trace/exampleNetwork.ts';
 import { observationOf } from '#test/kit/trace/exampleObservation.ts';
 import { locatedAt } from '../harm/locate.ts';
@@ -51,9 +51,19 @@ test('counts no call that neither failed nor waited', () => {
   ]);
 });
 
+const election = (from: number) => observationOf('node_down', [O1], { harm: harmWith([], {}, { from }) });
+
 test('only relates a call that may have failed in a standstill after one endorser had refused it', () => {
   const [refusing, standstill] = [fitting('by_cause'), observationOf('quorum_lost', [O1], { severity: 'critical' })];
   const tie = (...groups: Group[]) =>
     tieTransactions(groups, [callOf(0, summaryOf(1, { state: 'rejected' }))], locate).get(refusing)!;
   expect([tie(refusing).harmed.length, tie(refusing, standstill).related[0]?.effect]).toEqual([1, 'unknown']);
+  expect([10_000, 10_001].map((from) => tie(refusing, election(from)).harmed.length)).toEqual([0, 1]);
+});
+
+test('prefers a function that is slow everywhere over a node, for the calls of that function', () => {
+  const slow = fitting('by_node', { type: 'harm', fact: { harm: harmWith([], {}, { function: 'Scan' }) } });
+  const calls = ['Scan', 'Add'].map((name) => callOf(30_000, summaryOf(9000, { function: name })));
+  const ties = tieTransactions([slow, fitting('by_node', { from: 5 })], calls, locate);
+  expect(ties.get(slow)!.harmed).toEqual([calls[0]]);
 });

@@ -1,13 +1,14 @@
 import { MINUTE_MS } from '#base/timeUnits.ts';
+import { STALL_MS } from '../signals/durations.ts';
 import { endOf, isWithin } from '../signals/time.ts';
 import { type AffectedTransaction, EFFECTS, type RelatedTransaction } from '../basics/incident.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 import { WITHOUT_CAUSE } from '../basics/kinds.ts';
 import { reachOf } from '../observations/elements.ts';
 import type { Group } from '../observations/group.ts';
-import { FITS, isClear } from '../observations/observation.ts';
+import { factOf, FITS, isClear } from '../observations/observation.ts';
 import type { Located } from '../harm/harm.ts';
-import { canProduce } from './canProduce.ts';
+import { canProduce, isSlowFunction } from './canProduce.ts';
 
 export interface Ties {
   readonly related: RelatedTransaction[];
@@ -71,8 +72,8 @@ export function tieTransactions(
 }
 
 /**
- * Without its gateway's log, a call counts as rejected because one endorser refused it and no block has it. While the channel stands
- * still, other endorsers may have stepped in.
+ * Without its gateway's log, a call counts as rejected because one endorser refused it and no block has it. Around the time at which
+ * the ordering service failed calls, other endorsers may have stepped in.
  */
 const mayHaveFailedLater = (
   { at, gateway, submittedAfter, summary }: ReadTransaction,
@@ -83,9 +84,9 @@ const mayHaveFailedLater = (
   summary.state === 'rejected' &&
   near.some(
     (one) =>
-      one.severity === 'critical' &&
       one.area === 'ordering' &&
-      isWithin(at, one) &&
+      ((one.severity === 'critical' && isWithin(at, one)) ||
+        (one.harm !== undefined && isWithin(at, one.harm, STALL_MS, STALL_MS))) &&
       summary.channel === (one.channel ?? summary.channel),
   );
 
@@ -98,7 +99,16 @@ function matchOf(group: Group, transaction: ReadTransaction, locate: Locate) {
   const distance = Math.max(0, group.from - transaction.at, transaction.at - endOf(group));
   // A standstill ranks above a match by node, because it does not matter which orderer was called while nothing can be ordered.
   const isStandstill = fit === 'by_time' && group.severity === 'critical' && distance === 0;
-  return { group, fit, distance, rank: isStandstill ? FITS.indexOf('by_node') + 0.5 : FITS.indexOf(fit) };
+  // So does a function that is slow everywhere, because its call would have been slow at any node.
+  const harm = factOf(group, 'harm')?.harm;
+  const isOfFunction =
+    fit === 'by_node' &&
+    harm !== undefined &&
+    isSlowFunction(harm) &&
+    harm.function === transaction.summary.function &&
+    transaction.summary.state === 'valid';
+  const rank = isStandstill || isOfFunction ? FITS.indexOf('by_node') + 0.5 : FITS.indexOf(fit);
+  return { group, fit, distance, rank };
 }
 
 const doubtOf = ({ group }: Match): number => Number(!isClear(group)) + Number(WITHOUT_CAUSE.has(group.kind));

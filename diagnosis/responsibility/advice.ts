@@ -1,4 +1,6 @@
-import { defineTexts, paragraph } from '#trace/texts/templates.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { templateRules } from '#trace/texts/templateRules.ts';
+import { defineTexts, paragraph, sentencesOf } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { Incident } from '../basics/incident.ts';
 import type { Responsibility } from '../basics/responsibility.ts';
@@ -16,6 +18,10 @@ const TEXTS = defineTexts('incident.advice', {
     '请联系排序服务的运维方，并将本故障的报告发送给对方。',
   ],
   passOn: ['The advice for them is: {remedy}', '给对方的建议：{remedy}'],
+  checkOwn: [
+    'Read the logs of your own nodes and applications for this period.',
+    '请阅读己方节点和应用在这段时间的日志。',
+  ],
   checkPath: [
     'Check the firewall, proxy and DNS through which the peers of {organizations} call the other nodes. If they work, call the operators of those nodes.',
     '请检查 {organizations} 的节点调用其他节点时经过的防火墙、代理和 DNS。如果它们正常，请联系那些节点的运维方。',
@@ -51,15 +57,39 @@ function ownStepOf(
   return mayBeOfPath ? TEXTS.testFirst({ peers: nodeList(peers.map(({ id }) => id)) }) : null;
 }
 
-/** The remedy as the reader can follow it. Steps on other people's nodes are only passed on, and only if they rest on a cause. */
+/** Steps on other people's nodes are only passed on, and only if they rest on a cause. */
+const handedOver = (call: Text, remedy: Text, certainty: Incident['certainty']): Text =>
+  certainty === 'unknown' ? call : paragraph(call, TEXTS.passOn({ remedy }));
+
+/** The remedy as the reader can follow it. */
 export function adviceOf(
   fault: Fault,
   responsibility: Responsibility,
   { remedy, certainty }: Pick<Incident, 'remedy' | 'certainty'>,
 ): Text {
   const call = callOf(fault, responsibility);
-  if (call === null) {
-    return ownStepOf(fault, responsibility) ?? remedy;
+  return call === null ? (ownStepOf(fault, responsibility) ?? remedy) : handedOver(call, remedy, certainty);
+}
+
+const withoutCall = templateRules(
+  { callMember: TEXTS.callMember, passOn: TEXTS.passOn },
+  { callMember: () => paragraph(), passOn: ({ remedy }) => remedy },
+);
+
+/** The steps of an advice, without the call to another member. */
+function stepsIn(advice: Text): Text[] {
+  const rest = (withoutCall(advice) as Text | undefined) ?? advice;
+  return sentencesOf(rest)?.flatMap(stepsIn) ?? [rest];
+}
+
+/** An incident's remedy for an account that sees another side than FTL's operator does. */
+export function adviceOnSide({ remedy, certainty, responsibility }: Incident, seen: Responsibility): Text {
+  if (isDeepStrictEqual(responsibility, seen) || ![responsibility?.side, seen.side].includes('other_member')) {
+    return remedy;
   }
-  return certainty === 'unknown' ? call : paragraph(call, TEXTS.passOn({ remedy }));
+  const steps = stepsIn(remedy);
+  if (seen.side !== 'other_member') {
+    return steps.length === 0 ? TEXTS.checkOwn() : paragraph(...steps);
+  }
+  return handedOver(TEXTS.callMember({ organizations: { list: seen.organizations } }), paragraph(...steps), certainty);
 }

@@ -1,10 +1,14 @@
 import { describe, expect, test } from 'vitest';
+import { stub } from '#test/kit/trace/exampleHarm.ts';
 import { type ExampleNode, O1, ORDERERS, P01, P02, PEERS } from '#test/kit/trace/exampleNetwork.ts';
+import { observationOf } from '#test/kit/trace/exampleObservation.ts';
 import { FAULTS } from '#test/kit/trace/faults.ts';
-import { type Effects, type FaultScenario, recordsOf } from '#test/kit/trace/faultScenario.ts';
+import { type Effects, type FaultScenario, on, recordsOf } from '#test/kit/trace/faultScenario.ts';
+import { stubTimeline } from '#test/kit/trace/stubTimeline.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 import { english } from '#trace/texts/render.ts';
 import { responsibilityText } from '../basics/responsibility.ts';
+import { responsibilityOf } from './responsibilityOf.ts';
 
 const VIEWS = {
   all: [...PEERS, ...ORDERERS],
@@ -39,6 +43,31 @@ test.each([
   ['an organisation that drops out', 'blocks', 'cannot tell', /^Read the logs of the peers and clients of Org2MSP/],
 ] as const)('%s, with the logs of %s, is the problem of %s', async (fault, view, whose, remedy) => {
   expect(await seenBy(view, FAULTS[fault]!)).toMatchObject({ whose, remedy: expect.stringMatching(remedy) });
+});
+
+test.each<[string, FaultScenario['fault'], RegExp, string]>([
+  ['falls behind without an error', ({ second }) => ({ deliver: on(P01, 92 - second) }), /behind/, 'cannot tell'],
+  [
+    'falls behind with slow simulations',
+    ({ second }) => ({ deliver: on(P01, 92 - second), simulate: on(P01, 4) }),
+    /behind/,
+    'our node (Org1MSP)',
+  ],
+  ['falls behind with slow commits', () => ({ state: on(P01, 25) }), /behind|database/, 'our node (Org1MSP)'],
+])('tells the node from its connection only by evidence if one of two peers %s', async (_, fault, title, whose) => {
+  expect(await seenBy('Org1', { fault })).toMatchObject({
+    title: expect.stringMatching(title),
+    whose: expect.stringContaining(whose),
+  });
+});
+
+test.each([
+  [['A/p'], 'unknown'],
+  [['A/p', 'A/q'], 'own_connection'],
+])('blocks that are late without a cause on %j of two peers have the side %s', (nodes, side) => {
+  const timeline = stubTimeline({ life: { 'A/p': [0], 'A/q': [0] } });
+  const assumed = observationOf('transactions_slow', [], { nodes, channel: 'c', harm: stub({ step: 'deliver' }) });
+  expect(responsibilityOf(stub({ timeline, assumed, transactions: [], harmed: [] }), false).side).toBe(side);
 });
 
 describe('while a member’s peers get no blocks', () => {

@@ -7,7 +7,7 @@ import * as connections from './rules/connections.ts';
 import * as nodes from './rules/nodes.ts';
 
 /** The first rule that applies decides. */
-export const SIDE_RULES: readonly SideRule[] = [
+const SIDE_RULES: readonly SideRule[] = [
   // These explain why a node only seems to be at fault.
   connections.monitoring,
   nodes.accusedOrderer,
@@ -15,6 +15,7 @@ export const SIDE_RULES: readonly SideRule[] = [
   connections.brokenConnection,
   connections.pathToOrderers,
   connections.lateBlocks,
+  connections.unexplainedLag,
   connections.slowWithoutBlocks,
   applications.changedPolicy,
   applications.partlyWorkingChaincode,

@@ -5,7 +5,7 @@ import type { Network } from '#trace/topology/network.ts';
 import { NO_LONGER_ATTEMPTED, type NodeEventKind } from '#trace/record/nodeEvents.ts';
 import type { NodeNames } from './nodeNames.ts';
 import { type ReadMessage, readMessage } from './readMessage.ts';
-import { between } from './time.ts';
+import { between, byTime } from './time.ts';
 import { refusedIn } from './troubledTransaction.ts';
 
 /** One record of a problem or of its end. Unlike a `NodeEvent`, it keeps the time and the message of each occurrence. */
@@ -67,7 +67,7 @@ export function reportsOf(
   names: NodeNames,
   { views, complaints }: { readonly views: readonly LeaderView[]; readonly complaints: readonly LeaderComplaint[] },
 ): Report[] {
-  return records.flatMap(({ id, record, release }): Report | [] => {
+  const reports = records.flatMap(({ id, record, release }): Report | [] => {
     const { event, sender, receiver, channel, stage, error, source, duration_us } = record.ftl;
     if (event === undefined || error === NO_LONGER_ATTEMPTED) {
       return [];
@@ -108,6 +108,27 @@ export function reportsOf(
       source: source === 'log' ? 'log' : record['service.node.name'] === undefined ? 'probe' : 'node',
     };
   });
+  return withLaterEnds(reports);
+}
+
+/**
+ * Dates the end of a problem at least a millisecond after its last report, because only a later sign proves a recovery. One of FTL's nodes
+ * reports a failure and tries again in the same step, so both records can be in the same millisecond.
+ */
+function withLaterEnds(reports: readonly Report[]): Report[] {
+  const failedAt = new Map<string, number>();
+  const dated = reports.map((report) => {
+    const { at, node, kind, source, isEnd } = report;
+    if (source !== 'node') {
+      return report;
+    }
+    const problem = `${node} ${kind}`;
+    if (!isEnd) {
+      failedAt.set(problem, at);
+    }
+    return isEnd && failedAt.get(problem) === at ? Object.assign({}, report, { at: at + 1 }) : report;
+  });
+  return dated.toSorted(byTime);
 }
 
 /** Sorted by time. */

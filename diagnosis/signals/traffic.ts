@@ -1,7 +1,7 @@
 import { MINUTE_MS, SECOND_MS } from '#base/timeUnits.ts';
 import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
 import type { TraceSummary } from '#trace/trace.ts';
-import { between, indexAfter } from './time.ts';
+import { between, indexAfter, type Period } from './time.ts';
 import { combine, fastestOf, isStreak, isUnusual, measure, type Normal, outcomeOf } from './normal.ts';
 import { sum } from '../basics/statistics.ts';
 import { isCounted } from '#trace/states.ts';
@@ -158,6 +158,17 @@ export class Traffic {
   readonly #channels = new Map<string, Map<string | null, Series>>();
   /** The series and slot of each sampled call, by rank, because later records can change the start and the chaincode of a call. */
   readonly #kept = new Map<number, readonly [Series, number]>();
+  #questions: Period[] | null = null;
+
+  /** Also returns the time ranges whose calls `read` asked for. */
+  traced<T>(read: () => T): [T, Period[]] {
+    this.#questions = [];
+    try {
+      return [read(), this.#questions];
+    } finally {
+      this.#questions = null;
+    }
+  }
 
   clear(): void {
     this.#channels.clear();
@@ -273,6 +284,7 @@ export class Traffic {
   }
 
   #slots(scope: Scope, from: number, to: number): Slot[] {
+    this.#questions?.push({ from, to });
     return this.#series(scope).flatMap(({ slots }) => between(slots, from - SLOT_MS, to));
   }
 
@@ -304,6 +316,7 @@ export class Traffic {
   /** The approximate number of calls that began in this time range. */
   count(scope: Scope, from: number, to: number): number {
     const within = ({ at }: Slot) => Math.max(0, Math.min(to, at + SLOT_MS) - Math.max(from, at)) / SLOT_MS;
+    this.#questions?.push({ from, to });
     const countIn = ({ slots }: Series) =>
       sum(between(slots, from - SLOT_MS, to).map((one) => countOf(one) * within(one)));
     return sum(this.#series(scope).map(countIn));

@@ -2,6 +2,7 @@ import { mspIdOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
 import { median } from '../basics/statistics.ts';
+import { isSpecific } from '../causes/findCause.ts';
 import type { Harm } from '../harm/harm.ts';
 import { commonErrors } from '../observations/ofCalls/harms.ts';
 import { countedText } from '../relations/untracedCalls.ts';
@@ -40,7 +41,10 @@ export const HARM_NARRATIVES: Narratives<'harm' | 'untraced' | 'absence' | 'idle
   harm({ fact: { harm, reason, lackEndorsements } }) {
     const { effect, step, from } = harm;
     if (reason !== null) {
-      const statements = [lackEndorsements ? HARM.tooFew() : reason.cause, describeHarm(harm)];
+      const why = lackEndorsements ? HARM.tooFew() : reason.cause;
+      // A general explanation says less than the error's own words, and a short message has room for only the first statement.
+      const statements =
+        effect === 'rejected' && !isSpecific(reason) ? [describeHarm(harm), why] : [why, describeHarm(harm)];
       return { title: reason.title, statements, nextStep: reason.remedy };
     }
     return {

@@ -3,9 +3,9 @@ import { paragraph } from '#trace/texts/templates.ts';
 import { uniqueIds } from '../basics/distinct.ts';
 import { isOnlyHeardOf, type OutageFact, type OutageState, reasonOf } from '../observations/ofNodes/outageCase.ts';
 import { PROBE_TEXTS } from '../observations/ofNodes/probeTexts.ts';
-import { lastLifeBefore, lastSignBefore, onsetOf } from '../outages/onsets.ts';
-import type { Outage } from '../outages/outages.ts';
-import { isOfLag } from '../outages/symptoms.ts';
+import { lastLifeBefore, lastFailureBefore, onsetOf } from '../outages/onsets.ts';
+import type { Outage } from '../outages/outage.ts';
+import { isOfLag } from '../outages/outageSignal.ts';
 import { BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, REPORT_HOLDS_MS } from '../signals/durations.ts';
 import type { Lag } from '../signals/lags.ts';
 import { explained, nodeList } from '../signals/seen.ts';
@@ -112,7 +112,7 @@ function observedWords(timeline: Timeline, fact: OutageFact): Words {
   const lookup = (isOpen ? NODE_STEPS.reach : REMEDIES.readLog)({ node });
   const lag = outage.lags.find(({ isProved }) => isProved);
   const progress = lag === undefined ? null : lateBlocks(timeline, outage, lag);
-  const silence = (outage.symptoms.every(isOfLag) ? TITLES.noRecords : TITLES.noResponse)({ nodes: node });
+  const silence = (outage.signals.every(isOfLag) ? TITLES.noRecords : TITLES.noResponse)({ nodes: node });
   switch (state.name) {
     case 'exited':
       return exitWords(timeline, fact, state);
@@ -124,7 +124,7 @@ function observedWords(timeline: Timeline, fact: OutageFact): Words {
       };
     case 'resumed': {
       const onset = onsetOf(timeline, outage, state.until);
-      const until = intervalText(lastSignBefore(outage, state.until), state.until);
+      const until = intervalText(lastFailureBefore(outage, state.until), state.until);
       const statements = [CAUSES.froze({ node, when: intervalText(...onset), until })];
       return { title: silence, statements, nextStep: REMEDIES.lookAtHost({ node }) };
     }
@@ -160,7 +160,7 @@ function observedWords(timeline: Timeline, fact: OutageFact): Words {
         nextStep: REMEDIES.catchUp({ node }),
       };
     default: {
-      const callers = uniqueIds(outage.complaints.map(({ by }) => by));
+      const callers = uniqueIds(outage.failedContacts.map(({ by }) => by));
       const values = {
         node,
         time,
@@ -215,10 +215,11 @@ function exitWords(
   };
 }
 
-/** Says that the node may be back if the complaints about it have stopped. Nodes repeat their complaints every minute. */
+/** Says that the node may be back if the reports about it have stopped. Nodes repeat their reports every minute. */
 function mayBeBack(timeline: Timeline, outage: Outage): Text | null {
-  const last = outage.complaints.at(-1)?.seen.at ?? Infinity;
-  const hasLapsed = timeline.at - last > REPORT_HOLDS_MS && !outage.complaints.some(({ isStanding }) => isStanding);
+  const last = outage.failedContacts.at(-1)?.seen.at ?? Infinity;
+  const hasLapsed =
+    timeline.at - last > REPORT_HOLDS_MS && !outage.failedContacts.some(({ holdsUntilSuccess }) => holdsUntilSuccess);
   return outage.to === null && hasLapsed && isOnlyHeardOf(timeline, outage)
     ? CAUSES.mayBeBack({ time: timeValue(last) })
     : null;

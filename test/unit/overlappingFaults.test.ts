@@ -34,8 +34,10 @@ test('a member that is cut off from the orderers finds the fault at its own peer
       outcome === 'rejected' && causes.includes(cut) && chaincode.endorsers.includes(gateway.msp),
   );
   const { incidents } = await incidentsOf(recordsIn(generated, cut.cutOff![0]!.msp));
-  expect(incidents).toMatchObject([
+  const duplicates = generated.faults.find(({ kind }) => kind === 'duplicate_workers')!;
+  expect(incidents.toSorted((a, b) => b.place.nodes.length - a.place.nodes.length)).toMatchObject([
     { place: { nodes, party: 'own' }, transactions: { rejected: failed.length }, isCountPartial: true },
+    { place: { stage: 'commit', organization: duplicates.place.organizations![0] }, transactions: { rejected: 0 } },
   ]);
 });
 

@@ -244,8 +244,8 @@ export const CHAINCODE: Subject = {
     title: ['The chaincode returned an error', '链码返回了错误'],
     cause: ['The chaincode ran and returned its own error message.', '链码已运行并返回错误，错误文本出自链码本身。'],
     remedy: [
-      'Look for that text in the chaincode’s source, and check the function’s arguments.',
-      '请在链码源代码中查找该文本，并检查函数的参数。',
+      'Search the chaincode’s source for the error, and check the function’s arguments.',
+      '请在链码源代码中查找错误消息，并检查函数的参数。',
     ],
   },
   docker_unreachable: {

@@ -132,6 +132,17 @@ test.for([
   expect(found.map(({ words }) => /rate of (.*) was/.exec(words)?.[1])).toEqual(expected);
 });
 
+test('offers durations, but no rates, as clues for invalid transactions', async () => {
+  const invalid = { transactions: [{ summary: { state: 'invalid', durationUs: 1e6 } }] } as unknown as Scene;
+  const series: Series[] = [
+    ['chaincode_shim_requests_completed', counter(1, 500), { type: 'PUT_STATE' }],
+    ['endorser_proposal_acl_failures', counter(1, 500)],
+    ...duration(COUCH_DB, 2),
+  ];
+  expect(await answers(series)).toHaveLength(3);
+  expect(await answers(series, invalid)).toMatchObject([{ words: expect.stringContaining('CouchDB') }]);
+});
+
 test('ignores counter resets and other channels', async () => {
   const other = duration(COUCH_DB, 2, { channel: 'audit' });
   expect(

@@ -81,13 +81,13 @@ export const deviatingMetrics: Question = ({ timeline: { evidence } }) => {
     }
     const to = Math.min(endOf(scene), scene.from + MAX_PERIOD_MS) + STEP_MS;
     const isOnChannel = (channel = '') => channel === '' || (scene.channel ?? channel) === channel;
-    // An invalid transaction failed no call to a node, so counted failures are those of other calls.
+    // Nodes served every call of an invalid transaction, so a rate counts the failures or the work of other calls.
     const areInvalid = shareOf(scene.transactions, ({ summary }) => summary.state === 'invalid') === 1;
     const found = compare(evidence.metrics ?? [], scene.from, to).flatMap((alike) => {
       const all = alike.map((one) => Object.assign(one, { node: nodeOf(one.target) }));
       return all
         .filter((one) => one.deviation && isOnChannel(one.labels['channel']) && !NOISE.test(selectorOf(one)))
-        .filter((one) => !(areInvalid && countsFailures(one)))
+        .filter((one) => !(areInvalid && one.how === 'rate'))
         .map((one) => answerOf(scene, one, all));
     });
     // Many series measure the same thing, so only the best of them is named.

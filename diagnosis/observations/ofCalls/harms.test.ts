@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { callOf, harmWith, stub, summaryOf, times } from '#test/kit/trace/exampleHarm.ts';
+import { callOf, harmWith, stub, summaryOf, timelineOf, times } from '#test/kit/trace/exampleHarm.ts';
 import { described, observationOf } from '#test/kit/trace/exampleObservation.ts';
 import { failedCall, stubTimeline, textNames } from '#test/kit/trace/stubTimeline.ts';
 import type { Harm, Located } from '../../harm/harm.ts';
+import { locatedAt } from '../../harm/locate.ts';
 import { withHarms } from '../../relations/assignHarms.ts';
 import { Traffic } from '../../signals/traffic.ts';
 import { describeHarm } from '../../wording/harmNarratives.ts';
@@ -120,4 +121,19 @@ test.for<[string, number[], number[], string | number, object?, boolean?]>([
   const timeline = stubTimeline({ at: (slots.length + 1) * 10_000, evidence: { traffic, isBehind } });
   const text = missingTraffic(timeline, stub({ channel: 'c', from: before.length * 10_000, to: null, ...fields }));
   expect(text?.values?.['percent'] ?? textNames(text)).toBe(expected);
+});
+
+const conflict = (endorse: number, isInBlock: boolean) => {
+  const stages = { endorse, order: null, deliver: null, commit: null };
+  return callOf(
+    1000,
+    summaryOf(5000, { state: 'invalid', code: 'MVCC_READ_CONFLICT', stages }),
+    isInBlock ? { isConflictInBlock: true } : {},
+  );
+};
+
+test('slow endorsements account for a conflict that waited for one, unless it is within one block', () => {
+  const harm = harmWith([locatedAt(callOf(0), 'endorse')], { stage: 'endorse' });
+  const { fit } = observedHarm(timelineOf(), harm);
+  expect([conflict(4e6, false), conflict(4e6, true), conflict(2e4, false)].map(fit)).toEqual(['by_time', null, null]);
 });

@@ -4,6 +4,7 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import type { IncidentKind } from '../../basics/kinds.ts';
 import { commonValues, shareOf } from '../../basics/statistics.ts';
 import { type Cause, causeOf, isSpecific, rankOf } from '../../causes/findCause.ts';
+import { delaysBeforeBlock, failureOfCall } from '../../harm/failureModes.ts';
 import type { Harm } from '../../harm/harm.ts';
 import { MIN_COMPARED } from '../../harm/place.ts';
 import { surgeOf } from '../../harm/surge.ts';
@@ -11,6 +12,7 @@ import { isEndorsedEnough } from '../../signals/endorsements.ts';
 import { reportOfCall } from '../../signals/loggedLines.ts';
 import { type ReadTransaction, recordsOfCalls } from '../../signals/readTransaction.ts';
 import { seenAt, seenIn } from '../../signals/seen.ts';
+import { isWithin } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import { type Observation, statedError } from '../observation.ts';
 import type { Text } from '#trace/texts/text.ts';
@@ -62,7 +64,7 @@ export function observedHarm(timeline: Timeline, harm: Harm): Observation<'harm'
     to,
     subject: `${channel} ${outcome} ${transactions[0]!.summary.txId.slice(0, 8)}`,
     ...(reason && { error: statedError(reason) }),
-    fit: (transaction) => (own.has(transaction) ? 'by_node' : null),
+    fit: (transaction) => (own.has(transaction) ? 'by_node' : becameStaleIn(harm, transaction) ? 'by_time' : null),
     ...(effect === 'invalid' && { records: recordsOfCalls(transactions) }),
     evidence: [
       seenAt(from, null, TEXTS.first()),
@@ -71,6 +73,16 @@ export function observedHarm(timeline: Timeline, harm: Harm): Observation<'harm'
     ],
   };
 }
+
+/** Whether a transaction conflicted after a slow endorsement, during a harm that consists of slow endorsements. */
+const becameStaleIn = (harm: Harm, call: ReadTransaction): boolean =>
+  harm.effect === 'slow' &&
+  harm.place.stage === 'endorse' &&
+  failureOfCall(call) === 'conflict' &&
+  call.summary.channel === harm.channel &&
+  call.summary.chaincode === (harm.place.chaincode ?? call.summary.chaincode) &&
+  isWithin(call.at, harm) &&
+  delaysBeforeBlock(call).includes('slow_endorse');
 
 const KINDS: Partial<Record<Harm['effect'], IncidentKind>> = { slow: 'transactions_slow', waiting: 'blocks_overdue' };
 

@@ -201,6 +201,32 @@ test('reports no incident during an upgrade of the only known container, and aft
   ]);
 });
 
+describe.for([0, 137])('a harmless rollout of a peer and an orderer that exit with code %i', (code) => {
+  const STOPPED = { kind: 'node_down', isOpen: false, cause: having(/was told to stop/) };
+
+  test.for([
+    ['no incident', 3, []],
+    ['a warning for each node', 20, ['warning', 'warning']],
+    ['an error for each node', 70, ['error', 'error']],
+  ] as const)('leaves %s if the nodes are away for %i seconds', async ([, seconds, severities]) => {
+    const [nodes, exit, back] = [[P11, O3], 41, 41 + seconds];
+    const timeOf = (node: ExampleNode, at: number) => (nodes.includes(node) && at > exit ? Math.max(at, back + 1) : at);
+    const scenario = new Scenario().blocks(0, back + 30, { timeOf });
+    for (const node of nodes) {
+      scenario.start(back + 0.3, node);
+      if (code === 0) {
+        scenario.report(exit - 0.1, node, 'stopped', STOP);
+      }
+    }
+    // Kubernetes kills a process that ignores the signal after 30 seconds.
+    const asked = code === 0 ? exit - 0.2 : exit - 30;
+    const containers = nodes.map((node) => new ContainerEvents(node).stopping(asked).exit(exit, code).start(back));
+    expect(await found(back + 30, scenario, new ContainerEvents(P02), ...containers)).toMatchObject(
+      severities.map((severity) => ({ ...STOPPED, severity })),
+    );
+  });
+});
+
 describe.for([0, 137])('a network whose containers all exit with code %i', (code) => {
   const stopped = () =>
     (code === 0 ? NODES : []).reduce((all, node) => all.report(20, node, 'stopped', STOP), working());

@@ -30,8 +30,8 @@ function isOneLateCall({ transactions }: Signals, { errors, to }: CauseEpisode):
 
 /** Groups an error under the chaincode of a nearby failed call, because a node's log often names only the container or package. */
 function subjectOf({ kind, chaincode, report, at }: ReportedCause, { outages }: Signals, all: Errors): string | null {
-  const symptoms = outages.flatMap((one) => (one.node === report.node && isWithin(at, one) ? one.symptoms : []));
-  const lacksDatabase = symptoms.some((one) => one.type === 'own' && one.report.kind === 'state_database_unreachable');
+  const signals = outages.flatMap((one) => (one.node === report.node && isWithin(at, one) ? one.signals : []));
+  const lacksDatabase = signals.some((one) => one.type === 'own' && one.report.kind === 'state_database_unreachable');
   const isOfCall = (one: ReportedCause) =>
     one.transaction !== null &&
     Math.abs(one.at - at) < MINUTE_MS &&

@@ -20,7 +20,7 @@ const OPEN = { ...LATE, evidence: {} };
 const outage = (fields: object = {}, kind = 'state_database_unreachable') => ({
   outages: [
     {},
-    { node: 'A/p', from: 0, to: null, symptoms: [{ type: 'lag' }, { type: 'own', report: { kind } }], ...fields },
+    { node: 'A/p', from: 0, to: null, signals: [{ type: 'lag' }, { type: 'own', report: { kind } }], ...fields },
   ],
 });
 const successes = (all: Record<string, number>) => ({

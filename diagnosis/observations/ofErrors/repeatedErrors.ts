@@ -24,7 +24,7 @@ const MIN_CALLS = 5;
 const MIN_REPORTS = 3;
 const LASTING_MS = 2 * MINUTE_MS;
 
-/** The kinds of events that can become repeated errors. All other kinds are symptoms of an outage, or are not errors. */
+/** The kinds of events that can become repeated errors. All other kinds are signals of an outage, or are not errors. */
 const KINDS: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>([
   'unrecognised',
   'request_refused',

@@ -51,6 +51,24 @@ test.for([
   expect(setting(stub({ timeline, transactions: [failedCall(AT, NO_PEERS)], outages: [] }))).toHaveLength(count);
 });
 
+test('a peer that the gateway finds only after a restart does not excuse its missing endorsers', () => {
+  const sketch = { life: { 'A/p': [0] }, starts: { 'A/p': [105_000] }, contacts: { 'B/p': [110_000] } };
+  const timeline = stubTimeline({ ...sketch, network: anchors() });
+  Object.assign(timeline.node('B/p').contacts[0]!, { by: 'A/p' });
+  expect(setting(stub({ timeline, transactions: [failedCall(AT, NO_PEERS)], outages: [] }))).toHaveLength(1);
+});
+
+test.for<[string, number, Record<string, number[]>]>([
+  ['found each other organisation 20 s ago', 1, { 'B/p': [80_000], 'B/q': [], 'A/q': [], 'bare-address': [] }],
+  ['found them later', 0, { 'B/p': [80_001] }],
+  ['found them only before the start', 0, { 'B/p': [60_000] }],
+  ['has yet to find one of them', 0, { 'B/p': [80_000], 'C/p': [] }],
+])('missing endorsers of a gateway that started 30 s ago and %s make %i faults', ([, count, contacts]) => {
+  const timeline = stubTimeline({ starts: { 'A/p': [70_000] }, contacts, network: anchors(['b:1']) });
+  timeline.nodes.flatMap((node) => node.contacts).forEach((contact) => Object.assign(contact, { by: 'A/p' }));
+  expect(setting(stub({ timeline, transactions: [failedCall(AT, NO_PEERS)], outages: [] }))).toHaveLength(count);
+});
+
 const expired = (at: number, node = 'A/p') => logLine(at, 'Closing connection to b', { node });
 
 test.for([

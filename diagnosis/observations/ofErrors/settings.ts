@@ -1,12 +1,13 @@
 import { MINUTE_MS, SECOND_MS } from '#base/timeUnits.ts';
+import { mspIdOf } from '#trace/organizationOf.ts';
 import { type Change, changesOf, isNamedIn } from '../../signals/changes.ts';
 import { isUntraced } from '../../signals/reports.ts';
-import { between, isWithin, lastUntil } from '../../signals/time.ts';
+import { between, firstAfter, isWithin, lastUntil } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import { theOnly, uniqueIds } from '../../basics/distinct.ts';
 import type { End } from '../../signals/episodes.ts';
 import type { Errors, ReportedCause } from './reportedCauses.ts';
-import { APART_MS, NOTICE_MS, STARTUP_MS } from '../../signals/durations.ts';
+import { APART_MS, NOTICE_MS, SETTLING_MS, STARTUP_MS } from '../../signals/durations.ts';
 import type { Observation } from '../observation.ts';
 import type { Signals } from '../signals.ts';
 import { chaincodeOf, errorObserver, type Particulars, refusalEnd, successEnd } from './errorEpisodes.ts';
@@ -80,8 +81,7 @@ function aboutChaincode(timeline: Timeline, errors: Errors): Particulars {
   };
 }
 
-export const isOfChaincode = (errors: Errors): boolean =>
-  errors[0]!.kind !== 'clock_skew' && chaincodeOf(errors) !== null;
+const isOfChaincode = (errors: Errors): boolean => errors[0]!.kind !== 'clock_skew' && chaincodeOf(errors) !== null;
 
 function nextCall(timeline: Timeline, errors: Errors, overdueMs: number): End | null {
   const { report, transaction } = errors.at(-1)!;
@@ -108,13 +108,31 @@ function wasTransient(timeline: Timeline, errors: Errors): boolean {
   const { life, starts, work } = timeline.node(report.node);
   const mayHaveStarted = lastUntil(starts, from) === undefined && lastUntil(life, from - NOTICE_MS) === undefined;
   const peers = timeline.nodes.filter(({ id }) => timeline.isPeer(id));
-  const hasFoundPeer = peers.some(({ contacts }) => between(contacts, at, to).some(({ by }) => by === report.node));
+  // A new process finds all peers again, which says nothing about the errors of the old one.
+  const until = Math.min(to, firstAfter(starts, at)?.at ?? Infinity);
+  const hasFoundPeer = peers.some(({ contacts }) => between(contacts, at, until).some(({ by }) => by === report.node));
   const configs = timeline.evidence.network.configs(report.channel ?? '');
   return (
     errors.every(lacksEndorsers) &&
     !configs.some((one) => isWithin(Date.parse(one.at), { from, to }, SECOND_MS)) &&
     (hasFoundPeer || (mayHaveStarted && between(work, at, to).length > 0))
   );
+}
+
+/** After a start, gossip needs up to a minute. It needs less if the gateway soon finds a peer of each other organisation. */
+function isGossipStarting(timeline: Timeline, gateway: string, at: number): boolean {
+  const start = timeline.lastStart(gateway, at);
+  if (at - start >= STARTUP_MS) {
+    return false;
+  }
+  const others = timeline.nodes.filter(
+    ({ id }) => timeline.isPeer(id) && ![null, mspIdOf(gateway)].includes(mspIdOf(id)),
+  );
+  const found = others.filter(({ contacts }) =>
+    between(contacts, start, at - SETTLING_MS).some(({ by }) => by === gateway),
+  );
+  const organizations = new Set(found.map(({ id }) => mspIdOf(id)));
+  return found.length === 0 || others.some(({ id }) => !organizations.has(mspIdOf(id)));
 }
 
 /** Whether too few peers were known only because a peer was unavailable or gossip had just started. */
@@ -126,11 +144,10 @@ function isOfAbsentPeer({ timeline, outages }: Signals, error: ReportedCause): b
   const hasNoAnchors = timeline.evidence.network
     .config(report.channel ?? '', Infinity)
     ?.organizations.every(({ anchor_peers: anchors = [] }) => anchors.length === 0);
-  const start = timeline.lastStart(report.node, at);
   const peer = report.other ?? report.node;
   const recent = lacksEndorsers(error) ? [] : between(timeline.reports, at - MINUTE_MS, report.at);
   return (
-    (at - start < STARTUP_MS && isOfMissingPeers(error) && hasNoAnchors !== true) ||
+    (isGossipStarting(timeline, report.node, at) && isOfMissingPeers(error) && hasNoAnchors !== true) ||
     recent.some(({ node, says }) => node === peer && says.has('member_expired')) ||
     outages.some((one) => timeline.isPeer(one.node) && isWithin(at, one, APART_MS, NOTICE_MS))
   );

@@ -6,7 +6,7 @@ import { uniqueIds } from '../../basics/distinct.ts';
 import { between, groupedBy, isWithin, runsBy, runsOf } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Accusation } from '../../basics/incident.ts';
-import type { Outage } from '../../outages/outages.ts';
+import type { Outage } from '../../outages/outage.ts';
 import { consentersOf } from '../../signals/consenters.ts';
 import { type Claim, claimsOf } from './claims.ts';
 import { couldHaveOrdered, waitedMs } from './leftOut.ts';

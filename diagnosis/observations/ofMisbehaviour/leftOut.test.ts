@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { stub } from '#test/kit/trace/exampleHarm.ts';
 import { type Sketch, stubTimeline } from '#test/kit/trace/stubTimeline.ts';
-import type { Outage } from '../../outages/outages.ts';
+import type { Outage } from '../../outages/outage.ts';
 import { couldHaveOrdered } from './leftOut.ts';
 
 const away = (node: string, fields: object = {}) =>
-  stub<Outage>({ node, from: 0, to: null, starts: [], symptoms: [], ...fields });
+  stub<Outage>({ node, from: 0, to: null, starts: [], signals: [], ...fields });
 const restarted = (node: string, at: number, by: string) =>
   away(node, {
     starts: [1000, 5000],
-    symptoms: [
+    signals: [
       { type: 'own', at: 0 },
-      { type: 'complaint', at, by },
+      { type: 'failed_contact', at, by },
     ],
   });
 

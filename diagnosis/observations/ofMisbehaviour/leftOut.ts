@@ -1,7 +1,7 @@
 import { quorumOf } from '#base/quorums.ts';
 import { between, overlaps, type Period } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import type { Outage } from '../../outages/outages.ts';
+import type { Outage } from '../../outages/outage.ts';
 import { consentersOf } from '../../signals/consenters.ts';
 import { isExcused } from '../../reach/excuses.ts';
 import type { Claim } from './claims.ts';
@@ -45,11 +45,11 @@ export function couldHaveOrdered(timeline: Timeline, outages: readonly Outage[],
 }
 
 /**
- * Ends an outage at the restart if no consenter complained later. Otherwise it would last until the leader's next block, which a censor
+ * Ends an outage at the restart if no consenter missed it later. Otherwise it would last until the leader's next block, which a censor
  * never proposes. Late reports of peers about a lost connection say nothing about consensus.
  */
-function untilRestart({ from, to, starts, symptoms }: Outage, consenters: readonly string[]): Period {
+function untilRestart({ from, to, starts, signals }: Outage, consenters: readonly string[]): Period {
   const start = starts.at(-1);
-  const relevant = symptoms.filter((one) => one.type !== 'complaint' || consenters.includes(one.by));
+  const relevant = signals.filter((one) => one.type !== 'failed_contact' || consenters.includes(one.by));
   return { from, to: start !== undefined && relevant.every(({ at }) => at <= start) ? start : to };
 }

@@ -31,15 +31,15 @@ test.for<[string, object, number]>([
   ['a restart that only the withheld block proved to be over', {}, 1],
   ['a start during the wait', { starts: [1000, 6000] }, 0],
   ['a restart without a proof of recovery', { to: 10_000 }, 0],
-  ['a symptom during the wait', { symptoms: [{ at: 0 }, { at: 6000 }] }, 0],
-  ['a lag that reaches into the wait', { symptoms: [{ type: 'lag', at: 0, lag: { until: 6000 } }] }, 0],
+  ['a signal during the wait', { signals: [{ at: 0 }, { at: 6000 }] }, 0],
+  ['a lag that reaches into the wait', { signals: [{ type: 'lag', at: 0, lag: { until: 6000 } }] }, 0],
   ['a freeze that reaches into the wait', { starts: [], to: 6000 }, 0],
   ['an earlier freeze', { starts: [], to: 5999 }, 1],
   ['a freeze of another orderer', { starts: [], node: 'o2' }, 1],
   ['a freeze of the peer', { starts: [], node: 'p' }, 0],
   ['a lag of the peer', { starts: [], node: 'p', lags: [{}] }, 1],
 ])('counts the accusations after %s', ([, fields, count]) => {
-  const outage = { node: 'o', from: 0, to: 9999, starts: [5999], symptoms: [{ at: 0 }], lags: [], ...fields };
+  const outage = { node: 'o', from: 0, to: 9999, starts: [5999], signals: [{ at: 0 }], lags: [], ...fields };
   const timeline = stubTimeline({ reports: [withheld(10_000)] });
   expect(withheldBlocks(stub({ timeline, outages: [{ node: 'q' }, outage] }))).toHaveLength(count);
 });

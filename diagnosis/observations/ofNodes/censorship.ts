@@ -4,10 +4,10 @@ import { uniqueIds } from '../../basics/distinct.ts';
 import type { Report } from '../../signals/reports.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import { endOf, firstAfter, laterEnd, overlaps, runsBy } from '../../signals/time.ts';
-import { isCensorship } from '../../outages/symptoms.ts';
+import { isCensorship } from '../../outages/eventKinds.ts';
 import { isExcused } from '../../reach/excuses.ts';
 import { NOTICE_MS } from '../../signals/durations.ts';
-import type { Outage } from '../../outages/outages.ts';
+import type { Outage } from '../../outages/outage.ts';
 import { observedAt, type Observer } from '../observation.ts';
 
 /** How long the peer had waited for the block. Go peers do not log this, so Fabric's default is assumed. */
@@ -30,7 +30,7 @@ function hadOwnFault(timeline: Timeline, { at, node, channel, waitedMs }: Report
 const wasBackFor = (outage: Outage, { from, to }: { from: number; to: number }): boolean =>
   (outage.starts.at(-1) ?? Infinity) < from &&
   endOf(outage) < to &&
-  outage.symptoms.every((one) => (one.type === 'lag' ? (one.lag.until ?? Infinity) : one.at) < from);
+  outage.signals.every((one) => (one.type === 'lag' ? (one.lag.until ?? Infinity) : one.at) < from);
 
 /** Finds peers of a BFT channel that accuse an orderer of withholding blocks while that orderer was running. */
 export const withheldBlocks: Observer = ({ timeline, outages }) => {
@@ -40,7 +40,7 @@ export const withheldBlocks: Observer = ({ timeline, outages }) => {
       const wait = { from: at - waitOf(waitedMs), to: at };
       // A peer that was frozen finds its own timers expired, so its report does not count.
       const isOfEither = (one: Outage) =>
-        one.node === (other ?? one.node) || (one.node === node && one.symptoms.length > one.lags.length);
+        one.node === (other ?? one.node) || (one.node === node && one.signals.length > one.lags.length);
       const hasFailed = outages.some((one) => isOfEither(one) && overlaps(one, wait) && !wasBackFor(one, wait));
       return !hasFailed && !isExcused(timeline, channel, [node, other], wait);
     });

@@ -13,7 +13,7 @@ import { PROBE_TEXTS } from './probeTexts.ts';
 const CERTIFICATE = { area: 'certificates', element: { part: 'identity' } } as const;
 const CALLS = { kind: 'transactions_failing', area: 'chaincode' } as const;
 
-/** The fault that each topic shows. Silence and missing blocks are symptoms of outages instead. */
+/** The fault that each topic shows. Silence and missing blocks are signals of outages instead. */
 const FAULTS = {
   own_link: { kind: 'blind_spot', severity: 'warning' },
   expired: { ...CERTIFICATE, kind: 'certificate_expired' },

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { callOf, stub, summaryOf } from '#test/kit/trace/exampleHarm.ts';
 import { reportOf, type Sketch, stubTimeline, viewOf } from '#test/kit/trace/stubTimeline.ts';
-import { byOrigin, type Symptom } from '../../outages/symptoms.ts';
+import { splitByType, type OutageSignal } from '../../outages/outageSignal.ts';
 import { ledChannels, observedOutage } from './nodeOutages.ts';
 
 const seen = { at: 100_000, text: { values: {} } };
 const heard = (fields: object = {}) =>
-  ({ type: 'complaint', at: 100_000, by: 'q', failure: 'refused', seen, ...fields }) as Symptom;
-const stop = (at: number) => ({ type: 'own', at, seen, report: reportOf(at, 'p', 'stopped') }) as Symptom;
-const outageWith = (symptoms: Symptom[], fields: object = {}, sketch?: Sketch) =>
+  ({ type: 'failed_contact', at: 100_000, by: 'q', failure: 'refused', seen, ...fields }) as OutageSignal;
+const stop = (at: number) => ({ type: 'own', at, seen, report: reportOf(at, 'p', 'stopped') }) as OutageSignal;
+const outageWith = (signals: OutageSignal[], fields: object = {}, sketch?: Sketch) =>
   observedOutage(
     stubTimeline(sketch),
     stub({
@@ -17,26 +17,26 @@ const outageWith = (symptoms: Symptom[], fields: object = {}, sketch?: Sketch) =
       to: 160_000,
       starts: [],
       recovery: null,
-      symptoms,
-      ...byOrigin(symptoms),
+      signals,
+      ...splitByType(signals),
       ...fields,
     }),
   );
 
-test.for<[string, Symptom, object, string | null, Sketch?]>([
+test.for<[string, OutageSignal, object, string | null, Sketch?]>([
   ['a stop of less than a minute', stop(104_999), { to: 159_999 }, 'warn'],
   ['a stop of a minute', stop(100_000), {}, null],
   ['a stop after the failure', stop(105_000), { to: 159_999 }, null],
   ['a start within a minute', stop(100_000), { starts: [159_999] }, 'warn'],
   ['a later start', stop(100_000), { starts: [110_000, 160_000] }, null],
-  ['a minute of gossip’s complaint', heard(), {}, null],
+  ['a minute of gossip’s failed contact', heard(), {}, null],
   ['a failed call', heard({ isOfCall: true }), {}, 'warn'],
   ['a failed call to a node with a log', heard({ isOfCall: true }), {}, null, { life: { p: [0] } }],
-  ['a complaint about an orderer', heard(), { node: 'o' }, 'warn'],
-  ['a standing complaint', heard({ isStanding: true }), { node: 'o' }, null],
+  ['a failed contact about an orderer', heard(), { node: 'o' }, 'warn'],
+  ['a lasting failed contact', heard({ holdsUntilSuccess: true }), { node: 'o' }, null],
   ['a brief outage', heard(), { isBrief: true }, 'drop'],
-])('what becomes of %s without harm', ([, symptom, fields, expected, sketch]) => {
-  expect(outageWith([symptom], fields, sketch).ifHarmless).toBe(expected);
+])('what becomes of %s without harm', ([, signal, fields, expected, sketch]) => {
+  expect(outageWith([signal], fields, sketch).ifHarmless).toBe(expected);
 });
 
 const rejected = (at: number, error: object = {}, submittedAfter: number | null = null) =>

@@ -3,9 +3,9 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { theOnly, uniqueIds } from '../../basics/distinct.ts';
 import { causeOf } from '../../causes/findCause.ts';
 import { channelStopsOf } from '../../outages/channelStops.ts';
-import type { Outage } from '../../outages/outages.ts';
-import { isBeyond } from '../../outages/restarts.ts';
-import { type Complaint, isOfLag } from '../../outages/symptoms.ts';
+import type { Outage } from '../../outages/outage.ts';
+import { isTooBriefForHarm } from '../../outages/restarts.ts';
+import { type FailedContact, isOfLag } from '../../outages/outageSignal.ts';
 import { exitAt } from '../../signals/containers.ts';
 import { APART_MS, BRIEF_MS, NOTICE_MS, SETTLING_MS, STALL_MS, STARTUP_MS } from '../../signals/durations.ts';
 import { type ReadTransaction, waitedForEndorsers } from '../../signals/readTransaction.ts';
@@ -26,7 +26,9 @@ const TEXTS = defineTexts('incident.proof', {
 
 /** The nodes that did not work. A node that only lacked blocks because its links were cut belongs to the observation of those links. */
 export const nodeOutages: Observer = ({ timeline, outages, harms }) =>
-  outages.filter((one) => !one.isIsolated && !isBeyond(one, harms)).map((one) => observedOutage(timeline, one));
+  outages
+    .filter((one) => !one.isIsolated && !isTooBriefForHarm(one, harms))
+    .map((one) => observedOutage(timeline, one));
 
 /** The channels in which the orderer was the leader when it failed. */
 export function ledChannels({ views }: Timeline, { node, from }: Pick<Outage, 'node' | 'from'>): string[] {
@@ -45,7 +47,7 @@ export const observedOutage = (timeline: Timeline, outage: Outage): Observation<
   observerOf(timeline)(outage);
 
 function observe(timeline: Timeline, outage: Outage): Observation<'outage'> {
-  const { node, from, to, symptoms, isBrief } = outage;
+  const { node, from, to, signals, isBrief } = outage;
   const isOrderer = timeline.isOrderer(node);
   const led = isOrderer ? ledChannels(timeline, outage) : [];
   const fact = outageFact(timeline, outage, led.length > 0);
@@ -73,8 +75,8 @@ function observe(timeline: Timeline, outage: Outage): Observation<'outage'> {
     ...(stated && { error: statedError(stated) }),
     ...(report && { error: statedError(reasonOf(report), report.message) }),
     ifHarmless: isBrief ? 'drop' : isPlanned ? 'warn' : null,
-    affectedNodes: outage.complaints.map(({ by }) => by),
-    evidence: [...symptoms.map(({ seen }) => seen), ...proofsOf(outage, isOrderer)],
+    affectedNodes: outage.failedContacts.map(({ by }) => by),
+    evidence: [...signals.map(({ seen }) => seen), ...proofsOf(outage, isOrderer)],
     fit: isOrderer
       ? fitOfOrderer(outage, led, lastUntil(timeline.node(node).work, from)?.at)
       : (transaction) => fitOfPeer(outage, kind, transaction),
@@ -84,24 +86,25 @@ function observe(timeline: Timeline, outage: Outage): Observation<'outage'> {
 /** Whether the node was running and only lacked blocks. */
 export function isStarved(one: Observation): boolean {
   const outage = outageOf(one);
-  return outage !== undefined && outage.starts.length === 0 && outage.symptoms.every(isOfLag);
+  return outage !== undefined && outage.starts.length === 0 && outage.signals.every(isOfLag);
 }
 
 /**
  * Whether the outage looks like a planned restart: the node was stopped or has no collected log, and has not been away for longer than a
  * restart takes.
  */
-function mayBePlanned(timeline: Timeline, { node, from, to, starts, symptoms, own }: Outage): boolean {
+function mayBePlanned(timeline: Timeline, { node, from, to, starts, signals, own }: Outage): boolean {
   const isStopped =
     own.some(({ kind, at }) => kind === 'stopped' && at - from < APART_MS) ||
     exitAt(timeline, node, from)?.manner === 'orderly';
-  const isOnlyHeardOf = !timeline.hasLog(node) && symptoms.every(({ type }) => type === 'complaint');
+  const isOnlyHeardOf = !timeline.hasLog(node) && signals.every(({ type }) => type === 'failed_contact');
   // Leaders and gossip report a node's return. Otherwise, only a block or a further call would show that the node is back.
-  const isWatched = (one: Complaint) => one.isStanding === true || (timeline.isPeer(node) && one.isOfCall !== true);
-  const isMissed = symptoms.some(
-    (one) => one.type === 'lag' || (starts.length === 0 && (one.type !== 'complaint' || isWatched(one))),
+  const isWatched = (one: FailedContact) =>
+    one.holdsUntilSuccess === true || (timeline.isPeer(node) && one.isOfCall !== true);
+  const isMissed = signals.some(
+    (one) => one.type === 'lag' || (starts.length === 0 && (one.type !== 'failed_contact' || isWatched(one))),
   );
-  const until = isMissed ? (to ?? timeline.at) : Math.max(symptoms.at(-1)!.at, starts.at(-1) ?? from);
+  const until = isMissed ? (to ?? timeline.at) : Math.max(signals.at(-1)!.at, starts.at(-1) ?? from);
   return (isStopped || isOnlyHeardOf) && until - from < STARTUP_MS;
 }
 

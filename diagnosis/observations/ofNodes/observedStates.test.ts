@@ -4,7 +4,7 @@ import { described, observationOf } from '#test/kit/trace/exampleObservation.ts'
 import { containerOf, reportOf, type Sketch, stubTimeline, textNames, viewOf } from '#test/kit/trace/stubTimeline.ts';
 import { observedStates } from './observedStates.ts';
 import { caseOf } from './outageCase.ts';
-import type { Outage } from '../../outages/outages.ts';
+import type { Outage } from '../../outages/outage.ts';
 
 /** The state of one kind for an outage of `p` that began at 10 s. */
 function stateOf(kind: RegExp, fields: object, sketch: Sketch = {}) {
@@ -17,17 +17,17 @@ function stateOf(kind: RegExp, fields: object, sketch: Sketch = {}) {
     to: null,
     own: [],
     probes: [],
-    complaints: [],
+    failedContacts: [],
     starts: [],
     lags,
     ...fields,
   });
-  const symptoms = stub<Outage['symptoms']>([
-    ...outage.complaints,
+  const signals = stub<Outage['signals']>([
+    ...outage.failedContacts,
     ...outage.probes.map((report) => ({ type: 'probe', report })),
     ...outage.lags.map((lag) => ({ type: 'lag', lag })),
   ]);
-  const known = caseOf(timeline, { ...outage, symptoms });
+  const known = caseOf(timeline, { ...outage, signals });
   const state = observedStates(known)
     .map((read) => read(known))
     .find((one) => kind.test(one?.kind ?? ''));
@@ -41,8 +41,8 @@ function wordsOf(observed: ReturnType<typeof stateOf>): string {
   const own = textNames([title, statements, nextStep]) + (isUnexplained ? ' (unexplained)' : '');
   return [own, textNames(candidates)].filter((names) => names !== '').join(' | ');
 }
-const heard = (at: number, failure = 'refused', isStanding = false) => ({
-  complaints: [{ at, failure, by: 'q', isStanding, seen: { at, text: { values: {} } } }],
+const heard = (at: number, failure = 'refused', holdsUntilSuccess = false) => ({
+  failedContacts: [{ at, failure, by: 'q', holdsUntilSuccess, seen: { at, text: { values: {} } } }],
 });
 const probed = (failure: string) => ({ probes: [{ at: 50_000, failure }] });
 const stopped = (...all: number[]) => ({ own: all.map((at) => reportOf(at, 'p', 'stopped')) });

@@ -1,7 +1,7 @@
 import { SECOND_MS } from '#base/timeUnits.ts';
 import { uniqueIds } from '../../basics/distinct.ts';
 import { unansweredSubmissions } from '../../outages/submissions.ts';
-import { isRequestTimeout } from '../../outages/symptoms.ts';
+import { isRequestTimeout } from '../../outages/eventKinds.ts';
 import { consentersOf } from '../../signals/consenters.ts';
 import { exitAt } from '../../signals/containers.ts';
 import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, SETTLING_MS, STALL_MS } from '../../signals/durations.ts';
@@ -22,8 +22,8 @@ function restartedInVain(known: Case): OutageState {
 }
 
 /** Whether the node wrote records between two signs that it was gone. It was then neither down nor frozen. */
-function loggedMeanwhile({ timeline, outage: { node, from, to, probes, complaints } }: Case): boolean {
-  const until = probes.length > 0 ? (to ?? timeline.at) : (complaints.at(-1)?.at ?? 0);
+function loggedMeanwhile({ timeline, outage: { node, from, to, probes, failedContacts } }: Case): boolean {
+  const until = probes.length > 0 ? (to ?? timeline.at) : (failedContacts.at(-1)?.at ?? 0);
   const life = between(timeline.node(node).life, from + APART_MS, until - APART_MS);
   return life[0] !== undefined && life[0].at - from < SETTLING_MS && life.at(-1)!.at - life[0].at >= STALL_MS;
 }
@@ -42,8 +42,8 @@ function exited({ timeline, outage: { node, from, own, starts }, next }: Case): 
 
 /** A firewall also refuses connections, so they never prove that the node is down. */
 function refusing(known: Case): OutageState | null {
-  const { from, probes, complaints, starts } = known.outage;
-  const refusal = [...probes, ...complaints].find(({ failure }) => failure === 'refused');
+  const { from, probes, failedContacts, starts } = known.outage;
+  const refusal = [...probes, ...failedContacts].find(({ failure }) => failure === 'refused');
   const isInTime = refusal !== undefined && (probes.length > 0 || refusal.at - from < NOTICE_MS);
   const isAmbiguous = !isOnlyHeardOf(known.timeline, known.outage);
   return !isInTime || starts.length > 0 || loggedMeanwhile(known)
@@ -51,13 +51,20 @@ function refusing(known: Case): OutageState | null {
     : { name: 'refusing', kind: 'node_down', basis: 'process', at: refusal.at, isAmbiguous };
 }
 
+/** A new orderer logs nothing until the leader has connected to it, so its silence does not show a freeze. */
+function hasWaitedSinceStart({ timeline, outage: { node, from, probes } }: Case): boolean {
+  const start = timeline.lastStart(node, from);
+  const isNew = from - start < NOTICE_MS && between(timeline.node(node).work, start, from).length === 0;
+  return isNew && timeline.isOrderer(node) && !probes.some(({ failure }) => failure === 'silent');
+}
+
 /** A node that wrote no record and did not respond. */
 function silent(known: Case): OutageState | null {
   const { timeline, outage, next } = known;
-  const { own, probes, complaints } = outage;
+  const { own, probes, failedContacts } = outage;
   const common = { kind: 'node_frozen', basis: 'silence' } as const;
-  // A peer counts as silent only with a complaint or a failed probe. Otherwise it may just have received no blocks.
-  const isReported = complaints.length > 0 || probes.some(({ kind }) => kind !== 'behind');
+  // A peer counts as silent only with a failed contact or a failed probe. Otherwise it may just have received no blocks.
+  const isReported = failedContacts.length > 0 || probes.some(({ kind }) => kind !== 'behind');
   // A BFT orderer that gets no messages logs nothing either. Unlike a resumed orderer, it does not catch up after its next record.
   const isBft = outage.lags.some(({ channel }) => consentersOf(timeline, channel).isBft);
   const isStarved = isBft && endOf(outage) > (next?.at ?? 0) + STALL_MS;
@@ -79,11 +86,11 @@ function silent(known: Case): OutageState | null {
     const workedAt = firstAfter(work, next.at - 1)?.at ?? timeline.at;
     const calls = timeline.reportsBy(outage.node, outage.from, Math.min(workedAt, endOf(outage)) - STALL_MS);
     const hasCalled = calls.some((one) => isFailedCall(one) && one.waitedMs === null);
-    if (isStillLate || hasCalled || own.some(({ at }) => at < next.at)) {
+    if (isStillLate || hasCalled || hasWaitedSinceStart(known) || own.some(({ at }) => at < next.at)) {
       return null;
     }
     // An idle node logs nothing either, so its silence does not confirm a failed probe.
-    const isAmbiguous = isReported ? complaints.length + outage.lags.length === 0 : isBft;
+    const isAmbiguous = isReported ? failedContacts.length + outage.lags.length === 0 : isBft;
     // Use the end of the outage if it is earlier: on an idle channel, others hear from the node long before it records anything.
     return { ...common, name: 'resumed', until: Math.min(next.at, endOf(outage)), isAmbiguous };
   }
@@ -97,9 +104,9 @@ const isFailedCall = (one: Report) => !one.isEnd && CONNECTION_PROBLEMS.has(one.
 
 /** A node that is running, but does not receive or does not commit blocks. */
 function stuck({ timeline, outage, runningSince, next }: Case): OutageState | null {
-  const { own, complaints, probes, lags } = outage;
+  const { own, failedContacts, probes, lags } = outage;
   const lag = lags.find(({ isProved }) => isProved);
-  if (own.length === 0 && (lag === undefined || (next === null && complaints.length + probes.length > 0))) {
+  if (own.length === 0 && (lag === undefined || (next === null && failedContacts.length + probes.length > 0))) {
     return null;
   }
   // Do not take a later stop as the reason, because it does not explain the missing blocks.
@@ -144,5 +151,5 @@ function probedBehind({ outage }: Case): OutageState | null {
 }
 
 export function unreachable(): OutageState {
-  return { name: 'unreachable', kind: 'node_unreachable', basis: 'complaints' };
+  return { name: 'unreachable', kind: 'node_unreachable', basis: 'failed_contacts' };
 }

@@ -8,10 +8,11 @@ test.for<[string, number, object, boolean]>([
   ['it logs only while it starts', 30_000, {}, false],
   ['it has caught up by then', 40_000, { lags: [{ isProved: true, until: 30_000 }] }, false],
   ['its lag is not proved', 40_000, { lags: [{ until: null }] }, false],
-  ['others complain meanwhile', 40_000, { lags: [], symptoms: [{ at: 40_000 }] }, true],
-  ['it has exited since', 40_000, { symptoms: [{ at: 50_000, type: 'own', report: { kind: 'stopped' } }] }, false],
+  ['others complain meanwhile', 40_000, { lags: [], signals: [{ at: 40_000 }] }, true],
+  ['it has exited since', 40_000, { signals: [{ at: 50_000, type: 'own', report: { kind: 'stopped' } }] }, false],
   ['it was started again', 40_000, { starts: [10_000, 50_000] }, false],
   ['it ran for most of the outage', 40_001, { to: 61_000 }, true],
+  ['it only waited 23 s for the leader to connect again', 33_000, { to: 33_000 }, false],
   ['it ran for half of the outage', 40_000, { to: 61_000 }, false],
   ['the record belongs to the next start', 47_001, { to: 61_000, starts: [10_000, 50_000] }, false],
 ])('whether a restarted node ran in vain if %s', ([, at, fields, expected]) => {
@@ -21,7 +22,7 @@ test.for<[string, number, object, boolean]>([
     to: null,
     own: [],
     starts: [10_000],
-    symptoms: [],
+    signals: [],
     lags: [{}, { isProved: true, until: null }],
     ...fields,
   };

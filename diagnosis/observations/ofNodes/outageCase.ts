@@ -2,16 +2,16 @@ import { SECOND_MS } from '#base/timeUnits.ts';
 import { EXITS } from '#trace/record/nodeEvents.ts';
 import type { IncidentKind } from '../../basics/kinds.ts';
 import { type Cause, causeOf } from '../../causes/findCause.ts';
-import type { Outage } from '../../outages/outages.ts';
-import type { Symptom } from '../../outages/symptoms.ts';
+import type { Outage } from '../../outages/outage.ts';
+import type { OutageSignal } from '../../outages/outageSignal.ts';
 import { type Exit, exitAt } from '../../signals/containers.ts';
-import { BRIEF_MS, IN_FLIGHT_MS, SETTLING_MS } from '../../signals/durations.ts';
+import { BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, SETTLING_MS } from '../../signals/durations.ts';
 import { isCrash, type Report } from '../../signals/reports.ts';
 import { between, runsOf } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 
 /** What a state is based on, from the least direct evidence to the most direct. */
-export const BASES = ['complaints', 'blocks', 'silence', 'process', 'own_failure', 'own_reason'] as const;
+export const BASES = ['failed_contacts', 'blocks', 'silence', 'process', 'own_failure', 'own_reason'] as const;
 
 type Said = Pick<Report, 'node' | 'message'>;
 
@@ -62,20 +62,27 @@ export function caseOf(timeline: Timeline, outage: Outage) {
   };
 }
 
-const isExit = (one: Symptom) => one.type === 'own' && EXITS.has(one.report.kind);
+const isExit = (one: OutageSignal) => one.type === 'own' && EXITS.has(one.report.kind);
 
-/** The start of a process that ran but did not work. It describes the outage if it still runs, or ran for most of the time. */
-function faultyStart(timeline: Timeline, { node, from, to, starts, symptoms, lags }: Outage): number | undefined {
+/**
+ * The start of a process that ran but did not work. It describes the outage if it still runs, or ran for most of the time. A process that
+ * worked within `NOTICE_MS` only waited for other nodes, whose last attempt to reach the old process may take 20 s to fail.
+ */
+function faultyStart(timeline: Timeline, { node, from, to, starts, signals, lags }: Outage): number | undefined {
   const { life, contacts } = timeline.node(node);
   return starts.find((start, index) => {
     const next = starts[index + 1] ?? Infinity;
-    const end = Math.min(between(symptoms, start, next).find(isExit)?.at ?? next - BRIEF_MS, to ?? Infinity);
+    const end = Math.min(between(signals, start, next).find(isExit)?.at ?? next - BRIEF_MS, to ?? Infinity);
     const settled = start + SETTLING_MS;
     const seenAt = Math.max(...[life, contacts].map((signs) => between(signs, settled, end).at(-1)?.at ?? 0));
     const hasFailed =
       lags.some(({ isProved, until }) => isProved && (until ?? Infinity) > settled) ||
-      between(symptoms, settled, seenAt).some((one) => !isExit(one));
-    return seenAt > 0 && hasFailed && (to === null ? end === Infinity : seenAt - start > (to - from) / 2);
+      between(signals, settled, seenAt).some((one) => !isExit(one));
+    return (
+      seenAt > 0 &&
+      hasFailed &&
+      (to === null ? end === Infinity : seenAt - start > Math.max(NOTICE_MS, (to - from) / 2))
+    );
   });
 }
 
@@ -85,6 +92,6 @@ export function reasonOf({ message, release }: Report): Cause | null {
   return cause?.isSymptom === true ? null : cause;
 }
 
-/** Whether only the complaints of other nodes show the outage. They prove no more than that the node is unreachable at one address. */
-export const isOnlyHeardOf = (timeline: Timeline, { node, from, symptoms, complaints }: Outage): boolean =>
-  complaints.length === symptoms.length && !timeline.hasLog(node) && exitAt(timeline, node, from) === undefined;
+/** Whether only the failed contacts of other nodes show the outage. They prove no more than that the node is unreachable at one address. */
+export const isOnlyHeardOf = (timeline: Timeline, { node, from, signals, failedContacts }: Outage): boolean =>
+  failedContacts.length === signals.length && !timeline.hasLog(node) && exitAt(timeline, node, from) === undefined;

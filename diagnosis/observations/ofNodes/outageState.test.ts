@@ -35,9 +35,9 @@ test.for<[string, Report[], string, boolean]>([
     own: reports,
     starts: [],
     probes: [],
-    complaints: [],
+    failedContacts: [],
     lags: [],
-    symptoms: [],
+    signals: [],
   };
   const timeline = stubTimeline();
   const fact = outageFact(timeline, stub(outage), false);

@@ -1,4 +1,4 @@
-import type { Outage } from '../../outages/outages.ts';
+import type { Outage } from '../../outages/outage.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import { observedStates } from './observedStates.ts';
 import { BASES, caseOf, type OutageFact, type OutageState } from './outageCase.ts';

@@ -59,7 +59,7 @@ test.for<[string, Report[], number[], number | null, string, number?]>([
   ],
 ])('describes %s', ([, own, starts, to, texts, relapses]) => {
   const timeline = stubTimeline({ starts: { p: starts } });
-  const known = caseOf(timeline, stub({ node: 'p', from: 5000, to, own, starts, probes: [], lags: [], symptoms: [] }));
+  const known = caseOf(timeline, stub({ node: 'p', from: 5000, to, own, starts, probes: [], lags: [], signals: [] }));
   const state = REPORTED_FAULTS.flatMap((read) => read(known) ?? [])[0]!;
   const { title, statements, nextStep } = outageNarrative(timeline, { ...known, state, earlier: [], wasLeader: false });
   expect([textNames([title, statements, nextStep]), state.relapses]).toEqual([texts, relapses]);

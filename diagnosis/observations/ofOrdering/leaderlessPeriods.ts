@@ -7,7 +7,7 @@ import type { Report } from '../../signals/reports.ts';
 import { between, overlaps } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import { failedLinksOf } from '../../reach/matrix.ts';
-import { isRequestTimeout } from '../../outages/symptoms.ts';
+import { isRequestTimeout } from '../../outages/eventKinds.ts';
 import { consentersOf } from '../../signals/consenters.ts';
 import { fitOfStandstill } from './orderingFit.ts';
 import { APART_MS, IN_FLIGHT_MS, SETTLING_MS, STALL_MS, STARTUP_MS } from '../../signals/durations.ts';

@@ -9,7 +9,7 @@ import { isAwayAt, withLostQuorums } from './quorum.ts';
 type Away = Observation<'outage'>;
 
 function away(node: string, from = 100_000, to: number | null = null, more: object = {}, fields: Partial<Away> = {}) {
-  const outage = { node, from, to, own: [], lags: [], starts: [], symptoms: [{ type: 'own', at: from }], ...more };
+  const outage = { node, from, to, own: [], lags: [], starts: [], signals: [{ type: 'own', at: from }], ...more };
   const state = { name: 'exited', basis: 'process', kind: fields.kind ?? 'node_down' };
   const fact = { outage, state, earlier: [] };
   return stub<Away>({
@@ -82,7 +82,7 @@ test.for<[string, Away[], object[], Sketch?]>([
 const heard = (failure: string, ...callers: string[]) =>
   callers.map((by, n) =>
     away(`o${n + 1}`, 100_000, null, {
-      symptoms: [{ type: 'complaint', at: 100_000, seen: { at: 100_000 }, failure, by }],
+      signals: [{ type: 'failed_contact', at: 100_000, seen: { at: 100_000 }, failure, by }],
     }),
   );
 
@@ -119,11 +119,11 @@ test.for<[object, Sketch, boolean]>([
   [{ at: 40_000 }, {}, true],
   [{ at: 39_999 }, {}, false],
   [{ at: 39_999, failure: 'refused' }, {}, true],
-  [{ at: 0, isStanding: true }, {}, true],
+  [{ at: 0, holdsUntilSuccess: true }, {}, true],
   [{ at: 0 }, { life: { o: [0] } }, true],
   [{ at: 110_000 }, { contacts: { o: [105_000] } }, false],
   [{ at: 110_000 }, { contacts: { o: [105_001] } }, true],
 ])('whether the complaint %j with %j holds at 100 s: %s', ([last, sketch, expected]) => {
-  const symptoms = [{ at: 0 }, last].map((one) => Object.assign({ type: 'complaint', failure: 'silent' }, one));
-  expect(isAwayAt(stubTimeline(sketch), away('o', 0, null, { symptoms }), 100_000)).toBe(expected);
+  const signals = [{ at: 0 }, last].map((one) => Object.assign({ type: 'failed_contact', failure: 'silent' }, one));
+  expect(isAwayAt(stubTimeline(sketch), away('o', 0, null, { signals }), 100_000)).toBe(expected);
 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { readMessage } from '../../signals/readMessage.ts';
-import type { Outage } from '../../outages/outages.ts';
+import type { Outage } from '../../outages/outage.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';
 import { fitOfOrderer, fitOfStandstill } from './orderingFit.ts';
 import { callOf, stub, summaryOf } from '#test/kit/trace/exampleHarm.ts';
 
-const outageAfter = (symptom: object) =>
-  ({ node: 'orderer1', from: 10_000, to: 16_000, symptoms: [symptom], own: [] }) as unknown as Outage;
+const outageAfter = (signal: object) =>
+  ({ node: 'orderer1', from: 10_000, to: 16_000, signals: [signal], own: [] }) as unknown as Outage;
 
 const delayedUntil = (endedAt: number) =>
   ({
@@ -24,11 +24,11 @@ test('does not blame the stop of an orderer for the delay of a transaction that 
 });
 
 test('blames an outage that others noticed for a delay shortly before their first report', () => {
-  expect(fitOfOrderer(outageAfter({ type: 'complaint' }), [])(delayedUntil(7000))).toBe('by_node');
+  expect(fitOfOrderer(outageAfter({ type: 'failed_contact' }), [])(delayedUntil(7000))).toBe('by_node');
 });
 
 test('does not blame a killed orderer for a transaction that was committed before it wrote its last block', () => {
-  const fit = fitOfOrderer(outageAfter({ type: 'complaint' }), [], 9000);
+  const fit = fitOfOrderer(outageAfter({ type: 'failed_contact' }), [], 9000);
   expect([fit(delayedUntil(7000)), fit(delayedUntil(17_000))]).toEqual([null, 'by_node']);
 });
 
@@ -68,5 +68,5 @@ test.for([
   ['a refusal elsewhere', sent(10_000, REJECTED, refusedBy('o')), [], null],
   ['a wait elsewhere', sent(10_000, waited(5e6)), [], null],
 ] as const)('how the outage of an orderer fits %s', ([, call, led, fit]) => {
-  expect(fitOfOrderer(outageAfter({ type: 'complaint' }), led)(call)).toBe(fit);
+  expect(fitOfOrderer(outageAfter({ type: 'failed_contact' }), led)(call)).toBe(fit);
 });

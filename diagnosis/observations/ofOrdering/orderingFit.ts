@@ -1,7 +1,7 @@
 import { SECOND_MS } from '#base/timeUnits.ts';
 import { endOf, isWithin, type Period } from '../../signals/time.ts';
 import { DELAYED_US } from '../../signals/troubledTransaction.ts';
-import { beganWithStop, type Outage } from '../../outages/outages.ts';
+import { beganWithStop, type Outage } from '../../outages/outage.ts';
 import { isInvalidRequest, type ReadTransaction } from '../../signals/readTransaction.ts';
 import { BACKOFF_MS, SETTLING_MS } from '../../signals/durations.ts';
 import { eitherFit } from '../group.ts';

@@ -3,7 +3,7 @@ import { MINUTE_MS, SECOND_MS } from '#base/timeUnits.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { theOnly, uniqueIds } from '../../basics/distinct.ts';
 import type { Cause } from '../../causes/findCause.ts';
-import { isOnlySeenByFtl, probeFailuresIn, type Symptom } from '../../outages/symptoms.ts';
+import { isOnlySeenByFtl, probeFailuresIn, type OutageSignal } from '../../outages/outageSignal.ts';
 import { mutualCutsOf } from '../../reach/cuts.ts';
 import { nodesOf } from '../../reach/describeLinks.ts';
 import type { Link } from '../../reach/matrix.ts';
@@ -53,9 +53,9 @@ export function withLostQuorums(
       const hasCommonReason = commonReason(away.map(({ fact }) => fact)) !== null;
       for (const one of away) {
         // An orderer without a collected log counts as back with the quorum, because its return may leave no record.
-        const { node, symptoms, own } = one.fact.outage;
+        const { node, signals, own } = one.fact.outage;
         const isOnlyHeardOf =
-          !timeline.hasLog(node) && probeFailuresIn(symptoms).length === 0 && symptoms.at(-1)!.at < endOf(period);
+          !timeline.hasLog(node) && probeFailuresIn(signals).length === 0 && signals.at(-1)!.at < endOf(period);
         const isBack =
           isOnlyHeardOf || endOf(one) <= endOf(period) + NOTICE_MS || timeline.at < endOf(period) + APART_MS;
         // An orderer that needs more than a start keeps its own incident.
@@ -71,7 +71,7 @@ export function withLostQuorums(
   return [...kept.values(), ...acrossChannels(timeline, quorums)];
 }
 
-const isOfProbes = ({ fact }: Away): boolean => isOnlySeenByFtl(fact.outage.symptoms);
+const isOfProbes = ({ fact }: Away): boolean => isOnlySeenByFtl(fact.outage.signals);
 
 /** Groups a fault that the same orderers have on every channel. Fewer channels stay apart, because no channel means all channels. */
 export function acrossChannels(timeline: Timeline, faults: readonly Observation[]): Observation[] {
@@ -103,8 +103,7 @@ const membersOf = (timeline: Timeline, channel: string, all: readonly Away[]): A
       !outage.isBrief &&
       consentersOf(timeline, channel).at(outage.from).includes(outage.node) &&
       // An orderer that only writes its blocks late still votes.
-      (kind !== 'peer_behind' ||
-        outage.symptoms.length > outage.lags.length + probeFailuresIn(outage.symptoms).length) &&
+      (kind !== 'peer_behind' || outage.signals.length > outage.lags.length + probeFailuresIn(outage.signals).length) &&
       // An orderer that has lost the leader of one channel may still work on the others.
       (kind !== 'node_cut_off' || !keptUp(timeline, outage, channel)) &&
       (kind !== 'channel_stopped' || (own ?? channel) === channel),
@@ -185,18 +184,18 @@ const quorumLost = (channel: string, period: Period) =>
     fit: fitOfStandstill(channel, period),
   }) as const;
 
-/** An orderer without a collected log may have recovered unnoticed, so old complaints do not prove that it is still unavailable. */
+/** An orderer without a collected log may have recovered unnoticed, so old failed contacts do not prove that it is still unavailable. */
 export function isAwayAt(timeline: Timeline, away: Away, at: number): boolean {
-  const { node, symptoms } = away.fact.outage;
-  const isKnown = (one: Symptom) =>
-    one.type !== 'complaint' ||
-    one.isStanding === true ||
-    // A complaint about silence holds only for a minute, because no node reports when a silent orderer responds again.
+  const { node, signals } = away.fact.outage;
+  const isKnown = (one: OutageSignal) =>
+    one.type !== 'failed_contact' ||
+    one.holdsUntilSuccess === true ||
+    // A report of silence holds only for a minute, because no node reports when a silent orderer responds again.
     isWithin(one.at, { from: at, to: at }, one.failure === 'silent' ? MINUTE_MS : REPORT_HOLDS_MS, REPORT_HOLDS_MS);
   const { life, contacts } = timeline.node(node);
-  // A contact by another node overrides the complaint, because a gateway repeats an old "connection refused" until it reconnects.
-  const isReached = between(contacts, at, Math.min(at + APART_MS, symptoms.at(-1)!.at)).length > 0;
-  return isWithin(at, away) && (life.length > 0 || (symptoms.some(isKnown) && !isReached));
+  // A contact by another node overrides the failure, because a gateway repeats an old "connection refused" until it reconnects.
+  const isReached = between(contacts, at, Math.min(at + APART_MS, signals.at(-1)!.at)).length > 0;
+  return isWithin(at, away) && (life.length > 0 || (signals.some(isKnown) && !isReached));
 }
 
 function lostQuorum(timeline: Timeline, channel: string, period: Period, away: readonly Away[]): Observation<'quorum'> {
@@ -205,8 +204,8 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
   const areAll = nodes.length === consentersOf(timeline, channel).at(period.from).length;
   // A node that is cut off also reports all others as unreachable. If only some refuse its connections, it did reach their hosts.
   const witnesses = away
-    .flatMap(({ fact }) => fact.outage.symptoms)
-    .map((one) => (one.type === 'complaint' && (one.failure !== 'refused' || areAll) ? one.by : null));
+    .flatMap(({ fact }) => fact.outage.signals)
+    .map((one) => (one.type === 'failed_contact' && (one.failure !== 'refused' || areAll) ? one.by : null));
   // The peers of one organisation often share their connection to the orderers.
   const side = theOnly(witnesses.map((id) => (id && timeline.isPeer(id) ? (mspIdOf(id) ?? id) : id)));
   const oneSide = side === null ? [] : uniqueIds(witnesses);

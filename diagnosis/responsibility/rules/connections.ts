@@ -2,10 +2,10 @@ import { starterOf } from '#trace/organizationOf.ts';
 import { theOnly, uniqueIds } from '../../basics/distinct.ts';
 import { CANNOT_TELL } from '../../basics/responsibility.ts';
 import { shareOf } from '../../basics/statistics.ts';
-import { isSymptom } from '../../observations/observation.ts';
+import { factOf, isSymptom } from '../../observations/observation.ts';
 import { blockGapsAt, orderersInGap } from '../../reach/blockGaps.ts';
 import { failedLinksOf, type Link } from '../../reach/matrix.ts';
-import { IN_FLIGHT_MS, NOTICE_MS, STALL_MS, STARTUP_MS } from '../../signals/durations.ts';
+import { BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, STALL_MS, STARTUP_MS } from '../../signals/durations.ts';
 import { isWithoutResponse } from '../../signals/failures.ts';
 import { between, endOf, overlaps } from '../../signals/time.ts';
 import { errorsOf, type Fault, isOfLinks, type SideRule } from '../fault.ts';
@@ -92,15 +92,35 @@ export const lateBlocks: SideRule = ({ timeline, assumed }) => {
   const peers = timeline.nodes.filter(
     ({ id, channels }) => timeline.isPeer(id) && timeline.hasLog(id) && channels.has(channel ?? ''),
   );
-  if (
-    !isSymptom(assumed) ||
-    harm?.step !== 'deliver' ||
-    peers.length === 0 ||
-    !peers.every(({ id }) => nodes.includes(id))
-  ) {
+  const late = peers.filter(({ id }) => nodes.includes(id));
+  if (!isSymptom(assumed) || harm?.step !== 'deliver' || late.length === 0) {
     return null;
   }
-  return peers.length === 1 ? CANNOT_TELL : asGuess(sideOfNodes(timeline, nodes, 'own_connection'));
+  if (late.length === 1) {
+    return CANNOT_TELL;
+  }
+  return late.length === peers.length ? asGuess(sideOfNodes(timeline, nodes, 'own_connection')) : null;
+};
+
+/** Whether a commit or a simulation took long on the peer while it was behind. Neither waits for the orderers. */
+function isSlowItself({ timeline, transactions, assumed }: Fault, peer: string): boolean {
+  const [from, to] = [assumed.from - STALL_MS, endOf(assumed)];
+  const commits = between(timeline.node(peer).work, from, to).flatMap(({ block }) => block.work.steps);
+  const simulations = between(transactions, from, to).flatMap((call) => call.simulations);
+  return (
+    commits.some(({ by, durationUs = 0 }) => durationUs / 1000 >= BRIEF_MS && timeline.names.of(by) === peer) ||
+    simulations.some(({ node, ms }) => ms >= BRIEF_MS && node === peer)
+  );
+}
+
+/** A peer that keeps logging, reports no error and works quickly may be stuck, or its blocks may not reach it. */
+export const unexplainedLag: SideRule = (fault) => {
+  const { timeline, assumed } = fault;
+  const { state, next } = factOf(assumed, 'outage') ?? {};
+  const isUnexplained = state?.name === 'behind' && state.said === undefined && next !== null;
+  const isOfOwnPeers =
+    assumed.kind === 'peer_behind' && assumed.nodes.every((id) => timeline.isPeer(id) && timeline.hasLog(id));
+  return isUnexplained && isOfOwnPeers && !assumed.nodes.some((id) => isSlowItself(fault, id)) ? CANNOT_TELL : null;
 };
 
 /** A gateway that gets no blocks is slow whatever its own state, and a bad connection delays its calls to other endorsers too. */

@@ -130,7 +130,7 @@ function orderersDown(dice: Dice, period: Period, stopped: readonly ExampleNode[
 }
 
 /** A network has at most one of these faults at a time, because one would hide the other. */
-export const FAULTS_OF_ORDERING: Readonly<Record<string, Kind>> = {
+const FAULTS_OF_ORDERING: Readonly<Record<string, Kind>> = {
   orderer_down: (dice, period) => orderersDown(dice, period, [dice.pick(ORDERERS)]),
 
   quorum_lost: (dice, period) => orderersDown(dice, period, [LEADER, dice.pick([ORDERERS[0]!, ORDERERS[2]!])]),
@@ -148,7 +148,7 @@ export const FAULTS_OF_ORDERING: Readonly<Record<string, Kind>> = {
   },
 };
 
-export const OTHER_FAULTS: Readonly<Record<string, Kind>> = {
+const OTHER_FAULTS: Readonly<Record<string, Kind>> = {
   not_deterministic(dice) {
     const { chaincode, isCalled } = someFunction(dice);
     return { place: { chaincode, stages: ['endorse'] }, differs: isCalled };

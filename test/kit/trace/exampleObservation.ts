@@ -61,7 +61,7 @@ export function described<Type extends FactType>(
 
 const STATES: Partial<Record<IncidentKind, object>> = {
   peer_behind: { name: 'behind', basis: 'blocks', cause: null },
-  node_unreachable: { name: 'unreachable', basis: 'complaints' },
+  node_unreachable: { name: 'unreachable', basis: 'failed_contacts' },
   node_frozen: { name: 'timing_out', basis: 'silence' },
 };
 
@@ -73,9 +73,9 @@ export function exampleOutage(
   state: object = {},
 ): Group {
   const { kind = 'node_down', from = 0, to = 60_000 } = fields;
-  const symptoms = [{ type: 'lag' }];
+  const signals = [{ type: 'lag' }];
   const fact = {
-    outage: { node, from, to, starts: [], own: [], complaints: [], probes: [], lags: [], symptoms, ...details },
+    outage: { node, from, to, starts: [], own: [], failedContacts: [], probes: [], lags: [], signals, ...details },
     state: { kind, name: 'exited', basis: 'process', ...STATES[kind], ...state },
     earlier: [],
     crashes: [],
