@@ -1,6 +1,7 @@
 import type { KnownGaps } from '../core/keys/keyIndexRows.ts';
 import { TraceStatistics } from '../core/statistics/traceStatistics.ts';
 import { AppendCache } from './refresh/appendCache.ts';
+import { DueSummaries } from './refresh/dueSummaries.ts';
 import { Cluster } from './database/cluster.ts';
 import type { Connection } from './database/connection.ts';
 import { Facts } from './records/facts.ts';
@@ -16,6 +17,7 @@ export class Parts {
   readonly appendCache = new AppendCache();
   /** The checkpoint prefixes that this process has already read (checkpoints.ts). */
   readonly polledCheckpoints = new Set<string>();
+  readonly dueSummaries: DueSummaries;
   readonly facts: Facts;
   readonly sumIndex: SumIndex;
   readonly source: ElasticsearchTraceSource;
@@ -27,6 +29,7 @@ export class Parts {
   constructor(connection: Connection, clock: () => number = Date.now) {
     this.#clock = clock;
     this.cluster = new Cluster(connection, indexNames(connection.prefix));
+    this.dueSummaries = new DueSummaries(this.cluster);
     this.facts = new Facts(this.cluster);
     this.sumIndex = new SumIndex(this.cluster);
     this.source = new ElasticsearchTraceSource(this.cluster, this.sumIndex, () => this.now());

@@ -6,6 +6,7 @@ import { indexNames } from '#store/elasticsearch/database/indices.ts';
 import type { HandleOptions } from '#store/conformance/storeUnderTest.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
+import type { WithStore } from '../kit/ledger/reference/compare.ts';
 
 /** An empty place in a cluster for one store, which is a unique index prefix. */
 export interface StorePlace {
@@ -110,3 +111,13 @@ async function removeIndices(connection: Connection, names: string[]): Promise<v
     await connection.run((client) => client.indices.delete({ index: names }));
   }
 }
+
+/** Lends a store that is destroyed afterwards. */
+export const inCluster: WithStore = async (use) => {
+  const place = newPlace();
+  try {
+    return await use(await place.open());
+  } finally {
+    await place.destroy();
+  }
+};

@@ -1,10 +1,13 @@
 import { expect, it } from 'vitest';
 import { parseElasticsearchUrl } from '#store/elasticsearch/database/address.ts';
 import { Connection } from '#store/elasticsearch/database/connection.ts';
+import { indexNames } from '#store/elasticsearch/database/indices.ts';
+import { templatesOf } from '#store/elasticsearch/database/mappings.ts';
 import { openElasticsearchStore } from '#store/elasticsearch/elasticsearchStore.ts';
 import { exampleRecords } from '#store/conformance/exampleRecords.ts';
 import { readEverything, refreshAll } from '#store/conformance/readEverything.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
+import { askCluster } from './askCluster.ts';
 import { exampleAnswers } from './exampleAnswers.ts';
 import { newPlace, type StorePlace } from './freshStore.ts';
 
@@ -62,3 +65,31 @@ async function put(place: StorePlace, records: readonly StoredRecord[]): Promise
   expect(answer.errors).toBe(false);
   await connection.close();
 }
+
+it('compresses the next indices of a store whose templates have no codec, and reads them together with the old ones', async () => {
+  const place = newPlace();
+  const names = indexNames(place.prefix);
+  await place.open();
+  for (const alias of [names.records, names.traces]) {
+    const { body } = templatesOf(names).components.find(({ name }) => name === alias)!;
+    const uncompressed = JSON.stringify(body, (key, value: unknown) => (key === 'codec' ? undefined : value));
+    await askCluster('PUT', `_component_template/${alias}`, JSON.parse(uncompressed) as object);
+    await askCluster('POST', `${alias}/_rollover`);
+  }
+  const records = exampleRecords();
+  const connection = new Connection(parseElasticsearchUrl(place.url));
+  const store = await openElasticsearchStore(connection, { rollover: { maxDocuments: 1 } });
+  for (const half of [0, 1]) {
+    await store.append(records.filter((_, n) => n % 2 === half));
+    await refreshAll(store);
+  }
+  await store.close();
+
+  type Settings = Record<string, { settings: { index: { codec?: string } } }>;
+  for (const alias of [names.records, names.traces]) {
+    const indices = await askCluster<Settings>('GET', `${alias}/_settings`);
+    const codecs = [1, 2, 3].map((n) => indices[`${alias}-00000${n}`]?.settings.index.codec);
+    expect(codecs).toEqual(['best_compression', undefined, 'best_compression']);
+  }
+  expect(await readEverything(await place.open())).toEqual(await exampleAnswers());
+});

@@ -75,7 +75,7 @@ async function plan() {
   const before = await clusterCpuUs();
   const [begin, cpu] = [performance.now(), process.threadCpuUsage()];
   const work = new Workload(parts, lease.document, await headsOf(parts.cluster), { workers, failedUpTo: new Map() });
-  await new Batch(parts, lease, new NoWorker(parts), work)
+  await new Batch(parts, lease, new NoWorker(parts), work, false)
     .step(SHARE, false, async () => {})
     .catch((error: unknown) => {
       if (error !== OFFERED) {

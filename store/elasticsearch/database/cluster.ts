@@ -3,7 +3,9 @@ import { StoreError } from '../../errors.ts';
 import { itemError, unavailableShardsMessage } from './clientErrors.ts';
 import type { Connection } from './connection.ts';
 import type { IndexNames } from './indices.ts';
+import { OwnWrites } from './ownWrites.ts';
 import { SearchThreads } from './searchThreads.ts';
+import { WriteVisibility } from './writeVisibility.ts';
 
 export interface Hit<T = unknown> {
   readonly index: string;
@@ -75,6 +77,17 @@ export const versionOf = ({ _seq_no: seqNo = -1, _primary_term: term = -1 }: Par
 export const bulkLines = (lines: readonly unknown[]): string =>
   lines.map((line) => `${JSON.stringify(line)}\n`).join('');
 
+/** A document for `Cluster.put`. */
+export interface Put {
+  readonly index: string;
+  readonly id: string;
+  readonly document: object;
+  /** With a number, the document replaces only a lower version. With `first`, it replaces nothing. */
+  readonly version?: number | 'first';
+  /** Whether readers get the document by ID or refresh the index themselves, so that `makeVisible` can ignore an overwrite. */
+  readonly isUntracked?: boolean;
+}
+
 interface BulkOptions {
   /** The index must be an alias. */
   readonly isAlias?: boolean;
@@ -115,18 +128,12 @@ interface Versioned<T> {
   readonly version: Version;
 }
 
-/**
- * Sends the few kinds of requests that the store uses. A search sees a write only after an index refresh, so this class also keeps track
- * of the indices with writes of this process that are not visible yet (`makeVisible`). The writes of other processes become visible after
- * the index's `refresh_interval` at the latest.
- */
+/** Sends the few kinds of requests that the store uses. A search sees a write only after an index refresh (`makeVisible`). */
 export class Cluster {
   readonly connection: Connection;
   readonly names: IndexNames;
-  /** The aliases and indices that were written to since their last index refresh. */
-  readonly #invisible = new Set<string>();
-  /** The latest index refresh that was started for each index with invisible writes. The promises never reject. */
-  readonly #indexRefreshes = new Map<string, Promise<unknown>>();
+  readonly #visibility = new WriteVisibility((indices) => this.#refresh(indices));
+  readonly #ownWrites = new OwnWrites();
   readonly #threads: SearchThreads;
 
   constructor(connection: Connection, names: IndexNames) {
@@ -174,7 +181,7 @@ export class Cluster {
 
   /** A missing index or alias counts as empty. */
   async search<T>(index: string, body: object, query: Request['query'] = {}): Promise<SearchAnswer<T>> {
-    return toAnswer(await this.#search(`/${index}/_search`, body, { ignore_unavailable: true, ...query }));
+    return this.#toAnswer(await this.#search(`/${index}/_search`, body, { ignore_unavailable: true, ...query }));
   }
 
   async #search(path: string, body: object, more: Request['query'] = {}): Promise<WireAnswer> {
@@ -182,6 +189,15 @@ export class Cluster {
       const query = { ...WHOLE, ...(isLimited && ONE_SHARD), ...more };
       return (await this.send<WireAnswer>({ method: 'POST', path, query, body, isWhole: true })).body;
     });
+  }
+
+  #toAnswer<T>({ hits, aggregations = {} }: WireAnswer): SearchAnswer<T> {
+    const found = hits.hits.map((wire) => toHit<T>(wire));
+    return {
+      hits: found.map((hit) => (hit.index === this.names.state ? this.#ownWrites.newest(hit) : hit)),
+      total: hits.total?.value ?? 0,
+      aggregations,
+    };
   }
 
   /** Reads a document of `state` by ID. `version` has the parameters with which a write succeeds only if the document is unchanged. */
@@ -210,6 +226,17 @@ export class Cluster {
     });
   }
 
+  /**
+   * Returns the current documents of hits in `state`. Those of other processes are read again by ID, because their writers do not refresh
+   * the index when they overwrite them.
+   */
+  async current<T>(hits: readonly Hit<T>[]): Promise<T[]> {
+    const own = hits.filter((hit) => this.#ownWrites.isOwn(hit));
+    const ids = hits.filter((hit) => !this.#ownWrites.isOwn(hit)).map(({ id }) => id);
+    const others = await this.documents<T>(this.names.state, ids);
+    return [...own.map(({ source }) => source), ...others.filter((document) => document !== undefined)];
+  }
+
   /** Runs several searches in one request. Fails if any of them fails. */
   async searches(
     searches: readonly { readonly index: string; readonly body: object }[],
@@ -236,7 +263,7 @@ export class Cluster {
           throw itemError(response.status ?? 500, response.error, this.connection.location);
         }
         this.#expectWhole(response);
-        return toAnswer(response);
+        return this.#toAnswer(response);
       });
     });
   }
@@ -266,7 +293,7 @@ export class Cluster {
           ...(after !== undefined && { search_after: after }),
         });
         pit = answer.pit_id ?? pit;
-        const page = toAnswer<T>(answer).hits;
+        const page = this.#toAnswer<T>(answer).hits;
         hits.push(...page);
         if (page.length < PAGE) {
           return hits;
@@ -336,7 +363,7 @@ export class Cluster {
     });
     // Note the indices as written only after the request, because an index refresh during the request may miss its writes.
     const { statusCode, body } = await sent.finally(() =>
-      (options.touched ?? [index]).forEach((one) => this.#invisible.add(one)),
+      (options.touched ?? [index]).forEach((one) => this.#visibility.noteWrite(one)),
     );
     if (statusCode === 413) {
       return this.#bulkInParts(lines, index, options);
@@ -363,7 +390,39 @@ export class Cluster {
     if (lines === '' || index === undefined) {
       return [];
     }
-    const items = await this.bulk(lines, index, { touched });
+    return this.#expectDone(await this.bulk(lines, index, { touched }));
+  }
+
+  /**
+   * Writes documents whose searched fields never change. Overwriting such a document of `state` needs no index refresh, because a search
+   * with `seq_no_primary_term` returns this process's newest version (ownWrites.ts).
+   */
+  async put(puts: readonly Put[]): Promise<readonly BulkItem[]> {
+    if (puts.length === 0) {
+      return [];
+    }
+    const { state } = this.names;
+    const lines = bulkLines(puts.flatMap((put) => [actionOf(put), put.document]));
+    let items: readonly BulkItem[] = [];
+    try {
+      items = await this.bulk(lines, state, { touched: [], withPlaces: true });
+    } finally {
+      for (const [n, { index, id, document, isUntracked = false }] of puts.entries()) {
+        const { status, repeated = false, _seq_no: seqNo = -1 } = items[n] ?? { status: 500 };
+        if (status === 201) {
+          this.#ownWrites.forget(id);
+        }
+        const isKept = index === state && status < 300 && (isUntracked || this.#ownWrites.keep(id, seqNo, document));
+        // A search finds a new document only after an index refresh.
+        if (!isKept || status === 201 || repeated) {
+          this.#visibility.noteWrite(index);
+        }
+      }
+    }
+    return this.#expectDone(items);
+  }
+
+  #expectDone(items: readonly BulkItem[]): readonly BulkItem[] {
     const failed = items.find((item) => !isDone(item));
     if (failed !== undefined) {
       throw this.errorOf(failed);
@@ -371,47 +430,28 @@ export class Cluster {
     return items;
   }
 
-  /** Makes the next `makeVisible` refresh an index that another process has written to. */
+  /** Makes the next `makeVisible` refresh an index that another process may have written to. */
   noteWriteByOthers(index: string): void {
-    this.#invisible.add(index);
+    this.#visibility.noteWrite(index);
   }
 
   /** Makes this process' writes to these indices visible to searches. */
   async makeVisible(...indices: readonly string[]): Promise<void> {
-    const running = async () => Promise.all(indices.flatMap((index) => this.#indexRefreshes.get(index) ?? []));
-    // Wait for running index refreshes first, because the writes stay invisible if one of them fails.
-    await running();
-    const invisible = indices.filter((index) => this.#invisible.has(index));
-    await Promise.all([running(), ...(invisible.length > 0 ? [this.refresh(...invisible)] : [])]);
+    return this.#visibility.makeVisible(indices);
   }
 
   /** Makes all writes to these indices visible to searches. */
   async refresh(...indices: readonly string[]): Promise<void> {
-    const invisible = indices.filter((index) => this.#invisible.delete(index));
-    const refreshed = this.#refresh(indices, invisible);
-    invisible.forEach((index) =>
-      this.#indexRefreshes.set(
-        index,
-        refreshed.catch(() => undefined),
-      ),
-    );
-    return refreshed;
+    return this.#visibility.refresh(indices);
   }
 
-  async #refresh(indices: readonly string[], invisible: readonly string[]): Promise<void> {
-    try {
-      await this.send({
-        method: 'POST',
-        path: `/${indices.join()}/_refresh`,
-        query: { ignore_unavailable: true, filter_path: '_shards.failed' },
-        isWhole: true,
-      });
-    } catch (error) {
-      for (const index of invisible) {
-        this.#invisible.add(index);
-      }
-      throw error;
-    }
+  async #refresh(indices: readonly string[]): Promise<void> {
+    await this.send({
+      method: 'POST',
+      path: `/${indices.join()}/_refresh`,
+      query: { ignore_unavailable: true, filter_path: '_shards.failed' },
+      isWhole: true,
+    });
   }
 }
 
@@ -433,8 +473,12 @@ function isDone({ status, error }: BulkItem): boolean {
   return status < 300 || status === 409 || (status === 404 && error === undefined);
 }
 
-function toAnswer<T>({ hits, aggregations = {} }: WireAnswer): SearchAnswer<T> {
-  return { hits: hits.hits.map((hit) => toHit<T>(hit)), total: hits.total?.value ?? 0, aggregations };
+function actionOf({ index, id, version }: Put): object {
+  const target = { _index: index, _id: id };
+  if (version === 'first') {
+    return { create: target };
+  }
+  return { index: version === undefined ? target : { ...target, version, version_type: 'external' } };
 }
 
 export function toHit<T>({ _index: index, _id: id, _source: source, _seq_no: seqNo, ...rest }: WireHit): Hit<T> {

@@ -215,9 +215,13 @@ interface Template {
 }
 
 /** Settings that all indices share. Elasticsearch adds replicas automatically if there is a second node. */
-function settings(refreshInterval: string): Mapping {
-  return { index: { number_of_shards: 1, auto_expand_replicas: '0-1', refresh_interval: refreshInterval } };
+function settings(refreshInterval: string, more: Mapping = {}): Mapping {
+  return { index: { number_of_shards: 1, auto_expand_replicas: '0-1', refresh_interval: refreshInterval, ...more } };
 }
+
+export const CODEC = { codec: 'best_compression' } as const;
+/** The indices that grow with the transactions. The others are small, and are read and rewritten all the time. */
+export const compressedIndices = (names: IndexNames): string[] => [names.records, names.traces, names.contents];
 
 /**
  * The inbox has no template, because `<prefix>-custom` must not give it more shards. No field is mapped, so no event can be rejected.
@@ -251,7 +255,10 @@ export function templatesOf(names: IndexNames = indexNames()): {
   return {
     components: kinds.map(({ name, mappings, refresh }) => ({
       name,
-      body: { template: { settings: settings(refresh), mappings }, ...meta },
+      body: {
+        template: { settings: settings(refresh, compressedIndices(names).includes(name) ? CODEC : {}), mappings },
+        ...meta,
+      },
     })),
     custom: {
       name: custom,

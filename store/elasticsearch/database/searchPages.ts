@@ -45,6 +45,9 @@ export async function* allHits(
   }
 }
 
+/** The records of this many blocks or transactions fit into a page even with 100 peers, so counting them first would only add a search. */
+const FEW_VALUES = 8;
+
 interface Values<Value> {
   readonly field: string;
   readonly values: readonly Value[];
@@ -61,7 +64,7 @@ export async function splitIntoPages<Value extends string | number>(
   filter: readonly object[],
   { field, values, isNew }: Values<Value>,
 ): Promise<Value[][]> {
-  if (values.filter((value) => !isNew(value)).length < 2) {
+  if (values.filter((value) => !isNew(value)).length <= FEW_VALUES) {
     return [[...values]];
   }
   const { aggregations } = await cluster.search(cluster.names.records, {

@@ -1,5 +1,6 @@
 import type { StoredRecord } from '#trace/record/record.ts';
 import { NO_RECORDS } from '../refresh/batchRecords.ts';
+import { all, anyOf } from '../database/clause.ts';
 import type { Cluster, Hit } from '../database/cluster.ts';
 import type { BlockRows } from '../../core/rows.ts';
 import { unwrap } from './recordDocument.ts';
@@ -25,17 +26,13 @@ export async function blockRecords(
   ];
   const isNew = (number: number) => inMemory.withBlock(channel, number).length > 0;
   const parts = await splitIntoPages(cluster, ofChannel, { field: 'ftl.block.number', values: numbers, isNew });
-  const searchFor = (...clauses: readonly object[]) => ({
-    index,
-    body: bodyOf({ bool: { filter: [...ofChannel, ...clauses] } }),
-  });
-  const ofRanges = searchFor(
+  const ofRanges = all(
     { range: { 'ftl.block.last': { gte: Math.min(...numbers) } } },
     { range: { 'ftl.block.number': { lte: Math.max(...numbers) } } },
   );
   const requests = parts.map((part, n) => {
-    const ofBlocks = searchFor({ terms: { 'ftl.block.number': part } });
-    return n === 0 ? [ofRanges, ofBlocks] : [ofBlocks];
+    const wanted = anyOf([{ terms: { 'ftl.block.number': part } }, ...(n === 0 ? [ofRanges] : [])]);
+    return [{ index, body: bodyOf({ bool: { filter: [...ofChannel, wanted] } }) }];
   });
   const seen = new Set<string>();
   const add = (hit: Pick<Hit, 'id' | 'source'>): void => {

@@ -1,25 +1,29 @@
 import { blockRecords } from './blockRecords.ts';
+import { all, anyOf } from '../database/clause.ts';
 import type { Cluster } from '../database/cluster.ts';
 import type { Heights } from '#trace/assemble/summary/premises.ts';
 import { joinReadMarks, READ_MARK_PREFIX, type ReadMark } from '#trace/checkpoints/readMarks.ts';
-import { type CheckpointDocument, type HeightDocument, type NetworkVersion, peerKey } from '../database/documents.ts';
+import { type HeightDocument, type NetworkVersion, peerKey, type StateDocument } from '../database/documents.ts';
 import { compareTerms } from '../../core/compareTerms.ts';
 import type { EvidenceRows } from '../../core/evidence.ts';
 import type { ResolvedTrace } from '../../core/resolution.ts';
 import type { World } from '../../core/rows.ts';
 import { rowName, type LoadedRows } from './rowLoader.ts';
 import type { Parts } from '../parts.ts';
-import { complete, type Search } from '../database/searchPages.ts';
+import { bodyOf, complete, type Search } from '../database/searchPages.ts';
 
 // Loads what a trace is assembled from besides its own records: the records of its blocks, and the data that all traces share (`World`).
 
-/** Returns the search for the peer heights of some channels, or of all channels if none are given. */
-export function heightSearch({ names }: Cluster, channels?: readonly string[]): Search {
-  const filter = [{ term: { kind: 'height' } }, ...(channels === undefined ? [] : [{ terms: { channel: channels } }])];
-  return {
-    index: names.state,
-    body: { size: 10_000, track_total_hits: false, sort: ['_doc'], query: { bool: { filter } } },
-  };
+/** Selects the checkpoints in which the collectors save their read positions. */
+export const IS_READ_POSITION = all({ term: { kind: 'checkpoint' } }, { prefix: { name: READ_MARK_PREFIX } });
+
+/** Returns the search for the read positions and the peer heights of some channels, or of all channels if none are given. */
+export function worldSearch({ names }: Cluster, channels?: readonly string[]): Search {
+  const isHeight = all(
+    { term: { kind: 'height' } },
+    ...(channels === undefined ? [] : [{ terms: { channel: channels } }]),
+  );
+  return { index: names.state, body: bodyOf(anyOf([isHeight, IS_READ_POSITION]), { seq_no_primary_term: true }) };
 }
 
 export function heightsOf(documents: readonly Omit<HeightDocument, 'kind'>[]): Heights {
@@ -31,31 +35,24 @@ export function heightsOf(documents: readonly Omit<HeightDocument, 'kind'>[]): H
   return heights;
 }
 
-/** Returns the search for the checkpoints in which the collectors save their read positions. */
-export function readPositionSearch({ names }: Cluster): Search {
-  const filter = [{ term: { kind: 'checkpoint' } }, { prefix: { name: READ_MARK_PREFIX } }];
-  return { index: names.state, body: { size: 1000, track_total_hits: false, query: { bool: { filter } } } };
-}
-
-export function readPositionOf(hits: readonly { readonly source: unknown }[]): ReadMark | null {
-  return joinReadMarks(hits.map(({ source }) => (source as CheckpointDocument).value));
+export function readPositionOf(documents: readonly StateDocument[]): ReadMark | null {
+  return joinReadMarks(documents.flatMap((document) => (document.kind === 'checkpoint' ? [document.value] : [])));
 }
 
 /** Reads the network, the peer heights and the read position. With `version`, facts and peers that came later are left out. */
 export async function readWorld({ cluster, facts }: Parts, version?: NetworkVersion): Promise<World> {
   await cluster.makeVisible(cluster.names.network);
-  const [counted, heights, readPositions] = await cluster.searches([
-    facts.count,
-    heightSearch(cluster),
-    readPositionSearch(cluster),
-  ]);
-  const all = await complete(cluster, heightSearch(cluster), heights);
+  const search = worldSearch(cluster);
+  const [counted, found] = await cluster.searches([facts.count, search]);
+  const documents = (await complete(cluster, search, found)).map(({ source }) => source as StateDocument);
+  // The read position must not be ahead of the records that searches find.
+  await cluster.makeVisible(cluster.names.records);
   const peers = version && new Set(version.peers);
-  const documents = all.map(({ source }) => source as HeightDocument);
+  const heights = documents.filter((document) => document.kind === 'height');
   return {
     network: await (version ? facts.networkAt(version.facts, counted?.total) : facts.network(counted?.total)),
-    heights: heightsOf(documents.filter((one) => peers?.has(peerKey(one)) !== false)),
-    read: readPositionOf(readPositions?.hits ?? []),
+    heights: heightsOf(heights.filter((one) => peers?.has(peerKey(one)) !== false)),
+    read: readPositionOf(documents),
   };
 }
 

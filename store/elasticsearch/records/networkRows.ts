@@ -14,7 +14,9 @@ export async function readWatermarks(cluster: Cluster) {
   const { state } = cluster.names;
   await cluster.makeVisible(state);
   const query = { terms: { kind: ['channel', 'height', 'first', 'last', 'type'] } };
-  const documents = (await cluster.all<StateDocument>(state, { query })).map(({ source }) => source);
+  const documents = await cluster.current(
+    await cluster.all<StateDocument>(state, { query, seq_no_primary_term: true }),
+  );
   return {
     channels: documents.flatMap((document) => (document.kind === 'channel' ? [document.channel] : [])),
     heights: documents.filter((document) => document.kind === 'height'),

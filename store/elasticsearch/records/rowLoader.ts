@@ -45,17 +45,15 @@ export function rowName(kind: 'full' | 'shortened', channel: string, txId: strin
 /**
  * @param ids full or shortened IDs
  * @param lengths lengths of the existing shortened IDs; undefined if unknown
- * @param together sends the first searches; defaults to `cluster.searches`
  */
 export async function loadRows(
   cluster: Cluster,
   ids: readonly string[],
   lengths?: readonly number[],
-  together: SearchTogether = (searches) => cluster.searches(searches),
   inMemory = NO_RECORDS,
 ): Promise<LoadedRows> {
   const rows = new RowCollector(inMemory);
-  await addRecordsOfIds(cluster, rows, ids, lengths, together);
+  await addRecordsOfIds(cluster, rows, ids, lengths);
   const { prefixes } = rows.ids;
   if (prefixes.length > 0) {
     await addIdsWithPrefixes(cluster, rows, prefixes, joinedSearches(cluster));
@@ -63,7 +61,7 @@ export async function loadRows(
   // Callers summarise the shortened IDs too. One of them may also be a full ID, whose records are then needed.
   const unloaded = prefixes.filter((prefix) => rows.ids.channelsOf(prefix).length > 0 && !ids.includes(prefix));
   if (unloaded.length > 0) {
-    return loadRows(cluster, [...ids, ...unloaded], lengths, undefined, inMemory);
+    return loadRows(cluster, [...ids, ...unloaded], lengths, inMemory);
   }
   await addTimes(cluster, rows, new Set(ids));
   return rows;
@@ -77,7 +75,7 @@ async function addTimes(cluster: Cluster, rows: RowCollector, loaded: ReadonlySe
   const distant = rows.distant();
   const ids = [...new Set(distant.map(({ txId }) => txId)).difference(loaded)];
   for (let at = 0; at < ids.length; at += TIMES_AT_ONCE) {
-    await addRecordsOfIds(cluster, rows, ids.slice(at, at + TIMES_AT_ONCE), [], joinedSearches(cluster));
+    await addRecordsOfIds(cluster, rows, ids.slice(at, at + TIMES_AT_ONCE), []);
   }
   for (const [channel, keys] of Map.groupBy(ids.length > 0 ? rows.distant() : distant, (key) => key.channel)) {
     const numbers = [...new Set(keys.flatMap(({ txId }) => Array.from(rows.blocksOf(channel, txId))))];
@@ -93,7 +91,6 @@ async function addRecordsOfIds(
   rows: RowCollector,
   ids: readonly string[],
   lengths: readonly number[] | undefined,
-  together: SearchTogether,
 ): Promise<void> {
   const { inMemory } = rows;
   ids.flatMap((id) => inMemory.withId(id)).forEach((hit) => rows.addRecord(hit));
@@ -116,7 +113,7 @@ async function addRecordsOfIds(
   } else {
     const own = recordsSearch(cluster, ids, lengths, inMemory);
     const lists = listSearch(cluster, { terms: { 'ftl.txs.id': ids } }, ids.length > 1);
-    const [ofRows, ofLists] = await together([own, lists]);
+    const [ofRows, ofLists] = await cluster.searches([own, lists]);
     for (const hit of await complete(cluster, own, ofRows)) {
       rows.addRecord(hit);
     }

@@ -7,8 +7,8 @@ import type { Cluster } from '../database/cluster.ts';
 import { contentsRows } from '../contents/contents.ts';
 import { contentsChanges } from '../contents/contentsChanges.ts';
 import { mayMissProtobuf } from '../contents/earlierProtobuf.ts';
-import type { BlockDocument, HeightDocument } from '../database/documents.ts';
-import { heightSearch, heightsOf, loadEvidence, readPositionOf, readPositionSearch } from './evidence.ts';
+import type { BlockDocument, StateDocument } from '../database/documents.ts';
+import { heightsOf, loadEvidence, readPositionOf, worldSearch } from './evidence.ts';
 import { channelTotals, readWatermarks } from './networkRows.ts';
 import { joinedCalls } from '../database/joinedCalls.ts';
 import { keyIndexRows } from '../keys/keyIndexRows.ts';
@@ -16,7 +16,8 @@ import { sortByNewerField } from '../migrations/olderDocuments.ts';
 import type { Parts } from '../parts.ts';
 import { unwrap } from './recordDocument.ts';
 import { idsBeginningWith, loadRows } from './rowLoader.ts';
-import { joinedSearches, type SearchTogether } from '../database/searchTogether.ts';
+import { complete } from '../database/searchPages.ts';
+import { joinedSearches } from '../database/searchTogether.ts';
 import { keyRows } from '../keys/writtenKeys.ts';
 
 // Implements `Rows` (core/rows.ts), through which the rules that both stores share load their data.
@@ -58,10 +59,7 @@ export function rowsOf(parts: Parts): Rows {
       const { participants } = await withNormalPriority(async () => parts.statistics.activity());
       return new Map(participants.flatMap(({ id, lastAt }) => (lastAt === null ? [] : [[id, lastAt]])));
     },
-    async world(channels) {
-      await cluster.makeVisible(names.network, names.state);
-      return loadWorld(parts, channels, joinedSearches(cluster));
-    },
+    world: async (channels) => loadWorld(parts, channels),
 
     idsBeginningWith: after(names.records, async (prefix, limit) => idsBeginningWith(cluster, prefix, limit)),
     resolution: after(names.records, async (txIds) => (await loadRows(cluster, txIds)).resolution),
@@ -93,16 +91,13 @@ const joinedLoads = memoised((parts: Parts) => ({
 
 type Calls<Name extends 'evidence' | 'blockRecords'> = readonly Parameters<Rows[Name]>[];
 
-/** Reads the transactions' own records and the shared data (`World`) in one request, and then the records of their blocks. */
+/** Reads the shared data (`World`) before the records, so that the read position is not ahead of the records that this process wrote. */
 async function evidenceOfAll(parts: Parts, calls: Calls<'evidence'>) {
   const { cluster } = parts;
   const { names } = cluster;
-  await cluster.makeVisible(names.records, names.network, names.state, names.traces, names.blocks);
-  const together = joinedSearches(cluster);
-  const [rows, world] = await Promise.all([
-    loadRows(cluster, [...new Set(calls.map(([, txId]) => txId))], undefined, together),
-    loadWorld(parts, [...new Set(calls.map(([channel]) => channel))], together),
-  ]);
+  const world = await loadWorld(parts, [...new Set(calls.map(([channel]) => channel))]);
+  await cluster.makeVisible(names.records, names.traces, names.blocks);
+  const rows = await loadRows(cluster, [...new Set(calls.map(([, txId]) => txId))]);
   const chosen = calls.map(([, , choose]) => choose(rows.resolution));
   const loaded = await loadEvidence(
     cluster,
@@ -166,19 +161,14 @@ export function blockRows(cluster: Cluster): BlockRows {
   };
 }
 
-async function loadWorld(
-  { cluster, facts }: Parts,
-  channels: readonly string[],
-  together: SearchTogether,
-): Promise<World> {
-  const [counted, heights, readPositions] = await together([
-    facts.count,
-    heightSearch(cluster, channels),
-    readPositionSearch(cluster),
-  ]);
+async function loadWorld({ cluster, facts }: Parts, channels: readonly string[]): Promise<World> {
+  await cluster.makeVisible(cluster.names.network, cluster.names.state);
+  const search = worldSearch(cluster, channels);
+  const [counted, found] = await cluster.searches([facts.count, search]);
+  const documents = (await cluster.current(await complete(cluster, search, found))) as StateDocument[];
   return {
     network: await facts.network(counted?.total),
-    heights: heightsOf((heights?.hits ?? []).map(({ source }) => source as HeightDocument)),
-    read: readPositionOf(readPositions?.hits ?? []),
+    heights: heightsOf(documents.filter((document) => document.kind === 'height')),
+    read: readPositionOf(documents),
   };
 }

@@ -3,7 +3,7 @@ import { getOrMake } from '#base/getOrMake.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import { normalId } from '../../core/normalId.ts';
 import { LATEST_TIME } from '#base/timestamps.ts';
-import { bulkLines, type Cluster } from '../database/cluster.ts';
+import type { Cluster, Put } from '../database/cluster.ts';
 import type { StateDocument } from '../database/documents.ts';
 import { blockId, stateId } from '../database/indices.ts';
 import { kindOf } from '../../core/recordKind.ts';
@@ -55,7 +55,7 @@ export class Watermarks {
   /** Returns whether there was anything to write. */
   async write(cluster: Cluster, written?: LRUCache<string, number>): Promise<boolean> {
     const { blocks, state } = cluster.names;
-    const lines: object[] = [];
+    const puts: Put[] = [];
     const versions = new Map<string, number>();
     const put = (document: StateDocument, key: readonly string[], version?: number) => {
       const id = stateId(document.kind, ...key);
@@ -63,18 +63,15 @@ export class Watermarks {
         return;
       }
       versions.set(id, version ?? 0);
-      const action = { _index: state, _id: id };
-      lines.push(
-        version === undefined ? { create: action } : { index: { ...action, version, version_type: 'external' } },
-        document,
-      );
+      puts.push({ index: state, id, document, version: version ?? 'first' });
     };
     for (const channel of this.#channels) {
       put({ kind: 'channel', channel }, [channel]);
     }
     for (const [channel, numbers] of this.#blocks) {
       for (const number of numbers) {
-        lines.push({ create: { _index: blocks, _id: blockId(channel, number) } }, { channel, number, revision: 0 });
+        const document = { channel, number, revision: 0 };
+        puts.push({ index: blocks, id: blockId(channel, number), document, version: 'first' });
       }
     }
     for (const { channel, node, block } of this.#batch.heights) {
@@ -87,8 +84,8 @@ export class Watermarks {
         put({ kind: 'type', node, type }, [node, type]);
       }
     }
-    await cluster.write(bulkLines(lines), [state, blocks]);
+    await cluster.put(puts);
     versions.forEach((version, id) => written?.set(id, version));
-    return lines.length > 0;
+    return puts.length > 0;
   }
 }

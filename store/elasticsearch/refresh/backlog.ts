@@ -2,11 +2,14 @@ import { approximateTime } from '#base/timestamps.ts';
 import type { Backlog, BacklogOptions } from '#trace/reader.ts';
 import { PRESENT_US } from '../../core/present.ts';
 import { ignoreRefusal } from '../../errors.ts';
-import { countInvalidated, readBasisInvalidation } from './expandInvalidations.ts';
-import type { RefreshStateDocument } from '../database/documents.ts';
+import { anyOf } from '../database/clause.ts';
+import { bodyOf } from '../database/searchPages.ts';
+import type { Cluster } from '../database/cluster.ts';
+import type { RefreshStateDocument, StateDocument } from '../database/documents.ts';
 import { headsOf, indexOf, isOnlyShard } from '../database/readShards.ts';
 import { readRefreshState } from './refreshState.ts';
 import { restOfRebuild } from '../migrations/rebuild.ts';
+import { IS_READ_POSITION, readPositionOf } from '../records/evidence.ts';
 import type { Parts } from '../parts.ts';
 import { readRecentSince, type UnreadByAge, unreadByAge } from './oldRecords.ts';
 import { type ShardPositions, UnreadRanges } from './unreadRanges.ts';
@@ -39,19 +42,25 @@ export async function pendingWorkOf(parts: Parts, refreshState: RefreshStateDocu
   }
   await cluster.makeVisible(names.state, names.traces);
   const now = parts.now();
-  const aggs = { over: { filter: { range: { until: { lte: now } } } }, next: { min: { field: 'until' } } };
-  const [invalidations, open] = await cluster.searches([
-    { index: names.state, body: { size: 0, track_total_hits: true, query: { term: { kind: 'mark' } } } },
-    { index: names.traces, body: { size: 0, track_total_hits: false, query: { exists: { field: 'until' } }, aggs } },
-  ]);
-  const { over, next } = (open?.aggregations ?? {}) as {
-    readonly over?: { readonly doc_count: number };
-    readonly next?: { readonly value: number | null };
-  };
-  const until = next?.value ?? null;
-  const outdated = await countInvalidated(cluster, await readBasisInvalidation(cluster, now));
-  const count = (invalidations?.total ?? 0) + (over?.doc_count ?? 0) + outdated;
+  const { invalidations, read } = await readTriggers(cluster);
+  const { outdated, until } = await parts.dueSummaries.read(refreshState, read, now);
+  const count = invalidations + outdated;
   return { count, heads, ...(count === 0 && until !== null && { dueInMs: Math.ceil((until - now) / 1000) }) };
+}
+
+/** Counts the stored invalidations and reads the read position in one search, because every process asks for them all the time. */
+async function readTriggers(cluster: Cluster) {
+  const isInvalidation = { term: { kind: 'mark' } };
+  const body = bodyOf(anyOf([isInvalidation, IS_READ_POSITION]), {
+    post_filter: IS_READ_POSITION,
+    seq_no_primary_term: true,
+    aggs: { invalidations: { filter: isInvalidation } },
+  });
+  const { hits, aggregations } = await cluster.search<StateDocument>(cluster.names.state, body, {
+    request_cache: true,
+  });
+  const { doc_count: invalidations = 0 } = (aggregations['invalidations'] ?? {}) as { readonly doc_count?: number };
+  return { invalidations, read: readPositionOf(hits.map(({ source }) => source)) };
 }
 
 /** Estimates the waiting transactions: the IDs in the unread records, or the IDs left in the leader's batch if those are more. */

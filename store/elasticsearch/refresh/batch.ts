@@ -47,6 +47,7 @@ export class Batch {
   readonly #lease: Lease<RefreshStateDocument>;
   readonly #worker: ShareWorker;
   readonly #work: Workload;
+  readonly #followsOwn: boolean;
   /** The open shares by document ID, in the order of their revisions. */
   readonly #open = new Map<string, OpenShare>();
   /** IDs that shares handed back unsummarised. The leader summarises them itself. */
@@ -67,7 +68,15 @@ export class Batch {
   /** The number of IDs in the finished shares: of the leader alone, and of all processes. */
   readonly #shared = { own: 0, all: 0 };
 
-  constructor(parts: Parts, lease: Lease<RefreshStateDocument>, worker: ShareWorker, work: Workload) {
+  /** @param followsOwn whether this process finished the previous batch, and nobody has changed the refresh state since */
+  constructor(
+    parts: Parts,
+    lease: Lease<RefreshStateDocument>,
+    worker: ShareWorker,
+    work: Workload,
+    followsOwn: boolean,
+  ) {
+    this.#followsOwn = followsOwn;
     this.#parts = parts;
     this.#lease = lease;
     this.#worker = worker;
@@ -193,8 +202,11 @@ export class Batch {
     const { offer, unclean, given } = this.#refreshState;
     // The previous leader may have left the shares of an unfinished batch.
     await deleteShares(cluster, offer ? shareIds(offer) : []);
-    // After this index refresh, searches find every document up to the head of each shard.
-    await cluster.refresh(names.records, names.network, names.state, names.traces, ...(unclean ? [names.blocks] : []));
+    // After this index refresh, searches find every document up to the head of each shard. If no other process has appended or summarised
+    // since the last batch, this process knows which of the other indices need one.
+    const ofOthers = this.#followsOwn && !unclean && this.#work.isOwn ? [] : [names.network, names.state, names.traces];
+    await cluster.refresh(names.records, ...ofOthers, ...(unclean ? [names.blocks] : []));
+    await cluster.makeVisible(names.state, names.traces);
     this.#highestRevision = this.#revisions.given = unclean ? Math.max(given, await highestRevision(cluster)) : given;
     this.#isBegun = true;
   }
@@ -245,6 +257,8 @@ export class Batch {
       tasks.push({ ...settings, ids, revisions: [this.#revisions.given, (this.#revisions.given += ids.length)] });
     }
     const offer = { by: this.#lease.me, turn: settings.turn, count: tasks.length };
+    // Other processes must find the peer heights that this process keeps in memory (database/ownWrites.ts).
+    await this.#parts.cluster.refresh(this.#parts.cluster.names.state);
     // The offer is saved first, so that the next leader knows the shares and their revisions.
     if (!(await this.#lease.change({ offer, given: this.#revisions.given, pending: this.#pending }))) {
       return false;

@@ -1,10 +1,9 @@
-import { ABSENCE, outdatedBases } from '../../core/readBasis.ts';
+import { ABSENCE } from '../../core/readBasis.ts';
 import { LONGEST_CALL_US, LONGEST_HOLD_US } from '../../core/undecided.ts';
 import type { BatchRecords } from './batchRecords.ts';
-import { all, type Clause } from '../database/clause.ts';
+import { all, anyOf, type Clause } from '../database/clause.ts';
 import { type Cluster, type Hit, PAGE } from '../database/cluster.ts';
 import type { BlockDocument, Invalidation } from '../database/documents.ts';
-import { readPositionOf, readPositionSearch } from '../records/evidence.ts';
 import { idTerms } from '../database/searchPages.ts';
 import { BLOCK_POINTS, TX_POINTS } from '../../core/recordKind.ts';
 
@@ -21,7 +20,7 @@ const MIN_BLOCKS = 50;
 /** An invalidation that selects existing summaries by a query. The other kind names a single transaction ID. */
 export type SummariesInvalidation = Exclude<Invalidation, { what: 'trace' }>;
 
-function queryOf(invalidation: SummariesInvalidation): object {
+export function queryOf(invalidation: SummariesInvalidation): Clause {
   if (invalidation.what === 'settled') {
     return { range: { until: { lte: invalidation.until } } };
   }
@@ -70,7 +69,7 @@ export async function undecidedInvalidation(
   [firstBlock, lastBlock]: BlockRange,
 ): Promise<Invalidation | null> {
   const everyUndecided = { what: 'undecided', channel, first: 0, until: Number.MAX_SAFE_INTEGER } as const;
-  if ((await countInvalidated(cluster, everyUndecided)) === 0) {
+  if ((await nonEmptyInvalidations(cluster, [everyUndecided])).length === 0) {
     return null;
   }
   const timeOf = async (field: 'number' | 'time', side: 'lt' | 'gt', value: number) => {
@@ -91,13 +90,6 @@ export async function undecidedInvalidation(
   };
 }
 
-/** Returns the invalidation of the summaries whose read basis is outdated, because the collectors' read position has changed. */
-export async function readBasisInvalidation(cluster: Cluster, now: number): Promise<SummariesInvalidation> {
-  const { index, body } = readPositionSearch(cluster);
-  const { hits } = await cluster.search(index, body);
-  return { what: 'outdated', bases: outdatedBases(readPositionOf(hits), now) };
-}
-
 /** Returns only the invalidations that cover at least one summary. */
 export async function nonEmptyInvalidations(
   cluster: Cluster,
@@ -111,29 +103,23 @@ export async function nonEmptyInvalidations(
   return invalidations.filter((_, n) => answers[n]?.total !== 0);
 }
 
-/** Returns the number of summaries that an invalidation covers. */
-export async function countInvalidated(cluster: Cluster, invalidation: SummariesInvalidation): Promise<number> {
-  const body = { size: 0, track_total_hits: true, query: queryOf(invalidation) };
-  return (await cluster.search(cluster.names.traces, body)).total;
-}
-
 /** A transaction ID, and a key that is the same for all transactions of its block. */
 export type IdWithBlock = readonly [txId: string, block: string];
 
 /**
- * Returns the next page of the transactions that an invalidation covers, from the highest block down. Pass the returned `after` to get the
- * next page. It is undefined after the last page.
+ * Returns the next page of the transactions that some invalidations cover, from the highest block down. Pass the returned `after` to get
+ * the next page. It is undefined after the last page. `total` counts the covered summaries, and is set only on the first page.
  */
-export async function expandInvalidation(
+export async function expandInvalidations(
   cluster: Cluster,
-  invalidation: SummariesInvalidation,
+  invalidations: readonly SummariesInvalidation[],
   after: Hit['sort'],
   size = PAGE,
-): Promise<{ readonly ids: readonly IdWithBlock[]; readonly after: Hit['sort'] }> {
-  const { hits } = await cluster.search(cluster.names.traces, {
+): Promise<{ readonly ids: readonly IdWithBlock[]; readonly after: Hit['sort']; readonly total: number }> {
+  const { hits, total } = await cluster.search(cluster.names.traces, {
     size,
-    track_total_hits: false,
-    query: queryOf(invalidation),
+    track_total_hits: after === undefined,
+    query: anyOf(invalidations.map(queryOf)),
     sort: [{ block: 'desc' }, 'channel', 'traceId'],
     stored_fields: '_none_',
     docvalue_fields: ['txId'],
@@ -142,7 +128,7 @@ export async function expandInvalidation(
   const ids = hits.flatMap(({ fields, sort = [] }) =>
     ((fields['txId'] ?? []) as string[]).map((txId): IdWithBlock => [txId, `${sort[0]} ${sort[1]}`]),
   );
-  return { ids, after: hits.length < size ? undefined : hits.at(-1)?.sort };
+  return { ids, total, after: hits.length < size ? undefined : hits.at(-1)?.sort };
 }
 
 /** Returns all full IDs that begin with one of these prefixes. */
@@ -158,7 +144,7 @@ export async function idsOfPrefixes(cluster: Cluster, prefixes: readonly string[
     ] as const) {
       const should = some.map((prefix) => ({ prefix: { [field]: prefix } }));
       const query = all({ bool: { should } }, { terms: { 'ftl.point': points } });
-      for (const { key: id } of await values(cluster, field, query)) {
+      for (const { key: id } of await values(cluster, [field], query)) {
         if (lengths.some((length) => wanted.has(id.slice(0, length)))) {
           ids.add(id);
         }
@@ -188,11 +174,9 @@ export async function idsInBlocks(
   }));
   const perSearch = Math.max(MIN_BLOCKS, Math.ceil(numbers.length / (blocks.size > 0 ? 1 : SEARCHES_AT_ONCE)));
   const read = async (should: readonly object[], among: readonly Clause[] = []) => {
-    for (const field of ['ftl.tx_id', 'ftl.txs.id']) {
-      const query = all({ term: { 'ftl.channel': channel } }, { bool: { should } }, ...among);
-      for (const { key, block } of await values(cluster, field, query)) {
-        blocks.set(key, block.value ?? 0);
-      }
+    const query = all({ term: { 'ftl.channel': channel } }, { bool: { should } }, ...among);
+    for (const { key, block } of await values(cluster, ['ftl.tx_id', 'ftl.txs.id'], query)) {
+      blocks.set(key, block.value ?? 0);
     }
   };
   await Promise.all(
@@ -228,23 +212,34 @@ interface Value {
 }
 
 /**
- * Returns the distinct IDs in a field of records, each with its highest block. If they do not fit into one response, it reads them in
+ * Returns the distinct IDs in some fields of records, each with its highest block. If they do not fit into one response, it reads them in
  * partitions.
  */
-async function values(cluster: Cluster, field: string, query: object, partition = 0, of = 1): Promise<Value[]> {
-  const ids = {
+async function values(
+  cluster: Cluster,
+  fields: readonly string[],
+  query: object,
+  partition = 0,
+  of = 1,
+): Promise<Value[]> {
+  const idsIn = (field: string) => ({
     ...idTerms(field, BUCKETS, {
       order: { _key: 'asc' },
       ...(of > 1 && { include: { partition, num_partitions: of } }),
     }),
     aggs: { block: { max: { field: 'ftl.block.number' } } },
-  };
-  const body = { size: 0, track_total_hits: false, query, aggs: { ids } };
-  const { aggregations } = await cluster.search(cluster.names.records, body);
-  const { buckets } = aggregations['ids'] as { readonly buckets: Value[] };
-  if (buckets.length < BUCKETS) {
-    return buckets;
+  });
+  const aggs = Object.fromEntries(fields.map((field, n) => [n, idsIn(field)]));
+  const { aggregations } = await cluster.search(cluster.names.records, {
+    size: 0,
+    track_total_hits: false,
+    query,
+    aggs,
+  });
+  const lists = fields.map((_, n) => (aggregations[n] as { readonly buckets: Value[] }).buckets);
+  if (lists.every(({ length }) => length < BUCKETS)) {
+    return lists.flat();
   }
-  const half = await values(cluster, field, query, partition, of * 2);
-  return half.concat(await values(cluster, field, query, partition + of, of * 2));
+  const half = await values(cluster, fields, query, partition, of * 2);
+  return half.concat(await values(cluster, fields, query, partition + of, of * 2));
 }

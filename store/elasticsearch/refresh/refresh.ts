@@ -5,6 +5,7 @@ import { StoreError } from '../../errors.ts';
 import type { RefreshOptions, RefreshResult } from '../../traceStore.ts';
 import { pendingWorkOf } from './backlog.ts';
 import { Batch } from './batch.ts';
+import { compressNextIndices } from '../database/compression.ts';
 import type { RefreshStateDocument } from '../database/documents.ts';
 import { headsOf } from '../database/readShards.ts';
 import { REFRESH_STATE_ID } from '../database/indices.ts';
@@ -88,6 +89,8 @@ export class Refresher {
   readonly #history = { workers: 1, failedUpTo: new Map<string, number>() };
   /** A batch was dropped while this process had the lease, and the refresh state does not say so yet. */
   #isUnclean = false;
+  /** The fencing token with which this process finished its last batch. */
+  #finishedTurn = -Infinity;
   #queue: Promise<unknown> = Promise.resolve();
   #rolledOverAt = -Infinity;
   /** After a large batch or the work of another process, the next batch waits for `times` × `quietMs` from `since` (`performance.now`). */
@@ -192,6 +195,7 @@ export class Refresher {
       call.add(await batch.step(call.room, call.mayDelay, async () => this.#rollOver()));
       if (batch.isDone || !this.#lease.isMine) {
         this.#batch = null;
+        this.#finishedTurn = batch.isDone ? this.#lease.document.turn : -Infinity;
         this.#history.workers = Math.max(1, batch.workers);
         this.#quiet = { since: performance.now(), times: batch.size > FEW_IDS ? 1 : 0 };
       }
@@ -233,7 +237,7 @@ export class Refresher {
       // Read the heads again if the lease changed hands meanwhile, because another leader may have read a new index that `heads` lacks.
       const newest = lease.document.turn === turn + 1 ? heads : await headsOf(this.#parts.cluster);
       const work = new Workload(this.#parts, lease.document, newest, this.#history);
-      this.#batch = new Batch(this.#parts, lease, this.#worker, work);
+      this.#batch = new Batch(this.#parts, lease, this.#worker, work, lease.document.turn === this.#finishedTurn + 1);
       return null;
     }
     if (call.refreshed === refreshed) {
@@ -275,7 +279,11 @@ export class Refresher {
     if (now - this.#rolledOverAt < ROLL_OVER_EVERY_MS) {
       return;
     }
+    const isFirst = this.#rolledOverAt === -Infinity;
     this.#rolledOverAt = now;
+    if (isFirst) {
+      await compressNextIndices(this.#parts.cluster);
+    }
     await rollOver(this.#parts.cluster, this.#rollover);
   }
 }

@@ -42,7 +42,7 @@ export interface Summarised extends Omit<Outcome, 'revision'> {
 export async function summariseIds(parts: Parts, ids: readonly string[], step: SummariserStep): Promise<Summarised> {
   const { cluster } = parts;
   const { names } = cluster;
-  const rows = await loadRows(cluster, ids, step.lengths, undefined, step.inMemory);
+  const rows = await loadRows(cluster, ids, step.lengths, step.inMemory);
   const { resolution } = rows;
   // A shortened ID that resolves to a full one is not a trace. Its former summary is deleted in the same step.
   const texts = [...new Set([...ids, ...rows.ids.prefixes, ...datedIds(rows)])];

@@ -1,3 +1,4 @@
+import type { ReadMark } from '#trace/checkpoints/readMarks.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { AppendCache } from './appendCache.ts';
 import { BatchRecords } from './batchRecords.ts';
@@ -9,10 +10,13 @@ import {
   type Invalidation,
   type InvalidationDocument,
   type NetworkVersion,
+  type StateDocument,
   peerKey,
 } from '../database/documents.ts';
 import { effectsOfChange } from '../../core/factEffects.ts';
-import { heightsOf } from '../records/evidence.ts';
+import { outdatedBases } from '../../core/readBasis.ts';
+import { anyOf } from '../database/clause.ts';
+import { heightsOf, IS_READ_POSITION, readPositionOf } from '../records/evidence.ts';
 import { HAS_FAILED, indexOf, inRange, isOnlyShard, searchShard } from '../database/readShards.ts';
 import { blockId, stateId } from '../database/indices.ts';
 import type { Parts } from '../parts.ts';
@@ -20,11 +24,9 @@ import { unwrap } from '../records/recordDocument.ts';
 import { isTxId } from '../../core/recordKind.ts';
 import {
   idsInBlocks,
-  expandInvalidation,
+  expandInvalidations,
   idsOfPrefixes,
-  countInvalidated,
   type SummariesInvalidation,
-  readBasisInvalidation,
   type IdWithBlock,
   undecidedInvalidation,
   nonEmptyInvalidations,
@@ -47,9 +49,12 @@ const TYPICAL_RECORDS = 500;
 /** The number of summaries that a batch takes from a gradual invalidation, so that new records need not wait for all of them. */
 const GRADUAL_STEP = 2000;
 
-/** An invalidation that the batch is expanding into transaction IDs. `left` is the number of summaries that are not read yet. */
-interface OpenInvalidation {
-  readonly invalidation: SummariesInvalidation;
+/** Each search has a fixed cost, so one search expands this many invalidations. More could exceed the cluster's limit of clauses. */
+const EXPANDED_TOGETHER = 20;
+
+/** Invalidations that the batch is expanding into transaction IDs. `left` is the number of summaries that are not read yet. */
+interface OpenInvalidations {
+  readonly invalidations: readonly SummariesInvalidation[];
   /** The last summary that has been read, or undefined at the start. */
   after: Hit['sort'];
   left: number;
@@ -76,7 +81,9 @@ export class Workload {
   /** Maps each ID to a key of its block, or to '' if the block is unknown. */
   readonly #ids = new Map<string, string>();
   readonly #taken = new Set<string>();
-  readonly #invalidations: OpenInvalidation[] = [];
+  /** The invalidations that the first call of `fill` collects before it opens them. */
+  readonly #collected: SummariesInvalidation[] = [];
+  readonly #invalidations: OpenInvalidations[] = [];
   /** Null until the first call of `fill`. */
   #storedInvalidations: readonly Hit<InvalidationDocument>[] | null = null;
   /** The peer heights that this batch raises. */
@@ -115,6 +122,14 @@ export class Workload {
   get network(): NetworkVersion {
     const peers = new Set([...this.#heights.keys(), ...this.#raisedHeights.map(peerKey)]);
     return { facts: this.#positionsOfFacts(this.#heads), peers: [...peers] };
+  }
+
+  /** Whether this process has appended all unread records. It has then also written their watermarks. */
+  get isOwn(): boolean {
+    return [...this.unread.gaps].every(
+      ([shard, gaps]) =>
+        isOnlyShard(shard, this.#heads) && gaps.every((gap) => this.#appendCache.within(shard, gap) !== null),
+    );
   }
 
   /** Number of IDs that can be taken. */
@@ -174,15 +189,22 @@ export class Workload {
   async fill(): Promise<readonly BlockDocument[]> {
     let blocks: readonly BlockDocument[] = [];
     if (this.#storedInvalidations === null) {
-      await this.#readHeights();
-      await this.#addInvalidation({ what: 'settled', until: this.#parts.now() });
-      await this.#addInvalidation(await readBasisInvalidation(this.#parts.cluster, this.#parts.now()));
+      const now = this.#parts.now();
+      const bases = outdatedBases(await this.#readState(), now);
       const hasFacts = await this.#readFacts();
       blocks = await this.#readRecords();
       if (hasFacts || this.network.peers.length > this.#heights.size) {
         await this.#invalidateForNetworkChange();
       }
-      await this.#readInvalidations();
+      await this.#addStoredInvalidations();
+      // These come first, so that a transaction that is lost need not wait for an invalidation of many blocks.
+      await this.#open([
+        { what: 'settled', until: now },
+        { what: 'outdated', bases },
+      ]);
+      while (this.#collected.length > 0) {
+        await this.#open(this.#collected.splice(0, EXPANDED_TOGETHER));
+      }
     }
     await this.#expandInvalidations();
     return blocks;
@@ -203,29 +225,28 @@ export class Workload {
       const rest = this.#unfinished.get(id);
       lines.push(...(rest ? [{ index: target }, rest] : [{ delete: target }]));
     }
-    for (const document of this.#raisedHeights) {
-      const id = stateId('applied', document.channel, document.node);
-      const version = document.block + 1;
-      lines.push({ index: { _index: state, _id: id, version, version_type: 'external' } }, document);
-    }
     await cluster.write(bulkLines(lines), [state]);
+    await cluster.put(
+      this.#raisedHeights.map((document) => ({
+        index: state,
+        id: stateId('applied', document.channel, document.node),
+        document,
+        version: document.block + 1,
+      })),
+    );
   }
 
-  async #readInvalidations(): Promise<void> {
+  async #addStoredInvalidations(): Promise<void> {
     const { cluster } = this.#parts;
-    this.#storedInvalidations = await cluster.all<InvalidationDocument>(cluster.names.state, {
-      query: { term: { kind: 'mark' } },
-      seq_no_primary_term: true,
-    });
-    for (const { id, source } of this.#storedInvalidations) {
+    for (const { id, source } of this.#storedInvalidations ?? []) {
       const { mark: invalidation, gradual } = source;
       if (gradual === undefined || invalidation.what === 'trace') {
-        await this.#addInvalidation(invalidation);
+        this.#addInvalidation(invalidation);
         continue;
       }
-      const { ids, after } = await expandInvalidation(
+      const { ids, after } = await expandInvalidations(
         cluster,
-        invalidation,
+        [invalidation],
         gradual.after as Hit['sort'],
         GRADUAL_STEP,
       );
@@ -236,10 +257,15 @@ export class Workload {
     }
   }
 
-  async #readHeights(): Promise<void> {
+  /** Reads the peer heights that the summaries include and the stored invalidations. Returns the collectors' read position. */
+  async #readState(): Promise<ReadMark | null> {
     const { cluster } = this.#parts;
-    const hits = await cluster.all<AppliedDocument>(cluster.names.state, { query: { term: { kind: 'applied' } } });
-    this.#heights = new Map(hits.map(({ source }) => [peerKey(source), source]));
+    const query = anyOf([{ terms: { kind: ['applied', 'mark'] } }, IS_READ_POSITION]);
+    const hits = await cluster.all<StateDocument>(cluster.names.state, { query, seq_no_primary_term: true });
+    const documents = hits.map(({ source }) => source);
+    this.#heights = new Map(documents.filter((one) => one.kind === 'applied').map((one) => [peerKey(one), one]));
+    this.#storedInvalidations = hits.filter((hit): hit is Hit<InvalidationDocument> => hit.source.kind === 'mark');
+    return readPositionOf(documents);
   }
 
   #positionsOfFacts(positions: ShardPositions): ShardPositions {
@@ -264,6 +290,7 @@ export class Workload {
     if (invalidations.length > 0) {
       await writeInvalidations(cluster, invalidations, { isGradual: true });
       await cluster.makeVisible(cluster.names.state);
+      await this.#readState();
     }
   }
 
@@ -303,25 +330,36 @@ export class Workload {
     }
   }
 
-  async #addInvalidation(invalidation: Invalidation): Promise<void> {
+  #addInvalidation(invalidation: Invalidation): void {
     if (invalidation.what === 'trace') {
       this.add([invalidation.txId]);
-      return;
+    } else {
+      this.#collected.push(invalidation);
     }
-    const left = await countInvalidated(this.#parts.cluster, invalidation);
-    if (left > 0) {
-      this.#invalidations.push({ invalidation, after: undefined, left });
+  }
+
+  get #isFull(): boolean {
+    return this.#ids.size >= MAX_IDS * this.#history.workers;
+  }
+
+  /** Counts the summaries of some invalidations. The same search reads their first page if there is room, which is usually all. */
+  async #open(invalidations: readonly SummariesInvalidation[]): Promise<void> {
+    const size = this.#isFull ? 0 : PAGE;
+    const { ids, after, total } = await expandInvalidations(this.#parts.cluster, invalidations, undefined, size);
+    this.add(ids);
+    if (total > ids.length) {
+      this.#invalidations.push({ invalidations, after, left: total - ids.length });
     }
   }
 
   /** Expands the invalidations page by page until there are enough IDs, because an invalidation may cover all existing traces. */
   async #expandInvalidations(): Promise<void> {
-    while (this.#ids.size < MAX_IDS * this.#history.workers) {
+    while (!this.#isFull) {
       const [open] = this.#invalidations;
       if (open === undefined) {
         return;
       }
-      const page = await expandInvalidation(this.#parts.cluster, open.invalidation, open.after);
+      const page = await expandInvalidations(this.#parts.cluster, open.invalidations, open.after);
       this.add(page.ids);
       open.after = page.after;
       open.left = Math.max(0, open.left - page.ids.length);
@@ -418,7 +456,7 @@ export class Workload {
     if (newRecords.records >= TYPICAL_RECORDS) {
       this.#idsPerRecord = this.#ids.size / newRecords.records;
     }
-    await this.#applyHeights(newRecords.heights);
+    this.#applyHeights(newRecords.heights);
     const blocks = [...newRecords.blocks].flatMap(([channel, { numbers }]) =>
       channel === '' ? [] : [...numbers].map(([number, time]) => ({ channel, number, time, revision: 0 })),
     );
@@ -426,7 +464,7 @@ export class Workload {
     for (const [channel, range] of newRecords.listed) {
       const invalidation = await undecidedInvalidation(cluster, channel, range);
       if (invalidation !== null) {
-        await this.#addInvalidation(invalidation);
+        this.#addInvalidation(invalidation);
       }
     }
     return timed;
@@ -480,7 +518,7 @@ export class Workload {
    * Invalidates the traces in the blocks that a peer has committed since its last known height. A peer that is new in a channel is handled
    * as a change of the network instead.
    */
-  async #applyHeights(raised: ReadonlyMap<string, AppliedDocument>): Promise<void> {
+  #applyHeights(raised: ReadonlyMap<string, AppliedDocument>): void {
     const invalidations = new Map<string, Invalidation>();
     for (const [key, { channel, node, block }] of raised) {
       const height = this.#heights.get(key)?.block;
@@ -494,7 +532,7 @@ export class Workload {
       this.#raisedHeights.push({ kind: 'applied', channel, node, block });
     }
     for (const invalidation of invalidations.values()) {
-      await this.#addInvalidation(invalidation);
+      this.#addInvalidation(invalidation);
     }
   }
 }

@@ -4,13 +4,13 @@ import { HISTORY_PREFIX } from '#trace/checkpoints/history.ts';
 import { LOG_END_PREFIX } from '#trace/checkpoints/logEnds.ts';
 import { earlierMasks, MASK_MARK_PREFIX } from '#trace/checkpoints/maskMarks.ts';
 import { METRIC_PREFIX } from '#trace/checkpoints/metricHistory.ts';
+import { READ_MARK_PREFIX } from '#trace/checkpoints/readMarks.ts';
 import { LOG_SPEC_PREFIX, REPLICA_PREFIX } from '#trace/checkpoints/replicaMarks.ts';
 import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
 import { RETENTION_WAIT_PREFIX } from '#trace/checkpoints/retentionWaits.ts';
 import { INVENTORY_PREFIX } from '#trace/checkpoints/savedInventories.ts';
 import { SIGN_IN_CHECKPOINT } from '#trace/checkpoints/signInMark.ts';
 import { ignoreRefusal } from '../../errors.ts';
-import { bulkLines, type Cluster, type Hit } from '../database/cluster.ts';
 import type { CheckpointDocument } from '../database/documents.ts';
 import { stateId } from '../database/indices.ts';
 import type { Parts } from '../parts.ts';
@@ -36,11 +36,14 @@ const POLLED = [
 
 export async function writeCheckpoints({ cluster }: Parts, checkpoints: ReadonlyMap<string, string>): Promise<void> {
   const { state } = cluster.names;
-  const lines = [...checkpoints].flatMap(([name, value]) => [
-    { index: { _index: state, _id: stateId('checkpoint', name) } },
-    { kind: 'checkpoint', name, value } satisfies CheckpointDocument,
-  ]);
-  const items = await cluster.write(bulkLines(lines), [state]);
+  const puts = Array.from(checkpoints, ([name, value]) => ({
+    index: state,
+    id: stateId('checkpoint', name),
+    document: { kind: 'checkpoint', name, value } satisfies CheckpointDocument,
+    // Only read positions are also found by a plain search (records/evidence.ts).
+    isUntracked: !name.startsWith(READ_MARK_PREFIX),
+  }));
+  const items = await cluster.put(puts);
   const created = [...checkpoints.keys()].filter((_, n) => items[n]?.status === 201 || items[n]?.repeated === true);
   if (created.some((name) => POLLED.some((prefix) => name.startsWith(prefix)))) {
     await cluster.makeVisible(state);
@@ -67,7 +70,7 @@ export async function readCheckpoints(
   const filter = [{ term: { kind: 'checkpoint' } }, ...(start === undefined ? [] : [{ bool: { should } }])];
   const hits = await cluster.all<CheckpointDocument>(state, { query: { bool: { filter } } });
   return new Map(
-    (isPoll ? await newestOf(cluster, hits) : hits.map(({ source }) => source))
+    (isPoll ? await cluster.current(hits) : hits.map(({ source }) => source))
       .filter(({ name }) => name.startsWith(prefix))
       .map(({ name, value }): [string, string] => [name, value])
       .toSorted(([a], [b]) => (a < b ? -1 : 1)),
@@ -76,8 +79,3 @@ export async function readCheckpoints(
 
 export const readEarlierMasks = async (parts: Parts): Promise<string[]> =>
   earlierMasks(await readCheckpoints(parts, MASK_MARK_PREFIX));
-
-async function newestOf(cluster: Cluster, hits: readonly Hit[]): Promise<CheckpointDocument[]> {
-  const ids = hits.map(({ id }) => id);
-  return (await cluster.documents<CheckpointDocument>(cluster.names.state, ids)).filter((one) => one !== undefined);
-}

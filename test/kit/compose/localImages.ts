@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, cpSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, globSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { build } from 'rolldown';
 import { parse, stringify } from 'yaml';
@@ -100,6 +100,12 @@ async function elasticsearch(root: string): Promise<Image> {
   const jdk = copyJdk(root, `${home}/jdk`);
   const distribution = await elasticsearchHome(jdk);
   cpSync(distribution, join(root, home), { recursive: true });
+  // Without these libraries, Elasticsearch loads no native code, and so cannot compress an index with Zstandard.
+  for (const library of globSync(
+    join(distribution, `lib/platform/linux-${process.arch.replace('arm', 'aarch')}/*.so`),
+  )) {
+    copyLibraries(library, root);
+  }
   // With this type, Elasticsearch takes settings from environment variables.
   appendFileSync(join(root, home, 'bin/elasticsearch-env'), '\nES_DISTRIBUTION_TYPE=docker\n');
   write(root, `${home}/config/jvm.options`, await jvmOptions(distribution));
