@@ -23,7 +23,11 @@ function projectOf(suite: Suite, index: number): TestProjectInlineConfiguration 
       include: [...include],
       exclude: ['**/node_modules/**', ...exclude],
       setupFiles: ['folders', 'loopback', 'seed', 'ports'].map((one) => `test/kit/setup/${one}Setup.ts`),
-      globalSetup: sharesServer ? [`test/${name}/globalSetup.ts`] : [],
+      globalSetup: [
+        // The other suites start the real command, which users run from its bundle.
+        ...(sharesProcesses ? [] : ['test/kit/setup/bundleSetup.ts']),
+        ...(sharesServer ? [`test/${name}/globalSetup.ts`] : []),
+      ],
       testTimeout: timeoutMs,
       hookTimeout: timeoutMs,
       // A busy machine may take a while for what a quiet one does at once. A poll ends before its test, to show its last value.

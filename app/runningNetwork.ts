@@ -2,6 +2,7 @@ import type { Logger } from 'pino';
 import { Registry } from 'prom-client';
 import type { Options } from '#app/config/options.ts';
 import { hasSources } from '#app/config/options/collectorOptions.ts';
+import { STEP_PATIENCE_MS } from '#base/round.ts';
 import type { Pause } from '#collector/deliver/pause.ts';
 import { createBacklogMetrics } from '#server/health/backlogMetrics.ts';
 import type { NetworkServerOptions } from '#server/options.ts';
@@ -12,6 +13,7 @@ import type { TraceStore } from '#store/traceStore.ts';
 import { collectorPlan } from './collecting/collectorOptions.ts';
 import { watchMasks } from './collecting/maskWarnings.ts';
 import { MovableCollector } from './collecting/movableCollector.ts';
+import { openRound } from './collecting/networkRound.ts';
 import { evidenceExport } from './evidence/evidenceExport.ts';
 import { type OtlpExport, startOtlpExport } from './opentelemetry/otlpExport.ts';
 import { earlierStoresOf, startEarlierStoresUpkeep } from './recreation/earlierStores.ts';
@@ -38,8 +40,11 @@ import { watchReplicas } from './store/watchReplicas.ts';
 import type { MovableWork } from './threads/threads.ts';
 import { createProbeMetrics } from '#server/health/probeMetrics.ts';
 
-/** How often to poll a shared store, because other processes do not announce the records that they write. */
-const SHARED_POLL_MS = 1000;
+/**
+ * How often to poll a shared store that had no work. Each process summarises its own records, so a poll finds only what another process has
+ * left behind or cannot keep up with.
+ */
+const SHARED_POLL_MS = 5000;
 
 /** Whether a process collects, serves, or both, as `ftl start` does. */
 export interface Roles {
@@ -109,6 +114,7 @@ export async function startNetwork(
   const isFile = (sqliteFileOf(options) ?? ':memory:') !== ':memory:';
   const hasEarlierStores = isFile && !isReadOnly && earlierStoresOf(sqliteFileOf(options)!).length > 0;
   const mayDelete = isReadOnly ? undefined : guardRetention(options, store, logger, hasEarlierStores);
+  const { round, close: closeRound } = openRound(options, { collects, serves: roles.serve }, logger);
   let upkeep: StoreUpkeep | null = null;
   let otlpExport: OtlpExport | null = null;
   try {
@@ -119,12 +125,14 @@ export async function startNetwork(
       const when = isSharedStore(options) ? { pollMs: SHARED_POLL_MS } : { once: !collects };
       upkeep = new StoreUpkeep(
         { ...retention, mayDelete, ...when },
-        { store, logger, registry, ledgers: ledgerPlace(options), incidents, onWritten },
+        { store, round, logger, registry, ledgers: ledgerPlace(options), incidents, onWritten },
       );
       const { summaries } = upkeep;
-      collector = plan && (await MovableCollector.start(plan, { store, logger, summaries, onWritten }, registry));
+      collector =
+        plan && (await MovableCollector.start(plan, { store, round, logger, summaries, onWritten }, registry));
     }
   } catch (error) {
+    closeRound();
     await upkeep?.stop();
     await otlpExport?.stop();
     await store.close();
@@ -183,6 +191,7 @@ export async function startNetwork(
     warnings,
     recreated: recreation.due,
     serverOptions: () => ({
+      round,
       storeFailure,
       networkWarnings: warnings,
       monitoring: { ...monitoringOptions(options, logger, name), succession: recreation, replica: replicas?.id },
@@ -196,11 +205,17 @@ export async function startNetwork(
       metricsRegistry: registry,
     }),
     async stopCollecting() {
+      closeRound();
       endWatch();
       masks.stop();
       recreation.stop();
       incidents.stop();
       try {
+        if (collector !== null) {
+          // Nobody can ask for a round afterwards, so the last lines would be missing until the next start.
+          round.begin();
+          await round.request({ patienceMs: STEP_PATIENCE_MS });
+        }
         await collector?.stop();
       } finally {
         await replicas?.stop();

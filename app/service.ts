@@ -10,7 +10,7 @@ import { SignInWasOnError } from '#server/access/signInMarker.ts';
 import type { SettingNotice } from '#server/http/warnings.ts';
 import { NetworksServer, type RunningServer } from '#server/networksServer.ts';
 import type { PageBuild } from '#server/page/webPage.ts';
-import type { Demonstration } from '#server/incidents/demonstration.ts';
+import type { Demonstration } from '#server/demonstration/demonstration.ts';
 import { TRACE_METRICS, type TraceMetricsOptions } from '#server/traceMetrics/traceMetrics.ts';
 import { storeTroubleText } from '#store/errors.ts';
 import { sentenceOf, verbatim } from '#trace/texts/phrases.ts';

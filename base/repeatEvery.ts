@@ -1,6 +1,7 @@
 import { BACKGROUND_CLOCK, sleep } from './clock.ts';
+import { untilTick } from './ticks.ts';
 
-/** Runs `work` at once, and again after each pause, until the signal aborts. Errors after that are not reported. */
+/** Runs `work` at once, and again on the shared ticks after each pause, until the signal aborts. Errors after that are not reported. */
 export async function repeatEvery(
   pauseMs: number,
   signal: AbortSignal,
@@ -15,6 +16,6 @@ export async function repeatEvery(
         onError(error);
       }
     }
-    await sleep(pauseMs, signal, BACKGROUND_CLOCK);
+    await sleep(untilTick(pauseMs), signal, BACKGROUND_CLOCK);
   }
 }

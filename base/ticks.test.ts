@@ -7,6 +7,10 @@ describe('shared ticks', () => {
     expect([10, 130, 240].map((now) => now + untilTick(1000, now))).toEqual([1000, 1000, 1000]);
   });
 
+  it('ends a pause together with a round if that keeps its interval', () => {
+    expect([2000, 10_000, 5000].map((pause) => 1300 + untilTick(pause, 1300))).toEqual([2000, 10_000, 6000]);
+  });
+
   it('waits for the next tick after a timer has fired slightly early', () => {
     expect(untilTick(250, 249)).toBe(251);
   });

@@ -90,7 +90,9 @@ export function ftlMetricsPage(): string {
   return `<!-- Made by \`npm run docs\` from what FTL declares; a test proves it current. -->
 # Metrics of FTL
 
-FTL serves these at \`/metrics\`, in Prometheus' text format or as OpenMetrics with exemplars, together with the default metrics of prom-client (\`process_…\`, \`nodejs_…\`). Peers and orderers have [their own](metrics.md).
+FTL serves these at \`/metrics\`, in Prometheus' text format or as OpenMetrics with exemplars, together with the default metrics of prom-client (\`process_…\`, \`nodejs_…\`). Peers and orderers have [their own](../nodes/metrics.md).
+
+FTL samples the delay of its event loop every two seconds, as the time from when a timer is due to the end of that turn of the loop. \`nodejs_eventloop_lag_p99_seconds\` and the other statistics cover the samples since the last scrape. A shorter stall than that can fall between two samples.
 
 ${parts.join('\n')}`;
 }

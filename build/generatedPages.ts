@@ -40,11 +40,11 @@ export const GENERATED_PAGES: Readonly<Record<string, () => string>> = {
   'docs/reference/incident-kinds.md': incidentKindsPage,
   'docs/reference/log-forms.md': logFormsPage,
   'docs/reference/logging-spec.md': loggingSpecPage,
-  'docs/reference/metrics.md': () =>
+  'docs/nodes/metrics.md': () =>
     metricsPage(
       JSON.parse(readFileSync(new URL('../test/vectors/fabric-metrics/metrics.json', import.meta.url), 'utf8')),
     ),
-  'docs/reference/node-configuration.md': nodeConfigurationPage,
+  'docs/nodes/configuration.md': nodeConfigurationPage,
   'docs/reference/openapi.json': openApiText,
   'docs/reference/record.schema.json': recordSchemaPage,
   'docs/reference/search.md': searchPage,

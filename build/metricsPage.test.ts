@@ -50,6 +50,6 @@ describe('metrics', () => {
   });
 
   it('keeps the metrics page in docs equal to the generated one', () => {
-    expect(readFileSync(inCheckout('docs/reference/metrics.md'), 'utf8')).toBe(metricsPage(fabric));
+    expect(readFileSync(inCheckout('docs/nodes/metrics.md'), 'utf8')).toBe(metricsPage(fabric));
   });
 });

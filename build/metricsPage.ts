@@ -21,7 +21,7 @@ export const ABSENT: readonly (readonly [string, string])[] = [
 /** Names that Prometheus client libraries share. */
 const COMMON = /^(?:process|nodejs)_/;
 
-/** `docs/reference/metrics.md`. @param fabric all metrics of Fabric's nodes */
+/** `docs/nodes/metrics.md`. @param fabric all metrics of Fabric's nodes */
 export function metricsPage(fabric: readonly FabricMetric[]): string {
   const all = metricsCatalogue();
   const names = new Set(fabric.map(({ name }) => name));

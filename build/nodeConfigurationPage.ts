@@ -2,7 +2,7 @@ import { CORE_KEYS } from '#node/settings/coreKeys.ts';
 import type { KeySpec, KeyTable } from '#node/settings/keySpec.ts';
 import { ORDERER_KEYS } from '#node/settings/ordererKeys.ts';
 
-/** Generates `docs/reference/node-configuration.md` from the tables that the nodes use. */
+/** Generates `docs/nodes/configuration.md` from the tables that the nodes use. */
 export function nodeConfigurationPage(): string {
   return `<!-- Made by \`npm run docs\` from node/settings/coreKeys.ts and ordererKeys.ts; a test proves it current. -->
 # Configuration of peers and orderers

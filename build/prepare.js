@@ -25,5 +25,5 @@ if (!isOwnInstall || command === 'pack' || command === 'publish') {
 } else {
   // Without the bundler or a fitting Node, these commands run from their sources too, only slower.
   const bundler = await import('./bundleCommands.ts').catch(() => null);
-  await bundler?.bundleCommands(new URL('../app/cli/main.ts', import.meta.url));
+  await bundler?.bundleCommands();
 }

@@ -56,6 +56,8 @@ const published = publishedManifest(JSON.parse(readFileSync(manifest, 'utf8')), 
 writeFileSync(manifest, `${JSON.stringify(published, null, 2)}\n`);
 const missing = [
   'dist/app/cli/main.js',
+  'dist/bundle/service/main.js',
+  'dist/bundle/service/licenses.md',
   'dist/web/index.html',
   'dist/web/licenses.md',
   'dist/localnet/recording/logs',

@@ -1,7 +1,8 @@
 import { hash } from 'node:crypto';
 import { hostname } from 'node:os';
-import { FOREGROUND_CLOCK, sleep } from '#base/clock.ts';
-import { onTicks } from '#base/ticks.ts';
+import { sleep } from '#base/clock.ts';
+import { Round } from '#base/round.ts';
+import { TICK_MS } from '#base/ticks.ts';
 import { SummaryLoop } from '#store/summaryLoop.ts';
 import type { BeatsStatus } from './beats/beatsSource.ts';
 import { ContentsBackfill } from './contents/contentsBackfill.ts';
@@ -75,12 +76,13 @@ const YIELD_AT_LAG_SECONDS = 2;
  * @throws CollectorError `bad_nodes_file`, `beats_listen`, `otlp_listen`, `too_many_files`, or an error of the store
  */
 export async function startCollector(options: CollectorOptions, modules: CollectorModules): Promise<RunningCollector> {
+  const { round = new Round(Math.min(options.pollMs ?? Infinity, TICK_MS)) } = modules;
   if (modules.summaries !== undefined) {
-    return startSources(options, { ...modules, summaries: modules.summaries });
+    return startSources(options, { ...modules, round, summaries: modules.summaries });
   }
-  const summaries = new SummaryLoop({}, modules);
+  const summaries = new SummaryLoop({}, { ...modules, round });
   try {
-    const running = await startSources(options, { ...modules, summaries });
+    const running = await startSources(options, { ...modules, round, summaries });
     return { ...running, stop: (how) => running.stop(how).finally(() => summaries.stop()) };
   } catch (error) {
     summaries.stop();
@@ -88,13 +90,16 @@ export async function startCollector(options: CollectorOptions, modules: Collect
   }
 }
 
-async function startSources(options: CollectorOptions, modules: ModulesWithSummaries): Promise<RunningCollector> {
+async function startSources(
+  options: CollectorOptions,
+  modules: ModulesWithSummaries & { readonly round: Round },
+): Promise<RunningCollector> {
   const sources: Source[] = [];
   const lags = () => sources.flatMap((source) => [...(source.lags?.() ?? [])]);
   const fileLags = () => lags().filter((lag) => 'file' in lag);
   const context = createContext(options, modules, fileLags);
   const { pipeline, deadLetters, clock, nodes, masks, history } = context;
-  const { store } = modules;
+  const { store, round } = modules;
   const stopping = new AbortController();
   const backfill = new ContentsBackfill(options, { ...modules, ...context });
   const stopSources = () => Promise.all(sources.map((source) => source.stop()));
@@ -137,8 +142,6 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
       masks.settle();
     }
   };
-  // This timer also keeps the process alive while no source does.
-  const maskTimer = onTicks(MASK_POLL_MS, settleMasks, FOREGROUND_CLOCK);
   const scopes = sources.flatMap((source) => source.scope ?? []);
   const id = hash('sha256', JSON.stringify([hostname(), options.logs, options.blocks, nodes, ...scopes])).slice(0, 16);
   const since = modules.followedSince ?? clock();
@@ -156,7 +159,7 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
     marks,
     sources,
     readUntil: () => earliestRead(sources, null),
-    records: () => pipeline.totals.added,
+    records: () => pipeline.totals.added + pipeline.queued,
     onLease: () => pipeline.summariseWhenWritten(),
   });
   // The marker ticks more often while there is a backlog, because transactions stay in progress until it notices the end.
@@ -179,16 +182,21 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
   const inventory = new InventoryWriter({ ...marking, inventories });
   // Write no heartbeat if the only sources carry spans, because spans alone say nothing about the nodes.
   const observesNodes = () => sources.some((source) => source.carries !== 'spans');
-  const markTimers = [
-    onTicks(HEARTBEAT_MS, () => observesNodes() && pipeline.mark(heartbeat)),
-    onTicks(READ_MARK_MS.every, () => marker.tick()),
-    onTicks(UNREAD_MARK_MS, () => unread.tick()),
-    onTicks(INVENTORY_MS, () => inventory.tick()),
+  const steps = [
+    round.join('mark', settleMasks, MASK_POLL_MS),
+    round.join('mark', () => (observesNodes() ? pipeline.mark(heartbeat) : undefined), HEARTBEAT_MS),
+    round.join('mark', () => marker.tick(), READ_MARK_MS.every),
+    round.join('mark', () => unread.tick(), UNREAD_MARK_MS),
+    round.join('mark', () => inventory.tick(), INVENTORY_MS),
   ];
   const untilCaughtUp = async (signal?: AbortSignal) => {
     sources.forEach((source) => source.readAll?.());
     while (!caughtUp()) {
       signal?.throwIfAborted();
+      if (sources.every((source) => source.caughtUp)) {
+        void pipeline.written();
+        void round.request({ maxAgeMs: CAUGHT_UP_POLL_MS });
+      }
       await sleep(CAUGHT_UP_POLL_MS);
     }
   };
@@ -207,9 +215,8 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
     }
     signal?.addEventListener('abort', abort, { once: true });
     try {
-      maskTimer.cancel();
+      steps.forEach((step) => step.cancel());
       settleMasks();
-      markTimers.forEach((timer) => timer.cancel());
       inventory.stop();
       marker.stop();
       // Stop the sources first, then drain the pipeline.

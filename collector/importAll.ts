@@ -23,8 +23,6 @@ export interface ImportResult extends ImportedFiles {
 
 /** How long an import waits for a failing store. A collector that follows files waits forever. */
 const IMPORT_GIVE_UP_MS = 60_000;
-/** Long enough to fill a batch, because each commit rewrites pages all over the indexes of IDs and keys. */
-const IMPORT_BATCH_MS = 2000;
 
 /**
  * Reads files once, to the end. Importing a file again, or a file that is also followed, adds no records.
@@ -36,10 +34,7 @@ export async function importAll(options: ImportOptions, modules: CollectorModule
   const giveUpMs = options.giveUpMs ?? IMPORT_GIVE_UP_MS;
   // An import reads oldest first, because nobody is waiting for its newest blocks.
   const history = { ...options.history, longBlocks: Infinity };
-  const context = createContext({ ...options, history }, { ...modules, summaries }, () => [], {
-    giveUpMs,
-    maxDelayMs: IMPORT_BATCH_MS,
-  });
+  const context = createContext({ ...options, history }, { ...modules, summaries }, () => [], { giveUpMs });
   const { pipeline, deadLetters, nodes, masks } = context;
   const abort = () => pipeline.abort();
   options.signal?.addEventListener('abort', abort, { once: true });

@@ -1,3 +1,5 @@
+import type { Round } from '#base/round.ts';
+import { TICK_MS } from '#base/ticks.ts';
 import { PROBE_PREFIX } from '#trace/record/probe.ts';
 import { BEATS_DEFAULTS, type BeatsOptions } from './beats/beatsOptions.ts';
 import { CONTAINER_KEY_PREFIX, LEDGER_KEY_PREFIX } from './containers/containerContext.ts';
@@ -57,7 +59,10 @@ export type SourcesOfKind = Source | undefined | (Source | undefined)[];
 export type Sources = Awaited<ReturnType<typeof openSources>>;
 
 /** Opens all kinds of sources in the order in which they start; undefined if not configured. Large modules are loaded on demand. */
-export async function openSources(options: CollectorOptions, modules: CollectorContext & CollectorModules) {
+export async function openSources(
+  options: CollectorOptions,
+  modules: CollectorContext & CollectorModules & { readonly round: Round },
+) {
   const { logs, blocks = [], deliver = [], profile = [] } = options;
   const { store, nodes, ignore, inbox } = modules;
   const resuming = async (...prefixes: string[]) => {
@@ -66,7 +71,8 @@ export async function openSources(options: CollectorOptions, modules: CollectorC
   };
   const reading = {
     ...FILE_TAIL_DEFAULTS,
-    ...pick(options, ['pollMs', 'discoverMs', 'maxLineBytes', 'readBytes', 'openFiles', 'maxLogs', 'goneMs', 'start']),
+    pollMs: options.pollMs ?? TICK_MS,
+    ...pick(options, ['discoverMs', 'maxLineBytes', 'readBytes', 'openFiles', 'maxLogs', 'goneMs', 'start']),
   };
   const { maxLineBytes, discoverMs } = reading;
   // Nodes come first, so that their files are assigned to them even if a general pattern also matches.
@@ -104,7 +110,9 @@ export async function openSources(options: CollectorOptions, modules: CollectorC
       options.otlp &&
       new (await import('./otlp/otlpSource.ts')).OtlpSource({ ...OTLP_DEFAULTS, ...options.otlp }, modules),
     files:
-      follow.length > 0 ? new FileTail({ ...reading, follow, ignore }, await resuming(TAIL_KEY_PREFIX)) : undefined,
+      follow.length > 0
+        ? new FileTail({ ...reading, pollMs: options.pollMs, follow, ignore }, await resuming(TAIL_KEY_PREFIX))
+        : undefined,
     deliver:
       deliver.length > 0
         ? new DeliverSource(

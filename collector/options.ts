@@ -1,6 +1,7 @@
 import type { Readable } from 'node:stream';
 import type { Logger } from 'pino';
 import type { Registry } from 'prom-client';
+import type { Round } from '#base/round.ts';
 import type { Inbox } from '#store/inbox.ts';
 import type { Summaries } from '#store/summaryLoop.ts';
 import type { Platform } from './containers/platform.ts';
@@ -19,8 +20,6 @@ export interface CommonOptions {
   readonly format?: StreamFormat;
   /** Records per batch (5,000). */
   readonly batchRecords?: number;
-  /** Maximum time that a record waits for a full batch, in milliseconds (200). Under load, it waits up to five times as long. */
-  readonly batchMs?: number;
   /** Maximum number of queued batches (2). */
   readonly queueBatches?: number;
   /** Delay before the first retry of a failed write, in milliseconds (100). It doubles with each retry, up to 10 s. */
@@ -60,6 +59,8 @@ export interface ImportOptions extends CommonOptions {
 
 export interface CollectorModules {
   readonly store: RecordStore;
+  /** Decides when the collector reads and writes. By default, it has quick rounds of its own. */
+  readonly round?: Round;
   /** Refreshes the store's summaries. By default, the collector runs a loop of its own. */
   readonly summaries?: Summaries;
   /** When the collector that this collector replaces began, in milliseconds since 1970. */

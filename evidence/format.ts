@@ -100,7 +100,9 @@ const Period = { from: Name.optional(), to: Name.optional(), channel: Name.optio
 export const Subject = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('transaction'), channel: Name, txId: Name }),
   z.object({ kind: z.literal('organization'), msp: Name, ...Period }),
-  z.object({ kind: z.literal('period'), ...Period }),
+  // With `containing`, the file has only the steps of a case. That is not a kind of its own, because verifiers of earlier releases would
+  // refuse the file. They ignore the field, and report that the file does not have all transactions of the period.
+  z.object({ kind: z.literal('period'), ...Period, containing: Value.optional() }),
   z.object({ kind: z.literal('key'), channel: Name, namespace: Name, collection: Name.optional(), key: Name }),
   z.object({
     kind: z.literal('statement'),
@@ -115,6 +117,10 @@ export const Subject = z.discriminatedUnion('kind', [
 ]);
 export type Subject = z.infer<typeof Subject>;
 export type StatementSubject = Extract<Subject, { readonly kind: 'statement' }>;
+
+/** The value whose steps a file has. Undefined for any other subject. */
+export const caseOf = (subject: Subject): string | undefined =>
+  subject.kind === 'period' ? subject.containing : undefined;
 
 /** A transaction that the file is about, with the outcome that FTL states. */
 export const ExportedTransaction = z.object({

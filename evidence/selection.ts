@@ -1,11 +1,11 @@
 import { approximateTime } from '#base/timestamps.ts';
 import type { BlockTransaction } from './blockTransaction.ts';
-import type { Subject } from './format.ts';
+import { caseOf, type Subject } from './format.ts';
 
 export type PeriodSubject = Extract<Subject, { readonly kind: 'period' | 'organization' }>;
 
 export const isPeriodSubject = (subject: Subject): subject is PeriodSubject =>
-  subject.kind === 'period' || subject.kind === 'organization';
+  (subject.kind === 'period' && caseOf(subject) === undefined) || subject.kind === 'organization';
 
 /** How many blocks must confirm that a period has not begun, or is over. One block may have a late or a future timestamp. */
 export const CONFIRMING_BLOCKS = 2;

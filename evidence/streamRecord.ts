@@ -7,7 +7,7 @@ import type { TraceRecord } from '#trace/record/record.ts';
  */
 export const MAX_SEAL_DISTANCE = 4000;
 
-/** The signature of a node over its stream (docs/audit/record-chain.md). */
+/** The signature of a node over its stream (docs/reference/record-chain.md). */
 const Seal = z.object({
   seq: z.int().min(0),
   chain: z.string(),

@@ -1,4 +1,5 @@
 import type { Logger } from 'pino';
+import type { Rounds } from '#base/round.ts';
 import type { Access } from './access/access.ts';
 import type { OpenId } from './access/openid/openId.ts';
 import type { ServerLimits } from './http/limits.ts';
@@ -27,5 +28,6 @@ export interface ServerContext {
 
 /** The context for the handlers of one network. It contains only data that the user of the request may see. */
 export interface ApiContext extends ServerContext, JournalContext, MonitoringContext, RulesContext {
+  readonly round?: Rounds | undefined;
   readonly feed: Pick<LiveFeed, 'join'>;
 }

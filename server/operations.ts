@@ -28,11 +28,13 @@ import { exportAuditTrailAsCsv, exportAuditTrailAsNdjson, listAuditTrail } from 
 import { checkAuditTrail } from './access/routes/auditTrailCheck.ts';
 import { getActivity } from './behaviour/activityRoutes.ts';
 import { listUnusual } from './behaviour/unusualRoutes.ts';
+import { listWorthALook } from './worthALook/routes.ts';
 import { getBlock, listBlocks } from './blocks/routes.ts';
 import { listChanges } from './changes/routes.ts';
 import { getChannel, listConfigUpdates } from './topology/channelRoutes.ts';
 import { contractOperations } from './contract/routes.ts';
 import { searchErrorMessages } from './traces/errorMessageRoutes.ts';
+import { breakDemonstration, getDemonstration, repairDemonstration } from './demonstration/routes.ts';
 import { getDifferences, getLatencyMap } from './differences/routes.ts';
 import { exportEvidence, listMissingEvidence } from './evidence/routes.ts';
 import { getContents } from './traces/contentsRoutes.ts';
@@ -42,10 +44,13 @@ import { addFollowUp, exportFollowUps, listFollowUps } from './decisions/followU
 import { listLedgers } from './blocks/ledgerRoutes.ts';
 import { listCertificates } from './topology/certificateRoutes.ts';
 import { getInbox } from './inbox/routes.ts';
-import { getIncident, getStatus, listIncidents } from './incidents/routes.ts';
+import { getIncident, listIncidents } from './incidents/routes.ts';
+import { getStatus } from './incidents/statusRoute.ts';
 import { getIncidentTimeline } from './incidents/timelineRoute.ts';
+import { exportKeyHistory } from './keys/exportRoutes.ts';
+import { getProvenance } from './keys/provenanceRoutes.ts';
 import { exportPurges } from './keys/purgeRoutes.ts';
-import { exportKeyHistory, getKeyHistory, getKeyValue, getProvenance, listKeys } from './keys/routes.ts';
+import { getKeyHistory, getKeyValue, listKeys } from './keys/routes.ts';
 import {
   exportRecordChanges,
   getLifeCycle,
@@ -72,6 +77,7 @@ import { listNetworks, searchNetworks } from './fleet/routes.ts';
 import type { Operation } from './http/operation.ts';
 import { listOpenFindings } from './decisions/openFindingRoutes.ts';
 import { exportReport, getReport } from './report/routes.ts';
+import { getReliance, getWhoDidWhat, listTiles } from './dashboard/routes.ts';
 import { listPeerSpeeds } from './statistics/peerSpeedRoutes.ts';
 import {
   addRegisterItems,
@@ -81,6 +87,7 @@ import {
   registerSeen,
   removeRegisterItems,
 } from './register/routes.ts';
+import { getRelatedRecords } from './related/routes.ts';
 import { getLineageChoice, removeMapping, saveLineageChoice, saveMapping } from './mappings/changeRoutes.ts';
 import { listMappings, previewMapping } from './mappings/readRoutes.ts';
 import { addRule, listRules, previewRule, removeRule } from './rules/routes.ts';
@@ -88,6 +95,8 @@ import { healthz, livez, metrics, readyz, version } from './service/routes.ts';
 import { changeOwnPassword, createFirstAccount, getSession, signIn, signOut } from './access/routes/signIn.ts';
 import { endSessions, listSessions } from './access/routes/sessions.ts';
 import { addSilence, endSilence, listSilences } from './silences/routes.ts';
+import { listHabits } from './habits/routes.ts';
+import { getCase } from './cases/routes.ts';
 import { findHashUses } from './sums/hashRoutes.ts';
 import { exportEvents, exportSums, getSums, listEvents, listFields } from './sums/routes.ts';
 import { listSources } from './sources/routes.ts';
@@ -95,9 +104,15 @@ import { getStatistics } from './statistics/routes.ts';
 import { addToken, listTokens, revokeToken } from './access/routes/tokens.ts';
 import { exportTracesAsCsv, exportTracesAsNdjson } from './traces/exportRoutes.ts';
 import { getTrace, listRecords, listSpans, searchTraces } from './traces/routes.ts';
+import { listSavedQuestions, removeSavedQuestion, saveQuestion } from './savedQuestions/routes.ts';
+import { exportTables, exportQuery, listColumns, listTables, queryTables, suggestJoins } from './questions/routes.ts';
 import { preflight } from './preflight/routes.ts';
 
-const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = [
+/**
+ * The operations that the page can ask, each with its own types.
+ * @internal because a declaration file would have to spell out all these types
+ */
+export const TYPED_OPERATIONS = [
   getStatus,
   getInbox,
   listIncidents,
@@ -105,6 +120,9 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   getIncidentTimeline,
   getReport,
   exportReport,
+  getReliance,
+  getWhoDidWhat,
+  listTiles,
   searchTraces,
   exportTracesAsCsv,
   exportTracesAsNdjson,
@@ -112,6 +130,8 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   exportSums,
   listFields,
   findHashUses,
+  getCase,
+  listHabits,
   listEvents,
   exportEvents,
   searchErrorMessages,
@@ -129,6 +149,7 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   listStateChaincodes,
   getState,
   exportState,
+  getRelatedRecords,
   getLineage,
   getRecallList,
   exportLineage,
@@ -137,6 +158,12 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   exportRecordChanges,
   summarizeRecordChanges,
   getLifeCycle,
+  listTables,
+  exportTables,
+  listColumns,
+  suggestJoins,
+  queryTables,
+  exportQuery,
   exportPurges,
   getContents,
   listAssets,
@@ -174,6 +201,7 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   listPeerSpeeds,
   getActivity,
   listUnusual,
+  listWorthALook,
   getConflicts,
   listAdvice,
   getRegister,
@@ -182,6 +210,9 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   registerSeen,
   removeRegisterItems,
   listRegisterChanges,
+  listSavedQuestions,
+  saveQuestion,
+  removeSavedQuestion,
   listRules,
   previewRule,
   addRule,
@@ -237,11 +268,20 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   livez,
   metrics,
   listTargets,
+  getDemonstration,
+  breakDemonstration,
+  repairDemonstration,
   version,
-];
+] as const;
+
+/**
+ * The operations by their IDs.
+ * @internal
+ */
+export type Api = { [O in (typeof TYPED_OPERATIONS)[number] as O['id']]: O };
 
 /** All operations. The router and the OpenAPI document are built from this list. */
 export const OPERATIONS: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = [
-  ...DATA,
+  ...TYPED_OPERATIONS,
   ...contractOperations(() => OPERATIONS),
 ];

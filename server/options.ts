@@ -1,5 +1,6 @@
 import type { Logger } from 'pino';
 import type { Registry } from 'prom-client';
+import type { Rounds } from '#base/round.ts';
 import type { LedgerIndexOptions } from '#store/ledgerIndex/ledgerIndexes.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { AccessOptions } from './access/access.ts';
@@ -11,7 +12,7 @@ import type { ServerLimits } from './http/limits.ts';
 import type { Authorize } from './http/principal.ts';
 import type { ReplicaOptions } from './http/replicas.ts';
 import type { TlsOptions } from './http/transport/serverCertificate.ts';
-import type { Demonstration } from './incidents/demonstration.ts';
+import type { Demonstration } from './demonstration/demonstration.ts';
 import type { LiveOptions } from './live/options.ts';
 import type { RawLogs } from './logs/routes.ts';
 import type { MonitoringOptions } from './monitoring/monitoring.ts';
@@ -29,6 +30,7 @@ export interface ServerModules {
 export type NetworkServerOptions = Pick<
   ServerOptions,
   | 'metricsRegistry'
+  | 'round'
   | 'storeFailure'
   | 'networkWarnings'
   | 'live'
@@ -56,6 +58,8 @@ export interface ServerOptions extends HealthOptions, ReplicaOptions {
   readonly pageBuild?: PageBuild | undefined;
   /** The metrics of a collector in the same process, which /metrics exposes with the server's own. */
   readonly metricsRegistry?: Registry;
+  /** Asked before the store is read, so that it has the newest records. */
+  readonly round?: Rounds;
   /** Returns the number of log lines that could not be written since the start, for the metrics. */
   readonly lostLogLines?: () => number;
   /** The package's version, for /version. */

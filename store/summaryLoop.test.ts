@@ -1,21 +1,24 @@
 import { pino } from 'pino';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { Round } from '#base/round.ts';
+import { ROUND_MS, TICK_MS } from '#base/ticks.ts';
 import { exampleRecords } from './conformance/exampleRecords.ts';
 import { StoreError } from './errors.ts';
 import { openStore } from './openStore.ts';
 import { refreshPass, SummaryLoop, type SummaryLoopModules, type SummaryLoopOptions } from './summaryLoop.ts';
 
-beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }));
+beforeEach(() => void vi.useFakeTimers({ now: 0, toFake: ['setTimeout', 'clearTimeout', 'performance', 'Date'] }));
 afterEach(() => void vi.useRealTimers());
 
 const LEVELS: Readonly<Record<number, string>> = { 20: 'debug', 30: 'info', 40: 'warn', 50: 'error' };
 
-function start(store: SummaryLoopModules['store'], options: SummaryLoopOptions = {}) {
+function start(store: SummaryLoopModules['store'], options: SummaryLoopOptions = {}, everyMs = TICK_MS) {
+  const round = new Round(everyMs);
   const levels: string[] = [];
   const write = (line: string) => levels.push(LEVELS[(JSON.parse(line) as { level: number }).level] ?? '');
-  const loop = new SummaryLoop(options, { store, logger: pino({ level: 'debug' }, { write }) });
+  const loop = new SummaryLoop(options, { store, round, logger: pino({ level: 'debug' }, { write }) });
   onTestFinished(() => loop.stop());
-  return { loop, levels };
+  return { loop, round, levels };
 }
 
 /** A fake store that summarises the waiting traces, but holds back traces that got a record within `quietMs`. */
@@ -28,19 +31,32 @@ class Traces {
     const done = due.slice(0, limit);
     done.forEach(([id]) => this.waiting.delete(id));
     this.summarised += done.length;
-    return { refreshed: done.length, remaining: due.length - done.length };
+    const remaining = due.length - done.length;
+    return { refreshed: done.length, remaining, ...(this.waiting.size > remaining && { dueInMs: quietMs }) };
   }
 }
 
-it('summarises a transaction at once when the network is quiet', async () => {
+it('summarises a transaction in the next round, and at once if a reader asks', async () => {
   const store = new Traces();
-  const { loop } = start(store);
+  const { loop, round } = start(store, {}, ROUND_MS);
   await vi.advanceTimersByTimeAsync(5000);
   store.waiting.set(1, performance.now());
   loop.wake();
   expect(loop.idle).toBe(false);
-  await vi.advanceTimersByTimeAsync(1);
+  await vi.advanceTimersByTimeAsync(1000);
   expect([store.summarised, loop.idle]).toEqual([1, true]);
+  await vi.advanceTimersByTimeAsync(300);
+  store.waiting.set(2, performance.now());
+  loop.wake();
+  await round.request();
+  expect([store.summarised, loop.idle]).toEqual([2, true]);
+});
+
+it('works through a backlog without waiting for the rounds', async () => {
+  let steps = 0;
+  start({ refresh: async () => ({ refreshed: 0, remaining: 0, ...(++steps < 5 && { dueInMs: 0 }) }) }, {}, 60_000);
+  await vi.advanceTimersByTimeAsync(1300);
+  expect(steps).toBe(5);
 });
 
 it('summarises a transaction about once under load, and the last ones after a lull', async () => {
@@ -55,7 +71,7 @@ it('summarises a transaction about once under load, and the last ones after a lu
     await vi.advanceTimersByTimeAsync(200);
   }
   expect(loop.idle).toBe(false);
-  await vi.advanceTimersByTimeAsync(350);
+  await vi.advanceTimersByTimeAsync(1100);
   expect([store.waiting.size, loop.idle]).toEqual([0, true]);
   expect(store.summarised / 20_000).toBeLessThan(1.05);
 });
@@ -80,7 +96,7 @@ it('under load, postpones transactions without a block despite one-second gaps, 
     await vi.advanceTimersByTimeAsync(1000);
   }
   expect([passes, loop.idle]).toEqual([[100], false]);
-  await vi.advanceTimersByTimeAsync(1600);
+  await vi.advanceTimersByTimeAsync(2000);
   expect([passes, loop.idle]).toEqual([[100, 400], true]);
 });
 

@@ -1,6 +1,8 @@
 import type { Logger } from 'pino';
 import { backoffDelay } from '#base/backoff.ts';
-import { sleep } from '#base/clock.ts';
+import { sleep, type Timer } from '#base/clock.ts';
+import type { Round } from '#base/round.ts';
+import { intervalAt, ROUND_MS } from '#base/ticks.ts';
 import { FOLLOWED_US, READ_MARK_MS } from '#trace/checkpoints/readMarks.ts';
 import { StoreError } from './errors.ts';
 import type { RefreshResult, StoreMaintenance } from './traceStore.ts';
@@ -27,26 +29,25 @@ export interface SummaryLoopOptions {
 
 export interface SummaryLoopModules {
   readonly store: Refreshable;
+  readonly round: Round;
   readonly logger: Pick<Logger, 'debug' | 'info' | 'warn'>;
   readonly onFailure?: () => void;
 }
 
 /** Traces per call of `refresh`. The thread can do other work between two calls. */
 const STEP = 500;
-/**
- * A transaction's records arrive over about a second, and each pass in that time summarises it again. The pause between passes therefore
- * grows with the number of traces in the last pass. A shared store cannot postpone single traces (`quietMs`), and each of its passes
- * refreshes several indices, so its pauses are longer.
- */
-const SPACING_MS = { own: { perTrace: 4, min: 30, max: 1000 }, shared: { perTrace: 10, min: 30, max: 2000 } } as const;
+/** Quick rounds that nobody has asked for summarise only this often, because each pass summarises unfinished transactions again. */
+const UNASKED_MS = 1000;
 /** A pass with more traces than this indicates load. Under load, the store postpones traces that are still getting records. */
 const LOAD_TRACES = 50;
-/** Without records for this long, a transaction in a block is probably complete. */
-const LULL_MS = 500;
+/** The `quietMs` of a pass that lets the store postpone traces. */
+const QUIET_MS = 500;
 /** Without records for this long, the load has ended. Shorter gaps are usual on a busy machine, and while an orderer fills a block. */
 const LOAD_ENDS_MS = 2500;
-/** Limits of the pause between passes without new records. */
-const PAUSE_MS = { min: 250, max: 60_000 } as const;
+/** The pause between the passes of a backlog, which does not wait for the rounds. */
+const BACKLOG_PAUSE_MS = 250;
+/** The longest pause before a change that the store has announced, in case the clock is set meanwhile. */
+const MAX_PAUSE_MS = 60_000;
 /** How long the collector's read position can still change summaries after a start or a record. It must be polled for that long. */
 const READING_MS = READ_MARK_MS.aftermath + READ_MARK_MS.every + FOLLOWED_US / 1000;
 const RETRY = { firstMs: 1000, maxMs: 30_000 };
@@ -74,13 +75,14 @@ export async function refreshPass(
   return { ...last, refreshed };
 }
 
-/** Decides when the summaries of a store are refreshed: after new records, when time or the read position changes them, and after a failure. */
+/** Decides which rounds refresh the summaries: those after new records, after a failure, and when time or the read position changes them. */
 export class SummaryLoop implements Summaries {
   readonly #options: SummaryLoopOptions;
   readonly #modules: SummaryLoopModules;
   readonly #stopping = new AbortController();
-  #timer: NodeJS.Timeout | undefined;
-  #isPassing = false;
+  readonly #step: Timer;
+  #backlogTimer: NodeJS.Timeout | undefined;
+  #passing: Promise<void> | undefined;
   #hasRemaining = false;
   #failures = 0;
   #isUnderLoad = false;
@@ -91,72 +93,81 @@ export class SummaryLoop implements Summaries {
   /** When `wake` was last called. All times are from `performance.now`. */
   #wokenAt = -Infinity;
   readonly #startedAt = performance.now();
-  #passedAt = -Infinity;
-  /** Before this time, a pass starts only if records stop arriving. */
-  #spacedUntil = 0;
-  /** When the next pass is due without new records. The first is due soon, because the previous process may have left work. */
-  #dueAt: number;
+  /** When the next pass is due without new records. */
+  #dueAt = 0;
+  /** When the last pass began, and the last pass with new records, in milliseconds since 1970. */
+  readonly #passedAt = { any: -Infinity, woken: -Infinity };
 
   constructor(options: SummaryLoopOptions, modules: SummaryLoopModules) {
     this.#options = options;
     this.#modules = modules;
-    this.#dueAt = performance.now() + Math.min(PAUSE_MS.min, options.pollMs ?? Infinity);
-    this.#schedule();
+    this.#step = modules.round.join('summarise', (isAsked) => (this.#isDue(isAsked) ? this.#pass() : undefined));
+    // The previous process may have left a backlog.
+    this.#continueSoon();
   }
 
   get idle(): boolean {
-    return !this.#isWoken && !this.#hasHeldBack && !this.#isPassing && !this.#hasRemaining;
+    return !this.#isWoken && !this.#hasHeldBack && this.#passing === undefined && !this.#hasRemaining;
   }
 
   wake(): void {
     this.#isWoken = true;
     this.#wokenAt = performance.now();
-    this.#schedule();
   }
 
   /** Does not wait for a running `refresh`, which ends when the store is closed. The remaining traces are summarised at the next start. */
   stop(): void {
     this.#stopping.abort();
-    clearTimeout(this.#timer);
+    this.#step.cancel();
+    clearTimeout(this.#backlogTimer);
   }
 
-  #schedule(): void {
-    clearTimeout(this.#timer);
-    if (this.#isPassing || this.#stopping.signal.aborted) {
-      return;
+  #isDue(isAsked: boolean): boolean {
+    if (!this.#isWoken && !this.#hasHeldBack && performance.now() < this.#dueAt) {
+      return false;
     }
-    const regular = Math.max(this.#spacedUntil, this.#isWoken ? 0 : this.#dueAt);
-    // A pause in the records normally starts a pass early. Under load, a short pause follows each batch of records, so a shared store
-    // ignores it to keep its passes far apart.
+    // A shared store cannot postpone single traces, and each of its passes refreshes several indices.
     const isSpaced = this.#isUnderLoad && this.#options.pollMs !== undefined;
-    const lull = this.#wokenAt + (!isSpaced && this.#passedAt < this.#wokenAt + LULL_MS ? LULL_MS : LOAD_ENDS_MS);
-    const at = Math.min(regular, this.#isWoken || this.#hasHeldBack ? lull : Infinity);
-    if (at !== Infinity) {
-      this.#timer = setTimeout(() => void this.#pass(), Math.max(0, at - performance.now())).unref();
+    if (isAsked && this.#isWoken && !isSpaced) {
+      return true;
+    }
+    const everyMs = isSpaced ? ROUND_MS : UNASKED_MS;
+    const last = this.#isWoken ? this.#passedAt.woken : this.#passedAt.any;
+    return intervalAt(everyMs, Date.now()) !== intervalAt(everyMs, last);
+  }
+
+  #continueSoon(): void {
+    if (!this.#stopping.signal.aborted) {
+      this.#backlogTimer = setTimeout(() => void this.#pass(), BACKLOG_PAUSE_MS).unref();
     }
   }
 
-  async #pass(): Promise<void> {
+  #pass(): Promise<void> {
+    clearTimeout(this.#backlogTimer);
+    return (this.#passing ??= this.#refresh().finally(() => (this.#passing = undefined)));
+  }
+
+  async #refresh(): Promise<void> {
     const began = performance.now();
     // A poll leaves fresh records to the process that wrote them, so that several processes do not summarise the same traces.
     const isPoll = this.#options.pollMs !== undefined && !this.#isWoken && !this.#hasHeldBack;
+    this.#passedAt.any = Date.now();
+    if (this.#isWoken) {
+      this.#passedAt.woken = this.#passedAt.any;
+    }
     this.#isWoken = false;
-    this.#passedAt = began;
     this.#isUnderLoad &&= began < this.#wokenAt + LOAD_ENDS_MS;
     this.#hasHeldBack = this.#isUnderLoad;
     const how = {
       limit: STEP,
       signal: this.#stopping.signal,
-      ...((this.#isUnderLoad || isPoll) && { quietMs: LULL_MS }),
+      ...((this.#isUnderLoad || isPoll) && { quietMs: QUIET_MS }),
     };
-    this.#isPassing = true;
     try {
       this.#passed(began, await refreshPass(this.#modules.store, how));
     } catch (error) {
       this.#failed(error);
     }
-    this.#isPassing = false;
-    this.#schedule();
   }
 
   #passed(began: number, { refreshed, remaining, dueInMs = Infinity }: RefreshResult): void {
@@ -166,16 +177,15 @@ export class SummaryLoop implements Summaries {
     }
     this.#failures = 0;
     this.#hasRemaining = remaining > 0;
-    // Once records have stopped arriving, postponed traces remain only if the store asks for another refresh soon.
-    this.#hasHeldBack &&= began < this.#wokenAt + LULL_MS || dueInMs <= LOAD_ENDS_MS;
+    // Postponed traces remain only if the store asks for another refresh soon.
+    this.#hasHeldBack &&= dueInMs <= LOAD_ENDS_MS;
     this.#isUnderLoad ||= refreshed > LOAD_TRACES;
-    const { perTrace, min, max } = SPACING_MS[pollMs === Infinity ? 'own' : 'shared'];
-    this.#spacedUntil = began + Math.min(max, Math.max(min, refreshed * perTrace));
-    const due = remaining > 0 ? 0 : dueInMs;
-    const pause = due === Infinity ? due : Math.min(PAUSE_MS.max, Math.max(PAUSE_MS.min, due));
     const isReading = began < Math.max(this.#startedAt, this.#wokenAt) + READING_MS;
-    this.#dueAt = performance.now() + Math.min(pause, pollMs, isReading ? READ_MARK_MS.every : Infinity);
-    if (once && remaining === 0 && dueInMs > 0) {
+    const pause = isReading || refreshed > 0 ? 0 : dueInMs === Infinity ? dueInMs : Math.min(MAX_PAUSE_MS, dueInMs);
+    this.#dueAt = began + Math.min(pause, pollMs);
+    if (remaining > 0 || dueInMs === 0) {
+      this.#continueSoon();
+    } else if (once) {
       this.stop();
     }
   }
@@ -191,7 +201,10 @@ export class SummaryLoop implements Summaries {
     this.#modules.logger[level]({ err: error }, 'failed to update summaries, retrying');
     this.#modules.onFailure?.();
     this.#hasRemaining = isOfOneTrace;
-    this.#spacedUntil = performance.now() + PAUSE_MS.min;
-    this.#dueAt = isOfOneTrace ? 0 : performance.now() + backoffDelay(this.#failures, RETRY);
+    if (isOfOneTrace) {
+      this.#continueSoon();
+    } else {
+      this.#dueAt = performance.now() + backoffDelay(this.#failures, RETRY);
+    }
   }
 }

@@ -17,8 +17,8 @@ export interface AppendResult {
 export interface RefreshOptions {
   readonly limit?: number;
   /**
-   * Lets a store under load postpone a transaction until its block is committed and it has had no record for this long, so that it is summarised
-   * once and not at each record. It waits at most ten times as long, and a shortened ID for up to a minute if commits take that long.
+   * Lets a store under load postpone a transaction until its block is committed, so that it is summarised once and not at each
+   * record. It waits at most ten times as long as this, and a shortened ID for up to a minute if commits take that long.
    * Postponed transactions count in `dueInMs`, not in `remaining`.
    */
   readonly quietMs?: number;

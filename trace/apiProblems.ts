@@ -31,6 +31,7 @@ export const PROBLEMS = {
     title: ['Someone else has made a change in the meantime', '其他人已在此期间作出更改'],
   },
   nothing_acknowledged: { status: 409, title: ['The finding is not acknowledged', '没有可撤回的确认'] },
+  fault_not_possible: { status: 409, title: ['The fault cannot be caused now', '现在无法制造该故障'] },
   account_exists: { status: 409, title: ['The account already exists', '该账户已存在'] },
   last_administrator: { status: 409, title: ['This is the only administrator', '这是唯一的管理员'] },
   ambiguous_trace: { status: 409, title: ['Several transactions match', '有多笔交易匹配'] },

@@ -45,6 +45,22 @@ export const figureOf = (name: CountName, states: StateCounts, scope: Scope) => 
   search: searchOf(name, scope),
 });
 
+/** What FTL has of a period. */
+export interface CountEvidence {
+  /** False if history of the period is unread or deleted. */
+  readonly isComplete: boolean;
+  readonly hasLogs: boolean;
+  /** The transactions of unknown creators, if the count is that of one organisation. */
+  readonly withoutCreator: StateCounts;
+}
+
+/**
+ * Whether a count may be too low. Blocks do not show rejected or lost transactions. Transactions without a creator may belong to the
+ * organisation, except valid ones, which are channel configurations.
+ */
+export const mayBeTooLow = (name: CountName, { isComplete, hasLogs, withoutCreator }: CountEvidence): boolean =>
+  !isComplete || !hasLogs || countOf(name, { ...withoutCreator, valid: 0 }) > 0;
+
 /** A whole percentage that is 0 only if the part is zero, and 100 only if the part equals the total. */
 export function wholePercent(part: number, all = 1): number {
   return part <= 0 || all === 0 ? 0 : part >= all ? 100 : Math.min(99, Math.max(1, Math.round((100 * part) / all)));

@@ -46,9 +46,22 @@ const belowAssets = ({ channel, chaincode, mapping }: AssetPlace, page: string, 
     ...parameters,
   });
 
-/** The keys and values of a chaincode as a table. */
+/** The records of a chaincode, their changes or their life cycle, with the parameters of the API. Tables shows the first two as questions. */
 export const statePath = ({ channel, chaincode }: AssetPlace, parameters: AssetParameters = {}): string =>
   withParameters('/state', { channel, chaincode, ...parameters });
+
+/** A question about the tables of chaincodes, with its answer. Without one, the list of tables. */
+export const questionPath = (question?: object): string =>
+  withParameters('/tables', { question: question && JSON.stringify(question) });
+
+/** The file of a case or party: every step that contains exactly this value, in all chaincodes and channels. */
+export const casePath = (value: string): string => withParameters('/case', { value });
+
+export const dashboardPath = ({ from, to }: { readonly from: string; readonly to: string }): string =>
+  withParameters('/dashboard', { from, to });
+
+/** The list of the tables of a chaincode. */
+export const tablesPath = (chaincode: string): string => withParameters('/tables', { find: chaincode });
 
 /** The assets of a chaincode, with their holders and transfers. */
 export const assetPath = (place: AssetPlace, parameters: AssetParameters = {}): string =>

@@ -13,6 +13,8 @@ export interface StatisticsQuery {
   readonly bucketUs?: number;
   /** Adds `breakdown` with these parts. */
   readonly by?: readonly Breakdown[];
+  /** Adds so many `topFunctions` to each organisation of the breakdown. */
+  readonly topFunctions?: number;
   /** Counts only visible transactions, in the form that the view shows. Only `edges` name all clients. */
   readonly view?: View;
 }
@@ -85,6 +87,10 @@ export type FunctionFigures = Frozen<z.infer<typeof FunctionFigures>>;
 const OrganizationFigures = GroupFigures.extend({
   /** The creator's MSP ID; null if unknown. */
   msp: z.string().nullable(),
+  topFunctions: z
+    .array(z.object({ chaincode: z.string(), function: z.string(), count: z.int() }))
+    .describe('The functions with the most valid or failed transactions. Only the dashboard asks for them')
+    .optional(),
 });
 export type OrganizationFigures = Frozen<z.infer<typeof OrganizationFigures>>;
 

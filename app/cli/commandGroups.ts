@@ -25,16 +25,22 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Loader>>>> = {
     silence: async () => (await import('./commands/silence.ts')).silenceCommand(),
     'test-alert': async () => (await import('./commands/testAlert.ts')).testAlertCommand(),
   },
-  'Look up transactions and data:': {
+  'Look up transactions:': {
     trace: aboutService(async () => (await import('./commands/trace.ts')).traceCommand()),
     traces: aboutService(async () => (await import('./commands/traces.ts')).tracesCommand()),
-    key: aboutService(async () => (await import('./commands/key.ts')).keyCommand()),
-    state: aboutService(async () => (await import('./commands/state.ts')).stateCommand()),
     events: aboutService(async () => (await import('./commands/events.ts')).eventsCommand()),
+  },
+  'Look up the data of chaincodes:': {
+    key: aboutService(async () => (await import('./commands/key.ts')).keyCommand()),
+    case: aboutService(async () => (await import('./commands/case.ts')).caseCommand()),
+    state: aboutService(async () => (await import('./commands/state.ts')).stateCommand()),
+    tables: aboutService(async () => (await import('./commands/tables.ts')).tablesCommand()),
+    query: aboutService(async () => (await import('./commands/query.ts')).queryCommand()),
     assets: aboutService(async () => (await import('./commands/assets.ts')).assetsCommand()),
     purges: aboutService(async () => (await import('./commands/purges.ts')).purgesCommand()),
   },
   'Audit:': {
+    dashboard: aboutService(async () => (await import('./commands/dashboard.ts')).dashboardCommand()),
     report: aboutService(async () => (await import('./commands/report.ts')).reportCommand()),
     evidence: async () => (await import('./commands/evidence.ts')).evidenceCommand(),
     ledger: async () => (await import('./commands/ledger.ts')).ledgerCommand(),

@@ -119,6 +119,9 @@ export async function blockTargets(
   return [...deliverTargets(options), ...profileTargets(options)];
 }
 
+export const pollMsOf = ({ pollInterval }: CollectorSettings): number | undefined =>
+  pollInterval === '' ? undefined : durationMs(pollInterval);
+
 /** @throws ConfigError, CollectorError for an address or files that cannot be used */
 function beatsListen(options: CollectorSettings): Pick<CollectorOptions, 'beats'> {
   if (options.beats === '') {
@@ -151,7 +154,7 @@ export function collectorPlan(
     ...beatsListen(options),
     ...otlpListen(options),
     start: options.from,
-    pollMs: durationMs(options.pollInterval),
+    pollMs: pollMsOf(options),
   };
   if (options.inbox && store.inbox === undefined) {
     throw new ConfigError('--inbox needs a store in Elasticsearch. With SQLite, let Filebeat ship to --beats.');

@@ -1,5 +1,6 @@
 import type { Logger } from 'pino';
 import { Registry } from 'prom-client';
+import type { Round } from '#base/round.ts';
 import type { CollectorOptions } from '#collector/openSources.ts';
 import type { Summaries } from '#store/summaryLoop.ts';
 import type { TraceStore } from '#store/traceStore.ts';
@@ -17,6 +18,7 @@ export interface CollectorPlan {
 export interface RunModules {
   readonly store: TraceStore;
   readonly logger: Logger;
+  readonly round: Round;
   readonly summaries: Summaries;
   /** Called with the error of a failed write, and with null when writes recover. */
   readonly onFailure: (error: unknown) => void;

@@ -1,9 +1,10 @@
-import { collectDefaultMetrics, Registry } from 'prom-client';
+import { Registry } from 'prom-client';
 import { orTimeout } from '#base/race.ts';
 import type { HttpListener } from '#fabric/operations/httpListener.ts';
 import { declareLostLogLines } from '#fabric/operations/lostLogLines.ts';
 import { OperationsServer, sendJson } from '#fabric/operations/operationsServer.ts';
 import { exposition } from '#server/http/metrics.ts';
+import { declareProcessMetrics } from '#server/http/processMetrics.ts';
 import { storeTrouble } from '#store/errors.ts';
 import { formatMillis } from '#base/duration.ts';
 import { lostLogLines } from '../log/logger.ts';
@@ -32,7 +33,7 @@ export async function startCollectorService(
 ): Promise<HttpListener> {
   const [, host = '', port] = /^\[?(.*?)\]?:(\d+)$/.exec(address) ?? [];
   const registry = new Registry();
-  collectDefaultMetrics({ register: registry });
+  declareProcessMetrics(registry);
   declareLostLogLines(registry, lostLogLines);
   return OperationsServer.listen(
     { host, port: Number(port), tls: null },

@@ -72,7 +72,7 @@ it('does not report a mask that matched in an earlier run', async () => {
 it('logs an unmatched mask once, and shows a warning without its name until it matches', async () => {
   const [store, options] = [new MemoryRecords(), optionsWith('Owner, Colour')];
   const running = await startCollector(
-    { ...commonCollectorOptions(options), logs: [], blocks, batchMs: 1 },
+    { ...commonCollectorOptions(options), logs: [], blocks, pollMs: 1 },
     modules(store),
   );
   onTestFinished(() => running.stop());

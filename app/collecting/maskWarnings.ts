@@ -1,4 +1,5 @@
 import type { Logger } from 'pino';
+import { onTicks } from '#base/ticks.ts';
 import type { CollectorSettings } from '#app/config/options.ts';
 import { type Warning, warningOf } from '#server/http/warnings.ts';
 import type { TraceStore } from '#store/traceStore.ts';
@@ -33,14 +34,14 @@ export function watchMasks(
     reported = unmatched;
     // Stop polling once every mask has matched, because the store never removes the mark of a match.
     if (contentsMask.every((mask) => marks.has(maskMark('matched', mask)))) {
-      clearInterval(timer);
+      timer?.cancel();
     }
   };
   // Errors are ignored here, because the health check reports store failures.
   const look = () => void store.checkpoints(MASK_MARK_PREFIX).then(report, () => {});
-  const timer = contents.length > 0 && contentsMask.length > 0 ? setInterval(look, EVERY_MS).unref() : undefined;
+  const timer = contents.length > 0 && contentsMask.length > 0 ? onTicks(EVERY_MS, look) : undefined;
   return {
     warnings: () => (reported.length === 0 ? [] : [warningOf('contents-mask', TEXTS.unmatched())]),
-    stop: () => clearInterval(timer),
+    stop: () => timer?.cancel(),
   };
 }

@@ -75,7 +75,7 @@ export class MovableCollector {
 
   /** If this rejects, the caller must call `moveBack`. */
   async moveTo(thread: CollectorThread, store: StoreAccess): Promise<void> {
-    const { summaries, onFailure } = this.#modules;
+    const { round, summaries, onFailure } = this.#modules;
     const logger = this.#modules.logger.child({}, { serializers: { err: (serialized: unknown) => serialized } });
     const network = thread.join((event) => {
       if ('appended' in event) {
@@ -90,11 +90,16 @@ export class MovableCollector {
     // The collector of this thread keeps running until the other thread has loaded its modules.
     await thread.call('open', network, store);
     await this.#finish(PATIENCE_MS);
+    // The error is ignored, because the thread's failure has already been logged.
+    const step = round.join('write', () => thread.call('round', network).catch(() => {}));
     this.#run = {
       metrics: () => thread.call('metrics', network),
-      finish: (patienceMs) => thread.call('stop', network, patienceMs),
+      finish(patienceMs) {
+        step.cancel();
+        return thread.call('stop', network, patienceMs);
+      },
     };
-    await thread.call('start', network, this.#plan, logger.level);
+    await thread.call('start', network, this.#plan, logger.level, round.everyMs);
   }
 
   /** Resolves when the other thread has stopped collecting. This thread retries until its own collector starts. */

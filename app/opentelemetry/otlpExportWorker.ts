@@ -1,5 +1,7 @@
 import { once } from 'node:events';
 import { parentPort, workerData } from 'node:worker_threads';
+import { FOREGROUND_CLOCK } from '#base/clock.ts';
+import { onTicks } from '#base/ticks.ts';
 import type { StoreSettings } from '#app/config/options.ts';
 import type { ExportFigures } from './exportFigures.ts';
 import { openConfiguredStore } from '../store/configuredStore.ts';
@@ -32,9 +34,9 @@ const { figures, close } = await openTraceExporter(options, network, {
 });
 const tellFigures = (): void => tell({ figures });
 tellFigures();
-const telling = setInterval(tellFigures, FIGURES_MS);
+const telling = onTicks(FIGURES_MS, tellFigures, FOREGROUND_CLOCK);
 await once(port, 'message');
-clearInterval(telling);
+telling.cancel();
 await close();
 await store.close();
 tell({ closed: true });

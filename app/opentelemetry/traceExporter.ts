@@ -3,6 +3,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { backoffDelay } from '#base/backoff.ts';
 import { BACKGROUND_CLOCK, sleep } from '#base/clock.ts';
 import { orTimeout } from '#base/race.ts';
+import { untilTick } from '#base/ticks.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { type ExportFailure, type ExportFigures, NOTHING_SENT } from './exportFigures.ts';
 import { type SpanDestination, SpanExportError } from './otlpDestination.ts';
@@ -94,7 +95,7 @@ export class TraceExporter {
     while (!signal.aborted) {
       let pause: number;
       try {
-        pause = (await this.step()) ? 0 : POLL_MS;
+        pause = (await this.step()) ? 0 : untilTick(POLL_MS);
         failures = 0;
       } catch {
         // The step has already reported the error.

@@ -2,9 +2,10 @@ import { statSync } from 'node:fs';
 import type { z } from 'zod';
 import { tryOr } from '#base/tryOr.ts';
 import type { UserAccount } from '#server/access/accounts.ts';
+import type { OwnRule } from '#server/rules/ruleDefinition.ts';
 import { ruleQuery } from '#server/rules/ruleSearch.ts';
 import { ruleOfFile } from '#server/rules/savedRules.ts';
-import { maySeeRule, type Rule } from '#trace/rules/rule.ts';
+import { maySeeRule } from '#trace/rules/rule.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { Options } from '../config/options.ts';
@@ -71,9 +72,9 @@ export function nameUses(options: Options, networks: Networks): NameUse[] {
   ];
 }
 
-const ruleUse = (rule: Rule, network: string | null): NameUse => ({
+const ruleUse = (rule: OwnRule, network: string | null): NameUse => ({
   setting: TEXTS.entry({ name: rule.name, key: 'rules' }),
-  names: rule.changes ?? ((store) => ruleQuery(store, rule, rule.usesContents)),
+  names: rule.question?.from ?? rule.changes ?? ((store) => ruleQuery(store, rule, rule.usesContents)),
   networks: [network],
   isFor: (user) => maySeeRule(user, rule),
 });

@@ -3,6 +3,8 @@ import { hostname } from 'node:os';
 import type { Logger } from 'pino';
 import { BACKGROUND_CLOCK } from '#base/clock.ts';
 import { orTimeout } from '#base/race.ts';
+import type { Timer } from '#base/clock.ts';
+import { onTicks } from '#base/ticks.ts';
 import type { Replicas } from '#server/http/replicas.ts';
 import { type Warning, warningOf } from '#server/http/warnings.ts';
 import type { RecordWriter } from '#store/traceStore.ts';
@@ -44,7 +46,7 @@ export class ReplicaWatch implements Replicas {
   #fingerprint: string | null = null;
   #logged = '';
   #looking: Promise<void> | null = null;
-  #timer: NodeJS.Timeout | undefined;
+  #timer: Timer | undefined;
 
   constructor(replica: Replica, store: RecordWriter, logger: Logger) {
     this.#replica = replica;
@@ -80,7 +82,7 @@ export class ReplicaWatch implements Replicas {
 
   start(): void {
     void this.look();
-    this.#timer = setInterval(() => void this.look(), EVERY_MS).unref();
+    this.#timer = onTicks(EVERY_MS, () => void this.look());
   }
 
   /** Never rejects, because the health check reports a failing store, and a server may have read-only credentials. */
@@ -91,7 +93,7 @@ export class ReplicaWatch implements Replicas {
   }
 
   async stop(): Promise<void> {
-    clearInterval(this.#timer);
+    this.#timer?.cancel();
     const saved = Promise.resolve(this.#looking).then(() => this.#save(false));
     await orTimeout(saved, STOPPING_MS, () => {}, BACKGROUND_CLOCK).catch(() => {});
   }

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { Round } from '#base/round.ts';
 import { at } from '#store/conformance/exampleRecords.ts';
 import { CHANNEL } from '#store/conformance/keyBlocks.ts';
 import { LedgerIndexes } from '#store/ledgerIndex/ledgerIndexes.ts';
@@ -30,6 +31,7 @@ it('removes expired contents from the index that another process has built, and 
     { keepMs: null, keepContentsMs: 1000, once: true },
     {
       store,
+      round: new Round(250),
       ledgers,
       logger: pino({ enabled: false }),
       registry: new Registry(),

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import { Counter, type Registry } from 'prom-client';
+import type { Round } from '#base/round.ts';
 import type { IndexPlace } from '#store/ledgerIndex/files/indexFolder.ts';
 import { SummaryLoop, type SummaryLoopOptions } from '#store/summaryLoop.ts';
 import type { StoreMaintenance, TraceStore } from '#store/traceStore.ts';
@@ -15,6 +16,7 @@ export type UpkeepOptions = SummaryLoopOptions & Omit<RetentionOptions, 'everyMs
 
 interface Modules {
   readonly store: TraceStore;
+  readonly round: Round;
   readonly logger: Logger;
   readonly registry: Registry;
   readonly ledgers: IndexPlace;
@@ -45,7 +47,7 @@ export class StoreUpkeep {
 
   constructor(
     { keepMs, keepContentsMs = null, keepSumsMs = null, mayDelete, ...options }: UpkeepOptions,
-    { store, logger, registry, ledgers, incidents, onWritten }: Modules,
+    { store, round, logger, registry, ledgers, incidents, onWritten }: Modules,
   ) {
     const errors = createRefreshErrors(registry);
     const step = new StepLimit();
@@ -77,7 +79,7 @@ export class StoreUpkeep {
         return result;
       },
     };
-    this.summaries = new SummaryLoop(options, { store: placed, logger, onFailure: () => errors.inc() });
+    this.summaries = new SummaryLoop(options, { store: placed, round, logger, onFailure: () => errors.inc() });
     this.#endRetention = startRetention(
       { keepMs, keepContentsMs, keepSumsMs, mayDelete },
       {

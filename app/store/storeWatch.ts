@@ -1,9 +1,7 @@
 import type { Logger } from 'pino';
 import { BACKGROUND_CLOCK, sleep } from '#base/clock.ts';
-import { untilTick } from '#base/ticks.ts';
+import { ROUND_MS, untilTick } from '#base/ticks.ts';
 import type { TraceStore } from '#store/traceStore.ts';
-
-const LOOK_MS = 1000;
 
 /**
  * Checks regularly whether an SQLite store is readable, even without queries, and logs changes.
@@ -26,7 +24,7 @@ export function watchStore(store: Pick<TraceStore, 'revision'>, logger: Logger):
         }
         failing = true;
       }
-      await sleep(untilTick(LOOK_MS), ending.signal, BACKGROUND_CLOCK);
+      await sleep(untilTick(ROUND_MS), ending.signal, BACKGROUND_CLOCK);
     }
   })();
   return () => ending.abort();

@@ -1,5 +1,6 @@
 import { parentPort } from 'node:worker_threads';
 import { type Level, pino } from 'pino';
+import { Round, STEP_PATIENCE_MS } from '#base/round.ts';
 import { type CopiedError, copyError } from '#store/copiedError.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
@@ -20,6 +21,8 @@ nameOptions(chartValues());
 
 const port = parentPort!;
 const stores = new Map<number, TraceStore>();
+/** They run by themselves, so that a busy main thread does not hold up collecting. */
+const rounds = new Map<number, Round>();
 const collectors = new Map<number, Awaited<ReturnType<typeof startRun>>>();
 
 const api = {
@@ -30,13 +33,16 @@ const api = {
       await openStore(url, { ...options, mustExist: true, onReopened, onOlderFormat: noteOlderFormat }),
     );
   },
-  async start(network: number, plan: CollectorPlan, level: string): Promise<void> {
+  async start(network: number, plan: CollectorPlan, level: string, roundMs: number): Promise<void> {
     const tell = (event: CollectorEvent): void => emit(port, network, event);
     const logger = pino(
       { level, base: null, timestamp: false, formatters: { level: (label) => ({ level: label }) } },
       { write: (line) => tell({ log: JSON.parse(line) }) },
     );
+    const round = new Round(roundMs);
+    rounds.set(network, round);
     const collector = await startRun(plan, {
+      round,
       store: stores.get(network)!,
       logger,
       summaries: { wake: () => tell({ appended: true }), idle: true },
@@ -44,6 +50,8 @@ const api = {
     });
     collectors.set(network, collector);
   },
+  /** Reads and writes for a round of the main thread, which then summarises. */
+  round: async (network: number) => rounds.get(network)?.request({ patienceMs: STEP_PATIENCE_MS }),
   metrics: async (network: number) => (await collectors.get(network)?.metrics()) ?? [],
   /** @returns the last values of the metrics */
   async stop(network: number, patienceMs: number | null) {
@@ -52,6 +60,7 @@ const api = {
       return (await collector?.finish(patienceMs)) ?? [];
     } finally {
       collectors.delete(network);
+      rounds.delete(network);
       await stores.get(network)?.close();
       stores.delete(network);
     }

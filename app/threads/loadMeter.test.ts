@@ -8,9 +8,9 @@ function loadAfter(...phases: (readonly [seconds: number, second: Second])[]) {
   let usage = { at: 0, busyMs: 0, cpuMs: 0 };
   let load = meter.sample(0, usage);
   for (const [seconds, [busy, written, cpu = busy]] of phases) {
-    for (let second = 0; second < seconds; second++) {
-      usage = { at: usage.at + 1000, busyMs: usage.busyMs + busy * 1000, cpuMs: usage.cpuMs + cpu * 1000 };
-      load = meter.sample(written, usage);
+    for (let second = 0; second < seconds; second += 2) {
+      usage = { at: usage.at + 2000, busyMs: usage.busyMs + busy * 2000, cpuMs: usage.cpuMs + cpu * 2000 };
+      load = meter.sample(2 * written, usage);
     }
   }
   return load;

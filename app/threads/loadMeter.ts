@@ -15,9 +15,9 @@ export interface Usage {
  * for a core does not count, because further threads would wait too. The minimum `written` rules out a main thread that only serves
  * requests. Threads cost CPU and memory, so short bursts at some hundred transactions a second must not start them.
  */
-const HIGH = { samples: 10, busy: 0.7, written: 50_000 } as const;
+const HIGH = { samples: 5, busy: 0.7, written: 50_000 } as const;
 /** CPU usage in cores. It is far below `HIGH`, so that work does not move back and forth between threads. */
-const LOW = { samples: 120, cpu: 0.2 } as const;
+const LOW = { samples: 60, cpu: 0.2 } as const;
 
 const millisOf = ({ user, system }: NodeJS.CpuUsage): number => (user + system) / 1000;
 
@@ -25,7 +25,7 @@ function currentUsage(): Usage {
   return { at: performance.now(), busyMs: millisOf(process.threadCpuUsage()), cpuMs: millisOf(process.cpuUsage()) };
 }
 
-/** Classifies the load from the latest samples. */
+/** Classifies the load from the latest samples, which are two seconds apart. */
 export class LoadMeter {
   readonly #samples: (Usage & { readonly written: number })[] = [];
 

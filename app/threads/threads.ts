@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import type { Logger } from 'pino';
 import type { Timer } from '#base/clock.ts';
-import { onTicks } from '#base/ticks.ts';
+import { onTicks, ROUND_MS } from '#base/ticks.ts';
 import type { CollectorApi, CollectorEvent } from './collectorWorker.ts';
 import { LoadMeter, type Load } from './loadMeter.ts';
 import type { SummaryApi } from './summaryWorker.ts';
@@ -25,7 +25,6 @@ export interface MovableWork {
   moveBack(): Promise<void>;
 }
 
-const SAMPLE_MS = 1000;
 /** After a thread has failed, the main thread does all work for this long. */
 const AFTER_FAILURE_MS = 600_000;
 
@@ -46,13 +45,13 @@ export class Threads {
   #hasFailed = false;
   #blockedUntil = 0;
 
-  /** @param measure called once a second; by default, a single core never gets threads */
+  /** @param measure called every two seconds; by default, a single core never gets threads */
   constructor(logger: Logger, measure?: (written: number) => Load) {
     const meter = new LoadMeter();
     this.#logger = logger;
     this.#measure = measure ?? ((written) => meter.sample(written));
     if (measure !== undefined || availableParallelism() > 1) {
-      this.#timer = onTicks(SAMPLE_MS, () => void this.balance());
+      this.#timer = onTicks(ROUND_MS, () => void this.balance());
     }
   }
 

@@ -82,8 +82,8 @@ describe('a window', () => {
   it('acknowledges a window only after the failing store has accepted it', async () => {
     const client = await rig.connected();
     let refusals = 3;
-    rig.store.before = () => {
-      if (refusals-- > 0) {
+    rig.store.before = (records) => {
+      if (records.length > 0 && refusals-- > 0) {
         throw new Error('full');
       }
     };

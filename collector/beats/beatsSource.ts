@@ -30,7 +30,7 @@ export interface BeatsStatus {
   readonly waiting: number;
 }
 
-/** The Beats input: receives logs from Filebeat and Logstash over the lumberjack protocol. See docs/operate/several-machines.md. */
+/** The Beats input: receives logs from Filebeat and Logstash over the lumberjack protocol. See docs/operate/ship-logs.md. */
 export class BeatsSource implements Source {
   readonly carries = 'logs';
   readonly #options: BeatsOptions;

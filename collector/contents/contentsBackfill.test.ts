@@ -37,10 +37,7 @@ const writeLedger = () =>
   );
 
 async function collect(options: Partial<CollectorOptions> = {}) {
-  const running = await startCollector(
-    { logs: [], blocks: [folder], discoverMs: 1, batchMs: 1, ...options },
-    modules(),
-  );
+  const running = await startCollector({ logs: [], blocks: [folder], discoverMs: 1, pollMs: 1, ...options }, modules());
   await running.untilCaughtUp();
   await running.stop();
   return running.status();
@@ -100,7 +97,7 @@ test('reads all blocks again when a mask is added', async () => {
 test('does not store earlier contents that have expired', async () => {
   writeFiles();
   await collect();
-  const options = { logs: [], blocks: [folder], discoverMs: 1, batchMs: 1, contents: { ...contents, keepMs: 1000 } };
+  const options = { logs: [], blocks: [folder], discoverMs: 1, pollMs: 1, contents: { ...contents, keepMs: 1000 } };
   const running = await startCollector(options, { ...modules(), clock: () => Date.parse('2027-01-01') });
   await running.untilCaughtUp();
   await running.stop();

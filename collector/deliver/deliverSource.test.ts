@@ -135,7 +135,7 @@ function targetOf(server: Pick<GrpcServer, 'port'>, more: Partial<DeliverTarget>
 
 async function collect(target: DeliverTarget, more: Partial<CollectorOptions> = {}): Promise<RunningCollector> {
   const running = await startCollector(
-    { logs: [], deliver: [target], batchMs: 5, ...more },
+    { logs: [], deliver: [target], pollMs: 5, ...more },
     { store, registry: new Registry(), logger: pino({ level: 'silent' }) },
   );
   open.push(() => running.stop());
@@ -253,7 +253,7 @@ describe('the blocks of a peer', () => {
       moments.push(copyOf(store));
     };
     const running = await startCollector(
-      { logs: [], deliver: [target], batchMs: 0, batchRecords: 1 },
+      { logs: [], deliver: [target], pollMs: 1, batchRecords: 1 },
       { store, registry: new Registry(), logger: pino({ level: 'silent' }) },
     );
     await running.untilCaughtUp();
@@ -277,8 +277,8 @@ describe('the blocks of a peer', () => {
   it('stores all blocks after temporary write failures', async () => {
     const { chain } = ledger(8);
     let failures = 3;
-    store.before = () => {
-      if (failures-- > 0) {
+    store.before = (records) => {
+      if (records.length > 0 && failures-- > 0) {
         throw new Error('no room');
       }
     };

@@ -4,6 +4,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import pLimit from 'p-limit';
 import { z } from 'zod';
 import { tryParseJson } from '#base/json.ts';
+import { FOREGROUND_CLOCK } from '#base/clock.ts';
+import { onTicks } from '#base/ticks.ts';
 import type { Container } from '../containers/platform.ts';
 import type { ContainerEvent, ContainerStates } from './containerStates.ts';
 import type { Engine } from './engine.ts';
@@ -75,9 +77,9 @@ export async function* watchContainers(
     throw new Error('the response is not from the Docker API');
   }
   const queue = new PassThrough({ objectMode: true });
-  const timer = setInterval(() => queue.write('list'), LIST_INTERVAL_MS);
+  const timer = onTicks(LIST_INTERVAL_MS, () => queue.write('list'), FOREGROUND_CLOCK);
   const end = () => {
-    clearInterval(timer);
+    timer.cancel();
     queue.end();
   };
   let ooms: ContainerEvent[] = [];
@@ -126,7 +128,7 @@ export async function* watchContainers(
       yield states.containers;
     }
   } finally {
-    clearInterval(timer);
+    timer.cancel();
     events.destroy();
   }
 }

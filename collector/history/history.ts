@@ -2,7 +2,7 @@ import { backoffDelay } from '#base/backoff.ts';
 import { sleep } from '#base/clock.ts';
 import { textOfError } from '#base/errorText.ts';
 import { orAborted } from '#base/race.ts';
-import { untilTick } from '#base/ticks.ts';
+import { ROUND_MS, untilTick } from '#base/ticks.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { HISTORY_PREFIX, joinHistory } from '#trace/checkpoints/history.ts';
 import { readRetentionMark } from '#trace/checkpoints/retentionMark.ts';
@@ -33,7 +33,7 @@ export interface OpenedLedger {
 }
 
 const POLL_MS = 100;
-const IDLE_MS = 500;
+const RETRY_LOOK_MS = 500;
 /** The backfill waits at most this long for a source that is behind, so a source that never catches up cannot stop it. */
 const MAX_YIELD_MS = 10_000;
 const RETRY = { firstMs: 250, maxMs: 60_000 };
@@ -125,7 +125,8 @@ export class History {
   async #run(): Promise<void> {
     while (!this.#stop.signal.aborted) {
       this.#wake = new AbortController();
-      await sleep(this.#due.length > 0 ? 0 : untilTick(IDLE_MS), this.#wake.signal);
+      const idleMs = this.#unfinished.length > 0 ? RETRY_LOOK_MS : ROUND_MS;
+      await sleep(this.#due.length > 0 ? 0 : untilTick(idleMs), this.#wake.signal);
       await this.#prepare();
       // Channels take turns. Further copies of a channel add little, so they wait for the peer's copy that is closest to completion.
       const pending = this.#due

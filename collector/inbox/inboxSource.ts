@@ -23,7 +23,7 @@ const MAX_PAUSE_MS = 10_000;
 
 /**
  * Reads the lines that Logstash has written to the store's inbox. They take the same path as the lines of the Beats input, so they are
- * decoded and checked in the same way. See docs/operate/several-machines.md.
+ * decoded and checked in the same way. See docs/operate/ship-logs.md.
  */
 export class InboxSource implements Source {
   readonly carries = 'logs';

@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
 import type { Logger } from 'pino';
-import { onTicks } from '#base/ticks.ts';
 import { appendChunks } from '#store/lines/appendChunks.ts';
 import type { Chunk, LineWriter } from '#store/lines/chunk.ts';
 import { openLinesFile } from '#store/lines/linesFile.ts';
@@ -13,8 +12,6 @@ export interface LinesOptions {
   readonly maxBytes: number;
 }
 
-/** Delay before lines are written if no batch of records follows them. */
-const FLUSH_MS = 2000;
 const RETRY_MS = 5000;
 const FULL_CHUNKS_PER_WRITE = 4;
 /** Chunks that wait while the file cannot be written. Further chunks are dropped. */
@@ -30,7 +27,6 @@ export class LineKeeper implements ChunkSink {
   readonly #options: LinesOptions;
   readonly #logger: Logger;
   readonly #clock: () => number;
-  readonly #timer = onTicks(FLUSH_MS, () => this.flush());
   #db: Database | null = null;
   #waiting: { readonly chunk: Chunk; readonly seal: () => void }[] = [];
   #full = 0;
@@ -73,7 +69,6 @@ export class LineKeeper implements ChunkSink {
   }
 
   close(): void {
-    this.#timer.cancel();
     this.#write();
     this.#isClosed = true;
     this.#disconnect();

@@ -3,7 +3,7 @@ import type { StoredRecord } from '#trace/record/record.ts';
 import { contentId } from '../pipeline/recordId.ts';
 
 /**
- * Returns the record of the gateway call that a span describes; null if it describes none (docs/develop/applications.md).
+ * Returns the record of the gateway call that a span describes; null if it describes none (docs/reference/opentelemetry.md).
  *
  * The record is filed under the shortened ID, like a line of a Go log. Otherwise an invented ID with the prefix of a real transaction
  * would make that transaction's log lines ambiguous, and so remove them from its trace.

@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { BATCHER_DEFAULTS, Batcher, type CheckpointSource } from './batcher.ts';
 
@@ -30,7 +30,7 @@ function feed(batcher: Batcher, stream: Stream, count: number): void {
 
 describe('Batcher', () => {
   it('seals a full batch with the checkpoints of that moment', async () => {
-    const batcher = new Batcher({ maxRecords: 3, maxDelayMs: 1e6, maxQueued: 10 });
+    const batcher = new Batcher({ maxRecords: 3, maxQueued: 10 });
     const a = new Stream('a');
     const b = new Stream('b');
     feed(batcher, a, 2);
@@ -48,58 +48,31 @@ describe('Batcher', () => {
     ]);
   });
 
-  it.for([
-    ['an endorsement', { point: 'endorse.response', status: 200 }],
-    ['a submission', { point: 'broadcast.response', status: 200 }],
-    ['the next block', { block: { number: 2 } }],
-    ['a failure', { error: 'refused' }],
-    ['an event of a node', { point: 'node.event' }],
-  ] as const)('writes %s within the short delay after a block, so that a lookup finds it', async ([, fields]) => {
-    vi.useFakeTimers();
-    onTestFinished(() => void vi.useRealTimers());
-    const batcher = new Batcher(BATCHER_DEFAULTS);
-    const waitOf = async (more: Partial<StoredRecord['record']['ftl']>): Promise<number> => {
-      const [began, { id, record: plain }] = [Date.now(), record(1)];
-      batcher.add({ id, record: { ...plain, ftl: { ...plain.ftl, ...more } } });
-      batcher.lineDone(new Stream('a'));
-      vi.advanceTimersToNextTimer();
-      expect((await batcher.take())?.records).toHaveLength(1);
-      return Date.now() - began;
-    };
-    expect(await waitOf({ block: { number: 1 } })).toBe(200);
-    expect(await waitOf(fields)).toBe(200);
-  });
-
-  it('writes a mark together with the waiting records, without delaying them', async () => {
-    vi.useFakeTimers();
-    onTestFinished(() => void vi.useRealTimers());
+  it('writes a mark together with the waiting records', async () => {
     const batcher = new Batcher(BATCHER_DEFAULTS);
     feed(batcher, new Stream('a'), 1);
-    vi.advanceTimersByTime(150);
     batcher.mark(new Stream('heartbeat'));
-    vi.advanceTimersByTime(50);
-    expect(vi.getTimerCount()).toBe(0);
+    void batcher.written();
     const { records, checkpoints } = (await batcher.take())!;
     expect([records.length, ...checkpoints.keys()]).toEqual([1, 'a', 'heartbeat']);
   });
 
-  it('waits longer after a large batch, but not after a small batch', async () => {
-    vi.useFakeTimers();
-    onTestFinished(() => void vi.useRealTimers());
-    const batcher = new Batcher({ maxRecords: 5000, maxDelayMs: 200, maxQueued: 2 });
-    const waits: number[] = [];
-    for (const count of [100, 99, 1]) {
-      const began = Date.now();
-      feed(batcher, new Stream('a'), count);
-      vi.advanceTimersToNextTimer();
-      waits.push(Date.now() - began);
-      expect((await batcher.take())?.records).toHaveLength(count);
-    }
-    expect(waits).toEqual([200, 1000, 200]);
+  it('counts records and marks as news for readers, but not the position of a stream', async () => {
+    const batcher = new Batcher(BATCHER_DEFAULTS);
+    const isNews = async (add: (stream: Stream) => void): Promise<boolean> => {
+      add(new Stream('a'));
+      const { hasNews } = batcher;
+      batcher.seal();
+      await batcher.take();
+      return hasNews;
+    };
+    expect(await isNews((stream) => feed(batcher, stream, 1))).toBe(true);
+    expect(await isNews((stream) => batcher.mark(stream))).toBe(true);
+    expect(await isNews((stream) => batcher.lineDone(stream))).toBe(false);
   });
 
   it('applies backpressure when full, and releases it when a batch is taken', async () => {
-    const batcher = new Batcher({ maxRecords: 2, maxDelayMs: 1e6, maxQueued: 1 });
+    const batcher = new Batcher({ maxRecords: 2, maxQueued: 1 });
     const stream = new Stream('a');
     expect(batcher.room()).toBeUndefined();
     feed(batcher, stream, 2);
@@ -110,29 +83,24 @@ describe('Batcher', () => {
     expect(batcher.room()).toBeUndefined();
   });
 
-  it('seals a batch when its first record has waited for the configured time', async () => {
-    const batcher = new Batcher({ maxRecords: 1000, maxDelayMs: 1, maxQueued: 1 });
-    feed(batcher, new Stream('a'), 1);
-    expect((await batcher.take())?.records).toHaveLength(1);
-  });
-
   it('saves progress without records too', async () => {
-    const batcher = new Batcher({ maxRecords: 1000, maxDelayMs: 1, maxQueued: 1 });
+    const batcher = new Batcher({ maxRecords: 1000, maxQueued: 1 });
     const stream = new Stream('a');
     stream.position = 42;
     batcher.lineDone(stream);
+    void batcher.written();
     expect(await batcher.take()).toEqual({ records: [], checkpoints: new Map([['a', '42']]) });
   });
 
   it('waits for a batch that arrives later', async () => {
-    const batcher = new Batcher({ maxRecords: 1, maxDelayMs: 1, maxQueued: 1 });
+    const batcher = new Batcher({ maxRecords: 1, maxQueued: 1 });
     const taken = batcher.take();
     feed(batcher, new Stream('a'), 1);
     expect((await taken)?.records).toHaveLength(1);
   });
 
   it('reports when all added records are stored, without waiting for the batch to fill', async () => {
-    const batcher = new Batcher({ maxRecords: 100, maxDelayMs: 1e6, maxQueued: 1 });
+    const batcher = new Batcher({ maxRecords: 100, maxQueued: 1 });
     expect(await batcher.written()).toBe(true);
     const stream = new Stream('a');
     feed(batcher, stream, 2);
@@ -156,7 +124,7 @@ describe('Batcher', () => {
   });
 
   it('wakes the waiting writer as soon as a sender waits for its records to be stored', async () => {
-    const batcher = new Batcher({ maxRecords: 100, maxDelayMs: 1e6, maxQueued: 1 });
+    const batcher = new Batcher({ maxRecords: 100, maxQueued: 1 });
     const taken = batcher.take();
     feed(batcher, new Stream('a'), 2);
     const written = batcher.written();
@@ -166,7 +134,7 @@ describe('Batcher', () => {
   });
 
   it('waits only for the sealed batches if the open batch turns out to be empty', async () => {
-    const batcher = new Batcher({ maxRecords: 100, maxDelayMs: 1e6, maxQueued: 1 });
+    const batcher = new Batcher({ maxRecords: 100, maxQueued: 1 });
     batcher.lineDone({ checkpoint: () => null });
     const written = batcher.written();
     batcher.close();

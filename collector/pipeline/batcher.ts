@@ -15,23 +15,11 @@ export interface CheckpointSource {
 export interface BatcherOptions {
   /** Number of records per batch (5,000). The records of a line are never split, so a batch may be slightly larger. */
   readonly maxRecords: number;
-  /**
-   * Maximum time that a record waits for a full batch, in milliseconds (200). Under load, it waits up to five times as long. A lookup by ID
-   * finds nothing until the batch is written, so no kind of record may wait longer to save writes.
-   */
-  readonly maxDelayMs: number;
   /** Maximum number of queued batches (2). Above it, the streams wait. */
   readonly maxQueued: number;
 }
 
-export const BATCHER_DEFAULTS: BatcherOptions = { maxRecords: 5000, maxDelayMs: 200, maxQueued: 2 };
-/**
- * Checkpoints without records are saved less often. If they are lost, only irrelevant lines are read again. Under load, records wait
- * equally long, because each write has a fixed cost, and summaries then follow only once a second.
- */
-const LONG_DELAY_FACTOR = 5;
-/** A batch with this many records indicates load, which is then assumed to last for one long delay. */
-const LOAD_RECORDS = 100;
+export const BATCHER_DEFAULTS: BatcherOptions = { maxRecords: 5000, maxQueued: 2 };
 /** Maximum number of streams per batch, because all their checkpoints are created synchronously. */
 const MAX_STREAMS = 250;
 
@@ -39,20 +27,15 @@ const MAX_STREAMS = 250;
  * Collects the records of all streams in batches, with a bounded queue between the streams and the store.
  *
  * Each batch is sealed synchronously between two lines, and contains the checkpoint of every stream that has advanced. Therefore, its
- * checkpoints cover exactly the records of this batch and earlier ones.
+ * checkpoints cover exactly the records of this batch and earlier ones. A batch is sealed when it is full, or when somebody waits for it,
+ * as each round does.
  */
 export class Batcher {
   readonly #options: BatcherOptions;
   #records: StoredRecord[] = [];
   readonly #moved = new Set<CheckpointSource>();
   readonly #queue: Batch[] = [];
-  #timer: NodeJS.Timeout | undefined;
-  /** The delay for which the timer was set. */
-  #timerDelay = 0;
-  /** When the batcher was last under load, from `performance.now`. */
-  #loadedAt = -Infinity;
-  /** Whether the open batch is due, but the queue was full. */
-  #overdue = false;
+  #hasMark = false;
   #closed = false;
   #discarded = false;
   #taker: PromiseWithResolvers<void> | undefined;
@@ -86,12 +69,15 @@ export class Batcher {
     this.#records.push(record);
   }
 
-  /** Adds a checkpoint to the records that are waiting. Without any, it is written at once, so that the batcher is soon empty again. */
+  /** Whether readers would miss anything that is not written yet. The positions of streams alone matter only to a restart. */
+  get hasNews(): boolean {
+    return this.#hasMark || this.waiting > 0;
+  }
+
+  /** Adds a checkpoint that readers use. */
   mark(source: CheckpointSource): void {
+    this.#hasMark = true;
     this.lineDone(source);
-    if (this.#records.length === 0 && !this.#full()) {
-      this.seal();
-    }
   }
 
   /** Must be called after all records of a line have been added. Batches are only sealed here. */
@@ -99,15 +85,10 @@ export class Batcher {
     this.#moved.add(stream);
     if (this.#records.length >= this.#options.maxRecords || this.#moved.size >= MAX_STREAMS) {
       this.seal();
-    } else {
-      this.#schedule();
     }
   }
 
   seal(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
-    this.#overdue = false;
     if (this.#records.length === 0 && this.#moved.size === 0) {
       return;
     }
@@ -119,7 +100,7 @@ export class Batcher {
       }
     }
     this.#moved.clear();
-    this.#wanted = false;
+    this.#wanted = this.#hasMark = false;
     if (this.#records.length > 0 || checkpoints.size > 0) {
       this.#queue.push({ records: this.#records, checkpoints });
       this.#sealed++;
@@ -128,9 +109,6 @@ export class Batcher {
         waiter.batch = Math.min(waiter.batch, this.#sealed);
       }
       this.#answerWaiters();
-    }
-    if (this.#records.length >= LOAD_RECORDS) {
-      this.#loadedAt = performance.now();
     }
     this.#records = [];
     this.#taker?.resolve();
@@ -172,9 +150,6 @@ export class Batcher {
       }
       const batch = this.#queue.shift();
       if (batch !== undefined) {
-        if (this.#overdue) {
-          this.seal();
-        }
         if (!this.#full()) {
           this.#openRoom();
         }
@@ -211,8 +186,6 @@ export class Batcher {
    */
   discard(): number {
     const dropped = this.waiting;
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
     this.#records = [];
     this.#moved.clear();
     this.#queue.length = 0;
@@ -228,25 +201,6 @@ export class Batcher {
 
   #full(): boolean {
     return this.#queue.length >= this.#options.maxQueued;
-  }
-
-  #schedule(): void {
-    const long = this.#options.maxDelayMs * LONG_DELAY_FACTOR;
-    const delay = this.#records.length > 0 ? this.#options.maxDelayMs : long;
-    if (this.#timer !== undefined && delay >= this.#timerDelay) {
-      return;
-    }
-    clearTimeout(this.#timer);
-    this.#timerDelay = delay;
-    const wait = Math.max(delay, this.#loadedAt + long - performance.now());
-    this.#timer = setTimeout(() => {
-      this.#timer = undefined;
-      if (this.#full()) {
-        this.#overdue = true;
-      } else {
-        this.seal();
-      }
-    }, wait);
   }
 
   #answerWaiters(): void {

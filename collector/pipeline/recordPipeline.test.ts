@@ -1,8 +1,12 @@
-import { writeFileSync } from 'node:fs';
+import { appendFileSync, writeFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { pino } from 'pino';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Round } from '#base/round.ts';
+import { ROUND_MS } from '#base/ticks.ts';
 import { StoreError } from '#store/errors.ts';
 import { CollectorRig, ownLines, range } from '#test/kit/collector/collectorRig.ts';
+import { createContext } from '../context.ts';
 
 let rig: CollectorRig;
 beforeEach(() => {
@@ -14,8 +18,8 @@ afterEach(() => rig.remove());
 describe('a store that fails', () => {
   it('retries a failed batch until it is stored, without loss or reordering', async () => {
     let failures = 7;
-    rig.store.before = () => {
-      if (failures-- > 0) {
+    rig.store.before = (records) => {
+      if (records.length > 0 && failures-- > 0) {
         throw new StoreError('busy', 'not now');
       }
     };
@@ -86,9 +90,8 @@ describe('summaries', () => {
       Promise.resolve({ refreshed: 0, remaining: 0, ...(++refreshes < 4 && { dueInMs: refreshes }) });
     await rig.start();
     await rig.untilSequence(1000);
-    const batches = rig.store.batches.length;
-    await rig.until(() => refreshes === 4);
-    expect(rig.store.batches.length).toBe(batches);
+    await rig.until(() => refreshes >= 4);
+    expect(rig.collector.status()).toMatchObject({ added: 1000, known: 0 });
   });
 
   it('refreshes at startup the summaries that an earlier run left pending', async () => {
@@ -98,18 +101,58 @@ describe('summaries', () => {
     let refreshes = 0;
     rig.store.refresh = () => Promise.resolve({ refreshed: 0, remaining: refreshes++ === 0 ? 1 : 0 });
     await rig.start();
-    await rig.until(() => refreshes === 2);
+    await rig.until(() => refreshes >= 2);
     expect(rig.collector.status().queued).toBe(0);
+  });
+});
+
+describe('a round', () => {
+  it.for([
+    ['an endorsement', { point: 'endorse.response', status: 200 }],
+    ['a submission', { point: 'broadcast.response', status: 200 }],
+    ['the next block', { block: { number: 2 } }],
+    ['a failure', { error: 'refused' }],
+    ['an event of a node', { point: 'node.event' }],
+  ] as const)('writes %s in the first round after a block, so that a lookup finds it', async ([, fields]) => {
+    // The clock stands still, so that neither another round nor the periodic write of positions stores the record.
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const { store, registry } = rig;
+    const round = new Round(ROUND_MS);
+    const summaries = { wake: () => {}, idle: true };
+    const { pipeline } = createContext(
+      {},
+      { store, registry, round, summaries, logger: pino({ level: 'silent' }) },
+      () => [],
+    );
+    for (const [seq, more] of [{ block: { number: 1 } }, fields].entries()) {
+      const ftl = { version: 1, point: 'tx.seen', seq, ...more } as const;
+      pipeline.addRecords([{ id: String(seq), record: { '@timestamp': '2026-01-01T00:00:00Z', ftl } }]);
+      round.begin();
+      await round.request();
+      expect(store.sequence).toEqual(range(0, seq + 1));
+    }
+    await pipeline.drain();
   });
 });
 
 describe('stopping', () => {
   it('flushes queued records and their checkpoint on stop', async () => {
-    await rig.start({ batchMs: 1e6 });
+    const round = new Round(5);
+    const join = round.join.bind(round);
+    let roundsWrite = true;
+    round.join = (phase, step, everyMs) =>
+      join(phase, (isAsked) => (phase !== 'write' || roundsWrite ? step(isAsked) : undefined), everyMs);
+    rig.modules = { round };
+    await rig.start();
+    await rig.untilSequence(1000);
+    roundsWrite = false;
+    appendFileSync(rig.path('peer0.log'), ownLines(1000, 2000));
     await rig.until(() => rig.collector.status().queued === 1000);
-    expect(rig.store.records.size).toBe(0);
+    expect(rig.store.records.size).toBe(1000);
     await rig.collector.stop();
-    expect(rig.store.sequence).toEqual(range(0, 1000));
+    expect(rig.store.sequence).toEqual(range(0, 2000));
+    roundsWrite = true;
     await rig.start();
     await rig.collector.untilCaughtUp();
     expect(await rig.metric('ftl_collector_lines_total')).toBe(0);

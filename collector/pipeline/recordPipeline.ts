@@ -1,3 +1,5 @@
+import type { Timer } from '#base/clock.ts';
+import type { Round } from '#base/round.ts';
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { StreamDecoder, StreamOptions } from '../decoders/decoder.ts';
@@ -21,9 +23,14 @@ export const PIPELINE_DEFAULTS: PipelineOptions = { ...BATCHER_DEFAULTS, ...WRIT
 /** Shared by all records without a checkpoint, because a batch is also sealed once it has too many distinct sources. */
 const NO_CHECKPOINT: CheckpointSource = { checkpoint: () => null };
 
+/** Positions and raw lines without records are saved only this often. If they are lost, the same lines are read again. */
+const POSITIONS_MS = 1000;
+
 export interface PipelineModules extends Omit<WriterModules, 'batcher' | 'secrets' | 'signal'> {
   readonly createDecoder: (options: StreamOptions, snapshot?: unknown) => StreamDecoder;
   readonly clock: () => number;
+  /** Without rounds, as in an import, only full batches are written before the end. */
+  readonly round?: Round | undefined;
 }
 
 export interface StreamRequest extends IntakeOptions {
@@ -52,6 +59,9 @@ export class RecordPipeline {
   readonly #writer: StoreWriter;
   readonly #abort = new AbortController();
   readonly #running: Promise<void>;
+  readonly #steps: readonly Timer[];
+  /** Work that waits until the next round has read the followed files. */
+  readonly #afterReading: (() => void)[] = [];
   #failure: Error | undefined;
 
   constructor(options: PipelineOptions, modules: PipelineModules) {
@@ -70,6 +80,30 @@ export class RecordPipeline {
       this.#failure = error;
       this.#batcher.discard();
     });
+    this.#steps = modules.round === undefined ? [] : this.#join(modules.round);
+  }
+
+  #join(round: Round): Timer[] {
+    const write = () => {
+      this.lines?.flush();
+      return this.#batcher.empty ? undefined : this.#batcher.written();
+    };
+    const due: (() => void)[] = [];
+    return [
+      round.join('look', () => void due.push(...this.#afterReading.splice(0))),
+      round.join('mark', () => due.splice(0).forEach((work) => work())),
+      round.join('write', (isAsked) => (this.#batcher.hasNews ? write() : isAsked ? this.lines?.flush() : undefined)),
+      round.join('write', write, POSITIONS_MS),
+    ];
+  }
+
+  #runAfterReading(work: () => void): void {
+    const { round } = this.#modules;
+    if (round === undefined) {
+      work();
+    } else if (this.#afterReading.push(work) === 1) {
+      round.begin();
+    }
   }
 
   /** The error that stopped writing, if any. */
@@ -108,7 +142,8 @@ export class RecordPipeline {
     );
     const { observe } = request;
     const watched = observe === undefined ? decoder : observed(decoder, observe);
-    return new StreamIntake(request, { ...this.#modules, decoder: watched, batcher: this.#batcher });
+    const afterReading = (work: () => void) => this.#runAfterReading(work);
+    return new StreamIntake(request, { ...this.#modules, decoder: watched, batcher: this.#batcher, afterReading });
   }
 
   /** Adds finished records (from blocks or nodes.yaml), with the checkpoint that covers them. */
@@ -131,7 +166,12 @@ export class RecordPipeline {
 
   /** Writes the waiting checkpoints without delay, and then updates the summaries. For checkpoints that change summaries. */
   summariseWhenWritten(): void {
-    void this.#batcher.written().then(() => this.#modules.summaries.wake());
+    const { summaries, round } = this.#modules;
+    const summarise = (): void => {
+      summaries.wake();
+      round?.begin();
+    };
+    void this.#batcher.written().then(summarise);
   }
 
   /** Returns a promise only if the caller must wait for the store. */
@@ -154,6 +194,7 @@ export class RecordPipeline {
    * then rejects with `aborted`.
    */
   async drain(): Promise<void> {
+    this.#steps.forEach((step) => step.cancel());
     this.#batcher.close();
     await this.#running.finally(() => this.lines?.close());
     await this.#modules.deadLetters.flush();
@@ -161,6 +202,7 @@ export class RecordPipeline {
 
   /** Stops immediately. Nothing is lost, because lines after the last stored checkpoint are read again. */
   abort(): void {
+    this.#steps.forEach((step) => step.cancel());
     this.#abort.abort();
     this.lines?.close();
     this.#batcher.discard();

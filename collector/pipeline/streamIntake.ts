@@ -26,6 +26,8 @@ export interface IntakeModules {
   readonly batcher: Batcher;
   readonly deadLetters: DeadLetters;
   readonly metrics: CollectorMetrics;
+  /** Runs `work` soon, once the lines that the followed files have now are read. */
+  readonly afterReading: (work: () => void) => void;
 }
 
 /** How long held lines wait for the node's next entry. The end of a refused call is logged within milliseconds. */
@@ -179,19 +181,28 @@ export class StreamIntake implements LineHandler, CheckpointSource {
       return;
     }
     this.#holdTimer = setTimeout(() => {
-      this.#holdTimer = undefined;
-      const { batcher } = this.#modules;
-      // After the close, the held lines need no release, because the last checkpoint already contains them.
-      if (batcher.closed) {
-        return;
+      if (this.isHolding) {
+        // The next entry may be in the file already.
+        this.#modules.afterReading(() => this.#releaseDue());
+      } else {
+        this.#holdTimer = undefined;
       }
-      // Do not release while the store is busy, because the next lines have not been read yet.
-      if (this.isHolding && batcher.room() === undefined) {
-        this.#release();
-        batcher.lineDone(this);
-      }
-      this.releaseLater();
     }, HOLD_MS).unref();
+  }
+
+  #releaseDue(): void {
+    this.#holdTimer = undefined;
+    const { batcher } = this.#modules;
+    // After the close, the held lines need no release, because the last checkpoint already contains them.
+    if (batcher.closed) {
+      return;
+    }
+    // Do not release while the store is busy, because the next lines have not been read yet.
+    if (this.isHolding && batcher.room() === undefined) {
+      this.#release();
+      batcher.lineDone(this);
+    }
+    this.releaseLater();
   }
 
   #release(): void {

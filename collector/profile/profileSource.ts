@@ -1,3 +1,5 @@
+import { FOREGROUND_CLOCK, type Timer } from '#base/clock.ts';
+import { onTicks } from '#base/ticks.ts';
 import type { Inventory } from '#trace/checkpoints/inventory.ts';
 import { DeliverSource, type DeliverSourceOptions } from '../deliver/deliverSource.ts';
 import type { Route } from '../deliver/targets.ts';
@@ -14,7 +16,7 @@ export class ProfileSource extends DeliverSource {
   readonly #options: Options;
   readonly #readings = new Map<string, Omit<ProfileReading, 'identities'>>();
   readonly #routes = new Map<string, Route[]>();
-  #timer: NodeJS.Timeout | undefined;
+  #timer: Timer | undefined;
 
   constructor(options: Options, modules: BlockSourceModules) {
     super({ ...options, targets: [] }, modules);
@@ -25,12 +27,16 @@ export class ProfileSource extends DeliverSource {
   override start(): void {
     super.start();
     let intervals = 0;
-    this.#timer = setInterval(() => {
-      const isFailing = this.#problems.length > 0 || this.nodes().some(({ lacks }) => lacks.blocks !== undefined);
-      if (isFailing || ++intervals % INTERVALS_WHILE_HEALTHY === 0) {
-        this.#read();
-      }
-    }, this.#options.rereadMs);
+    this.#timer = onTicks(
+      this.#options.rereadMs,
+      () => {
+        const isFailing = this.#problems.length > 0 || this.nodes().some(({ lacks }) => lacks.blocks !== undefined);
+        if (isFailing || ++intervals % INTERVALS_WHILE_HEALTHY === 0) {
+          this.#read();
+        }
+      },
+      FOREGROUND_CLOCK,
+    );
   }
 
   override inventories(): readonly Inventory[] | null {
@@ -43,7 +49,7 @@ export class ProfileSource extends DeliverSource {
   }
 
   override stop(): Promise<void> {
-    clearInterval(this.#timer);
+    this.#timer?.cancel();
     return super.stop();
   }
 

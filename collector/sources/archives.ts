@@ -5,7 +5,6 @@ import { dirname, join, relative } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { noRoomReason } from '#base/noRoom.ts';
-import { extract } from 'tar-stream';
 import { textOfError } from '#base/errorText.ts';
 import { CollectorError, codeOf } from '../errors.ts';
 import { chunksOf, openContent } from './contentReader.ts';
@@ -81,6 +80,7 @@ async function unpackZip(path: string, target: Target): Promise<void> {
 }
 
 async function unpackTar(path: string, target: Target): Promise<void> {
+  const { extract } = await import('tar-stream');
   const reader = await openContent(path, READ_BYTES);
   const entries = extract();
   // tar-stream does not use Node's streams, so errors must be forwarded manually.

@@ -2,6 +2,7 @@ import { stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { Logger } from 'pino';
 import { sleep } from '#base/clock.ts';
+import { untilTick } from '#base/ticks.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { blockFileKind } from '../blocks/blockFile.ts';
@@ -109,7 +110,7 @@ export class BlockFiles implements Source {
       }
       this.#looks++;
       this.#readingSince = null;
-      await sleep(this.#options.pollMs, signal);
+      await sleep(this.#settled ? untilTick(this.#options.pollMs) : this.#options.pollMs, signal);
     }
   }
 

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { type BigIntStats, createReadStream } from 'node:fs';
+import { type BigIntStats, createReadStream, readSync, statSync } from 'node:fs';
 import { type FileHandle, open, stat } from 'node:fs/promises';
 import { nullIfMissing } from '#base/nullIfMissing.ts';
 import { type Compression, compressionOf, UNPACKERS } from './compression.ts';
@@ -69,21 +69,31 @@ export function isAsFound(found: FoundFile, now: FileInfo): boolean {
   return sameInode(now, found) && (now.mtimeNs === found.mtimeNs || sameContent(found, now.head));
 }
 
-/** Returns null if the file does not exist. */
+/**
+ * Returns null if the file does not exist.
+ * @param isLocal skips the thread pool, which costs many times as much as the call itself (see `LocalFiles`)
+ */
 export async function statOf(
   path: string,
+  isLocal = false,
 ): Promise<{ dev: string; ino: string; size: bigint; mtimeNs: bigint } | null> {
-  const stats = await stat(path, { bigint: true }).catch(nullIfMissing);
+  const stats = isLocal
+    ? (statSync(path, { bigint: true, throwIfNoEntry: false }) ?? null)
+    : await stat(path, { bigint: true }).catch(nullIfMissing);
   return stats && { dev: String(stats.dev), ino: String(stats.ino), size: stats.size, mtimeNs: stats.mtimeNs };
 }
 
-/** @param size file size if known, to avoid an extra read. Some file systems report 0 for files with content. */
-export async function readHead(handle: FileHandle, size = 0): Promise<Buffer> {
+/**
+ * @param size file size if known, to avoid an extra read. Some file systems report 0 for files with content
+ * @param isLocal as for `statOf`
+ */
+export async function readHead(handle: FileHandle, size = 0, isLocal = false): Promise<Buffer> {
   const buffer = Buffer.allocUnsafe(HEAD_BYTES);
   const most = size === 0 ? HEAD_BYTES : Math.min(size, HEAD_BYTES);
   let length = 0;
   while (length < most) {
-    const { bytesRead } = await handle.read(buffer, length, buffer.length - length, length);
+    const range = { offset: length, length: buffer.length - length, position: length };
+    const bytesRead = isLocal ? readSync(handle.fd, buffer, range) : (await handle.read(buffer, range)).bytesRead;
     if (bytesRead === 0) {
       break;
     }

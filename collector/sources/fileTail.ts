@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import pLimit from 'p-limit';
 import type { Logger } from 'pino';
-import { sleep } from '#base/clock.ts';
-import { untilTick } from '#base/ticks.ts';
+import type { Timer } from '#base/clock.ts';
+import type { Round } from '#base/round.ts';
 import { workClock } from '#base/workClock.ts';
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import { CollectorError } from '../errors.ts';
@@ -12,7 +12,9 @@ import type { Source } from '../source.ts';
 import { FileLister } from './fileLister.ts';
 import { FollowedStream, type FollowedStreamModules } from './followedStream.ts';
 import { DeletedStreams } from './deletedStreams.ts';
+import { LocalFiles } from './localFiles.ts';
 import { openFilesAllowed } from './openFiles.ts';
+import { patternMatcher } from './patternMatcher.ts';
 import { ReadBuffers } from './readBuffers.ts';
 import { READ_SIZES } from './readSizes.ts';
 import { RotatedNames } from './rotatedNames.ts';
@@ -32,8 +34,8 @@ export interface FileTailOptions {
   readonly follow: readonly FollowRequest[];
   /** Start position of files that exist at the first start. Later files are read from the start. */
   readonly start: 'beginning' | 'end';
-  /** Interval between checks of a file in milliseconds (250). */
-  readonly pollMs: number;
+  /** Interval between checks of a file in milliseconds. By default, each round checks the files. */
+  readonly pollMs?: number | undefined;
   /** Interval between searches for new files in milliseconds (1,000). */
   readonly discoverMs: number;
   /** Maximum line length in bytes (16 MiB). */
@@ -52,7 +54,6 @@ export interface FileTailOptions {
 
 export const FILE_TAIL_DEFAULTS = {
   start: 'beginning',
-  pollMs: 250,
   discoverMs: 1000,
   maxLogs: 20_000,
   goneMs: 3_600_000,
@@ -75,6 +76,7 @@ const NOTED_AT_ONCE = 16;
 export const TAIL_KEY_PREFIX = 'tail:';
 
 export interface FileTailModules {
+  readonly round: Round;
   readonly pipeline: RecordPipeline;
   /** Checkpoints by key, from the store. */
   readonly checkpoints: ReadonlyMap<string, string>;
@@ -98,18 +100,31 @@ export class FileTail implements Source {
   readonly #listers: readonly FileLister[];
   #listed: readonly (readonly string[])[] = [];
   readonly #stop = new AbortController();
+  readonly #round: Round;
+  #steps: readonly Timer[] = [];
   #running: Promise<void> = Promise.resolve();
+  /** The durations of the last searches for new files, and when the next may begin (`performance.now`). */
+  #searchesMs = [0];
+  #searchAt = 0;
   #discovered = false;
   #isFull = false;
 
-  constructor(options: FileTailOptions, { checkpoints, ...modules }: FileTailModules) {
+  constructor(options: FileTailOptions, { checkpoints, round, ...modules }: FileTailModules) {
+    this.#round = round;
     this.#options = options;
     this.#checkpoints = new Map(checkpoints);
     this.#gone = new DeletedStreams(options.goneMs);
     const buffers = new ReadBuffers(READ_BUFFERS, options.readBytes);
-    this.#modules = { ...modules, buffers, names: new RotatedNames(), maxLineBytes: options.maxLineBytes };
-    const { pollMs, openFiles = openFilesAllowed() } = options;
-    this.#scheduler = new TailScheduler({ pollMs, openFiles, clock: modules.clock });
+    this.#modules = {
+      ...modules,
+      buffers,
+      local: new LocalFiles(),
+      names: new RotatedNames(),
+      matchesPatterns: patternMatcher(options.follow.flatMap(({ patterns }) => patterns)),
+      maxLineBytes: options.maxLineBytes,
+    };
+    const { openFiles = openFilesAllowed() } = options;
+    this.#scheduler = new TailScheduler({ openFiles, clock: modules.clock });
     this.#listers = options.follow.map(({ patterns }) => new FileLister(patterns));
   }
 
@@ -119,8 +134,12 @@ export class FileTail implements Source {
    */
   async start(): Promise<void> {
     await this.#discover();
-    this.#scheduler.start();
-    this.#running = this.#discoverLoop();
+    const { pollMs, discoverMs } = this.#options;
+    this.#steps = [
+      this.#round.join('look', () => this.#scheduler.look(), pollMs),
+      this.#round.join('look', () => (this.#running = this.#discoverAgain()), discoverMs),
+      this.#round.join('read', () => this.#scheduler.untilRead()),
+    ];
   }
 
   /** Whether all streams have been read to their current end. */
@@ -159,24 +178,22 @@ export class FileTail implements Source {
   /** Stops reading and waits for the current lines. */
   async stop(): Promise<void> {
     this.#stop.abort();
+    this.#steps.forEach((step) => step.cancel());
     await this.#running;
     await this.#scheduler.stop();
   }
 
-  async #discoverLoop(): Promise<void> {
-    const { signal } = this.#stop;
-    for (let took = [0]; ; ) {
-      await sleep(untilTick(Math.max(this.#options.discoverMs, Math.min(...took) / DISCOVERY_SHARE)), signal);
-      if (signal.aborted) {
-        return;
-      }
-      const began = workClock();
-      await this.#discover();
-      took = [...took, workClock() - began].slice(-DISCOVERY_SAMPLES);
+  async #discoverAgain(): Promise<void> {
+    if (performance.now() < this.#searchAt) {
+      return;
     }
+    const began = workClock();
+    await this.#discover();
+    this.#searchesMs = [...this.#searchesMs, workClock() - began].slice(-DISCOVERY_SAMPLES);
+    this.#searchAt = performance.now() + Math.min(...this.#searchesMs) / DISCOVERY_SHARE;
   }
 
-  async #discover(): Promise<void> {
+  async #list(): Promise<(readonly string[])[]> {
     const listed: (readonly string[])[] = [];
     for (const [index, lister] of this.#listers.entries()) {
       try {
@@ -187,6 +204,11 @@ export class FileTail implements Source {
         listed.push(this.#listed[index] ?? []);
       }
     }
+    return listed;
+  }
+
+  async #discover(): Promise<void> {
+    const listed = await this.#list();
     const isNew = listed.some((files, index) => files !== this.#listed[index]);
     this.#listed = listed;
     if (isNew) {
@@ -208,7 +230,8 @@ export class FileTail implements Source {
     }
     this.#warnOfNumbered(paths);
     // Followed streams keep their names.
-    const names = paths.size === this.#streams.size ? new Map<string, string>() : streamNames(paths);
+    const hasNewStreams = paths.size > this.#streams.size;
+    const names = hasNewStreams ? streamNames(paths) : new Map<string, string>();
     // A stream starts reading after all its files are known, because the rotated ones must be read first.
     const changed = new Set<FollowedStream>();
     let looked = 0;
@@ -224,12 +247,26 @@ export class FileTail implements Source {
       }
     }
     await pLimit(NOTED_AT_ONCE).map(changed, (stream) => stream.noteFile());
+    if (hasNewStreams) {
+      await this.#addLateRotations(listed, changed);
+    }
     if (!this.#stop.signal.aborted) {
       for (const stream of changed) {
         this.#scheduler.wake(stream);
       }
     }
     this.#gone.see(this.#streams.keys(), present, performance.now());
+  }
+
+  /** Searches again, because a log that was first rotated between the search and `noteFile` would otherwise begin with its second file. */
+  async #addLateRotations(listed: readonly (readonly string[])[], changed: Set<FollowedStream>): Promise<void> {
+    const now = await this.#list();
+    for (const file of now.filter((files, index) => files !== listed[index]).flat()) {
+      const stream = this.#streams.get(streamPathOf(file));
+      if (!this.#options.ignore(file) && stream?.want(file) === true) {
+        changed.add(stream);
+      }
+    }
   }
 
   /**

@@ -22,6 +22,7 @@ export interface FollowedStreamOptions {
 export interface FollowedStreamModules extends TailStreamModules {
   readonly maxLineBytes: number;
   readonly pipeline: RecordPipeline;
+  readonly matchesPatterns: (path: string) => boolean;
 }
 
 /**
@@ -46,6 +47,7 @@ export class FollowedStream {
   readonly path: string;
   readonly #options: FollowedStreamOptions;
   readonly #modules: FollowedStreamModules;
+  /** The paths at which searches have found rotated files. */
   readonly #members = new Set<string>();
   #follow = false;
   #open: OpenStream | null = null;
@@ -245,7 +247,11 @@ export class FollowedStream {
         found: this.#found,
         closedAt: this.#closedAt,
         follow: this.#follow,
-        members: this.#members,
+        requested: {
+          exist: () => this.#members.size > 0,
+          // A rotation since the last search has given the oldest file a name that is not among the members.
+          include: (file) => this.#members.has(file) || this.#modules.matchesPatterns(file),
+        },
       },
       this.#modules,
     );

@@ -10,6 +10,11 @@ export function isPattern(path: string): boolean {
   return MAGIC.test(path);
 }
 
+/** A backslash is a separator on Windows, and an escape character on other systems. */
+export function asGlob(pattern: string): string {
+  return process.platform === 'win32' ? pattern.replaceAll('\\', '/') : pattern;
+}
+
 /**
  * Returns the absolute, sorted paths of all files that match paths, folders and globs. An existing path is never treated as a glob.
  * Subfolders are only included with `recursive`. Paths that do not exist are ignored.
@@ -30,11 +35,9 @@ export async function listFiles(
     } else if (stats !== null) {
       found.add(resolve(pattern));
     } else if (isPattern(pattern)) {
-      // A backslash is a separator on Windows, and an escape character on other systems.
-      const forward = process.platform === 'win32' ? pattern.replaceAll('\\', '/') : pattern;
       // The search begins at the common ancestor of the pattern and the working folder, unless the pattern lies below that folder.
       const cwd = process.platform !== 'win32' && pattern.startsWith('/') ? '/' : process.cwd();
-      const matches = await (options.globs ?? { glob }).glob(forward, {
+      const matches = await (options.globs ?? { glob }).glob(asGlob(pattern), {
         cwd,
         absolute: true,
         expandDirectories: false,

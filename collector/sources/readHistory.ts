@@ -4,11 +4,17 @@ import type { RotatedNames } from './rotatedNames.ts';
 import { withoutCompression } from './rotation.ts';
 import { MAX_DONE, type TailCheckpoint } from './tailCheckpoint.ts';
 
+/** The rotated files that the user's patterns ask for. They are read from the start, however old they are. */
+export interface RequestedFiles {
+  /** Whether a search has found one. */
+  readonly exist: () => boolean;
+  readonly include: (path: string) => boolean;
+}
+
 export interface ReadHistoryOptions {
   readonly path: string;
   readonly checkpoint: TailCheckpoint | null;
-  /** Rotated files to read from the start, by path. */
-  readonly members: ReadonlySet<string>;
+  readonly requested: RequestedFiles;
 }
 
 type ReadFile = Pick<FileInfo, 'head' | 'size' | 'compression' | 'mtimeNs'>;
@@ -93,7 +99,7 @@ export class ReadHistory {
   async unread(current: FileInfo | null): Promise<FileInfo[] | null> {
     const began = this.hasBegun || current !== null;
     // List the rotated files only if they can matter. Otherwise thousands of new files would each list their folder.
-    const rotated = began || this.#options.members.size > 0 ? await this.rotated() : [];
+    const rotated = began || this.#options.requested.exist() ? await this.rotated() : [];
     if (rotated === null) {
       return null;
     }
@@ -106,7 +112,7 @@ export class ReadHistory {
       }
       // Include files with the same time, which may be newer because the timestamps of file systems are coarse.
       const later = began && look.mtimeNs >= maxOf(this.#after, current?.mtimeNs ?? 0n);
-      return later || (this.#options.members.has(look.path) && this.#done.length < MAX_DONE);
+      return later || (this.#options.requested.include(look.path) && this.#done.length < MAX_DONE);
     });
     // If both a file and its compressed copy exist, the compression is still in progress.
     const plain = new Set(rotated.filter((look) => look.compression === null).map((look) => look.path));

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { Round } from '#base/round.ts';
 import { until } from '#test/kit/until.ts';
 import type { FollowedStream } from './followedStream.ts';
 import { TailScheduler } from './tailScheduler.ts';
@@ -28,16 +29,17 @@ function changingStream(onLook: (stream: FollowedStream) => void) {
 }
 
 it('does not read a stream again that was released while its files were being checked', async () => {
-  const scheduler = new TailScheduler({ pollMs: 1, openFiles: 10, clock: Date.now });
+  const scheduler = new TailScheduler({ openFiles: 10, clock: Date.now });
   const released = changingStream((stream) => void scheduler.release(stream));
   const other = changingStream(() => undefined);
-  scheduler.start();
+  const step = new Round(1).join('look', () => scheduler.look());
   try {
     scheduler.wake(released as unknown as FollowedStream);
     scheduler.wake(other as unknown as FollowedStream);
     await until(() => released.looks > 0 && other.reads > 5);
     expect(released).toMatchObject({ reads: 1, looks: 1 });
   } finally {
+    step.cancel();
     await scheduler.stop();
   }
 });

@@ -1,11 +1,7 @@
-import { sleep } from '#base/clock.ts';
-import { untilTick } from '#base/ticks.ts';
 import { FileStates } from './fileStates.ts';
 import type { FollowedStream } from './followedStream.ts';
 
 export interface TailSchedulerOptions {
-  /** Interval between checks of an active file in milliseconds. */
-  readonly pollMs: number;
   /** Maximum number of open files. Above it, the least recently read ones are closed until they change. */
   readonly openFiles: number;
   readonly clock: () => number;
@@ -18,7 +14,7 @@ const TURN_MS = 10;
 /** Files that changed within this time are checked each time. */
 const RECENT_MS = 10_000;
 /** Other files are checked in rotation, within this time, and with at least this number per check. */
-const ROUND_MS = 1500;
+const ROTATION_MS = 1500;
 const MIN_POLLS = 250;
 /** Maximum number of files per second that are opened only to check for changes. */
 const CLOSER_LOOKS = 40;
@@ -42,14 +38,23 @@ export class TailScheduler {
   readonly #states = new FileStates();
   readonly #stop = new AbortController();
   #looking: Promise<void> = Promise.resolve();
+  #lookedAt = performance.now();
+  #closerLooks = CLOSER_LOOKS;
+  #allRead: PromiseWithResolvers<void> | undefined;
   #next = 0;
 
   constructor(options: TailSchedulerOptions) {
     this.#options = options;
   }
 
-  start(): void {
-    this.#looking = this.#lookLoop();
+  /** Checks the files for changes, and begins to read those that have changed. Only one call at a time is allowed. */
+  look(): Promise<void> {
+    return (this.#looking = this.#look());
+  }
+
+  /** Resolves when no stream is being read; undefined if none is. */
+  untilRead(): Promise<void> | undefined {
+    return this.#reading.size === 0 ? undefined : (this.#allRead ??= Promise.withResolvers()).promise;
   }
 
   /** Schedules a stream for reading, and checks it for changes from then on. */
@@ -79,6 +84,7 @@ export class TailScheduler {
     this.#atRest.delete(stream);
     if (this.#open.delete(stream)) {
       await this.#close(stream);
+      this.#begin();
     }
     return true;
   }
@@ -113,8 +119,12 @@ export class TailScheduler {
     while (!this.#stop.signal.aborted && this.#reading.size < CONCURRENT_READS) {
       const begun = this.#openNext() ?? this.#readNext();
       if (begun === null) {
-        return;
+        break;
       }
+    }
+    if (this.#reading.size === 0) {
+      this.#allRead?.resolve();
+      this.#allRead = undefined;
     }
   }
 
@@ -201,35 +211,27 @@ export class TailScheduler {
 
   // ---- looking for changes
 
-  async #lookLoop(): Promise<void> {
-    const { signal } = this.#stop;
-    let closer = CLOSER_LOOKS;
-    for (let lookedAt = performance.now(); ; ) {
-      await sleep(untilTick(this.#options.pollMs), signal);
-      if (signal.aborted) {
-        return;
+  async #look(): Promise<void> {
+    const passedMs = performance.now() - this.#lookedAt;
+    this.#lookedAt += passedMs;
+    const due = [...this.#dueStreams(passedMs)];
+    this.#closerLooks = Math.min(CLOSER_LOOKS, this.#closerLooks + (CLOSER_LOOKS * passedMs) / 1000);
+    const at = this.#options.clock();
+    const states = await this.#states.of(due.map(({ watched }) => watched));
+    if (this.#stop.signal.aborted) {
+      return;
+    }
+    for (const [index, stream] of due.entries()) {
+      // The stream may have been released meanwhile.
+      if (!this.#streams.has(stream) || this.#isBusy(stream)) {
+        continue;
       }
-      const now = performance.now();
-      const due = [...this.#dueStreams(now - lookedAt)];
-      closer = Math.min(CLOSER_LOOKS, closer + (CLOSER_LOOKS * (now - lookedAt)) / 1000);
-      lookedAt = now;
-      const at = this.#options.clock();
-      const states = await this.#states.of(due.map(({ watched }) => watched));
-      if (signal.aborted) {
-        return;
-      }
-      for (const [index, stream] of due.entries()) {
-        // The stream may have been released meanwhile.
-        if (!this.#streams.has(stream) || this.#isBusy(stream)) {
-          continue;
-        }
-        const seen = stream.judge(states[index]!, at);
-        if (seen === 'changed') {
-          this.wake(stream);
-        } else if (seen === 'due' && closer >= 1) {
-          closer--;
-          this.#ask(stream);
-        }
+      const seen = stream.judge(states[index]!, at);
+      if (seen === 'changed') {
+        this.wake(stream);
+      } else if (seen === 'due' && this.#closerLooks >= 1) {
+        this.#closerLooks--;
+        this.#ask(stream);
       }
     }
   }
@@ -237,7 +239,7 @@ export class TailScheduler {
   /** @param passedMs time since the last check */
   *#dueStreams(passedMs: number): Iterable<FollowedStream> {
     const count = this.#streams.size;
-    const looks = Math.min(count, Math.max(MIN_POLLS, Math.ceil((count * passedMs) / ROUND_MS)));
+    const looks = Math.min(count, Math.max(MIN_POLLS, Math.ceil((count * passedMs) / ROTATION_MS)));
     const first = this.#next;
     this.#next = count === 0 ? 0 : (first + looks) % count;
     const recent = performance.now() - RECENT_MS;

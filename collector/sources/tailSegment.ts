@@ -50,8 +50,8 @@ export async function closeSegment({ handle, packed }: Segment): Promise<void> {
 }
 
 /** Returns whether the start of the file is unchanged. Saves more bytes of a file that was short before. */
-export async function checkHead(segment: Segment, handle: FileHandle): Promise<boolean> {
-  const head = await readHead(handle);
+export async function checkHead(segment: Segment, handle: FileHandle, isLocal = false): Promise<boolean> {
+  const head = await readHead(handle, 0, isLocal);
   if (head.length < segment.head.length || !head.subarray(0, segment.head.length).equals(segment.head)) {
     return false;
   }

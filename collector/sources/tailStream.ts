@@ -7,8 +7,9 @@ import type { StreamIntake } from '../pipeline/streamIntake.ts';
 import type { UnpackingReader } from './contentReader.ts';
 import { FileChooser, type StartPosition } from './fileChooser.ts';
 import { type FileInfo, isHole, readFileInfo, markOf, readHead, sameInode, statOf } from './fileIdentity.ts';
+import type { LocalFiles } from './localFiles.ts';
 import type { ReadBuffers } from './readBuffers.ts';
-import { ReadHistory } from './readHistory.ts';
+import { ReadHistory, type RequestedFiles } from './readHistory.ts';
 import { findMarked } from './rotatedFiles.ts';
 import type { RotatedNames } from './rotatedNames.ts';
 import type { TailCheckpoint } from './tailCheckpoint.ts';
@@ -21,13 +22,13 @@ export interface TailStreamOptions extends StartPosition {
   readonly maxLineBytes: number;
   /** Whether the file at `path` itself is wanted, or only rotated files beside it. */
   readonly follow: boolean;
-  /** Rotated files to read from the start, by path. */
-  readonly members: ReadonlySet<string>;
+  readonly requested: RequestedFiles;
 }
 
 export interface TailStreamModules {
   readonly names: RotatedNames;
   readonly buffers: ReadBuffers;
+  readonly local: LocalFiles;
   readonly metrics: CollectorMetrics;
   readonly logger: Logger;
   readonly clock: () => number;
@@ -204,17 +205,18 @@ export class TailStream {
       return this.#readPacked(segment, segment.packed);
     }
     const handle = segment.handle!;
+    const isLocal = this.#modules.local.has(this.path);
     const buffer = await this.#modules.buffers.acquire();
     try {
       // The end is looked up beside the read. A later look would always find new lines if this thread is slow and the log is busy, and the
       // stream would count as behind forever. If the look fails, `#atEnd` repeats it and reports the error.
       const [{ bytesRead }, atPath] = await Promise.all([
         handle.read(buffer, 0, buffer.length, this.#splitter.readOffset),
-        this.isAtPath && !segment.succeeded ? statOf(this.path).catch(() => null) : null,
+        this.isAtPath && !segment.succeeded ? statOf(this.path, isLocal).catch(() => null) : null,
       ]);
       // Verify after reading that these bytes belong to the same file. If it was truncated and rewritten before the read, its start has
       // changed.
-      if (bytesRead > 0 && segment.live && !(await checkHead(segment, handle))) {
+      if (bytesRead > 0 && segment.live && !(await checkHead(segment, handle, isLocal))) {
         await this.#truncated(segment);
         return 'moved';
       }

@@ -1,4 +1,5 @@
 import { countOf } from '#trace/figures.ts';
+import { answerList, entryList, flowList, questionList } from './dashboardSections.ts';
 import { changeList, channelList, incidentList, ledgerList, MAX_ROWS, organizationList, unseenList } from './lists.ts';
 import { type Content, section, table, tag } from './markup.ts';
 import type { Appendix, PeriodReport } from './periodReport.ts';
@@ -17,14 +18,19 @@ function part(report: PeriodReport, title: string, content: Content, omitted = 0
 
 const wholeLists: Part = (report) => {
   const { say } = wordingOf(report);
-  const hasMore = report.organizations.length > MAX_ROWS.organizations;
+  const { reliance, worthALook, whoDidWhat, questions } = report.dashboard;
+  const hasMore = report.organizations.length > MAX_ROWS.organizations || whoDidWhat.flows.length > MAX_ROWS.flows;
   return [
+    reliance.answers.some(({ facts }) => facts.length > MAX_ROWS.facts) &&
+      part(report, say('reliance'), answerList(report, true)),
+    worthALook !== null && part(report, say('worthALook'), entryList(report, true)),
+    hasMore && part(report, say('whoDidWhat'), [organizationList(report, true), flowList(report, true)]),
+    (questions ?? []).length > MAX_ROWS.questions && part(report, say('questions'), questionList(report, true)),
     report.channels.length > MAX_ROWS.channels && part(report, say('availability'), channelList(report, true)),
     part(report, say('incidents'), incidentList(report, true)),
     part(report, say('changes'), changeList(report, true)),
-    hasMore && part(report, say('organizations'), organizationList(report, true)),
-    part(report, say('blind'), unseenList(report, true)),
-    part(report, say('ledgers'), ledgerList(report, true)),
+    part(report, say('unobserved'), unseenList(report, true)),
+    part(report, say('ledgers'), ledgerList(report)),
   ];
 };
 

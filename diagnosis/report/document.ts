@@ -2,47 +2,32 @@ import { countOf, failedShare, formatShare } from '#trace/figures.ts';
 import { appendixOf } from './appendix.ts';
 import { assetSheet } from './assetSheet.ts';
 import { availabilityChart } from './chart.ts';
+import { dashboardSections } from './dashboardSections.ts';
 import { comparisonTable } from './figureTables.ts';
-import {
-  changeList,
-  channelList,
-  incidentList,
-  isNewWeakening,
-  ledgerList,
-  organizationList,
-  unseenList,
-} from './lists.ts';
+import { changeList, channelList, incidentList, unseenList } from './lists.ts';
 import { type Content, section, type Tag, tag } from './markup.ts';
 import type { PeriodReport } from './periodReport.ts';
 import { wordingOf } from './wording.ts';
 
 const RESULTS = { met: ['met', '.good'], missed: ['missed', '.bad'], unknown: ['undecided', ''] } as const;
-const LEDGERS = {
-  same: 'allSame',
-  partly_known: 'knownSame',
-  different: 'someDiffer',
-  unknown: 'notCompared',
-} as const;
 
-/** Two pages, and then the assets and the appendix if the report has them. */
+/** The dashboard and how the network ran. Then come the assets and the appendix if the report has them. */
 export function documentOf(report: PeriodReport): Tag {
   const { say, duration } = wordingOf(report);
   return tag('article.report', [
     tag('div.sheet.summary', [
       headOf(report),
+      dashboardSections(report),
+      tag('h2', say('operation')),
       conclusionOf(report),
       comparisonTable(report),
       availabilityChart(report),
       channelList(report, false),
       tag('p.note', say('definition', { pause: duration(report.maxPauseMs) })),
-      tag('p.note', say('signs')),
-      section(say('organizations'), organizationList(report, false)),
-      section(say('ledgers'), ledgerList(report, false)),
-    ]),
-    tag('div.sheet.summary', [
       section(say('incidents'), incidentList(report, false)),
       section(say('changes'), changeList(report, false)),
-      section(say('blind'), unseenList(report, false), tag('p.note', say('onlyCollected'))),
+      section(say('unobserved'), unseenList(report, false), tag('p.note', say('onlyCollected'))),
+      tag('p.note', say('signs')),
     ]),
     report.assets !== undefined && tag('div.sheet', assetSheet(report, report.assets)),
     report.appendix !== undefined && tag('div.sheet', appendixOf(report, report.appendix)),
@@ -66,9 +51,6 @@ function conclusionOf(report: PeriodReport): Content {
   const { say, duration } = wordingOf(report);
   const { result, availableMs, unavailableMs, unseenMs, allowedMs } = report.period.commitAvailability;
   const [headline, colour] = RESULTS[result];
-  const ledgers = report.ledgers[0]?.state ?? 'unknown';
-  const isLagging = report.ledgers.some(({ peers }) => peers.some(({ progress }) => progress !== 'current'));
-  const agreement = ledgers === 'same' && isLagging ? 'sameSoFar' : LEDGERS[ledgers];
   const { states, answeredMs = 0 } = report.period;
   const open = report.incidents.filter(({ to }) => to === null).length;
   const sentences = [
@@ -80,8 +62,6 @@ function conclusionOf(report: PeriodReport): Content {
     // Mention failures separately, because ordering may be available while every transaction fails.
     countOf('failed', states) > 0 && say('failedShare', { share: failedShare(states) }),
     open > 0 && tag('b', say('someOpen', { count: open })),
-    tag(ledgers === 'different' ? 'b.bad' : 'span', say(agreement)),
-    report.changes.some(isNewWeakening) && tag('b.bad', say('someWeakened')),
     report.recordGaps.length > 0 && tag('b.bad', say('someGaps')),
   ].map((one) => one && [one, say('space')]);
   const verdict = tag('b', say(headline, { target: report.target }));

@@ -1,8 +1,10 @@
-import { type CountName, countOf, failedShare, figureOf } from '#trace/figures.ts';
+import { type CountName, countOf, failedShare, figureOf, mayBeTooLow } from '#trace/figures.ts';
+import { searchPath } from '#trace/pagePaths.ts';
 import { type Content, lines, table, tag } from './markup.ts';
 import type { Figures, PeriodReport } from './periodReport.ts';
 import { formatCount, UNKNOWN, wordingOf } from './wording.ts';
 
+type Counted = ReturnType<typeof figureOf>;
 type Traffic = Omit<PeriodReport['organizations'][number], 'incidents' | 'msp'> & { readonly msp?: string | null };
 
 /** The table cells for a subset of a period's transactions. */
@@ -10,16 +12,15 @@ function cellsOf(report: PeriodReport, period: Figures, { msp, states, isSampled
   // Show an unobserved period without transactions as unknown, because a 0 would claim that nothing happened.
   const isUnknown = period.availability.percent === null && countOf('total', period.states) === 0;
   const scope = { channel: report.channel, org: msp ?? report.organization, since: period.from, until: period.to };
-  // Transactions without a creator may belong to this organisation, except valid ones, which are channel configurations.
-  const mayBeOwn = msp !== null && scope.org !== null ? { ...period.withoutCreator, valid: 0 } : {};
-  // Without complete logs the counts are only minimums, because blocks do not show rejected or lost transactions.
-  const isPartial = !period.isComplete || period.availability.percent === null;
-  const count = (name: CountName): Content => {
-    const { count: value, search } = figureOf(name, states, scope);
+  const evidence = {
+    isComplete: period.isComplete,
+    hasLogs: period.availability.percent !== null,
+    withoutCreator: msp !== null && scope.org !== null ? period.withoutCreator : {},
+  };
+  const figure = ({ count: value, search }: Counted, isMinimum: boolean): Content => {
     const hasList = value > 0 && msp !== null && !period.hasExpired;
-    const link = { href: `/transactions?q=${encodeURIComponent(search)}`, 'data-figure': value };
+    const link = { href: searchPath(search), 'data-figure': value };
     const text = formatCount(value);
-    const isMinimum = isPartial || countOf(name, mayBeOwn) > 0;
     if (isUnknown) {
       return UNKNOWN;
     }
@@ -27,8 +28,11 @@ function cellsOf(report: PeriodReport, period: Figures, { msp, states, isSampled
       ? wordingOf(report).say('noneKnown')
       : [isMinimum && '≥ ', hasList ? tag('a', text, link) : text];
   };
+  const count = (name: CountName) => figure(figureOf(name, states, scope), mayBeTooLow(name, evidence));
   return {
     count,
+    // Only valid transactions count as approved, and blocks show them all.
+    approvals: (approved: Counted | null) => (approved === null ? UNKNOWN : figure(approved, !period.isComplete)),
     failed: [count('failed'), countOf('failed', states) > 0 && ` (${failedShare(states)})`] satisfies Content,
     latency: (us: number | null) =>
       us === null ? UNKNOWN : `${isSampled ? '≈ ' : ''}${wordingOf(report).duration(us / 1000)}`,
@@ -69,12 +73,19 @@ export function comparisonTable(report: PeriodReport): Content {
 export function organizationTable(report: PeriodReport, organizations: PeriodReport['organizations']): Content {
   const { say, columns } = wordingOf(report);
   return table(
-    [...columns({ startedBy: 25 }), ...columns({ decided: 22, failed: 21, p95: 16, ownIncidents: 16 }, 'number')],
+    [
+      ...columns({ startedBy: 33 }),
+      ...columns({ decided: 16, failed: 16, approved: 14, p95: 11, ownIncidents: 10 }, 'number'),
+    ],
     organizations.map((one) => {
-      const { count, failed, latency } = cellsOf(report, report.period, one);
+      const { count, failed, approvals, latency } = cellsOf(report, report.period, one);
       const isUnknown = one.msp === null || (one.incidents === 0 && report.period.availability.percent === null);
       const incidents = isUnknown ? UNKNOWN : formatCount(one.incidents);
-      return [lines(1, one.msp ?? say('unknown')), count('decided'), failed, latency(one.p95Us), incidents];
+      const { approved = null, functions = [] } =
+        report.dashboard.whoDidWhat.organizations.find(({ msp }) => msp === one.msp) ?? {};
+      const used = functions.map((call) => call.function).join(say('comma'));
+      const name = [lines(1, one.msp ?? say('unknown')), lines(2, tag('span.note', used))];
+      return [name, count('decided'), failed, approvals(approved), latency(one.p95Us), incidents];
     }),
   );
 }

@@ -6,21 +6,36 @@ import type { PeriodReport } from './periodReport.ts';
 import { formatCount, UNKNOWN, wordingOf } from './wording.ts';
 import { incidentPath } from '#trace/pagePaths.ts';
 
-/** The number of rows that fit on two A4 pages when every row has its maximum height. */
-export const MAX_ROWS = { channels: 3, organizations: 8, ledgers: 4, incidents: 7, changes: 6 } as const;
+/** The number of rows that fit on five A4 pages when every row has its maximum height. */
+export const MAX_ROWS = {
+  facts: 4,
+  entries: 10,
+  gaps: 4,
+  organizations: 8,
+  flows: 6,
+  questions: 6,
+  channels: 3,
+  incidents: 7,
+  changes: 6,
+} as const;
 
 /** The summary has the first rows of a list. The appendix has all rows, with details. */
 export type List = (report: PeriodReport, isWhole: boolean) => Content;
 
-function shortened<Name extends keyof typeof MAX_ROWS>(report: PeriodReport, name: Name, isWhole: boolean) {
-  const rows = report[name].slice(0, isWhole ? Infinity : MAX_ROWS[name]) as PeriodReport[Name];
-  const count = report[name].length - rows.length;
+export function shortened<Row>(
+  report: PeriodReport,
+  name: keyof typeof MAX_ROWS,
+  all: readonly Row[],
+  isWhole: boolean,
+) {
+  const rows = all.slice(0, isWhole ? Infinity : MAX_ROWS[name]);
+  const count = all.length - rows.length;
   return { rows, rest: count > 0 && tag('p.note', wordingOf(report).say('more', { count })) };
 }
 
 export const channelList: List = (report, isWhole) => {
   const { say, duration } = wordingOf(report);
-  const { rows, rest } = shortened(report, 'channels', isWhole);
+  const { rows, rest } = shortened(report, 'channels', report.channels, isWhole);
   const each = rows.map(({ channel, percent, unavailableMs, unseenMs }) => {
     const times = { down: duration(unavailableMs), unseen: duration(unseenMs) };
     return lines(1, [
@@ -33,17 +48,17 @@ export const channelList: List = (report, isWhole) => {
 };
 
 export const organizationList: List = (report, isWhole) => {
-  const { rows, rest } = shortened(report, 'organizations', isWhole);
+  const { rows, rest } = shortened(report, 'organizations', report.organizations, isWhole);
   const { say } = wordingOf(report);
   const count = countOf('failed', report.period.withoutCreator);
   const note = count > 0 && tag('p.note', say('withoutCreator', { count: formatCount(count) }));
   return [organizationTable(report, rows) || tag('p', say('none')), note, rest];
 };
 
-export const ledgerList: List = (report, isWhole) => {
+/** Only the appendix has this list, because the first part of the dashboard says whether the ledgers agree. */
+export function ledgerList(report: PeriodReport): Content {
   const { say, columns } = wordingOf(report);
-  const { rows, rest } = shortened(report, 'ledgers', isWhole);
-  const cells = rows.map(({ channel, state, block, height, peers }) => {
+  const cells = report.ledgers.map(({ channel, state, block, height, peers }) => {
     const same = peers.filter(({ ledger }) => ledger === 'same').length;
     const agree = say('agree', { same, peers: peers.length, block: block ?? UNKNOWN, last: height - 1 });
     const results = {
@@ -55,10 +70,10 @@ export const ledgerList: List = (report, isWhole) => {
     const ofPeers = peers.map(({ id, ledger, lastBlock }) =>
       tag('div.note', `${id} · ${say(ledger)} · ${say('lastBlock')} ${lastBlock ?? UNKNOWN}`),
     );
-    return [lines(1, channel), [results[state], isWhole && ofPeers]];
+    return [channel, [results[state], ofPeers]];
   });
-  return [table(columns({ channel: 25, comparison: 75 }), cells) || tag('p', say('none')), rest];
-};
+  return table(columns({ channel: 25, comparison: 75 }), cells);
+}
 
 function costOf(report: PeriodReport, incidents: PeriodReport['incidents']): string {
   const { say, duration } = wordingOf(report);
@@ -77,7 +92,7 @@ const linkTo = ({ id, title }: { id: string; title: string }) => tag('a', title,
 
 export const incidentList: List = (report, isWhole) => {
   const { say, time, duration, columns } = wordingOf(report);
-  const { rows } = shortened(report, 'incidents', isWhole);
+  const { rows } = shortened(report, 'incidents', report.incidents, isWhole);
   const rest = report.incidents.slice(rows.length);
   const cells = rows.map((incident) => {
     const { from, to, title, channel, cause } = incident;
@@ -95,9 +110,21 @@ export const incidentList: List = (report, isWhole) => {
 
 export const isNewWeakening = (one: PeriodReport['changes'][number]) => one.isWeakening && one.undoes === undefined;
 
+/** Whether one of the first entries of "Worth a look" has the words of this change. Its row stays if it adds an incident. */
+const isAnEntry = ({ dashboard }: PeriodReport, change: PeriodReport['changes'][number]): boolean =>
+  change.incident === undefined &&
+  (dashboard.worthALook?.items ?? [])
+    .slice(0, MAX_ROWS.entries)
+    .map(({ reports }) => reports[0]!)
+    .some(
+      ({ channel, at, message }) => channel === change.channel && at === change.at && message.includes(change.message),
+    );
+
 export const changeList: List = (report, isWhole) => {
   const { say, time, columns } = wordingOf(report);
-  const { rows, rest } = shortened(report, 'changes', isWhole);
+  const changes = report.changes.filter((one) => isWhole || !isAnEntry(report, one));
+  const count = report.changes.length - changes.length;
+  const { rows, rest } = shortened(report, 'changes', changes, isWhole);
   const cells = rows.map((one) => {
     const { at, channel, block, message, undoes, incident, author, signers } = one;
     const who = { block, author: author ?? say('unknown'), signers: signers.join(', ') || say('unknown') };
@@ -110,7 +137,8 @@ export const changeList: List = (report, isWhole) => {
     return [when, [change, isWhole && tag('div.note', say('signed', who))], lines(2, channel)];
   });
   return [
-    table(columns({ when: 22, change: 62, channel: 16 }), cells) || tag('p', say('noChanges')),
+    table(columns({ when: 22, change: 62, channel: 16 }), cells) || (count === 0 && tag('p', say('noChanges'))),
+    count > 0 && tag('p', say('amongEntries', { count })),
     rest,
     report.omittedUpdates > 0 && tag('p.note', say('omitted', { count: report.omittedUpdates })),
   ];
@@ -125,7 +153,8 @@ export const unseenList: List = (report, isWhole) => {
     return [duration(ms), say(reason), when];
   });
   const notes = [
-    nodes.length > 0 && say('withoutLogs', { count: nodes.length, names: nodes.join(', ') }),
+    // The first part of the dashboard counts these nodes, and the appendix names them.
+    isWhole && nodes.length > 0 && say('withoutLogs', { count: nodes.length, names: nodes.join(', ') }),
     channels.length > 0 && say('withoutBlocks', { names: channels.join(', ') }),
     (report.period.hasExpired || report.before.hasExpired) && say('expired'),
     report.hasFailedChecks && say('failedChecks'),

@@ -30,7 +30,11 @@ export function tag(selector: string, content: Content = [], attributes: Tag['at
 export const section = (title: string, ...content: Content[]): Tag => tag('section', [tag('h2', title), content]);
 
 /** Limits the content to this many lines in print, which bounds the number of pages. */
-export const lines = (count: 1 | 2, content: Content): Tag => tag(`div.lines${count}`, content);
+export const lines = (count: 1 | 2 | 4 | 6, content: Content): Tag => tag(`div.lines${count}`, content);
+
+/** @param count of the transactions that the path lists, as the page's `<Figure>` gives it */
+export const linked = (text: string, path: string | null, count?: number): Content =>
+  path === null ? text : tag('a', text, { href: path, ...(count !== undefined && { 'data-figure': count }) });
 
 export type Column = readonly [heading: string, percent: number, kind?: 'number' | undefined];
 

@@ -3,6 +3,7 @@ import { CHANGE_KINDS } from '#trace/changes/ruleChange.ts';
 import { FAILED_STATES, TX_STATES } from '#trace/states.ts';
 import { EFFECTS } from '../basics/incident.ts';
 import { HashSide, LEDGER_STATES, LedgerPeer } from '../ledgers/ledgerComparison.ts';
+import { DashboardParts } from './dashboardParts.ts';
 
 export const REPORT_LANGUAGES = ['en', 'zh'] as const;
 export const UNSEEN_REASONS = ['before_logs', 'nothing_logged', 'blind_spot', 'deleted', 'unread', 'future'] as const;
@@ -178,6 +179,7 @@ export const PeriodReport = z.object({
     ...PERIOD,
   }),
   hasFailedChecks: z.boolean().describe('Incidents may be missing'),
+  dashboard: DashboardParts,
   assets: Assets.describe('Only with the right to see contents, and not for one organisation').optional(),
   appendix: Appendix.optional(),
 });

@@ -54,16 +54,18 @@ export const TEXTS = defineTexts('periodReport', {
   ],
   failedShare: ['{share} of the transactions with a known outcome failed.', '结果已知的交易中有 {share} 失败。'],
   someOpen: ['Open incidents: {count}.', '有 {count} 个故障尚未结束。'],
-  sameSoFar: [
-    'Ledgers agree, but not every peer is known to have the latest blocks.',
-    '账本一致，但无法确认所有节点都有最新区块。',
-  ],
-  allSame: ['All ledgers agree.', '所有账本一致。'],
-  knownSame: ['The known ledgers agree.', '已知账本一致。'],
-  someDiffer: ['Ledgers differ.', '账本不一致。'],
-  notCompared: ['It is unknown whether all ledgers agree.', '账本是否全部一致未知。'],
-  someWeakened: ['A policy was weakened.', '有策略被放宽。'],
   someGaps: ['Records are missing or altered.', '有记录缺失或被更改。'],
+
+  operation: ['How the network ran', '网络运行情况'],
+  question: ['Question', '问题'],
+  answer: ['Answer', '回答'],
+  facts: ['Facts', '依据'],
+  entry: ['Entry', '条目'],
+  amongEntries: ['“Worth a look” lists {count} more.', '另有 {count} 项列在“值得关注”中。'],
+  notOfOrganization: [
+    'Left out, because this part cannot be divided by organisation. See the report of the whole network.',
+    '未列出，因为这一部分无法按组织划分。请参阅整个网络的报告。',
+  ],
 
   figure: ['Figure', '指标'],
   thisPeriod: ['This period', '本期'],
@@ -86,14 +88,12 @@ export const TEXTS = defineTexts('periodReport', {
     'Time is unavailable while an incident, planned or not, stops ordering on a channel of this report, or fails or holds up at least 3 of its calls while nothing valid is committed for 10 s or more. Otherwise it is available while logs show transactions at most {pause} apart. All other time is not observed. The target is met only if unavailable and unobserved time together stay within it.',
     '不可用：故障导致本报告中任一通道停止排序（含计划内停机），或至少 3 次调用失败或受阻且 10 秒以上没有有效提交的时间。可用：此外日志中交易间隔不超过 {pause} 的时间。其余均为未观测。仅当不可用与未观测时间之和在目标允许范围内时，才算达标。',
   ],
-  noneKnown: ['none known', '无已知记录'],
   signs: [
     '– unknown, ≈ from a sample, ≥ at least, because logs, history or creators are missing.',
     '– 未知，≈ 抽样估计，≥ 下限（缺少日志、历史或创建者信息）。',
   ],
 
-  organizations: ['Organisations', '组织'],
-  startedBy: ['Started by', '发起组织'],
+  startedBy: ['Signed by, and most used functions', '签名组织及其最常用的函数'],
   withoutCreator: [
     'No record names who started {count} of the failed transactions. They may belong to any organisation.',
     '有 {count} 笔失败交易的发起者没有记录，可能属于任何组织。',
@@ -135,7 +135,7 @@ export const TEXTS = defineTexts('periodReport', {
   moreIncidents: ['{count} more in the appendix. Their cost: {cost}.', '另有 {count} 项，见附录。其影响：{cost}。'],
   omitted: ['Not listed in this report: {count} more.', '另有 {count} 项未在本报告中列出。'],
 
-  blind: ['What FTL could not see', 'FTL 未能观测的内容'],
+  unobserved: ['Time that FTL could not observe', 'FTL 未能观测的时间'],
   reason: ['Reason', '原因'],
   length: ['In total', '合计'],
   before_logs: ['Before the first collected log', '早于最早收集的日志'],

@@ -3,8 +3,11 @@ import { render } from '#trace/texts/render.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { isUnit, isWholeDays, localTime, periodOf } from './period.ts';
 import type { PeriodReport } from './periodReport.ts';
-import { TEXTS } from './texts.ts';
+import { DASHBOARD_TEXTS } from './dashboardTexts.ts';
+import { TEXTS as REPORT_TEXTS } from './texts.ts';
 import type { Column } from './markup.ts';
+
+const TEXTS = { ...REPORT_TEXTS, ...DASHBOARD_TEXTS };
 
 type Span = Parameters<typeof periodOf>[0];
 type Say = <Name extends keyof typeof TEXTS>(name: Name, ...values: Parameters<(typeof TEXTS)[Name]>) => string;
@@ -19,10 +22,13 @@ const CHINESE_UNITS: Readonly<Record<string, string>> = {
   µs: '微秒',
 };
 
+/** A transaction without an ID has a name such as `block:1234`, which must not be cut. */
+export const shortTxId = (txId: string): string => (txId.startsWith('block:') ? txId : txId.slice(0, 8));
+
 export const formatCount = (count: number | null): string => count?.toLocaleString('en') ?? UNKNOWN;
 
 /** Helpers that format text in the language and the time zone of a report. */
-export function wordingOf({ language, timeZone }: PeriodReport) {
+export function wordingOf({ language, timeZone }: Pick<PeriodReport, 'language' | 'timeZone'>) {
   const say: Say = (name, ...values) => render((TEXTS[name] as (...all: unknown[]) => Text)(...values))[language];
   const time = (iso: string) => localTime(Date.parse(iso), timeZone);
   const day = (at: number) => localTime(at, timeZone).slice(0, 10);

@@ -24,6 +24,8 @@ export interface PlanOptions {
     /** The parts of a CSV file. */
     readonly table: readonly string[];
   };
+  /** For the file of a case. The caller finds its steps, because that needs the right to see contents. */
+  readonly steps?: { readonly transactions: readonly PlacedTransaction[]; readonly missing: readonly Missing[] };
   /** Leaves transactions that are not part of the subject out of blocks, and records about them out of the file. */
   readonly withoutOthers?: boolean;
   /**
@@ -72,6 +74,9 @@ export class ExportPlan {
   /** @throws EvidenceError `not_found`, `too_large` */
   static async of(options: PlanOptions, { store, blocks, now }: PlanModules): Promise<ExportPlan> {
     const { subject, mostTransactions = LIMITS.transactions } = options;
+    if (options.steps !== undefined) {
+      return new ExportPlan(options, options.steps.transactions, null, options.steps.missing);
+    }
     if (subject.kind === 'key') {
       const { transactions, missing } = await keyTransactions(store, subject, mostTransactions);
       return new ExportPlan(options, transactions, null, missing);

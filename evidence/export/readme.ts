@@ -1,4 +1,4 @@
-import type { ExportedTransaction, Manifest, Missing, Part, Subject } from '../format.ts';
+import { caseOf, type ExportedTransaction, type Manifest, type Missing, type Part, type Subject } from '../format.ts';
 
 /** A transaction's block records list all transactions of the block, so long lists are cut. */
 const MAX_LISTED = 100;
@@ -16,6 +16,7 @@ export function readme(
   const listed = transactions.slice(0, MAX_LISTED).map(transactionLine);
   const more = transactions.length - listed.length;
   const has = (kind: Part['kind']): boolean => parts.some((part) => part.kind === kind);
+  const isCase = caseOf(subject) !== undefined;
   const isReduced = parts.some(({ omitted }) => omitted !== undefined);
   const contents = CONTENTS.filter(([kind]) => has(kind)).map(([kind, text]) =>
     kind === 'block' && isReduced ? REDUCED_BLOCKS : text,
@@ -34,7 +35,7 @@ export function readme(
     '',
     '  - that a transaction is in a whole block that the orderers signed',
     '  - who created and who endorsed it, what it called, and what it read and wrote',
-    '  - that the file lists every transaction of its subject in an unbroken range of blocks',
+    ...(isCase ? [] : ['  - that the file lists every transaction of its subject in an unbroken range of blocks']),
     '  - that a node wrote the records that it signed',
     '',
     'Everything else is stated, and not proved:',
@@ -42,6 +43,7 @@ export function readme(
     '  - whether a transaction is valid, because nobody signs validation codes',
     '  - queries, rejected transactions, and all other transactions that are not in a block',
     '  - that a transaction belongs to a block from which other transactions were left out',
+    ...(isCase ? ['  - that the value occurs in the listed transactions, and in no others'] : []),
     '  - that other blocks and channels have no transactions of the subject',
     '  - timestamps (set by clients and nodes), the path through the network, and findings',
     '',
@@ -116,6 +118,10 @@ function subjectText(subject: Subject): string {
     const { account, asset, namespace, channel, firstBlock, lastBlock } = subject;
     const only = asset === undefined ? '' : ` for asset ${plain(asset)}`;
     return `the transfers of account ${plain(account)}${only} of chaincode ${plain(namespace)} in blocks ${firstBlock} to ${lastBlock} of channel ${plain(channel)}`;
+  }
+  const value = caseOf(subject);
+  if (value !== undefined) {
+    return `the transactions that contain the value ${plain(value)}, or that this party signed`;
   }
   const { from, to, channel } = subject;
   const what =

@@ -2,6 +2,7 @@ import type { X509Certificate } from 'node:crypto';
 import { ArchiveReader } from '../archive/archiveReader.ts';
 import { EvidenceError } from '../evidenceError.ts';
 import {
+  caseOf,
   DERIVED_RECORDS,
   keyOf,
   LIMITS,
@@ -177,6 +178,12 @@ function reportClaims({ subject, missing }: Manifest, trust: Trust, report: Repo
   }
   if (subject.kind === 'key') {
     report.add('stated', 'not_complete', 'Nothing shows that no other transactions wrote the key.');
+  } else if (caseOf(subject) !== undefined) {
+    report.add(
+      'stated',
+      'not_complete',
+      'The exporter chose the transactions of the case. This check does not look for the value in them, and nothing shows that no other transactions contain it.',
+    );
   } else if (subject.kind === 'statement') {
     report.add(
       'stated',

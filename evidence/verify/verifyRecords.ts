@@ -9,7 +9,7 @@ import { type ChainedRecord, chainedFields, contentOf, MAX_SEAL_DISTANCE, type S
 import type { FileCertificates, NodeCertificate } from './fileCertificates.ts';
 import type { Report } from './report.ts';
 
-/** Checks a part with records of one node as docs/audit/record-chain.md describes. */
+/** Checks a part with records of one node as docs/reference/record-chain.md describes. */
 export async function verifyRecords(
   lines: AsyncIterable<string>,
   part: Part,

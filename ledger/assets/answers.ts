@@ -12,6 +12,10 @@ const Asset = z.string().describe("A currency, a token's ID or a key. For a chai
 const Total = z.object({ count: z.int(), amount: Amount });
 export type Total = z.infer<typeof Total>;
 
+const PaidToSelf = Total.describe(
+  'Present if the balances are computed, and there were payments to oneself up to the last block. They count as no change, but a faulty chaincode may have created money with them',
+).optional();
+
 /** Who saved something on the page, and when. */
 export const Saved = z.object({
   at: z.iso.datetime(),
@@ -33,6 +37,10 @@ export type UsedMapping = z.infer<typeof UsedMapping>;
 export const MappingFit = z.object({
   transactions: z.int().describe('The valid transactions that wrote keys of the chaincode'),
   explained: z.int().describe('Those of them in which the mapping reads a holding or a transfer'),
+  announced: z
+    .int()
+    .describe('Present if some transactions have a transfer, but wrote no public key. Both other numbers include them')
+    .optional(),
 });
 export type MappingFit = z.infer<typeof MappingFit>;
 
@@ -44,6 +52,9 @@ export const RejectedMapping = MappingFit.extend({
     .describe(
       'A key may not be one item with one owner, its items may be accounts, amounts would not be conserved, or it does not explain the writes',
     ),
+  rule: z
+    .enum(['two-owners', 'items-pay', 'payments-differ', 'counted-twice', 'balance-unused'])
+    .describe('The rule that decided'),
 });
 export type RejectedMapping = z.infer<typeof RejectedMapping>;
 
@@ -53,6 +64,10 @@ export const Coverage = z.object({
   chaincode: z.string(),
   mapping: UsedMapping,
   fit: MappingFit.describe('Present if FTL guessed the mapping').optional(),
+  hasComputedBalances: z
+    .literal(true)
+    .describe('Present if the mapping reads no written balances. All balances and supplies are then sums of transfers')
+    .optional(),
   firstBlock: z.int(),
   lastBlock: z.int(),
   dating: Dating.describe('Present if `from` or `to` chose the blocks').optional(),
@@ -87,6 +102,7 @@ export const Holder = z.object({
   amount: Amount,
   paid: Amount.describe('All that it paid until then, without burns'),
   received: Amount.describe('All that it received until then, without mints'),
+  paidToSelf: PaidToSelf,
 });
 export type Holder = z.infer<typeof Holder>;
 
@@ -103,7 +119,8 @@ export const AssetFigures = z.object({
   holders: z.int(),
   minted: Total,
   burnt: Total,
-  paid: Total.describe('The transfers between accounts'),
+  paid: Total.describe('The transfers between accounts, and from an account to itself'),
+  paidToSelf: PaidToSelf,
   minters: z.array(Counterparty).describe('The signers of the mints, at most 20, largest first'),
 });
 export type AssetFigures = z.infer<typeof AssetFigures>;
@@ -130,6 +147,12 @@ const Side = Total.extend({
 
 export const Statement = Coverage.extend({
   account: Account,
+  hasDerivedTransfers: z
+    .literal(true)
+    .describe(
+      'Present if the transfers follow from the written holdings. An equal `ledgerBalance` then confirms nothing',
+    )
+    .optional(),
   assets: z.array(
     z.object({
       asset: Asset,
@@ -137,7 +160,10 @@ export const Statement = Coverage.extend({
       in: Side,
       out: Side,
       closing: Amount.describe('The opening balance, plus `in`, minus `out`'),
-      ledgerBalance: Amount.nullable().describe('The balance that the chaincode wrote; null if the mapping reads none'),
+      ledgerBalance: Amount.nullable().describe(
+        'The sum of the holdings that the chaincode wrote; null if the mapping reads none',
+      ),
+      paidToSelf: PaidToSelf,
     }),
   ),
 });

@@ -2,7 +2,7 @@ import { MASK } from '#trace/contents/flatten.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
 import { type Decimal, isNegative, negate, parseDecimal } from '../tables/decimal.ts';
 import { type Call, chosenKey, type FieldSource, readRows, type Unread } from './fields.ts';
-import { type Condition, type Mapping, readsKeys, type TransferRule } from './mapping.ts';
+import { type Condition, type HoldingRule, type Mapping, readsKeys, type TransferRule } from './mapping.ts';
 
 export interface ChangedKey {
   readonly key: string;
@@ -61,6 +61,27 @@ export function meets(condition: Condition, source: FieldSource): boolean | Excl
   return results.includes(false) ? false : (results.find((one) => one !== true) ?? true);
 }
 
+const lacksHolder = ([holder = '']: (string | undefined)[]) => NOBODY.test(holder);
+
+/** The holder, asset and amount of each holding. A holder that is masked or cut is unknown, so `orElse` does not replace it. */
+export function holdingRows(
+  { account, orElse, asset, amount }: Pick<HoldingRule, 'account' | 'orElse' | 'asset' | 'amount'>,
+  source: FieldSource,
+): ReturnType<typeof readRows> {
+  const rows = readRows([account, asset, amount], source);
+  if (orElse === undefined || (typeof rows === 'string' ? rows !== 'unreadable' : !rows.some(lacksHolder))) {
+    return rows;
+  }
+  const others = readRows([orElse, asset, amount], source);
+  if (typeof rows === 'string' || typeof others === 'string') {
+    return others === 'unreadable' ? rows : others;
+  }
+  if (rows.length !== others.length) {
+    return rows.every(lacksHolder) ? others : 'unreadable';
+  }
+  return rows.map((row, at) => (lacksHolder(row) ? others[at]! : row));
+}
+
 /**
  * Returns what a key's value says about who holds what. A value that lacks the rule's fields is some other record of the chaincode.
  * @param isItem whether the key is known to hold an item, so that it cannot be another record
@@ -83,7 +104,7 @@ export function holdingsIn(
     return isChosen || [];
   }
   const isAnyRecord = !rule.objectType && !rule.prefix && !rule.where;
-  const rows = readRows([rule.account, rule.asset, rule.amount], source);
+  const rows = holdingRows(rule, source);
   if (rows !== 'unreadable' && !key.isCut && mapping.fitsKey?.(name) === false) {
     return 'unreadable';
   }

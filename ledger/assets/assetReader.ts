@@ -32,8 +32,8 @@ interface Paging {
   readonly cursor?: string | undefined;
 }
 
-/** `delegated`: the payer is a client other than the signer. `unidentified`: no known certificate matches the payee. */
-export const TRANSFER_TYPES = ['payment', 'mint', 'burn', 'delegated', 'unidentified'] as const;
+/** `delegated`: the payer is a client other than the signer. `unidentified`: no known certificate matches the payee. `self`: the payer is the payee. */
+export const TRANSFER_TYPES = ['payment', 'mint', 'burn', 'delegated', 'unidentified', 'self'] as const;
 
 export interface TransferQuery extends AssetScope, Paging {
   /** The ID of the payer or the payee. */

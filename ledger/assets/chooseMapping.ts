@@ -1,17 +1,21 @@
 import { keptJson } from '#trace/contents/flatten.ts';
+import type { ContentValue } from '#trace/record/contents.ts';
 import type { UsedMapping } from './answers.ts';
 import { type ChaincodeEffects, claimsOf, holdingsIn } from './applyMapping.ts';
 import type { DefinedMapping } from './definedMappings.ts';
 import { chosenKey } from './fields.ts';
 import { canReconcile } from './interpret.ts';
 import { movedAttributes } from './itemKeys.ts';
-import { type Mapping, namesItems } from './mapping.ts';
+import { type HoldingRule, type Mapping, namesItems } from './mapping.ts';
 import { SHIPPED_MAPPINGS } from './shippedMappings.ts';
 
 export type ChosenMapping = Mapping & UsedMapping;
 
 /** The part of a mapping that an evidence file contains. Its verifier refuses any other field. */
-export type ExportedMapping = Omit<ChosenMapping, 'fitsKey' | keyof Origin>;
+export type ExportedMapping = Omit<ChosenMapping, 'fitsKey' | keyof Origin> & {
+  /** Verifiers before release 0.5.0 would take a payment to oneself for a forgery. This field makes them say that they cannot check it. */
+  readonly hasSelfPayments?: true;
+};
 
 type Origin = Pick<UsedMapping, 'saved' | 'isAdditional'>;
 
@@ -57,12 +61,27 @@ function fits(mapping: Mapping, effects: ChaincodeEffects): boolean {
     transfers === undefined || claims === 'masked' ? null : new Set(claims.flatMap(({ from, to }) => [from, to]));
   const isHolding = ({ key, value: after, before }: ChaincodeEffects['writes'][number]) => {
     const value = after ?? before ?? null;
+    if (holdings?.orElse !== undefined && !hasEmptyHolder(mapping, holdings, effects.chaincode, key, value)) {
+      return false;
+    }
     const held = holdingsIn(mapping, effects.chaincode, key, value);
     return typeof held === 'string'
       ? held === 'masked' && ((value !== null && keptJson(value) !== null) || holdings?.objectType !== undefined)
       : held.some(({ account }) => parties?.has(account) !== false);
   };
   return holdings === undefined || effects.writes.some(isHolding);
+}
+
+/** A list of fields already passes over a missing one, so only an empty field calls for a mapping with `orElse`. */
+function hasEmptyHolder(
+  mapping: Mapping,
+  { account, orElse = [], ...rule }: HoldingRule,
+  chaincode: string,
+  key: string,
+  value: ContentValue | null,
+): boolean {
+  const asList = { ...mapping, holdings: { ...rule, account: [account, orElse].flat() } };
+  return holdingsIn(asList, chaincode, key, value).length === 0;
 }
 
 /**

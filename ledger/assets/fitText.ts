@@ -1,4 +1,4 @@
-import { defineTexts } from '#trace/texts/templates.ts';
+import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { formatDecimal } from '../tables/decimal.ts';
 import type { MappingFit, RejectedMapping } from './answers.ts';
@@ -8,6 +8,11 @@ const TEXTS = defineTexts('mappingFit', {
     'It explains {explained} of the {transactions} transactions that wrote keys.',
     '在 {transactions} 笔写入键的交易中，该映射能解释 {explained} 笔。',
   ],
+  fitWithAnnounced: [
+    'It explains {explained} of the {transactions} transactions that announced a transfer or wrote public keys.',
+    '在 {transactions} 笔声明了转账或写入了公开键的交易中，该映射能解释 {explained} 笔。',
+  ],
+  rule: ['The rule “{rule}” decided this.', '这是由规则“{rule}”判定的。'],
   owners: [
     'FTL does not use the mapping {name}, because the keys may not each stand for one item with one owner.',
     'FTL 未使用映射 {name}，因为这些键未必各自对应一件只有一个所有者的资产。',
@@ -32,9 +37,13 @@ const countsOf = ({ explained, transactions }: MappingFit) => ({
 });
 
 /** Says how much a guessed mapping explains, in a sentence that follows the mapping's name. */
-export const fitText = (fit: MappingFit): Text => TEXTS.fit(countsOf(fit));
+export const fitText = (fit: MappingFit): Text =>
+  TEXTS[fit.announced === undefined ? 'fit' : 'fitWithAnnounced'](countsOf(fit));
+
+export const ruleText = (rule: RejectedMapping['rule']): Text => TEXTS.rule({ rule });
 
 export function rejectionText(rejected: RejectedMapping): Text {
-  const { name, reason } = rejected;
-  return reason === 'writes' ? TEXTS.writes({ name, ...countsOf(rejected) }) : TEXTS[reason]({ name });
+  const { name, reason, rule } = rejected;
+  const why = reason === 'writes' ? TEXTS.writes({ name, ...countsOf(rejected) }) : TEXTS[reason]({ name });
+  return paragraph(why, ruleText(rule));
 }

@@ -41,7 +41,7 @@ export function interpret(mapping: Mapping, effects: ChaincodeEffects): Interpre
   if (typeof claims === 'string') {
     return { movements: [], changes, holds, differences: null, omissions: [...new Set([...omissions, claims])] };
   }
-  const movements = claims.filter(({ from, to }) => from !== to);
+  const movements = claims.filter(({ from, to }) => (from ?? to) !== null);
   const claimed = changesBy(movements);
   if (mapping.holdings === undefined) {
     // A call from another chaincode may have moved assets without leaving an event or arguments.

@@ -37,6 +37,7 @@ export type KeyChoice = z.infer<typeof KeyChoice>;
 
 const HoldingRule = KeyChoice.extend({
   account: KeyField,
+  orElse: KeyField.describe('The holder of a record in which `account` is missing or empty').optional(),
   asset: KeyField.optional(),
   amount: KeyField.optional(),
   debit: Condition.describe('The records whose amount is subtracted, such as { value.type: debit }').optional(),

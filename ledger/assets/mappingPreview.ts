@@ -5,6 +5,7 @@ import { AssetOverview, Holder, MappingFit, RejectedMapping, Transfer } from './
 export const MappingPreview = AssetOverview.extend({
   fit: MappingFit,
   objection: RejectedMapping.shape.reason.optional(),
+  objectionRule: RejectedMapping.shape.rule.optional(),
   laterBlocks: z.int().describe('The collected blocks after `lastBlock`, which the preview has not read'),
   holders: z.array(Holder).describe('The first 20. For items, each owner with its number of items'),
   hasMoreHolders: z.boolean(),

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { appendTo } from '#base/getOrMake.ts';
 import { flatten, isDecimal } from '#trace/contents/flatten.ts';
 import { keyLabel, keyParts, keyPrefix, unescapedKey } from '#trace/keys/keyParts.ts';
+import { withKeyLabels } from '#trace/keys/keysInValues.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
 import type { AccountNames } from '../names/accountNames.ts';
 import type { StateEntry } from '../tables/ledgerReader.ts';
@@ -14,11 +15,16 @@ import { signerOf } from './signer.ts';
 const MAX_SOURCES = 40;
 const MAX_FIELDS = 60;
 const MAX_EXAMPLES = 4;
+const MAX_CHOICES = 12;
 const LONGEST_EXAMPLE = 80;
 
 export const SourceField = z.object({
   name: z.string().describe('As a mapping names it, such as `value.owner`'),
   examples: z.array(z.string()).describe('A client ID is shown by its name, and a long text is shortened'),
+  choices: z
+    .array(z.string())
+    .describe('All sampled values as a condition names them, if they are few and short')
+    .optional(),
   type: z.enum(['text', 'number', 'signed']).describe('`signed` if some of the numbers are negative'),
   isAlways: z.boolean().describe('Whether each sampled record has it'),
   isUnique: z.boolean().describe('Whether no two sampled records have the same value'),
@@ -121,7 +127,9 @@ function simpleChoice(own: readonly Sampled[], all: readonly (readonly Sampled[]
 
 function describeFields(all: readonly Fields[], names: AccountNames, signers: ReadonlySet<unknown>): SourceField[] {
   const texts = new Map<string, string[]>();
-  all.forEach((fields) => fields.forEach((text, name) => text !== '' && appendTo(texts, name, text)));
+  all.forEach((fields) =>
+    fields.forEach((text, name) => text !== '' && text !== 'null' && appendTo(texts, name, text)),
+  );
   return [...texts]
     .toSorted(([, a], [, b]) => b.length - a.length)
     .slice(0, MAX_FIELDS)
@@ -129,9 +137,13 @@ function describeFields(all: readonly Fields[], names: AccountNames, signers: Re
       const distinct = [...new Set(found)];
       const numbers = distinct.some((text) => text.startsWith('-')) ? 'signed' : 'number';
       const clients = distinct.filter((text) => signers.has(text.toLowerCase()) || names.account(text).name !== null);
+      const hasChoices = distinct.length <= MAX_CHOICES && distinct.every((text) => text.length <= LONGEST_EXAMPLE);
       return {
         name,
-        examples: distinct.slice(0, MAX_EXAMPLES).map((text) => shortened(names.account(text).name ?? text)),
+        examples: distinct
+          .slice(0, MAX_EXAMPLES)
+          .map((text) => shortened(names.account(text).name ?? withKeyLabels(text))),
+        choices: hasChoices ? distinct : undefined,
         type: distinct.every(isDecimal) ? numbers : 'text',
         isAlways: found.length === all.length,
         isUnique: distinct.length === found.length,

@@ -1,10 +1,23 @@
-import { flatten } from '#trace/contents/flatten.ts';
-import { keyLabel, unescapedKey } from '#trace/keys/keyParts.ts';
-import type { ContentValue } from '#trace/record/contents.ts';
-import { add, type Decimal, isNegative, negate, parseDecimal, subtract, sum } from '../tables/decimal.ts';
-import { type ChaincodeEffects, type ChangedKey, type Holding, holdingsIn } from './applyMapping.ts';
+import type { ChaincodeEffects } from './applyMapping.ts';
 import type { Interpretation } from './interpret.ts';
 import type { Mapping } from './mapping.ts';
+import type { ShippedName } from './shippedNames.ts';
+import {
+  hasEqualBalances,
+  hasRest,
+  hasTotal,
+  heldIn,
+  type HeldWrite,
+  isVersion,
+  mayChangeHolding,
+  passesAmount,
+  replacesBalance,
+  setsAside,
+  takesAndGives,
+} from './writeSigns.ts';
+
+// The rules by which one transaction speaks against a mapping. They are frozen (docs/reference/asset-mappings.md): if they misjudge a
+// chaincode, its user corrects the mapping, and no rule is added.
 
 /** What one transaction can say against a guessed mapping. `testMapping` weighs these over the whole ledger. */
 export const OBJECTIONS = [
@@ -21,121 +34,138 @@ export const OBJECTIONS = [
 ] as const;
 export type Objection = (typeof OBJECTIONS)[number];
 
-/** A rest below this share of a payment is a rounding error of floating-point numbers. */
-const ROUNDING = 1e-6;
-const ID_FIELD = /^(?:id|vin|serial_?(?:no|number)?|(?:asset|item|token)_?id)$/i;
-const SET_ASIDE = /lock|frozen|escrow|reserv|held|hold|pending|stake/i;
-
 /** Transfers that a chaincode claims are reconciled instead, so that a dishonest token is not mistaken for a wrong guess. */
 export const restsOnBalances = ({ kind, transfers }: Mapping): boolean => kind !== 'items' && transfers === undefined;
 
-/**
- * The objections that a transaction with writes shows by itself. Whatever is unknown about it is not an objection. `unmapped` refutes
- * nothing, but is an omission: the transaction may have changed holdings in a way that the mapping does not see.
- */
-export function objectionsOf(
+/** A transaction as a mapping reads it. */
+interface Reading extends ChaincodeEffects, Interpretation {
+  readonly mapping: Mapping;
+  /** The writes that are items, or balances of accounts. Empty for coins, and if the chaincode claims its transfers. */
+  readonly held: readonly HeldWrite[];
+}
+
+type Records = Readonly<Record<string, object>>;
+
+export interface ObjectionRule {
+  readonly name: string;
+  /** The records by their keys, before and after a transaction without an event. objections.test.ts runs it. */
+  readonly example: { readonly mapping: ShippedName; readonly before: Records; readonly after: Records };
+  readonly applies: (reading: Reading) => boolean;
+  /** `unmapped` refutes nothing, but is an omission: holdings may have changed in a way that the mapping does not see. */
+  readonly gives: readonly (Objection | 'unmapped')[];
+}
+
+const readsNothing = ({ holds, movements }: Reading): boolean => !holds && movements.length === 0;
+
+const mintsOrBurns = ({ mapping, changes }: Reading): boolean => restsOnBalances(mapping) && hasRest(changes);
+
+/** Accounts that are opened together often start with equal amounts, so at least one must have existed. */
+const mintsOrBurnsTwice = (reading: Reading): boolean =>
+  mintsOrBurns(reading) && reading.changes.length > 1 && reading.held.some(({ before }) => before);
+
+/** The first rule that applies decides. */
+export const OBJECTION_RULES = [
+  {
+    // Ann gets 9 points, but no event says so. Without holdings, nothing else would show that her balance has changed.
+    name: 'write-without-transfer',
+    example: { mapping: 'transfer-events', before: {}, after: { ann: { points: 9 } } },
+    applies: (reading) =>
+      readsNothing(reading) &&
+      reading.mapping.holdings === undefined &&
+      reading.writes.some((one) => mayChangeHolding(reading.mapping, one)),
+    gives: ['unexplained_writes', 'unmapped'],
+  },
+  {
+    // A sensor's reading has nothing to do with balances.
+    name: 'other-record',
+    example: { mapping: 'balance-field', before: {}, after: { sensor: { degrees: 4 } } },
+    applies: readsNothing,
+    gives: ['unexplained_writes'],
+  },
+  {
+    // The second version of a car has a key of its own, so the car would count twice.
+    name: 'version-as-item',
+    example: { mapping: 'owner-field', before: {}, after: { VIN1_v2: { vin: 'VIN1', owner: 'bob' } } },
+    applies: ({ mapping, held }) => mapping.kind === 'items' && held.some(isVersion),
+    gives: ['several_owners'],
+  },
+  {
+    // Ann pays Bob 4. Their wallets have owners, but are not goods.
+    name: 'wallet-as-item',
+    example: {
+      mapping: 'owner-field',
+      before: { wallet1: { owner: 'ann', amount: 9 }, wallet2: { owner: 'bob', amount: 0 } },
+      after: { wallet1: { owner: 'ann', amount: 5 }, wallet2: { owner: 'bob', amount: 4 } },
+    },
+    applies: ({ mapping, held }) => mapping.kind === 'items' && passesAmount(held),
+    gives: ['pays_between_items'],
+  },
+  {
+    // Ann still has the 3 that look burnt.
+    name: 'amount-set-aside',
+    example: {
+      mapping: 'balance-field',
+      before: { ann: { balance: 9, locked: 0 } },
+      after: { ann: { balance: 6, locked: 3 } },
+    },
+    applies: (reading) => mintsOrBurns(reading) && reading.held.some((one) => setsAside(reading.mapping, one)),
+    gives: ['unmapped'],
+  },
+  {
+    // An upgrade has renamed the field, so Ann's 9 only look burnt.
+    name: 'balance-renamed',
+    example: { mapping: 'balance-field', before: { ann: { balance: 9 } }, after: { ann: { available: 9 } } },
+    applies: (reading) =>
+      mintsOrBurns(reading) && reading.writes.some((one) => replacesBalance(reading.mapping, reading.chaincode, one)),
+    gives: ['unmapped'],
+  },
+  {
+    // Ann pays 4, but Bob gets 3.
+    name: 'unequal-payment',
+    example: {
+      mapping: 'balance-field',
+      before: { ann: { balance: 9 } },
+      after: { ann: { balance: 5 }, bob: { balance: 3 } },
+    },
+    applies: (reading) => mintsOrBurns(reading) && takesAndGives(reading.changes),
+    gives: ['unbalanced'],
+  },
+  {
+    // Ann deposits 5, and the bank's total rises too, so 10 would be minted.
+    name: 'total-as-account',
+    example: {
+      mapping: 'balance-field',
+      before: { ann: { balance: 9 }, bank: { balance: 100 } },
+      after: { ann: { balance: 14 }, bank: { balance: 105 } },
+    },
+    applies: (reading) => mintsOrBurnsTwice(reading) && hasTotal(reading.changes),
+    gives: ['mirrored'],
+  },
+  {
+    // Ann deposits 5, and her receipt repeats the new balance.
+    name: 'receipt-as-account',
+    example: {
+      mapping: 'balance-field',
+      before: { ann: { balance: 9 } },
+      after: { ann: { balance: 14 }, receipt1: { balance: 14 } },
+    },
+    applies: (reading) => mintsOrBurnsTwice(reading) && hasEqualBalances(reading.held),
+    gives: ['mirrored'],
+  },
+] as const satisfies readonly ObjectionRule[];
+
+/** The rule by which a transaction with writes speaks against a mapping. Whatever is unknown about it is not an objection. */
+export function objectingRule(
   mapping: Mapping,
   effects: ChaincodeEffects,
-  { movements, changes, omissions, holds }: Interpretation,
-): (Objection | 'unmapped')[] {
-  if (omissions.some((kind) => kind !== 'unattributed')) {
-    return [];
+  meaning: Interpretation,
+): ObjectionRule | undefined {
+  if (meaning.omissions.some((kind) => kind !== 'unattributed')) {
+    return undefined;
   }
-  if (!holds && movements.length === 0) {
-    // Without holdings, nothing else would show that it changed a balance.
-    return mapping.holdings === undefined ? ['unexplained_writes', 'unmapped'] : ['unexplained_writes'];
-  }
-  if (mapping.transfers !== undefined) {
-    return [];
-  }
-  if (mapping.kind === 'items') {
-    const items = heldIn(mapping, effects);
-    return items.some(isVersion) ? ['several_owners'] : passesAmount(items) ? ['pays_between_items'] : [];
-  }
-  if (!hasRest(changes)) {
-    return [];
-  }
-  const taken = changes.filter(({ amount }) => isNegative(amount)).length;
-  const held = mapping.kind === 'balances' ? heldIn(mapping, effects) : [];
-  if (held.some(setsAside) || effects.writes.some((one) => losesHolding(mapping, effects.chaincode, one))) {
-    return ['unmapped'];
-  }
-  return taken > 0 && taken < changes.length ? ['unbalanced'] : isMirrored(changes, held) ? ['mirrored'] : [];
-}
-
-type HeldWrite = ChangedKey & { readonly value: ContentValue; readonly holding: Holding };
-
-const heldIn = (mapping: Mapping, { chaincode, writes }: ChaincodeEffects): HeldWrite[] =>
-  writes.flatMap(({ key, value, before }) => {
-    const held = holdingsIn(mapping, chaincode, key, value);
-    return value === null || typeof held === 'string' || !held[0] ? [] : { key, value, before, holding: held[0] };
-  });
-
-const setsAside = (held: HeldWrite): boolean => [...numberChanges(held).keys()].some((path) => SET_ASIDE.test(path));
-
-/** Go leaves out a balance of 0. But if the value has a new field instead, an upgrade has probably renamed the balance. */
-function losesHolding(mapping: Mapping, chaincode: string, { key, value, before }: ChangedKey): boolean {
-  const holds = (one: ContentValue) => holdingsIn(mapping, chaincode, key, one).length > 0;
-  if (!value || !before || holds(value) || !holds(before)) {
-    return false;
-  }
-  const earlier = new Set(flatten(before).map(({ path }) => path));
-  return flatten(value).some(({ path }) => !earlier.has(path));
-}
-
-const hasRest = (changes: readonly Holding[]): boolean =>
-  [...Map.groupBy(changes, ({ asset }) => asset).values()].some((own) => {
-    const amounts = own.map(({ amount }) => amount);
-    return Math.abs(Number(sum(amounts))) > ROUNDING * Math.abs(Number(amounts[0]));
-  });
-
-/** A total changes by as much as all others together, and a receipt repeats the new balance of its account. */
-function isMirrored(changes: readonly Holding[], held: readonly HeldWrite[]): boolean {
-  const total = sum(changes.map(({ amount }) => amount));
-  // Accounts that are opened together often start with equal amounts.
-  return (
-    changes.length > 1 &&
-    held.some(({ before }) => before) &&
-    (changes.some(({ amount }) => add(amount, amount) === total) ||
-      new Set(held.map(({ holding }) => holding.amount)).size < held.length)
-  );
-}
-
-/** Whether a key continues with a number after the item's own ID, as `VIN1_v2` does. */
-function isVersion({ key, value }: HeldWrite): boolean {
-  const label = unescapedKey(keyLabel(key));
-  const fields = flatten(value);
-  const ids = fields.filter(({ place }) => ID_FIELD.test(place)).map(({ text }) => text);
-  const rests = new Set(ids.map((id) => (label.includes(id) ? label.slice(label.indexOf(id) + id.length) : '')));
-  // The key may also end with an owner or an organisation.
-  const isField = (rest: string) =>
-    fields.some(({ text, number }) => number === undefined && text.length > 1 && rest.endsWith(text));
-  return (
-    !ids.some((id) => label.endsWith(id)) &&
-    rests.values().some((rest) => /^[^a-z\d].*\d/i.test(rest) && !isField(rest))
-  );
-}
-
-/** By how much a write changes each number at the top of a value. */
-function numberChanges({ value, before }: HeldWrite): Map<string, Decimal> {
-  const [earlier, later] = [before, value].map(
-    (one) => new Map((one ? flatten(one) : []).map(({ place, text }) => [place, parseDecimal(text)])),
-  );
-  const paths = new Set([...earlier!.keys(), ...later!.keys()]);
-  const changes = Array.from(
-    paths,
-    (path) => [path, subtract(later!.get(path) ?? '0', earlier!.get(path) ?? '0')] as const,
-  );
-  return new Map(changes.filter(([, change]) => change !== '0'));
-}
-
-function passesAmount(items: readonly HeldWrite[]): boolean {
-  const [first, second] = items;
-  if (items.length !== 2 || first!.holding.account === second!.holding.account || !first!.before || !second!.before) {
-    return false;
-  }
-  const other = numberChanges(second!);
-  return numberChanges(first!)
-    .entries()
-    .some(([path, change]) => other.get(path) === negate(change));
+  // An ordinary payment adds up, and its values need not be read again.
+  const isExamined = mapping.kind === 'items' || (mapping.kind === 'balances' && hasRest(meaning.changes));
+  const held = mapping.transfers === undefined && isExamined ? heldIn(mapping, effects) : [];
+  const reading = { ...effects, ...meaning, mapping, held };
+  return OBJECTION_RULES.find(({ applies }) => applies(reading));
 }

@@ -28,12 +28,16 @@ const MAX_RECEIPTS = 100;
  * Finds amounts that were passed on, came back, or were repeated, the largest of each asset first. These are only coincidences of
  * amounts and order. They prove neither that the same money moved, nor any intent.
  * @param payments in the order of the ledger
+ * @param firstOwner for whom the item of a payment was minted, if that is known
  */
-export function findPatterns<P extends Payment>(payments: readonly P[], kind: AssetKind): Found<P>[] {
-  const positive = payments.filter(({ amount }) => Number(amount) > 0);
-  const paths = passedOn(positive).map(
-    (path): Found<P> => ({ kind: comesBack(path) ? 'ring' : 'chain', payments: path }),
-  );
+export function findPatterns<P extends Payment>(
+  payments: readonly P[],
+  kind: AssetKind,
+  firstOwner: (payment: P) => number | undefined,
+): Found<P>[] {
+  const positive = payments.filter(({ from, to, amount }) => from !== to && Number(amount) > 0);
+  const isRing = (path: readonly P[]) => comesBack(path) && (kind !== 'items' || circles(path, firstOwner(path[0]!)));
+  const paths = passedOn(positive).map((path): Found<P> => ({ kind: isRing(path) ? 'ring' : 'chain', payments: path }));
   const inPaths = new Set(paths.flatMap((path) => path.payments));
   const runs = repeated(positive.filter((one) => !inPaths.has(one))).map(
     (run): Found<P> => ({ kind: 'repeated', payments: run }),
@@ -73,6 +77,13 @@ function passedOn<P extends Payment>(payments: readonly P[]): P[][] {
 
 const comesBack = (path: readonly Payment[]): boolean =>
   new Set(path.flatMap(({ from, to }) => [from, to])).size <= path.length;
+
+/**
+ * A carrier or a warehouse gets an item several times, and the ledger does not tell them from owners. So an item is in a ring only if it
+ * is back with its first owner, or passes from one account to the same other account again.
+ */
+const circles = (path: readonly Payment[], firstOwner: number | undefined): boolean =>
+  path.some(({ to }) => to === firstOwner) || new Set(path.map(({ from, to }) => `${from} ${to}`)).size < path.length;
 
 /** Returns the runs of consecutive payments between two accounts whose amounts are close to the first. */
 function repeated<P extends Payment>(payments: readonly P[]): P[][] {

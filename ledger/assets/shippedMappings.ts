@@ -15,6 +15,8 @@ const currencyIn = (root: string) => [
   'chaincode',
 ];
 
+const OWNER = ['owner', 'ownerOrg', 'ownerId', 'ownerName', 'owner.id'].map((name) => `value.${name}`);
+
 const RULES: Readonly<Record<ShippedName, Omit<Mapping, 'name'>>> = {
   'erc-1155': {
     kind: 'balances',
@@ -73,10 +75,11 @@ const RULES: Readonly<Record<ShippedName, Omit<Mapping, 'name'>>> = {
     kind: 'balances',
     transfers: [{ ...PAYMENT, asset: currencyIn('event'), amount: ['event.value', 'event.amount'] }],
   },
+  'current-owner-field': { kind: 'items', holdings: { account: 'value.currentOwner', orElse: OWNER, asset: 'item' } },
   'owner-field': {
     kind: 'items',
     holdings: {
-      account: ['currentOwner', 'owner', 'ownerOrg', 'ownerId', 'ownerName', 'owner.id'].map((name) => `value.${name}`),
+      account: ['value.currentOwner', ...OWNER],
       asset: 'item',
     },
   },

@@ -9,6 +9,7 @@ export const SHIPPED_NAMES = [
   'balance-key',
   'balance-field',
   'transfer-events',
+  'current-owner-field',
   'owner-field',
 ] as const;
 export type ShippedName = (typeof SHIPPED_NAMES)[number];

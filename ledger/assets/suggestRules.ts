@@ -8,6 +8,8 @@ export type Reading = (typeof READINGS)[number];
 /** These words only put a field first. A person checks the choice, and any other field can be chosen. */
 const WORDS = {
   owner: /owner|holder|custodian/i,
+  /** Such a field is often empty until an item first changes hands, or while its owner has it. */
+  laterHolder: /^(?:current_?)?(?:owner|holder|custodian)(?:_?id)?$/i,
   amount: /balance|delta|amount|quantity|qty|value$|sum/i,
   from: /^(?:from|payer|sender|seller|source|debtor)/i,
   to: /^(?:to(?![a-z])|payee|receiver|recipient|buyer|destination|creditor)/i,
@@ -41,19 +43,25 @@ export function likelyReading({ selection, fields }: MappingSource): Reading {
 export function suggestRules({ selection, fields: all }: MappingSource, reading: Reading): MappingRules {
   const fields = all.filter(({ isAlways }) => isAlways);
   const numbers = fields.filter(isNumber);
-  const amount =
-    firstOf(numbers, ({ type }) => type === 'signed', isCalled(/balance/i), isCalled(WORDS.amount), Boolean) ?? [];
+  // Being a number is not enough, because a phone number or a date is one too.
+  const amount = firstOf(numbers, ({ type }) => type === 'signed', isCalled(/balance/i), isCalled(WORDS.amount)) ?? [];
   if (reading === 'payments') {
     const [from = [], to = []] = [WORDS.from, WORDS.to].map((words) => firstOf(all, isCalled(words)));
     return { kind: 'balances', transfers: [{ ...selection, from, to, amount }] };
   }
   const owner = firstOf(fields, isCalled(WORDS.owner), ({ namesClients }) => namesClients);
+  const later = all.find((field) => !field.isAlways && isCalled(WORDS.laterHolder)(field))?.name;
+  const holder = (usual: string | []) =>
+    later === undefined ? { account: usual } : { account: later, ...(owner !== undefined && { orElse: owner }) };
   const attributes = fields.filter(isAttribute);
   if (reading === 'balances') {
     // In a journal, the attributes before the ID of the entry name the account.
     const account = owner ?? attributes.findLast(({ isUnique }) => !isUnique)?.name ?? 'key';
-    return { kind: 'balances', holdings: { ...selection, account, amount } };
+    return {
+      kind: 'balances',
+      holdings: { ...selection, ...(owner === undefined ? { account } : holder(account)), amount },
+    };
   }
   const asset = attributes.length === 1 && !selection.numbered ? 'key.1' : 'item';
-  return { kind: 'items', holdings: { ...selection, account: owner ?? [], asset } };
+  return { kind: 'items', holdings: { ...selection, ...holder(owner ?? []), asset } };
 }

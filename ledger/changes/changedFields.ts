@@ -18,6 +18,7 @@ export interface FieldOfWrite {
 }
 
 const EARLIER = { unknown: 'earlier_version' } as const;
+const EMPTY_CONTAINER = /^[[{]\s*[\]}]$/;
 const MASKED = { unknown: 'masked' } as const;
 
 /** `items[2].price` belongs to the column `items.price`. */
@@ -86,6 +87,10 @@ function edits(earlier: StateRow, later: StateRow): FieldOfWrite[] {
   const sides = { before: new Side(all, 'before', old), after: new Side(all, 'after', now) };
   return changed.flatMap((one): FieldOfWrite | [] => {
     const [field, before, after] = [columnOf(one.place), sides.before.read(one), sides.after.read(one)];
+    // An array that gets its first element or loses its last one has not changed besides those elements.
+    if (one.filled && [one.before, one.after].some((text) => EMPTY_CONTAINER.test(text ?? ''))) {
+      return [];
+    }
     if (one.kind === 'changed') {
       // Only the quotes show the change from 5 to "5".
       const isRetyped = before === after;
@@ -98,9 +103,7 @@ function edits(earlier: StateRow, later: StateRow): FieldOfWrite[] {
     }
     const other = one.kind === 'added' ? sides.before : sides.after;
     const whole = parentsOf(one.place).find((parent) => !other.has(parent));
-    // An array that gets its first element or loses its last one has not come or gone itself.
-    const isContainer = /^[[{]\s*[\]}]$/.test(one.before ?? one.after!) && (one.place === '' || other.has(one.place));
-    return isContainer ? [] : { field, before, after, change: one.kind as 'added' | 'removed', whole };
+    return { field, before, after, change: one.kind as 'added' | 'removed', whole };
   });
 }
 

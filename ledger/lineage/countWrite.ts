@@ -54,6 +54,7 @@ export function countWrite({ variants, omitted }: Statistics, of: number, write:
     variant.rewritten++;
     change.reduced.forEach((path) => count(variant.reduced, path));
     change.grown.forEach((path) => count(variant.grown, path));
+    change.counted.forEach((path) => count(variant.counted, path));
     change.changed.forEach((path) => count(variant.changed, path));
   }
 }

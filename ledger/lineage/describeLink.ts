@@ -1,6 +1,7 @@
 import { BoundedMap } from '#base/boundedMap.ts';
 import type { Effect, LineageEvidence, LineageLink, Quantity } from './answers.ts';
 import type { Descent, Edge } from './descent.ts';
+import type { RecordDescriber } from './describeRecord.ts';
 import type { Link } from './linkReader.ts';
 import type { KnownRecord } from './linkStore.ts';
 import { hasTrait, TRAIT } from './linkTraits.ts';
@@ -22,13 +23,13 @@ interface Taken {
 /** Gives links their evidence and their quantities. */
 export class LinkDescriber {
   readonly #descent: Descent;
-  readonly #quantityFields: (record: KnownRecord) => readonly string[];
+  readonly #records: RecordDescriber;
   /** By record and place, which many links share. */
   readonly #taken = new BoundedMap<string, Taken>(10_000);
 
-  constructor(descent: Descent, quantityFields: (record: KnownRecord) => readonly string[]) {
+  constructor(descent: Descent, records: RecordDescriber) {
     this.#descent = descent;
-    this.#quantityFields = quantityFields;
+    this.#records = records;
   }
 
   evidence({ by, named, field, spot, place, traits }: Link): LineageEvidence {
@@ -38,6 +39,7 @@ export class LinkDescriber {
       namedBy: by.key,
       named: named.key,
       field: model.fields.get(field)!.id,
+      rule: model.fields.get(field)!.rule,
       place: spot || 'value',
       txId,
       block,
@@ -48,8 +50,12 @@ export class LinkDescriber {
 
   async link(edge: Edge): Promise<LineageLink> {
     const { from, to, step, left } = edge;
-    const quantity = this.#used(edge, await this.#takenFrom(from, left.place));
-    return { from: from.key, to: to.key, step: step?.key ?? null, ...this.evidence(left), quantity };
+    const used = this.#used(edge, await this.#takenFrom(from, left.place));
+    // A number beside a name can be a price, so it is confirmed only if it has the name of the input's confirmed quantity.
+    const isChosen = (name: string) => `.${used?.field}`.endsWith(`.${name}`);
+    const quantity = used && { ...used, isGuessed: !this.#records.chosenQuantities(from).some(isChosen) };
+    const lives = { ...(from.life && { fromLife: from.life.number }), ...(to.life && { toLife: to.life.number }) };
+    return { from: from.key, to: to.key, ...lives, step: step?.key ?? null, ...this.evidence(left), quantity };
   }
 
   /** A number counts only if no other could be meant. */
@@ -62,7 +68,7 @@ export class LinkDescriber {
     if (agreeing !== undefined || (amounts.length === 1 && !isShared)) {
       return agreeing ?? taken!;
     }
-    const names = [...this.#quantityFields(from), ...amounts.map(({ field }) => field)];
+    const names = [...this.#records.quantityFields(from), ...amounts.map(({ field }) => field)];
     // An embedded copy of the input has its whole quantity, and not the part that was used.
     const isCopy = this.#descent.model.fields.get(left.field)!.field.path.includes('**');
     const alike = beside.filter(({ field }) => names.some((name) => field.endsWith(`.${name}`)));
@@ -102,7 +108,7 @@ export class LinkDescriber {
     if (!before || before === after) {
       return [];
     }
-    const names = this.#quantityFields(record);
+    const names = this.#records.quantityFields(record);
     const whole = names.flatMap((field) => {
       const amount = before.get(field);
       return amount === undefined ? [] : { amount, field, source: 'reduced' as const };

@@ -1,7 +1,6 @@
 import { LRUCache } from 'lru-cache';
 import { giveWayIfDue } from '#base/priority.ts';
-import type { Link, LinkReader } from './linkReader.ts';
-import type { KnownRecord } from './linkStore.ts';
+import type { Link, LinkReader, RecordRef } from './linkReader.ts';
 import { hasTrait, TRAIT, WRITTEN } from './linkTraits.ts';
 
 /** A value with more inputs is taken at its word, because comparing them would take too long. */
@@ -14,8 +13,6 @@ const INVOLVEMENT = { named: 0, read: 1, written: 2 } as const;
 
 const involvementOf = (traits: number): number =>
   hasTrait(traits, WRITTEN) ? INVOLVEMENT.written : hasTrait(traits, TRAIT.read) ? INVOLVEMENT.read : INVOLVEMENT.named;
-
-type RecordRef = Pick<KnownRecord, 'id' | 'variant'>;
 
 interface Input extends RecordRef {
   readonly place: number;
@@ -102,9 +99,36 @@ export class InheritedInputs {
       }
     }
     if (isWholeList) {
-      behindUnread.forEach((id) => raise(id, INVOLVEMENT.read));
+      const direct = all.filter(
+        ({ id, involvement }) => involvement >= (thresholds.get(id) ?? (behindUnread.has(id) ? INVOLVEMENT.read : 0)),
+      );
+      (await this.#carriedBy(direct, behindUnread)).forEach((id) => raise(id, INVOLVEMENT.read));
     }
     return thresholds;
+  }
+
+  /**
+   * The candidates that reached a direct input in the order of time. A record that was poured into a tank after the tank was used did not,
+   * and two tanks that were poured into each other cannot stand for each other.
+   */
+  async #carriedBy(direct: readonly Input[], candidates: ReadonlySet<number>): Promise<number[]> {
+    const missing = new Set(candidates);
+    const passed = new Set<number>();
+    // The place of a waiting record is the last at which it passed its contents on.
+    const waiting = new Map(direct.map((input) => [input.id, input]));
+    while (missing.size > 0 && waiting.size > 0) {
+      const latest = waiting.values().reduce((one, other) => (other.place > one.place ? other : one));
+      waiting.delete(latest.id);
+      passed.add(latest.id);
+      for (const input of await this.#inputsOf(latest)) {
+        const { id, place } = input;
+        if (place <= latest.place && !passed.has(id) && place > (waiting.get(id)?.place ?? -1)) {
+          missing.delete(id);
+          waiting.set(id, input);
+        }
+      }
+    }
+    return [...candidates.difference(missing)];
   }
 
   async #inputsOf(record: RecordRef): Promise<Input[]> {
@@ -113,9 +137,8 @@ export class InheritedInputs {
       inputs = [];
       for (const field of this.#fieldsOf(record)) {
         await giveWayIfDue();
-        const variant = this.#reader.statistics.fields[field]!.named;
-        for (const [id, place, traits] of this.#reader.namedBy(record.id, field, MAX_COMPARED + 1)) {
-          inputs.push({ id, variant, place, involvement: involvementOf(traits) });
+        for (const [named, place, traits] of this.#reader.namedBy(record, field, MAX_COMPARED + 1)) {
+          inputs.push({ ...named, place, involvement: involvementOf(traits) });
         }
       }
       this.#inputs.set(record.id, inputs);

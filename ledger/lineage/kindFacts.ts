@@ -2,17 +2,24 @@ import { getOrMake } from '#base/getOrMake.ts';
 import { clustersOf } from '../tables/recordClusters.ts';
 import { CONSUMED, hasTrait, TRAIT } from './linkTraits.ts';
 import type { Counts, Statistics, VariantStatistics } from './statistics.ts';
+import { MIN_CONSUMED, MIN_FILLED, MIN_FURTHER, MOST } from './thresholds.ts';
+import { isUnnamed } from './unnamedLinks.ts';
 
 /** All records of one kind, and what the ledger shows about them. */
 export class Kind {
   readonly name: string;
   readonly variants: readonly VariantStatistics[];
+  /** Whether transactions or parts of values are missing, which may have further links. */
+  readonly mayLackLinks: boolean;
   /** Its fields that name records, and the fields that name its records. */
   readonly fields: Field[] = [];
   readonly namedBy: Field[] = [];
+  /** Its links without names. They say nothing about the role of a kind. */
+  readonly unnamed: Field[] = [];
   readonly #found = new WeakMap<object, boolean>();
 
-  constructor(name: string, variants: readonly VariantStatistics[]) {
+  constructor(name: string, variants: readonly VariantStatistics[], mayLackLinks: boolean) {
+    this.mayLackLinks = mayLackLinks;
     this.name = name;
     this.variants = variants;
   }
@@ -27,7 +34,7 @@ export class Kind {
   }
 
   /** The most frequent path comes first. */
-  counts(of: 'reduced' | 'grown' | 'changed' | 'signed' | 'amounts'): Counts {
+  counts(of: 'reduced' | 'grown' | 'counted' | 'changed' | 'signed' | 'amounts'): Counts {
     const all: Counts = new Map();
     for (const [path, times] of this.variants.flatMap((variant) => [...variant[of]])) {
       all.set(path, (all.get(path) ?? 0) + times);
@@ -77,7 +84,16 @@ export class Field {
   }
 
   isMostly(any: number): boolean {
-    return this.share(any) >= 0.5;
+    return this.share(any) >= MOST;
+  }
+
+  /** The links of its path to records of any kind. */
+  get linksOfPath(): number {
+    return this.own.fields.reduce((all, other) => all + (other.path === this.path ? other.count() : 0), 0);
+  }
+
+  times(of: Parameters<Kind['counts']>[0]): number {
+    return this.own.counts(of).get(this.path) ?? 0;
   }
 
   /** In how many transactions it names a record, on average. */
@@ -87,27 +103,33 @@ export class Field {
 
   /** Whether it typically makes several links in one transaction. */
   get isPlural(): boolean {
-    return this.share(TRAIT.further) >= 0.3;
+    return this.share(TRAIT.further) >= MIN_FURTHER;
   }
 
   get isConsuming(): boolean {
-    return this.share(CONSUMED, TRAIT.created) >= 0.3;
+    return this.share(CONSUMED, TRAIT.created) >= MIN_CONSUMED;
   }
 
   /** Whether the named records are new, or else receive something. */
   get isOutward(): boolean {
-    const isFilling = this.share(TRAIT.created | TRAIT.grown) >= 0.8 && !this.isConsuming;
-    return this.share(TRAIT.created) > (isFilling ? 0 : 0.5);
+    const isFilling = this.share(TRAIT.created | TRAIT.grown) >= MIN_FILLED && !this.isConsuming;
+    return this.share(TRAIT.created) > (isFilling ? 0 : MOST);
   }
 
-  /** Its numbers equal IDs by chance, because most name nothing, or only another record of the same numbered series that is new too. */
+  /**
+   * Its numbers equal IDs by chance, because they count up like a version, or most name nothing, or only another record of the same
+   * numbered series that is new too.
+   */
   get isCoincidence(): boolean {
     if (!this.isMostly(TRAIT.number)) {
       return false;
     }
-    const links = this.own.fields.reduce((all, other) => all + (other.path === this.path ? other.count() : 0), 0);
     const namesTwins = this.own === this.named && this.isMostly(TRAIT.created) && !this.isMostly(TRAIT.later);
-    return namesTwins || (this.own.counts('amounts').get(this.path) ?? 0) > links;
+    return (
+      namesTwins ||
+      this.times('amounts') > this.linksOfPath ||
+      this.times('counted') > this.times('grown') + this.times('reduced')
+    );
   }
 
   /** The fields by which the named kind names this kind in return. */
@@ -117,7 +139,7 @@ export class Field {
 }
 
 /** Joins variants into kinds as the state table does. Returns the kind of each variant. */
-export function kindsOf({ variants, fields }: Statistics): Kind[] {
+export function kindsOf({ variants, fields, omitted }: Statistics, lacksTransactions = false): Kind[] {
   const composite = variants.filter(({ objectType }) => objectType !== null);
   const clusters = [
     ...composite.map((one) => ({ name: one.objectType!, variants: [one] })),
@@ -130,7 +152,11 @@ export function kindsOf({ variants, fields }: Statistics): Kind[] {
       name = `${cluster.name}-${number}`;
     }
     taken.add(name);
-    const kind = new Kind(name, cluster.variants as readonly VariantStatistics[]);
+    const kind = new Kind(
+      name,
+      cluster.variants as readonly VariantStatistics[],
+      lacksTransactions || omitted.size > 0,
+    );
     cluster.variants.forEach((variant) => byVariant.set(variant, kind));
   }
   const kinds = variants.map((variant) => byVariant.get(variant)!);
@@ -139,8 +165,12 @@ export function kindsOf({ variants, fields }: Statistics): Kind[] {
     const [own, other] = [kinds[variant]!, kinds[named]!];
     const make = () => {
       const made = new Field(own, path, other);
-      own.fields.push(made);
-      other.namedBy.push(made);
+      if (isUnnamed(path)) {
+        own.unnamed.push(made);
+      } else {
+        own.fields.push(made);
+        other.namedBy.push(made);
+      }
       return made;
     };
     const field = getOrMake(joined, JSON.stringify([own.name, path, other.name]), make);

@@ -1,12 +1,16 @@
 import { memoised } from '#base/memoised.ts';
 import type { Field, Kind } from './kindFacts.ts';
-import { TOUCHED, TRAIT } from './linkTraits.ts';
+import { TOUCHED, TRAIT, WRITTEN } from './linkTraits.ts';
+import { MAX_UNSHARED_USES, MOST, REDUCTIONS_PER_REFILL, WRITES_PER_SIGNER } from './thresholds.ts';
 
 /** A field that is set when its record is created, and later names another record instead, as an owner does. */
 export function isOwnerLike(field: Field): boolean {
-  // A merge can replace the name of an input too, and an amount changes all the time.
+  // A merge can replace the name of an input too, and an amount changes all the time. If the named records were not touched, nothing
+  // rules out either.
   const doubtful =
-    TRAIT.deleted | (field.isConsuming ? TRAIT.ownGrown : 0) | (field.isMostly(TOUCHED) ? 0 : TRAIT.number);
+    TRAIT.deleted |
+    (field.isConsuming ? TRAIT.ownGrown : 0) |
+    (field.isMostly(TOUCHED) ? 0 : TRAIT.number | TRAIT.ownGrown);
   return (
     field.count(TRAIT.replaced, doubtful) > 0 &&
     field.share(TRAIT.later) < 1 &&
@@ -21,14 +25,16 @@ export const isParty = memoised<Kind, boolean>((kind) => {
     (field) => field.isConsuming && (field.named === kind || !field.isMostly(TRAIT.later)),
   );
   const signs =
-    kind.total('ofSigner') * 2 >= kind.total('count') || kind.namedBy.some((field) => field.isMostly(TRAIT.signer));
+    kind.total('ofSigner') >= kind.total('count') * MOST || kind.namedBy.some((field) => field.isMostly(TRAIT.signer));
   return !isMade && (signs || kind.namedBy.some(isOwnerLike));
 });
 
 /** Records whose amount goes up and down, and which are neither made from anything nor used up. They may be wallets, or tanks. */
 export const isAccount = memoised<Kind, boolean>((kind) => {
   const grown = kind.counts('grown');
-  const isRefilled = [...kind.counts('reduced')].some(([path, times]) => (grown.get(path) ?? 0) * 10 >= times);
+  const isRefilled = [...kind.counts('reduced')].some(
+    ([path, times]) => (grown.get(path) ?? 0) * REDUCTIONS_PER_REFILL >= times,
+  );
   const isMade = kind.fields.some((field) => field.isConsuming);
   return isRefilled && !isMade && !kind.namedBy.some((field) => field.count(TRAIT.deleted) > 0);
 });
@@ -44,8 +50,8 @@ function mayPayFee(field: Field): boolean {
   const hasOtherInputs = own.has(isSureInput);
   return (
     isPermanent &&
-    !field.isMostly(TRAIT.balanced | TRAIT.listed) &&
-    (field.isMostly(TRAIT.word) || (field.uses > 2 && hasOtherInputs))
+    !field.isMostly(TRAIT.balanced) &&
+    (field.isMostly(TRAIT.word) || (field.uses > MAX_UNSHARED_USES && hasOtherInputs && !field.isMostly(TRAIT.listed)))
   );
 }
 
@@ -61,7 +67,7 @@ export const likelyHolder = memoised<Kind, string | null>((kind) => {
   const writes = (path: string) => kind.total('count') + (changed.get(path) ?? 0);
   const candidates = new Set([
     ...kind.fields.filter((field) => isParty(field.named) && !field.isMostly(TRAIT.listed)).map(({ path }) => path),
-    ...[...signed].filter(([path, times]) => times * 3 >= writes(path)).map(([path]) => path),
+    ...[...signed].filter(([path, times]) => times * WRITES_PER_SIGNER >= writes(path)).map(([path]) => path),
   ]);
   // A field that is rewritten with every change says who made the change.
   const changing = [...candidates]
@@ -78,13 +84,17 @@ export const isGoods = memoised<Kind, boolean>(
     !isParty(kind) &&
     (isUsedUp(kind) ||
       kind.fields.some((field) => field.named === kind && field.isMostly(TOUCHED)) ||
-      kind.namedBy.some((field) => isOutput(field) && field.own.has(namesInput)) ||
+      kind.namedBy.some((field) => isOutput(field) && hasInputBefore(field)) ||
       changesHands(kind)),
 );
 
-/** A new record names another that is new too. */
+/** A new record names another that is new too. An output is always written, unlike a setting that was created with its first user. */
 export const isOutput = (field: Field): boolean =>
-  field.own !== field.named && field.isOutward && !isParty(field.named) && !field.isMostly(TRAIT.word);
+  field.own !== field.named &&
+  field.isOutward &&
+  !isParty(field.named) &&
+  !field.isMostly(TRAIT.word) &&
+  field.count(undefined, WRITTEN | TRAIT.early) === 0;
 
 /** A record names an existing record of another kind, which the transaction used. */
 export const namesInput = (field: Field): boolean =>
@@ -94,6 +104,12 @@ export const namesInput = (field: Field): boolean =>
   !field.isMostly(TRAIT.word) &&
   field.isMostly(TOUCHED) &&
   !isUsedUp(field.own);
+
+/** Only an input that a record names from the start can have gone into an output that was created with that record. */
+export const namesFirstInput = (field: Field): boolean => namesInput(field) && !field.isMostly(TRAIT.later);
+
+const hasInputBefore = (output: Field): boolean =>
+  output.own.has(output.isMostly(TRAIT.later) ? namesInput : namesFirstInput);
 
 /** Whether anything happens to its records after their creation. Notes, receipts and entries of a log stay as they are. */
 export const hasLife = (kind: Kind): boolean => isGoods(kind) || kind.total('rewritten') > 0;

@@ -1,12 +1,15 @@
 import { compareText } from '#base/compareText.ts';
 import { memoised } from '#base/memoised.ts';
 import type { LinkingField, Meaning } from './answers.ts';
-import { decided, type Judgement, judgeField } from './judgeField.ts';
+import { runsAgainstTime } from './fieldFacts.ts';
+import { type Judgement, judgeField, judgement } from './judgeField.ts';
 import { type Field, type Kind, kindsOf } from './kindFacts.ts';
 import { changesHands, hasLife, isGoods } from './kindRoles.ts';
 import type { LineageFields } from './lineageFields.ts';
 import { TOUCHED, TRAIT } from './linkTraits.ts';
 import type { Statistics } from './statistics.ts';
+import { MAX_PRODUCT_LINKS } from './thresholds.ts';
+import { isUnnamed } from './unnamedLinks.ts';
 
 export interface JudgedField extends Judgement {
   readonly id: string;
@@ -24,7 +27,7 @@ function namesOf({ own, path, named }: Field): { readonly id: string; readonly a
     string,
     string,
   ];
-  const hasSeveral = fieldsByPath(own).get(path)!.length > 1;
+  const hasSeveral = isUnnamed(path) || fieldsByPath(own).get(path)!.length > 1;
   return { id: hasSeveral ? full : short, all: [full, short, withoutCommas(path)] };
 }
 
@@ -33,11 +36,19 @@ function chosen(field: Field, choice: LineageFields): Judgement | undefined {
   for (const name of namesOf(field).all) {
     const part = (['references', 'madeFrom', 'wentInto'] as const).find((one) => choice[one]?.includes(name));
     if (part !== undefined) {
-      return decided(part === 'references' ? 'reference' : part, 'chosen');
+      return judgement(field, {
+        rule: 'chosen',
+        meaning: part === 'references' ? 'reference' : part,
+        reason: 'chosen',
+      });
     }
   }
   return undefined;
 }
+
+/** Nearly every transaction makes links without names, so they are no reason to doubt a list. */
+const UNNAMED: Judgement = { rule: 'no_name', meaning: 'undecided', reason: 'only_read', possible: [] };
+const STEP_HISTORY: Judgement = { rule: 'repeated_link', meaning: 'reference', reason: 'history', possible: [] };
 
 const order = ({ meaning }: LinkingField): number => ['undecided', 'reference'].indexOf(meaning);
 
@@ -51,9 +62,9 @@ export class LineageModel {
   /** By the position in the statistics. A field whose numbers equal IDs by chance is missing. */
   readonly fields = new Map<number, JudgedField>();
 
-  constructor(statistics: Statistics, choice: LineageFields) {
+  constructor(statistics: Statistics, choice: LineageFields, lacksTransactions = false) {
     this.statistics = statistics;
-    this.kinds = kindsOf(statistics);
+    this.kinds = kindsOf(statistics, lacksTransactions);
     const kinds = [...new Set(this.kinds)];
     const fields = kinds.flatMap((kind) => kind.fields);
     fields.forEach((field) => this.#judgements.set(field, chosen(field, choice) ?? judgeField(field)));
@@ -61,10 +72,11 @@ export class LineageModel {
     kinds.filter((kind) => this.#hasInputsAndOutputs(kind)).forEach((kind) => this.#steps.add(kind));
     kinds.filter((kind) => this.#isListedWithSteps(kind)).forEach((kind) => this.#steps.add(kind));
     for (const field of fields) {
-      const own = this.#judgements.get(field)!;
-      // A step names its goods itself, so goods that name their steps add nothing.
-      const isHistory = own.reason !== 'chosen' && this.#steps.has(field.named) && field.mirrors.length > 0;
-      const judged = { ...(isHistory ? decided('reference', 'history') : own), id: namesOf(field).id, field };
+      const judged = { ...this.#finalJudgement(field), id: namesOf(field).id, field };
+      field.numbers.forEach((number) => this.fields.set(number, judged));
+    }
+    for (const field of kinds.flatMap(({ unnamed }) => unnamed)) {
+      const judged = { ...(chosen(field, choice) ?? UNNAMED), id: namesOf(field).id, field };
       field.numbers.forEach((number) => this.fields.set(number, judged));
     }
   }
@@ -73,9 +85,10 @@ export class LineageModel {
     return this.#steps.has(this.kinds[variant]!);
   }
 
-  /** Descent comes first. */
+  /** Descent comes first. Links without names are listed only if a user chose their meaning. */
   linkingFields(): LinkingField[] {
-    return Array.from(new Set(this.fields.values()), ({ id, field, meaning, reason }) => ({
+    const listed = this.fields.values().filter(({ field, reason }) => reason === 'chosen' || !isUnnamed(field.path));
+    return Array.from(new Set(listed), ({ id, field, meaning, reason, rule }) => ({
       id,
       kind: field.own.name,
       path: field.path,
@@ -83,6 +96,7 @@ export class LineageModel {
       count: field.total,
       meaning,
       reason,
+      rule,
     })).toSorted((a, b) => order(a) - order(b) || compareText(a.id, b.id));
   }
 
@@ -92,6 +106,24 @@ export class LineageModel {
     return [choice.madeFrom, choice.wentInto, choice.references].flatMap((names = []) =>
       names.filter((name) => !known.has(name)),
     );
+  }
+
+  /** The last two rules, which need to know the steps. */
+  #finalJudgement(field: Field): Judgement {
+    const own = this.#judgements.get(field)!;
+    const { meaning, rule } = own;
+    if (rule === 'chosen') {
+      return own;
+    }
+    // A step names its goods itself, so goods that name their steps add nothing.
+    if (this.#steps.has(field.named) && field.mirrors.length > 0) {
+      return STEP_HISTORY;
+    }
+    // A step is not an input itself, so a new step can add to old goods.
+    const isFollowed = meaning === 'madeFrom' || (meaning === 'wentInto' && !this.#steps.has(field.own));
+    return isFollowed && runsAgainstTime(field, meaning)
+      ? judgement(field, { rule: 'against_time', meaning: 'undecided' })
+      : own;
   }
 
   /** A field means the same for all kinds of goods that it names. New records show its direction best. */
@@ -104,10 +136,10 @@ export class LineageModel {
     });
     const descent = open.filter((field) => this.#judgements.get(field)!.meaning !== 'undecided');
     const leader = descent.find(({ isOutward }) => isOutward) ?? descent.toSorted((a, b) => b.count() - a.count())[0];
-    const judgement = leader && this.#judgements.get(leader)!;
+    const leading = leader && this.#judgements.get(leader)!;
     for (const field of open) {
-      if (judgement !== undefined && this.#judgements.get(field)!.meaning !== judgement.meaning) {
-        this.#judgements.set(field, judgement);
+      if (leading !== undefined && this.#judgements.get(field)!.meaning !== leading.meaning) {
+        this.#judgements.set(field, { ...leading, rule: 'same_field' });
       }
     }
   }
@@ -125,7 +157,7 @@ export class LineageModel {
     const isUsed = (field: Field) =>
       this.#judgements.get(field)!.meaning === 'madeFrom' && !field.isMostly(TRAIT.created) && field.isMostly(TOUCHED);
     const isProduct = (field: Field) => {
-      const isOwn = !field.isMostly(TRAIT.later) && field.count() <= field.count(TRAIT.first) * 1.5;
+      const isOwn = !field.isMostly(TRAIT.later) && field.count() <= field.count(TRAIT.first) * MAX_PRODUCT_LINKS;
       const isChosen = this.#judgements.get(field)!.reason === 'chosen';
       const { named } = field;
       const isPaper = !hasLife(named) && named.total('withNumbers') === 0 && !field.isMostly(TRAIT.listed);

@@ -1,6 +1,6 @@
 import { keyLabel } from '#trace/keys/keyParts.ts';
 import type { Bilingual } from '#trace/texts/text.ts';
-import type { Meaning, Reason, RecordHolder, Undecided } from './answers.ts';
+import type { ConnectedGroup, Meaning, Reason, RecordLife, Undecided } from './answers.ts';
 
 type Pair = readonly [en: string, zh: string];
 
@@ -53,15 +53,21 @@ const REASONS: Readonly<Record<Reason, Pair>> = {
   ],
 };
 
-const HOLDER_SOURCES: Readonly<Record<RecordHolder['source'], Pair>> = {
-  chosen: ['chosen field', '选定的字段'],
-  mapping: ['asset mapping', '资产映射'],
-  guessed: ['guessed', '推测'],
-};
-
 export const meaningText = (meaning: Meaning): Bilingual => both(MEANINGS[meaning]);
 export const reasonText = (reason: Reason): Bilingual => both(REASONS[reason]);
-export const holderSourceText = (source: RecordHolder['source']): Bilingual => both(HOLDER_SOURCES[source]);
+
+/** That an overwritten key has another record is a guess, because an amendment looks the same. */
+export function lifeText({ number, firstBlock, isOverwritten, isOverwriting }: RecordLife): Bilingual {
+  return isOverwritten || isOverwriting === true
+    ? {
+        en: `This key was overwritten without being read, by an amendment or by another record. This lineage is of the value from block ${firstBlock}.`,
+        zh: `此键曾在未被读取的情况下被覆盖，可能是修订，也可能是另一条记录。此谱系针对始于区块 ${firstBlock} 的值。`,
+      }
+    : {
+        en: `This key was deleted and written again. This is the lineage of record ${number}, which block ${firstBlock} created.`,
+        zh: `此键曾被删除后重新写入。这是第 ${number} 条记录的谱系，该记录创建于区块 ${firstBlock}。`,
+      };
+}
 
 /** Says that a list may lack records. */
 export function undecidedText({ field, direction, count, examples }: Undecided): Bilingual {
@@ -72,3 +78,26 @@ export function undecidedText({ field, direction, count, examples }: Undecided):
     zh: `字段 ${field} 还关联到其他记录（${count}），它们可能是${zh}：${some}。FTL 无法判断该字段是否表示来源关系。`,
   };
 }
+
+/** Says how the records of a group are connected with those of the earlier steps. */
+export function connectionText({ relation, field }: Pick<ConnectedGroup, 'relation' | 'field'>): Bilingual {
+  const texts: Record<typeof relation, Pair> = {
+    named: [`named in the field ${field}`, `在字段 ${field} 中被提到`],
+    naming: [`connected by the field ${field}`, `通过字段 ${field} 关联`],
+    used: ['read or changed by the same transactions', '被相同的交易读取或修改'],
+    written: ['written by the same transactions', '由相同的交易写入'],
+    earlier: ['with the same key at an earlier time', '此前使用同一个键'],
+    later: ['with the same key at a later time', '此后使用同一个键'],
+  };
+  return both(texts[relation]);
+}
+
+export const unknownGroupText = (id: string): Bilingual => ({
+  en: `No group of connected records has the ID ${id}, so this choice has no effect.`,
+  zh: `没有 ID 为 ${id} 的关联记录分组，因此该选择不起作用。`,
+});
+
+export const CONNECTED_CUT: Bilingual = {
+  en: 'The search for connected records stopped at a limit, so some may be missing.',
+  zh: '对关联记录的搜索已达到上限，因此可能有遗漏。',
+};

@@ -11,6 +11,9 @@ export interface Link extends Omit<StoredLink, Side> {
   readonly named: KnownRecord;
 }
 
+/** A record without its key. `since` is known only for the later lives of a key. */
+export type RecordRef = Omit<KnownRecord, 'key'>;
+
 export interface LinkQuery {
   /** The first and the last place. Names that were written before their record existed are returned at any place. */
   readonly places?: readonly [first: number, last: number];
@@ -20,7 +23,7 @@ export interface LinkQuery {
 }
 
 export interface RecordVersion {
-  /** Null for a deletion. */
+  /** Null for a deletion, and for the write of the next life that replaced the record. */
   readonly value: ContentValue | null;
   readonly place: number;
 }
@@ -41,11 +44,16 @@ export interface LinkReader {
   readonly statistics: Statistics;
   /** Why transactions may be missing. */
   readonly omissions: readonly Omission[];
-  record(key: string): KnownRecord | null;
+  /** @param life the number of a life of the key. Without it, the last life counts */
+  record(key: string, life?: number): KnownRecord | null;
   /** The links of one field, in the order of the ledger. It lets other work run meanwhile. */
   links(record: KnownRecord, side: Side, field: number, query: LinkQuery): Promise<Link[]>;
-  /** The first links of a record's own field, as bare numbers, which are much cheaper to read. */
-  namedBy(record: number, field: number, limit: number): (readonly [named: number, place: number, traits: number])[];
+  /** The first links of a record's own field, without keys, which is much cheaper. */
+  namedBy(
+    record: RecordRef,
+    field: number,
+    limit: number,
+  ): (readonly [named: RecordRef, place: number, traits: number])[];
   /** The last write or deletion up to and including a place. A large value is the same object while it is in use. */
   version(record: KnownRecord, place?: number): RecordVersion | null;
   /** Whether no transaction up to this place is missing, so that a first version there is a creation. */

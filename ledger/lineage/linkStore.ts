@@ -1,13 +1,20 @@
 import type { ContentValue } from '#trace/record/contents.ts';
+import type { Life } from './lives.ts';
 import type { Alias } from './recordNames.ts';
 
-/** A key that has had a value. Places are positions in the ledger. */
+/**
+ * One life of a key (`lives.ts`). Places are positions in the ledger. Links are stored by key and place, so `Linker` knows only the first
+ * record of each key, and `LinkReader` tells the lives apart.
+ */
 export interface KnownRecord {
+  /** Differs between the lives of a key. */
   readonly id: number;
   readonly key: string;
   readonly variant: number;
   /** The place of its first version. */
   readonly since: number;
+  /** Absent if its key has had no other record. */
+  readonly life?: Life;
 }
 
 export interface Candidate {
@@ -42,6 +49,12 @@ export interface StoredLink {
   readonly traits: number;
 }
 
+/** What a transaction did with a record. */
+export interface Touch {
+  readonly record: KnownRecord;
+  readonly traits: number;
+}
+
 /** No name has more candidates than this. A list of this length may be incomplete. */
 export const MAX_CANDIDATES = 16;
 
@@ -55,6 +68,9 @@ export interface LinkStore {
   isNamed(record: number, field: number): boolean;
   /** @param place the transaction that completed the link, which is later than `link.place` for an early mention */
   addLink(link: StoredLink, place: number): void;
+  /** Notes that another record has the key from a place on. */
+  addLife(key: number, place: number): void;
+  addTouch(touch: Touch, place: number): void;
   /** The value of a record after a place. Null if it did not exist then. */
   valueAt(record: number, place: number): ContentValue | null;
 }
@@ -69,6 +85,8 @@ export interface LinkedWrite {
   readonly isFirst: boolean;
   /** Whether the transaction read the key, and found it. */
   readonly isRead: boolean;
+  /** Whether it read a later version than FTL has, so that a missing transaction may have made the changes. */
+  readonly skipsVersions: boolean;
 }
 
 /** What a valid transaction did in one chaincode. */

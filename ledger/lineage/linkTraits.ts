@@ -45,8 +45,12 @@ export const TRAIT = {
   balanced: 1 << 25,
   /** The name fits several records equally well. */
   tied: 1 << 26,
-  /** FTL lacks the earlier version of the naming record, which may have had the name already. */
+  /** FTL lacks the previous version of the naming record, which may have had the name already. */
   undated: 1 << 27,
+  /** An early name whose record was created later. Other early names may be of records whose creation FTL lacks. */
+  premature: 1 << 28,
+  /** The transaction rewrote the named record, but FTL lacks the previous version, so the record may have grown. */
+  changeUnknown: 1 << 29,
 } as const;
 
 export const WRITTEN = TRAIT.created | TRAIT.rewritten | TRAIT.deleted;

@@ -7,6 +7,7 @@ import { type FoundName, NameFinder, type PartsLeft } from './mentions.ts';
 import { plainName } from './recordNames.ts';
 import { count, Numbering, type Statistics } from './statistics.ts';
 import { TouchedRecords, type Written } from './touchedRecords.ts';
+import { UnnamedLinker } from './unnamedLinks.ts';
 import { hasAmount, sortedNumbers } from './valueChange.ts';
 
 /** A field that has had this many IDs of no record, and no link since, has the IDs of another system. */
@@ -18,6 +19,7 @@ export class Linker {
   readonly #store: LinkStore;
   readonly #numbering: Numbering;
   readonly #touched: TouchedRecords;
+  readonly #unnamed: UnnamedLinker;
   #transaction!: LinkedTransaction;
   /** The records that each field has named in the transaction. */
   #named = new Map<number, Set<number>>();
@@ -27,6 +29,7 @@ export class Linker {
     this.#store = store;
     this.#numbering = new Numbering(statistics);
     this.#touched = new TouchedRecords(store, statistics, this.#numbering);
+    this.#unnamed = new UnnamedLinker(store, statistics, this.#numbering);
   }
 
   /** Returns false if a part of a value was too complex. The caller must then call `noteSkipped`. */
@@ -35,7 +38,12 @@ export class Linker {
     let isWhole = true;
     this.#named = new Map();
     const parts = { count: MAX_PARTS_AT_ONCE };
-    for (const one of this.#touched.begin(transaction).filter(({ now }) => now !== null)) {
+    const written = this.#touched.begin(transaction).filter(({ now }) => now !== null);
+    written
+      .filter(({ reusesKey }) => reusesKey)
+      .forEach(({ record }) => this.#unnamed.addLife(record, transaction.place));
+    this.#unnamed.addTransaction(this.#touched.touches(), transaction.place);
+    for (const one of written) {
       isWhole = this.#addNames(one, parts) && isWhole;
       for (const { text } of one.newNames) {
         this.#store.earlyMentions(text).forEach((mention) => this.#addLink(mention, one.record));
@@ -50,7 +58,7 @@ export class Linker {
     this.#touched.forget(writes);
   }
 
-  #addNames({ record, now, before, isEntry }: Written, parts: PartsLeft): boolean {
+  #addNames({ record, now, before, isEntry, skipsVersions }: Written, parts: PartsLeft): boolean {
     const [isCreation, parsed] = [before === null, now?.parsed];
     const finder = new NameFinder(
       this.#touched.resolver,
@@ -68,7 +76,7 @@ export class Linker {
     }
     const effect = this.#touched.effectOn(record);
     const own =
-      (hasTrait(effect, TRAIT.created) ? 0 : isCreation ? TRAIT.later | TRAIT.undated : TRAIT.later) |
+      (hasTrait(effect, TRAIT.created) ? 0 : isCreation || skipsVersions ? TRAIT.later | TRAIT.undated : TRAIT.later) |
       (isEntry ? TRAIT.entry : 0) |
       (hasTrait(effect, TRAIT.reduced) ? TRAIT.ownReduced : 0) |
       (hasTrait(effect, TRAIT.grown) ? TRAIT.ownGrown : 0) |
@@ -133,9 +141,10 @@ export class Linker {
     const inTransaction = getOrMake(this.#named, field, () => new Set<number>());
     const isNew = !inTransaction.has(named.id);
     const isNamed = (one: number) => this.#store.isNamed(named.id, one);
+    const effect = this.#touched.effectOn(named);
     const traits =
       given |
-      (hasTrait(given, TRAIT.early) ? 0 : this.#touched.effectOn(named)) |
+      (hasTrait(given, TRAIT.early) ? (hasTrait(effect, TRAIT.created) ? TRAIT.premature : 0) : effect) |
       (named.since > ((by as Partial<KnownRecord>).since ?? place) ? TRAIT.younger : 0) |
       (inTransaction.size > 0 ? TRAIT.further : 0) |
       (isNew ? TRAIT.firstInTransaction : 0) |

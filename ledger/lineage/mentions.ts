@@ -1,6 +1,5 @@
 import { isObject } from '#base/json.ts';
 import { memoised } from '#base/memoised.ts';
-import { tryOr } from '#base/tryOr.ts';
 import { MASK } from '#trace/contents/flatten.ts';
 import { keptName, SHORT_PLACE } from '#trace/contents/places.ts';
 import { derivedRoom } from '#trace/record/contentLimits.ts';
@@ -8,7 +7,7 @@ import type { ContentValue } from '#trace/record/contents.ts';
 import type { KnownRecord, Mention } from './linkStore.ts';
 import { TRAIT } from './linkTraits.ts';
 import type { NameContext, NameResolver } from './nameResolver.ts';
-import { nestedJson } from './parsedValue.ts';
+import { isSame, jsonOf, nestedJson } from './parsedValue.ts';
 import { attributesOf, hasDigit, isNumber, isSmallNumber, isTime, looksLikeId } from './recordNames.ts';
 
 const MAX_DEPTH = 32;
@@ -163,6 +162,10 @@ export class NameFinder {
         const earlier = before === undefined ? at.earlier : { json: JSON.stringify(name) };
         const asName = { ...withTraits(inner, TRAIT.listed | TRAIT.member), path: pathOf('*'), earlier };
         if (this.#addName(name, asName, null, true)) {
+          if (typeof node === 'number') {
+            // The number of a named record is its amount, as in `{"L1": 30}`.
+            continue;
+          }
           inner = { ...withTraits(inner, TRAIT.listed), path: asName.path };
         }
       }
@@ -257,9 +260,3 @@ const withTraits = (at: At, traits: number): At => ({ ...at, traits: at.traits |
 /** A negative or fractional number is an amount. */
 const isName = (text: string): boolean =>
   text !== '' && text.length <= MAX_NAME_LENGTH && !/^(?:-\d+|-?\d+\.\d+)$/.test(text);
-
-/** Clients choose the depth of a value, and JSON that is nested thousands of times cannot be written. */
-const jsonOf = (node: unknown): string => tryOr(() => JSON.stringify(node), '');
-
-const isSame = (node: unknown, before: unknown): boolean =>
-  node === before || (typeof node === 'object' && typeof before === 'object' && jsonOf(node) === jsonOf(before));

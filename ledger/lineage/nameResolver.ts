@@ -1,7 +1,7 @@
 import { appendTo } from '#base/getOrMake.ts';
 import { memoised } from '#base/memoised.ts';
 import { type Candidate, type KnownRecord, type LinkStore, MAX_CANDIDATES } from './linkStore.ts';
-import { type Alias, attributesOf, isSmallNumber, plainName, RANK } from './recordNames.ts';
+import { type Alias, attributesOf, hasDigit, isSmallNumber, plainName, RANK } from './recordNames.ts';
 
 /** A record that the transaction did not touch must fit a name better by more than one rank. */
 const UNTOUCHED = 1.5;
@@ -77,8 +77,10 @@ export class NameResolver {
       }
     }
     if (found.some(({ id }) => id === context.own.id)) {
-      // A record can continue another one under the same ID, such as an item that moves to the key of its new owner.
-      found = found.filter(({ id, since }) => context.isCreation && id !== context.own.id && since < this.#place);
+      // A record can continue another one under the same ID, such as an item that moves to the key of its new owner. A shared word is
+      // no ID, but the prefix of their keys.
+      const mayContinue = context.isCreation && hasDigit(text);
+      found = found.filter(({ id, since }) => mayContinue && id !== context.own.id && since < this.#place);
       return found.length === 0 ? null : found;
     }
     return found.length > MAX_TIES ? NONE : found;

@@ -1,4 +1,5 @@
 import { isObject, tryParseJson } from '#base/json.ts';
+import { tryOr } from '#base/tryOr.ts';
 import { keptJson, opensJson } from '#trace/contents/flatten.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
 
@@ -35,3 +36,9 @@ export function hiddenParts(value: ContentValue): ('masked' | 'cut' | 'binary')[
   };
   return (['masked', 'cut', 'binary'] as const).filter((reason) => applies[reason]);
 }
+
+/** Clients choose the depth of a value, and JSON that is nested thousands of times cannot be written. */
+export const jsonOf = (node: unknown): string => tryOr(() => JSON.stringify(node), '');
+
+export const isSame = (node: unknown, before: unknown): boolean =>
+  node === before || (typeof node === 'object' && typeof before === 'object' && jsonOf(node) === jsonOf(before));

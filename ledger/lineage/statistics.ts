@@ -18,11 +18,14 @@ export interface VariantStatistics extends Variant {
   readonly objectType: string | null;
   rewritten: number;
   deleted: number;
+  /** The records that got the key of an earlier record. */
+  reused: number;
   /** The records whose key is the name of the client that created them. */
   ofSigner: number;
   withNumbers: number;
   readonly reduced: Counts;
   readonly grown: Counts;
+  readonly counted: Counts;
   readonly changed: Counts;
   /** How often a field was set to the signer or to the signer's organisation. */
   readonly signed: Counts;
@@ -105,10 +108,10 @@ export class Numbering {
   }
 
   /** Undefined if the chaincode has too many fields. */
-  field(variant: number, path: string, named: number): number | undefined {
+  field(variant: number, path: string, named: number, most = MAX_LINKING_FIELDS): number | undefined {
     const { fields } = this.#statistics;
     const known = this.#fields.get(path)?.get(pairOf(variant, named));
-    if (known !== undefined || fields.length >= MAX_LINKING_FIELDS) {
+    if (known !== undefined || fields.length >= most) {
       return known;
     }
     this.#withPath(path).set(pairOf(variant, named), fields.length);
@@ -154,10 +157,12 @@ function newVariant(traits: Traits, firstKey: string, members: Record<string, un
     count: 0,
     rewritten: 0,
     deleted: 0,
+    reused: 0,
     ofSigner: 0,
     withNumbers: 0,
     reduced: new Map(),
     grown: new Map(),
+    counted: new Map(),
     changed: new Map(),
     signed: new Map(),
     unmatched: new Map(),

@@ -3,8 +3,9 @@ import { BoundedMap } from '#base/boundedMap.ts';
 
 import type { ContentValue } from '#trace/record/contents.ts';
 import { countWrite } from './countWrite.ts';
-import type { KnownRecord, LinkedTransaction, LinkedWrite, LinkStore } from './linkStore.ts';
+import type { KnownRecord, LinkedTransaction, LinkedWrite, LinkStore, Touch } from './linkStore.ts';
 import { hasTrait, TRAIT } from './linkTraits.ts';
+import { isAnotherRecord } from './lives.ts';
 import { NameResolver } from './nameResolver.ts';
 import { isBlank, membersOf, parsedValue } from './parsedValue.ts';
 import { rangeTest } from './rangeTest.ts';
@@ -39,7 +40,11 @@ const versionOf = (value: ContentValue | null): Version | null => value && { val
 export interface Written {
   readonly record: KnownRecord;
   readonly now: Version | null;
+  /** Null if the record is new. */
   readonly before: Version | null;
+  /** Whether it is a new record under the key of an earlier one. */
+  readonly reusesKey: boolean;
+  readonly skipsVersions: boolean;
   readonly isEntry: boolean;
   /** The aliases that no record had before. */
   readonly newNames: readonly Alias[];
@@ -53,7 +58,7 @@ export class TouchedRecords {
   readonly #numbering: Numbering;
   #transaction!: LinkedTransaction;
   /** What the transaction did with each record. */
-  readonly #effects = new Map<number, number>();
+  readonly #effects = new Map<number, Touch>();
   /** The parsed values of the written records. A deleted record has its last value. */
   readonly #values = new Map<number, unknown>();
   readonly #members = new LRUCache<number, ReadonlySet<string>>({
@@ -61,6 +66,8 @@ export class TouchedRecords {
     sizeCalculation: (names) => names.values().reduce((all, { length }) => all + NAME_BYTES + length, 4 * NAME_BYTES),
   });
   #isInRange!: (key: string) => boolean;
+  /** A transaction that reads nothing at all does not show which records it knew. */
+  #hasReads = false;
   /** By how much it reduced each record. */
   readonly #taken = new Map<number, readonly number[]>();
   readonly #recent = new BoundedMap<string, Recent>(RECENT_RECORDS);
@@ -76,13 +83,16 @@ export class TouchedRecords {
     this.#transaction = transaction;
     this.resolver = new NameResolver(this.#store, transaction.place);
     this.#isInRange = rangeTest(transaction.reads?.[1] ?? []);
+    this.#hasReads =
+      transaction.reads !== null &&
+      (transaction.reads.some(({ length }) => length > 0) || transaction.writes.some(({ isRead }) => isRead));
     // A record that the last transaction deleted has no members any more.
     this.#values.forEach((_, id) => this.#members.delete(id));
     [this.#effects, this.#values, this.#taken].forEach((map) => map.size > 0 && map.clear());
     for (const key of transaction.reads?.[0] ?? []) {
       const known = this.#recordOf(key);
       if (known !== undefined) {
-        this.#effects.set(known.record.id, TRAIT.read);
+        this.#effects.set(known.record.id, { record: known.record, traits: TRAIT.read });
         this.resolver.addTouched(known.record, known.aliases);
       }
     }
@@ -101,9 +111,13 @@ export class TouchedRecords {
     }
   }
 
+  touches(): Touch[] {
+    return [...this.#effects.values()];
+  }
+
   /** Whether it read or wrote a record that existed before. */
   isUsed({ id }: KnownRecord): boolean {
-    return this.#effects.has(id) && !hasTrait(this.#effects.get(id)!, TRAIT.created);
+    return this.#effects.has(id) && !hasTrait(this.#effects.get(id)!.traits, TRAIT.created);
   }
 
   takenFrom({ id }: KnownRecord): readonly number[] | undefined {
@@ -113,7 +127,9 @@ export class TouchedRecords {
   effectOn({ id, key }: KnownRecord): number {
     const { reads } = this.#transaction;
 
-    return this.#effects.get(id) ?? (reads === null ? TRAIT.readsUnknown : this.#isInRange(key) ? TRAIT.read : 0);
+    return (
+      this.#effects.get(id)?.traits ?? (reads === null ? TRAIT.readsUnknown : this.#isInRange(key) ? TRAIT.read : 0)
+    );
   }
 
   /** The names of the top-level fields of a record. */
@@ -142,7 +158,7 @@ export class TouchedRecords {
 
   /** Notes a written key with its names, and what the transaction did with it. */
   #register(write: LinkedWrite): Written | undefined {
-    const { id, key, value, isRead } = write;
+    const { id, key, value, isRead, skipsVersions } = write;
     const { place, signer } = this.#transaction;
     const known = write.isFirst ? undefined : this.#recordOf(key);
     if (known === undefined && value === null) {
@@ -150,8 +166,10 @@ export class TouchedRecords {
     }
     const now = versionOf(value);
     const parsed = now?.parsed;
-    const before =
+    const earlier =
       known?.last === undefined ? versionOf(known ? this.#store.valueAt(id, place - 1) : null) : known.last;
+    const before = earlier && now && this.#overwrites(write, earlier, now) ? null : earlier;
+    const reusesKey = known !== undefined && now !== null && before === null;
     const record = known?.record ?? { id, key, variant: this.#numbering.addRecord(key, parsed), since: place };
     const isEntry = this.#isEntry(key, now ?? before);
     const aliases = isEntry ? [wholeName(key)] : (known?.aliases ?? aliasesOf(key, membersOf(parsed)));
@@ -163,22 +181,30 @@ export class TouchedRecords {
     this.#recent.set(key, { record, aliases: known?.aliases ?? aliases, last });
 
     const change = now && before && valueChange(before.parsed, parsed);
+    const ownChange = skipsVersions ? null : change;
     const isCreated = value !== null && before === null && !isRead;
     this.#values.set(id, (now ?? before)?.parsed);
     this.#members.delete(id);
-    if (change?.amounts.length) {
-      this.#taken.set(id, change.amounts);
+    if (ownChange?.amounts.length) {
+      this.#taken.set(id, ownChange.amounts);
     }
-    this.#effects.set(
-      id,
-      (isRead ? TRAIT.read : 0) |
+    this.#effects.set(id, {
+      record,
+      traits:
+        (isRead ? TRAIT.read : 0) |
         (value === null ? TRAIT.deleted : isCreated ? TRAIT.created : TRAIT.rewritten) |
-        (change?.isMarked ? TRAIT.marked : 0) |
-        (change?.reduced.length ? TRAIT.reduced : 0) |
-        (change?.grown.length ? TRAIT.grown : 0),
-    );
+        (value !== null && !isCreated && ownChange === null ? TRAIT.changeUnknown : 0) |
+        (ownChange?.isMarked ? TRAIT.marked : 0) |
+        (ownChange?.reduced.length ? TRAIT.reduced : 0) |
+        (ownChange?.grown.length ? TRAIT.grown : 0),
+    });
+    this.#statistics.variants[record.variant]!.count += Number(reusesKey);
     countWrite(this.#statistics, record.variant, { value, parsed, change, signer, aliases: stored });
-    return { record, now, before, isEntry, newNames };
+    return { record, now, before, reusesKey, skipsVersions, isEntry, newNames };
+  }
+
+  #overwrites({ key, isRead }: LinkedWrite, earlier: Version, now: Version): boolean {
+    return this.#hasReads && !isRead && !this.#isInRange(key) && isAnotherRecord(earlier.parsed, now.parsed);
   }
 
   /** An entry of an index, or a relation such as an offer, has no ID of its own: its attributes are words and other records. */

@@ -11,6 +11,8 @@ export interface ValueChange {
   /** By how much the first of them were reduced. */
   readonly amounts: number[];
   readonly grown: string[];
+  /** The numbers that went up by one, as a version does. They have not grown as an amount does. */
+  readonly counted: string[];
   /** Texts and flags. */
   readonly changed: string[];
   /** Whether a word or a flag changed. A new time or a new ID is bookkeeping, which counters and participants have too. */
@@ -27,7 +29,7 @@ const numberOf = (node: unknown): number | undefined =>
   typeof node === 'number' ? node : typeof node === 'string' && isDecimal(node) ? Number(node) : undefined;
 
 export function valueChange(before: unknown, after: unknown): ValueChange {
-  const change: ValueChange = { reduced: [], amounts: [], grown: [], changed: [], isMarked: false };
+  const change: ValueChange = { reduced: [], amounts: [], grown: [], counted: [], changed: [], isMarked: false };
   compare(change, membersOf(before), membersOf(after), '', 1);
   return change;
 }
@@ -64,6 +66,8 @@ function compare(change: ValueChange, before: Members, after: Members, prefix: s
         if (change.amounts.length < MAX_AMOUNTS) {
           change.amounts.push(from - to);
         }
+      } else if (to === from + 1) {
+        change.counted.push(path);
       } else if (to > from && to < MAX_GROWING) {
         change.grown.push(path);
       }

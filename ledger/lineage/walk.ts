@@ -2,7 +2,7 @@ import { getOrMake } from '#base/getOrMake.ts';
 import { giveWayIfDue } from '#base/priority.ts';
 import type { Direction, Undecided } from './answers.ts';
 import { type Descent, type Edge, farEnd, otherEnd, sideOf } from './descent.ts';
-import type { LinkQuery } from './linkReader.ts';
+import type { Link, LinkQuery } from './linkReader.ts';
 import type { KnownRecord } from './linkStore.ts';
 import { hasTrait, TRAIT } from './linkTraits.ts';
 
@@ -80,7 +80,7 @@ export class Walk {
             this.edges.set(`${edge.from.id} ${edge.to.id} ${edge.left.place}`, edge);
           }
           // A longer path can reach a record at a time that opens more of its edges.
-          const arrival = this.#arrival(edge, record);
+          const arrival = this.#arrival(this.#direction === 'wentInto' ? edge.entered : edge.left, record);
           if (!isLast && (known === undefined || this.#isWider(arrival, known))) {
             this.#visits.set(record.id, arrival);
             next.set(record.id, arrival);
@@ -118,16 +118,31 @@ export class Walk {
             keys: new Set<string>(),
           }));
           const query = this.#query(visit, keys.size < MAX_UNDECIDED ? MAX_UNDECIDED + this.#visits.size : 0);
-          (await reader.links(visit.record, side, number, query))
-            .map((link) => otherEnd(link, side))
-            .filter((other) => !this.#visits.has(other.id) && !this.#steps.has(other.id))
-            .forEach(({ key }) => keys.size < MAX_UNDECIDED && keys.add(key));
+          for (const link of await reader.links(visit.record, side, number, query)) {
+            const further = await this.#beyond(link, otherEnd(link, side));
+            further.forEach(({ key }) => keys.size < MAX_UNDECIDED && keys.add(key));
+          }
         }
       }
     }
     return [...found.values()]
       .filter(({ keys }) => keys.size > 0)
       .map(({ keys, ...field }) => Object.assign(field, { count: keys.size, examples: [...keys].slice(0, EXAMPLES) }));
+  }
+
+  /** The first records that only this link would reach. It can lead to a known record at a time that opens more of that record's edges. */
+  async #beyond(link: Link, record: KnownRecord): Promise<KnownRecord[]> {
+    const known = this.#visits.get(record.id);
+    if (known === undefined) {
+      return this.#steps.has(record.id) ? [] : [record];
+    }
+    const arrival = this.#arrival(link, record);
+    if (this.unfinished.size > 0 || !this.#isWider(arrival, known)) {
+      return [];
+    }
+    const query = this.#addedTime(arrival, known.place, MAX_UNDECIDED);
+    const { edges } = await this.#descent.edges(record, this.#direction, query, () => true);
+    return edges.map((edge) => farEnd(edge, this.#direction)).filter(({ id }) => !this.#visits.has(id));
   }
 
   /** @param passesAgain whether to go through steps that were passed before, which lead to further edges, but not to further records */
@@ -152,6 +167,10 @@ export class Walk {
     if (followed === undefined || (this.#limits.keepsEdges === true && this.#steps.size > 0)) {
       return this.#query(visit, limit);
     }
+    return this.#addedTime(visit, followed, limit);
+  }
+
+  #addedTime({ place }: Visit, followed: number, limit: number): LinkQuery {
     const places = this.#direction === 'wentInto' ? ([place, followed - 1] as const) : ([followed + 1, place] as const);
     return { places, skipsEarly: true, limit };
   }
@@ -161,8 +180,7 @@ export class Walk {
   }
 
   /** If a record was named before it existed, the ledger's order is not that of the goods. */
-  #arrival(edge: Edge, record: KnownRecord): Visit {
-    const { place, traits } = this.#direction === 'wentInto' ? edge.entered : edge.left;
+  #arrival({ place, traits }: Link, record: KnownRecord): Visit {
     return hasTrait(traits, TRAIT.early) ? this.#atAnyTime(record) : { record, place };
   }
 

@@ -7,6 +7,7 @@ import type { Certificate } from '#trace/topology/certificates.ts';
 import { type KnownClient, readClientName } from '#trace/clientIds/soughtClients.ts';
 import type { Account } from './account.ts';
 import { certificateIds } from './certificateIds.ts';
+import { isSignerName } from './isSignerName.ts';
 
 const CACHED_ACCOUNTS = 20_000;
 /** A reading that takes longer is also used after the store has changed, for a multiple of the excess time. */
@@ -33,6 +34,14 @@ export class AccountNames {
     return [...new Set([name, name.slice(name.indexOf('/') + 1)])]
       .flatMap((one) => this.#byName.get(one) ?? [])
       .map((one) => ({ name: unescapedKey(one.name ?? ''), identity: one.identity!, ids: idsOf(one) }));
+  }
+
+  /** The clients that pages show under exactly this name, which may be a short one. */
+  signersNamed(text: string): Pick<KnownClient, 'identity' | 'ids'>[] {
+    return [...this.#byName.values()]
+      .flat()
+      .filter(({ identity }) => isSignerName(text, identity!))
+      .map((one) => ({ identity: one.identity!, ids: idsOf(one) }));
   }
 
   /** @param id the text that the chaincode uses. Pass a key, or a part of one, through `unescapedKey` first */

@@ -1,5 +1,7 @@
-import { mayHaveClientId, splitAtClientIds } from '#trace/clientIds/splitAtClientIds.ts';
+import { shownPieces } from '#trace/clientIds/shownPieces.ts';
+import { mayHaveClientId } from '#trace/clientIds/splitAtClientIds.ts';
 import { keyLabel } from '#trace/keys/keyParts.ts';
+import { partsLabel, shortParts } from '#trace/keys/keysInValues.ts';
 import { accountLabel } from './accountLabel.ts';
 import { AccountNames, accountNamesOf } from './accountNames.ts';
 
@@ -15,12 +17,17 @@ export const namedKeyLabel = (key: string, names = NO_CERTIFICATES): string => k
 
 /**
  * Replaces each client ID in a text with its label in angle brackets, such as `‹bob (Org1MSP)›`. Such brackets in the text itself are
- * escaped, so that plain text cannot imitate a client.
+ * escaped, so that plain text cannot imitate a client. A composite key inside a value gets its label too.
  * @param isKey the text is escaped as keys are in traces
  */
 export const withNames = (whole: string, names: AccountNames, isKey = false): string =>
-  splitAtClientIds(whole, isKey)
-    .map(({ text, client }) => (client ? `‹${escaped(accountLabel(names.account(client.id)))}›` : escaped(text)))
+  shownPieces(whole, isKey)
+    .map(({ text, client, parts }) => {
+      if (parts !== undefined) {
+        return partsLabel(shortParts(parts).map((part) => withNames(part, names)));
+      }
+      return client ? `‹${escaped(accountLabel(names.account(client.id)))}›` : escaped(text);
+    })
     .join('');
 
 const escaped = (text: string): string => text.replaceAll('‹', String.raw`\u2039`).replaceAll('›', String.raw`\u203a`);

@@ -25,6 +25,21 @@ export const negate = (a: Decimal): Decimal => (a === '0' ? a : isNegative(a) ? 
 
 export const subtract = (a: Decimal, b: Decimal): Decimal => add(a, negate(b));
 
+export const multiply = (a: Decimal, b: Decimal): Decimal =>
+  fromUnits(unitsOf(a, scaleOf(a)) * unitsOf(b, scaleOf(b)), scaleOf(a) + scaleOf(b));
+
+const QUOTIENT_PLACES = 18;
+
+/** A quotient is rounded half away from zero, 18 places after those of the dividend. Null for a division by zero. */
+export function divide(a: Decimal, b: Decimal): Decimal | null {
+  if (b === '0') {
+    return null;
+  }
+  const scale = scaleOf(a) + QUOTIENT_PLACES;
+  const twice = (2n * unitsOf(a, scale + scaleOf(b))) / unitsOf(b, scaleOf(b));
+  return fromUnits((twice + (twice < 0n ? -1n : 1n)) / 2n, scale);
+}
+
 export const sum = (numbers: readonly Decimal[]): Decimal => numbers.reduce((a, b) => add(a, b), '0');
 
 export function compareDecimals(a: Decimal, b: Decimal): number {

@@ -1,3 +1,4 @@
+import { withKeyLabels } from '#trace/keys/keysInValues.ts';
 import type { Account } from '../names/account.ts';
 import { accountLabel } from '../names/accountLabel.ts';
 import type { AccountNames } from '../names/accountNames.ts';
@@ -19,7 +20,7 @@ export const shownAccount = ({ text, account }: FieldValue, isAmongClients = fal
 
 export function valueLabel(value: FieldValue, isAmongClients = false): string {
   const account = shownAccount(value, isAmongClients);
-  return account === undefined ? value.text : accountLabel(account);
+  return account === undefined ? withKeyLabels(value.text) : accountLabel(account);
 }
 
 /** Says for each field of a table's groups whether any of its values is a client ID. */

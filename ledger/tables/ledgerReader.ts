@@ -15,6 +15,11 @@ export interface StateEntry {
   readonly creator: string | null;
 }
 
+export interface KeyLookup {
+  /** One key after a block. Null if it is deleted, and undefined if no write of it is known. */
+  entry(chaincode: string, key: string, block: number): StateEntry | null | undefined;
+}
+
 /** The valid transactions of one channel, as far as a user may see them. */
 export interface LedgerReader {
   /** The last block that was read. */

@@ -45,6 +45,8 @@ export const OMISSION_KINDS = [
   'unknown_payer',
   /** The mapping does not have both transfers and holdings, so there is nothing to compare. */
   'not_comparable',
+  /** The mapping derives transfers from changes of the holdings, which do not show a transfer to oneself. */
+  'derived_transfers',
   /** Transactions could not be compared with the balances, because the earlier balances are unknown. */
   'unchecked',
   /** Writes replaced an earlier version of their record, and a sum of all writes counts every version. */
@@ -53,6 +55,12 @@ export const OMISSION_KINDS = [
   'earlier_record',
   /** The versions that writes replaced are unknown, so their changes are unknown too. */
   'earlier_version',
+  /** Transactions wrote private data of the chaincode, of which blocks have only hashes. */
+  'private',
+  /** The chaincode writes private data, and the mapping reads no balances. Those in the answer are computed, and may not be the real ones. */
+  'private_balances',
+  /** Records have the same prefix as the keys of a joined table, and its joined columns, but FTL took them for another kind. */
+  'other_kind',
   /** The answer stopped at a limit. The count is that limit. */
   'limit',
 ] as const;
@@ -62,6 +70,7 @@ export type OmissionKind = (typeof OMISSION_KINDS)[number];
 export const Omission = z.object({
   kind: z.enum(OMISSION_KINDS),
   count: z.int().describe('How many transactions, keys or blocks it affects, if that is known').optional(),
+  rules: z.array(z.string()).describe('For `unmapped`: the rules that found it').optional(),
 });
 export type Omission = z.infer<typeof Omission>;
 

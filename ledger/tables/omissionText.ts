@@ -72,8 +72,8 @@ const TEXTS: Readonly<Record<OmissionKind, readonly [en: string, zh: string]>> =
     '部分交易#的时间戳与区块顺序矛盾，因此可能属于其他时段。请按区块查询，或收集节点的日志。',
   ],
   unmapped: [
-    'Some transactions# may have changed holdings in a way that the mapping does not see: without an event, in another field, or under a new key. Write a mapping in ftl.yaml.',
-    '部分交易#可能以映射无法识别的方式改变了持有情况：没有事件、使用了其他字段或换用了新的键。请在 ftl.yaml 中编写映射。',
+    'Some transactions# may have changed holdings in a way that the mapping does not see: without an event, in another field, or under a new key. Check them, and correct the mapping if they did.',
+    '部分交易#可能以映射无法识别的方式改变了持有情况：没有事件、使用了其他字段或换用了新的键。请检查这些交易；若确实如此，请更正映射。',
   ],
   unknown_payer: [
     'For some transfers#, FTL cannot tell whether the payer signed, because the account is not a known client or the signer is anonymous.',
@@ -83,13 +83,17 @@ const TEXTS: Readonly<Record<OmissionKind, readonly [en: string, zh: string]>> =
     'FTL cannot compare transfers with balances, because the mapping reads only one of them.',
     '该映射只读取转账和余额中的一种，因此 FTL 无法对二者进行比对。',
   ],
+  derived_transfers: [
+    'FTL cannot see transfers to oneself, because the mapping reads only who holds what.',
+    '该映射只读取持有情况，因此 FTL 无法看到转给自己的转账。',
+  ],
   unchecked: [
     'Some transactions# could not be compared with the balances, because a balance is unknown.',
     '部分交易#的余额未知，因此无法比对。',
   ],
   repeated: [
-    'Some writes# replace an earlier version of their record, and the sum of all writes counts every version. Use the sum that counts each record once, in its last version. A record that has lost the field adds nothing to that sum.',
-    '部分写入#替换了同一记录的较早版本，而所有写入的总和会计入每个版本。请使用每条记录只按其最后版本计入一次的总和。最后版本没有该字段的记录不计入此总和。',
+    'Some writes# replace an earlier version of their record. The sum of all writes counts every version. The sum with each record once counts only its last version, and nothing if that lacks the field. Which one fits depends on the application. Both add whole values, so neither says by how much the amounts rose in a period.',
+    '部分写入#替换了同一记录的较早版本。所有写入的总和计入每个版本；每条记录只计一次的总和只计入其最后版本，若该版本没有此字段则不计入。哪一个适用取决于应用。两者都按完整数值相加，因此都不表示金额在某一时段内增加了多少。',
   ],
   earlier_record: [
     'Some records# may be counted more than once, or in an earlier period too, because FTL could not compare them with their earlier versions.',
@@ -99,12 +103,27 @@ const TEXTS: Readonly<Record<OmissionKind, readonly [en: string, zh: string]>> =
     'Some writes# replaced a version that FTL does not have, so it cannot tell what they changed.',
     '部分写入#所替换的版本不在 FTL 中，因此无法判断它们更改了什么。',
   ],
+  private: [
+    'Some transactions# wrote private data, which no table contains.',
+    '部分交易#写入了私有数据，这些数据不在任何表中。',
+  ],
+  private_balances: [
+    'The chaincode keeps private data, and FTL cannot see the real balances. It computes its own from the public transfers, so they may differ.',
+    '该链码使用私有数据，FTL 看不到真实余额。此处的余额由 FTL 根据公开的转账计算得出，可能与真实余额不同。',
+  ],
+  other_kind: [
+    'Some records# have similar keys and the joined columns, but FTL put them in another table. Look for a match there too.',
+    '部分记录#具有相似的键和用于关联的列，但 FTL 将其归入了另一张表。请也在那张表中查找匹配项。',
+  ],
   limit: ['The answer stopped at a limit#. Narrow the selection.', '结果已达到上限#。请缩小选择范围。'],
 };
 
 /** Says in full sentences why an answer may be incomplete. */
-export function omissionText({ kind, count }: Omission): Bilingual {
+export function omissionText({ kind, count, rules }: Omission): Bilingual {
   const [en, zh] = TEXTS[kind];
   const number = count === undefined ? '' : formatDecimal(String(count));
-  return { en: en.replace('#', number && ` (${number})`), zh: zh.replace('#', number && `（${number}）`) };
+  return {
+    en: en.replace('#', number && ` (${number})`) + (rules ? ` Found by: ${rules.join(', ')}.` : ''),
+    zh: zh.replace('#', number && `（${number}）`) + (rules ? `判定规则：${rules.join('、')}。` : ''),
+  };
 }

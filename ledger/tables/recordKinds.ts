@@ -40,6 +40,44 @@ export class RecordKinds {
 
   /** @param match the result of a filter */
   add(row: StateRow, match: boolean | Unknown = true): void {
+    const { tally } = this.#tallyOf(row);
+    tally.count++;
+    tally.matches += Number(match === true);
+    tally.undecided += Number(typeof match === 'string');
+  }
+
+  /**
+   * Adds one version of a record, and returns the ID of its variant. All versions show which fields vary, but a key counts once.
+   * @param isFirst no earlier version has this key
+   */
+  addVersion(row: StateRow, isFirst: boolean): string {
+    const { id, tally } = this.#tallyOf(row);
+    tally.count = Math.max(1, tally.count + Number(isFirst));
+    return id;
+  }
+
+  /**
+   * Like `addVersion`, for a record with the same fields, and the same object type or prefix, as one for which that returned this ID.
+   * @param firstText gives the first text in one of the record's fields
+   */
+  addAlike(id: string, isFirst: boolean, firstText: (field: string) => string | undefined): void {
+    const tally = this.#tallies.get(id)!;
+    tally.count += Number(isFirst);
+    this.#narrow(tally, firstText);
+  }
+
+  /** Forgets the words that a further record does not share. */
+  #narrow({ constants }: Tally, firstText: (field: string) => string | undefined): void {
+    constants.forEach((word, field) => firstText(field) === word || constants.delete(field));
+    this.#found = undefined;
+  }
+
+  /** The name of the kind of a variant that `addVersion` returned. */
+  ofVariant(id: string): string {
+    return this.#find().names.get(this.#tallies.get(id)!)!;
+  }
+
+  #tallyOf(row: StateRow): { readonly id: string; readonly tally: Tally } {
     const { key } = row.entry;
     if (this.#labels.size < MAX_LABELS) {
       this.#labels.add(objectTypeOf(key) ?? prefixOf(key));
@@ -52,11 +90,8 @@ export class RecordKinds {
       const constants = new Map(words.filter(([, word]) => isKindWord(word)));
       return structuredClone({ ...traits, shape, constants, firstKey: key, count: 0, matches: 0, undecided: 0 });
     });
-    tally.constants.forEach((word, field) => row.fields.get(field)?.[0] === word || tally.constants.delete(field));
-    tally.count++;
-    tally.matches += Number(match === true);
-    tally.undecided += Number(typeof match === 'string');
-    this.#found = undefined;
+    this.#narrow(tally, (field) => row.fields.get(field)?.[0]);
+    return { id, tally };
   }
 
   /** Kinds with fields come before plain values and the entries of indexes, and then the largest comes first. */
@@ -75,6 +110,13 @@ export class RecordKinds {
   /** Whether a kind was found by comparing values, and not by an object type. */
   hasSimpleKeys(kind: string): boolean {
     return this.#tallies.values().some((one) => one.objectType === null && this.#find().names.get(one) === kind);
+  }
+
+  /** Whether a variant that `addVersion` returned is of another kind, although its keys have the same prefix as some of this kind. */
+  sharesPrefix(id: string, kind: string): boolean {
+    const { prefix } = this.#tallies.get(id)!;
+    const isSibling = (one: Tally) => one.prefix === prefix && this.#find().names.get(one) === kind;
+    return prefix !== '' && this.ofVariant(id) !== kind && this.#tallies.values().some(isSibling);
   }
 
   #traitsOf(row: StateRow): Pick<Tally, 'objectType' | 'prefix' | 'shape'> & { readonly id: string } {

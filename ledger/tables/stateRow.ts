@@ -51,7 +51,7 @@ export class StateRow {
   readonly entry: StateEntry;
   /** The parts of the key and the fields of the value. */
   readonly fields = new Map<string, string[]>();
-  readonly #scalars: readonly ContentField[];
+  readonly scalars: readonly ContentField[];
   /** The leading fields of JSON that was cut, by column. */
   readonly #leading: ReadonlyMap<string, readonly ContentField[]> | undefined;
 
@@ -71,7 +71,7 @@ export class StateRow {
     }
     const { form, text, cut } = entry.value;
     const fields = fieldsOf(entry.value);
-    this.#scalars = fields;
+    this.scalars = fields;
     const unread = fields.filter(({ isUnread }) => isUnread);
     this.#unread = unread.length === 0 ? undefined : columnsOf(unread.map(({ path }) => path));
     if (fields.length > 0) {
@@ -93,7 +93,7 @@ export class StateRow {
   /** The texts of a column, with their positions in arrays. */
   placed(column: string): PlacedText[] {
     const own = this.#spelling(column);
-    const scalars = this.#scalars.filter(({ path }) => columnOf(path) === own);
+    const scalars = this.scalars.filter(({ path }) => columnOf(path) === own);
     return this.cell(column).map((text, n) => ({ text, place: scalars[n]?.place ?? own }));
   }
 
@@ -108,7 +108,7 @@ export class StateRow {
 
   /** Roughly the bytes that it takes in memory. */
   get bytes(): number {
-    return this.entry.value.text.length + 200 * this.#scalars.length;
+    return this.entry.value.text.length + 200 * this.scalars.length;
   }
 
   /** A value that lacks `owner` may have `Owner`, because an upgrade or another language wrote it. FTL's own columns are exact. */
@@ -117,7 +117,7 @@ export class StateRow {
       return column;
     }
     this.#spellings ??= new Map(
-      [...new Set(this.#scalars.map(({ path }) => path))].toReversed().map((path) => [folded(path), path]),
+      [...new Set(this.scalars.map(({ path }) => path))].toReversed().map((path) => [folded(path), path]),
     );
     const found = this.#spellings.get(folded(column));
     return found === undefined ? column : columnOf(found);

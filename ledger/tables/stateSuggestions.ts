@@ -10,11 +10,15 @@ const MAX_CODES = 5;
 /** Seconds, milliseconds and nanoseconds since 1970, in the years 2001 to 2033. */
 const EPOCH = /^1\d{9}(?:\d{3}){0,3}$/;
 
+interface TablePage extends Pick<StateTable, 'columns' | 'nextOffset'> {
+  readonly items: readonly Pick<StateTable['items'][number], 'key' | 'fields'>[];
+}
+
 /**
  * Suggests columns to group by, and the column that is most likely an amount. It judges only by the values of one page, so the reader
  * must see which column is summed.
  */
-export function suggestedTotals({ columns, items, nextOffset }: Pick<StateTable, 'columns' | 'items' | 'nextOffset'>): {
+export function suggestedTotals({ columns, items, nextOffset }: TablePage): {
   readonly groupBy: string[];
   readonly sum: string | null;
 } {

@@ -1,8 +1,9 @@
 import { clientIdsIn } from '#trace/clientIds/splitAtClientIds.ts';
 import type { Account } from '../names/account.ts';
 import type { AccountNames } from '../names/accountNames.ts';
+import { extentAt, type Moment } from './extentAt.ts';
 import type { LedgerReader, StateEntry } from './ledgerReader.ts';
-import { addOmissions, type Omission } from './omission.ts';
+import type { Omission } from './omission.ts';
 import { topLevelOf } from './recordTraits.ts';
 import { matchesRow, withColumns } from './rowFilter.ts';
 import type { StateItem, StateTable } from './stateAnswers.ts';
@@ -12,11 +13,8 @@ import { wholeCell } from './stateParts.ts';
 import { isKeyColumn, StateRow } from './stateRow.ts';
 import { StateScan, type StateSelection } from './stateScan.ts';
 
-export interface StateQuestion extends StateSelection {
+export interface StateQuestion extends StateSelection, Moment {
   readonly chaincode: string;
-  readonly block?: number | undefined;
-  /** ISO 8601. */
-  readonly time?: string | undefined;
 }
 
 /** A table whose rows are read on demand, so that an export need not fit in memory. */
@@ -38,27 +36,16 @@ export async function openState(
   question: StateQuestion,
   names: AccountNames,
 ): Promise<OpenState> {
-  const { chaincode, time, offset, limit } = question;
+  const { chaincode, offset, limit } = question;
   const { lastBlock } = ledger;
-  const period = question.block === undefined && time !== undefined ? ledger.period({ to: time }, chaincode) : null;
-  const wanted = question.block ?? period?.lastBlock ?? lastBlock;
-  const block = Math.min(wanted, lastBlock);
+  const { block, period, omissions: missing } = extentAt(ledger, chaincode, question);
   const pages = () => ledger.state(chaincode, block);
   const { scan, ...ofKinds } = await scanOfKind(pages, question, names);
   const cell: OpenState['cell'] = question.kind === undefined ? (row, column) => row.cell(column) : wholeCell;
   const { groupBy, sum = null } = scan.selection;
   const [groups, sorted, end] = [scan.sums?.groups(), scan.sorted?.entries(), offset + limit];
   const isShort = sorted !== undefined && sorted.length < Math.min(end, scan.count);
-  const omissions: Omission[] = [
-    ...addOmissions(
-      ledger.omissions(chaincode, question.block ?? period?.lastBlock ?? Infinity),
-      period?.omissions ?? [],
-    ),
-    ...Array.from(scan.omitted, ([kind, count]) => ({ kind, count })),
-  ];
-  if (wanted > lastBlock && !omissions.some(({ kind }) => kind === 'blocks' || kind === 'indexing')) {
-    omissions.push({ kind: 'blocks' });
-  }
+  const omissions: Omission[] = [...missing, ...Array.from(scan.omitted, ([kind, count]) => ({ kind, count }))];
   if (isShort || scan.sums?.isFull) {
     omissions.push({ kind: 'limit', count: (sorted ?? groups)!.length });
   }
@@ -179,7 +166,7 @@ function itemOf(entry: StateEntry, columns: readonly string[], names: AccountNam
   return { key, value, fields, accounts: accountsIn([['key', [key]], ...cells], names), txId, block, time, creator };
 }
 
-function accountsIn(cells: readonly (readonly [string, readonly string[]])[], names: AccountNames): Account[] {
+export function accountsIn(cells: readonly (readonly [string, readonly string[]])[], names: AccountNames): Account[] {
   const clients = cells.flatMap(([column, texts]) => texts.flatMap((text) => clientIdsIn(text, isKeyColumn(column))));
   return Array.from(new Set(clients.map(({ id }) => id)), (id) => names.account(id));
 }

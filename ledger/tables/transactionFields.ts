@@ -38,9 +38,7 @@ export function transactionField({ trace, contents }: Transaction, name: string)
   if (contents !== undefined) {
     return contentField(contents, name);
   }
-  return mayHaveContents(trace) && !isUndecodable(trace)
-    ? { found: [], omitted: trace.hidden ? 'hidden' : 'contents' }
-    : { found: [] };
+  return shouldHaveContents(trace) ? { found: [], omitted: trace.hidden ? 'hidden' : 'contents' } : { found: [] };
 }
 
 /** Peers give these codes to transactions that they cannot decode. */
@@ -60,6 +58,9 @@ const mayHaveContents = ({ block, code, type, chaincode }: TraceSummary): boolea
   (block !== null || code !== null) &&
   (type === null || type === 'ENDORSER_TRANSACTION') &&
   !SYSTEM_CHAINCODES.has(chaincode ?? '');
+
+/** Whether something is missing if a transaction has no contents. */
+export const shouldHaveContents = (trace: TraceSummary): boolean => mayHaveContents(trace) && !isUndecodable(trace);
 
 /** Gives each transaction its contents. The position must match too, because an ID can be in the ledger twice. */
 export function joinContents<Summary extends TraceSummary>(

@@ -28,9 +28,14 @@ const TEXTS = defineTexts('certainty', {
     '部分付款方不是客户端 ID，或其签名者是匿名的',
   ],
   notComparable: ['the mapping does not read both transfers and holdings', '映射未同时读取转账和持有情况'],
+  derivedTransfers: [
+    'the mapping reads only who holds what, which does not show a transfer to oneself',
+    '映射只读取持有情况，从中看不出转给自己的转账',
+  ],
   binary: ['some values are binary', '部分值是二进制数据'],
   numbered: ['protobuf leaves out fields that are 0 or empty', 'protobuf 会省略值为 0 或空的字段'],
   uncompared: ['some values cannot be compared with the filter', '部分值无法与筛选条件比较'],
+  privateBalances: ['the real balances are not public', '真实余额未公开'],
   limit: ['the answer stopped at a limit', '结果已达到上限'],
   other: ['the answer may be incomplete', '结果可能不完整'],
   afterEnd: ['the collected ledger ends before this period', '已收集的账本在此时段之前就已结束'],
@@ -62,11 +67,20 @@ const REASONS: Readonly<Partial<Record<OmissionKind, () => Text>>> = {
   undated: TEXTS.undated,
   unknown_payer: TEXTS.unknownPayer,
   not_comparable: TEXTS.notComparable,
+  derived_transfers: TEXTS.derivedTransfers,
+  private_balances: TEXTS.privateBalances,
   limit: TEXTS.limit,
 };
 
-/** These say that a list may lack items. The figures of the listed items are still exact. */
-const ABOUT_LISTS: ReadonlySet<OmissionKind> = new Set(['limit', 'unknown_payer', 'not_comparable', 'unchecked']);
+/** These leave the listed figures exact. Either a list may lack items, or the balances are labelled as computed. */
+const LEAVE_FIGURES: ReadonlySet<OmissionKind> = new Set([
+  'limit',
+  'unknown_payer',
+  'not_comparable',
+  'derived_transfers',
+  'unchecked',
+  'private_balances',
+]);
 
 /** What decides how far an answer can be trusted. */
 export type Basis = Pick<Coverage, 'omissions'> & Partial<Pick<Coverage, 'firstBlock' | 'lastBlock' | 'dating'>>;
@@ -83,7 +97,7 @@ export const caveatsOf = (answer: Basis): Bilingual[] => [
 
 /** Whether the amounts and counts of an answer may be shown as facts. Pass the result to `figureText`. */
 export const hasCertainFigures = (answer: Basis): boolean =>
-  !isAfterLedger(answer) && answer.omissions.every(({ kind }) => ABOUT_LISTS.has(kind));
+  !isAfterLedger(answer) && answer.omissions.every(({ kind }) => LEAVE_FIGURES.has(kind));
 
 /** What an empty answer says instead of "none". Null if the emptiness is proven. */
 export function cannotTell(answer: Basis): Text | null {

@@ -1,4 +1,5 @@
 import { mapMembers } from '#base/mapStrings.ts';
+import { partsLabel, partsOfValue, shortParts } from '#trace/keys/keysInValues.ts';
 import { shortName } from '#trace/texts/shortName.ts';
 
 /**
@@ -12,6 +13,14 @@ export function withShortNames<T>(answer: T, longest?: number): T {
   // A client is shown by its name, and its ID must stay whole for the checksum of a namesake.
   const shown = 'identity' in answer && 'name' in answer ? (answer.name === null ? 'id' : 'name') : 'asset';
   return mapMembers(answer, (member, name) =>
-    name === shown && typeof member === 'string' ? shortName(member, longest) : withShortNames(member, longest),
+    name === shown && typeof member === 'string'
+      ? shortName(readable(member), longest)
+      : withShortNames(member, longest),
   );
+}
+
+/** A holder can be a record, which values name by its composite key. */
+function readable(name: string): string {
+  const parts = partsOfValue(name);
+  return parts === null ? name : partsLabel(shortParts(parts));
 }

@@ -55,9 +55,13 @@ it('says which blocks a period has, whose clocks chose them, and where the ledge
 });
 
 it('says why the ledger contradicts a guess, and what to do', () => {
-  const rejected = [{ name: 'erc-20', reason: 'writes', explained: 1, transactions: 40 }] as const;
+  const rejected = [
+    { name: 'erc-20', reason: 'writes', rule: 'balance-unused', explained: 1, transactions: 40 },
+  ] as const;
   expect(unmappedTexts([{ channel: 'trade', chaincode: 'lots', rejected }]).map(english)).toEqual([
-    expect.stringMatching(/^FTL cannot read the assets of lots on trade\. .* erc-20, .* only 1 of the 40 /),
+    expect.stringMatching(
+      /^FTL cannot read the assets of lots on trade\. .* erc-20, .* only 1 of the 40 .*“balance-unused”/,
+    ),
     expect.stringContaining('add a mapping'),
   ]);
   expect(unmappedTexts([])).toEqual([]);

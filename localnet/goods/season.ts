@@ -13,11 +13,14 @@ export interface Season {
 }
 
 const LOTS_PER_SEASON = 100;
+const FIRST_CERTIFICATE = 7001;
 const SHOPS = ['Corner Cafe', 'Harbour Hotel', 'Station Kiosk'];
 
 /**
  * Coffee from the harvest to the shops. The lot `cherries-3` is rejected and then approved, and a part of it ends up in twelve bags. Six
  * other bags contain none of it.
+ *
+ * Two inspections are irregular. `cherries-3` is approved with the certificate of `cherries-2`, and the roastery approves `roast-2` itself.
  * @param index 0 for the first season. The lots of later seasons have higher numbers.
  */
 export function seasonOf(index: number): Season {
@@ -25,7 +28,13 @@ export function seasonOf(index: number): Season {
   const [cherries, blend, beans] = [named('cherries'), named('blend'), named('beans')];
   const [roast, bag] = [named('roast'), named('bag')];
   const bags = (first: number, count: number) => Array.from({ length: count }, (_, n) => bag(first + n));
-  const inspect = (result: string, ...lots: string[]) => lots.map((lot): Call => ['lab', 'Inspect', lot, result]);
+  const certificates = new Map<string, string>();
+  const inspect = (result: string, ...lots: string[]) =>
+    lots.map((lot): Call => {
+      certificates.set(lot, `QC-${FIRST_CERTIFICATE + index * LOTS_PER_SEASON + certificates.size}`);
+      return ['lab', 'Inspect', lot, result, certificates.get(lot)!];
+    });
+  const signedBy = (client: Client, calls: Call[]) => calls.map(([, ...args]): Call => [client, ...args]);
   const harvests = [
     ['600', 'Hill Farm'],
     ['400', 'Lake Farm'],
@@ -36,7 +45,7 @@ export function seasonOf(index: number): Season {
   const stages: Call[][] = [
     harvests.map(([kg, farm], n) => ['coop', 'Harvest', cherries(n + 1), 'coffee cherries', kg, farm]),
     [...inspect('APPROVED', cherries(1), cherries(2), cherries(4)), ...inspect('REJECTED', cherries(3), cherries(5))],
-    inspect('APPROVED', cherries(3)),
+    [['lab', 'Inspect', cherries(3), 'APPROVED', certificates.get(cherries(2))!]],
     [['coop', 'Merge', blend(1), JSON.stringify({ [cherries(2)]: 400, [cherries(3)]: 300 })]],
     [
       ['coop', 'Process', beans(1), 'green beans', '140', blend(1), '700'],
@@ -48,7 +57,7 @@ export function seasonOf(index: number): Season {
       ['roastery', 'Process', roast(1), 'roasted coffee', '84', beans(1), '100'],
       ['roastery', 'Process', roast(2), 'roasted coffee', '84', beans(2), '100'],
     ],
-    inspect('APPROVED', roast(1), roast(2)),
+    [...inspect('APPROVED', roast(1)), ...signedBy('roastery', inspect('APPROVED', roast(2)))],
     [
       ['roastery', 'Split', roast(1), JSON.stringify(bags(1, 12)), '7'],
       ['roastery', 'Split', roast(2), JSON.stringify(bags(13, 6)), '7'],

@@ -1,9 +1,10 @@
 import { type Connect, NetworkConnections } from '../connections.ts';
 import { runGoodsTraffic } from '../goods/goodsTraffic.ts';
-import type { Layout } from '../layout.ts';
+import type { ChaincodeLayout, Layout } from '../layout.ts';
 import type { NetworkFolder } from '../networkFolder.ts';
-import { APPLICATIONS, hasWorkload } from '../samples.ts';
+import { APPLICATIONS, hasWorkload, sampleOf } from '../samples.ts';
 import { runTokenTraffic } from '../token/tokenTraffic.ts';
+import { GentleMix } from './gentleMix.ts';
 import { mixFor } from './mix.ts';
 import { networkLoad } from './networkLoad.ts';
 
@@ -14,15 +15,20 @@ const TRANSACTION_MS = 30_000;
 
 const TRAFFIC = { token: runTokenTraffic, goods: runGoodsTraffic };
 
+/** The chaincode of the first channel that gets the steady load. */
+export const loadedSample = ({ channels: [first], chaincodes }: Layout): ChaincodeLayout | undefined =>
+  chaincodes.find((one) => one.channels.includes(first?.name ?? '') && hasWorkload(one));
+
 /** Sends the demonstration's transactions until the signal aborts, and then waits for the pending ones. */
 export async function runGentleTraffic(
   { folder, layout }: { readonly folder: NetworkFolder; readonly layout: Layout },
   connect: Connect,
   signal: AbortSignal,
+  mix = new GentleMix(),
 ): Promise<void> {
   const channelId = layout.channels[0]?.name ?? '';
   const chaincodes = layout.chaincodes.filter(({ channels }) => channels.includes(channelId));
-  const sample = chaincodes.find((one) => hasWorkload(one));
+  const sample = loadedSample(layout);
   const connections = new NetworkConnections({ folder, layout }, { connect });
   const loadEnded = new AbortController();
   const ended = AbortSignal.any([signal, loadEnded.signal]);
@@ -49,7 +55,7 @@ export async function runGentleTraffic(
       connections,
       signal,
     );
-    await load.run(signal);
+    await load.run(signal, sampleOf(sample) === 'assets' ? (number) => mix.at(number) : undefined);
   } finally {
     loadEnded.abort();
     await Promise.all(applications);

@@ -55,9 +55,10 @@ export class LoadGenerator {
   /**
    * Runs until a limit is reached or the signal aborts, then waits for pending operations. Network errors are counted and do not reject the
    * promise.
-   * @param mix for a load in phases. A later run uses the assets or coins of earlier ones, and its report includes them
+   * @param mix for a load in phases. A later run uses the assets or coins of earlier ones, and its report includes them.
+   * A function gives the mix for each operation, by its number from 0
    */
-  async run(signal: AbortSignal, mix = this.#options.mix): Promise<LoadReport> {
+  async run(signal: AbortSignal, mix: Mix | ((number: number) => Mix) = this.#options.mix): Promise<LoadReport> {
     const { rate, inFlight, count, durationMs } = this.#options;
     const begin = this.#now();
     const running = new Set<Promise<void>>();
@@ -74,7 +75,8 @@ export class LoadGenerator {
       if (signal.aborted || (durationMs !== null && this.#now() - begin >= durationMs)) {
         break;
       }
-      const one = this.#workload.perform(pick(mix, this.#random())).finally(() => running.delete(one));
+      const operation = pick(typeof mix === 'function' ? mix(started) : mix, this.#random());
+      const one = this.#workload.perform(operation).finally(() => running.delete(one));
       running.add(one);
     }
     await Promise.all(running);

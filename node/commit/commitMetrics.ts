@@ -35,7 +35,7 @@ export class CommitMetrics {
     });
     this.#steps = new Counter({
       name: 'ftl_commit_step_seconds_total',
-      help: 'Duration of each commit step (docs/internals/lifecycle-of-a-block.md).',
+      help: 'Duration of each commit step (docs/nodes/internals/lifecycle-of-a-block.md).',
       labelNames: ['channel', 'step'],
       registers,
     });

@@ -398,7 +398,7 @@ describe('cluster settings', () => {
 });
 
 describe('the reference of node configuration keys', () => {
-  it('keeps docs/reference/node-configuration.md up to date', () => {
-    expect(readFileSync(inCheckout('docs/reference/node-configuration.md'), 'utf8')).toBe(nodeConfigurationPage());
+  it('keeps docs/nodes/configuration.md up to date', () => {
+    expect(readFileSync(inCheckout('docs/nodes/configuration.md'), 'utf8')).toBe(nodeConfigurationPage());
   });
 });

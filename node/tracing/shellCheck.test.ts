@@ -15,7 +15,7 @@ afterAll(() => {
 
 /** Runs the shell commands from the documentation on one stream of a file. */
 function check(path: string, node: string, stream: string): string {
-  const page = readFileSync(new URL('../../docs/audit/record-chain.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../docs/reference/record-chain.md', import.meta.url), 'utf8');
   const [, lines = ''] = /```sh\n([\s\S]*?)```/.exec(page) ?? [];
   const script = lines
     .replace('peer0.org1.example.com', node)

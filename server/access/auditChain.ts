@@ -1,7 +1,7 @@
 import { sha256Hex } from '#base/sha256.ts';
 
 /**
- * The hash chain of the audit trail, in the way of the record chain (docs/audit/record-chain.md): each entry is one line of JSON that ends
+ * The hash chain of the audit trail, in the way of the record chain (docs/reference/record-chain.md): each entry is one line of JSON that ends
  * with `,"chain":"<64 hex digits>"}`, and its content is the line without this member.
  *
  * ```

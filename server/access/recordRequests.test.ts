@@ -2,10 +2,10 @@ import { copyFileSync, readFileSync, renameSync, statSync, writeFileSync } from 
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { z } from 'zod';
 import { block, writes } from '#store/conformance/keyBlocks.ts';
 import { expectProblem } from '#test/kit/server/answers.ts';
 import { BrowserSession } from '#test/kit/server/browserSession.ts';
+import { callsOf } from '#test/kit/server/everyCall.ts';
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { COMPLETE, sampleRecords } from '#test/kit/server/sampleRecords.ts';
 import { MadeLedger } from '#test/kit/ledger/madeLedger.ts';
@@ -20,23 +20,18 @@ const file = join(folder.path, 'accounts.db');
 const EVIDENCE = `/api/v1/evidence.zip?txId=${COMPLETE}`;
 /** Every operation that does not answer in JSON is an export, unless it is listed here. */
 const NOT_EXPORTS = new Set(['docs', 'live', 'metrics']);
-/** Values that the sample records have, for the parameters that an export requires. */
+/** Values that the sample records have, for the parameters that an export requires. The others come from its example. */
 const REQUIRED = { chaincode: 'app', key: 'ben', account: 'ben' };
 /** The exports that need other values. */
-const ADDRESSES: Readonly<Record<string, (path: string) => string>> = {
-  exportEvidence: () => EVIDENCE,
-  exportKeyHistory: (path) => `${path}?chaincode=basic&key=car`,
+const ADDRESSES: Readonly<Record<string, string>> = {
+  exportEvidence: EVIDENCE,
+  exportKeyHistory: '/api/v1/keys/history.csv?chaincode=basic&key=car',
+  exportQuery: '/api/v1/query.csv?question={"from":{"chaincode":"app","of":"events","name":"Transfer"}}',
 };
-
-function withRequired(path: string, query: z.ZodType): string {
-  const missing = new Set(query.safeParse({}).error?.issues.map((issue) => issue.path[0]));
-  const parameters = Object.entries(REQUIRED).filter(([name]) => missing.has(name));
-  return parameters.length === 0 ? path : `${path}?${new URLSearchParams(parameters).toString()}`;
-}
 
 const EXPORTS = [
   ...OPERATIONS.filter(({ kind, id }) => kind === 'raw' && !NOT_EXPORTS.has(id)).map(
-    ({ id, path, query }) => ADDRESSES[id]?.(path) ?? withRequired(path, query),
+    (operation) => ADDRESSES[operation.id] ?? callsOf(operation, { known: REQUIRED })[0]!.path,
   ),
   `/api/v1/traces/${COMPLETE}?records=true`,
 ];

@@ -1,3 +1,5 @@
+import type { Timer } from '#base/clock.ts';
+import { onTicks } from '#base/ticks.ts';
 import type { AuditEvent } from './auditTrail.ts';
 
 const WINDOW_MS = 60_000;
@@ -18,12 +20,12 @@ export class RefusalRecorder {
   readonly #windows = new Map<string, Window>();
   readonly #write: Write;
   readonly #now: () => number;
-  readonly #timer: NodeJS.Timeout;
+  readonly #timer: Timer;
 
   constructor(write: Write, now: () => number) {
     this.#write = write;
     this.#now = now;
-    this.#timer = setInterval(() => this.#finish(now() - WINDOW_MS), WINDOW_MS).unref();
+    this.#timer = onTicks(WINDOW_MS, () => this.#finish(now() - WINDOW_MS));
   }
 
   /** Returns a promise if an entry is still being saved. */
@@ -44,7 +46,7 @@ export class RefusalRecorder {
   }
 
   close(): void {
-    clearInterval(this.#timer);
+    this.#timer.cancel();
     this.#finish(Number.POSITIVE_INFINITY);
   }
 

@@ -1,4 +1,5 @@
 import type { Logger } from 'pino';
+import { untilTick } from '#base/ticks.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { SIGN_IN_CHECKPOINT } from '#trace/checkpoints/signInMark.ts';
 import type { Access, AccessOptions } from './access.ts';
@@ -79,7 +80,7 @@ export class SignInMarker {
   #checkLater(): void {
     if (!this.#isClosed) {
       const check = () => void (this.#checking = this.#check().then(() => this.#checkLater()));
-      this.#timer = setTimeout(check, this.#isRequired ? CHECK_MS.closed : CHECK_MS.open).unref();
+      this.#timer = setTimeout(check, untilTick(this.#isRequired ? CHECK_MS.closed : CHECK_MS.open)).unref();
     }
   }
 

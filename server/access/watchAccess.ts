@@ -1,4 +1,5 @@
 import type { Response } from 'express';
+import { onTicks } from '#base/ticks.ts';
 import { cutOff } from '../http/transport/cutOff.ts';
 import { gateResponse } from '../http/transport/holdResponse.ts';
 
@@ -29,8 +30,8 @@ export function watchAccess(response: Response, hasAccess: HasAccess, everyMs: n
     }
   };
   gateResponse(response, { beforeSending: check });
-  const timer = setInterval(() => void check(), everyMs).unref();
-  response.once('close', () => clearInterval(timer));
+  const timer = onTicks(everyMs, () => void check());
+  response.once('close', () => timer.cancel());
   // This must run before Node's own listener, which closes the connection or shortens its timeout.
   response.prependOnceListener('finish', () => {
     if (response.hasHeader('Content-Disposition')) {
@@ -49,11 +50,11 @@ function watchDelivery(response: Response, hasAccess: HasAccess, everyMs: number
   // After `Connection: close`, only the sending side is closed, because a socket that is gone cannot be reset.
   socket.destroySoon = () => void socket.end();
   response.once('close', () => socket.setTimeout(timeout));
-  const timer = setInterval(() => {
+  const timer = onTicks(everyMs, () => {
     if (socket.destroyed || socket.bytesRead > bytesRead) {
-      clearInterval(timer);
+      timer.cancel();
     } else {
       void Promise.resolve(hasAccess()).then((isAllowed) => isAllowed || cutOff(response));
     }
-  }, everyMs).unref();
+  });
 }

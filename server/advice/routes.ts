@@ -21,6 +21,7 @@ export const Conflicts = z.object({
 
 export const getConflicts = jsonOperation({
   id: 'getConflicts',
+  shows: 'records',
   path: '/api/v1/conflicts',
   tag: 'traces',
   long: { reads: 'store', module: import.meta.url },
@@ -52,6 +53,7 @@ export const AdviceList = z.object({
 
 export const listAdvice = jsonOperation({
   id: 'listAdvice',
+  shows: 'recordsAndContents',
   path: '/api/v1/advice',
   tag: 'traces',
   long: { reads: 'store', module: import.meta.url },

@@ -1,5 +1,6 @@
 import { BYTE_ORDER_MARK, csvLine } from '#base/csvLine.ts';
 import type { Coverage, Holder, Statement, Transfer } from '#ledger/assets/answers.ts';
+import { sidesOf } from '#ledger/assets/statementEntries.ts';
 import type { Account } from '#ledger/names/account.ts';
 import { accountLabel } from '#ledger/names/accountLabel.ts';
 import { caveatsOf, hasCertainFigures } from '#ledger/wording/certainty.ts';
@@ -17,6 +18,8 @@ export interface Table<Item> {
   readonly headings: readonly string[];
   /** Further headings that only a file has, because their cells are long. */
   readonly details: readonly string[];
+  /** Headings that only some files have. They come last, because programs read the columns by position. */
+  readonly further?: readonly string[];
   /** Whether its rows come from `transferRow`. */
   readonly hasTransfers?: true;
   readonly rowsOf: (item: Item) => Row | readonly Row[];
@@ -81,6 +84,7 @@ export async function* csvParts<Item>(table: Table<Item>, { coverage, pages }: L
     ...Object.keys(shared),
     ...(hasTransfersByDate ? [COUNTS_AT] : []),
     ...Object.keys(saved),
+    ...(table.further ?? []),
   ];
   const line = (row: Row) => csvLine(headings.map((name) => row[name] ?? shared[name] ?? saved[name] ?? null));
   yield BYTE_ORDER_MARK + csvLine(headings);
@@ -97,10 +101,13 @@ export const TRANSFER_TABLE: Table<Transfer> = {
   rowsOf: transferRow,
 };
 
-export const holderTable = ({ lastBlock }: Coverage): Table<Holder> => ({
+export const holderTable = ({ lastBlock, hasComputedBalances }: Coverage): Table<Holder> => ({
   headings: ['Account', 'Asset', 'Amount', 'Paid', 'Received'],
   details: ['Block', ...ACCOUNT_DETAILS],
+  further: hasComputedBalances ? ['Amount is', 'Paid to itself'] : [],
   rowsOf: (one) => ({
+    'Amount is': 'computed from transfers',
+    'Paid to itself': one.paidToSelf?.amount,
     Block: lastBlock,
     ...accountCells('Account', one.account),
     Asset: one.asset,
@@ -113,15 +120,12 @@ export const holderTable = ({ lastBlock }: Coverage): Table<Holder> => ({
 /** The opening balances, the transfers and the closing balances. A different balance in the ledger gets a further row. */
 export function statementCsv(statement: Statement, transfers: Pages<Transfer>): AsyncGenerator<string> {
   const { account, assets, firstBlock, lastBlock } = statement;
-  const entryOf = (one: Transfer): Row => ({
-    ...transferRow(one),
-    Entry: one.to?.id === account.id ? 'in' : 'out',
-    Balance: one.balance,
-  });
+  const entriesOf = (one: Transfer): Row[] =>
+    sidesOf(one, account.id).map((Entry) => Object.assign({ Entry, Balance: one.balance }, transferRow(one)));
   async function* pages(): AsyncGenerator<readonly Row[]> {
     yield assets.map((one) => balanceRow('opening balance', firstBlock, one.asset, one.opening));
     for await (const page of transfers) {
-      yield page.map(entryOf);
+      yield page.flatMap(entriesOf);
     }
     yield assets.map((one) => balanceRow('closing balance', lastBlock, one.asset, one.closing));
     yield assets

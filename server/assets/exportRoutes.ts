@@ -1,11 +1,11 @@
 import { rawOperation } from '../http/operation.ts';
 import { sendExport } from '../http/sendExport.ts';
-import { csvParts, holderTable, statementCsv, TRANSFER_TABLE } from './assetCsv.ts';
+import { csvParts, holderTable, TRANSFER_TABLE } from './assetCsv.ts';
 import { withAccountId } from './chooseAccount.ts';
 import { type AssetsContext, openAssets } from './openAssets.ts';
 import { NEEDS_RIGHT, OF_CHAINCODE } from './routes.ts';
 import { HolderListQuery, StatementQuery, TransferListQuery } from './schemas.ts';
-import { allHolders, allTransfers } from './wholeList.ts';
+import { allHolders, allTransfers, statementTable } from './wholeList.ts';
 
 const AS_TABLE = {
   ...OF_CHAINCODE,
@@ -17,6 +17,7 @@ const AS_TABLE = {
 export const exportTransfers = rawOperation({
   ...AS_TABLE,
   id: 'exportTransfers',
+  shows: 'onlyContents',
   path: '/api/v1/assets/transfers.csv',
   summary: 'Transfers as a table',
   query: TransferListQuery.omit({ limit: true, cursor: true }),
@@ -31,6 +32,7 @@ export const exportTransfers = rawOperation({
 export const exportHolders = rawOperation({
   ...AS_TABLE,
   id: 'exportHolders',
+  shows: 'onlyContents',
   path: '/api/v1/assets/holders.csv',
   summary: 'Holders as a table',
   query: HolderListQuery.omit({ limit: true, cursor: true }),
@@ -44,15 +46,14 @@ export const exportHolders = rawOperation({
 export const exportStatement = rawOperation({
   ...AS_TABLE,
   id: 'exportStatement',
+  shows: 'onlyContents',
   path: '/api/v1/assets/statement.csv',
   summary: 'The statement of an account as a table',
   query: StatementQuery,
   exampleQuery: 'channel=mychannel&chaincode=token&account=bob',
   async handle({ query }, context: AssetsContext, response) {
     using ending = new DisposableStack();
-    const assets = await openAssets(context, query, true, ending);
-    const asked = withAccountId(assets, query);
-    const parts = statementCsv(assets.statement(asked.account, asked), allTransfers(assets, asked).pages);
+    const { parts } = statementTable(await openAssets(context, query, true, ending), query);
     await sendExport(response, 'statement.csv', 'text/csv', parts);
   },
 });

@@ -48,15 +48,7 @@ export async function openAssets(
 ): Promise<AssetReader> {
   contents.require();
   const channel = await channelOfChaincode(store, choice);
-  return assetsIn(await contents.ledger(store, channel, { isExport }), choice, ending);
-}
-
-/** @throws ApiProblem of `missingAssets` */
-export async function assetsIn(
-  ledger: OpenLedger,
-  choice: AssetChoice,
-  ending?: DisposableStack,
-): Promise<AssetReader> {
+  const ledger = await contents.ledger(store, channel, { isExport });
   const assets = await ledger.assets(choice.chaincode, ending, choice.mapping);
   if (assets === null) {
     throw await missingAssets(ledger, choice);

@@ -7,6 +7,7 @@ import {
   Statement,
   TransferList,
 } from '#ledger/assets/answers.ts';
+import type { AssetScope } from '#ledger/assets/assetReader.ts';
 import { jsonOperation } from '../http/operation.ts';
 import { channelNotices } from '../names/knownNames.ts';
 import { chooseAccount, withAccountId } from './chooseAccount.ts';
@@ -37,25 +38,36 @@ export const OF_CHAINCODE = {
   exampleQuery: 'channel=mychannel&chaincode=token',
 } as const;
 
+/** The overview of each mapping, on one channel or on all. Only the command narrows the scope. */
+export async function requestedOverviews(
+  { store, contents }: AssetsContext,
+  channel: string | undefined,
+  scope: AssetScope,
+) {
+  contents.require();
+  await channelNotices(store, { channel, strict: true }, true);
+  const open = (name: string) => contents.ledger(store, name);
+  return askAllAssets(store, open, channel, (assets) => assets.overview(scope));
+}
+
 export const listAssets = jsonOperation({
   ...OF_ALL,
   id: 'listAssets',
+  shows: 'onlyContents',
   path: '/api/v1/assets',
   summary: 'The chaincodes that have assets',
   description: `A chaincode is listed once for each mapping by which FTL reads its transfers. ${NEEDS_RIGHT}`,
   query: AssetListQuery,
   answer: { name: 'AssetList', schema: AssetList, description: 'The chaincodes', example: EXAMPLES.LIST },
-  async handle({ query }, { store, contents }: AssetsContext) {
-    contents.require();
-    await channelNotices(store, { ...query, strict: true }, true);
-    const open = (channel: string) => contents.ledger(store, channel);
-    return { body: await askAllAssets(store, open, query.channel, (assets) => assets.overview({})) };
+  async handle({ query }, context: AssetsContext) {
+    return { body: await requestedOverviews(context, query.channel, {}) };
   },
 });
 
 export const listAssetAccounts = jsonOperation({
   ...OF_ALL,
   id: 'listAssetAccounts',
+  shows: 'onlyContents',
   path: '/api/v1/assets/accounts',
   summary: 'The accounts of a name or an identity in all chaincodes',
   description: NEEDS_RIGHT,
@@ -81,6 +93,7 @@ export const listAssetAccounts = jsonOperation({
 export const getAssetOverview = jsonOperation({
   ...OF_CHAINCODE,
   id: 'getAssetOverview',
+  shows: 'onlyContents',
   path: '/api/v1/assets/overview',
   summary: 'The supply, mints, burns and payments of each asset',
   description: `Different assets are never added. ${NEEDS_RIGHT}`,
@@ -95,6 +108,7 @@ export const getAssetOverview = jsonOperation({
 export const listTransfers = jsonOperation({
   ...OF_CHAINCODE,
   id: 'listTransfers',
+  shows: 'onlyContents',
   path: '/api/v1/assets/transfers',
   summary: 'Who paid whom',
   description: `Only valid transactions count. Change that returns to the payer is not a transfer. ${NEEDS_RIGHT}`,
@@ -114,6 +128,7 @@ export const listTransfers = jsonOperation({
 export const listHolders = jsonOperation({
   ...OF_CHAINCODE,
   id: 'listHolders',
+  shows: 'onlyContents',
   path: '/api/v1/assets/holders',
   summary: 'Who holds what',
   description: `The holdings after a block, or before a time. ${NEEDS_RIGHT}`,
@@ -128,6 +143,7 @@ export const listHolders = jsonOperation({
 export const getStatement = jsonOperation({
   ...OF_CHAINCODE,
   id: 'getStatement',
+  shows: 'onlyContents',
   path: '/api/v1/assets/statement',
   summary: 'The statement of an account',
   description: `Its opening balance, what came in and went out with whom, and its closing balance. ${NEEDS_RIGHT}`,
@@ -143,6 +159,7 @@ export const getStatement = jsonOperation({
 export const getFlows = jsonOperation({
   ...OF_CHAINCODE,
   id: 'getFlows',
+  shows: 'onlyContents',
   path: '/api/v1/assets/flows',
   summary: 'Where the assets of an account came from, or went',
   description: `One step, in the order of time. For balances, a path of several steps is only a possible path. ${NEEDS_RIGHT}`,
@@ -158,6 +175,7 @@ export const getFlows = jsonOperation({
 export const listPatterns = jsonOperation({
   ...OF_CHAINCODE,
   id: 'listPatterns',
+  shows: 'onlyContents',
   path: '/api/v1/assets/patterns',
   summary: 'Chains, rings and repeated payments',
   description: `A pattern does not show that anybody did wrong. ${NEEDS_RIGHT}`,
@@ -172,6 +190,7 @@ export const listPatterns = jsonOperation({
 export const listDiscrepancies = jsonOperation({
   ...OF_CHAINCODE,
   id: 'listDiscrepancies',
+  shows: 'onlyContents',
   path: '/api/v1/assets/discrepancies',
   summary: 'Transfers that differ from the written balances',
   description: `The overview says whether the mapping allows this comparison. ${NEEDS_RIGHT}`,

@@ -54,7 +54,7 @@ export const TransferListQuery = StatementQuery.partial({ account: true }).exten
   type: z
     .enum(TRANSFER_TYPES)
     .describe(
-      '`delegated`: the payer is a client other than the signer. `unidentified`: no known certificate matches the payee',
+      '`delegated`: the payer is a client other than the signer. `unidentified`: no known certificate matches the payee. `self`: the payer is the payee',
     )
     .optional(),
   min: Amount.describe('The smallest amount, inclusive').optional(),

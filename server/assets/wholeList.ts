@@ -1,7 +1,10 @@
+import type { z } from 'zod';
 import { giveWay } from '#base/priority.ts';
 import type { Coverage, Holder, Transfer } from '#ledger/assets/answers.ts';
 import type { AssetReader, HolderQuery, TransferQuery } from '#ledger/assets/assetReader.ts';
-import type { Listed } from './assetCsv.ts';
+import { type Listed, statementCsv } from './assetCsv.ts';
+import { withAccountId } from './chooseAccount.ts';
+import type { StatementQuery } from './schemas.ts';
 
 const PAGE_SIZE = 1000;
 
@@ -13,6 +16,13 @@ export const allTransfers = (assets: AssetReader, query: TransferQuery): Listed<
 
 export const allHolders = (assets: AssetReader, query: HolderQuery): Listed<Holder> =>
   wholeList(query.limit, (paging) => assets.holders({ ...query, ...paging }));
+
+/** An account's statement, and the parts of its CSV file, which has all its transfers. */
+export function statementTable(assets: AssetReader, query: z.output<typeof StatementQuery>) {
+  const asked = withAccountId(assets, query);
+  const statement = assets.statement(asked.account, asked);
+  return { statement, parts: statementCsv(statement, allTransfers(assets, asked).pages) };
+}
 
 /** The first page is read at once, so that its errors and omissions are known before any output begins. */
 function wholeList<Item>(

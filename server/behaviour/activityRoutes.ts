@@ -13,6 +13,7 @@ const MAX_TRANSACTIONS = 20_000;
 
 export const getActivity = jsonOperation({
   id: 'getActivity',
+  shows: 'records',
   path: '/api/v1/activity',
   tag: 'traces',
   long: { reads: 'store', module: import.meta.url },

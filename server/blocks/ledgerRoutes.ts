@@ -12,6 +12,7 @@ const PEERS = ['Org1MSP/peer0.org1.example.com', 'Org2MSP/peer0.org2.example.com
 
 export const listLedgers = jsonOperation({
   id: 'listLedgers',
+  shows: 'records',
   path: '/api/v1/ledgers',
   tag: 'network',
   summary: 'Whether the peers of each channel have the same ledger',

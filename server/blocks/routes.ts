@@ -2,7 +2,6 @@ import { cursorBelow } from '#store/core/pages.ts';
 import { BlockDetails } from '#trace/block.ts';
 import { readHashStart } from '#trace/search/writtenHash.ts';
 import { ApiProblem } from '../http/problems.ts';
-import { describedBlock } from './describedBlock.ts';
 import { BLOCK_DETAILS_EXAMPLE, BLOCK_EXAMPLE } from './examples.ts';
 import { given } from '../http/given.ts';
 import { channelNotices } from '../names/knownNames.ts';
@@ -11,6 +10,7 @@ import { BlockList, BlockListQuery, BlockParams } from './schemas.ts';
 
 export const listBlocks = jsonOperation({
   id: 'listBlocks',
+  shows: 'records',
   path: '/api/v1/blocks',
   tag: 'network',
   summary: 'Blocks, newest first',
@@ -39,6 +39,7 @@ export const listBlocks = jsonOperation({
 
 export const getBlock = jsonOperation({
   id: 'getBlock',
+  shows: 'records',
   path: '/api/v1/blocks/{channel}/{number}',
   tag: 'network',
   summary: 'One block with its transactions, its delivery to the peers, and the time when each peer committed it',
@@ -47,11 +48,17 @@ export const getBlock = jsonOperation({
   answer: { name: 'BlockDetails', schema: BlockDetails, description: 'The block', example: BLOCK_DETAILS_EXAMPLE },
   problems: ['block_not_found'],
   exampleParams: { channel: 'mychannel', number: '4' },
-  async handle({ params }, { store }) {
-    const block = await describedBlock(store, params.channel, params.number);
+  async handle({ params: { channel, number } }, { store }) {
+    const block = await store.block(channel, number);
     if (block === null) {
       throw new ApiProblem('block_not_found');
     }
-    return { body: block, cache: 'revalidate' };
+    const before = number === 0 ? null : await store.block(channel, number - 1);
+    const previousHashMatches = isSame(block.previousHash, before?.hash ?? null);
+    return { body: { ...block, previousHashMatches }, cache: 'revalidate' };
   },
 });
+
+function isSame(a: string | null, b: string | null): boolean | null {
+  return a === null || b === null ? null : a === b;
+}

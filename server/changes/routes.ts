@@ -30,6 +30,7 @@ const MAX_CANDIDATES = 20;
 
 export const listChanges = jsonOperation({
   id: 'listChanges',
+  shows: 'records',
   path: '/api/v1/changes',
   tag: 'network',
   summary: 'Changes to the rules, newest first, with who signed them',
@@ -184,6 +185,7 @@ async function definitionItem(
 
 export const inWords = ({
   text,
+  effect: _effect,
   element: _element,
   policy: _policy,
   transition: _transition,

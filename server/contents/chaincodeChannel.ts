@@ -27,6 +27,12 @@ export interface ChaincodeChoice {
 export const channelNames = async (store: AnyReader): Promise<string[]> =>
   (await store.channels()).map(({ channel }) => channel).filter((name) => name !== '');
 
+/** Whether a request that names this chaincode can mean the channel. */
+export const isOnChannel = async (store: AnyReader, choice: ChaincodeChoice, channel: string): Promise<boolean> =>
+  choice.channel === undefined
+    ? (await usedOn(store, choice.chaincode, [channel])).length > 0
+    : choice.channel === channel;
+
 /**
  * Returns the channel that a request names, or else the only channel that has the chaincode.
  * @throws ApiProblem `chaincode_not_found`, `invalid_request`

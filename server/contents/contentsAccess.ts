@@ -14,6 +14,8 @@ import type { TransactionContents } from './schemas.ts';
 /** After this time, a request is answered from the blocks that were read so far, and the answer says so. */
 const LEDGER_WAIT_MS = 3000;
 
+export type Ledgers = Pick<LedgerIndexes, 'open' | 'transfersOf'>;
+
 /** A handler declares this context to access contents. */
 export interface ContentsContext {
   readonly contents: ContentsAccess;
@@ -28,14 +30,14 @@ export class ContentsAccess {
   readonly isAllowed: boolean;
   readonly #principal: Principal;
   readonly #trail: ContentsTrail | null;
-  readonly #ledgers: () => LedgerIndexes;
+  readonly #ledgers: () => Ledgers | Promise<Ledgers>;
   #ledgerDeadline: number | undefined;
 
   /**
-   * @param trail null in a command, which has no audit trail
+   * @param trail null in a command, which has no audit trail, and for rules, whose findings are recorded when they are shown
    * @param ledgers returns the indexes of the request's network
    */
-  constructor(principal: Principal, trail: ContentsTrail | null, ledgers: () => LedgerIndexes) {
+  constructor(principal: Principal, trail: ContentsTrail | null, ledgers: () => Ledgers | Promise<Ledgers>) {
     this.isAllowed = principal.contents === true;
     this.#principal = principal;
     this.#trail = trail;
@@ -63,7 +65,7 @@ export class ContentsAccess {
     // The channels of one request share the time.
     this.#ledgerDeadline ??= performance.now() + LEDGER_WAIT_MS;
     const waitMs = Math.max(0, this.#ledgerDeadline - performance.now());
-    return this.#ledgers().open(store, channel, isExport || this.#trail === null ? {} : { waitMs });
+    return (await this.#ledgers()).open(store, channel, isExport || this.#trail === null ? {} : { waitMs });
   }
 
   /**
@@ -75,10 +77,13 @@ export class ContentsAccess {
       return [];
     }
     this.noteShown();
-    return this.#ledgers().transfersOf(store, trace, contents);
+    return (await this.#ledgers()).transfersOf(store, trace, contents);
   }
 
-  /** Whether the user may see the values in which endorsements differ. `maskedTrace` says why a mask hides them from everybody. */
+  /**
+   * Whether the user may see the values in which endorsements differ. With any mask, they are withheld as a whole. Logs cut them, and name
+   * neither the other values of the transaction nor the chaincodes that it called, so no part is known to be free of masked values.
+   */
   async showsEndorsedValues(store: AnyReader): Promise<boolean> {
     return this.isAllowed && !(await hasMasks(store));
   }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { expect, it, onTestFinished } from 'vitest';
+import { withApiOf } from '#app/cli/api/withApi.ts';
 import { evidenceExport } from '#app/evidence/evidenceExport.ts';
 import { importAll } from '#collector/importAll.ts';
 import { loadOptions } from '#app/config/loadOptions.ts';
@@ -11,7 +12,6 @@ import { RecordChain } from '#trace/record/recordChain.ts';
 import { EvidenceFiles } from '#test/kit/evidence/changedEvidence.ts';
 import { testServer } from '#test/kit/server/runningServer.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
-import { maskedTrace } from '#trace/contents/endorsedValues.ts';
 import type { Principal } from '../http/principal.ts';
 
 const SECRET = 'Zoe Smith';
@@ -100,6 +100,8 @@ it.each([
   [['Owner'], false],
 ])('shows endorsed values in a terminal trace only if no mask is set (masks %j, shown: %s)', async (masks, isShown) => {
   const { store } = await served(ALLOWED, masks);
-  const trace = await maskedTrace(store, (await store.trace({ channel: 'trade', txId: DIFFERING }))!);
+  const whole = (await store.trace({ channel: 'trade', txId: DIFFERING }))!;
+  const { options } = loadOptions({ flags: {}, environment: {} });
+  const trace = await withApiOf(options, store, (_, { contents }) => contents.shownTrace(store, whole));
   expect(JSON.stringify(trace).includes(SECRET)).toBe(isShown);
 });

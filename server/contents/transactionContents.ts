@@ -6,6 +6,8 @@ import { isCutKey } from '#trace/keys/keyParts.ts';
 import type { KeyReader } from '#trace/keys/keyReader.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 import type { Trace } from '#trace/trace.ts';
+import type { RequestContext } from '../http/operation.ts';
+import type { ContentsContext } from './contentsAccess.ts';
 import { type EarlierValue, MAX_EARLIER_VALUES, type TransactionContents } from './schemas.ts';
 
 type ReadContents = (keys: readonly TraceKey[]) => Promise<readonly Contents[]>;
@@ -13,8 +15,14 @@ type Unknown = NonNullable<EarlierValue['unknown']>;
 /** The write that preceded a transaction; null if the key had no value, or the reason why it is unknown. */
 type Previous = KeyEntry | null | Unknown;
 
+/** What a transaction did and moved. @throws ApiProblem `audit_trail_unavailable` */
+export async function transactionContents({ store, contents }: RequestContext & ContentsContext, trace: Trace) {
+  const found = await effectsOf(store, (keys) => contents.read(store, keys), trace);
+  return { ...found, transfers: await contents.transfers(store, trace, found) };
+}
+
 /** What a transaction did, with the value that each written key had before. */
-export async function transactionContents(
+async function effectsOf(
   store: Pick<KeyReader, 'keyState'>,
   read: ReadContents,
   trace: Trace,

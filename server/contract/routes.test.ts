@@ -16,11 +16,12 @@ import { LongReads } from '../longReads/longReads.ts';
 import { OPERATIONS } from '../operations.ts';
 import { parseInput } from '../http/parseInput.ts';
 import { OPENAPI_FILE, openApiText } from '../../build/openApiPage.ts';
+import { IDLE_DEMONSTRATION } from '#test/kit/server/idleDemonstration.ts';
 
 let server: TestServer;
 let document: OpenApiDocument;
 beforeAll(async () => {
-  server = await testServer();
+  server = await testServer({ demonstration: IDLE_DEMONSTRATION });
   document = (await (await server.get('/api/v1/openapi.json')).json()) as OpenApiDocument;
 });
 afterAll(() => server.stop());

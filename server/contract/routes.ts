@@ -14,6 +14,7 @@ export function contractOperations(operations: () => readonly Operation[]): read
   return [
     jsonOperation({
       id: 'openapi',
+      shows: 'nothing',
       path: '/api/v1/openapi.json',
       tag: 'service',
       scope: 'server',
@@ -31,6 +32,7 @@ export function contractOperations(operations: () => readonly Operation[]): read
     }),
     rawOperation({
       id: 'docs',
+      shows: 'nothing',
       path: '/api/docs',
       tag: 'service',
       scope: 'server',

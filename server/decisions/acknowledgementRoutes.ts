@@ -23,13 +23,15 @@ const TEXTS = defineTexts('acknowledgements', {
 });
 
 const MAX_ACKNOWLEDGEMENTS = 1000;
+/** The subjects of the list "Worth a look", where a later transaction brings an acknowledged entry back. */
+const LISTED: ReadonlySet<FindingSubject['type']> = new Set(['entry', 'rule_finding', 'network_finding']);
 
 const Entry = z.object({
   acknowledged: z.boolean().describe('False: the previous acknowledgement was withdrawn'),
   until: z
     .string()
     .nullable()
-    .describe('For a kind of finding: start of the last transaction that the acknowledgement covers'),
+    .describe('For a kind of finding or an entry: start of the last transaction that the acknowledgement covers'),
   note: z.string().nullable(),
   ...DecidedBy,
 });
@@ -45,7 +47,7 @@ export const NewAcknowledgement = z.strictObject({
   until: z.iso
     .datetime({ offset: true })
     .describe(
-      'For a kind of finding: start of the last transaction that the person has seen. Later findings stay unacknowledged. Default: the last transaction in the store',
+      'For a kind of finding: start of the last transaction that the person has seen. Later findings stay unacknowledged. Default: the last transaction in the store. For an entry: its `at`, and by default the present',
     )
     .optional(),
   note: Note,
@@ -69,6 +71,7 @@ const EXAMPLE: z.infer<typeof Acknowledgement> = {
 
 export const listAcknowledgements = jsonOperation({
   id: 'listAcknowledgements',
+  shows: 'recordsAndContents',
   path: '/api/v1/acknowledgements',
   tag: 'decisions',
   summary: 'Findings and incidents that people have acknowledged, the latest first',
@@ -98,6 +101,7 @@ export const listAcknowledgements = jsonOperation({
 
 export const addAcknowledgement = jsonOperation({
   id: 'addAcknowledgement',
+  shows: 'recordsAndContents',
   path: '/api/v1/acknowledgements',
   method: 'post',
   tag: 'decisions',
@@ -143,6 +147,7 @@ export const addAcknowledgement = jsonOperation({
         acknowledged,
         ...(acknowledged &&
           subject.type === 'finding_kind' && { until: await lastCovered(store, subject.code, until) }),
+        ...(acknowledged && LISTED.has(subject.type) && until !== undefined && { until: asUtc(until) }),
         ...(note !== undefined && { note }),
       };
       return { by, kind: ACKNOWLEDGEMENT, subject: text, content };

@@ -6,6 +6,7 @@ import { ApiProblem } from '../http/problems.ts';
 import type { Input } from '../http/operation.ts';
 import { omitFromTrail } from '../http/soughtContents.ts';
 import type { Principal } from '../http/principal.ts';
+import { isEntryId } from '../journal/entryIds.ts';
 import type { JournalContext } from '../journal/journal.ts';
 import type { RulesContext } from '../rules/ownRules.ts';
 import { networkFindings } from '../register/networkFindings.ts';
@@ -16,29 +17,31 @@ const TEXTS = defineTexts('existingSubject', {
   noFinding: ['The transaction has no finding {code}.', '该交易没有问题 {code}。'],
   noParticipant: ['No collected record mentions this node or client.', '已收集的记录均未提到该节点或客户端。'],
   noRuleFinding: ['No rule that you may see has a finding with this ID.', '您可查看的规则中没有具有此 ID 的问题。'],
+  noEntry: ['No entry that you may see has this ID.', '您可查看的条目中没有具有此 ID 的条目。'],
   noNetworkFinding: ['There is no finding about the network with this ID.', '没有具有此 ID 的网络问题。'],
 });
 
 export type DecisionContext = JournalContext & RulesContext;
 
 const noRuleFinding = () => new ApiProblem('finding_not_found', { detail: TEXTS.noRuleFinding() });
+const noEntry = () => new ApiProblem('finding_not_found', { detail: TEXTS.noEntry() });
 
 /**
- * Protects the findings of rules, and the notes about them. Call it before anything that reads earlier decisions.
- * @throws ApiProblem `finding_not_found` for a finding of a rule that is hidden
+ * Protects the findings of rules and the entries of "Worth a look", and the notes about them. Call it before anything that reads earlier decisions.
+ * @throws ApiProblem `finding_not_found` for a finding of a rule that is hidden, or a hidden entry
  */
 export async function requireShown(
   { rules }: RulesContext,
   { principal, request }: Pick<Input<never, never>, 'principal' | 'request'>,
   subject: Subject,
 ): Promise<void> {
-  if (subject.type === 'rule_finding') {
+  if (subject.type === 'rule_finding' || subject.type === 'entry') {
     // Keep the finding's ID out of the trail. It is a hash of the transaction ID, and would reveal the match to users without contents.
     const usesContents = !(await rules.shownSubjects({ contents: false }))(subject);
     omitFromTrail(request, 'note', ...(usesContents ? ['subject'] : []));
   }
   if (!(await rules.shownSubjects(principal))(subject)) {
-    throw noRuleFinding();
+    throw subject.type === 'entry' ? noEntry() : noRuleFinding();
   }
 }
 
@@ -99,6 +102,11 @@ export async function requireSubject(
       }
       return;
     }
+    case 'entry':
+      if (!isEntryId(subject.id)) {
+        throw noEntry();
+      }
+      return;
     case 'finding_kind':
   }
 }

@@ -57,6 +57,7 @@ const EXAMPLE: FollowUp = {
 
 export const listFollowUps = jsonOperation({
   id: 'listFollowUps',
+  shows: 'recordsAndContents',
   path: '/api/v1/follow-ups',
   tag: 'decisions',
   summary: 'Transactions, identities, findings and incidents that people follow up, the latest change first',
@@ -75,6 +76,7 @@ export const listFollowUps = jsonOperation({
 
 export const addFollowUp = jsonOperation({
   id: 'addFollowUp',
+  shows: 'recordsAndContents',
   path: '/api/v1/follow-ups',
   method: 'post',
   tag: 'decisions',
@@ -141,6 +143,7 @@ const linesOf = (item: FollowUp): string =>
 
 export const exportFollowUps = rawOperation({
   id: 'exportFollowUps',
+  shows: 'recordsAndContents',
   path: '/api/v1/follow-ups.csv',
   tag: 'decisions',
   summary: 'The follow-up list as a table, with one line per entry of the history',

@@ -60,6 +60,7 @@ const EXAMPLE: OpenFinding = {
 
 export const listOpenFindings = jsonOperation({
   id: 'listOpenFindings',
+  shows: 'records',
   path: '/api/v1/open-findings',
   tag: 'decisions',
   summary: 'Findings of a time range by code, with the number of unacknowledged findings',

@@ -36,6 +36,7 @@ async function noticesFor({ store, contents }: Context, search: TraceQuery, isEm
 
 export const getLatencyMap = jsonOperation({
   id: 'getLatencyMap',
+  shows: 'recordsAndContents',
   path: '/api/v1/latency-map',
   tag: 'traces',
   long: { reads: 'store', module: import.meta.url },
@@ -71,6 +72,7 @@ export const getLatencyMap = jsonOperation({
 
 export const getDifferences = jsonOperation({
   id: 'getDifferences',
+  shows: 'recordsAndContents',
   path: '/api/v1/differences',
   tag: 'traces',
   summary: 'How selected transactions differ from the rest',

@@ -4,7 +4,7 @@ import type { Missing } from '#evidence/format.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import type { Visibility } from '#trace/visibility.ts';
 
-export type EvidenceTopic = Pick<PlanOptions, 'subject' | 'statement'>;
+export type EvidenceTopic = Pick<PlanOptions, 'subject' | 'statement' | 'steps'>;
 
 export interface EvidenceRequest extends EvidenceTopic {
   /** The store as the user may see it. */

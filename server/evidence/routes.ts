@@ -1,3 +1,4 @@
+import type { Logger } from 'pino';
 import { z } from 'zod';
 import { EvidenceError } from '#evidence/evidenceError.ts';
 import { Missing, type Subject } from '#evidence/format.ts';
@@ -12,16 +13,18 @@ import { type Principal, requireOperator } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { ALONE, type ReplicaOptions } from '../http/replicas.ts';
 import { issueMessage } from '../http/issueTexts.ts';
-import { asUtc } from '../http/given.ts';
+import { asUtc, given } from '../http/given.ts';
 import { longPart } from '../http/longPart.ts';
 import { untilDoneOrSlow } from '../http/transport/slowClients.ts';
 import { nameKeyInTrail } from '../http/soughtContents.ts';
-import { resolveKeyName } from '../keys/keyNames.ts';
 import { KeyQuery } from '../keys/schemas.ts';
 import { channelNotices } from '../names/knownNames.ts';
 import { jsonOperation, rawOperation, type RequestContext } from '../http/operation.ts';
 import { StatisticsQuery } from '../statistics/schemas.ts';
 import { resolveKey } from '../traces/traceKeys.ts';
+import { CaseQuery } from '../cases/routes.ts';
+import { caseEvidence } from './caseEvidence.ts';
+import { keyOrPeriod } from './keyOrPeriod.ts';
 import { statementEvidence } from './statementEvidence.ts';
 
 const TEXTS = defineTexts('evidenceExport', {
@@ -38,6 +41,11 @@ const TEXTS = defineTexts('evidenceExport', {
   statementAlone: [
     'set statement and chaincode together, without txId, organization or key. Only a statement takes asset, firstBlock and block',
     '请同时设置 statement 和 chaincode，且不要设置 txId、organization 或 key。asset、firstBlock 和 block 仅用于 statement',
+  ],
+  caseAlone: ['set case without any other parameter', '请单独设置 case，不要设置其他参数'],
+  longCase: [
+    'The value occurs in more than {most} transactions. `ftl evidence export --case` has a higher limit.',
+    '该值出现在超过 {most} 笔交易中。`ftl evidence export --case` 的上限更高。',
   ],
   longHistory: [
     'The history of the key has more than {most} transactions. `ftl evidence export` has a higher limit.',
@@ -56,6 +64,7 @@ const OTHERS = TEXTS.busy();
 const TOO_MANY = TEXTS.tooMany({ most: MAX_TRANSACTIONS });
 
 interface EvidenceContext extends RequestContext, ContentsContext {
+  readonly logger: Logger;
   readonly options: ReplicaOptions & { readonly evidence?: EvidenceExport };
 }
 
@@ -68,7 +77,15 @@ const EvidenceQuery = StatisticsQuery.pick({ from: true, to: true, channel: true
   .extend({
     statement: StatementQuery.shape.account.optional(),
     ...StatementQuery.pick({ mapping: true, asset: true, firstBlock: true, block: true }).shape,
+    case: CaseQuery.shape.value.optional(),
   })
+  .refine(
+    ({ case: value, ...others }) => value === undefined || Object.values(others).every((one) => one === undefined),
+    {
+      path: ['case'],
+      message: issueMessage(TEXTS.caseAlone()),
+    },
+  )
   .refine(
     ({ statement, mapping, asset, firstBlock, block, chaincode, collection, key, txId, organization }) =>
       statement === undefined
@@ -84,9 +101,9 @@ const EvidenceQuery = StatisticsQuery.pick({ from: true, to: true, channel: true
     { path: ['key'], message: issueMessage(TEXTS.keyAlone()) },
   )
   .refine(
-    ({ txId, organization, from, to, key, statement }) =>
+    ({ txId, organization, from, to, key, statement, case: value }) =>
       txId === undefined
-        ? (organization ?? from ?? to ?? key ?? statement) !== undefined
+        ? (organization ?? from ?? to ?? key ?? statement ?? value) !== undefined
         : organization === undefined && from === undefined && to === undefined,
     {
       path: ['txId'],
@@ -108,10 +125,11 @@ const PROBLEMS = [
 
 export const exportEvidence = rawOperation({
   id: 'exportEvidence',
+  shows: 'recordsAndContents',
   path: '/api/v1/evidence.zip',
   tag: 'traces',
   summary: 'Transactions with their proofs',
-  description: `A signed ZIP file that \`ftl evidence verify\` checks offline, as \`ftl evidence export\` writes it. It covers a transaction, the transactions that an organisation started or endorsed, the history of a key, the statement of an account, or a whole time range. At most ${MAX_TRANSACTIONS} transactions. The user must be signed in or an operator, because blocks contain arguments and values. If contents are stored, it needs the right to see them. Users who may see only some organisations get blocks that contain only the transactions that these organisations started. If the server cannot complete the file, it aborts the connection.`,
+  description: `A signed ZIP file that \`ftl evidence verify\` checks offline, as \`ftl evidence export\` writes it. It covers a transaction, the transactions that an organisation started or endorsed, the history of a key, the statement of an account, the steps of a case, or a whole time range. At most ${MAX_TRANSACTIONS} transactions. The user must be signed in or an operator, because blocks contain arguments and values. If contents are stored, it needs the right to see them. Users who may see only some organisations get blocks that contain only the transactions that these organisations started. If the server cannot complete the file, it aborts the connection.`,
   query: EvidenceQuery,
   answer: { mediaType: 'application/zip', description: 'The evidence file' },
   problems: PROBLEMS,
@@ -125,7 +143,7 @@ export const exportEvidence = rawOperation({
     if (subject.kind === 'key') {
       nameKeyInTrail(response, subject.key);
     }
-    const name = `evidence-${(query.txId ?? query.organization ?? query.key ?? subject.kind).replaceAll(/\W/g, '_').slice(0, 16)}.zip`;
+    const name = `evidence-${(query.txId ?? query.organization ?? query.key ?? (query.case === undefined ? subject.kind : 'case')).replaceAll(/\W/g, '_').slice(0, 16)}.zip`;
     if (request.method === 'HEAD') {
       response.status(200).attachment(name).type('application/zip').end();
       return;
@@ -163,6 +181,7 @@ export const MissingEvidenceList = z.object({
 
 export const listMissingEvidence = jsonOperation({
   id: 'listMissingEvidence',
+  shows: 'recordsAndContents',
   path: '/api/v1/evidence/missing',
   tag: 'traces',
   summary: 'Blocks that an evidence file would lack',
@@ -201,9 +220,9 @@ export const listMissingEvidence = jsonOperation({
   },
 });
 
-/** A statement always needs the right to see contents, and enters the audit trail when its ledger is opened. */
+/** A statement and a case always need the right to see contents, and enter the audit trail when a ledger is opened. */
 async function admitBlocks(query: z.output<typeof EvidenceQuery>, { store, contents }: EvidenceContext): Promise<void> {
-  if (query.statement === undefined) {
+  if ((query.statement ?? query.case) === undefined) {
     await contents.admitBlocks(store);
   } else {
     contents.require();
@@ -244,7 +263,10 @@ async function topicOf(
   principal: Principal,
   context: EvidenceContext,
 ): Promise<EvidenceTopic> {
-  const { statement: account, chaincode } = query;
+  const { statement: account, chaincode, case: value } = query;
+  if (value !== undefined) {
+    return caseOfEvidence.ask({ value }, principal, context);
+  }
   return account === undefined || chaincode === undefined
     ? { subject: await subjectOf(query, context.store) }
     : statementOfEvidence.ask({ account, chaincode, query }, principal, context);
@@ -271,29 +293,30 @@ export const statementOfEvidence = longPart({
   },
 });
 
+const caseOfEvidence = longPart({
+  id: 'caseOfEvidence',
+  long: { reads: 'ledger', module: import.meta.url },
+  async read({ value }: { readonly value: string }, context: RequestContext & ContentsContext) {
+    try {
+      return await caseEvidence(context, value, MAX_TRANSACTIONS);
+    } catch (error) {
+      throw await problemOf(error, { case: value }, context.store);
+    }
+  },
+});
+
 async function subjectOf(
-  { txId, channel, organization, from, to, chaincode, collection, key }: z.output<typeof EvidenceQuery>,
+  { txId, from, to, ...query }: z.output<typeof EvidenceQuery>,
   store: Parameters<typeof resolveKey>[0],
 ): Promise<Subject> {
-  if (chaincode !== undefined && key !== undefined) {
-    return { kind: 'key', ...(await resolveKeyName(store, { channel, chaincode, collection, key })) };
-  }
-  if (txId !== undefined) {
-    return { kind: 'transaction', ...(await resolveKey(store, txId, channel === undefined ? {} : { channel })) };
-  }
-  const period = {
-    ...(from === undefined ? {} : { from: asUtc(from) }),
-    ...(to === undefined ? {} : { to: asUtc(to) }),
-    ...(channel === undefined ? {} : { channel }),
-  };
-  return organization === undefined
-    ? { kind: 'period', ...period }
-    : { kind: 'organization', msp: organization, ...period };
+  return txId === undefined
+    ? keyOrPeriod(store, { ...query, from: from && asUtc(from), to: to && asUtc(to) })
+    : { kind: 'transaction', ...(await resolveKey(store, txId, given({ channel: query.channel }))) };
 }
 
 async function problemOf(
   error: unknown,
-  { channel, key }: z.output<typeof EvidenceQuery>,
+  { channel, key, case: value }: z.output<typeof EvidenceQuery>,
   store: Parameters<typeof resolveKey>[0],
 ): Promise<unknown> {
   if (!(error instanceof EvidenceError)) {
@@ -304,9 +327,10 @@ async function problemOf(
     await channelNotices(store, { channel, strict: true }, true);
     return new ApiProblem('trace_not_found', { detail: TEXTS.noMatch() });
   }
+  const ofOne = value === undefined ? TEXTS.longHistory : TEXTS.longCase;
   return error.code === 'too_large'
     ? new ApiProblem('evidence_too_large', {
-        detail: key === undefined ? TOO_MANY : TEXTS.longHistory({ most: MAX_TRANSACTIONS }),
+        detail: (key ?? value) === undefined ? TOO_MANY : ofOne({ most: MAX_TRANSACTIONS }),
       })
     : new ApiProblem('evidence_unavailable', { cause: error });
 }

@@ -3,6 +3,7 @@ import { earlierVersions } from '#evidence/statement/earlierVersions.ts';
 import { runningBalances } from '#evidence/statement/runningBalances.ts';
 import type { Statement, Transfer } from '#ledger/assets/answers.ts';
 import type { AssetReader, AssetScope } from '#ledger/assets/assetReader.ts';
+import { isSelfPayment, sidesOf } from '#ledger/assets/statementEntries.ts';
 import { omissionText } from '#ledger/tables/omissionText.ts';
 import { statementCsv } from '../assets/assetCsv.ts';
 import { allTransfers } from '../assets/wholeList.ts';
@@ -45,7 +46,7 @@ export async function statementEvidence(
       missing: omissions
         .filter(({ kind }) => kind !== 'hidden')
         .map((one) => ({ what: 'other_transactions', text: omissionText(one).en })),
-      mapping,
+      mapping: transfers.some(isSelfPayment) ? { ...mapping, hasSelfPayments: true } : mapping,
       earlier: earlierVersions(assets, { chaincode: namespace, account }, positions),
       table: await Array.fromAsync(statementCsv({ ...statement, mapping, omissions }, pages)),
     },
@@ -54,12 +55,12 @@ export async function statementEvidence(
 
 /** The verifier takes such a balance for a forgery, unless the statement says that it is incomplete. */
 function hasUnexplainedBalance({ account, assets }: Statement, transfers: readonly Transfer[]): boolean {
-  const running = runningBalances(
-    new Map(assets.map(({ asset, opening }) => [asset, opening])),
-    transfers.map(({ txId, asset, amount, to }) => ({ txId, asset, amount, isIncoming: to?.id === account.id })),
+  const entries = transfers.flatMap((one) =>
+    sidesOf(one, account.id).map((side) => Object.assign({ isIncoming: side === 'in' }, one)),
   );
+  const running = runningBalances(new Map(assets.map(({ asset, opening }) => [asset, opening])), entries);
   return (
-    transfers.some(({ balance }, at) => balance !== running[at]) ||
+    entries.some(({ balance }, at) => balance !== running[at]) ||
     assets.some(({ closing, ledgerBalance }) => (ledgerBalance ?? closing) !== closing)
   );
 }

@@ -4,6 +4,7 @@ import type { Registry } from 'prom-client';
 import { LedgerIndexes } from '#store/ledgerIndex/ledgerIndexes.ts';
 import { keepIndexesCurrent } from '#store/ledgerIndex/upkeep.ts';
 import type { TraceStore, UserStore } from '#store/traceStore.ts';
+import { ContentsAccess } from '../contents/contentsAccess.ts';
 import type { ApiContext, ServerContext } from '../context.ts';
 import { VisibleStore } from '#store/visible/visibleStore.ts';
 import { isBound, type Visibility } from '#trace/visibility.ts';
@@ -22,6 +23,7 @@ import { visibleMonitoring } from '../visibility/visibleMonitoring.ts';
 import { LIVE } from '../live/options.ts';
 import type { NetworkServerOptions, ServerModules } from '../options.ts';
 import { OwnRules } from '../rules/ownRules.ts';
+import { RULE_READER } from '../rules/questions/questionWatch.ts';
 import { Silencer } from '../silences/silencer.ts';
 import { TraceMetrics } from '../traceMetrics/traceMetrics.ts';
 import { FigureCache } from './figureCache.ts';
@@ -73,22 +75,25 @@ export class NetworkApi implements SeenNetwork {
     const live = { ...LIVE, ...options.live };
     const { limits } = server;
     const { registry } = metrics;
+    const { round } = options;
     createBacklogMetrics(registry, store);
     createProbeMetrics(registry, store);
-    const changes = new StoreChanges(store, live.batch);
+    const changes = new StoreChanges(store, live.batch, round);
     const { traceMetrics: how = {} } = options;
     const traceMetrics = how === 'off' ? null : new TraceMetrics(how, { store, changes, logger, registry });
     const journal = new Journal(store);
     const storeFor = (scope: Visibility) => (isBound(scope) ? this.seenBy(scope).context.store : store);
     const openLedger = (reader: UserStore, channel: string) =>
       this.ledgers.open(reader, channel, { waitMs: RULE_LEDGER_WAIT_MS });
-    const rules = new OwnRules(options.rules ?? [], { store, journal, storeFor, openLedger, logger });
+    const contents = new ContentsAccess(RULE_READER, null, () => this.ledgers);
+    const rules = new OwnRules(options.rules ?? [], { store, journal, storeFor, openLedger, contents, logger });
     const monitoring = new Monitoring(options.monitoring ?? {}, {
       logger,
       registry,
       store,
       collectorRegistry: options.metricsRegistry,
       storeFailure: options.storeFailure,
+      round,
       ruleAlerts: () => rules.alertsToSend(),
       silencer: new Silencer(journal),
       isRunning: () => (server.options.demonstration?.phase() ?? 'running') === 'running',
@@ -97,8 +102,8 @@ export class NetworkApi implements SeenNetwork {
     const all = { ...server.options, ...options, networkWarnings };
     const looks = looksAt({ store, journal, rules, logger, monitoring, options: all, limits });
     const storeState = lookAtStore(store, limits.healthMs);
-    const feed = new LiveFeed(live, { store, changes, looks, storeState, logger, metrics });
-    this.context = { ...server, store, journal, rules, logger, feed, metrics, monitoring, options: all };
+    const feed = new LiveFeed(live, { store, changes, looks, storeState, round, logger, metrics });
+    this.context = { ...server, store, round, journal, rules, logger, feed, metrics, monitoring, options: all };
     this.#store = store;
     this.#feed = feed;
     this.#monitoring = monitoring;

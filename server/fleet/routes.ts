@@ -67,6 +67,7 @@ const nameOf = (network: ServedNetwork) => ({
 
 export const listNetworks = jsonOperation({
   id: 'listNetworks',
+  shows: 'records',
   path: '/api/v1/networks',
   tag: 'service',
   scope: 'server',
@@ -131,6 +132,7 @@ const PATIENCE_MS = 5000;
 
 export const searchNetworks = jsonOperation({
   id: 'searchNetworks',
+  shows: 'records',
   path: '/api/v1/networks/search',
   tag: 'service',
   scope: 'server',

@@ -1,3 +1,4 @@
+import type { Logger } from 'pino';
 import type { z } from 'zod';
 import { formatMillis } from '#base/duration.ts';
 import { orTimeout } from '#base/race.ts';
@@ -36,6 +37,7 @@ export interface HealthOptions {
 }
 
 export interface HealthContext extends RequestContext {
+  readonly logger: Logger;
   readonly limits: ServerLimits;
   readonly options: HealthOptions;
 }

@@ -1,5 +1,6 @@
 import type { Response } from 'express';
 import { withLowPriority, withNormalPriority } from '#base/priority.ts';
+import type { Rounds } from '#base/round.ts';
 import type { Handler, Input, Reply } from './operation.ts';
 
 /** A reply whose body is already JSON, so that the thread which computed it has also written it. */
@@ -35,6 +36,7 @@ export interface Call {
 
 /** The context of a request to a network. Without `schedule`, as in a command, an operation runs at once in this thread. */
 export interface SchedulingContext {
+  readonly round?: Rounds | undefined;
   readonly schedule?: (call: Call) => Promise<Answer | null>;
 }
 

@@ -1,7 +1,8 @@
-import { type Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
+import { type Counter, Gauge, Histogram, Registry } from 'prom-client';
 import { metricFactory } from '#base/metricFactory.ts';
 import { declareLostLogLines } from '#fabric/operations/lostLogLines.ts';
 import { OPENMETRICS_TYPE, openMetrics, prefersOpenMetrics } from './openMetrics.ts';
+import { declareProcessMetrics } from './processMetrics.ts';
 
 /** The server's metrics. Each server has its own registry, so that a process can run several. */
 export interface ServerMetrics extends LiveMetrics {
@@ -27,7 +28,7 @@ export function createMetrics(beside?: Registry, lostLogLines: () => number = ()
   const registry = new Registry();
   const { counter, gauge } = metricFactory(registry);
   if (beside?.getSingleMetric('process_cpu_user_seconds_total') === undefined) {
-    collectDefaultMetrics({ register: registry });
+    declareProcessMetrics(registry);
   }
   declareLostLogLines(registry, lostLogLines);
   return {

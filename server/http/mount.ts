@@ -1,23 +1,12 @@
 import { createHash } from 'node:crypto';
 import { type Request, type RequestHandler, type Response, Router } from 'express';
-import type { z } from 'zod';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { type Answer, scheduledAnswerOf, type SchedulingContext } from './answer.ts';
-import { COMPLETE_FROM, completenessFor, withCompleteness } from './completeFrom.ts';
+import type { Answer } from './answer.ts';
+import { parsePart, runOperation } from './ask.ts';
 import { confirmAccess, type Principal, principalOf } from './principal.ts';
-import { ApiProblem, invalidInput } from './problems.ts';
-import { errorSeenBy } from './limitedProblem.ts';
-import {
-  type Input,
-  inputWithoutRequest,
-  type JsonOperation,
-  methodOf,
-  type Operation,
-  type RequestContext,
-} from './operation.ts';
-import { parseInput } from './parseInput.ts';
+import { ApiProblem } from './problems.ts';
+import { methodOf, type Operation, type RequestContext } from './operation.ts';
 import { readJson } from './requestBody.ts';
-import { given } from './given.ts';
 
 const TEXTS = defineTexts('mount', {
   method: ['This address does not support {method}.', '此地址不支持 {method}。'],
@@ -66,34 +55,17 @@ export function refuseMethods(possible: string): RequestHandler {
 
 export const readOnly: RequestHandler = refuseMethods('GET, HEAD');
 
-async function run<C extends RequestContext>(
-  operation: Operation<C>,
-  input: Input<unknown, unknown>,
-  context: C & SchedulingContext,
-  response: Response | null,
-): Promise<Answer | null> {
-  const completeness = await completenessFor(operation, context);
-  if (completeness !== null) {
-    response?.setHeader(COMPLETE_FROM, completeness.from);
-  }
-  try {
-    return await scheduledAnswerOf(operation, input, context, response);
-  } catch (error) {
-    throw withCompleteness(errorSeenBy(input.principal, error), completeness);
-  }
-}
-
 function handlerOf<C extends RequestContext>(operation: Operation<C>, contextOf: ContextOf<C>): RequestHandler {
   return async (request, response) => {
     response.locals['route'] = ((response.locals['routePrefix'] as string | undefined) ?? '') + operation.path;
     const principal = principalOf(response.locals);
     const context = contextOf(operation, principal, request);
     const input = {
-      params: parse(operation.params, request.params, 'path'),
-      query: parse(operation.query, request.query, 'query'),
+      params: parsePart(operation.params, request.params, 'path'),
+      query: parsePart(operation.query, request.query, 'query'),
       body:
         operation.kind === 'json' && operation.body !== undefined
-          ? parse(operation.body.schema, await readJson(request, operation.body.maxBytes), 'body')
+          ? parsePart(operation.body.schema, await readJson(request, operation.body.maxBytes), 'body')
           : undefined,
       request,
       principal,
@@ -104,35 +76,11 @@ function handlerOf<C extends RequestContext>(operation: Operation<C>, contextOf:
     }
     // For the audit trail.
     response.locals['body'] = input.body;
-    const answer = await run(operation, input, context, response);
+    const answer = await runOperation(operation, input, context, response);
     if (answer !== null) {
       sendJson(request, response, answer);
     }
   };
-}
-
-/** Calls a reading operation without HTTP, with the same validation and errors. */
-export async function callOperation<Body, C extends RequestContext>(
-  operation: JsonOperation<C>,
-  { params, query, principal }: { readonly params: object; readonly query: object; readonly principal: Principal },
-  context: C,
-): Promise<Body> {
-  const asInUrl = Object.entries(given(query)).map(([name, value]) => [name, String(value)] as const);
-  const input = inputWithoutRequest(operation, {
-    params: parse(operation.params, params, 'path'),
-    query: parse(operation.query, Object.fromEntries(asInUrl), 'query'),
-    principal,
-  });
-  return JSON.parse((await run(operation, input, context, null))!.json) as Body;
-}
-
-/** @throws ApiProblem `invalid_request` with an issue for each invalid parameter */
-function parse(schema: z.ZodType, value: object, where: 'path' | 'query' | 'body'): unknown {
-  const result = parseInput(schema, value);
-  if ('issues' in result) {
-    throw invalidInput(result.issues, where);
-  }
-  return result.data;
 }
 
 function sendJson(request: Request, response: Response, { json: text, ...reply }: Answer): void {

@@ -1,16 +1,15 @@
 import type { Request, Response } from 'express';
-import type { Logger } from 'pino';
 import { z } from 'zod';
 import type { UserStore } from '#store/traceStore.ts';
 import type { Frozen } from '#base/frozen.ts';
 import type { Principal } from './principal.ts';
 import type { ProblemCode } from './problems.ts';
+import type { InputFor, Signature } from './signature.ts';
 
 /** The context of every handler of a network. A handler that needs more declares it in the type of its second parameter. */
 export interface RequestContext {
   /** The store contains only data that the user of the request may see. */
   readonly store: UserStore;
-  readonly logger: Logger;
 }
 
 export interface Reply<T> {
@@ -35,15 +34,13 @@ export interface Input<P, Q, B = unknown> {
   readonly principal: Principal;
 }
 
-/** The input of a reading operation that is called outside its HTTP request. */
+/** The input of an operation that is called outside its HTTP request. */
 export const inputWithoutRequest = (
   { id }: Handler,
-  { params, query, principal }: Pick<Input<unknown, unknown>, 'params' | 'query' | 'principal'>,
+  input: Omit<Input<unknown, unknown>, 'request' | 'body'> & { readonly body?: unknown },
 ): Input<unknown, unknown> => ({
-  params,
-  query,
   body: undefined,
-  principal,
+  ...input,
   get request(): never {
     throw new TypeError(`${id} needs an HTTP request`);
   },
@@ -64,9 +61,29 @@ export interface LongRead {
   readonly module: string;
 }
 
+/**
+ * What the answers of an operation show. Its handler enforces this, and the tests in `server/visibility/` hold it to the declaration.
+ * - `records`: data of a network, within the account's visibility.
+ * - `recordsAndContents`: also contents, or what is derived from them, for an account that has the right to see them.
+ * - `onlyContents`: an account without that right is refused.
+ * - `wholeNetwork`: data that cannot be divided, so an account with a limited visibility is refused.
+ * - `rawLogs`: an account without the right to read them is refused.
+ * - `accounts`: accounts, with their sessions, tokens and audit trail.
+ * - `nothing`: neither of a network nor of accounts.
+ */
+export type Shown =
+  | 'records'
+  | 'recordsAndContents'
+  | 'onlyContents'
+  | 'wholeNetwork'
+  | 'rawLogs'
+  | 'accounts'
+  | 'nothing';
+
 interface Described {
   /** `operationId`, and with it the name of a generated client's method. */
   readonly id: string;
+  readonly shows: Shown;
   /** In OpenAPI's format: `/api/v1/traces/{txId}`. */
   readonly path: string;
   readonly tag: 'incidents' | 'traces' | 'network' | 'decisions' | 'monitoring' | 'live' | 'access' | 'service';
@@ -150,24 +167,33 @@ export function methodOf(operation: Operation): Method {
 }
 
 const NoInput = z.strictObject({});
+type NoInput = typeof NoInput;
 
 /** An operation that omits `params` or `query` accepts no such parameters. */
 type Declared<O extends { params: unknown; query: unknown }> = Omit<O, 'kind' | 'params' | 'query'> &
   Partial<Pick<O, 'params' | 'query'>>;
 
-/** Checks the handler's types against the schemas, then erases them so that all operations fit in one list. */
+/** Checks the handler's types against the schemas. The result fits in one list with all operations, and keeps the types for its callers. */
 export function jsonOperation<
-  P extends z.ZodType,
-  Q extends z.ZodType,
+  Id extends string,
   R extends z.ZodType,
-  B extends z.ZodType,
+  P extends z.ZodType = NoInput,
+  Q extends z.ZodType = NoInput,
+  B extends z.ZodType = z.ZodUndefined,
   C = RequestContext,
->(operation: Declared<JsonOperation<C, P, Q, R, B>> & FitsWorker<C>): JsonOperation<C> {
-  return { params: NoInput, query: NoInput, ...operation, kind: 'json' } as unknown as JsonOperation<C>;
+>(
+  operation: Declared<JsonOperation<C, P, Q, R, B>> & { readonly id: Id } & FitsWorker<C>,
+): JsonOperation<C> & Signature<Id, InputFor<P, Q, B>, z.output<R>, z.output<Q>> {
+  return { params: NoInput, query: NoInput, ...operation, kind: 'json' } as never;
 }
 
-export function rawOperation<P extends z.ZodType, Q extends z.ZodType, C = RequestContext>(
-  operation: Declared<RawOperation<C, P, Q>> & FitsWorker<C>,
-): RawOperation<C> {
-  return { params: NoInput, query: NoInput, ...operation, kind: 'raw' } as unknown as RawOperation<C>;
+export function rawOperation<
+  Id extends string,
+  P extends z.ZodType = NoInput,
+  Q extends z.ZodType = NoInput,
+  C = RequestContext,
+>(
+  operation: Declared<RawOperation<C, P, Q>> & { readonly id: Id } & FitsWorker<C>,
+): RawOperation<C> & Signature<Id, InputFor<P, Q>, never, z.output<Q>> {
+  return { params: NoInput, query: NoInput, ...operation, kind: 'raw' } as never;
 }

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import type { Text } from '#trace/texts/text.ts';
 import { issueText } from './issueTexts.ts';
 import { unknownText } from './unknownText.ts';
 
@@ -59,17 +60,23 @@ function describeIssue(schema: z.ZodType, issue: z.core.$ZodIssue): InputIssue[]
     const known = Object.keys(fieldsOf(schema));
     return issue.keys.map((path) => ({
       path,
-      ...messageOf(unknownText(TEXTS.unknown(), path, known)),
+      ...messageOf(unknownFieldText(path, known)),
     }));
   }
   const path = issue.path.filter((part) => typeof part === 'string').join('.');
-  const values: unknown =
-    issue.code === 'invalid_value' ? issue.values : issue.code === 'custom' && issue.params?.['known'];
-  return [
-    Array.isArray(values) && typeof issue.input === 'string'
-      ? { path, ...messageOf(unknownText(unknownValue(issue.input), issue.input, values.map(String))) }
-      : { path, ...messageOf(issueText(issue)) },
-  ];
+  return [{ path, ...messageOf(causeOf(issue)) }];
+}
+
+export const unknownFieldText = (name: string, known: readonly string[]): Text =>
+  unknownText(TEXTS.unknown(), name, known);
+
+/** What is wrong with a value. A custom issue can give the `known` values, or its own `text`, in its `params`. */
+export function causeOf(issue: z.core.$ZodIssue): Text {
+  const params: { readonly known?: unknown; readonly text?: Text } = (issue.code === 'custom' && issue.params) || {};
+  const values = issue.code === 'invalid_value' ? issue.values : params.known;
+  return Array.isArray(values) && typeof issue.input === 'string'
+    ? unknownText(unknownValue(issue.input), issue.input, values.map(String))
+    : (params.text ?? issueText(issue));
 }
 
 const unknownValue = (given: string) => TEXTS.unknownValue({ value: given.slice(0, 64) });

@@ -4,8 +4,8 @@ import type { Response } from 'express';
 import { untilReleased } from './transport/holdResponse.ts';
 
 /** A format in which a list can be downloaded, with one line for each item. */
-export interface ExportFormat<Item> {
-  readonly id: string;
+export interface ExportFormat<Item, Id extends string> {
+  readonly id: Id;
   readonly extension: 'csv' | 'ndjson';
   readonly mediaType: string;
   readonly summary: string;

@@ -4,10 +4,10 @@ import type { Request, Response } from 'express';
 /** Raw logs can hold contents, so their use is recorded in the same way. */
 export type ContentsUse = 'contents_viewed' | 'contents_searched' | 'contents_exported' | 'logs_viewed';
 
-/** Parameters that can hold a condition on contents. `q` and `search` are whole searches, as people type them. */
-const CONDITIONS = /^(not\.)?(field|content|q|search)$/;
-/** Parameters that name an account, an asset or an amount. The name and the rules of a mapping can repeat contents. */
-const OF_ASSETS = /^(account|statement|name|asset|min|max|mapping|rules)$/;
+/** Parameters that can hold a condition on contents. `q`, `search` and `question` hold whole searches or questions. */
+const CONDITIONS = /^(not\.)?(field|content|q|search|question)$/;
+/** Parameters that name an account, an asset, an amount or a case. The name and the rules of a mapping can repeat contents. */
+const OF_ASSETS = /^(account|statement|name|asset|min|max|mapping|rules|value|case)$/;
 const OMITTED = '(omitted)';
 
 /** Returns how a request has used contents so far. */

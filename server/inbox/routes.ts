@@ -10,6 +10,7 @@ const ITEM = { id: incident.id, group: 'needed', severity: incident.severity, in
 
 export const getInbox = jsonOperation({
   id: 'getInbox',
+  shows: 'recordsAndContents',
   path: '/api/v1/inbox',
   tag: 'incidents',
   summary: 'What needs attention: incidents, alerts, findings and follow-ups, with one item for each fault',

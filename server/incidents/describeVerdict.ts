@@ -8,7 +8,7 @@ import { messageOf } from '#trace/texts/render.ts';
 import { completenessText } from '#trace/history/completenessText.ts';
 import { completenessOf } from '#trace/history/readCompleteness.ts';
 import type { Frozen } from '#base/frozen.ts';
-import type { Demonstration } from './demonstration.ts';
+import type { Demonstration } from '../demonstration/demonstration.ts';
 import type { Status } from './schemas.ts';
 import { ACKNOWLEDGEMENTS } from '../journal/acknowledgements.ts';
 import { Journal } from '../journal/journal.ts';

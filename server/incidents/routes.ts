@@ -3,29 +3,16 @@ import { foreignCursor, readCursor, writeCursor } from '#store/core/cursor.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { JournalContext } from '../journal/journal.ts';
 import { describeIncident } from './describeIncident.ts';
-import { readStatus, type StatusSources } from './describeVerdict.ts';
 import { filterIncidents, requireIncident, unknownNamesOfFilter } from './findIncidents.ts';
 import { ACKNOWLEDGEMENTS } from '../journal/acknowledgements.ts';
 import { INCIDENT_EXAMPLE, STATUS_EXAMPLE } from './examples.ts';
-import { Incident, IncidentList, IncidentListQuery, Status } from './schemas.ts';
+import { Incident, IncidentList, IncidentListQuery } from './schemas.ts';
 import { noticesOf } from '../names/nameNotices.ts';
 import { jsonOperation } from '../http/operation.ts';
 
-export const getStatus = jsonOperation({
-  id: 'getStatus',
-  path: '/api/v1/status',
-  tag: 'incidents',
-  summary: 'Whether the network is in order',
-  description:
-    'The verdict that the overview and `ftl status` show. It describes the present if a collector is reading, and otherwise the end of the records. The HTTP status is 200 whatever the verdict. The live event `incidents` reports changes.',
-  answer: { name: 'Status', schema: Status, description: 'The verdict', example: STATUS_EXAMPLE },
-  async handle(_input, context: StatusSources) {
-    return { body: await readStatus(context) };
-  },
-});
-
 export const listIncidents = jsonOperation({
   id: 'listIncidents',
+  shows: 'records',
   path: '/api/v1/incidents',
   tag: 'incidents',
   summary: 'Open incidents by severity, then ended incidents from the latest',
@@ -70,6 +57,7 @@ function positionAfter(cursor: string, incidents: readonly { readonly id: string
 
 export const getIncident = jsonOperation({
   id: 'getIncident',
+  shows: 'records',
   path: '/api/v1/incidents/{id}',
   tag: 'incidents',
   summary: 'An incident with its evidence',

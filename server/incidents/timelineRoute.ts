@@ -33,6 +33,7 @@ const example = { ...inIso({ from: 0, to: 90_000 }), calls: [], isSampled: false
 
 export const getIncidentTimeline = jsonOperation({
   id: 'getIncidentTimeline',
+  shows: 'records',
   path: '/api/v1/incidents/{id}/timeline',
   tag: 'incidents',
   summary: 'The calls and changes before, during and after an incident',

@@ -9,7 +9,7 @@ export const ACKNOWLEDGEMENT = 'acknowledgement';
 const Content = z.object({
   /** False withdraws the latest acknowledgement that is still in force. */
   acknowledged: z.boolean(),
-  /** For a kind of finding: start of the last transaction that it covers. */
+  /** For a kind of finding or an entry: start of the last transaction that it covers. */
   until: z.string().optional(),
   note: z.string().optional(),
 });

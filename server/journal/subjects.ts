@@ -33,6 +33,9 @@ export const FindingSubject = z.discriminatedUnion('type', [
   z
     .strictObject({ type: z.literal('rule_finding'), id: Name.describe('As in `/rules`') })
     .describe('A finding of a custom rule'),
+  z
+    .strictObject({ type: z.literal('entry'), id: Name.describe('As in `/worth-a-look`') })
+    .describe('An entry of the list "Worth a look"'),
 ]);
 export const Subject = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('transaction'), ...transaction }),
@@ -51,6 +54,7 @@ const FIELDS = {
   network_finding: ['id'],
   incident: ['id'],
   rule_finding: ['id'],
+  entry: ['id'],
 } as const satisfies Record<Subject['type'], readonly string[]>;
 
 /** Returns the subject's text form in the journal: `finding/mvcc_conflict/mychannel/be8ab01d…`. Equal subjects have equal texts. */

@@ -2,6 +2,7 @@ import type { z } from 'zod';
 import { BYTE_ORDER_MARK, csvLine } from '#base/csvLine.ts';
 import { changeLine, storedLine } from '#trace/contents/difference.ts';
 import type { KeyHistory, KeyName } from '#trace/keys/keyHistory.ts';
+import { withKeyLabels } from '#trace/keys/keysInValues.ts';
 import { withGaps } from '#trace/keys/withGaps.ts';
 import type { KeyChangeEntry, KeyHistoryPage } from './schemas.ts';
 
@@ -18,7 +19,7 @@ const COLUMNS: readonly (readonly [heading: string, value: (entry: KeyChangeEntr
   ['Creator', ({ creator }) => creator],
   ['Endorsers', ({ endorsers }) => endorsers.join('; ')],
   ['Lost to', ({ lostTo }) => lostTo?.txId ?? null],
-  ['Change', ({ valueBefore, value }) => changeLine(valueBefore, value)],
+  ['Change', ({ valueBefore, value }) => withKeyLabels(changeLine(valueBefore, value))],
   ['Value', ({ value }) => (value ? storedLine(value) : null)],
 ];
 

@@ -11,6 +11,7 @@ import { allPurges, PURGE_CSV_HEADING, purgeCsvRow } from './purges.ts';
 
 export const exportPurges = rawOperation({
   id: 'exportPurges',
+  shows: 'recordsAndContents',
   path: '/api/v1/purges.csv',
   tag: 'traces',
   long: { reads: 'store', module: import.meta.url },

@@ -9,7 +9,7 @@ const record = (key: string, kg: string, holder: string): LineageRecord => ({
   isStep: false,
   exists: true,
   holder: { account: { id: holder, name: null, identity: null }, field: 'holder', source: 'guessed' },
-  quantity: { amount: kg, field: 'kg', source: 'record' },
+  quantity: { amount: kg, field: 'kg', source: 'record', isGuessed: true },
   fields: [
     ['kg', kg],
     ['holder', holder],
@@ -33,8 +33,9 @@ const ITEM: LineageItem = {
     txId: TX_ID,
     block: 12,
     isRead: true,
+    rule: 'used_up',
     effect: 'reduced',
-    quantity: { amount: '280', field: 'inputs[0].kg', source: 'stated' },
+    quantity: { amount: '280', field: 'inputs[0].kg', source: 'stated', isGuessed: true },
   },
 };
 
@@ -55,17 +56,39 @@ export const RECALL_EXAMPLE: RecallPage = {
       count: 1,
       meaning: 'madeFrom',
       reason: 'used_up',
+      rule: 'used_up',
     },
   ],
   choice: {},
   unknownFields: [],
+  unknownGroups: [],
   undecided: [],
   omissions: [],
   items: [ITEM],
   deleted: 0,
+  overwritten: 0,
+  connected: {
+    groups: [
+      {
+        id: 'lot:inputs.id/named',
+        step: 1,
+        relation: 'named',
+        field: 'lot:inputs.id',
+        kind: 'lot',
+        isHub: false,
+        follow: null,
+        settled: null,
+        count: 1,
+        isCut: false,
+        records: [{ ...record('lot-0', '40', 'mill'), via: 'lot-2', txId: TX_ID, block: 12 }],
+      },
+    ],
+    hasMoreSteps: false,
+    isCut: false,
+  },
 };
 
-const { items, deleted: _, ...HEAD } = RECALL_EXAMPLE;
+const { items, deleted: _, overwritten: __, connected: ___, ...HEAD } = RECALL_EXAMPLE;
 
 export const LINEAGE_EXAMPLE: LineagePage = {
   ...HEAD,

@@ -1,5 +1,5 @@
 import { namesToAsk } from '#ledger/assets/definedMappings.ts';
-import type { HoldingRule } from '#ledger/assets/mapping.ts';
+import type { Holding } from '#ledger/lineage/describeRecord.ts';
 import { CHOICES, LineageFields, MAX_CHOSEN_FIELDS } from '#ledger/lineage/lineageFields.ts';
 import { RecordLineage } from '#ledger/lineage/lineageOf.ts';
 import type { LinkReader } from '#ledger/lineage/linkReader.ts';
@@ -46,11 +46,12 @@ export function requestedChoice(query: RecallQuery): LineageFields | null {
 }
 
 /** Only a mapping of single items says who holds a record. */
-async function holdingRules(ledger: OpenLedger, chaincode: string): Promise<HoldingRule[]> {
-  const rules: HoldingRule[] = [];
+async function holdingRules(ledger: OpenLedger, chaincode: string): Promise<Holding[]> {
+  const rules: Holding[] = [];
   for (const name of namesToAsk(ledger.definedMappings(chaincode))) {
-    const mapping = (await ledger.assets(chaincode, undefined, name))?.wholeMapping;
-    rules.push(...(mapping?.kind === 'items' && mapping.holdings ? [mapping.holdings] : []));
+    const assets = await ledger.assets(chaincode, undefined, name);
+    const [mapping, isGuessed] = [assets?.wholeMapping, assets?.fit !== undefined];
+    rules.push(...(mapping?.kind === 'items' && mapping.holdings ? [{ rule: mapping.holdings, isGuessed }] : []));
   }
   return rules;
 }
@@ -82,6 +83,6 @@ export async function openLineage(
   const chosenBy = requested ? 'request' : stored ? 'stored' : 'ftl';
   return {
     place: { channel, chaincode, key, hasContents, chosenBy, ...(stored && { saved: stored.saved }) },
-    lineage: new RecordLineage({ reader, names, holdings, choice: requested ?? stored?.fields ?? {} }, key),
+    lineage: new RecordLineage({ reader, names, holdings, choice: requested ?? stored?.fields ?? {} }, key, query.life),
   };
 }

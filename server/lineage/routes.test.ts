@@ -89,12 +89,23 @@ it('says who bought the packets of a lot, and where a packet comes from', async 
 });
 
 it('exports a recall list with the fields of its records, and names the choice', async () => {
-  const csv = await (await get('lineage/recall.csv', 'textile', 'b-cot3', { holder: 'supplierID' })).text();
+  const csv = await (
+    await get('lineage/recall.csv', 'textile', 'b-cot3', { holder: 'supplierID', quantity: 'quantity' })
+  ).text();
   const [headings, ...rows] = csv.trim().split('\r\n');
   expect(headings).toContain('value.batchType');
-  expect(rows).toHaveLength(7);
+  expect(rows.filter((row) => row.startsWith('wentInto,'))).toHaveLength(6);
   expect(rows[0]).toMatch(/^wentInto,b-cot3-leftover,b,1,true,farm-south,,supplierID,chosen,500,/);
-  expect(rows[6]).toMatch(/^"Chosen fields: holder supplierID",/);
+  expect(rows[6]).toMatch(/^"Chosen fields: holder supplierID; quantity quantity",/);
+});
+
+it('exports a guessed holder and quantity only under the names of their fields', async () => {
+  const [headings = [], row = []] = (await (await get('lineage/recall.csv', 'textile', 'b-cot3')).text())
+    .split('\r\n')
+    .map((line) => line.replaceAll('"', '').split(','));
+  const cell = (name: string) => row[headings.indexOf(name)];
+  expect(['holder', 'holder source', 'quantity'].map(cell)).toEqual(['', 'guessed', '']);
+  expect(['holder', 'quantity'].map((role) => cell(`value.${cell(`${role} field`)}`))).toEqual(['Org1MSP:gin', '500']);
 });
 
 it('answers for an unknown key, and refuses too many fields', async () => {
@@ -107,4 +118,8 @@ it('gives an assistant the recall list', async () => {
   await using client = await mcpOverHttp(`${server.url}/mcp`);
   const { data } = await callTool(client, 'get_lineage', { chaincode: 'textile', key: 'b-cot3', recall: true });
   expect(data).toMatchObject({ items: { length: 6, 0: { key: 'b-cot3-leftover', evidence: { isRead: true } } } });
+  expect(data).toMatchObject({
+    items: { length: 6, 0: { holder: null, quantity: null } },
+    guesses: [{ role: 'holder' }, { role: 'quantity' }],
+  });
 });

@@ -8,7 +8,7 @@ import { sendExport } from '../http/sendExport.ts';
 import { LINEAGE_CSV_EXAMPLE, LINEAGE_EXAMPLE, RECALL_EXAMPLE } from './examples.ts';
 import { lineageCsv } from './lineageCsv.ts';
 import { openLineage, requestedChoice } from './openLineage.ts';
-import { LineagePage, LineageQuery, RecallPage, RecallQuery } from './schemas.ts';
+import { LineagePage, LineageQuery, RecallListQuery, RecallPage, type RecallQuery } from './schemas.ts';
 
 type LineageContext = RequestContext & ContentsContext;
 
@@ -26,7 +26,7 @@ const COMMON = {
 } as const;
 
 /** @param ending ends the snapshot from which the questions read */
-async function requestedLineage(
+export async function requestedLineage(
   { store, contents }: LineageContext,
   query: RecallQuery,
   ending: DisposableStack,
@@ -46,6 +46,7 @@ const fileName = (what: string, { key }: RecallQuery): string =>
 export const getLineage = jsonOperation({
   ...COMMON,
   id: 'getLineage',
+  shows: 'onlyContents',
   path: '/api/v1/lineage',
   summary: 'What a record was made from, and what it went into',
   description: `Follows the records that values name, through deleted records too, up to ${GRAPH_RECORDS} in each direction by default. ${CAVEATS}`,
@@ -62,21 +63,23 @@ export const getLineage = jsonOperation({
 export const getRecallList = jsonOperation({
   ...COMMON,
   id: 'getRecallList',
+  shows: 'onlyContents',
   path: '/api/v1/lineage/recall',
   summary: 'The existing records that descend from a record',
-  description: `Lists them with their holders, up to ${RECALL_RECORDS} by default. ${CAVEATS}`,
-  query: RecallQuery,
+  description: `Lists them with their holders, up to ${RECALL_RECORDS} by default. \`connected\` has the groups of all other connected records, by default those of the first step. ${CAVEATS}`,
+  query: RecallListQuery,
   answer: { name: 'RecallList', schema: RecallPage, description: 'The recall list', example: RECALL_EXAMPLE },
   async handle({ query }, context: LineageContext) {
     using ending = new DisposableStack();
     const { place, lineage } = await requestedLineage(context, query, ending);
-    return { body: { ...place, ...(await lineage.recallList(query.limit ?? RECALL_RECORDS)) } };
+    return { body: { ...place, ...(await lineage.recallList(query.limit ?? RECALL_RECORDS, undefined, query.steps)) } };
   },
 });
 
 export const exportLineage = rawOperation({
   ...COMMON,
   id: 'exportLineage',
+  shows: 'onlyContents',
   path: '/api/v1/lineage.csv',
   summary: 'The ancestors and descendants of a record as a CSV file',
   description: `Exports all records of \`/lineage\`. ${EXPORT}`,
@@ -96,15 +99,16 @@ export const exportLineage = rawOperation({
 export const exportRecallList = rawOperation({
   ...COMMON,
   id: 'exportRecallList',
+  shows: 'onlyContents',
   path: '/api/v1/lineage/recall.csv',
   summary: 'The recall list of a record as a CSV file',
-  description: `Exports all records of \`/lineage/recall\`. ${EXPORT}`,
-  query: RecallQuery.omit({ limit: true }),
+  description: `Exports all records of \`/lineage/recall\`. Connected records get rows if a user has added them to the recall, or with \`steps\`. Otherwise the last rows name their groups. ${EXPORT}`,
+  query: RecallListQuery.omit({ limit: true }),
   answer: { mediaType: 'text/csv', description: 'A row for each record', example: LINEAGE_CSV_EXAMPLE },
   async handle({ query }, context: LineageContext, response) {
     using ending = new DisposableStack();
     const rows = lineageCsv(await requestedLineage(context, query, ending, { isExport: true }), [
-      { direction: 'wentInto', isRecall: true },
+      { direction: 'wentInto', isRecall: true, steps: query.steps },
     ]);
     await sendExport(response, fileName('recall', query), 'text/csv', rows);
   },

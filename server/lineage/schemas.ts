@@ -11,14 +11,34 @@ export const RecallQuery = z.strictObject({
   chaincode: StateQuery.shape.chaincode,
   channel: StateQuery.shape.channel,
   key: z.string().min(1).max(4096).describe('As traces show it'),
+  life: z.coerce
+    .number()
+    .int()
+    .min(1)
+    .describe('Which of the records that have had this key, from 1. The default is the last')
+    .optional(),
   madeFrom: names('madeFrom'),
   wentInto: names('wentInto'),
   references: names('references'),
   holder: names('holder'),
   quantity: names('quantity'),
+  recalled: names('recalled'),
+  notRecalled: names('notRecalled'),
   limit: z.coerce.number().int().min(1).max(5000).describe('The most records of each list').optional(),
 });
 export type RecallQuery = z.output<typeof RecallQuery>;
+
+const MAX_STEPS = 1000;
+
+export const RecallListQuery = RecallQuery.extend({
+  steps: z.coerce
+    .number()
+    .int()
+    .min(1)
+    .max(MAX_STEPS)
+    .describe('How many steps of connected records to open')
+    .optional(),
+});
 
 export const LineageQuery = RecallQuery.extend({
   depth: z.coerce.number().int().min(1).describe('The most links between the record and an item').optional(),

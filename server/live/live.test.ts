@@ -320,6 +320,18 @@ describe('change notices', () => {
     expect([await next(), await next()].toSorted()).toEqual(['health', 'statistics']);
   });
 
+  it('asks for a round before it looks for a change', async () => {
+    const unread: ReturnType<typeof endorsed>[] = [];
+    const round = {
+      request: async (): Promise<void> => void (await Promise.all(unread.splice(0).map((one) => server.add(one)))),
+    };
+    const server: TestServer = await running({ round, live: { noticeMs: 20 } });
+    const reader = await listen(server, {}, '?events=statistics');
+    expect((await reader.next())?.event).toBe('statistics');
+    unread.push(endorsed(txId(1), CHANNEL, '30'));
+    expect((await reader.next())?.event).toBe('statistics');
+  });
+
   it('reports a store that hangs, while other notices wait for it, and its recovery', async () => {
     let answer = Promise.resolve(1);
     const options = { live: { noticeMs: 5, storeMs: 5 }, limits: { healthMs: 5 } };

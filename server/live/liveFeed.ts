@@ -1,5 +1,7 @@
 import type { Response } from 'express';
 import type { Logger } from 'pino';
+import { onTicks } from '#base/ticks.ts';
+import type { Rounds } from '#base/round.ts';
 import type { Changes } from '#trace/reader.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { VisibleStore } from '#store/visible/visibleStore.ts';
@@ -19,6 +21,7 @@ interface FeedModules {
   readonly changes: StoreChanges;
   readonly looks: Readonly<Record<Notice, Look>>;
   readonly storeState: Look;
+  readonly round?: Rounds | undefined;
   readonly logger: Logger;
   readonly metrics: ServerMetrics;
 }
@@ -54,7 +57,12 @@ export class LiveFeed {
   constructor(options: LiveOptions, modules: FeedModules) {
     this.#options = options;
     this.#modules = modules;
-    this.#notices = NOTICES.map((notice) => [notice, new Poll(options.noticeMs, modules.looks[notice])]);
+    // All looks of a tick share one round, and so do the requests with which a page reacts to their notices.
+    const lookAfterRound = (notice: Notice) => async () => {
+      await modules.round?.request();
+      return modules.looks[notice]();
+    };
+    this.#notices = NOTICES.map((notice) => [notice, new Poll(options.noticeMs, lookAfterRound(notice))]);
     this.#storeState = new Poll(options.storeMs, modules.storeState);
     this.#follower = {
       everyMs: options.pollMs,
@@ -139,9 +147,9 @@ export class LiveFeed {
     );
     this.#listeners.add(listener);
     metrics.liveListeners.set(this.#listeners.size);
-    const heartbeat = setInterval(() => listener.beat(), this.#options.heartbeatMs);
+    const heartbeat = onTicks(this.#options.heartbeatMs, () => listener.beat());
     response.once('close', () => {
-      clearInterval(heartbeat);
+      heartbeat.cancel();
       this.#listeners.delete(listener);
       metrics.liveListeners.set(this.#listeners.size);
     });

@@ -1,7 +1,7 @@
 import type { Logger } from 'pino';
 import type { UserStore } from '#store/traceStore.ts';
 import { checkHealth, type HealthOptions } from '../health/health.ts';
-import type { Demonstration } from '../incidents/demonstration.ts';
+import type { Demonstration } from '../demonstration/demonstration.ts';
 import { readStatus } from '../incidents/describeVerdict.ts';
 import type { Journal } from '../journal/journal.ts';
 import { activeAlerts } from '../monitoring/alerts/activeAlerts.ts';

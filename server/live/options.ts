@@ -1,6 +1,6 @@
 export const LIVE = {
   /** Milliseconds between polls of the store while a client listens. */
-  pollMs: 300,
+  pollMs: 500,
   /** Milliseconds between checks of other data, such as the state of the nodes, while a client listens for them. */
   noticeMs: 5000,
   /** Milliseconds between checks of whether the store responds. */

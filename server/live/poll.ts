@@ -1,4 +1,5 @@
 import { sleep } from '#base/clock.ts';
+import { untilTick } from '#base/ticks.ts';
 
 /** Reads the current API response, as a text that changes whenever the response changes. */
 export type Look = () => Promise<string>;
@@ -38,7 +39,7 @@ export class Poll {
   async #run(): Promise<void> {
     const { signal } = this.#stop;
     this.#isRunning = true;
-    await sleep(this.#everyMs, signal);
+    await sleep(untilTick(this.#everyMs), signal);
     while (this.#subscribers.size > 0 && !signal.aborted) {
       const joined = [...this.#subscribers];
       // A read error also counts as a change of the response.
@@ -49,7 +50,7 @@ export class Poll {
           subscriber(seen);
         }
       }
-      await sleep(this.#everyMs, signal);
+      await sleep(untilTick(this.#everyMs), signal);
     }
     this.#isRunning = false;
   }

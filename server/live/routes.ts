@@ -28,6 +28,7 @@ id: 4712
 
 export const live = rawOperation({
   id: 'live',
+  shows: 'recordsAndContents',
   path: '/api/v1/live',
   tag: 'live',
   summary: 'Changes as they happen (server-sent events)',

@@ -1,5 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { sleep } from '#base/clock.ts';
+import type { Rounds } from '#base/round.ts';
+import { ROUND_MS, untilTick } from '#base/ticks.ts';
 import { BackfillFilter } from '#trace/history/backfillFilter.ts';
 import type { Changes } from '#trace/reader.ts';
 import type { TraceStore } from '#store/traceStore.ts';
@@ -18,11 +20,14 @@ export interface ChangeFollower {
 
 /** How often to check that the store's revision has not gone back, because a store can be replaced without any error. */
 const COMPARE_MS = 1000;
+/** An open page must not be more than two seconds behind, so the regular rounds are too rare for it. */
+const LIVE_ROUND = { maxAgeMs: 900 };
 
 /** Polls the store for changes on behalf of all subscribers, and only while there are any. It leaves out backfilled transactions. */
 export class StoreChanges {
   readonly #store: TraceStore;
   readonly #batch: number;
+  readonly #round: Rounds | undefined;
   readonly #backfill: BackfillFilter;
   readonly #followers = new Set<ChangeFollower>();
   readonly #stop = new AbortController();
@@ -34,7 +39,8 @@ export class StoreChanges {
   #comparedAt = -Infinity;
 
   /** @param batch the maximum number of traces to read in one request */
-  constructor(store: TraceStore, batch: number) {
+  constructor(store: TraceStore, batch: number, round?: Rounds) {
+    this.#round = round;
     this.#store = store;
     this.#batch = batch;
     this.#backfill = new BackfillFilter(store, Date.now, { withCopies: true });
@@ -78,7 +84,10 @@ export class StoreChanges {
     const shouldRun = () => this.#followers.size > 0 && !signal.aborted;
     while (shouldRun()) {
       const pause = Math.min(...Array.from(this.#followers, ({ everyMs }) => everyMs));
-      await sleep(pause, AbortSignal.any([signal, this.#wake.signal]));
+      await sleep(untilTick(pause), AbortSignal.any([signal, this.#wake.signal]));
+      if (pause < ROUND_MS && shouldRun()) {
+        await this.#round?.request(LIVE_ROUND);
+      }
       try {
         while (shouldRun() && (await this.#poll())) {
           await setImmediate();

@@ -85,7 +85,7 @@ it('lists the nodes again only after the network has changed', async () => {
     principal: { rawLogs: true },
     request: { res: { locals: {} } },
   };
-  const page = () => listLogLines.handle(request as never, { store, access: null, options: { rawLogs } } as never);
+  const page = () => listLogLines.handle(request as never, { store, access: null, options: { rawLogs } });
   await page();
   await page();
   expect(nodes).toHaveBeenCalledTimes(1);

@@ -46,6 +46,7 @@ const KNOWN_NODES = new WeakMap<Network, ReadonlySet<string>>();
 
 export const listLogLines = jsonOperation({
   id: 'listLogLines',
+  shows: 'rawLogs',
   path: '/api/v1/logs',
   tag: 'network',
   summary: 'The raw log lines around a moment',

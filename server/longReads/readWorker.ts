@@ -1,7 +1,6 @@
 import { flushCompileCache } from 'node:module';
 import type { Response } from 'express';
 import { LRUCache } from 'lru-cache';
-import { pino } from 'pino';
 import { workerData } from 'piscina';
 import { getOrMake } from '#base/getOrMake.ts';
 import { withLowPriority } from '#base/priority.ts';
@@ -34,8 +33,6 @@ type LongOperation = Handler<RequestContext & ContentsContext>;
 const operations = new Map<string, Promise<LongOperation>>();
 /** By the path of the store. */
 const networks = new Map<string, Promise<OpenNetwork>>();
-/** Long operations do not log. The main thread logs their requests and their errors. */
-const logger = pino({ enabled: false });
 
 /** Answers one request in a worker thread. The result and any error go through the task's port. */
 export async function read(task: ReadTask): Promise<void> {
@@ -71,7 +68,7 @@ async function handle(task: ReadTask, response: RelayedResponse): Promise<Answer
     },
     () => network.ledgers,
   );
-  const context = { store: seenBy(network, principal.visibility), logger, contents };
+  const context = { store: seenBy(network, principal.visibility), contents };
   const input = inputWithoutRequest(operation, task);
   return answerOf(operation, input, context, response as unknown as Response);
 }

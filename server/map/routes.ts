@@ -15,6 +15,7 @@ const HEIGHTS = [{ channel: 'mychannel', height: 5 }];
 
 export const listNodeStates = jsonOperation({
   id: 'listNodeStates',
+  shows: 'records',
   path: '/api/v1/node-states',
   tag: 'network',
   summary: 'Heights, chaincodes and state databases of the nodes at a time',
@@ -34,6 +35,7 @@ export const listNodeStates = jsonOperation({
 
 export const getReachability = jsonOperation({
   id: 'getReachability',
+  shows: 'records',
   path: '/api/v1/reachability',
   tag: 'network',
   summary: 'Who reached whom in a time range, by default in the last hour',

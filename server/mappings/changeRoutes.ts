@@ -53,6 +53,7 @@ const refusal = (path: string, message: Text) => invalidInput([{ path, ...messag
 export const saveMapping = jsonOperation({
   ...OF_MAPPING,
   id: 'saveMapping',
+  shows: 'onlyContents',
   path: '/api/v1/mappings',
   summary: 'Save a new or changed mapping, or confirm a guess',
   description: `To confirm a guess, save its name with \`use\`. A chaincode has at most ${MAX_MAPPINGS} saved mappings. ${ENTITLED}`,
@@ -90,6 +91,7 @@ export const saveMapping = jsonOperation({
 export const removeMapping = jsonOperation({
   ...OF_MAPPING,
   id: 'removeMapping',
+  shows: 'onlyContents',
   path: '/api/v1/mappings/removals',
   summary: 'Remove a saved mapping',
   description: `The journal keeps the mapping, and who removed it. ${ENTITLED}`,
@@ -131,6 +133,7 @@ const LINEAGE = {
 export const getLineageChoice = jsonOperation({
   ...LINEAGE,
   id: 'getLineageChoice',
+  shows: 'onlyContents',
   tag: 'decisions',
   summary: "The saved choice of a chaincode's fields of lineage",
   description: NEEDS_RIGHT,
@@ -148,6 +151,7 @@ export const saveLineageChoice = jsonOperation({
   ...CHANGE,
   ...LINEAGE,
   id: 'saveLineageChoice',
+  shows: 'onlyContents',
   summary: "Save or remove the choice of a chaincode's fields of lineage",
   description: `It applies to each question about lineage that makes no choice of its own. ${ENTITLED}`,
   body: {

@@ -16,6 +16,7 @@ const OF_LEDGER = { ...OF_CHAINCODE, tag: 'decisions', long: { reads: 'ledger', 
 export const listMappings = jsonOperation({
   ...OF_LEDGER,
   id: 'listMappings',
+  shows: 'onlyContents',
   path: '/api/v1/mappings',
   summary: 'The mappings of a chaincode, and the fields that a mapping can name',
   description: NEEDS_RIGHT,
@@ -44,6 +45,7 @@ export const listMappings = jsonOperation({
 export const previewMapping = jsonOperation({
   ...OF_LEDGER,
   id: 'previewMapping',
+  shows: 'onlyContents',
   path: '/api/v1/mappings/preview',
   summary: 'The holders and transfers that a mapping would give',
   description: `Reads about the first 2,000 calls of the chaincode, and saves nothing. ${NEEDS_RIGHT}`,

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { AssetOverview, Coverage } from '#ledger/assets/answers.ts';
+import type { AssetOverview, Coverage, Holder } from '#ledger/assets/answers.ts';
 import { fitText } from '#ledger/assets/fitText.ts';
 import type { Account } from '#ledger/names/account.ts';
 import {
@@ -9,6 +9,7 @@ import {
   hasCertainFigures,
   reconciliationBasis,
 } from '#ledger/wording/certainty.ts';
+import { computedText, selfPaymentTexts } from '#ledger/wording/computedText.ts';
 import { periodText } from '#ledger/wording/periodText.ts';
 import { withShortNames } from '#ledger/wording/shortNames.ts';
 import { unmappedTexts } from '#ledger/wording/unmappedText.ts';
@@ -25,7 +26,7 @@ import {
   listPatterns,
   listTransfers,
 } from '../assets/routes.ts';
-import { type AssetList, FlowStepQuery, HolderListQuery, TransferListQuery } from '../assets/schemas.ts';
+import { FlowStepQuery, HolderListQuery, TransferListQuery } from '../assets/schemas.ts';
 import { MAX_TEXT } from './quotedAnswer.ts';
 import { CHANNEL, omit, optionalText, paging, TIME_RANGE, tool } from './tool.ts';
 
@@ -44,7 +45,6 @@ const PARTS = { figures: getAssetOverview, patterns: listPatterns, discrepancies
 
 type Answer = Coverage &
   Partial<Record<'items' | 'flows' | 'assets', readonly unknown[]> & Pick<AssetOverview, 'reconciliation'>>;
-type OfAccount = Coverage & { readonly account: Account };
 
 const inWords = (text: Text | null | undefined) => (text ? english(text) : undefined);
 
@@ -53,9 +53,12 @@ function wordsOf(answer: Answer) {
   const { dating, fit, items, flows, assets } = answer;
   const isEmpty = (items ?? flows ?? assets)?.length === 0;
   const isUnreconciled = 'reconciliation' in answer && !answer.reconciliation?.differing;
+  const selfPayments = ((items ?? assets ?? []) as readonly Partial<Holder>[]).flatMap(selfPaymentTexts).map(english);
   return {
     answer: inWords(isEmpty ? cannotTell(answer) : null),
     figures: hasCertainFigures(answer) ? undefined : 'Balances, sums and counts are uncertain, and a 0 means unknown.',
+    balances: inWords(answer.hasComputedBalances && computedText()),
+    selfPayments: selfPayments.length > 0 ? selfPayments : undefined,
     discrepancies: inWords(isUnreconciled ? cannotTell(reconciliationBasis(answer as AssetOverview)) : null),
     period: inWords(dating && periodText(answer, (time) => time)),
     mappingFit: inWords(fit && fitText(fit)),
@@ -76,7 +79,7 @@ export const ASSET_TOOLS = {
     'Which chaincodes have tokens or other assets? The tools for assets need the right to see contents. An account whose `name` is null is plain text, and is not the client of that name.',
     CHANNEL,
     async (input, ask) => {
-      const list = await ask<AssetList>(listAssets, input);
+      const list = await ask(listAssets, input);
       return {
         ...list,
         items: list.items.map((one) => brief(omit(one, 'assets') as Coverage)),
@@ -117,7 +120,7 @@ export const ASSET_TOOLS = {
     'Whom did an account pay, and who paid it? Gives the opening balance, the sums with each counterparty, and the closing balance.',
     { ...SCOPE, account: AccountText },
     async (input, ask) => {
-      const statement = await ask<OfAccount>(getStatement, { ...input, byName: true });
+      const statement = await ask(getStatement, { ...input, byName: true });
       return brief(statement, statementPath(statement, statement.account.id));
     },
   ),
@@ -130,7 +133,7 @@ export const ASSET_TOOLS = {
       limit: paging(10).limit,
     },
     async (input, ask) => {
-      const step = await ask<OfAccount>(getFlows, { ...input, byName: true });
+      const step = await ask(getFlows, { ...input, byName: true });
       return brief(step, flowPath(step, step.account.id));
     },
   ),

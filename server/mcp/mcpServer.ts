@@ -2,17 +2,20 @@ import { McpServer } from '@modelcontextprotocol/server';
 import { completenessText } from '#trace/history/completenessText.ts';
 import { english } from '#trace/texts/render.ts';
 import { isBound } from '#trace/visibility.ts';
+import { askerFor } from '../http/ask.ts';
 import { completenessFor } from '../http/completeFrom.ts';
-import { callOperation } from '../http/mount.ts';
 import type { Principal } from '../http/principal.ts';
 import { type ApiProblem, problemDocument } from '../http/problems.ts';
-import { getStatus } from '../incidents/routes.ts';
+import { getStatus } from '../incidents/statusRoute.ts';
 import { ASSET_TOOLS } from './assetTools.ts';
+import { CASE_TOOLS } from './caseTools.ts';
+import { DASHBOARD_TOOLS } from './dashboardTools.ts';
 import { NETWORK_TOOLS } from './networkTools.ts';
 import { NOTICE, quotedAnswer } from './quotedAnswer.ts';
-import { type Ask, omit, type ToolContext } from './tool.ts';
+import { omit, type ToolContext } from './tool.ts';
 import { LINEAGE_TOOLS } from './lineageTools.ts';
 import { STATE_TOOLS } from './stateTools.ts';
+import { TABLE_TOOLS } from './tableTools.ts';
 import { TRANSACTION_TOOLS } from './transactionTools.ts';
 
 const INSTRUCTIONS = `FTL traces the transactions of a Hyperledger Fabric network and diagnoses its faults. All tools are read-only.
@@ -20,7 +23,16 @@ Pass on FTL's certainty: only an "established" cause is proven. The state "unkno
 Amounts are exact, unless "omissions" says why an answer is incomplete. An empty answer with omissions means "cannot tell", not "none".
 Give people the links. Times are in UTC, and fields that end in Us are microseconds. Empty lists are omitted. ${NOTICE}`;
 
-export const TOOLS = { ...NETWORK_TOOLS, ...TRANSACTION_TOOLS, ...STATE_TOOLS, ...LINEAGE_TOOLS, ...ASSET_TOOLS };
+export const TOOLS = {
+  ...NETWORK_TOOLS,
+  ...TRANSACTION_TOOLS,
+  ...STATE_TOOLS,
+  ...TABLE_TOOLS,
+  ...CASE_TOOLS,
+  ...LINEAGE_TOOLS,
+  ...ASSET_TOOLS,
+  ...DASHBOARD_TOOLS,
+};
 const READ_ONLY = { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false };
 
 /** What differs between the transports. */
@@ -43,11 +55,10 @@ export function mcpServer(session: McpSession): McpServer {
   for (const [name, { description, inputSchema, answer }] of Object.entries(TOOLS)) {
     const definition = { description: `${description} Read-only.`, inputSchema, annotations: READ_ONLY };
     server.registerTool(name, definition, async (input) => {
-      const use = async (context: ToolContext) => {
-        const ask: Ask = (operation, query = {}, params = {}) =>
-          callOperation(operation, { query, params, principal }, context);
-        return { caveats: await caveatsOf(context, principal), ...(await answer(input, ask)) };
-      };
+      const use = async (context: ToolContext) => ({
+        caveats: await caveatsOf(context, principal),
+        ...(await answer(input, askerFor(principal, context))),
+      });
       try {
         return { content: contentOf(await session.run(use, { name, input })) };
       } catch (error) {

@@ -3,9 +3,9 @@ import { foreignCursor } from '#store/core/cursor.ts';
 import { incidentPath } from '#trace/pagePaths.ts';
 import { listLedgers } from '../blocks/ledgerRoutes.ts';
 import { listChanges } from '../changes/routes.ts';
-import type { IncidentJson, IncidentSummaryJson } from '../incidents/describeIncident.ts';
-import type { StatusJson } from '../incidents/describeVerdict.ts';
-import { getIncident, getStatus, listIncidents } from '../incidents/routes.ts';
+import type { IncidentSummaryJson } from '../incidents/describeIncident.ts';
+import { getIncident, listIncidents } from '../incidents/routes.ts';
+import { getStatus } from '../incidents/statusRoute.ts';
 import { listCertificates } from '../topology/certificateRoutes.ts';
 import { listLeaders, listNodes } from '../topology/routes.ts';
 import { CHANNEL, omit, paging, TIME_RANGE, tool } from './tool.ts';
@@ -35,7 +35,7 @@ export const NETWORK_TOOLS = {
     'Is the network in order? Start here. Gives the verdict, open incidents with their causes, and the latest ended incidents. The verdict describes the time `at`, which is the present only if `about` is `now`.',
     {},
     async (_input, ask) => {
-      const status = await ask<StatusJson>(getStatus);
+      const status = await ask(getStatus, {});
       const open = status.open.map((one) => Object.assign(briefIncident(one), { cause: one.cause }));
       const latestEnded = status.ended.slice(0, LATEST_ENDED).map(briefIncident);
       return { ...omit(status, 'ended'), open, latestEnded, link: '/' };
@@ -45,7 +45,7 @@ export const NETWORK_TOOLS = {
     'What went wrong, when, and how many transactions did it harm? Open incidents (`to` is null) come first, then the latest. With isCountPartial, say “at least”. get_incident has the cause.',
     { ...TIME_RANGE, ...CHANNEL, open: z.boolean().optional(), ...paging(20) },
     async (input, ask) => {
-      const page = await ask<{ items: IncidentSummaryJson[] }>(listIncidents, input);
+      const page = await ask(listIncidents, input);
       return { ...page, items: page.items.map(briefIncident), link: '/incidents' };
     },
   ),
@@ -53,7 +53,7 @@ export const NETWORK_TOOLS = {
     'Why did an incident happen, and what should be done? Gives whose problem it is, its cause, certainty, place, remedy, unproved candidates (the order of those with isUnranked means nothing), further observations, and a page of clues and evidence. search_traces lists its transactions.',
     { id: z.string(), ...paging(4) },
     async ({ id, limit, cursor }, ask) => {
-      const incident = await ask<IncidentJson>(getIncident, {}, { id });
+      const incident = await ask(getIncident, { id });
       const clues = incident.clues.map(({ type, at, message }) => ({ type, at, message }));
       return {
         ...omit(incident, 'lanes', 'blockTimes'),
@@ -73,14 +73,14 @@ export const NETWORK_TOOLS = {
   list_changes: tool(
     'What changed, and who signed it? Configuration updates and chaincode definitions, the latest first: policies, members, revocations, versions and settings. get_network has the restarts of nodes.',
     { ...TIME_RANGE, ...CHANNEL, ...paging(10) },
-    async (input, ask) => ({ ...(await ask<object>(listChanges, input)), link: '/changes' }),
+    async (input, ask) => ({ ...(await ask(listChanges, input)), link: '/changes' }),
   ),
   get_network: tool(
     'What does the network consist of? `nodes`: peers and orderers with their starts and heights. `ledgers`: the peers of each channel, and whether they agree or lag. `leaders`: who led when. `certificates`: the first to expire come first.',
     { part: z.enum(['nodes', 'ledgers', 'leaders', 'certificates']).default('nodes'), ...paging(15) },
     async ({ part, limit, cursor }, ask) => {
-      const list = await ask<{ items: Record<string, unknown>[] }>(LISTS[part]);
-      const page = pageOf(list.items, limit, cursor);
+      const list = await ask(LISTS[part], {});
+      const page = pageOf<Record<string, unknown>>(list.items, limit, cursor);
       const items = page.items.map((item) => omit(item, 'events', 'streamBreaks', 'addresses', 'pkiId', 'subject'));
       return { ...page, ...list, items, link: part === 'certificates' ? '/certificates' : '/network' };
     },

@@ -1,25 +1,26 @@
 import { z } from 'zod';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
-import type { JsonOperation } from '../http/operation.ts';
+import type { Ask } from '../http/ask.ts';
 import type { JournalContext } from '../journal/journal.ts';
+import type { RulesContext } from '../rules/ownRules.ts';
 
-export type ToolContext = JournalContext & ContentsContext;
+export type ToolContext = JournalContext & ContentsContext & RulesContext;
 
 /** A tool reaches data only through the API, so it shows nothing that the API would hide. */
-export type Ask = <Answer>(operation: JsonOperation<ToolContext>, query?: object, params?: object) => Promise<Answer>;
+export type ToolAsk = Ask<ToolContext>;
 
 export interface Tool {
   readonly description: string;
   readonly inputSchema: z.ZodObject;
   /** Each field `link` of the answer is the path of a page. */
-  readonly answer: (input: Record<string, unknown>, ask: Ask) => Promise<{ readonly link: string }>;
+  readonly answer: (input: Record<string, unknown>, ask: ToolAsk) => Promise<{ readonly link: string }>;
 }
 
 /** Unknown arguments are refused, because an ignored filter would give a wrong count. */
 export function tool<Shape extends z.ZodRawShape>(
   description: string,
   shape: Shape,
-  answer: (input: z.output<z.ZodObject<Shape>>, ask: Ask) => ReturnType<Tool['answer']>,
+  answer: (input: z.output<z.ZodObject<Shape>>, ask: ToolAsk) => ReturnType<Tool['answer']>,
 ): Tool {
   return { description, inputSchema: z.strictObject(shape), answer: answer as Tool['answer'] };
 }

@@ -1,28 +1,24 @@
 import { z } from 'zod';
-import type { ExplainedText } from '#diagnosis/causes/explanation.ts';
-import type { HashUses } from '#ledger/tables/hashAnswers.ts';
 import { HASH_TEXTS, hashUsesText } from '#ledger/tables/hashText.ts';
 import { unknownSumsText } from '#ledger/tables/sumsText.ts';
-import type { BlockOverview } from '#trace/block.ts';
 import { blockMatchText, firstBlockMatches } from '#trace/blockMatch.ts';
 import { blockPath, keyPath, searchPath, sumsPath, tracePath } from '#trace/pagePaths.ts';
-import { type Page, TRACE_SORTS } from '#trace/search/traceQuery.ts';
+import { TRACE_SORTS } from '#trace/search/traceQuery.ts';
 import { readHash, readHashStart } from '#trace/search/writtenHash.ts';
 import { fitForAddress } from '#trace/texts/errorExcerpt.ts';
 import { english } from '#trace/texts/render.ts';
 import type { Trace, TraceSummary } from '#trace/trace.ts';
 import { listBlocks } from '../blocks/routes.ts';
 import { ApiProblem } from '../http/problems.ts';
+import type { InputOf } from '../http/signature.ts';
 import { getKeyHistory } from '../keys/routes.ts';
-import { type KeyHistoryPage, KeyHistoryQuery } from '../keys/schemas.ts';
+import { KeyHistoryQuery } from '../keys/schemas.ts';
 import { getStatistics } from '../statistics/routes.ts';
-import type { Statistics } from '../statistics/schemas.ts';
 import { findHashUses } from '../sums/hashRoutes.ts';
 import { getSums } from '../sums/routes.ts';
-import type { SumsAnswer } from '../sums/schemas.ts';
 import { explainError, MAX_EXPLAINED_LENGTH } from '../traces/explainRoutes.ts';
 import { getTrace, searchTraces } from '../traces/routes.ts';
-import { type Ask, CHANNEL, omit, optionalText, paging, TIME_RANGE, tool } from './tool.ts';
+import { type ToolAsk, CHANNEL, omit, optionalText, paging, TIME_RANGE, tool } from './tool.ts';
 
 const SHORTENED = `The text has more than ${MAX_EXPLAINED_LENGTH} characters, so FTL read only its latest warnings and errors. Send earlier errors separately.`;
 
@@ -40,9 +36,9 @@ function searchText({ q = '', ...filters }: Record<string, string | undefined>):
   return [q.includes(' OR ') ? `(${q})` : q, ...terms].join(' ').trim();
 }
 
-async function hashInContents(ask: Ask, query: object): Promise<object> {
+async function hashInContents(ask: ToolAsk, query: InputOf<typeof findHashUses>): Promise<object> {
   try {
-    const uses = await ask<HashUses>(findHashUses, query);
+    const uses = await ask(findHashUses, query);
     return { message: hashUsesText(uses).en, ...uses };
   } catch (error) {
     if (error instanceof ApiProblem && error.code === 'forbidden') {
@@ -53,12 +49,10 @@ async function hashInContents(ask: Ask, query: object): Promise<object> {
 }
 
 /** Answers with a block if the ID that no transaction has is its hash. Throws the error otherwise. */
-async function blockInstead(ask: Ask, error: unknown, written: string, channel: string | undefined) {
+async function blockInstead(ask: ToolAsk, error: unknown, written: string, channel: string | undefined) {
   const hash = error instanceof ApiProblem && error.code === 'trace_not_found' ? readHashStart(written) : null;
   if (hash !== null) {
-    const { items } = await firstBlockMatches((place) =>
-      ask<Page<BlockOverview>>(listBlocks, { ...place, hash, channel }),
-    );
+    const { items } = await firstBlockMatches((place) => ask(listBlocks, { ...place, hash, channel }));
     const [first] = items;
     if (first !== undefined) {
       const blocks = items.map((block) =>
@@ -91,8 +85,10 @@ export const TRANSACTION_TOOLS = {
     async ({ sort, order, limit, cursor, column, ...filters }, ask) => {
       const hash = readHash(filters.q ?? '');
       const search = { ...filters, ...(hash !== null && { q: hash }) };
-      const query = { ...search, sort, order, limit, cursor, column, count: true };
-      const page = await ask<{ items: TraceSummary[] }>(searchTraces, query);
+      // The operation validates the state, which may also be several states with commas.
+      const state = filters.state as InputOf<typeof searchTraces>['state'];
+      const query = { ...search, state, sort, order, limit, cursor, column, count: true };
+      const page = await ask(searchTraces, query);
       const isDocument = hash !== null && page.items.length === 0;
       return {
         ...page,
@@ -103,7 +99,7 @@ export const TRANSACTION_TOOLS = {
     },
   ),
   sum_traces: tool(
-    'How many, and how much, by group? Counts the valid transactions of a search, and adds up a field of their contents exactly. groupBy=event counts the emitted events. Never add different tables. If a group has `sumOnce`, report that, because `sum` counts every version of a rewritten record. Name the blocks in `periods`. With `omissions`, an empty answer means unknown.',
+    'How many, and how much, by group? Counts the valid transactions of a search, and adds up a field of their contents exactly. groupBy=event counts the emitted events. Never add different tables. If a group has `sumOnce`, give both: `sum` counts every version of a rewritten record, and `sumOnce` its last one. Both add whole values, so for the rise in a period, sum `difference.FIELD` with query_tables. Name the blocks in `periods`. With `omissions`, an empty answer means unknown.',
     {
       q: optionalText('As in search_traces. It can also test the contents: event:Transfer event.to:NAME'),
       groupBy: optionalText(
@@ -115,7 +111,7 @@ export const TRANSACTION_TOOLS = {
       limit: paging(10).limit,
     },
     async ({ groupBy, sum, limit, ...filters }, ask) => {
-      const sums = await ask<SumsAnswer>(getSums, { ...filters, groupBy, sum, limit });
+      const sums = await ask(getSums, { ...filters, groupBy, sum, limit });
       const unknown = unknownSumsText(sums);
       return {
         ...(unknown && { message: unknown.en }),
@@ -130,7 +126,7 @@ export const TRANSACTION_TOOLS = {
     async ({ txId, channel }, ask) => {
       let trace: Trace;
       try {
-        trace = await ask<Trace>(getTrace, { channel }, { txId });
+        trace = await ask(getTrace, { txId, channel });
       } catch (error) {
         return blockInstead(ask, error, txId, channel);
       }
@@ -142,7 +138,7 @@ export const TRANSACTION_TOOLS = {
     'How many transactions, from whom, and how fast? Counts by state, validation code and finding, and percentiles of each stage in microseconds. `by` adds the figures of each function, sending organisation or node.',
     { ...TIME_RANGE, ...CHANNEL, by: z.enum(['function', 'organization', 'node']).optional() },
     async (input, ask) => {
-      const statistics = await ask<z.output<typeof Statistics>>(getStatistics, input);
+      const statistics = await ask(getStatistics, input);
       return { ...omit(statistics, 'bucketUs', 'throughput', 'edges'), link: '/latency' };
     },
   ),
@@ -150,7 +146,7 @@ export const TRANSACTION_TOOLS = {
     'Who changed a key, and when? Versions and failed attempts, the latest first. `gaps` says where versions may be missing, and `contents` why values are absent. `policy` says who must endorse a change. With `collection`, `privateData` says whether the key is written, deleted, purged or expired. search_traces with key:NAME finds the chaincode.',
     { ...KeyHistoryQuery.shape, ...paging(10) },
     async (input, ask) => {
-      const history = await ask<z.output<typeof KeyHistoryPage>>(getKeyHistory, input);
+      const history = await ask(getKeyHistory, input);
       return { ...history, link: keyPath(history) };
     },
   ),
@@ -160,7 +156,7 @@ export const TRANSACTION_TOOLS = {
     async (input, ask) => {
       const excerpt = fitForAddress(input.text);
       const text = input.text.length > MAX_EXPLAINED_LENGTH ? excerpt : input.text;
-      const explanation = await ask<ExplainedText & { traces: TraceSummary[] }>(explainError, { text });
+      const explanation = await ask(explainError, { text });
       // An assistant would take the remedy of a wrapper for the remedy of the unknown error inside it.
       const causes = explanation.causes.filter(({ isContext }) => !isContext);
       const traces = explanation.traces.map(briefTrace);

@@ -33,6 +33,7 @@ export type AlertsContext = AlertModules & RuleAlertsContext;
 
 export const listAlerts = jsonOperation({
   id: 'listAlerts',
+  shows: 'recordsAndContents',
   path: '/api/v1/alerts',
   tag: 'monitoring',
   summary: 'Active alerts, the most severe first',
@@ -67,6 +68,7 @@ export const listAlerts = jsonOperation({
 
 export const sendTestAlert = jsonOperation({
   id: 'sendTestAlert',
+  shows: 'wholeNetwork',
   method: 'post',
   path: '/api/v1/alerts/test',
   tag: 'monitoring',
@@ -138,7 +140,7 @@ async function unknownNode(id: string, { monitoring, store }: MonitoringContext)
 
 /** Describes each alert with its nodes. Nodes that FTL does not monitor are looked up in the store, if it can be read. */
 async function listed(alerts: readonly Alert[], { monitoring, store }: AlertModules): Promise<ListedAlert[]> {
-  const targets = monitoring.targets();
+  const targets = monitoring?.targets() ?? [];
   const isUnresolved = (alert: Alert): boolean =>
     alert.node !== null && affectedNodes(alert, targets).nodes.length === 0;
   const stored = alerts.some(isUnresolved) ? await store.nodes().catch(() => []) : [];

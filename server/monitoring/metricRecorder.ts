@@ -8,6 +8,8 @@ import { parseSamples } from '#trace/metrics/prometheusText.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { compareText } from '#base/compareText.ts';
+import type { Timer } from '#base/clock.ts';
+import { onTicks } from '#base/ticks.ts';
 import { type Warning, warningOf } from '../http/warnings.ts';
 import { type NodeRef, nodeRefsOf } from './metricsSource.ts';
 import type { PrometheusClient } from './prometheus/prometheusClient.ts';
@@ -56,7 +58,7 @@ export class MetricRecorder {
   #loss: Text | null = null;
   #savedAt = -Infinity;
   #isSaving = false;
-  #timer: NodeJS.Timeout | undefined;
+  #timer: Timer | undefined;
   #isClosed = false;
 
   constructor(modules: RecorderModules) {
@@ -70,7 +72,7 @@ export class MetricRecorder {
   }
 
   start(): void {
-    this.#timer ??= setInterval(() => {
+    this.#timer ??= onTicks(STEP_MS, () => {
       if (this.#isSaving) {
         return;
       }
@@ -79,11 +81,11 @@ export class MetricRecorder {
       void this.save(Date.now())
         .catch((error: unknown) => this.#modules.logger.debug({ err: error }, 'failed to store metrics'))
         .finally(() => (this.#isSaving = false));
-    }, STEP_MS).unref();
+    });
   }
 
   close(): void {
-    clearInterval(this.#timer);
+    this.#timer?.cancel();
     this.#isClosed = true;
   }
 

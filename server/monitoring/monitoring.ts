@@ -1,5 +1,6 @@
 import { getCACertificates } from 'node:tls';
 import type { Registry } from 'prom-client';
+import type { Rounds } from '#base/round.ts';
 import type { Logger } from 'pino';
 import type { Inventory } from '#trace/checkpoints/inventory.ts';
 import { readLag } from '#trace/lag.ts';
@@ -79,6 +80,7 @@ export interface MonitoringModules {
   readonly ruleAlerts?: () => RuleAlerts;
   /** Why the collector cannot write to the store; null while it can. */
   readonly storeFailure?: (() => unknown) | undefined;
+  readonly round?: Rounds | undefined;
   /** Keeps alerts from being sent (server/silences/). */
   readonly silencer?: {
     update(readIncidents: () => Promise<ReportWithLag>): Promise<ReportWithLag>;
@@ -115,7 +117,17 @@ export class Monitoring {
 
   constructor(
     options: MonitoringOptions,
-    { logger, registry, collectorRegistry, store, storeFailure, isRunning, ruleAlerts, silencer }: MonitoringModules,
+    {
+      logger,
+      registry,
+      collectorRegistry,
+      store,
+      storeFailure,
+      round,
+      isRunning,
+      ruleAlerts,
+      silencer,
+    }: MonitoringModules,
   ) {
     const { tls, prometheus, alertmanager, authorization, logSpecFolder, replica } = options;
     const client = new NodeClient({ ...(tls === undefined ? {} : { tls }), timeoutMs: NODE_MS });
@@ -166,6 +178,7 @@ export class Monitoring {
               expiries: (now) => expiries.current(now),
               store,
               storeFailure,
+              round,
               succession: options.succession,
               logger,
               registry,

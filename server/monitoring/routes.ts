@@ -45,6 +45,7 @@ const MIN_STEP_MS = 5000;
 
 export const getMonitoring = jsonOperation({
   id: 'getMonitoring',
+  shows: 'records',
   path: '/api/v1/monitoring',
   tag: 'monitoring',
   summary: 'Health, version and heights of every monitored node, and the sources of metrics and alerts',
@@ -76,6 +77,7 @@ export const getMonitoring = jsonOperation({
 
 export const getNodeHealth = jsonOperation({
   id: 'getNodeHealth',
+  shows: 'records',
   path: '/api/v1/nodes/{msp}/{name}/health',
   tag: 'monitoring',
   summary: 'Health, version and heights of a node',
@@ -96,6 +98,7 @@ export const getNodeHealth = jsonOperation({
 
 export const getNodeMetrics = jsonOperation({
   id: 'getNodeMetrics',
+  shows: 'records',
   path: '/api/v1/nodes/{msp}/{name}/metrics',
   tag: 'monitoring',
   summary: 'Metrics of a node over time: CPU, memory, block height, durations, buffers',
@@ -147,6 +150,7 @@ const LOG_SPEC_ANSWER = { name: 'LogSpecState', schema: LogSpecState, example: L
 
 export const getLogSpec = jsonOperation({
   id: 'getLogSpec',
+  shows: 'records',
   path: LOG_SPEC_PATH,
   tag: 'monitoring',
   summary: 'Log specification of a node',
@@ -161,6 +165,7 @@ export const getLogSpec = jsonOperation({
 
 export const putLogSpec = jsonOperation({
   id: 'putLogSpec',
+  shows: 'records',
   method: 'put',
   path: LOG_SPEC_PATH,
   tag: 'monitoring',
@@ -196,6 +201,7 @@ logger at debug level cost 14 % to 20 % of the throughput.`,
 
 export const deleteLogSpec = jsonOperation({
   id: 'deleteLogSpec',
+  shows: 'records',
   method: 'delete',
   path: LOG_SPEC_PATH,
   tag: 'monitoring',

@@ -10,6 +10,7 @@ const EMPTY = { isHarmful: false, changes: [], findings: [], notJudged: [] };
 
 export const preflight = jsonOperation({
   id: 'preflight',
+  shows: 'records',
   path: '/api/v1/preflight',
   method: 'post',
   tag: 'network',

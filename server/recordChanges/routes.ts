@@ -1,11 +1,9 @@
-import { SUMMARY_WRITES, summarizeChanges } from '#ledger/changes/changeSummary.ts';
+import { latestColumns, SUMMARY_WRITES, summarizeChanges } from '#ledger/changes/changeSummary.ts';
 import { openChanges } from '#ledger/changes/changeTable.ts';
-import { accountNamesOf } from '#ledger/names/accountNames.ts';
-import { type ChaincodeChoice, channelOfChaincode } from '../contents/chaincodeChannel.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
+import { requestedLedger } from '../contents/requestedLedger.ts';
 import { jsonOperation, rawOperation, type RequestContext } from '../http/operation.ts';
 import { sendExport } from '../http/sendExport.ts';
-import { WITHOUT_CONTENTS } from '../state/routes.ts';
 import { changeQuestion, requestedLifeCycle } from './changeQuestions.ts';
 import { changesCsv } from './changesCsv.ts';
 import { CHANGES_CSV_EXAMPLE, CHANGES_EXAMPLE, LIFE_CYCLE_EXAMPLE, SUMMARY_EXAMPLE } from './examples.ts';
@@ -28,20 +26,19 @@ const COMMON = {
   problems: ['chaincode_not_found'],
 } as const;
 
-/** @param ending is given by an export, whose snapshot ends with it */
-async function requestedLedger({ store, contents }: ChangesContext, query: ChaincodeChoice, ending?: DisposableStack) {
-  const { chaincode } = query;
-  const isExport = ending !== undefined;
-  const channel = await channelOfChaincode(store, query);
-  const open = (await store.hasContents()) ? await contents.ledger(store, channel, { isExport }) : null;
-  const ledger = (isExport ? open?.snapshot(ending) : open) ?? WITHOUT_CONTENTS;
-  const place = { channel, chaincode, hasContents: ledger.chaincodes().includes(chaincode) };
-  return { ledger, place, names: await accountNamesOf(store) };
+/** @param ending is given by an export or a command, which reads from one snapshot, and by default all rows */
+export async function requestedChanges(context: ChangesContext, query: ChangeQuery, ending?: DisposableStack) {
+  context.contents.require();
+  const question = changeQuestion(query, ending === undefined ? PAGE : Infinity);
+  const { ledger, place, names } = await requestedLedger(context, query, ending);
+  const table = await openChanges(ledger, question, names);
+  return { table, place, columns: () => latestColumns(ledger, question, names) };
 }
 
 export const listRecordChanges = jsonOperation({
   ...COMMON,
   id: 'listRecordChanges',
+  shows: 'onlyContents',
   path: '/api/v1/state/changes',
   summary: "The changes of a chaincode's records",
   description: `Lists each field that a valid transaction changed, with its value before and after, in the order of the ledger. Creations and deletions are changes too. An answer without \`omissions\` is exact. ${RIGHT}`,
@@ -54,10 +51,7 @@ export const listRecordChanges = jsonOperation({
   },
   exampleQuery: 'chaincode=basic&q=field:Owner',
   async handle({ query }, context: ChangesContext) {
-    context.contents.require();
-    const question = changeQuestion(query, PAGE);
-    const { ledger, place, names } = await requestedLedger(context, query);
-    const table = await openChanges(ledger, question, names);
+    const { table, place } = await requestedChanges(context, query);
     const items = await Array.fromAsync(table.items());
     return { body: { ...place, ...table.head(), items } };
   },
@@ -66,6 +60,7 @@ export const listRecordChanges = jsonOperation({
 export const exportRecordChanges = rawOperation({
   ...COMMON,
   id: 'exportRecordChanges',
+  shows: 'onlyContents',
   path: '/api/v1/state/changes.csv',
   summary: "The changes of a chaincode's records as a CSV file",
   description: `Exports all changes or groups of \`/state/changes\`. If the table may be incomplete, its last rows say why. ${RIGHT}`,
@@ -73,11 +68,8 @@ export const exportRecordChanges = rawOperation({
   answer: { mediaType: 'text/csv', description: 'A row for each changed field or group', example: CHANGES_CSV_EXAMPLE },
   exampleQuery: 'chaincode=basic',
   async handle({ query }, context: ChangesContext, response) {
-    context.contents.require();
-    const question = changeQuestion(query, Infinity);
     using ending = new DisposableStack();
-    const { ledger, names } = await requestedLedger(context, query, ending);
-    const table = await openChanges(ledger, question, names);
+    const { table } = await requestedChanges(context, query, ending);
     const fileName = `changes-${query.chaincode.replaceAll(/\W/g, '_').slice(0, 40)}-block-${table.head().block}.csv`;
     await sendExport(response, fileName, 'text/csv', changesCsv(table));
   },
@@ -86,6 +78,7 @@ export const exportRecordChanges = rawOperation({
 export const summarizeRecordChanges = jsonOperation({
   ...COMMON,
   id: 'summarizeRecordChanges',
+  shows: 'onlyContents',
   path: '/api/v1/state/changes/summary',
   summary: 'Which fields of a chaincode were edited how often',
   description: `Counts the edits of each field in the latest ${SUMMARY_WRITES.toLocaleString('en')} writes, or fewer if they are large, and finds the fields that have a life cycle. ${RIGHT}`,
@@ -108,6 +101,7 @@ export const summarizeRecordChanges = jsonOperation({
 export const getLifeCycle = jsonOperation({
   ...COMMON,
   id: 'getLifeCycle',
+  shows: 'onlyContents',
   path: '/api/v1/state/life-cycle',
   summary: 'The life cycle of a field with few values',
   description: `Counts each transition of a field, with its median duration, and lists the records that have waited longest. ${RIGHT}`,

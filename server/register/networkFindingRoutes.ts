@@ -58,6 +58,7 @@ const EXAMPLE: Frozen<Item> = {
 
 export const listNetworkFindings = jsonOperation({
   id: 'listNetworkFindings',
+  shows: 'records',
   path: '/api/v1/network-findings',
   tag: 'network',
   summary: 'Findings about the network itself, such as changed certificates, most severe first',

@@ -49,6 +49,7 @@ const SEEN = {
 
 export const getRegister = jsonOperation({
   id: 'getRegister',
+  shows: 'records',
   path: '/api/v1/register',
   tag: 'decisions',
   summary: 'The expected identities, organisations, chaincodes and functions, and the unexpected ones',
@@ -110,6 +111,7 @@ An identity is matched by its MSP ID and the common name of its certificate. Nam
 
 export const addRegisterItems = jsonOperation({
   id: 'addRegisterItems',
+  shows: 'records',
   method: 'post',
   path: '/api/v1/register',
   tag: 'decisions',
@@ -132,6 +134,7 @@ export const addRegisterItems = jsonOperation({
 
 export const registerSeen = jsonOperation({
   id: 'registerSeen',
+  shows: 'records',
   method: 'post',
   path: '/api/v1/register/seen',
   tag: 'decisions',
@@ -157,6 +160,7 @@ export const registerSeen = jsonOperation({
 
 export const removeRegisterItems = jsonOperation({
   id: 'removeRegisterItems',
+  shows: 'records',
   method: 'post',
   path: '/api/v1/register/removals',
   tag: 'decisions',
@@ -180,6 +184,7 @@ export const removeRegisterItems = jsonOperation({
 
 export const listRegisterChanges = jsonOperation({
   id: 'listRegisterChanges',
+  shows: 'records',
   path: '/api/v1/register/changes',
   tag: 'decisions',
   summary: 'Who changed the register, when and why, the latest change first',
@@ -198,6 +203,7 @@ const CSV_HEADING = csvLine(['Kind', 'Name', 'Note', 'Registered (UTC)', 'Regist
 
 export const exportRegister = rawOperation({
   id: 'exportRegister',
+  shows: 'records',
   path: '/api/v1/register.csv',
   tag: 'decisions',
   summary: 'The register as a table, which the page can import',

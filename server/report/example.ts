@@ -52,4 +52,26 @@ export const REPORT_EXAMPLE: PeriodReport = {
   nodesWithoutLogs: [],
   recordGaps: [],
   hasFailedChecks: false,
+  dashboard: {
+    reliance: {
+      answer: 'unknown',
+      verdict: 'In part. FTL found no fault, but can confirm only 3 of 4 points.',
+      answers: [
+        {
+          question: 'Is every signer known?',
+          answer: 'yes',
+          facts: [{ message: '9,120 transactions name their signer and its organisation.', path: null }],
+        },
+      ],
+    },
+    worthALook: {
+      items: [],
+      total: 0,
+      expected: 0,
+      gaps: [],
+      caveat: 'An empty list does not show that all is in order.',
+    },
+    whoDidWhat: { organizations: [], flows: [], flowMeaning: 'An approval is not a payment.', notes: [] },
+    questions: null,
+  },
 };

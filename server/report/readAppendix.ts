@@ -64,8 +64,8 @@ export async function readAppendix(
 
 async function rulesOf({ store, ruleStates }: AppendixSources, { period, channel, organization }: ReportRequest) {
   const isSelected = selectedBy({ ...inIso(period), organization });
-  const isOnChannel = ({ matches }: RuleFinding) =>
-    channel === undefined || matches.some((one) => one.channel === channel);
+  const isOnChannel = ({ matches, row }: RuleFinding) =>
+    channel === undefined || (row?.blocks ?? matches).some((one) => one.channel === channel);
   const count = (findings: readonly RuleFinding[]) => findings.filter(isSelected).filter(isOnChannel).length;
   const hasContents = await store.hasContents();
   return (await ruleStates()).map(({ rule, result, open, hasFailed }) => ({
@@ -78,6 +78,9 @@ async function rulesOf({ store, ruleStates }: AppendixSources, { period, channel
       result?.isComplete !== true ||
       result.unattributed > 0 ||
       result.omissions.length > 0 ||
+      // FTL may not have judged all rows of a question, and a row belongs to no organisation.
+      (result.answer !== undefined &&
+        (result.answer.cannotTell + result.answer.undecidedGroups > 0 || organization !== undefined)) ||
       isBound(rule.scope) ||
       (rule.usesContents && !hasContents) ||
       (rule.from !== null && Date.parse(rule.from) > period.from),

@@ -8,6 +8,8 @@ import { type PeriodReport, UNSEEN_REASONS } from '#diagnosis/report/periodRepor
 import type { UserStore } from '#store/traceStore.ts';
 import { countOf } from '#trace/figures.ts';
 import type { Statistics } from '#trace/statistics.ts';
+import { signerGroups } from '../dashboard/genesis.ts';
+import { given } from '../http/given.ts';
 import { type AppendixSources, readAppendix } from './readAppendix.ts';
 import { type Basis, readBasis, readPeriod, trafficOf } from './readPeriod.ts';
 import type { AssetsQuestion, ReportedAssets } from './reportedAssets.ts';
@@ -22,6 +24,7 @@ const WORST_FIRST: readonly LedgerComparison['state'][] = ['different', 'unknown
 
 interface ReportSources extends AppendixSources {
   readonly version: string;
+  readonly readDashboard: (request: ReportRequest) => Promise<PeriodReport['dashboard']>;
   /** Undefined if the user can see no contents. */
   readonly readAssets?: ((question: AssetsQuestion) => Promise<ReportedAssets>) | undefined;
 }
@@ -58,6 +61,7 @@ export async function readReport(sources: ReportSources, query: ReportQuery, now
     ...(await reportedChanges(store, basis.diagnosis.incidents, request)),
     ledgers: ledgers.map(ledgerOf).toSorted((a, b) => WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state)),
     ...lackingOf(basis, request),
+    dashboard: await sources.readDashboard(request),
     // An organisation's report has no assets, because an account need not belong to an organisation.
     ...(organization === undefined && (await sources.readAssets?.({ channel, period, language, timeZone }))),
     ...(query.appendix === 'true' && { appendix: await readAppendix(sources, request, statistics, ledgers) }),
@@ -81,13 +85,13 @@ const unseenOf = (timeline: Timeline): PeriodReport['unseen'] =>
 
 /** A member that started no transaction has a row too, unless the account may not see that member's transactions. */
 async function organizationsOf(store: UserStore, { diagnosis }: Basis, statistics: Statistics, request: ReportRequest) {
-  const groups = new Map(statistics.breakdown?.organization?.map((one) => [one.msp, one]));
-  const { organization } = request;
+  const { organization, channel } = request;
+  const groups = await signerGroups({ store, statistics, period: { ...inIso(request.period), ...given({ channel }) } });
   const members = (await membersOf(store, request)).filter(
     (msp) => store.visibility?.organizations?.includes(msp) !== false,
   );
   const incidents = incidentsIn(diagnosis, request);
-  // The row of unknown creators (null) always stays, because their transactions may belong to the report's organisation.
+  // The row of unknown creators (null) stays, because their transactions may belong to the report's organisation.
   return [...new Set([...groups.keys(), ...members])]
     .filter((msp) => organization === undefined || msp === organization || msp === null)
     .map((msp) =>

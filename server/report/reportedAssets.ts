@@ -5,6 +5,7 @@ import { fitText } from '#ledger/assets/fitText.ts';
 import { accountLabel } from '#ledger/names/accountLabel.ts';
 import type { LedgerReader } from '#ledger/tables/ledgerReader.ts';
 import { cannotTell, caveatsOf, hasCertainFigures } from '#ledger/wording/certainty.ts';
+import { selfPaymentTexts } from '#ledger/wording/computedText.ts';
 import { periodText } from '#ledger/wording/periodText.ts';
 import { uncollectedText, unmappedTexts } from '#ledger/wording/unmappedText.ts';
 import type { AnyReader } from '#trace/reader.ts';
@@ -21,7 +22,6 @@ const MAX_FLOWS = 5;
 export type AssetsQuestion = Pick<ReportRequest, 'channel' | 'period' | 'language' | 'timeZone'>;
 export type ReportedAssets = Pick<PeriodReport, 'assets'>;
 
-/** `reportedAssets` in a server. */
 export const assetsOfReport = longPart({
   id: 'assetsOfReport',
   long: { reads: 'ledger', module: import.meta.url },
@@ -32,11 +32,7 @@ export const assetsOfReport = longPart({
 });
 
 /** The volumes and largest flows of a period, and the chaincodes for which FTL cannot give them. */
-export async function reportedAssets(
-  store: AnyReader,
-  open: OpenChannel,
-  request: AssetsQuestion,
-): Promise<ReportedAssets> {
+async function reportedAssets(store: AnyReader, open: OpenChannel, request: AssetsQuestion): Promise<ReportedAssets> {
   const ledgers = new Map<string, LedgerReader>();
   const openAndKeep: OpenChannel = async (channel) => {
     const ledger = await open(channel);
@@ -97,7 +93,10 @@ function ofChaincode(reader: AssetReader, { period, language, timeZone }: Assets
     ...(doubt && { cannotTell: renderIn(language, doubt) }),
     transfers: transferCount,
     differing: reconciliation?.differing ?? 0,
-    omissions: caveatsOf(overview).map((one) => one[language]),
+    omissions: [
+      ...caveatsOf(overview).map((one) => one[language]),
+      ...listed.flatMap(selfPaymentTexts).map((text) => renderIn(language, text)),
+    ],
     volumes: listed.map(({ asset, paid, minted, burnt, supply }) => ({
       asset,
       paid,

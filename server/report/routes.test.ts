@@ -31,8 +31,9 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 
+const OTHER_SOURCES = { ruleStates: async () => [], readDashboard: async () => REPORT_EXAMPLE.dashboard, version: '1' };
 const read = (store: UserStore) =>
-  readReport({ store, journal: new Journal(store), ruleStates: async () => [], version: '1' }, HALF_HOUR, START * 2);
+  readReport({ store, journal: new Journal(store), ...OTHER_SOURCES }, HALF_HOUR, START * 2);
 
 test('counts the transactions of blocks without logs, and reports the time without logs as unseen', async () => {
   const { period, before } = await read(server.store);

@@ -5,11 +5,13 @@ import { type Input, jsonOperation, rawOperation } from '../http/operation.ts';
 import type { JournalContext } from '../journal/journal.ts';
 import type { RulesContext } from '../rules/ownRules.ts';
 import { shownRuleStates } from '../rules/routes.ts';
+import { readDashboard } from './readDashboard.ts';
+import { dashboardInWords } from './dashboardInWords.ts';
 import { REPORT_EXAMPLE } from './example.ts';
 import { readReport } from './readReport.ts';
 import { type AssetsQuestion, assetsOfReport } from './reportedAssets.ts';
 import { reportHtml } from './reportHtml.ts';
-import { ReportQuery } from './reportQuery.ts';
+import { ReportQuery, type ReportRequest } from './reportQuery.ts';
 
 type Context = JournalContext & RulesContext & ContentsContext & { readonly options: { readonly version: string } };
 
@@ -31,14 +33,21 @@ async function reportFor(
     contents.isAllowed && (await store.hasContents())
       ? (question: AssetsQuestion) => assetsOfReport.ask({ ...question, isExport }, principal, context)
       : undefined;
-  return readReport({ store, journal, ruleStates, readAssets, version: options.version }, query);
+  const inWords = async (request: ReportRequest) =>
+    dashboardInWords(await readDashboard(context, principal, { ...request, isExport }), request);
+  return readReport(
+    { store, journal, ruleStates, readAssets, readDashboard: inWords, version: options.version },
+    query,
+  );
 }
 
 export const getReport = jsonOperation({
   ...SHARED,
   id: 'getReport',
+  shows: 'recordsAndContents',
   path: '/api/v1/report',
-  summary: 'The report of a period: availability, transactions, incidents, changes and ledgers',
+  summary:
+    'The report of a period: the dashboard’s four parts, availability, transactions, incidents, changes and ledgers',
   description: 'What `ftl report --json` prints. Time that FTL could not observe never counts as available.',
   answer: { name: 'PeriodReport', schema: PeriodReport, description: 'The report', example: REPORT_EXAMPLE },
   async handle(input, context: Context) {
@@ -49,9 +58,13 @@ export const getReport = jsonOperation({
 export const exportReport = rawOperation({
   ...SHARED,
   id: 'exportReport',
+  shows: 'recordsAndContents',
   path: '/api/v1/report.html',
   summary: 'The report of a period as a self-contained file',
-  answer: { mediaType: 'text/html', description: 'Two A4 pages, then any assets, and the appendix on request' },
+  answer: {
+    mediaType: 'text/html',
+    description: 'At most five A4 pages, then any assets, and the appendix on request',
+  },
   async handle(input, context: Context, response) {
     const report = await reportFor(input, context, true);
     const html = reportHtml(report);

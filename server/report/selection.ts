@@ -15,7 +15,7 @@ export const conditionsOf = ({ period, channel, organization }: ReportRequest) =
 export const isDuring = ({ period }: ReportRequest, from: string | null, to: string | null): boolean =>
   (from === null || Date.parse(from) < period.to) && (to === null || Date.parse(to) >= period.from);
 
-export function sentenceOf({ timeZone, language }: ReportRequest, text: Text): string {
+export function sentenceOf({ timeZone, language }: Pick<ReportRequest, 'timeZone' | 'language'>, text: Text): string {
   const local = mapValues(text, (value) =>
     typeof value === 'object' && 'time' in value ? localTime(Date.parse(value.time), timeZone).slice(11) : value,
   );

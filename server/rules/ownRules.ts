@@ -1,3 +1,4 @@
+import pLimit from 'p-limit';
 import type { Logger } from 'pino';
 import { BACKGROUND_CLOCK, sleep } from '#base/clock.ts';
 import { orTimeout } from '#base/race.ts';
@@ -5,15 +6,21 @@ import { approximateTime } from '#base/timestamps.ts';
 import type { TraceStore, UserStore } from '#store/traceStore.ts';
 import { EVERYTHING, maySeeRule, type Rule, type RuleViewer } from '#trace/rules/rule.ts';
 import { type RuleFinding, ruleIdOf } from '#trace/rules/ruleFindings.ts';
+import type { Text } from '#trace/texts/text.ts';
 import { isBound, type Visibility } from '#trace/visibility.ts';
 import { BackfillFilter } from '#trace/history/backfillFilter.ts';
+import type { ContentsAccess } from '../contents/contentsAccess.ts';
 import { ACKNOWLEDGEMENTS } from '../journal/acknowledgements.ts';
+import { maySeeEntry } from '../journal/entryIds.ts';
 import type { Journal } from '../journal/journal.ts';
 import { type Subject, textOfSubject } from '../journal/subjects.ts';
 import type { RuleAlert, RuleAlerts } from '../monitoring/alerts/ruleAlerts.ts';
 import type { LedgerOpener } from './changeMatches.ts';
 import { punctuationNotices } from './punctuationNotices.ts';
+import { QuestionWatch } from './questions/questionWatch.ts';
+import type { Reading } from './questions/readRows.ts';
 import { alertOfRule } from './ruleAlert.ts';
+import { hasQuestion, type OwnRule, type QuestionRule } from './ruleDefinition.ts';
 import { type RuleResult, RuleWatch } from './ruleWatch.ts';
 import { currentRules, type FileRule, ruleOfFile, SAVED_RULES } from './savedRules.ts';
 
@@ -21,16 +28,18 @@ import { currentRules, type FileRule, ruleOfFile, SAVED_RULES } from './savedRul
 const WHOLE_SEARCH_MS = 15 * 60_000;
 /** Alerts reuse results up to this age. */
 const FRESH_MS = 5000;
-/** The list of alerts waits at most this long for the rules. */
+/** The list of alerts waits at most this long for the rules, and the list of rules for their questions. */
 const PATIENCE_MS = 1000;
 const CHANGES_AT_ONCE = 1000;
 
 export interface RuleState {
-  readonly rule: Rule;
+  readonly rule: OwnRule;
   /** Null if no search has succeeded yet. */
   readonly result: RuleResult | null;
   /** The latest search failed, so the result may be out of date. */
   readonly hasFailed: boolean;
+  /** Why its question cannot be answered. */
+  readonly refusal?: string | Text | undefined;
   /** The findings that nobody has acknowledged, the latest first. */
   readonly open: readonly RuleFinding[];
 }
@@ -42,6 +51,10 @@ interface Modules {
   readonly storeFor: (scope: Visibility) => UserStore;
   /** For rules on changes. It may give a ledger that is still being read. Without it, no rule on contents is evaluated. */
   readonly openLedger: LedgerOpener | null;
+  /** For rules on questions. It waits until a ledger is read to its end, and writes no audit trail. */
+  readonly contents: ContentsAccess;
+  /** A command waits for the answers to questions, and stores nothing. */
+  readonly isCommand?: true;
   readonly logger: Logger;
   readonly now?: () => number;
 }
@@ -55,10 +68,13 @@ export class OwnRules {
   readonly journal: Journal;
   readonly storeFor: Modules['storeFor'];
   readonly #modules: Modules;
-  readonly #ofFile: readonly Rule[];
+  readonly #ofFile: readonly OwnRule[];
   readonly #now: () => number;
   readonly #backfill: BackfillFilter;
   readonly #watches = new Map<string, { readonly watch: RuleWatch; wholeAt: number }>();
+  readonly #questions = new Map<string, QuestionWatch>();
+  readonly #questionTurns = pLimit(1);
+  #questionsCheckedAt = -Infinity;
   #states: readonly RuleState[] = [];
   #revision: number | null = null;
   /** The earliest change of the previous update. In Elasticsearch, contents can become visible a moment after their summary. */
@@ -78,20 +94,34 @@ export class OwnRules {
   }
 
   /** Returns the rules without running their searches. */
-  async rules(viewer: RuleViewer): Promise<Rule[]> {
+  async rules(viewer: RuleViewer): Promise<OwnRule[]> {
     return (await this.#current()).filter((rule) => maySeeRule(viewer, rule));
   }
 
-  /** Includes everything that the store had summarised before the call, except for a running backfill. */
+  /** Includes everything that the store had summarised before the call, except for a running backfill, and for questions, which have their own pace. */
   async states(viewer: RuleViewer): Promise<RuleState[]> {
     await this.#update();
+    const running = [...this.#questions.values()].flatMap((one) => (maySeeRule(viewer, one.rule) && one.running) || []);
+    if (running.length > 0) {
+      const answered = Promise.all(running).then(() => this.#update());
+      await (this.#modules.isCommand ? answered : orTimeout(answered, PATIENCE_MS, () => {}, BACKGROUND_CLOCK));
+    }
     return this.#states.filter(({ rule }) => maySeeRule(viewer, rule));
   }
 
-  /** Returns a test for whether a decision about a subject may be shown. Notes about a finding can reveal the rule's search. */
+  /** Gives a rule that was just saved the first answer to its question. */
+  async begin(id: string, reading: Reading): Promise<void> {
+    const rule = (await this.#current()).filter(hasQuestion).find((one) => one.id === id);
+    await (rule && this.#questionWatch(rule).begin(reading));
+  }
+
+  /** Returns a test for whether a decision about a subject may be shown. Notes about a finding can reveal the rule's search, and notes about an entry its contents. */
   async shownSubjects(viewer: RuleViewer): Promise<(subject: Subject) => boolean> {
     const isShown = await this.shownRules(viewer);
-    return (subject) => subject.type !== 'rule_finding' || isShown(ruleIdOf(subject.id));
+    return (subject) =>
+      subject.type === 'entry'
+        ? maySeeEntry(viewer, subject.id)
+        : subject.type !== 'rule_finding' || isShown(ruleIdOf(subject.id));
   }
 
   /** Like `shownSubjects`, by the ID of a rule, which may have been removed. */
@@ -127,7 +157,7 @@ export class OwnRules {
     return this.#states.flatMap(({ rule, open }) => (isWanted(rule) && alertOfRule(rule, open, this.#now())) || []);
   }
 
-  #current(): Promise<Rule[]> {
+  #current(): Promise<OwnRule[]> {
     return currentRules(this.#ofFile, this.journal);
   }
 
@@ -156,8 +186,10 @@ export class OwnRules {
     const from = Math.min(changed, this.#changedBefore);
     this.#changedBefore = changed;
     const searched: Omit<RuleState, 'open'>[] = [];
+    const isWhole = this.#now() - this.#questionsCheckedAt >= WHOLE_SEARCH_MS;
+    this.#questionsCheckedAt = isWhole ? this.#now() : this.#questionsCheckedAt;
     for (const rule of rules) {
-      searched.push(await this.#search(rule, from));
+      searched.push(hasQuestion(rule) ? this.#ask(rule, isWhole || from !== Infinity) : await this.#search(rule, from));
     }
     const acknowledged = rules.length === 0 ? null : await this.journal.state(ACKNOWLEDGEMENTS);
     const isOpen = ({ id }: RuleFinding) =>
@@ -168,9 +200,44 @@ export class OwnRules {
         this.#watches.delete(id);
       }
     }
+    for (const [id, watch] of this.#questions) {
+      // A rule that was saved during this update is not among `rules` either.
+      if (
+        !rules.some((rule) => rule.id === id) &&
+        (await this.journal.state(SAVED_RULES)).get(id)?.isRemoved === true
+      ) {
+        this.#questions.delete(id);
+        void watch.forget();
+      }
+    }
     this.#revision = rules.length === 0 ? null : this.#revision;
     this.#updatedAt = this.#now();
     this.#isEvaluated = true;
+  }
+
+  #ask(rule: QuestionRule, hasStoreChanged: boolean): Omit<RuleState, 'open'> {
+    const watch = this.#questionWatch(rule);
+    watch.poll(hasStoreChanged);
+    return { rule, result: watch.result, hasFailed: watch.hasFailed, refusal: watch.refusal };
+  }
+
+  #questionWatch(rule: QuestionRule): QuestionWatch {
+    const { store, contents, isCommand = false, logger } = this.#modules;
+    const known = this.#questions.get(rule.id);
+    const watch =
+      known?.rule === rule
+        ? known
+        : new QuestionWatch(rule, {
+            context: { store: this.storeFor(rule.scope), contents },
+            store,
+            isCommand,
+            turns: this.#questionTurns,
+            onAnswer: () => this.invalidate(),
+            logger,
+            now: this.#now,
+          });
+    this.#questions.set(rule.id, watch);
+    return watch;
   }
 
   async #search(rule: Rule, changedFrom: number): Promise<Omit<RuleState, 'open'>> {
@@ -210,7 +277,7 @@ export class OwnRules {
     // After a long pause, a full search is cheaper. A lower revision means that the store was replaced.
     const isFar =
       isFilled || this.#revision === null || newest < this.#revision || newest - this.#revision > 100 * CHANGES_AT_ONCE;
-    let earliest = isFar && this.#watches.size > 0 ? 0 : Infinity;
+    let earliest = isFar && this.#watches.size + this.#questions.size > 0 ? 0 : Infinity;
     for (let revision = isFar ? newest : (this.#revision as number); revision < newest; ) {
       const changes = await this.#backfill.recent(revision, CHANGES_AT_ONCE);
       for (const { startedAt } of changes.traces) {

@@ -3,7 +3,8 @@ import { isDeepStrictEqual } from 'node:util';
 import type { z } from 'zod';
 import { withLowPriority } from '#base/priority.ts';
 import type { UserStore } from '#store/traceStore.ts';
-import { EVERYTHING, type Rule, type RuleDefinition } from '#trace/rules/rule.ts';
+import { EVERYTHING, type Rule } from '#trace/rules/rule.ts';
+import { verbatim } from '#trace/texts/phrases.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { channelOfChaincode } from '../contents/chaincodeChannel.ts';
@@ -16,11 +17,14 @@ import type { Seen } from '../http/seenVersion.ts';
 import { omitFromTrail } from '../http/soughtContents.ts';
 import { deciderOf, requireSeenEntry } from '../journal/decisionSchemas.ts';
 import { unknownNamesOfSearch } from '../names/knownNames.ts';
+import { QUESTION_BODY_BYTES } from '../questions/questionParameter.ts';
 import { CHANGE_PROBLEMS } from '../register/routes.ts';
 import { fieldNotices } from '../traces/columns.ts';
 import { contentsObstacles } from '../traces/contentsNotices.ts';
 import type { RulesContext } from './ownRules.ts';
 import { punctuationNotices } from './punctuationNotices.ts';
+import { readRows } from './questions/readRows.ts';
+import type { OwnRule, OwnRuleDefinition } from './ruleDefinition.ts';
 import { checkRule, ruleQuery } from './ruleSearch.ts';
 import { type RuleResult, RuleWatch } from './ruleWatch.ts';
 import { RULE_REMOVED, RULE_SAVED } from './savedRules.ts';
@@ -54,8 +58,8 @@ const TEXTS = defineTexts('ruleRoutes', {
 const MAX_RULES = 50;
 
 /** The parts of a rule that decide its findings. */
-const SELECTING = ['search', 'changes', 'threshold'] as const;
-type Selecting = Pick<RuleDefinition, (typeof SELECTING)[number]>;
+const SELECTING = ['search', 'changes', 'threshold', 'question'] as const;
+type Selecting = Pick<OwnRuleDefinition, (typeof SELECTING)[number]>;
 
 type Context = RequestContext & RulesContext & ContentsContext;
 
@@ -77,6 +81,7 @@ const OUTCOME = { matches: 4, examinedFrom: null, unattributed: 0, total: 0, ope
 
 export const listRules = jsonOperation({
   id: 'listRules',
+  shows: 'recordsAndContents',
   path: '/api/v1/rules',
   tag: 'decisions',
   summary: 'Custom rules with their findings',
@@ -93,20 +98,28 @@ export const listRules = jsonOperation({
     const states = await shownRuleStates({ rules, contents }, principal);
     const isSelected = selectedBy(query);
     const items = [];
-    for (const { rule, result, open, hasFailed } of states) {
+    for (const { rule, result, open, hasFailed, refusal } of states) {
       const notices =
         result === null || hasFailed
           ? {}
           : await noticesOf({ store: rules.storeFor(rule.scope), contents }, rule, result);
       const outcome =
         result && outcomeOf({ ...result, findings: result.findings.filter(isSelected) }, open.filter(isSelected));
-      items.push({ ...rule, outcome: outcome && { ...outcome, ...notices }, hasFailed });
+      items.push({
+        ...rule,
+        outcome: outcome && { ...outcome, ...notices },
+        hasFailed,
+        refusal:
+          refusal === undefined
+            ? undefined
+            : messageOf(typeof refusal === 'string' ? verbatim({ en: refusal, zh: refusal }) : refusal),
+      });
     }
     return { body: { decider: deciderOf(principal), items } };
   },
 });
 
-export type RuleListContext = RulesContext & { readonly contents: Pick<ContentsContext['contents'], 'noteShown'> };
+export type RuleListContext = RulesContext & ContentsContext;
 
 /** The audit trail records the request if one of the rules looks into contents. */
 export async function shownRuleStates({ rules, contents }: RuleListContext, principal: Principal) {
@@ -119,6 +132,7 @@ export async function shownRuleStates({ rules, contents }: RuleListContext, prin
 
 export const previewRule = jsonOperation({
   id: 'previewRule',
+  shows: 'recordsAndContents',
   path: '/api/v1/rules/preview',
   tag: 'decisions',
   summary: 'The findings that a rule would have raised',
@@ -148,26 +162,42 @@ export const previewRule = jsonOperation({
 
 export const addRule = jsonOperation({
   id: 'addRule',
+  shows: 'recordsAndContents',
   path: '/api/v1/rules',
   method: 'post',
   tag: 'decisions',
   summary: 'Save a new or edited rule',
-  description: `Only operators may do so, for at most ${MAX_RULES} rules. The rule covers the data that its author may currently see. An edited rule keeps its ID, scope and acknowledgements if its search and threshold stay the same. Otherwise a new rule takes its place.`,
-  body: { name: 'NewRule', schema: NewRule, example: { ...DEFINITION, by: 'Ann Meyer' } },
+  description: `Only operators may do so, for at most ${MAX_RULES} rules. The rule covers the data that its author may currently see. An edited rule keeps its ID, scope and acknowledgements if its search and threshold, or its question, stay the same. Otherwise a new rule takes its place. A question is answered first, and refused if that fails.`,
+  body: {
+    name: 'NewRule',
+    schema: NewRule,
+    maxBytes: QUESTION_BODY_BYTES,
+    example: { ...DEFINITION, by: 'Ann Meyer' },
+  },
   answer: { name: 'Rule', schema: SavedRule, description: 'The saved rule', example: RULE },
-  problems: [...CHANGE_PROBLEMS, 'rule_not_found'],
-  async handle({ body: { by, includesPast, replaces, seen, ...definition }, principal, request }, context: Context) {
+  problems: [...CHANGE_PROBLEMS, 'rule_not_found', 'chaincode_not_found'],
+  async handle({ body: { by, includesPast, replaces, seen, ...written }, principal, request }, context: Context) {
     // Omit the name and the search even if the rule is refused. Saved rules are in the journal.
     omitFromTrail(
       request,
       'name',
       'search',
       'changes',
-      ...(definition.threshold?.sum === undefined ? [] : ['threshold']),
+      'question',
+      ...(written.threshold?.sum === undefined ? [] : ['threshold']),
     );
     requireOperator(principal, TEXTS.changeRules());
     const { rules } = context;
-    const usesContents = await admit(definition, context);
+    const usesContents = await admit(written, context);
+    const { question } = written;
+    // A rule can be renamed even while its question is refused.
+    const replaced = (await rules.rules(principal)).find(({ id }) => id === replaces);
+    const reading =
+      question === undefined || isDeepStrictEqual(replaced?.question, question)
+        ? null
+        : await withLowPriority(() => readRows(context, principal, question));
+    // The question is saved with its channels, so that it still has one meaning if another channel gets the chaincode.
+    const definition = { ...written, ...(reading && { question: reading.question }) };
     const { rule, saved } = await rules.journal.add(principal, async () => {
       const all = await rules.rules(principal);
       const edited = replaces === undefined ? null : requireSaved(all, replaces, seen);
@@ -189,6 +219,7 @@ export const addRule = jsonOperation({
       };
       return { by, kind: RULE_SAVED, subject: id, content: given({ ...content, replaces }), rule: { id, ...content } };
     });
+    await (reading && rules.begin(rule.id, reading));
     rules.invalidate();
     return { body: { ...rule, saved } };
   },
@@ -196,6 +227,7 @@ export const addRule = jsonOperation({
 
 export const removeRule = jsonOperation({
   id: 'removeRule',
+  shows: 'recordsAndContents',
   path: '/api/v1/rules/removals',
   method: 'post',
   tag: 'decisions',
@@ -219,7 +251,7 @@ export const removeRule = jsonOperation({
 });
 
 /** @throws ApiProblem `decided_meanwhile`, `rule_not_found`, or `invalid_request` for a rule of the file */
-function requireSaved(rules: readonly Rule[], id: string, seen: Seen): Rule {
+function requireSaved(rules: readonly OwnRule[], id: string, seen: Seen): OwnRule {
   const rule = rules.find((one) => one.id === id);
   requireSeenEntry(seen, rule?.saved);
   if (rule === undefined) {
@@ -239,7 +271,9 @@ function requireSaved(rules: readonly Rule[], id: string, seen: Seen): Rule {
 async function admit(rule: Selecting, { store, contents }: Context): Promise<boolean> {
   const { needs, mayUse } = checkRule(rule);
   const usesContents = needs || (contents.isAllowed && mayUse);
-  if (usesContents) {
+  if (rule.question !== undefined) {
+    contents.noteShown();
+  } else if (usesContents) {
     // This call checks the right to see contents, and makes the audit trail record a search instead of the request's body.
     await contents.search(store, { content: rule.search });
   }
@@ -252,8 +286,8 @@ async function noticesOf(
   rule: Selecting & Pick<Rule, 'usesContents'>,
   { matches }: RuleResult,
 ) {
-  // A rule on changes has omissions instead.
-  if (rule.changes !== undefined) {
+  // A rule on changes or on a question has omissions instead.
+  if ((rule.changes ?? rule.question) !== undefined) {
     return {};
   }
   const query = await ruleQuery(store, rule, rule.usesContents);

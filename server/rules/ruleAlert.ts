@@ -1,5 +1,5 @@
 import type { Rule } from '#trace/rules/rule.ts';
-import { lastOf, type RuleFinding } from '#trace/rules/ruleFindings.ts';
+import { endOf, type RuleFinding } from '#trace/rules/ruleFindings.ts';
 import { alertOf } from '../monitoring/alerts/alerts.ts';
 import { RULE_ALERT_NAME, type RuleAlert } from '../monitoring/alerts/ruleAlerts.ts';
 
@@ -12,7 +12,7 @@ const FIRING_MS = 3_600_000;
  * @param open the latest first
  */
 export function alertOfRule(rule: Rule, open: readonly RuleFinding[], now: number): RuleAlert | null {
-  const recent = open.filter((finding) => lastOf(finding).time / 1000 > now - FIRING_MS);
+  const recent = open.filter((finding) => finding.row?.isEarlier !== true && endOf(finding) / 1000 > now - FIRING_MS);
   const oldest = recent.at(-1);
   if (oldest === undefined) {
     return null;

@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import type { Question } from '#ledger/questions/question.ts';
 import { countsValidOnly } from '#ledger/tables/countsValidOnly.ts';
 import { sumLimit } from '#ledger/tables/sumBursts.ts';
 import { isOfContents } from '#ledger/tables/transactionFields.ts';
@@ -22,9 +23,10 @@ import type { TraceListQuery } from '../traces/schemas.ts';
 import { checkParameters, readExpression, searchProblemText } from '../traces/searchExpression.ts';
 import { readTraceQuery, traceQueryOf } from '../traces/traceConditions.ts';
 import { knownOrganizations } from '../traces/writtenNames.ts';
+import type { OwnRuleDefinition } from './ruleDefinition.ts';
 
 const TEXTS = defineTexts('ruleSearch', {
-  empty: ['must not be empty, unless the rule has a threshold', '不能为空，除非规则设有阈值'],
+  empty: ['must not be empty, unless the rule has a threshold or a question', '不能为空，除非规则设有阈值或表查询'],
   timeless: [
     'a rule applies at all times, so remove since:, until: and incident:',
     '规则始终有效，请去掉 since:、until: 和 incident:',
@@ -51,6 +53,22 @@ const TEXTS = defineTexts('ruleSearch', {
     'a rule on changes can count transactions, but has no sum',
     '针对变更的规则可以统计交易笔数，但不能求和',
   ],
+  onlyQuestion: [
+    'a rule with a question has no search, changes or threshold. Put its conditions into `where` or `having`',
+    '带有表查询的规则不能设置 search、changes 或 threshold。请将条件写入 `where` 或 `having`',
+  ],
+  pinned: [
+    'a rule follows the ledger as it grows, so remove `block` and `time`',
+    '规则会随账本增长持续检查，请去掉 `block` 和 `time`',
+  ],
+  undecided: [
+    'rows for which FTL cannot tell raise no alert, so remove `undecided`',
+    'FTL 无法判断的行不会触发告警，请去掉 `undecided`',
+  ],
+  oneRow: [
+    'always has exactly one row. Group it, or add a condition on a total (`having`)',
+    '始终只有一行。请添加分组，或添加针对合计的条件（`having`）',
+  ],
   window: ['must be a duration from 1s to 31d, such as 15min or 1h', '必须是 1s 至 31d 的时长，例如 15min 或 1h'],
 });
 
@@ -67,8 +85,18 @@ const invalid = (text: Text, path = 'search') => invalidInput([{ path, ...messag
  * Checks a rule, and returns whether it needs the right to see contents, and whether it would use that right.
  * @throws ApiProblem `invalid_request`
  */
-export function checkRule(rule: Searching & Pick<RuleDefinition, 'changes'>): { needs: boolean; mayUse: boolean } {
-  const { search, changes, threshold } = rule;
+export function checkRule(rule: Searching & Pick<OwnRuleDefinition, 'changes' | 'question'>): {
+  needs: boolean;
+  mayUse: boolean;
+} {
+  const { search, changes, threshold, question } = rule;
+  if (question !== undefined) {
+    const mistake = search !== '' || (changes ?? threshold) !== undefined ? TEXTS.onlyQuestion() : mistakeOf(question);
+    if (mistake !== undefined) {
+      throw invalid(mistake, 'question');
+    }
+    return { needs: true, mayUse: true };
+  }
   if (changes === undefined) {
     const parameters = readRuleSearch(rule);
     const needs = threshold?.sum !== undefined || needsContents(parameters);
@@ -84,6 +112,15 @@ export function checkRule(rule: Searching & Pick<RuleDefinition, 'changes'>): { 
   }
   requestedFilter(search);
   return { needs: true, mayUse: true };
+}
+
+/** Why the answer to a question can never gain a row that should raise an alert. */
+function mistakeOf({ block, time, undecided, groupBy = [], totals = [], having = [] }: Question): Text | undefined {
+  return [
+    (block ?? time) !== undefined && TEXTS.pinned(),
+    undecided === true && TEXTS.undecided(),
+    totals.length > 0 && groupBy.length + having.length === 0 && TEXTS.oneRow(),
+  ].find((one) => one !== false);
 }
 
 /**

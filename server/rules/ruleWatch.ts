@@ -1,3 +1,4 @@
+import type { Frozen } from '#base/frozen.ts';
 import { approximateTime, formatTime } from '#base/timestamps.ts';
 import { accountNamesOf } from '#ledger/names/accountNames.ts';
 import { mayBeWritten } from '#ledger/tables/contentFields.ts';
@@ -13,6 +14,7 @@ import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { transactionsOf, uncheckedSource } from '../traces/columns.ts';
 import { changeMatches, type LedgerOpener } from './changeMatches.ts';
+import type { WatchedAnswer } from './questions/schemas.ts';
 import { ruleQuery } from './ruleSearch.ts';
 
 /** A rule keeps its newest matches in memory. The limit is twice the highest threshold. */
@@ -26,8 +28,10 @@ export interface RuleResult {
   /** The latest first. */
   readonly findings: readonly RuleFinding[];
   readonly unattributed: number;
-  /** For a rule on changes: why matches may be missing. */
+  /** For a rule on changes or on a question: why matches may be missing. */
   readonly omissions: readonly Omission[];
+  /** For a rule on a question, which has no `matches`. */
+  readonly answer?: Frozen<WatchedAnswer>;
 }
 
 interface Search {

@@ -4,7 +4,7 @@ import { BrowserSession } from '#test/kit/server/browserSession.ts';
 import { testServer } from '#test/kit/server/runningServer.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 
-test('keeps the name and search of a rule, and notes on its findings, out of the audit trail', async () => {
+test('keeps the name, search and question of a rule, notes on its findings, and saved questions out of the audit trail', async () => {
   const folder = temporaryFolder();
   const server = await testServer({ access: { file: join(folder.path, 'accounts.db'), signIn: 'required' } });
   onTestFinished(async () => {
@@ -16,6 +16,12 @@ test('keeps the name and search of a rule, and notes on its findings, out of the
   await ann.send('POST', 'first-account', { code, name: 'ann', password: 'kiwi garden lamp' });
   await ann.send('POST', 'rules', { name: 'About Zoe', search: 'Owner:Zoe since:1h', severity: 'info' });
   await ann.send('POST', 'rules', { name: 'For Zoe', search: 'state:valid', severity: 'info', includesPast: true });
+  const rights = { role: 'administrator', organizations: null, channels: null, networks: null, contents: true };
+  await ann.send('PUT', 'accounts/ann', { ...rights, isDisabled: false });
+  await ann.send('POST', 'session', { name: 'ann', password: 'kiwi garden lamp' });
+  const question = { from: { chaincode: 'basic', of: 'records', name: 'Zoe' } };
+  expect((await ann.send('POST', 'saved-questions', { question })).status).toBe(200);
+  await ann.send('POST', 'rules', { name: 'Of Zoe', question, severity: 'info' });
   const [id] = /[\da-f]{12}-[\da-f]{16}/.exec(await (await ann.get('rules')).text()) ?? [];
   await ann.send('POST', 'follow-ups', { subject: { type: 'rule_finding', id }, note: 'Zoe' });
   const trail = async () => (await ann.send('GET', 'audit-trail')).text();

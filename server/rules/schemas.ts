@@ -1,13 +1,16 @@
 import { z } from 'zod';
+import { formatTime } from '#base/timestamps.ts';
 import { Omission } from '#ledger/tables/omission.ts';
 import { RULE_GROUPS, RuleDefinition, Threshold, WatchedRecords } from '#trace/rules/rule.ts';
-import { lastOf, type RuleFinding as Finding } from '#trace/rules/ruleFindings.ts';
-import { TraceSummary } from '#trace/trace.ts';
+import type { RuleFinding as Finding } from '#trace/rules/ruleFindings.ts';
+import { TraceSummary, Translations } from '#trace/trace.ts';
 import type { Frozen } from '#base/frozen.ts';
 import { seenField } from '../http/seenVersion.ts';
 import { Iso } from '../http/schemas.ts';
 import { By, DecidedBy, Decider } from '../journal/decisionSchemas.ts';
 import { NAME_NOTICES } from '../names/nameNotices.ts';
+import { GainedRow, WatchedAnswer } from './questions/schemas.ts';
+import { OwnRuleDefinition } from './ruleDefinition.ts';
 import { MAX_MATCHES, type RuleResult } from './ruleWatch.ts';
 
 export const LISTED_FINDINGS = 100;
@@ -19,7 +22,7 @@ const RuleFinding = z.object({
     .string()
     .nullable()
     .describe('The client or organisation; null if it is unknown, or all are counted together'),
-  firstAt: z.string(),
+  firstAt: z.string().describe('Start of its first transaction, or when FTL noticed its row'),
   lastAt: z.string(),
   count: z.int().describe('Number of its transactions'),
   sum: z.string().describe('For a threshold with `sum`: the exact sum of its transactions').optional(),
@@ -27,6 +30,7 @@ const RuleFinding = z.object({
     .string()
     .describe('Present if these transactions rewrote a record: the sum that counts each record once')
     .optional(),
+  row: GainedRow.describe('For a rule on a question, in place of transactions').optional(),
   isOpen: z.boolean().describe('Nobody has acknowledged it'),
   transactions: z
     .array(
@@ -47,7 +51,8 @@ const RuleFinding = z.object({
 });
 
 export const RuleOutcome = z.object({
-  matches: z.int().describe('Number of transactions that the search selects'),
+  matches: z.int().describe('Number of transactions that the search selects, or of rows in the answer to the question'),
+  answer: WatchedAnswer.describe('For a rule on a question: its latest answer').optional(),
   examinedFrom: z
     .string()
     .nullable()
@@ -59,7 +64,10 @@ export const RuleOutcome = z.object({
     .int()
     .describe('Present if the summed field of some matches is missing, masked, cut, negative or not a number')
     .optional(),
-  omissions: z.array(Omission).describe('Present if a rule on changes may have missed matches').optional(),
+  omissions: z
+    .array(Omission)
+    .describe('Present if a rule on changes or on a question may have missed matches')
+    .optional(),
   total: z.int().describe('Number of findings'),
   open: z.int().describe('Number of unacknowledged findings'),
   findings: z
@@ -71,7 +79,8 @@ export const RuleOutcome = z.object({
 const Names = z.array(z.string()).nullable();
 export const SavedRule = z.object({
   id: z.string(),
-  ...RuleDefinition.shape,
+  ...OwnRuleDefinition.shape,
+  search: RuleDefinition.shape.search,
   from: z.string().nullable().describe('Findings that end earlier are not raised; null for no limit'),
   scope: z.object({ organizations: Names, channels: Names }).describe('What its author may see; null for all'),
   usesContents: z.boolean().describe('Only users with the right to see contents see the rule'),
@@ -84,6 +93,10 @@ export const RuleList = z.object({
     SavedRule.extend({
       outcome: RuleOutcome.nullable().describe('Null if no search has succeeded yet'),
       hasFailed: z.boolean().describe('The latest search failed, so the outcome may be out of date'),
+      refusal: z
+        .object({ message: z.string(), translations: Translations })
+        .describe('Why the rule’s question cannot be answered')
+        .optional(),
     }),
   ),
 });
@@ -115,10 +128,10 @@ export const PreviewQuery = z.strictObject({
 
 const SeenRule = seenField('`saved.at` of the rule that is replaced or removed');
 
-export const NewRule = RuleDefinition.extend({
+export const NewRule = OwnRuleDefinition.extend({
   includesPast: z
     .boolean()
-    .describe('Also raises findings for earlier transactions. Default: false, or as in the replaced rule')
+    .describe('Also raises findings for earlier transactions or rows. Default: false, or as in the replaced rule')
     .optional(),
   replaces: z.string().max(64).describe('The ID of the saved rule to edit').optional(),
   seen: SeenRule,
@@ -144,12 +157,13 @@ export function selectedBy({
 }
 
 export function outcomeOf(result: RuleResult, open: readonly Finding[]): Frozen<z.infer<typeof RuleOutcome>> {
-  const { matches, isComplete, unattributed, omissions, findings } = result;
+  const { matches, isComplete, unattributed, omissions, findings, answer } = result;
   const unsummed = matches.filter(({ summed }) => summed?.isComplete === false).length;
   const opened = new Set(open);
   const listed = [...open, ...findings.filter((finding) => !opened.has(finding))].slice(0, LISTED_FINDINGS);
   return {
-    matches: matches.length,
+    matches: answer?.count ?? matches.length,
+    ...(answer && { answer }),
     examinedFrom: isComplete ? null : (matches[0]?.startedAt ?? null),
     unattributed,
     ...(unsummed > 0 && { unsummed }),
@@ -159,11 +173,12 @@ export function outcomeOf(result: RuleResult, open: readonly Finding[]): Frozen<
     findings: listed.map((finding) => ({
       id: finding.id,
       subject: finding.subject,
-      firstAt: finding.matches[0]?.startedAt ?? '',
-      lastAt: lastOf(finding).startedAt,
+      firstAt: finding.matches[0]?.startedAt ?? formatTime(finding.raised),
+      lastAt: finding.matches.at(-1)?.startedAt ?? formatTime(finding.raised),
       count: finding.matches.length,
       sum: finding.sum,
       sumOnce: finding.sumOnce,
+      row: finding.row,
       isOpen: opened.has(finding),
       transactions: finding.matches
         .slice(0, LISTED_TRANSACTIONS)

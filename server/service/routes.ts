@@ -29,6 +29,7 @@ export const API_VERSION = '1.0.0';
 
 export const healthz = jsonOperation({
   id: 'healthz',
+  shows: 'records',
   path: '/healthz',
   tag: 'service',
   isPublic: true,
@@ -88,6 +89,7 @@ function visibleHealth(
 
 export const readyz = jsonOperation({
   id: 'readyz',
+  shows: 'records',
   path: '/readyz',
   tag: 'service',
   scope: 'server',
@@ -107,6 +109,7 @@ export const readyz = jsonOperation({
 
 export const livez = jsonOperation({
   id: 'livez',
+  shows: 'nothing',
   path: '/livez',
   tag: 'service',
   scope: 'server',
@@ -135,6 +138,7 @@ export function requireMetricsReader(
 
 export const metrics = rawOperation({
   id: 'metrics',
+  shows: 'wholeNetwork',
   path: '/metrics',
   tag: 'service',
   scope: 'server',
@@ -156,6 +160,7 @@ export const metrics = rawOperation({
 
 export const version = jsonOperation({
   id: 'version',
+  shows: 'nothing',
   path: '/version',
   tag: 'service',
   scope: 'server',
@@ -174,6 +179,7 @@ export const version = jsonOperation({
         recordVersion: RECORD_VERSION,
         node: process.version,
         demonstration: options.demonstration !== undefined,
+        ...(options.demonstration?.faults && { demonstrationNetwork: true as const }),
       },
     };
   },

@@ -15,6 +15,7 @@ const TargetGroups = z.array(z.object({ targets: z.array(z.string()), labels: z.
 
 export const listTargets = jsonOperation({
   id: 'listTargets',
+  shows: 'wholeNetwork',
   path: '/metrics/targets',
   tag: 'service',
   coversEverything: true,

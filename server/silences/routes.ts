@@ -38,6 +38,7 @@ const PROBLEMS = ['forbidden', 'decision_not_saved'] as const;
 
 export const listSilences = jsonOperation({
   id: 'listSilences',
+  shows: 'recordsAndContents',
   path: '/api/v1/silences',
   tag: 'decisions',
   summary: 'Silences and maintenance windows',
@@ -66,6 +67,7 @@ export const listSilences = jsonOperation({
 
 export const addSilence = jsonOperation({
   id: 'addSilence',
+  shows: 'wholeNetwork',
   path: '/api/v1/silences',
   method: 'post',
   tag: 'decisions',
@@ -88,6 +90,7 @@ export const addSilence = jsonOperation({
 
 export const endSilence = jsonOperation({
   id: 'endSilence',
+  shows: 'wholeNetwork',
   path: '/api/v1/silences/ends',
   method: 'post',
   tag: 'decisions',

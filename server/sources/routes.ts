@@ -22,6 +22,7 @@ const EXAMPLE: SourceList = {
 
 export const listSources = jsonOperation({
   id: 'listSources',
+  shows: 'records',
   path: '/api/v1/sources',
   tag: 'network',
   summary: 'The data that FTL reads from each node (log, blocks, metrics), and how to add missing data',

@@ -1,16 +1,13 @@
-import { NO_WRITES } from '#ledger/changes/keyWrites.ts';
-import { accountNamesOf } from '#ledger/names/accountNames.ts';
-import { NO_VERSIONS } from '#ledger/tables/keyVersions.ts';
-import type { LedgerReader } from '#ledger/tables/ledgerReader.ts';
 import { ALL_KINDS } from '#ledger/tables/recordKinds.ts';
 import { openState } from '#ledger/tables/stateTable.ts';
-import { channelOfChaincode } from '../contents/chaincodeChannel.ts';
+import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
+import { isIndexing, openLedgers } from '../contents/openLedgers.ts';
+import { requestedLedger } from '../contents/requestedLedger.ts';
 import { jsonOperation, rawOperation, type RequestContext } from '../http/operation.ts';
 import { sendExport } from '../http/sendExport.ts';
 import { STATE_CSV_EXAMPLE, STATE_EXAMPLE } from './examples.ts';
 import { StateChaincodes, StateChaincodesQuery, StatePage, StateQuery } from './schemas.ts';
-import { stateChaincodes } from './stateChaincodes.ts';
 import { stateCsv } from './stateCsv.ts';
 import { stateQuestion } from './stateQuestion.ts';
 
@@ -20,33 +17,17 @@ const PAGE = 100;
 const PROBLEMS = ['chaincode_not_found'] as const;
 const RIGHT = 'It needs the right to see contents.';
 
-/** Stands in for the ledger of a store without contents, whose index would take long to build and show nothing. */
-export const WITHOUT_CONTENTS: LedgerReader = {
-  lastBlock: 0,
-  chaincodes: () => [],
-  period: () => ({ firstBlock: 0, lastBlock: 0, dating: { by: 'clients' }, omissions: [] }),
-  timeOf: () => null,
-  versions: NO_VERSIONS,
-  writes: NO_WRITES,
-  async *state() {},
-  omissions: () => [{ kind: 'contents' }],
-};
-
-/** @param ending is given by an export, whose snapshot ends with it */
-async function requestedState({ store, contents }: StateContext, query: StateQuery, ending?: DisposableStack) {
-  const isExport = ending !== undefined;
-  contents.require();
-  const question = stateQuestion(query, isExport ? Infinity : PAGE);
-  const { chaincode } = query;
-  const channel = await channelOfChaincode(store, query);
-  const open = (await store.hasContents()) ? await contents.ledger(store, channel, { isExport }) : null;
-  const ledger = (isExport ? open?.snapshot(ending) : open) ?? WITHOUT_CONTENTS;
-  const state = await openState(ledger, question, await accountNamesOf(store));
-  return { state, channel, chaincode, hasContents: ledger.chaincodes().includes(chaincode) };
+/** @param ending is given by an export or a command, which reads from one snapshot, and by default all rows */
+export async function requestedState(context: StateContext, query: StateQuery, ending?: DisposableStack) {
+  context.contents.require();
+  const question = stateQuestion(query, ending === undefined ? PAGE : Infinity);
+  const { ledger, place, names } = await requestedLedger(context, query, ending);
+  return { state: await openState(ledger, question, names), place };
 }
 
 export const listStateChaincodes = jsonOperation({
   id: 'listStateChaincodes',
+  shows: 'onlyContents',
   path: '/api/v1/state/chaincodes',
   tag: 'traces',
   long: { reads: 'ledger', module: import.meta.url },
@@ -61,14 +42,19 @@ export const listStateChaincodes = jsonOperation({
   },
   async handle({ query }, { store, contents }: StateContext) {
     contents.require();
-    return {
-      body: await stateChaincodes(store, (channel) => contents.ledger(store, channel), query.system === 'true'),
-    };
+    const body: StateChaincodes = { items: [], isIndexing: false };
+    for await (const { channel, ledger } of openLedgers(store, (name) => contents.ledger(store, name))) {
+      const shown = ledger.chaincodes().filter((name) => query.system === 'true' || !SYSTEM_CHAINCODES.has(name));
+      body.items.push(...shown.map((chaincode) => ({ channel, chaincode })));
+      body.isIndexing ||= isIndexing(ledger);
+    }
+    return { body };
   },
 });
 
 export const getState = jsonOperation({
   id: 'getState',
+  shows: 'onlyContents',
   path: '/api/v1/state',
   tag: 'traces',
   long: { reads: 'ledger', module: import.meta.url },
@@ -79,13 +65,14 @@ export const getState = jsonOperation({
   problems: PROBLEMS,
   exampleQuery: 'chaincode=basic&q=Owner:Zoe',
   async handle({ query }, context: StateContext) {
-    const { state, ...place } = await requestedState(context, query);
+    const { state, place } = await requestedState(context, query);
     return { body: { ...place, ...state.head, items: await Array.fromAsync(state.items()) } };
   },
 });
 
 export const exportState = rawOperation({
   id: 'exportState',
+  shows: 'onlyContents',
   path: '/api/v1/state.csv',
   tag: 'traces',
   long: { reads: 'ledger', module: import.meta.url },
@@ -97,9 +84,9 @@ export const exportState = rawOperation({
   exampleQuery: 'chaincode=basic',
   async handle({ query }, context: StateContext, response) {
     using ending = new DisposableStack();
-    const { state, chaincode } = await requestedState(context, query, ending);
+    const { state } = await requestedState(context, query, ending);
     const { kind = ALL_KINDS } = state.head;
-    const parts = [chaincode, ...(kind === ALL_KINDS ? [] : [kind])].map((part) =>
+    const parts = [query.chaincode, ...(kind === ALL_KINDS ? [] : [kind])].map((part) =>
       part.replaceAll(/\W/g, '_').slice(0, 40),
     );
     const fileName = `state-${parts.join('-')}-block-${state.head.block}.csv`;

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import type { TraceStore } from '#store/traceStore.ts';
-import type { ApiContext } from '../context.ts';
 import type { Input } from '../http/operation.ts';
 import { listPeerSpeeds } from './peerSpeedRoutes.ts';
 
@@ -30,7 +29,7 @@ async function speeds(channels: number) {
     throw new Error('it answers with JSON');
   }
   const input = { query: {} } as unknown as Input<unknown, unknown>;
-  const { body } = await listPeerSpeeds.handle(input, { store } as ApiContext);
+  const { body } = await listPeerSpeeds.handle(input, { store });
   return { ...seen, body };
 }
 

@@ -36,6 +36,7 @@ const PeerSpeedQuery = z.strictObject({ channel: z.string().max(249).optional(),
 
 export const listPeerSpeeds = jsonOperation({
   id: 'listPeerSpeeds',
+  shows: 'records',
   path: '/api/v1/peer-speeds',
   tag: 'network',
   summary: 'How fast each peer endorses and commits, compared with the other peers',

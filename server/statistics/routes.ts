@@ -7,6 +7,7 @@ import { Statistics, StatisticsQuery } from './schemas.ts';
 
 export const getStatistics = jsonOperation({
   id: 'getStatistics',
+  shows: 'records',
   path: '/api/v1/statistics',
   tag: 'traces',
   long: { reads: 'store', module: import.meta.url },

@@ -21,6 +21,7 @@ const LISTED = 50;
 
 export const findHashUses = jsonOperation({
   id: 'findHashUses',
+  shows: 'onlyContents',
   path: '/api/v1/hash-uses',
   tag: 'traces',
   long: { reads: 'store', module: import.meta.url },

@@ -12,12 +12,12 @@ import { sendExport } from '../http/sendExport.ts';
 import { noticesOf, setNoticeHeader } from '../names/nameNotices.ts';
 import { fieldNotices } from '../traces/columns.ts';
 import { FieldName } from '../traces/schemas.ts';
+import { sumsNotices } from '../traces/searchNotices.ts';
 import { readTraceQuery } from '../traces/traceConditions.ts';
 import { EVENT_EXAMPLE, SUMS_EXAMPLE } from './examples.ts';
 import { allEvents, countEvents, eventPage } from './readEvents.ts';
 import { readSums } from './readSums.ts';
 import { EventList, EventListQuery, FieldList, Selection, SumsAnswer, SumsFileQuery, SumsQuery } from './schemas.ts';
-import { searchNotices } from './searchNotices.ts';
 import { requestSource } from './sumSource.ts';
 
 type Context = RequestContext & ContentsContext;
@@ -39,10 +39,11 @@ const OF_FILES = 'The column `May be incomplete` and the header `FTL-Notice` say
 
 export const getSums = jsonOperation({
   id: 'getSums',
+  shows: 'recordsAndContents',
   path: '/api/v1/sums',
   ...OF_SEARCHES,
   summary: 'Count and add up matching transactions by group',
-  description: `The search is that of \`/traces\`. Only valid transactions count, unless the search selects another outcome, or \`groupBy\` has \`code\` or \`state\`. Sums are exact, and each channel, chaincode and event name has its own table. \`omissions\` says why they may be incomplete. If it has \`repeated\`, use \`sumOnce\`. ${OF_PERIODS} It reads the newest ${MAX_TRANSACTIONS} matches.`,
+  description: `The search is that of \`/traces\`. Only valid transactions count, unless the search selects another outcome, or \`groupBy\` has \`code\` or \`state\`. Sums are exact, and each channel, chaincode and event name has its own table. \`omissions\` says why they may be incomplete. If it has \`repeated\`, \`sum\` counts every version of a record, and \`sumOnce\` only the last one. Both add whole values, so neither is the rise in a period. ${OF_PERIODS} It reads the newest ${MAX_TRANSACTIONS} matches.`,
   query: SumsQuery,
   answer: { name: 'Sums', schema: SumsAnswer, description: 'The groups, largest first', example: SUMS_EXAMPLE },
   exampleQuery: 'groupBy=function',
@@ -52,7 +53,7 @@ export const getSums = jsonOperation({
     const sums = await readSums(requestSource(context), asked, options);
     const notices = [
       ...(await fieldNotices(context, { groupBy, sum }, asked)),
-      ...(await searchNotices(context, asked, sums)),
+      ...(await sumsNotices(context, asked, sums)),
     ];
     return { body: { ...sums, ...noticesOf(notices, search.strict) } };
   },
@@ -60,6 +61,7 @@ export const getSums = jsonOperation({
 
 export const exportSums = rawOperation({
   id: 'exportSums',
+  shows: 'recordsAndContents',
   path: '/api/v1/sums.csv',
   ...OF_SEARCHES,
   summary: 'Counts and sums by group as a table',
@@ -76,7 +78,7 @@ export const exportSums = rawOperation({
     const sums = await readSums(requestSource(context, { isExport: true }), asked, { groupBy, sum });
     const notices = [
       ...(await fieldNotices(context, { groupBy, sum }, asked)),
-      ...(await searchNotices(context, asked, sums)),
+      ...(await sumsNotices(context, asked, sums)),
     ];
     setFileNotice(response, sums, notices, search.strict);
     await sendExport(response, 'sums.csv', 'text/csv', sumsCsv(sums));
@@ -85,6 +87,7 @@ export const exportSums = rawOperation({
 
 export const listEvents = jsonOperation({
   id: 'listEvents',
+  shows: 'onlyContents',
   path: '/api/v1/events',
   ...OF_SEARCHES,
   summary: 'The events that chaincodes emitted',
@@ -106,12 +109,13 @@ export const listEvents = jsonOperation({
     }
     const limits = { limit: LISTED_GROUPS, maxTransactions: MAX_TRANSACTIONS };
     const counts = await countEvents(source, asked, limits);
-    return { body: { ...page, counts, ...noticesOf(await searchNotices(context, asked, counts), search.strict) } };
+    return { body: { ...page, counts, ...noticesOf(await sumsNotices(context, asked, counts), search.strict) } };
   },
 });
 
 export const exportEvents = rawOperation({
   id: 'exportEvents',
+  shows: 'onlyContents',
   path: '/api/v1/events.csv',
   ...OF_SEARCHES,
   summary: 'The emitted events as a table',
@@ -126,7 +130,7 @@ export const exportEvents = rawOperation({
     const asked = await readTraceQuery(context.store, query, context.contents);
     const source = requestSource(context, { isExport: true });
     const counts = await countEvents(source, asked);
-    setFileNotice(response, counts, await searchNotices(context, asked, counts), query.strict);
+    setFileNotice(response, counts, await sumsNotices(context, asked, counts), query.strict);
     async function* lines() {
       yield eventCsvStart(counts);
       for await (const event of allEvents(source, asked)) {
@@ -139,6 +143,7 @@ export const exportEvents = rawOperation({
 
 export const listFields = jsonOperation({
   id: 'listFields',
+  shows: 'onlyContents',
   path: '/api/v1/fields',
   ...OF_SEARCHES,
   long: { reads: 'store', module: import.meta.url },

@@ -64,6 +64,7 @@ const EXAMPLE: Certificate = {
 
 export const listCertificates = jsonOperation({
   id: 'listCertificates',
+  shows: 'records',
   path: '/api/v1/certificates',
   tag: 'network',
   summary: 'Certificates of clients, nodes and CAs from blocks and probes, earliest expiry first',

@@ -15,6 +15,7 @@ const UPDATES = 20;
 
 export const getChannel = jsonOperation({
   id: 'getChannel',
+  shows: 'records',
   path: '/api/v1/channels/{channel}',
   tag: 'network',
   summary: 'A channel’s members, orderers, policies and chaincode definitions',
@@ -87,6 +88,7 @@ export const getChannel = jsonOperation({
 
 export const listConfigUpdates = jsonOperation({
   id: 'listConfigUpdates',
+  shows: 'records',
   path: '/api/v1/channels/{channel}/config-updates',
   tag: 'network',
   summary: 'Changes of a channel’s configuration, newest first, with who requested and signed them',

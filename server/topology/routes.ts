@@ -5,6 +5,7 @@ import { ChannelList, LeaderList, LeaderListQuery, NodeList } from './schemas.ts
 
 export const listNodes = jsonOperation({
   id: 'listNodes',
+  shows: 'records',
   path: '/api/v1/nodes',
   tag: 'network',
   summary: 'Peers, orderers and clients that the records mention',
@@ -16,6 +17,7 @@ export const listNodes = jsonOperation({
 
 export const listChannels = jsonOperation({
   id: 'listChannels',
+  shows: 'records',
   path: '/api/v1/channels',
   tag: 'network',
   summary: 'Channels with their block heights and peers',
@@ -34,6 +36,7 @@ export const listChannels = jsonOperation({
 
 export const listLeaders = jsonOperation({
   id: 'listLeaders',
+  shows: 'records',
   path: '/api/v1/leaders',
   tag: 'network',
   summary: 'Leaders over time: gossip leaders of organisations, consensus leaders of the ordering service',

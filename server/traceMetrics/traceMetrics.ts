@@ -22,7 +22,7 @@ import { isCounted } from '#trace/states.ts';
 
 export const TRACE_METRICS = {
   /** Milliseconds between reads of the store's changes. Each read of whole traces makes Elasticsearch refresh its indices. */
-  pollMs: 2500,
+  pollMs: 4000,
   /** Milliseconds without a change after which a trace is counted. */
   settleMs: 5000,
   /** Maximum number of traces per read of the store. */
@@ -150,7 +150,8 @@ export class TraceMetrics {
         this.#readFailed(error, !isReported);
         isReported = true;
       }
-      await sleep(untilTick(this.#options.pollMs), signal);
+      // Traces also settle between two reads of the changes.
+      await sleep(untilTick(this.#options.pollMs / 2), signal);
     }
     this.#changes.leave(this.#follower);
   }
@@ -268,7 +269,9 @@ export class TraceMetrics {
 
   async #observeStages(chosen: readonly TraceSummary[]): Promise<void> {
     // Elasticsearch answers concurrent reads with the same few searches.
-    const traces = await Promise.all(chosen.map(({ channel, txId }) => this.#store.trace({ channel, txId })));
+    const traces = await Promise.all(
+      chosen.map(({ channel, txId }) => this.#store.trace({ channel, txId }, { withoutPolicyLookups: true })),
+    );
     for (const [at, { channel, txId, traceId }] of chosen.entries()) {
       const trace = traces[at];
       if (!trace) {

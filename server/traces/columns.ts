@@ -22,7 +22,7 @@ export interface FieldSource {
   readonly contents: Pick<ContentsAccess, 'isAllowed' | 'read' | 'noteShown'>;
 }
 
-/** Checks no right, so a request must never use it. A command may, because a user who can open the store can read its contents anyway. */
+/** Checks no right, so a request must never use it. A rule may, because the right is checked when its findings are shown. */
 export const uncheckedSource = (store: UserStore): FieldSource => ({
   store,
   contents: { isAllowed: true, read: (all, keys) => all.contents(keys), noteShown: () => undefined },

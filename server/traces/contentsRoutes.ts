@@ -36,6 +36,7 @@ const EXAMPLE: TransactionContents = {
 
 export const getContents = jsonOperation({
   id: 'getContents',
+  shows: 'onlyContents',
   path: '/api/v1/traces/{txId}/contents',
   tag: 'traces',
   summary: 'What a transaction did',
@@ -56,7 +57,6 @@ export const getContents = jsonOperation({
     if (trace === null) {
       throw await traceNotFound(store);
     }
-    const found = await transactionContents(store, (keys) => contents.read(store, keys), trace);
-    return { body: { ...found, transfers: await contents.transfers(store, trace, found) } };
+    return { body: await transactionContents({ store, contents }, trace) };
   },
 });

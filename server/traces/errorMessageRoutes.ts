@@ -20,6 +20,7 @@ export const ErrorMessageList = z.object({
 
 export const searchErrorMessages = jsonOperation({
   id: 'searchErrorMessages',
+  shows: 'recordsAndContents',
   path: '/api/v1/error-messages',
   tag: 'traces',
   summary: 'Find transactions by an error message',

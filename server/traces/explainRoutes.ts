@@ -17,6 +17,7 @@ export const Explanation = ExplainedText.extend({
 
 export const explainError = jsonOperation({
   id: 'explainError',
+  shows: 'records',
   path: '/api/v1/explain',
   tag: 'traces',
   summary: 'Cause and remedy of an error message',
@@ -26,7 +27,10 @@ export const explainError = jsonOperation({
     name: 'Explanation',
     schema: Explanation,
     description: 'The causes, and the transactions that the text names',
-    example: { ...explainText(EXAMPLE), txIds: [], traces: [] },
+    // Explaining compiles the patterns of all causes, which a start does not need.
+    get example() {
+      return { ...explainText(EXAMPLE), txIds: [], traces: [] };
+    },
   },
   exampleQuery: 'text=no%20Raft%20leader',
   async handle({ query: { text } }, { store }) {

@@ -25,12 +25,12 @@ const TEXTS = defineTexts('traceExport', {
 const ALL = `The parameters and the order are the same as for \`/traces\`, but the response contains all matching transactions. If the server cannot read them
 to the end, it aborts the connection, so an incomplete file is never mistaken for a complete one.\n\n${NOTICE_HEADER_DESCRIPTION}`;
 
-interface TraceFormat extends Omit<ExportFormat<ListedTrace>, 'heading' | 'line'> {
+interface TraceFormat<Id extends string> extends Omit<ExportFormat<ListedTrace, Id>, 'heading' | 'line'> {
   readonly heading: (columns: readonly string[]) => string;
   readonly line: (trace: ListedTrace, columns: readonly string[]) => string;
 }
 
-const CSV: TraceFormat = {
+const CSV: TraceFormat<'exportTracesAsCsv'> = {
   id: 'exportTracesAsCsv',
   extension: 'csv',
   mediaType: 'text/csv',
@@ -40,7 +40,7 @@ const CSV: TraceFormat = {
   line: csvRowWithColumns,
 };
 
-const NDJSON: TraceFormat = {
+const NDJSON: TraceFormat<'exportTracesAsNdjson'> = {
   id: 'exportTracesAsNdjson',
   extension: 'ndjson',
   mediaType: 'application/x-ndjson',
@@ -66,9 +66,18 @@ function fileTime(millis: number, zone: string): string {
 
 export const [exportTracesAsCsv, exportTracesAsNdjson] = [exportOperation(CSV), exportOperation(NDJSON)];
 
-function exportOperation({ id, extension, mediaType, summary, description, heading, line }: TraceFormat) {
+function exportOperation<Id extends string>({
+  id,
+  extension,
+  mediaType,
+  summary,
+  description,
+  heading,
+  line,
+}: TraceFormat<Id>) {
   return rawOperation({
     id,
+    shows: 'recordsAndContents',
     path: `/api/v1/traces.${extension}`,
     tag: 'traces',
     long: { reads: 'store', module: import.meta.url },

@@ -49,6 +49,9 @@ function parameterSchema({ value, list }: Field, description: string | undefined
   return (value.type === 'boolean' ? schema.transform((text) => text === 'true') : schema).optional();
 }
 
+/** A boolean arrives as text. */
+type SchemaOf<Value> = z.ZodType<Value, Value extends boolean ? `${Value}` : Value>;
+
 /** The parameters that select transactions. `not.code` excludes what `code` selects. */
 export const FIELD_SCHEMAS = Object.fromEntries([
   ...FIELDS.map(([name, field]) => {
@@ -59,4 +62,4 @@ export const FIELD_SCHEMAS = Object.fromEntries([
     `not.${name}`,
     parameterSchema(field, `Excludes what \`${name}\` selects`),
   ]),
-]) as { [Name in keyof FieldParameters]-?: z.ZodOptional<z.ZodType<NonNullable<FieldParameters[Name]>>> };
+]) as { [Name in keyof FieldParameters]-?: z.ZodOptional<SchemaOf<NonNullable<FieldParameters[Name]>>> };

@@ -18,6 +18,7 @@ const EXAMPLE = {
 
 export const listFindings = jsonOperation({
   id: 'listFindings',
+  shows: 'records',
   path: '/api/v1/findings',
   tag: 'traces',
   summary: 'All findings that a trace can have, with explanations',

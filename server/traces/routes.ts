@@ -14,6 +14,7 @@ import { noticesOf } from '../names/nameNotices.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import {
   COLUMNS,
+  MATCHES,
   RecordList,
   TRACE_FILE_FORMAT,
   TraceFile,
@@ -26,6 +27,7 @@ import {
 import { pageOf, totalOf } from './partialSearch.ts';
 import { readTraceQuery } from './traceConditions.ts';
 import { resolveKey, traceNotFound } from './traceKeys.ts';
+import { withMatches } from './withMatches.ts';
 import { withReportedNames } from './withReportedNames.ts';
 
 export const TX_ID_DESCRIPTION = `\`txId\` is a full transaction ID or at least its first 8 characters. If several transactions match, the response is 409 with the
@@ -33,6 +35,7 @@ candidates. \`channel\` restricts the search to one channel. \`exact=true\` sele
 
 export const searchTraces = jsonOperation({
   id: 'searchTraces',
+  shows: 'recordsAndContents',
   path: '/api/v1/traces',
   tag: 'traces',
   long: { reads: 'store', module: import.meta.url },
@@ -44,7 +47,7 @@ All conditions must hold. If a condition has several values, any of them may mat
 A channel, chaincode, function, participant or organisation that no record contains matches nothing, and \`notices\` of the first page lists the known ones.
 
 For a user with the right to see contents, the words of \`text\` are also searched in them. \`notices\` says if a condition on contents could not be tested.`,
-  query: TraceListQuery.extend(COLUMNS),
+  query: TraceListQuery.extend({ ...COLUMNS, ...MATCHES }),
   answer: {
     name: 'TraceList',
     schema: TraceList,
@@ -54,12 +57,13 @@ For a user with the right to see contents, the words of \`text\` are also search
   problems: ['forbidden', 'incident_not_found'],
   exampleQuery: 'channel=mychannel&code=VALID&limit=20',
   async handle(
-    { query: { count: isCounted = false, partial: isPartial = false, column = [], ...query } },
+    { query: { count: isCounted = false, partial: isPartial = false, column = [], matches = false, ...query } },
     { store, contents }: RequestContext & ContentsContext,
   ) {
     const asked = await readTraceQuery(store, query, contents);
     const found = await pageOf(store, asked, isPartial);
-    const items = await withColumns({ store, contents }, await withReportedNames(store, found.items), column);
+    const rows = await withColumns({ store, contents }, await withReportedNames(store, found.items), column);
+    const items = matches ? await withMatches({ store, contents }, rows, asked) : rows;
     const isEmpty = found.items.length === 0 && found.next === null;
     const unknown = asked.cursor === undefined ? await unknownNamesOfSearch(store, asked, isEmpty) : [];
     const ofContents =
@@ -86,6 +90,7 @@ For a user with the right to see contents, the words of \`text\` are also search
 
 export const getTrace = jsonOperation({
   id: 'getTrace',
+  shows: 'recordsAndContents',
   path: '/api/v1/traces/{txId}',
   tag: 'traces',
   summary: 'The trace of a transaction',
@@ -123,6 +128,7 @@ export const getTrace = jsonOperation({
 
 export const listRecords = jsonOperation({
   id: 'listRecords',
+  shows: 'recordsAndContents',
   path: '/api/v1/traces/{txId}/records',
   tag: 'traces',
   summary: 'The records of a trace',
@@ -148,6 +154,7 @@ export const listRecords = jsonOperation({
 
 export const listSpans = jsonOperation({
   id: 'listSpans',
+  shows: 'records',
   path: '/api/v1/traces/{txId}/spans',
   tag: 'traces',
   summary: 'The spans of the applications of a transaction',

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { Occurrence } from '#ledger/cases/answers.ts';
 import { ColumnCell } from '#ledger/tables/sumAnswers.ts';
 import { SUMMARY_FIELDS } from '#ledger/tables/transactionFields.ts';
 import { FINDING_CODES } from '#trace/findings/codes.ts';
@@ -52,8 +53,21 @@ export const TraceQuery = TraceRefQuery.extend({ records: z.enum(['true', 'false
 /** Larger totals are reported as this number, with `isExact` false. */
 export const MAX_COUNTED = 10_000;
 export const ReportedNames = ApplicationReport.pick({ creator: true, chaincode: true, function: true });
+const Match = Occurrence.extend({
+  word: z.string(),
+  isExact: z.boolean().describe('False if the word is only a part of the text there, or has another case'),
+});
+export type Match = z.infer<typeof Match>;
+export const MATCHES = {
+  matches: z
+    .enum(['true', 'false'])
+    .describe('Whether to add `matches`, which says where the words of the search occur in each transaction')
+    .transform((value) => value === 'true')
+    .optional(),
+};
 export const TraceSummary = StoredSummary.extend({
   columns: z.record(z.string(), ColumnCell).describe('The fields that `column` asked for').optional(),
+  matches: z.array(Match).describe('For each word, its best match in the signer, keys and contents').optional(),
   application: ReportedNames.describe('Reported by the application, if the creator is unknown').optional(),
 });
 

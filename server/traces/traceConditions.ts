@@ -6,6 +6,7 @@ import { namesOrganization } from '#trace/search/tokens.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
+import type { ContentsAccess } from '../contents/contentsAccess.ts';
 import { requireIncident } from '../incidents/findIncidents.ts';
 import { asUtc, given } from '../http/given.ts';
 import { invalidInput } from '../http/problems.ts';
@@ -19,11 +20,6 @@ const TYPES = new Map<string, ValueType>(FIELDS.map(([name, { value }]) => [name
 
 type Parameters = Omit<z.output<typeof TraceListQuery>, 'count' | 'partial'>;
 
-/** Decides whether a search may look into contents. For a request, that is its `ContentsAccess`. */
-export interface ContentsSearch {
-  search(store: UserStore, query: TraceQuery): Promise<TraceQuery>;
-}
-
 /**
  * The store's query for the parameters of a search, with full names.
  * @param contents without it, the search does not look into contents
@@ -32,7 +28,7 @@ export interface ContentsSearch {
 export async function readTraceQuery(
   store: UserStore,
   { incident, ...parameters }: Parameters,
-  contents?: ContentsSearch,
+  contents?: ContentsAccess,
 ): Promise<TraceQuery> {
   const organizations = namesOrganization(parameters.q ?? '') ? await knownOrganizations(store) : [];
   const named = await withIdStarts(store, await completeNames(store, traceQueryOf(parameters, organizations)));

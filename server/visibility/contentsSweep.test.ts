@@ -16,6 +16,7 @@ import type { Call } from '#test/kit/server/everyCall.ts';
 import { CHANNEL, txIdAt } from '#test/kit/server/ledgerWithContents.ts';
 import { AccountsFile } from '../access/accountsFile.ts';
 import { AuditTrail } from '../access/auditTrail.ts';
+import type { Shown } from '../http/operation.ts';
 
 let servers: SweptServers;
 let ofHolder: Answered[];
@@ -26,59 +27,63 @@ beforeAll(async () => {
 afterAll(() => servers[Symbol.asyncDispose]());
 
 const isSuccess = ({ answers: [text = ''] }: Answered) => text.startsWith('2');
+const operationsOf = (answered: readonly Answered[]) => new Set(answered.map(({ call }) => call.operation));
+const showing = (...kinds: Shown[]) => new Set(SWEPT.filter(({ shows }) => kinds.includes(shows)).map(({ id }) => id));
+const WITH_CONTENTS = showing('recordsAndContents', 'onlyContents');
 
 it('gets a successful response from every operation, so that the sweep really tests each operation', async () => {
-  const ofAccess = new Set(SWEPT.filter(({ tag }) => tag === 'access').map(({ id }) => id));
-  const answered = [...ofHolder, ...(await servers.sweep('administrator', ({ operation }) => ofAccess.has(operation)))];
-  const succeeded = new Set(answered.filter(isSuccess).map(({ call }) => call.operation));
+  const ofAccounts = showing('accounts');
+  const answered = [
+    ...ofHolder,
+    ...(await servers.sweep('administrator', ({ operation }) => ofAccounts.has(operation))),
+  ];
+  const succeeded = operationsOf(answered.filter(isSuccess));
   expect(answered.filter(({ call }) => !succeeded.has(call.operation))).toEqual([]);
 });
 
-it('gets different responses from the two servers for a user with the right to see contents', () => {
-  expect(differing(ofHolder).map(({ call }) => call.operation)).toEqual(
-    expect.arrayContaining([
-      'getContents',
-      'searchTraces',
-      'exportTracesAsCsv',
-      'exportTracesAsNdjson',
-      'live',
-      'getSums',
-      'exportSums',
-      'listFields',
-      'listEvents',
-      'exportEvents',
-      'exportEvidence',
-      'getKeyHistory',
-      'getKeyValue',
-      'exportKeyHistory',
-      'getProvenance',
-      'getState',
-      'exportState',
-      'listRecordChanges',
-      'exportRecordChanges',
-      'summarizeRecordChanges',
-      'getLifeCycle',
-      'getLineage',
-      'exportLineage',
-      'getRecallList',
-      'exportRecallList',
-      'listMappings',
-      'previewMapping',
-      'listRules',
-      'previewRule',
-      'listUnusual',
-      'getLatencyMap',
-      'getDifferences',
-      'listAssetAccounts',
-      'listTransfers',
-      'exportTransfers',
-      'listHolders',
-      'getStatement',
-      'exportStatement',
-      'getFlows',
-      'listMissingEvidence',
-    ]),
-  );
+it('gives contents to a user with the right only through operations that declare them', () => {
+  // An answer may repeat a planted word of its request.
+  const quoting = leaksOf(ofHolder.filter(({ call }) => !PLANTED.test(JSON.stringify(call))));
+  expect(operationsOf([...differing(ofHolder), ...quoting]).difference(WITH_CONTENTS)).toEqual(new Set());
+});
+
+/** These show contents, but none in which the two servers differ. Any other operation needs a call in the sweep that reaches them. */
+const UNAFFECTED = new Set([
+  // They show endorsed values, which markerSweep.test.ts plants.
+  'getTrace',
+  'listRecords',
+  'searchErrorMessages',
+  // They show rules on contents and what users have decided, which is the same on both servers.
+  'addRule',
+  'removeRule',
+  'listAlerts',
+  'listSilences',
+  'listAcknowledgements',
+  'addAcknowledgement',
+  'listFollowUps',
+  'addFollowUp',
+  'exportFollowUps',
+  'saveMapping',
+  'removeMapping',
+  'getLineageChoice',
+  'saveLineageChoice',
+  'listSavedQuestions',
+  'saveQuestion',
+  'removeSavedQuestion',
+  // They only count contents, or look for something that neither ledger has.
+  'listTiles',
+  'listStateChaincodes',
+  'listAssets',
+  'getAssetOverview',
+  'listPatterns',
+  'listDiscrepancies',
+  'listAdvice',
+  'findHashUses',
+  'exportPurges',
+]);
+
+it('gives a user with the right different responses on the two servers from the operations that declare contents', () => {
+  expect(WITH_CONTENTS.difference(operationsOf(differing(ofHolder)))).toEqual(UNAFFECTED);
 });
 
 /** These users make every call: one has the most routes, one a limited store. The others repeat only the calls that revealed something. */
@@ -93,6 +98,24 @@ it.each(WITHOUT_RIGHT)('gives the user %s no answer that contains the contents o
     IS_LONG || IN_FULL.has(user) || revealing.has(nameOf(call)) || OF_DECISIONS.has(call.operation);
   expect(leaksOf(await servers.sweep(user, isWanted))).toEqual([]);
 });
+
+it('answers another organisation about its own part of the tables, so that equal answers are not only refusals', async () => {
+  const asking = new Set(['listColumns', 'suggestJoins', 'queryTables', 'exportQuery', 'exportTables']);
+  const answered = await servers.sweep('otherOrganisation', ({ operation }) => asking.has(operation));
+  expect(operationsOf(answered.filter(isSuccess))).toEqual(asking);
+});
+
+it.each(['administrator', 'operator', 'reader'] as const)(
+  'refuses the %s, who lacks the right, every operation that shows only contents',
+  async (user) => {
+    const refusing = showing('onlyContents');
+    const answered = await servers.sweep(user, ({ operation }) => refusing.has(operation));
+    // Some tried values are invalid.
+    const valid = answered.filter(({ answers: [text = ''] }) => !text.startsWith('400'));
+    expect(valid.filter(({ answers: [text = ''] }) => !text.startsWith('403'))).toEqual([]);
+    expect(operationsOf(valid)).toEqual(refusing);
+  },
+);
 
 async function trailOfHolder() {
   const file = new AccountsFile(servers.planted.accountsFile);
@@ -112,7 +135,7 @@ it('does not say in the audit trail which finding of a rule on contents was ackn
 it('records in the audit trail each request whose response depended on contents', async () => {
   const entries = await trailOfHolder();
   const isRecorded = ({ call: { method, path }, answers: [text = ''] }: Answered) => {
-    const action = /\.(csv|zip)\?/.test(path) && PLANTED.test(text) ? 'contents_exported' : 'contents_';
+    const action = /\.(csv|zip|sqlite)\?/.test(path) && PLANTED.test(text) ? 'contents_exported' : 'contents_';
     return entries.some(
       (entry) => entry.subject === `${method} ${path.split('?')[0]}` && entry.action.startsWith(action),
     );

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { callsOf } from '#test/kit/server/everyCall.ts';
 import { MonitoredServers } from '#test/kit/server/monitoredServers.ts';
 import { targetAt } from '#test/kit/server/nodeTargets.ts';
 import type { TestServer } from '#test/kit/server/runningServer.ts';
@@ -6,7 +7,7 @@ import { recordsOf } from '#test/unit/assembleRecorded.ts';
 import { blockRecords, peer, record, txIdOf } from '#store/conformance/exampleRecords.ts';
 import { traceIdOf } from '#trace/record/record.ts';
 import { exampleSpan } from '#store/conformance/exampleSpans.ts';
-import { methodOf } from '../http/operation.ts';
+import { methodOf, type Operation, type Shown } from '../http/operation.ts';
 import { VIEWS } from '../inbox/schemas.ts';
 import { OPERATIONS } from '../operations.ts';
 import type { Principal } from '../http/principal.ts';
@@ -94,10 +95,8 @@ interface Call {
 
 interface Expected {
   readonly calls: readonly Call[];
-  /** The lowest role that may call the operation; lower roles get 403. Defaults to `reader`. */
+  /** The lowest role that may call the operation; lower roles get 403. Defaults to `reader` for GET, and otherwise to `operator`. */
   readonly needs?: Role;
-  /** Users with a limited visibility get 403. */
-  readonly isForWholeViews?: true;
   /** The answer contains made-up names. */
   readonly hasExamples?: true;
   /** Statuses besides 200. */
@@ -120,25 +119,13 @@ const keyCalls = (what: string): Expected => ({
   ...get(...['secret-key', 'asset1', 'item22'].map((key) => `${API}/keys/${what}?chaincode=basic&key=${key}`)),
   others: [404],
 });
-const assetCalls = (what: string, more = ''): Expected => ({
-  ...get(`${API}/assets/${what}?chaincode=basic${more}`),
-  others: [403],
-});
-const mappingChange = (what: string, body: object): Expected => ({
-  calls: [{ path: `${API}/mappings${what}`, body: { chaincode: 'basic', ...body } }],
-  needs: 'operator',
-  others: [403],
-});
 const nodePaths = (what: string) =>
   [OWN_NODE, OTHER_NODE].map((node) => `${API}/nodes/Org${node.at(9)}MSP/${node}/${what}`);
 const subject = (txId: string) => ({ type: 'transaction', channel: CHANNEL, txId });
-/** The test server authenticates users itself, so it has no accounts. */
-const NO_ACCOUNTS: Expected = { calls: [], needs: 'administrator' };
 
+/** Calls that aim at a secret or need a certain input, and exceptions. Any other operation gets `usualCalls`. */
 const EXPECTED: Readonly<Record<string, Expected>> = {
-  getStatus: get(`${API}/status`),
   getInbox: get(...VIEWS.map((view) => `${API}/inbox?view=${view}`)),
-  listIncidents: get(`${API}/incidents`),
   getIncidentTimeline: { ...get(`${API}/incidents/none/timeline`), others: [404] },
   getIncident: { ...get(`${API}/incidents/none`), others: [404] },
   searchTraces: { ...traces(''), others: [400] },
@@ -169,48 +156,12 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
     others: [404],
   },
   listKeys: get(`${API}/keys?limit=1000&policies=true`, `${API}/keys?prefix=secret`),
-  listStateChaincodes: { ...get(`${API}/state/chaincodes?system=true`), others: [403] },
-  getState: { ...get(`${API}/state?chaincode=basic&channel=mychannel`), others: [403, 404] },
-  getLineage: { ...get(`${API}/lineage?chaincode=basic&channel=mychannel&key=asset23`), others: [403, 404] },
-  getRecallList: { ...get(`${API}/lineage/recall?chaincode=basic&channel=mychannel&key=asset23`), others: [403, 404] },
-  exportLineage: { ...get(`${API}/lineage.csv?chaincode=basic&channel=mychannel&key=asset23`), others: [403, 404] },
-  exportRecallList: {
-    ...get(`${API}/lineage/recall.csv?chaincode=basic&channel=mychannel&key=asset23`),
-    others: [403, 404],
-  },
-  exportState: { ...get(`${API}/state.csv?chaincode=basic&channel=mychannel`), others: [403, 404] },
-  listRecordChanges: { ...get(`${API}/state/changes?chaincode=basic&channel=mychannel`), others: [403, 404] },
-  exportRecordChanges: { ...get(`${API}/state/changes.csv?chaincode=basic&channel=mychannel`), others: [403, 404] },
-  summarizeRecordChanges: {
-    ...get(`${API}/state/changes/summary?chaincode=basic&channel=mychannel`),
-    others: [403, 404],
-  },
-  getLifeCycle: { ...get(`${API}/state/life-cycle?chaincode=basic&channel=mychannel`), others: [403, 404] },
   getKeyHistory: keyCalls('history'),
   getKeyValue: keyCalls('value'),
   exportKeyHistory: keyCalls('history.csv'),
   exportPurges: get(`${API}/purges.csv`, `${API}/purges.csv?startedBy=Org2MSP`),
-  // None of these users has the right to see contents. contentsSweep.test.ts covers users who have it.
-  getContents: { ...get(`${API}/traces/${OWN}/contents`), others: [403] },
-  listAssets: { ...get(`${API}/assets`), others: [403] },
-  listAssetAccounts: { ...get(`${API}/assets/accounts?name=Tom`), others: [403] },
-  getAssetOverview: assetCalls('overview'),
-  listTransfers: assetCalls('transfers'),
-  exportTransfers: assetCalls('transfers.csv'),
-  listHolders: assetCalls('holders'),
-  exportHolders: assetCalls('holders.csv'),
-  getStatement: assetCalls('statement', '&account=Tom'),
-  exportStatement: assetCalls('statement.csv', '&account=Tom'),
-  getFlows: assetCalls('flows', '&account=Tom&direction=back'),
-  listPatterns: assetCalls('patterns'),
-  listDiscrepancies: assetCalls('discrepancies'),
   getSums: get(`${API}/sums?groupBy=function,creator,code`, `${API}/sums?groupBy=creator&function=NoFunction`),
   exportSums: get(`${API}/sums.csv?groupBy=function,creator,code`),
-  findHashUses: { ...get(`${API}/hash-uses?hash=${'ab'.repeat(32)}`), others: [403] },
-  listFields: { ...get(`${API}/fields`), others: [403] },
-  listEvents: { ...get(`${API}/events`), others: [403] },
-  exportEvents: { ...get(`${API}/events.csv`), others: [403] },
-  listLogLines: { ...get(`${API}/logs`), others: [403] },
   getStatistics: get(`${API}/statistics?by=function,organization,node,finding,stage`),
   getLatencyMap: get(`${API}/latency-map`, `${API}/latency-map?function=NoFunction`),
   getDifferences: get(
@@ -218,20 +169,11 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
     `${API}/differences?block=900`,
     `${API}/differences?startedBy=Org2MSP`,
   ),
-  listFindings: get(`${API}/findings`),
-  listNetworkFindings: get(`${API}/network-findings`),
   listBlocks: get(`${API}/blocks?limit=1000`),
   getBlock: get(`${API}/blocks/${CHANNEL}/900`, `${API}/blocks/${CHANNEL}/0`),
-  listNodes: get(`${API}/nodes`),
-  listChannels: get(`${API}/channels`),
   getChannel: get(`${API}/channels/${CHANNEL}`),
-  listChanges: get(`${API}/changes`),
   listConfigUpdates: get(`${API}/channels/${CHANNEL}/config-updates`),
-  listSources: get(`${API}/sources`),
-  listLeaders: get(`${API}/leaders`),
-  listNodeStates: get(`${API}/node-states`),
   getReachability: get(`${API}/reachability?from=2026-01-01T00:00:00Z`),
-  listLedgers: get(`${API}/ledgers`),
   listCertificates: {
     ...get(`${API}/certificates`, `${API}/certificates?organization=Org2MSP`),
     others: [400],
@@ -240,13 +182,9 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   explainError: get(...[OWN, SHARED].map((id) => `${API}/explain?text=${id}+MVCC_READ_CONFLICT`)),
   getReport: get(`${API}/report?from=2026-01&to=2026-12&appendix=true`),
   exportReport: get(`${API}/report.html?from=2026-01&to=2026-12&appendix=true`),
-  listPeerSpeeds: get(`${API}/peer-speeds`),
   getActivity: get(...['', '?organization=Org2MSP', `?identity=${spy.id}`].map((query) => `${API}/activity${query}`)),
+  listWorthALook: get(`${API}/worth-a-look`, `${API}/worth-a-look?source=participants&chaincode=basic`),
   listUnusual: get(`${API}/unusual`, `${API}/unusual?identity=${spy.id}`),
-  getConflicts: get(`${API}/conflicts`),
-  listAdvice: get(`${API}/advice`),
-  getRegister: get(`${API}/register`),
-  exportRegister: get(`${API}/register.csv`),
   addRegisterItems: {
     calls: [
       {
@@ -254,11 +192,9 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
         body: { items: [{ kind: 'identity', name: 'Org1MSP/User1@org1.example.com' }], by: 'Ann' },
       },
     ],
-    needs: 'operator',
   },
   registerSeen: {
     calls: [{ path: `${API}/register/seen`, body: { kinds: ['chaincode'], by: 'Ann' } }],
-    needs: 'operator',
   },
   removeRegisterItems: {
     calls: [
@@ -267,28 +203,17 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
         body: { items: [{ kind: 'identity', name: 'Org1MSP/User1@org1.example.com' }], reason: 'left', by: 'Ann' },
       },
     ],
-    needs: 'operator',
   },
-  listRegisterChanges: get(`${API}/register/changes`),
-  listRules: get(`${API}/rules`),
   previewRule: get(`${API}/rules/preview?search=state:failed`, `${API}/rules/preview?moreThan=1`),
   // Status 400 is expected, because each user after the first finds the name taken, unless the rule is hidden from them.
   addRule: {
     calls: [
       { path: `${API}/rules`, body: { name: 'Failed', search: 'state:failed', severity: 'info', includesPast: true } },
     ],
-    needs: 'operator',
     others: [400],
   },
-  removeRule: { calls: [{ path: `${API}/rules/removals`, body: { id: 'none' } }], needs: 'operator', others: [404] },
-  listMappings: { ...get(`${API}/mappings?chaincode=basic`), others: [403] },
-  previewMapping: { ...get(`${API}/mappings/preview?chaincode=basic&rules={"use":"utxo"}`), others: [403] },
-  getLineageChoice: { ...get(`${API}/mappings/lineage?chaincode=basic`), others: [403] },
-  saveMapping: mappingChange('', { name: 'utxo', rules: { use: 'utxo' } }),
-  removeMapping: mappingChange('/removals', { name: 'utxo' }),
-  saveLineageChoice: mappingChange('/lineage', { fields: null }),
+  removeRule: { calls: [{ path: `${API}/rules/removals`, body: { id: 'none' } }], others: [404] },
   listOpenFindings: get(`${API}/open-findings?explain=true`),
-  listAcknowledgements: get(`${API}/acknowledgements`),
   addAcknowledgement: {
     calls: [
       {
@@ -296,36 +221,33 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
         body: { subject: { type: 'finding', code: 'mvcc_conflict', channel: CHANNEL, txId: OWN } },
       },
     ],
-    needs: 'operator',
   },
-  listFollowUps: get(`${API}/follow-ups`),
-  addFollowUp: { calls: [{ path: `${API}/follow-ups`, body: { subject: subject(SHARED) } }], needs: 'operator' },
-  exportFollowUps: get(`${API}/follow-ups.csv`),
-  getMonitoring: get(`${API}/monitoring`),
+  addFollowUp: { calls: [{ path: `${API}/follow-ups`, body: { subject: subject(SHARED) } }] },
   getNodeHealth: { ...get(...nodePaths('health')), others: [404] },
   getNodeMetrics: { ...get(...nodePaths('metrics')), others: [404] },
   getLogSpec: { ...get(...nodePaths('logspec')), others: [404] },
   putLogSpec: {
     calls: nodePaths('logspec').map((path) => ({ path, body: { spec: 'debug', minutes: 1 } })),
-    needs: 'operator',
     others: [404],
   },
-  deleteLogSpec: { ...get(...nodePaths('logspec')), needs: 'operator', others: [404] },
+  deleteLogSpec: { ...get(...nodePaths('logspec')), others: [404] },
   listAlerts: get(`${API}/alerts`, `${API}/alerts?state=ended`),
-  sendTestAlert: { ...get(`${API}/alerts/test`), needs: 'operator', isForWholeViews: true },
-  listSilences: get(`${API}/silences`),
   addSilence: {
     calls: [{ path: `${API}/silences`, body: { match: {}, duration: '1h' } }],
-    needs: 'operator',
-    isForWholeViews: true,
   },
   endSilence: {
     calls: [{ path: `${API}/silences/ends`, body: { id: 'none' } }],
-    needs: 'operator',
-    isForWholeViews: true,
     others: [404],
   },
-  preflight: { calls: [{ path: `${API}/preflight`, body: { file: 'CglteWNoYW5uZWwSABoA' } }], others: [404] },
+  // These operations have their own tests, because this server runs no demonstration.
+  getDemonstration: { ...get(`${API}/demonstration`), others: [404] },
+  breakDemonstration: { calls: [{ path: `${API}/demonstration/faults`, body: { kind: 'peer_down' } }], others: [404] },
+  repairDemonstration: { ...get(`${API}/demonstration/repairs`), others: [404] },
+  preflight: {
+    calls: [{ path: `${API}/preflight`, body: { file: 'CglteWNoYW5uZWwSABoA' } }],
+    needs: 'reader',
+    others: [404],
+  },
   live: get(`${API}/live?after=0`),
   listNetworks: get(`${API}/networks`, `${API}/networks?range=all`),
   searchNetworks: get(
@@ -334,34 +256,28 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
     `${API}/networks/search?text=${PRIVATE.slice(0, 8)}`,
   ),
   getSession: get(`${API}/session`),
-  signIn: NO_ACCOUNTS,
-  signOut: NO_ACCOUNTS,
-  changeOwnPassword: NO_ACCOUNTS,
-  createFirstAccount: NO_ACCOUNTS,
-  listAccounts: NO_ACCOUNTS,
-  addAccount: NO_ACCOUNTS,
-  updateAccount: NO_ACCOUNTS,
-  changeAccount: NO_ACCOUNTS,
-  removeAccount: NO_ACCOUNTS,
-  setPassword: NO_ACCOUNTS,
-  endSessions: NO_ACCOUNTS,
-  listSessions: NO_ACCOUNTS,
-  listTokens: NO_ACCOUNTS,
-  addToken: NO_ACCOUNTS,
-  revokeToken: NO_ACCOUNTS,
-  checkAuditTrail: NO_ACCOUNTS,
-  listAuditTrail: NO_ACCOUNTS,
-  exportAuditTrailAsCsv: NO_ACCOUNTS,
-  exportAuditTrailAsNdjson: NO_ACCOUNTS,
-  healthz: get('/healthz'),
-  readyz: get('/readyz'),
-  livez: get('/livez'),
-  metrics: { ...get('/metrics'), isForWholeViews: true },
-  listTargets: { ...get('/metrics/targets'), isForWholeViews: true },
-  version: get('/version'),
   openapi: { ...get(`${API}/openapi.json`), hasExamples: true },
   docs: { ...get('/api/docs'), hasExamples: true },
 };
+
+/** Calls from the operation's own schemas and examples, about what Org1 may and may not see. */
+function usualCalls(operation: Operation): Expected {
+  // The test server authenticates users itself, so it has no accounts.
+  if (operation.shows === 'accounts') {
+    return { calls: [] };
+  }
+  const known = { channel: CHANNEL, chaincode: 'basic', key: 'secret-key', number: '900', identity: spy.id };
+  const calls = [OWN, SHARED, PRIVATE].flatMap((txId) => callsOf(operation, { known: { ...known, txId } }));
+  return {
+    calls: [...new Map(calls.map((call) => [call.path, call])).values()],
+    // What an operation must be asked about may be hidden.
+    others: calls[0]!.path === `${operation.path}?` ? [] : [404],
+  };
+}
+
+/** None of these users has the right to see contents or to read raw logs. contentsSweep.test.ts covers users who have it. */
+const REFUSED: readonly Shown[] = ['onlyContents', 'rawLogs'];
+const REFUSED_IF_BOUND: readonly Shown[] = [...REFUSED, 'wholeNetwork'];
 
 const authorize = (request: { readonly headers: Readonly<Record<string, unknown>> }): Principal =>
   USERS[request.headers['x-user'] as User];
@@ -447,11 +363,16 @@ beforeAll(async () => {
 afterAll(() => servers[Symbol.asyncDispose]());
 
 describe('visibility across all operations', () => {
-  it('has an entry in EXPECTED for every operation', () => {
-    // A new operation needs an entry in EXPECTED, so that its answers are searched for hidden names.
-    expect(OPERATIONS.map(({ id }) => id).toSorted()).toEqual(Object.keys(EXPECTED).toSorted());
+  it('has hidden names to search for, and expectations only of operations that exist', () => {
+    expect(OPERATIONS.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(EXPECTED)));
     expect(hidden.size).toBeGreaterThan(SECRETS.length);
     expect(new Set(decided)).toEqual(new Set([200]));
+  });
+
+  it('keeps metrics, test alerts and changes of silences for accounts that see the whole network', () => {
+    expect(OPERATIONS.filter(({ shows }) => shows === 'wholeNetwork').map(({ id }) => id)).toEqual(
+      expect.arrayContaining(['sendTestAlert', 'addSilence', 'endSilence', 'metrics', 'listTargets']),
+    );
   });
 
   it.each(Object.keys(USERS) as User[])(
@@ -460,16 +381,16 @@ describe('visibility across all operations', () => {
       const { role, ...more } = USERS[user];
       const isBound = 'visibility' in more;
       const roles = ['reader', 'operator', 'administrator'];
+      const refused = isBound ? REFUSED_IF_BOUND : REFUSED;
       const told: string[] = [];
       for (const operation of OPERATIONS) {
         const {
           calls,
-          needs = 'reader',
-          isForWholeViews = false,
+          needs = methodOf(operation) === 'get' ? 'reader' : 'operator',
           hasExamples = false,
           others = [],
-        } = EXPECTED[operation.id]!;
-        const mayCall = roles.indexOf(role) >= roles.indexOf(needs) && !(isBound && isForWholeViews);
+        } = EXPECTED[operation.id] ?? usualCalls(operation);
+        const mayCall = roles.indexOf(role) >= roles.indexOf(needs) && !refused.includes(operation.shows);
         for (const call of calls) {
           const { status, text } = await ask(user, call, methodOf(operation));
           expect([call.path, text.slice(0, 300), mayCall ? [200, ...others].includes(status) : status === 403]).toEqual(

@@ -6,7 +6,7 @@ import { type Answer, markedServer, WATCHED_PEER } from '#test/kit/markers/marke
 import { OF_ORG1, OF_ORG2, PAYEE } from '#test/kit/markers/markedTransactions.ts';
 import { type Marker, MARKERS, OPEN_CHANNEL, SECRET, STRANGER_MARKERS } from '#test/kit/markers/markers.ts';
 import { type Call, callsOf } from '#test/kit/server/everyCall.ts';
-import { callTool, mcpOverHttp, TOOL_NAMES } from '#test/kit/server/mcpClient.ts';
+import { callTool, mcpOverHttp, requiredInput, TOOL_NAMES } from '#test/kit/server/mcpClient.ts';
 import { until } from '#test/kit/server/monitoredServers.ts';
 import { lockingOutClients } from '#test/kit/server/wholeConfig.ts';
 import { FINDING_CODES } from '#trace/findings/codes.ts';
@@ -63,7 +63,7 @@ const ACCOUNTS: [string, Principal, Marker[]][] = [
 ];
 
 /** Accounts and their audit trail are not part of a network. */
-const SWEPT = OPERATIONS.filter(({ tag }) => tag !== 'access');
+const SWEPT = OPERATIONS.filter(({ shows }) => shows !== 'accounts');
 
 let server: Awaited<ReturnType<typeof markedServer>>;
 let traces: readonly TraceSummary[];
@@ -166,7 +166,6 @@ async function everyCall(): Promise<Call[]> {
         callsOf(operation, {
           known: { ...node, txId, ...one },
           tried: n === 0 || known === ofTraces ? more : {},
-          bodyFor: () => ({}),
         }),
       )
       .filter((call) => !repeatsChannelSearch(call))
@@ -193,6 +192,12 @@ async function sweep(principal: Principal, isWanted: (call: Call) => boolean): P
   return answers;
 }
 
+/** The inputs of a tool that has none of its own in `sweepTools`. One that requires a chaincode is asked about a hidden and an open one. */
+function usualInputs(tool: string): object[] {
+  const input = requiredInput(tool, { key: MARKERS.key, account: PAYEE, direction: 'back' });
+  return 'chaincode' in input ? WITH_ASSETS.map((place) => Object.assign({}, input, place)) : [input];
+}
+
 /** Calls each tool of `/mcp`, and asks for a transaction with each finding and an incident of each kind. */
 async function sweepTools(principal: Principal): Promise<Answer[]> {
   const { incidents } = await readIncidents(server.store);
@@ -208,6 +213,12 @@ async function sweepTools(principal: Principal): Promise<Answer[]> {
   const inputs: Readonly<Record<string, object[]>> = {
     list_incidents: [{ limit: 50 }, { channel: 'marked' }],
     get_incident: [...ofEachKind.values()],
+    get_dashboard: ['worthALook', 'reliance', 'whoDidWhat'].map((part) => ({
+      part,
+      from: '2026-01-01T00:00:00Z',
+      to: '2027-01-01T00:00:00Z',
+      limit: 50,
+    })),
     get_network: ['nodes', 'ledgers', 'leaders', 'certificates'].map((part) => ({ part, limit: 50 })),
     search_traces: [{ state: 'failed', limit: 50 }, { state: 'query' }, { q: 'marked' }, { q: 'function:marked' }],
     sum_traces: [{ groupBy: 'function,creator,code' }, { groupBy: 'write,arg1,code' }],
@@ -217,11 +228,6 @@ async function sweepTools(principal: Principal): Promise<Answer[]> {
       { channel: HIDDEN_CHANNEL, chaincode: MARKERS.chaincode, key: MARKERS.key },
       { channel: OPEN_CHANNEL, chaincode: 'basic', key: OF_ORG1.key },
     ],
-    get_assets: WITH_ASSETS,
-    list_transfers: WITH_ASSETS,
-    list_holders: WITH_ASSETS,
-    get_statement: WITH_ASSETS.map((place) => Object.assign({ account: PAYEE }, place)),
-    follow_money: WITH_ASSETS.map((place) => Object.assign({ account: PAYEE, direction: 'back' }, place)),
     ...GOODS_TOOLS,
     get_state: [
       { chaincode: MARKERS.chaincode },
@@ -233,7 +239,7 @@ async function sweepTools(principal: Principal): Promise<Answer[]> {
   await using client = await mcpOverHttp(`${server.url}/mcp`, { 'x-principal': JSON.stringify(principal) });
   const answers: Answer[] = [];
   for (const { name } of (await client.listTools()).tools) {
-    for (const body of inputs[name] ?? [{}]) {
+    for (const body of inputs[name] ?? usualInputs(name)) {
       const { text, isError, data } = await callTool(client, name, body);
       const call = { operation: name, method: 'POST', path: '/mcp', body };
       answers.push({ call, text, status: isError ? Number(data['status']) : 200 });
@@ -438,6 +444,15 @@ it.each([
   expect(bodyOf(await get(ORG1, path))['items']).toHaveLength(0);
 });
 
+it('does not let another organisation confirm a guessed hidden value with a question about tables', async () => {
+  const from = { ...OPEN_GOODS, of: 'versions', name: 'lot' };
+  for (const column of ['owner', 'before.owner']) {
+    const path = `query?question=${JSON.stringify({ from, where: [{ column, is: 'equals', value: MARKERS.openValue }] })}`;
+    expect(bodyOf(await get(UNLIMITED, path))['count']).toBeGreaterThan(0);
+    expect(bodyOf(await get(ORG1, path))['count']).toBe(0);
+  }
+});
+
 it('shows the key of differing endorsements, but shows the values only to users with the right to see contents', async () => {
   const path = `traces/${withFinding('endorsements_differ', OPEN_CHANNEL)[0]!.txId}`;
   expect((await get(ORG1, path)).text).toContain(`wrote “${MARKERS.org1Value}2” for key asset`);
@@ -454,11 +469,26 @@ it('keeps the values of differing endorsements out of OTLP', async () => {
   expect(sent).not.toContain(MARKERS.org1Value);
 });
 
+/** Saving answers with the account's whole list, so a question that it has saved would return with the answer to its next request. */
+async function removeOwnQuestion(principal: Principal, saved: Answer): Promise<Answer> {
+  const { id } = (bodyOf(saved)['items'] as { id: string }[]).at(-1)!;
+  const path = '/api/v1/saved-questions/removals';
+  return server.ask(principal, { operation: 'removeSavedQuestion', method: 'POST', path, body: { id } });
+}
+
 // These come last, because an account may read the markers that it has written.
 it.each(ACCOUNTS)(
   'shows no hidden marker in the responses to write requests of an account %s',
   async (_, principal, hidden) => {
-    expect(placesOf(await sweep(principal, (call) => !isRead(call)), hidden)).toEqual({});
+    const answers: Answer[] = [];
+    for (const call of calls.filter((one) => !isRead(one))) {
+      const answer = await server.ask(principal, call);
+      answers.push(answer);
+      if (call.operation === 'saveQuestion' && answer.status < 300) {
+        answers.push(await removeOwnQuestion(principal, answer));
+      }
+    }
+    expect(placesOf(answers, hidden)).toEqual({});
   },
 );
 

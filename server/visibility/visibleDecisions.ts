@@ -13,6 +13,7 @@ import type { VisibleDecisions } from '#store/visible/visibleStore.ts';
 import type { Visibility } from '#trace/visibility.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { ACKNOWLEDGEMENT } from '../journal/acknowledgements.ts';
+import { maySeeEntry } from '../journal/entryIds.ts';
 import { FOLLOW_UP } from '../journal/followUps.ts';
 import { Journal } from '../journal/journal.ts';
 import { type Subject, subjectOfText } from '../journal/subjects.ts';
@@ -126,6 +127,10 @@ class SeenSubjects {
     }
     if (subject.type === 'rule_finding') {
       return (await (this.#rules ??= this.#readRules())).has(ruleIdOf(subject.id));
+    }
+    if (subject.type === 'entry') {
+      // The right to see contents is not part of a visibility, so the routes check it.
+      return maySeeEntry({ visibility: this.#visibility, contents: true }, subject.id);
     }
     if (subject.type === 'incident') {
       return (await (this.#incidents ??= this.#readIncidents())).has(subject.id);

@@ -6,7 +6,7 @@ import { type Database, TEMPORARY } from '../sqlite/database/database.ts';
 // Lets the jobs of the ledger index pass a transaction whose values they cannot handle. An error can be caught. But a full heap ends the
 // process and rolls the step back, so a file beside the index notes which transaction is being read.
 
-export type Job = 'shapes' | 'assets' | 'lineage';
+export type Job = 'shapes' | 'cases' | 'assets' | 'lineage';
 
 /** One crash may have had another cause, such as a power cut. */
 const MAX_CRASHES = 2;

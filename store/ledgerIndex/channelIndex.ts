@@ -8,9 +8,11 @@ import { type AssetEntry, type MappingRules, UNNAMED } from '#ledger/assets/mapp
 import type { MappingPreview } from '#ledger/assets/mappingPreview.ts';
 import { type MappingSource, mappingSources } from '#ledger/assets/mappingSources.ts';
 import type { SavedLineageFields } from '#ledger/assets/savedMapping.ts';
+import type { TermReader } from '#ledger/cases/termReader.ts';
 import type { LinkReader } from '#ledger/lineage/linkReader.ts';
 import { accountNamesOf } from '#ledger/names/accountNames.ts';
-import type { LedgerReader } from '#ledger/tables/ledgerReader.ts';
+import type { LedgerFacts } from '#ledger/tables/ledgerFacts.ts';
+import type { KeyLookup, LedgerReader } from '#ledger/tables/ledgerReader.ts';
 import { uncollectedTail } from '#trace/history/uncollectedTail.ts';
 import type { AnyReader } from '#trace/reader.ts';
 import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
@@ -25,6 +27,7 @@ import { BlockCopier, dropOutdated } from './copyBlocks.ts';
 import { dropExpired, isExpiring } from './expiry/dropExpired.ts';
 import { scrubFile } from './expiry/scrubFile.ts';
 import type { IndexFile } from './files/indexFile.ts';
+import { type HabitReader, openHabits } from './habits/channelHabits.ts';
 import { blockOf, startOf } from './indexDatabase.ts';
 import { type Extent, hidesOthers, IndexedLedger } from './indexedLedger.ts';
 import { JobQueue, type Pace } from './jobQueue.ts';
@@ -34,7 +37,11 @@ import { readerChoices } from './readerChoices.ts';
 import { shapesBefore } from './shapes.ts';
 import { lastWholeBlock, noticeBlocks, noticeSummaries, waitingSummaries } from './storeChanges.ts';
 
-export interface OpenLedger extends LedgerReader {
+export interface OpenLedger extends LedgerReader, KeyLookup {
+  readonly facts: LedgerFacts;
+  /** The chaincodes whose writes may be missing, including those without any stored contents. */
+  incompleteChaincodes(): string[];
+  readonly terms: TermReader;
   /**
    * The ledger for an export, which retention does not change until `ending` is disposed of. Expired values stay on disk that long.
    * @throws StoreError
@@ -54,6 +61,8 @@ export interface OpenLedger extends LedgerReader {
   previewMapping(chaincode: string, rules: MappingRules): Promise<MappingPreview | null>;
   /** The links between the records of a chaincode. With `ending`, it reads from a snapshot. */
   links(chaincode: string, ending?: DisposableStack): Promise<LinkReader>;
+  /** Counts the habits of all chaincodes. */
+  habits(): Promise<HabitReader>;
   /** Null unless a saved choice applies to the user. */
   savedLineageFields(chaincode: string): SavedLineageFields | null;
   /** The guessed mappings that the ledger contradicts. */
@@ -68,8 +77,8 @@ export interface OpenOptions {
 
 /**
  * The ledger index of one channel, for the users with one visibility. Each query first brings it up to date: it notices changes in the
- * store (storeChanges.ts), removes expired data (expiry/), and copies new blocks (copyBlocks.ts). Transfers (books/) and the links of
- * lineage (lineage/) are then derived from the copied blocks.
+ * store (storeChanges.ts), removes expired data (expiry/), and copies new blocks (copyBlocks.ts). Transfers (books/), the links of
+ * lineage (lineage/) and the counts of habits (habits/) are then derived from the copied blocks.
  */
 export class ChannelIndex {
   readonly #db: IndexFile;
@@ -77,6 +86,7 @@ export class ChannelIndex {
   readonly #mappings: readonly AssetEntry[];
   readonly #copying: JobQueue;
   readonly #dropping: JobQueue;
+  readonly #counting: JobQueue;
   readonly #links: ChannelLinks;
   /** By the ID of the book. */
   readonly #booking = new Map<number, JobQueue>();
@@ -87,6 +97,7 @@ export class ChannelIndex {
     this.#mappings = mappings;
     this.#copying = new JobQueue(db);
     this.#dropping = new JobQueue(db);
+    this.#counting = new JobQueue(db);
     this.#links = new ChannelLinks(db);
   }
 
@@ -125,6 +136,9 @@ export class ChannelIndex {
     }
     for (const chaincode of ledger.extent.isIndexing ? [] : this.#links.chaincodes()) {
       await ledger.links(chaincode);
+    }
+    if (!ledger.extent.isIndexing) {
+      await ledger.habits();
     }
   }
 
@@ -194,6 +208,7 @@ export class ChannelIndex {
         return mapping ? previewBook(db, extent, chaincode, mapping, await accountNamesOf(reader)) : null;
       },
       links: (chaincode: string, ending?: DisposableStack) => this.#links.open(chaincode, extent, pace, ending),
+      habits: () => openHabits(db, this.#counting, extent, pace),
       savedLineageFields: (chaincode: string) => choices(chaincode).lineage,
       rejectedMappings: async (chaincode: string) => (await choose(chaincode)).rejected,
     });
@@ -210,7 +225,7 @@ export class ChannelIndex {
       const book = findBook(db, chaincode, mapping);
       return (
         mapping.isConfigured ||
-        (book === null ? own.includes(mapping.name) : checkGuessedMapping(book).reason === undefined)
+        (book === null ? own.includes(mapping.name) : checkGuessedMapping(book).refutation === undefined)
       );
     };
     const shapes = [...this.#shapes(chaincode), ...own];
@@ -248,12 +263,12 @@ export class ChannelIndex {
       const own = { ...extent, lastBlock: booked(), isIndexing: extent.isIndexing || booked() < extent.lastBlock };
       const trial = mapping.isConfigured ? undefined : checkGuessedMapping(book);
       // An incomplete book cannot refute a guessed mapping. Its answers say that FTL is still reading.
-      if (trial?.reason === undefined || booked() < extent.lastBlock) {
+      if (trial?.refutation === undefined || booked() < extent.lastBlock) {
         const db = ending === undefined ? this.#db : this.#db.snapshot(ending);
         const ledger = new IndexedLedger(db, own);
         return { assets: bookReader({ ...book, db }, ledger, await accountNamesOf(reader), trial?.fit), rejected };
       }
-      rejected.push({ name: mapping.name, reason: trial.reason, ...trial.fit });
+      rejected.push({ name: mapping.name, ...trial.refutation, ...trial.fit });
     }
     return { assets: null, rejected };
   }

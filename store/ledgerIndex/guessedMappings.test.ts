@@ -7,7 +7,7 @@ import { CHAINCODE, MadeLedger, type MadeTx, madeValue } from '#test/kit/ledger/
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { compositeKey } from '#trace/keys/keyParts.ts';
 import { CHANNEL } from '../conformance/keyBlocks.ts';
-import { caveatsOf } from '#ledger/wording/certainty.ts';
+import { caveatsOf, hasCertainFigures } from '#ledger/wording/certainty.ts';
 import { openSqliteStore } from '../sqlite/sqliteStore.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { LedgerIndexes } from './ledgerIndexes.ts';
@@ -25,6 +25,11 @@ async function opened(store: TraceStore, channel: string, chaincode: string, map
 
 const recorded = async (name: string) =>
   opened(await importedVectors([vectorPath(`fabric-workflows/${name}.blocks.gz`)], [], ['*']), name, name);
+
+const regulated = async (channel: string, chaincode: string, mappings?: AssetEntry[]) => {
+  const store = await importedVectors([vectorPath(`fabric-regulated/${channel}.blocks.gz`)], [], ['*']);
+  return (await opened(store, channel, chaincode, mappings)).assets!;
+};
 
 /** Each transaction gets a block. */
 async function made(txs: readonly (MadeTx | MadeTx['writes'])[], mappings: AssetEntry[] = []) {
@@ -73,6 +78,37 @@ describe('the recorded workflows', () => {
   });
 });
 
+describe('the regulated applications', () => {
+  it.each<[string, AssetEntry[]]>([
+    ['guessed', []],
+    ['confirmed', [{ chaincode: 'cbdc', use: 'transfer-events' }]],
+  ])('shows the payment to oneself behind a private balance, with a %s mapping', async (_, mappings) => {
+    const assets = await regulated('cbdc', 'cbdc', mappings);
+    const arun = assets.accounts('arun')[0]!;
+    const paidToSelf = { count: 1, amount: '400000' };
+    const holders = assets.holders({});
+    expect(holders).toMatchObject({ hasComputedBalances: true, omissions: [{ kind: 'private_balances' }] });
+    expect(hasCertainFigures(holders)).toBe(true);
+    expect(holders.items.filter((one) => one.paidToSelf)).toMatchObject([
+      { account: arun, amount: '150000', paidToSelf },
+    ]);
+    expect(assets.statement(arun.id, {}).assets).toMatchObject([{ closing: '150000', paidToSelf }]);
+    expect(assets.transfers({ type: 'self', account: arun.id }).items).toMatchObject([{ block: 26, amount: '400000' }]);
+    expect(assets.transfers({ type: 'payment', min: '100000' }).items).toHaveLength(10);
+  });
+
+  it('finds a holder that is a composite key by the label that tables show', async () => {
+    const found = (await regulated('pharma', 'pharmanet')).accounts(
+      '⟨org.pharma-network.pharmanet.company / TRA001 / Gale Freight⟩',
+    );
+    expect(found).toMatchObject([{ id: expect.stringContaining('\0TRA001\0') }]);
+  });
+
+  it('finds no ring among packs that a carrier had twice', async () => {
+    expect((await regulated('pharma', 'pharmanet')).patterns({})).toMatchObject({ items: [], omissions: [] });
+  });
+});
+
 describe('items', () => {
   it('follows an item whose key names its owner, although another field repeats the first owner', async () => {
     const { assets } = await made([
@@ -116,6 +152,35 @@ describe('items', () => {
   it('prefers the current owner to a field that keeps the first one', async () => {
     const { assets } = await made([{ x: { owner: 'a', currentOwner: 'a' } }, { x: { owner: 'a', currentOwner: 'b' } }]);
     expect(transfersOf(assets)).toEqual(['>a x', 'a>b x']);
+  });
+
+  const lent = ['', 'b', null].map((currentOwner) => ({ x: { owner: 'a', currentOwner } }));
+
+  it('guesses that an item without a current owner is with its owner', async () => {
+    expect(transfersOf((await made(lent)).assets)).toEqual(['>a x', 'a>b x', 'b>a x']);
+  });
+
+  it('still takes an empty field for nobody in a list of fields', async () => {
+    const { assets } = await made(lent, [{ chaincode: CHAINCODE, use: 'owner-field' }]);
+    expect(transfersOf(assets)).toEqual(['>b x', 'b> x']);
+  });
+
+  it('does not replace a masked holder by the other field', async () => {
+    const holdings = { account: 'value.keeper', orElse: 'value.maker', asset: 'key' };
+    const txs = [{ x: { maker: 'a' } }, { y: masked({ maker: 'a' }, 'keeper') }];
+    const { assets } = await made(txs, [{ chaincode: CHAINCODE, kind: 'items', holdings }]);
+    expect(assets!.holders({})).toMatchObject({ items: [{ asset: 'x' }], omissions: [{ kind: 'masked' }] });
+  });
+
+  it.each([
+    ['maker carrier dealer carrier shop', 0],
+    ['maker carrier dealer courier shop carrier buyer', 0],
+    ['maker carrier dealer carrier maker', 1],
+    ['maker a b c a b', 1],
+  ])('finds in the path %s this many rings: %i', async (path, rings) => {
+    const { assets } = await made(path.split(' ').map((owner) => ({ x: { owner } })));
+    expect(assets!.patterns({}).items).toHaveLength(rings);
+    expect(assets!.patterns({ firstBlock: 3 }).items).toHaveLength(rings);
   });
 
   it.each(['VIN1_v2', compositeKey('history', ['VIN1', '2'])])(
@@ -162,24 +227,47 @@ describe('balances', () => {
 
   it('doubts a burn that another field has set aside', async () => {
     const { assets } = await made([{ a: { balance: 9, locked: 0 } }, { a: { balance: 6, locked: 3 } }]);
-    expect(assets!.overview({}).omissions).toEqual([{ kind: 'unmapped', count: 1 }]);
+    expect(assets!.overview({}).omissions).toEqual([{ kind: 'unmapped', count: 1, rules: ['amount-set-aside'] }]);
   });
 
   it.each([
-    ['renamed', { id: 'a', available: 9 }, [{ kind: 'unmapped', count: 1 }]],
-    ['wrapped', { id: 'a', balance: { amount: 9 } }, [{ kind: 'unmapped', count: 1 }]],
+    ['renamed', { id: 'a', available: 9 }, [{ kind: 'unmapped', count: 1, rules: ['balance-renamed'] }]],
+    ['wrapped', { id: 'a', balance: { amount: 9 } }, [{ kind: 'unmapped', count: 1, rules: ['balance-renamed'] }]],
     ['left out because it is 0', { id: 'a' }, []],
   ])('judges a burn of a balance that is %s', async (_, a, omissions) => {
     const { assets } = await made([{ a: { id: 'a', balance: 9 } }, { a }]);
     expect(assets!.holders({}).omissions).toEqual(omissions);
   });
 
-  it('doubts the sums of events if other transactions write keys too', async () => {
-    const { assets } = await made([
-      { writes: { a: { points: 9 } }, event: ['Earned', { by: 'a', points: 9 }] },
-      { writes: { a: { points: 5 }, b: { points: 4 } }, event: ['Transfer', { from: 'a', to: 'b', value: 4 }] },
-    ]);
-    expect(assets!.holders({}).omissions).toEqual([{ kind: 'unmapped', count: 1 }]);
+  const paid: MadeTx = {
+    writes: { a: { points: 5 }, b: { points: 4 } },
+    event: ['Transfer', { from: 'a', to: 'b', value: 4 }],
+  };
+
+  it.each<[string, AssetEntry[]]>([
+    ['guessed', []],
+    ['confirmed', [{ chaincode: CHAINCODE, use: 'transfer-events' }]],
+  ])('doubts the sums of events if other transactions write amounts, with a %s mapping', async (_, mappings) => {
+    const { assets } = await made([{ a: { points: 9 } }, paid], mappings);
+    expect(assets!.holders({}).omissions).toEqual([{ kind: 'unmapped', count: 1, rules: ['write-without-transfer'] }]);
+  });
+
+  it.each<[string, MadeTx['writes'], number]>([
+    ['the settings of a token', { name: 'Coin 2', decimals: '2', info: { symbol: 'C', decimals: 2 } }, 0],
+    ['an allowance', { [compositeKey('allowance', ['a', 'b'])]: '50' }, 0],
+    ['a text beside a balance', { a: { points: 5, city: 'Bern' } }, 0],
+    ['an amount with its currency', { c: { funds: 'EUR 7' } }, 1],
+    ['the deletion of a balance', { a: null }, 1],
+    ['a masked value', { c: masked({}, 'points') }, 1],
+  ])('judges whether a call without an event may change holdings by writing %s', async (_, writes, doubts) => {
+    const { assets } = await made([paid, writes]);
+    expect(assets!.holders({}).omissions).toHaveLength(doubts);
+  });
+
+  it('does not doubt a configured mapping that counts the staked amount itself', async () => {
+    const holdings = { account: 'key', amount: 'value.stake' };
+    const { assets } = await made([{ a: { stake: 9 } }], [{ chaincode: CHAINCODE, holdings }]);
+    expect(assets!.holders({})).toMatchObject({ items: [{ amount: '9' }], omissions: [] });
   });
 
   it('shows a payment that creates money among sound ones, and ignores rounding errors', async () => {
@@ -195,7 +283,9 @@ describe('balances', () => {
 
   it('refuses a balance that few transactions write and no payment confirms', async () => {
     const { rejected } = await made([{ a: { balance: 9 } }, ...readings]);
-    expect(rejected).toEqual([{ name: 'balance-field', reason: 'writes', transactions: 4, explained: 1 }]);
+    expect(rejected).toEqual([
+      { name: 'balance-field', reason: 'writes', rule: 'balance-unused', transactions: 4, explained: 1 },
+    ]);
   });
 
   it('accepts it after a payment, and says how much it explains', async () => {
@@ -235,6 +325,19 @@ describe('answers that cannot tell', () => {
       omissions: [{ kind: 'unknown_payer', count: 1 }],
     });
     expect(assets!.transfers({ type: 'delegated', block: 1 }).omissions).toEqual([]);
+  });
+
+  it.each([
+    ['balances', payments],
+    ['items', [{ car: { owner: 'a' } }, { car: { owner: 'b' } }, { car: { owner: 'b' } }]],
+  ])('says that %s alone neither show a transfer to oneself nor confirm a statement', async (_kind, writes) => {
+    const { assets } = await made(writes);
+    expect(assets!.transfers({ type: 'self' })).toMatchObject({
+      items: [],
+      omissions: [{ kind: 'derived_transfers' }],
+    });
+    expect(assets!.transfers({}).omissions).toEqual([]);
+    expect(assets!.statement('b', {}).hasDerivedTransfers).toBe(true);
   });
 
   it('says that balances alone cannot be reconciled', async () => {

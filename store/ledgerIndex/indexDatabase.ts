@@ -6,8 +6,8 @@ import type { Database } from '../sqlite/database/database.ts';
 // (docs/internals/ledger-index.md). A place is a transaction's block and index as one sortable number. The table `name` has the keys, and
 // `version` has their values. books/book.ts explains books, accounts and holders.
 
-/** Part of an index's file name. Raise it whenever the tables or the rules of `ledger/assets/` or `ledger/lineage/` change, so that indexes are built again. */
-export const INDEX_VERSION = 8;
+/** Part of an index's file name. Raise it whenever the tables or the rules of `ledger/assets/`, `ledger/cases/`, `ledger/habits/` or `ledger/lineage/` change, so that indexes are built again. */
+export const INDEX_VERSION = 11;
 
 /** A step of any job handles at most this many transactions, and about this many bytes of them. A block is never split. */
 export const TRANSACTIONS_PER_STEP = 4000;
@@ -16,9 +16,11 @@ export const STEP_BYTES = 8 << 20;
 /** Each row has the `place` (`placeOf`) of the transaction that caused it. That makes `rewind` simple. Only expiry changes rows. */
 const TABLES = {
   // stored: the time of its contents in microseconds, if the store has them. size: the length of its call and its writes.
-  // call: the arguments and the event as JSON. reads: see `lineage/storedReads.ts`.
+  // call: the arguments and the event as JSON. reads: see `lineage/storedReads.ts`. called: the function.
   tx: `(place INTEGER PRIMARY KEY, id TEXT, code TEXT, time TEXT, creator TEXT, chaincode TEXT, stored INTEGER, size INTEGER, call TEXT,
-    reads TEXT)`,
+    reads TEXT, called TEXT)`,
+  // The calls of invalid transactions, apart from `tx`, so that nothing takes them for valid ones. lacks: the kind of an omission.
+  invalid: `(place INTEGER, chaincode TEXT, lacks TEXT, call TEXT, UNIQUE (chaincode, place))`,
   // What clients and nodes say about the time of a block (`blockDates.ts`). An ID is never used again, so new rows can be told from old ones.
   clock: `(id INTEGER PRIMARY KEY AUTOINCREMENT, place INTEGER, early INTEGER, late INTEGER, witnessed INTEGER, ordered INTEGER)`,
   name: `(id INTEGER PRIMARY KEY, place INTEGER, chaincode TEXT, key TEXT, UNIQUE (chaincode, key))`,
@@ -26,6 +28,9 @@ const TABLES = {
   version: `(place INTEGER, name INTEGER, value TEXT, read INTEGER, UNIQUE (name, place))`,
   // The transactions whose writes may be missing.
   hole: `(place INTEGER, chaincode TEXT, kind TEXT, PRIMARY KEY (chaincode, place, kind)) WITHOUT ROWID`,
+  // The values that occur in each transaction, valid or not, and why a transaction may have further ones (`cases/`).
+  term: `(place INTEGER, hash INTEGER, PRIMARY KEY (hash, place)) WITHOUT ROWID`,
+  unsearched: `(place INTEGER, kind TEXT, PRIMARY KEY (kind, place)) WITHOUT ROWID`,
   // The transactions whose values a job has skipped, for the log (`attempts.ts`).
   skipped: `(place INTEGER, job TEXT, reason TEXT, PRIMARY KEY (job, place)) WITHOUT ROWID`,
   // How many transactions of a block show a shape of a chaincode (`shapes.ts`). The place is the block's first.
@@ -40,7 +45,7 @@ const TABLES = {
   discrepancy: `(place INTEGER, book INTEGER, asset TEXT, account INTEGER, claimed TEXT, written TEXT)`,
   // The transactions that each rule of a configured mapping applied to.
   matched: `(place INTEGER, book INTEGER, rule TEXT, PRIMARY KEY (book, rule, place)) WITHOUT ROWID`,
-  // kind: an omission, or an objection to a guessed mapping.
+  // kind: an omission, an objection to a guessed mapping, the name of the rule that found an omission, or `announced` (booking.ts).
   doubt: `(place INTEGER, book INTEGER, kind TEXT, PRIMARY KEY (book, kind, place)) WITHOUT ROWID`,
   // The transactions that were booked on the assumption that nothing is missing since an earlier place.
   assumed: `(place INTEGER, book INTEGER, since INTEGER, PRIMARY KEY (book, since, place)) WITHOUT ROWID`,
@@ -48,6 +53,11 @@ const TABLES = {
   redo: `(place INTEGER, book INTEGER, PRIMARY KEY (book, place)) WITHOUT ROWID`,
   // The statistics of a chaincode's links, for all places before this one (`lineage/linkProgress.ts`).
   checkpoint: `(place INTEGER, linked INTEGER, n INTEGER, statistics TEXT, UNIQUE (linked, n))`,
+  // The counts of habits for all places before this one (`habits/chunks.ts`), and what each counter counts.
+  habit_chunk: `(place INTEGER PRIMARY KEY, size INTEGER, opening BLOB, cases BLOB)`,
+  habit_counter: `(id INTEGER PRIMARY KEY, place INTEGER, subject TEXT, outcome TEXT)`,
+  // The nth key of a case, or the first use of an identifier (`habits/marks.ts`).
+  habit_mark: `(hash INTEGER, place INTEGER, n INTEGER, name INTEGER, PRIMARY KEY (hash, n)) WITHOUT ROWID`,
 } as const;
 
 /** The rows of each chaincode in these tables are valid up to its last checkpoint. */
@@ -57,6 +67,10 @@ const LINKS = {
     PRIMARY KEY (linked, text, rank, name)) WITHOUT ROWID`,
   // A record names another. written: the place of the name, which is earlier if the named record did not exist yet.
   link: `(place INTEGER, linked INTEGER, written INTEGER, name INTEGER, named INTEGER, field INTEGER, spot TEXT, traits INTEGER)`,
+  // From this place on, a key has its nth record (`ledger/lineage/lives.ts`). The first record has no row.
+  life: `(place INTEGER, linked INTEGER, name INTEGER, n INTEGER, UNIQUE (name, place))`,
+  // What a transaction did with a record, if it used one record and wrote another (`ledger/lineage/unnamedLinks.ts`).
+  touch: `(place INTEGER, linked INTEGER, name INTEGER, variant INTEGER, traits INTEGER, PRIMARY KEY (name, place)) WITHOUT ROWID`,
 } as const;
 export const LINK_TABLES = Object.keys(LINKS);
 
@@ -67,8 +81,12 @@ export const BOOK_TABLES = ['transfer', 'discrepancy', 'matched', 'doubt', 'assu
 export const IS_EARLY_LINK = `traits & ${TRAIT.early}`;
 
 const INDEXES = [
-  ...Object.keys(TABLES).flatMap((table) => (table === 'tx' ? [] : `${table}_place ON ${table} (place)`)),
-  ...LINK_TABLES.map((table) => `${table}_place ON ${table} (linked, place)`),
+  ...Object.keys(TABLES).flatMap((table) =>
+    table === 'tx' || table === 'habit_chunk' ? [] : `${table}_place ON ${table} (place)`,
+  ),
+  ...LINK_TABLES.map(
+    (table) => `${table}_place ON ${table} (linked, place${table === 'touch' ? ', variant, traits' : ''})`,
+  ),
   ...['name', 'named'].flatMap((end) => [
     `link_${end} ON link (${end}, field, place)`,
     `early_link_${end} ON link (${end}, field, place) WHERE ${IS_EARLY_LINK}`,
@@ -80,6 +98,7 @@ const INDEXES = [
   // These two have all columns, so that an account's transfers lie together on disk.
   'transfer_payer ON transfer (payer, book, place, n, payee, asset, amount)',
   'transfer_payee ON transfer (payee, book, place, n, payer, asset, amount)',
+  'transfer_self ON transfer (book, asset, payer, place) WHERE payer = payee',
 ];
 
 export const SCHEMA = [

@@ -1,7 +1,9 @@
 import { giveWay } from '#base/priority.ts';
 import { approximateTime, formatTime } from '#base/timestamps.ts';
+import type { TermReader } from '#ledger/cases/termReader.ts';
 import type { KeyWrites } from '#ledger/changes/keyWrites.ts';
 import type { KeyVersions } from '#ledger/tables/keyVersions.ts';
+import type { LedgerFacts } from '#ledger/tables/ledgerFacts.ts';
 import type { LedgerReader, StateEntry } from '#ledger/tables/ledgerReader.ts';
 import type { Omission, OmissionKind } from '#ledger/tables/omission.ts';
 import type { BlockTimes } from '#ledger/time/blockTimes.ts';
@@ -12,7 +14,9 @@ import type { ContentValue } from '#trace/record/contents.ts';
 import { indexError } from '../errors.ts';
 import type { Database } from '../sqlite/database/database.ts';
 import { blockTimesIn } from './blockDates.ts';
+import { indexedTerms } from './cases/indexedTerms.ts';
 import { blockOf, startOf } from './indexDatabase.ts';
+import { indexedFacts } from './indexedFacts.ts';
 import { indexedKeyWrites } from './indexedKeyWrites.ts';
 import { indexedVersions } from './indexedVersions.ts';
 import { readProgress } from './progress.ts';
@@ -53,6 +57,8 @@ export class IndexedLedger implements LedgerReader {
   readonly lastBlock: number;
   readonly versions: KeyVersions;
   readonly writes: KeyWrites;
+  readonly facts: LedgerFacts;
+  readonly terms: TermReader;
 
   constructor(db: Database, extent: Extent) {
     this.#db = db;
@@ -61,6 +67,8 @@ export class IndexedLedger implements LedgerReader {
     this.versions = indexedVersions(db, extent);
     const check = (block: number) => this.read(() => this.#requireBlock(block));
     this.writes = indexedKeyWrites({ db, completeness: extent, check });
+    this.facts = indexedFacts(db, this);
+    this.terms = indexedTerms(db, this);
   }
 
   /** Reads from one snapshot. @throws StoreError `index_changed` if data has expired since the ledger was opened */
@@ -137,6 +145,22 @@ export class IndexedLedger implements LedgerReader {
       from = rows.at(-1)![0];
       await giveWay();
     }
+  }
+
+  entry(chaincode: string, key: string, block: number): StateEntry | null | undefined {
+    const last = Math.min(block, this.lastBlock);
+    const [row] = this.read(() => this.#keysFrom(chaincode, last, '=', key).rows);
+    // A key that was first written after the block has no transaction.
+    return row?.[2] == null ? undefined : ([toEntry(row)].flat()[0] ?? null);
+  }
+
+  incompleteChaincodes(): string[] {
+    const next = (after: string) => this.#db.get('SELECT min(chaincode) FROM hole WHERE chaincode > ?', after)?.[0];
+    const names: string[] = [];
+    for (let name = next(''); typeof name === 'string'; name = next(name)) {
+      names.push(name);
+    }
+    return names;
   }
 
   #keysFrom(chaincode: string, block: number, sign: string, key: string): { rows: StateRow[]; isLast: boolean } {

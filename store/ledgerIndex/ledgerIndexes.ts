@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
 import { BoundedMap } from '#base/boundedMap.ts';
 import { tryOr } from '#base/tryOr.ts';
+import type { Timer } from '#base/clock.ts';
+import { onTicks } from '#base/ticks.ts';
 import type { TransactionTransfers } from '#ledger/assets/answers.ts';
 import { candidateMappings, shapesOf } from '#ledger/assets/chooseMapping.ts';
 import { definedMappings, namesToAsk } from '#ledger/assets/definedMappings.ts';
@@ -10,6 +12,7 @@ import { accountNamesOf } from '#ledger/names/accountNames.ts';
 import type { AnyReader } from '#trace/reader.ts';
 import type { Trace } from '#trace/trace.ts';
 import { hasIndexChanged, indexError, StoreError } from '../errors.ts';
+import { endIdleEngines } from '../questions/engines.ts';
 import { TEMPORARY } from '../sqlite/database/database.ts';
 import { temporaryFolderOfSqlite } from '../sqlite/database/fileFormat.ts';
 import { type SkippedTransaction, skippedTransactions } from './attempts.ts';
@@ -67,7 +70,7 @@ export class LedgerIndexes {
    * them again and again.
    */
   readonly #outgrown = new BoundedMap<string, number>(MAX_OPEN);
-  #timer: NodeJS.Timeout | undefined;
+  #timer: Timer | undefined;
   #isClosed = false;
 
   constructor({ mappings = [], ...place }: LedgerIndexOptions = {}) {
@@ -160,11 +163,13 @@ export class LedgerIndexes {
 
   close(): void {
     this.#isClosed = true;
-    clearInterval(this.#timer);
+    this.#timer?.cancel();
     for (const [, { db }] of this.#entries) {
       db.close();
     }
     this.#entries.clear();
+    // They hold copies of the indexes.
+    endIdleEngines();
   }
 
   #closeDeleted(): void {
@@ -219,7 +224,7 @@ export class LedgerIndexes {
     const entry = db === known?.db ? known : { name, db, index: new ChannelIndex(db, channel, this.#mappings) };
     this.#entries.set(labelOf(name), entry);
     if (file !== null) {
-      this.#timer ??= setInterval(() => this.#closeDeleted(), LOOK_MS).unref();
+      this.#timer ??= onTicks(LOOK_MS, () => this.#closeDeleted());
     }
     return entry;
   }

@@ -14,7 +14,7 @@ const CONTENTS_AT_ONCE = 1000;
 /** Stands for a key and its value if the size of the transaction is not recorded. */
 const BYTES_PER_KEY = 500;
 
-/** What a store has about a transaction. Contents and keys are read only if it may be valid. */
+/** What a store has about a transaction. */
 export interface StoredTransaction {
   readonly place: number;
   readonly summary: TraceSummary;
@@ -45,11 +45,11 @@ export async function readBlocks(
     .map((summary): StoredTransaction => ({ place: placeOfSummary(summary), summary }))
     .filter(({ place }) => place > 0)
     .toSorted((a, b) => a.place - b.place);
-  const wanted = placed.filter(({ summary: { code } }) => code === 'VALID' || code === null);
-  const lastBlock = await addKeys(reader, wanted, last);
+  const lastBlock = await addKeys(reader, placed, last);
   const isTaken = ({ place }: StoredTransaction) => blockOf(place) <= lastBlock;
-  await addContents(reader, wanted.filter(isTaken));
-  return { transactions: placed.filter(isTaken), lastBlock };
+  const transactions = placed.filter(isTaken);
+  await addContents(reader, transactions);
+  return { transactions, lastBlock };
 }
 
 /** A search sorts by block, but not within a block, so a step must end with a whole block. */

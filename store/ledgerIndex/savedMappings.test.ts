@@ -1,8 +1,9 @@
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { MappingRules } from '#ledger/assets/mapping.ts';
 import { CHAINCODE, MadeLedger, type MadeTx, madeValue } from '#test/kit/ledger/madeLedger.ts';
 import { compositeKey } from '#trace/keys/keyParts.ts';
 import { EVERYTHING } from '#trace/rules/rule.ts';
+import { at as timeAt } from '../conformance/exampleRecords.ts';
 import { CHANNEL } from '../conformance/keyBlocks.ts';
 import { refreshAll } from '../conformance/readEverything.ts';
 import { CHOICES_CHANGED, type ChoiceChange } from '../savedChoices.ts';
@@ -52,6 +53,8 @@ async function setUp(blocks: readonly (readonly MadeTx[])[]) {
       content: { channel: CHANNEL, chaincode: CHAINCODE, scope: EVERYTHING, ...what },
     });
   return {
+    store,
+    made,
     change,
     save: (rules: MappingRules) => change({ mapping: { name: 'money', isDefault: false, rules } }),
     open: () => index.open(store, {}),
@@ -125,4 +128,48 @@ it('deletes the books of changed and removed mappings, and fails a question that
   await change({ removes: 'money' });
   await clean();
   expect(rows()).toEqual([1, 0, 0, 0, 0, 0]);
+});
+
+const paid = (n: number) => ({ writes: { [`k${n}`]: { type: 'paid', from: 'a', to: 'b', sum: 9 } } });
+
+describe('the kept patterns of a book', () => {
+  const RULE = { where: { 'value.type': 'paid' }, from: 'value.from', to: 'value.to', amount: 'value.sum' };
+
+  async function searched() {
+    const ledger = await setUp([0, 1, 2, 3].map((n) => [paid(n)]));
+    await ledger.save({ transfers: [RULE] });
+    async function patterns(scope = {}) {
+      await refreshAll(ledger.store);
+      const { items } = (await (await ledger.open()).assets(CHAINCODE, undefined, 'money'))!.patterns(scope);
+      return items.map(({ count, transfers }) => `${count} from ${transfers[0]!.from!.id}`);
+    }
+    expect([await patterns(), await patterns()]).toEqual([['4 from a'], ['4 from a']]);
+    return { ...ledger, patterns };
+  }
+
+  it('end with a new payment, and belong to their blocks', async () => {
+    const { store, made, patterns } = await searched();
+    await store.append(made.next(paid(4)));
+    expect(await patterns()).toEqual(['5 from a']);
+    expect([await patterns({ block: 4 }), await patterns({ firstBlock: 3 })]).toEqual([['4 from a'], ['3 from a']]);
+  });
+
+  it('end with a new mask', async () => {
+    const { store, patterns } = await searched();
+    const k0 = { ...madeValue({ type: 'paid', from: 'a', to: 'b', sum: '***' }), masked: ['sum'] };
+    await store.append(new MadeLedger().next({ writes: { k0 } }));
+    expect(await patterns()).toEqual(['3 from a']);
+  });
+
+  it('end with retention', async () => {
+    const { store, patterns } = await searched();
+    await store.dropContentsBefore(timeAt(1500));
+    expect(await patterns()).toEqual(['3 from a']);
+  });
+
+  it('end with a changed mapping', async () => {
+    const { save, patterns } = await searched();
+    await save({ transfers: [{ ...RULE, from: RULE.to, to: RULE.from }] });
+    expect(await patterns()).toEqual(['4 from b']);
+  });
 });

@@ -12,6 +12,8 @@ import { blockOf, startOf } from './indexDatabase.ts';
 
 /** The name of the extra row that counts a block's valid transactions with writes. No real shape has this name. */
 const WRITING = '#writing';
+/** Likewise for those that wrote private data. */
+const PRIVATE = '#private';
 
 /** Each comma may begin a member or an element. */
 function partsOf(value: ContentValue | null | undefined): number {
@@ -32,6 +34,11 @@ export class BlockShapes {
     for (const shape of [...shapes, ...(isValid && effects.writes.length > 0 ? [WRITING] : [])]) {
       counts.set(shape, (counts.get(shape) ?? 0) + 1);
     }
+  }
+
+  addPrivate(chaincode: string): void {
+    const counts = getOrMake(this.#counts, chaincode, () => new Map<string, number>());
+    counts.set(PRIVATE, (counts.get(PRIVATE) ?? 0) + 1);
   }
 
   /** A block is copied in one step, during which the server answers nobody. So the guess reads only a part of a very large block. */
@@ -74,11 +81,16 @@ export function shapesBefore(db: Database, chaincode: string, end: number): stri
   const occurs = 'SELECT 1 FROM shape WHERE chaincode = ? AND name = ? AND place < ?';
   return distinct(
     (after) => db.get(`${first} AND name ${after === null ? '>=' : '>'} ?`, chaincode, after ?? '')?.[0],
-  ).filter((shape) => shape !== WRITING && db.get(occurs, chaincode, shape, end) !== undefined);
+  ).filter((shape) => shape !== WRITING && shape !== PRIVATE && db.get(occurs, chaincode, shape, end) !== undefined);
 }
 
-export const countWriting = (db: Database, chaincode: string, end: number): number =>
-  db.number('SELECT sum(count) FROM shape WHERE chaincode = ? AND name = ? AND place < ?', chaincode, WRITING, end);
+const counter =
+  (name: string) =>
+  (db: Database, chaincode: string, end: number): number =>
+    db.number('SELECT sum(count) FROM shape WHERE chaincode = ? AND name = ? AND place < ?', chaincode, name, end);
+
+export const countWriting = counter(WRITING);
+export const countPrivate = counter(PRIVATE);
 
 /** The first or the last block of a range in which a valid transaction wrote keys of the chaincode. */
 export function nextWritingBlock(

@@ -6,6 +6,7 @@ import type { Database } from '../sqlite/database/database.ts';
 import { hasNewWitness } from './blockDates.ts';
 import { hasLostContents } from './expiry/dropExpired.ts';
 import { doubtAssumptions } from './expiry/rebook.ts';
+import { forgetHabits } from './habits/habitProgress.ts';
 import { blockOf, startOf } from './indexDatabase.ts';
 import { type Progress, readProgress, saveStep, type SuspectBlocks } from './progress.ts';
 import { placeOfSummary } from './readBlocks.ts';
@@ -56,7 +57,10 @@ export async function noticeBlocks(db: Database, reader: AnyReader, channel: str
       ...(replaced <= known.lastBlock && known.lastBlock > 0 && { scrubFrom: 0 }),
     };
     isSaved = saveStep(db, known, change, () =>
-      deleted.forEach(([first, last]) => doubtAssumptions(db, null, startOf(first), startOf(last + 1))),
+      deleted.forEach(([first, last]) => {
+        doubtAssumptions(db, null, startOf(first), startOf(last + 1));
+        forgetHabits(db, startOf(first));
+      }),
     );
   }
 }

@@ -9,6 +9,7 @@ import type { Database } from '../sqlite/database/database.ts';
 import { RowBuffer } from '../sqlite/database/rowBuffer.ts';
 import { Attempts } from './attempts.ts';
 import { addBlockClocks } from './blockDates.ts';
+import { addTerms } from './cases/addTerms.ts';
 import { blockOf } from './indexDatabase.ts';
 import { storedReads } from './lineage/storedReads.ts';
 import type { StoredTransaction } from './readBlocks.ts';
@@ -17,6 +18,8 @@ import { StepCache } from './stepCache.ts';
 
 const effectsIn = ({ contents, summary }: StoredTransaction): ChaincodeEffects[] =>
   contents === undefined ? [] : effectsOf(contents, summary.function);
+
+const mayBeValid = ({ summary: { code } }: StoredTransaction): boolean => code === 'VALID' || code === null;
 
 /** Adds the rows that describe a block as a whole. */
 export function describeBlock(
@@ -27,10 +30,17 @@ export function describeBlock(
 ): void {
   const shapes = new BlockShapes();
   const dated = transactions.map((transaction) => {
+    // What an invalid transaction contains suggests no mapping and dates no block.
+    if (!mayBeValid(transaction)) {
+      return { summary: transaction.summary, time: null };
+    }
     const { place, summary, contents, keys } = transaction;
     for (const effects of effectsIn(transaction)) {
       shapes.add(effects, summary.code === 'VALID', (read) => attempts.run(place, read));
     }
+    const privateWrites =
+      summary.code === 'VALID' ? keys?.writes.filter(({ collection }) => collection !== undefined) : [];
+    new Set(privateWrites?.map(({ namespace }) => namespace)).forEach((chaincode) => shapes.addPrivate(chaincode));
     // A summary begins with the first log line, which may be that of a peer that was catching up.
     return { summary, time: contents?.time ?? keys?.clientTime ?? null };
   });
@@ -47,6 +57,7 @@ export class TransactionWriter {
   readonly #transactions: RowBuffer;
   readonly #versions: RowBuffer;
   readonly #holes: RowBuffer;
+  readonly #invalid: RowBuffer;
   /** By chaincode and key. */
   readonly #names = new Map<string, StepCache<string, number>>();
 
@@ -54,10 +65,11 @@ export class TransactionWriter {
     this.#db = db;
     this.#transactions = new RowBuffer(
       db,
-      'INSERT OR FAIL INTO tx (place, id, code, time, creator, chaincode, stored, size, call, reads)',
+      'INSERT OR FAIL INTO tx (place, id, code, time, creator, chaincode, stored, size, call, reads, called)',
     );
     this.#versions = new RowBuffer(db, 'INSERT OR REPLACE INTO version (place, name, value, read)');
     this.#holes = new RowBuffer(db, 'INSERT OR IGNORE INTO hole (place, chaincode, kind)');
+    this.#invalid = new RowBuffer(db, 'INSERT OR IGNORE INTO invalid (place, chaincode, lacks, call)');
   }
 
   /** Takes whole blocks in the order of the ledger. Requires a write transaction. */
@@ -71,8 +83,13 @@ export class TransactionWriter {
 
   add(transactions: readonly StoredTransaction[]): void {
     // Ledgers that have diverged can have two transactions at one position. Then nobody can tell which is valid.
-    transactions.forEach((one, at) => this.#add(one, transactions[at - 1]?.place === one.place));
-    [this.#transactions, this.#versions, this.#holes].forEach((rows) => rows.flush());
+    const isRival = ({ place }: StoredTransaction, at: number) => transactions[at - 1]?.place === place;
+    transactions.forEach((one, at) => this.#add(one, isRival(one, at)));
+    addTerms(
+      this.#db,
+      transactions.filter((one, at) => !isRival(one, at)),
+    );
+    [this.#transactions, this.#versions, this.#holes, this.#invalid].forEach((rows) => rows.flush());
     this.#names.forEach((names) => names.endStep());
   }
 
@@ -81,7 +98,7 @@ export class TransactionWriter {
     const { txId, code, creator, startedAt } = summary;
     const chaincode = contents?.chaincode ?? summary.chaincode;
     const effects = code === 'VALID' && !isRival ? effectsIn(transaction) : [];
-    if (code === 'VALID' || code === null) {
+    if (mayBeValid(transaction)) {
       const missing = new Set([chaincode]);
       for (const { namespace, collection, action } of keys?.writes ?? []) {
         missing.add(collection === undefined && action !== 'policy' ? namespace : null);
@@ -91,14 +108,28 @@ export class TransactionWriter {
         (of) => of === null || this.#addHole(place, of, code === null || isRival ? 'unvalidated' : 'contents'),
       );
     }
-    if (!isRival) {
+    if (isRival) {
+      this.#db.run("INSERT OR IGNORE INTO unsearched VALUES (?, 'unvalidated')", place);
+    } else {
       const call = effects.find((one) => one.call !== null)?.call;
       const json = call ? JSON.stringify(call) : null;
-      const size = effects.reduce((all, one) => all + this.#addWrites(transaction, one), json?.length ?? 0);
+      const size = mayBeValid(transaction)
+        ? effects.reduce((all, one) => all + this.#addWrites(transaction, one), json?.length ?? 0)
+        : this.#addInvalid(transaction, chaincode);
       const stored = contents === undefined ? null : approximateTime(contents.time);
       const [time, reads] = [contents?.time ?? startedAt, storedReads(keys, effects)];
-      this.#transactions.add(place, txId, code, time, creator, chaincode, stored, size, json, reads);
+      this.#transactions.add(place, txId, code, time, creator, chaincode, stored, size, json, reads, summary.function);
     }
+  }
+
+  /** Adds the call of an invalid transaction, and returns its size in characters. No client has received its event. */
+  #addInvalid({ place, summary, contents }: StoredTransaction, chaincode: string | null): number {
+    const call = contents?.arguments && JSON.stringify({ function: summary.function, arguments: contents.arguments });
+    const lacks: OmissionKind | null = call === undefined ? 'contents' : contents?.omitted ? 'too_many_keys' : null;
+    if (chaincode !== null) {
+      this.#invalid.add(place, chaincode, lacks, call ?? null);
+    }
+    return call?.length ?? 0;
   }
 
   /** Adds a transaction's writes in one chaincode, and returns their size in characters. */

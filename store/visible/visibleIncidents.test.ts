@@ -1,11 +1,13 @@
 import { expect, it, vi } from 'vitest';
 import { stored } from '../conformance/exampleRecords.ts';
 import { openStore } from '../openStore.ts';
-import { settle } from '#test/truth/incidents/incidentsOf.ts';
-import { CHANNEL, P01, P02, stored as storedAt, T0 } from '#test/kit/trace/exampleNetwork.ts';
+import { incidentsOf, settle } from '#test/truth/incidents/incidentsOf.ts';
+import { CHANNEL, P01, P02, PEERS, stored as storedAt, T0 } from '#test/kit/trace/exampleNetwork.ts';
 import { exampleIncident, exampleReport } from '#test/kit/server/exampleIncident.ts';
+import { FAULTS } from '#test/kit/trace/faults.ts';
 import { on, recordsOf } from '#test/kit/trace/faultScenario.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
+import { english } from '#trace/texts/render.ts';
 import { VisibleIncidents } from './visibleIncidents.ts';
 import { VisibleNetwork } from './visibleNetwork.ts';
 import type { Visibility } from '#trace/visibility.ts';
@@ -106,3 +108,24 @@ it.each([
     await store.close();
   },
 );
+
+const CALL_ORG2 = 'Call Org2MSP, and send them this incident’s report.';
+
+it.each([
+  ['a slow state database', 'Org2MSP', 'Org2MSP', /^(?!Call)/],
+  ['a slow state database', 'Org2MSP', 'Org1MSP', new RegExp(`^${CALL_ORG2} The advice for them is: \\w`)],
+  ['failures without a cause', 'Org1MSP', 'Org2MSP', /^Read the logs of your own nodes and applications[^.]*\.$/],
+])('adapts the remedy for %s, with the logs of %s, to an account of %s', async (fault, reader, account, remedy) => {
+  const unread = new Set<unknown>(PEERS.filter(({ msp }) => msp !== reader).map(({ name }) => name));
+  const records = recordsOf(FAULTS[fault]!).filter(({ record }) => !unread.has(record['service.node.name']));
+  const report = await incidentsOf(records);
+  const store = await openStore('sqlite::memory:');
+  const whole = Object.assign(store, { incidents: () => Promise.resolve(report) });
+  const limited = { nodes: () => Promise.resolve([]), countTraces: () => Promise.resolve(1) };
+  const { incidents } = await new VisibleIncidents(whole, limited, {
+    organizations: [account],
+    channels: null,
+  }).report();
+  expect(english(incidents[0]!.remedy)).toMatch(remedy);
+  await store.close();
+});

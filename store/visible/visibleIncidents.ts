@@ -12,6 +12,7 @@ import {
 } from '#diagnosis/basics/incident.ts';
 import type { IncidentSubject } from '#diagnosis/basics/subject.ts';
 import { CANNOT_TELL, type Responsibility } from '#diagnosis/basics/responsibility.ts';
+import { adviceOnSide } from '#diagnosis/responsibility/advice.ts';
 import { HIDDEN_VALUE } from '#trace/texts/hiddenValue.ts';
 import { isText, mapValues, valuesIn, quotesIn } from '#trace/texts/mapValues.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
@@ -239,11 +240,21 @@ class IncidentFilter {
 
   /** Returns the incident without its hidden parts. @param transactions the counts of the affected transactions that the user sees */
   shown(incident: Incident, transactions: Counts): Incident {
-    const { channel, title, cause, remedy, evidence, clues = [], lanes, blockTimes } = incident;
+    const { channel, title, cause, evidence, clues = [], lanes, blockTimes } = incident;
     const nodes = incident.nodes.filter((node) => !this.#isHiddenParty(node));
     const isElsewhere = [incident.place.organization, ...incident.place.nodes].some((one) => this.#isHiddenParty(one));
     const place = isElsewhere ? { ...incident.place, ...NOWHERE } : incident.place;
     const mayBeOfHidden = channel === null && this.#reports.hidesChannels;
+    const shownPlace = mayBeOfHidden
+      ? { ...place, chaincode: null, ...(nodes.length === 0 && place.party !== 'ordering' && NOWHERE) }
+      : place;
+    // The holder of a revoked certificate is a client, so only its own organisation sees the name.
+    const shownNodes = nodes.filter(
+      (node) => incident.kind !== 'certificate_revoked' || isOwn(this.#visibility, mspIdOf(node)),
+    );
+    const responsibility =
+      incident.responsibility && this.#responsibility(incident.responsibility, shownPlace, shownNodes);
+    const remedy = responsibility ? adviceOnSide(incident, responsibility) : incident.remedy;
     // Causes quote parts of the reports. If some reports are hidden, only text from a visible report is safe to show.
     const shownClues = clues.filter((clue) => this.#showsClue(clue));
     const visible = [...evidence, ...shownClues].filter((one) => this.#showsWordsOf(one));
@@ -276,12 +287,7 @@ class IncidentFilter {
     // Each field is named, so that a new field stays hidden until it is limited here. `errors` and `observations` are left out, because
     // they describe the calls and nodes of all organisations and channels. A proof may cite any node's records.
     const { id, isWithdrawn, kind, area, severity, certainty, proof, accusation, hasUncountedHarm } = incident;
-    const { from, to, relapses, isCountPartial, subject, standstills, responsibility } = incident;
-    const shownPlace = mayBeOfHidden
-      ? { ...place, chaincode: null, ...(nodes.length === 0 && place.party !== 'ordering' && NOWHERE) }
-      : place;
-    // The holder of a revoked certificate is a client, so only its own organisation sees the name.
-    const shownNodes = nodes.filter((node) => kind !== 'certificate_revoked' || isOwn(this.#visibility, mspIdOf(node)));
+    const { from, to, relapses, isCountPartial, subject, standstills } = incident;
     return {
       id,
       kind,
@@ -306,7 +312,7 @@ class IncidentFilter {
       ...(isCountPartial && { isCountPartial }),
       ...(proof && { proof: { kind: proof.kind, records: [] } }),
       place: shownPlace,
-      ...(responsibility && { responsibility: this.#responsibility(responsibility, shownPlace, shownNodes) }),
+      ...(responsibility && { responsibility }),
       nodes: shownNodes,
       ...stated,
       ...(candidates && { candidates }),

@@ -42,7 +42,6 @@ const printedPages = async (page: Page) =>
 test.each([
   [`${APP}?type=burn`, region('Transfers'), 'None found'],
   [`${APP}?asset=other`, region('Holders'), 'None found'],
-  [`${APP}?${JANUARY}`, region('Patterns'), 'None found'],
   [`${APP}?name=nobody`, 'output', 'No account with the name nobody'],
   [`${APP}?party=nobody`, 'output', 'No account with the name nobody'],
   ['/assets?name=nobody', 'output', 'No account with the name nobody'],
@@ -55,6 +54,13 @@ test.each([
   expect(await wordsOf(sound.page)).not.toMatch(/Cannot tell|incomplete|unknown|\d\?/);
   await expect.poll(() => wordsOf(expired.page, part)).toContain(DELETED);
   expect(await wordsOf(expired.page)).not.toContain(none);
+});
+
+test('says beside an empty list of patterns that retention has deleted blocks', async () => {
+  await Promise.all([sound, expired].map(({ page }) => page.goto(`/dashboard?source=payments&${JANUARY}`)));
+  await expect.poll(() => wordsOf(expired.page, '#worth-a-look')).toContain('Retention has deleted older blocks');
+  await expect.poll(() => wordsOf(sound.page, '#worth-a-look')).toContain('FTL lists nothing for this period');
+  expect(await wordsOf(sound.page, '#worth-a-look')).not.toContain('could not examine');
 });
 
 test('cannot tell who signed for accounts that are plain text, or what happened after the last block', async () => {
@@ -74,7 +80,7 @@ test("shows a statement's blocks and a backdated entry, and no opening balance t
     .poll(() => wordsOf(sound.page))
     .toContain('2026-03-12 12:00:00 counts at its block’s time; the client dated it 2026-01-31 12:00:00');
   expect(await wordsOf(sound.page)).toMatch(
-    /blocks 4 to 5, by the clients’ clocks .* explains 99 of the 99 .* Opening balance 4,300 In 100 /,
+    /blocks 4 to 5, by the clients’ clocks .* Opening balance 4,300 In 100 .* explains 99 of the 99 /,
   );
   await expect.poll(() => wordsOf(expired.page)).toContain('Opening balance unknown In 100? 1 known transfer');
   expect(await accessibilityProblems(expired.page)).toEqual([]);

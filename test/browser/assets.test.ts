@@ -75,7 +75,7 @@ async function download(button: Locator): Promise<string> {
   return readFileSync(await savedPath(file), 'utf8');
 }
 
-test('shows the supply, holders, patterns and filtered transfers of a token, once the ledger is read', async () => {
+test('shows the supply, holders and filtered transfers of a token, once the ledger is read', async () => {
   const indexing = { items: [], unmapped: [], hasContents: true, isIndexing: true };
   await page.route('**/api/v1/assets', (route) => route.fulfill({ json: indexing }), { times: 1 });
   await page.goto('/assets');
@@ -86,9 +86,6 @@ test('shows the supply, holders, patterns and filtered transfers of a token, onc
   expect((await wordsIn(page.locator('.asset-sums'))).join()).toMatch(
     /Supply 707,345 .* 750,000 by minter 12,345 by carol Burnt 55,000/,
   );
-  for (const [kind, question] of Object.entries({ chain: 'chain', ring: 'ring', repeated: 'split' })) {
-    await expect.poll(() => idsIn(page.locator(`[data-pattern=${kind}]`))).toEqual(trueIds(question));
-  }
 
   const transfers = region('Transfers');
   expect((await download(transfers.getByRole('link', { name: 'CSV' }))).match(/\b[\da-f]{64}\b/g)).toHaveLength(257);
@@ -140,6 +137,7 @@ test('leads from a client to its statement, along the money, and to a trace that
   await expect
     .poll(() => wordsIn(page.locator('.trace-transfer > span')))
     .toEqual(['erin moved 22,000 from oscar to grace']);
+  expect(await page.locator('.trace-guess').innerText()).toBe('guessed mapping: erc-20-simple-keys');
   expect(complaints).toEqual([]);
 });
 
@@ -161,4 +159,15 @@ test('shows a discrepancy on the page of the asset and in its trace', async () =
     .getByText(/balance of "blue" .* by \+1, but the chaincode wrote a change of 0/)
     .waitFor();
   expect(complaints).toEqual([]);
+});
+
+test('lists the patterns of a token on the dashboard, each with the path of its transfers', async () => {
+  await page.goto('/assets/mychannel/token_erc20');
+  await page.getByRole('link', { name: /^Chains, rings and repeated payments/ }).click();
+  for (const [question, words] of Object.entries({ chain: 'passed on', ring: 'in a circle', split: 'went 3 times' })) {
+    const entry = page.locator('[data-source=payments]').filter({ hasText: words });
+    await entry.getByRole('button', { name: /transactions/ }).click();
+    await expect.poll(() => idsIn(entry.locator('.transfer-path'))).toEqual(trueIds(question));
+  }
+  expect(await page.locator('.entry').count()).toBe(3);
 });

@@ -31,7 +31,7 @@ test.for([
   expect(await page.locator('.change-mark[data-weakened="true"]').getAttribute('aria-label')).toContain(weakened);
   for (const name of links) {
     await page.getByRole('link', { name, exact: true }).click();
-    // Wait for each page, because Audit opens with the report, which has links of the same names and may still change its URL.
+    // Wait for each page, because the page with which Audit opens may have links of the same names.
     await page.locator(name === links[0] ? 'main:has(h1):not(:has(.network-verdict))' : '.changes-page').waitFor();
   }
   await page.waitForURL(/from=2026-11-01&to=2026-11-30/);
@@ -51,8 +51,7 @@ test('prints a weakened policy on the first page of a report', async () => {
   const { page } = opened;
   await page.emulateMedia({ media: 'print' });
   await page.goto(new URL('/reports/period?from=2026-11-01&to=2026-11-30', ftl.url).href);
-  const box = await page.getByText('A policy was weakened.').boundingBox();
-  await page.getByRole('row', { name: /one organisation is now enough/ }).waitFor();
+  const box = await page.getByRole('row', { name: /one organisation is now enough/ }).boundingBox();
   expect(box!.y + box!.height).toBeLessThan(1000);
 });
 

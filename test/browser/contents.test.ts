@@ -5,6 +5,7 @@ import { storeIn } from '#test/kit/processes/importedStore.ts';
 import { type ServingFtl, spawnServing } from '#test/kit/processes/servingFtl.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
+import { questionPath } from '#trace/pagePaths.ts';
 import { accessibilityProblems } from './accessibility.ts';
 import { openChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
@@ -75,6 +76,11 @@ test('the only administrator sees contents after granting themselves the right, 
   await page.goto(`${url}/trace/mychannel/${TRANSFER}`);
   await page.getByText('You do not have the right to see contents').waitFor();
   expect(await page.content()).not.toContain('Zoe');
+  const question = questionPath({ from: { chaincode: 'basic', of: 'records', name: 'item' } });
+  for (const path of ['/tables', question, '/state?chaincode=basic', '/events']) {
+    await page.goto(url + path);
+    await page.getByText('You do not have the right to see contents').waitFor();
+  }
 
   await page.goto(`${url}/accounts`);
   await page.getByRole('button', { name: 'Change ann' }).click();

@@ -30,6 +30,7 @@ const WITH_PARAMETERS: Readonly<Record<string, (example: Example) => string>> = 
   '/reports/organizations/:msp': () => '/reports/organizations/Org1MSP?range=all',
   '/compare': ({ txId, otherTxId }) => `/compare?tx=${txId}&tx=${otherTxId}`,
   '/latency': () => '/latency?select=slowest',
+  '/case': () => '/case?value=item22',
   '/keys/:channel/:namespace': () => '/keys/mychannel/basic?key=item22',
   '/reports/keys/:channel/:namespace': () => '/reports/keys/mychannel/basic?key=item22',
   '/provenance/:channel/:txId': ({ txId }) => `/provenance/mychannel/${txId}`,
@@ -52,7 +53,8 @@ const ADDRESSES = Object.fromEntries(ROUTES.map((route) => [route, WITH_PARAMETE
 
 /** Views that share a route with another page. */
 const VIEWS = [
-  '/state?view=changes',
+  '/state?chaincode=basic&groupBy=Owner&sum=AppraisedValue',
+  '/state?view=changes&q=field:Owner elapsed>1',
   '/state?view=life-cycle',
   '/assets/mychannel/basic?view=mapping',
   '/reports/keys/mychannel/basic?key=item22&view=recall',

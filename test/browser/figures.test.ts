@@ -25,6 +25,7 @@ const WITH_FIGURES = [
   '/?by=organization',
   '/incidents?state=all',
   '/reports/period?range=all&appendix=true',
+  '/dashboard',
   '/findings',
   '/channels',
   '/organizations',

@@ -26,9 +26,11 @@ let browser: Browser;
 
 beforeAll(async () => {
   const blocks = stack.use(temporaryFolder()).path;
-  for (const name of ['textile', 'spice', 'paper']) {
+  for (const name of ['textile', 'spice', 'paper', 'pharma']) {
     mkdirSync(join(blocks, name));
-    const packed = gunzipSync(readFileSync(vectorPath('fabric-workflows', `${name}.blocks.gz`)));
+    const packed = gunzipSync(
+      readFileSync(vectorPath(name === 'pharma' ? 'fabric-regulated' : 'fabric-workflows', `${name}.blocks.gz`)),
+    );
     unpackBlocks(packed).forEach((block, number) => writeFileSync(join(blocks, name, `${number}.block`), block));
   }
   ftl = await startFtl({ imports: [blocks, '--contents', '*'], command: 'serve' });
@@ -75,7 +77,7 @@ test('says that it is loading, and then shows that a batch was created with more
   const loading = page.getByText('Loading the lineage…');
   await page.route('**/api/v1/lineage?*', (route) => loading.waitFor().then(() => route.continue()));
   await openKey(page, 'textile', 'b-shirt2');
-  await expect.poll(() => boxesOf(page)).toContain('b-fab2: created with 900, deleted');
+  await expect.poll(() => boxesOf(page)).toContain('b-fab2: created with quantity 900, deleted');
   const rows = await page.locator('.lineage-table tbody').allInnerTexts();
   expect(rows).toContainEqual(expect.stringMatching(/^b-cot3 .*700 before deletion\s+created with 1,?200/s));
   expect(rows).toContainEqual(expect.stringMatching(/^b-cot1 .*600 into b-m1 through rc-1/s));
@@ -86,7 +88,7 @@ test('gives the evidence of an arrow, and opens a record, by a click in the grap
   const { page, complaints } = opened;
   await openKey(page, 'textile', 'b-fab2');
   await expect.poll(() => boxesOf(page)).toContain('b-yarn2: deleted');
-  await clickArrow(page, String(truth('textile-inputs')['b-yarn2']));
+  await clickArrow(page, `quantity ${truth('textile-inputs')['b-yarn2']}`);
   const evidence = page.locator('.lineage-note');
   expect(await evidence.innerText()).toMatch(
     /names b-yarn2 in \S+\. Transaction a9ee9613.* block 11, and read b-yarn2/,
@@ -109,7 +111,7 @@ test('gives the recall list in one click, to print and as CSV', async () => {
   expect(recalled.filter((key) => !csv.includes(key))).toEqual([]);
   await page.emulateMedia({ media: 'print' });
   const printed = await page.locator('body').innerText();
-  expect(printed).toMatch(/\d{4}-\d\d-\d\d .*up to block \d+.*6 existing records descend from it/s);
+  expect(printed).toMatch(/\d{4}-\d\d-\d\d .*up to block \d+.*6 existing records probably descend from it/s);
   expect(printed).not.toContain('Back to the key');
   expect(complaints).toEqual([]);
 });
@@ -140,7 +142,7 @@ test('keeps a choice of fields in the address, also for the recall list', async 
   await page.reload();
   await page.getByText('FTL knows of no record that this one was made from or went into.').waitFor();
   await page
-    .getByRole('region', { name: 'Refers to' })
+    .getByRole('region', { name: 'Related records' })
     .getByRole('link', { name: /L3-PKT-/ })
     .first()
     .waitFor();
@@ -150,7 +152,7 @@ test('keeps a choice of fields in the address, also for the recall list', async 
   await page.getByRole('combobox', { name: 'Holder' }).fill('lotRef');
   await page.getByTitle('lotRef', { exact: true }).click();
   await page.keyboard.press('Escape');
-  await page.getByText('The fields were chosen for this page only.').waitFor();
+  await page.getByText('This choice applies to this page only.').waitFor();
   await page.getByRole('link', { name: 'Recall list (16)' }).click();
   await expect.poll(async () => (await recalledIn(page)).map(([, holder]) => holder)).toEqual(Array(16).fill('L3'));
   expect(complaints).toEqual([]);
@@ -164,12 +166,63 @@ test('saves a choice of fields for all records of the chaincode, and removes it 
   await page.getByRole('button', { name: 'Save this choice' }).click();
   await page.waitForURL(({ searchParams }) => !searchParams.has('holder'));
   await page.goto(`/reports/keys/spice/spice?key=${lot('L7')}&view=recall`);
-  await page.getByText('The saved choice of fields applies. Ann saved it').waitFor();
+  await page.getByText('This saved choice applies. Ann saved it').waitFor();
   expect((await recalledIn(page))[0]?.[1]).toBe('L7');
+  expect(await page.locator('.recall-report').innerText()).toMatch(/Holder: lotRef\s+FTL guessed these fields/);
   await page.getByRole('link', { name: 'Back to the key' }).click();
   await page.getByRole('button', { name: 'Choose fields' }).click();
   await page.getByRole('button', { name: 'Remove the saved choice' }).click();
   await page.getByText('FTL judged which fields to follow.').waitFor();
+  expect(complaints).toEqual([]);
+});
+
+test("shows the packs of an overwritten shipment, and keeps a group's place in the recall", async () => {
+  await using opened = await open();
+  const { page, complaints } = opened;
+  const key = String.raw`\u0000org.pharma-network.pharmanet.shipment\u0000DIST001\u0000Amoxaren\u0000`;
+  await page.goto(`/keys/pharma/pharmanet?${new URLSearchParams({ key }).toString()}`);
+  await page.getByRole('link', { name: 'Recall list' }).click();
+  await page.getByRole('button', { name: 'Recall the earlier value' }).click();
+  const packs = page.getByRole('group', { name: /^6 records .*:assets/ });
+  await expect.poll(() => packs.locator('tbody tr:visible').count()).toBe(6);
+  expect(await page.locator('.report-conclusion').innerText()).toContain('other records are connected');
+  await page.getByRole('button', { name: 'Open the next step' }).click();
+  await page.getByRole('heading', { name: 'Step 2' }).waitFor();
+  expect(await accessibilityProblems(page)).toEqual([]);
+
+  // Without a name, the choice is in the address. Once it has been saved under a name, one click saves the next.
+  await packs.getByRole('button', { name: 'Belongs' }).click();
+  await page.getByText('6 connected records were added to the recall.').waitFor();
+  await page.getByRole('textbox', { name: 'Your name' }).fill('Ann');
+  await page.getByRole('button', { name: 'Save this choice' }).click();
+  await page.getByText('This saved choice applies.').waitFor();
+  await page
+    .getByRole('group', { name: /:creator/ })
+    .getByRole('button', { name: 'Does not belong' })
+    .click();
+  await page.getByRole('group', { name: /:creator.*does not belong/ }).waitFor();
+  expect(page.url()).not.toMatch(/recalled=/i);
+  await page.reload();
+  await page.getByRole('group', { name: /:creator.*does not belong/ }).waitFor();
+  await page.emulateMedia({ media: 'print' });
+  expect(await page.locator('body').innerText()).toMatch(
+    /Added to the recall.*6 records.*Also connected.*Gale Freight/s,
+  );
+  expect(complaints).toEqual([]);
+});
+
+test('heads a guessed holder with the name of its field until one click confirms it', async () => {
+  await using opened = await open();
+  const { page, complaints } = opened;
+  await page.goto('/reports/keys/textile/textile?key=b-cot3&view=recall');
+  const headings = async () => (await page.locator('.recall-items th').allTextContents()).slice(1, 3);
+  await expect.poll(headings).toEqual(['latestOwner', 'quantity']);
+  await page.getByRole('button', { name: /open questions/ }).click();
+  await page.getByRole('button', { name: 'Confirm latestOwner as the holder' }).click();
+  await expect.poll(headings).toEqual(['Holder', 'quantity']);
+  await page.getByRole('combobox', { name: 'Another field instead of quantity' }).click();
+  await page.getByTitle('No field').click();
+  await expect.poll(headings).not.toContain('quantity');
   expect(complaints).toEqual([]);
 });
 
@@ -180,7 +233,7 @@ test('says in one line that a key has no links', async () => {
   await page.locator('.key-list td:first-child a').first().click();
   await expect
     .poll(() => page.getByRole('region', { name: 'Lineage' }).innerText())
-    .toBe('FTL knows of no record that this one was made from or went into.');
+    .toBe('FTL knows of no record that this one was made from or went into. Recall list');
 });
 
 // This test comes last, because the first account ends the access without signing in.

@@ -65,7 +65,9 @@ test('previews the money of a journal, saves it as a further mapping, and keeps 
   await page.getByText(/Mapping: money, saved by Ann/).waitFor();
   await expect.poll(() => figuresIn('Holders')).toEqual(truth('spice-balances'));
   await page.getByRole('region', { name: 'Holders' }).getByRole('link', { name: /rosa/ }).click();
-  await page.getByText('✔ equals the ledger’s balance').waitFor();
+  await page.getByText('Closing balance').waitFor();
+  // The transfers follow from the journal, so nothing independent confirms the balance.
+  expect(await page.getByText('equals the ledger’s balance').count()).toBe(0);
   expect(page.url()).toContain('mapping=money');
 
   await page.goto('/assets');

@@ -1,75 +1,68 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
-import { expect, onTestFinished, test } from 'vitest';
-import { unpackBlocks } from '#test/kit/blocks/packedBlocks.ts';
-import { runFtl } from '#test/kit/processes/ftlProcess.ts';
-import { storeIn } from '#test/kit/processes/importedStore.ts';
-import { spawnServing } from '#test/kit/processes/servingFtl.ts';
-import { vectorPath } from '#test/kit/setup/vectorPath.ts';
-import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
-import { openChromium } from './chromium.ts';
+import { expect, test } from 'vitest';
+import { ledgerWithContents } from '#test/kit/server/ledgerWithContents.ts';
+import { serveBlocks, startWithBrowser, tablesControls } from './tablesPage.ts';
 import { openPage } from './watchedPage.ts';
 
 test('leads from a rare transition and from an edited field to the change and its signer', async () => {
-  using blocks = temporaryFolder();
-  const folder = temporaryFolder();
-  onTestFinished(folder.remove);
-  for (const name of ['spice', 'paper']) {
-    mkdirSync(join(blocks.path, name));
-    const packed = gunzipSync(readFileSync(vectorPath('fabric-workflows', `${name}.blocks.gz`)));
-    unpackBlocks(packed).forEach((block, number) => writeFileSync(join(blocks.path, name, `${number}.block`), block));
-  }
-  const store = ['--store', storeIn(folder.path)];
-  await runFtl(['import', blocks.path, '--contents', '*', ...store]);
-  const ftl = spawnServing(['serve', ...store]);
-  onTestFinished(async () => void (await ftl.end()));
-  const [url, browser] = await Promise.all([ftl.url, openChromium()]);
-  onTestFinished(() => browser.close());
+  const { url, browser } = await serveBlocks('fabric-workflows', ['spice.blocks', 'paper.blocks']);
   await using opened = await openPage(browser, url, { locale: 'en-GB' });
   const { page, complaints } = opened;
-  const rows = page.locator('.change-list tbody tr');
+  const { step, csv, rows, differences } = tablesControls(page);
 
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto(new URL('/state?chaincode=spice&view=life-cycle', url).href);
+  await page.goto(new URL('/state?chaincode=spice&kind=lot', url).href);
+  await page.getByRole('link', { name: 'Life cycle' }).click();
   const arrow = page.getByTitle('REJECTED to APPROVED: once');
   expect(await arrow.innerText()).toContain('rare');
   const drawing = (await page.locator('.life-cycle').boundingBox())!;
   expect(drawing.x + drawing.width).toBeLessThan(390);
   const waiting = await page.getByRole('region', { name: 'Waiting longest' }).locator('tbody').innerText();
   expect(waiting.match(/L\d/g)!.toSorted()).toEqual(['L5', 'L6']);
-  await arrow.click();
-  await rows.first().waitFor();
-  expect(await rows.allInnerTexts()).toEqual([expect.stringMatching(/L3.*status.*REJECTED.*APPROVED.*lena.*block 7/s)]);
-  const rule = new URL((await page.getByRole('link', { name: 'Alert on this transition' }).getAttribute('href'))!, url);
-  expect(Object.fromEntries(rule.searchParams)).toEqual({
+  const alert = page.getByRole('row', { name: /REJECTED → APPROVED/ }).getByRole('link', { name: 'Alert on this' });
+  expect(Object.fromEntries(new URL((await alert.getAttribute('href'))!, url).searchParams)).toEqual({
     changes: 'spice',
     channel: 'spice',
     search: 'key.type:lot field:status before:REJECTED after:APPROVED',
   });
+  await arrow.click();
+  await expect.poll(() => rows.allTextContents()).toEqual([expect.stringMatching(/L3.*lena.*REJECTED → APPROVED/s)]);
+  expect(await differences.count()).toBe(0);
 
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto(new URL('/state?chaincode=paper&view=changes', url).href);
-  await rows.last().getByText('9 fields').click();
-  await rows.last().getByText('faceValue:').waitFor();
-  await page.getByRole('link', { name: 'faceValue 1' }).click();
-  await page.getByRole('link', { name: 'Alert on these changes' }).waitFor();
-  expect(await rows.allInnerTexts()).toEqual([expect.stringMatching(/Birch.*faceValue.*1200000.*120000.*abel/s)]);
-  const csv = await page.request.get(
-    new URL((await page.getByRole('link', { name: 'Export CSV' }).getAttribute('href'))!, url).href,
-  );
-  expect((await csv.text()).trim().split('\r\n').slice(1)).toEqual([
-    expect.stringContaining(',faceValue,1200000,120000,edited,'),
-  ]);
+  await step('Only changes of').getByRole('button', { name: 'faceValue' }).click();
+  await expect.poll(() => rows.allTextContents()).toEqual([expect.stringMatching(/Birch.*abel.*1200000 → 120000/s)]);
+  await page.getByRole('button', { name: 'Alert me' }).waitFor();
+  expect((await csv()).slice(1)).toEqual([expect.stringContaining(',120000,')]);
 
-  await page.goto(new URL('/state?chaincode=spice&view=changes&q=owner!=farmerId', url).href);
-  await page.getByText('owner was compared with the text “farmerId”').waitFor();
-  await page.goto(new URL('/state?chaincode=spice&q=owner:ra*', url).href);
-  await page.getByText('The star in “ra*” was read as a plain character').waitFor();
+  await page.goto(new URL('/state?chaincode=spice&view=changes&q=key.type:lot field:status elapsed<60', url).href);
+  await differences.getByText('These parts are not applied: elapsed').waitFor();
+  // The sentence shows that these were read as plain texts.
+  await page.goto(new URL('/state?chaincode=spice&kind=lot&q=owner!=farmerId owner:ra*', url).href);
+  await page.getByRole('heading', { name: 'owner differs from “farmerid” and owner equals “ra*”' }).waitFor();
 
   for (const name of ['L3', 'L1-PKT-99']) {
     await page.goto(new URL(`/transactions?q=${name}`, url).href);
     await page.getByRole('link', { name: new RegExp(`^history of the key (lot|packet) / ${name} `) }).waitFor();
   }
   expect(complaints).toEqual([]);
+});
+
+const lot = (id: string, status: string) => ({ id, status, kg: 5 });
+
+test('opens the write behind a transition that moved its record to another key', async () => {
+  const { ftl, browser, append } = await startWithBrowser();
+  await append(
+    ledgerWithContents([
+      { writes: { 'lot:OPEN:a1': lot('a1', 'OPEN'), 'lot:OPEN:a2': lot('a2', 'OPEN') } },
+      { writes: { 'lot:OPEN:a1': null, 'lot:SOLD:a1': lot('a1', 'SOLD') } },
+    ]),
+  );
+  await using opened = await openPage(browser, ftl.url);
+  const { page, complaints } = opened;
+  const { column, differences } = tablesControls(page);
+  await page.goto(new URL('/state?view=life-cycle&field=status', ftl.url).href);
+  await page.getByTitle('OPEN to SOLD: once').click();
+  await expect.poll(() => column(2)).toEqual(['lot:SOLD:a1']);
+  expect([await differences.count(), complaints]).toEqual([0, []]);
 });

@@ -92,7 +92,9 @@ test.each(['en-GB', 'zh-CN'] as const)(
     await page.goto(`${ftl.url}/follow-up`);
     await page.getByRole('link', { name: /^For <Tom> · Org/ }).click();
     await rule.waitFor();
-    const counts = page.getByRole('row', { name: /For <Tom>/ }).getByRole('cell');
+    // The list "Worth a look" of the same report names the rule too.
+    const findings = page.locator('section', { has: page.getByRole('heading', { name: words.inReport }) }).last();
+    const counts = findings.getByRole('row', { name: /For <Tom>/ }).getByRole('cell');
     await page.goto(`${ftl.url}/reports/period?appendix=true`);
     await page.getByRole('heading', { name: words.inReport }).waitFor();
     const [, , total, open] = await counts.allTextContents();

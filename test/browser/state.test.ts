@@ -1,10 +1,7 @@
-import { expect, onTestFinished, test } from 'vitest';
-import { refreshAll } from '#store/conformance/readEverything.ts';
-import { openStore } from '#store/openStore.ts';
-import { startFtl } from '#test/kit/processes/startFtl.ts';
+import { expect, test } from 'vitest';
 import { ledgerWithContents } from '#test/kit/server/ledgerWithContents.ts';
 import { accessibilityProblems } from './accessibility.ts';
-import { openChromium } from './chromium.ts';
+import { startWithBrowser, tablesControls } from './tablesPage.ts';
 import { openPage } from './watchedPage.ts';
 
 const LEDGER = ledgerWithContents([
@@ -18,43 +15,55 @@ const LEDGER = ledgerWithContents([
   { writes: { car: null } },
 ]);
 
-test('says how to collect contents, and then sorts, filters and sums the state after a block', async () => {
-  const [ftl, browser] = await Promise.all([startFtl({ imports: [], command: 'start' }), openChromium()]);
-  onTestFinished(() => ftl.stop());
-  onTestFinished(() => browser.close());
+test('says how to collect contents, and then opens the state after a block with its order, filter and sum', async () => {
+  const { ftl, browser, append } = await startWithBrowser();
   await using opened = await openPage(browser, ftl.url, { locale: 'en-GB' });
   const { page, complaints } = opened;
-  await page.goto(new URL('/state', ftl.url).href);
-  await page.getByText('--contents NAME').waitFor();
+  const { column, fromHeading, csv, differences } = tablesControls(page);
+  const open = (search: string) => page.goto(new URL(`/state?${search}`, ftl.url).href);
+  for (const search of ['', 'view=changes']) {
+    await open(search);
+    await page.getByText('--contents NAME').waitFor();
+  }
 
-  const store = await openStore(ftl.store);
-  await store.append(LEDGER);
-  await refreshAll(store);
-  await store.close();
-  await page.reload();
-  const column = (n: number) => page.locator(`.state-table td:nth-child(${n})`).allTextContents();
-  await expect.poll(() => column(2)).toEqual(['Zoe', '<b>Max']);
+  await append(LEDGER);
+  await open('chaincode=basic');
+  await expect.poll(() => column(3)).toEqual(['Zoe', '<b>Max']);
   expect(await accessibilityProblems(page)).toEqual([]);
-  expect(await page.getByText('Kind of record').count()).toBe(0);
+  for (const [search, keys] of Object.entries({
+    'sort=Value': ['van', 'car', 'bus'],
+    'sort=value&order=desc&q=owner:zoe': ['bus', 'car'],
+    'q=NOT Value>=300': ['van'],
+    'q=Value:20..300 -Owner:Zoe OR key:bu*': ['bus', 'van'],
+    'q=max': ['van'],
+  })) {
+    await open(`chaincode=basic&block=1&${search}`);
+    await expect.poll(() => column(2), { message: search }).toEqual(keys);
+    expect(await differences.count(), search).toBe(0);
+  }
 
-  await page.getByLabel('Block or time').fill('1');
-  await page.keyboard.press('Enter');
-  await page.getByRole('columnheader').getByRole('button', { name: 'Value' }).click();
-  await expect.poll(() => column(1)).toEqual(['van', 'car', 'bus']);
-  await page.getByLabel('Filter').fill('Owner:Zoe');
-  await page.keyboard.press('Enter');
-  await page.getByRole('combobox', { name: 'Sum' }).click();
-  await page.getByTitle('Value', { exact: true }).click();
+  await open('chaincode=basic&block=1&q=Owner:Zoe&sum=Value');
   await expect.poll(() => column(2)).toEqual(['1,300']);
-  const file = await page.getByRole('link', { name: 'Export CSV' }).getAttribute('href');
-  expect(await (await fetch(new URL(file!, ftl.url))).text()).toBe('count,"sum of Value"\r\n2,1300\r\n');
+  expect(await csv()).toEqual([expect.stringContaining('count,"sum of Value"'), '2,1300,,']);
+  await page.getByRole('link', { name: '1,300' }).click();
+  await fromHeading('Value', 'Sort, lowest first');
+  await expect.poll(() => column(2)).toEqual(['car', 'bus']);
 
-  await page.getByTitle('Changes', { exact: true }).click();
-  await page.getByRole('row', { name: /van/ }).first().waitFor();
-  expect([...new URL(page.url()).searchParams.keys()]).not.toContain('sum');
-  await page.goBack();
-  await expect.poll(() => column(2)).toEqual(['1,300']);
+  await open('chaincode=basic&q=NOT key:bu*');
+  await differences.getByText('These parts are not applied: NOT key:bu*').waitFor();
+  await differences.getByText('Records that the link selects: 1. Selected here: 2.').waitFor();
+  expect(await accessibilityProblems(page)).toEqual([]);
+  expect((await csv('exact answer')).map((line) => line.split(',')[0])).toEqual([
+    expect.stringContaining('key'),
+    'van',
+  ]);
+  await fromHeading('Value', 'Sort, lowest first');
+  await differences.waitFor({ state: 'detached' });
   expect(complaints).toEqual([]);
+
+  await open('chaincode=basic&q=(Owner:Zoe');
+  await page.getByRole('alert').waitFor();
+  expect(await column(2)).toEqual([]);
 });
 
 const GOODS = ledgerWithContents([
@@ -69,42 +78,34 @@ const GOODS = ledgerWithContents([
   },
 ]);
 
-test('shows one kind of record in single lines, sums it in one click, and points to the matches of other kinds', async () => {
-  const [ftl, browser] = await Promise.all([startFtl({ imports: [], command: 'start' }), openChromium()]);
-  onTestFinished(() => ftl.stop());
-  onTestFinished(() => browser.close());
-  const store = await openStore(ftl.store);
-  await store.append(GOODS);
-  await refreshAll(store);
-  await store.close();
+test('opens one kind of record, sums it in one click, and lists the kinds that a filter matches', async () => {
+  const { ftl, browser, append } = await startWithBrowser();
+  await append(GOODS);
   await using opened = await openPage(browser, ftl.url, { locale: 'en-GB' });
   const { page, complaints } = opened;
-  await page.goto(new URL('/state', ftl.url).href);
-  const column = (n: number) => page.locator(`.state-table td:nth-child(${n})`).allTextContents();
-  await page.getByRole('button', { name: 'lot (3)', pressed: true }).waitFor();
-  expect(await column(1)).toEqual(['lot-1', 'lot-2', 'lot-3']);
-  const rows = await page.locator('.state-table tbody tr').all();
-  expect(Math.max(...(await Promise.all(rows.map(async (row) => (await row.boundingBox())!.height))))).toBeLessThan(40);
-  expect(await accessibilityProblems(page)).toEqual([]);
-  const file = await page.getByRole('link', { name: 'Export CSV' }).getAttribute('href');
-  const lines = (await (await fetch(new URL(file!, ftl.url))).text()).trim().split('\r\n');
-  expect(lines.map((line) => line.split(',')[0])).toEqual(['key', 'lot-1', 'lot-2', 'lot-3']);
-  expect(lines[1]).toContain('lot-1,5,ann,"{""by"":""<b>lena"",""notes"":[""dry"",""clean""]}",');
+  const { step, press, column, csv, rows, differences } = tablesControls(page);
+  const open = (search: string) => page.goto(new URL(`/state?chaincode=basic&${search}`, ftl.url).href);
+  await open('');
+  await expect.poll(() => column(2)).toEqual(['lot-1', 'lot-2', 'lot-3']);
+  expect(await rows.first().innerText()).toMatch(/<b>lena.*dry; clean/s);
+  expect(await rows.nth(1).innerText()).not.toContain('A long remark. '.repeat(10));
+  await press('Show all');
+  expect(await rows.nth(1).innerText()).toContain('A long remark. '.repeat(10));
+  expect((await csv()).slice(1).map((line) => line.split(',')[0])).toEqual(['lot-1', 'lot-2', 'lot-3']);
 
-  await page.getByTitle('Show all of test').click();
-  await expect
-    .poll(() => page.getByRole('dialog').locator('dd').allTextContents())
-    .toEqual(['<b>lena', 'dry', 'clean']);
-  await page.getByRole('button', { name: 'Close' }).click();
-
-  await page.locator('.state-count').getByRole('button', { name: 'holder' }).click();
+  await step('Count and sum kg by').getByRole('button', { name: 'holder' }).click();
   await expect.poll(() => column(3)).toEqual(['8', '5']);
-  await page.getByTitle('Show these 2 records').click();
-  await expect.poll(() => column(1)).toEqual(['lot-2', 'lot-3']);
+  await page.getByRole('link', { name: '2', exact: true }).click();
+  await expect.poll(() => column(2)).toEqual(['lot-2', 'lot-3']);
 
-  await page.getByLabel('Filter').fill('driver:cy OR kg>1000');
-  await page.keyboard.press('Enter');
-  await page.getByText('No record of this kind matches').getByRole('button', { name: 'van (1)' }).click();
-  await expect.poll(() => column(1)).toEqual(['van-1']);
+  await open('q=driver:cy OR kg>1000');
+  await expect.poll(() => column(2)).toEqual(['van-1']);
+  await open('kind=van&groupBy=driver&sum=kg');
+  await expect.poll(() => column(3)).toEqual(['900', '800']);
+  await open('q=ann');
+  await expect
+    .poll(() => page.locator('.former-offers li').allInnerTexts())
+    .toEqual([expect.stringMatching(/“lot” records.* 1 record$/), expect.stringMatching(/“van” records.* 1 record$/)]);
+  expect([await differences.count(), await accessibilityProblems(page)]).toEqual([0, []]);
   expect(complaints).toEqual([]);
 });

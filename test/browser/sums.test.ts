@@ -1,30 +1,12 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
-import { expect, onTestFinished, test } from 'vitest';
-import { unpackBlocks } from '#test/kit/blocks/packedBlocks.ts';
-import { runFtl } from '#test/kit/processes/ftlProcess.ts';
-import { storeIn } from '#test/kit/processes/importedStore.ts';
-import { spawnServing } from '#test/kit/processes/servingFtl.ts';
-import { vectorPath } from '#test/kit/setup/vectorPath.ts';
-import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
-import { openChromium } from './chromium.ts';
+import { expect, test } from 'vitest';
+import { serveBlocks, tablesControls } from './tablesPage.ts';
 import { openPage } from './watchedPage.ts';
 
 test('counts what a client signed, sums its payments, and lists the emitted events', async () => {
-  using blocks = temporaryFolder();
-  const folder = temporaryFolder();
-  onTestFinished(folder.remove);
-  const packed = gunzipSync(readFileSync(vectorPath('fabric-applications', 'blocks.gz')));
-  unpackBlocks(packed).forEach((block, number) => writeFileSync(join(blocks.path, `${number}.block`), block));
-  const store = ['--store', storeIn(folder.path)];
-  await runFtl(['import', blocks.path, '--contents', '*', ...store]);
-  const ftl = spawnServing(['serve', ...store]);
-  onTestFinished(async () => void (await ftl.end()));
-  const [url, browser] = await Promise.all([ftl.url, openChromium()]);
-  onTestFinished(() => browser.close());
+  const { url, browser } = await serveBlocks('fabric-applications', ['blocks']);
   await using opened = await openPage(browser, url, { locale: 'en-GB' });
   const { page, complaints } = opened;
+  const { rows, differences } = tablesControls(page);
   const choose = async (name: string, field: string) => {
     await page.getByRole('combobox', { name }).fill(field);
     await page.keyboard.press('Enter');
@@ -38,16 +20,24 @@ test('counts what a client signed, sums its payments, and lists the emitted even
   await page.getByRole('button', { name: 'Back to the list' }).click();
   await choose('Add columns', 'event.to');
   await page.locator('.field-cell').getByRole('link', { name: 'judy (Org3MSP)' }).first().waitFor();
-  await choose('Group by', 'event.to');
   await choose('Sum of', 'event.value');
+  await page.getByRole('link', { name: /“Transfer” events of token_erc20.*signer equals “Org3MSP\/oscar”/ }).waitFor();
+  await page.goto(
+    new URL('/transactions?q=event.from:oscar event:Transfer cc:token_erc20&groupBy=event.to&sum=event.value', url)
+      .href,
+  );
   await page.getByRole('row', { name: /judy \(Org3MSP\).* 31,322/ }).waitFor();
+  expect(await differences.count()).toBe(0);
+  await page.goto(new URL('/transactions?q=state:invalid event:Transfer cc:token_erc20&sum=event.value', url).href);
+  await differences.getByText('These parts are not applied: state:invalid').waitFor();
 
-  await page.getByRole('link', { name: 'Ledger', exact: true }).click();
-  await page.getByRole('link', { name: 'Events', exact: true }).click();
-  await page.getByText('Events emitted: 280. Left out, because invalid transactions emit none: 7.').waitFor();
-  await page.getByRole('row', { name: 'Approval 3', exact: true }).getByRole('link').click();
-  await page.getByText('Events emitted: 3.').waitFor();
-  expect(await page.locator('.event-table tbody tr').count()).toBe(3);
+  await page.goto(new URL('/events', url).href);
+  const counts = page.locator('.former-offers li > span');
+  await counts.first().waitFor();
+  expect((await counts.allInnerTexts()).reduce((sum, count) => sum + Number.parseInt(count), 0)).toBe(280);
+  expect(await differences.count()).toBe(0);
+  await page.getByRole('link', { name: /“Approval” events of token_erc20/ }).click();
+  await expect.poll(() => rows.count()).toBe(3);
 
   await page.goto(new URL('/rules', url).href);
   await page.getByRole('button', { name: 'New rule' }).click();
@@ -58,28 +48,18 @@ test('counts what a client signed, sums its payments, and lists the emitted even
   expect(complaints).toEqual([]);
 });
 
-test('counts a rewritten record once, finds the hash of a video, and cannot tell what protobuf contains', async () => {
-  using blocks = temporaryFolder();
-  const folder = temporaryFolder();
-  onTestFinished(folder.remove);
-  for (const name of ['spice', 'bonds']) {
-    const packed = gunzipSync(readFileSync(vectorPath('fabric-workflows', `${name}.blocks.gz`)));
-    unpackBlocks(packed).forEach((block, number) => writeFileSync(join(blocks.path, `${name}${number}.block`), block));
-  }
-  const store = ['--store', storeIn(folder.path)];
-  await runFtl(['import', blocks.path, '--contents', '*', ...store]);
-  const ftl = spawnServing(['serve', ...store]);
-  onTestFinished(async () => void (await ftl.end()));
-  const [url, browser] = await Promise.all([ftl.url, openChromium()]);
-  onTestFinished(() => browser.close());
+test('shows both sums of rewritten records, finds the hash of a video, and cannot tell what protobuf contains', async () => {
+  const { url, browser } = await serveBlocks('fabric-workflows', ['spice.blocks', 'bonds.blocks']);
   await using opened = await openPage(browser, url, { locale: 'en-GB' });
   const { page, complaints } = opened;
 
   await page.goto(
     new URL('/transactions?q=cc:spice since:2027-01-01&groupBy=write.farmerId&sum=write.totalPrice', url).href,
   );
-  await page.getByRole('row', { name: 'farid 4 46,500 93,000' }).waitFor();
-  await page.getByText(/Channel spice: blocks \d+ to 16, by the clients’ clocks/).waitFor();
+  await page.getByRole('row', { name: 'farid 4 93,000' }).waitFor();
+  await page.getByRole('row', { name: 'farid 2 46,500' }).waitFor();
+  await page.getByRole('heading', { name: /block is at least \d+/ }).waitFor();
+  await page.getByText('a raised amount counts in full again').waitFor();
 
   await page.goto(new URL('/transactions', url).href);
   const box = page.locator('.search-panel input').first();
@@ -91,8 +71,10 @@ test('counts a rewritten record once, finds the hash of a video, and cannot tell
   await page.getByText('Private data and encrypted values are not searched.').waitFor();
 
   await page.goto(new URL('/state?chaincode=bonds&q=owner:DuneFund&time=2027-01-04T00:00:00Z', url).href);
-  await page.getByText('Cannot tell, because some values are binary.').waitFor();
-  await page.getByText('Up to this time: blocks 0 to 8').waitFor();
+  await page.getByText('These parts are not applied: owner:dunefund').waitFor();
+  await page.getByText(/Some values .* are binary/).waitFor();
+  await page.getByRole('link', { name: /“CommercialPaper” records/ }).click();
+  await page.getByText('Covers bonds up to block 8').waitFor();
   // The browser itself reports the 404 of the API for each hash that is not a transaction's ID.
   expect(complaints.filter((text) => !text.includes('404'))).toEqual([]);
 });

@@ -14,7 +14,6 @@ const collector = await startCollector(
     logs,
     pollMs: 5,
     discoverMs: 20,
-    batchMs: 5,
     batchRecords: Number(batch),
     readBytes: 16 * 1024,
     openFiles: Number(openFiles),

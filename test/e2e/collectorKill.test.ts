@@ -1,27 +1,15 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import {
-  appendFileSync,
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  truncateSync,
-  utimesSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { gunzipSync, gzipSync } from 'node:zlib';
+import { gunzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { startCollector } from '#collector/collector.ts';
 import { ownLine } from '#test/kit/collector/collectorRig.ts';
+import { rotateAtOnce, type Rotation } from '#test/kit/collector/logRotation.ts';
 import { MemoryRecords } from '#test/kit/collector/memoryRecords.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import { runs } from '#test/kit/setup/testRuns.ts';
@@ -95,8 +83,6 @@ class Collector {
   }
 }
 
-type Rotation = 'rename' | 'compress' | 'copytruncate';
-
 /** Simulates a logger with logrotate. It appends chunks that end anywhere, rotates now and then, and remembers the whole text. */
 class Writer {
   readonly #path: string;
@@ -128,35 +114,8 @@ class Writer {
     }
     appendFileSync(this.#path, this.#text.subarray(this.#position, lineEnd));
     this.#position = lineEnd;
-    const nameOf = (number: number) => (number === 0 ? this.#path : `${this.#path}.${number}`);
-    for (let number = 40; number >= 1; number--) {
-      for (const ending of ['', '.gz']) {
-        if (existsSync(nameOf(number) + ending)) {
-          renameSync(nameOf(number) + ending, nameOf(number + 1) + ending);
-        }
-      }
-    }
-    if (this.#rotation === 'copytruncate') {
-      copyFileSync(this.#path, nameOf(1));
-      truncateSync(this.#path, 0);
-    } else {
-      renameSync(this.#path, nameOf(1));
-      writeFileSync(this.#path, '');
-    }
-    if (this.#rotation === 'compress') {
-      compress(nameOf(2));
-    }
+    rotateAtOnce(this.#path, this.#rotation);
   }
-}
-
-function compress(path: string): void {
-  if (!existsSync(path)) {
-    return;
-  }
-  const { atime, mtime } = statSync(path);
-  writeFileSync(`${path}.gz`, gzipSync(readFileSync(path)));
-  utimesSync(`${path}.gz`, atime, mtime);
-  rmSync(path);
 }
 
 function stock(name: string): Buffer {

@@ -37,10 +37,25 @@ test('prints a line of JSON for each ancestor', async () => {
 
 test('draws the descendants as a tree, and says where it stopped', async () => {
   const { stdout, stderr } = await key('b-fab2', '--went-into', '--limit', '2');
-  expect(stdout).toMatch(/^b-fab2 +900 +\(deleted\)/m);
-  expect(stdout).toMatch(/^├─ b-fab2-leftover +400 +400 +Org2MSP:mill\?/m);
-  expect(stdout).toMatch(/^└─ b-s2 … +500 +500 +200 +Org3MSP:outlet\? +rc-7 /m);
+  expect(stdout).toMatch(
+    /^probably went into .* value\.quantity +value\.latestOwner .*\nb-fab2 \(deleted\) +quantity 900$/m,
+  );
+  expect(stdout).toMatch(/^├─ b-fab2-leftover +quantity 400 +400 +Org2MSP:mill /m);
+  expect(stdout).toMatch(/^└─ b-s2 … +quantity 500 +quantity 500 +200 +Org3MSP:outlet +rc-7 /m);
   expect(stderr).toContain('stopped at a limit (2)');
+});
+
+test('names the connected records below a recall list, and lists a group that was added', async () => {
+  const { stdout } = await key('b-shirt2', '--recall', '--holder-field', 'latestOwner');
+  expect(stdout).toMatch(/^b-shirt2: value\.quantity 280, holder Org3MSP:outlet$/m);
+  const [, count, group = ''] = /^Also connected: (\d+) .* \[(.+)\]$/m.exec(stdout) ?? [];
+  const added = await key('b-shirt2', '--recall', '--include-group', group, '--json');
+  const lines = added.stdout.trim().split('\n');
+  expect(lines.length).toBeGreaterThanOrEqual(Number(count));
+  expect(lines.map((line): unknown => JSON.parse(line))).toMatchObject(
+    lines.map(() => ({ group, settled: 'recalled' })),
+  );
+  expect(added.stderr).toContain('Also connected');
 });
 
 test('fails for an unknown key', async () => {

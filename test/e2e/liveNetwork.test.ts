@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { PatternList } from '#ledger/assets/answers.ts';
+import { Status as Verdict } from '#server/incidents/schemas.ts';
 import { RecallPage } from '#server/lineage/schemas.ts';
 import { TraceList } from '#server/traces/schemas.ts';
 import { openChromium } from '../browser/chromium.ts';
@@ -43,6 +44,9 @@ async function start(cwd = folder) {
     async recalled() {
       const answer = await fetch(`${url}/api/v1/lineage/recall?chaincode=goods&key=cherries-3`);
       return (RecallPage.safeParse(await answer.json()).data?.items ?? []).map(({ holder }) => holder?.account.id);
+    },
+    async verdict() {
+      return Verdict.parse(await (await fetch(`${url}/api/v1/status`)).json());
     },
     stop: () => ftl.end('SIGINT'),
   };
@@ -114,11 +118,42 @@ describe('ftl start with no argument', () => {
       .poll(() => ftl.recalled(), { interval: 500 })
       .toEqual(expect.arrayContaining(['roastery', 'Corner Cafe', 'Harbour Hotel', 'Station Kiosk']));
     expect(await ftl.recalled()).toHaveLength(13);
+    // A busy machine may cause delays, but no failure of the demonstration's own may open an incident.
+    const { open, ended } = await ftl.verdict();
+    expect([...open, ...ended].filter(({ area }) => area === 'chaincode')).toEqual([]);
     const { nodes } = await status();
     expect(nodes.map(({ state }) => state)).toEqual(Array.from({ length: 8 }, () => 'answers'));
     before = Math.max(...heights({ nodes }));
     expect(before).toBeGreaterThan(4);
     expect(await ftl.stop()).toMatchObject({ status: 0, stderr: '' });
+  });
+
+  it('offers three ways in, finds and repairs each fault of the buttons, and stops while a peer is down', async () => {
+    const ftl = await start();
+    const incidents = async () => (await ftl.verdict()).open.map(({ kind }) => kind);
+    await using browser = await openChromium();
+    await using opened = await openPage(browser, ftl.url);
+    const { page } = opened;
+    const click = (name: string) => page.getByRole('button', { name }).click();
+    await page.goto(ftl.url);
+    await page.getByRole('link', { name: 'Open a transaction' }).click();
+    await page.locator('.graph[data-fitted="true"]').waitFor();
+    await page.goBack();
+    expect(await page.getByRole('link', { name: 'Open the dashboard' }).getAttribute('href')).toBe('/dashboard');
+
+    await click('Stop a peer');
+    expect(ftl.printed()).toContain(`${ftl.url}/dashboard`);
+    await page.getByText('The peer peer1.org2.example.com is stopped.').waitFor();
+    await expect.poll(incidents, { interval: 1000 }).toContain('node_down');
+    await click('Repair it');
+    await click('Make a chaincode disagree');
+    await expect.poll(incidents, { interval: 1000 }).toContain('endorsements_differ');
+    await expect.poll(incidents, { interval: 1000 }).not.toContain('node_down');
+    await click('Repair it');
+
+    await click('Stop a peer');
+    await page.getByRole('button', { name: 'Repair it' }).waitFor();
+    expect(await ftl.stop()).toMatchObject({ status: 0 });
   });
 
   it('leaves no node running after it stops', async () => {

@@ -37,8 +37,8 @@ const LAYOUT = JSON.stringify({
   ],
   chaincodes: [{ name: 'assets', port: 0 }],
 });
-/** This page's commands create, run and stop the network that the examples on other pages trace. */
-const NETWORK_PAGE = 'docs/nodes/local-network.md';
+/** The commands of these pages use the network that the examples on other pages trace. The last page stops it. */
+const NETWORK_PAGES: readonly string[] = ['docs/nodes/README.md', 'docs/nodes/local-network.md'];
 
 /** This page needs its own network, so fabcoin.test.ts runs its commands. */
 const FABCOIN_PAGE = 'docs/nodes/fabcoin.md';
@@ -162,7 +162,7 @@ const pages = originals.filter((page) => codeBlocks(page).some(({ language }) =>
 describe('the commands in the manual', () => {
   beforeAll(() => ['curl', 'jq', 'openssl', 'unzip'].forEach((name) => requireProgram(name)));
 
-  it.concurrent.each(pages.filter((page) => page !== NETWORK_PAGE && page !== FABCOIN_PAGE))(
+  it.concurrent.each(pages.filter((page) => !NETWORK_PAGES.includes(page) && page !== FABCOIN_PAGE))(
     'runs the commands of %s, with stubs for programs that need another machine',
     async (page) => {
       const folder = join(base, page.replaceAll('/', '-'));
@@ -185,7 +185,7 @@ describe('the commands in the manual', () => {
     expect(readdirSync(cwd)).toEqual([]);
   });
 
-  it("runs the commands of docs/nodes/local-network.md, with stubs for Go's programs", async () => {
-    expect(await failureOf(NETWORK_PAGE, network)).toBeNull();
+  it.each(NETWORK_PAGES)("runs the commands of %s, with stubs for Go's programs", async (page) => {
+    expect(await failureOf(page, network)).toBeNull();
   });
 });

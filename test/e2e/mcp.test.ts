@@ -1,15 +1,29 @@
 import { join } from 'node:path';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Operation } from '#server/http/operation.ts';
+import { ASSET_TOOLS } from '#server/mcp/assetTools.ts';
+import { TOOLS } from '#server/mcp/mcpServer.ts';
+import type { Tool } from '#server/mcp/tool.ts';
 import { BIN, runFtl } from '#test/kit/processes/ftlProcess.ts';
 import { importInto, storeIn } from '#test/kit/processes/importedStore.ts';
 import { type ServingFtl, spawnServing } from '#test/kit/processes/servingFtl.ts';
-import { callTool, mcpClient, mcpOverHttp, TOOL_NAMES } from '#test/kit/server/mcpClient.ts';
+import { callTool, mcpClient, mcpOverHttp, requiredInput, TOOL_NAMES } from '#test/kit/server/mcpClient.ts';
 import { SHIPPED_RECORDING } from '#test/kit/setup/vectorPath.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 
 const folder = temporaryFolder();
 const STORE = ['--store', storeIn(folder.path)];
+const NO_ASSETS = { detail: expect.stringContaining('--contents basic') };
+const TABLE = { chaincode: 'basic', of: 'calls', name: 'TransferAsset' };
+const NO_TABLE = { detail: expect.stringMatching(/no such table.*contents/) };
+const WITHOUT_TABLES: Readonly<Record<string, object>> = {
+  list_tables: { items: [], message: expect.stringContaining('--contents') },
+  get_case: { items: [], omissions: [{ kind: 'contents' }] },
+  get_related_records: { isComplete: false, unsearched: [{ reason: 'contents', places: ['mychannel'] }] },
+  describe_table: NO_TABLE,
+  query_tables: NO_TABLE,
+};
 let ftl: ServingFtl;
 let url: string;
 
@@ -22,6 +36,17 @@ afterAll(async () => {
   await ftl.end();
   folder.remove();
 });
+
+/** Whether the tool asks an operation that shows only contents. Its call ends at the first question. */
+async function needsContents({ inputSchema, answer }: Tool, input: object): Promise<boolean> {
+  const asked: Operation[] = [];
+  const stop = (operation: Operation) => {
+    asked.push(operation);
+    return Promise.reject(new Error('stopped'));
+  };
+  await expect(answer(inputSchema.parse(input), stop)).rejects.toThrow('stopped');
+  return asked.some(({ shows }) => shows === 'onlyContents');
+}
 
 it.each([
   ['stdio', 'legacy'],
@@ -37,13 +62,11 @@ it.each([
   expect(tools.map(({ name, annotations }) => [name, annotations?.readOnlyHint])).toEqual(
     TOOL_NAMES.map((name) => [name, true]),
   );
-  const unused = new Set(TOOL_NAMES);
   const ask = async (name: string, input?: object) => {
     const { text, isError, data } = await callTool(client, name, input);
     expect(isError, text).toBe(false);
     expect(text.length, name).toBeLessThan(10_000);
     expect(data['link']).toContain(`${url}/`);
-    unused.delete(name);
     return data;
   };
 
@@ -65,27 +88,6 @@ it.each([
   });
 
   expect((await ask('get_key_history', { chaincode: 'basic', key: 'item22' })).items).not.toHaveLength(0);
-  for (const name of ['get_state', 'list_record_changes', 'get_life_cycle', 'get_lineage']) {
-    const input = { chaincode: 'basic', ...(name === 'get_lineage' && { key: 'item22' }) };
-    expect((await callTool(client, name, input)).data).toMatchObject(
-      transport === 'stdio' ? { code: 'forbidden' } : { hasContents: false },
-    );
-    unused.delete(name);
-  }
-  // This store has no contents. server/assets/routes.test.ts checks the answers about assets.
-  const [basic, tom] = [{ chaincode: 'basic' }, { chaincode: 'basic', account: 'Tom' }];
-  for (const [name, input] of Object.entries({
-    list_assets: {},
-    get_assets: basic,
-    list_transfers: basic,
-    list_holders: basic,
-    get_statement: tom,
-    follow_money: { ...tom, direction: 'back' },
-  })) {
-    const withRight = name === 'list_assets' ? '"hasContents":false' : '--contents basic';
-    expect((await callTool(client, name, input)).text).toContain(transport === 'stdio' ? 'forbidden' : withRight);
-    unused.delete(name);
-  }
   for (const part of ['ledgers', 'leaders', 'certificates']) {
     expect((await ask('get_network', { part })).items).not.toHaveLength(0);
   }
@@ -94,7 +96,35 @@ it.each([
     const second = await ask(name, { limit: 1, cursor: first['next'] });
     expect([...first.items, ...second.items]).toEqual(both.items);
   }
-  expect([...unused]).toEqual([]);
+
+  const period = { from: '2026-11-01T00:00:00Z', to: '2026-12-01T00:00:00Z' };
+  expect(JSON.stringify((await ask('get_dashboard', period)).items)).toContain('Org3MSP');
+  expect((await ask('get_dashboard', { ...period, part: 'reliance' }))['answers']).toHaveLength(4);
+
+  const known = {
+    ...period,
+    id,
+    txId,
+    ...TABLE,
+    question: { from: TABLE },
+    key: 'item22',
+    account: 'Tom',
+    value: 'Tom',
+    direction: 'back',
+    text: 'no Raft leader',
+  };
+  for (const [name, tool] of Object.entries(TOOLS)) {
+    const input = requiredInput(name, known);
+    if (!(await needsContents(tool, input))) {
+      await ask(name, input);
+      continue;
+    }
+    // This store has no contents. server/assets/routes.test.ts checks the answers about assets.
+    const withRight = name in ASSET_TOOLS && 'chaincode' in input ? NO_ASSETS : { hasContents: false };
+    expect((await callTool(client, name, input)).data, name).toMatchObject(
+      transport === 'stdio' ? { code: 'forbidden' } : (WITHOUT_TABLES[name] ?? withRight),
+    );
+  }
   // Only the command needs --show-contents, because the server has no accounts.
   expect((await callTool(client, 'search_traces', { q: 'content:Tom' })).isError).toBe(transport === 'stdio');
 });

@@ -1,20 +1,10 @@
 import { expect, test } from 'vitest';
-import type { WithStore } from '../kit/ledger/reference/compare.ts';
 import { compareLedgers } from '../kit/ledger/reference/compareLedgers.ts';
 import { simulationSeeds } from '../kit/simulation/seeds.ts';
-import { newPlace } from './freshStore.ts';
+import { inCluster } from './freshStore.ts';
 
 const USUAL_LEDGERS = 12;
 const USUAL_SUPPLY_CHAINS = 7;
-
-const inCluster: WithStore = async (use) => {
-  const place = newPlace();
-  try {
-    return await use(await place.open());
-  } finally {
-    await place.destroy();
-  }
-};
 
 test('answers as a replay of the whole ledger does, or names an omission that applies', async () => {
   const seeds = simulationSeeds(USUAL_LEDGERS);

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Client, credentials } from '@grpc/grpc-js';
 import { connect, type Contract, hash } from '@hyperledger/fabric-gateway';
 import { stringify } from 'yaml';
@@ -142,6 +143,25 @@ export class OperatorNetwork implements Disposable {
     await this.kubectl('rollout', 'status', `deployment/${node}`, '--timeout=300s');
   }
 
+  /** Restarts the nodes by a rollout. The cluster is cordoned until all old pods have been gone for `awayMs`. */
+  async rollOutSlowly(nodes: readonly Release[], awayMs: number): Promise<void> {
+    const namesOf = async (...args: readonly string[]) =>
+      (await this.kubectl('get', ...args, '-o=name')).trim().split('\n');
+    const machines = await namesOf('node');
+    const pods = await namesOf('pod', `--selector=release in (${nodes.join()})`);
+    await this.kubectl('cordon', ...machines);
+    try {
+      await this.kubectl('rollout', 'restart', ...nodes.map((node) => `deployment/${node}`));
+      await this.kubectl('wait', '--for=delete', ...pods, '--timeout=300s');
+      await sleep(awayMs);
+    } finally {
+      await this.kubectl('uncordon', ...machines);
+    }
+    for (const node of nodes) {
+      await this.rolledOut(node);
+    }
+  }
+
   /** Writes more than the peer's limit of ephemeral storage, and waits for the pod that replaces it. */
   async evict(peer: Release): Promise<void> {
     const pod = await this.kubectl(
@@ -190,6 +210,13 @@ export class OperatorNetwork implements Disposable {
       }
     }
     throw new Error('no orderer is the leader');
+  }
+
+  /** The leaders that other orderers have logged as lost since a time. */
+  async lostLeaders(since: Date): Promise<Release[]> {
+    const selector = `--selector=release in (${ORDERERS.join()})`;
+    const logs = await this.kubectl('logs', selector, '--tail=-1', `--since-time=${since.toISOString()}`);
+    return ORDERERS.filter((_, index) => logs.includes(`lost leader ${index + 1} `));
   }
 
   /** Removes the network from a cluster that keeps running. */

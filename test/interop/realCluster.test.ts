@@ -20,6 +20,8 @@ const LONG_MS = 1_200_000;
 const POLL = { timeout: 120_000, interval: 2000 };
 /** Transactions need neither of these two nodes. */
 const [SPARE_PEER, SPARE_ORDERER] = [PEERS[1], ORDERERS[2]];
+/** A harmless restart is certain to be an incident only if the node is away for 15 s. A pod can be back in 3 s. */
+const ROLLOUT_MS = 20_000;
 const [tools] = await GoTools.all();
 
 const read = async ({ url }: ClusterFtl, path: string): Promise<unknown> =>
@@ -166,21 +168,26 @@ describe("a real cluster with bevel-operator-fabric's charts, from outside and f
 
   it('does not mistake a rollout for a crash', async () => {
     const since = new Date();
-    await underLoad(async () => {
-      await network.kubectl('rollout', 'restart', `deployment/${SPARE_PEER}`, `deployment/${SPARE_ORDERER}`);
-      await network.rolledOut(SPARE_PEER);
-      await network.rolledOut(SPARE_ORDERER);
-    });
+    await underLoad(() => network.rollOutSlowly([SPARE_PEER, SPARE_ORDERER], ROLLOUT_MS));
     await expectInOrder();
+    // A Go leader sends no heartbeats while it dials the address of a deleted pod, so a follower's stop can really halt the channel.
+    const hasHalted = (await network.lostLeaders(since)).some((leader) => leader !== SPARE_ORDERER);
+    const stop = { cause: expect.stringContaining('was told to stop'), isOpen: false };
     for (const ftl of ftls) {
-      const faults = (await faultsSince(ftl, since)).toSorted((one, other) =>
-        one.nodes.join().localeCompare(other.nodes.join()),
-      );
-      const stop = { kind: 'node_down', cause: expect.stringContaining('was told to stop'), isOpen: false };
-      expect(faults, ftl.name).toMatchObject([
-        { ...stop, nodes: [SPARE_ORDERER] },
-        { ...stop, nodes: [SPARE_PEER] },
-      ]);
+      const faults = await faultsSince(ftl, since);
+      const naming = (node: Release) => faults.filter(({ nodes }) => nodes.includes(node));
+      expect(naming(SPARE_PEER), ftl.name).toMatchObject([{ ...stop, kind: 'node_down', nodes: [SPARE_PEER] }]);
+      expect(naming(SPARE_PEER)[0]!.cause, ftl.name).not.toContain('leader');
+      const ofOrderer = hasHalted ? stop : { ...stop, kind: 'node_down', nodes: [SPARE_ORDERER] };
+      // After a halt, the new orderer may still wait for the leader's connection when the next block is made.
+      const outages = naming(SPARE_ORDERER).filter(({ kind }) => !(hasHalted && kind === 'peer_behind'));
+      expect(outages, ftl.name).toMatchObject([ofOrderer]);
+      const isOfHalt = ({ nodes }: (typeof faults)[number]) => hasHalted && !PEERS.some((one) => nodes.includes(one));
+      const others = faults.filter((one) => ![...naming(SPARE_PEER), ...naming(SPARE_ORDERER)].includes(one));
+      expect(
+        others.filter((one) => one.isOpen || !isOfHalt(one)),
+        ftl.name,
+      ).toEqual([]);
     }
   });
 

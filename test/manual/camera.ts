@@ -5,6 +5,8 @@ import { setTimeout } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import { openPage } from '../browser/watchedPage.ts';
 import { ROOT } from '../unit/docs/pages.ts';
+import { savePicturedWordings } from './picturedWordings.ts';
+import { productWordings, wordingsIn } from './wordings.ts';
 
 export interface Picture {
   readonly name: string;
@@ -21,6 +23,7 @@ export interface Picture {
 
 const ENGLISH = { locale: 'en-GB', folder: 'docs/images' };
 const CHINESE = { locale: 'zh-CN', folder: 'docs/images/zh-CN' };
+const WORDINGS = productWordings();
 
 /** Saves a page of a running FTL with a palette of few colours, which takes a quarter of the bytes. */
 export async function takePicture(browser: Browser, url: string, picture: Picture): Promise<void> {
@@ -32,7 +35,7 @@ export async function takePicture(browser: Browser, url: string, picture: Pictur
     await page.goto(url + path);
     await page.locator(ready).first().waitFor();
     await act?.(page);
-    await page.locator('.ant-skeleton').first().waitFor({ state: 'hidden' });
+    await page.locator('.ant-skeleton, [aria-busy="true"]').first().waitFor({ state: 'hidden' });
     await page
       .getByText(/FTL is behind|FTL 进度落后/)
       .first()
@@ -44,6 +47,11 @@ export async function takePicture(browser: Browser, url: string, picture: Pictur
       join(ROOT, folder, `${name}.png`),
       execFileSync('pngquant', ['--nofs', '--strip', '128', '-'], { input }),
     );
+    const text = await page
+      .locator(typeof frame === 'number' ? 'body' : frame)
+      .first()
+      .innerText();
+    savePicturedWordings(`${folder}/${name}.png`, wordingsIn(text, WORDINGS));
     process.stdout.write(`${folder}/${name}.png\n`);
   }
 }

@@ -17,11 +17,13 @@ import { openChromium } from '../browser/chromium.ts';
 import { codeBlocks, commandsOf } from '../unit/docs/codeBlocks.ts';
 import { PAGES, readPage } from '../unit/docs/pages.ts';
 import { type Picture, takePicture } from './camera.ts';
+import { questionPath } from '#trace/pagePaths.ts';
 import { ExampleTerminal } from './exampleTerminal.ts';
 import { liveExamples } from './transcripts.ts';
 import { writeOutputs } from './writeOutputs.ts';
 
 const GRAPH = '.graph[data-fitted="true"]';
+const HABIT = '.entry[data-source="habits"]';
 const PATIENCE_S = 240;
 const TOKEN = '/assets/mychannel/token';
 const GOODS = '/keys/mychannel/goods';
@@ -34,9 +36,14 @@ async function previewRule(page: Page): Promise<void> {
 
 const followBack = (page: Page) => page.getByRole('button', { name: /largest flow back|追溯最大/ }).click();
 
+async function sumByPayee(page: Page): Promise<void> {
+  await page.locator('.starting-points').getByRole('button', { name: 'to', exact: true }).click();
+  await page.locator('.answer-groups').waitFor();
+}
+
 const OF_DATA: readonly Picture[] = [
   { name: 'trajectory', path: '/networks/recording/trace/be8ab01d', ready: GRAPH, frame: '.trajectory', isTranslated },
-  { name: 'key', path: '/networks/recording/keys/mychannel/basic?key=asset23', ready: '.key-history', frame: 640 },
+  { name: 'key', path: '/networks/recording/keys/mychannel/basic?key=asset23', ready: '.key-history', frame: 1000 },
   { name: 'changes', path: '/networks/recording/changes', ready: 'main table, main li', frame: 700 },
   { name: 'register', path: '/networks/recording/audit', ready: 'main table', frame: 700 },
   {
@@ -67,8 +74,16 @@ const whileHealthy = (txId: string): Picture[] => [
   { name: 'statement', path: `${TOKEN}/statement?account=dara`, ready: 'main table', frame: 640, isTranslated },
   { name: 'mapping', path: `${TOKEN}?view=mapping`, ready: '.mapping-preview', frame: 1000 },
   { name: 'flow', path: `${TOKEN}/flow?account=dara`, ready: GRAPH, frame: 600, act: followBack, isTranslated },
-  { name: 'lineage', path: `${GOODS}?key=beans-1`, ready: GRAPH, frame: 880 },
-  { name: 'recall', path: `${GOODS}?key=cherries-3`, ready: GRAPH, frame: 640, isTranslated },
+  { name: 'lineage', path: `${GOODS}?key=beans-1`, ready: GRAPH, frame: '.panel.lineage' },
+  { name: 'recall', path: `${GOODS}?key=cherries-3`, ready: GRAPH, frame: '.panel.lineage', isTranslated },
+  {
+    name: 'question',
+    path: questionPath({ from: { chaincode: 'token', of: 'events', name: 'Transfer' } }),
+    ready: '.starting-points',
+    frame: 900,
+    act: sumByPayee,
+    isTranslated,
+  },
   {
     name: 'life-cycle',
     path: '/state?chaincode=goods&view=life-cycle&field=status&q=key:cherries-*',
@@ -83,15 +98,15 @@ const whileHealthy = (txId: string): Picture[] => [
     act: previewRule,
     isTranslated,
   },
+  { name: 'dashboard', path: '/dashboard', ready: HABIT, frame: 1100, isTranslated },
+  { name: 'dashboard-top', path: '/dashboard', ready: HABIT, frame: 720, isTranslated },
+  { name: 'report', path: '/reports/period?range=15m', ready: '.doc-report', frame: 900, isTranslated },
 ];
 const whileDown = (incident: string): Picture[] => [
   { name: 'overview', path: '/', ready: '.band', frame: 860, isTranslated },
   { name: 'incident', path: `/incidents/${incident}`, ready: '.lane-call', frame: 800, isTranslated },
   { name: 'alerts', path: '/alerts', ready: '.item-row', frame: 520 },
   { name: 'network', path: '/network', ready: GRAPH, frame: '.network-main' },
-];
-const AFTERWARDS: readonly Picture[] = [
-  { name: 'report', path: '/reports/period?range=15m', ready: '.doc-report', frame: 760, isTranslated },
 ];
 
 const names = process.argv.slice(2);
@@ -160,7 +175,7 @@ async function takeOfDemonstration(): Promise<void> {
     await firstOf('traces?q=cc:goods key:bag-14 fn:Ship state:valid');
     await runNextCommand();
     await take(await ftl.url, whileHealthy(txId));
-    if (![...whileDown(''), ...AFTERWARDS].some(isWanted)) {
+    if (!whileDown('').some(isWanted)) {
       return;
     }
 
@@ -171,7 +186,6 @@ async function takeOfDemonstration(): Promise<void> {
 
     await runNextCommand();
     await firstOf('incidents?open=false&kind=node_down');
-    await take(await ftl.url, AFTERWARDS);
     await writeLiveOutputs(await ftl.url, folder.path);
   } finally {
     await ftl.end();
@@ -181,6 +195,6 @@ async function takeOfDemonstration(): Promise<void> {
 if (OF_DATA.some(isWanted)) {
   await takeOfData();
 }
-if ([...whileHealthy(''), ...whileDown(''), ...AFTERWARDS].some(isWanted)) {
+if ([...whileHealthy(''), ...whileDown('')].some(isWanted)) {
   await takeOfDemonstration();
 }

@@ -48,14 +48,8 @@ function warn(message: string): void {
 }
 
 function commandOf(name: PartName): string {
-  const { command, full, quick, usesElasticsearch } = PARTS[name];
-  const words = [command, values.quick ? quick : full];
-  if (usesElasticsearch && 'notThere' in startablePlace()) {
-    warn(`Skipped Elasticsearch in ${name}: it needs a JDK and Maven`);
-  } else if (usesElasticsearch) {
-    words.push('--elasticsearch');
-  }
-  return words.join(' ');
+  const { command, full, quick } = PARTS[name];
+  return `${command} ${values.quick ? quick : full}`;
 }
 
 async function runPart(name: PartName): Promise<void> {
@@ -89,6 +83,8 @@ for (const [at, name] of names.entries()) {
   console.error(`\n== ${at + 1} of ${names.length}: ${name}, ${PARTS[name].question}`);
   if (PARTS[name].needsGo && !process.env['FABRIC_BIN']) {
     warn(`Skipped ${name}: set FABRIC_BIN to the folder of Go Fabric's programs`);
+  } else if (PARTS[name].needsElasticsearch && 'notThere' in startablePlace()) {
+    warn(`Skipped ${name}: Elasticsearch needs a JDK and Maven`);
   } else {
     await runPart(name);
   }

@@ -38,7 +38,7 @@ function copyOfFilled(store: string): string {
 }
 
 // As `npm ci` does. The baseline is not bundled, so it still costs what it did in earlier releases.
-await bundleCommands(new URL('../../app/cli/main.ts', import.meta.url));
+await bundleCommands();
 // The first import fills the cache of compiled code.
 await run('first', 'import', block);
 const { ms: importMs } = await run('filled', 'import', ...files);

@@ -1,5 +1,5 @@
 /**
- * What a transaction costs until it is searchable, in this checkout and in another one, and the sizing table that follows from it:
+ * What a transaction costs until it is searchable, in this checkout and in another one:
  *
  *     node test/perf/cost.ts [--before CHECKOUT] [--go 10000] [--own 20000] [--large 5000] [--overview 250000] [--times 10]
  *                            [--rate 1000] [--elasticsearch] [--json]
@@ -23,7 +23,6 @@ import { parseArgs } from 'node:util';
 import { ElasticsearchNode } from '../kit/elasticsearch/elasticsearch.ts';
 import { type Cost, measureRuns } from './cost/follower.ts';
 import { parsingCost } from './cost/parsingCost.ts';
-import { sizingTable } from './cost/sizing.ts';
 import { generatedNetwork, liveNetwork, replayedNetwork, type Source } from './cost/sources.ts';
 import { firstOverview } from './firstOverview.ts';
 import { BLOCK_SIZE, generatedBlock } from './generateRecords.ts';
@@ -123,12 +122,10 @@ function cpuCell({ ms, nodesMs }: Cost): string {
   return `${ms.toFixed(3)} ms${share}`;
 }
 
-const unitCost = ({ ms, clusterMs, bytes }: Cost): UnitCost => ({ ms, clusterMs, bytes });
-
-type SqliteFigures = Omit<CostFigures, 'elasticsearch'>;
+const unitCost = ({ ms, bytes }: Cost): UnitCost => ({ ms, bytes });
 
 /** Prints the rows of a network. @returns the figures of this checkout's last run */
-async function measure({ title, source, sizes, isGenerated }: Network): Promise<SqliteFigures> {
+async function measure({ title, source, sizes, isGenerated }: Network): Promise<CostFigures> {
   const into = mkdtempSync(join(folder, 'network-'));
   const followers = checkouts.map((checkout, at) => ({ checkout, folder: join(into, `ftl${at}`) }));
   const costs = await measureRuns(source(join(into, 'source')), followers, sizes);
@@ -190,7 +187,7 @@ try {
     '---',
     checkouts.map(() => '---:'),
   );
-  const measured: SqliteFigures[] = [];
+  const measured: CostFigures[] = [];
   for (const network of networks) {
     measured.push(await measure(network));
   }
@@ -205,17 +202,14 @@ try {
   }
   const [first] = networks;
   if (first !== undefined) {
-    const elasticsearch = cluster === undefined ? null : unitCost(await measureInCluster(first, cluster));
-    const figures: CostFigures = { ...measured[0]!, elasticsearch };
-    if (elasticsearch !== null) {
-      const { ms, clusterMs } = elasticsearch;
+    if (cluster !== undefined) {
+      const { ms, clusterMs } = await measureInCluster(first, cluster);
       printRow(`${first.title}, in Elasticsearch`, [
         `${ms.toFixed(3)} ms, and ${clusterMs.toFixed(3)} ms of the cluster`,
       ]);
     }
-    console.log(`\nSizing for: ${first.title}\n\n${sizingTable(figures.sqlite, elasticsearch).join('\n')}`);
     if (values.json) {
-      console.log(JSON.stringify(figures));
+      console.log(JSON.stringify(measured[0]));
     }
   }
 } finally {

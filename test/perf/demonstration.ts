@@ -1,10 +1,14 @@
-// Runs what `npm start` runs, and compares each incident with the failures that its load plants.
+// Runs what `npm start` runs, adds the failures of `ftl network load`, and compares each incident with these failures.
 // node test/perf/demonstration.ts [--runs 1] [--seconds 180]
+import { ok } from 'node:assert';
 import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import { DEFAULT_MIX } from '#localnet/load/mix.ts';
+import { waitUntil } from '#localnet/waitUntil.ts';
 import { IncidentList } from '#server/incidents/schemas.ts';
 import { TraceList } from '#server/traces/schemas.ts';
 import { createDemonstration } from '#test/kit/processes/demonstration.ts';
+import { runFtl } from '#test/kit/processes/ftlProcess.ts';
 import { spawnServing } from '#test/kit/processes/servingFtl.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import type { z } from 'zod';
@@ -53,6 +57,15 @@ const PLANTED: Readonly<Record<string, Planted>> = {
 
 const POLL_MS = 5000;
 
+/** The demonstration is in order by itself. This load adds the failures that the default mix has at its three operations a second. */
+function failingLoad(seconds: number): string[] {
+  const weights = Object.entries(DEFAULT_MIX).filter(([name]) => name in PLANTED);
+  const sumOf = (some: typeof weights) => some.reduce((sum, [, weight]) => sum + weight, 0);
+  const rate = (3 * sumOf(weights)) / sumOf(Object.entries(DEFAULT_MIX));
+  const mix = weights.map((entry) => entry.join('=')).join(',');
+  return ['network', 'load', '--gateway', '--mix', mix, '--rate', String(rate), '--duration', String(seconds)];
+}
+
 /** Lists what is false about an incident. Null if it has only delayed calls, which a busy machine may really have delayed. */
 function mistakesOf({ kind, nodes, place, cause, clues: [clue] }: Incident, calls: readonly Call[]): string[] | null {
   if (calls.length > 0 && calls.every(({ state }) => state === 'valid' || state === 'query')) {
@@ -86,6 +99,12 @@ async function run(seconds: number): Promise<Set<string>> {
   try {
     const url = await ftl.url;
     const get = async (path: string): Promise<unknown> => (await fetch(`${url}/api/v1/${path}`)).json();
+    await waitUntil(async () => ok(ftl.printed().includes('Network: ready')), {
+      what: 'the demonstration',
+      timeoutMs: 600_000,
+      signal: new AbortController().signal,
+    });
+    const load = runFtl(failingLoad(seconds), { cwd: folder.path });
     for (const until = Date.now() + seconds * 1000; Date.now() < until; await setTimeout(POLL_MS)) {
       for (const incident of IncidentList.parse(await get('incidents')).items) {
         // The incident may have been withdrawn since it was listed.
@@ -96,6 +115,10 @@ async function run(seconds: number): Promise<Set<string>> {
           lines.add(`${verdict}: ${[incident.title, ...(mistakes ?? [])].join('; ')}`);
         }
       }
+    }
+    const { status, stderr } = await load;
+    if (status !== 0) {
+      throw new Error(`the load ended with status ${status}: ${stderr}`);
     }
     const { items } = TraceList.parse(await get('traces?limit=1000'));
     const counts = Object.entries(PLANTED).map(([name, { isCall }]) => `${items.filter(isCall).length} ${name}`);

@@ -1,7 +1,7 @@
 /**
  * Repeats the experiments of the Fabric and FastFabric papers: `node test/perf/papers.ts [NAME…] [--quick]`. Without a name it runs all.
  *
- * It stores each result in papers/results/, and writes the tables and charts of docs/internals/experiments.md from them. `--quick` only shows
+ * It stores each result in papers/results/, and writes the tables and charts of docs/nodes/experiments.md from them. `--quick` only shows
  * that the experiments work: it prints tiny runs, and writes nothing.
  */
 import { writeFileSync } from 'node:fs';

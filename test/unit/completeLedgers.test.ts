@@ -107,6 +107,21 @@ const QUESTIONS = [
   'report',
 ];
 
+/** The report also says in sentences what its list "Worth a look" leaves out. These reasons are true, and do not doubt the ledger. */
+const OTHER_REASONS = [
+  'No rule is defined',
+  'The register of expected participants is empty',
+  'FTL recognises no payments in it',
+  'is not compared with its own history',
+];
+
+function doubtOf(gap: string | { kind: string }): string[] {
+  if (typeof gap !== 'string') {
+    return [gap.kind];
+  }
+  return OTHER_REASONS.some((reason) => gap.includes(reason)) ? [] : [gap];
+}
+
 function blockOf(maker: BlockMaker, entries: readonly Entry[]): Uint8Array {
   const block = common.Block.deserializeBinary(maker.next(entries.map(([envelope]) => envelope)));
   const metadata = block.getMetadata()!;
@@ -131,8 +146,9 @@ async function doubtsAbout(folder: string, chaincodes: readonly string[], questi
     const text = await response.text();
     expect(response.status, `${question}: ${text}`).toBe(200);
     JSON.parse(text, (name, value: unknown) => {
-      if ((name === 'omissions' || name === 'gaps') && Array.isArray(value) && value.length > 0) {
-        (doubts[question] ??= []).push(...value.map(({ kind }: { kind: string }) => kind));
+      const found = (name === 'omissions' || name === 'gaps') && Array.isArray(value) ? value.flatMap(doubtOf) : [];
+      if (found.length > 0) {
+        (doubts[question] ??= []).push(...found);
       }
       return value;
     });
@@ -166,4 +182,9 @@ test('still misses the call of an application whose contents were not collected'
   expect(await doubtsAbout(folder, ['sacks'], questions)).toEqual(
     Object.fromEntries(questions.map((one) => [one, ['contents']])),
   );
+});
+
+test('has no doubts about the file of a party if transactions cannot be decoded', async () => {
+  const ledger = ledgerWith(ODDITIES['transactions that cannot be decoded']!);
+  expect(await doubtsAbout(ledger, ['*'], ['case?value=Org1MSP'])).toEqual({});
 });

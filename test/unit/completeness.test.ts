@@ -113,7 +113,7 @@ test('a pause of a client is not unusual if it spans unread blocks', async () =>
 
 test('the terminal gets one line for each step of the backfill', async () => {
   const server = await serve();
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   onTestFinished(() => void vi.useRealTimers());
   const lines: string[] = [];
   const stop = watchCompleteness(

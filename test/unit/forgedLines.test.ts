@@ -118,7 +118,12 @@ it('reports a crash in the last line of a followed log after waiting one second'
   const batcher = new Batcher(BATCHER_DEFAULTS);
   const intake = new StreamIntake(
     { key: null, name: 'peer0', file: () => '', position: () => ({}), lineNumber: () => 0 },
-    { decoder: create(), batcher, metrics: { lines: { inc() {} }, bytes: { inc() {} } } } as unknown as IntakeModules,
+    {
+      decoder: create(),
+      batcher,
+      afterReading: (work: () => void) => work(),
+      metrics: { lines: { inc() {} }, bytes: { inc() {} } },
+    } as unknown as IntakeModules,
   );
   intake.text(QUOTING, 0);
   intake.text('panic: nil map', 0);

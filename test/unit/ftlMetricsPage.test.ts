@@ -33,7 +33,7 @@ describe('the page of FTL’s own metrics', () => {
   });
 
   it('this page and the nodes’ page together list every FTL metric that the rules use', () => {
-    const nodes = readFileSync(inCheckout('docs/reference/metrics.md'), 'utf8');
+    const nodes = readFileSync(inCheckout('docs/nodes/metrics.md'), 'utf8');
     const asked = RULES.flatMap(({ expr }) => selectorsOf(expr)).map(({ name }) => name);
     const ours = asked.filter((name) => name.startsWith('ftl_'));
     expect(ours.length).toBeGreaterThan(5);

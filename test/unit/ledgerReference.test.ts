@@ -62,6 +62,14 @@ test('answers as a replay of the whole ledger does, or names an omission that ap
   expect(await lackingAfter('assets', 200, wanted)).toEqual([]);
 });
 
+test('follows payments to oneself, private balances and a fallback holder as a replay does', async () => {
+  const wanted = [
+    ...exactly('overview', 'transfers', 'holders', 'statement', 'patterns'),
+    ...omissions('private_balances'),
+  ];
+  expect(await lackingAfter('holders', 60, wanted)).toEqual([]);
+});
+
 test('lists the changes and life cycles of a workflow as a replay does, or names an omission that applies', async () => {
   const wanted = [...exactly('changes', 'lifeCycle'), ...omissions(...DAMAGE, 'earlier_version')];
   expect(await lackingAfter('workflows', 60, wanted)).toEqual([]);
@@ -87,4 +95,24 @@ test('doubts a sum whose record was last written in a block that only the logs s
 test('takes no order for goods if keys have no prefix, and names both the mask and the cut of a value', async () => {
   const counts = await compareLedgers(inMemory, 'goods', [1143, 1196, 1222], 500);
   expect(counts.get('omission cut')).toBeGreaterThan(0);
+});
+
+test('takes no wallet, setting or certificate for goods, and no input for an output, on short ledgers', async () => {
+  const counts = await compareLedgers(
+    inMemory,
+    'goods',
+    [1090, 1166, 1175, 1234, 417, 476, 697, 1453, 1914, 2672, 2832, 3296],
+    500,
+  );
+  expect(counts.get('links followed')).toBeGreaterThan(0);
+});
+
+test('judges lineage rightly after merges, and after retention of the last block', async () => {
+  const counts = await compareLedgers(
+    inMemory,
+    'goods',
+    [730506, 730759, 730907, 2114, 1889, 2544, 4172, 840222, 840532],
+    500,
+  );
+  expect(counts.get('omission retention')).toBeGreaterThan(0);
 });

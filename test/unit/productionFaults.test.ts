@@ -5,6 +5,7 @@ import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { PeriodReport } from '#diagnosis/report/periodReport.ts';
 import { readChanges } from '#server/changes/routes.ts';
 import { Journal } from '#server/journal/journal.ts';
+import { REPORT_EXAMPLE } from '#server/report/example.ts';
 import { readReport } from '#server/report/readReport.ts';
 import { reportHtml } from '#server/report/reportHtml.ts';
 import type { UserStore } from '#store/traceStore.ts';
@@ -41,7 +42,13 @@ let updates: Awaited<ReturnType<typeof readChanges>>;
 
 beforeAll(async () => {
   views.all = await incidentsIn([pathOf('logs'), pathOf('metrics.om.gz')], async (store) => {
-    const sources = { store, journal: new Journal(store), ruleStates: async () => [], version: '1' };
+    const sources = {
+      store,
+      journal: new Journal(store),
+      ruleStates: async () => [],
+      readDashboard: async () => REPORT_EXAMPLE.dashboard,
+      version: '1',
+    };
     report = await readReport(sources, { from: FAULTS[0]!.from, to: '2026-12-31T02:01:00Z' }, Date.parse('2027'));
     updates = await readChanges(store, { channel: 'trade' });
   });

@@ -7,7 +7,7 @@ import type { Surroundings } from './surroundings.ts';
 /**
  * Counts of transactions vary far more than a Poisson law allows, and amounts have heavy tails. So the rules assume no distribution. They
  * compare with the identity's highest earlier value, which a reader can also check. One earlier extreme would hide much, so a smaller
- * excess (`near`) is enough where the identity's average confirms it. docs/audit/changes.md repeats the main numbers.
+ * excess (`near`) is enough where the identity's average confirms it. docs/audit/participants.md has the main numbers.
  */
 export const THRESHOLDS = {
   history: { days: 14, transactions: 30 },

@@ -34,7 +34,7 @@ export function configChanges(evidence: ConfigEvidence): RuleChange[] {
   const now = config.value;
   if (config.block === 0) {
     const members = { list: [...new Set(now.organizations.map(({ msp }) => msp))] };
-    return [{ kind: 'member', text: TEXTS.created({ members }) }];
+    return [{ kind: 'member', effect: 'founds', text: TEXTS.created({ members }) }];
   }
   const old = configs.find(({ value }) => value.sequence === now.sequence - 1)?.value ?? null;
   const compared = old === null ? [] : [...memberChanges(old, now), ...consenterChanges(old, now)];
@@ -62,21 +62,24 @@ const membersOf = ({ organizations }: ChannelConfig, role: string): string[] =>
 
 const without = (all: readonly string[], some: readonly string[]): string[] => all.filter((one) => !some.includes(one));
 
+const joins = (text: Text): RuleChange => ({ kind: 'member', effect: 'joins', text });
+const ofMembers = (text: Text): RuleChange => ({ kind: 'member', text });
+
 function memberChanges(old: ChannelConfig, now: ChannelConfig): RuleChange[] {
   const [was, is] = [membersOf(old, 'application'), membersOf(now, 'application')];
   const [ordered, orders] = [membersOf(old, 'orderer'), membersOf(now, 'orderer')];
-  const texts = [
-    ...without(is, was).map((msp) => TEXTS.joined({ msp })),
-    ...without(was, is).map((msp) => TEXTS.left({ msp })),
-    ...without(orders, ordered).map((msp) => TEXTS.joinedOrdering({ msp })),
-    ...without(ordered, orders).map((msp) => TEXTS.leftOrdering({ msp })),
+  const changes = [
+    ...without(is, was).map((msp) => joins(TEXTS.joined({ msp }))),
+    ...without(was, is).map((msp) => ofMembers(TEXTS.left({ msp }))),
+    ...without(orders, ordered).map((msp) => joins(TEXTS.joinedOrdering({ msp }))),
+    ...without(ordered, orders).map((msp) => ofMembers(TEXTS.leftOrdering({ msp }))),
   ];
   const implicit = now.endorsement?.implicit;
   if (implicit !== undefined && implicit === old.endorsement?.implicit && was.length !== is.length) {
     const [needed, neededBefore] = [thresholdOf(implicit, is.length), thresholdOf(implicit, was.length)];
-    texts.push(TEXTS.threshold({ needed, count: is.length, neededBefore, countBefore: was.length }));
+    changes.push(ofMembers(TEXTS.threshold({ needed, count: is.length, neededBefore, countBefore: was.length })));
   }
-  return texts.map((text) => ({ kind: 'member', text }));
+  return changes;
 }
 
 function consenterChanges(old: ChannelConfig, now: ChannelConfig): RuleChange[] {
@@ -99,12 +102,12 @@ function revocationChanges({ config: { block, value }, revocations, holderOf }: 
     ...byOrganization(
       revocations.filter((one) => one.isNew && one.block === block),
       TEXTS.revoked,
-    ),
+    ).map((text): RuleChange => ({ kind: 'revocation', text })),
     ...byOrganization(
       revocations.filter((one) => one.lifted?.block === block && isMember(one)),
       TEXTS.unrevoked,
-    ),
-  ].map((text) => ({ kind: 'revocation', text }));
+    ).map((text): RuleChange => ({ kind: 'revocation', effect: 'opens', text })),
+  ];
 }
 
 const policiesOf = ({ endorsement, organizations }: ChannelConfig) =>
@@ -159,7 +162,8 @@ function describe(of: ConfigChange, old: ChannelConfig | null, now: ChannelConfi
     // A missing `after` means that both texts were equal. Otherwise the previous configuration, and so the old text, is unknown.
     const changed = after === undefined ? TEXTS.policyRewritten : TEXTS.unknown;
     const sentence = change === 'added' ? TEXTS.policyAdded : change === 'removed' ? TEXTS.policyRemoved : changed;
-    return { kind, policy, text: sentence({ policy }), ...values };
+    const mayOpen = change === 'removed' || (change === 'changed' && after !== undefined);
+    return { kind, policy, text: sentence({ policy }), ...(mayOpen && { effect: 'may_open' }), ...values };
   }
   if (kind === 'group') {
     return change === 'changed'
@@ -169,7 +173,7 @@ function describe(of: ConfigChange, old: ChannelConfig | null, now: ChannelConfi
   if (name === 'MSP' || name === 'ACLs') {
     return name === 'MSP'
       ? { kind: 'member', text: TEXTS.msp({ name: parent }) }
-      : { kind: 'policy', text: TEXTS.acls(), ...values };
+      : { kind: 'policy', effect: 'may_open', text: TEXTS.acls(), ...values };
   }
   if (CONSENTERS.test(path)) {
     const isDetail = old !== null && change === 'changed' && (after === undefined || after.includes('='));

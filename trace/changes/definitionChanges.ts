@@ -19,7 +19,12 @@ export function definitionChanges({ block, value: now }: Committed, history: Cha
   if (old === undefined) {
     const text = sequence === 1 ? TEXTS.deployed({ name, version }) : TEXTS.defined({ name, sequence, version });
     return [
-      { kind: 'chaincode', text, ...(policy && { after: policy.expression }) },
+      {
+        kind: 'chaincode',
+        text,
+        ...(sequence === 1 && { effect: 'deploys' }),
+        ...(policy && { after: policy.expression }),
+      },
       ...collectionChanges(now),
       ...(sequence === 1 ? [] : [{ kind: 'unknown', text: TEXTS.noEarlierDefinition() } as const]),
     ];

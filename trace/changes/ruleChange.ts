@@ -17,6 +17,8 @@ export const CHANGE_KINDS = [
 export interface RuleChange {
   readonly kind: (typeof CHANGE_KINDS)[number];
   readonly text: Text;
+  /** Marks the set-up of a channel or chaincode, a new member, and a change that admits more signers, or may do so, but has no `strength`. */
+  readonly effect?: 'founds' | 'deploys' | 'joins' | 'opens' | 'may_open';
   /** Identifies the policy or setting within its channel. Only a change with an element can be undone. */
   readonly element?: string;
   /** The name of the policy, as the subject of a sentence. */

@@ -15,6 +15,15 @@ const CUT = text('{"a":', { cut: true, size: 9000 });
 it.each<[string, Side, Side, string]>([
   ['a changed field', json('{"Owner":"Max","Value":3}'), json('{"Value":3,"Owner":"Zoe"}'), 'Owner: Max → Zoe'],
   ['added and removed fields', json('{"a":[1]}'), json('{"b":{"c":""}}'), 'b.c: (none) → "", a[0]: 1 → (none)'],
+  [
+    'a list that was emptied',
+    json('{"a":[{"b":1,"c":2},3]}'),
+    json('{"a":[]}'),
+    'a: (2 entries) → [], a[0].b: 1 → (none), a[0].c: 2 → (none), a[1]: 3 → (none)',
+  ],
+  ['the first entry of a list', json('{"a":[]}'), json('{"a":[1]}'), 'a[0]: (none) → 1, a: [] → (1 entry)'],
+  ['null that became an object', json('{"a":null}'), json('{"a":{"b":1}}'), 'a.b: (none) → 1, a: null → (1 entry)'],
+  ['a new empty list', json('{"ab":[1]}'), json('{"ab":[1],"a":[]}'), 'a: (none) → []'],
   ['a number that became a string', json('{"a":5}'), json('{"a":"5"}'), 'a: 5 → "5"'],
   [
     'numbers too large for a double',

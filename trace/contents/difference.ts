@@ -1,5 +1,7 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import type { ContentValue } from '../record/contents.ts';
 import { flatten, type JsonScalar, keptJson, scalarsOf, wholeJson } from './flatten.ts';
+import { parentsOf } from './places.ts';
 import { isNumbered } from './protobuf/numberedFields.ts';
 
 /** One field of a JSON or protobuf value, before and after a write. */
@@ -13,6 +15,8 @@ export interface FieldChange {
   readonly after?: string;
   /** The sides whose value is masked. */
   readonly masked?: readonly ('before' | 'after')[];
+  /** The side that has a filled array or object here, with its number of entries. Its text is `[…]` or `{…}`, and its fields are listed too. */
+  readonly filled?: { readonly side: 'before' | 'after'; readonly entries: number };
 }
 
 /** A side of a write: a value, null if the key does not exist, undefined if that is unknown. */
@@ -31,7 +35,7 @@ export function fieldChanges(before: Side, after: Side): FieldChange[] | null {
     return null;
   }
   const [old, now] = [fieldsOf(before), fieldsOf(after)];
-  return [...new Set([...now.keys(), ...old.keys()])].map((place) => changeOf(place, old.get(place), now.get(place)));
+  return compare([...new Set([...now.keys(), ...old.keys()])], old, now);
 }
 
 /**
@@ -49,14 +53,57 @@ export function leadingChanges(before: Side, after: Side): FieldChange[] | null 
     return null;
   }
   const [old, now] = [fieldsOf(before), fieldsOf(after)];
-  return [...new Set([...now.keys(), ...old.keys()])]
-    .filter((place) => (old.has(place) || !before?.cut) && (now.has(place) || !after.cut))
-    .map((place) => changeOf(place, old.get(place), now.get(place)));
+  const places = [...new Set([...now.keys(), ...old.keys()])].filter(
+    (place) => (old.has(place) || !before?.cut) && (now.has(place) || !after.cut),
+  );
+  return compare(places, old, now);
+}
+
+function compare(places: readonly string[], old: Fields, now: Fields): FieldChange[] {
+  const [earlier, later] = [readerOf(old), readerOf(now)];
+  return places.map((place) => changeOf(place, earlier(place), later(place)));
+}
+
+/** A filled array or object is not a field itself. It must not read as absent where the other side has `[]`, `null` or another scalar. */
+function readerOf(fields: Fields): (place: string) => Field | undefined {
+  let containers: Map<string, Set<string>> | undefined;
+  return (place) => {
+    const field = fields.get(place);
+    const entries = field ? undefined : (containers ??= entriesByContainer(fields)).get(place);
+    if (entries === undefined) {
+      return field;
+    }
+    const [first] = entries;
+    return {
+      text: first![place.length] === '[' ? '[…]' : '{…}',
+      isString: false,
+      isMasked: false,
+      entries: entries.size,
+    };
+  };
+}
+
+/** The places of the direct entries of each filled array and object. */
+function entriesByContainer(fields: Fields): Map<string, Set<string>> {
+  const containers = new Map<string, Set<string>>();
+  for (const place of fields.keys().filter((one) => one !== '')) {
+    let container = '';
+    for (const entry of [...parentsOf(place), place]) {
+      getOrMake(containers, container, () => new Set()).add(entry);
+      container = entry;
+    }
+  }
+  return containers;
 }
 
 function changeOf(place: string, before: Field | undefined, after: Field | undefined): FieldChange {
   const masked = [...(before?.isMasked ? (['before'] as const) : []), ...(after?.isMasked ? (['after'] as const) : [])];
-  const about = { place, ...(masked.length > 0 && { masked }) };
+  const entries = before?.entries ?? after?.entries;
+  const about: Pick<FieldChange, 'place' | 'masked' | 'filled'> = {
+    place,
+    ...(masked.length > 0 && { masked }),
+    ...(entries !== undefined && { filled: { side: before?.entries ? 'before' : 'after', entries } }),
+  };
   if (before === undefined || after === undefined) {
     return {
       ...about,
@@ -99,8 +146,13 @@ export function changeLine(before: Side, after: Side): string {
   if (fields === null) {
     return `${valueLine(before)} → ${valueLine(after)}`;
   }
-  const [was, is] = [before, after].map((side) => (isNumbered(side) ? '(none or 0)' : '(none)'));
-  const changed = fields.filter(isChange).map((one) => `${one.place}: ${one.before ?? was} → ${one.after ?? is}`);
+  const shown = ({ filled, ...texts }: FieldChange, side: 'before' | 'after') =>
+    filled?.side === side
+      ? `(${filled.entries} ${filled.entries === 1 ? 'entry' : 'entries'})`
+      : (texts[side] ?? (isNumbered(side === 'before' ? before : after) ? '(none or 0)' : '(none)'));
+  const changed = fields
+    .filter(isChange)
+    .map((one) => `${one.place}: ${shown(one, 'before')} → ${shown(one, 'after')}`);
   if (leading !== null) {
     return `${changed.join(', ') || 'no visible change in the leading fields'} (cut, more may have changed)`;
   }
@@ -136,7 +188,11 @@ interface Field {
   readonly text: string;
   readonly isString: boolean;
   readonly isMasked: boolean;
+  /** Present for a filled array or object. */
+  readonly entries?: number;
 }
+
+type Fields = ReadonlyMap<string, Field>;
 
 const isJsonOrNull = (value: Side): value is ContentValue | null =>
   value === null || (value !== undefined && wholeJson(value) !== undefined);

@@ -1,7 +1,5 @@
-import { hasMasks } from '../checkpoints/maskMarks.ts';
 import { isContents, withoutValue } from '../findings/endorserResults.ts';
 import { withMessage } from '../findings/withMessages.ts';
-import type { AnyReader } from '../reader.ts';
 import type { StoredRecord, TraceRecord } from '../record/record.ts';
 import { hasValue, mapValues } from '../texts/mapValues.ts';
 import type { Finding, Trace } from '../trace.ts';
@@ -32,14 +30,6 @@ export function traceWithoutValues(trace: Trace): Trace {
 
 /** Whether a finding quotes an endorsed value. It may do so even if the log does not name the endorsers. */
 const quotesValue = ({ text }: Finding): boolean => text !== undefined && hasValue(text, isContents);
-
-/**
- * With any mask, the values are withheld as a whole. Logs cut them, and name neither the other values of the transaction nor the
- * chaincodes that it called, so no part is known to be free of masked values.
- */
-export async function maskedTrace(store: AnyReader, trace: Trace): Promise<Trace> {
-  return (await hasMasks(store)) ? traceWithoutValues(trace) : trace;
-}
 
 export const hasValues = ({ ftl: { difference } }: TraceRecord): boolean =>
   (difference?.initial ?? difference?.invoked) !== undefined;

@@ -233,6 +233,19 @@ function scan(json: string, isLeaf: LeafTest | undefined, maxPlace: number, room
 const MAX_DEPTH = 16;
 const EMPTY = /[[{]\s*[\]}]/y;
 
+/** The end of the scalar that begins at a position of valid JSON. It is that position itself if something else begins there. */
+export function endOfScalar(json: string, start: number): number {
+  const character = json[start] ?? '';
+  if (character === '"') {
+    return endOfString(json, start);
+  }
+  if (character === '{' || character === '[') {
+    EMPTY.lastIndex = start;
+    return EMPTY.test(json) ? EMPTY.lastIndex : start;
+  }
+  return character <= ' ' || character === ']' ? start : endOfLiteral(json, start);
+}
+
 function endOfLiteral(json: string, start: number): number {
   let at = start + 1;
   while (at < json.length && !' \t\r\n,]}'.includes(json[at] as string)) {

@@ -81,7 +81,7 @@ export type ForwardReason = (typeof FORWARD_REASONS)[number];
 
 export const STREAM_FAULTS = ['hash', 'order', 'inserted', 'seal', 'end'] as const;
 
-/** Result of checking the numbers and hashes of a node's record stream (docs/audit/record-chain.md). */
+/** Result of checking the numbers and hashes of a node's record stream (docs/reference/record-chain.md). */
 export const StreamCheck = z.looseObject({
   /** ID of the stream, which changes with each start of the node: `ftl.stream` of its records. */
   stream: z.string(),

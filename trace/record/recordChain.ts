@@ -17,14 +17,14 @@ export function chainStart(node: string, stream: string): string {
   return hash('sha256', `ftl-record-chain\n${node}\n${stream}\n`, 'hex');
 }
 
-/** @param content a record's line without its `chain` and without its line feed; see docs/audit/record-chain.md */
+/** @param content a record's line without its `chain` and without its line feed; see docs/reference/record-chain.md */
 export function nextChain(before: string, content: string): string {
   return hash('sha256', `${before}${content}`, 'hex');
 }
 
 /**
  * Numbers the lines of a stream and chains each to the previous one, so that removed, inserted or changed lines are detected
- * (docs/audit/record-chain.md defines which bytes are hashed).
+ * (docs/reference/record-chain.md defines which bytes are hashed).
  */
 export class RecordChain {
   readonly node: string;

@@ -30,15 +30,29 @@ export interface RuleMatch
   };
 }
 
+/** A row or group that the answer to a rule's question has gained. */
+export interface GainedRow {
+  /** Whether the latest answer has it. */
+  readonly state: 'present' | 'left' | 'unknown';
+  /** It was in the rule's first answer, so it raises no alert. */
+  readonly isEarlier: boolean;
+  /** The last blocks of the answer that gained it. */
+  readonly blocks: readonly { readonly channel: string; readonly block: number }[];
+  /** The cells that name it, while it is present. */
+  readonly cells?: readonly (string | null)[];
+  readonly txId?: string | undefined;
+}
+
 export interface RuleFinding {
   /** Begins with the ID of the rule. It stays the same while further transactions join the finding. */
   readonly id: string;
   /** The client or organisation; null if it is unknown, or if the rule counts all together. */
   readonly subject: string | null;
-  /** Start of the transaction that raised it, in microseconds. */
+  /** Start of the transaction that raised it, or when FTL noticed its row, in microseconds. */
   readonly raised: number;
-  /** The oldest first. Never empty. */
+  /** The oldest first. Empty only if it has a `row`. */
   readonly matches: readonly RuleMatch[];
+  readonly row?: GainedRow;
   readonly sum?: string;
   /** Present if `sum` has several versions of a record. It counts only the last of them. */
   readonly sumOnce?: string;
@@ -116,12 +130,13 @@ export function findingsOf(
   }
   const earliest = from === null ? 0 : approximateTime(from);
   return {
-    findings: findings.filter((one) => lastOf(one).time >= earliest).toSorted((a, b) => b.raised - a.raised),
+    findings: findings.filter((one) => endOf(one) >= earliest).toSorted((a, b) => b.raised - a.raised),
     unattributed,
   };
 }
 
-export const lastOf = ({ matches }: RuleFinding): RuleMatch => matches.at(-1) as RuleMatch;
+/** When a finding last grew, in microseconds. */
+export const endOf = ({ matches, raised }: RuleFinding): number => matches.at(-1)?.time ?? raised;
 
 /** Yields each window that begins with a match and has too many matches. Each match is in at most one window. */
 function* countBursts(matches: readonly RuleMatch[], limit: Threshold['moreThan'], window: number): Generator<Burst> {

@@ -107,10 +107,19 @@ export const SEARCH_FIELDS = {
   function: excludable({
     value: NAME,
     list: 'repeated',
-    description: 'Function of the chaincode',
+    description: 'Function of the chaincode. A name without a contract also selects `contract:name`',
     flag: ['<name>', 'filter by function of the chaincode'],
-    filter: { keys: ['function', 'fn'], rank: 10, selects: 'the function that was called', example: 'CreateAsset' },
-    condition: (names) => has('function', 'is', names),
+    filter: {
+      keys: ['function', 'fn'],
+      rank: 10,
+      selects: 'the function that was called. `function:sell` also selects `shop:sell`, the function of a contract',
+      example: 'CreateAsset',
+    },
+    condition: (names) => {
+      // Fabric's contract API lets clients write the name of a contract before that of its function.
+      const ofContracts = names.filter((name) => name !== '' && !name.includes(':')).map((name) => `:${name}`);
+      return any(has('function', 'is', names), has('function', 'endsWith', ofContracts));
+    },
   }),
   chaincodeVersion: excludable({
     value: NAME,

@@ -11,6 +11,7 @@ import type { Session } from './shared/api/types.ts';
 import { Crash } from './shared/frame/crash.tsx';
 import { frameTexts } from './shared/frame/texts.ts';
 import { ComparisonBar, TopBar } from './shared/frame/topBar.tsx';
+import { useDashboardAsHome } from './shared/frame/useHome.ts';
 import { HistoryNotice } from './shared/frame/historyNotice.tsx';
 import { LagNotice } from './shared/frame/lagNotice.tsx';
 import { TroubleNotice } from './shared/frame/troubleNotice.tsx';
@@ -30,6 +31,7 @@ import { PALETTES, useDark } from './shared/theme.ts';
 import { MergedPage } from './shared/frame/mergedPage.tsx';
 import { withToken } from './shared/model/query.ts';
 import { readChoice, searchWith } from './shared/range/rangeAddress.ts';
+import { ToTables } from './shared/parts/toTables.tsx';
 import { Redirect } from './shared/parts/redirect.tsx';
 
 /** Most pages are loaded when they are opened. */
@@ -40,11 +42,12 @@ const TracePage = page(async () => (await import('./trace/tracePage.tsx')).Trace
 const NetworksPage = page(async () => (await import('./fleet/networksPage.tsx')).NetworksPage);
 const OverviewPage = page(async () => (await import('./overview/overviewPage.tsx')).OverviewPage);
 const SearchPage = page(async () => (await import('./search/searchPage.tsx')).SearchPage);
+const CasePage = page(async () => (await import('./search/cases/casePage.tsx')).CasePage);
 const NetworkPage = page(async () => (await import('./callGraph/networkPage.tsx')).NetworkPage);
 const ComparePage = page(async () => (await import('./compare/comparePage.tsx')).ComparePage);
 const LatencyPage = page(async () => (await import('./differences/latencyPage.tsx')).LatencyPage);
-const StatePage = page(async () => (await import('./state/statePage.tsx')).StatePage);
-const EventsPage = page(async () => (await import('./events/eventsPage.tsx')).EventsPage);
+const LifeCyclePage = page(async () => (await import('./lifeCycle/lifeCyclePage.tsx')).LifeCyclePage);
+const TablesPage = page(async () => (await import('./tables/tablesPage.tsx')).TablesPage);
 const KeysPage = page(async () => (await import('./keys/keysPage.tsx')).KeysPage);
 const KeyPage = page(async () => (await import('./keys/keyPage.tsx')).KeyPage);
 const KeyReportPage = page(async () => (await import('./keys/keyReportPage.tsx')).KeyReportPage);
@@ -58,13 +61,14 @@ const AdvicePage = page(async () => (await import('./advice/advicePage.tsx')).Ad
 const TraceFilePage = page(async () => (await import('./trace/file/traceFilePage.tsx')).TraceFilePage);
 const ReportPage = page(async () => (await import('./trace/report/reportPage.tsx')).ReportPage);
 const PeriodReportPage = page(async () => (await import('./reports/reportPage.tsx')).ReportPage);
+const DashboardPage = page(async () => (await import('./dashboard/dashboardPage.tsx')).DashboardPage);
 const NodesPage = page(async () => (await import('./nodes/nodesPage.tsx')).NodesPage);
 const SourcesPage = page(async () => (await import('./sources/sourcesPage.tsx')).SourcesPage);
 const NodePage = page(async () => (await import('./nodes/nodePage.tsx')).NodePage);
 const OrganizationsPage = page(async () => (await import('./organizations/organizationsPage.tsx')).OrganizationsPage);
 const OrganizationPage = page(async () => (await import('./organizations/organizationPage.tsx')).OrganizationPage);
 const IdentityPage = page(async () => (await import('./identities/identityPage.tsx')).IdentityPage);
-const UnusualPage = page(async () => (await import('./behaviour/unusualPage.tsx')).UnusualPage);
+const FormerUnusual = page(async () => (await import('./shared/behaviour/formerUnusual.tsx')).FormerUnusual);
 const CertificatesPage = page(async () => (await import('./identities/certificatesPage.tsx')).CertificatesPage);
 const IncidentPage = page(async () => (await import('./incidents/incidentPage.tsx')).IncidentPage);
 const IncidentReportPage = page(async () => (await import('./incidents/incidentReportPage.tsx')).IncidentReportPage);
@@ -117,9 +121,6 @@ const membersPage = (at?: string) => (
       register: <AuditPage />,
     }}
   />
-);
-const changesPage = (at?: string) => (
-  <MergedPage name="changes" at={at} parts={{ ruleChanges: <ChangesPage />, unusual: <UnusualPage /> }} />
 );
 
 const clients = new Map<string, QueryClient>();
@@ -248,17 +249,20 @@ function NetworkPages() {
               <Route path="/incidents/:id" element={<IncidentPage />} />
               <Route path="/checks" element={inbox} />
               <Route path="/transactions" element={<SearchPage />} />
+              <Route path="/case" element={<CasePage />} />
               <Route path="/trace/:txId" element={<TracePage />} />
               <Route path="/trace/:channel/:txId" element={<TracePage />} />
               <Route path="/trace-file" element={<TraceFilePage />} />
               <Route path="/report/:channel/:txId" element={<ReportPage />} />
+              <Route path="/dashboard" element={<DashboardPage />} />
               <Route path="/reports/period" element={<PeriodReportPage />} />
               <Route path="/reports/organizations/:msp" element={<PeriodReportPage />} />
               <Route path="/reports/incidents/:id" element={<IncidentReportPage />} />
               <Route path="/compare" element={<ComparePage />} />
               <Route path="/latency" element={performancePage} />
-              <Route path="/state" element={<StatePage />} />
-              <Route path="/events" element={<EventsPage />} />
+              <Route path="/state" element={<State />} />
+              <Route path="/tables" element={<TablesPage />} />
+              <Route path="/events" element={<ToTables path="/events" />} />
               <Route path="/keys" element={<KeysPage />} />
               <Route path="/keys/:channel/:namespace" element={<KeyPage />} />
               <Route path="/reports/keys/:channel/:namespace" element={<KeyReportPage />} />
@@ -278,10 +282,10 @@ function NetworkPages() {
               <Route path="/organizations" element={membersPage()} />
               <Route path="/organizations/:msp" element={<OrganizationPage />} />
               <Route path="/identities/:msp/:name" element={<IdentityPage />} />
-              <Route path="/unusual" element={changesPage('unusual')} />
+              <Route path="/unusual" element={<FormerUnusual />} />
               <Route path="/sources" element={<SourcesPage />} />
               <Route path="/certificates" element={membersPage('certificates')} />
-              <Route path="/changes" element={changesPage()} />
+              <Route path="/changes" element={<MergedPage name="changes" parts={{ ruleChanges: <ChangesPage /> }} />} />
               <Route path="/audit" element={membersPage('register')} />
               <Route path="/channels" element={<AllBlocksPage />} />
               <Route path="/channels/:channel" element={channelsPage('configuration')} />
@@ -327,9 +331,20 @@ function ToPerformance({ part }: { readonly part: string }) {
   return <Redirect to={`/latency?${new URLSearchParams({ q, ...(tz && { tz }) })}#${part}`} />;
 }
 
+/** Of the views at this address, only the life cycle is not a question about tables. */
+function State() {
+  const view = new URLSearchParams(useLocation().search).get('view');
+  return view === 'life-cycle' ? <LifeCyclePage /> : <ToTables path="/state" />;
+}
+
 /** Links from earlier releases expect the search page at this address. */
 function Home() {
-  const { search } = useLocation();
+  const { search, key } = useLocation();
+  const [isDashboard] = useDashboardAsHome();
+  // Only the bare address with which the browser opens FTL leads to the chosen home, so FTL's own links still reach the overview.
+  if (isDashboard && key === 'default' && search === '') {
+    return <Redirect to="/dashboard" />;
+  }
   const params = new URLSearchParams(search);
   const isSearch = ['q', 'sort', 'order', 'live'].some((name) => params.has(name));
   return isSearch ? <Redirect to={searchPath() + search} /> : <OverviewPage />;

@@ -3,7 +3,7 @@ import type { InputIssue } from '#server/http/parseInput.ts';
 
 /** Describes invalid API parameters, using the names of the corresponding flags. */
 export function issueText(
-  issues: readonly InputIssue[],
+  issues: readonly Pick<InputIssue, 'path' | 'message'>[],
   label = 'error',
   nameOf = (path: string) => `${flagOf(path)}:`,
 ): string {

@@ -3,17 +3,23 @@ import { terminalText } from '#base/terminalText.ts';
 import { type InputIssue, parseInput } from '#server/http/parseInput.ts';
 import { TraceListQuery } from '#server/traces/schemas.ts';
 import { readExpression } from '#server/traces/searchExpression.ts';
+import { readTraceQuery } from '#server/traces/traceConditions.ts';
+import { knownOrganizations } from '#server/traces/writtenNames.ts';
 import type { Field } from '#trace/search/field.ts';
 import { FIELDS } from '#trace/search/fields.ts';
 import { parseSearch, searchParameters } from '#trace/search/parseSearch.ts';
 import { problemText, type SearchProblem } from '#trace/search/problems.ts';
 import { suggestion } from '#trace/search/suggestion.ts';
-import { ALIASES, FILTERS, unknownKeys } from '#trace/search/tokens.ts';
+import { ALIASES, FILTERS, namesOrganization, unknownKeys } from '#trace/search/tokens.ts';
+import type { TraceQuery } from '#trace/search/traceQuery.ts';
+import type { CommandContext } from '../api/withApi.ts';
 import { ArgumentWithFilters } from '../completion/argumentWithFilters.ts';
 import { OptionWithValues } from '../completion/optionWithValues.ts';
 import { flagOf, issueText } from './issueText.ts';
 import { FILTER_GROUP } from './helpGroups.ts';
 import { moment } from './moment.ts';
+
+type Search = ReturnType<typeof TraceListQuery.parse>;
 
 export const repeated = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
 
@@ -57,7 +63,7 @@ export class SearchCommand extends Command {
    * The API's parameters for the arguments and options. Exits if they are invalid.
    * @param organizations MSP IDs, to complete abbreviated ones
    */
-  readSearch(organizations: readonly string[] = []): ReturnType<typeof TraceListQuery.parse> {
+  readSearch(organizations: readonly string[] = []): Search {
     const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
     const parsed = parseSearch(this.searchText, { timeZone, organizations });
     if (parsed.problems.length > 0) {
@@ -77,6 +83,15 @@ export class SearchCommand extends Command {
     const { issues } = readExpression((given['q'] as string | undefined) ?? '');
     const query = issues.length > 0 ? { issues } : parseInput(TraceListQuery, given);
     return 'issues' in query ? this.error(this.issueText(query.issues)) : query.data;
+  }
+
+  /**
+   * The store's query for the search.
+   * @param fixed parameters that the command itself sets
+   */
+  async readQuery({ store, contents }: CommandContext, fixed: Search = {}): Promise<TraceQuery> {
+    const organizations = namesOrganization(this.searchText) ? await knownOrganizations(store) : [];
+    return readTraceQuery(store, { ...this.readSearch(organizations), ...fixed }, contents);
   }
 
   /** Names each parameter as the user wrote it. */

@@ -84,7 +84,7 @@ it('prints exact transfers and holders as JSON lines, and the mapping on standar
     { txId: sha256Hex('1:0'), block: 1, signer, from: null, to: plain('ann'), asset, amount: String(HUGE) },
     { txId: sha256Hex('2:0'), block: 2, signer, from: plain('ann'), to: plain('ben'), asset, amount: '22000' },
   ]);
-  expect(stderr).toMatch(/^app on \w+, blocks 0 to 2\. Mapping: erc-20, recognised.*\n$/);
+  expect(stderr).toMatch(/^app on \w+, blocks 0 to 2\. Mapping: erc-20, guessed.*\n$/);
   expect(objectsOf((await run('holders app --block 2 --json')).stdout)).toEqual([
     { account: plain('ann'), asset, amount: String(HUGE - 22_000n) },
     { account: plain('ben'), asset, amount: '22000' },

@@ -95,11 +95,12 @@ export function statementRows(one: Statement['assets'][number], statement: State
       : [{ Entry: `  ${word} other accounts (${others.accounts})`, Transfers: others.count, Amount: others.amount }]),
   ];
   const differs = (one.ledgerBalance ?? one.closing) !== one.closing;
+  const computed = statement.hasComputedBalances ? ', computed' : '';
   return [
-    figures('Opening balance', one.opening),
+    figures(`Opening balance${computed}`, one.opening),
     ...side('In', 'from', 'minted', one.in),
     ...side('Out', 'to', 'burnt', one.out),
-    figures('Closing balance', one.closing),
+    figures(`Closing balance${computed}`, one.closing),
     ...(differs
       ? [
           figures(

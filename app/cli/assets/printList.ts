@@ -1,14 +1,16 @@
-import { once } from 'node:events';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
 import type { Coverage } from '#ledger/assets/answers.ts';
 import { fitText } from '#ledger/assets/fitText.ts';
 import { formatDecimal } from '#ledger/tables/decimal.ts';
 import { type Basis, cannotTell, caveatsOf, hasCertainFigures } from '#ledger/wording/certainty.ts';
+import { computedText, selfPaymentTexts } from '#ledger/wording/computedText.ts';
 import { periodText } from '#ledger/wording/periodText.ts';
 import { withShortNames } from '#ledger/wording/shortNames.ts';
 import { COUNTS_AT, csvParts, type Listed, type Row, type Table } from '#server/assets/assetCsv.ts';
+import { withKeyLabels } from '#trace/keys/keysInValues.ts';
 import { figureText } from '#trace/texts/figureText.ts';
 import { english } from '#trace/texts/render.ts';
+import { printParts } from '../terminal/printParts.ts';
 import { textTable } from '../terminal/textTable.ts';
 import { secondOf } from '../terminal/secondOf.ts';
 
@@ -22,6 +24,8 @@ interface Drawn<Item> extends Table<Item> {
   readonly ifEmpty: string;
   /** The headings of the columns with balances, sums and counts, which missing data would change. */
   readonly figures?: readonly string[];
+  /** The heading of the column with balances, which says so if they are computed. */
+  readonly balances?: 'Amount' | 'Supply';
   readonly jsonOf?: (item: Item) => object;
 }
 
@@ -33,12 +37,22 @@ export const note = (text: string): void => void process.stderr.write(`${termina
 export function noteCoverage(coverage: Coverage): void {
   const { channel, chaincode, mapping, fit } = coverage;
   const { saved, isConfigured } = mapping;
-  const unsaved = isConfigured ? 'as configured' : 'recognised by the shape of the contents';
+  const unsaved = isConfigured ? 'as configured' : 'guessed from the shape of the contents';
   const origin = saved === undefined ? unsaved : `saved by ${saved.by} at ${secondOf(saved.at)} UTC`;
   const blocks = english(periodText(coverage, (time) => `${secondOf(time)} UTC`));
   const explained = fit === undefined ? '' : ` ${english(fitText(fit))}`;
   note(`${chaincode} on ${channel}, ${blocks}. Mapping: ${mapping.name}, ${origin}.${explained}`);
   caveatsOf(coverage).forEach(({ en }) => note(`Incomplete: ${en}`));
+}
+
+/** Says what the balances of these rows are, unless they are the ones that the chaincode wrote. */
+export function noteComputed(coverage: Coverage, rows: readonly Parameters<typeof selfPaymentTexts>[0][]): void {
+  const isSaid = coverage.omissions.some(({ kind }) => kind === 'private_balances');
+  const texts = [
+    ...(coverage.hasComputedBalances && !isSaid ? [computedText()] : []),
+    ...rows.flatMap(selfPaymentTexts),
+  ];
+  texts.forEach((text) => note(english(text)));
 }
 
 /** The line that stands for an empty answer. */
@@ -55,15 +69,6 @@ export function withDoubts(row: Row, headings: readonly string[], answer: Basis)
   return { ...row, ...Object.fromEntries(marked) };
 }
 
-/** Waits for a slow reader, so that a long list does not pile up in memory. */
-export async function print(parts: Iterable<string> | AsyncIterable<string>): Promise<void> {
-  for await (const part of parts) {
-    if (!process.stdout.write(part)) {
-      await once(process.stdout, 'drain');
-    }
-  }
-}
-
 export const jsonLines = (items: readonly object[]): string => items.map((one) => `${terminalJson(one)}\n`).join('');
 
 /** Prints a list as a table, as JSON or as CSV. A long table repeats its headings on each page. */
@@ -73,15 +78,23 @@ export async function printList<Item extends object>(
   table: Drawn<Item>,
 ): Promise<void> {
   noteCoverage(list.coverage);
+  const pages = table.balances === undefined ? list.pages : withNotes(list);
   if (csv) {
-    return print(csvParts(table, list));
+    return printParts(csvParts(table, { ...list, pages }));
   }
-  for await (const page of list.pages) {
+  for await (const page of pages) {
     if (json) {
-      await print([jsonLines(page.map((item) => table.jsonOf?.(item) ?? item))]);
+      await printParts([jsonLines(page.map((item) => table.jsonOf?.(item) ?? item))]);
     } else {
-      await print([drawPage(table, page, list.coverage)]);
+      await printParts([drawPage(table, page, list.coverage)]);
     }
+  }
+}
+
+async function* withNotes<Item extends object>({ coverage, pages }: Listed<Item>): AsyncGenerator<readonly Item[]> {
+  for await (const page of pages) {
+    noteComputed(coverage, page);
+    yield page;
   }
 }
 
@@ -93,7 +106,7 @@ function drawPage<Item>(table: Drawn<Item>, page: readonly Item[], coverage: Cov
     return `${emptyText(coverage, table.ifEmpty)}\n`;
   }
   if (rows.every((row) => row[COUNTS_AT] === undefined)) {
-    return drawRows(table.headings, rows);
+    return drawRows(table.headings, rows, coverage.hasComputedBalances && table.balances);
   }
   note(
     'A transfer with a time under COUNTS AT counts at that time of its block, although its client dated it otherwise.',
@@ -104,9 +117,12 @@ function drawPage<Item>(table: Drawn<Item>, page: readonly Item[], coverage: Cov
   );
 }
 
-export function drawRows(headings: readonly string[], rows: readonly Row[]): string {
+/** @param computed the heading of a column whose balances FTL has computed */
+export function drawRows(headings: readonly string[], rows: readonly Row[], computed?: string): string {
   const columns = headings.map((heading) => {
-    const cells = [heading.toUpperCase()].concat(rows.map((row) => cellText(heading, row[heading])));
+    const cells = [`${heading === computed ? 'COMPUTED ' : ''}${heading.toUpperCase()}`].concat(
+      rows.map((row) => cellText(heading, row[heading])),
+    );
     const width = AMOUNTS.has(heading) ? Math.max(...cells.map(({ length }) => length)) : 0;
     return cells.map((cell) => cell.padStart(width));
   });
@@ -114,7 +130,7 @@ export function drawRows(headings: readonly string[], rows: readonly Row[]): str
 }
 
 function cellText(heading: string, value: Row[string]): string {
-  const text = terminalText(String(value ?? '-'));
+  const text = terminalText(withKeyLabels(String(value ?? '-')));
   if (heading.endsWith('(UTC)')) {
     return secondOf(text);
   }

@@ -1,7 +1,8 @@
 import { Command, Option } from 'commander';
 import type { OptionKey } from '#app/config/options.ts';
 import { TRANSFER_TYPES } from '#ledger/assets/assetReader.ts';
-import type { AssetFlags, RUNS } from '../assets/assetRuns.ts';
+import type { AssetFlags } from '../assets/assetFlags.ts';
+import type { RUNS } from '../assets/assetRuns.ts';
 import { addOptions, optionsOf, STORE_OPTIONS, wholeNumber } from '../arguments/commandOptions.ts';
 import { OptionWithValues } from '../completion/optionWithValues.ts';
 import { moment } from '../arguments/moment.ts';
@@ -41,7 +42,7 @@ export function assetsCommand(): Command {
     .addOption(
       new OptionWithValues(
         '--type <type>',
-        'payment, mint, burn, delegated (the payer did not sign) or unidentified (the payee has no known certificate)',
+        'payment, mint, burn, self (the payer is the payee), delegated (the payer did not sign) or unidentified (the payee has no known certificate)',
         TRANSFER_TYPES,
       ),
     )

@@ -5,19 +5,16 @@ import { payloadText } from '#ledger/tables/emittedEvent.ts';
 import type { EmittedEvent } from '#ledger/tables/sumAnswers.ts';
 import { eventCsvRow, eventCsvStart } from '#ledger/tables/sumsCsv.ts';
 import { allEvents, countEvents } from '#server/sums/readEvents.ts';
-import { searchNotices } from '#server/sums/searchNotices.ts';
-import type { SumSource } from '#server/sums/sumSource.ts';
-import { readTraceQuery } from '#server/traces/traceConditions.ts';
-import { knownOrganizations } from '#server/traces/writtenNames.ts';
+import { sumsNotices } from '#server/traces/searchNotices.ts';
 import { withOptionNames } from '#trace/texts/optionNames.ts';
+import { withApi } from '../api/withApi.ts';
 import { addOptions, optionsOf, STORE_OPTIONS, wholeNumber } from '../arguments/commandOptions.ts';
-import { withStore } from '../store/refreshedStore.ts';
 import { SearchCommand } from '../arguments/searchArguments.ts';
 import { printSums, sumNotes } from '../traces/sumsDrawing.ts';
 import { textTable } from '../terminal/textTable.ts';
 import { noteMoreMatches } from '../terminal/noteMoreMatches.ts';
 import { secondOf } from '../terminal/secondOf.ts';
-import { withSumSource } from '../traces/withSumSource.ts';
+import { commandSource } from '../traces/commandSource.ts';
 
 const HEADINGS = ['BLOCK', 'STARTED (UTC)', 'TRANSACTION', 'CHAINCODE', 'EVENT', 'PAYLOAD'];
 const USUAL_LIMIT = 50;
@@ -60,15 +57,13 @@ Exit status: 0, even if there are no events; 1 for an invalid filter.`,
       // The search is parsed before the store is opened, so that a mistake is reported at once.
       command.readSearch();
       const { options } = optionsOf(command, STORE_OPTIONS);
-      const print = async (source: SumSource) => {
-        const { store } = source;
-        const asked = await readTraceQuery(store, command.readSearch(await knownOrganizations(store)), {
-          search: async (_, named) => ({ ...named, withContents: true }),
-        });
+      await withApi(options, async (_, context) => {
+        const source = commandSource(options, context);
+        const asked = await command.readQuery(context);
         const counts = await countEvents(source, asked);
         const notes = [
-          command.issueText(await searchNotices(source, asked, counts), 'Note'),
-          (await store.hasContents()) ? '' : withOptionNames(NO_CONTENTS),
+          command.issueText(await sumsNotices(source, asked, counts), 'Note'),
+          (await context.store.hasContents()) ? '' : withOptionNames(NO_CONTENTS),
         ];
         process.stderr.write(notes.map((note) => note && `${note}\n`).join(''));
         const events = newest(allEvents(source, asked), limit);
@@ -89,8 +84,7 @@ Exit status: 0, even if there are no events; 1 for an invalid filter.`,
           process.stdout.write(rows.length === 0 ? '' : `${textTable([headings, ...terminalTexts(rows)])}\n`);
           printSums(counts, 'line', true);
         }
-      };
-      await withStore(options, (store) => withSumSource(options, store, print));
+      });
     });
 }
 

@@ -29,7 +29,9 @@ export function evidenceCommand(): Command {
 
 function exportCommand(): Command {
   const command = new Command('export')
-    .description('Export evidence about a transaction, an organisation, a period, a key or an account to a signed file')
+    .description(
+      'Export evidence about a transaction, an organisation, a period, a key, an account or a case to a signed file',
+    )
     .argument('[txid]', 'transaction ID, or at least its first 8 characters')
     .option('--organization <msp-id>', 'transactions that this organisation started or endorsed')
     .option('--from <time>', 'transactions that started at this time or later, as for `ftl traces`', (text) =>
@@ -41,6 +43,7 @@ function exportCommand(): Command {
       '--statement <account>',
       'the statement of this account with its transactions, as for `ftl assets statement`',
     )
+    .option('--case <value>', 'the steps of this case or party, as `ftl case` lists them')
     .option('--asset <name>', 'only this asset in the statement')
     .option('--mapping <name>', "mapping of the statement (default: the chaincode's default)")
     .option('--chaincode <name>', 'chaincode of --state-key or --statement')
@@ -74,7 +77,15 @@ Exit status: 0 if the file was written. The file lists any missing evidence, and
     .action(async (txId: string | undefined) => {
       const flags = command.opts<ExportFlags>();
       const hasOther = (txId ?? flags.organization ?? flags.from ?? flags.to) !== undefined;
-      if ((flags.statement ?? flags.asset ?? flags.mapping) !== undefined) {
+      if (flags.case !== undefined) {
+        const { statement, asset, mapping, stateKey, chaincode, collection, channel } = flags;
+        if (
+          hasOther ||
+          (statement ?? asset ?? mapping ?? stateKey ?? chaincode ?? collection ?? channel) !== undefined
+        ) {
+          command.error('error: use --case without a transaction, organisation, key, account, channel or time');
+        }
+      } else if ((flags.statement ?? flags.asset ?? flags.mapping) !== undefined) {
         const isAlone = (txId ?? flags.organization ?? flags.stateKey ?? flags.collection) === undefined;
         if (!isAlone || flags.statement === undefined || flags.chaincode === undefined) {
           command.error('error: use --statement and --chaincode together, without a transaction, organisation or key');

@@ -75,15 +75,14 @@ async function readTraces(command: Command, txIds: readonly string[]): Promise<T
   if (file !== null && !existsSync(file) && command.getOptionValueSource('store') !== 'cli') {
     return null;
   }
-  const { withStore } = await import('../store/refreshedStore.ts');
-  const { maskedTrace } = await import('#trace/contents/endorsedValues.ts');
+  const { withApi } = await import('../api/withApi.ts');
   const { withIncidents } = await import('#server/incidents/findIncidents.ts');
   const traces: Trace[] = [];
   try {
-    await withStore(options, async (store) => {
+    await withApi(options, async (_, { store, contents }) => {
       const found = await Promise.all((await transactionsOf(store, txIds)).map((key) => store.trace(key)));
       for (const trace of found.filter((one) => one !== null)) {
-        traces.push(await withIncidents(store, await maskedTrace(store, trace)));
+        traces.push(await withIncidents(store, await contents.shownTrace(store, trace)));
       }
     });
   } catch (error) {

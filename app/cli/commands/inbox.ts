@@ -1,23 +1,20 @@
 import { Command } from 'commander';
-import { pino } from 'pino';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
-import { parseInput } from '#server/http/parseInput.ts';
-import { readInbox } from '#server/inbox/readInbox.ts';
-import { DEFAULT_ENDED, InboxQuery, type Report, VIEWS } from '#server/inbox/schemas.ts';
-import { Journal } from '#server/journal/journal.ts';
+import { askerFor } from '#server/http/ask.ts';
+import { getInbox } from '#server/inbox/routes.ts';
+import { DEFAULT_ENDED, type Report, VIEWS } from '#server/inbox/schemas.ts';
 import { FINDINGS } from '#trace/findings/kinds.ts';
+import { checkFlags } from '../api/checkFlags.ts';
+import { COMMAND_LINE, withApiOf } from '../api/withApi.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../arguments/commandOptions.ts';
 import { OptionWithValues } from '../completion/optionWithValues.ts';
-import { issueText } from '../arguments/issueText.ts';
 import { moment } from '../arguments/moment.ts';
 import { askStore } from '../store/refreshedStore.ts';
 import { rulesOfStore } from '../status/rulesOfStore.ts';
 import { textTable } from '../terminal/textTable.ts';
 
-/** Only a running server knows the alerts on the metrics of nodes. */
-const NO_MONITORING = { alerts: { kind: 'own', active: async () => [] }, targets: () => [] } as const;
 /** The command gets no right to see contents, because the audit trail does not record its use. */
-const COMMAND_LINE = { name: 'command line', contents: false };
+const WITHOUT_CONTENTS = { ...COMMAND_LINE, contents: false };
 
 export function inboxCommand(): Command {
   const command: Command = new Command('inbox')
@@ -46,21 +43,17 @@ Exit status: 0, even if something needs attention (see ftl status).`,
     )
     .action(async () => {
       const { json, view, from, to } = command.opts<Record<string, unknown>>();
-      const query = parseInput(InboxQuery, { view, from, to });
-      if ('issues' in query) {
-        command.error(issueText(query.issues));
-      }
+      const query = checkFlags(command, getInbox, { view, from, to });
       const { options } = optionsOf(command, [...STORE_OPTIONS, 'rules']);
-      const inbox = await askStore(options, (store) => {
-        const journal = new Journal(store);
-        const rules = rulesOfStore(options, store, journal, null);
-        const logger = pino({ enabled: false });
-        return readInbox(
-          { store, journal, logger, rules, monitoring: NO_MONITORING, contents: { noteShown() {} } },
-          COMMAND_LINE,
-          query.data,
-        );
-      });
+      const inbox = await askStore(options, (store) =>
+        withApiOf(
+          options,
+          store,
+          (_, context) =>
+            askerFor(WITHOUT_CONTENTS, { ...context, rules: rulesOfStore(options, context) })(getInbox, query),
+          WITHOUT_CONTENTS,
+        ),
+      );
       if (inbox.problem !== null || inbox.lag !== undefined) {
         process.stderr.write(`Note: The list may be incomplete. ${inbox.problem ?? 'FTL is behind'}.\n`);
       }

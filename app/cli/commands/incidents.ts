@@ -1,23 +1,22 @@
 import { inspect } from 'node:util';
 import { Command } from 'commander';
-import { IncidentListQuery } from '#server/incidents/schemas.ts';
-import { parseInput } from '#server/http/parseInput.ts';
-import { describeIncident } from '#server/incidents/describeIncident.ts';
-import { filterIncidents, requireIncident, unknownNamesOfFilter } from '#server/incidents/findIncidents.ts';
-import { ACKNOWLEDGEMENTS } from '#server/journal/acknowledgements.ts';
-import { Journal } from '#server/journal/journal.ts';
+import type { Ask } from '#server/http/ask.ts';
+import type { InputOf } from '#server/http/signature.ts';
+import { requireIncident } from '#server/incidents/findIncidents.ts';
+import { getIncident, listIncidents } from '#server/incidents/routes.ts';
+import type { JournalContext } from '#server/journal/journal.ts';
 import { INCIDENT_KIND_NAMES } from '#diagnosis/basics/kinds.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
+import { checkFlags } from '../api/checkFlags.ts';
+import { withApi } from '../api/withApi.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../arguments/commandOptions.ts';
 import { OptionWithValues } from '../completion/optionWithValues.ts';
 import { drawIncident, drawIncidents, outputDrawing } from '../status/incidentDrawing.ts';
 import { issueText } from '../arguments/issueText.ts';
 import { moment } from '../arguments/moment.ts';
-import { withStore } from '../store/refreshedStore.ts';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
 
-/** These flags have the same names and validation as the API's parameters. */
-const FILTERS = ['open', 'channel', 'node', 'kind', 'from', 'to'] as const;
+const PAGE_SIZE = 1000;
 
 export function incidentsCommand(): Command {
   const command: Command = new Command('incidents')
@@ -48,17 +47,16 @@ Examples:
 Exit status: 0, even if an incident is open (see ftl status); 1 for an unknown ID or kind.`,
     )
     .action(async (id: string | undefined) => {
-      const given = command.opts<Record<string, string | true | undefined>>();
-      const filters = FILTERS.flatMap((name) => (given[name] === undefined ? [] : [[name, String(given[name])]]));
-      const filter = parseInput(IncidentListQuery, Object.fromEntries(filters) as object);
-      if ('issues' in filter) {
-        command.error(issueText(filter.issues));
-      }
-      if (id !== undefined && filters.length > 0) {
+      const { json, open, channel, node, kind, from, to } = command.opts<Record<string, unknown>>();
+      const filter = checkFlags(command, listIncidents, { open, channel, node, kind, from, to });
+      const isFiltered = Object.values(filter).some((value) => value !== undefined);
+      if (id !== undefined && isFiltered) {
         command.error('error: give either an ID or filters');
       }
-      await withStore(optionsOf(command, STORE_OPTIONS).options, async (store) => {
+      await withApi(optionsOf(command, STORE_OPTIONS).options, async (ask, { store }) => {
         const report = await shownIncidents(store);
+        // All answers use this report, because a derivation may take seconds, and the notes must describe the listed incidents.
+        Object.assign(store, { incidents: async () => report });
         for (const [check, error] of report.failedChecks ?? []) {
           const stack = inspect(error)
             .split('\n')
@@ -68,21 +66,18 @@ Exit status: 0, even if an incident is open (see ftl status); 1 for an unknown I
             `Note: The diagnosis is incomplete, because the check ${check} failed. Please report this bug in FTL:\n${stack}\n`,
           );
         }
-        const found = id === undefined ? filterIncidents(report.incidents, filter.data) : [requireIncident(report, id)];
-        const acknowledgements = await new Journal(store).state(ACKNOWLEDGEMENTS);
-        const incidents = found.map((incident) => describeIncident(incident, acknowledgements));
-        const unknown = await unknownNamesOfFilter(store, filter.data);
-        if (unknown.length > 0) {
-          process.stderr.write(`${issueText(unknown, 'Note')}\n`);
-        }
-        if (id !== undefined && found[0]!.id !== id) {
-          process.stderr.write(`Note: incident ${id} was merged into ${found[0]!.id}.\n`);
+        // An empty ID is unknown like any other, whereas the operation would call it invalid.
+        const current = id === undefined ? null : requireIncident(report, id).id;
+        const incidents =
+          current === null ? await allIncidents(ask, filter) : [await ask(getIncident, { id: current })];
+        if (current !== null && current !== id) {
+          process.stderr.write(`Note: incident ${id} was merged into ${current}.\n`);
         }
         const drawing = outputDrawing();
-        if (given['json'] === true) {
+        if (json === true) {
           process.stdout.write(incidents.map((incident) => `${terminalJson(incident)}\n`).join(''));
         } else if (incidents[0] === undefined) {
-          const none = filters.length > 0 ? 'No matching incidents.' : 'No incidents.';
+          const none = isFiltered ? 'No matching incidents.' : 'No incidents.';
           process.stderr.write(`${none} \`ftl status\` shows what FTL can see.\n`);
         } else {
           process.stdout.write(
@@ -93,4 +88,18 @@ Exit status: 0, even if an incident is open (see ftl status); 1 for an unknown I
         }
       });
     });
+}
+
+/** The incidents of all pages. Unknown names are noted on standard error. */
+async function allIncidents(ask: Ask<JournalContext>, filter: InputOf<typeof listIncidents>) {
+  let page = await ask(listIncidents, { ...filter, limit: PAGE_SIZE });
+  if (page.notices !== undefined) {
+    process.stderr.write(`${issueText(page.notices, 'Note')}\n`);
+  }
+  const incidents = page.items;
+  while (page.next !== null) {
+    page = await ask(listIncidents, { ...filter, limit: PAGE_SIZE, cursor: page.next });
+    incidents.push(...page.items);
+  }
+  return incidents;
 }

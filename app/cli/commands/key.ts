@@ -1,19 +1,19 @@
 import { Command, Option } from 'commander';
-import type { z } from 'zod';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
-import { parseInput } from '#server/http/parseInput.ts';
+import type { Ask } from '#server/http/ask.ts';
+import type { QueryOf } from '#server/http/signature.ts';
 import { KEY_CSV_HEADING, keyCsvRows } from '#server/keys/keyCsv.ts';
 import { collectionsWith } from '#server/keys/keyNames.ts';
-import { keyEntries, keyHistoryPage } from '#server/keys/keyPages.ts';
-import { KeyHistoryQuery } from '#server/keys/schemas.ts';
+import { getKeyHistory } from '#server/keys/routes.ts';
 import { compositeKey, looksLikeHash } from '#trace/keys/keyParts.ts';
 import { hashOfKey } from '#trace/keys/privateHashes.ts';
 import type { TraceReader } from '#trace/reader.ts';
 import { namesFor } from '#ledger/names/withNames.ts';
+import { parseFlags } from '../api/checkFlags.ts';
+import { type CommandContext, withApi } from '../api/withApi.ts';
 import { printValueCheck, readValue } from '../keys/checkValueRun.ts';
 import { addOptions, optionsOf, STORE_OPTIONS, wholeNumber } from '../arguments/commandOptions.ts';
 import { OptionWithValues } from '../completion/optionWithValues.ts';
-import { issueText } from '../arguments/issueText.ts';
 import { drawKeyHistory } from '../keys/keyDrawing.ts';
 import { printKeyList } from '../keys/keyListRun.ts';
 import { addLineageFlags, asksLineage, hasLineageDetails, type LineageFlags } from '../keys/lineageFlags.ts';
@@ -26,12 +26,11 @@ interface Flags extends LineageFlags {
   readonly block?: string;
   readonly only?: string;
   readonly checkValue?: string;
+  readonly related?: true;
   readonly limit: number;
   readonly json?: true;
   readonly csv?: true;
 }
-
-type Query = z.output<typeof KeyHistoryQuery>;
 
 export function keyCommand(): Command {
   const command: Command = new Command('key')
@@ -51,6 +50,18 @@ export function keyCommand(): Command {
         'compare a private value with the hashes in the ledger; - reads standard input',
       ).conflicts(['csv', 'only']),
     )
+    .addOption(
+      new Option('--related', 'show the records that this record names, and the records that name it').conflicts([
+        'csv',
+        'only',
+        'collection',
+        'checkValue',
+        'madeFrom',
+        'wentInto',
+        'recall',
+        'fields',
+      ]),
+    )
     .option('--limit <number>', 'number of entries to show', wholeNumber(1, 1000), 50)
     .option('--json', "print the key's state and these entries as JSON, or a line for each record of its lineage")
     .option('--csv', 'print the whole history or lineage as CSV');
@@ -66,12 +77,14 @@ Examples:
   ftl key private customer17 --collection assetCollection
   ftl key private customer17 --collection assetCollection --check-value customer17.json
   ftl key basic
+  ftl key orders order-17 --related
   ftl key goods bag-1 --made-from
   ftl key goods cherries-3 --recall --holder-field holder --csv
   ftl key goods --fields
 
 With --made-from, --went-into and --recall, --json prints a line for each record, and --csv a row. Both list all records unless
---limit is given. If the list may be incomplete, standard error says why.
+--limit is given. If the list may be incomplete, standard error says why. With --recall, it also names the groups of
+other connected records, and --steps lists their records.
 
 A client's name, such as bob, @bob or Org1MSP/bob, can stand for its client ID. --json and --csv have the IDs themselves.
 
@@ -98,7 +111,14 @@ Exit status: 0 if found, 1 if not found or in several channels. With --check-val
         return;
       }
       if (hasLineageDetails(flags)) {
-        command.error('error: --depth and the choice of fields need --made-from, --went-into, --recall or --fields');
+        command.error(
+          'error: --depth, --life, --steps and the choice of fields need --made-from, --went-into, --recall or --fields',
+        );
+      }
+      if (flags.related) {
+        const { printRelated } = await import('../keys/printRelated.ts');
+        await printRelated(command, options, chaincode, written);
+        return;
       }
       if (written === undefined) {
         if ((collection ?? block ?? only) !== undefined) {
@@ -110,23 +130,31 @@ Exit status: 0 if found, 1 if not found or in several channels. With --check-val
       }
       // A private key is hashed before it is checked, because it may be longer than the keys that records keep.
       const key = collection === undefined || written === '' || looksLikeHash(written) ? written : hashOfKey(written);
-      const parsed = parseInput(KeyHistoryQuery, { chaincode, key, channel, collection, block, only, limit });
-      if ('issues' in parsed) {
-        command.error(issueText(parsed.issues));
-      }
+      const query = parseFlags(command, getKeyHistory, { chaincode, key, channel, collection, block, only, limit });
       const value = checkValue === undefined ? null : await readValue(checkValue);
-      await withStore(options, (store) => printKey(store, parsed.data, flags, value));
+      await withApi(options, (ask, { store }) => printKey(ask, store, query, flags, value));
     });
 }
 
-async function printKey(store: TraceReader, asked: Query, { json, csv }: Flags, value: Uint8Array | null) {
+async function printKey(
+  ask: Ask<CommandContext>,
+  store: TraceReader,
+  asked: QueryOf<typeof getKeyHistory>,
+  { json, csv }: Flags,
+  value: Uint8Array | null,
+) {
   const query = asked.collection === undefined ? { ...asked, key: await keyOfNames(store, asked) } : asked;
-  const read = store.contents.bind(store);
-  const page = await keyHistoryPage(store, read, query);
+  const page = await ask(getKeyHistory, query);
   const name = { channel: page.channel, namespace: page.namespace, collection: page.collection, key: page.key };
   async function* laterPages() {
     for (let { next } = page; next !== null; ) {
-      const more = await keyEntries(store, read, name, { ...query, limit: 1000, cursor: next });
+      const more = await ask(getKeyHistory, {
+        ...query,
+        channel: name.channel,
+        key: name.key,
+        limit: 1000,
+        cursor: next,
+      });
       yield more;
       ({ next } = more);
     }

@@ -3,10 +3,8 @@ import { terminalJson, terminalTexts } from '#base/terminalText.ts';
 import { allPurges, type Purge, PURGE_CSV_HEADING, purgeCsvRow, UNLISTED_PURGES } from '#server/keys/purges.ts';
 import { unknownNamesOfSearch } from '#server/names/knownNames.ts';
 import { purgeNotices } from '#server/traces/purgeNotices.ts';
-import { readTraceQuery } from '#server/traces/traceConditions.ts';
-import { knownOrganizations } from '#server/traces/writtenNames.ts';
+import { withApi } from '../api/withApi.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../arguments/commandOptions.ts';
-import { withStore } from '../store/refreshedStore.ts';
 import { SearchCommand } from '../arguments/searchArguments.ts';
 import { textTable } from '../terminal/textTable.ts';
 import { secondOf } from '../terminal/secondOf.ts';
@@ -36,12 +34,9 @@ Exit status: 0, even if nothing was purged; 1 for an invalid filter; 2 if purges
       const { json, csv } = command.opts<{ json?: true; csv?: true }>();
       // The search is parsed before the store is opened, so that a mistake is reported at once.
       command.readSearch();
-      await withStore(optionsOf(command, STORE_OPTIONS).options, async (store) => {
-        const search = { ...command.readSearch(await knownOrganizations(store)), isPurge: true };
-        // No right is checked, because a user who can open the store can read its contents anyway.
-        const asked = await readTraceQuery(store, search, {
-          search: async (_, one) => ({ ...one, withContents: true }),
-        });
+      await withApi(optionsOf(command, STORE_OPTIONS).options, async (_, context) => {
+        const { store } = context;
+        const asked = await command.readQuery(context, { isPurge: true });
         const missing = await purgeNotices(store, asked);
         const purges = (await Array.fromAsync(allPurges(store, asked))).flat();
         const unknown = await unknownNamesOfSearch(store, asked, purges.length === 0);

@@ -20,9 +20,10 @@ import { OTLP_EXPORT_OPTIONS } from '#app/config/options/otlpExportOptions.ts';
 import { SERVER_OPTIONS } from '#app/config/options/serverOptions.ts';
 import { STORE_OPTIONS } from '#app/config/options/storeOptions.ts';
 import { beginPause, type Pause, setPaused } from '#collector/deliver/pause.ts';
+import type { FaultKind } from '#localnet/chaos/demonstrationFaults.ts';
 import type { NetworkFolder } from '#localnet/networkFolder.ts';
 import type { RunningServer } from '#server/httpServer.ts';
-import type { Demonstration } from '#server/incidents/demonstration.ts';
+import type { Demonstration } from '#server/demonstration/demonstration.ts';
 import { makeFolder } from '#base/makeFolder.ts';
 import { addOptions, optionsOf } from '../arguments/commandOptions.ts';
 import type { Roles, RunningNetwork } from '#app/runningNetwork.ts';
@@ -154,8 +155,8 @@ interface Plan {
   readonly deliverPause?: Pause | undefined;
   /** Removes temporary files of this run. */
   readonly cleanUp?: () => void;
-  /** A task that runs in parallel until the signal aborts. It ends earlier only if it fails. */
-  readonly beside?: (signal: AbortSignal) => Promise<void>;
+  /** A task that runs in parallel until the signal aborts. It ends earlier only if it fails. It gets the page's address. */
+  readonly beside?: (signal: AbortSignal, url: string | undefined) => Promise<void>;
 }
 
 async function createPlan(
@@ -216,6 +217,8 @@ const print = (line: string): void => void process.stdout.write(`${line}\n`);
 /** The network's folder is next to the store. The next start resumes the network. */
 async function withNetwork(options: Options): Promise<Plan> {
   const { runLiveNetwork } = await import('../serving/liveNetwork.ts');
+  const { greeting } = await import('../serving/greeting.ts');
+  const { FaultSwitch } = await import('#localnet/chaos/faultSwitch.ts');
   const { ensureNetwork } = await import('../localnet/create.ts');
   const { completeDeliverList } = await import('#localnet/deliverList.ts');
   const { NetworkFolder: Folder } = await import('#localnet/networkFolder.ts');
@@ -226,6 +229,8 @@ async function withNetwork(options: Options): Promise<Plan> {
   let phase: ReturnType<Demonstration['phase']> = 'starting';
   const pullsOwnBlocks = options.deliver.length === 0 && existsSync(folder.deliver);
   const pause = beginPause();
+  const say = (step: string): void => print(`Network: ${step}`);
+  const faults = new FaultSwitch<FaultKind>(say);
   return {
     options: {
       ...options,
@@ -236,14 +241,18 @@ async function withNetwork(options: Options): Promise<Plan> {
       from: 'beginning',
     },
     made: [folder.records],
-    demonstration: { phase: () => phase },
+    demonstration: { phase: () => phase, faults },
     deliverPause: pullsOwnBlocks ? pause : undefined,
-    beside: (signal) =>
+    beside: (signal, url) =>
       runLiveNetwork(folder, signal, {
-        say: (step) => print(`Network: ${step}`),
+        faults,
+        say,
         onPhase(reached) {
           phase = reached === 'joined' ? 'starting' : reached;
           setPaused(pause, reached === 'stopping');
+          if (reached === 'running' && url !== undefined) {
+            print(greeting(url));
+          }
         },
       }),
   };
@@ -325,7 +334,7 @@ async function run(plan: Plan, roles: Roles): Promise<void> {
         endProgress.push(printInventories(() => entry.network?.store, say));
       }
     }
-    const stopped = untilStopped(plan, interrupted);
+    const stopped = untilStopped(plan, interrupted, service.server?.url);
     // The web page remains useful after all input has been read.
     await (roles.serve || collector === null ? stopped : Promise.race([stopped, collector.ended]));
   } finally {
@@ -365,7 +374,7 @@ function announceNetworks(options: Options, service: Service): void {
   openPage(options, service.server, url);
 }
 
-async function untilStopped({ beside }: Plan, interrupted: Promise<void>): Promise<void> {
+async function untilStopped({ beside }: Plan, interrupted: Promise<void>, url: string | undefined): Promise<void> {
   const stop = new AbortController();
   const stopped = async (): Promise<void> => {
     await interrupted;
@@ -375,7 +384,7 @@ async function untilStopped({ beside }: Plan, interrupted: Promise<void>): Promi
   // SIGHUP is treated as SIGTERM, so that closing the terminal also stops the network.
   process.once('SIGHUP', () => process.emit('SIGTERM'));
   const over = stopped();
-  await (beside === undefined ? over : beside(stop.signal));
+  await (beside === undefined ? over : beside(stop.signal, url));
 }
 
 function announce(options: Options, ftl: Service, collector: Collector): void {

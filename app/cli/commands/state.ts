@@ -1,24 +1,20 @@
 import { Command, Option } from 'commander';
 import type { Options } from '#app/config/options.ts';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
-import { accountNamesOf } from '#ledger/names/accountNames.ts';
-import { type OpenState, openState } from '#ledger/tables/stateTable.ts';
-import { parseInput } from '#server/http/parseInput.ts';
-import { StateQuery } from '#server/state/schemas.ts';
-import { stateChaincodes } from '#server/state/stateChaincodes.ts';
+import type { OpenState } from '#ledger/tables/stateTable.ts';
+import { getState, listStateChaincodes, requestedState } from '#server/state/routes.ts';
 import { stateCsv, stateWarnings } from '#server/state/stateCsv.ts';
 import { stateQuestion } from '#server/state/stateQuestion.ts';
+import { parseFlags } from '../api/checkFlags.ts';
+import { contentsAdvice, requireStored } from '../api/storedContents.ts';
+import { withLedgerApi } from '../api/withLedgerApi.ts';
 import { addOptions, optionsOf, STORE_OPTIONS, wholeNumber } from '../arguments/commandOptions.ts';
 import { OptionWithValues } from '../completion/optionWithValues.ts';
-import { issueText } from '../arguments/issueText.ts';
 import { moment } from '../arguments/moment.ts';
 import { printFilterDoubts } from '../state/printFilterDoubts.ts';
 import { printParts } from '../terminal/printParts.ts';
-import { printChanges, printLifeCycle } from '../state/printChanges.ts';
-import { withStore } from '../store/refreshedStore.ts';
 import { datingLine, drawState } from '../state/stateDrawing.ts';
 import { textTable } from '../terminal/textTable.ts';
-import { contentsAdvice, withLedger, withLedgers } from '../store/withLedger.ts';
 
 interface Flags
   extends Readonly<
@@ -114,20 +110,29 @@ export function stateCommand(): Command {
         return;
       }
       const given = { chaincode, channel, block, time: time && moment(time, 'end'), q: filter.join(' ') || undefined };
-      const request = { command, options, format: json ? 'json' : csv ? 'csv' : 'table' } as const;
-      if (lifeCycle) {
-        return printLifeCycle({ ...request, input: { ...given, field } });
+      const format = json ? 'json' : csv ? 'csv' : 'table';
+      const rows = limit ?? (format === 'table' ? TABLE_ROWS : undefined);
+      if (lifeCycle || changes) {
+        // The table of keys starts faster without these modules.
+        const { printChanges, printLifeCycle } = await import('../state/printChanges.ts');
+        const { getLifeCycle, listRecordChanges } = await import('#server/recordChanges/routes.ts');
+        // A table gives a created or deleted record one row. Programs get a line for each of its fields.
+        const fold = format === 'table';
+        return lifeCycle
+          ? printLifeCycle(options, parseFlags(command, getLifeCycle, { ...given, field }), format)
+          : printChanges(
+              options,
+              parseFlags(command, listRecordChanges, { ...given, order, groupBy, sum, limit: rows, fold }),
+              format,
+            );
       }
-      if (changes) {
-        return printChanges({ ...request, input: { ...given, order, groupBy, sum, limit } }, TABLE_ROWS);
-      }
-      const parsed = parseInput(StateQuery, { ...given, kind, sort, order, groupBy, sum, limit });
-      if ('issues' in parsed) {
-        command.error(issueText(parsed.issues));
-      }
-      const question = stateQuestion(parsed.data, json || csv ? Infinity : TABLE_ROWS);
-      await withLedger(options, parsed.data, async (ledger, place, ending) => {
-        const state = await openState(ledger.snapshot(ending), question, await accountNamesOf(place.store));
+      const query = parseFlags(command, getState, { ...given, kind, sort, order, groupBy, sum, limit: rows });
+      // A wrong filter is refused before the store is opened.
+      stateQuestion(query, Infinity);
+      await withLedgerApi(options, async (_ask, context) => {
+        using ending = new DisposableStack();
+        const { state, place } = await requestedState(context, query, ending);
+        requireStored(place);
         await printParts(
           csv ? stateCsv(state) : json ? jsonLines(state) : [await drawState(`${chaincode} · ${place.channel}`, state)],
         );
@@ -139,9 +144,7 @@ export function stateCommand(): Command {
 }
 
 async function printChaincodes(options: Options, { channel, system, json }: Flags): Promise<void> {
-  const { items } = await withStore(options, (store) =>
-    withLedgers(options, store, (open) => stateChaincodes(store, open, system === true)),
-  );
+  const { items } = await withLedgerApi(options, (ask) => ask(listStateChaincodes, { system }));
   const shown = items.filter((one) => one.channel === (channel ?? one.channel));
   if (shown.length === 0) {
     process.stderr.write(

@@ -1,8 +1,9 @@
 import { Command } from 'commander';
 import type { Options } from '#app/config/options.ts';
-import { readStatus, type StatusJson } from '#server/incidents/describeVerdict.ts';
+import type { StatusJson } from '#server/incidents/describeVerdict.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../arguments/commandOptions.ts';
 import { CommandFailure } from '../commandFailure.ts';
+import { askStatus } from '../status/askStatus.ts';
 import { drawStatus, outputDrawing } from '../status/incidentDrawing.ts';
 import { askStore } from '../store/refreshedStore.ts';
 import { terminalJson } from '#base/terminalText.ts';
@@ -45,7 +46,7 @@ Exit status: 0 if no incident is open (the state is ok or unknown), 1 if one is,
           ? await statusOfSources(options, files, quiet)
           : paths.length > 0
             ? await statusOfFiles(options, paths, { quiet, json })
-            : await askStore(options, (store) => readStatus({ store }));
+            : await askStore(options, (store) => askStatus(options, store));
         if (status === null) {
           return;
         }
@@ -93,6 +94,6 @@ async function statusOfFiles(
     if (!hasReadAny(result) || result.errors.length > 0) {
       process.exitCode = FAILED;
     }
-    return hasReadAny(result) ? readStatus({ store }) : null;
+    return hasReadAny(result) ? askStatus(options, store) : null;
   });
 }

@@ -1,16 +1,15 @@
 import { Command } from 'commander';
 import { storedReportFor } from '#app/store/storedReport.ts';
-import { maskedTrace } from '#trace/contents/endorsedValues.ts';
 import { readHash, readHashStart } from '#trace/search/writtenHash.ts';
 import { transactionContents } from '#server/contents/transactionContents.ts';
 import { withIncidents } from '#server/incidents/findIncidents.ts';
 import { mapStrings } from '#base/mapStrings.ts';
 import { namesFor, withNames } from '#ledger/names/withNames.ts';
+import { withApi } from '../api/withApi.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../arguments/commandOptions.ts';
 import type { BlockLookup } from '../traces/blockLookup.ts';
 import { drawContents } from '../traces/contentsDrawing.ts';
 import { lookUpTrace, requireLongPrefix } from '../traces/lookUpTrace.ts';
-import { withStore } from '../store/refreshedStore.ts';
 import { terminalJson } from '#base/terminalText.ts';
 import { drawSpans } from '../traces/spanDrawing.ts';
 import { drawTrace } from '../traces/traceDrawing.ts';
@@ -42,7 +41,8 @@ Exit status: 0 if found, 1 if not found or ambiguous.`,
       const txId = hash ?? written;
       requireLongPrefix(command, txId);
       const { options } = optionsOf(command);
-      await withStore(options, async (store) => {
+      await withApi(options, async (ask, context) => {
+        const { store } = context;
         const lookup = command.opts<BlockLookup>();
         const { channel } = lookup;
         let isBlock = false;
@@ -50,7 +50,7 @@ Exit status: 0 if found, 1 if not found or ambiguous.`,
           const start = readHashStart(written);
           isBlock =
             start !== null &&
-            (await (await import('../traces/blockLookup.ts')).printBlockWithHash(store, start, lookup));
+            (await (await import('../traces/blockLookup.ts')).printBlockWithHash(ask, store, start, lookup));
           return isBlock;
         });
         if (found === null) {
@@ -60,29 +60,28 @@ Exit status: 0 if found, 1 if not found or ambiguous.`,
             (await store.find(hash, { limit: 1 })).length === 0 &&
             (await store.hasContents())
           ) {
-            await (await import('../traces/hashLookup.ts')).describeHash(store, hash, channel);
+            await (await import('../traces/hashLookup.ts')).describeHash(context, hash, channel);
           }
           return;
         }
-        const trace = await withIncidents(store, await maskedTrace(store, found), await storedReportFor(store, found));
+        // The operations about a trace are not asked, because each would assemble it again.
+        const shown = await context.contents.shownTrace(store, found);
+        const trace = await withIncidents(store, shown, await storedReportFor(store, found));
         const spans = await store.spans(trace);
-        const { contents, missing } = await transactionContents(store, (keys) => store.contents(keys), trace);
-        // The rules of assets are loaded only if there is something to interpret, because this command must start fast.
-        const moved =
-          contents &&
-          (await (await import('../assets/traceTransfers.ts')).traceTransfers(options, store, trace, contents));
+        const { contents, missing, transfers } = await transactionContents(context, trace);
         if (command.opts().json === true) {
           const withSpans = spans.items.length === 0 ? trace : { ...trace, spans };
-          process.stdout.write(
-            `${terminalJson({ ...withSpans, ...(contents && { contents, transfers: moved?.transfers }) }, 2)}\n`,
-          );
+          process.stdout.write(`${terminalJson({ ...withSpans, ...(contents && { contents, transfers }) }, 2)}\n`);
           return;
         }
         const color = useColor();
         const names = await namesFor(store, [trace, contents, spans]);
         const named = (text: string, field: string) => withNames(text, names, field === 'key');
+        // The texts about assets are loaded only if there is something to say, because this command must start fast.
+        const moved =
+          transfers.length === 0 ? '' : (await import('../traces/transfersDrawing.ts')).drawTransfers(transfers);
         const drawn = [
-          fitLines(moved?.text ?? ''),
+          fitLines(moved),
           drawTrace(mapStrings(trace, named), { color, width: proseWidth(), wrapsAt: terminalWidth() }),
           drawContents(contents, { color }, names),
           drawSpans(mapStrings(spans, named), { color }),

@@ -4,27 +4,23 @@ import { z } from 'zod';
 import { cellTexts } from '#ledger/tables/columnCells.ts';
 import { SUMMARY_FIELDS } from '#ledger/tables/transactionFields.ts';
 import { parseInput } from '#server/http/parseInput.ts';
-import { unknownNamesOfSearch } from '#server/names/knownNames.ts';
 import { GROUPING } from '#server/sums/schemas.ts';
-import { csvRowWithColumns, fieldNotices, uncheckedSource, withColumns } from '#server/traces/columns.ts';
+import { csvRowWithColumns, fieldNotices, withColumns } from '#server/traces/columns.ts';
 import { COLUMNS, type ListedTrace } from '#server/traces/schemas.ts';
-import { contentsNotices } from '#server/traces/contentsNotices.ts';
 import { allListed, isInBlockOrder } from '#server/traces/listOrder.ts';
-import { readTraceQuery } from '#server/traces/traceConditions.ts';
-import { knownOrganizations } from '#server/traces/writtenNames.ts';
-import { namesOrganization } from '#trace/search/tokens.ts';
+import { searchNotices } from '#server/traces/searchNotices.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import { readHash } from '#trace/search/writtenHash.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { positionOf } from '#trace/positionOf.ts';
 import { csvHeading } from '#trace/traceCsv.ts';
+import { type CommandContext, withApi } from '../api/withApi.ts';
 import { issueText } from '../arguments/issueText.ts';
 import type { ListFormat } from '../traces/sumsDrawing.ts';
 import { textTable } from '../terminal/textTable.ts';
 import { noteMoreMatches } from '../terminal/noteMoreMatches.ts';
 import { addOptions, optionsOf, OTLP_EXPORT_OPTIONS, STORE_OPTIONS, wholeNumber } from '../arguments/commandOptions.ts';
-import { withStore } from '../store/refreshedStore.ts';
 import { filterExamples, repeated, SearchCommand } from '../arguments/searchArguments.ts';
 import { stateText } from '../traces/stateText.ts';
 import { shortened, terminalJson, terminalTexts } from '#base/terminalText.ts';
@@ -126,29 +122,24 @@ and with --send if the destination does not accept all traces.`,
       };
       const format = json ? 'json' : csv ? 'csv' : 'line';
       // The search is parsed before the store is opened, so that a mistake is reported at once.
-      const query = command.readSearch();
+      command.readSearch();
       const { column = [], groupBy = [], sum = null } = readFieldOptions(command);
       const { options } = optionsOf(command, OPTIONS);
-      await withStore(options, async (store) => {
-        const mspIds = namesOrganization(command.searchText) ? await knownOrganizations(store) : null;
-        const written = await readTraceQuery(store, mspIds === null ? query : command.readSearch(mspIds), {
-          // No right is checked, because a user who can open the store can read its contents anyway.
-          search: async (_, named) => ({ ...named, withContents: true }),
-        });
+      await withApi(options, async (_, context) => {
+        const { store } = context;
+        const written = await command.readQuery(context);
         const hash = written.among === undefined ? readHash(command.searchText) : null;
         const asked =
-          hash === null ? written : await (await import('../traces/hashLookup.ts')).searchOfHash(store, hash, written);
+          hash === null
+            ? written
+            : await (await import('../traces/hashLookup.ts')).searchOfHash(context, hash, written);
         const isEmpty = (await store.traces({ ...asked, limit: 1 })).items.length === 0;
-        const source = uncheckedSource(store);
-        const unknown = [
-          ...(await unknownNamesOfSearch(store, asked, isEmpty)),
-          ...(await contentsNotices(store, asked, { contents: source.contents, isEmpty })),
-        ];
+        const unknown = await searchNotices(context, asked, isEmpty);
         const label = strict ? 'error' : 'Note';
         const misspelling = isEmpty ? command.misspelling() : null;
         const notes = [
           command.issueText(unknown, label),
-          issueText(await fieldNotices(source, { column, groupBy, sum }, asked), label),
+          issueText(await fieldNotices(context, { column, groupBy, sum }, asked), label),
           misspelling && `${label}: ${misspelling}`,
         ].filter(Boolean);
         if (notes.length > 0) {
@@ -166,13 +157,13 @@ and with --send if the destination does not accept all traces.`,
         const isForPeople = format === 'line' && !send;
         const most = limit ?? (isForPeople ? USUAL_LIMIT : Infinity);
         if (groupBy.length > 0 || sum !== null) {
-          const [{ readSums }, { printSums }, { withSumSource }] = await Promise.all([
+          const [{ readSums }, { printSums }, { commandSource }] = await Promise.all([
             import('#server/sums/readSums.ts'),
             import('../traces/sumsDrawing.ts'),
-            import('../traces/withSumSource.ts'),
+            import('../traces/commandSource.ts'),
           ]);
           const grouping = { groupBy, sum, limit: most };
-          printSums(await withSumSource(options, store, (from) => readSums(from, asked, grouping)), format);
+          printSums(await readSums(commandSource(options, context), asked, grouping), format);
           return;
         }
         const pages = limitedTraces(store, asked, most);
@@ -181,7 +172,7 @@ and with --send if the destination does not accept all traces.`,
           const { sendTraces } = await import('../traces/sendTraces.ts');
           await sendTraces(store, options, pages);
         } else {
-          await listTraces(store, pages, format, column, isInBlockOrder(asked));
+          await listTraces(context, pages, format, column, isInBlockOrder(asked));
         }
         if (isForPeople && isEmpty && notes.length === 0) {
           process.stderr.write(`${await explainEmptyList(store)}\n`);
@@ -219,7 +210,7 @@ async function* limitedTraces(
 }
 
 async function listTraces(
-  store: TraceStore,
+  context: CommandContext,
   pages: AsyncIterable<readonly TraceSummary[]>,
   format: ListFormat,
   added: readonly string[],
@@ -229,7 +220,7 @@ async function listTraces(
     process.stdout.write(csvHeading(added));
   }
   for await (const page of pages) {
-    const traces = await withColumns(uncheckedSource(store), page, added);
+    const traces = await withColumns(context, page, added);
     const text =
       format === 'line'
         ? traceTable(traces, added, withPositions)

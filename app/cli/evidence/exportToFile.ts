@@ -7,11 +7,12 @@ import { ConfigError } from '#app/config/loadOptions.ts';
 import { readEvidenceSigner } from '#app/config/readEvidenceSigner.ts';
 import { exportEvidence } from '#evidence/export/exportEvidence.ts';
 import { readExporter } from '#evidence/exporter.ts';
-import type { Subject } from '#evidence/format.ts';
+import { caseOf, LIMITS, type Subject } from '#evidence/format.ts';
 import type { EvidenceTopic } from '#server/evidence/evidenceExport.ts';
-import { resolveKeyName } from '#server/keys/keyNames.ts';
+import { keyOrPeriod } from '#server/evidence/keyOrPeriod.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { blockTargets } from '#app/collecting/collectorOptions.ts';
+import { withApiOf } from '../api/withApi.ts';
 import { lookUpTrace } from '../traces/lookUpTrace.ts';
 import { progressBar } from '../terminal/progressBar.ts';
 import { withStore } from '../store/refreshedStore.ts';
@@ -33,6 +34,7 @@ export interface ExportFlags {
   readonly collection?: string;
   readonly stateKey?: string;
   readonly statement?: string;
+  readonly case?: string;
   readonly asset?: string;
   readonly mapping?: string;
   readonly records?: readonly string[];
@@ -112,31 +114,20 @@ async function topicOf(
   flags: ExportFlags,
   options: Options,
 ): Promise<EvidenceTopic | null> {
+  const { case: value } = flags;
+  if (value !== undefined) {
+    const { caseEvidence } = await import('#server/evidence/caseEvidence.ts');
+    return withApiOf(options, store, (_ask, context) => caseEvidence(context, value, LIMITS.transactions));
+  }
   if (flags.statement !== undefined) {
     const { statementTopic } = await import('./statementTopic.ts');
-    return statementTopic(store, { ...flags, account: flags.statement }, options);
+    return statementTopic(store, flags, options);
   }
-  const subject = await subjectOf(store, txId, flags);
-  return subject && { subject };
-}
-
-async function subjectOf(store: TraceStore, txId: string | undefined, flags: ExportFlags): Promise<Subject | null> {
-  const { from, to, channel, organization, chaincode, collection, stateKey: key } = flags;
-  if (chaincode !== undefined && key !== undefined) {
-    return { kind: 'key', ...(await resolveKeyName(store, { channel, chaincode, collection, key })) };
+  if (txId === undefined) {
+    return { subject: await keyOrPeriod(store, { ...flags, key: flags.stateKey }) };
   }
-  if (txId !== undefined) {
-    const trace = await lookUpTrace(store, txId, channel === '-' ? '' : channel);
-    return trace === null ? null : { kind: 'transaction', channel: trace.channel, txId: trace.txId };
-  }
-  const period = {
-    ...(from === undefined ? {} : { from }),
-    ...(to === undefined ? {} : { to }),
-    ...(channel === undefined ? {} : { channel }),
-  };
-  return organization === undefined
-    ? { kind: 'period', ...period }
-    : { kind: 'organization', msp: organization, ...period };
+  const trace = await lookUpTrace(store, txId, flags.channel === '-' ? '' : flags.channel);
+  return trace && { subject: { kind: 'transaction', channel: trace.channel, txId: trace.txId } };
 }
 
 function defaultName(subject: Subject): string {
@@ -147,6 +138,9 @@ function defaultName(subject: Subject): string {
     return `evidence-${subject.key.replaceAll(/\W/g, '_').slice(0, 40)}`;
   }
   const day = new Date().toISOString().slice(0, 10);
+  if (caseOf(subject) !== undefined) {
+    return `evidence-case-${day}`;
+  }
   if (subject.kind === 'statement') {
     return `evidence-statement-${day}`;
   }

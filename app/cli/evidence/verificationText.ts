@@ -34,6 +34,9 @@ export function verificationText(verification: Verification, isTrustGiven: boole
           ...(subject.kind === 'organization' ? [`of ${subject.msp}`] : []),
           ...(subject.channel === undefined ? [] : [`on ${subject.channel}`]),
           ...(subject.kind === 'key' ? [`with key ${subject.key} of ${subject.namespace}`] : []),
+          ...(subject.kind === 'period' && subject.containing !== undefined
+            ? [`with the value ${subject.containing}`]
+            : []),
           ...(subject.kind === 'statement' ? [`in the statement of an account of ${subject.namespace}`] : []),
           ...(subject.kind === 'key' || subject.from === undefined ? [] : [`from ${subject.from}`]),
           ...(subject.kind === 'key' || subject.to === undefined ? [] : [`until ${subject.to}`]),

@@ -38,10 +38,11 @@ export function drawKeyHistory(given: Page, block: number | undefined, names = N
   const expired = expiredVersions(page);
   const [headings, ...lines] = tableRows([
     [...HEADINGS, ...(privateData ? ['MEMBERS'] : []), 'CHANGE'],
-    ...items.map((entry) => [
+    ...items.map((entry, n) => [
       ...cellsOf(entry),
       ...(privateData ? [entry.members?.join(',') ?? 'unknown'] : []),
-      changeOf(entry, privateData !== undefined, expired.has(entry), names),
+      // Escaping would hide the composite keys in a value, so it comes last.
+      terminalText(changeOf(given.items[n]!, privateData !== undefined, expired.has(entry), names)),
     ]),
   ]);
   const { setBy } = policy;

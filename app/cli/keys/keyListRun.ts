@@ -1,6 +1,8 @@
 import { BYTE_ORDER_MARK, csvLine } from '#base/csvLine.ts';
 import { terminalJson, terminalTexts } from '#base/terminalText.ts';
+import type { AnswerOf } from '#server/http/signature.ts';
 import { keyList } from '#server/keys/keyList.ts';
+import type { listKeys } from '#server/keys/routes.ts';
 import type { TraceReader } from '#trace/reader.ts';
 import { namesFor, withNames } from '#ledger/names/withNames.ts';
 import { textTable } from '../terminal/textTable.ts';
@@ -12,7 +14,7 @@ interface Asked {
   readonly format: 'table' | 'json' | 'csv';
 }
 
-type Listed = Awaited<ReturnType<typeof keyList>>['items'][number];
+type Listed = AnswerOf<typeof listKeys>['items'][number];
 
 const HEADINGS = ['Channel', 'Collection', 'Key', 'Versions', 'Last block', 'Policy of', 'Endorsement policy'];
 
@@ -23,9 +25,10 @@ function cellsOf({ channel, collection, key, versions, lastBlock, policy }: List
 }
 
 /** Prints the keys of a chaincode with their endorsement policies. CSV has all keys. */
-export async function printKeyList(store: TraceReader, { format, limit, ...scope }: Asked): Promise<void> {
+export async function printKeyList(store: TraceReader, { chaincode, channel, limit, format }: Asked): Promise<void> {
+  // `listKeys` would refuse an empty or overlong name, for which the command lists no keys.
   const pageAfter = (cursor?: string) =>
-    keyList(store, { ...scope, policies: 'true', limit: format === 'csv' ? 1000 : limit, cursor });
+    keyList(store, { chaincode, channel, policies: 'true', limit: format === 'csv' ? 1000 : limit, cursor });
   if (format === 'csv') {
     process.stdout.write(BYTE_ORDER_MARK + csvLine(HEADINGS));
     for (let cursor: string | null | undefined; cursor !== null; ) {

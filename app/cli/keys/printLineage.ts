@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import type { Command } from 'commander';
 import { ConfigError } from '#app/config/loadOptions.ts';
 import type { Options } from '#app/config/options.ts';
@@ -6,14 +5,16 @@ import { terminalJson, terminalText } from '#base/terminalText.ts';
 import type { LineageHead } from '#ledger/lineage/answers.ts';
 import type { ListQuestion } from '#ledger/lineage/lineageOf.ts';
 import { type AccountNames, accountNamesOf } from '#ledger/names/accountNames.ts';
-import { parseInput } from '#server/http/parseInput.ts';
+import { connectedList } from '#server/lineage/connectedLists.ts';
 import { choiceLine, lineageCsv, lineageWarnings } from '#server/lineage/lineageCsv.ts';
-import { type OpenLineage, openLineage } from '#server/lineage/openLineage.ts';
-import { RecallQuery } from '#server/lineage/schemas.ts';
+import type { OpenLineage } from '#server/lineage/openLineage.ts';
+import { getRecallList, requestedLineage } from '#server/lineage/routes.ts';
 import { keyLabel } from '#trace/keys/keyParts.ts';
-import { issueText } from '../arguments/issueText.ts';
+import { parseFlags } from '../api/checkFlags.ts';
+import { channelWithContents } from '../api/storedContents.ts';
+import { withLedgerApi } from '../api/withLedgerApi.ts';
+import { printParts } from '../terminal/printParts.ts';
 import { keyOfNames } from './keyOfNames.ts';
-import { withLedger } from '../store/withLedger.ts';
 import { drawFields, drawLineage, drawRecallList } from './lineageDrawing.ts';
 import type { LineageFlags } from './lineageFlags.ts';
 
@@ -25,14 +26,6 @@ type Flags = LineageFlags & {
   readonly json?: true;
   readonly csv?: true;
 };
-
-async function print(parts: Iterable<string> | AsyncIterable<string>): Promise<void> {
-  for await (const part of parts) {
-    if (!process.stdout.write(part)) {
-      await once(process.stdout, 'drain');
-    }
-  }
-}
 
 const warn = (lines: readonly string[]): void =>
   lines.forEach((line) => process.stderr.write(`${terminalText(line)}\n`));
@@ -46,41 +39,51 @@ export async function printLineage(command: Command, options: Options, chaincode
   if (flags.fields && flags.csv) {
     command.error('error: --fields has no CSV. Use --json');
   }
-  const parsed = parseInput(RecallQuery, {
+  if (flags.steps !== undefined && !flags.recall) {
+    command.error('error: --steps needs --recall');
+  }
+  const query = parseFlags(command, getRecallList, {
     chaincode,
     channel: flags.channel,
     key: key ?? chaincode,
+    life: flags.life,
     madeFrom: flags.inputField,
     wentInto: flags.outputField,
     references: flags.referenceField,
     holder: flags.holderField,
     quantity: flags.quantityField,
+    recalled: flags.includeGroup,
+    notRecalled: flags.excludeGroup,
   });
-  if ('issues' in parsed) {
-    command.error(issueText(parsed.issues));
-  }
   const limit = command.getOptionValueSource('limit') === 'default' ? undefined : flags.limit;
-  await withLedger(options, parsed.data, async (ledger, { store, channel }, ending) => {
-    const query = { ...parsed.data, channel };
-    const names = await accountNamesOf(store);
-    const open = await openLineage(ledger, { ...query, key: await keyOfNames(store, query) }, names, ending);
+  await withLedgerApi(options, async (_ask, context) => {
+    const { store } = context;
+    const asked = { ...query, channel: await channelWithContents(context, query) };
+    // The lists have no limit, and several questions must see the same blocks.
+    using ending = new DisposableStack();
+    const open = await requestedLineage(context, { ...asked, key: await keyOfNames(store, asked) }, ending);
     const known = await open.lineage.graph([], { limit: 1 });
     if (flags.fields) {
       const fields = known.linkingFields;
-      await print(flags.json ? fields.map((one) => `${terminalJson(one)}\n`) : [drawFields(fields)]);
+      await printParts(flags.json ? fields.map((one) => `${terminalJson(one)}\n`) : [drawFields(fields)]);
       return warn(lineageWarnings(open.place, known).slice(known.record === null ? 1 : 0));
     }
     if (known.record === null) {
       warn(lineageWarnings(open.place, known).slice(1));
       const label = terminalText(keyLabel(query.key));
+      if (flags.life !== undefined) {
+        throw new ConfigError(
+          `FTL knows no record ${flags.life} with the key ${label}. Leave out --life for the last.`,
+        );
+      }
       throw new ConfigError(`FTL knows no value of the key ${label}. \`ftl key ${chaincode}\` lists the keys.`);
     }
     const direction = flags.madeFrom ? 'madeFrom' : 'wentInto';
-    const head = await printList(
+    const { head, notes = [] } = await printList(
       open,
-      { direction, isRecall: flags.recall === true, depth: flags.depth, limit },
+      { direction, isRecall: flags.recall === true, depth: flags.depth, steps: flags.steps, limit },
       flags,
-      names,
+      await accountNamesOf(store),
     );
     const isCut = !flags.json && !flags.csv && head.omissions.some(({ kind }) => kind === 'limit');
     warn([
@@ -89,9 +92,17 @@ export async function printLineage(command: Command, options: Options, chaincode
       ...head.undecided.map(
         ({ field, follow }) => `To follow it, add --${follow === 'madeFrom' ? 'input' : 'output'}-field '${field}'`,
       ),
+      ...(head.record?.life ? ['Use --life to ask about another record with this key.'] : []),
+      ...notes,
       ...(isCut ? ['Use --csv or --json for all records.'] : []),
     ]);
   });
+}
+
+/** `notes` names the connected records that were not printed. */
+interface Printed {
+  readonly head: LineageHead;
+  readonly notes?: readonly string[];
 }
 
 async function printList(
@@ -99,26 +110,30 @@ async function printList(
   question: ListQuestion,
   flags: Flags,
   names: AccountNames,
-): Promise<LineageHead> {
-  const { direction, depth, limit = DRAWN_RECORDS } = question;
+): Promise<Printed> {
+  const { direction, depth, steps, limit = DRAWN_RECORDS } = question;
   if (flags.csv) {
-    const heads: LineageHead[] = [];
-    await print(lineageCsv(open, [question], (head) => heads.push(head)));
-    return heads[0]!;
+    const ends: Printed[] = [];
+    await printParts(lineageCsv(open, [question], (head, notes) => ends.push({ head, notes })));
+    return ends[0]!;
   }
   if (flags.json) {
     const list = open.lineage.list(question);
     for await (const item of list.items) {
-      await print([`${terminalJson(item)}\n`]);
+      await printParts([`${terminalJson(item)}\n`]);
     }
-    return list.head();
+    const connected = question.isRecall ? await connectedList(open.lineage, question) : null;
+    for await (const row of connected?.rows ?? []) {
+      await printParts([`${terminalJson(row)}\n`]);
+    }
+    return { head: await list.head(), notes: connected?.notes ?? [] };
   }
   if (question.isRecall) {
-    const list = await open.lineage.recallList(limit, depth);
-    await print([drawRecallList(list, names)]);
-    return list;
+    const list = await open.lineage.recallList(limit, depth, steps);
+    await printParts([drawRecallList(list, names, steps !== undefined)]);
+    return { head: list };
   }
   const graph = await open.lineage.graph([direction], { depth, limit });
-  await print([drawLineage(graph, direction, names)]);
-  return graph;
+  await printParts([drawLineage(graph, direction, names)]);
+  return { head: graph };
 }

@@ -1,5 +1,6 @@
 import { BACKGROUND_CLOCK } from '#base/clock.ts';
 import { orTimeout } from '#base/race.ts';
+import { onTicks } from '#base/ticks.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { backfillPercent, CONTENTS_MARK_PREFIX, hasBackfillBegun } from '#trace/checkpoints/contentsMarks.ts';
 
@@ -35,10 +36,10 @@ export function printBackfill(
   };
   // Errors are ignored here, because the collector reports store failures.
   const look = () => store.checkpoints(CONTENTS_MARK_PREFIX).then(report, () => {});
-  const timer = setInterval(() => void look(), EVERY_MS).unref();
+  const timer = onTicks(EVERY_MS, () => void look());
   void look();
   return async () => {
-    clearInterval(timer);
+    timer.cancel();
     // A store that does not answer must not delay the shutdown.
     await orTimeout(look(), LAST_LOOK_MS, () => {}, BACKGROUND_CLOCK);
   };

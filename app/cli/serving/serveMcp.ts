@@ -8,20 +8,22 @@ import { ledgerOptions } from '#app/store/ledgerOptions.ts';
 import { FTL_VERSION } from '#app/version.ts';
 import { loggedProblem } from '#server/asProblem.ts';
 import { ContentsAccess } from '#server/contents/contentsAccess.ts';
-import { Journal } from '#server/journal/journal.ts';
 import { type McpSession, mcpServer } from '#server/mcp/mcpServer.ts';
 import { LedgerIndexes } from '#store/ledgerIndex/ledgerIndexes.ts';
+import { withApiOf } from '../api/withApi.ts';
+import { rulesOfStore } from '../status/rulesOfStore.ts';
 import { askStore } from '../store/refreshedStore.ts';
-import { withIndexes } from '../store/withLedger.ts';
 
 /** Serves until standard input ends. Each call opens the store again, so that it sees new records and a replaced store. */
 export async function serveMcp(options: Options, showsContents: boolean): Promise<void> {
   // A wrong store or mapping fails at the start, where assistants show the error to their user.
-  await withIndexes(options, () => askStore(options, (store) => store.revision()));
+  const indexOptions = ledgerOptions(options);
+  await askStore(options, (store) => store.revision());
   const logger = pino(process.stderr);
-  const principal = { name: 'assistant', contents: showsContents };
+  const principal = { name: 'assistant', contents: showsContents, isAnonymous: true } as const;
   // Without a data folder, the indexes of Elasticsearch have no files, so they stay open between the calls.
-  const kept = isSharedStore(options) ? new LedgerIndexes(ledgerOptions(options)) : null;
+  const kept = isSharedStore(options) ? new LedgerIndexes(indexOptions) : null;
+  const ofKept = kept && { contents: new ContentsAccess(principal, null, () => kept) };
   const inTurn = pLimit(1);
   const session: McpSession = {
     version: FTL_VERSION,
@@ -30,10 +32,15 @@ export async function serveMcp(options: Options, showsContents: boolean): Promis
     run: (use) =>
       inTurn(() =>
         askStore(options, (store) =>
-          withIndexes(options, (indexes) => {
-            const contents = new ContentsAccess(principal, null, () => kept ?? indexes);
-            return use({ store, journal: new Journal(store), logger, contents });
-          }),
+          withApiOf(
+            options,
+            store,
+            (_, opened) => {
+              const context = { ...opened, ...ofKept };
+              return use({ ...context, rules: rulesOfStore(options, context) });
+            },
+            principal,
+          ),
         ),
       ),
     report: (error) => loggedProblem(error, logger),

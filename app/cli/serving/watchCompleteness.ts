@@ -1,3 +1,4 @@
+import { onTicks } from '#base/ticks.ts';
 import type { Completeness } from '#trace/history/completeness.ts';
 import { type HistoryReader, readCompleteness } from '#trace/history/readCompleteness.ts';
 
@@ -23,6 +24,6 @@ export function watchCompleteness(
     }
   };
   // Errors are ignored here, because the collector reports store failures.
-  const timer = setInterval(() => void look().catch(() => {}), EVERY_MS).unref();
-  return () => clearInterval(timer);
+  const timer = onTicks(EVERY_MS, () => void look().catch(() => {}));
+  return () => timer.cancel();
 }

@@ -1,9 +1,10 @@
 import type { Options } from '#app/config/options.ts';
-import { readStatus, type StatusJson } from '#server/incidents/describeVerdict.ts';
+import type { StatusJson } from '#server/incidents/describeVerdict.ts';
 import { openStoreToRead } from '#app/store/configuredStore.ts';
 import { terminalText } from '#base/terminalText.ts';
 import type { ProbedNode } from '#trace/record/probe.ts';
 import type { Check } from '../terminal/check.ts';
+import { askStatus } from './askStatus.ts';
 
 /** Time limit for reading the sources, so that the installation checks do not wait for logs of several gigabytes. */
 const READ_MS = 30_000;
@@ -54,7 +55,7 @@ export async function doctorStatus(options: Options, preferFiles: boolean): Prom
   }
   const { withFiles } = await import('../imports/withFiles.ts');
   const signal = AbortSignal.timeout(READ_MS);
-  const status = await withFiles(options, { paths, quiet: false, signal }, (store) => readStatus({ store })).catch(
+  const status = await withFiles(options, { paths, quiet: false, signal }, (store) => askStatus(options, store)).catch(
     () => null,
   );
   if (signal.aborted) {
@@ -66,7 +67,7 @@ export async function doctorStatus(options: Options, preferFiles: boolean): Prom
 async function statusOfStore(options: Options): Promise<StatusJson> {
   const store = await openStoreToRead(options);
   try {
-    return await readStatus({ store });
+    return await askStatus(options, store);
   } finally {
     await store.close();
   }

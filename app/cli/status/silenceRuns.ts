@@ -103,7 +103,8 @@ async function change(
   }
 }
 
-function parse<S extends z.ZodType>(schema: S, input: object): z.output<S> {
+/** The operations that change silences need an HTTP request for the audit trail, so a command only uses their schemas. */
+function parse<S extends z.ZodType>(schema: S, input: Record<keyof z.input<S>, unknown>): z.output<S> {
   const read = parseInput(schema, input);
   if ('issues' in read) {
     throw invalidInput(read.issues, 'body');

@@ -11,6 +11,7 @@ import { readCompleteness } from '#trace/history/readCompleteness.ts';
 import { waitingOfPresent } from '#trace/lag.ts';
 import { english } from '#trace/texts/render.ts';
 import { isReadOnlyFile, openConfiguredStore, openStoreToRead, sqliteFileOf } from '#app/store/configuredStore.ts';
+import { requestRound } from '#app/store/roundSocket.ts';
 import { withStoredReport } from '#app/store/storedReport.ts';
 
 const LOOK_MS = 250;
@@ -35,8 +36,10 @@ async function withOpened<T>(
   use: (store: TraceStore) => Promise<T>,
 ): Promise<T> {
   await waitForSeparation(options);
+  const round = requestRound(options);
   const store = await open();
   try {
+    await round;
     await summarise(store).catch(noteRefusal);
     const completeness = await readCompleteness(store);
     if (completeness !== null) {

@@ -1,4 +1,5 @@
 import { onParentExit } from '#base/parentProcess.ts';
+import { onTicks } from '#base/ticks.ts';
 
 /** npm does not forward its signals, so the parent process is polled. */
 const LOOK_MS = 500;
@@ -37,11 +38,11 @@ function onNpmGone(tell: () => void): void {
     return;
   }
   const parent = process.ppid;
-  const timer = setInterval(() => {
+  const timer = onTicks(LOOK_MS, () => {
     if (process.ppid === parent) {
       return;
     }
-    clearInterval(timer);
+    timer.cancel();
     tell();
-  }, LOOK_MS).unref();
+  });
 }

@@ -1,5 +1,8 @@
 import { terminalJson, terminalText, terminalTexts } from '#base/terminalText.ts';
-import { describedBlock } from '#server/blocks/describedBlock.ts';
+import { getBlock } from '#server/blocks/routes.ts';
+import type { Ask } from '#server/http/ask.ts';
+import type { RequestContext } from '#server/http/operation.ts';
+import type { AnswerOf } from '#server/http/signature.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { BLOCK_SEARCH_MS, blockMatchText, firstBlockMatches } from '#trace/blockMatch.ts';
 import { english } from '#trace/texts/render.ts';
@@ -11,10 +14,9 @@ export interface BlockLookup {
   readonly allBlocks?: true | undefined;
 }
 
-type Block = NonNullable<Awaited<ReturnType<typeof describedBlock>>>;
-
 /** Prints the block that has a hash. Returns whether any block has it. @param hash its beginning, in lower-case hex */
 export async function printBlockWithHash(
+  ask: Ask<RequestContext>,
   store: TraceStore,
   hash: string,
   { channel, json, allBlocks }: BlockLookup,
@@ -31,7 +33,7 @@ export async function printBlockWithHash(
     process.exitCode = 1;
     return true;
   }
-  const block = items[0] && (await describedBlock(store, items[0].channel, items[0].number));
+  const block = items[0] && (await ask(getBlock, { channel: items[0].channel, number: items[0].number }));
   if (block) {
     process.stdout.write(
       json ? `${terminalJson(block, 2)}\n` : `${sentences[0]}\n\n${drawBlock(terminalTexts(block))}`,
@@ -42,7 +44,7 @@ export async function printBlockWithHash(
   return Boolean(block);
 }
 
-function drawBlock(block: Block): string {
+function drawBlock(block: AnswerOf<typeof getBlock>): string {
   const { signatures, txs, txCount } = block;
   const facts = [
     [

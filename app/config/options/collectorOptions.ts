@@ -5,7 +5,15 @@ import { isAllowable } from '#collector/probe/addressGuard.ts';
 import type { Source } from '#collector/source.ts';
 import { DEFAULT_VALUE_BYTES, MAX_TOTAL_BYTES } from '#trace/record/contentLimits.ts';
 import { CALL_START, splitCalls, splitMasks, splitPaths } from './listSyntax.ts';
-import { Duration, fileOption, option, type OptionSpec, Strings, type ValuesOf } from './optionSpec.ts';
+import {
+  Duration,
+  fileOption,
+  option,
+  OptionalDuration,
+  type OptionSpec,
+  Strings,
+  type ValuesOf,
+} from './optionSpec.ts';
 
 /** JSONPath's `$`, `*` and positions are refused, because such a mask would match nothing. */
 const UNMASKED = /^((\*|[\w-]+):)?(numbers|large)$/;
@@ -320,10 +328,11 @@ export const COLLECTOR_OPTIONS = {
     'File for lines that cannot be decoded, with the reason. Empty: `dead-letters.ndjson` beside the store.',
   ),
   pollInterval: option({
-    type: Duration,
-    fallback: '250ms',
+    type: OptionalDuration,
+    fallback: '',
     placeholder: '<duration>',
-    meaning: 'How often to check the followed files.',
+    meaning:
+      'How often to check the followed files. Empty: before each answer, and otherwise every 2 s. With Elasticsearch, on Windows, and in `ftl collect`, every 250 ms.',
   }),
   checkRecords: option({
     type: z.stringbool().or(z.boolean()),

@@ -1,4 +1,5 @@
 import { sleep } from '#base/clock.ts';
+import { untilTick } from '#base/ticks.ts';
 import { compareText } from '#base/compareText.ts';
 import type { FoundNode } from '#trace/checkpoints/inventory.ts';
 import { paragraph } from '#trace/texts/templates.ts';
@@ -143,7 +144,7 @@ export class ContainerBlocks {
       }
       peers.forEach((one) => (one.hasLooked = true));
       this.#isLooking = false;
-      await sleep(this.#context.options.discoverMs, this.#wake.signal);
+      await sleep(untilTick(this.#context.options.discoverMs), this.#wake.signal);
     }
   }
 

@@ -28,7 +28,7 @@ const Previous = z.object({
 const NOTHING: readonly TraceRecord[] = Object.freeze([]);
 
 /**
- * Verifies the record streams in a source (see docs/audit/record-chain.md): the number and chain value of each record, the seals, and the
+ * Verifies the record streams in a source (see docs/reference/record-chain.md): the number and chain value of each record, the seals, and the
  * link from the first record of a stream to the previous stream. Errors are reported as `stream.check` records. Records before the first
  * known line of a node are not checked. Memory use is limited.
  */

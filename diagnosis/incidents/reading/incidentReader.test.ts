@@ -53,7 +53,9 @@ test('reuses a report until the store changes, and stores an incident before it 
 
 test.for([
   [10, 500],
-  [100, 4000],
+  // Longer pauses end 2 ms before the last round within them, which begins every 2 s.
+  [50, 1948],
+  [100, 3898],
 ] as const)('reuses a live report that took %i ms for %i ms', async ([costMs, pauseMs]) => {
   const { store, reader, add, clock } = await setUp();
   await add([], true);
@@ -64,6 +66,24 @@ test.for([
   expect(await reader.read()).toBe(first);
   clock.now++;
   expect(await reader.read()).toMatchObject({ at: isoOf(clock.now - 1), isLive: true });
+});
+
+test.for([
+  ['only time passes', () => [], 0],
+  ['a new block arrives', (ms: number) => blockRecords({ number: 3, ms, txs: { [txIdOf('3a')]: 'VALID' } }), 0],
+  ['an old block arrives late', () => blockRecords({ number: 2, ms: 2000, txs: {} }), 1],
+  ['a transaction fails', (ms: number) => blockRecords({ number: 3, ms, txs: { [txIdOf('3a')]: 'BAD_RWSET' } }), 1],
+  ['a fact arrives', () => [CRASH], 1],
+] as const)('in a lull, derives everything again only if needed when %s', async ([, recordsAt, count]) => {
+  const { reader, add, clock } = await setUp();
+  clock.now = START + 20 * MINUTE_MS;
+  await add([], true);
+  await reader.read();
+  using look = vi.spyOn(Horizon.prototype, 'look');
+  clock.now += 2000;
+  await add(recordsAt(clock.now - START - 1000), true);
+  expect(await reader.read()).toMatchObject({ at: isoOf(clock.now), isLive: true });
+  expect(look).toHaveBeenCalledTimes(count);
 });
 
 test('follows new transactions and blocks without loading the store again', async () => {

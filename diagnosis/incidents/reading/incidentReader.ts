@@ -1,8 +1,10 @@
 import { setImmediate } from 'node:timers/promises';
 import { memoised } from '#base/memoised.ts';
 import { withNormalPriority } from '#base/priority.ts';
+import { endOfPause } from '#base/ticks.ts';
 import { readLag } from '#trace/lag.ts';
 import type { Network } from '#trace/topology/network.ts';
+import type { Lag } from '#trace/lagSchema.ts';
 import { HEARTBEAT_PREFIX, joinHeartbeats } from '#trace/checkpoints/heartbeats.ts';
 import { readRetentionMark } from '#trace/checkpoints/retentionMark.ts';
 import { LOG_END_PREFIX, readLogEnds } from '#trace/checkpoints/logEnds.ts';
@@ -10,7 +12,8 @@ import { readMetrics, type StoredChunk } from '#trace/checkpoints/metricHistory.
 import type { Point } from '#trace/record/points.ts';
 import type { Changes } from '#trace/reader.ts';
 import { BackfillFilter } from '#trace/history/backfillFilter.ts';
-import { deriveIncidents } from '../deriveIncidents.ts';
+import { findFaults } from '../deriveIncidents.ts';
+import { isoOf } from '../../signals/time.ts';
 import { type IncidentEvidence, reportsExpiry } from '../../signals/evidence.ts';
 import { isOnlyReported, type TroubledTransaction } from '../../signals/troubledTransaction.ts';
 import type { IncidentReport } from '../../basics/incident.ts';
@@ -18,11 +21,13 @@ import { IncidentHistory } from '../stored/incidentHistory.ts';
 import type { WholeIncidentSource } from '../stored/incidentStore.ts';
 import { type IncidentTable, incidentTableOf } from '../stored/incidentTable.ts';
 import { periodOf } from '../stored/storedIncident.ts';
+import { DerivationWatch } from './derivationWatch.ts';
 import { EvidenceWindow, WINDOW_MS } from './evidenceWindow.ts';
 import { type Derive, Horizon, type Look } from './horizon.ts';
 import type { GrowingEvidence } from './recentEvidence.ts';
 import { ageMessageCaches } from '../../basics/messageCache.ts';
 import { LedgerChanges } from './ledgerChanges.ts';
+import { Lull, type LookAtPresent } from './lull.ts';
 import { NearbyBlocks } from './nearbyBlocks.ts';
 import { Successes } from './successes.ts';
 import { timeOf, TroubledTransactions } from './troubledTransactions.ts';
@@ -41,6 +46,22 @@ const MAX_PAUSE_MS = 4000;
 /** With very many troubled transactions, the pause may be longer: up to 10 s. */
 const PAUSE_MS_PER_TRANSACTION = 0.1;
 
+/** What the store held at one read. */
+interface StoreState {
+  readonly all: GrowingEvidence;
+  /** Grows when another process changes a stored incident. */
+  readonly stored: number;
+  readonly heartbeat: ReturnType<typeof joinHeartbeats>;
+  readonly lag: Lag | null;
+  readonly logEnds: IncidentEvidence['logEnds'];
+  readonly metrics: readonly StoredChunk[];
+  readonly newMetricsSince: number;
+  readonly keptSince: number;
+  /** The time of the latest record. */
+  readonly seen: number;
+  readonly readAt: number;
+}
+
 /** Derives and stores the incidents of a store, and reads only what has changed since the last time. */
 export class IncidentReader {
   onFailedCheck?: (check: string, error: unknown) => void;
@@ -55,6 +76,8 @@ export class IncidentReader {
   readonly #horizon = new Horizon();
   /** Null while all evidence that was loaded is still in memory. */
   #window: EvidenceWindow | null = null;
+  /** Null while an incident is open or may still change. */
+  #lull: Lull | null = null;
   #loadedAt = Infinity;
   #metrics: readonly StoredChunk[] = [];
   #needsCertificates = false;
@@ -111,13 +134,40 @@ export class IncidentReader {
   }
 
   async #derive(): Promise<IncidentReport> {
+    const state = await this.#readState();
+    const { all, stored, heartbeat, lag, metrics, keptSince, seen, readAt } = state;
+    // These inputs stay the same while the network works as usual. The others change all the time.
+    const rare = [stored, all.network, all.transactions, keptSince, !lag, heartbeat?.since, sourcesOf(state)];
+    const inputs = [...rare, this.#revision, metrics, seen, heartbeat?.until];
+    const [last, lull] = [this.#last, this.#lull];
+    const isSame = (input: unknown, index: number) => input === last?.inputs[index];
+    if (last !== null && inputs.every(isSame)) {
+      return last.report;
+    }
+    const callsSince = this.#transactions.takeChangedSince();
+    const present = heartbeat && { at: heartbeat.until, nodes: all.nodes, callsSince };
+    const report =
+      last && lull && present && rare.every(isSame) && (await lull.lasts(present, this.#lookAtPresent(state)))
+        ? { ...last.report, at: isoOf(present.at) }
+        : await this.#deriveAll(state, Math.min(state.newMetricsSince, callsSince));
+    if (report === null) {
+      this.#revision = null;
+      return this.#derive();
+    }
+    const now = this.#now();
+    const maxPause = Math.max(MAX_PAUSE_MS, PAUSE_MS_PER_TRANSACTION * all.transactions.length);
+    this.#last = { report, inputs, until: endOfPause(Math.min(maxPause, PAUSE_FACTOR * (now - readAt)), now) };
+    return report;
+  }
+
+  async #readState(): Promise<StoreState> {
     const store = this.#store;
-    const started = this.#now();
+    const readAt = this.#now();
     // Load the stored incidents first, so that our evidence is at least as new as the evidence of the process that stored them.
     const stored = await this.#history.table.load();
     // Read the heartbeat first, so that everything before it is already in the store.
-    const heartbeat = joinHeartbeats((await store.checkpoints(HEARTBEAT_PREFIX)).values(), started);
-    const lag = await readLag(store, started);
+    const heartbeat = joinHeartbeats((await store.checkpoints(HEARTBEAT_PREFIX)).values(), readAt);
+    const lag = await readLag(store, readAt);
     ageMessageCaches();
     await this.#follow();
     const [network, nodes, transactions] = await Promise.all([
@@ -136,57 +186,77 @@ export class IncidentReader {
     const newMetricsSince = metrics.find((chunk) => !this.#metrics.includes(chunk))?.from ?? Infinity;
     this.#horizon.noteChange(newMetricsSince);
     this.#metrics = metrics;
-    const inputs = [stored, this.#revision, network, transactions, metrics, seen, heartbeat?.until, keptSince, !lag];
-    if (this.#last?.inputs.every((input, index) => input === inputs[index]) === true) {
-      return this.#last.report;
-    }
+    const all = { network, nodes, transactions };
+    return { all, stored, heartbeat, lag, logEnds, metrics, newMetricsSince, keptSince, seen, readAt };
+  }
+
+  /** Null if the evidence must be loaded again. @param changedSince the earliest time whose calls or metrics have changed */
+  async #deriveAll(state: StoreState, changedSince: number): Promise<IncidentReport | null> {
+    const { all, lag, keptSince } = state;
+    this.#lull = null;
+    this.#successes.takeAwaited();
+    const watch = new DerivationWatch();
     const derive: Derive = async (part) => {
       const problems = problemTimes(
         part.network,
         part.transactions.filter((one) => !isOnlyReported(one)),
       );
       const blocks = await this.#blocks.read(
-        nodes,
+        all.nodes,
         this.#window?.problemsOf(problems) ?? problems,
         blocksForProofs(part.network),
       );
-      const requested = [...blocks.values()].map((works) => works.at(-1)?.requestedAt ?? -Infinity);
-      const last = transactions.findLast((one) => !isOnlyReported(one));
-      // Prefer the collector's time, because a node's clock may be fast.
-      const at = heartbeat?.until ?? Math.max(seen, ...requested, last?.at ?? -Infinity);
-      this.#needsCertificates ||= hasRevocations(part.network) || reportsExpiry(part.network, part.transactions);
-      const evidence: IncidentEvidence = {
-        ...part,
-        certificates: this.#needsCertificates ? await store.certificates() : [],
-        ledgerChanges: await this.#changes.read(part),
-        logEnds,
-        metrics,
-        blocks,
-        traffic: this.#transactions.traffic,
-        firstSuccess: this.#successes.first,
-        at,
-        readAt: started,
-        followedSince: heartbeat?.since ?? null,
-        isBehind: lag !== null,
-      };
-      return { evidence, report: at === -Infinity ? NO_REPORT : await this.#withAnswers(evidence) };
+      const evidence = await this.#evidenceOf(state, part, blocks);
+      const report = evidence.at === -Infinity ? NO_REPORT : await this.#withAnswers(evidence, watch.derive);
+      return { evidence, report };
     };
-    const all = { network, nodes, transactions };
-    const changedSince = Math.min(newMetricsSince, this.#transactions.takeChangedSince());
     const unlimited = await this.#horizon.look(all, derive);
     const look = this.#window === null ? unlimited : this.#window.limit(all, unlimited, changedSince);
     if (look === null) {
-      this.#revision = null;
-      return this.#derive();
+      return null;
     }
-    const evidence = { ...look.evidence, network, transactions };
+    const evidence = { ...look.evidence, network: all.network, transactions: all.transactions };
     const readSince = Math.max(keptSince, this.#oldest, this.#transactions.readSince);
     const report = await this.#history.advance({ ...look, evidence, lag, keptSince, readSince });
     await this.#moveWindow(all, look, derive);
-    const now = this.#now();
-    const maxPause = Math.max(MAX_PAUSE_MS, PAUSE_MS_PER_TRANSACTION * transactions.length);
-    this.#last = { report, inputs, until: now + Math.min(maxPause, PAUSE_FACTOR * (now - started)) };
+    if (report.isLive && lag === null && report.failedChecks === undefined) {
+      const faults = [...watch.groups, ...report.incidents.map(periodOf)];
+      const derived = { all, at: evidence.at, faults, asked: watch.asked, successes: this.#successes };
+      this.#lull = await Lull.after(derived, this.#lookAtPresent(state));
+    }
     return report;
+  }
+
+  #lookAtPresent(state: StoreState): LookAtPresent {
+    return async (part) => {
+      const blocks = await this.#blocks.readLatest(state.all.nodes);
+      return this.#withAnswers(await this.#evidenceOf(state, part, blocks), findFaults);
+    };
+  }
+
+  async #evidenceOf(
+    { all, heartbeat, lag, logEnds, metrics, seen, readAt }: StoreState,
+    part: GrowingEvidence,
+    blocks: IncidentEvidence['blocks'],
+  ): Promise<IncidentEvidence> {
+    const requested = [...blocks.values()].map((works) => works.at(-1)?.requestedAt ?? -Infinity);
+    const last = all.transactions.findLast((one) => !isOnlyReported(one));
+    this.#needsCertificates ||= hasRevocations(part.network) || reportsExpiry(part.network, part.transactions);
+    return {
+      ...part,
+      certificates: this.#needsCertificates ? await this.#store.certificates() : [],
+      ledgerChanges: await this.#changes.read(part),
+      logEnds,
+      metrics,
+      blocks,
+      traffic: this.#transactions.traffic,
+      firstSuccess: this.#successes.first,
+      // Prefer the collector's time, because a node's clock may be fast.
+      at: heartbeat?.until ?? Math.max(seen, ...requested, last?.at ?? -Infinity),
+      readAt,
+      followedSince: heartbeat?.since ?? null,
+      isBehind: lag !== null,
+    };
   }
 
   /** Forgets old evidence. If that changes an incident, the next derivation loads the evidence again. */
@@ -207,12 +277,12 @@ export class IncidentReader {
     }
   }
 
-  async #withAnswers(evidence: IncidentEvidence): Promise<IncidentReport> {
-    let report = deriveIncidents(evidence);
+  async #withAnswers<T>(evidence: IncidentEvidence, derive: (evidence: IncidentEvidence) => T): Promise<T> {
+    let result = derive(evidence);
     for (let round = 0; round < MAX_ROUNDS && (await this.#successes.ask()); round++) {
-      report = deriveIncidents(evidence);
+      result = derive(evidence);
     }
-    return report;
+    return result;
   }
 
   async #follow(): Promise<void> {
@@ -225,6 +295,7 @@ export class IncidentReader {
       // Retention has deleted records.
       this.#transactions.dropBefore(oldest);
       this.#blocks.dropBefore(oldest);
+      [this.#lull, this.#last] = [null, null];
       this.#horizon.noteChange();
     }
     this.#oldest = oldest;
@@ -233,7 +304,7 @@ export class IncidentReader {
         // The store was replaced.
         this.#transactions.traffic.clear();
       }
-      [this.#window, this.#loadedAt] = [null, this.#now()];
+      [this.#window, this.#lull, this.#last, this.#loadedAt] = [null, null, null, this.#now()];
       this.#successes.clear();
       this.#horizon.noteChange();
       await this.#transactions.load(Array.from(this.#history.table.all.values(), ({ incident }) => periodOf(incident)));
@@ -245,6 +316,7 @@ export class IncidentReader {
       this.#transactions.update(traces);
       traces.forEach((summary) => this.#horizon.noteChange(timeOf(summary)));
       this.#blocks.update(blocks);
+      this.#lull?.noteBlocks(blocks);
       this.#successes.update(traces);
       if (revision <= this.#revision) {
         break;
@@ -260,6 +332,13 @@ export class IncidentReader {
 export const incidentReaderOf = memoised(
   (store: WholeIncidentSource) => new IncidentReader(store, Date.now, incidentTableOf(store)),
 );
+
+/** Changes when a node, a log or a node's metrics appear, because these may give old evidence a new meaning. */
+const sourcesOf = ({ all: { nodes }, metrics }: StoreState): string =>
+  JSON.stringify([
+    nodes.map(({ id, firstSeenAt, channels }) => [id, firstSeenAt, channels.length]),
+    metrics.reduce((sum, chunk) => sum + chunk.nodes, 0),
+  ]);
 
 const hasRevocations = ({ facts }: Network): boolean =>
   facts.some(({ record }) => record.ftl.config?.organizations.some(({ revoked }) => revoked !== undefined));

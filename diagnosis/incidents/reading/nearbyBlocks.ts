@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { inBatches } from '#base/inBatches.ts';
 import { RecentCache } from '#base/recentCache.ts';
 import { MINUTE_MS } from '#base/timeUnits.ts';
@@ -65,22 +66,17 @@ export class NearbyBlocks {
   ): Promise<Map<string, BlockWork[]>> {
     const minutes = [...new Set(problems.map((at) => Math.floor(at / MINUTE_MS)))].toSorted((a, b) => b - a);
     const found = new Map<string, BlockWork[]>();
-    for (const [channel, height] of [...this.#heights].filter(([name]) => name !== '')) {
-      const numbers = new Set<number>();
-      const add = (first: number, last: number): void => {
-        for (let number = Math.max(0, first); number <= Math.min(last, height - 1); number++) {
-          numbers.add(number);
-        }
-      };
-      add(height <= ALL_BLOCKS ? 0 : height - LATEST_BLOCKS, height);
-      // Read the last block of a peer that is behind, and the first block that it lacks.
-      for (const own of nodes.flatMap((node) => node.channels.filter((one) => one.channel === channel))) {
-        add(own.height - MARGIN, own.height + 1);
+    for (const [channel, height] of this.#channels()) {
+      const numbers = latestNumbers(nodes, channel, height);
+      const add = (first: number, last: number) => addRange(numbers, first, Math.min(last, height - 1));
+      const readsAll = height <= ALL_BLOCKS;
+      if (readsAll) {
+        add(0, height - 1);
       }
       for (const { number } of needed.filter((one) => one.channel === channel).slice(0, MAX_BLOCKS / 2)) {
         add(number, number);
       }
-      for (const minute of height <= ALL_BLOCKS ? [] : minutes) {
+      for (const minute of readsAll ? [] : minutes) {
         if (numbers.size >= MAX_BLOCKS) {
           break;
         }
@@ -89,8 +85,23 @@ export class NearbyBlocks {
         add(first - MARGIN, Math.min(last, first + 3 * MAX_OF_MINUTE) + MARGIN);
       }
       found.set(channel, await this.#read(channel, numbers));
+      const known = this.#works.get(channel)!;
+      known.keys().forEach((number) => numbers.has(number) || known.delete(number));
     }
     return found;
+  }
+
+  /** Reads only the blocks that show the present. The others stay in memory for the next `read`. */
+  async readLatest(nodes: readonly NodeSummary[]): Promise<Map<string, BlockWork[]>> {
+    const found = new Map<string, BlockWork[]>();
+    for (const [channel, height] of this.#channels()) {
+      found.set(channel, await this.#read(channel, latestNumbers(nodes, channel, height)));
+    }
+    return found;
+  }
+
+  #channels(): [string, number][] {
+    return [...this.#heights].filter(([name]) => name !== '');
   }
 
   async #firstOf(channel: string, minute: number): Promise<number | null> {
@@ -104,7 +115,7 @@ export class NearbyBlocks {
 
   async #read(channel: string, wanted: ReadonlySet<number>): Promise<BlockWork[]> {
     const numbers = [...wanted].toSorted((a, b) => a - b);
-    const known = this.#works.get(channel) ?? new Map<number, BlockWork | null>();
+    const known = getOrMake(this.#works, channel, () => new Map<number, BlockWork | null>());
     const missing = numbers.filter((number) => !known.has(number));
     for await (const part of inBatches(missing, READ_AT_ONCE)) {
       const records = await this.#store.blockRecords(channel, part);
@@ -113,7 +124,22 @@ export class NearbyBlocks {
         known.set(number, own === undefined ? null : blockWorkOf(number, own));
       }
     }
-    this.#works.set(channel, new Map(numbers.map((number) => [number, known.get(number) ?? null])));
     return numbers.flatMap((number) => known.get(number) ?? []);
   }
+}
+
+function addRange(numbers: Set<number>, first: number, last: number): void {
+  for (let number = Math.max(0, first); number <= last; number++) {
+    numbers.add(number);
+  }
+}
+
+function latestNumbers(nodes: readonly NodeSummary[], channel: string, height: number): Set<number> {
+  const numbers = new Set<number>();
+  addRange(numbers, height - LATEST_BLOCKS, height - 1);
+  // Read the last block of a peer that is behind, and the first block that it lacks.
+  for (const own of nodes.flatMap((node) => node.channels.filter((one) => one.channel === channel))) {
+    addRange(numbers, own.height - MARGIN, Math.min(own.height + 1, height - 1));
+  }
+  return numbers;
 }

@@ -47,8 +47,6 @@ export function recentEvidence(
   const time = isoOf(since);
   const facts = standing.concat(network.facts.slice(countFactsUntil(network.facts, since)));
   const byPoint = Map.groupBy(facts, ({ record }) => record.ftl.point);
-  const recentStarts = (starts: readonly string[]) =>
-    starts.slice(Math.max(0, countUntil(starts, (start) => start <= time) - 1));
   return {
     network: {
       ...network,
@@ -57,7 +55,15 @@ export function recentEvidence(
       events: network.events.filter(({ to }) => to > time),
       leaders: (channel) => network.leaders(channel).filter(({ to }) => to === null || to > time),
     },
-    nodes: nodes.map((node) => ({ ...node, starts: recentStarts(node.starts) })),
+    nodes: withRecentStarts(nodes, since),
     transactions: between(transactions, since, Infinity),
   };
+}
+
+/** Keeps the starts after a time, and the last start before it. */
+export function withRecentStarts(nodes: GrowingEvidence['nodes'], since: number): GrowingEvidence['nodes'] {
+  const time = isoOf(since);
+  const recentStarts = (starts: readonly string[]) =>
+    starts.slice(Math.max(0, countUntil(starts, (start) => start <= time) - 1));
+  return nodes.map((node) => ({ ...node, starts: recentStarts(node.starts) }));
 }

@@ -12,6 +12,8 @@ export class Successes {
   readonly #store: WholeReader;
   readonly #answers = new Map<string, number | null>();
   readonly #open = new Map<string, SuccessQuestion>();
+  /** The questions for which the store had no success yet. */
+  readonly #awaited = new Map<string, SuccessQuestion>();
 
   constructor(store: WholeReader) {
     this.#store = store;
@@ -23,8 +25,19 @@ export class Successes {
     if (!this.#answers.has(key)) {
       this.#open.set(key, question);
     }
-    return this.#answers.get(key) ?? null;
+    const answer = this.#answers.get(key) ?? null;
+    if (answer === null) {
+      this.#awaited.set(key, question);
+    }
+    return answer;
   };
+
+  /** Returns the questions that got no success since the last call. */
+  takeAwaited(): SuccessQuestion[] {
+    const awaited = [...this.#awaited].filter(([key]) => (this.#answers.get(key) ?? null) === null);
+    this.#awaited.clear();
+    return awaited.map(([, question]) => question);
+  }
 
   clear(): void {
     this.#answers.clear();

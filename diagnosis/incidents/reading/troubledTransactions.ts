@@ -50,7 +50,8 @@ export class TroubledTransactions {
   readonly #entries = new Map<string, Entry[]>();
   /** Transactions that are known only from a block and therefore have no time, by ID. */
   readonly #undated = new Map<string, TraceSummary>();
-  #list: readonly TroubledTransaction[] | null = null;
+  #list: readonly TroubledTransaction[] = [];
+  #isListed = false;
   /** The time at which `load` reached its limit. */
   #loadedSince = -Infinity;
   #changedSince = Infinity;
@@ -71,7 +72,7 @@ export class TroubledTransactions {
   async #load(incidents: readonly Period[]): Promise<void> {
     this.#entries.clear();
     this.#undated.clear();
-    this.#list = null;
+    this.#isListed = false;
     // Isolated conflicts among the latest calls are loaded with the traffic sample.
     const keep = (summary: TraceSummary) => this.#keep(summary, timeOf(summary));
     this.#loadedSince = (await readProblems(this.#store, incidents, keep, MAX_TRANSACTIONS)) ?? -Infinity;
@@ -133,7 +134,7 @@ export class TroubledTransactions {
       const alike = [Math.floor(at / GROUP_MS), channel, state, code, chaincode, summary.function];
       const group = [...alike, ...findings.map((one) => one.code)].join();
       this.#entries.set(key, [...(this.#entries.get(key) ?? []), { at, summary, group }]);
-      this.#list = null;
+      this.#isListed = false;
     }
   }
 
@@ -146,7 +147,7 @@ export class TroubledTransactions {
       } else {
         this.#entries.set(id, rest);
       }
-      this.#list = null;
+      this.#isListed = false;
     }
   }
 
@@ -164,7 +165,7 @@ export class TroubledTransactions {
   /** Sorted by start. Returns the same array until a transaction changes. */
   async list(): Promise<readonly TroubledTransaction[]> {
     await this.#dateByBlocks();
-    if (this.#list !== null) {
+    if (this.#isListed) {
       return this.#list;
     }
     const sorted = [...this.#entries.values()].flat().toSorted((a, b) => a.at - b.at || byId(a, b));
@@ -182,12 +183,15 @@ export class TroubledTransactions {
     }
     const partial = groups.filter((group) => group.some((one) => !sample.has(one)));
     const common = new Map(partial.map((all) => [all[0]!.group, commonDetails(all.filter((one) => sample.has(one)))]));
-    this.#list = troubled.map((entry) => ({
+    const list = troubled.map((entry) => ({
       at: entry.at,
       summary: entry.summary,
       isSampled: sample.has(entry),
       details: (sample.has(entry) ? entry.details : common.get(entry.group)) ?? null,
     }));
+    // A call that was a little slow, but not harmed, changes the entries and leaves the list as it is.
+    this.#list = areSame(list, this.#list) ? this.#list : list;
+    this.#isListed = true;
     const isCut = sorted.length >= MAX_TRANSACTIONS || this.#list[0]?.details === null;
     const firstRead = isCut ? this.#list.find(({ details }) => details !== null) : undefined;
     this.readSince = Math.max(this.#loadedSince, firstRead?.at ?? -Infinity);
@@ -200,6 +204,13 @@ export class TroubledTransactions {
     return { ...detailsOf(records), ...(written && { written }) };
   }
 }
+
+const areSame = (list: readonly TroubledTransaction[], other: readonly TroubledTransaction[]): boolean =>
+  list.length === other.length &&
+  list.every(({ at, summary, details, isSampled }, index) => {
+    const one = other[index]!;
+    return at === one.at && summary === one.summary && details === one.details && isSampled === one.isSampled;
+  });
 
 /** The sample of a group depends only on earlier groups, so later failures do not change an incident. @param groups sorted by start */
 function sampleOf(groups: readonly (readonly Entry[])[]): Set<Entry> {

@@ -60,6 +60,15 @@ export function compareTransfers(comparison: Comparison): ReadonlySet<TransferRo
       `${transactionName(txId)} in block ${block} moved assets of the account, but the statement does not have it.`,
     );
   }
+  for (const txId of replay?.omittedSelfPayments ?? []) {
+    const why = 'Statements of releases before 0.5.0 leave such payments out.';
+    report.addTo(
+      'stated',
+      'statement',
+      `In ${inSentence(transactionName(txId))}, the account paid itself. ${why}`,
+      (count) => `In ${count} transactions, the account paid itself. ${why}`,
+    );
+  }
   return proved;
 }
 

@@ -18,6 +18,7 @@ const FileMapping = z.strictObject({
   holdings: Rules,
   nobody: Rules,
   moving: z.array(z.string()).optional(),
+  hasSelfPayments: z.literal(true).optional(),
 } satisfies Record<keyof ExportedMapping, z.ZodType>);
 
 /**
@@ -70,7 +71,7 @@ function checked(content: unknown, report: Report): Mapping | null {
   if (!whole.success) {
     return refuse(problemOf(whole.error));
   }
-  const { kind, transfers, holdings, nobody, isConfigured: _, ...rest } = whole.data;
+  const { kind, transfers, holdings, nobody, isConfigured: _, hasSelfPayments: _self, ...rest } = whole.data;
   const entry = AssetEntry.safeParse({ chaincode: 'any', kind, transfers, holdings, nobody });
   if (!entry.success) {
     return refuse(problemOf(entry.error));

@@ -2,7 +2,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { readProtoSchema } from '#collector/contents/protobuf/readProtoSchema.ts';
 import { allTransfers } from '#server/assets/wholeList.ts';
 import { codesOf } from '#test/kit/evidence/changedEvidence.ts';
-import { packedChannel, statementFiles } from '#test/kit/evidence/statementFiles.ts';
+import { editRows, packedChannel, statementFiles } from '#test/kit/evidence/statementFiles.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 
@@ -15,6 +15,7 @@ describe.each([
   ['assets/samples-blocks.gz', { maxValueBytes: 400 }],
   ['assets/others-blocks.gz', {}],
   ['fabric-applications/blocks.gz', {}],
+  ['fabric-regulated/cbdc.blocks.gz', {}],
   ['fabric-workflows/paper.blocks.gz', {}],
   ['fabric-workflows/spice.blocks.gz', {}],
 ])('the statements of %s, collected with %j', (name, options) => {
@@ -46,4 +47,24 @@ it('does not fail a statement whose mapping uses the names of a .proto file, and
   const verification = await (await files.exported('bonds', 'DuneFund', {})).verified(folder.path);
   expect(codesOf(verification, 'failed')).toEqual([]);
   expect(JSON.stringify(verification)).toContain('the values are protobuf');
+});
+
+it('proves a payment to oneself, and accepts its absence only in a statement of an earlier release', async () => {
+  await using files = await statementFiles(packedChannel('fabric-regulated/cbdc.blocks.gz'), folder.path);
+  const evidence = await files.exported('cbdc', 'arun');
+  const whole = await evidence.verified(folder.path);
+  expect(codesOf(whole, 'proved')).toContain('statement_transfer');
+  expect(codesOf(whole, 'missing')).toEqual(['other_transactions']);
+
+  editRows(evidence, (rows) => {
+    const at = rows.findIndex((row) => row['Block'] === '26');
+    expect(rows.splice(at, 2)).toMatchObject([{ Entry: 'out' }, { Entry: 'in', Amount: '400000' }]);
+  });
+  evidence.editTraces((trace) => (trace.block?.number === 26 ? null : trace));
+  expect(codesOf(await evidence.verified(folder.path), 'missing')).toContain('statement_transfer');
+
+  evidence.manifest.ftl = '0.4.0';
+  const earlier = await evidence.verified(folder.path);
+  expect([codesOf(earlier, 'failed'), codesOf(earlier, 'missing')]).toEqual([[], ['other_transactions']]);
+  expect(JSON.stringify(earlier)).toContain('the account paid itself');
 });

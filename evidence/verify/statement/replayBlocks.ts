@@ -46,6 +46,8 @@ export class BlockReplay {
   readonly listed = new Map<string, Replayed>();
   /** The other valid transactions of the period that moved assets of the account. */
   readonly unlisted: Replayed[] = [];
+  /** The payments of the account to itself that the exporting release did not list, by the IDs of their transactions. */
+  readonly omittedSelfPayments: string[] = [];
   readonly #mapping: Mapping;
   readonly #subject: StatementSubject;
   readonly #transactions: ReadonlyMap<string, ExportedTransaction>;
@@ -54,9 +56,10 @@ export class BlockReplay {
   /** The earlier versions that the exporter names, until a block shows them. Null if it left them out. */
   readonly #earlier: Set<string> | null;
   readonly #hasEarlierRules: boolean;
+  readonly #listsSelfPayments: boolean;
   #movements = 0;
 
-  constructor(mapping: Mapping, subject: StatementSubject, { transactions, statement }: Manifest) {
+  constructor(mapping: Mapping, subject: StatementSubject, { ftl, transactions, statement }: Manifest) {
     this.#mapping = mapping;
     this.#subject = subject;
     this.#transactions = new Map(transactions.map((one) => [one.txId, one]));
@@ -64,6 +67,7 @@ export class BlockReplay {
     this.#versions = new KeyVersions((key, value) => holdingsIn(mapping, subject.namespace, key, value).length > 0);
     this.#earlier = statement?.earlier === undefined ? null : new Set(statement.earlier);
     this.#hasEarlierRules = statement === undefined;
+    this.#listsSelfPayments = !/^0\.[0-4]\./.test(ftl);
   }
 
   /** Whether the exporter promises all versions that the listed transactions replaced, and the blocks have them. */
@@ -143,9 +147,15 @@ export class BlockReplay {
       writes.map(({ key, value, before, presumed = before }) => ({ key, value, before: presumed }));
     const read = found === 'blind' && isDerived ? interpret(mapping, { ...effects, writes: presuming() }) : proved;
     const isKnown = !isUnread && this.#obstacle(read.omissions, used, bases) === null;
-    const own = read.movements.filter(
+    const ofAccount = read.movements.filter(
       (one) => isOwn(one) && (one.from === subject.account || one.to === subject.account),
     );
+    const toOthers = ofAccount.filter(({ from, to }) => from !== to);
+    // A payment to oneself has two rows, one on each side.
+    const own = this.#listsSelfPayments ? [...ofAccount, ...ofAccount.filter(({ from, to }) => from === to)] : toOthers;
+    if (own.length < ofAccount.length && this.omittedSelfPayments.length < LIMITS.transactions) {
+      this.omittedSelfPayments.push(fields.tx_id);
+    }
     const writtenIn = new Map(writes.map((one) => [one.key, one.writtenIn]));
     const balances = soleBalances(mapping, subject, writes).filter(isOwn);
     // Memory must not grow with what the blocks contain.

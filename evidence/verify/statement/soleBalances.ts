@@ -41,7 +41,10 @@ export function soleBalances(
 }
 
 /** Whether the account and the asset make up the whole key, so that no other key can have both. */
-function isSoleKey({ account, asset, objectType, numbered }: HoldingRule, key: string): boolean {
+function isSoleKey({ account, orElse, asset, objectType, numbered }: HoldingRule, key: string): boolean {
+  if (orElse !== undefined) {
+    return false;
+  }
   const attributes = keyParts(key)?.attributes.map((_, at) => `key.${at + 1}`);
   const exists = (field: string) => !field.startsWith('key.') || attributes?.includes(field) === true;
   const used = new Set([account, asset ?? []].map((fields) => [fields].flat().find(exists)));

@@ -19,12 +19,16 @@ class Goods extends Contract {
     return create(ctx, id, { product, kg: weightOf(kg), status: 'NEW', farm });
   }
 
-  /** Nothing stops an inspector from approving a rejected lot. The demonstration leaves that for the regulator to find. */
-  async Inspect(ctx, id, status) {
+  /**
+   * Emits the event `Inspected`. Nothing stops a holder from inspecting its own lot, or an inspector from approving a rejected lot or using
+   * a certificate twice. The demonstration leaves that for the regulator to find.
+   */
+  async Inspect(ctx, id, status, certificate) {
     if (status !== 'APPROVED' && status !== 'REJECTED') {
       throw new Error(`the result must be APPROVED or REJECTED, not ${status}`);
     }
     await write(ctx, id, { ...(await read(ctx, id)), status });
+    ctx.stub.setEvent('Inspected', Buffer.from(JSON.stringify({ lot: id, status, certificate })));
   }
 
   /** `sources` is a JSON object with the kilograms to take from each lot. */

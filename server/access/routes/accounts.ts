@@ -37,6 +37,7 @@ const CHANGE_PROBLEMS = ['unauthenticated', 'forbidden', 'account_not_found', 'd
 
 export const listAccounts = jsonOperation({
   id: 'listAccounts',
+  shows: 'accounts',
   path: '/api/v1/accounts',
   tag: 'access',
   scope: 'server',
@@ -57,6 +58,7 @@ export const listAccounts = jsonOperation({
 
 export const addAccount = jsonOperation({
   id: 'addAccount',
+  shows: 'accounts',
   path: '/api/v1/accounts',
   method: 'post',
   tag: 'access',
@@ -88,6 +90,7 @@ export const addAccount = jsonOperation({
 
 export const updateAccount = jsonOperation({
   id: 'updateAccount',
+  shows: 'accounts',
   path: '/api/v1/accounts/{name}',
   method: 'patch',
   tag: 'access',
@@ -109,6 +112,7 @@ export const updateAccount = jsonOperation({
 
 export const changeAccount = jsonOperation({
   id: 'changeAccount',
+  shows: 'accounts',
   path: '/api/v1/accounts/{name}',
   method: 'put',
   tag: 'access',
@@ -135,6 +139,7 @@ export const changeAccount = jsonOperation({
 
 export const removeAccount = jsonOperation({
   id: 'removeAccount',
+  shows: 'accounts',
   path: '/api/v1/accounts/{name}',
   method: 'delete',
   tag: 'access',
@@ -155,6 +160,7 @@ export const removeAccount = jsonOperation({
 
 export const setPassword = jsonOperation({
   id: 'setPassword',
+  shows: 'accounts',
   path: '/api/v1/accounts/{name}/password',
   method: 'put',
   tag: 'access',

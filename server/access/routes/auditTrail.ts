@@ -51,6 +51,7 @@ const WHO = 'Only administrators can read it.';
 
 export const listAuditTrail = jsonOperation({
   id: 'listAuditTrail',
+  shows: 'accounts',
   path: '/api/v1/audit-trail',
   tag: 'access',
   scope: 'server',
@@ -114,9 +115,18 @@ export const [exportAuditTrailAsCsv, exportAuditTrailAsNdjson] = [
   }),
 ];
 
-function exportOperation({ id, extension, mediaType, summary, description, heading, line }: ExportFormat<string>) {
+function exportOperation<Id extends string>({
+  id,
+  extension,
+  mediaType,
+  summary,
+  description,
+  heading,
+  line,
+}: ExportFormat<string, Id>) {
   return rawOperation({
     id,
+    shows: 'accounts',
     path: `/api/v1/audit-trail.${extension}`,
     tag: 'access',
     scope: 'server',

@@ -12,6 +12,7 @@ export const AuditTrailCheck = z.object({
 
 export const checkAuditTrail = jsonOperation({
   id: 'checkAuditTrail',
+  shows: 'accounts',
   path: '/api/v1/audit-trail/check',
   tag: 'access',
   scope: 'server',

@@ -24,6 +24,7 @@ const answer = {
 
 export const listSessions = jsonOperation({
   id: 'listSessions',
+  shows: 'accounts',
   path: '/api/v1/sessions',
   tag: 'access',
   scope: 'server',
@@ -38,6 +39,7 @@ export const listSessions = jsonOperation({
 
 export const endSessions = jsonOperation({
   id: 'endSessions',
+  shows: 'accounts',
   path: '/api/v1/sessions/{name}',
   method: 'delete',
   tag: 'access',

@@ -38,6 +38,7 @@ const responseOf = (request: Request) => {
 
 export const getSession = jsonOperation({
   id: 'getSession',
+  shows: 'accounts',
   path: '/api/v1/session',
   tag: 'access',
   scope: 'server',
@@ -51,6 +52,7 @@ export const getSession = jsonOperation({
 
 export const signIn = jsonOperation({
   id: 'signIn',
+  shows: 'accounts',
   path: '/api/v1/session',
   method: 'post',
   tag: 'access',
@@ -74,6 +76,7 @@ export const signIn = jsonOperation({
 
 export const signOut = jsonOperation({
   id: 'signOut',
+  shows: 'accounts',
   path: '/api/v1/session',
   method: 'delete',
   tag: 'access',
@@ -98,6 +101,7 @@ export const signOut = jsonOperation({
 
 export const changeOwnPassword = jsonOperation({
   id: 'changeOwnPassword',
+  shows: 'accounts',
   path: '/api/v1/session/password',
   method: 'put',
   tag: 'access',
@@ -122,6 +126,7 @@ export const changeOwnPassword = jsonOperation({
 
 export const createFirstAccount = jsonOperation({
   id: 'createFirstAccount',
+  shows: 'accounts',
   path: '/api/v1/first-account',
   method: 'post',
   tag: 'access',

@@ -21,6 +21,7 @@ const AddedToken = Token.extend({ token: z.string().describe('The token itself, 
 
 export const listTokens = jsonOperation({
   id: 'listTokens',
+  shows: 'accounts',
   path: '/api/v1/tokens',
   tag: 'access',
   scope: 'server',
@@ -41,6 +42,7 @@ export const listTokens = jsonOperation({
 
 export const addToken = jsonOperation({
   id: 'addToken',
+  shows: 'accounts',
   path: '/api/v1/tokens',
   method: 'post',
   tag: 'access',
@@ -90,6 +92,7 @@ export const addToken = jsonOperation({
 
 export const revokeToken = jsonOperation({
   id: 'revokeToken',
+  shows: 'accounts',
   path: '/api/v1/tokens/{id}',
   method: 'delete',
   tag: 'access',

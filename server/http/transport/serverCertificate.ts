@@ -1,6 +1,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Logger } from 'pino';
+import { onTicks } from '#base/ticks.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { ServerError } from '../serverError.ts';
 import { type Warning, warningOf } from '../warnings.ts';
@@ -60,9 +61,8 @@ export class ServerCertificate {
   /** Checks the files regularly. Call the result to stop. */
   watch(onChange: (pair: KeyPair) => void, logger: Logger): () => void {
     this.#reportExpiry(logger);
-    const timer = setInterval(() => this.#check(onChange, logger), this.#options.checkMs ?? CHECK_MS);
-    timer.unref();
-    return () => clearInterval(timer);
+    const timer = onTicks(this.#options.checkMs ?? CHECK_MS, () => this.#check(onChange, logger));
+    return () => timer.cancel();
   }
 
   warning(): Warning | null {

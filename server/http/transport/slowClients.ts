@@ -2,12 +2,19 @@ import type { ServerResponse } from 'node:http';
 import type { RequestHandler, Response } from 'express';
 import type { Logger } from 'pino';
 import { getOrMake } from '#base/getOrMake.ts';
+import { BACKGROUND_CLOCK, type Timer } from '#base/clock.ts';
+import { untilTick } from '#base/ticks.ts';
 import type { ServerLimits } from '../limits.ts';
 import { accountOf } from '../principal.ts';
 import { cutOff } from './cutOff.ts';
 
 /** A client is slow if its response has unsent bytes at two looks in a row. */
 const LOOK_MS = 200;
+/** An event stream stays open as long as its page, so it gets fewer looks while its client keeps up. */
+const STREAM_LOOK_MS = 2000;
+
+const isEventStream = (response: Response): boolean =>
+  response.get('Content-Type')?.startsWith('text/event-stream') === true;
 
 const slowness = new WeakMap<ServerResponse, PromiseWithResolvers<void>>();
 const slownessOf = (response: ServerResponse) => getOrMake(slowness, response, () => Promise.withResolvers<void>());
@@ -73,9 +80,14 @@ export function watchSlowClients(limits: ServerLimits, logger: Logger): RequestH
 
   return (_request, response, next) => {
     const one: Watched = { response, account: accountOf(response), sent: null, stalledMs: 0 };
-    const timer = setInterval(look, LOOK_MS, one).unref();
+    const lookLater = (): Timer =>
+      BACKGROUND_CLOCK.after(one.sent === null && isEventStream(response) ? untilTick(STREAM_LOOK_MS) : LOOK_MS, () => {
+        look(one);
+        timer = lookLater();
+      });
+    let timer = lookLater();
     response.once('close', () => {
-      clearInterval(timer);
+      timer.cancel();
       slow.delete(one);
     });
     next();

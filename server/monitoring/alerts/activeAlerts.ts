@@ -22,7 +22,8 @@ const TEXTS = defineTexts('activeAlerts', {
 const STORE_UNREADABLE = troubleOf(messageOf(TEXTS.storeUnreadable()));
 
 export interface AlertModules {
-  readonly monitoring: { readonly alerts: AlertSource; readonly targets: () => readonly NodeRef[] };
+  /** Absent in a command, because only a running server knows the alerts on the metrics of nodes. */
+  readonly monitoring?: { readonly alerts: AlertSource; readonly targets: () => readonly NodeRef[] };
   readonly store: UserStore;
 }
 
@@ -36,7 +37,7 @@ export async function activeAlerts({ monitoring, store }: AlertModules): Promise
 }> {
   const now = Date.now();
   const [rules, report, expiries] = await Promise.allSettled([
-    monitoring.alerts.active(),
+    monitoring?.alerts.active() ?? [],
     shownIncidents(store),
     shownExpiries(store, now),
   ]);
@@ -48,7 +49,7 @@ export async function activeAlerts({ monitoring, store }: AlertModules): Promise
     severities.update(open.filter((one) => severities.has(one) || !isPending(one, report.value, now)));
   }
   const ofRules = withExpiryAlerts(rules.status === 'fulfilled' ? rules.value : [], batches, now);
-  const alerts = withIncidentAlerts(ofRules, open, monitoring.targets(), severities);
+  const alerts = withIncidentAlerts(ofRules, open, monitoring?.targets() ?? [], severities);
   if (rules.status === 'fulfilled') {
     return { alerts, trouble: report.status === 'rejected' ? STORE_UNREADABLE : null };
   }

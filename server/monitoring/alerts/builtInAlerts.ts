@@ -1,5 +1,6 @@
 import type { Registry } from 'prom-client';
 import { MINUTE_MS } from '#base/timeUnits.ts';
+import { isDue } from '#base/isDue.ts';
 import type { NodeTarget } from '../nodes/nodeTarget.ts';
 import { RuleSet } from '../promql/ruleSet.ts';
 import type { Scraped } from '../scraping/scraped.ts';
@@ -74,7 +75,7 @@ export class BuiltInAlerts implements AlertSource, BuiltInState {
 
   /** Called after each round of scrapes. */
   async evaluate(): Promise<void> {
-    if (Math.abs(this.#now() - this.#evaluatedAt) >= EVALUATE_MS) {
+    if (isDue(this.#evaluatedAt, EVALUATE_MS, this.#now())) {
       this.#evaluating ??= this.#evaluateRules().finally(() => (this.#evaluating = null));
     }
     await Promise.all([this.#evaluating, this.#modules.checks.evaluate()]);

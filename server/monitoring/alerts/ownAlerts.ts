@@ -1,3 +1,4 @@
+import { isDue } from '#base/isDue.ts';
 import { blocksBehind } from '#trace/figures.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
@@ -92,7 +93,7 @@ export class OwnAlerts {
 
   async #look(): Promise<void> {
     const { scraped: scrapedNow, states } = this.#modules;
-    if (this.#now() - this.#askedAt >= this.#options.healthMs) {
+    if (isDue(this.#askedAt, this.#options.healthMs, this.#now())) {
       this.#askedAt = this.#now();
       await states.ofEach(answering(scrapedNow()));
     }

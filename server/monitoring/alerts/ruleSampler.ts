@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
 import type { Registry } from 'prom-client';
+import { isDue } from '#base/isDue.ts';
 import { type MetricSample, parseSamples } from '#trace/metrics/prometheusText.ts';
 import type { NodeTarget } from '../nodes/nodeTarget.ts';
 import type { SeriesStore } from '../promql/seriesStore.ts';
@@ -32,7 +33,7 @@ export class RuleSampler {
 
   addScrape(target: NodeTarget, at: number, text: string): void {
     const last = this.#nodes.get(target.id);
-    if (last === undefined || Math.abs(at - last.at) >= SAMPLE_MS) {
+    if (last === undefined || isDue(last.at, SAMPLE_MS, at)) {
       const samples = parseSamples(text, this.#store)
         .take(MAX_SAMPLES + 1)
         .toArray();

@@ -1,4 +1,6 @@
 import type { Logger } from 'pino';
+import type { Timer } from '#base/clock.ts';
+import { onTicks } from '#base/ticks.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { requireSeen, type Seen } from '../../http/seenVersion.ts';
 import type { NewSavedLogSpec, SavedLogSpec, SavedLogSpecs } from './savedLogSpecs.ts';
@@ -75,7 +77,7 @@ export class LogSpecs {
   readonly #problems = new Map<string, Trouble>();
   /** Serialises the operations on each node, because a change consists of several requests. */
   readonly #turns = new Map<string, Promise<unknown>>();
-  #watch: NodeJS.Timeout | undefined;
+  #watch: Timer | undefined;
   #closed = false;
 
   constructor(options: Partial<LogSpecOptions>, modules: LogSpecModules) {
@@ -86,7 +88,7 @@ export class LogSpecs {
 
   /** Resumes the changes of earlier processes, and keeps looking for those of other processes, which may die before they restore them. */
   async resume(): Promise<void> {
-    this.#watch ??= setInterval(() => void this.resume(), this.#options.othersMs).unref();
+    this.#watch ??= onTicks(this.#options.othersMs, () => void this.resume());
     for (const { id } of await this.#modules.held.all()) {
       await this.#inTurn(id, async () => this.#timers.has(id) || this.#takeOver(id));
     }
@@ -166,7 +168,7 @@ export class LogSpecs {
   /** Restores all specifications. A failure is logged, and is retried at the next start if the entry was saved to a folder. */
   async close(): Promise<void> {
     this.#closed = true;
-    clearInterval(this.#watch);
+    this.#watch?.cancel();
     await Promise.allSettled(this.#turns.values());
     // Restore the changes of this process and of earlier processes, but not those of other running processes.
     const all = (await this.#modules.held.all()).filter((held) => !this.#modules.held.isOfAnother(held));

@@ -1,4 +1,5 @@
 import dns from 'node:dns';
+import type { TLSSocket } from 'node:tls';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { tlsMaterial } from '#test/kit/organization/tlsMaterial.ts';
 import { answers, rawStandIn, standIn, type StandIn } from '#test/kit/server/standIn.ts';
@@ -143,6 +144,22 @@ describe('TLS requests to a node', () => {
         message: expect.stringContaining(unknown),
       });
     }
+  });
+
+  it('opens a new connection and resumes no session, so that it checks the certificate each time', async () => {
+    const resumed: boolean[] = [];
+    const sockets = new Set<unknown>();
+    const { url } = await on(
+      standIn(({ socket }, response) => {
+        sockets.add(socket);
+        resumed.push((socket as TLSSocket).isSessionReused());
+        response.end();
+      }, ours.server),
+    );
+    const question = withTls({ ca: ours.ca });
+    await asked(url, question);
+    await asked(url, question);
+    expect([sockets.size, resumed]).toEqual([2, [false, false]]);
   });
 
   it('requires a server certificate for the address or the node’s name', async () => {

@@ -1,12 +1,14 @@
-import type { IncomingMessage } from 'node:http';
+import type { ClientRequest, IncomingMessage } from 'node:http';
 import type { RequestOptions } from 'node:https';
-import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
-import { readUpTo } from '#base/readUpTo.ts';
+import { checkServerIdentity, type ConnectionOptions, createSecureContext, type SecureContext } from 'node:tls';
+import { BACKGROUND_CLOCK } from '#base/clock.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { formatMillis } from '#base/duration.ts';
+import { readUpTo } from '#base/readUpTo.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
 import { MonitoringError } from '../monitoringError.ts';
-import { route } from './proxy.ts';
+import { requestTo, throughProxy } from './proxy.ts';
 import { sharedLookup } from './sharedLookup.ts';
 
 const TEXTS = defineTexts('ask', {
@@ -86,30 +88,43 @@ export interface Answer {
  * @throws MonitoringError `unreachable`, `timeout`, `too_large`
  */
 export async function ask(url: URL, who: TextValue, question: Question): Promise<Answer> {
-  const { method = 'GET', headers = {}, body, tls = {}, name, timeoutMs, maxBytes } = question;
-  const late = AbortSignal.timeout(timeoutMs);
-  const signal = question.signal === undefined ? late : AbortSignal.any([late, question.signal]);
-  const options: RequestOptions = {
-    method,
-    agent: false,
-    lookup: LOOKUP,
-    signal,
-    ...(url.protocol === 'https:' ? tlsOptions(tls, name) : {}),
-    headers: { ...headers, ...(body === undefined ? {} : { 'Content-Length': Buffer.byteLength(body) }) },
+  const { method = 'GET', headers = {}, body, tls = {}, name, timeoutMs, maxBytes, signal } = question;
+  // The request gets no signal, because combining and watching signals costs a third of a request's CPU time.
+  const tunnel = new AbortController();
+  let request: ClientRequest | undefined;
+  let isLate = false;
+  const cancel = (): void => {
+    tunnel.abort();
+    request?.destroy(new Error('cancelled'));
   };
+  const timer = BACKGROUND_CLOCK.after(timeoutMs, () => {
+    isLate = true;
+    cancel();
+  });
+  signal?.addEventListener('abort', cancel);
   try {
-    const start = await route(url, options, question.proxy);
-    const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      start().on('response', resolve).on('error', reject).end(body);
-    });
-    const text = await textOf(response, who, maxBytes);
-    const retryAfter = response.headers['retry-after'];
-    return { status: response.statusCode ?? 0, text, ...(retryAfter !== undefined && { retryAfter }) };
+    signal?.throwIfAborted();
+    const options: RequestOptions = {
+      method,
+      lookup: LOOKUP,
+      ...(url.protocol === 'https:' && { secureContext: secureContextOf(tls), ...tlsOptions({}, name) }),
+      headers: body === undefined ? headers : { ...headers, 'Content-Length': Buffer.byteLength(body) },
+    };
+    const start =
+      question.proxy === undefined
+        ? () => requestTo(url, options)
+        : await throughProxy(url, options, question.proxy, tunnel.signal);
+    request = start().end(body);
+    return await answerTo(request, who, maxBytes);
   } catch (error) {
     if (error instanceof MonitoringError) {
       throw error;
     }
-    throw connectionFailure(error, { who, url, caFlag: question.caFlag, timeoutMs, isLate: late.aborted });
+    throw connectionFailure(error, { who, url, caFlag: question.caFlag, timeoutMs, isLate });
+  } finally {
+    timer.cancel();
+    signal?.removeEventListener('abort', cancel);
+    request?.destroy();
   }
 }
 
@@ -142,12 +157,28 @@ export function tlsOptions(
   };
 }
 
-async function textOf(response: IncomingMessage, who: TextValue, maxBytes: number): Promise<string> {
+const secureContexts = new WeakMap<ClientTls, SecureContext>();
+
+/** Parses the certificates and the key only once. It holds no session, so each request still checks the server's certificate. */
+const secureContextOf = (tls: ClientTls): SecureContext =>
+  getOrMake(secureContexts, tls, () => createSecureContext(tlsOptions(tls)));
+
+/** An error of the request also counts while the body is read, because a body without a length would look complete after it. */
+function answerTo(request: ClientRequest, who: TextValue, maxBytes: number): Promise<Answer> {
+  return new Promise((resolve, reject) => {
+    request
+      .on('error', reject)
+      .on('response', (response) => void answerOf(response, who, maxBytes).then(resolve, reject));
+  });
+}
+
+async function answerOf(response: IncomingMessage, who: TextValue, maxBytes: number): Promise<Answer> {
   const body = await readUpTo(response, maxBytes);
   if (body === null) {
     throw new MonitoringError('too_large', TEXTS.tooLarge({ who, maxBytes }));
   }
-  return body.toString('utf8');
+  const retryAfter = response.headers['retry-after'];
+  return { status: response.statusCode ?? 0, text: body.toString(), ...(retryAfter !== undefined && { retryAfter }) };
 }
 
 const UNKNOWN_AUTHORITY: ReadonlySet<string> = new Set([

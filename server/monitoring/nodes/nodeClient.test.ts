@@ -192,3 +192,29 @@ describe('unexpected responses', () => {
     await expect(client.logSpec(specLong)).rejects.toBeInstanceOf(MonitoringError);
   });
 });
+
+describe('the reuse of responses', () => {
+  const { signal } = new AbortController();
+
+  it('counts any response as a sign of life, but not an earlier one or a failure', async () => {
+    const target = await node({ '/metrics': status(500), '/logspec': (request) => void request.socket.destroy() });
+    const before = performance.now();
+    await expect(client.metrics(target)).rejects.toThrow('status 500');
+    expect(client.hasRespondedSince(target, before)).toBe(true);
+    const after = performance.now();
+    await expect(client.logSpec(target)).rejects.toThrow('unreachable');
+    expect(client.hasRespondedSince(target, after)).toBe(false);
+  });
+
+  it('takes the version from the last ping, until a request fails', async () => {
+    let release = 0;
+    const target = await node({
+      '/version': (_, response) => void response.end(JSON.stringify({ Version: `v${++release}` })),
+      '/logspec': (request) => void request.socket.destroy(),
+    });
+    await client.ping(target, 20_000, signal);
+    expect(await client.version(target)).toBe('v1');
+    await expect(client.logSpec(target)).rejects.toThrow('unreachable');
+    expect(await client.version(target)).toBe('v2');
+  });
+});

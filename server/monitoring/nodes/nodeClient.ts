@@ -3,6 +3,7 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { redact } from '#base/redaction.ts';
 import { StarvationWatch } from '#base/starvation.ts';
+import { BoundedMap } from '#base/boundedMap.ts';
 import { type Answer, ask, type ClientTls, type Question } from './ask.ts';
 import { MonitoringError, StarvedError } from '../monitoringError.ts';
 import type { NodeTarget } from './nodeTarget.ts';
@@ -43,6 +44,9 @@ const Version = z.object({ Version: z.string(), CommitSHA: z.string().optional()
 const LogSpec = z.object({ spec: z.string().max(8192) });
 const Refusal = z.object({ error: z.string() });
 
+const MAX_ADDRESSES = 1000;
+/** For how long the response to a ping also answers the question for the version. */
+const VERSION_MS = 10_000;
 const SMALL = 256 * 1024;
 /** The size limit for `/metrics`: ten times the response of a busy Go peer with many channels. */
 const METRICS = 8 * 1024 * 1024;
@@ -59,6 +63,10 @@ export class NodeClient {
   readonly #tls: ClientTls;
   readonly #timeoutMs: number;
   readonly #watchStarvation: NonNullable<NodeClientOptions['watchStarvation']>;
+  /** When each address last responded, in milliseconds of `performance.now()`. */
+  readonly #respondedAt = new BoundedMap<string, number>(MAX_ADDRESSES);
+  /** The response to the last ping of each address. Any failed request deletes it, because the node may restart with another version. */
+  readonly #pings = new BoundedMap<string, { readonly at: number; readonly answer: Answer }>(MAX_ADDRESSES);
 
   constructor(options: NodeClientOptions) {
     this.#watchStarvation = options.watchStarvation ?? (() => new StarvationWatch());
@@ -71,7 +79,13 @@ export class NodeClient {
    * @throws MonitoringError
    */
   async ping(target: NodeTarget, timeoutMs: number, signal: AbortSignal): Promise<void> {
-    await this.#send(target, '/version', { timeoutMs, signal });
+    const answer = await this.#send(target, '/version', { timeoutMs, signal });
+    this.#pings.set(target.url.href, { at: performance.now(), answer });
+  }
+
+  /** Whether any request to the target got a response after this value of `performance.now()`. Each request opens a new connection. */
+  hasRespondedSince({ url }: NodeTarget, since: number): boolean {
+    return (this.#respondedAt.get(url.href) ?? -Infinity) >= since;
   }
 
   /** The failed health checks; none if the node is healthy. @throws MonitoringError */
@@ -89,10 +103,10 @@ export class NodeClient {
 
   /** @throws MonitoringError */
   async version(target: NodeTarget, signal?: AbortSignal): Promise<string> {
-    return parse(Version, await this.#ask(target, '/version', [200], untilAborted(signal)), target).Version.slice(
-      0,
-      128,
-    );
+    const ping = this.#pings.get(target.url.href);
+    const isKnown = ping?.answer.status === 200 && performance.now() - ping.at < VERSION_MS;
+    const answer = isKnown ? ping.answer : await this.#ask(target, '/version', [200], untilAborted(signal));
+    return parse(Version, answer, target).Version.slice(0, 128);
   }
 
   /** @throws MonitoringError */
@@ -145,8 +159,11 @@ export class NodeClient {
     const question = { tls: this.#tls, name: node, timeoutMs: this.#timeoutMs, maxBytes: SMALL, ...more, headers };
     using watch = this.#watchStarvation();
     try {
-      return await ask(new URL(`.${path}`, url), node, question);
+      const answer = await ask(new URL(`.${path}`, url), node, question);
+      this.#respondedAt.set(url.href, performance.now());
+      return answer;
     } catch (error) {
+      this.#pings.delete(url.href);
       const hasTimedOut = error instanceof MonitoringError && error.code === 'timeout';
       throw hasTimedOut && watch.isStarved ? new StarvedError(node, { cause: error }) : error;
     }

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type ClientRequest, type IncomingMessage, request as requestHttp } from 'node:http';
 import { type RequestOptions, request as requestHttps } from 'node:https';
-import { isIP, type Socket } from 'node:net';
+import { createConnection, isIP, type Socket } from 'node:net';
 import { unescape } from 'node:querystring';
 import { connect, type ConnectionOptions } from 'node:tls';
 import { hostnameOf } from '#base/address.ts';
@@ -21,27 +21,34 @@ const TEXTS = defineTexts('proxy', {
 export const withProxy = (who: string, proxy: string | undefined): TextValue =>
   proxy === undefined ? who : TEXTS.through({ who, proxy: new URL(proxy).host });
 
-const requestOf = (url: URL, options: RequestOptions): ClientRequest =>
-  (url.protocol === 'https:' ? requestHttps : requestHttp)(url, options);
+/** Starts a request on a new connection, which shows whether the server still accepts connections. Plain HTTP needs no agent for that. */
+export function requestTo(url: URL, options: RequestOptions): ClientRequest {
+  if (url.protocol === 'https:') {
+    return requestHttps(url, { agent: false, ...options });
+  }
+  const address = { host: hostnameOf(url), port: Number(url.port || 80), lookup: options.lookup, noDelay: true };
+  return requestHttp(url, { ...options, defaultPort: 80, createConnection: () => createConnection(address) });
+}
 
 /** Returns the TLS server name (SNI). An IP address has none. */
 const serverNameOf = (url: URL): string => (isIP(hostnameOf(url)) === 0 ? url.hostname : '');
 
-/** Returns a function that starts the request, so that the caller can listen for errors from the very start. */
-export async function route(
+/**
+ * Returns a function that starts the request, so that the caller can listen for errors from the very start.
+ * @param signal cancels the opening of a tunnel
+ */
+export async function throughProxy(
   url: URL,
   options: RequestOptions,
-  proxy: string | undefined,
+  proxy: string,
+  signal: AbortSignal,
 ): Promise<() => ClientRequest> {
-  if (proxy === undefined) {
-    return () => requestOf(url, options);
-  }
   if (url.protocol === 'http:') {
     return () => requestToProxy(proxy, url.host, { ...options, path: url.origin + url.pathname + url.search });
   }
-  const socket = await openTunnel(proxy, `${url.hostname}:${url.port || 443}`, options.signal);
+  const socket = await openTunnel(proxy, `${url.hostname}:${url.port || 443}`, signal);
   const tls = { ...(options as ConnectionOptions), socket, host: hostnameOf(url), servername: serverNameOf(url) };
-  return () => requestOf(url, { ...options, agent: undefined, defaultPort: 443, createConnection: () => connect(tls) });
+  return () => requestTo(url, { ...options, agent: undefined, defaultPort: 443, createConnection: () => connect(tls) });
 }
 
 /**
@@ -49,7 +56,7 @@ export async function route(
  * @throws MonitoringError if the proxy refuses, otherwise the socket's error
  */
 export async function openTunnel(proxy: string, target: string, signal: AbortSignal | undefined): Promise<Socket> {
-  const request = requestToProxy(proxy, target, { method: 'CONNECT', path: target, agent: false, signal }).end();
+  const request = requestToProxy(proxy, target, { method: 'CONNECT', path: target, signal }).end();
   const [{ statusCode: status = 0 }, socket, head] = (await once(request, 'connect')) as [
     IncomingMessage,
     Socket,
@@ -68,7 +75,7 @@ export async function openTunnel(proxy: string, target: string, signal: AbortSig
 function requestToProxy(proxy: string, host: string, options: RequestOptions): ClientRequest {
   const { origin, username, password } = new URL(proxy);
   const url = new URL(origin);
-  const request = requestOf(url, { ...options, servername: serverNameOf(url) }).setHeader('Host', host);
+  const request = requestTo(url, { ...options, servername: serverNameOf(url) }).setHeader('Host', host);
   const credentials = Buffer.from(unescape(`${username}:${password}`)).toString('base64');
   return username === '' ? request : request.setHeader('Proxy-Authorization', `Basic ${credentials}`);
 }

@@ -1,6 +1,6 @@
 import type { RequestListener } from 'node:http';
 import { pino } from 'pino';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { NEVER_STARVED, starvedIf } from '#test/kit/monitoring/starvation.ts';
 import { targetAt } from '#test/kit/server/nodeTargets.ts';
@@ -64,6 +64,20 @@ test('distinguishes a node that hangs from one whose port is closed', async () =
   await expect.poll(() => written, WAIT).toEqual(['not_answering began o1 did not respond: the request timed out']);
   await node[Symbol.asyncDispose]();
   await expect.poll(() => written.at(-1), WAIT).toBe('not_answering lasts o1 did not respond: connection refused');
+});
+
+test('pings only a node that has responded to no other request meanwhile', async () => {
+  const node = await server((_, response) => void response.writeHead(404).end());
+  const [scraped, other] = [targetAt(node.url, 'o1', 'orderer'), targetAt(node.url, 'o2', 'orderer')];
+  using responded = vi
+    .spyOn(NodeClient.prototype, 'hasRespondedSince')
+    .mockImplementation((target) => target === scraped);
+  using ping = vi.spyOn(NodeClient.prototype, 'ping');
+  const written = probing([scraped, other]);
+  await node.isAsked();
+  expect(responded).toHaveBeenCalledWith(scraped, expect.any(Number));
+  expect(new Set(ping.mock.calls.map(([target]) => target))).toEqual(new Set([other]));
+  expect(written).toEqual([]);
 });
 
 test('records no timeout during which FTL itself was starved, but records a closed port', async () => {

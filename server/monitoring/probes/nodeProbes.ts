@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import type { Timer } from '#base/clock.ts';
+import { sleep, type Timer } from '#base/clock.ts';
 import { onTicks } from '#base/ticks.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { type NodeRef, nodeRefsOf } from '../metricsSource.ts';
@@ -22,6 +22,8 @@ const PROBES: ProbeOptions = { intervalMs: 2000, timeoutMs: 3000 };
 /** Rounds after which the store's nodes are read again, to find them in Prometheus. */
 const NODES_ROUNDS = 15;
 const LOG_SPEC_ROUNDS = 5;
+/** The share of the interval for which a probe waits whether another request of the same tick, such as a scrape, gets a response. */
+const OTHERS_SHARE = 0.05;
 
 interface ProbeModules {
   readonly store: Pick<TraceStore, 'append' | 'nodes'>;
@@ -46,6 +48,8 @@ export class NodeProbes {
   readonly #running = new Map<string, Promise<void>>();
   /** IDs of the nodes that have responded to FTL itself. */
   readonly #reached = new Set<string>();
+  /** IDs of the nodes whose last probe succeeded. */
+  readonly #responding = new Set<string>();
   readonly #logSpecs = new Map<string, string>();
   #stored: readonly NodeRef[] = [];
   /** Null until Prometheus was asked. */
@@ -103,11 +107,11 @@ export class NodeProbes {
   }
 
   async #probeResponse(target: NodeTarget): Promise<void> {
-    const { timeoutMs } = this.#options;
     const at = Date.now();
     try {
-      await this.#modules.client.ping(target, timeoutMs, this.#stop.signal);
+      await this.#awaitResponse(target);
     } catch (error) {
+      this.#responding.delete(target.id);
       const isReached = this.#reached.has(target.id);
       const silence = silenceOf(target, failureOf(error), isReached);
       const isLeftToPrometheus = !isReached && this.#inPrometheus?.some(({ id }) => id === target.id) === true;
@@ -118,7 +122,25 @@ export class NodeProbes {
       return;
     }
     this.#reached.add(target.id);
+    this.#responding.add(target.id);
     await this.#records.add({ node: target, event: 'not_answering', at, error: null });
+  }
+
+  /**
+   * Any response proves that the node responds, so a ping is often needless. After a miss there is no wait, because the next miss is recorded.
+   * @throws MonitoringError
+   */
+  async #awaitResponse(target: NodeTarget): Promise<void> {
+    const { client } = this.#modules;
+    const { intervalMs, timeoutMs } = this.#options;
+    const began = performance.now();
+    const waitMs = this.#responding.has(target.id) ? intervalMs * OTHERS_SHARE : 0;
+    if (waitMs > 0) {
+      await sleep(waitMs, this.#stop.signal);
+    }
+    if (!client.hasRespondedSince(target, began)) {
+      await client.ping(target, timeoutMs - waitMs, this.#stop.signal);
+    }
   }
 
   async #probeHealth(target: NodeTarget): Promise<void> {

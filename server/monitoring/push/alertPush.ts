@@ -1,8 +1,10 @@
 import { join } from 'node:path';
 import type { Logger } from 'pino';
 import { Gauge, type Registry } from 'prom-client';
-import { BACKGROUND_CLOCK } from '#base/clock.ts';
+import { BACKGROUND_CLOCK, type Timer } from '#base/clock.ts';
 import { orTimeout } from '#base/race.ts';
+import { type Rounds, STEP_PATIENCE_MS } from '#base/round.ts';
+import { onTicks } from '#base/ticks.ts';
 import type { ReceiverSettings } from '#base/settings/receivers.ts';
 import { StoreError } from '#store/errors.ts';
 import type { RecordWriter } from '#store/traceStore.ts';
@@ -57,6 +59,7 @@ interface AlertPushModules {
   readonly store?: RecordWriter;
   /** Why the collector cannot write to the store; null while it can. */
   readonly storeFailure?: (() => unknown) | undefined;
+  readonly round?: Rounds | undefined;
   /** Tests whether an alert is silenced. It also gets past times, to check whether an unsent alert ended during a silence. */
   readonly isSilenced?: IsSilenced | undefined;
   /** Replaces the receivers in the options. */
@@ -80,7 +83,7 @@ export class AlertPush {
   #readFailure: StoreError | null = null;
   #storeFailure: Evaluation['storeFailure'] = null;
   #isClosing = false;
-  #timer: NodeJS.Timeout | undefined;
+  #timer: Timer | undefined;
 
   constructor(options: AlertPushOptions, modules: AlertPushModules) {
     const { store, logger, registry, isSilenced = () => false, now = Date.now } = modules;
@@ -101,11 +104,11 @@ export class AlertPush {
 
   start(): void {
     const onError = (error: unknown) => this.#modules.logger.error({ err: error }, 'failed to evaluate alerts');
-    this.#timer ??= setInterval(() => void this.look().catch(onError), LOOK_MS).unref();
+    this.#timer ??= onTicks(LOOK_MS, () => void this.look().catch(onError));
   }
 
   async close(): Promise<void> {
-    clearInterval(this.#timer);
+    this.#timer?.cancel();
     this.#isClosing = true;
     this.#heartbeat?.close();
     if (this.#modules.succession?.isReplaced === true) {
@@ -165,6 +168,7 @@ export class AlertPush {
 
   async #read(): Promise<ReportWithLag | null> {
     try {
+      await this.#modules.round?.request({ patienceMs: STEP_PATIENCE_MS });
       const report = await this.#modules.incidents();
       this.#readFailure = null;
       return (await this.#isHeld(report)) ? null : report;

@@ -1,5 +1,6 @@
 import { Counter, type Registry } from 'prom-client';
 import { sleep } from '#base/clock.ts';
+import { untilTick } from '#base/ticks.ts';
 import type { ProposalCounts } from '#diagnosis/verdict/evidence.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
@@ -150,13 +151,12 @@ export class Scraper implements MetricsSource {
   async #run(): Promise<void> {
     const { signal } = this.#stop;
     while (!signal.aborted) {
-      const began = performance.now();
+      const dueAt = performance.now() + untilTick(this.#options.intervalMs);
       await this.#round();
       if (!signal.aborted) {
         this.#modules.onRound?.();
       }
-      const rest = Math.max(0, this.#options.intervalMs - (performance.now() - began));
-      await sleep(rest, signal);
+      await sleep(Math.max(0, Math.ceil(dueAt - performance.now())), signal);
     }
   }
 

@@ -9,6 +9,7 @@ import {
   type FindingFigures,
   type FunctionFigures,
   MAX_GROUPS,
+  type OrganizationFigures,
   type Statistics,
   type StatisticsQuery,
 } from '#trace/statistics.ts';
@@ -31,13 +32,14 @@ interface Loaded {
 }
 
 /** Builds the answer. Traces without a start time are counted everywhere except in the buckets. */
-export function figuresOf({ by = [], view }: StatisticsQuery, loaded: Loaded): Omit<Statistics, 'from' | 'to'> {
+export function figuresOf(query: StatisticsQuery, loaded: Loaded): Omit<Statistics, 'from' | 'to'> {
+  const { by = [], view } = query;
   const { bucketUs, counts, durations } = loaded;
   const calls = callsOf(loaded);
   const findings = findingsOf(loaded);
   const breakdown = {
     ...(by.includes('function') && { function: functionsOf(loaded, view) }),
-    ...(by.includes('organization') && { organization: groupsOf(loaded, ([, , msp]) => ({ msp })) }),
+    ...(by.includes('organization') && { organization: organizationsOf(loaded, query) }),
     ...(by.includes('node') && { node: nodesOf(calls, durations) }),
     ...(by.includes('finding') && { finding: findings }),
   };
@@ -89,6 +91,26 @@ function functionsOf(loaded: Loaded, view: StatisticsQuery['view']): FunctionFig
       ? Object.assign(group, { hidden: ['function'] as const })
       : group,
   );
+}
+
+/** The functions of an organisation are listed only if the view shows them. */
+function organizationsOf(loaded: Loaded, { topFunctions, view }: StatisticsQuery): OrganizationFigures[] {
+  const groups = groupsOf(loaded, ([, , msp]) => ({ msp }));
+  if (topFunctions === undefined) {
+    return groups;
+  }
+  const decided = Array.from(
+    loaded.counts.origins.rows,
+    ([origin, states]) => [origin, countOf('decided', recordOf(states))] as const,
+  );
+  const functions = largest(decided, Infinity).flatMap(([origin, count]) => {
+    const [chaincode, name, starter] = JSON.parse(origin) as Origin;
+    const isShown = chaincode !== null && name !== null && (view === undefined || isOwn(view, starter));
+    return isShown ? { starter, figures: { chaincode, function: name, count } } : [];
+  });
+  const byStarter = Map.groupBy(functions, ({ starter }) => starter);
+  const topOf = (msp: string | null) => (byStarter.get(msp) ?? []).slice(0, topFunctions).map(({ figures }) => figures);
+  return groups.map((group) => Object.assign(group, { topFunctions: topOf(group.msp) }));
 }
 
 /** Returns the largest groups of traces. @param groupOf returns the names that identify the group of an origin */

@@ -3,6 +3,7 @@ import type { AssetReader, AssetScope } from '#ledger/assets/assetReader.ts';
 import { usedMapping } from '#ledger/assets/chooseMapping.ts';
 import type { Account } from '#ledger/names/account.ts';
 import type { AccountNames } from '#ledger/names/accountNames.ts';
+import { withKeyLabels } from '#trace/keys/keysInValues.ts';
 import { shortName } from '#trace/texts/shortName.ts';
 import { indexError } from '../../errors.ts';
 import type { IndexedLedger } from '../indexedLedger.ts';
@@ -62,12 +63,17 @@ function findAccounts({ book, names, end }: Selection, text: string): Account[] 
   const wanted = text.toLowerCase();
   // People copy the short form in which tables show a long name.
   const isShortened = (name: string) => text.includes('…') && name !== text && shortName(name) === text;
+  // Nobody can type the separators of a composite key.
+  const isKeyLabel = (id: string) => id !== text && id.startsWith('\0') && withKeyLabels(id) === text;
   const named = accounts(book.db.all(`${sql} ORDER BY text`, book.id, end));
   return [
     ...exact,
     ...named.filter(
       ({ id, name, identity }) =>
-        name?.toLowerCase() === wanted || identity?.toLowerCase() === wanted || isShortened(name ?? id),
+        name?.toLowerCase() === wanted ||
+        identity?.toLowerCase() === wanted ||
+        isShortened(name ?? id) ||
+        isKeyLabel(id),
     ),
   ];
 }

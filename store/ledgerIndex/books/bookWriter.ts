@@ -1,9 +1,6 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { type Holding, type Movement } from '#ledger/assets/applyMapping.ts';
 import type { Call } from '#ledger/assets/fields.ts';
-
-import { type Objection } from '#ledger/assets/objections.ts';
-import type { OmissionKind } from '#ledger/tables/omission.ts';
 import { RowBuffer } from '../../sqlite/database/rowBuffer.ts';
 import { Attempts, noteSkipped } from '../attempts.ts';
 import { StepCache } from '../stepCache.ts';
@@ -97,7 +94,7 @@ export class BookWriter {
 
   #add(place: number, booking: Booking, writes: readonly IndexedWrite[], completeness: Completeness): void {
     const [{ db, id }, rows] = [this.#book, this.#rows];
-    const { movements, changes, differences, omissions, rules, objections } = booking;
+    const { movements, changes, differences, omissions, rules, notes } = booking;
     const party = (text: string | null) => (text === null ? null : this.#account(place, text));
     movements.forEach(({ from, to, asset, amount }, n) =>
       rows.transfer.add(place, n, id, asset, party(from), party(to), amount),
@@ -110,12 +107,12 @@ export class BookWriter {
     }
     this.#addBalances(place, changes, movements);
     const hasRivalOwner = mintsHeldItem(this.#book, completeness, place, movements, () => rows.balance.flush());
-    const doubts: (OmissionKind | Objection)[] = [
+    const doubts = new Set([
       ...omissions,
-      ...(differences === null ? (['unchecked'] as const) : []),
-      ...objections,
-      ...(hasRivalOwner ? (['several_owners'] as const) : []),
-    ];
+      ...(differences === null ? ['unchecked'] : []),
+      ...notes,
+      ...(hasRivalOwner ? ['several_owners'] : []),
+    ]);
     doubts.forEach((kind) => rows.doubt.add(place, id, kind));
     if (omissions.includes('too_complex')) {
       noteSkipped(db, place, 'assets');

@@ -1,15 +1,15 @@
 import { type ChaincodeEffects, matchingRules } from '#ledger/assets/applyMapping.ts';
 import type { ChosenMapping } from '#ledger/assets/chooseMapping.ts';
 import { interpret, type Interpretation } from '#ledger/assets/interpret.ts';
-import { objectionsOf } from '#ledger/assets/objections.ts';
+import { objectingRule } from '#ledger/assets/objections.ts';
 import type { IndexedWrite } from './indexedWrites.ts';
 
 /** All that a book (book.ts) takes from the values of one transaction. */
 export interface Booking extends Omit<Interpretation, 'holds'> {
   /** The rules of a configured mapping that apply to it. */
   readonly rules: readonly string[];
-  /** What it says against a guessed mapping. */
-  readonly objections: Readonly<ReturnType<typeof objectionsOf>>;
+  /** Its further rows in the table `doubt`. */
+  readonly notes: readonly string[];
 }
 
 export const SKIPPED: Booking = {
@@ -18,7 +18,7 @@ export const SKIPPED: Booking = {
   differences: null,
   omissions: ['too_complex'],
   rules: [],
-  objections: [],
+  notes: [],
 };
 
 export function bookingOf(
@@ -35,6 +35,19 @@ export function bookingOf(
     ...meaning,
     changes: followsGap ? interpret(mapping, { chaincode, call, writes: sinceKnown() }).changes : meaning.changes,
     rules: mapping.isConfigured ? matchingRules(mapping, effects) : [],
-    objections: mapping.isConfigured || writes.length === 0 ? [] : objectionsOf(mapping, effects, meaning),
+    notes: notesOn(mapping, effects, meaning),
   };
+}
+
+/** What a transaction says about its mapping. `announced` marks a transfer for which it wrote no public key. */
+function notesOn(mapping: ChosenMapping, effects: ChaincodeEffects, meaning: Interpretation): readonly string[] {
+  if (effects.writes.length === 0) {
+    return meaning.movements.length > 0 && !mapping.isConfigured ? ['announced'] : [];
+  }
+  const rule = objectingRule(mapping, effects, meaning);
+  if (rule?.gives.includes('unmapped')) {
+    return [...rule.gives, rule.name];
+  }
+  // Whoever confirms a mapping settles whether it is the right one, but not what it cannot see.
+  return (rule?.gives ?? []).filter((kind) => !mapping.isConfigured || kind === 'unexplained_writes');
 }

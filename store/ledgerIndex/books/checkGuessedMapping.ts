@@ -21,6 +21,7 @@ export function checkGuessedMapping(book: Book): TrialResult {
     UNION SELECT place FROM transfer INDEXED BY transfer_payee WHERE payee IS NULL AND book = ?1 LIMIT ?2)`;
   return testMapping(mapping, {
     transactions: countWriting(db, chaincode, bookedUntil(book)),
+    announced: db.number(`SELECT count(*) FROM doubt WHERE book = ? AND kind = 'announced'`, id),
     objections: Object.fromEntries(db.all(doubts, id, JSON.stringify(OBJECTIONS)) as [Objection, number][]),
     countPayments: (limit) => db.number(payments, id, limit),
     countIssues: (limit) => db.number(issues, id, limit),

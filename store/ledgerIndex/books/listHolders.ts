@@ -4,6 +4,7 @@ import { foreignCursor, readCursor, writeCursor } from '../../core/cursor.ts';
 import { invalidQuery } from '../../core/searchQuery.ts';
 import { inOrderOfAccounts, type Totals } from './book.ts';
 import { countDiffering } from './listDiscrepancies.ts';
+import { paidToSelf } from './paidToSelf.ts';
 import type { Selection } from './selection.ts';
 import { largestFirst } from './transferRows.ts';
 
@@ -41,13 +42,14 @@ export function listHolders(selection: Selection, query: HolderQuery): HolderLis
     ORDER BY asset, ${largestFirst(sort)}, ${inOrderOfAccounts('holder.account')} LIMIT ? OFFSET ?`;
   const values = perOwner ? [book.chaincode, end, book.id] : [end, book.id, only ?? first];
   const rows = book.db.all(sql, ...values, limit + 1, skipped) as [string, number, ...Totals][];
-  const items = rows.slice(0, limit).map(([asset, row, amount, paid, received]) => ({
-    account: selection.account(row),
-    asset,
-    amount,
-    paid,
-    received,
-  }));
+  const items = rows
+    .slice(0, limit)
+    .map(([asset, row, amount, paid, received]) =>
+      Object.assign(
+        { account: selection.account(row), asset, amount, paid, received },
+        paidToSelf(selection, asset, row),
+      ),
+    );
   const following = rows[limit]?.[0];
   const passed = items.filter(({ asset }) => asset === following).length + (following === first ? skipped : 0);
   const next = following === undefined ? null : writeCursor([selection.lastBlock, following, passed]);

@@ -15,6 +15,7 @@ const TYPES: Readonly<Record<NonNullable<TransferQuery['type']>, string>> = {
   burn: 'payee IS NULL',
   delegated: 'payer NOT NULL',
   unidentified: 'payee NOT NULL',
+  self: 'payer = payee',
 };
 
 /**
@@ -45,7 +46,9 @@ export function listTransfers(selection: Selection, query: TransferQuery): Trans
   const unknown: Omission | false = isWhole
     ? { kind: 'unknown_payer', count: undecided }
     : query.type === 'delegated' && hasUndecided(selection, query, account) && { kind: 'unknown_payer' };
-  return { ...selection.coverage(account === null ? 'transfers' : 'balances', unknown), items, next };
+  const unseen: Omission | false = query.type === 'self' &&
+    book.mapping.transfers === undefined && { kind: 'derived_transfers' };
+  return { ...selection.coverage(account === null ? 'transfers' : 'balances', unknown, unseen), items, next };
 }
 
 function hasUndecided(selection: Selection, query: TransferQuery, account: number | null): boolean {
@@ -75,10 +78,9 @@ function candidates(selection: Selection, query: TransferQuery, account: number 
     max && { sql: 'CAST(amount AS REAL) <= CAST(? AS REAL)', values: [max] },
   ].filter((one) => !!one);
   const select = (party: Party | undefined): Sql => {
-    const { sql, values } = joinSql(
-      'all',
-      account === null ? shared : [...shared, { sql: `${party} = ?`, values: [account] }],
-    );
+    // A payment to oneself is listed once, with the account's payments.
+    const own = party === 'payer' ? 'payer = ?' : 'payee = ? AND +payer IS NOT +payee';
+    const { sql, values } = joinSql('all', account === null ? shared : [...shared, { sql: own, values: [account] }]);
     return {
       sql: `SELECT ${TRANSFER_COLUMNS} FROM ${transferTable(selection, selection.asset, party)} WHERE ${sql}`,
       values,

@@ -4,6 +4,7 @@ import { signerOf } from '#ledger/assets/signer.ts';
 import { subtract } from '#ledger/tables/decimal.ts';
 import { countDiffering } from './listDiscrepancies.ts';
 import { HOLDERS_BEFORE } from './listHolders.ts';
+import { paidToSelf } from './paidToSelf.ts';
 import type { Selection } from './selection.ts';
 import { largestFirst, type Party, transferTable } from './transferRows.ts';
 
@@ -74,6 +75,7 @@ function figuresOf(selection: Selection, asset: string): AssetFigures {
     minted,
     burnt,
     paid: { count: countTransfers(selection, asset) - minted.count - burnt.count, amount: subtract(paid, paidEarlier) },
+    ...paidToSelf(selection, asset),
     minters: minters.map(([creator, count, amount]) => ({ account: signerOf(creator), count, amount })),
   };
 }

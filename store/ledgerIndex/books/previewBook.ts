@@ -42,13 +42,13 @@ export function previewBook(
     const id = db.insert('INSERT INTO book VALUES (NULL, ?, NULL, ?)', chaincode, end);
     const book = { db, id, chaincode, mapping: { ...mapping, isConfigured: false } };
     new BookWriter(book).addRange(start, end, extent);
-    const { fit, reason } = checkGuessedMapping(book);
+    const { fit, refutation } = checkGuessedMapping(book);
     const selection = new Selection({ book, ledger: new IndexedLedger(db, extent), names, fit }, { block: lastBlock });
     const holders = listHolders(selection, { limit: HOLDERS, perOwner: mapping.kind === 'items' });
     const preview = {
       ...overview(selection),
       fit,
-      ...(reason !== undefined && { objection: reason }),
+      ...(refutation && { objection: refutation.reason, objectionRule: refutation.rule }),
       omissions: holders.omissions,
       laterBlocks: extent.lastBlock - lastBlock,
       holders: holders.items,

@@ -3,7 +3,7 @@ import { approximateTime, formatTime } from '#base/timestamps.ts';
 import type { Coverage, MappingFit } from '#ledger/assets/answers.ts';
 import type { AssetScope } from '#ledger/assets/assetReader.ts';
 import { usedMapping } from '#ledger/assets/chooseMapping.ts';
-import type { Objection } from '#ledger/assets/objections.ts';
+import { type Objection, OBJECTION_RULES } from '#ledger/assets/objections.ts';
 import type { Account } from '#ledger/names/account.ts';
 import type { AccountNames } from '#ledger/names/accountNames.ts';
 import { addOmissions, type Omission, type OmissionKind } from '#ledger/tables/omission.ts';
@@ -14,6 +14,7 @@ import { invalidQuery } from '../../core/searchQuery.ts';
 import { joinSql, type Sql } from '../../sqlite/search/shapeSql.ts';
 import { startOf } from '../indexDatabase.ts';
 import type { IndexedLedger } from '../indexedLedger.ts';
+import { countPrivate, countWriting } from '../shapes.ts';
 import type { Book } from './book.ts';
 
 /**
@@ -27,9 +28,10 @@ const DOUBTS = [
   'too_complex',
   'too_many_keys',
   'unattributed',
-  'unmapped',
   'unreadable',
 ] as const;
+
+type RuleName = (typeof OBJECTION_RULES)[number]['name'];
 
 /**
  * The part of a book (book.ts) that one query is about: a range of blocks, and optionally one asset. It provides the SQL condition for that
@@ -111,9 +113,24 @@ export class Selection {
   }
 
   /** Counts the selected transactions about which the book has this doubt. */
-  countDoubts(kind: OmissionKind | Objection, start = this.start): number {
+  countDoubts(kind: OmissionKind | Objection | RuleName, start = this.start): number {
     const sql = 'SELECT count(*) FROM doubt WHERE book = ? AND kind = ? AND place BETWEEN ? AND ?';
     return this.book.db.number(sql, this.book.id, kind, start, this.end);
+  }
+
+  /** The transactions that may have changed holdings unseen, with the rules that say so. */
+  #unmapped(start: number, hasPrivateBalances: boolean): Omission[] {
+    const { db, chaincode } = this.book;
+    const count = this.countDoubts('unmapped', start);
+    // If no transfer has ever written a public key, the balances are not in those keys.
+    const areKeysUnrelated = () =>
+      this.countDoubts('unexplained_writes', 0) === countWriting(db, chaincode, this.end) &&
+      db.get('SELECT 1 FROM transfer WHERE book = ? AND place < ?', this.book.id, this.end) !== undefined;
+    if (count === 0 || (hasPrivateBalances && areKeysUnrelated())) {
+      return [];
+    }
+    const rules = OBJECTION_RULES.map(({ name }) => name).filter((name) => this.countDoubts(name, start) > 0);
+    return [{ kind: 'unmapped', count, ...(rules.length > 0 && { rules }) }];
   }
 
   /**
@@ -128,10 +145,14 @@ export class Selection {
     // Only a configured mapping is used although it gives an item several owners.
     const shared = this.countDoubts('several_owners', startOf(first));
     const isUnmatched = book.mapping.isConfigured && !ledger.extent.isIndexing && hasUnmatchedRule(book);
+    const isComputed = book.mapping.holdings === undefined;
+    const isPrivate = isComputed && countPrivate(book.db, book.chaincode, this.end) > 0;
     const all: Omission[] = [
+      ...(isPrivate && of === 'balances' ? [{ kind: 'private_balances' } as const] : []),
       ...(this.#isBeyondEnd ? [{ kind: 'blocks' } as const] : []),
       ...addOmissions(ledger.omissions(book.chaincode, this.#askedBlock, first), period?.omissions ?? []),
       ...addOmissions(doubts, [{ kind: 'unreadable', count: shared }]),
+      ...this.#unmapped(startOf(first), isPrivate),
       ...(isUnmatched ? [{ kind: 'unmatched' } as const] : []),
       ...own.filter((one) => one !== false),
     ].filter((one) => !('count' in one) || one.count !== 0);
@@ -141,6 +162,7 @@ export class Selection {
       chaincode: book.chaincode,
       mapping: usedMapping(book.mapping),
       ...(fit && { fit }),
+      ...(isComputed && { hasComputedBalances: true as const }),
       firstBlock,
       lastBlock,
       ...(period && { dating: period.dating }),

@@ -2,6 +2,7 @@ import type { Statement, Total } from '#ledger/assets/answers.ts';
 import { add, subtract, sum } from '#ledger/tables/decimal.ts';
 import { accountRow, inOrderOfAccounts, totalsAt } from './book.ts';
 import { MAX_ASSETS } from './overview.ts';
+import { paidToSelf } from './paidToSelf.ts';
 import type { Selection } from './selection.ts';
 import { largestFirst, otherParty, type Party, transferTable } from './transferRows.ts';
 
@@ -25,10 +26,12 @@ export function statement(selection: Selection, id: string): Statement {
     const [received, paid] = [sideOf(selection, 'payee', account, asset), sideOf(selection, 'payer', account, asset)];
     const closing = subtract(add(opening, received.amount), paid.amount);
     const ledgerBalance = book.mapping.holdings === undefined ? null : totalsAt(book, holder, end)[0];
-    return { asset, opening, in: received, out: paid, closing, ledgerBalance };
+    const figures = { asset, opening, in: received, out: paid, closing, ledgerBalance };
+    return Object.assign(figures, paidToSelf(selection, asset, account));
   });
   const coverage = selection.coverage('balances', holders.length > MAX_ASSETS && { kind: 'limit', count: MAX_ASSETS });
-  return { ...coverage, account: selection.names.account(id), assets };
+  const derived = book.mapping.transfers === undefined && { hasDerivedTransfers: true as const };
+  return { ...coverage, account: selection.names.account(id), ...derived, assets };
 }
 
 function sideOf(selection: Selection, party: Party, account: number, asset: string): Statement['assets'][number]['in'] {

@@ -2,6 +2,7 @@ import type { AnyReader } from '#trace/reader.ts';
 import { placeOf } from '../../core/keyUses.ts';
 import { type Database, IN_LIST } from '../../sqlite/database/database.ts';
 import { Attempts } from '../attempts.ts';
+import { forgetHabits, trimHabits } from '../habits/habitProgress.ts';
 import { blockOf, startOf } from '../indexDatabase.ts';
 import { forgetLinks, linkedChaincodes, trimLinks } from '../lineage/linkProgress.ts';
 import { afterExpiry, type Progress, readProgress, saveStep } from '../progress.ts';
@@ -56,7 +57,7 @@ export async function dropExpired(db: Database, reader: AnyReader, channel: stri
     }));
     return true;
   }
-  return linkedChaincodes(db).some(trimLinks) || rebook(db, reader);
+  return linkedChaincodes(db).some(trimLinks) || trimHabits(db) || rebook(db, reader);
 }
 
 type HeldRow = [place: number, txId: string, code: string | null, hasContents: number];
@@ -116,13 +117,12 @@ function removeTransactions(db: Database, places: readonly number[], stored: rea
   const list = JSON.stringify(places);
   const names = JSON.stringify(db.all(`SELECT DISTINCT name FROM version WHERE place ${IN_LIST}`, list).flat());
   // What a name means depends on all earlier records, so the later links are derived again.
-  forgetLinks(
-    db,
-    places.reduce((first, place) => Math.min(first, place), Number.MAX_SAFE_INTEGER),
-  );
+  const earliest = places.reduce((first, place) => Math.min(first, place), Number.MAX_SAFE_INTEGER);
+  forgetLinks(db, earliest);
+  forgetHabits(db, startOf(blockOf(earliest)));
   rebookLaterWrites(db, list);
   unbook(db, list, null);
-  for (const table of ['tx', 'version', 'hole']) {
+  for (const table of ['tx', 'version', 'hole', 'invalid', 'term', 'unsearched']) {
     db.run(`DELETE FROM ${table} WHERE place ${IN_LIST}`, list);
   }
   db.run(`UPDATE name SET place = (SELECT min(place) FROM version WHERE name = name.id) WHERE id ${IN_LIST}`, names);

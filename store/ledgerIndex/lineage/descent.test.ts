@@ -192,6 +192,28 @@ it('says that an undecided field leads further, and follows it by choice', async
   });
 });
 
+it('loses no input if two tanks were poured into each other', async () => {
+  const { madeFrom } = await madeLineage(
+    tx({ 'tank-1': { from: [] }, 'tank-2': { from: [] } }),
+    tx({ 'tank-1': { from: ['tank-2'] } }),
+    tx({ 'tank-2': { from: ['tank-1'] } }),
+    tx({ 'can-1': { from: ['tank-1', 'tank-2'] } }),
+  );
+  expect(await madeFrom('can-1', { madeFrom: ['from'] })).toEqual(['tank-1', 'tank-2']);
+});
+
+it('says that an undecided field leads further if it reaches a listed record at an earlier time', async () => {
+  const { graph } = await madeLineage(
+    tx({ 'lot-1': { from: [] } }),
+    tx({ 'tank-1': { from: [], like: 'lot-1' } }),
+    tx({ 'can-1': { from: ['tank-1'] } }, 'tank-1'),
+    tx({ 'tank-1': { from: ['lot-1'], like: 'lot-1' } }, 'lot-1'),
+  );
+  const { wentInto, undecided } = await graph('lot-1', { madeFrom: ['from'] });
+  expect(wentInto.map(({ key }) => key)).toEqual(['tank-1']);
+  expect(undecided).toMatchObject([{ direction: 'wentInto', examples: ['can-1'] }]);
+});
+
 it('says that a list was cut, and reads all of it for an export', async () => {
   const packets = Array.from({ length: 300 }, (_, n) => [`pack-${n}`, { of: 'lot-1' }] as const);
   const { of } = await madeLineage(tx({ 'lot-1': { kg: 5 } }), tx({ 'lot-1': null, ...Object.fromEntries(packets) }));
@@ -231,4 +253,37 @@ it('gives the quantity at creation where it differs, unless an earlier version m
   ).recallList(1);
   expect(limited.record?.quantity?.amount).toBe('70');
   expect(limited.record).not.toHaveProperty('initialAmount');
+});
+
+const entry = (n: number, version: number) => ({ [`log-${n}`]: { about: 'deed-1', office: 'desk-1', version } });
+
+it('makes no record from the entries of its log', async () => {
+  const { graph } = await madeLineage(
+    tx({ 'desk-1': { town: 'Oslo' } }),
+    tx({ 'deed-1': { fees: 10 }, ...entry(7, 1) }, 'desk-1'),
+    tx({ 'deed-1': { fees: 20 }, ...entry(8, 2) }, 'desk-1'),
+    tx({ 'deed-1': { fees: 30 }, ...entry(9, 3) }, 'desk-1'),
+  );
+  const { madeFrom, linkingFields } = await graph('deed-1');
+  expect(madeFrom).toEqual([]);
+  expect(linkingFields).toContainEqual(expect.objectContaining({ id: 'log:about', rule: 'against_time' }));
+});
+
+it('takes no version number for the name of a record', async () => {
+  const { graph } = await madeLineage(
+    tx({ 'deed-a7': { version: 1 }, 'log-1': { action: 'create' } }),
+    tx({ 'deed-a7': { version: 2 }, 'log-2': { action: 'sell' } }),
+  );
+  expect(await graph('deed-a7')).toMatchObject({ madeFrom: [], wentInto: [], references: [], linkingFields: [] });
+});
+
+it('does not blame a transaction for what a hidden one took from a record', async () => {
+  const { store, indexes } = await madeLineage(
+    tx({ 'lot-1': { kg: 100 } }),
+    { writes: { 'lot-1': { kg: 70 } }, msp: 'Org2MSP' },
+    tx({ 'lot-1': { kg: 70 }, 'cert-1': { subject: 'lot-1' } }),
+  );
+  const reader = await (await indexes.open(seenBy(store, only('Org1MSP')), CHANNEL)).links(CHAINCODE);
+  const lineage = new RecordLineage({ reader, names: NO_CERTIFICATES, choice: {}, holdings: [] }, 'lot-1');
+  expect(await lineage.recallList(10)).toMatchObject({ items: [], undecided: [{ field: 'cert:subject' }] });
 });

@@ -6,6 +6,7 @@ import {
   type LinkStore,
   MAX_CANDIDATES,
   type StoredLink,
+  type Touch,
 } from '#ledger/lineage/linkStore.ts';
 import type { Alias } from '#ledger/lineage/recordNames.ts';
 import { MAX_LINKING_FIELDS } from '#ledger/lineage/statistics.ts';
@@ -36,6 +37,7 @@ export class IndexedLinkStore implements LinkStore {
   readonly #linked: Linked;
   readonly #aliases: RowBuffer;
   readonly #links: RowBuffer;
+  readonly #touches: RowBuffer;
   readonly #entries = new StepCache<string, Entry>();
   readonly #named = new StepCache<number, boolean>();
   /** The early mentions of the current step, whose rows are still buffered. */
@@ -56,11 +58,13 @@ export class IndexedLinkStore implements LinkStore {
       linked.db,
       'INSERT INTO link (place, linked, written, name, named, field, spot, traits)',
     );
+    this.#touches = new RowBuffer(linked.db, 'INSERT INTO touch (place, linked, name, variant, traits)');
   }
 
   endStep(): void {
     this.#aliases.flush();
     this.#links.flush();
+    this.#touches.flush();
     this.#early.clear();
     this.#hasAllEntries = this.#entries.endStep() && this.#hasAllEntries;
     this.#hasAllNamed = this.#named.endStep() && this.#hasAllNamed;
@@ -108,6 +112,16 @@ export class IndexedLinkStore implements LinkStore {
   addLink({ place: written, by, named, field, spot, traits }: StoredLink, place: number): void {
     this.#named.set(named * MAX_LINKING_FIELDS + field, true, 0);
     this.#links.add(place, this.#linked.id, written, by, named, field, spot, traits);
+  }
+
+  addLife(key: number, place: number): void {
+    const { db, id } = this.#linked;
+    const last = db.number('SELECT n FROM life WHERE name = ? ORDER BY place DESC LIMIT 1', key) || 1;
+    db.run('INSERT INTO life VALUES (?, ?, ?, ?)', place, id, key, last + 1);
+  }
+
+  addTouch({ record, traits }: Touch, place: number): void {
+    this.#touches.add(place, this.#linked.id, record.id, record.variant, traits);
   }
 
   valueAt(record: number, place: number): ContentValue | null {

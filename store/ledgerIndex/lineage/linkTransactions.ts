@@ -12,9 +12,18 @@ import { readsIn } from './storedReads.ts';
 /** Every few bytes of a value can be a link, so a step takes far fewer bytes than one that copies them. A gentle step takes even fewer. */
 const stepBytes = (transactions: number): number => Math.min(256 << 10, 128 * transactions);
 
-type WriteRow = [place: number, id: number, key: string, value: string | null, read: number | null, isFirst: number];
+type WriteRow = [
+  place: number,
+  id: number,
+  key: string,
+  value: string | null,
+  read: number | null,
+  isFirst: number,
+  previous: number | null,
+];
 
-const WRITES = `SELECT version.place, name.id, key, value, read, name.place = version.place
+const WRITES = `SELECT version.place, name.id, key, value, read, name.place = version.place,
+    (SELECT max(place) FROM version AS earlier WHERE earlier.name = version.name AND earlier.place < version.place)
   FROM version CROSS JOIN name ON name.id = version.name
   WHERE version.place >= ? AND version.place < ? AND +name.chaincode = ? ORDER BY version.place`;
 
@@ -83,10 +92,11 @@ export class LinkJob {
   }
 }
 
-const toWrite = ([, id, key, value, read, isFirst]: WriteRow): LinkedWrite => ({
+const toWrite = ([, id, key, value, read, isFirst, previous]: WriteRow): LinkedWrite => ({
   id,
   key,
   value: storedValue(value),
   isFirst: isFirst === 1,
   isRead: read !== null && read > 0,
+  skipsVersions: read !== null && previous !== null && read > previous,
 });

@@ -54,15 +54,17 @@ it('takes the weight of numbered bags for no name of a bag', async () => {
   expect(await graph('bag-1')).toMatchObject({ record: { quantity: { amount: '2' } }, undecided: [], references: [] });
 });
 
-it('links a record that was named before it existed', async () => {
+it('follows a record that was named before it existed only by choice', async () => {
   const { madeFrom, wentInto } = await madeLineage(
     tx({ 'lot-3': { from: 'lot-2' } }),
     tx({ 'lot-4': { from: 'lot-3' } }),
     tx({ 'lot-1': { from: '' } }),
     tx({ 'lot-2': { from: 'lot-1' } }),
   );
-  expect(await madeFrom('lot-4')).toEqual(['lot-1@3', 'lot-2@2', 'lot-3']);
-  expect(await wentInto('lot-1')).toEqual(['lot-2', 'lot-3@2', 'lot-4@3']);
+  const choice = { madeFrom: ['from'] };
+  expect(await madeFrom('lot-3')).toEqual([]);
+  expect(await madeFrom('lot-4', choice)).toEqual(['lot-1@3', 'lot-2@2', 'lot-3']);
+  expect(await wentInto('lot-1', choice)).toEqual(['lot-2', 'lot-3@2', 'lot-4@3']);
 });
 
 it.each([true, false])('tells direct inputs from a list of all ancestors (read: %s)', async (isRead) => {

@@ -3,9 +3,9 @@ import { giveWayIfDue } from '#base/priority.ts';
 import type { Link, LinkQuery, Side } from '#ledger/lineage/linkReader.ts';
 import type { KnownRecord } from '#ledger/lineage/linkStore.ts';
 import { hasTrait, TRAIT } from '#ledger/lineage/linkTraits.ts';
-import type { FieldStatistics, Statistics } from '#ledger/lineage/statistics.ts';
-import type { Database } from '../../sqlite/database/database.ts';
+import type { FieldStatistics } from '#ledger/lineage/statistics.ts';
 import { IS_EARLY_LINK } from '../indexDatabase.ts';
+import { keyIdOf, lifeAt, type LinkSource, placesOf } from './readLives.ts';
 
 const LINKS_AT_ONCE = 5000;
 
@@ -30,6 +30,7 @@ const linksSql = (side: Side, links: Part[0]): string => {
   return `SELECT link.rowid, link.place, written, spot, traits, name.id, key, name.place
     FROM link INDEXED BY ${links === 'early' ? 'early_' : ''}link_${own} CROSS JOIN name ON name.id = link.${other}
     WHERE link.${own} = ? AND field = ? AND link.place BETWEEN ? AND ? AND +link.rowid > ? AND ${CONDITIONS[links]}
+      AND ${side === 'by' ? 'written' : '+link.place'} BETWEEN ? AND ?
     ORDER BY link.place, link.rowid LIMIT ?`;
 };
 
@@ -37,25 +38,20 @@ const hasEarlyLinks = memoised(({ links }: FieldStatistics) =>
   links.keys().some((traits) => hasTrait(traits, TRAIT.early)),
 );
 
-interface LinkSource {
-  readonly db: Database;
-  readonly statistics: Statistics;
-  /** Links from this place on do not count. */
-  readonly end: number;
-}
-
 /** Implements `LinkReader.links`. It visits only the rows that it returns, however many links the record has at other places. */
 export async function readLinks(
-  { db, statistics, end }: LinkSource,
+  source: LinkSource,
   record: KnownRecord,
   side: Side,
   field: number,
-  { places: [first, last] = [0, end], skipsEarly = false, limit }: LinkQuery,
+  { places: [first, last] = [0, source.end], skipsEarly = false, limit }: LinkQuery,
 ): Promise<Link[]> {
+  const { db, statistics, end } = source;
   const own = statistics.fields[field]!;
+  const life = placesOf(record, end);
   const parts: Part[] =
     skipsEarly || !hasEarlyLinks(own)
-      ? [['others', first, last]]
+      ? [['others', Math.max(first, life[0]), Math.min(last, life[1])]]
       : [
           ['early', 0, first - 1],
           ['all', first, last],
@@ -69,15 +65,16 @@ export async function readLinks(
       await giveWayIfDue();
       const rows = db.all(
         sql,
-        record.id,
+        keyIdOf(record),
         field,
         from,
         to,
         after,
+        ...life,
         Math.min(LINKS_AT_ONCE, limit - found.length),
       ) as LinkRow[];
       for (const [row, completed, place, spot, traits, id, key, since] of rows) {
-        const other = { id, key, since, variant };
+        const other = lifeAt(source, { id, key, since, variant }, side === 'by' ? completed : place);
         found.push({
           place,
           spot,

@@ -6,16 +6,19 @@ const SIZES = [64, 8, 1] as const;
 
 /** Collects rows for one table and inserts many of them with each statement. */
 export class RowBuffer {
-  readonly #db: Database;
+  readonly #db: Pick<Database, 'prepare'>;
   readonly #width: number;
   readonly #statements: readonly (readonly [rows: number, sql: string])[];
   #values: SQLInputValue[] = [];
 
-  /** @param insert the statement up to `VALUES`, with its list of columns */
-  constructor(db: Database, insert: string, onConflict = '') {
+  /**
+   * @param insert the statement up to `VALUES`, with its list of columns
+   * @param placeholders those of one row, if SQL converts some of its values
+   */
+  constructor(db: Pick<Database, 'prepare'>, insert: string, onConflict = '', placeholders?: string) {
     this.#db = db;
     this.#width = insert.split(',').length;
-    const row = `(${'?,'.repeat(this.#width - 1)}?)`;
+    const row = `(${placeholders ?? `${'?,'.repeat(this.#width - 1)}?`})`;
     this.#statements = SIZES.map((rows) => [
       rows,
       `${insert} VALUES ${`${row},`.repeat(rows - 1)}${row} ${onConflict}`,

@@ -176,13 +176,11 @@ test('postpones nothing while few transactions wait', async () => {
   expect(await store.refresh(QUIET)).toMatchObject({ refreshed: 50, remaining: 0 });
 });
 
-test('postpones a transaction under load until it is in a block and gets no more records, for at most ten quiet periods', async () => {
+test('postpones a transaction under load until it is in a block, for at most ten quiet periods', async () => {
   await store.append(numbers(1, 60).map((n) => seen(n)));
   ms = 1000;
   await store.append(committed(1, [1, 2]));
-  expect(await store.refresh(QUIET)).toEqual({ refreshed: 0, remaining: 0, dueInMs: 500 });
-  ms = 1600;
-  await store.refresh(QUIET);
+  expect(await store.refresh(QUIET)).toEqual({ refreshed: 2, remaining: 0, dueInMs: 500 });
   expect(await listed()).toEqual([1, 2]);
   ms = 5001;
   await store.refresh(QUIET);
@@ -198,8 +196,6 @@ test.each([
     record({ ...commit, node: 'slow', block: { number: 200 - lag } }),
     record({ ...commit, node: P1, block: { number: 200 }, txs: numbers(1, 60).map((n) => ({ id: idOf(n) })) }),
   ]);
-  await store.refresh(QUIET);
-  ms = 1000;
   expect(await store.refresh(QUIET)).toMatchObject({ refreshed });
 });
 

@@ -119,8 +119,9 @@ export class RefreshQueue {
   /**
    * Returns the entries to summarise next: some that have waited longest, then failed transactions, then the newest entries, and old
    * transactions if there is room.
-   * @param quiet the quiet period in microseconds, or 0 to postpone nothing. Under load, a transaction is postponed if it got a record
-   * within this period, or if not all peers have committed it. A shortened ID is postponed until its full ID should have been committed
+   * @param quiet the quiet period in microseconds, or 0 to postpone nothing. Under load, a transaction is postponed until it has
+   * failed or all peers have committed it. A round has then read its other records too. A shortened ID is postponed until its full ID should
+   * have been committed
    */
   next(limit: number, now: number, quiet: number): QueueEntry[] {
     const patience = MAX_QUIET_PERIODS * quiet;
@@ -151,8 +152,8 @@ export class RefreshQueue {
           take(`${ofPriority} AND since > ?`, order, most, now + quiet);
         } else {
           const isFinal = priority === FAILED ? 'true' : IS_COMMITTED;
-          const isDue = `+since NOT BETWEEN ? AND ? OR marked <= ? AND ${isFinal}`;
-          take(`${ofPriority} AND (${isDue})`, order, most, now - patience, now + quiet, now - quiet);
+          const isDue = `+since NOT BETWEEN ? AND ? OR ${isFinal}`;
+          take(`${ofPriority} AND (${isDue})`, order, most, now - patience, now + quiet);
         }
       }
     }

@@ -1,4 +1,5 @@
 import { unnamedClient } from '#trace/organizationOf.ts';
+import { ASKED_IN } from '#trace/search/attributes.ts';
 import { testsOf } from '#trace/search/condition.ts';
 import { predicateOf } from '#trace/search/predicate.ts';
 import type { TraceConditions } from '#trace/search/traceQuery.ts';
@@ -18,7 +19,7 @@ interface SummedSearch {
 
 /** Translates a search, apart from its time range, into a test of summed kinds. Returns null if sums lack an attribute that it tests. */
 export function summedSearch(query: TraceConditions): SummedSearch | null {
-  const { from: _from, to: _to, channel: channels, view, minDurationUs, ...rest } = query;
+  const { from: _from, to: _to, channel: channels, view, minDurationUs, ...rest } = withEndorserAsView(query);
   const condition = conditionOf(rest);
   const isOfKinds = testsOf(condition).every(
     ({ attribute, kind }) =>
@@ -45,4 +46,27 @@ export function summedSearch(query: TraceConditions): SummedSearch | null {
       );
     },
   };
+}
+
+/**
+ * Sums have no endorsers, but they are kept by audience. An organisation's view shows what it started, endorsed, or was asked in vain. So
+ * for a search that excludes the first and the last, that view selects exactly what the organisation endorsed.
+ */
+function withEndorserAsView(query: TraceConditions): TraceConditions {
+  const { endorsedBy, ...rest } = query;
+  const [endorser, ...others] = valuesOf(endorsedBy) ?? [];
+  if (endorser === undefined || others.length > 0) {
+    return query;
+  }
+  const { startedBy, not = {}, view } = query;
+  const starters = valuesOf(startedBy) ?? [];
+  const isOfOthers =
+    (starters.length > 0 && !starters.includes(endorser)) || valuesOf(not.startedBy)?.includes(endorser);
+  const isNeverAsked = ASKED_IN.every((code) => valuesOf(not.finding)?.includes(code));
+  // The search's own view can be replaced only if it shows all these transactions on its channels.
+  const isOwn = (msp: string) => view?.organizations?.includes(msp) !== false;
+  const isShown = isOwn(endorser) || (starters.length > 0 && starters.every(isOwn));
+  return isOfOthers === true && isNeverAsked && isShown
+    ? { ...rest, view: { channels: view?.channels ?? null, organizations: [endorser], orderers: [] } }
+    : query;
 }

@@ -37,7 +37,7 @@ export class CollectorRig {
   async start(options: Partial<CollectorOptions> = {}): Promise<RunningCollector> {
     this.registry = new Registry();
     this.#running = await startCollector(
-      { logs: [this.path('*.log')], pollMs: 5, discoverMs: 10, batchMs: 5, ...this.options, ...options },
+      { logs: [this.path('*.log')], pollMs: 5, discoverMs: 10, ...this.options, ...options },
       { store: this.store, registry: this.registry, logger: pino({ level: 'silent' }), ...this.modules },
     );
     return this.#running;

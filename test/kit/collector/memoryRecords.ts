@@ -8,7 +8,10 @@ export class MemoryRecords implements RecordStore {
   readonly saved = new Map<string, string>();
   /** Sizes of the batches, in order. */
   readonly batches: number[] = [];
-  /** Called before each append; may throw or wait. */
+  /**
+   * Called before each append; may throw or wait. A collector also appends heartbeats and other checkpoints on the wall clock's ticks, so a
+   * test must count only the appends that have records.
+   */
   before: (records: readonly StoredRecord[]) => void | Promise<void> = () => undefined;
 
   async append(records: readonly StoredRecord[], checkpoints?: ReadonlyMap<string, string>): Promise<AppendResult> {

@@ -34,7 +34,7 @@ export class OtlpRig {
     this.store = await openStore(`sqlite:${join(this.#folder, 'ftl.db')}`);
     const [listen = { host: '127.0.0.1', tls: null }] = options.listen ?? [];
     this.#collector = await startCollector(
-      { logs: [], batchMs: 5, retryMs: 5, otlp: { ...options, listen: [{ ...listen, port: this.#port }] } },
+      { logs: [], pollMs: 5, retryMs: 5, otlp: { ...options, listen: [{ ...listen, port: this.#port }] } },
       { store: wrap(this.store), registry: this.registry, logger: pino({ level: 'silent' }) },
     );
     this.#port = this.status.addresses[0]!.port;

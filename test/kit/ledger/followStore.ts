@@ -136,11 +136,13 @@ async function answersOf(indexes: LedgerIndexes, reader: AnyReader) {
   const ledger = await indexes.open(reader, CHANNEL);
   const assets = await ledger.assets(CHAINCODE);
   const scopes = [{}, { firstBlock: 3, block: 6 }, { from: at(2500), to: at(6500) }];
+  const habits = await ledger.habits();
   const sources = { reader: await ledger.links(CHAINCODE), names: NO_CERTIFICATES, choice: {}, holdings: [] };
   return {
     lineage: await Array.fromAsync(ACCOUNTS, (one) =>
       new RecordLineage(sources, `lot-${one}1`).graph(DIRECTIONS, { limit: 20 }),
     ),
+    habits: [{}, { from: at(2500), to: at(6500) }].map((range) => habits.read(range)),
     chaincodes: ledger.chaincodes(),
     rejected: await ledger.rejectedMappings(CHAINCODE),
     state: (await Array.fromAsync(ledger.state(CHAINCODE, BLOCKS))).flat(),

@@ -30,12 +30,13 @@ export async function madeLineage(...transactions: readonly MadeTx[]) {
   await store.append(transactions.flatMap((one) => made.next(one)));
   await refreshAll(store);
   const reader = await (await indexes.open(store, CHANNEL)).links(CHAINCODE);
-  const of = (key: string, choice: LineageFields = {}) =>
-    new RecordLineage({ reader, names: NO_CERTIFICATES, choice, holdings: [] }, key);
+  const of = (key: string, choice: LineageFields = {}, life?: number) =>
+    new RecordLineage({ reader, names: NO_CERTIFICATES, choice, holdings: [] }, key, life);
   const graph = (key: string, choice?: LineageFields) => of(key, choice).graph(DIRECTIONS, { limit: 100 });
   return {
     store,
     indexes,
+    reader,
     of,
     graph,
     madeFrom: async (key: string, choice?: LineageFields) => short((await graph(key, choice)).madeFrom),

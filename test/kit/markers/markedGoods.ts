@@ -8,7 +8,7 @@ import { OF_ORG1, OF_ORG2, Transactions } from './markedTransactions.ts';
 /** Ends the names of the supply chain's channels and chaincodes. */
 export const GOODS = '-goods';
 /** These keys and fields have no marker, so that a request can name them, and its response can still be searched for all markers. */
-export const [FIRST_LOT, LAST_LOT, STATUS, INPUT] = ['lot-1', 'lot-9', 'status', 'input'];
+export const [FIRST_LOT, SECOND_LOT, LAST_LOT, STATUS, INPUT] = ['lot-1', 'lot-2', 'lot-9', 'status', 'input'];
 
 const lot = (owner: string, quantity: number, status: string, more: object = {}) => ({
   owner,
@@ -42,7 +42,7 @@ export function markedGoods(word: string): StoredRecord[] {
     keys.forEach((key) => versions.set(key, `${all.block}:0`));
   };
   const own = OF_ORG1.value;
-  const [second, third] = ['lot-2', `${OF_ORG2.key}-3`];
+  const [second, third] = [SECOND_LOT, `${OF_ORG2.key}-3`];
   const [ofFirst, ofSecond] = [{ [INPUT]: FIRST_LOT }, { [INPUT]: 'lot-2', [`${word}Source`]: 'lot-2' }];
 
   commit(OF_ORG1, { [FIRST_LOT]: lot(own, 100, 'new'), 'seal-1': seal(own) });

@@ -19,6 +19,8 @@ import type { Call } from '../server/everyCall.ts';
 import { targetAt } from '../server/nodeTargets.ts';
 import { testServer } from '../server/runningServer.ts';
 import { temporaryFolder } from '../temporaryFolder.ts';
+import { IDLE_DEMONSTRATION } from '../server/idleDemonstration.ts';
+import { isSqlite, sqliteText } from '../server/sqliteDownload.ts';
 import type { markedNetwork } from './markedNetwork.ts';
 import { MARKERS, WITH_SECRETS } from './markers.ts';
 
@@ -48,6 +50,7 @@ export async function markedServer({ records, endsAt }: ReturnType<typeof marked
     {
       authorize: ({ headers }) => JSON.parse(headers['x-principal'] as string) as Principal,
       evidence: evidenceWithoutBlocks(folder),
+      demonstration: IDLE_DEMONSTRATION,
       monitoring: { targets: () => targets, scraper: { intervalMs: 1000 } },
     },
     records,
@@ -148,6 +151,9 @@ async function bodyOf(response: Response, folder: string, revision: number): Pro
     const path = join(folder, 'evidence.zip');
     writeFileSync(path, await response.bytes());
     return [...(await EvidenceFiles.read(path))].join('\n');
+  }
+  if (isSqlite(response)) {
+    return sqliteText(response);
   }
   if (!type.startsWith('text/event-stream')) {
     return response.text();

@@ -25,7 +25,11 @@ export async function httpReceiver(tls?: { readonly ca: string; readonly server:
   let code = 200;
   const rejected = new Set<string>();
   const answer = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
-    const body = await buffer(request);
+    const body = await buffer(request).catch(() => null);
+    // A sender that stops cancels its request, and then nothing was received.
+    if (body === null) {
+      return;
+    }
     headers = request.headers;
     const isRight = request.method === 'POST' && request.url === '/v1/traces';
     const sent = isRight ? decodeExportRequest(headers['content-encoding'] === 'gzip' ? gunzipSync(body) : body) : [];

@@ -9,6 +9,8 @@ export interface ServingFtl {
   readonly pid: number;
   /** Returns the process's output so far. */
   readonly printed: () => string;
+  /** Returns its standard error so far. */
+  readonly logged: () => string;
   /** Stops the process as an operator does, or with the given signal. May be called again. */
   readonly end: (signal?: NodeJS.Signals) => Promise<Finished>;
 }
@@ -18,7 +20,8 @@ export function spawnServing(args: readonly string[], options?: RunOptions & { r
   const child = spawnFtl([...args, '--port', String(options?.port ?? 0), '--no-open'], options);
   const ended = finished(child);
   const { promise: url, resolve, reject } = Promise.withResolvers<string>();
-  let printed = '';
+  let [printed, logged] = ['', ''];
+  child.stderr?.on('data', (text: string) => (logged += text));
   child.stdout?.on('data', (text: string) => {
     printed += text;
     const found = /FTL is at (http:\/\/\S+)/.exec(printed)?.[1];
@@ -35,6 +38,7 @@ export function spawnServing(args: readonly string[], options?: RunOptions & { r
     url,
     pid: child.pid!,
     printed: () => printed,
+    logged: () => logged,
     end(signal = 'SIGTERM') {
       askToStop(child, signal);
       return ended;

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import pino from 'pino';
 import { vi } from 'vitest';
 import { DAY_MS } from '#base/timeUnits.ts';
+import type { Question, TableName } from '#ledger/questions/question.ts';
 import { Accounts } from '#server/access/accounts.ts';
 import { AccountsFile } from '#server/access/accountsFile.ts';
 import type { Rights } from '#server/access/rights.ts';
@@ -26,7 +27,9 @@ import { temporaryFolder } from '../temporaryFolder.ts';
 import { type Call, callsOf } from './everyCall.ts';
 import { CHANNEL, type LedgerTransaction, ledgerWithContents, txIdAt } from './ledgerWithContents.ts';
 import { targetAt } from './nodeTargets.ts';
+import { isSqlite, sqliteText } from './sqliteDownload.ts';
 import { lockingOutClients, WHOLE_CONFIG } from './wholeConfig.ts';
+import { IDLE_DEMONSTRATION } from './idleDemonstration.ts';
 
 /**
  * Two servers have the networks `trade` and `food`, and differ only in the contents of Org2's transactions in `trade`. A user calls the
@@ -95,7 +98,7 @@ const [KEPT_RULE, REMOVED_RULE] = ['00000000000a', '00000000000b'];
 
 /** Operations that change accounts are left out, because they would end the sweep. Neither they nor the API's description use a store. */
 export const SWEPT = OPERATIONS.filter(
-  (one) => (one.tag !== 'access' || methodOf(one) === 'get') && one.id !== 'openapi' && one.id !== 'docs',
+  (one) => (one.shows !== 'accounts' || methodOf(one) === 'get') && one.id !== 'openapi' && one.id !== 'docs',
 );
 
 const SILENCE = 'of-kept-rule';
@@ -106,10 +109,42 @@ interface Found {
   readonly ruleFindings: { readonly common: string; readonly planted: string };
 }
 
+const tableOf = (of: TableName['of'], name: string): TableName => ({ chaincode: 'basic', of, name });
+
+/** They reach the planted contents through cells, earlier values, counts, joins, and the names that a refusal suggests. */
+const questionsAbout = (kind: string, word: string): Question[] => [
+  { from: tableOf('versions', kind), show: ['Owner', 'before.Owner'] },
+  { from: tableOf('versions', kind), show: ['Value', 'difference.Value'] },
+  {
+    from: tableOf('versions', kind),
+    where: [{ column: 'before.Owner', is: 'equals', value: word }],
+    totals: [{ as: 'n', total: 'count' }],
+  },
+  { from: tableOf('records', kind), block: PLANTED_BLOCK, totals: [{ as: 'sum', total: 'sum', column: 'Value' }] },
+  {
+    from: tableOf('records', kind),
+    joins: [
+      { as: 'part', table: tableOf('records', 'part'), on: [{ column: 'key', equals: 'Source' }], keep: 'unmatched' },
+    ],
+  },
+  { from: tableOf('calls', 'TransferAsset'), groupBy: [{ column: 'arg1' }] },
+  { from: tableOf('invalidCalls', 'all') },
+  { from: tableOf('events', 'none') },
+  { from: tableOf('versions', kind), show: ['none'] },
+];
+
+const ownedBy = (owner: string): Question => ({
+  from: tableOf('calls', 'TransferAsset'),
+  where: [{ column: 'arg1', is: 'differs', value: owner }],
+  groupBy: [{ column: 'arg1' }],
+});
+
 function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
   // The holder of the right searches for a different value than the other users, who must not learn that value.
   const field = user === 'holder' ? 'Holder' : 'Owner';
   const [word, conditions] = [`planted${field}`, [`${field}:planted${field}`, 'Value>1000']];
+  // For the holder, the cars' kind is named after a planted field. An export of it would succeed on one server only, and the trails would differ.
+  const kind = user === 'holder' ? 'part' : 'car';
   const known = {
     txId: txIdAt(PLANTED_BLOCK),
     channel: CHANNEL,
@@ -138,6 +173,7 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
     asset: [word],
     madeFrom: ['Source'],
     kind: ['auto'],
+    question: questionsAbout(kind, word).map((question) => JSON.stringify(question)),
   };
   // Give each rule a unique name, and make it raise findings.
   const bodyFor = (n: number) => ({ name: `${user} ${n}`, threshold: undefined, includesPast: true });
@@ -154,6 +190,7 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
     saveMapping: [word, 'mistake'].map((name) => Object.assign({ name, rules }, place)),
     removeMapping: [{ ...place, name: 'mistake' }],
     saveLineageChoice: [{ ...place, fields: { madeFrom: ['Source'], references: [word] } }],
+    saveQuestion: [{ question: ownedBy(word) }],
     addAcknowledgement: decisions,
     addFollowUp: decisions,
     preflight: [lockingOutClients(CHANNEL)],
@@ -161,7 +198,7 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
     endSilence: [{ id: SILENCE, note: word }],
     removeRule: [{ id: user === 'holder' ? REMOVED_RULE : KEPT_RULE }],
   };
-  const ofOrg1 = { known: { ...known, txId: txIdAt(LAST_BLOCK) }, tried: {}, bodyFor };
+  const ofOrg1 = { known: { ...known, txId: txIdAt(LAST_BLOCK) } };
   const calls = SWEPT.flatMap((one) => {
     const own = callsOf(one, { known, tried, bodyFor }).concat(one.path.includes('{txId}') ? callsOf(one, ofOrg1) : []);
     // Call both networks, to reveal a cache that they share.
@@ -180,11 +217,15 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
     ['exportState', `state.csv?chaincode=basic&block=${PLANTED_BLOCK}`],
     ['getState', 'state?chaincode=basic&q=f2>1000'],
     ['searchTraces', 'traces?q=f2>1000'],
+    ['searchTraces', 'traces?text=Owner&matches=true'],
+    ['getCase', `case?value=${word}`],
     ['listRecordChanges', `state/changes?chaincode=basic&q=before:${word}`],
     ['listRecordChanges', 'state/changes?chaincode=basic&q=difference<-1000'],
     ['getLifeCycle', 'state/life-cycle?chaincode=basic&field=Owner'],
     ['previewMapping', `mappings/preview?chaincode=basic&rules=${JSON.stringify(rules)}`],
     ['exportTransfers', `assets/transfers.csv?chaincode=basic&mapping=${word}`],
+    ['listColumns', `tables/columns?chaincode=basic&of=versions&name=${kind}`],
+    ['suggestJoins', `tables/joins?chaincode=basic&of=records&name=${kind}`],
     ['previewRule', 'rules/preview?changes=basic&search=before>1000'],
     ['listMissingEvidence', 'evidence/missing?chaincode=basic&statement=plantedOwner'],
   ] as const) {
@@ -197,7 +238,10 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
     severity: 'error',
     includesPast: true,
   };
-  calls.push({ operation: 'addRule', method: 'POST', path: '/networks/trade/api/v1/rules', body: onChanges });
+  const onQuestion = { name: `${user} question`, question: ownedBy(word), severity: 'error', includesPast: true };
+  for (const body of [onChanges, onQuestion]) {
+    calls.push({ operation: 'addRule', method: 'POST', path: '/networks/trade/api/v1/rules', body });
+  }
   // Run the calls that add something first, so that the lists then contain it.
   return (['POST', 'PUT', 'PATCH', 'GET', 'DELETE'] as const).flatMap((method) =>
     calls.filter((call) => call.method === method),
@@ -266,7 +310,13 @@ export async function sweptServers(storeOfTrade = () => openStore('sqlite::memor
     const log: string[] = [];
     const logger = pino({ level: 'debug' }, { write: (line: string) => void log.push(line) });
     const server = new NetworksServer(
-      { port: 0, version: '1', access: { file: accountsFile }, limits: { longReadMs: 0 } },
+      {
+        port: 0,
+        version: '1',
+        access: { file: accountsFile },
+        limits: { longReadMs: 0 },
+        demonstration: IDLE_DEMONSTRATION,
+      },
       networks,
       logger,
     );
@@ -358,8 +408,9 @@ async function ask(url: string, token: string, { operation, method, path, body }
     },
     ...(body !== undefined && { body: JSON.stringify(body) }),
   });
+  const parts = isSqlite(response) ? [await sqliteText(response)] : response.body?.pipeThrough(new TextDecoderStream());
   let text = '';
-  for await (const part of response.body?.pipeThrough(new TextDecoderStream()) ?? []) {
+  for await (const part of parts ?? []) {
     text += part;
     // The replay of past events ends when it reaches the store's revision.
     const past = isStream ? /^.*?\nid: [1-9]\d*\n\n/s.exec(text) : null;

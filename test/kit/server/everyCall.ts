@@ -12,17 +12,26 @@ export interface Values {
   /** For each parameter name, a value that exists on the server. It replaces the example's value. */
   readonly known: Readonly<Record<string, string>>;
   /** For each parameter name, values that are each tried in a separate call. */
-  readonly tried: Readonly<Record<string, readonly string[]>>;
+  readonly tried?: Readonly<Record<string, readonly string[]>>;
   /** Further fields of a body with the nth tried value. */
-  readonly bodyFor: (n: number) => object;
+  readonly bodyFor?: (n: number) => object;
 }
 
-/** Generates calls of an operation from its own schemas and examples, so that a new operation is covered automatically. */
-export function callsOf(operation: Operation, { known, tried, bodyFor }: Values): Call[] {
-  const shape = operation.query instanceof z.ZodObject ? (operation.query.shape as Record<string, z.ZodType>) : {};
+export const shapeOf = (schema: z.ZodType): Readonly<Record<string, z.ZodType>> =>
+  schema instanceof z.ZodObject ? schema.shape : {};
+
+export const requiredIn = (schema: z.ZodType): string[] =>
+  Object.entries(shapeOf(schema)).flatMap(([name, field]) => (field.safeParse(undefined).success ? [] : name));
+
+/**
+ * Generates calls of an operation from its own schemas and examples, so that a new operation is covered automatically. The first call has
+ * only the required parameters.
+ */
+export function callsOf(operation: Operation, { known, tried = {}, bodyFor }: Values): Call[] {
+  const shape = shapeOf(operation.query);
   const example = Object.fromEntries(new URLSearchParams(operation.exampleQuery));
   // Optional parameters would narrow the response, so they are omitted. One of them may be needed, so the example is called too.
-  const required = Object.keys(shape).filter((name) => !shape[name]?.safeParse(undefined).success);
+  const required = requiredIn(operation.query);
   const queryWith = (names: string[]) =>
     Object.fromEntries(names.map((name) => [name, known[name] ?? example[name] ?? '']));
   const [least, whole] = [queryWith(required), queryWith([...required, ...Object.keys(example)])];
@@ -44,7 +53,7 @@ export function callsOf(operation: Operation, { known, tried, bodyFor }: Values)
         calls.push(call({ ...counted, [name]: value }));
       }
       if (body !== undefined && name in body) {
-        calls.push(call(least, { ...body, ...bodyFor(n), [name]: value }));
+        calls.push(call(least, { ...body, ...bodyFor?.(n), [name]: value }));
       }
     }
   }

@@ -1,8 +1,14 @@
 import { Client, StreamableHTTPClientTransport, type Transport } from '@modelcontextprotocol/client';
 import { TOOLS } from '#server/mcp/mcpServer.ts';
+import { requiredIn } from './everyCall.ts';
 
-/** The tests that use this list call each tool by its written name, so they fail if a tool is added, renamed or removed. */
 export const TOOL_NAMES = Object.keys(TOOLS);
+
+/** The known values that a tool requires, so that a new tool is covered automatically. */
+export function requiredInput(name: string, known: Readonly<Record<string, unknown>>): Record<string, unknown> {
+  const { inputSchema } = TOOLS[name as keyof typeof TOOLS];
+  return Object.fromEntries(requiredIn(inputSchema).map((field) => [field, known[field]]));
+}
 
 /** `legacy` is the protocol of 2025, which begins with a handshake. `auto` selects the newest revision. */
 type Negotiation = 'legacy' | 'auto';

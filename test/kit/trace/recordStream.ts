@@ -48,7 +48,7 @@ export function recordsOf(text: string): ReadRecord[] {
 }
 
 /**
- * Checks one stream using only the description in docs/audit/record-chain.md.
+ * Checks one stream using only the description in docs/reference/record-chain.md.
  * @returns the numbers at which the chain breaks, and the missing numbers
  */
 export function checkStream(records: readonly ReadRecord[]): { readonly broken: number[]; readonly missing: number[] } {

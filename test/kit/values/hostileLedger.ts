@@ -74,6 +74,8 @@ export function valueRequests(key: string, txId: string): string[] {
     'assets',
     `traces/${txId}/contents`,
     `hash-uses?hash=${'1'.repeat(64)}`,
+    'case?value=1',
+    'traces?q=1&matches=true',
     'unusual?organization=Org1MSP&from=2026-01-01T00:00:00Z&to=2026-01-02T00:00:00Z',
     'rules/preview?search=amount>0&sum=amount&moreThan=1&within=1h',
     `rules/preview?changes=${BATCH_CHAINCODE}&search=difference<0 amount>0`,

@@ -74,9 +74,12 @@ export async function* driveService(drive: Drive, advance: (ms: number) => void)
     for (let minutes = drive.step; minutes <= drive.hours * 60; minutes += drive.step) {
       const to = began + minutes * MINUTE_MS;
       logs.write(to - drive.step * MINUTE_MS, to, minutes % drive.faultEvery === 0);
+      const heartbeats = surroundings.heartbeats();
       advance(Math.max(0, to - Date.now()));
       await tickUntil(isSummarised);
       await tickUntil(isFollowing);
+      // The next jump of the clock must not come before FTL has looked for alerts, which its heartbeat proves.
+      await tickUntil(() => surroundings.heartbeats() > heartbeats);
       await pages.visit(logs.lastTxId);
       const hours = (to - began) / HOUR_MS;
       if (hours % drive.every === 0) {
@@ -111,7 +114,8 @@ function start(folder: string, options: object) {
     JSON.stringify({ port: 0, store: `sqlite:${folder}/ftl.db`, logs: `${folder}/*.log`, ...options }),
   );
   const loaded = loadOptions({ flags: {}, environment: {}, configFile });
-  const logger = pino({ level: 'warn' }, process.stderr);
+  // Each jump of the clock causes a warning about the missed heartbeats.
+  const logger = pino({ level: 'error' }, process.stderr);
   // A worker would have its own clock and its own heap.
   const threads = new Threads(logger, () => 'low');
   return startService(loaded.options, networksOf(loaded), { collect: true, serve: true, threads }, logger);

@@ -46,12 +46,12 @@ interface Reading {
 }
 
 /** A real `ftl start` of a checkout. */
-class Follower {
+export class Follower {
   readonly #options: FollowerOptions;
   readonly #ftl: ServingFtl;
   #traces = 0;
 
-  constructor(options: FollowerOptions, source: Source) {
+  constructor(options: FollowerOptions, source: Pick<Source, 'flags'>) {
     const { checkout, folder, elasticsearch } = options;
     mkdirSync(folder, { recursive: true });
     const store = elasticsearch === undefined ? `sqlite:${join(folder, 'ftl.db')}` : `elasticsearch:${elasticsearch}`;
@@ -79,7 +79,7 @@ class Follower {
         nodesMs: nodesMs === null ? null : nodesMs / transactions,
         clusterMs: (until.clusterMs - from.clusterMs) / transactions,
         megabytes,
-        bytes: (await this.#storeBytes()) / this.#traces,
+        bytes: (await this.storeBytes()) / this.#traces,
       };
     } finally {
       clearInterval(sampler);
@@ -93,8 +93,7 @@ class Follower {
       const isAtRest = await this.#untilAtRest();
       const reading = await this.read();
       const { backlog = 0 } = await get<{ backlog?: number }>(`${url}/healthz`);
-      const { items } = await get<{ items: { traces: number }[] }>(`${url}/api/v1/channels`);
-      this.#traces = items.reduce((sum, { traces }) => sum + traces, 0);
+      this.#traces = await this.countTraces();
       const isComplete = backlog === 0 && this.#traces >= least;
       if (isComplete && (isAtRest || wasComplete)) {
         return reading;
@@ -105,8 +104,18 @@ class Follower {
     throw new Error(`${this.#options.checkout} rests with ${this.#traces} of ${least} transactions`);
   }
 
+  /** The number of transactions that are searchable. */
+  async countTraces(): Promise<number> {
+    const { items } = await get<{ items: { traces: number }[] }>(`${await this.#ftl.url}/api/v1/channels`);
+    return items.reduce((sum, { traces }) => sum + traces, 0);
+  }
+
+  get cpuMs(): number {
+    return treeCpuMs(this.#ftl.pid);
+  }
+
   async read(): Promise<Reading> {
-    const ms = treeCpuMs(this.#ftl.pid);
+    const ms = this.cpuMs;
     const { elasticsearch } = this.#options;
     if (elasticsearch === undefined) {
       return { ms, clusterMs: 0 };
@@ -131,13 +140,15 @@ class Follower {
   }
 
   /** The store's size, without replicas and without SQLite's write-ahead log, which does not grow with the transactions. */
-  async #storeBytes(): Promise<number> {
+  async storeBytes(): Promise<number> {
     const { elasticsearch, folder } = this.#options;
     if (elasticsearch === undefined) {
       using db = new DatabaseSync(join(folder, 'ftl.db'), { readOnly: true });
       const size = db.prepare('SELECT page_count * page_size AS bytes FROM pragma_page_count, pragma_page_size').get();
       return Number(size?.['bytes']);
     }
+    // Until a flush, the size includes the segments that merges have replaced.
+    await get(`${elasticsearch}-*/_flush`);
     type Stats = { _all: { primaries: { store: { size_in_bytes: number } } } };
     const { _all: all } = await get<Stats>(`${elasticsearch}-*/_stats/store`);
     return all.primaries.store.size_in_bytes;

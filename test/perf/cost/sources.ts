@@ -65,14 +65,15 @@ export function replayedNetwork(recording: string, into: string): Source {
 export interface GeneratedNetwork {
   readonly recordsOf: (block: number) => Iterable<TraceRecord>;
   readonly blockSize: number;
-  /** Transactions per second. */
-  readonly rate: number;
+  /** Transactions per second. It may change between runs. */
+  rate: number;
 }
 
 const TICK_MS = 50;
 
 /** Writes records as FTL's own nodes do: a file for each node, numbered and chained, with the present time. */
-export function generatedNetwork({ recordsOf, blockSize, rate }: GeneratedNetwork, into: string): Source {
+export function generatedNetwork(network: GeneratedNetwork, into: string): Source {
+  const { recordsOf, blockSize } = network;
   mkdirSync(into, { recursive: true });
   const chains = new Map<string, RecordChain>();
   let written = 0;
@@ -103,7 +104,8 @@ export function generatedNetwork({ recordsOf, blockSize, rate }: GeneratedNetwor
       const [first, blocks, began] = [written, Math.ceil(transactions / blockSize), performance.now()];
       while (written < first + blocks) {
         await delay(TICK_MS);
-        const due = first + Math.min(blocks, Math.floor(((performance.now() - began) * rate) / 1000 / blockSize));
+        const due =
+          first + Math.min(blocks, Math.floor(((performance.now() - began) * network.rate) / 1000 / blockSize));
         const lines = new Map<string, string>();
         while (written < due) {
           linesOf(++written, lines);

@@ -1,5 +1,9 @@
-import { join, resolve } from 'node:path';
+import { execFile } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import { tapeConfig, tapePolicy } from '#localnet/tapeConfig.ts';
 import { GoTools } from '../../interop/goTools.ts';
 import { type ServingFtl, spawnServing } from '../../kit/processes/servingFtl.ts';
 import { temporaryFolder } from '../../kit/temporaryFolder.ts';
@@ -50,6 +54,23 @@ export class SteadyNetwork {
     this.#stack.defer(async () => void (await ftl.end('SIGKILL')));
     await ftl.url;
     return ftl;
+  }
+
+  /** Lets Tape send transactions as fast as the network commits them. @returns the transactions per second */
+  async runTape(transactions: number): Promise<number> {
+    const { folder, layout } = this.network.context;
+    const [channel, chaincode] = [layout.channels[0]!, layout.chaincodes[0]!];
+    const [config, { policy }] = [join(folder.path, 'tape.yaml'), folder.tape(channel.name)];
+    mkdirSync(dirname(policy), { recursive: true });
+    writeFileSync(policy, tapePolicy(channel));
+    writeFileSync(config, tapeConfig(folder, layout, channel, chaincode));
+    const began = performance.now();
+    await promisify(execFile)(join(this.network.options.go!.folder, 'tape'), ['-c', config, '-n', `${transactions}`], {
+      cwd: folder.path,
+      env: { TAPE_LOGLEVEL: 'warn' },
+      maxBuffer: 64 << 20,
+    });
+    return (1000 * transactions) / (performance.now() - began);
   }
 
   async #submit(clients: Clients): Promise<void> {

@@ -1,6 +1,7 @@
 import { withGeneratedPart } from '../../../build/generatedPart.ts';
 import { sizingTable } from '../cost/sizing.ts';
 import { readResults, type Results } from './results.ts';
+import { situationOf } from './situations.ts';
 import { conditionsOfRuns, headlineTable } from './table.ts';
 import { fabricOf, kilobytes, milliseconds, percent, whole } from './units.ts';
 
@@ -15,25 +16,40 @@ function markdownTable([headings = [], ...rows]: readonly (readonly string[])[])
   return [headings, headings.map(() => '---'), ...rows].map(tableRow);
 }
 
-function costRows({ cost }: Results): ReadmeRow[] {
-  const { sqlite, elasticsearch } = cost.figures;
-  const [cpu, disk] = [milliseconds(sqlite.ms), kilobytes(sqlite.bytes)];
-  const inSqlite: ReadmeRow = {
-    en: ['A transaction in SQLite', `${cpu} of CPU, and ${disk} of disk`],
-    zh: ['SQLite 中每笔交易的开销', `${cpu} CPU，${disk} 磁盘`],
-  };
-  if (elasticsearch === null) {
-    return [inSqlite];
-  }
-  const { ms, clusterMs, bytes } = elasticsearch;
-  const [own, cluster, size] = [milliseconds(ms), milliseconds(clusterMs), kilobytes(bytes)];
+function costRows({ cost, sizing }: Results): ReadmeRow[] {
+  const [cpu, disk] = [milliseconds(cost.figures.sqlite.ms), kilobytes(cost.figures.sqlite.bytes)];
+  const { ftl, cluster, bytes } = sizing.figures.elasticsearch;
+  const [own, inCluster, size] = [milliseconds(ftl.ms), milliseconds(cluster.ms), kilobytes(bytes)];
   return [
-    inSqlite,
     {
-      en: ['A transaction in Elasticsearch', `${own} of CPU in FTL, ${cluster} in Elasticsearch, and ${size} of disk`],
-      zh: ['Elasticsearch 中每笔交易的开销', `FTL ${own} CPU，Elasticsearch ${cluster} CPU，${size} 磁盘`],
+      en: ['A transaction in SQLite', `${cpu} of CPU, and ${disk} of disk`],
+      zh: ['SQLite 中每笔交易的开销', `${cpu} CPU，${disk} 磁盘`],
+    },
+    {
+      en: [
+        'A transaction in a warm Elasticsearch, without the fixed cost',
+        `${own} of CPU in FTL, ${inCluster} in Elasticsearch, and ${size} of disk`,
+      ],
+      zh: [
+        '预热后的 Elasticsearch 中每笔交易的开销（不含固定开销）',
+        `FTL ${own} CPU，Elasticsearch ${inCluster} CPU，${size} 磁盘`,
+      ],
     },
   ];
+}
+
+/** The README has only the everyday cases, from the lowest rate to the highest. */
+function besideRows({ beside }: Results): ReadmeRow[] {
+  return beside.figures
+    .filter(({ state, hasOverview }) => state === 'healthy' && !hasOverview)
+    .toSorted((a, b) => a.rate - b.rate)
+    .map((row) => {
+      const [{ en, zh }, share, megabytes] = [situationOf(row), percent(row.share), whole(row.megabytes)];
+      return {
+        en: [`FTL beside seven Go nodes, ${en}`, `${share} of their CPU time, and ${megabytes} MB of memory`],
+        zh: [`FTL 跟踪七个 Go 节点的开销（${zh}）`, `这些节点 CPU 时间的 ${share}，${megabytes} MB 内存`],
+      };
+    });
 }
 
 function readmeRows(results: Results): ReadmeRow[] {
@@ -42,18 +58,7 @@ function readmeRows(results: Results): ReadmeRow[] {
   const { goRelease, go, own } = results.nodes.figures;
   return [
     ...costRows(results),
-    ...results.beside.figures.map(
-      ({ rate, share, megabytes }): ReadmeRow => ({
-        en: [
-          rate === 0 ? 'FTL beside seven idle Go nodes' : `FTL beside seven Go nodes at ${rate} transactions/s`,
-          `${percent(share)} of their CPU time, and ${whole(megabytes)} MB of memory`,
-        ],
-        zh: [
-          `FTL 跟踪七个 Go 节点的开销（${rate === 0 ? '空闲' : `每秒 ${rate} 笔交易`}）`,
-          `这些节点 CPU 时间的 ${percent(share)}，${whole(megabytes)} MB 内存`,
-        ],
-      }),
-    ),
+    ...besideRows(results),
     {
       en: ['Time from a killed Raft leader to the alert', `${whole(seconds)} s`],
       zh: ['从 Raft 领导者被终止到发出告警', `${whole(seconds)} s`],
@@ -90,11 +95,10 @@ function readme(path: string, language: keyof ReadmeRow): string {
 
 function performancePage(): string {
   const results = readResults();
-  const { sqlite, elasticsearch } = results.cost.figures;
   return withGeneratedPart(
     PAGE,
     [...markdownTable(headlineTable(results)), '', conditionsOfRuns(results)],
-    sizingTable(sqlite, elasticsearch),
+    sizingTable(results.sizing.figures),
   );
 }
 

@@ -4,11 +4,11 @@ export interface Part {
   readonly question: string;
   /** A script of test/perf/ with its fixed arguments. With `--json`, its last line of output has the figures. */
   readonly command: string;
-  /** The arguments that set the size of a run. They are chosen so that all parts together take about ten minutes on 2 cores. */
+  /** The arguments that set the size of a run. They are chosen so that all parts together take about half an hour on 2 cores. */
   readonly full: string;
   readonly quick: string;
   readonly needsGo?: true;
-  readonly usesElasticsearch?: true;
+  readonly needsElasticsearch?: true;
 }
 
 export const PARTS: Readonly<Record<PartName, Part>> = {
@@ -17,12 +17,18 @@ export const PARTS: Readonly<Record<PartName, Part>> = {
     command: 'cost.ts --large 0 --overview 0 --times 1',
     full: '--own 6000 --rate 300',
     quick: '--own 100 --rate 100',
-    usesElasticsearch: true,
+  },
+  sizing: {
+    question: 'the fixed cost and the cost of a transaction after a warm-up',
+    command: 'elasticsearchCpu.ts',
+    full: '--rate 300,50 --warm-up 180 --seconds 60',
+    quick: '--rate 100,20 --warm-up 2 --settle 1 --seconds 5',
+    needsElasticsearch: true,
   },
   beside: {
     question: "FTL's CPU time and memory beside Go nodes",
-    command: 'fixedCost.ts',
-    full: '--rate 20,2 --warm-up 10 --seconds 20',
+    command: 'fixedCost.ts --overview --incidents',
+    full: '--rate 20,2 --warm-up 120 --settle 30 --seconds 40',
     quick: '--rate 2 --warm-up 1 --settle 1 --seconds 2',
     needsGo: true,
   },

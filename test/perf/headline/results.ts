@@ -4,25 +4,46 @@ import { readFileSync, writeFileSync } from 'node:fs';
 export interface UnitCost {
   /** CPU time of FTL. */
   readonly ms: number;
-  /** CPU time of Elasticsearch; 0 for SQLite. */
-  readonly clusterMs: number;
   readonly bytes: number;
 }
 
 export interface CostFigures {
   readonly sqlite: UnitCost;
-  readonly elasticsearch: UnitCost | null;
   /** The cost of only reading and parsing the same log files, and their size. */
-  readonly baseline: Omit<UnitCost, 'clusterMs'> | null;
+  readonly baseline: UnitCost | null;
+}
+
+/** CPU time in milliseconds. */
+export interface LinearCost {
+  /** For each second under traffic. */
+  readonly fixedMs: number;
+  /** For each transaction. */
+  readonly ms: number;
+}
+
+/** What a store costs after a warm-up, without Java's compilers. */
+export interface WarmCost {
+  readonly ftl: LinearCost;
+  /** Zero for SQLite. */
+  readonly cluster: LinearCost;
+  /** Disk for each transaction. */
+  readonly bytes: number;
+}
+
+export interface SizingFigures {
+  readonly sqlite: WarmCost;
+  readonly elasticsearch: WarmCost;
 }
 
 export interface BesideFigures {
   /** Transactions per second. */
   readonly rate: number;
+  readonly state: 'healthy' | 'open incident' | 'ended incidents' | 'tape';
+  readonly hasOverview: boolean;
   /** FTL's CPU time divided by the CPU time of the nodes. */
   readonly share: number;
   /** Milliseconds of CPU that the nodes use per second. */
-  readonly nodesMs: number | null;
+  readonly nodesMs: number;
   readonly megabytes: number;
 }
 
@@ -59,6 +80,7 @@ export interface NodeFigures {
 /** The figures of each part. Null means that a value was not measured. */
 export interface Figures {
   readonly cost: CostFigures;
+  readonly sizing: SizingFigures;
   readonly beside: readonly BesideFigures[];
   readonly alert: AlertFigures;
   readonly lookup: LookupFigures;

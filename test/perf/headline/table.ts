@@ -1,5 +1,6 @@
 import { PART_NAMES } from './parts.ts';
-import type { Conditions, PartName, Results } from './results.ts';
+import type { Conditions, LinearCost, PartName, Results } from './results.ts';
+import { situationOf } from './situations.ts';
 import { fabricOf, kilobytes, milliseconds, percent, whole } from './units.ts';
 
 type Row = [measured: string, figure: string, baseline: string];
@@ -7,7 +8,7 @@ type Row = [measured: string, figure: string, baseline: string];
 const NOT_MEASURED = 'not measured';
 
 function costRows({ cost }: Results): Row[] {
-  const { sqlite, elasticsearch, baseline } = cost.figures;
+  const { sqlite, baseline } = cost.figures;
   return [
     [
       'a transaction in SQLite',
@@ -16,21 +17,28 @@ function costRows({ cost }: Results): Row[] {
         ? NOT_MEASURED
         : `only parsing its log lines: ${milliseconds(baseline.ms)}, ${kilobytes(baseline.bytes)}`,
     ],
+  ];
+}
+
+const cpu = ({ fixedMs, ms }: LinearCost): string =>
+  `${whole(fixedMs)} ms a second plus ${milliseconds(ms)} a transaction`;
+
+function sizingRows({ sizing }: Results): Row[] {
+  const { sqlite, elasticsearch } = sizing.figures;
+  return [
     [
-      'a transaction in Elasticsearch',
-      elasticsearch === null
-        ? NOT_MEASURED
-        : `${milliseconds(elasticsearch.ms)} of CPU in FTL and ${milliseconds(elasticsearch.clusterMs)} in Elasticsearch, ${kilobytes(elasticsearch.bytes)}`,
-      'as above',
+      'Elasticsearch after a warm-up',
+      `FTL: ${cpu(elasticsearch.ftl)}. Elasticsearch: ${cpu(elasticsearch.cluster)}, ${kilobytes(elasticsearch.bytes)}`,
+      `with SQLite: ${cpu(sqlite.ftl)}, ${kilobytes(sqlite.bytes)}`,
     ],
   ];
 }
 
 function besideRows({ beside }: Results): Row[] {
-  return beside.figures.map(({ rate, share, nodesMs, megabytes }) => [
-    rate === 0 ? 'following seven idle Go nodes' : `following seven Go nodes at ${rate} transactions/s`,
-    `${percent(share)} of their CPU time, ${whole(megabytes)} MB`,
-    nodesMs === null ? 'the nodes' : `the nodes: ${(nodesMs / 1000).toFixed(3)} cores`,
+  return beside.figures.map((row) => [
+    `following seven Go nodes: ${situationOf(row).en}`,
+    `${percent(row.share)} of their CPU time, ${whole(row.megabytes)} MB`,
+    `the nodes: ${(row.nodesMs / 1000).toFixed(3)} cores`,
   ]);
 }
 
@@ -60,6 +68,7 @@ function nodeRows({ nodes }: Results): Row[] {
 
 const ROWS: Readonly<Record<PartName, (results: Results) => Row[]>> = {
   cost: costRows,
+  sizing: sizingRows,
   beside: besideRows,
   alert: alertRows,
   lookup: lookupRows,

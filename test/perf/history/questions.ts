@@ -121,6 +121,7 @@ const QUERIES: Readonly<Record<string, readonly string[]>> = {
   '/blocks': ['', 'channel=absent'],
   '/activity': ['organization={msp}'],
   '/unusual': ['from={month}'],
+  '/worth-a-look': ['from={month}'],
   '/conflicts': RANGES,
   '/advice': RANGES,
   '/rules/preview': ['search=state:invalid'],

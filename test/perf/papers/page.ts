@@ -4,7 +4,7 @@ import { barChart } from './barChart.ts';
 import { EXPERIMENTS } from './experiments.ts';
 import { distinct, type Section, type Table } from './section.ts';
 
-export const PAGE = 'docs/internals/experiments.md';
+export const PAGE = 'docs/nodes/experiments.md';
 const CHARTS = 'images/experiments';
 
 /** The result of one experiment, as saved in `results/`. */

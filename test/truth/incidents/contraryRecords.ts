@@ -44,7 +44,7 @@ export function loadedEnds(records: Recorded, id: string, use: string, at: numbe
 }
 
 /** Callers rejected the TLS certificate of a node after the time that the node had logged as its end. */
-export const isRejectedAfterEnd = (records: Recorded, row: Row): boolean =>
+const isRejectedAfterEnd = (records: Recorded, row: Row): boolean =>
   isFailure(row) &&
   row.writer !== undefined &&
   /remote error: tls: (?:bad|unknown) certificate/.test(row.error ?? '') &&

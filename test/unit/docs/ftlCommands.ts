@@ -22,7 +22,7 @@ export function commandsWithOption(flag: string): string[] {
 
 /** A program that parses arguments as `ftl` does, and runs nothing. Commander resets it before each parse. */
 async function parserOf(lenient: boolean): Promise<Command> {
-  const program = new Command('ftl');
+  const program = new Command('ftl').version('0.0.0');
   for (const command of await loadCommands()) {
     program.addCommand(command);
   }

@@ -16,7 +16,8 @@ import { codeBlocks, inlineCode } from './codeBlocks.ts';
 import { FTL_FLAGS } from './ftlCommands.ts';
 import { FILES, FOLDERS, PAGES, readPage, ROOT } from './pages.ts';
 
-const HAND_WRITTEN = PAGES.filter((path) => !path.startsWith('docs/reference/'));
+const NODE_REFERENCES = new Set(['docs/nodes/configuration.md', 'docs/nodes/metrics.md']);
+const HAND_WRITTEN = PAGES.filter((path) => !path.startsWith('docs/reference/') && !NODE_REFERENCES.has(path));
 
 /** Returns all code of a page, both inline and in blocks. */
 const codeOf = (page: string) => [...inlineCode(page), ...codeBlocks(page).map(({ text }) => text)].join('\n');
@@ -100,7 +101,7 @@ describe.each(HAND_WRITTEN)('%s', (page) => {
 });
 
 it('names only source files that exist in the internals pages and CONTRIBUTING.md', () => {
-  const pages = PAGES.filter((page) => page.startsWith('docs/internals/') || page === 'CONTRIBUTING.md');
+  const pages = PAGES.filter((page) => page.includes('/internals/') || page === 'CONTRIBUTING.md');
   const named = pages.flatMap((page) => namesIn(page, /(?<![\w./-])[\w/]+(?:\.test)?\.ts\b/g));
   expect(named.length).toBeGreaterThan(50);
   expect(named.filter((path) => !MADE.test(path) && !FILES.some((file) => `/${file}`.endsWith(`/${path}`)))).toEqual(

@@ -1,6 +1,5 @@
 import { Button } from 'antd';
 import { useState } from 'react';
-import { paths } from '../shared/api/client.ts';
 import type { UserAccount } from '../shared/api/types.ts';
 import { useSeen } from '../shared/api/useSeen.ts';
 import { userText } from '../shared/model/userText.ts';
@@ -23,8 +22,8 @@ interface Props {
 export function AccountActions({ account: { name, sessions, version }, isLast, onRemoved }: Props) {
   const text = accountTexts.useText();
   const [open, setOpen] = useState<'password' | 'remove' | null>(null);
-  const endSessions = useChange();
-  const remove = useChange();
+  const endSessions = useChange('endSessions');
+  const remove = useChange('removeAccount');
   const seen = useSeen(version, remove.error);
   return (
     <div className="account-form account-more">
@@ -32,11 +31,7 @@ export function AccountActions({ account: { name, sessions, version }, isLast, o
         <Button aria-expanded={open === 'password'} onClick={() => setOpen(open === 'password' ? null : 'password')}>
           {text('setPassword')}
         </Button>
-        <Button
-          disabled={sessions === 0}
-          loading={endSessions.isPending}
-          onClick={() => endSessions.mutate({ method: 'DELETE', path: paths.sessionsOf(name) })}
-        >
+        <Button disabled={sessions === 0} loading={endSessions.isPending} onClick={() => endSessions.mutate({ name })}>
           {text('endSessions')}
         </Button>
         <Button danger disabled={isLast} onClick={() => setOpen('remove')}>
@@ -50,7 +45,7 @@ export function AccountActions({ account: { name, sessions, version }, isLast, o
           question={text('removeSure', { name: userText(name) })}
           action={text('removeNow')}
           isPending={remove.isPending}
-          onYes={() => remove.mutate({ method: 'DELETE', path: paths.account(name, seen) }, { onSuccess: onRemoved })}
+          onYes={() => remove.mutate({ name, seen }, { onSuccess: onRemoved })}
           onNo={() => setOpen(null)}
         />
       )}
@@ -63,16 +58,13 @@ function NewPassword({ name, version }: Pick<UserAccount, 'name' | 'version'>) {
   const text = accountTexts.useText();
   const fieldText = fieldTexts.useText();
   const [password, setPassword] = useState('');
-  const change = useChange();
+  const change = useChange('setPassword');
   const seen = useSeen(version, change.error);
   if (change.isSuccess) {
     return <output className="good-text">{text('passwordSet')}</output>;
   }
   return (
-    <PlainForm
-      className="account-form"
-      onSubmit={() => change.mutate({ method: 'PUT', path: paths.accountPassword(name), body: { password, seen } })}
-    >
+    <PlainForm className="account-form" onSubmit={() => change.mutate({ name, body: { password, seen } })}>
       <PasswordField label={fieldText('newPassword')} isNew value={password} onChange={setPassword} />
       {change.error !== null && <AccountError error={change.error} />}
       <div className="account-actions">

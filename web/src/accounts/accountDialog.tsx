@@ -1,6 +1,5 @@
 import { Button, Checkbox, Modal, Radio } from 'antd';
 import { useState } from 'react';
-import { paths } from '../shared/api/client.ts';
 import type { Role, UserAccount } from '../shared/api/types.ts';
 import { useSeen } from '../shared/api/useSeen.ts';
 import { userText } from '../shared/model/userText.ts';
@@ -12,7 +11,7 @@ import { NameField } from '../shared/session/nameField.tsx';
 import { PasswordField } from '../shared/session/passwordField.tsx';
 import { sessionTexts } from '../shared/session/texts.ts';
 import { AccountActions } from './accountActions.tsx';
-import { type Change, useChange } from './accountQueries.ts';
+import { useChange } from './accountQueries.ts';
 import { RightCheckbox } from './extraRights.tsx';
 import { LimitFields, type Limits } from './limitFields.tsx';
 import { accountTexts } from './texts.ts';
@@ -58,19 +57,21 @@ function AccountForm({ account, isLast, onClose }: Props) {
   const stored: Settings = account === null ? NEW_ACCOUNT : { ...account, rawLogs: account.rawLogs === true };
   const [shown, edit] = useEdits(stored);
   const { role, contents, isDisabled } = shown;
-  const save = useChange();
+  const add = useChange('addAccount');
+  const update = useChange('updateAccount');
+  const save = account === null ? add : update;
   const seen = useSeen(account?.version, save.error);
   const isAdministrator = role === 'administrator';
   const { organizations, channels, networks } = isAdministrator ? EVERYTHING : shown;
   const offersRawLogs = organizations === null && channels === null && networks === null;
   const rights = { role, organizations, channels, networks, contents, rawLogs: offersRawLogs && shown.rawLogs };
   const changed = changedFields(stored, { ...rights, isDisabled });
-  const change: Change =
+  const submit = () =>
     account === null
-      ? { method: 'POST', path: paths.accounts(), body: { name: name.trim(), password, ...rights } }
-      : { method: 'PATCH', path: paths.account(account.name), body: { ...changed, seen } };
+      ? add.mutate({ body: { name: name.trim(), password, ...rights } }, { onSuccess: onClose })
+      : update.mutate({ name: account.name, body: { ...changed, seen } }, { onSuccess: onClose });
   return (
-    <PlainForm className="account-form" onSubmit={() => save.mutate(change, { onSuccess: onClose })}>
+    <PlainForm className="account-form" onSubmit={submit}>
       {account === null && (
         <>
           <NameField isNew value={name} onChange={setName} />

@@ -1,5 +1,4 @@
 import { Button } from 'antd';
-import { paths } from '../shared/api/client.ts';
 import type { OpenSession } from '../shared/api/types.ts';
 import { formatMinute } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
@@ -31,7 +30,7 @@ export function ExternalPeople() {
 
 function Person({ name, sessions }: { readonly name: string; readonly sessions: readonly OpenSession[] }) {
   const text = accountTexts.useText();
-  const end = useChange();
+  const end = useChange('endSessions');
   return (
     <li>
       <div className="token-line">
@@ -44,7 +43,7 @@ function Person({ name, sessions }: { readonly name: string; readonly sessions: 
           size="small"
           aria-label={text('endSessionsOf', { name: userText(name) })}
           loading={end.isPending}
-          onClick={() => end.mutate({ method: 'DELETE', path: paths.sessionsOf(name) })}
+          onClick={() => end.mutate({ name })}
         >
           {text('endSessions')}
         </Button>

@@ -1,13 +1,11 @@
 import { Button } from 'antd';
-import type { Token } from '../shared/api/types.ts';
+import type { Answer } from '../shared/api/types.ts';
 import { BASE_PATH } from '../shared/model/basePath.ts';
 import { CopyBlock } from '../shared/parts/copyBlock.tsx';
 import { tokenExamples } from './model/tokenExamples.ts';
 import { accountTexts } from './texts.ts';
 
-export interface AddedToken extends Token {
-  readonly token: string;
-}
+export type AddedToken = Answer<'addToken'>;
 
 /** Shows the secret of a new token, which FTL displays only once, and examples of how programs use it. */
 export function NewToken({ added, onDone }: { readonly added: AddedToken; readonly onDone: () => void }) {

@@ -1,6 +1,5 @@
 import { Button } from 'antd';
 import { useState } from 'react';
-import { paths } from '../shared/api/client.ts';
 import { ErrorAlert } from '../shared/parts/errorAlert.tsx';
 import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { AccountError } from '../shared/session/accountError.tsx';
@@ -15,7 +14,7 @@ export function PasswordChange({ name }: { readonly name: string }) {
   const fieldText = fieldTexts.useText();
   const [current, setCurrent] = useState('');
   const [password, setPassword] = useState('');
-  const change = useChange();
+  const change = useChange('changeOwnPassword');
   const { error } = change;
   return (
     <section className="panel pad account-section">
@@ -25,7 +24,7 @@ export function PasswordChange({ name }: { readonly name: string }) {
         method="post"
         onSubmit={() =>
           change.mutate(
-            { method: 'PUT', path: paths.ownPassword(), body: { current, password } },
+            { body: { current, password } },
             {
               onSuccess: () => {
                 setCurrent('');

@@ -1,6 +1,5 @@
 import { Button, Input, Select } from 'antd';
 import { useId, useState } from 'react';
-import { paths } from '../shared/api/client.ts';
 import type { TokenScope } from '../shared/api/types.ts';
 import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { AccountError } from '../shared/session/accountError.tsx';
@@ -31,15 +30,13 @@ export function TokenForm({ scopes, maySeeContents, mayReadRawLogs, onAdded, onC
   const offersContents = maySeeContents && scope !== 'metrics';
   const [rawLogs, setRawLogs] = useState(false);
   const offersRawLogs = mayReadRawLogs && scope !== 'metrics';
-  const add = useChange<AddedToken>();
+  const add = useChange('addToken');
   return (
     <PlainForm
       className="account-form"
       onSubmit={() =>
         add.mutate(
           {
-            method: 'POST',
-            path: paths.tokens(),
             body: {
               label: label.trim(),
               scope,

@@ -1,6 +1,5 @@
 import { Button, Skeleton } from 'antd';
 import { useState } from 'react';
-import { paths } from '../shared/api/client.ts';
 import type { Token } from '../shared/api/types.ts';
 import { formatDate, formatMinute } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
@@ -71,7 +70,7 @@ export function TokenSection({ owner }: Props) {
 function TokenItem({ token, isOwn }: { readonly token: Token; readonly isOwn: boolean }) {
   const text = accountTexts.useText();
   const [isAsking, setAsking] = useState(false);
-  const revoke = useChange();
+  const revoke = useChange('revokeToken');
   const label = userText(token.label);
   const isExpired = Date.parse(token.expiresAt) <= useNow(60_000);
   return (
@@ -99,7 +98,7 @@ function TokenItem({ token, isOwn }: { readonly token: Token; readonly isOwn: bo
           question={text('revokeSure', { label })}
           action={text('revoke')}
           isPending={revoke.isPending}
-          onYes={() => revoke.mutate({ method: 'DELETE', path: paths.token(token.id) })}
+          onYes={() => revoke.mutate({ id: token.id })}
           onNo={() => setAsking(false)}
         />
       )}

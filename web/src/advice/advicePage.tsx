@@ -13,14 +13,14 @@ import { adviceTexts } from './adviceTexts.ts';
 import { type Advice, adviceWords, type BatchAdvice, type IndexAdvice, timeoutWords } from './adviceWords.ts';
 import { AnalysisPage } from './analysisPage.tsx';
 import { HotKey } from './names.tsx';
-import { useAnalysis } from './useAnalysis.ts';
+import { useAdvice } from './useAnalysis.ts';
 
 const KINDS = ['batch', 'deltas', 'reorder', 'submitted_queries', 'slow_endorser', 'index'] as const;
 
 /** `/advice?range=1h`: recommended changes, their expected gain, and the rules that could not be checked. */
 export function AdvicePage() {
   return (
-    <AnalysisPage query={useAnalysis<AdviceList>('advice')}>
+    <AnalysisPage query={useAdvice()}>
       {({ result, range }) =>
         range === null && result.items.length === 0 ? <NothingYet /> : <AdviceView {...result} />
       }

@@ -13,14 +13,14 @@ import { searchIn } from '../shared/range/searchFor.ts';
 import { AnalysisPage } from './analysisPage.tsx';
 import { conflictTexts } from './conflictTexts.ts';
 import { calledWords, HotKey } from './names.tsx';
-import { useAnalysis } from './useAnalysis.ts';
+import { useConflicts } from './useAnalysis.ts';
 
 type Counts = Pick<Conflicts['keys'][number], 'conflicts' | 'sameBlock' | 'earlierBlock' | 'example'>;
 
 /** `/conflicts?range=1h`: the keys on which transactions fail, and the transactions whose writes cause those conflicts. */
 export function ConflictsPage() {
   return (
-    <AnalysisPage query={useAnalysis<Conflicts>('conflicts')}>
+    <AnalysisPage query={useConflicts()}>
       {({ result, range, channel }) =>
         range === null ? (
           conflictTexts.text('none')

@@ -1,6 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { useSearchParams } from 'react-router';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
+import { type ApiError, ask } from '../shared/api/client.ts';
+import type { Input } from '../shared/api/types.ts';
+import { strictFor } from '../shared/api/inputs.ts';
 import { startOf } from '../shared/api/recorded.ts';
 import { isoOf } from '../shared/model/time.ts';
 import { isChosen, type PageRange, rangeOf, readRecorded } from '../shared/range/pageRange.ts';
@@ -15,8 +17,13 @@ export interface Analysis<Result> {
   readonly isWider: boolean;
 }
 
+type Query = Pick<Input<'getConflicts'>, 'channel' | 'strict' | 'from' | 'to'>;
+
+export const useConflicts = () => useAnalysis('conflicts', (query, signal) => ask('getConflicts', query, signal));
+export const useAdvice = () => useAnalysis('advice', (query, signal) => ask('listAdvice', query, signal));
+
 /** An analysis of the page's time range and channel. It reads many transactions, so it is repeated only on request. */
-export function useAnalysis<Result>(name: 'conflicts' | 'advice') {
+function useAnalysis<Result>(name: string, analyse: (query: Query, signal: AbortSignal) => Promise<Result>) {
   const [params] = useSearchParams();
   const search = params.get('q') ?? '';
   return useQuery<Analysis<Result>, ApiError>({
@@ -33,10 +40,10 @@ export function useAnalysis<Result>(name: 'conflicts' | 'advice') {
       const range = recorded === null && !isChosen(choice) ? null : rangeOf(choice, recorded, now);
       const query = {
         channel,
-        ...(channel !== null && { strict: 'true' }),
+        ...strictFor(channel),
         ...(range !== null && { from: isoOf(range.from), to: isoOf(range.to) }),
       };
-      return { result: await getJson<Result>(paths[name](query), signal), range, channel, isWider };
+      return { result: await analyse(query, signal), range, channel, isWider };
     },
   });
 }

@@ -1,6 +1,6 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useQueryClient } from '@tanstack/react-query';
 import { Button } from 'antd';
-import { type ApiError, changeJson, paths } from '../shared/api/client.ts';
+import { useApiMutation } from '../shared/api/useApi.ts';
 import type { AlertList } from '../shared/api/types.ts';
 import { serverText } from '../shared/model/serverText.ts';
 import { formatDateTime } from '../shared/model/time.ts';
@@ -14,8 +14,7 @@ type Destinations = NonNullable<AlertList['destinations']>;
 export function AlertDestinations({ destinations }: { readonly destinations: Destinations }) {
   const text = alertsTexts.useText();
   const queries = useQueryClient();
-  const test = useMutation<{ destinations: Destinations }, ApiError>({
-    mutationFn: () => changeJson('POST', paths.alertTest()),
+  const test = useApiMutation('sendTestAlert', {
     onSuccess: () => queries.invalidateQueries({ queryKey: ['alerts'] }),
   });
   const isAccepted = test.data?.destinations.every(({ problem }) => problem === null);
@@ -28,7 +27,7 @@ export function AlertDestinations({ destinations }: { readonly destinations: Des
           <Destination key={index} {...destination} />
         ))}
       </ul>
-      <Button loading={test.isPending} onClick={() => test.mutate()}>
+      <Button loading={test.isPending} onClick={() => test.mutate({})}>
         {text('sendTest')}
       </Button>{' '}
       <output>{isAccepted !== undefined && text(isAccepted ? 'testAccepted' : 'testFailed')}</output>

@@ -1,7 +1,6 @@
 import { useSearchParams } from 'react-router';
 import { cannotTell } from '#ledger/wording/certainty.ts';
 import { statementPath } from '#trace/pagePaths.ts';
-import type { AssetList } from '../../../server/assets/schemas.ts';
 import { type AssetPlace, useAccounts, useAssets } from '../shared/assets/assetQueries.ts';
 import { AccountLink, keyed, shownText } from '../shared/assets/transferParts.tsx';
 import { userText } from '../shared/model/userText.ts';
@@ -29,7 +28,7 @@ export const itemsIn = <Item extends AssetPlace>(
 /** Says that no account has a name. Accounts are sought in whole ledgers, so the omissions of these decide whether that is certain. */
 export function NoAccount({ name, place }: { readonly name: string; readonly place: AssetPlace | undefined }) {
   const text = assetTexts.useText();
-  const query = useAssets<AssetList>('', { channel: place?.channel });
+  const query = useAssets('listAssets', { channel: place?.channel });
   if (query.data === undefined) {
     return <PendingPart query={query} paragraph={{ rows: 1 }} />;
   }

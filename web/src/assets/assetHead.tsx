@@ -7,12 +7,14 @@ import { fitText } from '#ledger/assets/fitText.ts';
 import { periodText } from '#ledger/wording/periodText.ts';
 import { assetPath } from '#trace/pagePaths.ts';
 import { shownText } from '../shared/assets/transferParts.tsx';
-import { Omissions } from '../shared/contents/omissions.tsx';
+import { editMappingPath } from '../shared/mappings/queries.ts';
 import { formatMinute } from '../shared/model/time.ts';
 import { timeZone } from '../shared/model/timeZone.ts';
 import { userText } from '../shared/model/userText.ts';
 import { shownName, WholeName } from '../shared/names/longNames.tsx';
+import { AssetDoubts } from './assetParts.tsx';
 import type { Scope } from './scope.ts';
+import { countsRecords } from './model/countsRecords.ts';
 import { assetTexts } from './texts.ts';
 
 interface Props {
@@ -28,6 +30,7 @@ interface Props {
 export function AssetHead({ title, scope: { asset, from, to }, coverage, actions, children }: Props) {
   const text = assetTexts.useText();
   const { channel, chaincode, mapping, fit, dating, firstBlock, lastBlock } = coverage;
+  const explained = fit !== undefined && shownText(fitText(fit));
   const facts = [
     channel,
     from !== undefined &&
@@ -61,19 +64,29 @@ export function AssetHead({ title, scope: { asset, from, to }, coverage, actions
           </span>
         </div>
         <p className="muted">{userText(facts.filter(Boolean).join(' · '))}</p>
-        <p className="muted">
-          {userText(originText(mapping))} {fit !== undefined && shownText(fitText(fit))}
-        </p>
       </div>
-      <Omissions items={coverage.omissions} />
+      <AssetDoubts items={coverage.omissions} />
+      {countsRecords(mapping) && (
+        <p>
+          {text('guessedItems', { name: mapping.name })} {explained}{' '}
+          <Link to={editMappingPath(coverage)} className="screen-only">
+            {text('chooseRecords')}
+          </Link>
+        </p>
+      )}
       {children}
+      {!countsRecords(mapping) && (
+        <p className="muted">
+          {userText(originText(mapping))} {explained}
+        </p>
+      )}
     </section>
   );
 }
 
 function originText({ name, isConfigured, saved }: Coverage['mapping']): string {
   return saved === undefined
-    ? assetTexts.text(isConfigured ? 'configured' : 'recognised', { name })
+    ? assetTexts.text(isConfigured ? 'configured' : 'guessed', { name })
     : assetTexts.text('saved', { name, by: saved.by, at: formatMinute(saved.at) });
 }
 

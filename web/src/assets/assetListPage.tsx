@@ -2,14 +2,16 @@ import { Link } from 'react-router';
 import type { AssetOverview } from '#ledger/assets/answers.ts';
 import { fitText } from '#ledger/assets/fitText.ts';
 import { formatDecimal } from '#ledger/tables/decimal.ts';
+import { omissionText } from '#ledger/tables/omissionText.ts';
 import { unmappedTexts } from '#ledger/wording/unmappedText.ts';
 import { assetPath } from '#trace/pagePaths.ts';
 import type { AssetList } from '../../../server/assets/schemas.ts';
 import { NewMappingLink } from './mappings/mappingLinks.tsx';
 import { useAssets } from '../shared/assets/assetQueries.ts';
 import { shownText } from '../shared/assets/transferParts.tsx';
-import { Omissions } from '../shared/contents/omissions.tsx';
+import { useWording } from '../shared/i18n/i18n.ts';
 import { userText } from '../shared/model/userText.ts';
+import { Doubts } from '../shared/parts/doubts.tsx';
 import { Panel } from '../shared/parts/panel.tsx';
 import { Notice, PendingPage } from '../shared/parts/states.tsx';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
@@ -19,7 +21,9 @@ import { AddressForm } from './addressForm.tsx';
 import { RefreshButton } from './assetHead.tsx';
 import { Reconciliation, Table } from './assetParts.tsx';
 import { AssetsFrame } from './assetsFrame.tsx';
-import { FigureCell } from './certainty.tsx';
+import { Figure, FigureCell } from './certainty.tsx';
+import { SelfPaymentMark } from './selfPayments.tsx';
+import { countsRecords } from './model/countsRecords.ts';
 import { assetTexts } from './texts.ts';
 
 /** `/assets?name=…`: the chaincodes that have assets. */
@@ -31,7 +35,10 @@ export const AssetListPage = () => (
 
 function Chaincodes() {
   const text = assetTexts.useText();
-  const query = useAssets<AssetList>('', {});
+  const query = useAssets('listAssets', {});
+  const { language } = useWording();
+  const doubtsOf = ({ chaincode, channel, omissions }: AssetOverview) =>
+    omissions.map((one) => `${userText(`${chaincode} (${channel})`)}: ${omissionText(one)[language]}`);
   usePageTitle(`FTL: ${text('assets')}`);
   if (query.data === undefined) {
     return <PendingPage query={query} />;
@@ -59,6 +66,7 @@ function Chaincodes() {
         </div>
         <AddressForm fields={['name']} button="find" />
         <AccountFinder />
+        <Doubts items={items.flatMap(doubtsOf)} />
       </section>
       <section className="panel">
         <Table columns={['chaincode', 'channel', 'kind', 'assets', 'supply', 'transfers', 'reconciliation']}>
@@ -102,12 +110,22 @@ function ChaincodeRow({ overview }: { readonly overview: AssetOverview }) {
           </small>
         )}
       </td>
-      <FigureCell of={assetCount} answer={overview} />
-      {only === undefined ? <td className="number">–</td> : <FigureCell of={only.supply} answer={overview} />}
+      <td className="number">
+        <Figure of={assetCount} answer={overview} />
+        {countsRecords(mapping) && <small className="muted"> {text('ownedRecords')}</small>}
+      </td>
+      {only === undefined ? (
+        <td className="number">–</td>
+      ) : (
+        <td className="number">
+          <Figure of={only.supply} answer={overview} />
+          {overview.hasComputedBalances && <small className="muted"> {text('computed')}</small>}
+          <SelfPaymentMark place={overview} paidToSelf={only.paidToSelf} />
+        </td>
+      )}
       <FigureCell of={overview.transferCount} answer={overview} />
       <td className="wrapping" data-column="reconciliation">
         <Reconciliation of={overview} isNamed />
-        <Omissions items={overview.omissions} />
       </td>
     </tr>
   );

@@ -1,8 +1,8 @@
-import { useSearchParams } from 'react-router';
-import type { AssetOverview } from '#ledger/assets/answers.ts';
+import { Link, useSearchParams } from 'react-router';
 import { MappingForm } from './mappings/mappingForm.tsx';
 import { MappingLinks, NewMappingLink } from './mappings/mappingLinks.tsx';
 import { useAssets } from '../shared/assets/assetQueries.ts';
+import { worthALookPath } from '../shared/model/paths.ts';
 import { PendingPage } from '../shared/parts/states.tsx';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { AccountFinder } from './accountFinder.tsx';
@@ -13,13 +13,13 @@ import { AssetsFrame } from './assetsFrame.tsx';
 import { Discrepancies } from './discrepancies.tsx';
 import { Holders } from './holders.tsx';
 import { BurntItems, ItemPath, ItemsPerOwner, Owners } from './items.tsx';
-import { Patterns } from './patterns.tsx';
 import { type Scope, useScope } from './scope.ts';
 import { SimilarAssets } from './similarAssets.tsx';
 import { Supply, SupplyTable } from './supply.tsx';
+import { assetTexts } from './texts.ts';
 import { Transfers } from './transfers.tsx';
 
-/** `/assets/:channel/:chaincode?mapping=…&asset=…&block=…`: supply, holders, patterns and transfers. With `view`, the form of a mapping. */
+/** `/assets/:channel/:chaincode?mapping=…&asset=…&block=…`: supply, holders and transfers. With `view`, the form of a mapping. */
 export function AssetPage() {
   const scope = useScope();
   const view = useSearchParams()[0].get('view');
@@ -39,8 +39,15 @@ export function AssetPage() {
   );
 }
 
+/** The time range in the page's address. */
+const rangeOf = (params: URLSearchParams) =>
+  Object.fromEntries(['range', 'from', 'to'].map((name) => [name, params.get(name) ?? undefined]));
+
 function Overview({ scope }: { readonly scope: Scope }) {
-  const query = useAssets<AssetOverview>('/overview', scope);
+  const text = assetTexts.useText();
+  const [params] = useSearchParams();
+  const { channel, chaincode } = scope;
+  const query = useAssets('getAssetOverview', scope);
   usePageTitle(`FTL: ${scope.chaincode}`);
   const overview = query.data;
   if (overview === undefined) {
@@ -62,7 +69,6 @@ function Overview({ scope }: { readonly scope: Scope }) {
   return (
     <>
       <AssetHead scope={scope} coverage={overview} actions={<Reconciliation of={overview} />}>
-        <MappingLinks place={overview} />
         {!isItems && !isSeveral && first !== undefined && <Supply figures={first} overview={overview} />}
         <div className="header-line">
           <AddressForm fields={[(isSeveral || scope.asset !== undefined) && 'asset', 'block']} button="show" />
@@ -72,19 +78,28 @@ function Overview({ scope }: { readonly scope: Scope }) {
         </div>
         <AccountFinder place={overview} />
         <SimilarAssets {...shown} />
+        <MappingLinks place={overview} />
       </AssetHead>
       {(overview.reconciliation?.differing ?? 0) > 0 && <Discrepancies {...shown} />}
       {!isItems && isSeveral && <SupplyTable overview={overview} />}
       {isItems && scope.asset !== undefined && <ItemPath {...shown} />}
-      <div className="asset-columns">
-        {isItems ? <Owners {...shown} /> : <Holders {...shown} />}
-        <div className="stack">
-          {isItems && scope.asset === undefined && <ItemsPerOwner {...shown} />}
-          {isItems && scope.asset === undefined && <BurntItems {...shown} />}
-          <Patterns {...shown} />
+      {!isItems && <Holders {...shown} />}
+      {isItems && scope.asset !== undefined && <Owners {...shown} />}
+      {isItems && scope.asset === undefined && (
+        <div className="asset-columns">
+          <Owners {...shown} />
+          <div className="stack">
+            <ItemsPerOwner {...shown} />
+            <BurntItems {...shown} />
+          </div>
         </div>
-      </div>
+      )}
       <Transfers {...shown} />
+      <p className="panel pad">
+        <Link to={worthALookPath({ source: 'payments', channel, chaincode, ...rangeOf(params) })}>
+          {text('patterns')}
+        </Link>
+      </p>
     </>
   );
 }

@@ -1,15 +1,15 @@
 import { Button } from 'antd';
 import type { ReactNode } from 'react';
 import { Link, useSearchParams } from 'react-router';
-import type { AssetOverview, Coverage, Transfer } from '#ledger/assets/answers.ts';
-import type { Account } from '#ledger/names/account.ts';
+import type { AssetOverview, Coverage } from '#ledger/assets/answers.ts';
 import { type Decimal, formatDecimal } from '#ledger/tables/decimal.ts';
+import type { Omission } from '#ledger/tables/omission.ts';
+import { omissionText } from '#ledger/tables/omissionText.ts';
 import { cannotTell, reconciliationBasis } from '#ledger/wording/certainty.ts';
-import { paths } from '../shared/api/client.ts';
-import type { AssetPlace, AssetQuery } from '../shared/assets/assetQueries.ts';
-import { AccountLink, shownText, SignerLink } from '../shared/assets/transferParts.tsx';
-import { Omissions } from '../shared/contents/omissions.tsx';
+import { shownText } from '../shared/assets/transferParts.tsx';
+import { useWording } from '../shared/i18n/i18n.ts';
 import { shownName, WholeName } from '../shared/names/longNames.tsx';
+import { Doubts } from '../shared/parts/doubts.tsx';
 import { Figure, type FigureProps } from './certainty.tsx';
 import { assetTexts } from './texts.ts';
 
@@ -23,6 +23,7 @@ const NUMBERS: ReadonlySet<TextName> = new Set([
   'payments',
   'holders',
   'itemCount',
+  'recordCount',
   'transfers',
   'balance',
   'paid',
@@ -34,12 +35,23 @@ const NUMBERS: ReadonlySet<TextName> = new Set([
   'closing',
 ]);
 
+const BALANCES = ['balance', 'supply', 'opening', 'closing'] as const;
+
+/** A sum of transfers is never labelled as the balance that the account has. */
+function labelOf(name: TextName, answer: Pick<Coverage, 'hasComputedBalances'> | undefined): TextName {
+  const balance = BALANCES.find((one) => one === name);
+  return balance !== undefined && answer?.hasComputedBalances ? `computed_${balance}` : name;
+}
+
 /** A table with its head. A column that is `false` is left out. */
 export function Table({
   columns,
+  answer,
   children,
 }: {
   readonly columns: readonly (TextName | false)[];
+  /** Needed if a column has balances. */
+  readonly answer?: Coverage;
   readonly children: ReactNode;
 }) {
   const text = assetTexts.useText();
@@ -52,7 +64,7 @@ export function Table({
               .filter((name) => name !== false)
               .map((name) => (
                 <th key={name} scope="col" data-column={name} className={NUMBERS.has(name) ? 'number' : undefined}>
-                  {text(name)}
+                  {text(labelOf(name, answer))}
                 </th>
               ))}
           </tr>
@@ -67,23 +79,6 @@ export const AmountCell = ({ of }: { readonly of: Decimal | number }) => (
   <td className="number">{formatDecimal(String(of))}</td>
 );
 
-interface PartyProps {
-  readonly account: Account | null;
-  readonly place: AssetPlace;
-  readonly otherwise: 'mint' | 'burn';
-}
-
-/** The payer or the payee of a transfer. */
-export const Party = ({ account, place, otherwise }: PartyProps) =>
-  account === null ? (
-    <i className="muted">{assetTexts.text(otherwise)}</i>
-  ) : (
-    <AccountLink account={account} place={place} />
-  );
-
-export const Signer = ({ account }: { readonly account: Account | null }) =>
-  account === null ? <i className="muted">{assetTexts.text('anonymous')}</i> : <SignerLink account={account} />;
-
 /** Narrows the current page to one asset. */
 export function AssetLink({ asset }: { readonly asset: string }) {
   const [params] = useSearchParams();
@@ -95,25 +90,8 @@ export function AssetLink({ asset }: { readonly asset: string }) {
   );
 }
 
-/** The time at which a transfer counts. If its client dated it otherwise, that time follows. */
-export function TransferTime({
-  of: { time, blockTime },
-  format,
-}: {
-  readonly of: Transfer;
-  readonly format: (iso: string) => string;
-}) {
-  const text = assetTexts.useText();
-  return (
-    <>
-      {format(blockTime ?? time)}
-      {blockTime !== undefined && <small className="other-time">{text('clientTime', { time: format(time) })}</small>}
-    </>
-  );
-}
-
-export const CsvButton = ({ route, query }: { readonly route: string; readonly query: AssetQuery }) => (
-  <Button size="small" href={paths.assets(`${route}.csv`, query)} download>
+export const CsvButton = ({ href }: { readonly href: string }) => (
+  <Button size="small" href={href} download>
     {assetTexts.text('csv')}
   </Button>
 );
@@ -125,11 +103,12 @@ export function Sum({
   ...figure
 }: FigureProps & {
   readonly name: TextName;
+  readonly answer: Coverage;
   readonly children?: ReactNode;
 }) {
   return (
     <div>
-      <dt>{assetTexts.text(name)}</dt>
+      <dt>{assetTexts.text(labelOf(name, figure.answer))}</dt>
       <dd>
         <b>
           <Figure {...figure} />
@@ -138,6 +117,18 @@ export function Sum({
       </dd>
     </div>
   );
+}
+
+/** What an answer may lack, in one line. */
+export function AssetDoubts({
+  items,
+  first,
+}: {
+  readonly items: readonly Omission[];
+  readonly first?: string | false;
+}) {
+  const { language } = useWording();
+  return <Doubts items={[first, ...items.map((one) => omissionText(one)[language])]} />;
 }
 
 /** Shows each kind of omission in these answers once, unless the head of the page shows it already. */
@@ -150,7 +141,7 @@ export function FurtherOmissions({
 }) {
   const byKind = new Map(answers.flatMap(({ omissions }) => omissions).map((one) => [one.kind, one]));
   return (
-    <Omissions items={[...byKind.values()].filter(({ kind }) => !head.omissions.some((one) => one.kind === kind))} />
+    <AssetDoubts items={[...byKind.values()].filter(({ kind }) => !head.omissions.some((one) => one.kind === kind))} />
   );
 }
 
@@ -166,5 +157,15 @@ export function Reconciliation({ of, isNamed = false }: { readonly of: AssetOver
     return <span className="good-text">{text('reconciled')}</span>;
   }
   const doubt = shownText(reason);
+  // A comparison that the mapping never allows is not worth a caveat in each row, or beside other doubts.
+  if (of.reconciliation === null && (isNamed || of.omissions.length > 0)) {
+    return (
+      isNamed && (
+        <span className="muted" title={doubt}>
+          {text('notCompared')}
+        </span>
+      )
+    );
+  }
   return <span className="muted">{isNamed ? doubt : text('reconciliationInDoubt', { doubt })}</span>;
 }

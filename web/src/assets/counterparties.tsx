@@ -7,9 +7,10 @@ import { transferTexts } from '../shared/assets/texts.ts';
 import { keyed } from '../shared/assets/transferParts.tsx';
 import { shownLabel } from '../shared/names/longNames.tsx';
 import { LinkButton } from '../shared/parts/linkButton.tsx';
-import { Party } from './assetParts.tsx';
+import { Party } from '../shared/assets/transferCells.tsx';
 import { shareOfLargest } from './model/share.ts';
 import type { StatementFigures } from './statementBalances.tsx';
+import '../shared/assets/transferPath.css';
 import { assetTexts } from './texts.ts';
 
 const FOLDED_ROWS = 12;

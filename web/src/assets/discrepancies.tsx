@@ -1,15 +1,15 @@
-import type { DiscrepancyList } from '#ledger/assets/answers.ts';
 import { useAssets } from '../shared/assets/assetQueries.ts';
 import { DiscrepancySentence, keyed } from '../shared/assets/transferParts.tsx';
 import { PendingPart } from '../shared/parts/inlineError.tsx';
 import { Panel } from '../shared/parts/panel.tsx';
 import { TraceLink } from '../shared/parts/transactionCells.tsx';
 import type { PanelProps } from './scope.ts';
+import { pathTexts } from '../shared/assets/pathTexts.ts';
 import { assetTexts } from './texts.ts';
 
 export function Discrepancies({ scope }: PanelProps) {
   const text = assetTexts.useText();
-  const query = useAssets<DiscrepancyList>('/discrepancies', scope);
+  const query = useAssets('listDiscrepancies', scope);
   return (
     <Panel title={text('findings')} className="pad">
       <p className="muted">{text('discrepancyHint')}</p>
@@ -20,7 +20,7 @@ export function Discrepancies({ scope }: PanelProps) {
           {keyed(query.data.items).map(({ item, key }) => (
             <li key={key}>
               <DiscrepancySentence of={item} /> <TraceLink of={{ channel: scope.channel, txId: item.txId }} />{' '}
-              {text('oneBlock', { block: item.block })}
+              {pathTexts.text('oneBlock', { block: item.block })}
             </li>
           ))}
         </ul>

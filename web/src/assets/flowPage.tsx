@@ -6,7 +6,6 @@ import { TraceLink } from '../shared/parts/transactionCells.tsx';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { AssetHead } from './assetHead.tsx';
-import { FurtherOmissions } from './assetParts.tsx';
 import { AssetsFrame } from './assetsFrame.tsx';
 import { FlowGraph } from './flowGraph.tsx';
 import { FlowSteps } from './flowSteps.tsx';
@@ -43,6 +42,8 @@ function FollowedMoney() {
   // A second click on a followed flow closes its steps.
   const choose = ({ direction, depth, index }: Choice) =>
     follow(direction, depth, trail[direction][depth]?.chosen === index ? [] : [index]);
+  const proof = first.mapping.isConfigured ? 'provenPath' : 'guessedPath';
+  const omissions = new Map([first, ...steps].flatMap((step) => step.omissions).map((one) => [one.kind, one]));
   return (
     <>
       <AssetHead
@@ -52,7 +53,7 @@ function FollowedMoney() {
           </>
         }
         scope={scope}
-        coverage={first}
+        coverage={{ ...first, omissions: [...omissions.values()] }}
       >
         {keyed(trail.start).map(({ item, key }) => (
           <p key={key}>
@@ -61,10 +62,9 @@ function FollowedMoney() {
           </p>
         ))}
         <p className="range-note">
-          {text(steps.every(({ isProven }) => isProven) ? 'provenPath' : 'possiblePath')}{' '}
+          {text(steps.every(({ isProven }) => isProven) ? proof : 'possiblePath')}{' '}
           {trail.start.length === 0 && text('separateSides')}
         </p>
-        <FurtherOmissions answers={steps} head={first} />
         <div className="header-line screen-only">
           {DIRECTIONS.map((direction) => (
             <Button

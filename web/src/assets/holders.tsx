@@ -1,13 +1,15 @@
 import { Segmented } from 'antd';
 import { useSearchParams } from 'react-router';
 import type { Coverage, Holder } from '#ledger/assets/answers.ts';
+import { addressOf } from '../shared/api/client.ts';
 import { AccountLink, keyed } from '../shared/assets/transferParts.tsx';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { AssetLink, CsvButton, Table } from './assetParts.tsx';
 import { BalanceCell, FigureCell } from './certainty.tsx';
 import { shareOfLargest } from './model/share.ts';
-import { PagedList, usePagedList } from './pagedList.tsx';
+import { PagedList, useHolders } from './pagedList.tsx';
 import { endOf, type PanelProps } from './scope.ts';
+import { SelfPaymentMark } from './selfPayments.tsx';
 import { assetTexts } from './texts.ts';
 
 const SORTS = ['amount', 'paid', 'received'] as const;
@@ -22,10 +24,10 @@ export function Holders({ scope, overview }: PanelProps) {
   const put = usePutAddress();
   const sort = SORTS.find((one) => one === params.get('sort')) ?? 'amount';
   const query = { ...endOf(scope), sort };
-  const list = usePagedList<Holder>('/holders', { ...query, limit: PAGE });
+  const list = useHolders({ ...query, limit: PAGE });
   const hasNames = overview.assets.some(({ asset }) => asset !== (scope.asset ?? scope.chaincode));
   const table = (holders: readonly Holder[], answer: Coverage) => (
-    <Table columns={[hasNames && 'asset', 'account', 'balance', 'paid', 'received']}>
+    <Table answer={answer} columns={[hasNames && 'asset', 'account', 'balance', 'paid', 'received']}>
       {keyed(holders).map(({ item, key }) => {
         const comparable = holders.filter(({ asset }) => asset === item.asset).map((one) => one[sort]);
         return (
@@ -41,6 +43,7 @@ export function Holders({ scope, overview }: PanelProps) {
                 style={{ width: `${BAR_PERCENT * shareOfLargest(item[sort], comparable)}%` }}
               />
               <AccountLink account={item.account} place={scope} />
+              <SelfPaymentMark place={answer} paidToSelf={item.paidToSelf} />
             </td>
             <BalanceCell of={item.amount} answer={answer} />
             <FigureCell of={item.paid} answer={answer} />
@@ -62,7 +65,7 @@ export function Holders({ scope, overview }: PanelProps) {
             options={SORTS.map((value) => ({ value, label: text(value === 'amount' ? 'balance' : value) }))}
             onChange={(value) => put({ sort: value })}
           />
-          <CsvButton route="/holders" query={query} />
+          <CsvButton href={addressOf('exportHolders', query)} />
         </div>
       </div>
       <PagedList list={list} head={overview} show={table} />

@@ -1,24 +1,27 @@
 import type { Coverage, Holder, Transfer } from '#ledger/assets/answers.ts';
+import { addressOf } from '../shared/api/client.ts';
 import { MixedKinds } from './mappings/mappingLinks.tsx';
 import { AccountLink, keyed } from '../shared/assets/transferParts.tsx';
 import { shownName } from '../shared/names/longNames.tsx';
 import { Panel } from '../shared/parts/panel.tsx';
 import { TraceLink } from '../shared/parts/transactionCells.tsx';
-import { AssetLink, CsvButton, Party, Table } from './assetParts.tsx';
+import { Party } from '../shared/assets/transferCells.tsx';
+import { AssetLink, CsvButton, Table } from './assetParts.tsx';
 import { FigureCell } from './certainty.tsx';
-import { PagedList, usePagedList } from './pagedList.tsx';
+import { PagedList, useHolders, useTransfers } from './pagedList.tsx';
 import { endOf, type PanelProps } from './scope.ts';
+import { countsRecords } from './model/countsRecords.ts';
 import { assetTexts } from './texts.ts';
-import { TransferPath } from './transferPath.tsx';
+import { TransferPath } from '../shared/assets/transferPath.tsx';
 
 const PAGE = 20;
 
 export function Owners({ scope, overview }: PanelProps) {
   const text = assetTexts.useText();
-  const list = usePagedList<Holder>('/holders', { ...endOf(scope), limit: PAGE });
+  const list = useHolders({ ...endOf(scope), limit: PAGE });
   const title = text('ownersAfter', { block: (list.data?.pages[0] ?? overview).lastBlock });
   const table = (holders: readonly Holder[]) => (
-    <Table columns={['item', 'owner']}>
+    <Table columns={[countsRecords(overview.mapping) ? 'record' : 'item', 'owner']}>
       {keyed(holders).map(({ item, key }) => (
         <tr key={key}>
           <td className="wrapping">
@@ -38,7 +41,7 @@ export function Owners({ scope, overview }: PanelProps) {
       <div className="header-line pad">
         <h2>{title}</h2>
         <span className="actions">
-          <CsvButton route="/holders" query={endOf(scope)} />
+          <CsvButton href={addressOf('exportHolders', endOf(scope))} />
         </span>
       </div>
       <PagedList list={list} head={overview} show={table} />
@@ -48,10 +51,12 @@ export function Owners({ scope, overview }: PanelProps) {
 
 export function ItemsPerOwner({ scope, overview }: PanelProps) {
   const text = assetTexts.useText();
-  const query = { ...endOf(scope), perOwner: 'true' };
-  const list = usePagedList<Holder>('/holders', { ...query, limit: PAGE });
+  const query = { ...endOf(scope), perOwner: true };
+  const list = useHolders({ ...query, limit: PAGE });
+  const isRecords = countsRecords(overview.mapping);
+  const title = text(isRecords ? 'recordsPerOwner' : 'itemsPerOwner');
   const table = (owners: readonly Holder[], answer: Coverage) => (
-    <Table columns={['owner', 'itemCount']}>
+    <Table columns={['owner', isRecords ? 'recordCount' : 'itemCount']}>
       {owners.map(({ account, amount }) => (
         <tr key={account.id}>
           <td className="wrapping">
@@ -63,11 +68,11 @@ export function ItemsPerOwner({ scope, overview }: PanelProps) {
     </Table>
   );
   return (
-    <section className="panel" aria-label={text('itemsPerOwner')}>
+    <section className="panel" aria-label={title}>
       <div className="header-line pad">
-        <h2>{text('itemsPerOwner')}</h2>
+        <h2>{title}</h2>
         <span className="actions">
-          <CsvButton route="/holders" query={query} />
+          <CsvButton href={addressOf('exportHolders', query)} />
         </span>
       </div>
       <MixedKinds place={overview} />
@@ -78,7 +83,7 @@ export function ItemsPerOwner({ scope, overview }: PanelProps) {
 
 export function BurntItems({ scope, overview }: PanelProps) {
   const text = assetTexts.useText();
-  const list = usePagedList<Transfer>('/transfers', { ...scope, type: 'burn', limit: PAGE });
+  const list = useTransfers({ ...scope, type: 'burn', limit: PAGE });
   const table = (burns: readonly Transfer[]) => (
     <Table columns={['item', 'lastOwner', 'block', 'transaction']}>
       {keyed(burns).map(({ item, key }) => (
@@ -107,7 +112,7 @@ export function BurntItems({ scope, overview }: PanelProps) {
 /** The owners of one item, from the first to the last. */
 export function ItemPath({ scope, overview }: PanelProps) {
   const text = assetTexts.useText();
-  const list = usePagedList<Transfer>('/transfers', { ...scope, order: 'asc' });
+  const list = useTransfers({ ...scope, order: 'asc' });
   const path = (transfers: readonly Transfer[]) => <TransferPath transfers={transfers} source={overview} />;
   return (
     <Panel title={text('pathOf', { asset: shownName(scope.asset ?? '') })} className="pad">

@@ -2,8 +2,10 @@ import { type InfiniteData, useInfiniteQuery } from '@tanstack/react-query';
 import { Button } from 'antd';
 import type { ReactNode } from 'react';
 import type { Coverage } from '#ledger/assets/answers.ts';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
-import { type AssetQuery, whileIndexing } from '../shared/assets/assetQueries.ts';
+import { type ApiError, ask } from '../shared/api/client.ts';
+import type { Input } from '../shared/api/types.ts';
+import type { endOf, Scope } from './scope.ts';
+import { whileIndexing } from '../shared/assets/assetQueries.ts';
 import { PendingPart, QueryError } from '../shared/parts/inlineError.tsx';
 import { FurtherOmissions } from './assetParts.tsx';
 import { Empty } from './certainty.tsx';
@@ -11,15 +13,28 @@ import { assetTexts } from './texts.ts';
 
 type Page<Item> = Coverage & { readonly items: readonly Item[]; readonly next: string | null };
 
-export function usePagedList<Item>(route: string, query: AssetQuery) {
+function usePagedList<Item>(
+  key: readonly unknown[],
+  load: (cursor: string | undefined, signal: AbortSignal) => Promise<Page<Item>>,
+) {
   return useInfiniteQuery<Page<Item>, ApiError, InfiniteData<Page<Item>>, unknown[], string | undefined>({
-    queryKey: ['assets', 'pages', route, query],
-    queryFn: ({ pageParam, signal }) => getJson(paths.assets(route, { ...query, cursor: pageParam }), signal),
+    queryKey: ['assets', 'pages', ...key],
+    queryFn: ({ pageParam, signal }) => load(pageParam, signal),
     initialPageParam: undefined,
     getNextPageParam: ({ next }) => next,
     refetchInterval: ({ state }) => whileIndexing(state.data?.pages),
   });
 }
+
+export type TransferQuery = Scope &
+  Pick<Input<'listTransfers'>, 'account' | 'type' | 'min' | 'max' | 'order' | 'limit'>;
+type HolderQuery = ReturnType<typeof endOf> & Pick<Input<'listHolders'>, 'sort' | 'perOwner' | 'limit'>;
+
+export const useTransfers = (query: TransferQuery) =>
+  usePagedList(['transfers', query], (cursor, signal) => ask('listTransfers', { ...query, cursor }, signal));
+
+export const useHolders = (query: HolderQuery) =>
+  usePagedList(['holders', query], (cursor, signal) => ask('listHolders', { ...query, cursor }, signal));
 
 interface Props<Item> {
   readonly list: ReturnType<typeof usePagedList<Item>>;

@@ -42,7 +42,7 @@ export function useScope(): Scope {
 }
 
 /** Holdings exist at one moment, so they depend only on the end of the period. */
-export const endOf = (scope: Scope): Scope => ({ ...scope, firstBlock: undefined, from: undefined });
+export const endOf = ({ firstBlock: _firstBlock, from: _from, ...end }: Scope) => end;
 
 /** What each panel of an asset's page gets. */
 export interface PanelProps {

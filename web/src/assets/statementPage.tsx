@@ -4,6 +4,7 @@ import { useEffect } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import type { Statement, Transfer } from '#ledger/assets/answers.ts';
 import { flowPath } from '#trace/pagePaths.ts';
+import { addressOf } from '../shared/api/client.ts';
 import { useAssets } from '../shared/assets/assetQueries.ts';
 import { transferTexts } from '../shared/assets/texts.ts';
 import { EvidenceButton } from '../shared/evidence/evidenceButton.tsx';
@@ -19,7 +20,7 @@ import { CsvButton } from './assetParts.tsx';
 import { AssetsFrame } from './assetsFrame.tsx';
 import { Empty } from './certainty.tsx';
 import { Counterparties } from './counterparties.tsx';
-import { PagedList, usePagedList } from './pagedList.tsx';
+import { PagedList, useTransfers } from './pagedList.tsx';
 import { type Scope, useScope } from './scope.ts';
 import { Balances, BalanceTable } from './statementBalances.tsx';
 import { assetTexts } from './texts.ts';
@@ -39,7 +40,7 @@ export const StatementPage = () => (
 function AddressedStatement() {
   const scope = useScope();
   const account = useSearchParams()[0].get('account') ?? '';
-  const query = useAssets<Statement>('/statement', { ...scope, account });
+  const query = useAssets('getStatement', { ...scope, account });
   return query.data === undefined ? (
     <PendingPage query={query} />
   ) : (
@@ -52,7 +53,7 @@ function StatementView({ scope, statement }: { readonly scope: Scope; readonly s
   const { account, assets, lastBlock } = statement;
   // The entries and the files end with the statement's last block, so that they match its sums while the ledger grows.
   const period = { ...scope, block: String(lastBlock) };
-  const entries = usePagedList<Transfer>('/transfers', { ...period, account: account.id, order: 'asc', limit: PAGE });
+  const entries = useTransfers({ ...period, account: account.id, order: 'asc', limit: PAGE });
   const printing = useMutation({
     async mutationFn() {
       for (let pages = 0, list = entries; pages < PRINTED_PAGES && list.hasNextPage && !list.isError; pages++) {
@@ -94,7 +95,7 @@ function StatementView({ scope, statement }: { readonly scope: Scope; readonly s
             >
               {text('print')}
             </Button>
-            <CsvButton route="/statement" query={{ ...period, account: account.id }} />
+            <CsvButton href={addressOf('exportStatement', { ...period, account: account.id })} />
             <EvidenceButton size="small" about={{ ...period, statement: account.id }} />
           </>
         }

@@ -1,32 +1,42 @@
 import type { AssetFigures, AssetOverview } from '#ledger/assets/answers.ts';
 import { formatDecimal } from '#ledger/tables/decimal.ts';
 import { Panel } from '../shared/parts/panel.tsx';
-import { AssetLink, Signer, Sum, Table } from './assetParts.tsx';
+import { Signer } from '../shared/assets/transferCells.tsx';
+import { AssetLink, Sum, Table } from './assetParts.tsx';
 import { CountOf, FigureCell } from './certainty.tsx';
+import { SelfPaymentMark, SelfPayments } from './selfPayments.tsx';
 import { assetTexts } from './texts.ts';
 
 export function Supply({ figures, overview }: { readonly figures: AssetFigures; readonly overview: AssetOverview }) {
   const { supply, holders, minted, minters, burnt, paid } = figures;
   return (
-    <dl className="asset-sums">
-      <Sum name="supply" of={supply} answer={overview}>
-        <CountOf name="holder" count={holders} answer={overview} />
-      </Sum>
-      <Sum name="minted" of={minted.amount} answer={overview}>
-        <CountOf name="transfer" count={minted.count} answer={overview} />
-        {minters.map(({ account, amount }) => (
-          <p key={account?.id ?? ''}>
-            {assetTexts.rich('mintedBy', { account: <Signer account={account} /> }, { amount: formatDecimal(amount) })}
-          </p>
-        ))}
-      </Sum>
-      <Sum name="burnt" of={burnt.amount} answer={overview}>
-        <CountOf name="transfer" count={burnt.count} answer={overview} />
-      </Sum>
-      <Sum name="payments" of={paid.amount} answer={overview}>
-        <CountOf name="transfer" count={paid.count} answer={overview} />
-      </Sum>
-    </dl>
+    <>
+      {' '}
+      <dl className="asset-sums">
+        <Sum name="supply" of={supply} answer={overview}>
+          <CountOf name="holder" count={holders} answer={overview} />
+        </Sum>
+        <Sum name="minted" of={minted.amount} answer={overview}>
+          <CountOf name="transfer" count={minted.count} answer={overview} />
+          {minters.map(({ account, amount }) => (
+            <p key={account?.id ?? ''}>
+              {assetTexts.rich(
+                'mintedBy',
+                { account: <Signer account={account} /> },
+                { amount: formatDecimal(amount) },
+              )}
+            </p>
+          ))}
+        </Sum>
+        <Sum name="burnt" of={burnt.amount} answer={overview}>
+          <CountOf name="transfer" count={burnt.count} answer={overview} />
+        </Sum>
+        <Sum name="payments" of={paid.amount} answer={overview}>
+          <CountOf name="transfer" count={paid.count} answer={overview} />
+        </Sum>
+      </dl>
+      <SelfPayments place={overview} paidToSelf={figures.paidToSelf} />
+    </>
   );
 }
 
@@ -36,11 +46,12 @@ export function SupplyTable({ overview }: { readonly overview: AssetOverview }) 
   const { assets, assetCount } = overview;
   return (
     <Panel title={text('assets')}>
-      <Table columns={['asset', 'supply', 'holders', 'minted', 'burnt', 'payments']}>
-        {assets.map(({ asset, supply, holders, minted, burnt, paid }) => (
+      <Table answer={overview} columns={['asset', 'supply', 'holders', 'minted', 'burnt', 'payments']}>
+        {assets.map(({ asset, supply, holders, minted, burnt, paid, paidToSelf }) => (
           <tr key={asset}>
             <td className="wrapping">
               <AssetLink asset={asset} />
+              <SelfPaymentMark place={overview} paidToSelf={paidToSelf} />
             </td>
             <FigureCell of={supply} answer={overview} />
             <FigureCell of={holders} answer={overview} />

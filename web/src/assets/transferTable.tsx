@@ -1,11 +1,14 @@
 import type { Coverage, Transfer } from '#ledger/assets/answers.ts';
 import { isDelegated } from '#ledger/assets/signer.ts';
+import { isSelfPayment } from '#ledger/assets/statementEntries.ts';
 import { negate } from '#ledger/tables/decimal.ts';
 import { FollowLink, keyed } from '../shared/assets/transferParts.tsx';
 import { formatDateTime } from '../shared/model/time.ts';
 import { TraceLink } from '../shared/parts/transactionCells.tsx';
-import { AmountCell, AssetLink, Party, Signer, Table, TransferTime } from './assetParts.tsx';
+import { Party, Signer, TransferTime } from '../shared/assets/transferCells.tsx';
+import { AmountCell, AssetLink, Table } from './assetParts.tsx';
 import { FigureCell } from './certainty.tsx';
+import { assetTexts } from './texts.ts';
 
 interface Props {
   readonly transfers: readonly Transfer[];
@@ -22,6 +25,7 @@ export function TransferTable({ transfers, source, own }: Props) {
   const hasNames = transfers.some(({ asset }) => asset !== source.chaincode);
   return (
     <Table
+      answer={source}
       columns={[
         'block',
         'time',
@@ -49,13 +53,14 @@ export function TransferTable({ transfers, source, own }: Props) {
           </td>
           <td className="wrapping">
             <Party account={item.to} place={source} otherwise="burn" />
+            {isSelfPayment(item) && <span className="self-payment-mark">{assetTexts.text('toItself')}</span>}
           </td>
           {hasNames && (
             <td className="wrapping">
               <AssetLink asset={item.asset} />
             </td>
           )}
-          {hasAmounts && <AmountCell of={hasBalances && item.from?.id === own ? negate(item.amount) : item.amount} />}
+          {hasAmounts && <AmountCell of={hasBalances && item.to?.id !== own ? negate(item.amount) : item.amount} />}
           {hasBalances && <FigureCell of={item.balance!} answer={source} />}
           <td className="wrapping" data-column="signer" data-delegated={isDelegated(item)}>
             <Signer account={item.signer} />

@@ -3,14 +3,15 @@ import { useState } from 'react';
 import { useSearchParams } from 'react-router';
 import type { Transfer } from '#ledger/assets/answers.ts';
 import { TRANSFER_TYPES } from '#ledger/assets/assetReader.ts';
-import { type AssetQuery, useAccounts } from '../shared/assets/assetQueries.ts';
+import { addressOf } from '../shared/api/client.ts';
+import { useAccounts } from '../shared/assets/assetQueries.ts';
 import { shownLabel } from '../shared/names/longNames.tsx';
 import { PendingPart } from '../shared/parts/inlineError.tsx';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { itemsIn, NoAccount } from './accountFinder.tsx';
 import { AddressForm } from './addressForm.tsx';
 import { CsvButton } from './assetParts.tsx';
-import { PagedList, usePagedList } from './pagedList.tsx';
+import { PagedList, type TransferQuery, useTransfers } from './pagedList.tsx';
 import type { PanelProps } from './scope.ts';
 import { assetTexts } from './texts.ts';
 import { TransferTable } from './transferTable.tsx';
@@ -43,7 +44,7 @@ export function Transfers({ scope, overview }: PanelProps) {
             options={(['all', ...TRANSFER_TYPES] as const).map((value) => ({ value, label: text(`type_${value}`) }))}
             onChange={(value) => put({ type: value === 'all' ? null : value })}
           />
-          <span className="actions">{isResolved && <CsvButton route="/transfers" query={query} />}</span>
+          <span className="actions">{isResolved && <CsvButton href={addressOf('exportTransfers', query)} />}</span>
         </div>
         <div className="header-line">
           <AddressForm fields={[hasAmounts && 'min', hasAmounts && 'max', 'party']} button="filter" />
@@ -64,8 +65,8 @@ export function Transfers({ scope, overview }: PanelProps) {
   );
 }
 
-function Matches({ query, overview }: Pick<PanelProps, 'overview'> & { readonly query: AssetQuery }) {
-  const list = usePagedList<Transfer>('/transfers', query);
+function Matches({ query, overview }: Pick<PanelProps, 'overview'> & { readonly query: TransferQuery }) {
+  const list = useTransfers(query);
   const table = (transfers: readonly Transfer[]) => <TransferTable transfers={transfers} source={overview} />;
   return <PagedList list={list} head={overview} show={table} />;
 }

@@ -1,8 +1,9 @@
 import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useSearchParams } from 'react-router';
-import type { Coverage, FlowStep, Transfer, TransferList } from '#ledger/assets/answers.ts';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
-import { type AssetQuery, whileIndexing } from '../shared/assets/assetQueries.ts';
+import type { Coverage, Transfer } from '#ledger/assets/answers.ts';
+import { type ApiError, ask } from '../shared/api/client.ts';
+import type { Input } from '../shared/api/types.ts';
+import { whileIndexing } from '../shared/assets/assetQueries.ts';
 import { type Direction, readChoices, startingWith, type Trail, walk } from './model/trail.ts';
 import type { Scope } from './scope.ts';
 
@@ -17,25 +18,24 @@ export function useTrail(scope: Scope) {
   const account = params.get('account') ?? '';
   const at = params.get('transfer') ?? undefined;
   // Each step is cached, so that one more step costs one request.
-  const load = <Answer extends Coverage>(route: string, query: AssetQuery) =>
+  const load = <Step extends Coverage>(key: readonly unknown[], queryFn: () => Promise<Step>) =>
     queries.fetchQuery({
-      queryKey: ['assets', 'step', route, scope, query],
-      queryFn: () => getJson<Answer>(paths.assets(route, { ...scope, ...query })),
+      queryKey: ['assets', 'step', ...key],
+      queryFn,
       staleTime: ({ state }) => (whileIndexing([state.data]) === false ? KEPT_MS : 0),
       retry: false,
     });
   const loadStart = async (place: string) => {
     const [block, txIndex] = place.split(':');
-    const { items } = await load<TransferList>('/transfers', {
-      account,
-      firstBlock: block,
-      block,
-      limit: TRANSFERS_IN_BLOCK,
-    });
+    const query = { ...scope, account, firstBlock: block, block, limit: TRANSFERS_IN_BLOCK };
+    const { items } = await load(['transfers', query], () => ask('listTransfers', query));
     return items.filter((one) => one.txIndex === Number(txIndex));
   };
   const loadSide = async (direction: Direction, start: readonly Transfer[]) => {
-    const loadStep = (from: AssetQuery) => load<FlowStep>('/flows', { ...from, direction, limit: FLOWS });
+    const loadStep = (from: Pick<Input<'getFlows'>, 'account' | 'asset' | 'at'>) => {
+      const query = { ...scope, ...from, direction, limit: FLOWS };
+      return load(['flows', query], () => ask('getFlows', query));
+    };
     const first = startingWith(start, await loadStep({ account, at }), direction);
     // A statement links to a counterparty by its ID, because it does not know the position of that flow.
     const named = params.get(direction === 'back' ? 'payer' : 'payee');

@@ -1,7 +1,7 @@
 import { Button, Input, Segmented, Select } from 'antd';
 import { useState } from 'react';
 import { useSearchParams } from 'react-router';
-import { paths } from '../shared/api/client.ts';
+import { addressOf } from '../shared/api/client.ts';
 import type { RegisterKind, RegisterState } from '../shared/api/types.ts';
 import { withKind } from '../shared/model/kindParameter.ts';
 import { QueryError } from '../shared/parts/inlineError.tsx';
@@ -79,7 +79,7 @@ function Head({ register }: { readonly register: RegisterState }) {
             </Button>
           ))}
         {register.items.length > 0 && (
-          <Button href={paths.registerCsv()} download>
+          <Button href={addressOf('exportRegister', {})} download>
             {text('download')}
           </Button>
         )}

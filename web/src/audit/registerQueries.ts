@@ -1,18 +1,18 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { type ApiError, changeJson, paths } from '../shared/api/client.ts';
+import { type ApiError, ask } from '../shared/api/client.ts';
 import { SELDOM } from '../shared/api/monitoring.ts';
-import type { RegisterChangeList, RegisterKind, RegisterState } from '../shared/api/types.ts';
+import type { RegisterKind } from '../shared/api/types.ts';
 import { useApi } from '../shared/api/useApi.ts';
 import type { NewItem } from './model/registerItem.ts';
 
 const KEY = 'register';
 
 export function useRegister() {
-  return useApi<RegisterState>([KEY], paths.register, { meta: SELDOM });
+  return useApi([KEY], 'getRegister', {}, { meta: SELDOM });
 }
 
 export function useRegisterChanges() {
-  return useApi<RegisterChangeList>([KEY, 'changes'], paths.registerChanges, { meta: SELDOM });
+  return useApi([KEY, 'changes'], 'listRegisterChanges', {}, { meta: SELDOM });
 }
 
 export type RegisterUpdate =
@@ -32,19 +32,24 @@ export type RegisterUpdate =
       readonly by?: string;
     };
 
-const PATHS = { add: paths.register, addSeen: paths.registerSeen, remove: paths.registerRemovals } as const;
+function send(update: RegisterUpdate & { readonly seen: string | null | undefined }) {
+  const { by, seen } = update;
+  if (update.what === 'addSeen') {
+    // It needs no version, because it skips every item that somebody has registered or removed.
+    return ask('registerSeen', { body: { until: update.until, kinds: [...update.kinds], note: update.note, by } });
+  }
+  if (update.what === 'add') {
+    return ask('addRegisterItems', { body: { items: [...update.items], note: update.note, by, seen } });
+  }
+  const { items, reason, wasExpected } = update;
+  return ask('removeRegisterItems', { body: { items: [...items], reason, wasExpected, by, seen } });
+}
 
 /** Changes the register, and loads everything that depends on it again. */
 export function useUpdateRegister() {
   const queries = useQueryClient();
-  return useMutation<
-    { readonly changed: number },
-    ApiError,
-    RegisterUpdate & { readonly seen: string | null | undefined }
-  >({
-    // `addSeen` needs no version, because it skips every item that somebody has registered or removed.
-    mutationFn: ({ what, seen, ...body }) =>
-      changeJson('POST', PATHS[what](), what === 'addSeen' ? body : { ...body, seen }),
+  return useMutation<Awaited<ReturnType<typeof send>>, ApiError, Parameters<typeof send>[0]>({
+    mutationFn: send,
     onSuccess: () => Promise.all([KEY, 'networkFindings'].map((key) => queries.invalidateQueries({ queryKey: [key] }))),
   });
 }

@@ -1,7 +1,7 @@
 import { Button, Input, Select } from 'antd';
 import { useSearchParams } from 'react-router';
 import { AUDIT_ACTIONS } from '#base/auditActions.ts';
-import { paths } from '../shared/api/client.ts';
+import { addressOf } from '../shared/api/client.ts';
 import type { AuditAction, AuditTrailQuery } from '../shared/api/types.ts';
 import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
@@ -32,10 +32,10 @@ export function TrailFilters({ filter }: { readonly filter: AuditTrailQuery }) {
       <Input name="by" aria-label={text('by')} placeholder={text('by')} defaultValue={filter.by} maxLength={200} />
       <Button htmlType="submit">{text('show')}</Button>
       <span className="trail-exports">
-        <a href={paths.auditTrailFile('csv', filter)} download>
+        <a href={addressOf('exportAuditTrailAsCsv', filter)} download>
           {text('csv')}
         </a>
-        <a href={paths.auditTrailFile('ndjson', filter)} download>
+        <a href={addressOf('exportAuditTrailAsNdjson', filter)} download>
           {text('ndjson')}
         </a>
       </span>

@@ -1,12 +1,11 @@
 import { keepPreviousData } from '@tanstack/react-query';
-import { paths } from '../shared/api/client.ts';
-import type { AuditTrailCheck, AuditTrailPage, AuditTrailQuery } from '../shared/api/types.ts';
+import type { AuditTrailQuery, Input } from '../shared/api/types.ts';
 import { useApi } from '../shared/api/useApi.ts';
 
 const AGAIN_MS = 30_000;
 
-export function useTrail(query: AuditTrailQuery) {
-  return useApi<AuditTrailPage>(['auditTrail', query], () => paths.auditTrail(query), {
+export function useTrail(query: AuditTrailQuery & Pick<Input<'listAuditTrail'>, 'cursor'>) {
+  return useApi(['auditTrail', query], 'listAuditTrail', query, {
     placeholderData: keepPreviousData,
     refetchInterval: AGAIN_MS,
   });
@@ -14,5 +13,5 @@ export function useTrail(query: AuditTrailQuery) {
 
 /** This query reads the whole trail, so it runs only once. */
 export function useTrailCheck() {
-  return useApi<AuditTrailCheck>(['auditTrailCheck'], paths.auditTrailCheck, { staleTime: Infinity });
+  return useApi(['auditTrailCheck'], 'checkAuditTrail', {}, { staleTime: Infinity });
 }

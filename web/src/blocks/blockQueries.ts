@@ -1,7 +1,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useEffectEvent } from 'react';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
-import type { BlockDetails, BlockList, TraceList, TraceSummary } from '../shared/api/types.ts';
+import { type ApiError, ask } from '../shared/api/client.ts';
+import type { TraceSummary } from '../shared/api/types.ts';
 import { useApi } from '../shared/api/useApi.ts';
 import { useTraceEvents } from '../shared/live/useTraceEvents.ts';
 
@@ -10,20 +10,26 @@ const AWAIT_MS = 5000;
 const PAGE = 1000;
 
 export function useBlock(channel: string, number: number | null) {
-  return useApi<BlockDetails>(['block', 'details', channel, number], () => paths.block(channel, number ?? 0), {
-    enabled: number !== null,
-    refetchInterval: ({ state: { data, error } }) =>
-      error?.status === 404 || (data?.settlesAt ?? null) !== null ? AWAIT_MS : false,
-  });
+  return useApi(
+    ['block', 'details', channel, number],
+    'getBlock',
+    { channel, number: number ?? 0 },
+    {
+      enabled: number !== null,
+      refetchInterval: ({ state: { data, error } }) =>
+        error?.status === 404 || (data?.settlesAt ?? null) !== null ? AWAIT_MS : false,
+    },
+  );
 }
 
 export const BLOCKS_PER_PAGE = 50;
 
 /** @param before shows only blocks with lower numbers */
 export function useBlocks(channel: string, before: number | null) {
-  return useApi<BlockList>(
+  return useApi(
     ['blocks', channel, before],
-    () => paths.blocks({ channel, before, limit: BLOCKS_PER_PAGE }),
+    'listBlocks',
+    { channel, before, limit: BLOCKS_PER_PAGE },
     {
       refetchInterval: ({ state: { data } }) => (data?.items.some((one) => one.settlesAt !== null) ? AWAIT_MS : false),
     },
@@ -38,7 +44,7 @@ export function useBlockTransactions(channel: string, number: number) {
       const found: TraceSummary[] = [];
       let cursor: string | undefined;
       do {
-        const page = await getJson<TraceList>(paths.traces({ channel, block: number, limit: PAGE, cursor }), signal);
+        const page = await ask('searchTraces', { channel, block: number, limit: PAGE, cursor }, signal);
         found.push(...page.items);
         cursor = page.next ?? undefined;
       } while (cursor !== undefined);

@@ -148,7 +148,6 @@ export const blockTexts = definePageTexts('blocks', {
   commitUnknown: ['Unknown. The peers’ logs show it.', '未知。节点日志可以显示。'],
   // List
   blocks: ['Blocks', '区块'],
-  channel: ['Channel', '通道'],
   number: ['block', '区块'],
   time: ['time', '时间'],
   transactionCounts: ['transactions', '交易'],

@@ -1,6 +1,7 @@
 import { Segmented } from 'antd';
 import { useState } from 'react';
-import { Link, useSearchParams } from 'react-router';
+import { Link, useLocation, useSearchParams } from 'react-router';
+import { FormerUnusual } from '../shared/behaviour/formerUnusual.tsx';
 import { type RuleUpdate, useRuleChanges } from '../shared/api/ruleChanges.ts';
 import { formatDay, isoOf } from '../shared/model/time.ts';
 import { PendingPage } from '../shared/parts/states.tsx';
@@ -48,6 +49,9 @@ export function ChangesPage() {
     ...(window !== null && { from: isoOf(window.from) }),
     ...(choice.own !== null && { to: isoOf(choice.own.to) }),
   });
+  if (useLocation().hash === '#unusual') {
+    return <FormerUnusual />;
+  }
   if (changes.data === undefined) {
     return <PendingPage query={changes} paragraph={{ rows: 6 }} />;
   }

@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useChannels } from '../shared/api/channels.ts';
-import { type ApiError, changeJson, paths } from '../shared/api/client.ts';
+import { type ApiError, ask } from '../shared/api/client.ts';
 import type { Preflight } from '../shared/api/types.ts';
 import { Change } from '../shared/changes/ruleUpdates.tsx';
 import { changesTexts } from '../shared/changes/texts.ts';
@@ -16,7 +16,7 @@ const MAX_SENT = 8 * 1024 * 1024 + 1;
 async function send({ file, channel }: Upload): Promise<Preflight> {
   const bytes = new Uint8Array(await file!.slice(0, MAX_SENT).arrayBuffer());
   const encoded = btoa(Array.from(bytes, (byte) => String.fromCodePoint(byte)).join(''));
-  return changeJson('POST', paths.preflight(), { file: encoded, ...(channel && { channel }) });
+  return ask('preflight', { body: { file: encoded, ...(channel && { channel }) } });
 }
 
 const words = ({ message, translations }: Preflight['summary']) => serverText(message, translations).text;

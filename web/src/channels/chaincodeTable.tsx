@@ -1,4 +1,5 @@
 import { Link } from 'react-router';
+import { TablesLink } from '../shared/contents/tablesLink.tsx';
 import type { ChannelDetails } from '../shared/api/types.ts';
 import { blockPath, searchPath } from '../shared/model/paths.ts';
 import { withToken } from '../shared/model/query.ts';
@@ -21,7 +22,12 @@ export function ChaincodeTable({ channel, chaincodes, members }: Props) {
     return <p className="muted pad">{text('noChaincodes')}</p>;
   }
   const link = (name: string) => (
-    <Link to={searchPath(withToken(withToken('', 'channel', channel), 'chaincode', name))}>{userText(name)}</Link>
+    <>
+      <Link to={searchPath(withToken(withToken('', 'channel', channel), 'chaincode', name))}>{userText(name)}</Link>
+      <div className="muted chaincode-tables">
+        <TablesLink chaincode={name} />
+      </div>
+    </>
   );
   return (
     <DataTable

@@ -2,7 +2,6 @@ import { definePageTexts } from '../shared/i18n/pageTexts.ts';
 
 export const channelTexts = definePageTexts('channels', {
   channel: ['channel', '通道'],
-  blocks: ['Blocks', '区块'],
   blockCount: ['{count} blocks', '{count} 个区块', '{count} block'],
   transactionCount: ['{count} transactions', '{count} 笔交易', '{count} transaction'],
   peers: ['Peers', '节点'],

@@ -6,8 +6,9 @@ import { useApi } from '../shared/api/useApi.ts';
 import { modelTexts } from '../shared/model/texts.ts';
 import { unassignedUs } from '#trace/figures.ts';
 import { DAY_MS } from '../../../base/timeUnits.ts';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
-import type { Statistics, Trace, TraceList } from '../shared/api/types.ts';
+import { type ApiError, ask } from '../shared/api/client.ts';
+import { traceRef } from '../shared/api/inputs.ts';
+import type { Trace } from '../shared/api/types.ts';
 import { findingTitle } from '../shared/model/findingTitles.ts';
 import { outcomeOf } from '../shared/model/outcome.ts';
 import { readPasted } from '../shared/model/pasted.ts';
@@ -60,7 +61,7 @@ export function ComparePage() {
       const { channel, txId } = splitRef(ref);
       return queryOptions<Trace, ApiError>({
         queryKey: ['trace', channel ?? null, txId, false],
-        queryFn: ({ signal }) => getJson<Trace>(paths.trace(txId, channel), signal),
+        queryFn: ({ signal }) => ask('getTrace', traceRef(txId, channel), signal),
       });
     }),
   });
@@ -142,16 +143,16 @@ function AddForm({ onAdd }: { readonly onAdd: (ref: string) => void }) {
 function Similar({ to, onAdd }: { readonly to: Trace; readonly onAdd: (ref: string) => void }) {
   const text = compareTexts.useText();
   const { channel, chaincode, function: name } = to;
-  const found = useApi<TraceList>(
+  const found = useApi(
     ['similar', channel, chaincode, name],
-    () =>
-      paths.traces({
-        channel,
-        state: 'valid',
-        limit: 2,
-        chaincode: chaincode ?? '',
-        ...(name === null ? {} : { function: name }),
-      }),
+    'searchTraces',
+    {
+      channel,
+      state: 'valid',
+      limit: 2,
+      chaincode: chaincode ?? '',
+      ...(name === null ? {} : { function: name }),
+    },
     { enabled: chaincode !== null && channel !== '' },
   );
   const other = found.data?.items.find(({ txId }) => txId !== to.txId);
@@ -266,15 +267,15 @@ function SpeedOf({ trace }: { readonly trace: Trace }) {
   const began = Date.parse(trace.startedAt ?? '');
   const called = calledOf(trace);
   const isKnown = Number.isFinite(began) && called !== null && trace.channel !== '';
-  const around = useApi<Statistics>(
+  const around = useApi(
     ['statistics', 'function', trace.channel, began],
-    () =>
-      paths.statistics({
-        channel: trace.channel,
-        from: isoOf(began - DAY_MS),
-        to: isoOf(began + DAY_MS),
-        by: ['function'],
-      }),
+    'getStatistics',
+    () => ({
+      channel: trace.channel,
+      from: isoOf(began - DAY_MS),
+      to: isoOf(began + DAY_MS),
+      by: ['function'],
+    }),
     { enabled: isKnown, staleTime: 60_000 },
   );
   if (!isKnown) {

@@ -3,8 +3,8 @@ import { Button, Input, Skeleton } from 'antd';
 import { useMemo } from 'react';
 import { useSearchParams } from 'react-router';
 import { problemText } from '../../../trace/search/problems.ts';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
-import type { Differences, LatencyMap, TraceListQuery } from '../shared/api/types.ts';
+import { type ApiError, ask } from '../shared/api/client.ts';
+import type { LatencyMap } from '../shared/api/types.ts';
 import { useApi } from '../shared/api/useApi.ts';
 import { currentLanguage } from '../shared/i18n/i18n.ts';
 import { formatCount } from '../shared/model/countWords.ts';
@@ -31,7 +31,7 @@ import './differences.css';
 /** The heat map and the conditions with which it was loaded, so that a comparison resolves `since:1h` to the same time. */
 interface Loaded {
   readonly map: LatencyMap;
-  readonly conditions: TraceListQuery;
+  readonly conditions: ReturnType<typeof apiQuery>;
 }
 
 /** `/latency?q=…&select=slowest`: the heat map of a search, and how a selected part differs from the rest. */
@@ -48,13 +48,13 @@ export function LatencyPage() {
     queryKey: ['latencyMap', parsed.filter, parsed.since, parsed.until],
     async queryFn({ signal }) {
       const conditions = apiQuery(parsed, Date.now());
-      return { conditions, map: await getJson<LatencyMap>(paths.latencyMap(conditions), signal) };
+      return { conditions, map: await ask('getLatencyMap', { ...conditions, estimate: true }, signal) };
     },
     enabled: isValid && organizations !== null,
   });
   const { map, conditions } = loaded.data ?? {};
-  const path = selection && conditions && paths.differences({ ...conditions, ...selectionQuery(selection) });
-  const found = useApi<Differences>(['differences', path], () => path ?? '', { enabled: typeof path === 'string' });
+  const compared = selection && conditions && { ...conditions, ...selectionQuery(selection), estimate: true };
+  const found = useApi(['differences', compared], 'getDifferences', compared ?? {}, { enabled: compared != null });
   const select = (next: Selection | null) => put({ select: next && writeSelection(next) });
   const choice = (own: Selection, label: string) => (
     <Button

@@ -1,7 +1,5 @@
 import { useEffect } from 'react';
 import { Link, useSearchParams } from 'react-router';
-import { paths } from '../shared/api/client.ts';
-import type { NetworkList } from '../shared/api/types.ts';
 import { useApi } from '../shared/api/useApi.ts';
 import { withBasePath } from '../shared/model/basePath.ts';
 import { enterNetwork } from '../shared/fleet/networkAddress.ts';
@@ -29,9 +27,10 @@ export function NetworksPage() {
   const [params] = useSearchParams();
   const range = readComparedRange(params);
   const now = useNow(5000);
-  const { data, error, refetch } = useApi<NetworkList>(
+  const { data, error, refetch } = useApi(
     ['networks', 'compared', range],
-    () => paths.networks(range),
+    'listNetworks',
+    { range },
     {
       refetchInterval: ({ state }) =>
         state.data?.items.some((one) => one.state === 'running' && one.figures === null) ? SOON_MS : EVERY_MS,

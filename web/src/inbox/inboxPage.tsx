@@ -1,7 +1,7 @@
 import { Button, Segmented, Select, Skeleton } from 'antd';
 import { type ReactNode, useState } from 'react';
 import { Link, useLocation, useNavigate, useSearchParams } from 'react-router';
-import { paths } from '../shared/api/client.ts';
+import { addressOf } from '../shared/api/client.ts';
 import { useInbox } from '../shared/api/inbox.ts';
 import { FOLLOW_UP_STATES } from '../shared/decisions/followUpButton.tsx';
 import { decisionTexts } from '../shared/decisions/texts.ts';
@@ -95,7 +95,7 @@ export function InboxPage({ children }: { readonly children: ReactNode }) {
               options={STATES.map((value) => ({ value, label: decisionTexts.text(value) }))}
               onChange={(value) => put({ state: value })}
             />
-            <a href={paths.followUpsCsv(states)} download>
+            <a href={addressOf('exportFollowUps', { state: states })} download>
               {text('export')}
             </a>
           </>

@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { countOf } from '#trace/figures.ts';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
+import { type ApiError, ask } from '../shared/api/client.ts';
 import type { Statistics } from '../shared/api/types.ts';
 import { isoOf } from '../shared/model/time.ts';
 import { firstBucketOf, type PageRange } from '../shared/range/pageRange.ts';
@@ -17,8 +17,8 @@ export function useRangeFindings(range: PageRange | null) {
     queryKey: ['statistics', 'findings', range?.from ?? null, range?.to ?? null],
     queryFn: async ({ signal }) => {
       const { from, to, bucketMs } = range!;
-      const path = paths.statistics({ from: isoOf(from), to: isoOf(to), bucketUs: bucketMs * 1000, by: ['finding'] });
-      const { breakdown, states } = await getJson<Statistics>(path, signal);
+      const query = { from: isoOf(from), to: isoOf(to), bucketUs: bucketMs * 1000, by: 'finding' } as const;
+      const { breakdown, states } = await ask('getStatistics', query, signal);
       return { findings: breakdown?.finding ?? [], hasTransactions: countOf('total', states) > 0, range: range! };
     },
     enabled: range !== null,

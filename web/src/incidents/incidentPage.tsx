@@ -1,7 +1,7 @@
 import { Skeleton } from 'antd';
 import { Fragment } from 'react';
 import { Link } from 'react-router';
-import { paths } from '../shared/api/client.ts';
+import { addressOf } from '../shared/api/client.ts';
 import { AcknowledgeButton } from '../shared/decisions/acknowledgeButton.tsx';
 import { DecidedBy } from '../shared/decisions/decisionHistory.tsx';
 import { FollowUpButton } from '../shared/decisions/followUpButton.tsx';
@@ -100,7 +100,7 @@ function IncidentView({ incident, openAt }: ShownIncident) {
             {effectsOf(incident).length > 0 && (
               <>
                 <Link to={searchPath(affectedSearch(incident))}>{text('list')}</Link>
-                <a href={paths.tracesFile('csv', { incident: id, timeZone: timeZone() })} download>
+                <a href={addressOf('exportTracesAsCsv', { incident: id, timeZone: timeZone() })} download>
                   {text('csv')}
                 </a>
               </>

@@ -1,5 +1,4 @@
 import { DAY_MS } from '../../../base/timeUnits.ts';
-import { paths } from '../shared/api/client.ts';
 import { useApi } from '../shared/api/useApi.ts';
 import { placeOf } from '../shared/incidents/timeAxis.ts';
 import { TIME_STEPS, timeTicks } from '../shared/metrics/timeTicks.ts';
@@ -28,9 +27,10 @@ const [POLL_MS, RECENT_MS] = [10_000, 120_000];
 /** The harm, the changes and the first clues on one time axis, beside the map. */
 export function IncidentPicture({ incident }: Pick<Charted, 'incident'>) {
   const { id, to } = incident;
-  const { data, error, refetch, isFetched } = useApi<Charted['timeline']>(
+  const { data, error, refetch, isFetched } = useApi(
     ['incidentTimeline', id, to],
-    () => `${paths.incident(id)}/timeline`,
+    'getIncidentTimeline',
+    { id },
     {
       refetchInterval: ({ state }) =>
         (to === null || Date.now() - Date.parse(state.data?.to ?? to) < RECENT_MS) && POLL_MS,

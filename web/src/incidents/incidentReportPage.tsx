@@ -1,6 +1,5 @@
 import { Link } from 'react-router';
-import { paths, tracePath } from '../shared/api/client.ts';
-import type { TraceList } from '../shared/api/types.ts';
+import { tracePath } from '../shared/api/client.ts';
 import { useApi } from '../shared/api/useApi.ts';
 import { DecidedBy } from '../shared/decisions/decisionHistory.tsx';
 import { IncidentCost } from '../shared/incidents/incidentParts.tsx';
@@ -127,9 +126,13 @@ function Report({ incident, openAt }: ShownIncident) {
 
 function Affected({ id }: { readonly id: string }) {
   const text = incidentsTexts.useText();
-  const { data, error, refetch } = useApi<TraceList>(['incidents', 'affected', id], () =>
-    paths.traces({ incident: id, sort: 'startedAt', order: 'asc', limit: LISTED, count: true }),
-  );
+  const { data, error, refetch } = useApi(['incidents', 'affected', id], 'searchTraces', {
+    incident: id,
+    sort: 'startedAt',
+    order: 'asc',
+    limit: LISTED,
+    count: true,
+  });
   if (data === undefined) {
     return error === null ? <ReportLoading rows={4} /> : <InlineError error={error} onRetry={() => void refetch()} />;
   }

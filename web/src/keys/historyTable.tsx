@@ -36,7 +36,7 @@ export function HistoryTable({ history, isPrinted = false }: Props) {
     <PlainTable className={isPrinted ? 'key-history' : 'plain-table key-history'} columns={COLUMNS} text={text}>
       {withGaps({ items, gaps }).map((row) =>
         'kind' in row ? (
-          <GapRow key={JSON.stringify(row)} gap={row} />
+          <GapRow key={JSON.stringify(row)} gap={row} isPrinted={isPrinted} />
         ) : (
           <EntryRow
             key={`${row.block} ${row.index}`}
@@ -52,14 +52,25 @@ export function HistoryTable({ history, isPrinted = false }: Props) {
   );
 }
 
-function GapRow({ gap }: { readonly gap: Gap }) {
-  const text = keyTexts.useText();
+export function GapMessage({ gap }: { readonly gap: Gap }) {
   const { text: message, lang } = serverText(gap.message, gap.translations);
+  return <span lang={lang}>{withCode(message)}</span>;
+}
+
+/** On the key's page, a row only marks the place of a gap, because the line of doubts explains it. */
+function GapRow({ gap, isPrinted }: { readonly gap: Gap; readonly isPrinted: boolean }) {
+  const text = keyTexts.useText();
   return (
     <tr className="key-gap">
-      <td colSpan={COLUMNS.length}>
-        <b>{text('gap')}</b> <span lang={lang}>{withCode(message)}</span>
-      </td>
+      {isPrinted ? (
+        <td colSpan={COLUMNS.length}>
+          <b>{text('gap')}</b> <GapMessage gap={gap} />
+        </td>
+      ) : (
+        <td colSpan={COLUMNS.length} className="muted" title={serverText(gap.message, gap.translations).text}>
+          {text('gapMark')}
+        </td>
+      )}
     </tr>
   );
 }

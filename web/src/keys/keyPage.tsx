@@ -1,8 +1,11 @@
 import { Button, InputNumber, Segmented, Skeleton } from 'antd';
+import { useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { namedKeyLabel } from '#ledger/names/withNames.ts';
 import type { KeyName } from '../../../trace/keys/keyHistory.ts';
-import { paths } from '../shared/api/client.ts';
+import { TablesLink } from '../shared/contents/tablesLink.tsx';
+import { addressOf } from '../shared/api/client.ts';
+import type { KeyHistory } from '../shared/api/types.ts';
 import { EvidenceButton } from '../shared/evidence/evidenceButton.tsx';
 import { channelPath, keyReportPath, keysPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
@@ -12,18 +15,21 @@ import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { HistoryTable } from './historyTable.tsx';
+import { KeyDoubts } from './keyDoubts.tsx';
 import { KeyError } from './keyError.tsx';
 import { keyQuery, useAddressedKey, useHashInAddress, useKeyHistory } from './keyQueries.ts';
 import { KeyRules } from './keyRules.tsx';
 import { countsText, FieldTrails, KeyState } from './keyState.tsx';
 import { LineagePanel } from './lineage/lineagePanel.tsx';
+import { RelatedPanel } from './record/relatedPanel.tsx';
+import { type Extent, useRelated } from './record/useRelated.ts';
 import { keyTexts } from './texts.ts';
 import { ValueChecker } from './valueChecker.tsx';
 import './keys.css';
 
 const PAGE = 50;
 
-/** `/keys/:channel/:namespace?key=…&block=…&only=…`: the lineage of a key, and its history up to now or to a block. */
+/** `/keys/:channel/:namespace?key=…&block=…&only=…`: a record's fields, related records and lineage, and its history up to now or to a block. */
 export function KeyPage() {
   const text = keyTexts.useText();
   const { name, block } = useAddressedKey();
@@ -46,18 +52,12 @@ export function KeyPage() {
   }
   return (
     <div className="stack keys-page">
-      <section className="panel pad stack key-head">
-        <KeyHeader name={name} block={block} />
-        {versions.data === undefined ? (
-          <Skeleton active title={false} paragraph={{ rows: 2 }} />
-        ) : (
-          <>
-            <KeyState history={versions.data} block={block} foldsValue />
-            <KeyRules history={versions.data} />
-            <FieldTrails history={versions.data} />
-          </>
-        )}
-      </section>
+      <RecordPanels
+        key={JSON.stringify([name, block])}
+        {...{ name, block }}
+        history={versions.data}
+        listedGaps={listed.data?.gaps ?? []}
+      />
       {name.collection === undefined && versions.data !== undefined && <LineagePanel key={JSON.stringify(name)} />}
       <section className="panel" aria-label={text('history')}>
         <div className="header-line pad">
@@ -90,6 +90,38 @@ export function KeyPage() {
   );
 }
 
+interface RecordProps {
+  readonly name: KeyName;
+  readonly block: number | null;
+  readonly history: KeyHistory | undefined;
+  readonly listedGaps: KeyHistory['gaps'];
+}
+
+/** The record's fields, the page's line of doubts, and the related records. */
+function RecordPanels({ name, block, history, listedGaps }: RecordProps) {
+  const [extent, setExtent] = useState<Extent>({});
+  const hasContents = history?.contents === 'shown';
+  const related = useRelated(extent, hasContents);
+  return (
+    <>
+      <section className="panel pad stack key-head">
+        <KeyHeader name={name} block={block} />
+        {history === undefined ? (
+          <Skeleton active title={false} paragraph={{ rows: 2 }} />
+        ) : (
+          <>
+            <KeyState history={history} block={block} showsFields />
+            <KeyRules history={history} isBrief />
+            <FieldTrails history={history} />
+            <KeyDoubts history={history} listedGaps={listedGaps} related={related.data} />
+          </>
+        )}
+      </section>
+      {hasContents && <RelatedPanel query={related} onExtend={(more) => setExtent({ ...extent, ...more })} />}
+    </>
+  );
+}
+
 function KeyHeader({ name, block }: { readonly name: KeyName; readonly block: number | null }) {
   const text = keyTexts.useText();
   const { channel, namespace, collection, key } = name;
@@ -105,7 +137,8 @@ function KeyHeader({ name, block }: { readonly name: KeyName; readonly block: nu
         {text('inChannel', { channel: userText(channel) })}
       </Link>
       <span className="actions key-actions">
-        <Button size="small" href={paths.keyHistoryCsv({ ...keyQuery(name), block })} download>
+        {collection === undefined && <TablesLink chaincode={namespace} />}
+        <Button size="small" href={addressOf('exportKeyHistory', { ...keyQuery(name), block })} download>
           {text('csv')}
         </Button>
         <EvidenceButton size="small" about={keyQuery(name)} />

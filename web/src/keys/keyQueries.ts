@@ -1,9 +1,10 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { useParams, useSearchParams } from 'react-router';
+import { spelt } from '#ledger/questions/cells.ts';
 import type { KeyName } from '../../../trace/keys/keyHistory.ts';
 import { looksLikeHash } from '../../../trace/keys/keyParts.ts';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
+import { type ApiError, ask } from '../shared/api/client.ts';
 import type { KeyHistory } from '../shared/api/types.ts';
 import { hashOfKey } from '../shared/model/hashes.ts';
 
@@ -13,7 +14,8 @@ export function useAddressedKey(): { readonly name: KeyName; readonly block: num
   const [params] = useSearchParams();
   const [collection, block] = [params.get('collection'), params.get('block') ?? ''];
   const written = params.get('key') ?? '';
-  const key = collection === null || looksLikeHash(written) ? written : hashOfKey(written);
+  // An address that somebody wrote manually may separate the parts of a composite key with `%00`.
+  const key = collection === null ? spelt(written) : looksLikeHash(written) ? written : hashOfKey(written);
   return {
     name: { channel, namespace, key, ...(collection !== null && { collection }) },
     block: /^\d{1,10}$/.test(block) ? Number(block) : null,
@@ -51,7 +53,7 @@ export function useKeyHistory(name: KeyName, part: Part) {
   return useInfiniteQuery<KeyHistory, ApiError, KeyHistory | undefined, readonly unknown[], string | null>({
     queryKey: ['keyHistory', keyQuery(name), part],
     initialPageParam: null,
-    queryFn: ({ pageParam, signal }) => getJson(paths.keyHistory({ ...query, cursor: pageParam }), signal),
+    queryFn: ({ pageParam, signal }) => ask('getKeyHistory', { ...query, cursor: pageParam }, signal),
     getNextPageParam: ({ next }) => next,
     select: ({ pages }) =>
       pages[0] && {
@@ -68,7 +70,7 @@ export async function wholeHistory(name: KeyName, block: number | null): Promise
   const pages: KeyHistory[] = [];
   do {
     const cursor = pages.at(-1)?.next ?? null;
-    pages.push(await getJson<KeyHistory>(paths.keyHistory({ ...keyQuery(name), block, limit: 1000, cursor })));
+    pages.push(await ask('getKeyHistory', { ...keyQuery(name), block, limit: 1000, cursor }));
   } while (pages.at(-1)?.next !== null);
   return { items: pages.flatMap(({ items }) => items), gaps: pages.flatMap(({ gaps }) => gaps) };
 }

@@ -67,6 +67,7 @@ function HistoryReport() {
       </table>
       <ReportPart title={text('value')}>
         <KeyState history={history} block={block} />
+        {!history.isCertain && history.gaps.length > 0 && <p className="warn-text">{text('uncertain')}</p>}
         <KeyRules history={history} />
         <FieldTrails history={history} />
       </ReportPart>

@@ -6,10 +6,17 @@ import { userText } from '../shared/model/userText.ts';
 import { said } from './model/inWords.ts';
 import { keyTexts } from './texts.ts';
 
+interface Props {
+  readonly history: KeyHistory;
+  /** Only marks a policy that a gap makes uncertain, because the page's line of doubts explains it. */
+  readonly isBrief?: boolean;
+}
+
 /** Who must endorse a change of a key, and which organisations are members of its collection. */
-export function KeyRules({ history: { channel, policy, privateData } }: { readonly history: KeyHistory }) {
+export function KeyRules({ history: { channel, policy, privateData }, isBrief = false }: Props) {
   const text = keyTexts.useText();
-  const { setBy } = policy;
+  const { setBy, gap, expression } = policy;
+  const brief = expression === null ? text('policyUnknown') : userText(expression) + text('policyUncertain');
   return (
     <>
       {privateData !== undefined && (
@@ -18,7 +25,7 @@ export function KeyRules({ history: { channel, policy, privateData } }: { readon
         </p>
       )}
       <p className="key-policy">
-        <b>{text('policyIs')}</b> {said(policy)}{' '}
+        <b>{text('policyIs')}</b> {isBrief && gap !== undefined ? brief : said(policy)}{' '}
         {setBy !== undefined &&
           keyTexts.rich(
             'policySetBy',

@@ -1,5 +1,5 @@
 import { Fragment } from 'react';
-import { splitAtClientIds } from '#trace/clientIds/splitAtClientIds.ts';
+import { shownPieces } from '#trace/clientIds/shownPieces.ts';
 import type { MAX_KEY_COUNT } from '../../../trace/keys/keyHistory.ts';
 import type { KeyHistory } from '../shared/api/types.ts';
 import { ContentsHint } from '../shared/contents/contentsHint.tsx';
@@ -11,6 +11,8 @@ import { userText } from '../shared/model/userText.ts';
 import { isNumberedPath } from '#trace/contents/protobuf/numberedFields.ts';
 import { trailsOf } from './model/history.ts';
 import { said } from './model/inWords.ts';
+import { RecordFields } from './record/recordFields.tsx';
+import { recordTexts } from './record/texts.ts';
 import { keyTexts } from './texts.ts';
 import { NamedPieces } from '../shared/names/namedText.tsx';
 import { firstPieces } from '../shared/names/firstPieces.ts';
@@ -19,31 +21,39 @@ interface Props {
   readonly history: KeyHistory;
   /** Null for now. */
   readonly block: number | null;
-  /** Whether a long value shows only its first line, so that it does not push the lineage off the screen. */
-  readonly foldsValue?: boolean;
+  /** Shows the value field by field, and for a deleted key its last value. */
+  readonly showsFields?: boolean;
 }
 
-/** Bytes. A shorter value fills at most two lines. */
-const LONG_VALUE = 200;
-
-/** Shows a key's current value or its value after a block, who wrote it, and how certain that value is. */
-export function KeyState({ history, block, foldsValue = false }: Props) {
+/** Shows a key's current value or its value after a block, and who wrote it. An uncertain value is called the last known one. */
+export function KeyState({ history, block, showsFields = false }: Props) {
   const text = keyTexts.useText();
   const { namespace, version, isCertain, contents, privateData } = history;
   const isWritten = version !== null && version.action !== 'delete';
   const when = block === null ? (isCertain ? 'now' : 'lastKnown') : isCertain ? 'afterBlock' : 'lastKnownAt';
+  const deletion = version?.action === 'delete' ? history.items.find(({ txId }) => txId === version.txId) : undefined;
   return (
     <>
-      <p className="key-state">
+      <div className="key-state">
         <b>{text(when, { block: block ?? 0 })}</b>{' '}
         {version?.value ? (
-          <ContentValue value={version.value} compact={foldsValue && version.value.size > LONG_VALUE} />
+          showsFields ? (
+            <RecordFields value={version.value} />
+          ) : (
+            <ContentValue value={version.value} />
+          )
         ) : version !== null && privateData !== undefined ? (
           said(privateData)
         ) : (
           text(isWritten ? 'exists' : version !== null ? 'isDeleted' : isCertain ? 'isAbsent' : 'noVersion')
         )}
-      </p>
+      </div>
+      {showsFields && deletion?.valueBefore && (
+        <div>
+          <span className="muted">{recordTexts.text('beforeDeletion')}</span>{' '}
+          <RecordFields value={deletion.valueBefore} />
+        </div>
+      )}
       {version !== null && (
         <p>
           {text(isWritten ? 'writtenBy' : version.isPurge === true ? 'purgedBy' : 'deletedBy', {
@@ -53,7 +63,6 @@ export function KeyState({ history, block, foldsValue = false }: Props) {
           })}
         </p>
       )}
-      {!isCertain && history.gaps.length > 0 && <p className="warn-text">{text('uncertain')}</p>}
       {contents === 'private' && (
         <p className="muted">
           {text('private')} {privateData?.note && said(privateData.note)}
@@ -65,6 +74,8 @@ export function KeyState({ history, block, foldsValue = false }: Props) {
     </>
   );
 }
+
+const TRAIL_TEXTS = { unknown: 'trailUnknown', absent: 'trailAbsent', earlier: 'trailEarlier' } as const;
 
 /** `Owner  Ann → Max → Zoe`: the history of each field at a glance. */
 export function FieldTrails({ history: { items, isCertain } }: Pick<Props, 'history'>) {
@@ -83,13 +94,11 @@ export function FieldTrails({ history: { items, isCertain } }: Pick<Props, 'hist
                   {n > 0 && ' → '}
                   {step.kind === 'value' ? (
                     <bdi title={text('since', { block: step.block })}>
-                      <NamedPieces pieces={firstPieces(splitAtClientIds(step.text), 80)} />
+                      <NamedPieces pieces={firstPieces(shownPieces(step.text), 80)} />
                     </bdi>
                   ) : (
                     <i className="muted">
-                      {text(
-                        step.kind === 'unknown' ? 'trailUnknown' : isNumberedPath(field) ? 'trailZero' : 'trailAbsent',
-                      )}
+                      {text(step.kind === 'absent' && isNumberedPath(field) ? 'trailZero' : TRAIL_TEXTS[step.kind])}
                     </i>
                   )}
                 </Fragment>

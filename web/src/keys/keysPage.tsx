@@ -23,9 +23,12 @@ export function KeysPage() {
   const prefix = params.get('prefix') ?? '';
   const [channel, chaincode] = [params.get('channel') || undefined, params.get('namespace') || undefined];
   const withSystem = params.get('system') === 'true';
-  const system = String(withSystem || chaincode !== undefined);
+  const system = withSystem || chaincode !== undefined;
   // Policies cost further lookups, so they are shown only for the keys of one chaincode.
-  const keys = useKeys({ prefix, channel, chaincode, system, policies: chaincode && 'true' }, PAGE);
+  const keys = useKeys(
+    { prefix, channel, chaincode, system, policies: chaincode === undefined ? undefined : true },
+    PAGE,
+  );
   const channels = useChannels().data?.items.filter(({ height }) => height > 0) ?? [];
   usePageTitle(text('listTitle'));
   return (

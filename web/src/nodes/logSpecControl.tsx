@@ -1,5 +1,6 @@
 import { Button, Input, Select, Skeleton } from 'antd';
 import { useId, useState } from 'react';
+import { nodeParams } from '../shared/api/inputs.ts';
 import type { LogSpecState, NodeHealth } from '../shared/api/types.ts';
 import { useSeen } from '../shared/api/useSeen.ts';
 import { formatDateTime } from '../shared/model/time.ts';
@@ -60,7 +61,7 @@ interface CurrentProps {
 function Current({ id, state, mayChange }: CurrentProps) {
   const now = useNow(10_000);
   const text = logSpecTexts.useText();
-  const back = useChangeLogSpec(id);
+  const back = useChangeLogSpec('deleteLogSpec', id);
   const words = changeWords(state, now);
   return (
     <div className="log-spec-now" aria-live="polite">
@@ -69,7 +70,11 @@ function Current({ id, state, mayChange }: CurrentProps) {
         <p className="changed" title={text('until', { time: formatDateTime(state.change.until) })}>
           {words}{' '}
           {mayChange && (
-            <Button size="small" loading={back.isPending} onClick={() => back.mutate({ seen: state.change!.until })}>
+            <Button
+              size="small"
+              loading={back.isPending}
+              onClick={() => back.mutate({ ...nodeParams(id), seen: state.change!.until })}
+            >
               {text('restoreNow')}
             </Button>
           )}
@@ -82,7 +87,7 @@ function Current({ id, state, mayChange }: CurrentProps) {
 
 function ChangeForm({ id, kind, version }: Pick<Props, 'id' | 'kind'> & { readonly version: string | null }) {
   const text = logSpecTexts.useText();
-  const change = useChangeLogSpec(id);
+  const change = useChangeLogSpec('putLogSpec', id);
   const [spec, setSpec] = useState('');
   const [minutes, setMinutes] = useState<number>(MINUTES[1]);
   const seen = useSeen(spec === '' ? undefined : version, change.error);
@@ -92,7 +97,10 @@ function ChangeForm({ id, kind, version }: Pick<Props, 'id' | 'kind'> & { readon
       className="log-spec-form"
       onSubmit={() => {
         if (spec.trim() !== '') {
-          change.mutate({ spec: spec.trim(), minutes, seen }, { onSuccess: () => setSpec('') });
+          change.mutate(
+            { ...nodeParams(id), body: { spec: spec.trim(), minutes, seen } },
+            { onSuccess: () => setSpec('') },
+          );
         }
       }}
     >

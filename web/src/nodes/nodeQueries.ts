@@ -1,8 +1,9 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { ApiError, changeJson, getJson, paths } from '../shared/api/client.ts';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { ApiError, ask } from '../shared/api/client.ts';
+import { isoRange, nodeParams } from '../shared/api/inputs.ts';
 import { ONCE } from '../shared/api/monitoring.ts';
-import type { LogSpecChange, LogSpecState, NodeHealth, NodeMetrics, PeerSpeedList } from '../shared/api/types.ts';
-import { useApi } from '../shared/api/useApi.ts';
+import type { NodeHealth } from '../shared/api/types.ts';
+import { useApi, useApiMutation } from '../shared/api/useApi.ts';
 import { metaOf } from '../shared/live/liveUpdates.tsx';
 import type { TimeWindow } from '../shared/model/range.ts';
 
@@ -12,7 +13,7 @@ export function useNodeHealth(id: string) {
     ...ONCE,
     queryKey: ['health', id],
     queryFn: ({ signal }) =>
-      getJson<NodeHealth>(paths.nodeHealth(id), signal).catch((error: unknown) => {
+      ask('getNodeHealth', nodeParams(id), signal).catch((error: unknown) => {
         if (error instanceof ApiError && error.problem.code === 'node_not_monitored') {
           return null;
         }
@@ -26,7 +27,7 @@ export function useNodeHealth(id: string) {
  * @param makeWindow called for each request
  */
 export function useNodeMetrics(id: string, key: string, makeWindow: () => TimeWindow) {
-  return useApi<NodeMetrics>(['metrics', id, key], () => paths.nodeMetrics(id, makeWindow()), {
+  return useApi(['metrics', id, key], 'getNodeMetrics', () => ({ ...nodeParams(id), ...isoRange(makeWindow()) }), {
     ...ONCE,
     meta: metaOf(makeWindow),
   });
@@ -34,21 +35,17 @@ export function useNodeMetrics(id: string, key: string, makeWindow: () => TimeWi
 
 /** How fast the peers endorse and commit. Medians of many blocks change slowly. */
 export function usePeerSpeeds() {
-  return useApi<PeerSpeedList>(['peerSpeeds'], paths.peerSpeeds, { staleTime: 60_000, refetchInterval: 60_000 });
+  return useApi(['peerSpeeds'], 'listPeerSpeeds', {}, { staleTime: 60_000, refetchInterval: 60_000 });
 }
 
 export function useLogSpec(id: string, enabled: boolean) {
-  return useApi<LogSpecState>(['logspec', id], () => paths.logSpec(id), { ...ONCE, enabled });
+  return useApi(['logspec', id], 'getLogSpec', nodeParams(id), { ...ONCE, enabled });
 }
 
-/** Changes a node's log specification. A change without `spec` ends the temporary specification. */
-export function useChangeLogSpec(id: string) {
+/** Changes a node's log specification, or ends the temporary specification. */
+export function useChangeLogSpec<Id extends 'putLogSpec' | 'deleteLogSpec'>(operation: Id, id: string) {
   const queries = useQueryClient();
-  return useMutation<LogSpecState, ApiError, LogSpecChange | { readonly seen: string }>({
-    mutationFn: (change) =>
-      'spec' in change
-        ? changeJson<LogSpecState>('PUT', paths.logSpec(id), change)
-        : changeJson<LogSpecState>('DELETE', paths.logSpec(id, change.seen)),
+  return useApiMutation(operation, {
     onMutate: () => queries.cancelQueries({ queryKey: ['logspec', id] }),
     onSuccess: (state) => queries.setQueryData(['logspec', id], state),
     onError: ({ problem }) =>

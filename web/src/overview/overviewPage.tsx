@@ -1,9 +1,7 @@
 import { Skeleton } from 'antd';
 import { Link, useSearchParams } from 'react-router';
-import { paths } from '../shared/api/client.ts';
 import { useWatchedStatus } from '../shared/api/incidents.ts';
 import type { Status } from '../shared/api/types.ts';
-import { useApi } from '../shared/api/useApi.ts';
 import { IncidentList } from '../shared/incidents/incidentParts.tsx';
 import { incidentTexts } from '../shared/incidents/texts.ts';
 import { incidentsPath } from '../shared/model/paths.ts';
@@ -14,6 +12,7 @@ import { PartialNote } from '../shared/session/partialNote.tsx';
 import { Figures } from './figures.tsx';
 import { overviewTexts } from './texts.ts';
 import { NoVerdict, Verdict } from './verdict.tsx';
+import { WaysIn } from './waysIn.tsx';
 import './overview.css';
 
 /** `/`: whether the network works, for people who do not read logs. `?wall=1` is for a screen on the wall. */
@@ -44,17 +43,11 @@ export function OverviewPage() {
         <Verdict status={data} now={now} isWall={isWall} />
       )}
       <PartialNote />
-      <DemonstrationNote />
+      <WaysIn isWall={isWall} />
       <Figures status={data} now={now} isWall={isWall} />
       {!isWall && data !== undefined && data.endedCount > 0 && <Ended status={data} />}
     </div>
   );
-}
-
-function DemonstrationNote() {
-  const text = overviewTexts.useText();
-  const { data } = useApi<{ readonly demonstration?: boolean }>(['version'], paths.version, { staleTime: Infinity });
-  return data?.demonstration === true ? <p className="range-note">{text('demonstration')}</p> : null;
 }
 
 const LISTED = 3;

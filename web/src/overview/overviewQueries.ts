@@ -1,8 +1,8 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson } from '../shared/api/client.ts';
+import { type ApiError, ask } from '../shared/api/client.ts';
 import type { Statistics } from '../shared/api/types.ts';
 import type { PageRange } from '../shared/range/pageRange.ts';
-import { figuresPath } from './figuresPath.ts';
+import { figuresInput } from './figuresInput.ts';
 
 const MIN_REFETCH_MS = 5000;
 const SETTLED = 60_000;
@@ -22,7 +22,7 @@ export function useRangeStatistics(range: PageRange | null) {
     queryKey: ['statistics', 'overview', range?.from ?? null, range?.to ?? null],
     queryFn: async ({ signal }) => {
       const began = performance.now();
-      const statistics = await getJson<Statistics>(figuresPath(range!), signal);
+      const statistics = await ask('getStatistics', figuresInput(range!), signal);
       return { statistics, range: range!, took: performance.now() - began };
     },
     enabled: range !== null,

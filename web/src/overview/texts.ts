@@ -126,10 +126,6 @@ export const overviewTexts = definePageTexts('overview', {
   attention: ['Findings and alerts', '问题与告警'],
   unrecognized: ['Errors that FTL cannot explain', 'FTL 无法解释的错误'],
   ledgersDifferent: ['Ledgers that differ', '不一致的账本'],
-  demonstration: [
-    'This is a demonstration network. It fails some transactions on purpose, so that you can see how FTL explains them.',
-    '这是演示网络。它会故意让一些交易失败，以便您了解 FTL 如何解释它们。',
-  ],
   ofRange: ['Transactions, {range}', '交易，{range}'],
   ofRecording: ['Transactions of the recording, {range}', '记录中的交易，{range}'],
   ofAllSoFar: ['<failed/> of <all/> with a known outcome so far', '目前结果已知的 <all/> 笔中有 <failed/> 笔'],

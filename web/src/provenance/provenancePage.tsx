@@ -3,8 +3,7 @@ import { Button, Skeleton } from 'antd';
 import { useMemo } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
 import type { Direction } from '../../../trace/keys/provenance.ts';
-import { type ApiError, getJson, paths, tracePath } from '../shared/api/client.ts';
-import type { Provenance } from '../shared/api/types.ts';
+import { type ApiError, ask, tracePath } from '../shared/api/client.ts';
 import { GraphCanvas } from '../shared/graph/graphCanvas.tsx';
 import { shortTxId } from '../shared/model/names.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
@@ -36,12 +35,12 @@ export function ProvenancePage() {
       .filter((id) => id !== '' && id !== txId)
       .slice(0, MAX_FOLLOWED);
   const asked = DIRECTIONS.flatMap((direction) =>
-    [txId, ...followed(direction)].map((id) => paths.provenance(id, channel, direction)),
+    [txId, ...followed(direction)].map((id) => ({ txId: id, channel, direction })),
   );
   const { steps, isLoading, failed } = useQueries({
-    queries: asked.map((path) => ({
-      queryKey: ['provenance', path],
-      queryFn: ({ signal }: { readonly signal: AbortSignal }) => getJson<Provenance>(path, signal),
+    queries: asked.map((input) => ({
+      queryKey: ['provenance', input],
+      queryFn: ({ signal }: { readonly signal: AbortSignal }) => ask('getProvenance', input, signal),
     })),
     combine: (results) => ({
       steps: results.map(({ data }) => data),

@@ -7,7 +7,8 @@ import { inIso, type Period } from '#diagnosis/report/period.ts';
 import type { PeriodReport } from '#diagnosis/report/periodReport.ts';
 import { REPORT_STYLE } from '#diagnosis/report/style.ts';
 import { fileNameOf } from '#diagnosis/report/wording.ts';
-import { type ApiError, paths } from '../shared/api/client.ts';
+import { addressOf, type ApiError } from '../shared/api/client.ts';
+import type { Input } from '../shared/api/types.ts';
 import { useApi } from '../shared/api/useApi.ts';
 import { EvidenceButton } from '../shared/evidence/evidenceButton.tsx';
 import { currentLanguage } from '../shared/i18n/i18n.ts';
@@ -17,10 +18,11 @@ import { useNow } from '../shared/parts/useNow.ts';
 import { chosenWindow } from '../shared/range/pageRange.ts';
 import { readChoice, readPeriod } from '../shared/range/rangeAddress.ts';
 import { useRecorded } from '../shared/range/useRecorded.ts';
+import { usualDays } from '../shared/range/usualPeriod.ts';
 import { Author } from '../shared/report/reportHead.tsx';
 import { ReportLoading } from '../shared/report/reportLoading.tsx';
 import { reportPartsTexts } from '../shared/report/texts.ts';
-import { daysOf, usualPeriod } from './model/reportPeriod.ts';
+import { daysOf } from './model/reportPeriod.ts';
 import { ReportChoices } from './reportChoices.tsx';
 import { reportsTexts } from './texts.ts';
 import { Redirect } from '../shared/parts/redirect.tsx';
@@ -48,12 +50,16 @@ export function ReportPage() {
   }
   // A report needs a fixed period, even if the chosen range ends now.
   const chosen = chosenWindow(readChoice(params), now);
-  const fixed = chosen === null ? daysOf(usualPeriod(recorded.data.oldest, recorded.data.newest)) : inIso(chosen);
+  const fixed = chosen === null ? daysOf(usualDays(recorded.data)) : inIso(chosen);
   return <Redirect to={`?${new URLSearchParams({ ...choicesIn(params), ...fixed })}`} />;
 }
 
+const CHOICES = ['channel', 'target', 'appendix'] as const;
+type Choices = { readonly [Name in (typeof CHOICES)[number]]?: Extract<Input<'getReport'>[Name], string> };
+
+/** The server validates the values. */
 const choicesIn = (params: URLSearchParams) =>
-  Object.fromEntries([...params].filter(([name]) => ['channel', 'target', 'appendix'].includes(name)));
+  Object.fromEntries([...params].filter(([name]) => CHOICES.some((one) => one === name))) as Choices;
 
 const Pending = ({ query }: { readonly query: { readonly error: ApiError | null; refetch(): unknown } }) =>
   query.error === null ? (
@@ -71,7 +77,7 @@ function Report({ period }: { readonly period: Period }) {
   const selection = { ...inIso(period), ...(channel !== null && { channel }) };
   const about = { ...selection, ...(msp !== undefined && { organization: msp }) };
   const asked = { ...about, ...choicesIn(params), timeZone, language: currentLanguage() };
-  const report = useApi<PeriodReport>(['report', asked], () => paths.report('', asked));
+  const report = useApi(['report', asked], 'getReport', asked);
   if (report.data === undefined) {
     return <Pending query={report} />;
   }
@@ -82,11 +88,16 @@ function Report({ period }: { readonly period: Period }) {
           {reportPartsTexts.text('print')}
         </Button>
         <EvidenceButton about={about} />
-        <Button href={paths.report('.html', asked)} download>
+        <Button href={addressOf('exportReport', asked)} download>
           {text('html')}
         </Button>
         <Button
-          href={paths.tracesFile('csv', { ...selection, ...(msp && { startedBy: msp }), order: 'asc', timeZone })}
+          href={addressOf('exportTracesAsCsv', {
+            ...selection,
+            ...(msp && { startedBy: msp }),
+            order: 'asc',
+            timeZone,
+          })}
           download
         >
           {text('csv')}

@@ -5,7 +5,7 @@ import {
   type NewRule,
   type RuleList,
   type RulePreviewQuery,
-  useAddRule,
+  useRuleChange,
   useRulePreview,
 } from '../shared/api/rules.ts';
 import { useSeen } from '../shared/api/useSeen.ts';
@@ -14,10 +14,12 @@ import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { useEdits } from '../shared/parts/useEdits.ts';
 import { useNameField } from '../shared/decisions/useNameField.tsx';
+import { questionRuleTexts } from './questionTexts.ts';
 import { RuleOutcomeView } from './ruleOutcome.tsx';
+import { RuleQuestion } from './ruleQuestion.tsx';
 import { ruleTexts } from '../shared/rules/texts.ts';
 
-export type Draft = Pick<NewRule, 'search'> & Partial<NewRule>;
+export type Draft = Partial<NewRule> & { readonly search: string };
 type Threshold = NonNullable<NewRule['threshold']>;
 
 const USUAL = {
@@ -33,8 +35,28 @@ export const placeWords = ({ channel, chaincode }: NonNullable<NewRule['changes'
   chaincode: userText(chaincode),
 });
 
-export function editingOf({ id, name, search, changes, severity, threshold, from, saved }: ListedRule): Draft {
-  return { name, search, changes, severity, threshold, includesPast: from === null, replaces: id, seen: saved?.at };
+export function editingOf({
+  id,
+  name,
+  search,
+  changes,
+  question,
+  severity,
+  threshold,
+  from,
+  saved,
+}: ListedRule): Draft {
+  return {
+    name,
+    search,
+    changes,
+    question,
+    severity,
+    threshold,
+    includesPast: from === null,
+    replaces: id,
+    seen: saved?.at,
+  };
 }
 
 interface Props {
@@ -50,7 +72,7 @@ export function RuleForm({ draft, decider, onClose }: Props) {
   const [search, setSearch] = useState(draft.search);
   const [threshold, setThreshold] = useState(draft.threshold);
   const { changes } = draft;
-  const add = useAddRule();
+  const add = useRuleChange('addRule');
   const seen = useSeen(draft.seen, add.error);
   // After the person was told that the rule is gone, the form saves a new one.
   const replaces = seen === null ? undefined : draft.replaces;
@@ -127,6 +149,34 @@ export function RuleForm({ draft, decider, onClose }: Props) {
   );
 }
 
+/** The form for a rule on a question. It needs no preview, because the page Tables shows the answer. */
+export function QuestionRuleForm({ draft, decider, onClose, wasPinned }: Props & { readonly wasPinned: boolean }) {
+  const text = ruleTexts.useText();
+  const questionText = questionRuleTexts.useText();
+  const id = useId();
+  const add = useRuleChange('addRule');
+  const seen = useSeen(draft.seen, add.error);
+  const replaces = seen === null ? undefined : draft.replaces;
+  return (
+    <section className="panel pad rule-form" aria-labelledby={id}>
+      <div className="rule-head">
+        <h2 id={id} className="rule-state">
+          {text(replaces === undefined ? 'newRule' : 'editRule')}
+        </h2>
+        <Button onClick={onClose}>{text('cancel')}</Button>
+      </div>
+      <RuleQuestion question={draft.question!} />
+      {wasPinned && <Alert type="info" title={questionText('unpinned')} />}
+      <p className="muted">{questionText('explained')}</p>
+      {decider.mayDecide ? (
+        <SaveForm draft={{ ...draft, replaces, seen }} add={add} decider={decider} onClose={onClose} />
+      ) : (
+        <p className="muted">{text('onlyOperators')}</p>
+      )}
+    </section>
+  );
+}
+
 function ThresholdFields({
   value,
   onChange,
@@ -179,16 +229,25 @@ function ThresholdFields({
   );
 }
 
-function SaveForm({ draft, add, decider, onClose }: Props & { readonly add: ReturnType<typeof useAddRule> }) {
+function SaveForm({
+  draft,
+  add,
+  decider,
+  onClose,
+}: Props & { readonly add: ReturnType<typeof useRuleChange<'addRule'>> }) {
   const text = ruleTexts.useText();
   const id = useId();
+  const questionText = questionRuleTexts.useText();
   const [{ name, severity, includesPast }, edit] = useEdits({
     name: draft.name ?? '',
     severity: draft.severity ?? 'warning',
     includesPast: draft.includesPast ?? false,
   });
   const { field, by } = useNameField(decider);
-  const save = () => add.mutate({ ...draft, name, severity, includesPast, ...by }, { onSuccess: onClose });
+  // The API refuses an empty text, and a rule with a threshold or a question needs no search.
+  const search = draft.search || undefined;
+  const save = () =>
+    add.mutate({ body: { ...draft, search, name, severity, includesPast, ...by } }, { onSuccess: onClose });
   return (
     <Form layout="vertical" onFinish={save}>
       <div className="rule-fields">
@@ -217,7 +276,7 @@ function SaveForm({ draft, add, decider, onClose }: Props & { readonly add: Retu
           {text('save')}
         </Button>
         <Checkbox checked={includesPast} onChange={({ target }) => edit({ includesPast: target.checked })}>
-          {text('includesPast')}
+          {draft.question ? questionText('includesPast') : text('includesPast')}
         </Checkbox>
       </Space>
     </Form>

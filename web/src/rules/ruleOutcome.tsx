@@ -1,6 +1,7 @@
 import { Alert, Button, Space, Table, type TableColumnsType } from 'antd';
 import { useState } from 'react';
 import { formatDecimal } from '#ledger/tables/decimal.ts';
+import type { Question } from '#ledger/questions/question.ts';
 import type { RuleFinding, RuleOutcome } from '../shared/api/rules.ts';
 import { Omissions } from '../shared/contents/omissions.tsx';
 import { AcknowledgeButton } from '../shared/decisions/acknowledgeButton.tsx';
@@ -12,6 +13,8 @@ import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
 import { ParameterIssues } from '../shared/parts/states.tsx';
 import { TraceLink } from '../shared/parts/transactionCells.tsx';
 import { ruleTexts } from '../shared/rules/texts.ts';
+import { questionRuleTexts } from './questionTexts.ts';
+import { AnswerFacts, GainedRow } from './ruleQuestion.tsx';
 
 /** Further findings are shown on request. */
 const SHOWN = 5;
@@ -21,24 +24,37 @@ interface Props {
   readonly outcome: RuleOutcome;
   /** The findings of a preview cannot be acknowledged or followed up. */
   readonly isSaved: boolean;
+  readonly question?: Question | undefined;
 }
 
 /** The findings of a rule, preceded by notices about anything that limits them. */
-export function RuleOutcomeView({ outcome, isSaved }: Props) {
+export function RuleOutcomeView({ outcome, isSaved, question }: Props) {
+  const rowText = questionRuleTexts.useText();
   const text = ruleTexts.useText();
-  const { findings, total, notices, examinedFrom, unattributed, unsummed, omissions = [] } = outcome;
+  const { findings, total, notices, examinedFrom, unattributed, unsummed, omissions = [], answer } = outcome;
+  const asked = question && answer && { question, answer };
   const [showsAll, setShowsAll] = useState(false);
   const shown = showsAll ? findings : findings.slice(0, SHOWN);
   const columns: TableColumnsType<RuleFinding> = [
     {
       key: 'time',
-      title: text('time'),
+      title: asked ? rowText('noticed') : text('time'),
       width: 180,
       render: (_, { firstAt }) => <time dateTime={firstAt}>{timeOf(firstAt)}</time>,
     },
-    { key: 'who', title: text('who'), width: '28%', render: (_, { subject }) => userText(subject ?? '–') },
-    { key: 'what', title: text('what'), render: (_, finding) => <Transactions finding={finding} /> },
   ];
+  if (asked) {
+    columns.push({
+      key: 'row',
+      title: rowText('row'),
+      render: (_, { row }) => row && <GainedRow {...asked} row={row} />,
+    });
+  } else {
+    columns.push(
+      { key: 'who', title: text('who'), width: '28%', render: (_, { subject }) => userText(subject ?? '–') },
+      { key: 'what', title: text('what'), render: (_, finding) => <Transactions finding={finding} /> },
+    );
+  }
   if (findings.some(({ sum }) => sum !== undefined)) {
     columns.push({
       key: 'sum',
@@ -66,12 +82,13 @@ export function RuleOutcomeView({ outcome, isSaved }: Props) {
   return (
     <>
       {notices !== undefined && <Alert type="warning" title={<ParameterIssues issues={notices} />} />}
+      {asked && <AnswerFacts {...asked} />}
       <Omissions items={omissions} />
       {examinedFrom !== null && <Alert type="warning" title={text('incomplete', { time: timeOf(examinedFrom) })} />}
       {unattributed > 0 && <p className="muted">{text('unattributed', { count: unattributed })}</p>}
       {unsummed !== undefined && <p className="muted">{text('unsummed', { count: unsummed })}</p>}
       {findings.length > 0 && (
-        <div className="rule-findings">
+        <div className={`rule-findings${asked ? ' rule-rows' : ''}`}>
           <Table size="small" rowKey="id" columns={columns} dataSource={shown} pagination={false} />
         </div>
       )}

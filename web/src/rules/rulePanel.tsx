@@ -3,18 +3,21 @@ import { useEffect, useRef, useState } from 'react';
 import { Link } from 'react-router';
 import { formatDecimal } from '#ledger/tables/decimal.ts';
 import { statePath } from '#trace/pagePaths.ts';
-import { type ListedRule, type RuleList, useRemoveRule } from '../shared/api/rules.ts';
+import { type ListedRule, type RuleList, useRuleChange } from '../shared/api/rules.ts';
 import { useSeen } from '../shared/api/useSeen.ts';
 import { DecidedBy } from '../shared/decisions/decisionHistory.tsx';
 import { SEVERITY_SYMBOLS, severityWord } from '../shared/model/outcome.ts';
 import { parseDuration } from '../shared/model/parseQuery.ts';
 import { searchPath } from '../shared/model/paths.ts';
+import { serverText } from '../shared/model/serverText.ts';
 import { formatDuration, formatMinute } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { useNameField } from '../shared/decisions/useNameField.tsx';
+import { questionRuleTexts } from './questionTexts.ts';
 import { type Draft, editingOf, placeWords } from './ruleForm.tsx';
 import { RuleOutcomeView } from './ruleOutcome.tsx';
+import { RuleQuestion } from './ruleQuestion.tsx';
 import { ruleTexts } from '../shared/rules/texts.ts';
 
 interface Props {
@@ -25,9 +28,26 @@ interface Props {
   readonly onDraft: (draft: Draft) => void;
 }
 
+/** A rule that has failed, or that could not judge everything, must not read as one without matches. */
+function stateOf({ outcome, hasFailed }: ListedRule) {
+  if (outcome !== null && outcome.open > 0) {
+    return 'open';
+  }
+  if (outcome === null || hasFailed) {
+    return 'unknown';
+  }
+  const { total, omissions = [], answer: { cannotTell = 0, undecidedGroups = 0 } = {} } = outcome;
+  return omissions.length + cannotTell + undecidedGroups > 0
+    ? 'inconclusive'
+    : total > 0
+      ? 'allAcknowledged'
+      : 'noFindings';
+}
+
 /** A rule in words, with its findings. */
 export function RulePanel({ rule, decider, isWanted, onDraft }: Props) {
   const text = ruleTexts.useText();
+  const questionText = questionRuleTexts.useText();
   const [isRemoving, setRemoving] = useState(false);
   const panel = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -35,8 +55,8 @@ export function RulePanel({ rule, decider, isWanted, onDraft }: Props) {
       panel.current?.scrollIntoView({ block: 'nearest' });
     }
   }, [isWanted]);
-  const { id, name, search, changes, severity, threshold, from, scope, saved, outcome } = rule;
-  const copy = { search, changes, severity, threshold };
+  const { id, name, search, changes, question, severity, threshold, from, scope, saved, outcome, refusal } = rule;
+  const copy = { search, changes, question, severity, threshold };
   const matchesPath = changes ? statePath(changes, { view: 'changes', q: search }) : searchPath(search);
   const mayChange = decider.mayDecide && saved !== null;
   const limits = [...(scope.organizations ?? []), ...(scope.channels ?? [])].join(', ');
@@ -47,13 +67,7 @@ export function RulePanel({ rule, decider, isWanted, onDraft }: Props) {
         <Tag>
           <span aria-hidden="true">{SEVERITY_SYMBOLS[severity]}</span> {severityWord(severity)}
         </Tag>
-        <b className="rule-state">
-          {outcome === null
-            ? text('unknown')
-            : outcome.open > 0
-              ? text('open', { count: outcome.open })
-              : text(outcome.total > 0 ? 'allAcknowledged' : 'noFindings')}
-        </b>
+        <b className="rule-state">{text(stateOf(rule), { count: outcome?.open ?? 0 })}</b>
         {mayChange && (
           <Button size="small" onClick={() => onDraft(editingOf(rule))}>
             {text('edit')}
@@ -68,18 +82,22 @@ export function RulePanel({ rule, decider, isWanted, onDraft }: Props) {
           </Button>
         )}
       </div>
-      <p>
-        {threshold === undefined
-          ? text('eachMatch')
-          : text(threshold.sum === undefined ? 'threshold' : 'sumThreshold', {
-              field: userText(threshold.sum ?? ''),
-              amount: formatDecimal(String(threshold.moreThan)),
-              count: threshold.moreThan,
-              per: text(threshold.per),
-              within: formatDuration(parseDuration(threshold.within)),
-            })}{' '}
-        <Link to={matchesPath}>{search === '' ? text('anyTransaction') : <code>{userText(search)}</code>}</Link>
-      </p>
+      {question !== undefined ? (
+        <RuleQuestion question={question} />
+      ) : (
+        <p>
+          {threshold === undefined
+            ? text('eachMatch')
+            : text(threshold.sum === undefined ? 'threshold' : 'sumThreshold', {
+                field: userText(threshold.sum ?? ''),
+                amount: formatDecimal(String(threshold.moreThan)),
+                count: threshold.moreThan,
+                per: text(threshold.per),
+                within: formatDuration(parseDuration(threshold.within)),
+              })}{' '}
+          <Link to={matchesPath}>{search === '' ? text('anyTransaction') : <code>{userText(search)}</code>}</Link>
+        </p>
+      )}
       <p className="muted rule-facts">
         {saved === null ? (
           <span>{text('ofFile')}</span>
@@ -93,8 +111,14 @@ export function RulePanel({ rule, decider, isWanted, onDraft }: Props) {
         {limits !== '' && <span>{text('limited', { limits: userText(limits) })}</span>}
         <span className="mono">{id}</span>
       </p>
-      {rule.hasFailed && <Alert type="error" title={text('failed')} />}
-      {outcome !== null && <RuleOutcomeView outcome={outcome} isSaved />}
+      {rule.hasFailed && (
+        <Alert
+          type="error"
+          title={question ? questionText('refused') : text('failed')}
+          description={refusal && serverText(refusal.message, refusal.translations).text}
+        />
+      )}
+      {outcome !== null && <RuleOutcomeView outcome={outcome} question={question} isSaved />}
       {isRemoving && <RemoveDialog rule={rule} decider={decider} onClose={() => setRemoving(false)} />}
     </article>
   );
@@ -103,7 +127,7 @@ export function RulePanel({ rule, decider, isWanted, onDraft }: Props) {
 function RemoveDialog({ rule, decider, onClose }: Pick<Props, 'rule' | 'decider'> & { readonly onClose: () => void }) {
   const text = ruleTexts.useText();
   const { field, by } = useNameField(decider);
-  const remove = useRemoveRule();
+  const remove = useRuleChange('removeRule');
   const seen = useSeen(rule.saved?.at, remove.error);
   return (
     <Modal
@@ -113,7 +137,7 @@ function RemoveDialog({ rule, decider, onClose }: Pick<Props, 'rule' | 'decider'
       okText={text('remove')}
       cancelText={text('cancel')}
       okButtonProps={{ disabled: by === null, loading: remove.isPending }}
-      onOk={() => remove.mutate({ id: rule.id, seen, ...by }, { onSuccess: onClose })}
+      onOk={() => remove.mutate({ body: { id: rule.id, seen, ...by } }, { onSuccess: onClose })}
       onCancel={onClose}
     >
       <Form layout="vertical">{field}</Form>

@@ -2,33 +2,42 @@ import { Button } from 'antd';
 import { useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { useRules } from '../shared/api/rules.ts';
+import { ErrorAlert } from '../shared/parts/errorAlert.tsx';
 import { QueryError } from '../shared/parts/inlineError.tsx';
 import { PendingPage } from '../shared/parts/states.tsx';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
-import { type Draft, editingOf, RuleForm } from './ruleForm.tsx';
+import { questionRuleTexts } from './questionTexts.ts';
+import { type Draft, editingOf, QuestionRuleForm, RuleForm } from './ruleForm.tsx';
 import { RulePanel } from './rulePanel.tsx';
+import { ruleQuestionOf } from './ruleQuestion.tsx';
 import './rules.css';
 import { ruleTexts } from '../shared/rules/texts.ts';
 
-/** `/rules?rule=ID`, or `/rules?search=…&changes=CHAINCODE&channel=…` for a new one: custom rules with their findings. */
+/** `/rules?rule=ID`, or for a new one `/rules?search=…&changes=CHAINCODE&channel=…` or `/rules?question=…`: custom rules with their findings. */
 export function RulesPage() {
   const text = ruleTexts.useText();
+  const questionText = questionRuleTexts.useText();
   const [params] = useSearchParams();
   const put = usePutAddress();
   const list = useRules();
   const [search, chaincode, channel] = [params.get('search'), params.get('changes'), params.get('channel')];
   const changes = chaincode && channel ? { changes: { channel, chaincode } } : {};
-  const [draft, setDraft] = useState<Draft | null>(search === null ? null : { search, ...changes });
+  const written = params.get('question');
+  const asked = written === null ? null : ruleQuestionOf(written);
+  const [draft, setDraft] = useState<Draft | null>(
+    asked ? { search: '', question: asked.question } : search === null ? null : { search, ...changes },
+  );
   usePageTitle(text('pageTitle'));
   if (list.data === undefined) {
     return <PendingPage query={list} paragraph={{ rows: 6 }} />;
   }
   const { items, decider } = list.data;
   const edited = items.find(({ id }) => id === draft?.replaces);
+  const form = draft && { draft: edited === undefined ? draft : editingOf(edited), decider };
   const close = () => {
     setDraft(null);
-    put({ search: null, changes: null, channel: null });
+    put({ search: null, changes: null, channel: null, question: null });
   };
   const open = (rule: Draft) => {
     setDraft(rule);
@@ -46,14 +55,18 @@ export function RulesPage() {
         )}
       </div>
       <QueryError query={list} />
-      {draft !== null && (
-        <RuleForm
-          key={JSON.stringify(draft)}
-          draft={edited === undefined ? draft : editingOf(edited)}
-          decider={decider}
-          onClose={close}
-        />
-      )}
+      {written !== null && asked === null && <ErrorAlert>{questionText('unreadable')}</ErrorAlert>}
+      {form !== null &&
+        (form.draft.question === undefined ? (
+          <RuleForm key={JSON.stringify(draft)} {...form} onClose={close} />
+        ) : (
+          <QuestionRuleForm
+            key={JSON.stringify(draft)}
+            {...form}
+            wasPinned={asked?.wasPinned === true && edited === undefined}
+            onClose={close}
+          />
+        ))}
       {items.length === 0 && draft === null && <p className="panel pad">{text('none')}</p>}
       {items.map((rule) => (
         <RulePanel

@@ -6,7 +6,7 @@ import { useChannels } from '../shared/api/channels.ts';
 import { useKeys } from '../shared/api/keys.ts';
 import { usePrivateKeys } from '../shared/api/usePrivateKeys.ts';
 import { useNodes } from '../shared/api/monitoring.ts';
-import type { TraceListQuery, TraceSummary } from '../shared/api/types.ts';
+import type { TraceConditions, TraceSummary } from '../shared/api/types.ts';
 import { commonName, shortTxId } from '../shared/model/names.ts';
 import { parseQuery } from '../shared/model/parseQuery.ts';
 import { blockPath, keyPath, keysPath, searchPath } from '../shared/model/paths.ts';
@@ -27,7 +27,7 @@ interface Choice {
   readonly to: string;
   readonly label: string;
   /** The search whose matches are counted. */
-  readonly counted?: TraceListQuery;
+  readonly counted?: TraceConditions;
 }
 
 interface Props {
@@ -151,7 +151,7 @@ function useKeyChoices(text: string, rows: readonly TraceSummary[]): readonly Ch
   return [...ofNamed, ...ofPrivate];
 }
 
-function Count({ of }: { readonly of: TraceListQuery }) {
+function Count({ of }: { readonly of: TraceConditions }) {
   const total = useTotal(of).data;
   return total === undefined ? null : ` (${total.isExact ? '' : '> '}${total.count.toLocaleString('en')})`;
 }

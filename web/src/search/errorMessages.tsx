@@ -1,5 +1,3 @@
-import { paths } from '../shared/api/client.ts';
-import type { ErrorMessageList } from '../shared/api/types.ts';
 import { useApi } from '../shared/api/useApi.ts';
 import { parseQuery } from '../shared/model/parseQuery.ts';
 import { formatDateTime } from '../shared/model/time.ts';
@@ -16,9 +14,7 @@ export function ErrorMessages({ text }: { readonly text: string }) {
   const { text: wanted = '', ...filters } = parseQuery(text).filter;
   const isAsked =
     wanted.length >= MIN_TEXT_LENGTH && wanted.length <= MAX_TEXT_LENGTH && Object.keys(filters).length === 0;
-  const { data } = useApi<ErrorMessageList>(['errorMessages', wanted], () => paths.errorMessages(wanted), {
-    enabled: isAsked,
-  });
+  const { data } = useApi(['errorMessages', wanted], 'searchErrorMessages', { text: wanted }, { enabled: isAsked });
   if (data === undefined || data.searched === 0) {
     return null;
   }

@@ -2,7 +2,7 @@ import { Fragment } from 'react';
 import type { ColumnCell } from '#ledger/tables/sumAnswers.ts';
 import { omittedMark } from '#ledger/tables/sumsText.ts';
 import { useWording } from '../shared/i18n/i18n.ts';
-import { FieldValueView } from '../shared/sums/fieldValueView.tsx';
+import { FieldValueView } from './fieldValueView.tsx';
 
 const SHOWN = 3;
 

@@ -1,32 +1,31 @@
 import { Select } from 'antd';
 import { useState } from 'react';
 import { SUMMARY_FIELDS } from '#ledger/tables/transactionFields.ts';
-import type { FieldList } from '../../../server/sums/schemas.ts';
-import { paths } from '../shared/api/client.ts';
-import type { TraceListQuery } from '../shared/api/types.ts';
+import type { TraceConditions } from '../shared/api/types.ts';
 import { useApi } from '../shared/api/useApi.ts';
 import { userText } from '../shared/model/userText.ts';
 import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { useSession } from '../shared/session/useSession.ts';
-import { sumTexts } from '../shared/sums/texts.ts';
+import { sumTexts } from './sumTexts.ts';
 import { type FieldChoice, isGrouped } from './useFieldChoice.ts';
 
 interface Props {
   readonly choice: FieldChoice;
   /** Null while the search is loading or has failed. */
-  readonly conditions: TraceListQuery | null;
+  readonly conditions: TraceConditions | null;
 }
 
-/** Chooses columns, groups and a sum. It offers the fields of the newest matches, and accepts any other name. */
+/** Chooses columns, groups, and a sum, which leads to the page Tables. It offers the fields of the newest matches, and accepts any other name. */
 export function FieldChoices({ choice, conditions }: Props) {
   const text = sumTexts.useText();
   const put = usePutAddress('push');
   const mayRead = useSession().data?.contents === true;
   const [opened, setOpened] = useState<keyof FieldChoice | null>(null);
-  const path = paths.ofSearch('fields', conditions ?? {});
   // The fields are loaded only on demand, because reading contents enters the audit trail.
-  const fields = useApi<FieldList>(['fields', path], () => path, { enabled: mayRead && opened !== null });
+  const fields = useApi(['fields', conditions], 'listFields', conditions ?? {}, {
+    enabled: mayRead && opened !== null,
+  });
   const items = fields.data?.items ?? [];
   const all = [...items.map(({ name }) => name), ...SUMMARY_FIELDS.keys()];
   const select = (name: keyof FieldChoice, offered: readonly string[]) => (
@@ -50,7 +49,7 @@ export function FieldChoices({ choice, conditions }: Props) {
   return (
     <div className="field-choices">
       {(mayRead || choice.column.length > 0) && !isGrouped(choice) && select('column', all)}
-      {select('groupBy', all)}
+      {select('groupBy', [...SUMMARY_FIELDS.keys()])}
       {mayRead &&
         select(
           'sum',

@@ -1,10 +1,9 @@
 import { Skeleton } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
-import type { HashUses as Answer } from '#ledger/tables/hashAnswers.ts';
 import { HASH_TEXTS, hashUsesText } from '#ledger/tables/hashText.ts';
 import { renderIn } from '#trace/texts/render.ts';
-import { paths, tracePath } from '../shared/api/client.ts';
+import { tracePath } from '../shared/api/client.ts';
 import { useApi } from '../shared/api/useApi.ts';
 import { Omissions } from '../shared/contents/omissions.tsx';
 import { useWording } from '../shared/i18n/i18n.ts';
@@ -34,8 +33,8 @@ const COLUMNS = [
 export function useHashUses(hash: string | null) {
   const isAllowed = useSession().data?.contents;
   const [thorough, setThorough] = useState<string | null>(null);
-  const path = paths.ofSearch('hash-uses', { hash, all: thorough === hash ? 'true' : null });
-  const query = useApi<Answer>(['hashUses', path], () => path, { enabled: hash !== null && isAllowed === true });
+  const input = { hash: hash ?? '', all: thorough === hash || null };
+  const query = useApi(['hashUses', input], 'findHashUses', input, { enabled: hash !== null && isAllowed === true });
   return { query, isAllowed, searchAll: () => setThorough(hash) };
 }
 

@@ -9,6 +9,8 @@ import { formatDateTime, formatDuration, formatWhen } from '../shared/model/time
 import { userText } from '../shared/model/userText.ts';
 import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
 import { Called, Creator } from '../shared/parts/transactionCells.tsx';
+import { MatchCell } from './cases/matchCell.tsx';
+import { caseTexts } from './cases/texts.ts';
 import { FieldCell } from './fieldCell.tsx';
 import { rowKey } from './model/live.ts';
 import { stageBarOf } from './model/stageBar.ts';
@@ -20,9 +22,22 @@ export interface AddedColumns {
   readonly fields: readonly string[];
   /** By the key of the row, then by field. */
   readonly cells: ReadonlyMap<string, Readonly<Record<string, ColumnCell>> | undefined>;
+  /** Where the words of the search occur, by the key of the row. Without any, there is no such column. */
+  readonly matches: ReadonlyMap<string, TraceSummary['matches']>;
 }
 
-export const ADDED_WIDTH = 160;
+const ADDED_WIDTH = 160;
+const STAGES_WIDTH = 138;
+const PEERS_WIDTH = 62;
+const MATCH_WIDTH = STAGES_WIDTH + PEERS_WIDTH;
+/** The sum of the usual columns, which fits a window of 1280 pixels. */
+const USUAL_WIDTH = 1236;
+
+/** In a window without room for one more column, what matched takes the place of the stages and the peers. */
+export function fittingColumns(context: RowContext, width: number): TableColumnType<TraceSummary>[] {
+  const isTight = context.added.matches.size > 0 && width < USUAL_WIDTH + MATCH_WIDTH;
+  return wideColumns(context).filter(({ key }) => !isTight || (key !== 'stages' && key !== 'peers'));
+}
 
 /** The context that the cells of all rows share. */
 export interface RowContext {
@@ -39,14 +54,14 @@ export const linkOf = (row: TraceSummary): string =>
 
 const { text } = searchTexts;
 
-/** The widths fit a window of 1280 pixels. */
-export function wideColumns({ now, scaleUs, names, added }: RowContext): TableColumnType<TraceSummary>[] {
+function wideColumns({ now, scaleUs, names, added }: RowContext): TableColumnType<TraceSummary>[] {
   return [
     { title: text('result'), key: 'outcome', width: 220, render: (_, row) => <OutcomeTag of={row} /> },
     { title: text('when'), key: 'startedAt', width: 124, render: (_, row) => <When row={row} now={now} /> },
     { title: text('transaction'), key: 'tx', width: 114, render: (_, row) => <TxLink row={row} /> },
     { title: text('called'), key: 'chaincode', width: 166, render: (_, row) => <Called row={row} /> },
     { title: text('who'), key: 'who', width: 110, render: (_, row) => <Creator row={row} names={names} /> },
+    ...(added.matches.size === 0 ? [] : [matchColumn(added)]),
     ...added.fields.map(
       (name): TableColumnType<TraceSummary> => ({
         title: userText(name),
@@ -75,14 +90,22 @@ export function wideColumns({ now, scaleUs, names, added }: RowContext): TableCo
     {
       title: text('stages', { scale: formatDuration(scaleUs) }),
       key: 'stages',
-      width: 138,
+      className: 'stages-column',
+      width: STAGES_WIDTH,
       render: (_, row) => <StageBarView bar={stageBarOf(row, scaleUs)} />,
     },
     { title: text('took'), key: 'durationUs', width: 80, align: 'right', render: (_, row) => <Took row={row} /> },
-    { title: text('peers'), key: 'peers', width: 62, align: 'right', render: (_, row) => <Peers row={row} /> },
+    { title: text('peers'), key: 'peers', width: PEERS_WIDTH, align: 'right', render: (_, row) => <Peers row={row} /> },
     { title: text('findings'), key: 'findings', width: 146, render: (_, row) => <Findings row={row} /> },
   ];
 }
+
+const matchColumn = ({ matches }: AddedColumns): TableColumnType<TraceSummary> => ({
+  title: caseTexts.text('matched'),
+  key: 'matched',
+  width: MATCH_WIDTH,
+  render: (_, row) => <MatchCell matches={matches.get(rowKey(row))} code={row.code} />,
+});
 
 /** One column for a phone. */
 export function narrowColumns({ now, names, added }: RowContext): TableColumnType<TraceSummary>[] {
@@ -101,6 +124,7 @@ export function narrowColumns({ now, names, added }: RowContext): TableColumnTyp
           <span>
             <TxLink row={row} /> {row.findings.length > 0 && <Findings row={row} />}
           </span>
+          {added.matches.has(rowKey(row)) && <MatchCell matches={added.matches.get(rowKey(row))} code={row.code} />}
           {added.fields.map((name) => (
             <span key={name}>
               <span className="muted">{userText(name)}</span> <FieldCell cell={added.cells.get(rowKey(row))?.[name]} />

@@ -1,8 +1,8 @@
 import { Button } from 'antd';
 import { Link } from 'react-router';
 import type { MAX_COUNTED } from '../../../server/traces/schemas.ts';
-import { paths } from '../shared/api/client.ts';
-import type { TraceListQuery } from '../shared/api/types.ts';
+import { addressOf } from '../shared/api/client.ts';
+import type { TraceConditions } from '../shared/api/types.ts';
 import { latencyPath, newRulePath } from '../shared/model/paths.ts';
 import { withToken } from '../shared/model/query.ts';
 import { timeZone } from '../shared/model/timeZone.ts';
@@ -18,7 +18,7 @@ interface Props {
   /** As in the search box. */
   readonly search: string;
   /** The listed query, with absolute times. */
-  readonly conditions: TraceListQuery;
+  readonly conditions: TraceConditions;
   /** The added columns, which the files have too. */
   readonly column: readonly string[];
   readonly sorting: Sorting;
@@ -55,14 +55,19 @@ export function ResultsHead({ search, conditions, column, sorting, listed, added
       {mayOperate && timeless !== '' && <Link to={newRulePath(timeless)}>{text('saveAsRule')}</Link>}
       <span className="downloads">
         {isPurge === true && (
-          <Button href={paths.purgesCsv(others)} download title={text('purgesHint')}>
+          <Button href={addressOf('exportPurges', others)} download title={text('purgesHint')}>
             {text('purges')}
           </Button>
         )}
         {(['csv', 'ndjson'] as const).map((format) => (
           <Button
             key={format}
-            href={paths.tracesFile(format, { ...conditions, ...sorting, column, timeZone: timeZone() })}
+            href={addressOf(format === 'csv' ? 'exportTracesAsCsv' : 'exportTracesAsNdjson', {
+              ...conditions,
+              ...sorting,
+              column,
+              timeZone: timeZone(),
+            })}
             download
             title={text(`${format}Hint`)}
           >

@@ -7,7 +7,7 @@ import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { useWidth } from '../shared/parts/useWidth.ts';
 import { rowKey } from './model/live.ts';
 import { commonScale } from './model/stageBar.ts';
-import { ADDED_WIDTH, type AddedColumns, linkOf, narrowColumns, wideColumns } from './resultColumns.tsx';
+import { type AddedColumns, fittingColumns, linkOf, narrowColumns } from './resultColumns.tsx';
 import { searchTexts } from './texts.ts';
 
 export interface Sorting {
@@ -35,8 +35,6 @@ const HEADER = 44;
 const NEAR_END = 600;
 /** Below this width in pixels, rows are shown as cards. */
 const NARROW = 700;
-/** The sum of the columns. */
-const MIN_WIDTH = 1236;
 export const SORTS = ['startedAt', 'durationUs', 'block'] as const;
 
 /** The list's scroll offset in pixels for each browser history entry, so that Back restores the position. */
@@ -87,7 +85,7 @@ export function ResultsTable({
   const context = { now, scaleUs: scale, names, added };
   const columns = isNarrow
     ? narrowColumns(context)
-    : wideColumns(context).map((column) => Object.assign(column, sorterOf(column.key, sorting)));
+    : fittingColumns(context, width).map((column) => Object.assign(column, sorterOf(column.key, sorting)));
 
   const scrolled = (event: UIEvent<HTMLElement>) => {
     const { scrollTop, scrollHeight, clientHeight } = event.currentTarget;
@@ -108,7 +106,10 @@ export function ResultsTable({
         pagination={false}
         showHeader={!isNarrow}
         scroll={{
-          x: isNarrow ? width : Math.max(width, MIN_WIDTH + added.fields.length * ADDED_WIDTH),
+          x: Math.max(
+            width,
+            columns.reduce((all, column) => all + Number(column.width ?? 0), 0),
+          ),
           y: size.height,
         }}
         showSorterTooltip={false}

@@ -1,15 +1,15 @@
 import { useState } from 'react';
 import { Link } from 'react-router';
 import { searchPath } from '../shared/model/paths.ts';
+import { readSaved, writeSaved } from '../shared/model/saved.ts';
 import { userText } from '../shared/model/userText.ts';
 import { LinkButton } from '../shared/parts/linkButton.tsx';
-import { readSaved, writeSaved } from './model/saved.ts';
 import { searchTexts } from './texts.ts';
 
 /** Searches kept in this browser, with a button to keep or remove the current one. */
 export function SavedSearches({ current }: { readonly current: string }) {
   const text = searchTexts.useText();
-  const [saved, setSaved] = useState(readSaved);
+  const [saved, setSaved] = useState(() => readSaved());
   const isSaved = saved.includes(current);
   const put = (searches: readonly string[]) => setSaved(writeSaved(searches));
   return (

@@ -1,8 +1,16 @@
 import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useEffect, useEffectEvent } from 'react';
 import { useChannels } from '../shared/api/channels.ts';
-import { ApiError, getJson, paths } from '../shared/api/client.ts';
-import type { Block, BlockList, Explanation, TraceList, TraceListQuery, TraceSummary } from '../shared/api/types.ts';
+import { addressOf, ApiError, ask } from '../shared/api/client.ts';
+import { traceRef } from '../shared/api/inputs.ts';
+import type {
+  Block,
+  BlockList,
+  TraceConditions,
+  TraceList,
+  TraceListQuery,
+  TraceSummary,
+} from '../shared/api/types.ts';
 import { fitForAddress } from '#trace/texts/errorExcerpt.ts';
 import { mayBeError } from './model/errorText.ts';
 
@@ -20,7 +28,7 @@ export function useTraces(key: readonly unknown[] | null, makeQuery: () => Trace
     queryKey: ['traces', ...(key ?? [])],
     enabled: key !== null,
     initialPageParam: null,
-    queryFn: ({ pageParam, signal }) => getJson<TraceList>(paths.traces(pageParam ?? firstPage()), signal),
+    queryFn: ({ pageParam, signal }) => ask('searchTraces', pageParam ?? firstPage(), signal),
     getNextPageParam: (last, _pages, lastParam) =>
       last.next === null
         ? undefined
@@ -31,20 +39,20 @@ export function useTraces(key: readonly unknown[] | null, makeQuery: () => Trace
 
 /** The query that explains a search text as an error. It is disabled unless the text may be an error message. */
 export function explanationQuery(text: string) {
-  const path = paths.explain(fitForAddress(text));
+  const input = { text: fitForAddress(text) };
   return {
-    queryKey: ['explanation', path],
-    queryFn: ({ signal }: { readonly signal: AbortSignal }) => getJson<Explanation>(path, signal),
+    queryKey: ['explanation', input],
+    queryFn: ({ signal }: { readonly signal: AbortSignal }) => ask('explainError', input, signal),
     enabled: mayBeError(text),
   };
 }
 
 /** The number of matching transactions on all pages. */
-export function useTotal(conditions: TraceListQuery) {
-  const path = paths.traces({ ...conditions, limit: 1, count: true, partial: true });
+export function useTotal(conditions: TraceConditions) {
+  const input = { ...conditions, limit: 1, count: true, partial: true };
   return useQuery<TraceList['total'], ApiError>({
-    queryKey: ['total', path],
-    queryFn: async ({ signal }) => (await getJson<TraceList>(path, signal)).total,
+    queryKey: ['total', input],
+    queryFn: async ({ signal }) => (await ask('searchTraces', input, signal)).total,
     placeholderData: keepPreviousData,
   });
 }
@@ -60,7 +68,7 @@ export function useBlocksWithHash(hash: string | null, isThorough: boolean) {
       for (const channel of channels) {
         let cursor: string | null = null;
         do {
-          const { items, next }: BlockList = await getJson(paths.blocksWithHash(channel, hash!, cursor), signal);
+          const { items, next }: BlockList = await ask('listBlocks', { channel, hash: hash!, cursor }, signal);
           if (items.length > 0) {
             return { items, hasOlder: false };
           }
@@ -76,7 +84,7 @@ export function useBlocksWithHash(hash: string | null, isThorough: boolean) {
 /** Whether there is a transaction with this ID, or an error that its page explains. */
 export async function isTransaction(txId: string): Promise<boolean> {
   try {
-    await getJson(paths.trace(txId));
+    await ask('getTrace', traceRef(txId));
     return true;
   } catch (error) {
     return !(error instanceof ApiError && error.status === 404);
@@ -90,20 +98,24 @@ export async function isTransaction(txId: string): Promise<boolean> {
  * @param onRows receives the rows, and whether these are all recent matching rows
  */
 export function useMissedRows(
-  conditions: TraceListQuery | null,
+  conditions: TraceConditions | null,
   onRows: (newest: readonly TraceSummary[], isAll: boolean) => void,
 ): void {
   const told = useEffectEvent(onRows);
-  const path = conditions === null ? null : paths.traces({ ...conditions, limit: PAGE, partial: true });
+  const load = useEffectEvent((signal: AbortSignal) =>
+    ask('searchTraces', { ...conditions, limit: PAGE, partial: true }, signal),
+  );
+  // Unlike the object, the address stays equal from one rendering to the next.
+  const address = conditions && addressOf('searchTraces', conditions);
   useEffect(() => {
-    if (path === null) {
+    if (address === null) {
       return undefined;
     }
     const left = new AbortController();
-    void getJson<TraceList>(path, left.signal)
+    void load(left.signal)
       .then(({ items, next, searchedTo }) => told(items, next === null || searchedTo !== undefined))
       // The error is ignored here, because the list itself shows it.
       .catch(() => undefined);
     return () => left.abort();
-  }, [path]);
+  }, [address]);
 }

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
-import { getJson, paths } from '../shared/api/client.ts';
-import type { Trace, TraceSummary } from '../shared/api/types.ts';
+import { ask } from '../shared/api/client.ts';
+import { traceRef } from '../shared/api/inputs.ts';
+import type { TraceSummary } from '../shared/api/types.ts';
 import { keysWithAttribute, type RecordKey } from './model/recordKeys.ts';
 
 /** This many transactions are read from each end of the list. The earliest one often created the record. */
@@ -20,7 +21,7 @@ export function useRecordsNamed(name: string | null, rows: readonly TraceSummary
     gcTime: 0,
     retry: false,
     queryFn: async ({ signal }) => {
-      const traces = sample.map(({ txId, channel }) => getJson<Trace>(paths.trace(txId, channel), signal));
+      const traces = sample.map(({ txId, channel }) => ask('getTrace', traceRef(txId, channel), signal));
       return keysWithAttribute(name ?? '', await Promise.all(traces));
     },
   });

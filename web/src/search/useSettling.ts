@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { backoffDelay } from '#base/backoff.ts';
-import { getJson, paths } from '../shared/api/client.ts';
-import type { TraceList, TraceSummary } from '../shared/api/types.ts';
+import { ask } from '../shared/api/client.ts';
+import type { TraceSummary } from '../shared/api/types.ts';
 import { settlingRange } from './model/live.ts';
 
 /** Milliseconds after a row's settling time in which the live stream may still update it. */
@@ -35,7 +35,7 @@ export function useSettling(rows: readonly TraceSummary[], onTraces: (rows: read
       if (range !== null) {
         // Oldest first, because they have waited longest.
         const query = { ...range, sort: 'startedAt', order: 'asc', limit: PAGE_SIZE } as const;
-        const list = await getJson<TraceList>(paths.traces(query), left.signal).catch(() => null);
+        const list = await ask('searchTraces', query, left.signal).catch(() => null);
         if (list !== null && !left.signal.aborted) {
           told(list.items);
         }

@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query';
 import { Button } from 'antd';
 import { useEffect, useRef, useState } from 'react';
-import { type ApiError, changeJson, paths } from '../shared/api/client.ts';
+import { type ApiError, ask } from '../shared/api/client.ts';
 import type { Session } from '../shared/api/types.ts';
 import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { AccountError } from '../shared/session/accountError.tsx';
@@ -30,8 +30,8 @@ export function PasswordForm({ code, onSignedIn }: Props) {
     {
       mutationFn: () =>
         isNew
-          ? changeJson<Session>('POST', paths.firstAccount(), { code, name: name.trim(), password })
-          : changeJson<Session>('POST', paths.session(), { name: name.trim(), password }),
+          ? ask('createFirstAccount', { body: { code, name: name.trim(), password } })
+          : ask('signIn', { body: { name: name.trim(), password } }),
       onSuccess: onSignedIn,
     },
     serverQueries,

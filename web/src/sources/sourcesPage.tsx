@@ -1,5 +1,4 @@
-import type { Coverage, NodeSources, SourceList } from '../../../server/sources/schemas.ts';
-import { paths } from '../shared/api/client.ts';
+import type { Coverage, NodeSources } from '../../../server/sources/schemas.ts';
 import { useApi } from '../shared/api/useApi.ts';
 import { serverText } from '../shared/model/serverText.ts';
 import { formatWhen } from '../shared/model/time.ts';
@@ -24,7 +23,7 @@ const REFETCH_MS = 5000;
 export function SourcesPage() {
   const text = sourcesTexts.useText();
   const now = useNow(60_000);
-  const { data, error, refetch } = useApi<SourceList>(['sources'], paths.sources, { refetchInterval: REFETCH_MS });
+  const { data, error, refetch } = useApi(['sources'], 'listSources', {}, { refetchInterval: REFETCH_MS });
   usePageTitle(`FTL: ${text('title')}`);
   if (data === undefined) {
     return <PendingPage query={{ error, refetch }} paragraph={{ rows: 8 }} />;

@@ -4,7 +4,7 @@ import { type CSSProperties, useContext, useState } from 'react';
 import type { StoredRecord } from '../shared/api/types.ts';
 import { formatClock } from '../shared/model/time.ts';
 import { ErrorNotice } from '../shared/parts/states.tsx';
-import { OpenedFile } from './file/openedFile.ts';
+import { OpenedFile } from '../shared/traceFile/openedFile.ts';
 import { recordLine } from './model/recordLine.ts';
 import { edgesOfRecord, nextEdgeOfRecord } from './model/selection.ts';
 import { traceTexts } from './texts.ts';

@@ -21,7 +21,7 @@ import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
 import { Popup } from '../shared/parts/popup.tsx';
 import { useNodeNames } from '../shared/parts/useNodeNames.ts';
 import { TraceTransfers } from './contents/traceTransfers.tsx';
-import { OpenedFile } from './file/openedFile.ts';
+import { OpenedFile } from '../shared/traceFile/openedFile.ts';
 import { policyLook } from './model/policy.ts';
 import { conclusionOf, namesOf } from './model/sentences.ts';
 import { sentenceTexts } from './model/sentenceTexts.ts';

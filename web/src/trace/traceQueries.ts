@@ -1,14 +1,15 @@
 import { type QueryFilters, queryOptions, useQueries, useQueryClient } from '@tanstack/react-query';
 import { useContext, useEffect, useEffectEvent } from 'react';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
-import type { NodeMetrics, RecordList, SpanList, Trace } from '../shared/api/types.ts';
+import { type ApiError, ask } from '../shared/api/client.ts';
+import { isoRange, nodeParams, traceRef } from '../shared/api/inputs.ts';
+import type { NodeMetrics, Trace } from '../shared/api/types.ts';
 import { useApi } from '../shared/api/useApi.ts';
 import { liveStream } from '../shared/live/liveStream.ts';
 import { metaOf } from '../shared/live/liveUpdates.tsx';
 import { useTraceEvents } from '../shared/live/useTraceEvents.ts';
 import type { TimeWindow } from '../shared/model/range.ts';
 import { AreLinked } from '../shared/parts/nodeLink.tsx';
-import { OpenedFile } from './file/openedFile.ts';
+import { OpenedFile } from '../shared/traceFile/openedFile.ts';
 
 /** Milliseconds after its settling time at which a trace is refetched, and the delay before further attempts while it has not settled. */
 const SETTLED_MS = 500;
@@ -23,7 +24,7 @@ const MIN_PREFIX_LENGTH = 4;
 
 /** Refetched when the stream reports a change, and when its settling time is over. */
 export function useTrace(txId: string, channel: string | undefined, exact: boolean) {
-  return useApi<Trace>(['trace', channel ?? null, txId, exact], () => paths.trace(txId, channel, exact), {
+  return useApi(['trace', channel ?? null, txId, exact], 'getTrace', traceRef(txId, channel, exact), {
     gcTime: KEPT_MS,
     refetchInterval: ({ state: { data } }) => {
       if (data === undefined || data.settlesAt === null) {
@@ -80,9 +81,10 @@ function useLateCauses(txId: string): void {
 /** Loads the records of a trace, from the file if the trace came from a file. */
 export function useRecords(trace: Pick<Trace, 'channel' | 'txId' | 'txIdPrefix'>, enabled: boolean) {
   const file = useContext(OpenedFile);
-  const stored = useApi<RecordList>(
+  const stored = useApi(
     ['records', trace.channel, trace.txId],
-    () => paths.records(trace.txId, trace.channel, trace.txIdPrefix === trace.txId),
+    'listRecords',
+    traceRef(trace.txId, trace.channel, trace.txIdPrefix === trace.txId),
     { enabled: enabled && file === null, gcTime: KEPT_MS },
   );
   return file === null ? stored : { ...stored, ...IN_FILE, data: { items: [...(file.records ?? [])] } };
@@ -92,9 +94,10 @@ const IN_FILE = { status: 'success', isPending: false, isError: false, isSuccess
 /** Loads the applications' spans of the transaction, from the file if the trace came from a file. */
 export function useSpans(trace: Pick<Trace, 'channel' | 'txId' | 'txIdPrefix' | 'startedAt'>) {
   const file = useContext(OpenedFile);
-  const stored = useApi<SpanList>(
+  const stored = useApi(
     ['spans', trace.channel, trace.txId],
-    () => paths.spans(trace.txId, trace.channel, trace.txIdPrefix === trace.txId),
+    'listSpans',
+    traceRef(trace.txId, trace.channel, trace.txIdPrefix === trace.txId),
     {
       enabled: file === null,
       gcTime: KEPT_MS,
@@ -107,9 +110,10 @@ export function useSpans(trace: Pick<Trace, 'channel' | 'txId' | 'txIdPrefix' | 
 /** Number of transactions in the block; undefined while unknown. */
 export function useBlockSize(channel: string, number: number | undefined): number | undefined {
   const linked = useContext(AreLinked);
-  const { data } = useApi<{ txCount: number | null }>(
+  const { data } = useApi(
     ['block', channel, number],
-    () => paths.block(channel, number ?? 0),
+    'getBlock',
+    { channel, number: number ?? 0 },
     { enabled: number !== undefined && linked, staleTime: Infinity },
   );
   return data?.txCount ?? undefined;
@@ -122,7 +126,7 @@ export function useMetricsOf(ids: readonly string[], window: TimeWindow) {
     queries: ids.map((id) =>
       queryOptions<NodeMetrics, ApiError>({
         queryKey: ['metrics', id, `${window.from} ${window.to}`],
-        queryFn: ({ signal }) => getJson<NodeMetrics>(paths.nodeMetrics(id, window), signal),
+        queryFn: ({ signal }) => ask('getNodeMetrics', { ...nodeParams(id), ...isoRange(window) }, signal),
         retry: false,
         meta,
       }),

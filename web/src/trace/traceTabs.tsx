@@ -7,7 +7,7 @@ import { commonName } from '../shared/model/names.ts';
 import { codeLook, type Outcome } from '../shared/model/outcome.ts';
 import { formatDateTime, formatDuration } from '../shared/model/time.ts';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
-import { OpenedFile } from './file/openedFile.ts';
+import { OpenedFile } from '../shared/traceFile/openedFile.ts';
 import { type Arrival, arrivalsOf, methodWords } from './model/blockPath.ts';
 import { keysOf } from './model/keysOf.ts';
 import { namesOf } from './model/sentences.ts';

@@ -3,6 +3,8 @@ import type { Incident } from '#diagnosis/basics/incident.ts';
 import { CAUSE_ENTRIES } from '#diagnosis/causes/catalogue.ts';
 import { causeOf } from '#diagnosis/causes/findCause.ts';
 import { exampleIncident, said } from '#test/kit/server/exampleIncident.ts';
+import { recordsOf } from '#test/kit/trace/faultScenario.ts';
+import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 import { describeAsAlert } from '../../alerts/incidentAlerts.ts';
 import { inertText } from './inertText.ts';
 import { messageOf, plainText } from './message.ts';
@@ -68,5 +70,16 @@ test.each(['en', 'zh'] as const)(
     );
     expect(counts.length).toBeGreaterThan(300);
     expect(counts.filter((count) => count > 70).length / counts.length).toBeLessThan(0.1);
+  },
+);
+
+test.each(['en', 'zh'] as const)(
+  'in %s, a chat message shows the error that the chaincode returned',
+  async (language) => {
+    const error = 'chaincode response 500, asset ASSET36 does not exist';
+    const { incidents } = await incidentsOf(recordsOf({ fault: () => ({ error }), until: 85 }));
+    const text = plainText(messageOf(alertOf(incidents[0]!), { ...NOW, language }, 4000));
+    expect(text).toContain(`${error}”`);
+    expect(wordCount(text)).toBeLessThanOrEqual(65);
   },
 );

@@ -1,4 +1,4 @@
-import type { Coverage, Statement, Transfer } from '#ledger/assets/answers.ts';
+import type { Coverage, Statement, Total, Transfer } from '#ledger/assets/answers.ts';
 import type { AssetReader } from '#ledger/assets/assetReader.ts';
 import type { AssetEntry } from '#ledger/assets/mapping.ts';
 import { accountNamesOf } from '#ledger/names/accountNames.ts';
@@ -15,6 +15,7 @@ import type { TraceStore, UserStore } from '#store/traceStore.ts';
 import { VisibleStore } from '#store/visible/visibleStore.ts';
 import { askChanges, type ChangeAnswer } from './askChanges.ts';
 import { askLineage, type LineageAnswer } from './askLineage.ts';
+import { askRecall, type RecallAnswer } from './askRecall.ts';
 import type { Application } from './generator/application.ts';
 import { CHANNEL } from './generator/ledgerRecords.ts';
 import { applicationsIn } from './generator/questions.ts';
@@ -105,6 +106,10 @@ export class Ftl {
     return askLineage(this.#ledger!, await accountNamesOf(this.#reader), question);
   }
 
+  async recall(application: Application, key: string): Promise<RecallAnswer> {
+    return askRecall(this.#ledger!, await accountNamesOf(this.#reader), application.name, key);
+  }
+
   close(): void {
     this.#indexes.close();
   }
@@ -170,6 +175,8 @@ const answer = (coverage: Coverage, lines: readonly string[], ...more: string[])
   range: { first: coverage.firstBlock, last: coverage.lastBlock },
 });
 
+const cellsOf = (total: Total | undefined) => (total === undefined ? [] : [total.count, total.amount]);
+
 /** Small pages make the cursors part of the comparison. */
 async function paged<Item>(
   page: (paging: { limit: number; cursor: string | undefined }) => Coverage & { items: Item[]; next: string | null },
@@ -197,8 +204,8 @@ async function assetAnswer(assets: AssetReader, question: Question<AssetSubject>
     case 'overview': {
       const overview = assets.overview(scope);
       const { assetCount, transferCount, reconciliation } = overview;
-      const lines = overview.assets.flatMap(({ asset, supply, holders, minters, minted, burnt, paid }) => [
-        line(named(asset), 'supply', supply, holders),
+      const lines = overview.assets.flatMap(({ asset, supply, holders, minters, minted, burnt, paid, paidToSelf }) => [
+        line(named(asset), 'supply', supply, holders, ...cellsOf(paidToSelf)),
         ...Object.entries({ minted, burnt, paid }).map(([what, one]) =>
           line(named(asset), what, one.count, one.amount),
         ),
@@ -212,7 +219,8 @@ async function assetAnswer(assets: AssetReader, question: Question<AssetSubject>
     case 'holders':
       return paged(
         (paging) => assets.holders({ ...scope, ...paging }),
-        ({ account, asset, amount, paid, received }) => line(account.id, named(asset), amount, paid, received),
+        ({ account, asset, amount, paid, received, paidToSelf }) =>
+          line(account.id, named(asset), amount, paid, received, ...cellsOf(paidToSelf)),
       );
     case 'transfers':
       return paged(
@@ -228,7 +236,7 @@ async function assetAnswer(assets: AssetReader, question: Question<AssetSubject>
         ),
       ];
       const lines = statement.assets.flatMap((one) => [
-        line(named(one.asset), 'balances', one.opening, one.closing, one.ledgerBalance),
+        line(named(one.asset), 'balances', one.opening, one.closing, one.ledgerBalance, ...cellsOf(one.paidToSelf)),
         ...sideLines(one.asset, 'in', one.in),
         ...sideLines(one.asset, 'out', one.out),
       ]);

@@ -34,6 +34,8 @@ interface Doubts {
 export interface LineageAnswer extends Doubts, Record<Direction, readonly Relative[]> {
   readonly links: readonly Link[];
   readonly recall: Doubts & { readonly items: readonly Relative[] };
+  /** All fields that FTL does not follow because it cannot tell their meaning, wherever they lead. */
+  readonly undecidedFields: readonly string[];
   /** FTL's judgement of each field, which helps to understand a failure. */
   readonly meanings: readonly string[];
 }
@@ -91,6 +93,7 @@ export async function askLineage(
       quantity: quantity?.amount ?? null,
     })),
     recall: { ...doubtsOf(recall), items: relativesIn(recall.items) },
+    undecidedFields: lineage.linkingFields.filter(({ meaning }) => meaning === 'undecided').map(({ id }) => id),
     meanings: lineage.linkingFields.map(({ id, meaning, reason }) => `${id} ${meaning} (${reason})`),
   };
 }

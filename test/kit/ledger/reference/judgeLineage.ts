@@ -1,6 +1,6 @@
 import type { LineageAnswer, Link, Relative } from './askLineage.ts';
 import type { Dates } from './model/dates.ts';
-import { type Direction, DIRECTIONS, TrueDescent } from './model/descent.ts';
+import { type Direction, DIRECTIONS, TrueDescent, type TrueLink } from './model/descent.ts';
 import type { Evidence } from './model/evidence.ts';
 import { omissionRoles } from './model/omissions.ts';
 import { line, type LineageSubject, type Question, shownKey } from './model/question.ts';
@@ -121,17 +121,25 @@ class JudgedLineage {
 
   /** Only doubt about a field that really records descent explains a missing relative. */
   #isUndecided({ undecided }: Pick<LineageAnswer, 'undecided'>, direction: Direction): boolean {
+    return undecided.some((one) => one.direction === direction && this.#isLeftToUser(one.field));
+  }
+
+  #isLeftToUser(undecidedField: string): boolean {
     const { links, outputs } = this.#question.application.design!.fields;
-    const isOfDescent = (field: string) => [links, outputs].some((name) => field.split(':').at(-1)!.startsWith(name));
-    return !this.#question.isChosen && undecided.some((one) => one.direction === direction && isOfDescent(one.field));
+    const path = undecidedField.split(':').at(-1)!;
+    return !this.#question.isChosen && [links, outputs].some((name) => path.startsWith(name));
   }
 
   #wrongDepths(direction: Direction): string[] {
     const truth = this.#truth;
     const items = this.#isUndecided(this.#answer, direction) ? [] : this.#answer[direction];
     const least = truth.relatives(this.#key, direction);
+    // A depth counts followed links. An undecided field may be a shorter way to a record that is listed anyway.
+    const mayLackLinks = this.#answer.undecidedFields.some((field) => this.#isLeftToUser(field));
+    const isFollowed = ({ parent, child }: TrueLink) =>
+      !mayLackLinks || this.#answer.links.some(({ from, to }) => from === parent && to === child);
     const most = (key: string) =>
-      truth.relatives(this.#key, direction, 1, truth.provablyDirectLinks()).get(key) ?? Infinity;
+      truth.relatives(this.#key, direction, 1, truth.provablyDirectLinks().filter(isFollowed)).get(key) ?? Infinity;
     return items
       .filter(({ key, depth }) => depth < least.get(key)! || (depth > least.get(key)! && depth > most(key)))
       .map(({ key, depth }) => `${direction} ${key}: ${depth}, not ${least.get(key)}`);

@@ -4,10 +4,12 @@ import type { IncidentSource } from '#diagnosis/incidents/readIncidents.ts';
 import { IncidentReader } from '#diagnosis/incidents/reading/incidentReader.ts';
 import { ExpiryWatch, readExpiriesToSend } from '#server/monitoring/alerts/expiryWatch.ts';
 import { AlertStateMachine } from '#server/monitoring/push/alertStateMachine.ts';
+import type { Expiries } from '#server/monitoring/push/evaluation.ts';
 import { firingOf } from '#server/monitoring/push/firing.ts';
 import { Outbox } from '#server/monitoring/push/outbox.ts';
 import { openReceiver } from '#server/monitoring/push/receivers/openReceivers.ts';
 import { openStore } from '#store/openStore.ts';
+import type { TraceStore } from '#store/traceStore.ts';
 import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
 import { chunksIn, type StoredChunk, unpack, withMetrics } from '#trace/checkpoints/metricHistory.ts';
 import { readMarkKey, writeReadMark } from '#trace/checkpoints/readMarks.ts';
@@ -31,25 +33,19 @@ export interface ReplayTimes {
   readonly stepMs: number;
 }
 
-/**
- * Feeds the records and metrics to a new store as a running collector would. Yields the diagnoses and notifications of each step.
- * @param inspect is called at each step with the store, which shows that step's incidents
- */
-export async function* replay(
-  { records, metrics }: Pick<Imported, 'records' | 'metrics'>,
+type Recording = Pick<Imported, 'records' | 'metrics'>;
+
+/** Feeds the records and metrics to a new store as a running collector would. Yields after each step, with the simulated clock. */
+export async function* feed(
+  { records, metrics }: Recording,
   { since, from, to, stepMs }: ReplayTimes,
-  inspect?: (store: IncidentSource) => Promise<void>,
-): AsyncGenerator<Step> {
+): AsyncGenerator<{ readonly store: TraceStore; readonly now: () => number }> {
   const arrivalOf = arrivalTimes(records);
   const batches = Map.groupBy(records, (one) => Math.max(0, Math.ceil((arrivalOf(one) - from) / stepMs)));
   batches.delete(Infinity);
   let at = from;
-  const store = await openStore('sqlite::memory:', { clock: () => at });
-  const reader = new IncidentReader(store, () => at);
-  const alerts = new AlertStateMachine();
-  const rules = { alerts: [], isKnown: () => true };
-  const watch = new ExpiryWatch((now) => readExpiriesToSend(store, now));
-  const outbox = new Outbox({ entries: [] }, PAGER, () => false);
+  const now = () => at;
+  const store = await openStore('sqlite::memory:', { clock: now });
   try {
     for (let step = 0, last = Math.max(...batches.keys()); step < last && at <= to; step++, at += stepMs) {
       const scraped = scrapedBetween(metrics, step === 0 ? -Infinity : at - stepMs, at);
@@ -60,26 +56,48 @@ export async function* replay(
       ]);
       await store.append(batches.get(step) ?? [], checkpoints);
       await settle(store);
-      const report = await reader.read();
-      await inspect?.(Object.assign(store, { incidents: () => Promise.resolve(report) }));
-      await watch.refresh(at);
-      const { firing, ended } = alerts.update({ report, rules, expiries: watch.current(at), storeFailure: null }, at);
-      outbox.update(
-        firing.map((alert) => firingOf(alert, { network: null, pageUrl: '' })),
-        ended,
-        at,
-      );
-      const due = outbox.waiting(at);
-      outbox.noteDelivered(due, at);
-      const pages = due
-        .map(({ alert }) => alert)
-        .filter(({ endsAt }) => endsAt === null)
-        .map(pageOf)
-        .map((page) => Object.assign(page, { incident: page.incident && currentId(report, page.incident) }));
-      yield { at, diagnoses: diagnosesIn(report), pages };
+      yield { store, now };
     }
   } finally {
     await store.close();
+  }
+}
+
+/**
+ * Yields the diagnoses and notifications of each step of `feed`.
+ * @param inspect is called at each step with the store, which shows that step's incidents
+ */
+export async function* replay(
+  recording: Recording,
+  times: ReplayTimes,
+  inspect?: (store: IncidentSource) => Promise<void>,
+): AsyncGenerator<Step> {
+  let reader: IncidentReader | undefined;
+  let watch: ExpiryWatch<Expiries> | undefined;
+  const alerts = new AlertStateMachine();
+  const rules = { alerts: [], isKnown: () => true };
+  const outbox = new Outbox({ entries: [] }, PAGER, () => false);
+  for await (const { store, now } of feed(recording, times)) {
+    const at = now();
+    reader ??= new IncidentReader(store, now);
+    watch ??= new ExpiryWatch((time) => readExpiriesToSend(store, time));
+    const report = await reader.read();
+    await inspect?.(Object.assign(store, { incidents: () => Promise.resolve(report) }));
+    await watch.refresh(at);
+    const { firing, ended } = alerts.update({ report, rules, expiries: watch.current(at), storeFailure: null }, at);
+    outbox.update(
+      firing.map((alert) => firingOf(alert, { network: null, pageUrl: '' })),
+      ended,
+      at,
+    );
+    const due = outbox.waiting(at);
+    outbox.noteDelivered(due, at);
+    const pages = due
+      .map(({ alert }) => alert)
+      .filter(({ endsAt }) => endsAt === null)
+      .map(pageOf)
+      .map((page) => Object.assign(page, { incident: page.incident && currentId(report, page.incident) }));
+    yield { at, diagnoses: diagnosesIn(report), pages };
   }
 }
 

@@ -2,11 +2,12 @@ import { Form, Select } from 'antd';
 import { useId } from 'react';
 import type { Condition, Field } from '#ledger/assets/mapping.ts';
 import type { SourceField } from '#ledger/assets/mappingSources.ts';
+import { withKeyLabels } from '#trace/keys/keysInValues.ts';
 import { userText } from '../../shared/model/userText.ts';
 import { sampledField } from './draft.ts';
 import { mappingTexts } from '../../shared/mappings/texts.ts';
 
-type Optional = 'asset' | 'from' | 'to';
+type Optional = 'asset' | 'from' | 'to' | 'orElse';
 
 /** What people call a field that a mapping names. */
 function fieldLabel(name: string): string {
@@ -66,14 +67,46 @@ export function FieldSelect({ setting, optional, value, fields, onChange }: Sele
 
 const examplesOf = ({ examples }: SourceField): string => userText(examples.join(' · '));
 
-interface DebitProps {
+interface ConditionProps {
   readonly value: Condition | undefined;
   readonly fields: readonly SourceField[];
-  readonly onChange: (debit: Condition | undefined) => void;
+  readonly onChange: (condition: Condition | undefined) => void;
+}
+
+type Equality = readonly [field: string, text: string];
+
+const conditionLabel = ([name, wanted]: Equality): string => `${fieldLabel(name)} = ${userText(withKeyLabels(wanted))}`;
+
+/** Keeps only some records of a kind, such as the approved ones, by a part of the key or by a field. */
+export function WhereSelect({ value: where, fields, onChange }: ConditionProps) {
+  const text = mappingTexts.useText();
+  const id = useId();
+  const chosen = Object.entries(where ?? {});
+  const offered = fields
+    .filter(({ name, isAlways, choices = [] }) => name !== 'key' && (choices.length > 1 || !isAlways))
+    .flatMap(({ name, choices = [] }) => choices.map((choice): Equality => [name, choice]));
+  const labels = new Map([...chosen, ...offered].map((one) => [JSON.stringify(one), conditionLabel(one)]));
+  // A field has one text, so a later choice replaces an earlier one of the same field.
+  const change = (all: string[]) =>
+    onChange(all.length === 0 ? undefined : Object.fromEntries(all.map((json) => JSON.parse(json) as Equality)));
+  return labels.size === 0 ? null : (
+    <Form.Item label={text('where')} htmlFor={id}>
+      <Select
+        id={id}
+        mode="multiple"
+        value={chosen.map((one) => JSON.stringify(one))}
+        options={Array.from(labels, ([value, label]) => ({ value, label }))}
+        showSearch={{ optionFilterProp: 'label' }}
+        placeholder={text('none_where')}
+        virtual={false}
+        onChange={change}
+      />
+    </Form.Item>
+  );
 }
 
 /** For a journal whose amounts have no sign. */
-export function DebitSelect({ value: debit, fields, onChange }: DebitProps) {
+export function DebitSelect({ value: debit, fields, onChange }: ConditionProps) {
   const text = mappingTexts.useText();
   const id = useId();
   const conditions = fields
@@ -82,9 +115,7 @@ export function DebitSelect({ value: debit, fields, onChange }: DebitProps) {
   const options = [...new Map([debit ?? [], conditions].flat().map((one) => [JSON.stringify(one), one]))].map(
     ([value, condition]) => ({
       value,
-      label: Object.entries(condition)
-        .map(([name, wanted]) => `${fieldLabel(name)} = ${userText(wanted)}`)
-        .join(', '),
+      label: Object.entries(condition).map(conditionLabel).join(', '),
     }),
   );
   return options.length === 0 ? null : (

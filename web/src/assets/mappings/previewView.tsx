@@ -1,20 +1,19 @@
 import { Alert } from 'antd';
-import { fitText } from '#ledger/assets/fitText.ts';
+import { fitText, ruleText } from '#ledger/assets/fitText.ts';
 import type { MappingPreview } from '#ledger/assets/mappingPreview.ts';
 import type { Account } from '#ledger/names/account.ts';
 import { formatDecimal } from '#ledger/tables/decimal.ts';
-import { AmountCell, Reconciliation, Table } from '../assetParts.tsx';
+import { AmountCell, AssetDoubts, Reconciliation, Table } from '../assetParts.tsx';
 import { BalanceCell } from '../certainty.tsx';
-import { assetTexts } from '../texts.ts';
+import { pathTexts } from '../../shared/assets/pathTexts.ts';
 import { keyed, shownText } from '../../shared/assets/transferParts.tsx';
-import { Omissions } from '../../shared/contents/omissions.tsx';
 import { shownLabel, shownName } from '../../shared/names/longNames.tsx';
 import { TraceLink } from '../../shared/parts/transactionCells.tsx';
 import { mappingTexts } from '../../shared/mappings/texts.ts';
 
 /** The names are not links, because a mapping has no pages before it is saved. */
 const partyText = (account: Account | null, otherwise: 'mint' | 'burn'): string =>
-  account === null ? assetTexts.text(otherwise) : shownLabel(account);
+  account === null ? pathTexts.text(otherwise) : shownLabel(account);
 
 /** A journal whose debits count as credits looks like this. */
 const hasNoPayment = ({ mapping, assets, assetCount }: MappingPreview): boolean =>
@@ -23,19 +22,23 @@ const hasNoPayment = ({ mapping, assets, assetCount }: MappingPreview): boolean 
 /** What a draft gives for real records, and what speaks against it. */
 export function PreviewView({ preview }: { readonly preview: MappingPreview }) {
   const text = mappingTexts.useText();
-  const { fit, objection, laterBlocks, lastBlock: block, holders, transferCount } = preview;
+  const { fit, objection, objectionRule, laterBlocks, lastBlock: block, holders, transferCount } = preview;
   const isEmpty = holders.length + transferCount === 0;
-  const doubt = isEmpty ? text('nothing') : objection && text(`doubt_${objection}`);
+  const doubt = isEmpty
+    ? text('nothing')
+    : objection && `${text(`doubt_${objection}`)} ${shownText(ruleText(objectionRule!))}`;
   return (
     <>
       <p>
         {shownText(fitText(fit))} {laterBlocks === 0 && text('whole', { block })}{' '}
         {preview.reconciliation !== null && <Reconciliation of={preview} />}
       </p>
-      {laterBlocks > 0 && <Alert type="info" title={text('bounded', { block, count: laterBlocks })} />}
       {doubt !== undefined && <Alert type="warning" title={text('doubtful')} description={doubt} />}
       {doubt === undefined && hasNoPayment(preview) && <Alert type="info" title={text('noPayment')} />}
-      <Omissions items={preview.omissions} />
+      <AssetDoubts
+        items={preview.omissions}
+        first={laterBlocks > 0 && text('bounded', { block, count: laterBlocks })}
+      />
       {!isEmpty && (
         <div className="mapping-preview">
           <Holders preview={preview} />
@@ -54,7 +57,10 @@ function Holders({ preview }: { readonly preview: MappingPreview }) {
   return (
     <section aria-label={title}>
       <h3>{title}</h3>
-      <Table columns={mapping.kind === 'items' ? ['owner', 'itemCount'] : [hasNames && 'asset', 'account', 'balance']}>
+      <Table
+        answer={preview}
+        columns={mapping.kind === 'items' ? ['owner', 'itemCount'] : [hasNames && 'asset', 'account', 'balance']}
+      >
         {keyed(holders).map(({ item, key }) => (
           <tr key={key}>
             {hasNames && <td className="wrapping">{shownName(item.asset)}</td>}

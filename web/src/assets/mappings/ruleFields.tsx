@@ -2,8 +2,8 @@ import type { Field, HoldingRule, MappingRules, TransferRule } from '#ledger/ass
 import type { MappingSource, SourceField } from '#ledger/assets/mappingSources.ts';
 import { keyed } from '../../shared/assets/transferParts.tsx';
 import { userText } from '../../shared/model/userText.ts';
-import { fieldsOf } from './draft.ts';
-import { DebitSelect, FieldSelect } from './fieldSelect.tsx';
+import { fieldsOf, sourcesWithAccount, withCondition } from './draft.ts';
+import { DebitSelect, FieldSelect, WhereSelect } from './fieldSelect.tsx';
 import { mappingTexts } from '../../shared/mappings/texts.ts';
 
 interface Props {
@@ -29,6 +29,11 @@ export function RuleFields({ rules, sources, onChange }: Props) {
             isItems={isItems}
             onChange={(next) => onChange({ ...rules, holdings: next })}
           />
+          <WhereSelect
+            value={holdings.where}
+            fields={fieldsOf(holdings, sourcesWithAccount(holdings, sources))}
+            onChange={(where) => onChange({ ...rules, holdings: withCondition(holdings, where, sources) })}
+          />
         </fieldset>
       )}
       {keyed(transfers).map(({ item, key }) => (
@@ -44,6 +49,15 @@ export function RuleFields({ rules, sources, onChange }: Props) {
             isItems={isItems}
             onChange={(next) => onChange({ ...rules, transfers: transfers.with(key, next) })}
           />
+          {item.event === undefined && item.function === undefined && (
+            <WhereSelect
+              value={item.where}
+              fields={fieldsOf(item, sourcesWithAccount(item, sources))}
+              onChange={(where) =>
+                onChange({ ...rules, transfers: transfers.with(key, withCondition(item, where, sources)) })
+              }
+            />
+          )}
         </fieldset>
       ))}
     </>
@@ -67,6 +81,13 @@ function HoldingFields(props: RuleProps<HoldingRule>) {
         value={rule.account}
         fields={fields}
         onChange={(account = []) => onChange({ ...rule, account })}
+      />
+      <FieldSelect
+        setting="orElse"
+        optional="orElse"
+        value={rule.orElse}
+        fields={fields}
+        onChange={(orElse) => onChange({ ...rule, orElse })}
       />
       <AssetFields {...props} />
       {!isItems && (

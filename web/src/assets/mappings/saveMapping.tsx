@@ -7,12 +7,7 @@ import { useSeen } from '../../shared/api/useSeen.ts';
 import { useNameField } from '../../shared/decisions/useNameField.tsx';
 import { InlineError } from '../../shared/parts/inlineError.tsx';
 import { useEdits } from '../../shared/parts/useEdits.ts';
-import {
-  type ListedMapping,
-  type MappingList,
-  useRemoveMapping,
-  useSaveMapping,
-} from '../../shared/mappings/queries.ts';
+import { type ListedMapping, type MappingList, useMappingChange } from '../../shared/mappings/queries.ts';
 import { mappingTexts } from '../../shared/mappings/texts.ts';
 
 interface Props {
@@ -34,10 +29,12 @@ export function SaveMapping({ list, edited, rules, suggestedName }: Props) {
   const takesOver = edited === undefined ? list.items.every(({ isAdditional }) => isAdditional) : !edited.isAdditional;
   const [{ wantsDefault }, edit] = useEdits({ wantsDefault: takesOver });
   const { field, by } = useNameField(decider);
-  const save = useSaveMapping(
-    (saved) => void navigate(assetPath({ channel, chaincode, mapping: saved.isDefault ? undefined : saved.name })),
+  const save = useMappingChange(
+    'saveMapping',
+    ({ body: saved }) =>
+      void navigate(assetPath({ channel, chaincode, mapping: saved.isDefault ? undefined : saved.name })),
   );
-  const remove = useRemoveMapping(() => void navigate('/assets'));
+  const remove = useMappingChange('removeMapping', () => void navigate('/assets'));
   const error = save.submittedAt > remove.submittedAt ? save.error : remove.error;
   const seen = useSeen(edited?.saved?.at ?? null, error);
   const isStored = list.items.some(({ name, saved }) => name === edited?.name && saved !== undefined);
@@ -54,7 +51,9 @@ export function SaveMapping({ list, edited, rules, suggestedName }: Props) {
     <Form
       layout="vertical"
       className="stack"
-      onFinish={() => isReady && save.mutate({ channel, chaincode, name, rules, isDefault, replaces, seen, ...by })}
+      onFinish={() =>
+        isReady && save.mutate({ body: { channel, chaincode, name, rules, isDefault, replaces, seen, ...by } })
+      }
     >
       {edited?.isConfigured === true && edited.saved === undefined && <p>{text('ofFile')}</p>}
       <div className="mapping-fields">
@@ -88,7 +87,7 @@ export function SaveMapping({ list, edited, rules, suggestedName }: Props) {
             okText={text('remove')}
             cancelText={text('cancel')}
             disabled={by === null}
-            onConfirm={() => remove.mutate({ channel, chaincode, name: replaces, seen, ...by })}
+            onConfirm={() => remove.mutate({ body: { channel, chaincode, name: replaces, seen, ...by } })}
           >
             <Button danger loading={remove.isPending} disabled={by === null}>
               {text('remove')}

@@ -6,6 +6,7 @@ import { blocksText } from '#ledger/wording/periodText.ts';
 import { withShortNames } from '#ledger/wording/shortNames.ts';
 import { shownText } from '../../shared/assets/transferParts.tsx';
 import { boxLine, boxWidth } from '../../shared/graph/textBox.ts';
+import { pathTexts } from '../../shared/assets/pathTexts.ts';
 import { assetTexts } from '../texts.ts';
 import { shareOfLargest } from './share.ts';
 import { type Direction, DIRECTIONS, type Flow, type Step, type Trail } from './trail.ts';
@@ -61,7 +62,8 @@ function nameLines(account: Account): string[] {
 }
 
 function linesOf(flow: Flow, step: Step, direction: Direction): string[] {
-  const name = flow.account === null ? [text(direction === 'back' ? 'mint' : 'burn'), ''] : nameLines(flow.account);
+  const name =
+    flow.account === null ? [pathTexts.text(direction === 'back' ? 'mint' : 'burn'), ''] : nameLines(flow.account);
   const when = flow.count === 1 ? shownText(blocksText(flow)) : text('transferCount', { count: flow.count });
   return [...name, shownText(quantityText(withShortNames(flow, MAX_NAME), step)), when].map((line) => fitted(line));
 }

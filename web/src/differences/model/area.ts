@@ -1,4 +1,4 @@
-import type { Differences, LatencyMap } from '../../shared/api/types.ts';
+import type { Differences, Input, LatencyMap } from '../../shared/api/types.ts';
 import { tokenise, withToken } from '../../shared/model/query.ts';
 import { isoOf } from '../../shared/model/time.ts';
 
@@ -39,11 +39,12 @@ export function writeSelection(selection: Selection): string {
 }
 
 /** The parameters of the API for a selection. */
-export function selectionQuery(selection: Selection): Readonly<Record<string, string | number | undefined>> {
+export function selectionQuery(selection: Selection): Pick<Input<'getDifferences'>, 'slowest' | `area.${keyof Area}`> {
   if (typeof selection === 'string') {
     return selection === 'slowest' ? { slowest: SLOWEST_PERCENT } : {};
   }
-  return Object.fromEntries(Object.entries(selection).map(([edge, value]) => [`area.${edge}`, value]));
+  const { from, to, minDurationUs, maxDurationUs } = selection;
+  return { 'area.from': from, 'area.to': to, 'area.minDurationUs': minDurationUs, 'area.maxDurationUs': maxDurationUs };
 }
 
 /** The rectangle that has these cells in opposite corners. */

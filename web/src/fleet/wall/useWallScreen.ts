@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { type ApiError, getJson, paths } from '../../shared/api/client.ts';
+import { type ApiError, ask } from '../../shared/api/client.ts';
+import type { Answer } from '../../shared/api/types.ts';
 import { serverQueries } from '../../shared/fleet/useNetworks.ts';
 
 const EVERY_MS = 15_000;
@@ -16,11 +17,11 @@ const loadedAt = Date.now();
  * @returns the time of the last response in milliseconds since 1970 if the server does not respond any more, otherwise null
  */
 export function useWallScreen(now: number): number | null {
-  const { data, dataUpdatedAt } = useQuery<{ readonly version: string }, ApiError>(
+  const { data, dataUpdatedAt } = useQuery<Answer<'version'>, ApiError>(
     {
       queryKey: ['version'],
       queryFn: async ({ signal }) => {
-        const answer = await getJson<{ readonly version: string }>(paths.version(), signal);
+        const answer = await ask('version', {}, signal);
         if (Date.now() - loadedAt > LONGEST_MS || (data !== undefined && data.version !== answer.version)) {
           window.location.reload();
         }

@@ -1,7 +1,5 @@
 import { useSearchParams } from 'react-router';
-import { paths } from '../../shared/api/client.ts';
 import { useStatus } from '../../shared/api/incidents.ts';
-import type { NetworkList } from '../../shared/api/types.ts';
 import { useApi } from '../../shared/api/useApi.ts';
 import { formatMinute, isoOf } from '../../shared/model/time.ts';
 import { timeZone } from '../../shared/model/timeZone.ts';
@@ -23,9 +21,10 @@ export function WallBar() {
   const { everyMs, oldMs } = readWallChoices(params);
   const now = useNow(1000);
   const lostSince = useWallScreen(now);
-  const { data: { items } = { items: [] } } = useApi<NetworkList>(
+  const { data: { items } = { items: [] } } = useApi(
     ['networks', 'wall'],
-    () => paths.networks('15m'),
+    'listNetworks',
+    { range: '15m' },
     { staleTime: EVERY_MS, refetchInterval: EVERY_MS, refetchIntervalInBackground: true },
     serverQueries,
   );

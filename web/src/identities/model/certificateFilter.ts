@@ -15,7 +15,7 @@ const STATES: Readonly<Record<Exclude<Period, 'all'>, readonly ExpiryState[]>> =
 export interface CertificateFilter {
   readonly period: Period;
   readonly organization: string | null;
-  readonly kind: string | null;
+  readonly kind: (typeof KINDS)[number] | null;
   /** Whether to also show certificates that have been renewed. */
   readonly renewed: boolean;
 }

@@ -1,6 +1,7 @@
 import { Select } from 'antd';
 import type { LinkingField } from '#ledger/lineage/answers.ts';
 import { meaningText, reasonText } from '#ledger/lineage/lineageText.ts';
+import { ruleExample, ruleTitle } from '#ledger/lineage/ruleTexts.ts';
 import type { LineagePage } from '../../../../server/lineage/schemas.ts';
 import { useWording } from '../../shared/i18n/i18n.ts';
 import { formatCount } from '../../shared/model/countWords.ts';
@@ -59,7 +60,18 @@ export function FieldChoice({ lineage }: { readonly lineage: LineagePage }) {
                     onChange={(part) => choose(withMeaning(lineage, field.id, part === 'automatic' ? null : part))}
                   />
                 </td>
-                <td className="muted">{reasonText(field.reason)[language]}</td>
+                <td className="muted">
+                  {field.rule === 'chosen' ? (
+                    reasonText(field.reason)[language]
+                  ) : (
+                    <details>
+                      <summary>
+                        {text('rule', { rule: ruleTitle(field.rule)[language] })} {reasonText(field.reason)[language]}
+                      </summary>
+                      {text('ruleExample', { example: ruleExample(field.rule)[language] })}
+                    </details>
+                  )}
+                </td>
               </tr>
             ))}
           </tbody>

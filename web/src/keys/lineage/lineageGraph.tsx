@@ -1,5 +1,7 @@
 import type { EdgeData, NodeData } from '@antv/g6';
 import { useMemo } from 'react';
+import type { LinkingField } from '#ledger/lineage/answers.ts';
+import { guessedDescent } from '#ledger/lineage/guesses.ts';
 import { GraphCanvas } from '../../shared/graph/graphCanvas.tsx';
 import { STILL } from '../../shared/graph/graphElements.ts';
 import { boxWidth, DRAWING_MARGIN, LINE_HEIGHT, textBox, textShapes } from '../../shared/graph/textBox.ts';
@@ -10,17 +12,21 @@ import { lineageTexts } from './texts.ts';
 
 interface Props {
   readonly folded: Folded;
+  readonly fields: readonly LinkingField[];
   /** The ID of the arrow whose evidence is shown. */
   readonly chosen: string | null;
   readonly onChoose: (id: string | null) => void;
 }
 
-export function LineageGraph({ folded, chosen, onChoose }: Props) {
+export function LineageGraph({ folded, fields, chosen, onChoose }: Props) {
   const text = lineageTexts.useText();
   const palette = PALETTES[useDark() ? 'dark' : 'light'];
   const { options, size, label, drawing } = useMemo(() => {
     const { boxes, arrows, width, height } = layoutLineage(folded);
-    const data = { nodes: boxes.map((box) => nodeOf(box, palette)), edges: arrows.map((one) => edgeOf(one, palette)) };
+    const data = {
+      nodes: boxes.map((box) => nodeOf(box, palette)),
+      edges: arrows.map((one) => edgeOf(one, guessedDescent(one.links, fields).length > 0, palette)),
+    };
     const edge = { type: 'ftl-shapes', state: { chosen: { stroke: palette.accent, lineWidth: 3 } } };
     return {
       options: { ...STILL, data, node: { type: 'ftl-shapes' }, edge },
@@ -28,7 +34,7 @@ export function LineageGraph({ folded, chosen, onChoose }: Props) {
       label: text('graph'),
       drawing: JSON.stringify(data),
     };
-  }, [folded, palette, text]);
+  }, [folded, fields, palette, text]);
   const states = useMemo(
     () => Object.fromEntries(folded.bundles.map(({ id }) => [id, id === chosen ? ['chosen'] : []])),
     [folded, chosen],
@@ -70,7 +76,11 @@ function nodeOf({ id, x, y, size, lines, records }: Box, palette: Palette): Node
   });
 }
 
-function edgeOf({ id, from, to, path, labelAt: [x, y], amount, step }: Arrow, palette: Palette): EdgeData {
+function edgeOf(
+  { id, from, to, path, labelAt: [x, y], amount, step }: Arrow,
+  isGuessed: boolean,
+  palette: Palette,
+): EdgeData {
   const lines = [
     { text: amount, fill: palette.text, isBold: true },
     { text: step, fill: palette.muted },
@@ -89,6 +99,7 @@ function edgeOf({ id, from, to, path, labelAt: [x, y], amount, step }: Arrow, pa
       opacity: 1,
       stroke: palette.line,
       lineWidth: 1.5,
+      ...(isGuessed && { lineDash: [6, 4] }),
       increasedLineWidthForHitTesting: 14,
       endArrow: true,
       endArrowSize: 7,

@@ -2,27 +2,29 @@ import { Button, Spin } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import type { LineagePage } from '../../../../server/lineage/schemas.ts';
-import { paths } from '../../shared/api/client.ts';
+import { addressOf } from '../../shared/api/client.ts';
 import { SaveLineageChoice } from '../../shared/mappings/saveLineageChoice.tsx';
 import { formatCount } from '../../shared/model/countWords.ts';
 import { QueryError } from '../../shared/parts/inlineError.tsx';
 import { LinkButton } from '../../shared/parts/linkButton.tsx';
-import { Caveats } from './caveats.tsx';
+import { Caveats, isAboutEvidence } from './caveats.tsx';
+import { ChoiceSummary } from './choiceSummary.tsx';
 import { FieldChoice } from './fieldChoice.tsx';
 import { LineagePicture } from './lineagePicture.tsx';
 import { useChooseFields, useLineage, useLineageAddress } from './lineageQueries.ts';
 import { LineageTable } from './lineageTable.tsx';
 import { SIDES } from './model/foldFans.ts';
+import { openFields } from './model/openFields.ts';
 import { mayLackDescendants } from './model/records.ts';
-import { References } from './references.tsx';
+import { OtherLives } from './otherLives.tsx';
 import { lineageTexts } from './texts.ts';
 import './lineage.css';
 
 /** What the key in the address was made from and went into. Without contents it shows nothing, because the key's value says why. */
 export function LineagePanel() {
   const text = lineageTexts.useText();
-  const query = useLineage<LineagePage>('');
-  const { hasChoice } = useLineageAddress();
+  const query = useLineage();
+  const { hasChoice, recallPath } = useLineageAddress();
   const choose = useChooseFields();
   const [isChoosing, setChoosing] = useState(false);
   const lineage = query.data?.hasContents === true ? query.data : null;
@@ -66,15 +68,19 @@ export function LineagePanel() {
         </div>
       ) : (
         <p className="pad muted">
-          {text('noLinks')} {chooser}
+          {text('noLinks')} {record !== null && <Link to={recallPath}>{text('recall')}</Link>} {chooser}
         </p>
       )}
       <div className="stack lineage-notices">
         <QueryError query={query} />
+        {record?.life && <OtherLives life={record.life} />}
         {(isChoosing || lineage.chosenBy !== 'ftl') && (
-          <p className="muted">
-            {text(`chosenBy_${lineage.chosenBy}`)} {reset}
-          </p>
+          <div>
+            <p className="muted">
+              {text(`chosenBy_${lineage.chosenBy}`)} {reset}
+            </p>
+            <ChoiceSummary choice={lineage.choice} />
+          </div>
         )}
         {(isChoosing || hasChoice) && (
           <SaveLineageChoice
@@ -84,14 +90,18 @@ export function LineagePanel() {
             onSaved={() => choose(null)}
           />
         )}
-        <Caveats of={lineage} />
+        <Caveats
+          of={{ ...lineage, omissions: lineage.omissions.filter((one) => !isAboutEvidence(one)) }}
+          records={hasLinks ? [record, ...lineage.madeFrom, ...lineage.wentInto] : []}
+          links={lineage.links}
+          open={openFields(lineage)}
+        />
       </div>
       {isChoosing && <FieldChoice lineage={lineage} />}
       {hasLinks && <LineagePicture record={record} lineage={lineage} />}
       {SIDES.map((side) => (
         <LineageTable key={side} lineage={lineage} side={side} />
       ))}
-      <References of={record?.key ?? lineage.key} items={lineage.references} />
     </section>
   );
 }
@@ -103,11 +113,13 @@ function Exports({ lineage }: { readonly lineage: LineagePage }) {
   const number = formatCount(count);
   return (
     <>
-      <Button size="small" href={paths.lineage('.csv', query)} download>
+      <Button size="small" href={addressOf('exportLineage', query)} download>
         {text('csv')}
       </Button>
       <Link to={recallPath} className={count > 0 ? 'lineage-recall' : ''}>
-        {lineage.continues.length > 0 || mayLackDescendants(lineage) ? text('recall') : text('recallCount', { number })}
+        {count === 0 || lineage.continues.length > 0 || mayLackDescendants(lineage)
+          ? text('recall')
+          : text('recallCount', { number })}
       </Link>
     </>
   );

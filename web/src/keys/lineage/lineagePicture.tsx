@@ -1,10 +1,12 @@
 import { useMemo, useState } from 'react';
 import { useNavigate } from 'react-router';
 import type { Lineage, LineageRecord } from '#ledger/lineage/answers.ts';
+import { recordId } from '#ledger/lineage/recordIds.ts';
 import { LinkButton } from '../../shared/parts/linkButton.tsx';
 import { LineageGraph } from './lineageGraph.tsx';
 import { useLineageAddress } from './lineageQueries.ts';
 import { evidenceKey, LinkEvidence } from './linkEvidence.tsx';
+import { sideText } from './model/captions.ts';
 import { foldFans, START } from './model/foldFans.ts';
 import { RecordLink } from './recordParts.tsx';
 import { lineageTexts } from './texts.ts';
@@ -27,7 +29,7 @@ export function LineagePicture({ record, lineage }: { readonly record: LineageRe
   const choose = (id: string | null) => {
     const [only, ...others] = recordsOf(id);
     if (only !== undefined && others.length === 0) {
-      void navigate(recordPath(only.key));
+      void navigate(recordPath(only.key, only.life?.number));
     } else {
       setClick({ folded, id });
     }
@@ -35,10 +37,10 @@ export function LineagePicture({ record, lineage }: { readonly record: LineageRe
   return (
     <>
       <p className="muted lineage-sides" aria-hidden>
-        <span>{lineage.madeFrom.length > 0 && `← ${text('madeFrom')}`}</span>
-        <span>{lineage.wentInto.length > 0 && `${text('wentInto')} →`}</span>
+        <span>{lineage.madeFrom.length > 0 && `← ${sideText(lineage, 'madeFrom')}`}</span>
+        <span>{lineage.wentInto.length > 0 && `${sideText(lineage, 'wentInto')} →`}</span>
       </p>
-      <LineageGraph folded={folded} chosen={chosen} onChoose={choose} />
+      <LineageGraph folded={folded} fields={lineage.linkingFields} chosen={chosen} onChoose={choose} />
       <div className="pad lineage-chosen" aria-live="polite">
         {links.length + fan.length === 0 ? (
           <p className="muted">{text('graphHint')}</p>
@@ -49,8 +51,8 @@ export function LineagePicture({ record, lineage }: { readonly record: LineageRe
             ))}
             {links.length > EXPLAINED_LINKS && <p>{text('moreLinks', { count: links.length - EXPLAINED_LINKS })}</p>}
             <p className="lineage-names">
-              {fan.map(({ key }) => (
-                <RecordLink key={key} name={key} />
+              {fan.map((one) => (
+                <RecordLink key={recordId(one)} name={one.key} life={one.life?.number} />
               ))}
             </p>
             <LinkButton onClick={() => choose(null)}>{text('close')}</LinkButton>

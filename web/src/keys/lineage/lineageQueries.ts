@@ -1,7 +1,8 @@
+import { keepPreviousData } from '@tanstack/react-query';
 import { useParams, useSearchParams } from 'react-router';
+import { spelt } from '#ledger/questions/cells.ts';
 import type { LineageHead } from '#ledger/lineage/answers.ts';
 import type { LineageFields } from '#ledger/lineage/lineageFields.ts';
-import { paths } from '../../shared/api/client.ts';
 import { useApi } from '../../shared/api/useApi.ts';
 import { whileIndexing } from '../../shared/assets/assetQueries.ts';
 import { keyPath, keyReportPath } from '../../shared/model/paths.ts';
@@ -9,18 +10,22 @@ import { usePutAddress } from '../../shared/parts/usePutAddress.ts';
 import { useSession } from '../../shared/session/useSession.ts';
 import { choiceIn, choiceQuery, CHOICES } from './model/choice.ts';
 
+const lifePart = (number = 0): string => (number > 0 ? `&life=${number}` : '');
+
 /** The record and the choice of fields in the page's address, and the addresses that keep this choice. */
 export function useLineageAddress() {
   const { channel = '', namespace = '' } = useParams();
   const [params] = useSearchParams();
-  const [key, choice] = [params.get('key') ?? '', choiceIn(params)];
+  const [key, choice] = [spelt(params.get('key') ?? ''), choiceIn(params)];
+  const life = Number(params.get('life'));
   const hasChoice = Object.keys(choice).length > 0;
   const kept = hasChoice ? `&${new URLSearchParams(choice)}` : '';
   return {
-    query: { channel, chaincode: namespace, key, ...choice },
+    query: { channel, chaincode: namespace, key, ...(life > 0 && { life }), ...choice },
     hasChoice,
-    recordPath: (other: string) => keyPath({ channel, namespace, key: other }) + kept,
-    recallPath: `${keyReportPath({ channel, namespace, key })}&view=recall${kept}`,
+    recordPath: (other: string, number?: number) =>
+      keyPath({ channel, namespace, key: other }) + lifePart(number) + kept,
+    recallPath: `${keyReportPath({ channel, namespace, key })}&view=recall${lifePart(life)}${kept}`,
   };
 }
 
@@ -34,13 +39,23 @@ export function useChooseFields(): (choice: LineageFields | null) => void {
 }
 
 /** The previous answer stays while another choice of fields is loaded, so give the caller a React key for each record. */
-export function useLineage<Answer extends LineageHead>(route: '' | '/recall') {
+function useLineageRequest(isWanted = true) {
   const { query } = useLineageAddress();
-  // Do not ask without the right, because each refusal would be an entry in the audit trail.
-  const enabled = useSession().data?.contents === true && query.key !== '';
-  return useApi<Answer>(['lineage', route, query], () => paths.lineage(route, query), {
-    enabled,
-    placeholderData: (previous) => previous,
-    refetchInterval: ({ state }) => whileIndexing([state.data]),
-  });
+  const options = {
+    // Do not ask without the right, because each refusal would be an entry in the audit trail.
+    enabled: useSession().data?.contents === true && query.key !== '' && isWanted,
+    placeholderData: keepPreviousData,
+    refetchInterval: ({ state }: { state: { data: LineageHead | undefined } }) => whileIndexing([state.data]),
+  };
+  return { query, options };
+}
+
+export function useLineage(isWanted = true) {
+  const { query, options } = useLineageRequest(isWanted);
+  return useApi(['lineage', query], 'getLineage', query, options);
+}
+
+export function useRecallList(steps: number) {
+  const { query, options } = useLineageRequest();
+  return useApi(['lineage', 'recall', query, steps], 'getRecallList', { ...query, steps }, options);
 }

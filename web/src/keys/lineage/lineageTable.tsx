@@ -1,16 +1,18 @@
 import { Button, Tag } from 'antd';
 import { useState } from 'react';
 import type { Direction, Lineage, LineageItem, LineageLink } from '#ledger/lineage/answers.ts';
+import { type RoleColumn, usedText } from '#ledger/lineage/guesses.ts';
+import { idAtEnd, lifeAtEnd, recordId } from '#ledger/lineage/recordIds.ts';
 import { namedKeyLabel } from '#ledger/names/withNames.ts';
-import { formatDecimal } from '#ledger/tables/decimal.ts';
 import { formatCount } from '../../shared/model/countWords.ts';
 import { shownName } from '../../shared/names/longNames.tsx';
 import { LinkButton } from '../../shared/parts/linkButton.tsx';
 import { TableHead } from '../../shared/parts/tableHead.tsx';
 import { evidenceKey, LinkEvidence } from './linkEvidence.tsx';
-import { recordsText } from './model/captions.ts';
+import { recordsText, sideText } from './model/captions.ts';
 import { nearestFirst } from './model/records.ts';
-import { Amount, Holder, RecordFields, RecordLink } from './recordParts.tsx';
+import { RecordState } from './recallTable.tsx';
+import { columnsOf, RecordFields, RecordLink, RoleCell, roleHeading } from './recordParts.tsx';
 import { lineageTexts } from './texts.ts';
 
 const FIRST_ROWS = 12;
@@ -25,23 +27,27 @@ export function LineageTable({ lineage, side }: { readonly lineage: Lineage; rea
   }
   const [own, other, towards] =
     side === 'madeFrom' ? (['from', 'to', 'wentInto'] as const) : (['to', 'from', 'madeFrom'] as const);
-  const linksOf = Map.groupBy(lineage.links, (link) => link[own]);
-  const hasSources = new Set([...lineage.links.map(({ to }) => to), ...lineage.continues]);
-  const isOrigin = ({ key }: LineageItem) => side === 'madeFrom' && !hasSources.has(key);
+  const linksOf = Map.groupBy(lineage.links, (link) => idAtEnd(link, own));
+  const hasSources = new Set(lineage.links.map((link) => idAtEnd(link, 'to')));
+  const isOrigin = (item: LineageItem) =>
+    side === 'madeFrom' && !hasSources.has(recordId(item)) && !lineage.continues.includes(item.key);
   const rows = items.toSorted((a, b) => Number(isOrigin(b)) - Number(isOrigin(a)) || nearestFirst(a, b));
   const shown = isWhole ? rows : rows.slice(0, FIRST_ROWS);
+  const roles = columnsOf(shown, ['quantity', 'holder']);
+  const headings = [text('record'), sideText(lineage, side, towards), ...roles.map(roleHeading), text('details')];
   return (
     <section aria-label={text(side)}>
       <h3 className="pad">
-        {text(side)} <span className="muted">{recordsText(items.length)}</span>
+        {sideText(lineage, side)} <span className="muted">{recordsText(items.length)}</span>
       </h3>
       <table className="stacking-table lineage-table">
-        <TableHead columns={['record', towards, 'quantity', 'holder', 'details']} text={text} />
+        <TableHead columns={Object.keys(headings)} text={(index) => headings[Number(index)]!} />
         {shown.map((item) => (
           <Row
-            key={item.key}
-            {...{ item, other, towards }}
-            links={linksOf.get(item.key) ?? []}
+            key={recordId(item)}
+            {...{ item, other, roles }}
+            towards={headings[1]!}
+            links={linksOf.get(recordId(item)) ?? []}
             isOrigin={isOrigin(item)}
           />
         ))}
@@ -62,29 +68,31 @@ interface RowProps {
   readonly links: readonly LineageLink[];
   /** The end of the links that is not the item, and the heading of its column. */
   readonly other: 'from' | 'to';
-  readonly towards: Direction;
+  readonly towards: string;
+  readonly roles: readonly RoleColumn[];
   readonly isOrigin: boolean;
 }
 
-function Row({ item, links, other, towards, isOrigin }: RowProps) {
+function Row({ item, links, other, towards, roles, isOrigin }: RowProps) {
   const text = lineageTexts.useText();
   const [isOpen, setOpen] = useState(false);
   return (
     <tbody>
       <tr>
         <td>
-          <RecordLink name={item.key} /> {isOrigin && <Tag title={text('originHint')}>{text('origin')}</Tag>}{' '}
-          {!item.exists && <span className="muted">{text('deleted')}</span>}
+          <RecordLink name={item.key} life={item.life?.number} />{' '}
+          {isOrigin && <Tag title={text('originHint')}>{text('origin')}</Tag>}{' '}
+          {item.life ? <RecordState of={item} /> : !item.exists && <span className="muted">{text('deleted')}</span>}
         </td>
-        <td data-label={text(towards)}>
+        <td data-label={towards}>
           {links.map((link) => (
             <span key={evidenceKey(link)} className="lineage-link">
               {link.quantity === null ? (
-                <RecordLink name={link[other]} />
+                <RecordLink name={link[other]} life={lifeAtEnd(link, other)} />
               ) : (
                 lineageTexts.rich(`amount_${other}`, {
-                  amount: <b>{formatDecimal(link.quantity.amount)}</b>,
-                  record: <RecordLink name={link[other]} />,
+                  amount: <b>{shownName(usedText(link.quantity.amount, link))}</b>,
+                  record: <RecordLink name={link[other]} life={lifeAtEnd(link, other)} />,
                 })
               )}
               {link.step !== null && (
@@ -96,12 +104,9 @@ function Row({ item, links, other, towards, isOrigin }: RowProps) {
             </span>
           ))}
         </td>
-        <td data-label={text('quantity')}>
-          <Amount of={item} />
-        </td>
-        <td data-label={text('holder')}>
-          <Holder of={item} />
-        </td>
+        {roles.map((column) => (
+          <RoleCell key={`${column.role} ${column.field}`} of={item} column={column} />
+        ))}
         <td>
           <LinkButton
             aria-expanded={isOpen}
@@ -114,7 +119,7 @@ function Row({ item, links, other, towards, isOrigin }: RowProps) {
       </tr>
       {(isOrigin || isOpen) && (
         <tr className="lineage-details">
-          <td colSpan={5}>
+          <td colSpan={roles.length + 3}>
             <RecordFields of={item} />
             {isOpen && links.map((link) => <LinkEvidence key={evidenceKey(link)} of={link} />)}
           </td>

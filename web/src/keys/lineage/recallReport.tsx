@@ -1,36 +1,45 @@
 import { Button, Checkbox } from 'antd';
-import { Fragment, useState } from 'react';
+import { type ReactNode, useState } from 'react';
+import { useSearchParams } from 'react-router';
 import type { LineageItem } from '#ledger/lineage/answers.ts';
-import { meaningText } from '#ledger/lineage/lineageText.ts';
+import { guessedDescent, isFollowed, isInColumn, ROLES } from '#ledger/lineage/guesses.ts';
+import { CONNECTED_CUT, lifeText, meaningText, unknownGroupText } from '#ledger/lineage/lineageText.ts';
 import { keyLabel } from '#trace/keys/keyParts.ts';
 import type { RecallPage } from '../../../../server/lineage/schemas.ts';
-import { paths } from '../../shared/api/client.ts';
+import { addressOf } from '../../shared/api/client.ts';
 import { ContentsHint } from '../../shared/contents/contentsHint.tsx';
 import { useWording } from '../../shared/i18n/i18n.ts';
+import { SaveLineageChoice } from '../../shared/mappings/saveLineageChoice.tsx';
 import { formatCount } from '../../shared/model/countWords.ts';
-import { commonName } from '../../shared/model/names.ts';
 import { formatMinute } from '../../shared/model/time.ts';
 import { userText } from '../../shared/model/userText.ts';
 import { QueryError } from '../../shared/parts/inlineError.tsx';
 import { TableHead } from '../../shared/parts/tableHead.tsx';
+import { usePutAddress } from '../../shared/parts/usePutAddress.ts';
 import { ReportHead, ReportPart } from '../../shared/report/reportHead.tsx';
 import { ReportLoading } from '../../shared/report/reportLoading.tsx';
 import { useSession } from '../../shared/session/useSession.ts';
 import { Caveats } from './caveats.tsx';
-import { useLineage, useLineageAddress } from './lineageQueries.ts';
+import { ChoiceSummary } from './choiceSummary.tsx';
+import { ConnectedGroups, startsOpen } from './connectedGroups.tsx';
+import { useChooseFields, useLineageAddress, useRecallList } from './lineageQueries.ts';
 import { mayLackDescendants, nearestFirst } from './model/records.ts';
-import { statusFields } from './model/statusFields.ts';
-import { Amount, FieldName, Holder, RecordFields, RecordLink } from './recordParts.tsx';
+import { RecallTable, RecordState } from './recallTable.tsx';
+import { recallTexts } from './recallTexts.ts';
+import { columnsOf, FieldName, RecordLink, roleHeading, RoleValue } from './recordParts.tsx';
 import { lineageTexts } from './texts.ts';
 import './lineage.css';
 
 const counted = (count: number) => ({ count, number: formatCount(count) });
 
-/** `/reports/keys/:channel/:namespace?key=…&view=recall`: the existing descendants of a record and their holders, to print. */
+/** `/reports/keys/:channel/:namespace?key=…&view=recall`: the existing descendants of a record, and all connected records, to print. */
 export function RecallReport() {
   const text = lineageTexts.useText();
-  const { query, recordPath } = useLineageAddress();
-  const answer = useLineage<RecallPage>('/recall');
+  const { language } = useWording();
+  const { query, hasChoice, recordPath } = useLineageAddress();
+  const [put, choose] = [usePutAddress(), useChooseFields()];
+  const steps = Number(useSearchParams()[0].get('steps')) || 1;
+  const answer = useRecallList(steps);
   const [hasFields, setHasFields] = useState(false);
   const recall = answer.data;
   const lacksRight = useSession().data?.contents === false;
@@ -51,9 +60,12 @@ export function RecallReport() {
   if (recall === undefined) {
     return <ReportLoading className="panel pad" rows={12} />;
   }
-  const { record, items, deleted } = recall;
-  const found = mayLackDescendants(recall) ? 'recallAtLeast' : 'recallFound';
-  const times = items.map(({ last }) => Date.parse(last.time)).toSorted((a, b) => a - b);
+  const { record, items, connected } = recall;
+  const added = connected.groups.flatMap(({ settled, records }) => (settled === 'recalled' ? records : []));
+  const inView = connected.groups.filter((group) => startsOpen(group, recall)).flatMap(({ records }) => records);
+  const links = items.map(({ link }) => link);
+  const isGuessed = guessedDescent(links, recall.linkingFields).length > 0;
+  const times = [...items, ...added].map(({ last }) => Date.parse(last.time)).toSorted((a, b) => a - b);
   return (
     <article className="report panel recall-report">
       <ReportHead
@@ -65,7 +77,7 @@ export function RecallReport() {
         to={times.at(-1) ?? null}
         tools={
           <>
-            <Button href={paths.lineage('/recall.csv', query)} download>
+            <Button href={addressOf('exportRecallList', { ...query, steps })} download>
               {text('csv')}
             </Button>
             <Checkbox checked={hasFields} onChange={({ target }) => setHasFields(target.checked)}>
@@ -75,39 +87,80 @@ export function RecallReport() {
         }
       />
       <Facts recall={recall} />
-      <p className="report-conclusion">
-        {record === null ? text('noRecord') : text(items.length === 0 ? 'recallNone' : found, counted(items.length))}{' '}
-        {deleted > 0 && text('recallDeleted', counted(deleted))}
-      </p>
+      <Conclusion recall={recall} isGuessed={isGuessed} />
       <div className="stack">
-        <Caveats of={recall} />
+        <QueryError query={answer} />
+        {recall.unknownGroups.length > 0 && (
+          <p className="warn-text">
+            {recall.unknownGroups.map((id) => unknownGroupText(userText(id))[language]).join(' ')}
+          </p>
+        )}
+        <Caveats
+          of={recall}
+          records={[record ?? [], items, inView].flat()}
+          links={links}
+          gap={connected.isCut && CONNECTED_CUT[language]}
+        />
+        {hasChoice && (
+          <SaveLineageChoice
+            channel={recall.channel}
+            chaincode={recall.chaincode}
+            fields={recall.chosenBy === 'request' ? recall.choice : null}
+            onSaved={() => choose(null)}
+          />
+        )}
       </div>
-      {items.length > 0 && <Items items={items} hasFields={hasFields} />}
+      {items.length > 0 && <Items {...{ items, hasFields, isGuessed }} />}
+      <ConnectedGroups
+        {...{ recall, hasFields }}
+        isLoading={answer.isPlaceholderData}
+        onNextStep={() => put({ steps: String(steps + 1) })}
+      />
       <FollowedFields recall={recall} />
     </article>
   );
 }
 
+/** It says "no record" only if nothing at all is connected. */
+function Conclusion({ recall, isGuessed }: { readonly recall: RecallPage; readonly isGuessed: boolean }) {
+  const text = lineageTexts.useText();
+  const own = recallTexts.useText();
+  const { record, items, deleted, overwritten, connected } = recall;
+  const found = mayLackDescendants(recall) ? 'recallAtLeast' : 'recallFound';
+  const added = connected.groups.reduce((all, { settled, count }) => all + (settled === 'recalled' ? count : 0), 0);
+  const isOpen = connected.isCut || connected.hasMoreSteps || connected.groups.some(({ settled }) => settled === null);
+  const isAlone = connected.groups.length === 0 && !connected.isCut;
+  const sentences = [
+    record === null && text('noRecord'),
+    items.length > 0 && text(isGuessed ? `guessed_${found}` : found, counted(items.length)),
+    record !== null && items.length + added === 0 && (isAlone ? text('recallNone') : own('unproved')),
+    deleted > overwritten && own('deletedDescendants', counted(deleted - overwritten)),
+    overwritten > 0 && own('overwrittenDescendants', counted(overwritten)),
+    added > 0 && own('addedCount', counted(added)),
+    items.length + added > 0 && isOpen && own('alsoConnected'),
+  ];
+  return <p className="report-conclusion">{sentences.filter(Boolean).join(' ')}</p>;
+}
+
 function Facts({ recall: { record, key, chaincode, channel, lastBlock } }: { readonly recall: RecallPage }) {
   const text = lineageTexts.useText();
-  const facts = {
-    recalled: (
-      <>
-        <RecordLink name={key} /> {record?.exists === false && text('deleted')}
-      </>
-    ),
-    ...(record?.exists === true && { holder: <Holder of={record} /> }),
-    ...(record?.exists === true && record.quantity !== null && { quantity: <Amount of={record} /> }),
-    chaincode: userText(chaincode),
-    channel: userText(channel),
-    ledger: text('upToBlock', { block: lastBlock }),
-  };
+  const roles = record?.exists === true ? columnsOf([record], ROLES) : [];
+  const facts: [label: string, value: ReactNode][] = [
+    [text('recalled'), <RecalledRecord key="record" name={key} record={record} />],
+    ...roles.map((column): [string, ReactNode] => [
+      roleHeading(column),
+      <RoleValue key="role" of={record!} column={column} />,
+    ]),
+    [text('chaincode'), userText(chaincode)],
+    [text('channel'), userText(channel)],
+    [text('ledger'), text('upToBlock', { block: lastBlock })],
+  ];
   return (
     <table className="report-facts">
       <tbody>
-        {Object.entries(facts).map(([label, value]) => (
-          <tr key={label}>
-            <th scope="row">{text(label as keyof typeof facts)}</th>
+        {Object.entries(facts).map(([row, [label, value]]) => (
+          <tr key={row}>
+            <th scope="row">{label}</th>
             <td>{value}</td>
           </tr>
         ))}
@@ -116,120 +169,87 @@ function Facts({ recall: { record, key, chaincode, channel, lastBlock } }: { rea
   );
 }
 
-/** The records are in the order of their holders, because each holder is contacted once. */
-function Items({ items, hasFields }: { readonly items: readonly LineageItem[]; readonly hasFields: boolean }) {
-  const text = lineageTexts.useText();
-  const byHolder = [...Map.groupBy(items.toSorted(nearestFirst), ({ holder }) => holder?.account.id ?? null).values()];
-  const guessed = new Set(items.flatMap(({ holder }) => (holder?.source === 'guessed' ? [holder.field] : [])));
-  const hasQuantity = items.some(({ quantity }) => quantity !== null);
-  const statuses = statusFields(items);
-  const headings = [
-    text('record'),
-    text('holder'),
-    ...(hasQuantity ? [text('quantity')] : []),
-    ...statuses.map((name) => userText(name)),
-    text('madeFrom'),
-    text('lastChange'),
-  ];
+/** A recall is about one of the records that have had a key, so the reader must see that there are others. */
+function RecalledRecord({ name, record }: { readonly name: string; readonly record: RecallPage['record'] }) {
+  const text = recallTexts.useText();
+  const put = usePutAddress();
+  const { language } = useWording();
+  const life = record?.life;
+  const other = (label: 'earlierLife' | 'laterLife', number: number) => (
+    <Button size="small" onClick={() => put({ life: String(number), steps: null })}>
+      {text(label)}
+    </Button>
+  );
   return (
     <>
-      <ReportPart title={text('byHolder')}>
-        {[...guessed].map((field) => (
-          <p key={field} className="muted">
-            {text('guessedFrom', { field: userText(field) })}
-          </p>
-        ))}
-        <table className="recall-holders">
-          <TableHead columns={['holder', 'count']} text={text} />
-          <tbody>
-            {byHolder.map((held) => (
-              <tr key={held[0]!.key}>
-                <td>
-                  <Holder of={held[0]!} />
-                </td>
-                <td>{formatCount(held.length)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </ReportPart>
-      <ReportPart title={text('allRecords')}>
-        <div className="table-scroll">
-          <table className="recall-items">
-            <TableHead columns={Object.keys(headings)} text={(index) => headings[Number(index)]!} />
+      <RecordLink name={name} life={life?.number} /> {record && <RecordState of={record} />}
+      {life && (
+        <div>
+          {lifeText(life)[language]} {life.number > 1 && other('earlierLife', life.number - 1)}{' '}
+          {!life.isLast && other('laterLife', life.number + 1)}
+        </div>
+      )}
+    </>
+  );
+}
+
+const byHolder = (some: readonly LineageItem[]) => [...Map.groupBy(some, ({ holder }) => holder?.account.id).values()];
+
+interface ItemsProps {
+  readonly items: readonly LineageItem[];
+  readonly hasFields: boolean;
+  readonly isGuessed: boolean;
+}
+
+/** The records are in the order of their holders, because each holder is contacted once. */
+function Items({ items, hasFields, isGuessed }: ItemsProps) {
+  const text = lineageTexts.useText();
+  const rows = byHolder(items.toSorted(nearestFirst)).flat();
+  return (
+    <>
+      {columnsOf(items, ['holder']).map((column) => (
+        <ReportPart
+          key={String(column.field)}
+          title={column.field === null ? text('byHolder') : recallTexts.text('byField', { field: roleHeading(column) })}
+        >
+          <table className="recall-holders">
+            <TableHead
+              columns={['holder', 'count']}
+              text={(name) => (name === 'count' ? text(name) : roleHeading(column))}
+            />
             <tbody>
-              {byHolder.flat().map((item) => (
-                <Fragment key={item.key}>
-                  <ItemRow item={item} hasQuantity={hasQuantity} statuses={statuses} />
-                  {hasFields && (
-                    <tr>
-                      <td colSpan={headings.length}>
-                        <RecordFields of={item} />
-                      </td>
-                    </tr>
-                  )}
-                </Fragment>
+              {byHolder(
+                rows.filter((row) => isInColumn(row, column) || (row.holder === null && column.field === null)),
+              ).map((held) => (
+                <tr key={held[0]!.key}>
+                  <td>{held[0]!.holder === null ? text('unknown') : <RoleValue of={held[0]!} column={column} />}</td>
+                  <td>{formatCount(held.length)}</td>
+                </tr>
               ))}
             </tbody>
           </table>
-        </div>
+        </ReportPart>
+      ))}
+      <ReportPart title={text('allRecords')}>
+        <RecallTable className="recall-items" {...{ rows, hasFields, isGuessed }} />
       </ReportPart>
     </>
   );
 }
 
-interface ItemRowProps {
-  readonly item: LineageItem;
-  readonly hasQuantity: boolean;
-  readonly statuses: readonly string[];
-}
-
-function ItemRow({ item, hasQuantity, statuses }: ItemRowProps) {
-  const text = lineageTexts.useText();
-  const { block, time, signer } = item.last;
-  const fields = new Map(item.fields);
-  return (
-    <tr>
-      <td>
-        <RecordLink name={item.key} />
-      </td>
-      <td data-label={text('holder')}>
-        <Holder of={item} />
-      </td>
-      {hasQuantity && (
-        <td data-label={text('quantity')}>
-          <Amount of={item} />
-        </td>
-      )}
-      {statuses.map((name) => (
-        <td key={name} data-label={userText(name)}>
-          {userText(fields.get(name) ?? '')}
-        </td>
-      ))}
-      <td data-label={text('madeFrom')}>
-        <RecordLink name={item.link.from} />
-      </td>
-      <td data-label={text('lastChange')}>
-        <span className="report-time">{formatMinute(time)}</span>{' '}
-        <span className="muted">
-          {text('changedBy', { block, client: signer === null ? text('unknown') : userText(commonName(signer)) })}
-        </span>
-      </td>
-    </tr>
-  );
-}
-
-function FollowedFields({ recall: { linkingFields, chosenBy, saved } }: { readonly recall: RecallPage }) {
+function FollowedFields({ recall: { linkingFields, chosenBy, saved, choice } }: { readonly recall: RecallPage }) {
   const text = lineageTexts.useText();
   const { language } = useWording();
-  const followed = linkingFields.filter(({ meaning }) => meaning === 'madeFrom' || meaning === 'wentInto');
+  const guessed = linkingFields.filter((field) => isFollowed(field) && field.rule !== 'chosen');
   return (
     <ReportPart title={text('followed')}>
       <p>
         {text(`chosenBy_${chosenBy}`)}{' '}
         {saved && text('savedBy', { by: userText(saved.by), at: formatMinute(saved.at) })}
       </p>
-      {followed.map(({ id, meaning }) => (
+      <ChoiceSummary choice={choice} />
+      {chosenBy !== 'ftl' && guessed.length > 0 && <p>{text('stillGuessed')}</p>}
+      {guessed.map(({ id, meaning }) => (
         <div key={id} className="muted">
           <FieldName name={id} /> ({meaningText(meaning)[language]})
         </div>

@@ -1,5 +1,6 @@
 import { Link } from 'react-router';
-import type { LineageRecord } from '#ledger/lineage/answers.ts';
+import type { LineageRecord, RecordHolder } from '#ledger/lineage/answers.ts';
+import { isInColumn, otherNumbers, type Role, type RoleColumn, roleColumns } from '#ledger/lineage/guesses.ts';
 import { formatDecimal } from '#ledger/tables/decimal.ts';
 import { LongText } from '../../shared/contents/contentValue.tsx';
 import { userText } from '../../shared/model/userText.ts';
@@ -11,9 +12,9 @@ import { bareName } from './model/records.ts';
 import { lineageTexts } from './texts.ts';
 
 /** A link to another record of the chaincode, which keeps the choice of fields. */
-export function RecordLink({ name }: { readonly name: string }) {
+export function RecordLink({ name, life }: { readonly name: string; readonly life?: number | undefined }) {
   return (
-    <Link to={useLineageAddress().recordPath(name)} className="node-link">
+    <Link to={useLineageAddress().recordPath(name, life)} className="node-link">
       <KeyText name={name} isPassive />
     </Link>
   );
@@ -21,36 +22,44 @@ export function RecordLink({ name }: { readonly name: string }) {
 
 export const FieldName = ({ name }: { readonly name: string }) => <bdi className="mono">{userText(name)}</bdi>;
 
-export function Holder({ of: { holder } }: { readonly of: Pick<LineageRecord, 'holder'> }) {
-  const text = lineageTexts.useText();
-  return holder === null ? (
-    <span className="muted">{text('unknown')}</span>
-  ) : (
-    <>
-      {bareName(holder) ?? <AccountName account={holder.account} />}
-      {holder.source === 'guessed' && (
-        <span className="muted" title={text('guessedFrom', { field: userText(holder.field) })}>
-          {' '}
-          {text('guessed')}
-        </span>
-      )}
-    </>
-  );
+/** The columns for the holders and quantities of some records. */
+export const columnsOf = (records: readonly LineageRecord[], roles: readonly Role[]): RoleColumn[] =>
+  roles.flatMap((role) => roleColumns(records, role));
+
+/** A guess is headed by the name of its field. */
+export const roleHeading = ({ role, field }: RoleColumn): string =>
+  field === null ? lineageTexts.text(role) : userText(field);
+
+export function RoleCell({ of, column }: { readonly of: LineageRecord; readonly column: RoleColumn }) {
+  return <td data-label={roleHeading(column)}>{isInColumn(of, column) && <RoleValue of={of} column={column} />}</td>;
+}
+
+/** Requires a record that is in the column. */
+export function RoleValue({ of, column: { role } }: { readonly of: LineageRecord; readonly column: RoleColumn }) {
+  return role === 'holder' ? <Holder of={of.holder!} /> : <Amount of={of} />;
+}
+
+function Holder({ of: holder }: { readonly of: RecordHolder }) {
+  return bareName(holder) ?? <AccountName account={holder.account} />;
 }
 
 /** The field's name stands in for the unit, which FTL does not know. It is left out where it would repeat the heading. */
-export function Amount({ of: { quantity, initialAmount, exists } }: { readonly of: LineageRecord }) {
+function Amount({ of }: { readonly of: LineageRecord }) {
+  const { quantity, initialAmount, exists } = of;
   const text = lineageTexts.useText();
-  if (quantity === null) {
-    return <span className="muted">{text('unknown')}</span>;
-  }
-  const isHeading = quantity.field.toLowerCase() === text('quantity').toLowerCase();
+  const { amount, field, isGuessed } = quantity!;
+  const isHeading = isGuessed || field.toLowerCase() === text('quantity').toLowerCase();
   return (
     <>
-      {formatDecimal(quantity.amount)}
-      {!isHeading && <span className="muted"> ({shownName(quantity.field)})</span>}
+      {formatDecimal(amount)}
+      {!isHeading && <span className="muted"> ({shownName(field)})</span>}
       {!exists && <span className="muted"> {text('lastKnown')}</span>}
       {initialAmount !== undefined && <div>{text('createdWith', { amount: formatDecimal(initialAmount) })}</div>}
+      {otherNumbers(of).map(([name, number]) => (
+        <div key={name} className="muted">
+          {shownName(name)} {number}
+        </div>
+      ))}
     </>
   );
 }

@@ -43,3 +43,8 @@ test('labels the first known version of a key as its creation only if no gap pre
   expect(deedOf(version(1, 'Ann'))).toBe('created');
   expect(deedOf(version(1, 'Ann', { followsPrevious: false }))).toBe('applied_write');
 });
+
+test('does not call the values unknown that a long trail leaves out', () => {
+  const [trail] = trails(Array.from({ length: 20 }, (_, n) => version(n + 1, `o${n}`)));
+  expect(trail).toMatch(/^Owner: earlier o9 .* o19$/);
+});

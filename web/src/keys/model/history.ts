@@ -1,4 +1,4 @@
-import { fieldChanges } from '../../../../trace/contents/difference.ts';
+import { type FieldChange, fieldChanges } from '../../../../trace/contents/difference.ts';
 import { wasAbsent } from '../../../../trace/keys/wasAbsent.ts';
 import type { KeyHistory } from '../../shared/api/types.ts';
 
@@ -23,10 +23,10 @@ export function deedOf(entry: Entry) {
   return action === 'write' ? 'created' : 'ignoredPolicy';
 }
 
-/** `unknown`: versions or their values are missing here. `absent`: the key was deleted, or its value had no such field. */
+/** `unknown`: versions or their values are missing here. `absent`: the key was deleted, or its value had no such field. `earlier`: known steps that do not fit. */
 export type TrailStep =
   | { readonly kind: 'value'; readonly text: string; readonly block: number }
-  | { readonly kind: 'unknown' | 'absent'; readonly block: number };
+  | { readonly kind: 'unknown' | 'absent' | 'earlier'; readonly block: number };
 
 export interface Trail {
   readonly field: string;
@@ -58,8 +58,9 @@ export function trailsOf(entries: readonly Entry[], isCertain: boolean): Trail[]
       }
       const own = fields?.find(({ place }) => place === field);
       const isKnown = action === 'delete' || (fields !== null && own?.masked === undefined);
-      if (isKnown && own?.after !== undefined) {
-        all.push({ kind: 'value', text: own.after, block });
+      const text = own?.after ?? filledText(fields ?? [], field);
+      if (isKnown && text !== undefined) {
+        all.push({ kind: 'value', text, block });
       } else if (action !== 'policy') {
         all.push({ kind: isKnown ? 'absent' : 'unknown', block });
       }
@@ -70,13 +71,21 @@ export function trailsOf(entries: readonly Entry[], isCertain: boolean): Trail[]
     return { field, steps: all.filter((step, n) => nameOf(step) !== nameOf(all[n - 1])) };
   });
   return trails
-    .filter(({ steps }) => new Set(steps.filter(({ kind }) => kind === 'value').map(nameOf)).size > 1)
+    .filter(({ steps }) => new Set(steps.filter(isScalar).map(nameOf)).size > 1)
     .slice(0, MAX_TRAILS)
     .map(({ field, steps }) => ({
       field,
-      steps: steps.length > MAX_STEPS ? [{ kind: 'unknown', block: 0 }, ...steps.slice(1 - MAX_STEPS)] : steps,
+      steps: steps.length > MAX_STEPS ? [{ kind: 'earlier', block: 0 }, ...steps.slice(1 - MAX_STEPS)] : steps,
     }));
 }
+
+const FILLED = '…';
+
+/** A field that has become a filled array or object is not absent. */
+const filledText = (fields: readonly FieldChange[], field: string): string | undefined =>
+  fields.some(({ place }) => place.startsWith(field) && /[.[]/.test(place.charAt(field.length))) ? FILLED : undefined;
+
+const isScalar = (step: TrailStep): boolean => step.kind === 'value' && step.text !== FILLED;
 
 const nameOf = (step: TrailStep | undefined): string | undefined =>
   step?.kind === 'value' ? `=${step.text}` : step?.kind;

@@ -1,7 +1,8 @@
 import { afterEach, expect, test } from 'vitest';
 import { showTimeZone } from '../../shared/model/timeZone.ts';
 import { readPeriod } from '../../shared/range/rangeAddress.ts';
-import { daysOf, usualPeriod } from './reportPeriod.ts';
+import { usualDays } from '../../shared/range/usualPeriod.ts';
+import { daysOf } from './reportPeriod.ts';
 
 afterEach(() => showTimeZone(null));
 
@@ -20,6 +21,6 @@ test('a period consists of whole days in the zone of the page', () => {
 
 test('defaults to a period that contains the newest transactions', () => {
   const [oldest, newest] = [time('2026-01-01T00:00:00Z'), time('2026-11-21T00:23:07Z')];
-  expect(daysOf(usualPeriod(newest - 60_000, newest))).toEqual({ from: '2026-11-21', to: '2026-11-21' });
-  expect(daysOf(usualPeriod(oldest, newest)).from).toBe('2026-10-21');
+  expect(daysOf(usualDays({ oldest: newest - 60_000, newest }))).toEqual({ from: '2026-11-21', to: '2026-11-21' });
+  expect(daysOf(usualDays({ oldest, newest })).from).toBe('2026-10-21');
 });

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useSyncExternalStore } from 'react';
 import { liveStream, type StoreFault } from '../live/liveStream.ts';
-import { paths } from './client.ts';
+import { askHealth } from './client.ts';
 import type { Health } from './types.ts';
 
 interface ServerHealth {
@@ -18,7 +18,7 @@ export function useServerHealth(): ServerHealth {
   const { data, isError } = useQuery({
     queryKey: ['healthz'],
     queryFn: async ({ signal }) => {
-      const { failed_checks: failed = [] } = (await (await fetch(paths.health(), { signal })).json()) as Health;
+      const { failed_checks: failed = [] } = await askHealth(signal);
       // Leave out the other networks' checks, which the server adds to the health of the unnamed network.
       return failed.filter(({ component }) => !component.startsWith('network '));
     },

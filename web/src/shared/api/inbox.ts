@@ -1,15 +1,15 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import type { z } from 'zod';
-import type { InboxQuery, Inbox as InboxSchema } from '../../../../server/inbox/schemas.ts';
 import { isoOf } from '../model/time.ts';
 import { useKept } from '../parts/useKept.ts';
 import { useNow } from '../parts/useNow.ts';
 import { type PageRange, type RangeChoice, rangeOf } from '../range/pageRange.ts';
 import { useRecorded } from '../range/useRecorded.ts';
-import { type ApiError, getJson, paths } from './client.ts';
+import { type ApiError, ask } from './client.ts';
+import type { Answer, Input } from './types.ts';
 import { useStatus } from './incidents.ts';
 
-type Inbox = z.infer<typeof InboxSchema>;
+type Inbox = Answer<'getInbox'>;
+type InboxQuery = Pick<Input<'getInbox'>, 'view' | 'node' | 'channel' | 'state' | 'from' | 'to' | 'limit'>;
 export type Report = Inbox['items'][number]['repeats'][number];
 export type FindingKind = NonNullable<Report['kind']>;
 
@@ -22,17 +22,13 @@ export function useInbox(choice: RangeChoice, query: InboxQuery, refetchMs: numb
   const recorded = useRecorded();
   const status = useStatus();
   const range = recorded.data == null ? undefined : rangeOf(choice, recorded.data, now);
-  const path = paths.inbox({
-    ...query,
-    findingsFrom: range && isoOf(range.from),
-    findingsTo: range && isoOf(range.to),
-  });
+  const input = { ...query, findingsFrom: range && isoOf(range.from), findingsTo: range && isoOf(range.to) };
   const request = useQuery<
     Inbox & { readonly range: PageRange | undefined; readonly view: InboxQuery['view'] },
     ApiError
   >({
-    queryKey: ['inbox', path],
-    queryFn: async ({ signal }) => ({ ...(await getJson<Inbox>(path, signal)), range, view: query.view }),
+    queryKey: ['inbox', input],
+    queryFn: async ({ signal }) => ({ ...(await ask('getInbox', input, signal)), range, view: query.view }),
     enabled: recorded.isFetched,
     placeholderData: keepPreviousData,
     staleTime: 2000,

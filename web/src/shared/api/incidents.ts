@@ -1,8 +1,8 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useNow } from '../parts/useNow.ts';
-import { type ApiError, getJson, paths } from './client.ts';
+import { type ApiError, ask } from './client.ts';
 import { ONCE } from './monitoring.ts';
-import type { Incident, IncidentList, IncidentListQuery, Status } from './types.ts';
+import type { IncidentListQuery, Status } from './types.ts';
 import { useApi } from './useApi.ts';
 
 // The live stream reports changes to all of these queries (live/liveUpdates.tsx).
@@ -13,7 +13,7 @@ const WHILE_OPEN_MS = 10_000;
 const STATUS = {
   ...ONCE,
   queryKey: ['incidents', 'status'],
-  queryFn: ({ signal }: { signal: AbortSignal }) => getJson<Status>(paths.status(), signal),
+  queryFn: ({ signal }: { signal: AbortSignal }) => ask('getStatus', {}, signal),
 };
 
 export function useStatus() {
@@ -35,14 +35,17 @@ export function useWatchedStatus() {
 }
 
 export function useIncidents(query: IncidentListQuery) {
-  return useApi<IncidentList>(['incidents', 'list', query], () => paths.incidents(query), {
+  return useApi(['incidents', 'list', query], 'listIncidents', query, {
     placeholderData: keepPreviousData,
     refetchInterval: ({ state: { data } }) => data?.isLive === true && data.items[0]?.to === null && WHILE_OPEN_MS,
   });
 }
 
 export function useIncident(id: string) {
-  return useApi<Incident>(['incidents', 'one', id], () => paths.incident(id), {
-    refetchInterval: ({ state: { data } }) => data?.to === null && WHILE_OPEN_MS,
-  });
+  return useApi(
+    ['incidents', 'one', id],
+    'getIncident',
+    { id },
+    { refetchInterval: ({ state: { data } }) => data?.to === null && WHILE_OPEN_MS },
+  );
 }

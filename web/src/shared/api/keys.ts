@@ -1,6 +1,6 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { compositeKey } from '../../../../trace/keys/keyParts.ts';
-import { type ApiError, getJson, paths } from './client.ts';
+import { type ApiError, ask } from './client.ts';
 import type { KeyList } from './types.ts';
 
 export interface KeySearch {
@@ -8,9 +8,9 @@ export interface KeySearch {
   readonly chaincode?: string | undefined;
   readonly prefix: string;
   /** `true` adds the endorsement policy of each key. */
-  readonly policies?: string | undefined;
+  readonly policies?: boolean | undefined;
   /** `false` leaves out the keys of system chaincodes. */
-  readonly system?: string | undefined;
+  readonly system?: boolean | undefined;
 }
 
 /** The position at which a list continues: which prefix, and which key. */
@@ -39,7 +39,7 @@ export function useKeys(search: KeySearch | null, limit: number) {
   const prefixes = prefixesOf(prefix);
   async function pageAt({ form, cursor }: Place, signal: AbortSignal): Promise<KeyPage> {
     const query = { ...scope, prefix: prefixes[form] || null, limit, cursor };
-    const { items, next } = await getJson<KeyList>(paths.keys(query), signal);
+    const { items, next } = await ask('listKeys', query, signal);
     if (next !== null || form === prefixes.length - 1) {
       return { items, next: next === null ? null : { form, cursor: next } };
     }

@@ -1,7 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import { type ApiError, getJson, paths } from './client.ts';
-import type { AlertList, MonitoringState, NodeHealth, NodeList } from './types.ts';
+import { type ApiError, ask } from './client.ts';
+import { strictFor } from './inputs.ts';
+import type { MonitoringState, NodeHealth } from './types.ts';
 import { useApi } from './useApi.ts';
 
 // All these queries are refetched when the live stream reports a change (live/liveUpdates.tsx).
@@ -13,10 +14,10 @@ export const ONCE = { retry: false, staleTime: 2000 } as const;
 export const SELDOM = { mayChange: (loadedAt: number) => Date.now() - loadedAt > 60_000 };
 
 export function useNodes(options?: { readonly refetchOnMount: boolean }) {
-  return useApi<NodeList>(['nodes'], paths.nodes, options);
+  return useApi(['nodes'], 'listNodes', {}, options);
 }
 
-const loadMonitoring = ({ signal }: { signal: AbortSignal }) => getJson<MonitoringState>(paths.monitoring(), signal);
+const loadMonitoring = ({ signal }: { signal: AbortSignal }) => ask('getMonitoring', {}, signal);
 const MONITORING = { ...ONCE, queryKey: ['monitoring'], queryFn: loadMonitoring };
 
 /** Sources of metrics and alerts, and the health of all monitored nodes. */
@@ -57,5 +58,5 @@ export function useHealthNow(): ReadonlyMap<string, HealthNow> {
 
 /** @param node ID of the node to filter by; all alerts if omitted */
 export function useAlerts(node?: string) {
-  return useApi<AlertList>(['alerts', node ?? null], () => paths.alerts(node), ONCE);
+  return useApi(['alerts', node ?? null], 'listAlerts', { node, ...strictFor(node) }, ONCE);
 }

@@ -1,6 +1,6 @@
 import { compositeKey, looksLikeHash } from '../../../../trace/keys/keyParts.ts';
 import { hashOfKey } from '../model/hashes.ts';
-import { getJson, paths } from './client.ts';
+import { ask } from './client.ts';
 import type { KeySearch } from './keys.ts';
 import type { KeyList } from './types.ts';
 
@@ -14,7 +14,7 @@ export async function findPrivateKeys(
   signal?: AbortSignal,
 ): Promise<KeyList['items']> {
   const find = async (hash: string, prefix = hash) => {
-    const { items } = await getJson<KeyList>(paths.keys({ ...scope, prefix, limit: 100 }), signal);
+    const { items } = await ask('listKeys', { ...scope, prefix, limit: 100 }, signal);
     return items.filter(({ key, collection }) => key === hash && collection !== undefined);
   };
   const [objectType = '', ...attributes] = typed.split(' / ');

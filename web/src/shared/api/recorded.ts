@@ -1,14 +1,15 @@
 import { useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson, paths } from './client.ts';
-import type { TraceList, TraceListQuery } from './types.ts';
+import { type ApiError, ask } from './client.ts';
+import { firstTrace } from './inputs.ts';
+import type { Input, TraceConditions } from './types.ts';
 
 /** When the first matching transaction started, in milliseconds since 1970; null if there is none. */
 export async function startOf(
   order: 'asc' | 'desc',
-  conditions: TraceListQuery,
+  conditions: TraceConditions,
   signal: AbortSignal,
 ): Promise<number | null> {
-  const { items } = await getJson<TraceList>(paths.firstTrace(order, conditions), signal);
+  const { items } = await ask('searchTraces', firstTrace(order, conditions), signal);
   const started = Date.parse(items[0]?.startedAt ?? '');
   return Number.isNaN(started) ? null : started;
 }
@@ -17,7 +18,7 @@ export async function startOf(
  * Start of the newest matching transaction in milliseconds since 1970; null if there is none.
  * @param conditions null while they are not known
  */
-export function useNewest(conditions: TraceListQuery | null) {
+export function useNewest(conditions: (TraceConditions & Pick<Input<'searchTraces'>, 'strict'>) | null) {
   return useQuery<number | null, ApiError>({
     queryKey: ['newest', conditions],
     enabled: conditions !== null,

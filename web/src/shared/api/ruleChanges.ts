@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson, paths } from './client.ts';
+import { type ApiError, ask } from './client.ts';
 import { SELDOM } from './monitoring.ts';
 import type { ChangeList } from './types.ts';
 
@@ -13,8 +13,7 @@ export function useRuleChanges(range: { readonly from?: string; readonly to?: st
   return useQuery<ChangeList, ApiError>({
     queryKey: ['channels', { changes: range }],
     queryFn: async ({ signal }) => {
-      const read = (cursor: string | null) =>
-        getJson<ChangeList>(paths.changes({ ...range, limit: PAGE, cursor }), signal);
+      const read = (cursor: string | null) => ask('listChanges', { ...range, limit: PAGE, cursor }, signal);
       let list = await read(null);
       while (list.next !== null && list.items.length < MAX_CHANGES) {
         const page = await read(list.next);

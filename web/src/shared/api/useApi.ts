@@ -1,9 +1,68 @@
-import { type QueryClient, type QueryKey, useQuery, type UseQueryOptions } from '@tanstack/react-query';
-import { type ApiError, getJson } from './client.ts';
+import {
+  type MutateOptions,
+  type QueryClient,
+  type QueryKey,
+  useMutation,
+  type UseMutationOptions,
+  useQuery,
+  type UseQueryOptions,
+  type UseQueryResult,
+} from '@tanstack/react-query';
+import { type ApiError, ask } from './client.ts';
+import type { Answer, Exact, Input, OperationId } from './types.ts';
 
-type Options<T> = Omit<UseQueryOptions<T, ApiError>, 'queryKey' | 'queryFn'>;
+type Settings<Id extends OperationId> = [
+  options?: Omit<UseQueryOptions<Answer<Id>, ApiError>, 'queryKey' | 'queryFn'> | undefined,
+  client?: QueryClient,
+];
 
-/** Reads JSON from the API. `path` is called for each request, so it may depend on the time, and a disabled query does not call it. */
-export function useApi<T>(queryKey: QueryKey, path: () => string, options?: Options<T>, client?: QueryClient) {
-  return useQuery<T, ApiError>({ ...options, queryKey, queryFn: ({ signal }) => getJson<T>(path(), signal) }, client);
+/** Reads an operation's answer. The function makes the input for each request, so it may use the time. A disabled query never calls it. */
+export function useApi<Id extends OperationId, const Given extends Input<Id>>(
+  queryKey: QueryKey,
+  id: Id,
+  makeInput: () => Exact<Given, Input<Id>>,
+  ...settings: Settings<Id>
+): UseQueryResult<Answer<Id>, ApiError>;
+/** Reads an operation's answer. `call` keeps a function that makes a wrong input from passing as an input without parameters. */
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- `Exact` needs the inferred type.
+export function useApi<Id extends OperationId, const Given extends Input<Id>>(
+  queryKey: QueryKey,
+  id: Id,
+  input: Exact<Given, Input<Id>> & { readonly call?: never },
+  ...settings: Settings<Id>
+): UseQueryResult<Answer<Id>, ApiError>;
+export function useApi<Id extends OperationId, Given extends Input<Id>>(
+  queryKey: QueryKey,
+  id: Id,
+  input: Exact<Given, Input<Id>> | (() => Exact<Given, Input<Id>>),
+  ...[options, client]: Settings<Id>
+) {
+  return useQuery<Answer<Id>, ApiError>(
+    {
+      ...options,
+      queryKey,
+      queryFn: ({ signal }) => ask<Id, Given>(id, typeof input === 'function' ? input() : input, signal),
+    },
+    client,
+  );
+}
+
+interface Change<Id extends OperationId> {
+  readonly input: Input<Id>;
+  readonly send: () => Promise<Answer<Id>>;
+}
+
+/** Asks an operation that changes something. Its `mutate` checks the input as `ask` does. */
+export function useApiMutation<Id extends OperationId>(
+  id: Id,
+  options: Omit<UseMutationOptions<Answer<Id>, ApiError, Change<Id>>, 'mutationFn'>,
+) {
+  const mutation = useMutation<Answer<Id>, ApiError, Change<Id>>({ ...options, mutationFn: ({ send }) => send() });
+  return {
+    ...mutation,
+    mutate: <const Given extends Input<Id>>(
+      input: Exact<Given, Input<Id>>,
+      callbacks?: MutateOptions<Answer<Id>, ApiError, Change<Id>>,
+    ) => mutation.mutate({ input, send: () => ask<Id, Given>(id, input) }, callbacks),
+  };
 }

@@ -1,6 +1,5 @@
 import type { Coverage } from '#ledger/assets/answers.ts';
-import type { AssetAccountList } from '../../../../server/assets/schemas.ts';
-import { paths } from '../api/client.ts';
+import type { Exact, Input } from '../api/types.ts';
 import { useApi } from '../api/useApi.ts';
 import { useSession } from '../session/useSession.ts';
 
@@ -10,7 +9,6 @@ export type AssetPlace = Pick<Coverage, 'channel' | 'chaincode'> & {
 };
 /** A chaincode, and the mapping that gave its transfers. */
 export type AssetSource = Pick<Coverage, 'channel' | 'chaincode' | 'mapping'>;
-export type AssetQuery = Readonly<Record<string, string | number | undefined>>;
 
 type Progress = Partial<Pick<Coverage, 'omissions'>> & { readonly isIndexing?: boolean };
 
@@ -23,8 +21,20 @@ const isIndexing = (answer: Progress | undefined): boolean =>
 export const whileIndexing = (answers: readonly (Progress | undefined)[] = []): number | false =>
   answers.some((one) => isIndexing(one)) && INDEXING_MS;
 
-export function useAssets<Answer extends Progress>(route: string, query: AssetQuery, enabled = true) {
-  return useApi<Answer>(['assets', route, query], () => paths.assets(route, query), {
+type AssetOperation =
+  | 'listAssets'
+  | 'listAssetAccounts'
+  | 'getAssetOverview'
+  | 'getStatement'
+  | 'listPatterns'
+  | 'listDiscrepancies';
+
+export function useAssets<Id extends AssetOperation, const Given extends Input<Id>>(
+  id: Id,
+  input: Exact<Given, Input<Id>>,
+  enabled = true,
+) {
+  return useApi<Id, Given>(['assets', id, input], id, () => input, {
     enabled,
     refetchInterval: ({ state }) => whileIndexing([state.data]),
   });
@@ -34,5 +44,5 @@ export function useAssets<Answer extends Progress>(route: string, query: AssetQu
 export function useAccounts(name: string) {
   // Do not ask without the right, because each refusal would be an entry in the audit trail.
   const isAllowed = useSession().data?.contents === true;
-  return useAssets<AssetAccountList>('/accounts', { name }, isAllowed && name !== '');
+  return useAssets('listAssetAccounts', { name }, isAllowed && name !== '');
 }

@@ -1,18 +1,13 @@
-import type { z } from 'zod';
-import type {
-  Activity as ActivitySchema,
-  UnusualList as UnusualListSchema,
-} from '../../../../server/behaviour/schemas.ts';
-import { paths } from '../api/client.ts';
+import type { Answer } from '../api/types.ts';
 import { useApi } from '../api/useApi.ts';
 import { isoOf } from '../model/time.ts';
 import { chosenWindow, type RangeChoice } from '../range/pageRange.ts';
 
-export type Activity = z.output<typeof ActivitySchema>;
-export type UnusualList = z.output<typeof UnusualListSchema>;
+export type Activity = Answer<'getActivity'>;
+export type UnusualList = Answer<'listUnusual'>;
 export type Observation = UnusualList['items'][number];
 
-/** A client or an organisation. With neither, it stands for all clients. */
+/** A client or an organisation. */
 export interface Actor {
   readonly identity?: string;
   readonly organization?: string;
@@ -28,18 +23,14 @@ function queryOf(actor: Actor, period: RangeChoice) {
 }
 
 export function useActivity(actor: Actor, period: RangeChoice) {
-  return useApi<Activity>(['activity', actor, period], () => paths.activity(queryOf(actor, period)), {
+  return useApi(['activity', actor, period], 'getActivity', () => queryOf(actor, period), {
     refetchInterval: REFETCH_MS,
   });
 }
 
 export function useUnusual(actor: Actor, period: RangeChoice) {
-  return useApi<UnusualList>(
-    ['unusual', actor, period],
-    () => paths.unusual({ ...queryOf(actor, period), limit: 1000 }),
-    {
-      refetchInterval: ({ state }) =>
-        state.status === 'success' && state.data?.isComplete === false ? WHILE_READING_MS : REFETCH_MS,
-    },
-  );
+  return useApi(['unusual', actor, period], 'listUnusual', () => ({ ...queryOf(actor, period), limit: 1000 }), {
+    refetchInterval: ({ state }) =>
+      state.status === 'success' && state.data?.isComplete === false ? WHILE_READING_MS : REFETCH_MS,
+  });
 }

@@ -7,7 +7,7 @@ import { useOrganizations } from '../parts/useOrganizations.ts';
 import { searchWith } from '../range/rangeAddress.ts';
 import type { RangeChoice } from '../range/pageRange.ts';
 import type { Actor } from './queries.ts';
-import { type ApiError, getJson, paths } from '../api/client.ts';
+import { type ApiError, ask } from '../api/client.ts';
 import type { TraceList } from '../api/types.ts';
 import { apiQuery, parseQuery } from '../model/parseQuery.ts';
 import { activityTexts } from './texts.ts';
@@ -28,7 +28,7 @@ export function SearchCount({ search, label, isNote = false }: Props) {
     queryKey: ['statistics', 'count', search],
     queryFn: async ({ signal }) => {
       const query = { ...apiQuery(parseQuery(search), Date.now()), limit: 1, count: true };
-      return (await getJson<TraceList>(paths.traces(query), signal)).total;
+      return (await ask('searchTraces', query, signal)).total;
     },
   });
   if (data === undefined || (isNote && data.count === 0)) {

@@ -16,11 +16,12 @@ import { formatCount, wordsOf } from './words.ts';
 interface Props {
   readonly actor: Actor;
   readonly period: RangeChoice;
-  readonly pageSize: number;
 }
 
+const PAGE = 5;
+
 /** What is unusual, and what FTL could not compare. */
-export function Observations({ actor, period, pageSize }: Props) {
+function Observations({ actor, period }: Props) {
   const text = unusualTexts.useText();
   const { data, error, refetch } = useUnusual(actor, period);
   if (error !== null || data === undefined) {
@@ -32,24 +33,20 @@ export function Observations({ actor, period, pageSize }: Props) {
   const nothing = data.identities.compared === 0 ? 'tooLittle' : isChosen(period) ? 'nothingInRange' : 'nothing';
   return (
     <>
-      {data.total === 0 ? (
-        <p>{text(nothing)}</p>
-      ) : (
-        <List all={data.items} pageSize={pageSize} isNamed={actor.identity === undefined} />
-      )}
+      {data.total === 0 ? <p>{text(nothing)}</p> : <List all={data.items} isNamed={actor.identity === undefined} />}
       <p className="muted behaviour-note">{limitsOf(data, actor).join(' ')}</p>
     </>
   );
 }
 
-export function UnusualPanel(props: Omit<Props, 'pageSize'>) {
+export function UnusualPanel(props: Props) {
   const text = unusualTexts.useText();
   return (
     <section className="panel pad behaviour-panel" aria-label={text('title')}>
       <h2>
         {text('title')} <span className="muted">{text('plain')}</span>
       </h2>
-      <Observations {...props} pageSize={5} />
+      <Observations {...props} />
     </section>
   );
 }
@@ -78,17 +75,16 @@ function limitsOf(list: UnusualList, { identity }: Actor): string[] {
 
 interface ListProps {
   readonly all: readonly Observation[];
-  readonly pageSize: number;
   readonly isNamed: boolean;
 }
 
-function List({ all, pageSize, isNamed }: ListProps) {
+function List({ all, isNamed }: ListProps) {
   const text = unusualTexts.useText();
   const [choice, setChoice] = useState({ kind: 'all', page: 1 });
   const kinds = Map.groupBy(all, ({ kind }) => kind);
   const ofKind = kinds.get(choice.kind as Observation['kind']);
   const items = ofKind ?? all;
-  const page = Math.min(choice.page, Math.ceil(items.length / pageSize));
+  const page = Math.min(choice.page, Math.ceil(items.length / PAGE));
   return (
     <>
       {all.length > 5 && kinds.size > 1 && (
@@ -103,7 +99,7 @@ function List({ all, pageSize, isNamed }: ListProps) {
         />
       )}
       <ul className="observations">
-        {items.slice((page - 1) * pageSize, page * pageSize).map((seen) => (
+        {items.slice((page - 1) * PAGE, page * PAGE).map((seen) => (
           <Item key={`${seen.transaction.txId} ${wordsOf(seen)[0]}`} seen={seen} isNamed={isNamed} />
         ))}
       </ul>
@@ -112,7 +108,7 @@ function List({ all, pageSize, isNamed }: ListProps) {
         hideOnSinglePage
         showSizeChanger={false}
         current={page}
-        pageSize={pageSize}
+        pageSize={PAGE}
         total={items.length}
         onChange={(next) => setChoice({ ...choice, page: next })}
       />

@@ -1,10 +1,15 @@
-import { paths } from '../api/client.ts';
-import type { CertificateList } from '../api/types.ts';
+import type { Input } from '../api/types.ts';
+import { strictFor } from '../api/inputs.ts';
 import { useApi } from '../api/useApi.ts';
 
-type Filter = Parameters<typeof paths.certificates>[0];
+type Filter = Pick<Input<'listCertificates'>, 'organization' | 'identity' | 'kind' | 'expiresBefore'>;
 
 /** Certificates in blocks, the first to expire first. */
 export function useCertificates(filter: Filter, enabled = true) {
-  return useApi<CertificateList>(['certificates', filter], () => paths.certificates(filter), { enabled });
+  return useApi(
+    ['certificates', filter],
+    'listCertificates',
+    { ...filter, ...strictFor(filter.organization) },
+    { enabled },
+  );
 }

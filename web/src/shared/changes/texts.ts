@@ -1,7 +1,6 @@
 import { definePageTexts } from '../i18n/pageTexts.ts';
 
 export const changesTexts = definePageTexts('changes', {
-  title: ['Changes to the rules', '规则变更'],
   count: ['The rules changed {count} times.', '规则变更了 {count} 次。', 'The rules changed once.'],
   weakenings: ['{count} changes weakened a policy.', '其中 {count} 次放宽了策略。', 'One change weakened a policy.'],
   none: ['The collected blocks contain no change to the rules.', '已收集的区块中没有规则变更。'],

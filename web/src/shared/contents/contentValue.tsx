@@ -1,7 +1,6 @@
 import { Button, Tag } from 'antd';
 import { useMemo, useState } from 'react';
-import { splitAtClientIds } from '#trace/clientIds/splitAtClientIds.ts';
-import { isNumbered } from '#trace/contents/protobuf/numberedFields.ts';
+import { shownPieces } from '#trace/clientIds/shownPieces.ts';
 import type { ContentValue as Value } from '../../../../trace/record/contents.ts';
 import { userText } from '../model/userText.ts';
 import './contents.css';
@@ -17,10 +16,12 @@ interface Props {
   readonly value: Value;
   /** At most one short line, for rows of tables. */
   readonly compact?: boolean;
+  /** Shows client IDs and composite keys as they are stored. */
+  readonly isRaw?: boolean;
 }
 
 /** A value from a block: JSON and text as they are, protobuf as JSON, other bytes in hex. It says what is cut or masked. */
-export function ContentValue({ value, compact = false }: Props) {
+export function ContentValue({ value, compact = false, isRaw = false }: Props) {
   const { form, text: stored, size, cut, masked, protobuf } = value;
   const text = contentsTexts.useText();
   const bytes = text('bytes', { count: size, size: size.toLocaleString('en') });
@@ -32,7 +33,7 @@ export function ContentValue({ value, compact = false }: Props) {
       {size === 0 ? (
         <i className="muted">{text('empty')}</i>
       ) : (
-        <LongText text={cut ? `${stored}…` : (protobuf ?? stored)} compact={compact} />
+        <LongText text={cut ? `${stored}…` : (protobuf ?? stored)} compact={compact} isRaw={isRaw} />
       )}
       {form === 'bytes' && protobuf === undefined && <Tag>{text('hex', { bytes })}</Tag>}
       <ProtobufTag value={value} />
@@ -53,12 +54,17 @@ export function MaskedTag({ label }: { readonly label?: string }) {
   );
 }
 
-/** Shows text that a user supplied, with names for client IDs. A long text is collapsed. */
-export function LongText({ text: whole, compact }: { readonly text: string; readonly compact: boolean }) {
+interface TextProps extends Pick<Props, 'isRaw'> {
+  readonly text: string;
+  readonly compact: boolean;
+}
+
+/** Shows text that a user supplied, with names for client IDs and parts for composite keys. A long text is collapsed. */
+export function LongText({ text: whole, compact, isRaw = false }: TextProps) {
   const text = contentsTexts.useText();
   const [isOpen, setOpen] = useState(false);
   const length = compact ? COMPACT_LENGTH : FOLDED_LENGTH;
-  const pieces = useMemo(() => splitAtClientIds(whole), [whole]);
+  const pieces = useMemo(() => (isRaw ? [{ text: whole, client: null }] : shownPieces(whole)), [whole, isRaw]);
   const first = firstPieces(pieces, length);
   const isLong = first !== pieces;
   return (
@@ -73,12 +79,6 @@ export function LongText({ text: whole, compact }: { readonly text: string; read
       )}
     </>
   );
-}
-
-/** Explains the columns `f1`, `f2` of a table. Shows nothing unless one of its values was read by field numbers. */
-export function NumberedNote({ values }: { readonly values: readonly Value[] }) {
-  const text = contentsTexts.useText();
-  return values.some(isNumbered) ? <p className="muted">{text('numberedHint')}</p> : null;
 }
 
 /** Says how a protobuf value was read, and shows its stored bytes on demand. Shows nothing for any other value. */

@@ -11,6 +11,7 @@ export const contentsTexts = definePageTexts('contents', {
   message: ['read as protobuf {type}', '解读为 protobuf {type}'],
   showBytes: ['Show bytes', '显示字节'],
   hideBytes: ['Hide bytes', '隐藏字节'],
+  entries: ['{count} entries', '{count} 项', '{count} entry'],
   absentOrZero: ['none or 0', '无或 0'],
   cut: ['truncated, {bytes} in total', '已截断，共 {bytes}'],
   cutHint: [

@@ -189,7 +189,11 @@ function FieldSide({ field, side, reading, compact = false }: SideProps) {
   const Mark = isChange(field) ? (side === 'before' ? 'del' : 'ins') : 'span';
   return (
     <Mark>
-      <LongText text={value} compact={compact} />
+      {field.filled?.side === side ? (
+        <i>{text('entries', { count: field.filled.entries })}</i>
+      ) : (
+        <LongText text={value} compact={compact} />
+      )}
     </Mark>
   );
 }

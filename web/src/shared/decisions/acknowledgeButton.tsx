@@ -8,7 +8,7 @@ import { DecisionDialog } from './decisionDialog.tsx';
 import { DecisionHistory } from './decisionHistory.tsx';
 import { isSameSubject } from './model/isSameSubject.ts';
 import { decisionTexts } from './texts.ts';
-import { useAcknowledge, useAcknowledgements } from './useDecisions.ts';
+import { useDecide, useAcknowledgements } from './useDecisions.ts';
 import { useReturnedFocus } from './useReturnedFocus.ts';
 import { useSubjectWords } from './useSubjectWords.ts';
 
@@ -19,6 +19,7 @@ const COVERS = {
   network_finding: 'coversNetwork',
   incident: 'coversIncident',
   rule_finding: 'coversNetwork',
+  entry: 'coversNetwork',
 } as const;
 
 interface Props {
@@ -64,7 +65,7 @@ export function AcknowledgeButton({ subject, until, isCovered }: Props) {
 function AcknowledgeDialog({ subject, until, isCovered, onClose }: Props & { readonly onClose: () => void }) {
   const text = decisionTexts.useText();
   const list = useAcknowledgements(subject.type === 'finding' ? subject.txId : undefined);
-  const acknowledge = useAcknowledge();
+  const acknowledge = useDecide('addAcknowledgement');
   const known = list.data?.items.find((item) => isSameSubject(item.subject, subject));
   const seen = useSeen(list.data && (known?.history[0]?.at ?? null), acknowledge.error);
   const words = useSubjectWords([subject])(subject);
@@ -89,11 +90,13 @@ function AcknowledgeDialog({ subject, until, isCovered, onClose }: Props & { rea
       onDecide={(signed) =>
         acknowledge.mutate(
           {
-            subject,
-            acknowledged: !takesBack,
-            ...(until !== undefined && !takesBack && { until }),
-            seen,
-            ...signed,
+            body: {
+              subject,
+              acknowledged: !takesBack,
+              ...(until !== undefined && !takesBack && { until }),
+              seen,
+              ...signed,
+            },
           },
           { onSuccess: onClose },
         )

@@ -9,14 +9,20 @@ import { DecisionHistory } from './decisionHistory.tsx';
 import { isSameSubject } from './model/isSameSubject.ts';
 import { followUpPath } from './subjects.ts';
 import { decisionTexts } from './texts.ts';
-import { useFollowUp, useFollowUps } from './useDecisions.ts';
+import { useDecide, useFollowUps } from './useDecisions.ts';
 import { useReturnedFocus } from './useReturnedFocus.ts';
 import { useSubjectWords } from './useSubjectWords.ts';
 
 export const FOLLOW_UP_STATES = ['open', 'in_progress', 'closed'] as const satisfies readonly FollowUpState[];
 
+interface Props {
+  readonly subject: Subject;
+  /** The subject in words, if the caller has them. */
+  readonly title?: string | undefined;
+}
+
 /** Puts the subject on the follow-up list. If it is on the list, shows its state. */
-export function FollowUpButton({ subject }: { readonly subject: Subject }) {
+export function FollowUpButton({ subject, title }: Props) {
   const text = decisionTexts.useText();
   const [isOpen, setOpen] = useState(false);
   const button = useReturnedFocus(isOpen);
@@ -32,7 +38,7 @@ export function FollowUpButton({ subject }: { readonly subject: Subject }) {
         {text('followUp')}
         {known !== undefined && <FollowUpStateTag state={known.state} />}
       </Button>
-      {isOpen && <FollowUpDialog subject={subject} onClose={() => setOpen(false)} />}
+      {isOpen && <FollowUpDialog subject={subject} title={title} onClose={() => setOpen(false)} />}
     </>
   );
 }
@@ -42,24 +48,24 @@ export function FollowUpStateTag({ state }: { readonly state: FollowUpState }) {
   return <span className={`follow-up-state ${state}`}>{text(state)}</span>;
 }
 
-export function FollowUpDialog({ subject, onClose }: { readonly subject: Subject; readonly onClose: () => void }) {
+export function FollowUpDialog({ subject, title, onClose }: Props & { readonly onClose: () => void }) {
   const text = decisionTexts.useText();
   const list = useFollowUps();
-  const followUp = useFollowUp();
+  const followUp = useDecide('addFollowUp');
   const known = list.data?.items.find((item) => isSameSubject(item.subject, subject));
   const seen = useSeen(list.data && (known?.history[0]?.at ?? null), followUp.error);
   const [chosen, setChosen] = useState<FollowUpState | null>(null);
   const state = chosen ?? known?.state ?? 'open';
-  const words = useSubjectWords([subject])(subject);
+  const words = useSubjectWords(title === undefined ? [subject] : [])(subject);
   return (
     <DecisionDialog
       title={text('followUp')}
-      subject={`${words.kind}: ${words.title}`}
+      subject={`${words.kind}: ${title ?? words.title}`}
       action={text('save')}
       decider={list.data?.decider}
       isPending={followUp.isPending}
       error={followUp.error ?? list.error}
-      onDecide={(signed) => followUp.mutate({ subject, state, seen, ...signed }, { onSuccess: onClose })}
+      onDecide={(signed) => followUp.mutate({ body: { subject, state, seen, ...signed } }, { onSuccess: onClose })}
       onClose={onClose}
       history={
         <>

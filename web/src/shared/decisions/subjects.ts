@@ -1,14 +1,17 @@
 import { nodePath, tracePath } from '../api/client.ts';
 import type { ListedRule } from '../api/rules.ts';
 import type { IncidentSummary, NetworkFinding, NetworkNode, Subject } from '../api/types.ts';
+import type { EntryReport } from '../api/worthALook.ts';
 import { incidentText } from '../incidents/incidentWords.ts';
 import { findingTitle } from '../model/findingTitles.ts';
 import { shortTxId } from '../model/names.ts';
-import { incidentPath, identityPath, rulePath, searchPath } from '../model/paths.ts';
+import { incidentPath, identityPath, rulePath, searchPath, worthALookPath } from '../model/paths.ts';
+import { serverText } from '../model/serverText.ts';
 import { formatMinute } from '../model/time.ts';
 import { withToken } from '../model/query.ts';
 import { networkFindingPath } from '../networkFindings/networkFindingPath.ts';
 import { networkFindingWords } from '../networkFindings/networkFindingWords.ts';
+import { isSameSubject } from './model/isSameSubject.ts';
 import { decisionTexts } from './texts.ts';
 
 /** The page of findings, scrolled to one kind of finding. */
@@ -27,9 +30,13 @@ export interface Known {
   readonly incidents: readonly IncidentSummary[];
   readonly nodes: readonly Pick<NetworkNode, 'id' | 'kind'>[];
   readonly rules: readonly ListedRule[];
+  readonly entries: readonly EntryReport[];
 }
 
-export function subjectWords(subject: Subject, { networkFindings, incidents, nodes, rules }: Known): SubjectWords {
+export function subjectWords(
+  subject: Subject,
+  { networkFindings, incidents, nodes, rules, entries }: Known,
+): SubjectWords {
   const { text } = decisionTexts;
   const kind = text(subject.type);
   switch (subject.type) {
@@ -61,6 +68,12 @@ export function subjectWords(subject: Subject, { networkFindings, incidents, nod
       const finding = rule?.outcome?.findings.find((one) => one.id === subject.id);
       const which = finding === undefined ? [] : [finding.subject ?? [], formatMinute(finding.firstAt)].flat();
       return { kind, title: [rule?.name ?? subject.id, ...which].join(' · '), path: rulePath(id) };
+    }
+    case 'entry': {
+      const report = entries.find((one) => isSameSubject(one.subject, subject));
+      // The list may no longer have the entry, or only for a shorter period. The ID still names its source.
+      const title = report === undefined ? subject.id : serverText(report.message, report.translations).text;
+      return { kind, title, path: worthALookPath({ source: subject.id.split('-', 1)[0] }) };
     }
     default: {
       const finding = networkFindings.find(({ id }) => id === subject.id);

@@ -7,6 +7,7 @@ export const decisionTexts = definePageTexts('decisions', {
   finding_kind: ['Kind of finding', '问题类型'],
   network_finding: ['Finding about the network', '网络问题'],
   incident: ['Incident', '故障'],
+  entry: ['Worth a look', '值得关注'],
   rule_finding: ['Finding of a rule', '规则问题'],
   findingOf: ['{title} ({tx})', '{title}（{tx}）'],
 

@@ -1,15 +1,6 @@
-import { keepPreviousData, useMutation, useQueryClient } from '@tanstack/react-query';
-import { type ApiError, changeJson, paths } from '../api/client.ts';
-import type {
-  Acknowledgement,
-  AcknowledgementList,
-  FollowUp,
-  FollowUpList,
-  NewAcknowledgement,
-  NewFollowUp,
-  OpenFindingList,
-} from '../api/types.ts';
-import { useApi } from '../api/useApi.ts';
+import { keepPreviousData, type QueryClient, useQueryClient } from '@tanstack/react-query';
+import { isoRange } from '../api/inputs.ts';
+import { useApi, useApiMutation } from '../api/useApi.ts';
 import type { TimeWindow } from '../model/range.ts';
 
 /** The polling interval, because other users record decisions too. */
@@ -17,40 +8,35 @@ const AGAIN_MS = 30_000;
 
 /** @param txId also returns the acknowledged findings of this transaction */
 export function useAcknowledgements(txId?: string) {
-  return useApi<AcknowledgementList>(
+  return useApi(
     ['decisions', 'acknowledgements', txId ?? null],
-    () => paths.acknowledgements(txId),
+    'listAcknowledgements',
+    { txId },
     { refetchInterval: AGAIN_MS },
   );
 }
 
 export function useFollowUps() {
-  return useApi<FollowUpList>(['decisions', 'followUps'], paths.followUps, { refetchInterval: AGAIN_MS });
+  return useApi(['decisions', 'followUps'], 'listFollowUps', {}, { refetchInterval: AGAIN_MS });
 }
 
 /** Which findings of a time range nobody has acknowledged. */
 export function useOpenFindings(range: TimeWindow | null) {
-  return useApi<OpenFindingList>(
+  return useApi(
     ['decisions', 'openFindings', range?.from ?? null, range?.to ?? null],
-    () => paths.openFindings(range!),
+    'listOpenFindings',
+    () => isoRange(range!),
     { enabled: range !== null, placeholderData: keepPreviousData, refetchInterval: AGAIN_MS },
   );
 }
 
-export function useAcknowledge() {
-  return useDecide<NewAcknowledgement, Acknowledgement>(paths.acknowledgements());
-}
+export const reloadDecisions = (queries: QueryClient) =>
+  Promise.all(['decisions', 'incidents', 'inbox'].map((key) => queries.invalidateQueries({ queryKey: [key] })));
 
-export function useFollowUp() {
-  return useDecide<NewFollowUp, FollowUp>(paths.followUps());
-}
-
-export function useDecide<Decision, Result>(path: string) {
+export function useDecide<Id extends 'addAcknowledgement' | 'addFollowUp' | 'addSilence' | 'endSilence'>(id: Id) {
   const queries = useQueryClient();
-  return useMutation<Result, ApiError, Decision>({
-    mutationFn: (decision) => changeJson<Result>('POST', path, decision),
+  return useApiMutation(id, {
     // Reload even after an error, because someone else may have decided.
-    onSettled: () =>
-      Promise.all(['decisions', 'incidents', 'inbox'].map((key) => queries.invalidateQueries({ queryKey: [key] }))),
+    onSettled: () => reloadDecisions(queries),
   });
 }

@@ -2,6 +2,7 @@ import { useIncidents } from '../api/incidents.ts';
 import { useNodes } from '../api/monitoring.ts';
 import { useRules } from '../api/rules.ts';
 import type { Subject } from '../api/types.ts';
+import { useEntryReports } from '../api/worthALook.ts';
 import { useNetworkFindings } from '../networkFindings/useNetworkFindings.ts';
 import { type SubjectWords, subjectWords } from './subjects.ts';
 
@@ -11,5 +12,6 @@ export function useSubjectWords(subjects: readonly Subject[]): (subject: Subject
   const incidents = useIncidents({}).data?.items ?? [];
   const nodes = useNodes().data?.items ?? [];
   const rules = useRules(subjects.some(({ type }) => type === 'rule_finding')).data?.items ?? [];
-  return (subject) => subjectWords(subject, { networkFindings, incidents, nodes, rules });
+  const entries = useEntryReports(subjects.some(({ type }) => type === 'entry'));
+  return (subject) => subjectWords(subject, { networkFindings, incidents, nodes, rules, entries });
 }

@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query';
 import { Button } from 'antd';
-import { type ApiError, getFile, getJson, paths } from '../api/client.ts';
-import type { MissingEvidenceList } from '../api/types.ts';
+import { type ApiError, ask, getFile } from '../api/client.ts';
+import type { Input, MissingEvidenceList } from '../api/types.ts';
 import { saveFile } from '../model/saveFile.ts';
 import { InlineError } from '../parts/inlineError.tsx';
 import { useSession } from '../session/useSession.ts';
@@ -9,7 +9,23 @@ import { EvidenceCheckDialog } from './evidenceCheckDialog.tsx';
 import { evidenceTexts } from './texts.ts';
 
 interface Props {
-  readonly about: Parameters<typeof paths.evidence>[0];
+  readonly about: Pick<
+    Input<'exportEvidence'>,
+    | 'txId'
+    | 'channel'
+    | 'organization'
+    | 'from'
+    | 'to'
+    | 'chaincode'
+    | 'collection'
+    | 'key'
+    | 'statement'
+    | 'case'
+    | 'mapping'
+    | 'asset'
+    | 'firstBlock'
+    | 'block'
+  >;
   readonly size?: 'small';
 }
 
@@ -18,7 +34,12 @@ export function EvidenceButton({ about, size }: Props) {
   const text = evidenceTexts.useText();
   const { data: session } = useSession();
   const otherwise = about.statement === undefined ? 'period' : 'statement';
-  const name = (about.txId ?? about.organization ?? about.key?.replaceAll(/\W+/g, '_') ?? otherwise).slice(0, 16);
+  const name = (
+    about.txId ??
+    about.organization ??
+    (about.key ?? about.case)?.replaceAll(/\W+/g, '_') ??
+    otherwise
+  ).slice(0, 16);
   // Resolves with the problems that the file would have, or with null once the file is saved.
   const {
     mutate,
@@ -28,11 +49,11 @@ export function EvidenceButton({ about, size }: Props) {
     error,
   } = useMutation<MissingEvidenceList | null, ApiError, 'complete' | 'anyway'>({
     async mutationFn(how) {
-      const found = how === 'anyway' ? null : await getJson<MissingEvidenceList>(paths.missingEvidence(about));
+      const found = how === 'anyway' ? null : await ask('listMissingEvidence', about);
       if (found !== null && (found.items.length > 0 || found.differentSigners !== undefined)) {
         return found;
       }
-      saveFile(await getFile(paths.evidence(about)), `evidence-${name}.zip`);
+      saveFile(await getFile('exportEvidence', about), `evidence-${name}.zip`);
       return null;
     },
   });

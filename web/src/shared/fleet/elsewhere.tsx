@@ -1,4 +1,4 @@
-import { paths, tracePath } from '../api/client.ts';
+import { tracePath } from '../api/client.ts';
 import type { NetworkSearch } from '../api/types.ts';
 import { useApi } from '../api/useApi.ts';
 import { withBasePath } from '../model/basePath.ts';
@@ -13,9 +13,10 @@ import { serverQueries, useNetworks } from './useNetworks.ts';
 
 /** Finds the networks that know a transaction, an organisation or an identity. */
 export function useNetworkSearch(text: string | null) {
-  return useApi<NetworkSearch>(
+  return useApi(
     ['networkSearch', text],
-    () => paths.networkSearch(text ?? ''),
+    'searchNetworks',
+    { text: text ?? '' },
     { enabled: text !== null && text.length > 1, staleTime: 10_000 },
     serverQueries,
   );

@@ -1,7 +1,6 @@
 import { QueryClient } from '@tanstack/react-query';
 import { MINUTE_MS } from '../../../../base/timeUnits.ts';
-import { paths } from '../api/client.ts';
-import type { ListedNetwork, NetworkList } from '../api/types.ts';
+import type { ListedNetwork } from '../api/types.ts';
 import { useApi } from '../api/useApi.ts';
 import { networkAddress } from './networkAddress.ts';
 
@@ -12,12 +11,7 @@ export const serverQueries = new QueryClient({
 
 /** All networks of the server, without figures. */
 export function useNetworks() {
-  return useApi<NetworkList>(
-    ['networks'],
-    paths.networks,
-    { staleTime: MINUTE_MS, refetchInterval: MINUTE_MS },
-    serverQueries,
-  );
+  return useApi(['networks'], 'listNetworks', {}, { staleTime: MINUTE_MS, refetchInterval: MINUTE_MS }, serverQueries);
 }
 
 /** The network whose pages are shown; undefined while loading, and on the comparison if all networks have names. */

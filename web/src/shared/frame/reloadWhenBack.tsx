@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { paths } from '../api/client.ts';
+import { addressOf } from '../api/client.ts';
 
 const PAUSE_MS = 3000;
 /** If a script is missing although the server responds, repeated reloads would not help. */
@@ -25,7 +25,7 @@ async function reloadOnce(): Promise<void> {
 }
 
 const responds = (): Promise<boolean> =>
-  fetch(paths.health(), { signal: AbortSignal.timeout(PAUSE_MS) }).then(
+  fetch(addressOf('healthz', {}), { signal: AbortSignal.timeout(PAUSE_MS) }).then(
     () => true,
     () => false,
   );

@@ -30,7 +30,7 @@ export const SECTIONS: readonly Section[] = [
       {
         name: 'transactionSearch',
         path: '/transactions',
-        also: ['/trace', '/trace-file', '/report', '/compare', '/provenance'],
+        also: ['/trace', '/trace-file', '/report', '/compare', '/provenance', '/case'],
       },
       { name: 'performance', path: '/latency', also: ['/conflicts', '/advice'] },
     ],
@@ -40,9 +40,8 @@ export const SECTIONS: readonly Section[] = [
     path: '/blocks',
     pages: [
       { name: 'channels', path: '/blocks', also: ['/channels'] },
-      { name: 'state', path: '/state' },
+      { name: 'tables', path: '/tables', also: ['/state', '/events'] },
       { name: 'keys', path: '/keys' },
-      { name: 'events', path: '/events' },
       { name: 'assets', path: '/assets' },
     ],
   },
@@ -57,10 +56,11 @@ export const SECTIONS: readonly Section[] = [
   },
   {
     name: 'audit',
-    path: '/reports/period',
+    path: '/dashboard',
     pages: [
+      { name: 'dashboard', path: '/dashboard', also: ['/unusual'] },
       { name: 'reports', path: '/reports/period', also: ['/reports'] },
-      { name: 'changes', path: '/changes', also: ['/unusual'] },
+      { name: 'changes', path: '/changes' },
       { name: 'rules', path: '/rules' },
       { name: 'auditTrail', path: '/audit-trail', isForAdministrators: true },
     ],

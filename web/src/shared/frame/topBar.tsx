@@ -14,6 +14,7 @@ import { LanguageSwitch } from './languageSwitch.tsx';
 import { belongsTo, SECTIONS, type Section, sectionOf } from './sections.ts';
 import { Settings } from './settings.tsx';
 import { frameTexts } from './texts.ts';
+import { useDashboardAsHome } from './useHome.ts';
 
 const marked = (isActive: boolean) => (isActive ? ({ className: 'active', 'aria-current': 'page' } as const) : {});
 
@@ -22,11 +23,12 @@ export function TopBar() {
   const text = frameTexts.useText();
   const { pathname } = useLocation();
   const kept = useKeptChoice();
+  const [isDashboardHome] = useDashboardAsHome();
   const active = sectionOf(pathname);
   return (
     <header className="frame-head">
       <div className="top">
-        <Link to="/" className="brand" aria-label={text('home')}>
+        <Link to={isDashboardHome ? '/dashboard' : '/'} className="brand" aria-label={text('home')}>
           <Brand />
         </Link>
         <NetworkSwitch />

@@ -8,6 +8,8 @@ export const LINE_HEIGHT = 16;
 /** What a drawing of such boxes needs around it. */
 export const DRAWING_MARGIN = 2 * STILL.padding + 8;
 const LETTER = 8;
+/** What a bold capital needs beyond an average letter. */
+const CAPITAL = 2;
 const PADDING = 16;
 
 /** Makes text from users fit on one line of a box. */
@@ -15,7 +17,9 @@ export const boxLine = (text: string, most: number): string => shortened(userTex
 
 /** The widest Latin letters count twice, so that the checksum at the end of a name stays inside its box. */
 export const boxWidth = (lines: readonly string[]): number =>
-  PADDING + LETTER * Math.max(...lines.map((line) => lettersIn(line.replaceAll(/[MW…]/g, 'xx'))));
+  PADDING + Math.max(...lines.map((line) => lineWidth(line.replaceAll(/[MW…]/g, 'xx'))));
+
+const lineWidth = (line: string): number => LETTER * lettersIn(line) + CAPITAL * (line.match(/\p{Lu}/gu)?.length ?? 0);
 
 interface TextLine {
   readonly text: string;

@@ -1,4 +1,4 @@
-import { paths } from '../api/client.ts';
+import { addressOf } from '../api/client.ts';
 import type { LiveNotice, LiveQuery, LiveStoreState, TraceSummary } from '../api/types.ts';
 import { checkSession } from '../session/sessionCheck.ts';
 
@@ -102,20 +102,20 @@ export class LiveStream {
       this.#storeFault = null;
     }
     const events = [...(traces === undefined ? [] : (['trace'] as const)), ...NOTICES, 'store' as const];
-    const url = isNeeded ? paths.live({ ...traces, events }) : null;
+    const query = { ...traces, events };
+    const url = isNeeded ? addressOf('live', query) : null;
     if (url === this.#url) {
       return;
     }
     this.#close();
     this.#url = url;
     if (url !== null) {
-      this.#open(url);
+      this.#open(query);
     }
   }
 
-  #open(url: string): void {
-    const resumed = this.#lastId === '' ? url : `${url}&after=${this.#lastId}`;
-    const source = new EventSource(resumed);
+  #open(query: LiveQuery): void {
+    const source = new EventSource(addressOf('live', { ...query, after: this.#lastId || null }));
     this.#source = source;
     this.#setConnection('connecting');
     source.addEventListener('open', () => this.#setConnection('open'));
@@ -126,7 +126,7 @@ export class LiveStream {
       }
       // The browser does not say why the server refused the stream, so check whether the session has expired.
       checkSession();
-      this.#retry = window.setTimeout(() => this.#open(url), RETRY_MS);
+      this.#retry = window.setTimeout(() => this.#open(query), RETRY_MS);
     });
     for (const name of ['trace', 'unmatched'] as const) {
       source.addEventListener(name, (event: MessageEvent<string>) => {

@@ -1,6 +1,6 @@
 import { type InfiniteData, keepPreviousData, useInfiniteQuery } from '@tanstack/react-query';
 import type { LogPage, LogQuery } from '../../../../server/logs/schemas.ts';
-import { type ApiError, getJson, paths } from '../api/client.ts';
+import { type ApiError, ask } from '../api/client.ts';
 
 /** Selects log lines. Without a time or a transaction, it selects the end of the logs. */
 export interface LogSubject extends Readonly<Pick<LogQuery, 'at' | 'node' | 'txId' | 'channel'>> {
@@ -19,14 +19,14 @@ const MAX_ATTEMPTS = 12;
 /** Repeats the request until the chosen server answers. The last attempt accepts any server, because the chosen one may have stopped. */
 async function readPage(query: Omit<LogQuery, 'limit'>, chosen: ChosenServer, signal: AbortSignal): Promise<LogPage> {
   for (let attempt = 1; attempt < MAX_ATTEMPTS; attempt++) {
-    const page = await getJson<LogPage>(paths.logs({ ...query, server: chosen.name }), signal);
+    const page = await ask('listLogLines', { ...query, server: chosen.name }, signal);
     chosen.name ??= page.nodes.length > 0 ? page.server : page.elsewhere?.find(({ isServing }) => isServing)?.name;
     if (page.server === undefined || page.server === (chosen.name ?? page.server)) {
       return page;
     }
   }
   chosen.name = undefined;
-  return getJson(paths.logs(query), signal);
+  return ask('listLogLines', query, signal);
 }
 
 /** The lines on one side of a moment. */

@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson, paths } from '../api/client.ts';
-import type { NodeState, Statistics } from '../api/types.ts';
+import { type ApiError, ask } from '../api/client.ts';
+import type { Statistics } from '../api/types.ts';
 import { useApi } from '../api/useApi.ts';
 import type { TimeWindow } from '../model/range.ts';
 import { isoOf } from '../model/time.ts';
@@ -41,7 +41,7 @@ export function useStatistics({ channel, window, bucketMs, enabled = true }: Ask
     queryFn: async ({ signal }) => {
       const began = performance.now();
       const query = { ...rangeQuery(channel, window), ...(bucketMs !== undefined && { bucketUs: bucketMs * 1000 }) };
-      const statistics = await getJson<Statistics>(paths.statistics(query), signal);
+      const statistics = await ask('getStatistics', query, signal);
       return { statistics, took: performance.now() - began, window };
     },
     enabled,
@@ -58,7 +58,7 @@ export const whileRecent = (at: number) => at >= Date.now() - SETTLED && SOMETIM
 /** The nodes as they were at a time. */
 export function useNodeStates(channel: string | null, at: number) {
   const query = { at: isoOf(at), ...(channel !== null && { channel }) };
-  return useApi<{ items: NodeState[] }>(['nodeStates', query], () => paths.nodeStates(query), {
+  return useApi(['nodeStates', query], 'listNodeStates', query, {
     placeholderData: keepPreviousData,
     refetchInterval: () => whileRecent(at),
   });

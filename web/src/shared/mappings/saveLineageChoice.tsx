@@ -6,7 +6,7 @@ import { formatMinute } from '../model/time.ts';
 import { userText } from '../model/userText.ts';
 import { InlineError, QueryError } from '../parts/inlineError.tsx';
 import './mappings.css';
-import { type LineageChoice, useSavedLineageFields, useSaveLineageChoice } from './queries.ts';
+import { type LineageChoice, useSavedLineageFields, useMappingChange } from './queries.ts';
 import { mappingTexts } from './texts.ts';
 
 interface Props {
@@ -35,7 +35,7 @@ function ChoiceForm({ channel, chaincode, fields, onSaved, stored }: Props & { r
   const text = mappingTexts.useText();
   const { decider, choice, isLimited } = stored;
   const { field, by } = useNameField(decider);
-  const change = useSaveLineageChoice(() => onSaved?.());
+  const change = useMappingChange('saveLineageChoice', () => onSaved?.());
   const isNew = fields !== null && textOf(fields) !== textOf(choice?.fields ?? {});
   const version = choice?.saved.at ?? null;
   const seen = useSeen(isNew ? version : undefined, change.error);
@@ -46,7 +46,7 @@ function ChoiceForm({ channel, chaincode, fields, onSaved, stored }: Props & { r
     <Button
       type={next === null ? 'default' : 'primary'}
       disabled={by === null || change.isPending}
-      onClick={() => change.mutate({ channel, chaincode, fields: next, seen: isNew ? seen : version, ...by })}
+      onClick={() => change.mutate({ body: { channel, chaincode, fields: next, seen: isNew ? seen : version, ...by } })}
     >
       {text(label)}
     </Button>

@@ -1,6 +1,5 @@
 import type { SearchContext } from '../../../../trace/search/field.ts';
 import { type ParsedSearch, parseSearch, searchParameters } from '../../../../trace/search/parseSearch.ts';
-import type { TraceListQuery } from '../api/types.ts';
 import { timeZone } from './timeZone.ts';
 
 export { parseDuration } from '../../../../trace/search/writtenValues.ts';
@@ -12,5 +11,4 @@ export const parseQuery = (text: string, known: Omit<SearchContext, 'timeZone'> 
   parseSearch(text, { ...known, timeZone: timeZone() });
 
 /** The API's query, with relative times converted to times before `nowMillis`. */
-export const apiQuery = (parsed: ParsedQuery, nowMillis: number): TraceListQuery =>
-  searchParameters(parsed, nowMillis, timeZone());
+export const apiQuery = (parsed: ParsedQuery, nowMillis: number) => searchParameters(parsed, nowMillis, timeZone());

@@ -49,6 +49,12 @@ export const rulePath = (id: string): string => `/rules?${new URLSearchParams({ 
 /** The form for a rule with this search. */
 export const newRulePath = (search: string): string => `/rules?${new URLSearchParams({ search })}`;
 
+/** The list "Worth a look" on the dashboard, with its filters and a time range. */
+export function worthALookPath(parameters: Readonly<Record<string, string | undefined>>): string {
+  const given = Object.entries(parameters).filter((entry): entry is [string, string] => entry[1] !== undefined);
+  return `/dashboard?${new URLSearchParams(given)}#worth-a-look`;
+}
+
 export const auditPath = (): string => '/audit';
 
 /** The user's own account, with its password and tokens. */

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
 import { parseInput } from '../../../../server/http/parseInput.ts';
 import { TraceListQuery } from '../../../../server/traces/schemas.ts';
-import { paths } from '../api/client.ts';
+import { addressOf } from '../api/client.ts';
 import { apiQuery, parseQuery } from './parseQuery.ts';
 import { tokenise, tokenValue, tokenValues, withToken } from './query.ts';
 import { showTimeZone } from './timeZone.ts';
@@ -37,7 +37,7 @@ test('converts every kind of search filter into a query that the API accepts', (
 
 /** The query that the server parses from the URL that the page requests. */
 function received(query: ReturnType<typeof apiQuery>): unknown {
-  const parameters = new URL(paths.traces(query), 'http://ftl').searchParams;
+  const parameters = new URL(addressOf('searchTraces', query), 'http://ftl').searchParams;
   const given = Object.fromEntries([...new Set(parameters.keys())].map((name) => [name, parameters.getAll(name)]));
   const read = parseInput(
     TraceListQuery,

@@ -2,10 +2,12 @@ import { useContext } from 'react';
 import { Link } from 'react-router';
 import type { Account } from '#ledger/names/account.ts';
 import { type ClientId, readClientId, taggedName } from '#trace/clientIds/clientId.ts';
+import { partsOfValue, shortParts } from '#trace/keys/keysInValues.ts';
 import { identityPath, searchPath } from '../model/paths.ts';
 import { userText } from '../model/userText.ts';
 import { AreLinked } from '../parts/nodeLink.tsx';
-import { shownLabel, WholeName } from './longNames.tsx';
+import { KeyBoxes } from './keyBoxes.tsx';
+import { shownLabel, shownName, WholeName } from './longNames.tsx';
 import { RawToggle } from './rawToggle.tsx';
 import { namesTexts } from './texts.ts';
 
@@ -24,11 +26,15 @@ export function AccountName({ account, to, isPassive = false }: Props) {
   const client = readClientId(account.id);
   const target = to ?? (account.identity === null ? null : identityPath(account.identity));
   const label = shownLabel(account);
-  const name = (
-    <bdi className={client ? 'client-name' : undefined} title={client ? undefined : text('plain')}>
-      {label}
-    </bdi>
-  );
+  const parts = partsOfValue(account.id);
+  const name =
+    parts !== null ? (
+      <KeyBoxes parts={shortParts(parts)} title={parts.join(' / ')} show={shownName} />
+    ) : (
+      <bdi className={client ? 'client-name' : undefined} title={client ? undefined : text('plain')}>
+        {label}
+      </bdi>
+    );
   return (
     <span className="account-name">
       {isLinked && target !== null ? (
@@ -43,7 +49,7 @@ export function AccountName({ account, to, isPassive = false }: Props) {
           <RawId client={client} isMatched={account.identity !== null} />
         </RawToggle>
       )}
-      {!client && !isPassive && <WholeName of={account.id} />}
+      {!client && parts === null && !isPassive && <WholeName of={account.id} />}
     </span>
   );
 }

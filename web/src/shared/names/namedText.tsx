@@ -1,8 +1,10 @@
 import { Fragment, type ReactNode } from 'react';
 import type { ClientId } from '#trace/clientIds/clientId.ts';
-import { splitAtClientIds, type TextPiece } from '#trace/clientIds/splitAtClientIds.ts';
+import { type ShownPiece, shownPieces } from '#trace/clientIds/shownPieces.ts';
+import { shortParts } from '#trace/keys/keysInValues.ts';
 import { userText } from '../model/userText.ts';
 import { AccountName } from './accountName.tsx';
+import { KeyBoxes } from './keyBoxes.tsx';
 import { useAccount } from './useAccount.ts';
 
 interface Passive {
@@ -21,20 +23,30 @@ interface Props extends Options {
   readonly isKey?: boolean;
 }
 
-/** Text from users, with each client ID in it shown as the client's name. */
-export const NamedText = ({ text, isKey, ...options }: Props) => (
-  <NamedPieces pieces={splitAtClientIds(text, isKey)} {...options} />
+/** Text from users, with each client ID in it shown as the client's name, and each composite key as its parts. */
+export const NamedText = ({ text, isKey, ...options }: Props): ReactNode => (
+  <NamedPieces pieces={shownPieces(text, isKey)} {...options} />
 );
 
 export const NamedPieces = ({
   pieces,
   isPassive,
   plain = userText,
-}: Options & { readonly pieces: readonly TextPiece[] }) =>
-  pieces.map(({ text, client }, index) => (
+}: Options & { readonly pieces: readonly ShownPiece[] }) =>
+  pieces.map(({ text, client, parts }, index) => (
     // oxlint-disable-next-line react/no-array-index-key -- Pieces can repeat, and never move.
     <Fragment key={index}>
-      {client === null ? plain(text) : <ClientName client={client} isPassive={isPassive} />}
+      {parts !== undefined ? (
+        <KeyBoxes
+          parts={shortParts(parts)}
+          title={parts.join(' / ')}
+          show={(part) => <NamedText text={part} isPassive={isPassive} />}
+        />
+      ) : client === null ? (
+        plain(text)
+      ) : (
+        <ClientName client={client} isPassive={isPassive} />
+      )}
     </Fragment>
   ));
 

@@ -3,8 +3,7 @@ import { useContext } from 'react';
 import type { Account } from '#ledger/names/account.ts';
 import { AccountNames } from '#ledger/names/accountNames.ts';
 import type { ClientId } from '#trace/clientIds/clientId.ts';
-import { getJson, paths } from '../api/client.ts';
-import type { CertificateList } from '../api/types.ts';
+import { ask } from '../api/client.ts';
 import { AreLinked } from '../parts/nodeLink.tsx';
 
 /** These limits keep the address of a request short. */
@@ -20,7 +19,7 @@ function lookUp(wanted: string): Promise<AccountNames> {
     const name: string[] = [];
     const answer = new Promise((resolve) => setTimeout(resolve)).then(async () => {
       batch = null;
-      return new AccountNames((await getJson<CertificateList>(paths.certificates({ name }))).items);
+      return new AccountNames((await ask('listCertificates', { name })).items);
     });
     batch = { name, answer };
   }

@@ -1,10 +1,12 @@
-import { Fragment, useContext } from 'react';
+import { useContext } from 'react';
 import { Link } from 'react-router';
 import { clientIdsIn } from '#trace/clientIds/splitAtClientIds.ts';
+import { shortParts } from '#trace/keys/keysInValues.ts';
 import { keyParts } from '../../../../trace/keys/keyParts.ts';
 import { keyPath } from '../model/paths.ts';
 import { userText } from '../model/userText.ts';
 import { AreLinked } from './nodeLink.tsx';
+import { KeyBoxes } from '../names/keyBoxes.tsx';
 import { NamedText } from '../names/namedText.tsx';
 import { RawToggle } from '../names/rawToggle.tsx';
 import { namesTexts } from '../names/texts.ts';
@@ -38,23 +40,19 @@ export function KeyLink({ channel, namespace, collection, name }: Props) {
   );
 }
 
-/** Shows a key, and a composite key as its parts. The boxes distinguish separate parts from a slash within a part. */
-export function KeyText({ name, isPassive }: Pick<Props, 'name'> & { readonly isPassive?: boolean }) {
+interface TextProps extends Pick<Props, 'name'> {
+  readonly isPassive?: boolean;
+  /** Leaves out the package name before an object type. */
+  readonly isShort?: boolean;
+}
+
+/** Shows a key, and a composite key as its parts. */
+export function KeyText({ name, isPassive, isShort = false }: TextProps) {
   const parts = keyParts(name);
   if (parts === null) {
     return <bdi className="mono">{name === '' ? '""' : <NamedText text={name} isKey isPassive={isPassive} />}</bdi>;
   }
-  return (
-    <span className="mono" title={userText(name)}>
-      {[parts.objectType, ...parts.attributes].map((part, index) => (
-        // oxlint-disable-next-line react/no-array-index-key -- Parts can repeat, and never move.
-        <Fragment key={index}>
-          {index > 0 && <span className="key-slash"> / </span>}
-          <bdi className="key-part">
-            <NamedText text={part} isKey isPassive={isPassive} />
-          </bdi>
-        </Fragment>
-      ))}
-    </span>
-  );
+  const all = [parts.objectType, ...parts.attributes];
+  const show = (part: string) => <NamedText text={part} isKey isPassive={isPassive} />;
+  return <KeyBoxes parts={isShort ? shortParts(all) : all} title={name} show={show} />;
 }

@@ -9,6 +9,7 @@ export const partsTexts = definePageTexts('parts', {
   functionUnknown: ['function unknown', '函数未知'],
   onlyOrganization: ['Only the organisation is known', '仅知道其组织'],
   nodeHint: ['{id}: health, metrics, alerts', '{id}：健康状况、指标、告警'],
+  mayBeMissing: ['{count} things may be missing', '可能有 {count} 处遗漏', '{count} thing may be missing'],
 
   // Alerts
   activeAlerts: ['Active alerts', '活动告警'],

@@ -9,7 +9,10 @@ import { IdentityLink } from './identityLink.tsx';
 import { partsTexts } from './texts.ts';
 
 interface CellProps {
-  readonly row: TraceSummary;
+  readonly row: Pick<
+    TraceSummary,
+    'channel' | 'type' | 'chaincode' | 'function' | 'creator' | 'participants' | 'application' | 'hidden'
+  >;
 }
 
 /** A transaction's shortened ID, which links to its trace. */

@@ -10,9 +10,9 @@ const SEARCH = searchPath();
 /** The pages that have a time range, with their default: a range that fits their data, or everything. */
 const USUAL = {
   automatic:
-    /^\/(?:|findings|conflicts|advice|network|nodes\/[^/]+\/[^/]+|reports\/(?:period|organizations\/[^/]+))\/?$/,
+    /^\/(?:|dashboard|findings|conflicts|advice|network|nodes\/[^/]+\/[^/]+|reports\/(?:period|organizations\/[^/]+))\/?$/,
   anyTime:
-    /^\/(?:incidents|alerts|checks|follow-up|nodes|certificates|audit|changes|transactions|latency|organizations(?:\/[^/]+)?|identities\/[^/]+\/[^/]+|assets\/[^/]+\/[^/]+(?:\/statement)?|unusual|audit-trail)\/?$/,
+    /^\/(?:incidents|alerts|checks|follow-up|nodes|certificates|audit|changes|transactions|latency|organizations(?:\/[^/]+)?|identities\/[^/]+\/[^/]+|assets\/[^/]+\/[^/]+(?:\/statement)?|audit-trail)\/?$/,
 } as const;
 export type Usual = keyof typeof USUAL;
 

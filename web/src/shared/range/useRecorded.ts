@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson, paths } from '../api/client.ts';
+import { type ApiError, ask } from '../api/client.ts';
 import { startOf } from '../api/recorded.ts';
-import type { Statistics } from '../api/types.ts';
 import { type Recorded, readRecorded } from './pageRange.ts';
 
 /** When the oldest and the newest transaction started; null if there are none. */
@@ -16,7 +15,7 @@ export function useRecorded() {
 
 /** Returns the time range of the expired transactions, for a store in which retention has left only sums. */
 async function readExpired(signal: AbortSignal): Promise<Recorded | null> {
-  const { expired } = await getJson<Statistics>(paths.statistics({}), signal);
+  const { expired } = await ask('getStatistics', {}, signal);
   return expired === undefined
     ? null
     : { oldest: Date.parse(expired.from), newest: Date.parse(expired.to) - 1, firstRecent: null };

@@ -1,7 +1,6 @@
 import { Button } from 'antd';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
-import { paths } from '../api/client.ts';
 import { useApi } from '../api/useApi.ts';
 import { formatExact, isoOf } from '../model/time.ts';
 import { usePageTitle } from '../parts/usePageTitle.ts';
@@ -31,7 +30,7 @@ export function ReportHead({ title, fileName, back, backText, from, to, tools, c
   const text = reportPartsTexts.useText();
   const [now] = useState(Date.now);
   const limits = useLimits();
-  const version = useApi<{ readonly version: string }>(['version'], paths.version, { staleTime: Infinity });
+  const version = useApi(['version'], 'version', {}, { staleTime: Infinity });
   usePageTitle(fileName);
   const made = `${formatExact(isoOf(now)).slice(0, 19)} ${offsetsText(now, now)}`;
   return (

@@ -4,8 +4,8 @@ export const ruleTexts = definePageTexts('rules', {
   pageTitle: ['FTL: Rules', 'FTL：规则'],
   title: ['Rules', '自定义规则'],
   intro: [
-    'A rule is a saved search. Each match becomes a finding, and new findings raise an alert.',
-    '规则是保存下来的搜索。与之匹配的交易会成为问题，新的问题会触发告警。',
+    'A rule is a saved search, or a question about tables. Each match becomes a finding, and new findings raise an alert.',
+    '规则是保存下来的搜索或表查询。每个匹配都会成为问题，新的问题会触发告警。',
   ],
   newRule: ['New rule', '新建规则'],
   none: [
@@ -85,6 +85,7 @@ export const ruleTexts = definePageTexts('rules', {
   open: ['{count} open findings', '{count} 个未确认的问题', '{count} open finding'],
   allAcknowledged: ['All acknowledged', '已全部确认'],
   noFindings: ['No findings', '没有问题'],
+  inconclusive: ['No open findings, but FTL may have missed some', '没有未确认的问题，但可能有遗漏'],
   unknown: ['Not evaluated', '尚未评估'],
   failed: [
     'The latest search of this rule failed, so findings may be missing.',

@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query';
 import { Dropdown } from 'antd';
 import { Link } from 'react-router';
-import { type ApiError, changeJson, paths } from '../api/client.ts';
+import { type ApiError, ask } from '../api/client.ts';
 import type { SignedOut } from '../api/types.ts';
 import { withBasePath } from '../model/basePath.ts';
 import { accountsPath, auditTrailPath, ownAccountPath } from '../model/paths.ts';
@@ -18,7 +18,7 @@ export function AccountMenu({ isComparison }: { readonly isComparison: boolean }
   const { data: session } = useSession();
   const networks = useNetworks();
   const signOut = useMutation<SignedOut, ApiError>(
-    { mutationFn: () => changeJson<SignedOut>('DELETE', paths.session()), onSuccess: leave },
+    { mutationFn: () => ask('signOut', {}), onSuccess: leave },
     serverQueries,
   );
   if (session == null || session.name === null || session.role === null) {

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson, paths } from '../api/client.ts';
+import { type ApiError, ask } from '../api/client.ts';
 import type { Session } from '../api/types.ts';
 import { serverQueries } from '../fleet/useNetworks.ts';
 import { adoptOptionNames } from '../i18n/i18n.ts';
@@ -14,7 +14,7 @@ export function useSession() {
     {
       queryKey: KEY,
       async queryFn({ signal }) {
-        const session = await getJson<Session>(paths.session(), signal);
+        const session = await ask('getSession', {}, signal);
         adoptOptionNames(session.optionNames);
         return session;
       },

@@ -1,6 +1,5 @@
 import { Button, Tag } from 'antd';
 import { useState } from 'react';
-import { paths } from '../api/client.ts';
 import { useRules } from '../api/rules.ts';
 import { DecisionDialog } from '../decisions/decisionDialog.tsx';
 import { useDecide } from '../decisions/useDecisions.ts';
@@ -10,7 +9,7 @@ import { formatMinute } from '../model/time.ts';
 import { userText } from '../model/userText.ts';
 import { SilenceDialog } from './silenceDialog.tsx';
 import { silenceTexts } from './texts.ts';
-import { type Silence, type SilenceEnd, useSilences } from './useSilences.ts';
+import { type Silence, useSilences } from './useSilences.ts';
 
 /** Shows the scope and the period of a silence. */
 export function Coverage({ silence: { match, from, to } }: { readonly silence: Silence }) {
@@ -51,7 +50,7 @@ interface ButtonProps {
 export function SilenceButton({ label, silence, ...about }: ButtonProps) {
   const text = silenceTexts.useText();
   const decider = useSilences().data?.decider;
-  const end = useDecide<SilenceEnd, Silence>(paths.silenceEnds());
+  const end = useDecide('endSilence');
   // The dialog does not change if somebody else adds or ends a silence in the meantime.
   const [opened, setOpened] = useState<Silence | 'new' | null>(null);
   const button = useReturnedFocus(opened !== null);
@@ -73,7 +72,7 @@ export function SilenceButton({ label, silence, ...about }: ButtonProps) {
           decider={decider}
           isPending={end.isPending}
           error={end.error}
-          onDecide={(signed) => end.mutate({ id: opened.id, ...signed }, { onSuccess: close })}
+          onDecide={(signed) => end.mutate({ body: { id: opened.id, ...signed } }, { onSuccess: close })}
           onClose={close}
         />
       )}

@@ -1,7 +1,6 @@
 import { Input, Select } from 'antd';
 import { useId, useState } from 'react';
 import { useChannels } from '../api/channels.ts';
-import { paths } from '../api/client.ts';
 import { useNodes } from '../api/monitoring.ts';
 import { useRules } from '../api/rules.ts';
 import { DecisionDialog } from '../decisions/decisionDialog.tsx';
@@ -10,7 +9,7 @@ import { isoOf } from '../model/time.ts';
 import { readTime, timeZone } from '../model/timeZone.ts';
 import { userText } from '../model/userText.ts';
 import { silenceTexts } from './texts.ts';
-import { type NewSilence, type Silence, useSilences } from './useSilences.ts';
+import { useSilences } from './useSilences.ts';
 
 const FIELDS = ['node', 'organization', 'channel', 'rule', 'all'] as const;
 type Field = (typeof FIELDS)[number];
@@ -20,7 +19,7 @@ export function SilenceDialog({ incident, onClose }: { readonly incident?: strin
   const text = silenceTexts.useText();
   const id = useId();
   const { data } = useSilences();
-  const add = useDecide<NewSilence, Silence>(paths.silences());
+  const add = useDecide('addSilence');
   const [{ field, values }, setChosen] = useState<{ field: Field; values: string[] }>({ field: 'node', values: [] });
   const [start, setStart] = useState('');
   const [duration, setDuration] = useState('2h');
@@ -39,7 +38,7 @@ export function SilenceDialog({ incident, onClose }: { readonly incident?: strin
       isIncomplete={Object.values(match).some(({ length }) => length === 0)}
       isPending={add.isPending}
       error={add.error}
-      onDecide={(signed) => add.mutate({ match, from, duration, ...signed }, { onSuccess: onClose })}
+      onDecide={(signed) => add.mutate({ body: { match, from, duration, ...signed } }, { onSuccess: onClose })}
       onClose={onClose}
     >
       {incident === undefined && (

@@ -1,14 +1,9 @@
-import { useQuery } from '@tanstack/react-query';
-import type { SilenceList } from '../../../../server/silences/schemas.ts';
-import { type ApiError, getJson, paths } from '../api/client.ts';
+import type { Answer } from '../api/types.ts';
+import { useApi } from '../api/useApi.ts';
 
-export type { NewSilence, Silence, SilenceEnd } from '../../../../server/silences/schemas.ts';
+export type Silence = Answer<'addSilence'>;
 
 export function useSilences() {
-  return useQuery<SilenceList, ApiError>({
-    // The list is refetched together with the incidents, because it says which incidents are silenced.
-    queryKey: ['incidents', 'silences'],
-    queryFn: ({ signal }) => getJson<SilenceList>(paths.silences(), signal),
-    refetchInterval: 15_000,
-  });
+  // The list is refetched together with the incidents, because it says which incidents are silenced.
+  return useApi(['incidents', 'silences'], 'listSilences', {}, { refetchInterval: 15_000 });
 }

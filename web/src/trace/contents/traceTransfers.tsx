@@ -11,7 +11,7 @@ import {
 } from '../../shared/assets/transferParts.tsx';
 import { Omissions } from '../../shared/contents/omissions.tsx';
 import './traceTransfers.css';
-import { useContents } from './useContents.ts';
+import { useContents } from '../../shared/contents/useContents.ts';
 
 /** Further transfers are folded, so that the graph stays close by. */
 const SHOWN = 3;
@@ -26,11 +26,18 @@ function Moved({ channel, moved }: { readonly channel: string; readonly moved: T
   const text = transferTexts.useText();
   const source = { channel, ...moved };
   const doubt = moved.transfers.length === 0 ? cannotTell(moved) : null;
+  const { name, isConfigured } = moved.mapping;
+  const mark = !isConfigured && (
+    <i className="muted trace-guess" title={text('guessedHint', { name })}>
+      {text('guessed', { name })}
+    </i>
+  );
   const sentences = keyed(moved.transfers).map(({ item, key }) => (
     <p key={key} className="trace-transfer">
       <span>
         <TransferSentence transfer={item} source={source} />
       </span>
+      {mark}
       <FollowLink transfer={item} source={source} />
     </p>
   ));
@@ -45,7 +52,7 @@ function Moved({ channel, moved }: { readonly channel: string; readonly moved: T
       )}
       {keyed(moved.discrepancies).map(({ item, key }) => (
         <p key={key} className="trace-discrepancy">
-          <DiscrepancySentence of={item} />
+          <DiscrepancySentence of={item} /> {mark}
         </p>
       ))}
       {doubt === null ? (

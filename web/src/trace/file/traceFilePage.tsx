@@ -12,7 +12,7 @@ import { pickFile, usePickedFile } from '../../shared/traceFile/pickedFile.ts';
 import { TraceFileDrop } from '../../shared/traceFile/traceFileDrop.tsx';
 import { useTrace } from '../traceQueries.ts';
 import { TraceView } from '../traceView.tsx';
-import { OpenedFile } from './openedFile.ts';
+import { OpenedFile } from '../../shared/traceFile/openedFile.ts';
 import { type ReadTraceFile, readTraceFile, TraceFileError } from './readTraceFile.ts';
 import { fileTexts } from './texts.ts';
 import './file.css';

@@ -2,7 +2,6 @@ import { definePageTexts } from '../../shared/i18n/pageTexts.ts';
 
 /** The endorsement policy, and what the endorsers answered. */
 export const policyTexts = definePageTexts('tracePolicy', {
-  endorsements: ['{count} endorsements', '{count} 个背书', '{count} endorsement'],
   policyNotChecked: ['? endorsement policy not checked', '? 未检查背书策略'],
   policySatisfiedPlain: ['✔ endorsement policy satisfied', '✔ 满足背书策略'],
   policySatisfied: [

@@ -1,11 +1,12 @@
 import { Button } from 'antd';
 import { useContext, useState } from 'react';
 import { useSearchParams } from 'react-router';
-import { paths } from '../../shared/api/client.ts';
+import { addressOf } from '../../shared/api/client.ts';
+import { traceRef } from '../../shared/api/inputs.ts';
 import type { Trace } from '../../shared/api/types.ts';
 import { EvidenceButton } from '../../shared/evidence/evidenceButton.tsx';
 import { readOpen } from '../../shared/graph/openFolds.ts';
-import { OpenedFile } from '../file/openedFile.ts';
+import { OpenedFile } from '../../shared/traceFile/openedFile.ts';
 import { shownFolded } from '../model/foldTrace.ts';
 import { savePicture } from './savePicture.ts';
 import { pictureTexts } from './texts.ts';
@@ -29,7 +30,10 @@ export function SaveButtons({ trace }: { readonly trace: Trace }) {
       {file === null && (
         <Button
           size="small"
-          href={paths.traceFile(trace.txId, trace.channel, trace.txIdPrefix === trace.txId)}
+          href={addressOf('getTrace', {
+            ...traceRef(trace.txId, trace.channel, trace.txIdPrefix === trace.txId),
+            records: true,
+          })}
           download={`${trace.txId.slice(0, 16)}.json`}
           title={text('saveJson')}
         >

@@ -4,9 +4,9 @@ import { useApi } from '../../shared/api/useApi.ts';
 import { TableHead } from '../../shared/parts/tableHead.tsx';
 import { RuleFindings } from '../findings.tsx';
 import { TraceIncidents } from '../traceIncidents.tsx';
-import { paths, tracePath } from '../../shared/api/client.ts';
+import { tracePath } from '../../shared/api/client.ts';
 import { useNodes } from '../../shared/api/monitoring.ts';
-import type { BlockDetails, CertificateList, Trace } from '../../shared/api/types.ts';
+import type { Trace } from '../../shared/api/types.ts';
 import { calledText, hiddenTexts, isHidden } from '../../shared/model/hidden.ts';
 import { EvidenceButton } from '../../shared/evidence/evidenceButton.tsx';
 import { gravestFirst, outcomeOf } from '../../shared/model/outcome.ts';
@@ -96,9 +96,10 @@ function Report({ trace }: { readonly trace: Trace }) {
 function Facts({ trace }: { readonly trace: Trace }) {
   const text = reportTexts.useText();
   const { block } = trace;
-  const details = useApi<BlockDetails>(
+  const details = useApi(
     ['block', trace.channel, block?.number],
-    () => paths.block(trace.channel, block?.number ?? 0),
+    'getBlock',
+    { channel: trace.channel, number: block?.number ?? 0 },
     { enabled: block !== null },
   );
   const place = block?.index ?? null;
@@ -227,7 +228,7 @@ function Commits({ trace }: { readonly trace: Trace }) {
 
 function Certificates({ trace }: { readonly trace: Trace }) {
   const text = reportTexts.useText();
-  const known = useApi<CertificateList>(['certificates', 'report'], () => paths.certificates({}));
+  const known = useApi(['certificates', 'report'], 'listCertificates', {});
   const certified = trace.participants.filter(({ fingerprint }) => fingerprint !== undefined);
   return (
     <ReportPart title={text('certificates')}>

@@ -78,10 +78,13 @@ export interface Descent {
 /** What a call does if it is valid, and what it means. */
 export interface Effect {
   readonly function: string;
+  readonly arguments?: readonly string[];
   /** Null deletes a key. */
   readonly writes: readonly (readonly [key: string, value: Value | null])[];
   /** The keys that it reads besides those that it writes. */
   readonly reads?: readonly string[];
+  /** Whether it also writes private data, of which the block has only hashes. */
+  readonly writesPrivately?: boolean;
   readonly descents?: readonly Descent[];
   readonly event?: { readonly name: string; readonly payload: Fields };
   /** The transfers. For a token with events, they are what the event claims. */
@@ -107,6 +110,8 @@ export interface AssetRules {
   readonly mapping: string | null;
   /** Whether events claim the transfers, so that they can be compared with the balances. */
   readonly hasClaims?: boolean;
+  /** Whether the balances are private data, so that only their sums from the events can be known. */
+  readonly isPrivate?: boolean;
   /** The fields without which holders or transfers cannot be told. */
   readonly fields: readonly string[];
   /** The accounts that questions ask about. */

@@ -58,9 +58,10 @@ function envelope(transaction: TrueTransaction): Buffer {
     field(7, field(2, chaincodeId)),
   );
   const signatureHeader = field(1, field(1, signer.msp), field(2, signer.pem));
-  const invocation = field(1, field(2, chaincodeId), field(3, field(1, transaction.function)));
+  const input = [transaction.function, ...(transaction.arguments ?? [])].map((text) => field(1, text));
+  const invocation = field(1, field(2, chaincodeId), field(3, ...input));
   const action = join(
-    field(1, field(2, field(1, application.name), field(2, readWriteSet(transaction)))),
+    field(1, field(2, field(1, application.name), field(2, readWriteSet(transaction)), hashedWrites(transaction))),
     event === undefined ? join() : field(2, field(3, event.name), field(4, valueText(event.payload))),
     field(3, numberField(1, 200)),
     field(4, chaincodeId),
@@ -68,6 +69,12 @@ function envelope(transaction: TrueTransaction): Buffer {
   const actionPayload = join(field(1, field(1, invocation)), field(2, field(1, field(2, action))));
   const header = field(1, field(1, channelHeader), field(2, signatureHeader));
   return field(1, header, field(2, field(1, field(1, signatureHeader), field(2, actionPayload))));
+}
+
+function hashedWrites({ id, writesPrivately }: TrueTransaction): Buffer {
+  const digest = hash('sha256', id, 'buffer');
+  const writes = field(2, field(1, digest), field(3, digest));
+  return writesPrivately ? field(3, field(1, 'balances'), field(2, writes), field(3, digest)) : join();
 }
 
 function readWriteSet({ writes, readSet }: TrueTransaction): Buffer {

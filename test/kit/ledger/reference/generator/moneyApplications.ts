@@ -86,6 +86,51 @@ export const TOKEN: Application = {
   },
 };
 
+/** The same token, whose users also pay themselves. Half of the time, it credits such a payment without debiting it. */
+export const CARELESS_TOKEN: Application = {
+  ...TOKEN,
+  run(call) {
+    const { dice, world, signer, noted } = call;
+    const key = compositeKey('balance', signer.id);
+    if (!world.has(key) || dice.chance(0.7)) {
+      return TOKEN.run(call);
+    }
+    const amount = someAmount(dice);
+    return {
+      function: 'Transfer',
+      writes: [[key, amountText(amountOf(world.get(key) as string) + dice.pick([0n, amount]))]],
+      event: { name: 'Transfer', payload: noted({ from: signer.id, to: signer.id, value: amountText(amount) }) },
+      moves: [{ from: signer.id, to: signer.id, asset: 'token', amount }],
+    };
+  },
+};
+
+/** A token whose balances are private data. Only its events and its settings are public. */
+export const PRIVATE_TOKEN: Application = {
+  name: 'cash',
+  assets: {
+    kind: 'balances',
+    mapping: 'transfer-events',
+    isPrivate: true,
+    fields: ['to'],
+    accounts: TOKEN_ACCOUNTS,
+    holdingIn: () => null,
+  },
+  masks: ['to'],
+  run({ dice, signer, noted }): Effect {
+    const name = dice.pick(['Initialize', 'SetLimit', 'Mint', 'Burn', 'Pay', 'Pay', 'Pay', 'Pay', 'Pay']);
+    const amount = someAmount(dice);
+    if (name === 'Initialize' || name === 'SetLimit') {
+      return { function: name, writes: [[name === 'SetLimit' ? 'limit' : 'decimals', amountText(amount)]], moves: [] };
+    }
+    const from = name === 'Mint' ? null : signer.id;
+    const to = name === 'Burn' ? null : dice.chance(0.2) ? signer.id : dice.pick(TOKEN_ACCOUNTS);
+    const payload = noted({ from: from ?? '0x0', to: to ?? '0x0', value: amountText(amount) });
+    const moves = [{ from, to, asset: 'cash', amount }];
+    return { function: name, writes: [], writesPrivately: true, event: { name: 'Transfer', payload }, moves };
+  },
+};
+
 /** Accounts with a decimal balance in one of two currencies, and no events. */
 export const BANK: Application = {
   name: 'bank',

@@ -90,6 +90,36 @@ export const DEEDS = itemApplication({
   changing: OWNERS,
 });
 
+const CARRIER = 'Gale';
+const holderOf = ({ currentOwner, owner }: Fields): string => String(currentOwner || owner);
+
+/** A crate is with its `currentOwner`, or else with its `owner`. One carrier takes most crates from each holder to the next. */
+export const CRATES: Application = {
+  name: 'crates',
+  assets: {
+    kind: 'items',
+    mapping: 'current-owner-field',
+    fields: ['owner', 'currentOwner'],
+    accounts: [...OWNERS, CARRIER],
+    holdingIn: (asset, value) => ({ account: holderOf(value as Fields), asset, amount: UNIT }),
+  },
+  masks: ['owner', 'currentOwner'],
+  run({ dice, world, serial, noted }): Effect {
+    if (world.size === 0 || dice.chance(0.1)) {
+      const [asset, owner] = [`crate${serial}`, dice.pick(OWNERS)];
+      const moves = [{ from: null, to: owner, asset, amount: UNIT }];
+      return { function: 'Pack', writes: [[asset, noted({ owner, currentOwner: '' })]], moves };
+    }
+    const [asset, crate] = dice.pick([...world]) as [string, Fields];
+    const [from, owner] = [holderOf(crate), String(crate['owner'])];
+    const to = from !== CARRIER && dice.chance(0.8) ? CARRIER : dice.pick(OWNERS.filter((one) => one !== from));
+    const value = noted(
+      to === owner ? dice.pick<Fields>([{ owner }, { owner, currentOwner: '' }]) : { owner, currentOwner: to },
+    );
+    return { function: 'HandOver', writes: [[asset, value]], moves: [{ from, to, asset, amount: UNIT }] };
+  },
+};
+
 /** Purchases that are written again with each step of their workflow. Nobody owns them, so they are not assets. */
 export const HARVEST: Application = {
   name: 'harvest',

@@ -1,8 +1,8 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#base/timeUnits.ts';
 import { Dice } from '../../../simulation/dice.ts';
 import { type Application, type Client, CLIENTS } from './application.ts';
-import { BANK, COINS, POSTINGS, TOKEN } from './moneyApplications.ts';
-import { CARS, DEEDS, HARVEST, LOTS, PAPER } from './recordApplications.ts';
+import { BANK, CARELESS_TOKEN, COINS, POSTINGS, PRIVATE_TOKEN, TOKEN } from './moneyApplications.ts';
+import { CARS, CRATES, DEEDS, HARVEST, LOTS, PAPER } from './recordApplications.ts';
 import { supplyChain } from './supplyChain.ts';
 import { drawDesign } from './supplyDesign.ts';
 import { CLAIMS } from './workflowApplication.ts';
@@ -54,6 +54,7 @@ export interface Scenario {
 /** The kinds of ledgers, each with its way to choose the chaincodes. */
 const FAMILIES = {
   assets: (dice: Dice) => Array.from({ length: dice.pick([1, 1, 2]) }, () => dice.pick(APPLICATIONS)),
+  holders: (dice: Dice) => [dice.pick([CARELESS_TOKEN, PRIVATE_TOKEN, CRATES])],
   goods: (_dice: Dice, seed: number) => [supplyChain(drawDesign(seed))],
   workflows: () => [CLAIMS],
 };

@@ -24,6 +24,7 @@ const transfersOf = (transactions: readonly TrueTransaction[]): Transfer[] =>
   transactions.flatMap((transaction) => transaction.moves.map((move) => ({ ...move, transaction })));
 
 const isPayment = ({ from, to }: Move): boolean => from !== null && to !== null;
+const isToSelf = ({ from, to }: Move): boolean => from === to;
 const countAndSum = (moves: readonly Move[]) => [moves.length, amountText(total(moves))] as const;
 const distinct = <T>(items: readonly T[]): T[] => [...new Set(items)];
 
@@ -69,8 +70,8 @@ export class AssetAnswers {
       case 'discrepancies':
         return this.entriesOf('discrepancies', () => true);
       default:
-        return patternsIn(this.transfers.filter(isPayment))
-          .filter(({ kind }) => this.#rules.kind !== 'items' || kind === 'ring')
+        return patternsIn(this.transfers.filter((one) => isPayment(one) && !isToSelf(one)))
+          .filter(({ kind, payments }) => this.#rules.kind !== 'items' || (kind === 'ring' && this.#circles(payments)))
           .map(({ kind, payments }) => line(kind, payments.length, ...payments.map(transferLine)));
     }
   }
@@ -101,7 +102,31 @@ export class AssetAnswers {
     });
   }
 
+  /** Whether an item returned to its first owner, or made the same step twice. */
+  #circles(path: readonly Transfer[]): boolean {
+    const mint = transfersOf(this.#all).find(({ from, asset }) => from === null && asset === path[0]!.asset);
+    return path.some(
+      ({ from, to }, at) => to === mint?.to || path.slice(0, at).some((one) => one.from === from && one.to === to),
+    );
+  }
+
+  /** The cells that point out payments to oneself, which only private balances need. */
+  #paidToSelf(account?: string): readonly (string | number)[] {
+    const own = transfersOf(this.#until).filter((one) => isToSelf(one) && one.from === (account ?? one.from));
+    return this.#rules.isPrivate && own.length > 0 ? countAndSum(own) : [];
+  }
+
   #holdingsAfter(transactions: readonly TrueTransaction[]): Holding[] {
+    if (this.#rules.isPrivate) {
+      const all = transfersOf(transactions);
+      return this.#rules.accounts
+        .map((account) => ({
+          account,
+          asset: all[0]?.asset ?? '',
+          amount: total(all.filter(({ to }) => to === account)) - total(all.filter(({ from }) => from === account)),
+        }))
+        .filter(({ amount }) => amount !== 0n);
+    }
     return [...stateAfter(transactions)]
       .flatMap(([key, [value]]) => this.#rules.holdingIn(key, value) ?? [])
       .filter(({ amount }) => amount !== 0n);
@@ -119,7 +144,13 @@ export class AssetAnswers {
         const [mints, burns] = [own.filter(({ from }) => from === null), own.filter(({ to }) => to === null)];
         const byMinter = Map.groupBy(mints, ({ transaction }) => transaction.signer.identity);
         return [
-          line(asset, 'supply', amountText(total(held)), distinct(held.map(({ account }) => account)).length),
+          line(
+            asset,
+            'supply',
+            amountText(total(held)),
+            distinct(held.map(({ account }) => account)).length,
+            ...this.#paidToSelf(),
+          ),
           line(asset, 'minted', ...countAndSum(mints)),
           line(asset, 'burnt', ...countAndSum(burns)),
           line(asset, 'paid', ...countAndSum(own.filter(isPayment))),
@@ -139,6 +170,7 @@ export class AssetAnswers {
           account,
           asset,
           ...[balanceIn(holdings, account, asset), sumOf('from'), sumOf('to')].map(amountText),
+          ...this.#paidToSelf(account),
         );
       }),
     );
@@ -150,6 +182,7 @@ export class AssetAnswers {
       return {
         any: true,
         payment: isPayment(transfer),
+        self: isToSelf(transfer),
         mint: from === null,
         burn: to === null,
         delegated: isClient(from) && from !== transaction.signer.id,
@@ -183,7 +216,8 @@ export class AssetAnswers {
           ([other, shared]) => line(asset, name, other, ...countAndSum(shared)),
         ),
       ];
-      const balances = [opening, closing, balanceIn(atEnd, account, asset)].map(amountText);
+      const written = this.#rules.isPrivate ? null : amountText(balanceIn(atEnd, account, asset));
+      const balances = [amountText(opening), amountText(closing), written, ...this.#paidToSelf(account)];
       return [line(asset, 'balances', ...balances)].concat(side('in', received, 'from'), side('out', paid, 'to'));
     });
   }

@@ -5,14 +5,17 @@ import type { TrueBlock, TrueTransaction } from '../generator/trueLedger.ts';
 /** What the store still has of a ledger, and what the account may see. It follows from the scenario and the manual, not from the store. */
 export class Evidence {
   readonly scenario: Scenario;
-  /** The whole ledger, up to the last block of which any record remains. Nothing shows that later blocks exist. */
+  /** The whole ledger, up to the last block of which any record remains. */
   readonly blocks: readonly TrueBlock[];
+  /** Whether retention deleted a later block. A store remembers the number of its last block, and nothing else shows that one existed. */
+  readonly hasExpiredEnd: boolean;
   /** The clients whose certificates were collected. Retention keeps certificates. */
   readonly knownClients: ReadonlySet<string>;
 
   constructor(scenario: Scenario, blocks: readonly TrueBlock[]) {
     this.scenario = scenario;
     this.blocks = blocks.slice(0, blocks.findLastIndex((block) => this.hasBlock(block) || this.hasLogs(block)) + 1);
+    this.hasExpiredEnd = blocks.slice(this.blocks.length).some((one) => one.collected !== 'nothing');
     const collected = blocks.filter((block) => block.collected !== 'nothing');
     this.knownClients = new Set(collected.flatMap((block) => block.transactions.map(({ signer }) => signer.id)));
   }

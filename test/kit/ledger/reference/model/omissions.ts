@@ -14,7 +14,7 @@ import {
   type Question,
   type TableSubject,
 } from './question.ts';
-import { stateAfter } from './replay.ts';
+import { stateAfter, validIn } from './replay.ts';
 import { versionsIn } from './tableAnswers.ts';
 
 /**
@@ -122,9 +122,9 @@ function missingBlocks(evidence: Evidence, dates: Dates, question: Question): Ro
       Math.max(firstBlock, block) > blocks.length ||
         missing.some((one) => one.collected === 'nothing' || one.number > firstKept),
     ),
-    retention: when(
-      scenario.dropBefore !== null && missing.some((one) => evidence.isExpired(one) || one.number < firstKept),
-    ),
+    retention:
+      when(scenario.dropBefore !== null && missing.some((one) => evidence.isExpired(one) || one.number < firstKept)) ||
+      when(evidence.hasExpiredEnd, 'remarks'),
   };
 }
 
@@ -159,7 +159,7 @@ function ofAssets(
   readable: readonly TrueTransaction[],
 ): Roles {
   const { kind, application } = question;
-  const { fields, mapping, hasClaims = false } = application.assets!;
+  const { fields, mapping, hasClaims = false, isPrivate = false } = application.assets!;
   const { mask } = evidence.scenario;
   const answers = new AssetAnswers(evidence, question, range);
   const values = readable.flatMap(valuesAround);
@@ -169,6 +169,11 @@ function ofAssets(
     values.some((one) => hasField(one, mask) || (typeof one === 'string' && mask === application.numberKeys));
   const lacksEarlier = readable.some((one) => replacesUnknown(evidence, one));
   const isCut = values.some(isLong);
+  const showsTransfer =
+    !fields.includes(mask ?? '') &&
+    validIn(evidence.blocks, application, { first: 0, last: range.last }).some(
+      (one) => evidence.isReadable(one) && !one.isLong && one.moves.length > 0,
+    );
   const asksForSigners = kind === 'transfers' && question.type === 'delegated';
   const payers = answers.transfers.flatMap(({ from }) => from ?? []);
   const isKnown = (id: string) => evidence.knownClients.has(id) && evidence.scenario.organization === null;
@@ -180,7 +185,7 @@ function ofAssets(
     masked: when(isMasked),
     cut: when(isCut),
     // Events name the transfers, whatever the balances were.
-    earlier_value: when(lacksEarlier && !hasClaims),
+    earlier_value: when(lacksEarlier && !hasClaims && !isPrivate),
     unchecked: when(
       hasClaims && (kind === 'discrepancies' || kind === 'overview') && (lacksEarlier || isMasked || isCut),
     ),
@@ -192,9 +197,15 @@ function ofAssets(
       readable.some((one) => answers.discrepanciesOf(one).length > 0),
       kind === 'holders' ? 'owed' : 'remarks',
     ),
-    unmapped: when(mapping === null),
+    // Until a transfer shows that the balances are private, a public number may be a balance.
+    unmapped: when(
+      mapping === null || (isPrivate && !showsTransfer && readable.some((one) => one.function === 'SetLimit')),
+    ),
+    private_balances:
+      isPrivate && dependsOnPast(question) && (readable.some((one) => one.writesPrivately) ? 'owed' : 'remarks'),
     unmatched: when(evidence.scenario.isConfigured && !evidence.showsAssets(application), 'remarks'),
     not_comparable: when(kind === 'discrepancies' && !hasClaims, 'owed'),
+    derived_transfers: when(kind === 'transfers' && question.type === 'self' && !hasClaims && !isPrivate, 'owed'),
     unknown_payer: asksForSigners && (when(hasNamesake) || when(!payers.every(isClient), 'owed')),
   };
 }

@@ -15,7 +15,7 @@ export interface Scope {
   readonly to?: number | undefined;
 }
 
-export const TRANSFER_TYPES = ['payment', 'mint', 'burn', 'delegated', 'unidentified'] as const;
+export const TRANSFER_TYPES = ['payment', 'mint', 'burn', 'delegated', 'unidentified', 'self'] as const;
 
 export type AssetSubject =
   | { readonly kind: 'overview' | 'holders' | 'patterns' | 'discrepancies' }
@@ -62,6 +62,7 @@ export const isAboutChanges = (question: Question): question is Question<ChangeS
 export const dependsOnPast = (question: Question): boolean =>
   ['overview', 'holders', 'statement', 'state', 'stateGroups', 'filteredState', 'lineage'].includes(question.kind) ||
   isAboutChanges(question) ||
+  (question.kind === 'patterns' && question.application.assets?.kind === 'items') ||
   (question.kind === 'transfers' && question.account !== undefined);
 
 export const isByDate = ({ from, to }: Scope): boolean => from !== undefined || to !== undefined;

@@ -10,6 +10,7 @@ const field = (kind: string, path: string): LinkingField => ({
   count: 1,
   meaning: 'undecided',
   reason: 'only_read',
+  rule: 'looked_up',
 });
 const linkingFields = [field('packet', 'lot'), field('order', 'lot'), field('packet', 'crate')];
 

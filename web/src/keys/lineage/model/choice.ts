@@ -9,7 +9,13 @@ export const LINK_PARTS = ['madeFrom', 'wentInto', 'references'] as const;
 export type LinkPart = (typeof LINK_PARTS)[number];
 
 /** The page lists the parts itself, because it does not load the library of the schemas. */
-export const CHOICES = [...LINK_PARTS, 'holder', 'quantity'] as const satisfies readonly (keyof LineageFields)[];
+export const CHOICES = [
+  ...LINK_PARTS,
+  'holder',
+  'quantity',
+  'recalled',
+  'notRecalled',
+] as const satisfies readonly (keyof LineageFields)[];
 
 export const choiceIn = (params: URLSearchParams): ChoiceQuery =>
   Object.fromEntries(CHOICES.filter((part) => params.has(part)).map((part) => [part, params.get(part)]));

@@ -1,4 +1,5 @@
 import type { Direction, Lineage, LineageItem, LineageLink, LineageRecord } from '#ledger/lineage/answers.ts';
+import { idAtEnd, recordId } from '#ledger/lineage/recordIds.ts';
 
 /** More records of one kind that hang on one box are folded into a box of their own. */
 const MAX_FAN = 6;
@@ -34,25 +35,30 @@ export interface Folded {
 
 /** Puts each record into one box, and each link between two boxes into one arrow. A record of a cycle is drawn once, as a source. */
 export function foldFans(record: LineageRecord, lineage: Pick<Lineage, Direction | 'links' | 'continues'>): Folded {
-  const boxOf = new Map([[record.key, START]]);
+  const boxOf = new Map([[recordId(record), START]]);
   const boxes: Omit<Group, 'continues'>[] = [{ id: START, side: null, records: [record] }];
   for (const side of SIDES) {
-    const drawn = lineage[side].filter(({ key, depth }) => depth <= MAX_DEPTH && !boxOf.has(key));
+    const drawn = lineage[side].filter((item) => item.depth <= MAX_DEPTH && !boxOf.has(recordId(item)));
     // The nearest items come first, so the box on which an item hangs is known.
     for (const items of Map.groupBy(drawn, ({ depth }) => depth).values()) {
-      for (const records of fansOf(items, ({ link }) => boxOf.get(side === 'madeFrom' ? link.to : link.from))) {
+      for (const records of fansOf(items, ({ link }) =>
+        boxOf.get(idAtEnd(link, side === 'madeFrom' ? 'to' : 'from')),
+      )) {
         const id = `box ${boxes.length}`;
         boxes.push({ id, side, records });
-        for (const { key } of records) {
-          boxOf.set(key, id);
+        for (const one of records) {
+          boxOf.set(recordId(one), id);
         }
       }
     }
   }
-  const open = new Set(lineage.continues.map((key) => boxOf.get(key)));
+  const continued = new Set(lineage.continues);
+  const open = new Set<string | undefined>(
+    boxes.filter(({ records }) => records.some(({ key }) => continued.has(key))).map(({ id }) => id),
+  );
   const bundles = new Map<string, Bundle & { links: LineageLink[] }>();
   for (const link of lineage.links) {
-    const [from, to] = [boxOf.get(link.from), boxOf.get(link.to)];
+    const [from, to] = [boxOf.get(idAtEnd(link, 'from')), boxOf.get(idAtEnd(link, 'to'))];
     if (from === undefined || to === undefined) {
       open.add(from ?? to);
     } else if (from !== to) {

@@ -18,11 +18,12 @@ const recordOf = (key: string): LineageRecord => ({
 const link = (from: string, to: string, quantity: Quantity | null = null): LineageLink => ({
   from,
   to,
-  quantity,
+  quantity: quantity && { ...quantity, isGuessed: false },
   step: null,
   namedBy: to,
   named: from,
   field: 'source',
+  rule: 'used_up',
   place: 'source',
   txId: 'tx',
   block: 1,
@@ -106,4 +107,27 @@ it('marks the box at which a long chain is cut', () => {
     many(200, (n) => link(`n${n}`, `n${n + 1}`)),
   );
   expect(names.slice(-2)).toEqual(['n14', 'n15, more beyond']);
+});
+
+it('draws two records that had one key in two boxes', () => {
+  const items = Array.from(
+    [1, 2],
+    (number): LineageItem => ({
+      ...recordOf('vat1'),
+      life: { number, firstBlock: number, isLast: number === 2, isOverwritten: false },
+      depth: 1,
+      txId: 'tx',
+      link: { ...link('lot1', 'vat1'), toLife: number },
+    }),
+  );
+  const links = items.map((item) => item.link);
+  const { bundles } = foldFans(recordOf('lot1'), { madeFrom: [], wentInto: items, links, continues: [] });
+  expect(bundles.map(({ to }) => to)).toEqual(['box 1', 'box 2']);
+});
+
+it('shows every part of a long composite key, and the field of a guessed link', () => {
+  const key = String.raw`\u0000property.register\u0000approved\u0000PROP-15\u0000north\u0000`;
+  const { names, arrows } = drawn('a', [link('a', key)]);
+  expect(names[1]).toBe('property.register / approved, / PROP-15 / north');
+  expect(arrows[0]!.step).toBe('source');
 });

@@ -1,0 +1,111 @@
+import { MINUTE_MS } from '#base/timeUnits.ts';
+import { readRetentionMark } from '#trace/checkpoints/retentionMark.ts';
+import { countOf, figureOf } from '#trace/figures.ts';
+import { completenessOf } from '#trace/history/readCompleteness.ts';
+import { shownLag } from '#trace/lag.ts';
+import { blocksPath } from '#trace/pagePaths.ts';
+import { isLimited } from '#trace/reader.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
+import type { ChannelSummary } from '#trace/topology/summaries.ts';
+import { type Basis, fact, findingFacts } from './facts.ts';
+import { counted, scopeOf } from './periodFigures.ts';
+import type { Fact } from './schemas.ts';
+
+const SOURCES = { path: '/sources' };
+
+const TEXTS = defineTexts('coverageFacts', {
+  limited: ['Your account sees only a part of the network: {names}.', '您的账户只能看到网络的一部分：{names}。'],
+  unread: ['FTL has not read all history of this period.', 'FTL 尚未读取本期的全部历史。'],
+  deleted: [
+    'FTL has deleted its records of a part of this period (retention).',
+    'FTL 已删除本期部分时间的记录（保留期限）。',
+  ],
+  behind: ['FTL is behind, so the newest transactions may be missing.', 'FTL 进度落后，可能缺少最新的交易。'],
+  gaps: [
+    '{channel}: FTL lacks blocks that may belong to this period, such as block {block}.',
+    '{channel}：FTL 缺少可能属于本期的区块，例如区块 {block}。',
+  ],
+  open: [
+    'The outcome of {number} transactions is unknown.',
+    '{number} 笔交易的结果未知。',
+    'The outcome of 1 transaction is unknown.',
+  ],
+  blocks: ['FTL has every block of this period that it knows of.', 'FTL 拥有其所知的本期全部区块。'],
+  noLogs: [
+    'FTL has no logs of the servers, so it does not see attempts that never reached the ledger.',
+    'FTL 没有服务器的日志，因此看不到未进入账本的尝试。',
+  ],
+  someLogs: [
+    'FTL has no logs of {count} of the {all} known servers, so it may miss attempts that never reached the ledger.',
+    '已知的 {all} 台服务器中，FTL 没有其中 {count} 台的日志，因此可能遗漏未进入账本的尝试。',
+  ],
+  lateLogs: [
+    'The logs begin after the first transactions of this period, so FTL may miss earlier attempts.',
+    '日志晚于本期最早的交易才开始，因此 FTL 可能遗漏更早的尝试。',
+  ],
+  logs: [
+    'FTL has logs of all {count} known servers.',
+    'FTL 有全部 {count} 台已知服务器的日志。',
+    'FTL has logs of the only known server.',
+  ],
+});
+
+/** What FTL could not see of the period. */
+export async function coverageFacts(basis: Basis): Promise<Fact[]> {
+  const { store, period, statistics } = basis;
+  const { visibility } = store;
+  const from = Date.parse(period.from);
+  const completeness = await completenessOf(store);
+  const keptFrom = await (isLimited(store) ? store.retentionMark() : readRetentionMark(store));
+  const channels = (await store.channels()).filter(
+    ({ channel, height }) => height > 0 && channel === (period.channel ?? channel),
+  );
+  const gaps = (await Promise.all(channels.map((channel) => gapFacts(basis, channel)))).flat();
+  const names = [...(visibility?.organizations ?? []), ...(visibility?.channels ?? [])];
+  const lacking = [
+    completeness !== null && from < Date.parse(completeness.from) && fact('no', TEXTS.unread(), SOURCES),
+    (from < keptFrom || statistics.expired !== undefined) && fact('no', TEXTS.deleted()),
+    (await shownLag(store)) !== null && fact('unknown', TEXTS.behind(), SOURCES),
+    ...gaps,
+  ].filter((one) => one !== false);
+  const unknown = figureOf('unknown', statistics.states, scopeOf(period));
+  return [
+    ...findingFacts(basis, ['records_altered', 'records_missing']),
+    ...(visibility === undefined ? [] : [fact('no', TEXTS.limited({ names: { list: names } }))]),
+    ...(lacking.length === 0 && channels.length > 0 ? [fact('yes', TEXTS.blocks())] : lacking),
+    ...(unknown.count === 0 ? [] : [fact('no', TEXTS.open(counted(unknown.count)), { transactions: unknown })]),
+    // The logs of other organisations are hidden from a limited account, so it cannot be told which are missing.
+    ...(visibility === undefined ? [await logFact(basis)] : []),
+  ];
+}
+
+/** A missing block has no time, so the period is cleared only if a transaction after the newest gap is older than the period. */
+async function gapFacts({ store, period }: Basis, { channel, height }: ChannelSummary): Promise<Fact[]> {
+  const { lastBlock, gaps } = await store.blockGaps(channel);
+  // Logs report the newest block a moment before it is collected.
+  const block = lastBlock < height - (lastBlock === 0 ? 1 : 2) ? lastBlock + 1 : gaps.at(-1)?.lastBlock;
+  if (block === undefined) {
+    return [];
+  }
+  const isBefore =
+    block < lastBlock && (await store.countTraces({ channel, block: block + 1, to: period.from }, 1)) > 0;
+  return isBefore ? [] : [fact('no', TEXTS.gaps({ channel, block }), { path: blocksPath(channel) })];
+}
+
+async function logFact({ store, period }: Basis): Promise<Fact> {
+  const nodes = (await store.nodes()).filter(({ kind }) => kind === 'peer' || kind === 'orderer');
+  const logged = nodes.filter(({ observed }) => observed);
+  if (logged.length === 0) {
+    return fact('no', TEXTS.noLogs(), SOURCES);
+  }
+  if (logged.length < nodes.length) {
+    return fact('no', TEXTS.someLogs({ count: nodes.length - logged.length, all: nodes.length }), SOURCES);
+  }
+  const starts = logged.flatMap(({ firstSeenAt }) => (firstSeenAt === null ? [] : Date.parse(firstSeenAt)));
+  const end = Math.min(Math.min(...starts) - MINUTE_MS, Date.parse(period.to));
+  const earlier =
+    end > Date.parse(period.from) ? await store.countStates({ ...period, to: new Date(end).toISOString() }) : {};
+  return countOf('total', earlier) > 0
+    ? fact('no', TEXTS.lateLogs(), SOURCES)
+    : fact('yes', TEXTS.logs({ count: nodes.length }), SOURCES);
+}

@@ -1,0 +1,45 @@
+import { SECOND_MS } from '#base/timeUnits.ts';
+import { english } from '#trace/texts/render.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
+import type { Text } from '#trace/texts/text.ts';
+
+export const MAX_QUESTION_MS = 30 * SECOND_MS;
+/** The rows after all joins and conditions. */
+export const MAX_ROWS = 2_000_000;
+/** The rows of a file or a command's output. They must fit in the heap of the process, together with their JSON. */
+export const MAX_EXPORTED_ROWS = 50_000;
+/** The copied facts, and the intermediate tables of one question. */
+export const MAX_DATABASE_MB = 512;
+/** Names of fields can be data, so a chaincode may have any number of them. */
+export const MAX_COLUMNS = 2000;
+/** Clients choose the names of functions, and chaincodes may put data into the names of events. */
+export const MAX_NAMES = 500;
+
+export const LIMIT_TEXTS = defineTexts('questionLimits', {
+  time: [
+    'The question takes longer than {seconds} s. Join on a column with fewer repeated values, or ask about records instead of versions.',
+    '该问题耗时超过 {seconds} 秒。请改用重复值更少的列进行关联，或查询记录而非版本。',
+  ],
+  rows: [
+    'The question has more than {count} rows. Add a condition, or join on a column with fewer repeated values.',
+    '该问题的行数超过 {count}。请添加条件，或改用重复值更少的列进行关联。',
+  ],
+  memory: [
+    'The question needs more than {megabytes} MB. Add a condition, or use fewer chaincodes, columns or joins.',
+    '该问题需要超过 {megabytes} MB 的内存。请添加条件，或减少链码、列或关联。',
+  ],
+});
+
+/** A question that is wrong, or that exceeds a limit. */
+export class QuestionRefusal extends Error {
+  override readonly name = 'QuestionRefusal';
+  readonly text: Text;
+
+  constructor(text: Text) {
+    super(english(text));
+    this.text = text;
+  }
+}
+
+export const tooSlow = () => new QuestionRefusal(LIMIT_TEXTS.time({ seconds: MAX_QUESTION_MS / SECOND_MS }));
+export const tooLarge = () => new QuestionRefusal(LIMIT_TEXTS.memory({ megabytes: MAX_DATABASE_MB }));

@@ -1,0 +1,35 @@
+import { definePageTexts } from '../shared/i18n/pageTexts.ts';
+
+export const lifeCycleTexts = definePageTexts('lifeCycle', {
+  title: ['FTL: life cycle', 'FTL：生命周期'],
+  lifeCycleIn: ['Life cycles in {chaincode}', '{chaincode} 中的生命周期'],
+  alertTransition: ['Alert on this transition', '为此转换设置告警'],
+  alert: ['Alert', '告警'],
+  record: ['Record', '记录'],
+  count: ['Count', '次数'],
+  lifeCycle: ['Life cycle', '生命周期'],
+  lifeCycleOf: ['Life cycle of', '生命周期字段'],
+  otherField: ['Other field', '其他字段'],
+  legend: [
+    'Each arrow shows how often records took it, and the median time before that. Click it to list its changes.',
+    '每个箭头标有记录经过的次数，以及此前停留时间的中位数。点击可列出对应的变更。',
+  ],
+  arrow: ['{from} to {to}: {count} times', '{from} 到 {to}：{count} 次', '{from} to {to}: once'],
+  times: ['{number}×', '{number} 次'],
+  rare: ['rare', '罕见'],
+  now: ['{number} now', '现有 {number}'],
+  transitions: ['Transitions', '转换'],
+  transition: ['Transition', '转换'],
+  median: ['Median time', '时间中位数'],
+  waiting: ['Waiting longest', '等待最久'],
+  stage: ['Stage', '阶段'],
+  since: ['Since', '起始于'],
+  waited: ['Waited, up to block {block}', '已等待（截至区块 {block}）'],
+  atLeast: ['at least {duration}', '至少 {duration}'],
+  orEarlier: ['{time} or earlier', '{time} 或更早'],
+  noneWaits: ['No record is known to be waiting.', '没有已知正在等待的记录。'],
+  finalStages: [
+    'Records usually stay in {stages}, so they do not count as waiting there.',
+    '记录通常停留在 {stages}，因此不计为等待。',
+  ],
+});

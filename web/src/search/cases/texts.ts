@@ -1,0 +1,33 @@
+import { definePageTexts } from '../../shared/i18n/pageTexts.ts';
+
+export const caseTexts = definePageTexts('cases', {
+  title: ['File of a case or party', '业务或参与方档案'],
+  pageTitle: ['FTL: file of {value}', 'FTL：{value} 的档案'],
+  fileOf: ['File of', '档案：'],
+  open: ['Open the file', '打开档案'],
+  print: ['Print', '打印'],
+  steps: ['Steps', '步骤'],
+  lanes: ['The steps of each organisation, in order of time', '各组织的步骤，按时间排序'],
+  unknownOrganization: ['unknown', '未知'],
+  number: ['No.', '序号'],
+  time: ['Time', '时间'],
+  signer: ['Signed by', '签名者'],
+  call: ['Call', '调用'],
+  where: ['Where it occurs', '出现位置'],
+  figures: ['Amounts and statuses', '数额与状态'],
+  unchanged: ['list rewritten, entry unchanged', '重写了列表，条目未变'],
+  transaction: ['Transaction', '交易'],
+  block: ['{channel}, block {block}', '{channel}，区块 {block}'],
+  invalid: ['invalid attempt ({code})', '无效的尝试（{code}）'],
+  unvalidated: ['validation code unknown', '验证码未知'],
+  moreOccurrences: ['and {count} more', '另有 {count} 处'],
+  more: ['Show later steps', '显示后续步骤'],
+  partial: ['Search for texts that contain it', '搜索包含它的文本'],
+  allMatches: ['All matches, including partial ones', '全部匹配项（含部分匹配）'],
+  matched: ['matched', '匹配位置'],
+  isPartial: ['partial', '部分匹配'],
+  noValue: [
+    'Enter an ID, a key or a name in the search box to open its file.',
+    '在搜索框中输入 ID、键或名称，即可打开其档案。',
+  ],
+});
