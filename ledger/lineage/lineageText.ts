@@ -85,7 +85,7 @@ export function connectionText({ relation, field }: Pick<ConnectedGroup, 'relati
     named: [`named in the field ${field}`, `在字段 ${field} 中被提到`],
     naming: [`connected by the field ${field}`, `通过字段 ${field} 关联`],
     used: ['read or changed by the same transactions', '被相同的交易读取或修改'],
-    written: ['written by the same transactions', '由相同的交易写入'],
+    written: ['written by transactions that read or changed the records above', '由读取或修改上述记录的交易写入'],
     earlier: ['with the same key at an earlier time', '此前使用同一个键'],
     later: ['with the same key at a later time', '此后使用同一个键'],
   };

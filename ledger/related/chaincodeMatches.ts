@@ -25,7 +25,7 @@ export class Subject {
   /** The parts of its key that other keys of its type have too, so that they do not identify it. */
   readonly commonParts = new Set<Term>();
 
-  /** @param entry null if the record does not exist */
+  /** @param entry null if no value of the record is known */
   constructor(key: string, entry: StateEntry | null) {
     this.key = key;
     this.isPlain = entry !== null && isPlain(entry.value);

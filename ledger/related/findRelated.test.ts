@@ -20,7 +20,11 @@ function chaincodeOf(chaincode: string, records: Records, marks: Partial<Content
   async function* state() {
     yield await Promise.resolve(Object.keys(records).flatMap((key) => entryOf(key) ?? []));
   }
-  return { channel: 'one', chaincode, ledger: { state, entry: (_, key) => entryOf(key) } };
+  return {
+    channel: 'one',
+    chaincode,
+    ledger: { state, entry: (_, key) => entryOf(key), lastEntry: (_, key) => entryOf(key) ?? undefined },
+  };
 }
 
 const find = (key: string, chaincodes: SearchedChaincode[], each = Infinity) =>
@@ -66,6 +70,30 @@ it('marks or leaves out numbers and status words that equal a key', async () => 
     'names size=key 7 ?',
     'names status=key OPEN ?',
   ]);
+});
+
+it.each([
+  ['orderId', 'certain'],
+  ['orderid', 'certain'],
+  ['parent_order_no', 'certain'],
+  ['orderIDs', 'certain'],
+  ['ORDER_REF', 'certain'],
+  ['orders', 'certain'],
+  ['orderSize', 'chance'],
+  ['ordersSent', 'chance'],
+  ['gpsCoordinates', 'none'],
+  ['recordCount', 'none'],
+])('takes a small number in the field %s for a link to ORD-5: %s', async (field, link) => {
+  const line = `namedBy key=${field} note-a`;
+  expect(await linesOf('ORD-5', { 'ORD-5': { buyer: 'Ann' }, 'note-a': { [field]: 5 } })).toEqual(
+    { certain: [line], chance: [`${line} ?`], none: [] }[link],
+  );
+});
+
+it('spells the ID of a record like a key if it is a whole composite key', async () => {
+  const key = compositeKey('pack', ['Aspirin', 'S1']);
+  const records = { [key]: {}, box: { pack: '\0pack\0Aspirin\0S1\0' } };
+  expect(await find(key, [chaincodeOf('app', records)])).toMatchObject({ id: key });
 });
 
 it('connects by a part of a key only if the part singles out a record', async () => {

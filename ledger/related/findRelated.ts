@@ -45,13 +45,14 @@ const [MAX_ALTERNATIVES, MAX_ASKED] = [20, 2048];
 const { compare } = new Intl.Collator('en', { numeric: true });
 
 /**
- * Finds the records that a record names, and the records that name it, by comparing whole values with keys.
+ * Finds the records that a record names, and the records that name it, by comparing whole values with keys. A deleted record
+ * names what its last value named, because its page shows that value.
  * @param chaincodes the record's own chaincode comes first
  */
 export async function findRelated(chaincodes: readonly SearchedChaincode[], request: RelatedRequest): Promise<Found> {
   const { key, block, rows, limits } = request;
   const home = chaincodes[0]!;
-  const subject = new Subject(key, home.ledger.entry(home.chaincode, key, block) ?? null);
+  const subject = new Subject(key, home.ledger.lastEntry(home.chaincode, key, block) ?? null);
   const [groups, omissions, stopped] = [[] as RelatedGroup[], [] as Omission[][], [] as SearchedChaincode[]];
   const found: { place: SearchedChaincode; own: Match[]; deleted: string[] }[] = [];
   let room = limits.all;
@@ -229,5 +230,6 @@ function idOf({ key, ofKey }: Subject, matches: readonly Match[]): string | null
     ofKey.find(({ isInferred, field }) => isInferred && field !== undefined) ??
     ofKey.find(({ role }) => role === (keyParts(key)?.attributes.length === 1 ? 'id' : 'key'));
   const [best] = ofKey.filter(({ text }) => uses(text) > 0).toSorted((a, b) => uses(b.text) - uses(a.text));
-  return isCutKey(key) ? null : ((best ?? fallback)?.text ?? null);
+  const id = best ?? fallback;
+  return isCutKey(key) || id === undefined ? null : spelt(id.text);
 }

@@ -1,6 +1,7 @@
 import { keyParts, unescapedKey } from '#trace/keys/keyParts.ts';
 import type { StateRow } from '../tables/stateRow.ts';
-import { fieldTerms, isNamedAfter, keyTerms, type Term } from './terms.ts';
+import { mentionsKind } from './namedAfter.ts';
+import { fieldTerms, keyTerms, type Term } from './terms.ts';
 
 // Finds the ID of a record whose key has several parts, and decides whose ID a value is if several records have it.
 
@@ -55,6 +56,6 @@ export function recordTerms(key: string, row: StateRow | null): { readonly ofKey
  */
 export function isBorrowed(id: Term, naming: Term, rivals: readonly Term[]): boolean {
   const fields = [naming.column, id.field ?? ''];
-  const isMeant = (term: Term) => fields.some((field) => isNamedAfter(field, term));
+  const isMeant = ({ label = '' }: Term) => fields.some((field) => mentionsKind(field, label));
   return id.role === 'id' && !isMeant(id) && rivals.some((rival) => rival.text === id.text && isMeant(rival));
 }

@@ -2,6 +2,7 @@ import { keyParts, unescapedKey } from '#trace/keys/keyParts.ts';
 import { labelOf, objectTypeOf, prefixOf } from '../tables/recordTraits.ts';
 import { columnOf, type StateRow } from '../tables/stateRow.ts';
 import type { Relation } from './answers.ts';
+import { isNamedAfter, mentionsKind } from './namedAfter.ts';
 
 // The values by which two records can be connected, and what their equality means.
 
@@ -73,15 +74,11 @@ export function fieldTerms({ scalars, entry }: StateRow, ofKey: readonly Term[])
   }
   const isOwn = ({ text, column }: Term) =>
     ofKey.some(
-      (own) => own.text === text && (!SHORT_NUMBER.test(text) || /^_?id$/i.test(column) || isNamedAfter(column, own)),
+      (own) =>
+        own.text === text &&
+        (!SHORT_NUMBER.test(text) || /^_?id$/i.test(column) || isNamedAfter(column, own.label ?? '')),
     );
   return terms.filter((term) => !NO_VALUE.test(term.text) && !isOwn(term));
-}
-
-/** Whether a field is named after a kind of record, as `farm_id` and `farmerId` are after `Farmer`. */
-export function isNamedAfter(column: string, { label = '' }: Term): boolean {
-  const word = /\p{L}{3,}(?=\P{L}*$)/u.exec(label)?.[0].toLowerCase();
-  return word !== undefined && column.toLowerCase().includes(word.slice(0, 4));
 }
 
 export interface Equality {
@@ -101,17 +98,19 @@ export function equalityOf(own: Term, other: Term, isPlain: (term: Term) => bool
   // Two keys can contain the same ID because both belong to a third record.
   const isName = named.role === 'key' ? naming.role !== 'key' : named.role === 'id' && naming.role === 'field';
   const relation = !isName ? 'shares' : named === own ? 'namedBy' : 'names';
+  const kind = named.label ?? '';
   if (SHORT_NUMBER.test(named.text) || DATE.test(named.text)) {
-    if (isNamedAfter(naming.column, named)) {
+    if (isNamedAfter(naming.column, kind)) {
       return { relation, mayBeChance: false };
     }
     // Otherwise, every quantity of 1 would name `order-1`.
     const isSuffix = named.role === 'id' && named.column === 'key';
-    return relation === 'shares' || isSuffix ? null : { relation, mayBeChance: true };
+    const isMeaningless = (relation === 'shares' || isSuffix) && !mentionsKind(naming.column, kind);
+    return isMeaningless ? null : { relation, mayBeChance: true };
   }
   const isWord = !/[\d\0]/.test(named.text);
   const isCategory = CATEGORY_FIELD.test(naming.column) || named.text.length === 1;
-  return { relation, mayBeChance: isWord && (isCategory || (isPlain(named) && !isNamedAfter(naming.column, named))) };
+  return { relation, mayBeChance: isWord && (isCategory || (isPlain(named) && !mentionsKind(naming.column, kind))) };
 }
 
 /** A cheap test on the JSON of a value, which is true if the value may contain one of the texts. */

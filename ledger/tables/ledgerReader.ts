@@ -18,6 +18,8 @@ export interface StateEntry {
 export interface KeyLookup {
   /** One key after a block. Null if it is deleted, and undefined if no write of it is known. */
   entry(chaincode: string, key: string, block: number): StateEntry | null | undefined;
+  /** The last value that a key has had up to a block, even if it was deleted afterwards. */
+  lastEntry(chaincode: string, key: string, block: number): StateEntry | undefined;
 }
 
 /** The valid transactions of one channel, as far as a user may see them. */

@@ -52,7 +52,11 @@ export async function relatedRecords(context: Context, query: Query): Promise<Re
   return { channel, chaincode, key, id: found.id, groups: found.groups, isComplete, unsearched, omissions };
 }
 
-const NO_RECORDS: SearchedChaincode['ledger'] = { entry: () => undefined, async *state() {} };
+const NO_RECORDS: SearchedChaincode['ledger'] = {
+  entry: () => undefined,
+  lastEntry: () => undefined,
+  async *state() {},
+};
 
 /** These omissions are the same for each chaincode of a channel, so they count once. */
 const OF_CHANNEL: ReadonlySet<Omission['kind']> = new Set(['indexing', 'hidden', 'blocks', 'retention']);

@@ -1,6 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { RelatedRecords } from '#ledger/related/answers.ts';
 import { importedVectors } from '#test/kit/collector/importedRecording.ts';
+import { ledgerWithContents } from '#test/kit/server/ledgerWithContents.ts';
 import { testServer } from '#test/kit/server/runningServer.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { compositeKey, keyLabel } from '#trace/keys/keyParts.ts';
@@ -72,4 +73,24 @@ it('gives each group a question with as many rows', async () => {
       expect(await get('query', { question: JSON.stringify(question) })).toMatchObject({ count });
     }
   }
+});
+
+it('finds what a deleted record named in its last value', async () => {
+  const records = ledgerWithContents([
+    { writes: { 'farm-a': { town: 'Bern' }, 'farm-b': { town: 'Chur' } } },
+    { writes: { 'lot-1': { farm: 'farm-a' } } },
+    { writes: { 'lot-1': { farm: 'farm-b' } } },
+    { writes: { 'lot-1': null } },
+    { writes: { 'lot-1': { farm: 'farm-a' } } },
+    { writes: { 'lot-1': null } },
+  ]);
+  const server = await testServer({ authorize: () => ({ name: 'Ann', contents: true }) }, records);
+  onTestFinished(() => server.stop());
+  // An export waits for the index.
+  await (await server.get('/api/v1/state.csv?chaincode=basic')).text();
+  const namedAt = async (block: number) => {
+    const response = await server.get(`/api/v1/keys/related?chaincode=basic&key=lot-1&block=${block}`);
+    return RelatedRecords.parse(await response.json()).groups.flatMap(({ rows }) => rows.map(({ key }) => key));
+  };
+  expect([await namedAt(1), await namedAt(4), await namedAt(6)]).toEqual([[], ['farm-b'], ['farm-a']]);
 });

@@ -154,6 +154,18 @@ export class IndexedLedger implements LedgerReader {
     return row?.[2] == null ? undefined : ([toEntry(row)].flat()[0] ?? null);
   }
 
+  lastEntry(chaincode: string, key: string, block: number): StateEntry | undefined {
+    const sql = `SELECT key, value, tx.id, tx.place, time, creator FROM name
+      CROSS JOIN version ON version.name = name.id CROSS JOIN tx ON tx.place = version.place
+      WHERE name.chaincode = ? AND key = ? AND version.place < ? AND value IS NOT NULL ORDER BY version.place DESC LIMIT 1`;
+    const last = Math.min(block, this.lastBlock);
+    const rows = this.read(() => {
+      this.#requireBlock(last);
+      return this.#db.all(sql, chaincode, key, startOf(last + 1)) as StateRow[];
+    });
+    return rows.flatMap(toEntry)[0];
+  }
+
   incompleteChaincodes(): string[] {
     const next = (after: string) => this.#db.get('SELECT min(chaincode) FROM hole WHERE chaincode > ?', after)?.[0];
     const names: string[] = [];

@@ -1,3 +1,4 @@
+import { mentionsKind, wordsIn } from '#ledger/related/namedAfter.ts';
 import type { FactTable } from './factTable.ts';
 
 // Finds the columns on which a join may be suggested, from their sampled values.
@@ -40,23 +41,14 @@ export function joinColumns(table: FactTable): { readonly identifiers: Identifie
   return { identifiers, all: [...keys, ...others] };
 }
 
-const MIN_STEM = 3;
-
-const wordsIn = (name: string): string[] =>
-  (name.match(/\p{Lu}+(?!\p{Ll})|\p{Lu}?[^\P{L}\p{Lu}]+/gu) ?? []).map((word) => word.toLowerCase());
-
-const shareStem = (a: string, b: string): boolean =>
-  Math.min(a.length, b.length) >= MIN_STEM && (a.startsWith(b) || b.startsWith(a));
-
 /**
  * Whether equal values are evidence that a column names these records. Small numbers are equal by chance, so a column of numbers must also
  * be named after the kind, as `farm_id` is after `Farmer`, or after its identifier. Every kind may have an `id`, so that name is not enough.
  */
 export function mayName({ table, column }: SampledColumn, target: Identifier): boolean {
-  const words = wordsIn(column);
   return (
     table.column(column).type === 'text' ||
-    (words.length > 1 && target.names.includes(column)) ||
-    wordsIn(target.table.name.name).some((kind) => words.some((word) => shareStem(word, kind)))
+    (wordsIn(column).length > 1 && target.names.includes(column)) ||
+    mentionsKind(column, target.table.name.name)
   );
 }

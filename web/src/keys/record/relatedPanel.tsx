@@ -3,8 +3,8 @@ import { Link } from 'react-router';
 import type { RelatedGroup, RelatedRecords } from '#ledger/related/answers.ts';
 import { relationText } from '#ledger/related/relatedText.ts';
 import { casePath } from '#trace/pagePaths.ts';
-import { NamedText } from '../../shared/names/namedText.tsx';
 import { QueryError } from '../../shared/parts/inlineError.tsx';
+import { KeyText } from '../../shared/parts/keyLink.tsx';
 import { inWords } from '../model/inWords.ts';
 import { RelatedTable } from './relatedTable.tsx';
 import { recordTexts } from './texts.ts';
@@ -44,7 +44,7 @@ export function RelatedPanel({ query, onExtend }: Props) {
           )}
           {typeof related?.id === 'string' && (
             <Link to={casePath(related.id)}>
-              {recordTexts.rich('file', { value: <NamedText text={related.id} isPassive /> })}
+              {recordTexts.rich('file', { value: <KeyText name={related.id} isPassive isShort /> })}
             </Link>
           )}
         </span>
