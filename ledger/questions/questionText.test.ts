@@ -9,7 +9,7 @@ const EXACT = { rows: [], count: 0, cannotTell: 0, undecidedGroups: 0, omissions
 
 it('words a question about rows without a match', () => {
   expect(render(questionText({ from, block: 0, joins: [{ ...join, keep: 'unmatched' }] }))).toEqual({
-    en: 'List the “order” records of shop, after block 0, without a match in the “licence” records of shop as “licence” (id equals part 1 of the key of licence).',
+    en: 'List the “order” records of shop, as of block 0, without a match in the “licence” records of shop as “licence” (id equals part 1 of the key of licence).',
     zh: '列出 shop 的“order”记录，截至区块 0，只保留在 shop 的“licence”记录中没有匹配的行（记为“licence”，id 等于 licence 的键的第 1 部分）。',
   });
 });

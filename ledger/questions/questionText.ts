@@ -156,7 +156,7 @@ const CLAUSES = defineTexts('questionClause', {
   list: ['List {clauses}.', '列出 {clauses}。'],
   totals: ['For {clauses}, calculate {totals}{rest}.', '对于 {clauses}，计算 {totals}{rest}。'],
   groups: ['For {clauses}, list the groups{rest}.', '对于 {clauses}，列出各分组{rest}。'],
-  block: ['after block {block}', '截至区块 {block}'],
+  block: ['as of block {block}', '截至区块 {block}'],
   time: ['as of {time}', '截至 {time}'],
   where: ['where {conditions}', '其中 {conditions}'],
   groupBy: ['grouped by {columns}', '按 {columns} 分组'],
@@ -353,12 +353,12 @@ const CAVEATS = defineTexts('questionCaveat', {
   ],
   omission: ['May be incomplete: {reason}', '可能不完整：{reason}'],
   records: [
-    'These figures count every version of a record. Counting each existing record once, in its last version, gives different figures.',
-    '这些数字计入了记录的每个版本。若每条现存记录只按其最后版本计入一次，得到的数字不同。',
+    'These figures use every version of a record. Using only the last version of each existing record gives different figures.',
+    '这些数字使用了记录的每个版本。若只使用每条现存记录的最后版本，得到的数字不同。',
   ],
   versions: [
-    'These figures count each existing record once, in its last version. Counting every version gives different figures.',
-    '这些数字对每条现存记录只按其最后版本计入一次。若计入每个版本，得到的数字不同。',
+    'These figures use only the last version of each existing record. Using every version gives different figures.',
+    '这些数字只使用了每条现存记录的最后版本。若使用每个版本，得到的数字不同。',
   ],
 });
 

@@ -197,7 +197,10 @@ test('finds tables and columns by their values, and offers each join, condition,
   await page.getByRole('menuitem', { name: /firm.*3 of 4 rows match/ }).click();
   await choose('With', 'Rows to keep', 'keep all rows');
   await press('Join a table');
-  await page.getByRole('menuitem', { name: /town.*seat of firm/ }).click();
+  const further = page.getByRole('menuitem', { name: /town.*seat of firm.*in the whole table of firm/ });
+  await further.waitFor();
+  expect(await page.getByRole('menuitem', { name: /firm.*3 of 4 rows match$/ }).count()).toBe(0);
+  await further.click();
   await choose('With', 'Rows to keep', 'keep all rows');
   await step('Columns').getByRole('combobox').fill('peru');
   await page.locator('.ant-select-dropdown:visible').getByTitle('country of town').click();

@@ -15,7 +15,7 @@ import {
   TextInput,
   WordChoice,
 } from './controls.tsx';
-import { type Draft, finished, freeName, isWholeFormula, isWholeTotal, withRenamed } from './draft.ts';
+import { type Draft, finished, freeName, isWholeFormula, isWholeTotal, withDateFormula, withRenamed } from './draft.ts';
 import { givesColumns, JoinStep } from './joinStep.tsx';
 import { namedTotal } from './quickSteps.ts';
 import { type OfferedColumn, useColumns } from './tableQueries.ts';
@@ -155,6 +155,7 @@ function ComputedStep({ draft, columns, onChange }: StepProps) {
     const rest = withRenamed(draft, computed[n]!.as, next.find(isWholeFormula)?.as ?? '');
     onChange({ ...rest, computed: rest.computed?.toSpliced(n, 1, ...next) });
   };
+  const isDate = (column: Column) => offeredAs(columns, column)?.type === 'date';
   const add = () => {
     const as = freeName(text('result'), namesIn(columns, computed));
     onChange({ ...draft, computed: [...computed, { as, formula: 'subtract', of: [{ column: '' }, { column: '' }] }] });
@@ -185,7 +186,7 @@ function ComputedStep({ draft, columns, onChange }: StepProps) {
               <Operand
                 value={operand}
                 columns={[...columns, ...computedColumns(computed.slice(0, n), columns)]}
-                onChange={(next) => replace(n, { ...one, of: one.of.with(m, next) })}
+                onChange={(next) => replace(n, withDateFormula({ ...one, of: one.of.with(m, next) }, isDate))}
               />
             </span>
           ))}

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Draft, finished, freeName, withoutColumnsOf, withRenamed } from './draft.ts';
+import { type Draft, finished, freeName, withDateFormula, withoutColumnsOf, withRenamed } from './draft.ts';
 
 const from = { chaincode: 'trade', of: 'records', name: 'order' } as const;
 const IS_FREE = { column: 'price', is: 'equals', value: 0 } as const;
@@ -28,4 +28,13 @@ test('steps follow a renamed total, and become unfinished without their join', (
   expect(withRenamed(draft, 'sum', 'average').sort).toEqual({ column: 'average' });
   expect(withoutColumnsOf(draft, 'invoice')).toMatchObject({ where: [{ other: '' }], show: ['key'] });
   expect(freeName('count', ['count', 'count 2'])).toBe('count 3');
+});
+
+const minus = (...of: { column: string }[]) =>
+  withDateFormula({ as: 'result', formula: 'subtract', of }, (column) => column !== 'price');
+
+test('takes one date minus another for the days from the second to the first', () => {
+  const [paid, ordered, price] = [{ column: 'paid' }, { column: 'ordered' }, { column: 'price' }];
+  expect(minus(paid, ordered)).toEqual({ as: 'result', formula: 'daysBetween', of: [ordered, paid] });
+  expect(minus(paid, price)).toEqual({ as: 'result', formula: 'subtract', of: [paid, price] });
 });

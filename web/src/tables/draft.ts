@@ -24,6 +24,19 @@ export const isWholePair = ({ column, equals }: Join['on'][number]): boolean => 
 
 export const isWholeJoin = ({ on }: Join): boolean => on.some(isWholePair);
 
+type Link = Pick<Join, 'table' | 'on'>;
+
+const linkText = ({ table: { channel, chaincode, of, name, list }, on }: Link): string =>
+  JSON.stringify([channel, chaincode, of, name, list, on.map(({ column, equals }) => [column, equals])]);
+
+export const isSameJoin = (a: Link, b: Link): boolean => linkText(a) === linkText(b);
+
+/** One date minus another is no number, but whoever writes it means the days between them. */
+export function withDateFormula(one: Computed, isDate: (column: Column) => boolean): Computed {
+  const areDates = one.of.length === 2 && one.of.every((operand) => 'column' in operand && isDate(operand.column));
+  return one.formula === 'subtract' && areDates ? { ...one, formula: 'daysBetween', of: one.of.toReversed() } : one;
+}
+
 export const isWholeFormula = ({ of }: Computed): boolean =>
   of.every((one) => ('column' in one ? one.column : one.value) !== '');
 

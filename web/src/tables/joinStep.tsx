@@ -1,11 +1,11 @@
 import { Button, Checkbox, Dropdown } from 'antd';
 import { useState } from 'react';
-import type { ListedTable, SuggestedJoin } from '#ledger/questions/answers.ts';
+import type { ListedTable } from '#ledger/questions/answers.ts';
 import type { Join, TableName } from '#ledger/questions/question.ts';
 import { QueryError } from '../shared/parts/inlineError.tsx';
 import { ConditionList } from './conditionList.tsx';
 import { AddButton, ColumnChoice, Line, SELECT, Step, TableChoice, WordChoice } from './controls.tsx';
-import { type Draft, freeName, isWholeJoin, isWholePair, withoutColumnsOf } from './draft.ts';
+import { type Draft, freeName, isSameJoin, isWholeJoin, isWholePair, withoutColumnsOf } from './draft.ts';
 import { chaincodeLabel, columnLabel, tableLabel } from './labels.ts';
 import { type OfferedColumn, useSuggestedJoins } from './tableQueries.ts';
 import { tablesTexts } from './texts.ts';
@@ -118,6 +118,7 @@ export function JoinStep({ draft, tables, columns, onChange }: Props) {
       {joins.length < MAX_JOINS && (
         <JoinMenu
           tables={[{ table: draft.from }, ...joins.filter(givesColumns)]}
+          joins={joins}
           onChoose={({ table, on }) => onChange({ ...draft, joins: [...joins, joinOf(table, on, joins)] })}
         />
       )}
@@ -128,17 +129,20 @@ export function JoinStep({ draft, tables, columns, onChange }: Props) {
 /** Suggestions read all chaincodes, so they are requested only when the menu opens. */
 function JoinMenu({
   tables,
+  joins,
   onChoose,
 }: {
   /** The first table, and the joined ones, whose columns can lead to a further table. */
   readonly tables: Parameters<typeof useSuggestedJoins>[0];
+  readonly joins: readonly Join[];
   readonly onChoose: (join: Pick<Join, 'table' | 'on'>) => void;
 }) {
   const text = tablesTexts.useText();
   const [isOpen, setOpen] = useState(false);
   const queries = useSuggestedJoins(tables, isOpen);
-  const suggested = tables.flatMap(({ as }, n) =>
+  const found = tables.flatMap(({ as }, n) =>
     (queries[n]!.data?.items ?? []).map(({ table, on, matched, count }) => ({
+      from: as,
       table,
       matched,
       count,
@@ -148,8 +152,10 @@ function JoinMenu({
       })),
     })),
   );
-  const labelOf = ({ table, on, matched, count }: SuggestedJoin) =>
-    text('suggested', {
+  const suggested = found.filter((one) => !joins.some((join) => isSameJoin(join, one)));
+  const labelOf = ({ from, table, on, matched, count }: (typeof found)[number]) =>
+    text(from === undefined ? 'suggested' : 'suggestedFurther', {
+      from: from ?? '',
       table: tableLabel(table),
       chaincode: chaincodeLabel(table),
       column: on.map(({ column }) => columnLabel(column)).join(', '),

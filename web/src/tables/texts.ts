@@ -47,6 +47,10 @@ export const tablesTexts = definePageTexts('tables', {
     '{table} ({chaincode}), where {column} is its {equals}: {matched} of {count} rows match',
     '{table}（{chaincode}），{column} 等于其 {equals}：{count} 行中有 {matched} 行匹配',
   ],
+  suggestedFurther: [
+    '{table} ({chaincode}), where {column} is its {equals}: {matched} of {count} rows match in the whole table of {from}',
+    '{table}（{chaincode}），{column} 等于其 {equals}：在 {from} 的整张表中，{count} 行中有 {matched} 行匹配',
+  ],
   searching: ['Looking for tables that match…', '正在查找匹配的表…'],
   byHand: ['Choose a table and its columns', '自行选择表和列'],
   joinedTable: ['Joined table', '关联的表'],
