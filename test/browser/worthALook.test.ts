@@ -83,6 +83,24 @@ test('marks a merged entry as expected, takes that back, follows it up and draft
   expect(complaints).toEqual([]);
 });
 
+test('takes a decision back while the list of decisions is still being reloaded', async () => {
+  await using opened = await openPage(browser, server.url);
+  const { page, complaints } = opened;
+  const decisions = /\/api\/v1\/acknowledgements/;
+  await page.goto(`${server.url}/dashboard?source=behaviour`);
+  const entry = entryOf(page, 'Called basic.DeleteAsset');
+  await Promise.all([page.waitForResponse(decisions), entry.getByRole('button', { name: 'Expected' }).click()]);
+  // From now on, the list never arrives.
+  await page.route(decisions, (route) => (route.request().method() === 'GET' ? undefined : route.continue()));
+  await decide(page, 'Mark as expected');
+  await page.getByText('Marked as expected (1)').click();
+  await page.locator('.entries-expectedList').getByRole('button', { name: 'Expected' }).click();
+  const [answer] = await Promise.all([page.waitForResponse(decisions), decide(page, 'Take back')]);
+  expect(answer.ok()).toBe(true);
+  await entry.waitFor();
+  expect(complaints).toEqual([]);
+});
+
 test('marks only the entries since the last visit as new', async () => {
   await using opened = await openPage(browser, server.url);
   const { page } = opened;

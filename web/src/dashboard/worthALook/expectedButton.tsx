@@ -70,7 +70,9 @@ function ExpectedDialog({ entry: current, onClose }: { readonly entry: Entry; re
     },
     onSettled: () => reloadDecisions(queries),
   });
-  const seen = useSeen(list.data && (known?.history[0]?.at ?? null), decide.error);
+  // Only this dialog keeps the list current, so the copy from its last opening may lack even the reader's own decision.
+  const isOutdated = list.isFetching && !list.isFetchedAfterMount;
+  const seen = useSeen(isOutdated ? undefined : list.data && (known?.history[0]?.at ?? null), decide.error);
   const action = text(takesBack ? 'takeBack' : 'markExpected');
   return (
     <DecisionDialog
