@@ -46,6 +46,8 @@ test('says how to collect contents, and then opens the state after a block with 
   await expect.poll(() => column(2)).toEqual(['1,300']);
   expect(await csv()).toEqual([expect.stringContaining('count,"sum of Value"'), '2,1300,,']);
   await page.getByRole('link', { name: '1,300' }).click();
+  // The heading of the sum contains "Value" too, and is there until the rows replace it.
+  await expect.poll(() => column(2)).toEqual(['bus', 'car']);
   await fromHeading('Value', 'Sort, lowest first');
   await expect.poll(() => column(2)).toEqual(['car', 'bus']);
 
