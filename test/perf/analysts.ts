@@ -10,6 +10,7 @@
 import { existsSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { quantile } from '#base/quantile.ts';
 import { spawnServing } from '../kit/processes/servingFtl.ts';
@@ -17,7 +18,7 @@ import { temporaryFolder } from '../kit/temporaryFolder.ts';
 import { analysts, repeat, Tally, timedGet } from './analysts/clients.ts';
 import { importLongLedger } from './analysts/ledgerStore.ts';
 import type { LookupFigures } from './headline/results.ts';
-import { peakResidentMb, residentMb } from './processUse.ts';
+import { peakResidentMb, residentMb, treeCpuMs } from './processUse.ts';
 
 const { values, positionals } = parseArgs({
   options: {
@@ -30,6 +31,8 @@ const { values, positionals } = parseArgs({
 });
 const ALONE_MS = 10_000;
 const PAUSE_MS = 100;
+/** A server that uses less CPU time than this in a second has no work in the background. */
+const QUIET_CPU_MS = 100;
 const BY_ID = 'a trace by its ID';
 
 const ms = ({ times }: Tally, share: number) => `${quantile(times, share)?.toFixed(0)} ms`;
@@ -50,6 +53,15 @@ async function lookups(url: string, ids: readonly string[], signal: AbortSignal)
   return new Map(await Promise.all(loops));
 }
 
+/** The first start on a store builds the ledger index, and a lookup beside that work is not alone. */
+async function untilQuiet(pid: number): Promise<void> {
+  for (let used = Infinity; used >= QUIET_CPU_MS; ) {
+    const before = treeCpuMs(pid);
+    await sleep(1000);
+    used = treeCpuMs(pid) - before;
+  }
+}
+
 async function measure(checkout: string, file: string): Promise<void> {
   const ftl = spawnServing(['serve', '--store', `sqlite:${file}`], { command: resolve(checkout, 'bin/ftl.js') });
   try {
@@ -58,6 +70,7 @@ async function measure(checkout: string, file: string): Promise<void> {
     const ids = items.map(({ txId }) => txId);
     // The first round warms the server up.
     await lookups(url, ids, AbortSignal.timeout(ALONE_MS));
+    await untilQuiet(ftl.pid);
     const alone = await lookups(url, ids, AbortSignal.timeout(ALONE_MS));
     const quietMb = residentMb(ftl.pid);
     const [began, end] = [performance.now(), AbortSignal.timeout(Number(values.seconds) * 1000)];
