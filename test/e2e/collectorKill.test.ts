@@ -11,6 +11,7 @@ import { startCollector } from '#collector/collector.ts';
 import { ownLine } from '#test/kit/collector/collectorRig.ts';
 import { rotateAtOnce, type Rotation } from '#test/kit/collector/logRotation.ts';
 import { MemoryRecords } from '#test/kit/collector/memoryRecords.ts';
+import { SeededRandom } from '#test/kit/gossip/seededRandom.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import { runs } from '#test/kit/setup/testRuns.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
@@ -25,17 +26,6 @@ const folder = mkdtempSync(join(tmpdir(), 'ftl-kill-'));
 afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
-
-/** Returns a pseudo-random generator that gives the same numbers for the same seed. */
-function random(seed: number): () => number {
-  let state = seed;
-  return () => {
-    state = (state + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(state ^ (state >>> 15), 1 | state);
-    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 4294967296;
-  };
-}
 
 function pause(ms: number): Promise<void> {
   return new Promise((resolve) => {
@@ -147,27 +137,27 @@ describe('a collector that is killed repeatedly', () => {
       new Writer(join(live, 'json.log'), join(whole, 'json.log'), json, 'copytruncate'),
     ];
     const database = join(folder, 'killed.db');
-    const next = random(20261121);
+    const random = new SeededRandom(20261121);
     let kills = 0;
     let collector: Collector | null = null;
     for (let round = 1; round <= ROUNDS; round++) {
-      collector ??= new Collector(database, 1 + Math.floor(next() * 300), Math.floor(next() * 4), [
+      collector ??= new Collector(database, 1 + Math.floor(random.number() * 300), Math.floor(random.number() * 4), [
         join(live, '*.log*'),
       ]);
       for (const writer of writers) {
         writer.write(round / ROUNDS);
       }
       for (const writer of writers) {
-        if (next() < ROTATIONS / ROUNDS) {
+        if (random.number() < ROTATIONS / ROUNDS) {
           writer.rotate();
         }
       }
       // Kill the collector sometimes before it has read anything, and sometimes in the middle of its work.
-      if (next() < 0.6) {
+      if (random.number() < 0.6) {
         await collector.ready;
       }
-      await pause(next() * 25);
-      if (next() < KILLS / ROUNDS || ROUNDS - round < KILLS - kills) {
+      await pause(random.number() * 25);
+      if (random.number() < KILLS / ROUNDS || ROUNDS - round < KILLS - kills) {
         await collector.kill();
         collector = null;
         kills++;
