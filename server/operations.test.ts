@@ -1,3 +1,6 @@
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { shapeOf } from '#test/kit/server/everyCall.ts';
@@ -5,6 +8,20 @@ import type { Operation } from './http/operation.ts';
 import { OPERATIONS } from './operations.ts';
 
 const idsOf = (isWanted: (operation: Operation) => boolean) => OPERATIONS.filter(isWanted).map(({ id }) => id);
+
+it('lists every operation that a module declares, once', async () => {
+  const files = globSync('**/*.ts', { cwd: import.meta.dirname, exclude: ['**/*.test.ts'] })
+    .map((file) => join(import.meta.dirname, file))
+    .filter((file) => /\b(?:json|raw)Operation\(/.test(readFileSync(file, 'utf8')));
+  const modules = await Promise.all(files.map((file) => import(pathToFileURL(file).href) as Promise<object>));
+  const declared = modules
+    .flatMap((module) => Object.values(module) as Partial<Operation>[])
+    .filter(({ id, shows }) => id && shows);
+  // The two operations that describe the others are made from the list.
+  expect(idsOf(() => true).toSorted()).toEqual(
+    [...new Set(declared.map(({ id }) => id!)), 'docs', 'openapi'].toSorted(),
+  );
+});
 
 it('describes all parameters as objects, from which the tests take their names', () => {
   expect(idsOf(({ params, query }) => !(params instanceof z.ZodObject && query instanceof z.ZodObject))).toEqual([]);

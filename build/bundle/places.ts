@@ -4,7 +4,7 @@ import { libraryOf } from './libraries.ts';
 
 /** The address of a module that a thread or a child process runs. */
 const PROGRAM = /new URL\('(\.\/\w+(?:Worker|Process)\.[jt]s)', import\.meta\.url\)/g;
-/** The address from which a thread imports a long read (`LongRead` in server/http/operation.ts). */
+/** The address from which a thread imports a long read (`LongRead` in server/http/longRead.ts). */
 const LONG_READ = 'module: import.meta.url';
 /** The other ways in which a module learns of its place. In a bundle they would fail, or name the bundle. */
 const UNSUPPORTED = /\bimport\.meta\b(?!\.url\b)|\b__(?:dir|file)name\b/;

@@ -55,8 +55,6 @@ export async function readTiles(context: TilesContext, principal: Principal, req
     const kind = kindOf(question);
     const periods = kind === 'fixed' ? [{ from, to }] : [{ from, to }, previous];
     const questions = periods.map((period) => limitedTo(question, period));
-    // A principal may have more fields than can pass between threads.
-    const asker = { name: principal.name, ...(principal.visibility && { visibility: principal.visibility }) };
     context.contents.noteShown();
     items.push({
       id: one.id,
@@ -64,7 +62,7 @@ export async function readTiles(context: TilesContext, principal: Principal, req
       unit: messageOf(unitOf(question)),
       kind,
       meaning: messageOf(TEXTS[kind]()),
-      ...(await figuresOfTile.ask({ questions, asker, isExport }, principal, context)),
+      ...(await figuresOfTile.ask({ questions, isExport }, principal, context)),
     });
   }
   return { previous, items };
@@ -99,7 +97,6 @@ function unitOf(question: Question): Text {
 
 interface Asked {
   readonly questions: readonly Question[];
-  readonly asker: Principal;
   readonly isExport: boolean;
 }
 
@@ -107,11 +104,15 @@ interface Asked {
 const figuresOfTile = longPart({
   id: 'figuresOfTile',
   long: { reads: 'ledger', module: import.meta.url },
-  async read(asked: Asked, context: QuestionContext): Promise<Pick<Tile, 'current' | 'previous' | 'problem'>> {
+  async read(
+    { questions, isExport }: Asked,
+    context: QuestionContext,
+    principal: Principal,
+  ): Promise<Pick<Tile, 'current' | 'previous' | 'problem'>> {
     const figures: TileFigure[] = [];
     try {
-      for (const question of asked.questions) {
-        figures.push(await figureOf(context, asked, question));
+      for (const question of questions) {
+        figures.push(await figureOf(context, principal, question, isExport));
       }
     } catch (error) {
       if (!(error instanceof ApiProblem) || !['invalid_request', 'chaincode_not_found'].includes(error.code)) {
@@ -124,8 +125,13 @@ const figuresOfTile = longPart({
   },
 });
 
-async function figureOf(context: QuestionContext, { asker, isExport }: Asked, question: Question): Promise<TileFigure> {
-  const answer = await summariseQuestion(context, asker, question, isExport);
+async function figureOf(
+  context: QuestionContext,
+  principal: Principal,
+  question: Question,
+  isExport: boolean,
+): Promise<TileFigure> {
+  const answer = await summariseQuestion(context, principal, question, isExport);
   const { rows, count, cannotTell, undecidedGroups, omissions } = answer;
   const hasTotal = totalOf(question) !== undefined;
   return {

@@ -278,7 +278,7 @@ interface StatementQuestion {
   readonly query: z.output<typeof EvidenceQuery>;
 }
 
-export const statementOfEvidence = longPart({
+const statementOfEvidence = longPart({
   id: 'statementOfEvidence',
   long: { reads: 'ledger', module: import.meta.url },
   async read({ account, chaincode, query }: StatementQuestion, context: AssetsContext) {

@@ -1,12 +1,13 @@
 import { scheduledAnswerOf } from './answer.ts';
-import { type FitsWorker, type Handler, inputWithoutRequest, type LongRead, type RequestContext } from './operation.ts';
+import { type LongRead, rememberIfLong } from './longRead.ts';
+import { type FitsWorker, type Handler, inputWithoutRequest, type RequestContext } from './operation.ts';
 import type { Principal } from './principal.ts';
 
 interface Declared<Question, Result, C> {
   readonly id: string;
   readonly long: LongRead;
   /** The question and the result must be plain data, because they may pass between threads. */
-  readonly read: (question: Question, context: C) => Promise<Result>;
+  readonly read: (question: Question, context: C, principal: Principal) => Promise<Result>;
 }
 
 /** The long part of an operation that must otherwise stay in the main thread. It is scheduled like a long operation, but has no address. */
@@ -14,15 +15,14 @@ export function longPart<Question extends object, Result extends object, C exten
   declared: Declared<Question, Result, C> & FitsWorker<C>,
 ) {
   const { id, long, read }: Declared<Question, Result, C> = declared;
-  const handler: Handler<C> = {
+  const handler = rememberIfLong<Handler<C>>({
     id,
     long,
     kind: 'json',
     tag: 'traces',
-    handle: async ({ query }, context) => ({ body: await read(query as Question, context) }),
-  };
+    handle: async ({ query, principal }, context) => ({ body: await read(query as Question, context, principal) }),
+  });
   return {
-    ...handler,
     async ask(query: Question, principal: Principal, context: C): Promise<Result> {
       const input = inputWithoutRequest(handler, { params: {}, query, principal });
       return JSON.parse((await scheduledAnswerOf(handler, input, context, null))!.json) as Result;

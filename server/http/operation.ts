@@ -2,8 +2,10 @@ import type { Request, Response } from 'express';
 import { z } from 'zod';
 import type { UserStore } from '#store/traceStore.ts';
 import type { Frozen } from '#base/frozen.ts';
+import { type LongRead, rememberIfLong } from './longRead.ts';
 import type { Principal } from './principal.ts';
 import type { ProblemCode } from './problems.ts';
+import type { Download } from './sendExport.ts';
 import type { InputFor, Signature } from './signature.ts';
 
 /** The context of every handler of a network. A handler that needs more declares it in the type of its second parameter. */
@@ -48,18 +50,6 @@ export const inputWithoutRequest = (
 
 export const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
 export type Method = (typeof METHODS)[number];
-
-/**
- * Declares that the work of a handler can grow with the store. It then waits in a queue, and may run in a worker thread. Such a handler gets
- * no HTTP request, and may use only the methods of a response that `RelayedResponse` has. It must not read incidents, which a worker would
- * derive again.
- */
-export interface LongRead {
-  /** `ledger` if it needs the ledger index. */
-  readonly reads: 'store' | 'ledger';
-  /** The `import.meta.url` of the module that exports the operation. A worker loads only the modules that it needs. */
-  readonly module: string;
-}
 
 /**
  * What the answers of an operation show. Its handler enforces this, and the tests in `server/visibility/` hold it to the declaration.
@@ -139,15 +129,19 @@ export interface JsonOperation<
  * An operation that writes another format: a file, HTML, an event stream or metrics. `response.attachment()` records a file in the audit
  * trail, and throws if it cannot.
  */
-export interface RawOperation<C = RequestContext, P extends z.ZodType = z.ZodType, Q extends z.ZodType = z.ZodType>
-  extends Described {
+export interface RawOperation<
+  C = RequestContext,
+  P extends z.ZodType = z.ZodType,
+  Q extends z.ZodType = z.ZodType,
+  Output = Response,
+> extends Described {
   readonly kind: 'raw';
   readonly params: P;
   readonly query: Q;
   readonly answer: { readonly mediaType: string; readonly description: string; readonly example?: string };
   /** Request headers that the operation reads. */
   readonly headers?: Readonly<Record<string, string>>;
-  readonly handle: (input: Input<z.output<P>, z.output<Q>>, context: C, response: Response) => Promise<void>;
+  readonly handle: (input: Input<z.output<P>, z.output<Q>>, context: C, response: Output) => Promise<void>;
 }
 
 /** Without `C`, any operation, for code that does not call its handler. */
@@ -184,16 +178,21 @@ export function jsonOperation<
 >(
   operation: Declared<JsonOperation<C, P, Q, R, B>> & { readonly id: Id } & FitsWorker<C>,
 ): JsonOperation<C> & Signature<Id, InputFor<P, Q, B>, z.output<R>, z.output<Q>> {
-  return { params: NoInput, query: NoInput, ...operation, kind: 'json' } as never;
+  return rememberIfLong({ params: NoInput, query: NoInput, ...operation, kind: 'json' }) as never;
 }
 
+/** The handler of a long read gets only the part of the response that a worker thread has. */
 export function rawOperation<
   Id extends string,
   P extends z.ZodType = NoInput,
   Q extends z.ZodType = NoInput,
   C = RequestContext,
+  Long extends LongRead = never,
 >(
-  operation: Declared<RawOperation<C, P, Q>> & { readonly id: Id } & FitsWorker<C>,
+  operation: Declared<RawOperation<C, P, Q, [Long] extends [never] ? Response : Download>> & {
+    readonly id: Id;
+    readonly long?: Long;
+  } & FitsWorker<C>,
 ): RawOperation<C> & Signature<Id, InputFor<P, Q>, never, z.output<Q>> {
-  return { params: NoInput, query: NoInput, ...operation, kind: 'raw' } as never;
+  return rememberIfLong({ params: NoInput, query: NoInput, ...operation, kind: 'raw' }) as never;
 }

@@ -2,6 +2,7 @@ import type { Request, RequestHandler, Response } from 'express';
 import { type Role, ROLES } from '#base/settings/roles.ts';
 import type { Visibility } from '#trace/visibility.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import { given } from './given.ts';
 import { ApiProblem } from './problems.ts';
 
 const TEXTS = defineTexts('principal', {
@@ -36,6 +37,24 @@ export interface Principal {
   readonly contents?: boolean;
   /** Whether the user may read raw logs. No role includes it, and it has no effect with limits. Defaults to false. */
   readonly rawLogs?: boolean;
+}
+
+/**
+ * A principal as plain data. That of an embedding program may have methods, which cannot pass between threads, and getters, whose limits
+ * would be lost on the way.
+ */
+export function plainPrincipal({
+  name,
+  role,
+  isAnonymous,
+  visibility,
+  networks,
+  contents,
+  rawLogs,
+}: Principal): Principal {
+  const limits = visibility && { organizations: visibility.organizations, channels: visibility.channels };
+  const fields = { role, isAnonymous, visibility: limits, networks, contents, rawLogs };
+  return { name, ...given(fields satisfies Record<Exclude<keyof Principal, 'name'>, unknown>) };
 }
 
 /**

@@ -1,6 +1,5 @@
-import { Readable } from 'node:stream';
+import { Readable, type Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import type { Response } from 'express';
 import { untilReleased } from './transport/holdResponse.ts';
 
 /** A format in which a list can be downloaded, with one line for each item. */
@@ -14,16 +13,24 @@ export interface ExportFormat<Item, Id extends string> {
   readonly line: (item: Item) => string;
 }
 
+/** What a file needs of a response. A worker thread has no more than this. */
+export interface Download extends Writable {
+  readonly req: { readonly method: string };
+  status(status: number): this;
+  attachment(fileName: string): this;
+  set(headers: Readonly<Record<string, string>>): this;
+}
+
 type Parts = Iterable<string> | AsyncIterable<string>;
 
 /** Streams a text file as a download. The parts are not read for a HEAD request. */
-export async function sendExport(response: Response, fileName: string, mediaType: string, parts: Parts): Promise<void> {
+export async function sendExport(response: Download, fileName: string, mediaType: string, parts: Parts): Promise<void> {
   asDownload(response, fileName, mediaType);
   await sendParts(response, response.req.method === 'HEAD' ? [] : parts);
 }
 
 /** Streams the body of a response, and reads each part only when the client is ready for it. */
-export async function sendParts(response: Response, parts: Parts | AsyncIterable<Uint8Array>): Promise<void> {
+export async function sendParts(response: Download, parts: Parts | AsyncIterable<Uint8Array>): Promise<void> {
   await untilReleased(response);
   await pipeline(Readable.from(parts), response).catch((error: NodeJS.ErrnoException) => {
     // A premature close is not an error, because it only means that the client has cancelled the download.
@@ -33,7 +40,7 @@ export async function sendParts(response: Response, parts: Parts | AsyncIterable
   });
 }
 
-export const asDownload = (response: Response, fileName: string, mediaType: string): Response =>
+export const asDownload = <Output extends Download>(response: Output, fileName: string, mediaType: string): Output =>
   response
     .status(200)
     .attachment(fileName)

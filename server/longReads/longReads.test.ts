@@ -1,13 +1,15 @@
-import { existsSync, truncateSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { giveWay, hasLowPriority } from '#base/priority.ts';
+import { tryOr } from '#base/tryOr.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { expectProblem } from '#test/kit/server/answers.ts';
 import { txIdAt, ledgerWithContents } from '#test/kit/server/ledgerWithContents.ts';
 import { callTool, mcpOverHttp } from '#test/kit/server/mcpClient.ts';
 import { rawRequest, replacing, type TestServer, testServer } from '#test/kit/server/runningServer.ts';
+import { needs } from '#test/kit/setup/needs.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import { nameOptions } from '#trace/texts/optionNames.ts';
@@ -33,7 +35,8 @@ async function serverWith(limits: Partial<ServerLimits>, length = 3, wrap?: (sto
 }
 
 const rowsOf = async (response: Response) => (await response.text()).trimEnd().split('\r\n').slice(1);
-const messagesOf = ({ log }: TestServer) => log.map(({ msg }) => String(msg)).filter((msg) => msg.includes('worker'));
+const messagesOf = ({ log }: TestServer) =>
+  log.map(({ msg }) => String(msg)).filter((msg) => /worker threads? for long reads/.test(msg));
 
 async function readsIn(server: TestServer, place: 'main' | 'worker' | 'waiting'): Promise<number> {
   const text = await (await server.get('/metrics')).text();
@@ -138,6 +141,43 @@ it('names options in a worker as in the main thread', async () => {
   await using server = await serverWith({ longReadMs: 0 }, 0);
   const response = await server.get('/api/v1/traces.csv?content=car');
   expect(response.headers.get('ftl-notice')).toContain('config.contents');
+});
+
+class Member {
+  readonly name = 'ann';
+  get visibility() {
+    return { organizations: null, channels: ['other'] };
+  }
+}
+
+it.each([
+  ['a getter', new Member()],
+  ['a function', Object.assign(new Member(), { greet: () => 'hello' })],
+])('keeps in a worker the limits of a principal that has %s', async (_, principal) => {
+  using folder = temporaryFolder();
+  const options = { storeFile: join(folder.path, 'ftl.db'), limits: { longReadMs: 0 }, authorize: () => principal };
+  const server = await testServer(options, ledgerOf(3));
+  onTestFinished(() => server.stop());
+  const response = await server.get('/api/v1/traces.csv');
+  expect([response.status, await rowsOf(response)]).toEqual([200, []]);
+  expect(messagesOf(server)).toEqual(['starting worker threads for long reads']);
+});
+
+/** The processes that any thread of this process has started and not yet collected. */
+const children = () =>
+  readdirSync('/proc').filter((id) =>
+    tryOr(() => readFileSync(`/proc/${id}/status`, 'utf8'), '').includes(`\nPPid:\t${process.pid}\n`),
+  );
+
+it("ends and collects a worker's process for questions when the workers stop", needs('linux'), async () => {
+  const before = children();
+  await using server = await serverWith({ longReadMs: 0 });
+  const question = JSON.stringify({ from: { chaincode: 'basic', of: 'calls', name: 'TransferAsset' } });
+  expect((await server.get(`/api/v1/query?question=${question}`)).status).toBe(200);
+  const started = children().filter((id) => !before.includes(id));
+  expect(started).toHaveLength(1);
+  await server.stop();
+  expect(children()).not.toContain(started[0]);
 });
 
 it('starts a second worker only while the first is busy, and never for the ledger', async () => {

@@ -21,7 +21,7 @@ const WATCH_MS = 100;
 const MAX_HELD_MS = 3000;
 /** The sizes of stores with about 20,000 and 100,000 transactions. */
 const LARGE_EXPORT_BYTES = 20_000_000;
-const LARGE_LEDGER_BYTES = 100_000_000;
+export const LARGE_LEDGER_BYTES = 100_000_000;
 /** The workers stop when no read has been long for this time. */
 const IDLE_MS = 120_000;
 /** After a worker has failed, the main thread does all reads for this long. */
@@ -168,6 +168,7 @@ export class LongReads {
 
   async #runIn(workers: ReadWorkers, read: WorkerRead, clientGone: AbortSignal): Promise<Answer | null> {
     const began = performance.now();
+    this.#logger.debug({ read: read.operation.id }, 'running a long read in a worker thread');
     this.#readsInWorkers++;
     try {
       return await workers.run(read, clientGone);

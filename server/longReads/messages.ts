@@ -2,8 +2,7 @@ import type { MessagePort } from 'node:worker_threads';
 import { type CopiedError, copyError, restoreError } from '#store/copiedError.ts';
 import type { LedgerIndexOptions } from '#store/ledgerIndex/ledgerIndexes.ts';
 import type { ContentsTrail } from '../access/recordContents.ts';
-import type { Answer } from '../http/answer.ts';
-import type { Principal } from '../http/principal.ts';
+import type { Answer, PlainInput } from '../http/answer.ts';
 import { ApiProblem, type ProblemCode, type ProblemDetails } from '../http/problems.ts';
 import type { ContentsUse } from '../http/soughtContents.ts';
 
@@ -17,13 +16,11 @@ export interface ReadSource {
 /** One request for a worker, with its input already validated. */
 export interface ReadTask {
   readonly source: ReadSource;
-  /** The URL of the module that exports the operation. */
+  /** The URL of the module that declares the operation. */
   readonly module: string;
   readonly operationId: string;
   readonly method: string;
-  readonly params: unknown;
-  readonly query: unknown;
-  readonly principal: Principal;
+  readonly input: PlainInput;
   /** The worker sends `ReadMessage`s through it. The main thread answers each part with a message, and closes the port to end the work. */
   readonly port: MessagePort;
 }

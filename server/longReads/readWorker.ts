@@ -1,20 +1,21 @@
-import { flushCompileCache } from 'node:module';
 import type { Response } from 'express';
 import { LRUCache } from 'lru-cache';
 import { workerData } from 'piscina';
 import { getOrMake } from '#base/getOrMake.ts';
 import { withLowPriority } from '#base/priority.ts';
 import { LedgerIndexes } from '#store/ledgerIndex/ledgerIndexes.ts';
+import { endEngineProcesses } from '#store/questions/engineClient.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import type { TraceStore, UserStore } from '#store/traceStore.ts';
 import { VisibleStore } from '#store/visible/visibleStore.ts';
 import { nameOptions, type OptionNames } from '#trace/texts/optionNames.ts';
 import { isBound, type Visibility } from '#trace/visibility.ts';
-import { ContentsAccess, type ContentsContext } from '../contents/contentsAccess.ts';
+import { ContentsAccess } from '../contents/contentsAccess.ts';
 import { type Answer, answerOf } from '../http/answer.ts';
-import { type Handler, inputWithoutRequest, type RequestContext } from '../http/operation.ts';
+import { inputWithoutRequest } from '../http/operation.ts';
 import { MAX_VISIBILITIES, visibilityKey } from '../visibility/visibilityKey.ts';
 import { visibleDecisions } from '../visibility/visibleDecisions.ts';
+import { loadHandler, type LongHandler } from './loadHandler.ts';
 import { copyProblem, type ReadMessage, type ReadSource, type ReadTask } from './messages.ts';
 import { RelayedResponse } from './relayedResponse.ts';
 
@@ -28,9 +29,7 @@ interface OpenNetwork {
   readonly visible: LRUCache<string, VisibleStore>;
 }
 
-type LongOperation = Handler<RequestContext & ContentsContext>;
-
-const operations = new Map<string, Promise<LongOperation>>();
+const operations = new Map<string, Promise<LongHandler>>();
 /** By the path of the store. */
 const networks = new Map<string, Promise<OpenNetwork>>();
 
@@ -55,9 +54,13 @@ export async function read(task: ReadTask): Promise<void> {
   port.postMessage(last, []);
 }
 
+/** Called before the thread is stopped. Afterwards, nothing would end a slow question's process, or collect a process that has ended. */
+export const close = endEngineProcesses;
+
 async function handle(task: ReadTask, response: RelayedResponse): Promise<Answer | null> {
-  const { port, principal } = task;
-  const operation = await getOrMake(operations, task.operationId, () => load(task));
+  const { port } = task;
+  const { principal } = task.input;
+  const operation = await getOrMake(operations, task.operationId, () => loadHandler(task));
   const network = await open(task.source);
   const send = (message: ReadMessage): void => port.postMessage(message, []);
   const contents = new ContentsAccess(
@@ -69,19 +72,8 @@ async function handle(task: ReadTask, response: RelayedResponse): Promise<Answer
     () => network.ledgers,
   );
   const context = { store: seenBy(network, principal.visibility), contents };
-  const input = inputWithoutRequest(operation, task);
+  const input = inputWithoutRequest(operation, task.input);
   return answerOf(operation, input, context, response as unknown as Response);
-}
-
-async function load({ module, operationId }: ReadTask): Promise<LongOperation> {
-  const exported = Object.values((await import(module)) as Record<string, LongOperation | undefined>);
-  // A worker is stopped from outside, so it would not save its compiled code at its end.
-  flushCompileCache();
-  const operation = exported.find((one) => one?.id === operationId);
-  if (operation === undefined) {
-    throw new TypeError(`${module} does not export the operation ${operationId}`);
-  }
-  return operation;
 }
 
 function open({ file, ledgers }: ReadSource): Promise<OpenNetwork> {

@@ -4,14 +4,18 @@ import { dirname } from 'node:path';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import type { Response } from 'express';
 import type { Piscina } from 'piscina';
+import { sleep } from '#base/clock.ts';
 import { WORKER_LIMITS } from '#base/workerLimits.ts';
 import { optionNames } from '#trace/texts/optionNames.ts';
 import type { ContentsTrail } from '../access/recordContents.ts';
-import type { Answer, Call } from '../http/answer.ts';
-import type { LongRead } from '../http/operation.ts';
+import { type Answer, type Call, plainInput } from '../http/answer.ts';
+import type { LongRead } from '../http/longRead.ts';
 import { sendParts } from '../http/sendExport.ts';
 import { untilDoneOrSlow } from '../http/transport/slowClients.ts';
 import { type ReadMessage, type ReadSource, type ReadTask, restoreProblem } from './messages.ts';
+
+/** How long a thread that is to stop may take to end its child processes. It may be inside a long statement. */
+const CLOSE_MS = 2000;
 
 /** The HTTP exchange that a call belongs to. */
 export interface Client {
@@ -28,7 +32,7 @@ export interface WorkerRead extends Call, Client {
 
 interface Thread {
   /** A pool of one thread, because a larger pool would start its second thread only when the first is full. */
-  readonly pool: Promise<Piscina<ReadTask, void>>;
+  readonly pool: Promise<Piscina<ReadTask | null, void>>;
   /** Its reads, without those of slow clients. */
   busy: number;
 }
@@ -62,10 +66,10 @@ export class ReadWorkers {
     return answer;
   }
 
-  /** Ends the threads, which closes their connections. */
+  /** Ends the threads and their child processes, which closes their connections. */
   async stop(reason: Error): Promise<void> {
     this.#stopped.abort(reason);
-    await Promise.allSettled(this.#threads.map(async ({ pool }) => (await pool).destroy()));
+    await Promise.allSettled(this.#threads.map(async ({ pool }) => endThread(await pool)));
   }
 
   /** Only the first thread reads ledgers, so that no index is built twice. Another thread starts when all are busy. */
@@ -81,7 +85,7 @@ export class ReadWorkers {
   #startThread(): Thread {
     const compiled = getCompileCacheDir();
     const pool = import('piscina').then(({ Piscina: Pool }) =>
-      new Pool<ReadTask, void>({
+      new Pool<ReadTask | null, void>({
         filename: new URL('./readWorker.ts', import.meta.url).href,
         name: 'read',
         minThreads: 1,
@@ -108,15 +112,12 @@ export class ReadWorkers {
     const { operation, long, input, response, source } = read;
     const signal = AbortSignal.any([clientGone, this.#stopped.signal]);
     const { port1: own, port2: port } = new MessageChannel();
-    const { params, query, principal } = input;
     const task = {
       source,
       module: long.module,
       operationId: operation.id,
       method: response.req.method,
-      params,
-      query,
-      principal,
+      input: plainInput(input),
       port,
     };
     this.files.add(source.file);
@@ -142,6 +143,16 @@ export class ReadWorkers {
       own.close();
     }
   }
+}
+
+async function endThread(pool: Piscina<ReadTask | null, void>): Promise<void> {
+  const closed = new AbortController();
+  void pool
+    .run(null, { name: 'close' })
+    .catch(() => {})
+    .then(() => closed.abort());
+  await sleep(CLOSE_MS, closed.signal);
+  await pool.destroy();
 }
 
 /** Applies a worker's messages to the response and the audit trail, and yields the parts of a file. */

@@ -1,12 +1,13 @@
 import { Writable } from 'node:stream';
 import type { MessagePort } from 'node:worker_threads';
+import type { Download } from '../http/sendExport.ts';
 import type { ReadMessage } from './messages.ts';
 
 /** While the client reads one part, the worker prepares about this many further bytes. */
 const AHEAD_BYTES = 256 * 1024;
 
-/** Stands in a worker for the response of a download. It has the methods that `sendExport` and `setNoticeHeader` use. */
-export class RelayedResponse extends Writable {
+/** Stands in a worker for the response of a download. */
+export class RelayedResponse extends Writable implements Download {
   readonly req: { readonly method: string };
   readonly #port: MessagePort;
 

@@ -1,9 +1,9 @@
-import type { Response } from 'express';
 import { z } from 'zod';
 import { excerptOf } from '#base/excerpt.ts';
 import { ParameterIssue } from '../http/schemas.ts';
 import { invalidInput } from '../http/problems.ts';
 import type { InputIssue } from '../http/parseInput.ts';
+import type { Download } from '../http/sendExport.ts';
 
 /** The parameter of every operation that takes a name that depends on the data, such as a channel or a chaincode. */
 export const STRICT = {
@@ -49,7 +49,7 @@ const MAX_HEADER_TEXT = 300;
 export const NOTICE_HEADER_DESCRIPTION = `If a parameter has a name that no record contains, the header \`${HEADER}\` of the response reports the first such name, and lists the known names. Non-ASCII characters and \`%\` are percent-encoded.`;
 
 /** Like `noticesOf`, for files and streams. @throws ApiProblem `invalid_request` if `strict` */
-export function setNoticeHeader(response: Response, unknown: readonly InputIssue[], strict: boolean | undefined): void {
+export function setNoticeHeader(response: Download, unknown: readonly InputIssue[], strict: boolean | undefined): void {
   const [first] = noticesOf(unknown, strict).notices ?? [];
   if (first !== undefined) {
     const text = excerptOf(`${first.path}: ${first.message}`, MAX_HEADER_TEXT).toWellFormed();

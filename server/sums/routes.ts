@@ -1,4 +1,3 @@
-import type { Response } from 'express';
 import { contentField, partsOf } from '#ledger/tables/contentFields.ts';
 import { parseDecimal } from '#ledger/tables/decimal.ts';
 import { omissionText } from '#ledger/tables/omissionText.ts';
@@ -8,7 +7,7 @@ import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { given } from '../http/given.ts';
 import { jsonOperation, rawOperation, type RequestContext } from '../http/operation.ts';
 import type { InputIssue } from '../http/parseInput.ts';
-import { sendExport } from '../http/sendExport.ts';
+import { type Download, sendExport } from '../http/sendExport.ts';
 import { noticesOf, setNoticeHeader } from '../names/nameNotices.ts';
 import { fieldNotices } from '../traces/columns.ts';
 import { FieldName } from '../traces/schemas.ts';
@@ -179,7 +178,7 @@ export const listFields = jsonOperation({
 });
 
 function setFileNotice(
-  response: Response,
+  response: Download,
   { omissions }: Sums,
   notices: readonly InputIssue[],
   strict?: boolean,

@@ -13,6 +13,15 @@ import type { TableEngine } from './tableEngine.ts';
 const GRACE_MS = 5 * SECOND_MS;
 const HEAP_MB = 256;
 
+/** The processes of this thread that have not exited yet, each with its exit. */
+const running = new Map<EngineClient, Promise<void>>();
+
+/** Ends all processes of this thread, even in the middle of a question. Resolves when they have exited. */
+export async function endEngineProcesses(): Promise<void> {
+  running.keys().forEach((engine) => engine.end());
+  await Promise.all(running.values());
+}
+
 /**
  * A child process with a copy of one account's facts. Only killing a process stops SQLite in the middle of a statement, and frees all its
  * memory. It takes one request at a time.
@@ -30,6 +39,13 @@ export class EngineClient {
   #pending: PromiseWithResolvers<EngineReply> | undefined;
 
   constructor() {
+    const { promise: exit, resolve } = Promise.withResolvers<void>();
+    running.set(this, exit);
+    // Unlike `exit`, this event also comes if the process could not start.
+    this.#child.once('close', () => {
+      running.delete(this);
+      resolve();
+    });
     this.#child.on('message', (reply: EngineReply) => this.#pending?.resolve(reply));
     this.#child.on('error', (error) => this.end(error));
     // Node aborts if its heap is full.

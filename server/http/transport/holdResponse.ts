@@ -1,3 +1,4 @@
+import type { Writable } from 'node:stream';
 import type { Response } from 'express';
 import { type ApiProblem, sendProblem } from '../problems.ts';
 import { cutOff } from './cutOff.ts';
@@ -55,7 +56,7 @@ export function gateResponse(response: Response, gate: Gate): void {
   response.end = gated(response.end.bind(response), response);
 }
 
-const conditions = new WeakMap<Response, Set<Promise<void>>>();
+const conditions = new WeakMap<Writable, Set<Promise<void>>>();
 
 /** Sends nothing more of a response until `condition` resolves. If it rejects with a problem, that problem is the answer. */
 export function holdResponse(response: Response, condition: Promise<void>): void {
@@ -77,6 +78,6 @@ export function holdResponse(response: Response, condition: Promise<void>): void
 }
 
 /** Waits for the conditions of `holdResponse`. Call it before a long answer, which would otherwise wait in memory. */
-export async function untilReleased(response: Response): Promise<void> {
+export async function untilReleased(response: Writable): Promise<void> {
   await Promise.all(conditions.get(response) ?? new Set<Promise<void>>());
 }
