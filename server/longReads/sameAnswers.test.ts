@@ -2,12 +2,14 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { openStore } from '#store/openStore.ts';
 import { sweptServers } from '#test/kit/server/contentsSweep.ts';
+import { REACH_WORKERS, readsInWorkers } from '#test/kit/server/workerReads.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { AccountsFile } from '../access/accountsFile.ts';
 import { AuditTrail } from '../access/auditTrail.ts';
-import { OPERATIONS } from '../operations.ts';
+import { declaredLongReads } from '../http/longRead.ts';
 
-const IDS = new Set(OPERATIONS.filter(({ long }) => long !== undefined).map(({ id }) => id));
+/** A tile needs a saved question. */
+const IDS = new Set([...REACH_WORKERS, 'saveQuestion']);
 
 /** Makes every call of the long operations, as a user with the right to see contents, one without it, and one of another organisation. */
 async function sweep(storeUrl: () => string) {
@@ -22,7 +24,7 @@ async function sweep(storeUrl: () => string) {
   return {
     answers: answered.map(({ call, answers: [answer = ''] }) => ({ call, answer })),
     trail: trail.map(({ by, action, subject, detail }) => ({ by, action, subject, detail })),
-    usedWorkers: servers.planted.log.some((line) => line.includes('starting worker threads for long reads')),
+    readsInWorkers: readsInWorkers(servers.planted.log),
   };
 }
 
@@ -32,8 +34,8 @@ it('gives the same answers in a worker as in the main thread, and writes the sam
   const inMain = await sweep(() => 'sqlite::memory:');
   const inWorker = await sweep(() => `sqlite:${join(folder.path, `${stores++}.db`)}`);
 
-  expect([inMain.usedWorkers, inWorker.usedWorkers]).toEqual([false, true]);
-  const succeeded = inWorker.answers.filter(({ answer }) => answer.startsWith('200'));
+  expect([inMain.readsInWorkers, inWorker.readsInWorkers]).toEqual([new Set(), new Set(declaredLongReads().keys())]);
+  const succeeded = inWorker.answers.filter(({ answer }) => answer.startsWith('20'));
   expect(new Set(succeeded.map(({ call }) => call.operation))).toEqual(IDS);
   expect(inWorker.answers).toEqual(inMain.answers);
   expect(inWorker.trail.map(({ action }) => action)).toEqual(

@@ -177,7 +177,11 @@ test('the threads for long reads, the process for questions and evidence files n
   const examples = OPERATIONS.filter(({ long, path }) => long !== undefined && !path.includes('{')).map(
     ({ path, exampleQuery = '' }) => `${path}?${exampleQuery}`,
   );
-  const known = [`/api/v1/query?question=${encodeURIComponent(question)}`, `/api/v1/evidence.zip?txId=${txId}`];
+  const known = [
+    `/api/v1/query?question=${encodeURIComponent(question)}`,
+    `/api/v1/evidence.zip?txId=${txId}`,
+    '/api/v1/evidence.zip?case=item22',
+  ];
   async function statusesFrom(options: RunOptions) {
     const ftl = serving(['serve', '--blocks', BLOCKS], options);
     const statuses: Record<string, number> = {};
@@ -192,7 +196,7 @@ test('the threads for long reads, the process for questions and evidence files n
     return statuses;
   }
   const expected = await statusesFrom(FROM_SOURCES);
-  expect(known.map((path) => expected[path])).toEqual([200, 200]);
+  expect(known.map((path) => expected[path])).toEqual([200, 200, 200]);
   // A refusal keeps its status only if the thread and the handler share the class of the error.
   expect(Object.values(expected).some((status) => status >= 400)).toBe(true);
   withoutSources();

@@ -5,6 +5,9 @@ export const ESSENTIAL: readonly string[] = [
   'server/visibility/everyRoute.test.ts',
   'test/elasticsearch/*Sweep.test.ts',
 
+  // This sweep calls every operation as users do: through the bundled command, with worker threads.
+  'test/e2e/servedSweep.test.ts',
+
   // These files open the stores that releases wrote.
   'store/lines/lines.test.ts',
   'store/sqlite/migrations/{migrations,releasedStores}.test.ts',

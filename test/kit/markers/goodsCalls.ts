@@ -85,6 +85,7 @@ function callsAbout(place: typeof OPEN_GOODS, word: string): Call[] {
     callOf('addRule', { name: `Changes to ${word}`, changes: place, search, severity: 'info', includesPast: true }),
     callOf('previewRule', { channel, changes: chaincode, search: `field:${STATUS}` }),
     callOf('getCase', { value: SECOND_LOT }),
+    callOf('exportEvidence', { case: SECOND_LOT }),
     callOf('searchTraces', { text: 'lot', matches: 'true' }),
     callOf('listTables', place),
     callOf('listTables', { ...place, fields: 'true' }),

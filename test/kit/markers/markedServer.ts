@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { vi } from 'vitest';
 import { NO_BLOCKS } from '#evidence/export/blockProvider.ts';
@@ -7,44 +6,51 @@ import { missingBlocks } from '#evidence/export/missingBlocks.ts';
 import { ownExporter } from '#evidence/exporter.ts';
 import type { EvidenceExport } from '#server/evidence/evidenceExport.ts';
 import type { Principal } from '#server/http/principal.ts';
-import { LIVE_EVENTS } from '#server/live/eventNames.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { withMetrics } from '#trace/checkpoints/metricHistory.ts';
 import { ChunkBuilder, STEP_MS } from '#trace/metrics/metricChunk.ts';
 import { PROBE_PREFIX, type ProbeState } from '#trace/record/probe.ts';
-import { EvidenceFiles } from '../evidence/changedEvidence.ts';
 import { operationsService } from '../monitoring/operationsService.ts';
 import type { Call } from '../server/everyCall.ts';
 import { targetAt } from '../server/nodeTargets.ts';
 import { testServer } from '../server/runningServer.ts';
 import { temporaryFolder } from '../temporaryFolder.ts';
 import { IDLE_DEMONSTRATION } from '../server/idleDemonstration.ts';
-import { isSqlite, sqliteText } from '../server/sqliteDownload.ts';
+import { type Answer, answerTo } from './markedAnswers.ts';
 import type { markedNetwork } from './markedNetwork.ts';
 import { MARKERS, WITH_SECRETS } from './markers.ts';
 
 /** A peer of Org1 whose health check names a marked channel. */
 export const WATCHED_PEER = 'peer0.org1.e0.example.com';
 
-export interface Answer {
-  readonly call: Call;
-  readonly status: number;
-  /** The response's headers and body. For an archive, the body is replaced by its files. */
-  readonly text: string;
+export interface MarkedServer extends AsyncDisposable {
+  readonly store: TraceStore;
+  readonly url: string;
+  /** The headers with which a request is this user's. */
+  headersOf(principal: Principal): Record<string, string>;
+  ask(principal: Principal, call: Call): Promise<Answer>;
 }
 
-/** Serves the marked network. The clocks are frozen until the server is disposed, so that no search stops early. */
-export async function markedServer({ records, endsAt }: ReturnType<typeof markedNetwork>) {
-  await using stack = new AsyncDisposableStack();
-  vi.useFakeTimers({ toFake: ['Date', 'performance'], now: endsAt });
-  stack.defer(() => void vi.useRealTimers());
-  const folder = stack.use(temporaryFolder()).path;
-  const node = stack.use(await operationsService());
+/** The operations service of `WATCHED_PEER`. */
+export async function watchedPeer() {
+  const node = await operationsService();
   node.operations.health.register('channels', () => [
     { component: 'channels', reason: `${MARKERS.channel}0 has stopped: ${MARKERS.channelLog} ${WITH_SECRETS}` },
     { component: `${MARKERS.channel}1`, reason: MARKERS.channelLog },
   ]);
+  return node;
+}
+
+const headersOf = (principal: Principal) => ({ 'x-principal': JSON.stringify(principal) });
+
+/** Serves the marked network in this process. The clocks are frozen until the server is disposed, so that no search stops early. */
+export async function markedServer({ records, endsAt }: ReturnType<typeof markedNetwork>): Promise<MarkedServer> {
+  await using stack = new AsyncDisposableStack();
+  vi.useFakeTimers({ toFake: ['Date', 'performance'], now: endsAt });
+  stack.defer(() => void vi.useRealTimers());
+  const folder = stack.use(temporaryFolder()).path;
+  const node = stack.use(await watchedPeer());
   const targets = [targetAt(node.url, WATCHED_PEER)];
   const server = await testServer(
     {
@@ -62,31 +68,14 @@ export async function markedServer({ records, endsAt }: ReturnType<typeof marked
   return {
     store: server.store,
     url: server.url,
-    async ask(principal: Principal, call: Call): Promise<Answer> {
-      const { operation, method, path, body } = call;
-      const response = await fetch(
-        server.url + path + (operation === 'live' ? `&after=0&events=${LIVE_EVENTS.join()}` : ''),
-        {
-          method,
-          headers: {
-            'x-principal': JSON.stringify(principal),
-            'content-type': 'application/json',
-            'accept-encoding': 'identity',
-            // The server shares the test's thread, so a long request can delay the timeout of an idle connection until it is used again.
-            connection: 'close',
-          },
-          ...(body !== undefined && { body: JSON.stringify(body) }),
-        },
-      );
-      const text = await bodyOf(response, folder, await server.store.revision());
-      return { call, status: response.status, text: `${[...response.headers].join('\n')}\n\n${text}` };
-    },
+    headersOf,
+    ask: (principal, call) => answerTo(call, headersOf(principal), { ...server, folder }),
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };
 }
 
 /** A peer's launches fail at the start of each incident. Org2's metrics, and the metrics of hidden channels, have markers. */
-async function addMetrics(store: TraceStore): Promise<void> {
+export async function addMetrics(store: TraceStore): Promise<void> {
   const builder = new ChunkBuilder();
   for (const { from, channel, place } of (await readIncidents(store)).incidents) {
     for (const node of place.nodes) {
@@ -103,7 +92,7 @@ async function addMetrics(store: TraceStore): Promise<void> {
 }
 
 /** A peer of Org2 on a hidden channel presents a certificate that is about to expire, and fails a canary. */
-async function addProbes(store: TraceStore): Promise<void> {
+export async function addProbes(store: TraceStore): Promise<void> {
   const { id, msp } = (await store.nodes()).find(
     (one) => one.kind === 'peer' && one.msp !== 'Org1MSP' && one.id.includes('.e0.'),
   )!;
@@ -143,28 +132,4 @@ export function evidenceWithoutBlocks(folder: string): EvidenceExport {
     },
     missingBlocks: ({ store, ...request }) => missingBlocks(request, { ...modules, store }),
   };
-}
-
-async function bodyOf(response: Response, folder: string, revision: number): Promise<string> {
-  const type = response.headers.get('content-type') ?? '';
-  if (type === 'application/zip') {
-    const path = join(folder, 'evidence.zip');
-    writeFileSync(path, await response.bytes());
-    return [...(await EvidenceFiles.read(path))].join('\n');
-  }
-  if (isSqlite(response)) {
-    return sqliteText(response);
-  }
-  if (!type.startsWith('text/event-stream')) {
-    return response.text();
-  }
-  let text = '';
-  for await (const part of response.body!.pipeThrough(new TextDecoderStream())) {
-    text += part;
-    // The replay of past events ends when it reaches the store's revision.
-    if ([...text.matchAll(/^id: (\d+)\n/gm)].some(([, id]) => Number(id) >= revision)) {
-      break;
-    }
-  }
-  return text;
 }

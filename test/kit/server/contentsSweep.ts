@@ -228,6 +228,7 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
     ['suggestJoins', `tables/joins?chaincode=basic&of=records&name=${kind}`],
     ['previewRule', 'rules/preview?changes=basic&search=before>1000'],
     ['listMissingEvidence', 'evidence/missing?chaincode=basic&statement=plantedOwner'],
+    ['listMissingEvidence', `evidence/missing?case=${word}`],
   ] as const) {
     calls.push({ operation, method: 'GET', path: `/networks/trade/api/v1/${path}` });
   }

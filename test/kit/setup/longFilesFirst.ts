@@ -3,7 +3,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 /** Test files that are short but take long to run. */
 const LONG_NAMES = [
   'collectors|conformance\\w*|contentsSweep|disturbedCluster|recordedNetworks|sameAnswers|severalWriters|sqliteStore',
-  '\\w+Compliance|installPackage|javaChaincode|manual|raftChaos|roles|traceOfChanges',
+  '\\w+Compliance|installPackage|javaChaincode|manual|raftChaos|roles|servedSweep|traceOfChanges',
   'everyPage|incidentsOfRecordings|traceMetrics|troubledNetwork',
   'bftChaos|markerSweep|prometheusFiles|quietNetwork|storeCopy|(?:couchdb|kafka)/network|kafka/consenter',
 ];
