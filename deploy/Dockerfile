@@ -1,4 +1,4 @@
-# FTL, and the set-up and the demonstration of docker-compose.yml: `docker build --file deploy/Dockerfile --tag fabric-ftl:0.5.0 .` in the root of the project.
+# FTL, and the set-up and the demonstration of docker-compose.yml: `docker build --file deploy/Dockerfile --tag fabric-ftl:0.6.0 .` in the root of the project.
 # test/container/image.test.ts builds and runs it with Podman.
 ARG NODE_IMAGE=node:24.24.0-trixie-slim
 

@@ -4,7 +4,7 @@
 name: ftl-docker
 services:
   ftl:
-    image: fabric-ftl:0.5.0
+    image: fabric-ftl:0.6.0
     build: { context: .., dockerfile: deploy/Dockerfile }
     command: [start, --no-open, --docker]
     # From the machine's network FTL reaches every container, also after the Fabric network is created again.

@@ -16,7 +16,7 @@ x-certificate-names: &certificate-names
 
 # Only `certificates` builds the image, because concurrent builds of one tag fail. No registry has it.
 x-image: &image
-  image: fabric-ftl:0.5.0
+  image: fabric-ftl:0.6.0
   pull_policy: never
 
 x-setup: &setup

@@ -44,7 +44,7 @@ spec:
       terminationGracePeriodSeconds: 60
       containers:
         - name: ftl
-          image: fabric-ftl:0.5.0
+          image: fabric-ftl:0.6.0
           args: [start, --no-open]
           ports: [{ name: http, containerPort: 3850 }, { name: beats, containerPort: 5044 }]
           env:

@@ -15,7 +15,7 @@ spec:
       securityContext: { runAsNonRoot: true, runAsUser: 1000, fsGroup: 1000, seccompProfile: { type: RuntimeDefault } }
       containers:
         - name: setup
-          image: fabric-ftl:0.5.0
+          image: fabric-ftl:0.6.0
           command: [node, --disable-sigusr1, /app/elk/setup/setup.js]
           args: [security]
           env:
@@ -52,7 +52,7 @@ spec:
       securityContext: { runAsNonRoot: true, runAsUser: 1000, fsGroup: 1000, seccompProfile: { type: RuntimeDefault } }
       containers:
         - name: setup
-          image: fabric-ftl:0.5.0
+          image: fabric-ftl:0.6.0
           command: [node, --disable-sigusr1, /app/elk/setup/setup.js]
           args: [kibana]
           env:
