@@ -26,6 +26,8 @@ type FollowOptions = Partial<Omit<FileTailOptions, 'follow' | 'ignore'>>;
 export interface CollectorOptions extends ProfileOptions, CommonOptions, FollowOptions {
   /** Log files to follow: paths, folders, globs; `-` is standard input. */
   readonly logs: readonly string[];
+  /** Takes the place of `start` for log files. Containers keep `start`, because one that has been silent has no checkpoint. */
+  readonly fileStart?: FileTailOptions['start'];
   /** Folders and globs to watch for block files. */
   readonly blocks?: readonly string[];
   /** Nodes to pull blocks from (see `parseTargets`). */
@@ -111,7 +113,10 @@ export async function openSources(
       new (await import('./otlp/otlpSource.ts')).OtlpSource({ ...OTLP_DEFAULTS, ...options.otlp }, modules),
     files:
       follow.length > 0
-        ? new FileTail({ ...reading, pollMs: options.pollMs, follow, ignore }, await resuming(TAIL_KEY_PREFIX))
+        ? new FileTail(
+            { ...reading, start: options.fileStart ?? reading.start, pollMs: options.pollMs, follow, ignore },
+            await resuming(TAIL_KEY_PREFIX),
+          )
         : undefined,
     deliver:
       deliver.length > 0

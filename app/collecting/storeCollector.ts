@@ -50,7 +50,7 @@ export class StoreCollector implements RunningCollector {
       collector.#checkpoints.set(name, value);
     }
     // A successor reads unknown files from the beginning, because a file that the previous collector did not see is new.
-    const running = await collector.#begin(modules.followedSince === undefined ? {} : { start: 'beginning' });
+    const running = await collector.#begin(modules.followedSince === undefined ? {} : { fileStart: 'beginning' });
     collector.#running = running;
     collector.#unmatched = running.unmatched;
     // Only the end of standard input ends the collector. Other collectors also stop for a restart, which must not count.

@@ -1,7 +1,7 @@
 import type { Logger } from 'pino';
 import { backoffDelay } from '#base/backoff.ts';
 import type { CollectorContext } from '../context.ts';
-import type { CommonOptions } from '../options.ts';
+import type { CollectorModules, CommonOptions } from '../options.ts';
 import type { RecordStore } from '../pipeline/storeWriter.ts';
 import { BLOCK_KEY_PREFIX } from '../sources/blockFiles.ts';
 import type { Platform } from './platform.ts';
@@ -23,7 +23,7 @@ export interface ContainerOptions extends Pick<CommonOptions, 'contents' | 'hist
   readonly identity?: string;
 }
 
-export interface ContainerModules extends CollectorContext {
+export interface ContainerModules extends CollectorContext, Pick<CollectorModules, 'followedSince'> {
   readonly logger: Logger;
   readonly store: Pick<RecordStore, 'checkpoints' | 'contents'>;
   readonly checkpoints: ReadonlyMap<string, string>;

@@ -65,7 +65,7 @@ export class FollowedContainer {
     this.#context = context;
     this.#key = `${CONTAINER_KEY_PREFIX}log:${container.id}`;
     const saved = Checkpoint.safeParse(tryParseJson(context.checkpoints.get(this.#key) ?? '')).data;
-    const start = context.options.start === 'end' ? positionAt(context.startedAt) : null;
+    const start = context.options.start === 'end' ? positionAt(context.followedSince ?? context.startedAt) : null;
     this.#isDecodable = saved?.isDecodable;
     this.writers = new LogWriters(nodes, saved?.writers);
     this.log = new LogFollower(container, saved?.position ?? start, context);
