@@ -6,14 +6,31 @@ export interface CopiedError {
   readonly message: string;
   readonly stack: string | undefined;
   readonly code: unknown;
+  /** The log shows the causes, which often are the only hint at the reason. */
+  readonly cause?: CopiedError;
 }
 
-export function copyError(error: unknown): CopiedError {
-  const known = error instanceof Error ? error : new Error(String(error));
-  return { name: known.name, message: known.message, stack: known.stack, code: (known as { code?: unknown }).code };
+/** An error may be its own cause. */
+const MAX_CAUSES = 8;
+
+export const copyError = (error: unknown): CopiedError =>
+  copyWithCauses(error instanceof Error ? error : new Error(String(error)), MAX_CAUSES);
+
+function copyWithCauses(
+  { name, message, stack, code, cause }: Error & { readonly code?: unknown },
+  causes: number,
+): CopiedError {
+  return {
+    name,
+    message,
+    stack,
+    code,
+    ...(cause instanceof Error && causes > 0 && { cause: copyWithCauses(cause, causes - 1) }),
+  };
 }
 
-export function restoreError({ name, message, stack, code }: CopiedError): Error {
-  const error: Error = name === 'StoreError' ? new StoreError('io', message) : new Error(message);
+export function restoreError({ name, message, stack, code, cause }: CopiedError): Error {
+  const options = cause && { cause: restoreError(cause) };
+  const error: Error = name === 'StoreError' ? new StoreError('io', message, options) : new Error(message, options);
   return Object.assign(error, { name, stack }, code === undefined ? {} : { code });
 }
