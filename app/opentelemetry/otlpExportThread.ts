@@ -1,5 +1,7 @@
 import { Worker } from 'node:worker_threads';
 import type { Logger } from 'pino';
+import { copyError, restoreError } from '#store/copiedError.ts';
+import { optionNames } from '#trace/texts/optionNames.ts';
 import { type ExportFigures, NOTHING_SENT } from './exportFigures.ts';
 import type { OtlpExportMessage, OtlpExportWorkerData } from './otlpExportWorker.ts';
 
@@ -18,7 +20,8 @@ export class OtlpExportThread {
   }
 
   /** Resolves when everything that is collected from now on will be sent. @throws ConfigError, StoreError */
-  static async start(data: OtlpExportWorkerData, logger: Logger): Promise<OtlpExportThread> {
+  static async start(what: Omit<OtlpExportWorkerData, 'names'>, logger: Logger): Promise<OtlpExportThread> {
+    const data: OtlpExportWorkerData = { ...what, names: optionNames() };
     const worker = new Worker(new URL('./otlpExportWorker.ts', import.meta.url), { workerData: data });
     const exited = Promise.withResolvers<void>();
     const started = Promise.withResolvers<void>();
@@ -31,12 +34,13 @@ export class OtlpExportThread {
         // The exporters may still have timers and connections.
         void worker.terminate();
       } else {
-        logger[told.level](told.details, told.message);
+        logger[told.level]({ ...told.details, ...(told.err && { err: restoreError(told.err) }) }, told.message);
       }
     });
     let isStarted = false;
     worker.on('error', (error) => {
-      started.reject(error);
+      // Node keeps the name and the code of a thread's error, but not its class.
+      started.reject(restoreError(copyError(error)));
       if (isStarted) {
         thread.#figures = { ...thread.#figures, failure: 'stopped' };
         logger.error({ err: error }, 'stopped sending spans because of an internal error; restart FTL');

@@ -4,8 +4,6 @@ import { Round, STEP_PATIENCE_MS } from '#base/round.ts';
 import { type CopiedError, copyError } from '#store/copiedError.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
-import { nameOptions } from '#trace/texts/optionNames.ts';
-import { chartValues } from '../config/chartValues.ts';
 import { type CollectorPlan, startRun } from '../collecting/collectorRun.ts';
 import type { StoreAccess } from '../store/configuredStore.ts';
 import { noteOlderFormat } from '../store/noteOlderFormat.ts';
@@ -16,8 +14,6 @@ export type CollectorEvent =
   | { readonly appended: true }
   | { readonly failure: CopiedError | null }
   | { readonly log: { readonly level: Level; readonly msg: string } };
-
-nameOptions(chartValues());
 
 const port = parentPort!;
 const stores = new Map<number, TraceStore>();

@@ -1,7 +1,8 @@
-import { type MessagePort, Worker } from 'node:worker_threads';
+import { type MessagePort, Worker, workerData } from 'node:worker_threads';
 import { WORKER_LIMITS } from '#base/workerLimits.ts';
 import { type CopiedError, copyError, restoreError } from '#store/copiedError.ts';
 import { StoreError } from '#store/errors.ts';
+import { nameOptions, type OptionNames, optionNames } from '#trace/texts/optionNames.ts';
 
 /** The functions that a thread offers. Arguments and results are copied, so they should be small. */
 type Functions<T> = { readonly [Name in keyof T]: (...values: never[]) => Promise<unknown> };
@@ -27,7 +28,7 @@ export class Thread<Api extends Functions<Api>, Event = never> {
 
   /** @param onFailure called if the thread ends before `stop` */
   constructor(module: URL, onFailure: (error: Error) => void) {
-    this.#worker = new Worker(module, { resourceLimits: WORKER_LIMITS });
+    this.#worker = new Worker(module, { resourceLimits: WORKER_LIMITS, workerData: optionNames() });
     const fail = (error: Error): void => {
       if (this.#end === null) {
         this.#rejectAll(error);
@@ -85,8 +86,9 @@ export class Thread<Api extends Functions<Api>, Event = never> {
   }
 }
 
-/** Answers the calls of a `Thread`. */
+/** Answers the calls of a `Thread`. From now on, the messages of this thread name options as those of the main thread do. */
 export function serve<Api extends Functions<Api>>(port: MessagePort, api: Api): void {
+  nameOptions(workerData as OptionNames | undefined);
   const answer = async ({ id, name, values }: Call): Promise<void> => {
     try {
       port.postMessage({ id, result: await api[name as keyof Api](...(values as never[])) } satisfies Message, []);

@@ -71,7 +71,7 @@ export const SLOW: readonly string[] = [
   'app/cli/serving/pageBuilder.test.ts',
   'app/collecting/networkRound.test.ts',
   'app/evidence/evidenceExport.test.ts',
-  'app/opentelemetry/traceExporter.test.ts',
+  'app/opentelemetry/{otlpExportThread,traceExporter}.test.ts',
   'app/recreation/recreation.test.ts',
   'app/settings/settingNotices.test.ts',
   'app/store/derivationSocket.test.ts',
