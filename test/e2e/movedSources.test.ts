@@ -98,6 +98,8 @@ const FEEDS: Readonly<Record<(typeof SOURCES)[number], ((folder: string) => Feed
   otlp: null,
 };
 
+const has = async ({ store }: RunningNetwork, txId: string) => (await store.find(txId)).length > 0;
+
 it('reads each source in the collector thread and after the return, and still skips what came before `from: end`', async () => {
   const own = temporaryFolder();
   onTestFinished(own.remove);
@@ -121,7 +123,6 @@ it('reads each source in the collector thread and after the return, and still sk
     const fitting = await Promise.all(networks.map(({ network, name }) => network && fits(network, name!)));
     return networks.filter((_, at) => fitting[at]).map(({ name }) => name);
   };
-  const has = async ({ store }: RunningNetwork, txId: string) => (await store.find(txId)).length > 0;
   const all = [...feeds.keys()];
   async function expectEachToRead(number: number): Promise<void> {
     const offered = new Map<string, string>();

@@ -34,7 +34,7 @@ const ANSWERS: Readonly<Record<string, object>> = {
 export interface StandInContainer {
   readonly port: number;
   /** Appends a line, with its line break, to the container's log. */
-  write(line: string, at?: Date): void;
+  readonly write: (line: string, at?: Date) => void;
 }
 
 /** The APIs of Docker and Kubernetes, with one running peer that has no ports and no files. They answer until the test ends. */
@@ -53,7 +53,7 @@ export async function standInContainer(): Promise<StandInContainer> {
     }
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  onTestFinished(() => void server.close().closeAllConnections());
+  onTestFinished(() => server.close().closeAllConnections());
   return {
     port: (server.address() as AddressInfo).port,
     write(line, at = new Date()) {
