@@ -4,10 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { BUNDLED_COMMANDS, type BundleName } from '#bin/commandBundle.js';
 import { TraceList } from '#server/traces/schemas.ts';
 import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 import { type Finished, runFtl } from '../kit/processes/ftlProcess.ts';
 import { type Npm, npmWith } from '../kit/processes/npm.ts';
+import { checkReferences, loadBundle } from '../kit/processes/packageParts.ts';
 import { type PackageRegistry, startPackageRegistry } from '../kit/processes/packageRegistry.ts';
 import { spawnServing } from '../kit/processes/servingFtl.ts';
 
@@ -72,14 +74,21 @@ test(
     const archive = (await npm(CHECKOUT, 'pack', '--pack-destination', folder)).trim().split('\n').at(-1) ?? '';
     const everywhere = join(folder, 'everywhere');
     await npm(folder, 'install', '--global', '--prefix', everywhere, join(folder, archive));
-    const command = join(everywhere, 'bin/ftl');
+    const [command, root] = [join(everywhere, 'bin/ftl'), join(everywhere, 'lib/node_modules/fabric-ftl')];
     expect(await showTraces(command, 'assets')).toMatchObject({ status: 0, signal: null });
     expect(await showTraces(command, 'fabcoin')).toMatchObject({ status: 0, signal: null });
     // From this folder, the package and its dependencies resolve as they do from a user's project.
-    expect(checkExamples(newProject(join(everywhere, 'lib/node_modules/fabric-ftl/project')))).toBe('');
+    expect(checkExamples(newProject(join(root, 'project')))).toBe('');
     // The verifier runs in a thread, whose module the build must find too.
     const evidence = join(CHECKOUT, 'test/vectors/evidence/transaction-1.zip');
     expect(await runFtl(['evidence', 'verify', evidence], { command })).toMatchObject({ status: 0, stderr: '' });
+    // Most parts are loaded only for a certain option or request.
+    const { missing, count } = checkReferences(root);
+    expect(missing).toEqual([]);
+    expect(count).toBeGreaterThan(10_000);
+    for (const name of Object.keys(BUNDLED_COMMANDS) as BundleName[]) {
+      expect(await loadBundle(root, name)).toMatchObject({ status: 0, stderr: '' });
+    }
   },
 );
 
