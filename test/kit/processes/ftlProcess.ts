@@ -32,7 +32,7 @@ export function spawnFtl(args: readonly string[], options: RunOptions = {}): Chi
   const hasPipe = process.platform === 'win32';
   const child = spawn(program!, [...own, ...args], {
     cwd: options.cwd,
-    env: { ...withoutFtl(process.env), ...(hasPipe && EXITS_WITH_PARENT), ...options.environment },
+    env: { ...asForUsers(process.env), ...(hasPipe && EXITS_WITH_PARENT), ...options.environment },
     stdio: [
       options.input === undefined ? 'ignore' : 'pipe',
       'pipe',
@@ -59,9 +59,14 @@ export async function finished(child: ChildProcess): Promise<Finished> {
   return promise;
 }
 
-/** The caller's own FTL settings must not reach a test. Only the worker's port range is kept. */
-function withoutFtl(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+/** Vitest sets these variables. Libraries such as Express behave differently in a test, and users have none of them. */
+const OF_VITEST = /^(?:NODE_ENV|TEST|VITEST(?:_.*)?)$/;
+
+/** The caller's own FTL settings must not reach a test either. Only the worker's port range is kept. */
+function asForUsers(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   return Object.fromEntries(
-    Object.entries(environment).filter(([key]) => !key.startsWith('FTL_') || key === PORTS_VARIABLE),
+    Object.entries(environment).filter(
+      ([key]) => key === PORTS_VARIABLE || !(key.startsWith('FTL_') || OF_VITEST.test(key)),
+    ),
   );
 }
