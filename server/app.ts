@@ -52,6 +52,8 @@ const ACCESS_ROUTES: ReadonlySet<string> = new Set(
 export function buildApp(bound: string, context: ServerContext & { readonly networks: ServedNetworks }): Express {
   const { access, limits, logger, metrics, networks, openId, options } = context;
   const app = express();
+  // Otherwise `NODE_ENV` would decide whether Express's own error page shows a stack, and tests, checkouts and the image would differ.
+  app.set('env', 'production');
   app.disable('x-powered-by');
   // Automatic ETags are off, because cacheable responses set their own.
   app.disable('etag');
