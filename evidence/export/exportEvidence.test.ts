@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, vi } from 'vitest';
+import { BlockSource } from '#collector/blocks/blockSource.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { block as givenBlock } from '#store/conformance/keyBlocks.ts';
 import { realBlock } from '#test/kit/blocks/changedBlock.ts';
+import { vendoredRecording } from '#test/kit/blocks/recordedBlocks.ts';
 import { EvidenceFiles } from '#test/kit/evidence/changedEvidence.ts';
 import { readRun } from '#test/kit/policies/recordedRun.ts';
 import { evidenceOfBlocks, recordedEvidence } from '#test/kit/evidence/recordedEvidence.ts';
@@ -109,6 +111,32 @@ describe('an export', () => {
     expect(statements.filter(({ verdict }) => verdict === 'proved').map(({ code }) => code)).toEqual([
       'exporter_signature',
     ]);
+  });
+
+  it('lists all transactions of a block that a listed transaction reaches during the export', async () => {
+    const { channel, blocks: all } = vendoredRecording('v3.1.5');
+    const late = BlockView.fromBytes(realBlock(37));
+    expect(late.envelopes.length).toBeGreaterThan(1);
+    const blocks = all.filter(({ number }) => number < late.number);
+    await using recorded = await evidenceOfBlocks({ channel, blocks }, folder.path);
+    const { store } = recorded;
+    const [newest] = (await store.traces({ order: 'desc', limit: 1 })).items;
+    const ms = Date.parse(newest!.startedAt!) - Date.parse(at(0));
+    await store.append([record({ ms, channel, point: 'endorse.response', tx_id: txId, status: 200 })]);
+    await store.refresh({ limit: 10_000 });
+
+    // The export reads the first transaction's records after it has made its plan.
+    const records = store.records.bind(store);
+    vi.spyOn(store, 'records').mockImplementationOnce(async (key) => {
+      blocks.push({ ...all[0]!, number: late.number, bytes: late.bytes });
+      await store.append(new BlockSource().decode(late.bytes));
+      await store.refresh({ limit: 10_000 });
+      return records(key);
+    });
+    const { path, manifest } = await recorded.write('running.zip', { subject: { kind: 'period' } });
+    expect(manifest.transactions.filter(({ block }) => block === late.number)).toHaveLength(late.envelopes.length);
+    expect(manifest.missing).toEqual([]);
+    expect((await verifyEvidence(path)).result).toBe('correct');
   });
 
   it('writes no file if too many transactions match, or none', async () => {

@@ -90,7 +90,6 @@ class Export {
   }
 
   async run(plan: ExportPlan): Promise<Manifest> {
-    const keys = plan.transactions.map(({ channel, txId }): TraceKey => ({ channel, txId }));
     const { subject, ftl, statement } = this.#options;
     const writer = this.#writer;
     const limits =
@@ -104,13 +103,13 @@ class Export {
     for (const { what, text } of plan.missing) {
       writer.miss(what, text);
     }
-    await writer.add(TRACES, { kind: 'traces' }, this.#traces(keys));
+    await writer.add(TRACES, { kind: 'traces' }, this.#allTraces(plan));
     if (statement !== undefined) {
       await writer.add(STATEMENT, { kind: 'statement' }, statement.table);
     }
     await this.#blocks(plan);
     await this.#streams();
-    await writer.add(DERIVED_RECORDS, { kind: 'derived_records' }, this.#otherRecords(keys));
+    await writer.add(DERIVED_RECORDS, { kind: 'derived_records' }, this.#otherRecords(keysOf(this.#placed)));
     await this.#certificates.write(writer);
     const about = {
       subject,
@@ -121,6 +120,11 @@ class Export {
     };
     await writer.add(README, { kind: 'readme' }, [readme({ ...about, isLimited: limits !== null }, writer)]);
     return writer.finish(about, this.#modules.exporter);
+  }
+
+  async *#allTraces(plan: ExportPlan): AsyncGenerator<string, void> {
+    yield* this.#traces(keysOf(plan.transactions));
+    yield* this.#traces(keysOf(await plan.latecomers(this.#placed, this.#modules)));
   }
 
   async *#traces(keys: readonly TraceKey[]): AsyncGenerator<string, void> {
@@ -219,6 +223,9 @@ class Export {
     }
   }
 }
+
+const keysOf = (transactions: readonly PlacedTransaction[]): TraceKey[] =>
+  transactions.map(({ channel, txId }) => ({ channel, txId }));
 
 /** The part of the network, or of this channel, that the exporter may see; null for all of it. */
 function limitsText(visibility: Visibility | null, channel: string | undefined): string | null {

@@ -9,7 +9,7 @@ import type { BlockProvider } from './blockProvider.ts';
 import type { ChannelRequest, WantedBlock } from './exportBlocks.ts';
 import { findTransactions, type PlacedTransaction, requireAtMost } from './findTransactions.ts';
 import { keyTransactions } from './keyTransactions.ts';
-import { type BlockSearch, numbersFrom, searchBlocks } from './searchBlocks.ts';
+import { type BlockSearch, numbersFrom, searchBlocks, unlistedIn } from './searchBlocks.ts';
 
 export interface PlanOptions {
   readonly subject: Subject;
@@ -106,6 +106,31 @@ export class ExportPlan {
 
   get hasSearchedBlocks(): boolean {
     return this.#search !== null;
+  }
+
+  /**
+   * On a running network, a planned transaction can get into a new block together with transactions that began after the plan was made. The
+   * file then contains that block, so it must list them too.
+   * @param listed the planned transactions, with the blocks that they have now
+   */
+  async latecomers(
+    listed: readonly PlacedTransaction[],
+    { store, blocks, now }: PlanModules,
+  ): Promise<readonly PlacedTransaction[]> {
+    if (this.#search === null) {
+      return [];
+    }
+    const planned = new Map(this.channels(this.transactions).map((one) => [one.channel, one.blocks]));
+    const added = this.channels(listed).flatMap(({ channel, blocks: wanted }) =>
+      [...wanted.keys()].filter((number) => !planned.get(channel)?.has(number)).map((number) => ({ channel, number })),
+    );
+    const found = await unlistedIn(added, this.#search.selection, listed, {
+      store,
+      blocks,
+      now: now?.() ?? new Date(),
+    });
+    // A file with more transactions than the limit could not be verified. Those that are left out are reported as missing.
+    return found.slice(0, (this.#options.mostTransactions ?? LIMITS.transactions) - listed.length);
   }
 
   /** @param listed the transactions as the file lists them. On a running network, some have got into a block since the plan was made */

@@ -40,6 +40,20 @@ export async function searchBlocks(
   return search.result;
 }
 
+/** The transactions of the subject that these blocks contain and the store knows, but that are not listed. */
+export async function unlistedIn(
+  numbers: readonly { readonly channel: string; readonly number: number }[],
+  selection: Selection,
+  listed: readonly PlacedTransaction[],
+  modules: SearchModules,
+): Promise<readonly PlacedTransaction[]> {
+  const search = new Search(selection, listed, numbers.length, modules);
+  for (const { channel, number } of numbers) {
+    await search.block(channel, number);
+  }
+  return search.result.transactions;
+}
+
 /** Where to start the search if a period has only queries and proposals. The blocks around it then show that it has nothing else. */
 async function nearestInBlock(
   { subject }: Selection,
@@ -104,6 +118,11 @@ class Search {
         text: `The period spans more than ${this.#maxBlocks} blocks of ${channel}, so the file contains only the blocks of the listed transactions.`,
       });
     }
+  }
+
+  async block(channel: string, number: number): Promise<void> {
+    const block = await this.#modules.blocks.block(channel, number);
+    await this.#list(channel, block === null ? [] : transactionsOf(block));
   }
 
   /** Goes outwards until enough blocks lie beyond the period. Returns the last block for the file. */
