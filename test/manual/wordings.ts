@@ -10,12 +10,15 @@ const MIN_DISTINCTIVE_LENGTH = 15;
 /** A wording such as "{first} to {last}" matches too many lines. */
 const MIN_LETTERS_BESIDE_PLACEHOLDERS = 5;
 
-/** The English and Chinese texts in the product's sources, with their placeholders. */
-export function productWordings(): ReadonlySet<string> {
+/** The texts in the product's sources, with their placeholders. */
+export function translatedWordings(): readonly (readonly [english: string, chinese: string])[] {
   const sources = FILES.filter((path) => /\.tsx?$/.test(path) && !/^test\/|\.test\.tsx?$/.test(path));
   const pairs = sources.flatMap((path) => Array.from(readPage(path).matchAll(TRANSLATED)));
-  return new Set(pairs.flatMap((pair) => pair.slice(1).filter(Boolean)));
+  return pairs.map((pair) => [pair[1] ?? pair[2] ?? '', pair[3] ?? pair[4] ?? '']);
 }
+
+/** The English and Chinese texts in the product's sources, with their placeholders. */
+export const productWordings = (): ReadonlySet<string> => new Set(translatedWordings().flat().filter(Boolean));
 
 /** The wordings that a page shows. @param text its `innerText` */
 export function wordingsIn(text: string, wordings: Iterable<string>): string[] {
