@@ -66,3 +66,13 @@ export async function placeOfBox(page: Page, name: string): Promise<{ x: number;
 export async function clickBox(page: Page, name: string): Promise<void> {
   await page.locator('.graph [role="img"]').click({ position: await placeOfBox(page, name) });
 }
+
+/** Clicks the label of the arrow that carries this quantity. */
+export async function clickArrow(page: Page, amount: string): Promise<void> {
+  await page.locator('.graph [role="img"]').scrollIntoViewIfNeeded();
+  const [x = 0, y = 0] = await page.evaluate<number[]>(`{
+    const { data } = __ftlGraph.getEdgeData().find((edge) => edge.data.amount === ${JSON.stringify(amount)});
+    __ftlGraph.getViewportByCanvas(data.labelAt);
+  }`);
+  await page.locator('.graph [role="img"]').click({ position: { x, y } });
+}

@@ -11,7 +11,7 @@ import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { accessibilityProblems } from './accessibility.ts';
 import { openChromium } from './chromium.ts';
 import { savedPath } from './downloads.ts';
-import { clickBox, drawnGraph } from './drawnGraph.ts';
+import { clickArrow, clickBox, drawnGraph } from './drawnGraph.ts';
 import { openPage } from './watchedPage.ts';
 
 const QUESTIONS = JSON.parse(readFileSync(vectorPath('fabric-workflows', 'questions.json'), 'utf8')) as {
@@ -46,16 +46,6 @@ const lot = (id: string) => String.raw`\u0000lot\u0000${id}\u0000`;
 const boxesOf = async (page: Page) => (await drawnGraph(page)).boxes;
 const recalledIn = async (page: Page) =>
   Promise.all((await page.locator('.recall-items tbody tr').all()).map((row) => row.locator('td').allInnerTexts()));
-
-/** Clicks the label of the arrow that carries this quantity. */
-async function clickArrow(page: Page, amount: string): Promise<void> {
-  await page.locator('.graph [role="img"]').scrollIntoViewIfNeeded();
-  const [x = 0, y = 0] = await page.evaluate<number[]>(`{
-    const { data } = __ftlGraph.getEdgeData().find((edge) => edge.data.amount === ${JSON.stringify(amount)});
-    __ftlGraph.getViewportByCanvas(data.labelAt);
-  }`);
-  await page.locator('.graph [role="img"]').click({ position: { x, y } });
-}
 
 test("shows a shirt's raw batches with their suppliers without a click, through deleted records", async () => {
   await using opened = await open();

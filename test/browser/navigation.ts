@@ -25,3 +25,11 @@ export const verdictOf = (page: Page) => page.getByRole('region', { name: 'Verdi
 export async function openTraceMenu(page: Page): Promise<void> {
   await page.locator('.trace-menu > button').click();
 }
+
+/** Enters words in the search box at the top of every page. */
+export async function searchFor(page: Page, words: string): Promise<void> {
+  const box = page.getByRole('banner').getByRole('searchbox');
+  await box.fill(words);
+  await box.press('Enter');
+  await page.waitForURL(({ searchParams }) => searchParams.get('q') === words);
+}

@@ -9,7 +9,7 @@ export const REAL_TIMERS: readonly string[] = [
   'test/e2e/*{Chaos,Compliance}.test.ts',
   'test/e2e/{bftCommands,networkChanges,networkCommands,ordererCommands,renewedCertificates,roles,traceOfChanges}.test.ts',
   'test/e2e/{hsm,liveFaults,liveFindings,monitoring,probeRound,prometheus,silences}.test.ts',
-  'test/browser/{liveNodes,troubledNetwork}.test.ts',
+  'test/browser/{liveNodes,troubledNetwork,tutorials}.test.ts',
   'test/elasticsearch/{disturbedCluster,replicas,sharedSummaries,threeNodes}.test.ts',
   'test/{compose,interop,kafka,kubernetes}/**/*.test.ts',
   ...SLOW,
