@@ -259,7 +259,7 @@ test('regulator 6: recalls what was made from a lot', async () => {
   await heading('goods / bag-1');
   await shows(region('Lineage').getByRole('row'), /^cherries-3\s*origin/);
   await page.goBack();
-  await heading('goods / cherries-3');
+  await page.getByRole('link', { name: 'Recall list (13)' }).waitFor();
 
   await step.click('Recall list');
   step.promise('the 13 existing lots that probably descend from');
@@ -415,11 +415,13 @@ test('newcomer 3: the verdict names the stopped peer, and then the killed ordere
 test('newcomer 4: reads the incident, which ends when the orderer is back', async () => {
   const step = newcomer[4]!;
   await verdictOf(page).getByRole('link', { name: 'Incident', exact: true }).first().click();
-  await heading(/orderer\S* is down/);
+  // The overview has the same words in a lower heading, and stays until the incident's page has loaded.
+  await page.getByRole('heading', { name: /orderer\S* is down/, level: 1 }).waitFor();
   step.promise('when the orderer went down, how FTL knows, and what to do');
   await shows(main(), /since \d\d:\d\d:\d\d.*Connections to orderer.* refused.*What to do.*Start it/);
   step.promise('Click the number of rejected transactions to list them.');
   await main()
+    .getByRole('definition')
     .getByRole('link', { name: /^\d+ rejected$/ })
     .click();
   await shows(page.locator('.results .row'), 'rejected');
