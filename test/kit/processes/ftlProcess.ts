@@ -63,7 +63,7 @@ export async function finished(child: ChildProcess): Promise<Finished> {
 const OF_VITEST = /^(?:NODE_ENV|TEST|VITEST(?:_.*)?)$/;
 
 /** The caller's own FTL settings must not reach a test either. Only the worker's port range is kept. */
-function asForUsers(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+export function asForUsers(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   return Object.fromEntries(
     Object.entries(environment).filter(
       ([key]) => key === PORTS_VARIABLE || !(key.startsWith('FTL_') || OF_VITEST.test(key)),

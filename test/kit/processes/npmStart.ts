@@ -2,9 +2,8 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { signalProcessTree } from '#base/processTree.ts';
-import { PORTS_VARIABLE } from '#localnet/ports.ts';
 import { inCheckout } from '../setup/vectorPath.ts';
-import { type Finished, finished } from './ftlProcess.ts';
+import { asForUsers, type Finished, finished } from './ftlProcess.ts';
 import { OrphanGuard } from './orphanGuard.ts';
 
 /** npm runs its scripts in the folder of package.json. Links to these files make another folder act as the checkout. */
@@ -72,8 +71,8 @@ export class NpmStart implements AsyncDisposable {
   }
 }
 
-/** Leaves out the settings of the npm that runs the tests, and those of FTL except for the test file's ports. */
+/** Also leaves out the settings of the npm that runs the tests. */
 function userEnvironment(): NodeJS.ProcessEnv {
-  const kept = Object.entries(process.env).filter(([name]) => !/^(?:npm|FTL)_/i.test(name) || name === PORTS_VARIABLE);
+  const kept = Object.entries(asForUsers(process.env)).filter(([name]) => !/^npm_/i.test(name));
   return { ...Object.fromEntries(kept), npm_config_offline: 'true', npm_config_update_notifier: 'false' };
 }

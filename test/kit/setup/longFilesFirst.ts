@@ -4,7 +4,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 const LONG_NAMES = [
   'collectors|conformance\\w*|contentsSweep|disturbedCluster|recordedNetworks|sameAnswers|severalWriters|sqliteStore',
   '\\w+Compliance|installPackage|javaChaincode|manual|raftChaos|roles|servedSweep|traceOfChanges',
-  'everyPage|incidentsOfRecordings|traceMetrics|troubledNetwork',
+  'everyPage|incidentsOfRecordings|traceMetrics|troubledNetwork|tutorials',
   'bftChaos|markerSweep|prometheusFiles|quietNetwork|storeCopy|(?:couchdb|kafka)/network|kafka/consenter',
 ];
 const LONG = new RegExp(`/(?:${LONG_NAMES.join('|')})\\.test\\.ts$`);
