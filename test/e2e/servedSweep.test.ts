@@ -19,6 +19,8 @@ const LIMITED = limited(['Org1MSP'], NETWORK.openChannels);
 const ABSENT = ['getDemonstration', 'breakDemonstration', 'repairDemonstration'];
 /** A file starts the workers if they have stopped, so that the next read goes to them too, however short it is. */
 const WAKE_WORKERS = { operation: 'exportPurges', method: 'GET', path: '/api/v1/purges.csv' };
+/** The first sweep takes about three minutes beside other tests. */
+const SWEEP_TIMEOUT_MS = 1_200_000;
 
 let server: Awaited<ReturnType<typeof servedMarkers>>;
 let calls: Call[];
@@ -49,7 +51,7 @@ beforeAll(async () => {
     ...(await sweep(UNLIMITED, (call) => !isRead(call) && !isLast(call))),
     ...(await sweep(UNLIMITED, isRead)),
   ];
-});
+}, SWEEP_TIMEOUT_MS);
 afterAll(() => server[Symbol.asyncDispose]());
 
 it('fails no call, and shows every marker but no secret to an unlimited account', () => {
