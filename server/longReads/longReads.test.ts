@@ -35,8 +35,12 @@ async function serverWith(limits: Partial<ServerLimits>, length = 3, wrap?: (sto
 }
 
 const rowsOf = async (response: Response) => (await response.text()).trimEnd().split('\r\n').slice(1);
+/** Leaves out the debug entry that each read in a worker has. */
 const messagesOf = ({ log }: TestServer) =>
-  log.map(({ msg }) => String(msg)).filter((msg) => /worker threads? for long reads/.test(msg));
+  log
+    .filter(({ read }) => read === undefined)
+    .map(({ msg }) => String(msg))
+    .filter((msg) => msg.includes('worker'));
 
 async function readsIn(server: TestServer, place: 'main' | 'worker' | 'waiting'): Promise<number> {
   const text = await (await server.get('/metrics')).text();
@@ -156,8 +160,8 @@ it.each([
 ])('keeps in a worker the limits of a principal that has %s', async (_, principal) => {
   using folder = temporaryFolder();
   const options = { storeFile: join(folder.path, 'ftl.db'), limits: { longReadMs: 0 }, authorize: () => principal };
-  const server = await testServer(options, ledgerOf(3));
-  onTestFinished(() => server.stop());
+  await using stack = new AsyncDisposableStack();
+  const server = stack.adopt(await testServer(options, ledgerOf(3)), (one) => one.stop());
   const response = await server.get('/api/v1/traces.csv');
   expect([response.status, await rowsOf(response)]).toEqual([200, []]);
   expect(messagesOf(server)).toEqual(['starting worker threads for long reads']);

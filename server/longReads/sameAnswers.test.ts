@@ -35,7 +35,7 @@ it('gives the same answers in a worker as in the main thread, and writes the sam
   const inWorker = await sweep(() => `sqlite:${join(folder.path, `${stores++}.db`)}`);
 
   expect([inMain.readsInWorkers, inWorker.readsInWorkers]).toEqual([new Set(), new Set(declaredLongReads().keys())]);
-  const succeeded = inWorker.answers.filter(({ answer }) => answer.startsWith('20'));
+  const succeeded = inWorker.answers.filter(({ answer }) => answer.startsWith('200'));
   expect(new Set(succeeded.map(({ call }) => call.operation))).toEqual(IDS);
   expect(inWorker.answers).toEqual(inMain.answers);
   expect(inWorker.trail.map(({ action }) => action)).toEqual(

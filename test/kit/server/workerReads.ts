@@ -4,6 +4,7 @@ import { OPERATIONS } from '#server/operations.ts';
 export const REACH_WORKERS: ReadonlySet<string> = new Set([
   ...OPERATIONS.flatMap(({ id, long }) => (long === undefined ? [] : id)),
   'getReport',
+  'exportReport',
   'listTiles',
   'listWorthALook',
   'exportEvidence',
