@@ -1,14 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { Accounts } from '#server/access/accounts.ts';
-import { AccountsFile } from '#server/access/accountsFile.ts';
-import { Tokens } from '#server/access/tokens.ts';
+import type { Rights } from '#server/access/rights.ts';
 import type { Principal } from '#server/http/principal.ts';
 import { LARGE_LEDGER_BYTES } from '#server/longReads/longReads.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import { storeIn } from '../processes/importedStore.ts';
 import { type ServingFtl, spawnServing } from '../processes/servingFtl.ts';
+import { addUsers, EVERYTHING } from '../server/addUsers.ts';
 import { temporaryFolder } from '../temporaryFolder.ts';
 import { answerTo } from './markedAnswers.ts';
 import type { markedNetwork } from './markedNetwork.ts';
@@ -31,7 +30,11 @@ export async function servedMarkers(
   await addMetrics(store);
   await addProbes(store);
   enlarge(join(folder, 'ftl.db'));
-  const tokens = await addAccounts(join(folder, 'accounts.db'), principals);
+  const nameOf = (principal: Principal) => `user${principals.indexOf(principal)}`;
+  const tokens = await addUsers(join(folder, 'accounts.db'), {
+    root: { role: 'administrator', ...EVERYTHING },
+    ...Object.fromEntries(principals.map((one) => [nameOf(one), rightsOf(one)])),
+  });
   const { host } = stack.use(await watchedPeer()).url;
   const targets = join(folder, 'targets.json');
   writeFileSync(
@@ -41,7 +44,7 @@ export async function servedMarkers(
   const ftl = spawnServing(['serve', '--store', storeIn(folder), '--operations', targets, '--log-level', 'debug']);
   stack.defer(async () => void (await ftl.end()));
   const url = await ftl.url;
-  const headersOf = (principal: Principal) => ({ authorization: `Bearer ${tokens.get(principal)}` });
+  const headersOf = (principal: Principal) => ({ authorization: `Bearer ${tokens.get(nameOf(principal))}` });
   const owned = stack.move();
   return {
     ftl,
@@ -59,32 +62,11 @@ function enlarge(file: string): void {
   db.exec(`CREATE TABLE padding AS SELECT zeroblob(${LARGE_LEDGER_BYTES}) AS bytes; PRAGMA wal_checkpoint(TRUNCATE)`);
 }
 
-async function addAccounts(path: string, principals: readonly Principal[]): Promise<ReadonlyMap<Principal, string>> {
-  const file = new AccountsFile(path);
-  const actor = { by: 'root', via: 'command_line', client: null };
-  const tokens = new Map<Principal, string>();
-  const everything = { organizations: null, channels: null, networks: null };
-  // The first account must be an administrator.
-  await new Accounts(file, Date.now).add(actor, {
-    name: 'root',
-    password: 'kiwi garden lamp',
-    role: 'administrator',
-    ...everything,
-  });
-  for (const [n, principal] of principals.entries()) {
-    const { role = 'reader', visibility, contents = false } = principal;
-    const [name, rights] = [`user${n}`, { contents, rawLogs: principal.rawLogs === true && visibility === undefined }];
-    await new Accounts(file, Date.now).add(actor, {
-      name,
-      password: 'kiwi garden lamp',
-      role,
-      ...everything,
-      ...visibility,
-      ...rights,
-    });
-    const wanted = { label: name, scope: 'administer', days: 1, ...rights } as const;
-    tokens.set(principal, (await new Tokens(file, Date.now).add(actor, name, wanted)).token);
-  }
-  file.close();
-  return tokens;
-}
+/** Only an account without limits can have the right to read raw logs. */
+const rightsOf = ({ role = 'reader', visibility, contents = false, rawLogs }: Principal): Rights => ({
+  role,
+  ...EVERYTHING,
+  ...visibility,
+  contents,
+  rawLogs: rawLogs === true && visibility === undefined,
+});

@@ -4,10 +4,7 @@ import pino from 'pino';
 import { vi } from 'vitest';
 import { DAY_MS } from '#base/timeUnits.ts';
 import type { Question, TableName } from '#ledger/questions/question.ts';
-import { Accounts } from '#server/access/accounts.ts';
-import { AccountsFile } from '#server/access/accountsFile.ts';
 import type { Rights } from '#server/access/rights.ts';
-import { Tokens } from '#server/access/tokens.ts';
 import type { EvidenceExport } from '#server/evidence/evidenceExport.ts';
 import { methodOf } from '#server/http/operation.ts';
 import { Journal } from '#server/journal/journal.ts';
@@ -24,6 +21,7 @@ import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 import { field as protobufField, numberField } from '../longLedger/wire.ts';
 import { operationsService } from '../monitoring/operationsService.ts';
 import { temporaryFolder } from '../temporaryFolder.ts';
+import { addUsers, EVERYTHING } from './addUsers.ts';
 import { type Call, callsOf } from './everyCall.ts';
 import { CHANNEL, type LedgerTransaction, ledgerWithContents, txIdAt } from './ledgerWithContents.ts';
 import { targetAt } from './nodeTargets.ts';
@@ -36,7 +34,6 @@ import { IDLE_DEMONSTRATION } from './idleDemonstration.ts';
  * same operations on both. A user who may not see these contents must get identical responses, so that not even a count leaks them.
  */
 
-const EVERYTHING = { organizations: null, channels: null, networks: null } as const;
 const USERS = {
   administrator: { role: 'administrator', ...EVERYTHING },
   operator: { role: 'operator', ...EVERYTHING, organizations: ['Org2MSP'] },
@@ -284,7 +281,7 @@ export async function sweptServers(storeOfTrade = () => openStore('sqlite::memor
   vi.useFakeTimers({ toFake: ['Date'], now: START + (LAST_BLOCK + 1) * DAY_MS });
   stack.defer(() => void vi.useRealTimers());
   const accounts = join(stack.use(temporaryFolder()).path, 'accounts.db');
-  const tokens = await addUsers(accounts);
+  const tokens = await addUsers(accounts, USERS);
   const served: (SweptServers['planted'] & { readonly url: string })[] = [];
   // Fill all stores first. That blocks the thread, so a scrape by the first server could time out, and the servers would differ.
   const filled = [];
@@ -354,26 +351,6 @@ export async function sweptServers(storeOfTrade = () => openStore('sqlite::memor
     },
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };
-}
-
-/** Adds the users, and returns their tokens. */
-async function addUsers(path: string): Promise<ReadonlyMap<string, string>> {
-  const file = new AccountsFile(path);
-  const tokens = new Map<string, string>();
-  const actor = { by: 'root', via: 'command_line', client: null };
-  for (const [name, rights] of Object.entries<Rights>(USERS)) {
-    await new Accounts(file, Date.now).add(actor, { name, password: 'kiwi garden lamp', ...rights });
-    const wanted = {
-      label: name,
-      scope: 'administer',
-      days: 1,
-      contents: rights.contents === true,
-      rawLogs: rights.rawLogs,
-    } as const;
-    tokens.set(name, (await new Tokens(file, Date.now).add(actor, name, wanted)).token);
-  }
-  file.close();
-  return tokens;
 }
 
 /** Saves the rules through the journal, so that they have the same IDs on both servers. */
