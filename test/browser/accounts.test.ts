@@ -9,7 +9,7 @@ import { type OpenIdServer, openIdServer } from '#test/kit/server/openIdServer.t
 import { type PrefixProxy, prefixProxy } from '#test/kit/server/prefixProxy.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { openChromium } from './chromium.ts';
-import { savedPath } from './downloads.ts';
+import { downloadedBy } from './downloads.ts';
 import { openTraceMenu } from './navigation.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
@@ -186,11 +186,8 @@ test('keeps pages, links, downloads and other networks under the base path', asy
   await visit(page.locator('main a[href*="/trace/"]').first(), page.locator('main canvas').first());
   await openTraceMenu(page);
   addresses.push(...(await addressesIn(page)));
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('link', { name: 'JSON', exact: true }).click(),
-  ]);
-  expect(JSON.parse(readFileSync(await savedPath(download), 'utf8'))).toHaveProperty('records');
+  const download = await downloadedBy(page.getByRole('link', { name: 'JSON', exact: true }));
+  expect(JSON.parse(readFileSync(download, 'utf8'))).toHaveProperty('records');
   await page.goto(`${proxy.url}/networks`);
   const food = page.getByRole('rowheader').getByRole('link', { name: 'food' });
   await food.waitFor();

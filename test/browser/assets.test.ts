@@ -8,7 +8,7 @@ import { startFtl } from '#test/kit/processes/startFtl.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { accessibilityProblems } from './accessibility.ts';
 import { openChromium } from './chromium.ts';
-import { savedPath } from './downloads.ts';
+import { downloadedBy } from './downloads.ts';
 import { clickBox, drawnGraph } from './drawnGraph.ts';
 import { openPage } from './watchedPage.ts';
 
@@ -71,8 +71,8 @@ async function enter(label: string, value: string): Promise<void> {
 }
 
 async function download(button: Locator): Promise<string> {
-  const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
-  return readFileSync(await savedPath(file), 'utf8');
+  const file = await downloadedBy(button);
+  return readFileSync(file, 'utf8');
 }
 
 test('shows the supply, holders and filtered transfers of a token, once the ledger is read', async () => {

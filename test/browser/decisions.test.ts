@@ -4,7 +4,7 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { openChromium } from './chromium.ts';
-import { savedPath } from './downloads.ts';
+import { downloadedBy } from './downloads.ts';
 import { openPage } from './watchedPage.ts';
 
 const RECORDING = fileURLToPath(new URL('../vectors/fabric-v2.5.9', import.meta.url));
@@ -57,11 +57,8 @@ test("stores the acknowledgement and the follow-up of a finding with the user's 
   await page.getByRole('combobox', { name: 'Show' }).click();
   await page.getByTitle('Follow-up list', { exact: true }).click();
   await page.getByText('=2+2').waitFor();
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('link', { name: 'Export as CSV' }).click(),
-  ]);
-  expect(await readFile(await savedPath(download), 'utf8')).toContain(",'=2+2,");
+  const download = await downloadedBy(page.getByRole('link', { name: 'Export as CSV' }));
+  expect(await readFile(download, 'utf8')).toContain(",'=2+2,");
   // The browser also reports the expected rejection.
   expect(complaints.filter((complaint) => !complaint.includes('409'))).toEqual([]);
 });

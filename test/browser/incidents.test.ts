@@ -8,7 +8,7 @@ import { unreadMarkKey } from '#trace/checkpoints/unreadMarks.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { accessibilityProblems } from './accessibility.ts';
 import { openChromium } from './chromium.ts';
-import { savedPath } from './downloads.ts';
+import { downloadedBy } from './downloads.ts';
 import { openEntry, pickRange, timePicker, verdictOf } from './navigation.ts';
 import { openPage } from './watchedPage.ts';
 
@@ -76,11 +76,8 @@ test('an ended incident leads from the overview to its cause, its transactions a
   await page.getByRole('table').waitFor();
   expect(await accessibilityProblems(page)).toEqual([]);
 
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('link', { name: 'CSV' }).click(),
-  ]);
-  const lines = (await readFile(await savedPath(download), 'utf8')).trim().split('\n');
+  const download = await downloadedBy(page.getByRole('link', { name: 'CSV' }));
+  const lines = (await readFile(download, 'utf8')).trim().split('\n');
   expect(lines.length - 1).toBe(Object.values(quorum.transactions).reduce((sum, count) => sum + count));
 
   await page.getByRole('link', { name: `${quorum.transactions.lost} lost` }).click();

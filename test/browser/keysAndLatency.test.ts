@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { SHIPPED_RECORDING } from '#test/kit/setup/vectorPath.ts';
 import { openChromium } from './chromium.ts';
-import { savedPath } from './downloads.ts';
+import { downloadedBy } from './downloads.ts';
 import { openPage } from './watchedPage.ts';
 
 declare const window: { readonly __ftlGraph?: { getNodeData(): unknown[] } };
@@ -131,11 +131,8 @@ test('leads from the trace of a conflict to its key, with the winner, the value 
     .first()
     .waitFor();
 
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('link', { name: 'CSV' }).click(),
-  ]);
-  expect(readFileSync(await savedPath(download), 'utf8')).toContain(txId);
+  const download = await downloadedBy(page.getByRole('link', { name: 'CSV' }));
+  expect(readFileSync(download, 'utf8')).toContain(txId);
 
   await page.getByLabel('Value after block').fill('1');
   await page.keyboard.press('Enter');

@@ -10,7 +10,7 @@ import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { accessibilityProblems } from './accessibility.ts';
 import { openChromium } from './chromium.ts';
-import { savedPath } from './downloads.ts';
+import { downloadedBy } from './downloads.ts';
 import { clickArrow, clickBox, drawnGraph } from './drawnGraph.ts';
 import { openPage } from './watchedPage.ts';
 
@@ -96,8 +96,8 @@ test('gives the recall list in one click, to print and as CSV', async () => {
   await page.getByRole('link', { name: `Recall list (${recalled.length})` }).click();
   await expect.poll(async () => (await recalledIn(page)).map(([key]) => key!).toSorted()).toEqual(recalled);
   expect(await accessibilityProblems(page)).toEqual([]);
-  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: 'CSV' }).click()]);
-  const csv = readFileSync(await savedPath(file), 'utf8');
+  const file = await downloadedBy(page.getByRole('link', { name: 'CSV' }));
+  const csv = readFileSync(file, 'utf8');
   expect(recalled.filter((key) => !csv.includes(key))).toEqual([]);
   await page.emulateMedia({ media: 'print' });
   const printed = await page.locator('body').innerText();

@@ -9,7 +9,7 @@ import { storeIn } from '#test/kit/processes/importedStore.ts';
 import { spawnServing } from '#test/kit/processes/servingFtl.ts';
 import { consortiumChannel, consortiumRecords, consortiumTxId } from '#test/kit/web/consortium.ts';
 import { openChromium } from './chromium.ts';
-import { savedPath } from './downloads.ts';
+import { downloadedBy } from './downloads.ts';
 import { clickBox, drawnGraph, placeOfBox } from './drawnGraph.ts';
 import { misplacedTexts } from './misplacedTexts.ts';
 import { openTraceMenu } from './navigation.ts';
@@ -91,11 +91,8 @@ test.for(CASES)(
     expect(await page.locator('.bar[data-seq="1"] text').textContent()).toBe(bar);
 
     await openTraceMenu(page);
-    const [saved] = await Promise.all([
-      page.waitForEvent('download'),
-      page.getByRole('button', { name: 'SVG' }).click(),
-    ]);
-    expect(printedPoints(readFileSync(await savedPath(saved), 'utf8'), PRINTED_WIDTH)).toBeGreaterThanOrEqual(8);
+    const saved = await downloadedBy(page.getByRole('button', { name: 'SVG' }));
+    expect(printedPoints(readFileSync(saved, 'utf8'), PRINTED_WIDTH)).toBeGreaterThanOrEqual(8);
 
     await page.keyboard.press('Escape');
     await clickBox(page, organisations === 6 ? '▸ Org2' : '20 个组织');

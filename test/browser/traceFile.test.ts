@@ -8,7 +8,7 @@ import { spawnServing } from '#test/kit/processes/servingFtl.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { accessibilityProblems } from './accessibility.ts';
 import { openChromium } from './chromium.ts';
-import { savedPath } from './downloads.ts';
+import { downloadedBy, savedPath } from './downloads.ts';
 import { openTraceMenu } from './navigation.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
@@ -116,11 +116,8 @@ test('says before the download that the evidence file lacks its block, and how t
   await dialog.getByText('Blocks that the server cannot find: 1.').waitFor();
   await dialog.getByText('ftl serve --blocks blocks/').waitFor();
   expect(downloads).toBe(0);
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    dialog.getByRole('button', { name: 'Save incomplete file' }).click(),
-  ]);
-  expect((await verifyEvidence(await savedPath(download))).result).toBe('incomplete');
+  const download = await downloadedBy(dialog.getByRole('button', { name: 'Save incomplete file' }));
+  expect((await verifyEvidence(download)).result).toBe('incomplete');
   expect(opened.complaints).toEqual([]);
 });
 
