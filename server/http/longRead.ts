@@ -17,7 +17,7 @@ interface Declared {
 
 const declared = new Map<string, Declared>();
 
-/** Remembers a handler if it is long. A worker finds it by loading its module, so there is no export or list to forget. */
+/** Remembers a handler if it is long. A worker finds the handler by loading its module, even if the module does not export it. */
 export function rememberIfLong<Handler extends Declared>(handler: Handler): Handler {
   if (handler.long !== undefined) {
     if (declared.has(handler.id)) {
