@@ -7,6 +7,12 @@ import { shapeSql, type Sql } from './shapeSql.ts';
 
 /** Shapes per step, which takes up to some 20 ms. */
 const STEP = 1000;
+/** The memory for all sets. A limited account needs several sets for each channel, and a request may go through all channels. */
+const MAX_BYTES = 32 * 2 ** 20;
+/** This many sets are kept however large they are. */
+const FEWEST_SETS = 64;
+/** The estimated size of a set without keys, with its condition. */
+const EMPTY_BYTES = 4096;
 
 /** The shapes that meet a condition. Shapes never change and their keys are not used again, so each is tested once. */
 export class ShapeSet {
@@ -19,6 +25,10 @@ export class ShapeSet {
   constructor(db: Database, condition: Condition) {
     this.#db = db;
     this.#where = shapeSql(condition);
+  }
+
+  get bytes(): number {
+    return EMPTY_BYTES + this.#keys.length;
   }
 
   /** Tests further shapes. Returns whether there are more. */
@@ -44,11 +54,18 @@ export class ShapeSet {
   }
 }
 
+const sizeOf = ({ bytes }: ShapeSet): number => Math.min(bytes, MAX_BYTES / FEWEST_SETS);
+
 /** Keeps the sets of recent conditions, because further pages, counts and statistics repeat them. */
 export class ShapeSets {
   readonly #db: Database;
   /** A set only grows, so it is built again each day, without the shapes that retention has deleted. */
-  readonly #sets = new LRUCache<string, ShapeSet>({ max: 64, ttl: DAY_MS, ttlResolution: 0 });
+  readonly #sets = new LRUCache<string, ShapeSet>({
+    maxSize: MAX_BYTES,
+    sizeCalculation: sizeOf,
+    ttl: DAY_MS,
+    ttlResolution: 0,
+  });
 
   constructor(db: Database) {
     this.#db = db;
@@ -57,11 +74,24 @@ export class ShapeSets {
   }
 
   of(condition: Condition): ShapeSet {
-    return getOrMake<string, ShapeSet>(this.#sets, JSON.stringify(condition), () => new ShapeSet(this.#db, condition));
+    return this.#named(JSON.stringify(condition), condition);
   }
 
   /** Tests all shapes at once, unless the set's steps were performed before. */
   select(condition: Condition): ReturnType<ShapeSet['select']> {
-    return this.of(condition).select();
+    const name = JSON.stringify(condition);
+    const set = this.#named(name, condition);
+    const selected = set.select();
+    const entry = this.#sets.info(name);
+    if (entry !== undefined && entry.size! < sizeOf(set)) {
+      // The cache measures an entry only when it is added.
+      this.#sets.delete(name);
+      this.#sets.set(name, set, { ttl: Math.max(1, entry.ttl!) });
+    }
+    return selected;
+  }
+
+  #named(name: string, condition: Condition): ShapeSet {
+    return getOrMake<string, ShapeSet>(this.#sets, name, () => new ShapeSet(this.#db, condition));
   }
 }
