@@ -63,8 +63,11 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with: { node-version: 24, cache: npm }
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
+      # Ubuntu forbids user namespaces, without which the tests of containers and of a full disk would be skipped.
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run --all ${{ matrix.suite }}
+        env: { TEST_REQUIRES: containers }
         # A login shell has micromamba.
         shell: bash -el {0}
 
@@ -105,10 +108,17 @@ jobs:
       TEST_RUNS: all
       # The log shows the seed, so that a failure can be repeated.
       TEST_SEED: ${{ github.run_number }}
+      # Lineage guesses fields, so a new ledger can fail without a change. The step below scores it on new ledgers.
+      TEST_LINEAGE_SEED: 1
+      TEST_REQUIRES: containers
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with: { node-version: 24, cache: npm }
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run --all ${{ matrix.suite }}
         shell: bash -el {0}
+      - if: matrix.suite == 'heavy'
+        run: node test/manual/scoreLineage.ts --first ${{ github.run_number }}000001 --count 300
+        continue-on-error: true

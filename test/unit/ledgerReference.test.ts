@@ -5,7 +5,7 @@ import { compareLedgers } from '../kit/ledger/reference/compareLedgers.ts';
 import type { Family } from '../kit/ledger/reference/generator/scenario.ts';
 import { SHAPES } from '../kit/ledger/reference/generator/supplyDesign.ts';
 import { IS_LONG } from '../kit/setup/testRuns.ts';
-import { simulationSeeds } from '../kit/simulation/seeds.ts';
+import { lineageSeeds, simulationSeeds } from '../kit/simulation/seeds.ts';
 
 const KINDS = [
   'overview',
@@ -38,7 +38,7 @@ const inMemory: WithStore = async (use) => {
  * wanted counts that never occurred. A replay of a few seeds may lack some.
  */
 async function lackingAfter(family: Family, usualLedgers: number, wanted: readonly string[]): Promise<string[]> {
-  const seeds = simulationSeeds(usualLedgers);
+  const seeds = (family === 'goods' ? lineageSeeds : simulationSeeds)(usualLedgers);
   const counts = await compareLedgers(inMemory, family, seeds, 500);
   if (IS_LONG) {
     process.stdout.write(

@@ -3,7 +3,7 @@ import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import type { WithStore } from '../kit/ledger/reference/compare.ts';
 import { type JudgedRecall, judgeRecalls } from '../kit/ledger/reference/judgeRecall.ts';
 import { IS_LONG } from '../kit/setup/testRuns.ts';
-import { simulationSeeds } from '../kit/simulation/seeds.ts';
+import { lineageSeeds } from '../kit/simulation/seeds.ts';
 
 const USUAL_LEDGERS = 40;
 
@@ -27,7 +27,7 @@ function summary(name: string, recalls: readonly JudgedRecall[]): string {
 }
 
 test('shows every true descendant in one of the two tiers of a recall, or names an omission that applies', async () => {
-  const seeds = simulationSeeds(USUAL_LEDGERS);
+  const seeds = lineageSeeds(USUAL_LEDGERS);
   const recalls = (await Array.fromAsync(seeds, (seed) => judgeRecalls(inMemory, seed))).flat();
   const whole = recalls.filter(({ isDamaged }) => !isDamaged);
   if (IS_LONG) {

@@ -65,9 +65,12 @@ declare module 'vitest' {
   }
 }
 
-/** Returns the reason to skip a test, or null if the machine meets all these needs. */
+/** Returns the reason to skip a test, or null if the machine meets all these needs. @throws if TEST_REQUIRES lists the unmet need */
 export function skipReason(...wanted: readonly Need[]): string | null {
   const unmet = wanted.find((need) => !NEEDS[need].isMet());
+  if (unmet !== undefined && process.env['TEST_REQUIRES']?.split(',').includes(unmet)) {
+    throw new Error(`TEST_REQUIRES lists ${unmet}, but ${NEEDS[unmet].reason}`);
+  }
   return unmet === undefined ? null : NEEDS[unmet].reason;
 }
 
