@@ -65,7 +65,7 @@ export const HEAVY: readonly string[] = [
   'web/src/trace/model/graphGeometry.test.ts',
 ];
 
-/** Files that use sockets, processes or real timers, so they run while no other stage does. */
+/** Files that use sockets, processes or real timers, so they run at the normal priority. `timerFiles.ts` lists those that must run alone. */
 export const SLOW: readonly string[] = [
   'app/signInRemembered.test.ts',
   'app/cli/serving/pageBuilder.test.ts',

@@ -8,7 +8,7 @@ import { filesOf } from './testFiles.ts';
 import { THIRDS } from './thirds.ts';
 import { REAL_TIMERS } from './timerFiles.ts';
 
-const planned = async (...args: readonly string[]) => (await planOf(args)) as Plan;
+const planned = async (...args: readonly string[]) => (await planOf(args, () => [])) as Plan;
 const filesIn = ({ stages }: Plan): string[] => stages.flatMap(({ files }) => files).toSorted();
 const suiteNamed = (wanted: string) => OTHER_SUITES.find(({ name }) => name === wanted)!;
 
@@ -35,6 +35,14 @@ it('runs the checks and the essential files in every run', () => {
   for (const plan of [all, ...thirds]) {
     expect(plan.stages).toEqual(expect.arrayContaining([...CHECKS]));
     expect(filesIn(plan)).toEqual(expect.arrayContaining(essential));
+  }
+});
+
+it('adds the files that a change touches to every third, and leaves nothing else out for them', async () => {
+  const touched = ['test/browser/tables.test.ts', 'store/sqlite/sqliteStore.test.ts'];
+  for (const [n, third] of THIRDS.entries()) {
+    const plan = await planOf(['third', String(third)], () => ['README.md', ...touched]);
+    expect(new Set(filesIn(plan as Plan))).toEqual(new Set([...filesIn(thirds[n]!), ...touched]));
   }
 });
 
@@ -85,6 +93,14 @@ it('reports only the selected files of a skipped suite, and starts nothing', asy
   const result = await stagesOfFiles(suiteNamed('interop'), [file])[0]!.run([], launch);
   expect(result).toMatchObject({ failures: [], skips: [expect.stringContaining(`${file}: FABRIC_BIN`)] });
   expect(launch).not.toHaveBeenCalled();
+});
+
+it('fails instead of skipping a suite whose need the run requires', async () => {
+  vi.stubEnv('FABRIC_BIN', '');
+  vi.stubEnv('TEST_REQUIRES', 'containers,FABRIC_BIN');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const [stage] = stagesOfFiles(suiteNamed('interop'), ['test/interop/takeover.test.ts']);
+  await expect(stage!.run([], vi.fn<Launch>())).rejects.toThrow('TEST_REQUIRES lists FABRIC_BIN');
 });
 
 it.each([

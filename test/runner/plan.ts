@@ -1,9 +1,11 @@
+import { changedFiles } from './changedFiles.ts';
 import { ROOT } from './launch.ts';
 import { CHECKS, type Stage, stagesOfFiles, suiteStage } from './stages.ts';
 import { OTHER_SUITES, QUICK_SUITES, SUITES } from './suites.ts';
 import { filesOf } from './testFiles.ts';
 import { thirdOfCheckout } from './thirdOfCheckout.ts';
 import { leftOutReport, selectThird, THIRDS } from './thirds.ts';
+import { touchedTests } from './touchedTests.ts';
 
 export interface Plan {
   readonly stages: readonly Stage[];
@@ -18,16 +20,17 @@ export interface UsageError {
   readonly error: string;
 }
 
-async function planThird(args: readonly string[]): Promise<Plan | UsageError> {
+async function planThird(args: readonly string[], changed: readonly string[]): Promise<Plan | UsageError> {
   const wanted = args.join(' ');
   const third = args.length === 0 ? thirdOfCheckout(ROOT) : THIRDS.find((one) => String(one) === wanted);
   if (third === undefined) {
     return { error: `${wanted} is not a third. Choose from: ${THIRDS.join(', ')}` };
   }
-  const selections = await Promise.all(OTHER_SUITES.map((suite) => selectThird(suite, third)));
+  const touched = touchedTests(ROOT, OTHER_SUITES.flatMap(filesOf), changed);
+  const selections = await Promise.all(OTHER_SUITES.map((suite) => selectThird(suite, third, touched)));
   return {
     stages: [...CHECKS, ...selections.flatMap(({ suite, files }) => stagesOfFiles(suite, files))],
-    heading: `Running the checks, the essential files, and third ${third} of the other files.\n`,
+    heading: `Running the checks, the essential files, the ${touched.size} files that the change touches, and third ${third} of the other files.\n`,
     leftOut: leftOutReport(selections, third),
   };
 }
@@ -44,10 +47,13 @@ function planNamed(args: readonly string[]): Plan | UsageError {
     : { error: `${args[0]} is not a suite. Choose from: ${[...known.keys()].join(', ')}` };
 }
 
-/** Decides what to run from the arguments of `test/run.ts`. */
-export async function planOf([group, ...args]: readonly string[]): Promise<Plan | UsageError> {
+/** Decides what to run from the arguments of `test/run.ts`. @param changes returns the files of the change under test */
+export async function planOf(
+  [group, ...args]: readonly string[],
+  changes = () => changedFiles(ROOT),
+): Promise<Plan | UsageError> {
   if (group === 'third') {
-    return planThird(args);
+    return planThird(args, changes());
   }
   if (group !== 'quick' && group !== 'all') {
     return { error: 'The first argument must be quick, third or all' };

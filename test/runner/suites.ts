@@ -53,6 +53,8 @@ export const QUICK_SUITES: readonly Suite[] = [UNIT, SMOKE_SUITE];
 /** The suites that `npm run test:all` runs after types, lint and format. */
 export const OTHER_SUITES: readonly Suite[] = [
   { name: 'heavy', include: HEAVY, timeoutMs: 3_600_000, sharesProcesses: true, isBackground: true },
+  // This suite comes early, because its longest file leaves a core to the background.
+  { name: 'slow', include: SLOW, timeoutMs: 600_000, sharesProcesses: true },
   { ...SMOKE_SUITE, name: 'oldest-node', program: OLDEST_NODE },
   inFolder('tools'),
   { ...inFolder('e2e'), timeoutMs: 600_000, exclude: SMOKE, workers: 3, servesPage: true },
@@ -64,7 +66,6 @@ export const OTHER_SUITES: readonly Suite[] = [
   inFolder('s3'),
   { ...inFolder('couchdb'), timeoutMs: 600_000, workers: 3, sharesServer: true },
   inFolder('kubernetes'),
-  { name: 'slow', include: SLOW, timeoutMs: 600_000, sharesProcesses: true },
   { ...inFolder('recordings'), need: 'TEST_RECORDINGS' },
   { ...inFolder('logstash'), timeoutMs: 600_000, workers: 1, need: 'LOGSTASH_HOME' },
   { ...inFolder('interop'), timeoutMs: 180_000, workers: 1, need: 'FABRIC_BIN' },

@@ -1,15 +1,9 @@
-import { spawnSync } from 'node:child_process';
 import { hash } from 'node:crypto';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { BACKEND_FOLDERS } from '../../build/lint/architecture.ts';
+import { git } from './git.ts';
 import { type Third, THIRDS } from './thirds.ts';
-
-function commitOf(root: string): string | null {
-  // Without `--git-dir`, Git would answer for a repository in a parent folder.
-  const { status, stdout } = spawnSync('git', ['--git-dir=.git', 'rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' });
-  return status === 0 ? stdout.trim() : null;
-}
 
 function hashOfSources(root: string): string {
   const pattern = `{${BACKEND_FOLDERS.join(',')},test,web/src}/**/*.{ts,tsx}`;
@@ -19,6 +13,6 @@ function hashOfSources(root: string): string {
 
 /** Chooses a third from the commit's hash. Without Git, it uses the hash of the sources, so that the third still changes with the code. */
 export function thirdOfCheckout(root: string): Third {
-  const digest = BigInt(`0x${commitOf(root) ?? hashOfSources(root)}`);
+  const digest = BigInt(`0x${git(root, 'rev-parse', 'HEAD') ?? hashOfSources(root)}`);
   return THIRDS[Number(digest % BigInt(THIRDS.length))]!;
 }

@@ -26,11 +26,11 @@ async function shard(files: readonly string[], third: Third): Promise<string[]> 
   return (await new BaseSequencer({ config } as Vitest).shard(specifications)).map(({ moduleId }) => moduleId);
 }
 
-/** Selects the suite's essential files, and one third of its other files. */
-export async function selectThird(suite: Suite, third: Third): Promise<Selection> {
+/** Selects the suite's essential and touched files, and one third of its other files. */
+export async function selectThird(suite: Suite, third: Third, touched: ReadonlySet<string>): Promise<Selection> {
   const all = new Set(filesOf(suite));
   const others = all.difference(new Set(filesOf({ include: ESSENTIAL })));
-  const leftOut = others.difference(new Set(await shard([...others], third)));
+  const leftOut = others.difference(new Set(await shard([...others], third))).difference(touched);
   return { suite, files: [...all.difference(leftOut)], leftOut: [...leftOut] };
 }
 
