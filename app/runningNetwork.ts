@@ -16,7 +16,7 @@ import { MovableCollector } from './collecting/movableCollector.ts';
 import { openRound } from './collecting/networkRound.ts';
 import { evidenceExport } from './evidence/evidenceExport.ts';
 import { type OtlpExport, startOtlpExport } from './opentelemetry/otlpExport.ts';
-import { earlierStoresOf, startEarlierStoresUpkeep } from './recreation/earlierStores.ts';
+import { startEarlierStoresUpkeep } from './recreation/earlierStores.ts';
 import { RecreationWatch } from './recreation/recreationWatch.ts';
 import { monitoringOptions } from './serving/monitoringOptions.ts';
 import { readRuleFile } from './serving/ruleFile.ts';
@@ -32,7 +32,6 @@ import { derivationSocketOf } from './store/derivationSocket.ts';
 import { IncidentKeeper } from './store/incidentKeeper.ts';
 import { ledgerOptions, ledgerPlace } from './store/ledgerOptions.ts';
 import { keepsLines, linesPath } from './store/rawLogs.ts';
-import { guardRetention } from './store/retentionGuard.ts';
 import { retentionOptions } from './store/retentionOptions.ts';
 import { StoreUpkeep } from './store/storeUpkeep.ts';
 import { watchStore } from './store/storeWatch.ts';
@@ -112,8 +111,6 @@ export async function startNetwork(
   const onWritten = (count: number): void => void (written += count);
   const incidents = new IncidentKeeper(store, logger, isReadOnly ? null : linesPath(options));
   const isFile = (sqliteFileOf(options) ?? ':memory:') !== ':memory:';
-  const hasEarlierStores = isFile && !isReadOnly && earlierStoresOf(sqliteFileOf(options)!).length > 0;
-  const mayDelete = isReadOnly ? undefined : guardRetention(options, store, logger, hasEarlierStores);
   const { round, close: closeRound } = openRound(options, { collects, serves: roles.serve }, logger);
   let upkeep: StoreUpkeep | null = null;
   let otlpExport: OtlpExport | null = null;
@@ -124,7 +121,7 @@ export async function startNetwork(
     if (!isReadOnly) {
       const when = isSharedStore(options) ? { pollMs: SHARED_POLL_MS } : { once: !collects };
       upkeep = new StoreUpkeep(
-        { ...retention, mayDelete, ...when },
+        { ...retention, ...when },
         { store, round, logger, registry, ledgers: ledgerPlace(options), incidents, onWritten },
       );
       const { summaries } = upkeep;
@@ -149,7 +146,7 @@ export async function startNetwork(
   // Networks are not separated when reading standard input, because separation restarts the collector, which cannot resume that input.
   const canSeparate = collects && hasSources(options) && isFile && !options.logs.includes('-') && !staysMixed;
   const recreation = new RecreationWatch(store, logger, canSeparate);
-  const rules = { ...retention, mayDelete, masks: options.contentsMask };
+  const rules = { ...retention, masks: options.contentsMask };
   const endEarlierUpkeep =
     isFile && !isReadOnly ? startEarlierStoresUpkeep(sqliteFileOf(options)!, rules, logger) : null;
   const replicas = watchReplicas(options, roles.serve, store, logger);

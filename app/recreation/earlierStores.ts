@@ -66,9 +66,7 @@ export async function applyToEarlierStores(
   for (const archive of earlierStoresOf(file)) {
     const log = logger.child({ archive });
     try {
-      // Masks apply at once, even while the retention guard holds back deletion.
-      const allowed = (await rules.mayDelete?.()) === false ? { masks: rules.masks, keepMs: null } : rules;
-      await applyTo(archive, allowed, log, signal);
+      await applyTo(archive, rules, log, signal);
     } catch (err) {
       if (signal.aborted) {
         return;

@@ -101,9 +101,9 @@ test.each<readonly [string, string | null]>([
   expect(/means (\S+)\./.exec(texts.join())?.[1] ?? null).toBe(zone);
 });
 
-test('warns that the unit m means minutes, even before there is anything to delete', async () => {
-  expect(await textsOf({ retention: '24m', since: '5min', pollInterval: '1m' }, { '-': null })).toEqual([
-    expect.stringMatching(/^retention is 24m.*24mo for months/),
+test('warns that the unit m means minutes', async () => {
+  expect(await textsOf({ since: '24m', hsts: '5min', pollInterval: '1m' }, { '-': null })).toEqual([
+    expect.stringMatching(/^since is 24m.*24mo for months/),
   ]);
 });
 

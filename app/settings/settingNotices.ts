@@ -5,7 +5,6 @@ import { surprisingZone } from '#base/timeZone.ts';
 import type { UserAccount } from '#server/access/accounts.ts';
 import { isBound } from '#server/access/rights.ts';
 import type { SettingNotice } from '#server/http/warnings.ts';
-import { announcedDeletions } from '#trace/checkpoints/retentionWaits.ts';
 import { english } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
@@ -22,11 +21,10 @@ const TEXTS = defineTexts('settingNotices', {
     'the timeZone {name} of a receiver means {zone}. Write a name with a city, such as Asia/Shanghai',
     '接收方的 timeZone {name} 表示 {zone}。请使用带城市的名称，例如 Asia/Shanghai',
   ],
-  inNetwork: ['in the network {name}, {text}', '在网络 {name} 中，{text}'],
 });
 
-/** Matches the settings in which a user may have meant `m` as months rather than minutes. */
-const LONG_DURATION = /[rR]etention$|RolloverAge$|^since$|^hsts$/;
+/** Matches the settings in which a user may have meant `m` as months rather than minutes. None of them deletes data. */
+const LONG_DURATION = /RolloverAge$|^since$|^hsts$/;
 const EVERY_MS = 30_000;
 
 /** Settings that are valid, but often mean something other than their author thinks. */
@@ -48,12 +46,6 @@ export function checkSettings(options: Options, networks: Networks) {
   const uses = nameUses(options, networks);
   return async (stores: Stores, accounts: readonly UserAccount[] = []): Promise<SettingNotice[]> => {
     const notices = doubts.map((text): SettingNotice => ({ component: 'configuration', text }));
-    for (const [name, store] of stores) {
-      // Errors are ignored here, because the health check reports store failures.
-      for (const text of store === null ? [] : await announcedDeletions(store).catch(() => [])) {
-        notices.unshift({ component: 'retention', text: name === null ? text : TEXTS.inNetwork({ name, text }) });
-      }
-    }
     const limits = accounts.filter((one) => isBound(one) && !one.isDisabled).map(accountUse);
     notices.push(...(await unknownSettingNames([...uses, ...limits], stores).catch(() => [])));
     return [...new Map(notices.map((one) => [english(one.text), one])).values()];
@@ -66,8 +58,7 @@ export function watchSettings(check: () => Promise<SettingNotice[]>, logger: Log
   let logged = new Set<string>();
   const look = async (): Promise<void> => {
     notices = await check();
-    // Retention notices are not logged here, because retention logs them itself.
-    const texts = new Set(notices.flatMap(({ component, text }) => (component === 'retention' ? [] : english(text))));
+    const texts = new Set(notices.map(({ text }) => english(text)));
     texts.difference(logged).forEach((text) => logger.warn(text));
     logged = logged.union(texts);
   };

@@ -12,8 +12,6 @@ export interface RetentionOptions {
   readonly keepSumsMs?: number | null;
   /** Interval between two deletions in milliseconds (default: ten minutes). */
   readonly everyMs?: number;
-  /** Asked before each deletion. */
-  readonly mayDelete?: (() => Promise<boolean>) | undefined;
 }
 
 export type RetainedStore = Parameters<typeof applyRetention>[0] & Pick<TraceStore, 'dropContentsBefore'>;
@@ -27,14 +25,14 @@ interface Modules {
 
 export const RETENTION_EVERY_MS = 600_000;
 
-export const ago = (ms: number): string => new Date(Math.max(0, Date.now() - ms)).toISOString();
+const ago = (ms: number): string => new Date(Math.max(0, Date.now() - ms)).toISOString();
 
 /**
  * Deletes old records regularly. Several processes may do this at the same time; the store ensures that only one does the work.
  * @returns a function that stops it; a pending deletion ends when the store is closed
  */
 export function startRetention(
-  { keepMs, keepContentsMs = null, keepSumsMs = null, mayDelete, everyMs = RETENTION_EVERY_MS }: RetentionOptions,
+  { keepMs, keepContentsMs = null, keepSumsMs = null, everyMs = RETENTION_EVERY_MS }: RetentionOptions,
   modules: Modules,
 ): () => void {
   if (keepMs === null && keepContentsMs === null) {
@@ -44,7 +42,7 @@ export function startRetention(
   void repeatEvery(
     everyMs,
     ending.signal,
-    async () => (await mayDelete?.()) !== false && dropExpired({ keepMs, keepContentsMs, keepSumsMs }, modules),
+    () => dropExpired({ keepMs, keepContentsMs, keepSumsMs }, modules),
     (err) => modules.logger.error({ err }, 'failed to delete old records, retrying later'),
   );
   return () => ending.abort();

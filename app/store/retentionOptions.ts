@@ -16,7 +16,7 @@ export function retentionOptions(options: Options): RetentionOptions {
   }
   if (keepSumsMs !== null && keepMs !== null && keepSumsMs < keepMs) {
     throw new ConfigError(
-      `--sums-retention ${options.sumsRetention} is shorter than --retention ${options.retention}. Raise it, or remove it. For months, write mo instead of m.`,
+      `--sums-retention ${options.sumsRetention} is shorter than --retention ${options.retention}. Raise it, or remove it.`,
     );
   }
   return { keepMs, keepSumsMs, keepContentsMs: msOf(options.contentsRetention) };

@@ -46,7 +46,7 @@ export class StoreUpkeep {
   #moved: Pick<StoreMaintenance, 'refresh' | 'dropBefore' | 'dropContentsBefore' | 'close'> | null = null;
 
   constructor(
-    { keepMs, keepContentsMs = null, keepSumsMs = null, mayDelete, ...options }: UpkeepOptions,
+    { keepMs, keepContentsMs = null, keepSumsMs = null, ...options }: UpkeepOptions,
     { store, round, logger, registry, ledgers, incidents, onWritten }: Modules,
   ) {
     const errors = createRefreshErrors(registry);
@@ -81,7 +81,7 @@ export class StoreUpkeep {
     };
     this.summaries = new SummaryLoop(options, { store: placed, round, logger, onFailure: () => errors.inc() });
     this.#endRetention = startRetention(
-      { keepMs, keepContentsMs, keepSumsMs, mayDelete },
+      { keepMs, keepContentsMs, keepSumsMs },
       {
         store: placed,
         logger,

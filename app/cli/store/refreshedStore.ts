@@ -5,7 +5,6 @@ import { isWriteRefused, StoreError } from '#store/errors.ts';
 import { refreshPass } from '#store/summaryLoop.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { HEARTBEAT_PREFIX, joinHeartbeats } from '#trace/checkpoints/heartbeats.ts';
-import { announcedDeletions } from '#trace/checkpoints/retentionWaits.ts';
 import { completenessText } from '#trace/history/completenessText.ts';
 import { readCompleteness } from '#trace/history/readCompleteness.ts';
 import { waitingOfPresent } from '#trace/lag.ts';
@@ -44,9 +43,6 @@ async function withOpened<T>(
     const completeness = await readCompleteness(store);
     if (completeness !== null) {
       process.stderr.write(`Note: ${english(completenessText(completeness))}\n`);
-    }
-    for (const deletion of await announcedDeletions(store)) {
-      process.stderr.write(`Warning: ${english(deletion)}.\n`);
     }
     return await use(withStoredReport(store, options));
   } finally {

@@ -29,6 +29,17 @@ export const Strings = z.array(z.string().min(1));
 const DURATIONS = 'must be a number with ms, s, min, h, d, w, mo (months) or y, such as 30d or 6mo';
 export const Duration = z.string(DURATIONS).regex(DURATION, DURATIONS);
 export const OptionalDuration = z.union([z.literal(''), Duration], DURATIONS);
+/**
+ * A duration after which FTL deletes data. Two spellings are refused, because a deletion cannot be undone: `6m` is often meant as months,
+ * and `0d` as no limit.
+ */
+export const Retention = z
+  .string(DURATIONS)
+  .regex(new RegExp(`^$|${DURATION.source}`), DURATIONS)
+  .regex(/^(?!0+\D)/, '0 would keep nothing. To keep everything, remove the setting')
+  .regex(/^(?!\d+m$)/, {
+    error: ({ input }) => `m can mean months or minutes. Write ${input}o for months, or ${input}in for minutes`,
+  });
 export const HttpUrl = z.url({ protocol: /^https?$/, error: 'must be a URL that starts with http:// or https://' });
 
 /** The values of a table of options. */

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { z } from 'zod';
 import { splitWords } from '#base/settings/typedList.ts';
-import { Duration, fileOption, HttpUrl, option, OptionalDuration, Strings } from './optionSpec.ts';
+import { Duration, fileOption, HttpUrl, option, Retention, Strings } from './optionSpec.ts';
 import { CertificateEntry, OpenIdEntry } from './signInEntries.ts';
 
 const PORTS = 'a number from 0 to 65535';
@@ -122,7 +122,7 @@ export const SERVER_OPTIONS = {
   }),
   metricsTokenFile: fileOption('File with a token for /metrics, which Prometheus sends while sign-in is required.'),
   auditTrailRetention: option({
-    type: OptionalDuration,
+    type: Retention,
     fallback: '',
     placeholder: '<duration>',
     meaning: 'Delete entries of the audit trail that are older than this, such as `365d`. Empty: keep all.',

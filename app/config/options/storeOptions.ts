@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Duration, fileOption, option, OptionalDuration } from './optionSpec.ts';
+import { Duration, fileOption, option, Retention } from './optionSpec.ts';
 
 /** The store, and how long it keeps records. */
 export const STORE_OPTIONS = {
@@ -39,19 +39,19 @@ export const STORE_OPTIONS = {
     meaning: 'Shard size at which an index rolls over, regardless of its age.',
   }),
   retention: option({
-    type: OptionalDuration,
+    type: Retention,
     fallback: '',
     placeholder: '<duration>',
     meaning: 'Delete records older than this, such as `30d`, `6mo` or `2y`. Empty: keep all.',
   }),
   contentsRetention: option({
-    type: OptionalDuration,
+    type: Retention,
     fallback: '',
     placeholder: '<duration>',
     meaning: 'Delete the contents of transactions older than this, and keep their traces. Empty: same as `retention`.',
   }),
   sumsRetention: option({
-    type: OptionalDuration,
+    type: Retention,
     fallback: '',
     placeholder: '<duration>',
     meaning:

@@ -7,7 +7,6 @@ import { METRIC_PREFIX } from '#trace/checkpoints/metricHistory.ts';
 import { READ_MARK_PREFIX } from '#trace/checkpoints/readMarks.ts';
 import { LOG_SPEC_PREFIX, REPLICA_PREFIX } from '#trace/checkpoints/replicaMarks.ts';
 import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
-import { RETENTION_WAIT_PREFIX } from '#trace/checkpoints/retentionWaits.ts';
 import { INVENTORY_PREFIX } from '#trace/checkpoints/savedInventories.ts';
 import { SIGN_IN_CHECKPOINT } from '#trace/checkpoints/signInMark.ts';
 import { ignoreRefusal } from '../../errors.ts';
@@ -30,7 +29,6 @@ const POLLED = [
   METRIC_PREFIX,
   REPLICA_PREFIX,
   RETENTION_MARK,
-  RETENTION_WAIT_PREFIX,
   SIGN_IN_CHECKPOINT,
 ];
 
