@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { ConfigError } from '#app/config/loadOptions.ts';
 import type { ServerSettings, StoreSettings, Options } from '#app/config/options.ts';
 import { readElasticsearch } from '#app/config/readElasticsearch.ts';
-import { doubtfulRetention, durationMs } from '#base/settings/durations.ts';
+import { durationMs } from '#base/settings/durations.ts';
 import { formatAddress, parseAddress } from '#base/settings/elasticsearchAddress.ts';
 import { readText } from '#base/readText.ts';
 import type { AccessOptions } from '#server/access/access.ts';
@@ -53,7 +53,6 @@ export function accessOptions(options: ServerSettings & StoreSettings): AccessOp
     forgetSignIn,
     ...(metricsTokenFile === '' ? {} : { metricsTokenFile }),
     ...(auditTrailRetention === '' ? {} : { trailKeptMs: durationMs(auditTrailRetention) }),
-    isTrailKeptInDoubt: doubtfulRetention(auditTrailRetention) !== null,
   };
 }
 

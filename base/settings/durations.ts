@@ -32,6 +32,3 @@ export function durationMs(text: string): number {
 /** Returns the number in a text such as `6m`, which means minutes but is often meant as months. Null for any other spelling. */
 export const doubtfulMinutes = (text: string): number | null =>
   /^0*[1-9]\d*m$/.test(text) ? Number(text.slice(0, -1)) : null;
-
-/** Like `doubtfulMinutes`, but also returns 0 for a retention such as `0d`. FTL then keeps nothing, while many programs keep everything. */
-export const doubtfulRetention = (text: string): number | null => (/^0+\D/.test(text) ? 0 : doubtfulMinutes(text));

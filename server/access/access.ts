@@ -2,11 +2,10 @@ import { timingSafeEqual } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Request, Response } from 'express';
 import type { Logger } from 'pino';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '#base/timeUnits.ts';
+import { DAY_MS, MINUTE_MS } from '#base/timeUnits.ts';
 import { repeatEvery } from '#base/repeatEvery.ts';
 import { recovering, tryOr } from '#base/tryOr.ts';
 import { olderFormatText } from '#store/olderFormat.ts';
-import { waitText } from '#trace/checkpoints/retentionWaits.ts';
 import { english } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { ApiProblem } from '../http/problems.ts';
@@ -81,8 +80,6 @@ export interface AccessOptions {
   readonly metricsTokenFile?: string;
   /** Milliseconds after which entries of the audit trail are deleted. By default, all entries are kept. */
   readonly trailKeptMs?: number;
-  /** `trailKeptMs` may have been meant as months, so each process warns and waits an hour before it first deletes most entries. */
-  readonly isTrailKeptInDoubt?: boolean;
   /** Milliseconds between checks that the client of an unfinished request is still signed in with the same rights (2,000). */
   readonly streamCheckMs?: number;
   /** Milliseconds to wait for another process that has locked the accounts file (5,000). */
@@ -120,8 +117,6 @@ export class Access {
   readonly trail: AuditTrail;
   readonly others: readonly OtherSignIn[];
   readonly #store: AccountsStore;
-  /** Notices that announce a pending deletion of audit trail entries. */
-  #retentionNotices: readonly SettingNotice[] = [];
   readonly #closing = new AbortController();
   #started: Promise<void> | undefined;
   readonly #options: AccessOptions;
@@ -131,7 +126,6 @@ export class Access {
   readonly #logger: Logger;
   readonly #refusals: RefusalRecorder;
   #upkeep: NodeJS.Timeout | undefined;
-  #hasWaited = false;
   #isRequired: boolean;
   #isReported = false;
   readonly now: () => number;
@@ -197,8 +191,7 @@ export class Access {
   }
 
   get notices(): readonly SettingNotice[] {
-    const local = this.#isLocal ? [{ component: 'configuration', text: TEXTS.notShared() } as const] : [];
-    return [...this.#retentionNotices, ...local];
+    return this.#isLocal ? [{ component: 'configuration', text: TEXTS.notShared() }] : [];
   }
 
   /** Whether this server refuses all signed-in users until an administrator acts, while other servers may serve them. */
@@ -519,32 +512,18 @@ export class Access {
 
   /** Deletes old entries of the audit trail, as configured. */
   async #shortenTrail(): Promise<void> {
-    const { trailKeptMs, isTrailKeptInDoubt = false } = this.#options;
+    const { trailKeptMs } = this.#options;
     if (trailKeptMs === undefined) {
       return;
     }
-    this.#retentionNotices = [];
     try {
       const now = this.now();
-      const mayWait = isTrailKeptInDoubt && !this.#hasWaited;
-      const [expired, total] = mayWait
-        ? await Promise.all([this.trail.count(now - trailKeptMs), this.trail.count()])
-        : [0, 0];
-      if (2 * expired > total) {
-        const minutes = trailKeptMs / MINUTE_MS;
-        const text = waitText({ setting: 'auditTrailRetention', minutes, expired, total, until: now + HOUR_MS });
-        this.#logger.warn(english(text));
-        this.#retentionNotices = [{ component: 'retention', text }];
-        this.#hasWaited = true;
-      } else {
-        await this.trail.shorten(now - trailKeptMs, now, { by: null, via: 'retention', client: null });
-      }
+      await this.trail.shorten(now - trailKeptMs, now, { by: null, via: 'retention', client: null });
     } catch (error) {
       this.#logger.error({ err: error }, 'failed to delete old entries of the audit trail');
     }
     if (!this.#closing.signal.aborted) {
-      const pauseMs = this.#retentionNotices.length > 0 ? HOUR_MS : DAY_MS;
-      this.#upkeep = setTimeout(() => void this.#shortenTrail(), pauseMs).unref();
+      this.#upkeep = setTimeout(() => void this.#shortenTrail(), DAY_MS).unref();
     }
   }
 

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { pino } from 'pino';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { DAY_MS } from '#base/timeUnits.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
-import { english } from '#trace/texts/render.ts';
 import { Access } from './access.ts';
 import { AccountsFile } from './accountsFile.ts';
 import { appendToTrail } from './auditTrail.ts';
@@ -16,28 +16,24 @@ const EVENT = {
   detail: null,
 } as const;
 
-test.each([true, false])(
-  'delays deleting most audit entries by an hour only if the retention 6m may mean months: %s',
-  async (inDoubt) => {
-    const folder = temporaryFolder();
-    const file = new AccountsFile(join(folder.path, 'accounts.db'));
-    file.write((db) => appendToTrail(db, 1000, EVENT));
-    file.close();
-    vi.useFakeTimers();
-    const access = new Access(
-      { file: file.path, trailKeptMs: 360_000, isTrailKeptInDoubt: inDoubt },
-      pino({ level: 'silent' }),
-    );
-    onTestFinished(async () => {
-      await access.close();
-      vi.useRealTimers();
-      folder.remove();
-    });
-    await access.start();
-    const state = async () => [await access.trail.count(2000), ...access.notices.map(({ text }) => english(text))];
-    await vi.advanceTimersByTimeAsync(3_599_000);
-    expect((await state()).join()).toMatch(inDoubt ? /^1,auditTrailRetention is 6m.*1 of 1/ : /^0$/);
-    await vi.advanceTimersByTimeAsync(1000);
-    expect(await state()).toEqual([0]);
-  },
-);
+test('deletes expired entries of the audit trail at the start, and again each day', async () => {
+  const folder = temporaryFolder();
+  const file = new AccountsFile(join(folder.path, 'accounts.db'));
+  vi.useFakeTimers();
+  const now = Date.now();
+  file.write((db) => [1000, now].forEach((time) => appendToTrail(db, time, EVENT)));
+  file.close();
+  const access = new Access({ file: file.path, trailKeptMs: 360_000 }, pino({ level: 'silent' }));
+  onTestFinished(async () => {
+    await access.close();
+    vi.useRealTimers();
+    folder.remove();
+  });
+  await access.start();
+  await vi.advanceTimersByTimeAsync(1000);
+  const times = async () =>
+    (await Array.fromAsync(access.trail.pages({}))).flat().map((line) => Date.parse(JSON.parse(line).at));
+  expect([await access.trail.count(2000), await times()]).toEqual([0, [now, now]]);
+  await vi.advanceTimersByTimeAsync(DAY_MS);
+  expect(await times()).toEqual([now + DAY_MS]);
+});

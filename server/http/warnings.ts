@@ -31,7 +31,7 @@ export class Warnings {
 
 /** A setting that may not do what was intended. Its text can contain names and counts from the whole network. */
 export interface SettingNotice {
-  readonly component: 'retention' | 'configuration';
+  readonly component: 'configuration';
   readonly text: Text;
   /** An additional condition that selects the operators who see the notice. */
   readonly isFor?: ((principal: Principal) => boolean) | undefined;

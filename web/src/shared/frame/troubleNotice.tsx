@@ -12,20 +12,12 @@ const HARMLESS_TO_DATA: ReadonlySet<string> = new Set([
   'evidence-key',
   'new-network',
   'otlp-export',
-  'retention',
   'sign-in',
   'tls',
 ]);
 
 /** These notices do not mean that FTL is faulty. A mask may be correct, and its field just rare. */
-const NOTICES = new Set([
-  'configuration',
-  'contents-mask',
-  'evidence-key',
-  'genesis-block',
-  'new-network',
-  'retention',
-]);
+const NOTICES = new Set(['configuration', 'contents-mask', 'evidence-key', 'genesis-block', 'new-network']);
 
 /** Shown on every page while FTL itself is unhealthy or no longer responds, because the latest data may be missing. */
 export function TroubleNotice() {
