@@ -10,7 +10,7 @@ import type { Warning } from '#server/http/warnings.ts';
 import { StoreError } from '#store/errors.ts';
 import { olderFormatText } from '#store/olderFormat.ts';
 import type { TraceStore } from '#store/traceStore.ts';
-import { collectorPlan } from './collecting/collectorOptions.ts';
+import { collectorPlan, deadLetterPath } from './collecting/collectorOptions.ts';
 import { watchMasks } from './collecting/maskWarnings.ts';
 import { MovableCollector } from './collecting/movableCollector.ts';
 import { openRound } from './collecting/networkRound.ts';
@@ -29,6 +29,7 @@ import {
 } from './store/configuredStore.ts';
 import { CopyWatch } from './store/copyWatch.ts';
 import { derivationSocketOf } from './store/derivationSocket.ts';
+import { startFileRetention } from './store/fileRetention.ts';
 import { IncidentKeeper } from './store/incidentKeeper.ts';
 import { ledgerOptions, ledgerPlace } from './store/ledgerOptions.ts';
 import { keepsLines, linesPath } from './store/rawLogs.ts';
@@ -149,6 +150,8 @@ export async function startNetwork(
   const rules = { ...retention, masks: options.contentsMask };
   const endEarlierUpkeep =
     isFile && !isReadOnly ? startEarlierStoresUpkeep(sqliteFileOf(options)!, rules, logger) : null;
+  const files = { deadLetters: deadLetterPath(options), lines: linesPath(options), keepMs: retention.keepMs };
+  const endFileRetention = isReadOnly ? null : startFileRetention(files, { store, incidents, logger });
   const replicas = watchReplicas(options, roles.serve, store, logger);
   const warnings = () => [
     ...(otlpExport?.warnings() ?? []),
@@ -204,6 +207,7 @@ export async function startNetwork(
     async stopCollecting() {
       closeRound();
       endWatch();
+      endFileRetention?.();
       masks.stop();
       recreation.stop();
       incidents.stop();

@@ -1,4 +1,4 @@
-import { appendFile, rename, rm, stat } from 'node:fs/promises';
+import { open, rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Logger } from 'pino';
 import { makeFolder } from '#base/makeFolder.ts';
@@ -49,7 +49,6 @@ export class DeadLetters {
   readonly #modules: Modules;
   #waiting: string[] = [];
   #waitingLength = 0;
-  #size = -1;
   #writing: Promise<void> | undefined;
   #complained = false;
   #count = 0;
@@ -108,18 +107,17 @@ export class DeadLetters {
     }
     const text = letters.join('');
     try {
-      if (this.#size < 0) {
-        makeFolder(dirname(options.path));
-        this.#size = (await stat(options.path).catch(() => null))?.size ?? 0;
-      }
-      if (this.#size > 0 && this.#size + text.length > options.maxBytes) {
+      makeFolder(dirname(options.path));
+      // The size is read each time, because retention may have shortened the file.
+      const size = (await stat(options.path).catch(() => null))?.size ?? 0;
+      if (size > 0 && size + text.length > options.maxBytes) {
         await this.#rotate(options);
       }
-      await appendFile(options.path, text);
-      this.#size += Buffer.byteLength(text);
+      if (!(await append(options.path, text))) {
+        await append(options.path, text);
+      }
       this.#complained = false;
     } catch (error) {
-      this.#size = -1;
       this.#modules.metrics.deadLetterWriteErrors.inc(letters.length);
       if (!this.#complained) {
         this.#modules.logger.error({ err: error }, 'failed to write dead letters');
@@ -134,6 +132,12 @@ export class DeadLetters {
     for (let index = options.keep - 2; index >= 0; index--) {
       await rename(nameOf(index), nameOf(index + 1)).catch(nullIfMissing);
     }
-    this.#size = 0;
   }
+}
+
+/** Returns false if retention has replaced the file meanwhile, so that the text may be lost. */
+async function append(path: string, text: string): Promise<boolean> {
+  await using file = await open(path, 'a');
+  await file.appendFile(text);
+  return (await file.stat()).nlink > 0;
 }
