@@ -26,10 +26,12 @@ import {
   openConfiguredStore,
   sqliteFileOf,
   storeAccess,
+  storeFolder,
 } from './store/configuredStore.ts';
 import { CopyWatch } from './store/copyWatch.ts';
 import { derivationSocketOf } from './store/derivationSocket.ts';
 import { startFileRetention } from './store/fileRetention.ts';
+import { useFolder } from './store/folderLock.ts';
 import { IncidentKeeper } from './store/incidentKeeper.ts';
 import { ledgerOptions, ledgerPlace } from './store/ledgerOptions.ts';
 import { keepsLines, linesPath } from './store/rawLogs.ts';
@@ -91,6 +93,10 @@ export async function startNetwork(
     throw new StoreError('read_only', `${sqliteFileOf(options)} is read-only, so FTL cannot collect into it.`);
   }
   const retention = retentionOptions(options);
+  const isFile = (sqliteFileOf(options) ?? ':memory:') !== ':memory:';
+  const hasFolder = isFile ? !isReadOnly : isSharedStore(options) && (roles.serve || keepsLines(options));
+  using starting = new DisposableStack();
+  starting.use(hasFolder ? useFolder(storeFolder(options)) : null);
   let collector: MovableCollector | null = null;
   const copy = new CopyWatch();
   const store = await openConfiguredStore(options, {
@@ -111,7 +117,6 @@ export async function startNetwork(
   let written = 0;
   const onWritten = (count: number): void => void (written += count);
   const incidents = new IncidentKeeper(store, logger, isReadOnly ? null : linesPath(options));
-  const isFile = (sqliteFileOf(options) ?? ':memory:') !== ':memory:';
   const { round, close: closeRound } = openRound(options, { collects, serves: roles.serve }, logger);
   let upkeep: StoreUpkeep | null = null;
   let otlpExport: OtlpExport | null = null;
@@ -182,6 +187,7 @@ export async function startNetwork(
       await upkeep?.moveBack();
     },
   };
+  const folderLock = starting.move();
   return {
     store,
     collector,
@@ -225,6 +231,6 @@ export async function startNetwork(
         await otlpExport?.stop();
       }
     },
-    close: () => store.close(),
+    close: () => store.close().finally(() => folderLock.dispose()),
   };
 }

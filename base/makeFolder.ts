@@ -1,4 +1,4 @@
-import { mkdirSync, statSync } from 'node:fs';
+import { chownSync, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { tryOr } from './tryOr.ts';
 
@@ -26,6 +26,14 @@ export function makeFolder(path: string, mode = 0o777): void {
     if (!isFolder(path)) {
       throw error;
     }
+  }
+}
+
+/** A command under `sudo` must not take a file away from the service that owns its folder. */
+export function giveToFolderOwner(path: string): void {
+  const { uid, gid } = statSync(dirname(path));
+  if (process.getuid?.() === 0 && uid !== 0) {
+    chownSync(path, uid, gid);
   }
 }
 

@@ -85,7 +85,7 @@ const ALERT_PUSH: ReadonlySet<OptionKey> = new Set([
   'alertPushKey',
 ]);
 
-const NAME = /^[a-z0-9][a-z0-9-]{0,39}$/;
+export const NETWORK_NAME = /^[a-z0-9][a-z0-9-]{0,39}$/;
 const NAME_RULE = 'Use 1 to 40 lower-case letters, digits and hyphens, and begin with a letter or digit';
 const LONGEST_TITLE = 80;
 
@@ -136,7 +136,7 @@ function splitEntry(text: string): [string, Record<string, unknown>] {
 }
 
 function networkOf(name: string, content: unknown, top: Options, where: string): NamedNetwork {
-  if (!NAME.test(name)) {
+  if (!NETWORK_NAME.test(name)) {
     throw new ConfigError(`${where}: \`${name}\` cannot be the name of a network. ${NAME_RULE}.`);
   }
   if (typeof content !== 'object' || content === null || Array.isArray(content)) {

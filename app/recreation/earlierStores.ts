@@ -26,7 +26,7 @@ export function earlierStorePath(file: string, until: number): string {
 }
 
 /** Returns the end time in the file name of an earlier store, or NaN for any other file. */
-const untilOf = (path: string): number =>
+export const untilOf = (path: string): number =>
   Date.parse(/^.*-until-(\d{8}T\d{6}Z)/.exec(path)?.[1]?.replace(/(....)(..)(..T..)(..)/, '$1-$2-$3:$4:') ?? '');
 
 export function earlierStoresOf(file: string): string[] {

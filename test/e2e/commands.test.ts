@@ -164,25 +164,18 @@ test('inbox, incidents, traces --incident and trace refer to the same incident a
 test('store backup and store copy report what they copied with --json', async () => {
   const [backup, copy] = [join(folder, 'backup.db'), `sqlite:${join(folder, 'copy.db')}`];
   const made = await runFtl(['store', 'backup', '--json', '--store', store, backup]);
-  expect(JSON.parse(made.stdout)).toEqual({ from: expect.any(String), to: backup, bytes: statSync(backup).size });
+  const from = store.slice('sqlite:'.length);
+  expect(JSON.parse(made.stdout)).toEqual({
+    from,
+    to: backup,
+    bytes: statSync(backup).size,
+    files: [from, `${from}.lines`],
+    notes: [],
+  });
   const copied = await runFtl(['store', 'copy', '--json', '--from', `sqlite:${backup}`, '--to', copy]);
   expect(copied).toMatchObject({ status: 0, stderr: '' });
   const { added, records, known, others } = JSON.parse(copied.stdout) as Record<string, number>;
   expect({ records, known, others }).toEqual({ records: added, known: 0, others: 0 });
-});
-
-test('store backup names the accounts and the evidence key that it leaves out', async () => {
-  const data = mkdtempSync(join(folder, 'data-'));
-  const own = ['--store', `sqlite:${join(data, 'ftl.db')}`];
-  await runFtl(['store', 'backup', '--store', store, join(data, 'ftl.db')]);
-  const alone = await runFtl(['store', 'backup', ...own, join(data, 'first.db')]);
-  expect(alone.stderr).toMatch(/^Note: .* no accounts.* `ftl user backup FILE`\.\n$/);
-  for (const name of ['accounts.db', 'evidence-key.pem', 'ftl.db.lines']) {
-    writeFileSync(join(data, name), '');
-  }
-  const { status, stderr } = await runFtl(['store', 'backup', ...own, join(data, 'second.db')]);
-  expect(status).toBe(0);
-  expect(stderr).toMatch(/accounts\.db.*ftl user backup.*\n.*evidence-key\.pem.*\n.*ftl\.db\.lines/);
 });
 
 test('traces --json prints one summary a line, every ordered transaction among them', async () => {

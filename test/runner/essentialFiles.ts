@@ -11,7 +11,7 @@ export const ESSENTIAL: readonly string[] = [
   // These files open the stores that releases wrote.
   'store/lines/lines.test.ts',
   'store/sqlite/migrations/{migrations,releasedStores}.test.ts',
-  'test/e2e/{conversionKill,olderNetwork,olderStore}.test.ts',
+  'test/e2e/{backup,conversionKill,olderNetwork,olderStore}.test.ts',
   'test/elasticsearch/releasedStores.test.ts',
   'test/unit/{maskedUpgrade,sharedNames}.test.ts',
 

@@ -14,33 +14,40 @@ const PAGES = 4096;
 /** Suffixes of the files that SQLite keeps beside an open or crashed database. */
 export const BESIDE = ['-wal', '-shm', '-journal'] as const;
 
-/**
- * Copies a consistent snapshot of a store's file while other processes may write to it. The copy is created atomically.
- * @param onProgress number of copied pages, and total number of pages
- * @throws StoreError `cannot_open`, `disk_full` …
- */
-export async function copyStoreFile(
-  from: string,
-  to: string,
-  onProgress: (done: number, total: number) => void = () => {},
-): Promise<void> {
-  const [source, target] = [resolve(from), resolve(to)];
-  if (!existsSync(source)) {
-    throw new StoreError('cannot_open', `${source} does not exist.`);
-  }
-  for (const path of [target, ...BESIDE.map((end) => target + end)]) {
+/** Receives the number of copied pages, and the total number of pages. */
+export type CopyProgress = (done: number, total: number) => void;
+
+/** @throws StoreError `cannot_open` if a file, or a log that SQLite would apply to it, exists */
+export function requireFreePath(target: string): void {
+  for (const path of ['', ...BESIDE].map((end) => resolve(target) + end)) {
     if (existsSync(path)) {
       throw new StoreError('cannot_open', `${path} already exists. Choose another file, or move it.`);
     }
   }
+}
+
+/** Like `copyDatabase`, but rejects a file that is not a store or has a newer format. The copy of an older store keeps its format. */
+export async function copyStoreFile(from: string, to: string, onProgress?: CopyProgress): Promise<void> {
+  if (!existsSync(from)) {
+    throw new StoreError('cannot_open', `${resolve(from)} does not exist.`);
+  }
+  formatOfStore(from);
+  await copyDatabase(from, to, onProgress);
+}
+
+/**
+ * Copies a consistent snapshot of an SQLite file while other processes may write to it. The copy is created atomically.
+ * @throws StoreError `cannot_open`, `disk_full` …
+ */
+export async function copyDatabase(from: string, to: string, onProgress: CopyProgress = () => {}): Promise<void> {
+  const [source, target] = [resolve(from), resolve(to)];
+  requireFreePath(target);
   const unfinished = `${target}.unfinished`;
   const removeUnfinished = () => ['', ...BESIDE].forEach((end) => rmSync(unfinished + end, { force: true }));
   removeUnfinished();
   let db: DatabaseSync | undefined;
   try {
     makeFolder(dirname(target));
-    // Rejects a file that is not a store or has a newer format. The copy of an older store keeps its format.
-    formatOfStore(source);
     db = new DatabaseSync(readableLocation(source), { readOnly: true, timeout: BUSY_TIMEOUT_MS });
     // The transaction provides a snapshot. Without it, each write of another process would restart the copy.
     db.exec('BEGIN');
