@@ -37,5 +37,5 @@ These counts are not links, because no search lists exactly the same transaction
 - Findings by severity, of unknown creators, or that an incident explains.
 - Findings that are not acknowledged, if there are 100,000 or more, or if more than about 30 were acknowledged one by one.
 - Activity of more than 20,000 transactions, of which only the newest are counted.
-- Transactions that retention has deleted. With \`--sums-retention\` they are counted, but no longer listed.
+- Transactions that retention has deleted. In SQLite they are counted, but no longer listed.
 `;

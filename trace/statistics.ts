@@ -168,7 +168,7 @@ export const Statistics = z.object({
   expired: z
     .object({ transactions: z.int(), from: z.string(), to: z.string() })
     .describe(
-      'Deleted transactions that `sumsRetention` still counts, each at the start of its hour. Durations, `edges`, nodes and stages do not include them',
+      'Transactions that retention has deleted and that are still counted, each at the start of its hour. Durations, `edges`, nodes and stages do not include them',
     )
     .optional(),
   /** Contains the parts that the query names, and is absent if it names none. Most transactions first. */

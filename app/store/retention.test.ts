@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { exampleContents, storedContents } from '#store/conformance/contentsSuite.ts';
 import { exampleRecords } from '#store/conformance/exampleRecords.ts';
 import { openStore } from '#store/openStore.ts';
-import { startRetention } from './retention.ts';
+import { dropExpired, startRetention } from './retention.ts';
 import { retentionOptions } from './retentionOptions.ts';
 
 it('deletes records that are older than the retention time, even if they arrive later', async () => {
@@ -36,15 +36,30 @@ const optionsWith = (given: Partial<Options>) =>
     ...given,
   } as Options);
 
-it('keeps deleted transactions in the statistics when sumsRetention is set', async () => {
+it.each(['', '36500d'])(
+  'keeps deleted transactions in the statistics with the sumsRetention %j',
+  async (sumsRetention) => {
+    const store = await openStore('sqlite::memory:');
+    await store.append(exampleRecords());
+    await store.refresh();
+    const { states } = await store.statistics({});
+    onTestFinished(startRetention(optionsWith({ sumsRetention }), { store, logger: pino({ level: 'silent' }) }));
+    await expect.poll(async () => (await store.traces({})).items.length).toBe(0);
+    expect((await store.statistics({})).states).toEqual(states);
+    await store.close();
+  },
+);
+
+it('deletes the counts with the records if sumsRetention is no longer than the retention', async () => {
   const store = await openStore('sqlite::memory:');
+  onTestFinished(() => store.close());
   await store.append(exampleRecords());
   await store.refresh();
-  const { states } = await store.statistics({});
-  onTestFinished(startRetention(optionsWith({}), { store, logger: pino({ level: 'silent' }) }));
-  await expect.poll(async () => (await store.traces({})).items.length).toBe(0);
-  expect((await store.statistics({})).states).toEqual(states);
-  await store.close();
+  const logger = pino({ level: 'silent' });
+  await dropExpired(optionsWith({ sumsRetention: '' }), { store, logger });
+  expect((await store.statistics({})).expired?.transactions).toBeGreaterThan(0);
+  await dropExpired(optionsWith({ sumsRetention: '1h' }), { store, logger });
+  expect((await store.statistics({})).states).toEqual({});
 });
 
 it('refuses sumsRetention with Elasticsearch, or if it is shorter than the retention of records', () => {

@@ -19,5 +19,7 @@ export function retentionOptions(options: Options): RetentionOptions {
       `--sums-retention ${options.sumsRetention} is shorter than --retention ${options.retention}. Raise it, or remove it.`,
     );
   }
-  return { keepMs, keepSumsMs, keepContentsMs: msOf(options.contentsRetention) };
+  // Counts cannot be derived again and name no client, so they stay unless the operator limits them.
+  const usualSumsMs = keepMs === null || sqliteFileOf(options) === null ? null : Infinity;
+  return { keepMs, keepSumsMs: keepSumsMs ?? usualSumsMs, keepContentsMs: msOf(options.contentsRetention) };
 }

@@ -4,6 +4,7 @@ import { channelNotices } from '../names/knownNames.ts';
 import { jsonOperation } from '../http/operation.ts';
 import { latencyTable } from './latencyTable.ts';
 import { Statistics, StatisticsQuery } from './schemas.ts';
+import { uncountedBefore } from './uncountedBefore.ts';
 
 export const getStatistics = jsonOperation({
   id: 'getStatistics',
@@ -30,6 +31,7 @@ export const getStatistics = jsonOperation({
       breakdown: { ...statistics.breakdown, stage: await latencyTable(store, selection) },
     };
     const notices = await channelNotices(store, query, Object.keys(statistics.outcomes).length === 0);
-    return { body: { ...statistics, ...withTable, ...notices } };
+    const uncounted = given({ uncountedBefore: await uncountedBefore(store, selection.from, statistics) });
+    return { body: { ...statistics, ...withTable, ...uncounted, ...notices } };
   },
 });

@@ -46,5 +46,11 @@ export type LatencyTable = z.infer<typeof LatencyTable>;
 
 export const Statistics = StoreStatistics.extend({
   breakdown: BreakdownFigures.extend({ stage: LatencyTable.optional() }).optional(),
+  uncountedBefore: z
+    .string()
+    .describe(
+      'Retention has deleted transactions before this time without their counts. Their number is unknown, not zero',
+    )
+    .optional(),
   ...NAME_NOTICES,
 });

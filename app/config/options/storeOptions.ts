@@ -55,6 +55,6 @@ export const STORE_OPTIONS = {
     fallback: '',
     placeholder: '<duration>',
     meaning:
-      'How long to keep hourly counts of the transactions that `retention` deletes (SQLite only). Empty: keep no counts.',
+      'How long to keep hourly counts of the transactions that `retention` deletes (SQLite only). Empty: keep all.',
   }),
 } as const;

@@ -314,7 +314,7 @@ function NetworkView({ channel, range, until, ended, now }: ViewProps) {
           )}
         </section>
       )}
-      <ExpiredNote expired={shown.data?.statistics.expired} />
+      <ExpiredNote statistics={shown.data?.statistics} />
       <SampleNote of={statistics?.edges ?? []} />
     </div>
   );

@@ -64,8 +64,20 @@ export function Figures({ status, now, isWall }: Props) {
     );
   }
   const observed = observedTime(recorded.data, status, now, [figures.statistics, before.data?.statistics]);
-  const shown = { current: figures, before: before.data, against, observed };
+  // A range that retention has emptied, wholly or in part, is no basis for a comparison.
+  const comparable = before.data?.statistics.uncountedBefore === undefined ? before.data : undefined;
+  const shown = { current: figures, before: comparable, against, observed };
+  const { uncountedBefore } = figures.statistics;
   const isEmpty = Object.keys(figures.statistics.states).length === 0;
+  if (isEmpty && Date.parse(uncountedBefore ?? '') >= range.to) {
+    return (
+      <>
+        {conflicts}
+        <ExpiredNote statistics={figures.statistics} />
+        {attention}
+      </>
+    );
+  }
   return (
     <>
       {conflicts}
@@ -80,10 +92,10 @@ export function Figures({ status, now, isWall }: Props) {
         </div>
       )}
       {error !== null && !isWall && <InlineError error={error} onRetry={retry} rest={text('failedToLoad')} />}
-      {(isEmpty || (range.kind === 'recording' && status.about === 'now')) && (
+      {((isEmpty && uncountedBefore === undefined) || (range.kind === 'recording' && status.about === 'now')) && (
         <RangeNote range={range} recorded={recorded.data} />
       )}
-      <ExpiredNote expired={figures.statistics.expired} />
+      <ExpiredNote statistics={figures.statistics} />
       <div className="tiles">
         <FigureTiles {...shown} hasIncident={status.state === 'incident'} />
       </div>
