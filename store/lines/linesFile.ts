@@ -43,7 +43,12 @@ export function withLinesFile<T>(path: string, mode: 'read' | 'write', work: (db
   }
   const db = mode === 'write' ? openLinesFile(path) : new Database(path, { ...CONNECTION, readOnly: true });
   try {
-    return formatOf(db, LINES_FORMAT) > 0 ? db[mode](() => work(db)) : null;
+    const result = formatOf(db, LINES_FORMAT) > 0 ? db[mode](() => work(db)) : null;
+    if (mode === 'write') {
+      // Deleted lines would stay in the file and its log for as long as a collector has it open.
+      db.emptyLog();
+    }
+    return result;
   } catch (error) {
     throw asStoreError(error, path);
   } finally {

@@ -69,10 +69,9 @@ export async function copyDatabase(from: string, to: string, onProgress: CopyPro
   }
 }
 
-/** Clears the unallocated part of the copy's pages of contents, their index and sums. */
+/** Clears the unallocated part of the copy's pages, which can have remnants of deleted or masked rows. */
 function clearUnusedSpace(snapshot: DatabaseSync, copy: string): void {
-  const pages = snapshot.prepare(`SELECT pgoffset, pgsize FROM dbstat
-    WHERE name IN ('contents', 'contents_page', 'contents_page_term', 'behaviour_sum') AND pagetype <> 'overflow'`);
+  const pages = snapshot.prepare("SELECT pgoffset, pgsize FROM dbstat WHERE pageno > 1 AND pagetype <> 'overflow'");
   const header = Buffer.alloc(8);
   const file = openSync(copy, 'r+');
   try {

@@ -39,7 +39,6 @@ export class Retention {
   #phase: 'contents' | 'blocks' | 'transactions' | 'spans' | 'rest' | 'edges' | 'space' | 'done' = 'contents';
   #afterContents: 'blocks' | 'space' = 'blocks';
   #after = FIRST;
-  #hasDroppedContents = false;
   /** Prefixes whose rows were examined and partly kept. */
   readonly #examined = new Set<string>();
   /** Keys of duplicate transactions that are in the refresh queue only because one of their blocks was deleted. */
@@ -77,7 +76,8 @@ export class Retention {
       db.exec(`PRAGMA incremental_vacuum(${PAGES})`);
       if (db.number('PRAGMA freelist_count') === 0) {
         this.#phase = 'done';
-        if (this.#hasDroppedContents) {
+        // Until a checkpoint, the file has the deleted records, and the log has earlier versions of its pages.
+        if (this.records > 0) {
           db.emptyLog();
         }
       }
@@ -121,7 +121,6 @@ export class Retention {
     this.#parts.counts.touch(listedKeys(this.#parts, transactions));
     const dropped = transactions.length;
     this.records += dropped;
-    this.#hasDroppedContents ||= dropped > 0;
     if (dropped === 0) {
       this.#next(this.#afterContents);
     }
