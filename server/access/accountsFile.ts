@@ -1,5 +1,6 @@
-import { chownSync, closeSync, existsSync, mkdirSync, openSync, rmSync, type Stats, statSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, rmSync, type Stats, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { giveToFolderOwner } from '#base/makeFolder.ts';
 import { catching } from '#base/tryOr.ts';
 import { asStoreError, Database, noRoomError } from '#store/sqlite/database/database.ts';
 import { type FileFormat, formatOf, isCurrent, migrate, openConvertedCopy } from '#store/sqlite/database/fileFormat.ts';
@@ -279,11 +280,7 @@ function createPrivately(path: string): void {
     if (!existsSync(path)) {
       mkdirSync(dirname(path), { recursive: true });
       closeSync(openSync(path, 'a', 0o600));
-      const { uid, gid } = statSync(dirname(path));
-      // `sudo ftl user add` must not take ownership of the file away from the service that owns the folder.
-      if (process.getuid?.() === 0 && uid !== 0) {
-        chownSync(path, uid, gid);
-      }
+      giveToFolderOwner(path);
     }
   } catch (cause) {
     throw noRoomError(cause, path) ?? new StoreError('cannot_open', `${path} cannot be created.`, { cause });
