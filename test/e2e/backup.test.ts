@@ -59,7 +59,9 @@ async function withAccountsOf<T>(path: string, use: (rules: ReturnType<typeof ru
 
 async function recordsIn(path: string): Promise<number> {
   const store = await openStore(`sqlite:${path}`, { readOnly: true, mustExist: true });
-  return (await store.info().finally(() => store.close())).records;
+  const { records } = await store.info();
+  await store.close();
+  return records;
 }
 
 const chunksIn = (path: string) => withLinesFile(path, 'read', (db) => db.all('SELECT * FROM chunk'));
@@ -104,7 +106,8 @@ test('saves the whole folder in one private file while FTL runs, and that file i
 
 test('refuses to restore while FTL runs, and to start during a restore', async () => {
   expect(whileRunning).toMatchObject({ status: 1, stderr: expect.stringContaining('FTL is running on ftl-data.') });
-  using _restoring = reserveFolder(original.at(''));
+  const restoring = reserveFolder(original.at(''));
+  onTestFinished(() => restoring[Symbol.dispose]());
   const ftl = spawnServing(['serve'], { cwd: original.cwd });
   onTestFinished(async () => void (await ftl.end()));
   await expect(ftl.url).rejects.toThrow('A backup is being restored');

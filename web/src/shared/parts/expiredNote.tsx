@@ -18,7 +18,8 @@ interface Props {
 }
 
 /** Says what the figures lack for periods in which retention has deleted transactions. */
-export function ExpiredNote({ statistics: { expired, uncountedBefore } = {} }: Props) {
+export function ExpiredNote({ statistics }: Props) {
+  const { expired, uncountedBefore } = statistics ?? {};
   const text = expiredTexts.useText();
   return expired === undefined && uncountedBefore === undefined ? null : (
     <p className="history-notice" role="note">
