@@ -1,5 +1,8 @@
 import { z } from 'zod';
 import type { Decided, JournalEntry } from '#store/journal.ts';
+import { seesAllOf } from '#trace/rules/rule.ts';
+import type { Visibility } from '#trace/visibility.ts';
+import { limitsOf } from './authorLimits.ts';
 import type { Projection } from './journal.ts';
 import { type FindingSubject, subjectOfText } from './subjects.ts';
 
@@ -15,7 +18,10 @@ const Content = z.object({
 });
 export type AcknowledgementContent = z.infer<typeof Content>;
 
-export interface AcknowledgementEntry extends AcknowledgementContent, Decided {}
+export interface AcknowledgementEntry extends AcknowledgementContent, Decided {
+  /** What its author could see. */
+  readonly limits: Visibility;
+}
 
 export interface Acknowledged {
   readonly subject: FindingSubject;
@@ -28,21 +34,25 @@ export interface Acknowledged {
 /** The acknowledgements, keyed by the text form of their subject in the journal. */
 export const ACKNOWLEDGEMENTS: Projection<Map<string, Acknowledged>> = {
   followsMerges: true,
+  isPerViewer: true,
   begin: () => new Map(),
-  apply(all, { kind, subject: text, content, at, by, verified }: JournalEntry) {
+  apply(all, stored: JournalEntry) {
+    const { kind, subject: text, content, at, by, verified } = stored;
     const subject = kind === ACKNOWLEDGEMENT ? subjectOfText(text) : null;
     const { data } = Content.safeParse(content);
     if (subject === null || data === undefined || subject.type === 'transaction' || subject.type === 'identity') {
       return;
     }
-    const entry = { ...data, at, by, verified };
+    const entry = { ...data, at, by, verified, limits: limitsOf(stored) };
     const known = all.get(text) ?? { subject, valid: [], history: [] };
     all.set(text, known);
     known.history.push(entry);
     if (data.acknowledged) {
       known.valid.push(entry);
     } else {
-      known.valid.pop();
+      // The author withdraws what it was shown, and not a later acknowledgement of an account that sees less.
+      const withdrawn = known.valid.findLastIndex(({ limits }) => seesAllOf(limits, entry.limits));
+      known.valid.splice(withdrawn, withdrawn === -1 ? 0 : 1);
     }
   },
 };

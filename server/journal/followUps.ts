@@ -20,6 +20,7 @@ export interface FollowedUp {
 /** The follow-ups, keyed by the text form of their subject in the journal. */
 export const FOLLOW_UPS: Projection<Map<string, FollowedUp>> = {
   followsMerges: true,
+  isPerViewer: true,
   begin: () => new Map(),
   apply(all, { kind, subject: text, content, at, by, verified }: JournalEntry) {
     const subject = kind === FOLLOW_UP ? subjectOfText(text) : null;

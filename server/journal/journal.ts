@@ -1,17 +1,21 @@
 import { isDeepStrictEqual } from 'node:util';
 import { backoffDelay } from '#base/backoff.ts';
 import { sleep } from '#base/clock.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { currentId } from '#diagnosis/incidents/incidentById.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { Decided, JournalEntry } from '#store/journal.ts';
 import { JournalEntries } from '#store/journalEntries.ts';
 import { StoreError, storeTroubleText } from '#store/errors.ts';
 import type { UserStore } from '#store/traceStore.ts';
+import { EVERYTHING, seesAllOf } from '#trace/rules/rule.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import type { Visibility } from '#trace/visibility.ts';
 import type { RequestContext } from '../http/operation.ts';
 import type { Principal } from '../http/principal.ts';
 import { ApiProblem, invalidInput } from '../http/problems.ts';
+import { AUTHORS_NOTED, limitsOf, withNotedLimits } from './authorLimits.ts';
 import { type Subject, subjectOfText, textOfSubject } from './subjects.ts';
 
 const TEXTS = defineTexts('journal', {
@@ -21,6 +25,9 @@ const TEXTS = defineTexts('journal', {
 
 const BACKOFF = { firstMs: 4, maxMs: 1000, jitter: 1 };
 
+/** The author of the entries that a server writes by itself. */
+export const SERVER: Principal = { name: 'FTL', isAnonymous: true };
+
 /** State derived from the journal's entries. Use one constant object per projection, because the object is the state's cache key. */
 export interface Projection<S> {
   /** Returns the state before the first entry. */
@@ -29,6 +36,8 @@ export interface Projection<S> {
   readonly apply: (state: S, entry: JournalEntry) => void;
   /** The projection gets the entries about a merged incident as entries about its successor. */
   readonly followsMerges?: true;
+  /** The projection gets only the entries whose author saw at least as much as the viewer. */
+  readonly isPerViewer?: true;
 }
 
 export interface Decision {
@@ -43,7 +52,6 @@ export interface Decision {
 type Saved<D> = D extends null ? null : D & { readonly saved: Decided };
 
 interface Folded {
-  readonly projection: Projection<unknown>;
   state: unknown;
   /** Number of entries that the state includes. */
   count: number;
@@ -53,7 +61,7 @@ interface Folded {
 
 /** Maps the subject of a merged incident to the subject of its successor. */
 type Successors = ReadonlyMap<string, string>;
-type JournalSource = UserStore | Pick<UserStore, 'journal' | 'addToJournal'>;
+type JournalSource = UserStore | Pick<UserStore, 'journal' | 'addToJournal' | 'visibility'>;
 
 /**
  * The decisions that the store's journal contains. Each read first fetches the entries that were added in the meantime, also by other
@@ -63,24 +71,35 @@ export class Journal {
   readonly #store: JournalSource;
   readonly #source: JournalEntries;
   #entries: readonly JournalEntry[] = [];
-  readonly #folded = new Map<Projection<unknown>, Folded>();
+  /** The entries of the kind `AUTHORS_NOTED` among the first `#scanned` entries. */
+  #authorNotes: readonly JournalEntry[] = [];
+  #scanned = 0;
+  /** By projection, and then by the viewer's limits. */
+  readonly #folded = new Map<Projection<unknown>, Map<string, Folded>>();
 
   constructor(store: JournalSource) {
     this.#store = store;
     this.#source = new JournalEntries(store);
   }
 
-  /** Returns the current state of a projection. Callers must not change it. */
-  async state<S>(projection: Projection<S>): Promise<S> {
+  /**
+   * Returns the current state of a projection. Callers must not change it.
+   * @param viewer by default, the visibility of the store
+   */
+  async state<S>(projection: Projection<S>, viewer = this.#store.visibility ?? EVERYTHING): Promise<S> {
     const entries = await this.#source.read();
     if (entries !== this.#entries) {
-      this.#entries = entries;
+      [this.#entries, this.#authorNotes, this.#scanned] = [entries, [], 0];
       this.#folded.clear();
     }
     const successors = projection.followsMerges ? await this.#successors() : new Map<string, string>();
-    const folded = this.#foldedOf(projection as Projection<unknown>, successors);
-    for (const entry of this.#entries.slice(folded.count)) {
-      projection.apply(folded.state as S, { ...entry, subject: successors.get(entry.subject) ?? entry.subject });
+    this.#findAuthorNotes();
+    const folded = this.#foldedOf(projection as Projection<unknown>, viewer, successors);
+    for (const stored of this.#entries.slice(folded.count)) {
+      const entry = withNotedLimits(stored, this.#authorNotes);
+      if (projection.isPerViewer !== true || seesAllOf(limitsOf(entry), viewer)) {
+        projection.apply(folded.state as S, { ...entry, subject: successors.get(entry.subject) ?? entry.subject });
+      }
       folded.count++;
     }
     return folded.state as S;
@@ -128,9 +147,11 @@ export class Journal {
       const message = TEXTS.nameDecider();
       throw invalidInput([{ path: 'by', ...messageOf(message) }], 'body');
     }
+    const { organizations, channels } = principal.visibility ?? EVERYTHING;
+    const entry = { kind, subject, content: { ...content, limits: { organizations, channels } } };
     try {
       const saved = { at: new Date().toISOString(), by: name, verified };
-      return (await this.#store.addToJournal({ ...saved, kind, subject, content }, after)) && saved;
+      return (await this.#store.addToJournal({ ...saved, ...entry }, after)) && saved;
     } catch (cause) {
       const trouble = storeTroubleText(cause);
       throw cause instanceof StoreError
@@ -164,11 +185,23 @@ export class Journal {
     return successors;
   }
 
-  #foldedOf(projection: Projection<unknown>, successors: Successors): Folded {
-    let folded = this.#folded.get(projection);
+  /** A new note changes earlier entries, so all states are derived again. */
+  #findAuthorNotes(): void {
+    const added = this.#entries.slice(this.#scanned).filter(({ kind }) => kind === AUTHORS_NOTED);
+    this.#scanned = this.#entries.length;
+    if (added.length > 0) {
+      this.#authorNotes = [...this.#authorNotes, ...added];
+      this.#folded.clear();
+    }
+  }
+
+  #foldedOf(projection: Projection<unknown>, viewer: Visibility, successors: Successors): Folded {
+    const byViewer = getOrMake(this.#folded, projection, () => new Map<string, Folded>());
+    const key = JSON.stringify([viewer.organizations, viewer.channels]);
+    let folded = byViewer.get(key);
     if (folded === undefined || !isDeepStrictEqual(folded.successors, successors)) {
-      folded = { projection, state: projection.begin(), count: 0, successors };
-      this.#folded.set(projection, folded);
+      folded = { state: projection.begin(), count: 0, successors };
+      byViewer.set(key, folded);
     }
     return folded;
   }

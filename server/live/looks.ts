@@ -40,7 +40,7 @@ export function looksAt(modules: Looked): Readonly<Record<Notice, Look>> {
       return JSON.stringify([known, states, [...nodes], [...minuteAgo], [...changes]], withoutTimes);
     },
     async alerts() {
-      const ofRules = await modules.rules.alerts({ contents: true });
+      const ofRules = await modules.rules.alerts();
       const { alerts, trouble } = await activeAlerts(modules);
       return JSON.stringify([alerts.map(describeAlert), trouble, ofRules, monitoring.push?.states()]);
     },

@@ -54,6 +54,7 @@ export interface ChangeContent extends Record<string, unknown> {
 
 /** The register is derived from the journal, so it also shows who changed it, when and why. */
 export const REGISTER: Projection<Register> = {
+  isPerViewer: true,
   begin: () => ({ registered: new Map(), removed: new Map(), changes: [] }),
   apply({ registered, removed, changes }, entry: JournalEntry) {
     if (entry.kind !== ADDED && entry.kind !== REMOVED) {

@@ -1,16 +1,17 @@
 import pLimit from 'p-limit';
 import type { Logger } from 'pino';
 import { BACKGROUND_CLOCK, sleep } from '#base/clock.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { orTimeout } from '#base/race.ts';
 import { approximateTime } from '#base/timestamps.ts';
 import type { TraceStore, UserStore } from '#store/traceStore.ts';
-import { EVERYTHING, maySeeRule, type Rule, type RuleViewer } from '#trace/rules/rule.ts';
+import { EVERYTHING, maySeeRule, type Rule, type RuleViewer, seesTheSame } from '#trace/rules/rule.ts';
 import { type RuleFinding, ruleIdOf } from '#trace/rules/ruleFindings.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { isBound, type Visibility } from '#trace/visibility.ts';
 import { BackfillFilter } from '#trace/history/backfillFilter.ts';
 import type { ContentsAccess } from '../contents/contentsAccess.ts';
-import { ACKNOWLEDGEMENTS } from '../journal/acknowledgements.ts';
+import { type Acknowledged, ACKNOWLEDGEMENTS } from '../journal/acknowledgements.ts';
 import { maySeeEntry } from '../journal/entryIds.ts';
 import type { Journal } from '../journal/journal.ts';
 import { type Subject, textOfSubject } from '../journal/subjects.ts';
@@ -40,7 +41,7 @@ export interface RuleState {
   readonly hasFailed: boolean;
   /** Why its question cannot be answered. */
   readonly refusal?: string | Text | undefined;
-  /** The findings that nobody has acknowledged, the latest first. */
+  /** The findings that nobody has acknowledged for the viewer, the latest first. */
   readonly open: readonly RuleFinding[];
 }
 
@@ -58,6 +59,13 @@ interface Modules {
   readonly logger: Logger;
   readonly now?: () => number;
 }
+
+/**
+ * Whether a rule reports to a viewer's inbox, alerts, reports and "Worth a look". Accounts that see more find the rule of a limited account
+ * only in the list of rules, because its author could change their other lists by editing or removing it.
+ */
+export const isReportedTo = (viewer: RuleViewer, rule: Rule): boolean =>
+  maySeeRule(viewer, rule) && seesTheSame(viewer.visibility ?? EVERYTHING, rule.scope);
 
 export interface RulesContext {
   readonly rules: OwnRules;
@@ -106,7 +114,9 @@ export class OwnRules {
       const answered = Promise.all(running).then(() => this.#update());
       await (this.#modules.isCommand ? answered : orTimeout(answered, PATIENCE_MS, () => {}, BACKGROUND_CLOCK));
     }
-    return this.#states.filter(({ rule }) => maySeeRule(viewer, rule));
+    const shown = this.#states.filter(({ rule }) => maySeeRule(viewer, rule));
+    const isCounted = shown.every(({ rule }) => isReportedTo(viewer, rule));
+    return isCounted ? shown : this.#withOpen(shown, () => viewer.visibility ?? EVERYTHING);
   }
 
   /** Gives a rule that was just saved the first answer to its question. */
@@ -132,10 +142,10 @@ export class OwnRules {
     return (id) => maySeeRule(viewer, ruleOf(id) ?? { scope: EVERYTHING, usesContents: true });
   }
 
-  /** Never rejects. */
-  async alerts(viewer: RuleViewer): Promise<RuleAlert[]> {
+  /** Never rejects. @param viewer without one, the alerts of all rules */
+  async alerts(viewer?: RuleViewer): Promise<RuleAlert[]> {
     await orTimeout(this.#freshen(), PATIENCE_MS, () => {}, BACKGROUND_CLOCK);
-    return this.#alertsOf((rule) => maySeeRule(viewer, rule));
+    return this.#alertsOf((rule) => viewer === undefined || isReportedTo(viewer, rule));
   }
 
   /** Returns the current alerts without waiting, so that a slow rule delays no other alert. Rules of limited users send no alerts. */
@@ -151,6 +161,25 @@ export class OwnRules {
   /** Makes the next request read the rules and decisions again. */
   invalidate(): void {
     this.#updatedAt = -Infinity;
+  }
+
+  /** @param viewerOf returns the visibility whose acknowledgements count for a rule */
+  async #withOpen(
+    states: readonly Omit<RuleState, 'open'>[],
+    viewerOf: (rule: Rule) => Visibility,
+  ): Promise<RuleState[]> {
+    // Rules with the same viewer share one read of the journal.
+    const reads = new Map<string, Promise<ReadonlyMap<string, Acknowledged>>>();
+    return Promise.all(
+      states.map(async (state) => {
+        const viewer = viewerOf(state.rule);
+        const read = () => this.journal.state(ACKNOWLEDGEMENTS, viewer);
+        const acknowledged = await getOrMake(reads, JSON.stringify(viewer), read);
+        const isOpen = ({ id }: RuleFinding) =>
+          !acknowledged.get(textOfSubject({ type: 'rule_finding', id }))?.valid.length;
+        return { ...state, open: state.result?.findings.filter(isOpen) ?? [] };
+      }),
+    );
   }
 
   #alertsOf(isWanted: (rule: Rule) => boolean): RuleAlert[] {
@@ -191,10 +220,7 @@ export class OwnRules {
     for (const rule of rules) {
       searched.push(hasQuestion(rule) ? this.#ask(rule, isWhole || from !== Infinity) : await this.#search(rule, from));
     }
-    const acknowledged = rules.length === 0 ? null : await this.journal.state(ACKNOWLEDGEMENTS);
-    const isOpen = ({ id }: RuleFinding) =>
-      !acknowledged?.get(textOfSubject({ type: 'rule_finding', id }))?.valid.length;
-    this.#states = searched.map((one) => Object.assign({ open: one.result?.findings.filter(isOpen) ?? [] }, one));
+    this.#states = await this.#withOpen(searched, ({ scope }) => scope);
     for (const id of this.#watches.keys()) {
       if (!rules.some((rule) => rule.id === id)) {
         this.#watches.delete(id);

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { z } from 'zod';
 import { withLowPriority } from '#base/priority.ts';
 import type { UserStore } from '#store/traceStore.ts';
-import { EVERYTHING, type Rule } from '#trace/rules/rule.ts';
+import { EVERYTHING, type Rule, seesTheSame } from '#trace/rules/rule.ts';
 import { verbatim } from '#trace/texts/phrases.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
@@ -21,7 +21,7 @@ import { QUESTION_BODY_BYTES } from '../questions/questionParameter.ts';
 import { CHANGE_PROBLEMS } from '../register/routes.ts';
 import { fieldNotices } from '../traces/columns.ts';
 import { contentsObstacles } from '../traces/contentsNotices.ts';
-import type { RulesContext } from './ownRules.ts';
+import { isReportedTo, type RulesContext } from './ownRules.ts';
 import { punctuationNotices } from './punctuationNotices.ts';
 import { readRows } from './questions/readRows.ts';
 import type { OwnRule, OwnRuleDefinition } from './ruleDefinition.ts';
@@ -54,7 +54,7 @@ const TEXTS = defineTexts('ruleRoutes', {
   ],
 });
 
-/** The maximum number of rules that one user sees. */
+/** The maximum number of rules with one scope that a user sees. */
 const MAX_RULES = 50;
 
 /** The parts of a rule that decide its findings. */
@@ -86,7 +86,7 @@ export const listRules = jsonOperation({
   tag: 'decisions',
   summary: 'Custom rules with their findings',
   description:
-    'A user sees a rule only if they may see everything that its author could see, including contents if the rule searches them. `notices` say why a rule cannot match.',
+    'A user sees a rule only if they may see everything that its author could see, including contents if the rule searches them. The rule of a limited account reports to the inbox and the alerts only of accounts with the same limits. `notices` say why a rule cannot match.',
   query: RuleListQuery,
   answer: {
     name: 'RuleList',
@@ -95,7 +95,7 @@ export const listRules = jsonOperation({
     example: { decider: { mayDecide: true, name: null }, items: [{ ...RULE, outcome: OUTCOME, hasFailed: false }] },
   },
   async handle({ principal, query }, { rules, contents }: Context) {
-    const states = await shownRuleStates({ rules, contents }, principal);
+    const states = await shownRuleStates({ rules, contents }, principal, () => true);
     const isSelected = selectedBy(query);
     const items = [];
     for (const { rule, result, open, hasFailed, refusal } of states) {
@@ -121,9 +121,16 @@ export const listRules = jsonOperation({
 
 export type RuleListContext = RulesContext & ContentsContext;
 
-/** The audit trail records the request if one of the rules looks into contents. */
-export async function shownRuleStates({ rules, contents }: RuleListContext, principal: Principal) {
-  const states = await rules.states(principal);
+/**
+ * The audit trail records the request if one of the rules looks into contents.
+ * @param isWanted by default, selects the rules that report to the user
+ */
+export async function shownRuleStates(
+  { rules, contents }: RuleListContext,
+  principal: Principal,
+  isWanted = (rule: Rule) => isReportedTo(principal, rule),
+) {
+  const states = (await rules.states(principal)).filter(({ rule }) => isWanted(rule));
   if (states.some(({ rule }) => rule.usesContents)) {
     contents.noteShown();
   }
@@ -201,7 +208,9 @@ export const addRule = jsonOperation({
     const { rule, saved } = await rules.journal.add(principal, async () => {
       const all = await rules.rules(principal);
       const edited = replaces === undefined ? null : requireSaved(all, replaces, seen);
-      const others = all.filter((one) => one !== edited);
+      // The rules of a limited account take neither names nor places from accounts that see more.
+      const scope = edited?.scope ?? principal.visibility ?? EVERYTHING;
+      const others = all.filter((one) => one !== edited && seesTheSame(one.scope, scope));
       if (others.length >= MAX_RULES || others.some(({ name }) => name === definition.name)) {
         const message = others.length >= MAX_RULES ? TEXTS.tooMany({ count: others.length }) : TEXTS.sameName();
         throw invalidInput([{ path: 'name', ...messageOf(message) }], 'body');

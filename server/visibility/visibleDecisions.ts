@@ -13,6 +13,7 @@ import type { VisibleDecisions } from '#store/visible/visibleStore.ts';
 import type { Visibility } from '#trace/visibility.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { ACKNOWLEDGEMENT } from '../journal/acknowledgements.ts';
+import { AUTHORS_NOTED } from '../journal/authorLimits.ts';
 import { maySeeEntry } from '../journal/entryIds.ts';
 import { FOLLOW_UP } from '../journal/followUps.ts';
 import { Journal } from '../journal/journal.ts';
@@ -52,7 +53,8 @@ export function visibleDecisions(visibility: Visibility): VisibleDecisions {
         return seen.itemsOf(content as ChangeContent);
       }
       if (subject === null) {
-        return null;
+        // No answer shows this note. The journal needs it to tell which decisions apply.
+        return kind === AUTHORS_NOTED ? content : null;
       }
       if (subject.type === 'finding_kind') {
         return kind === ACKNOWLEDGEMENT ? seen.acknowledgementOf(subject.code, content) : null;
@@ -214,14 +216,15 @@ class SeenSubjects {
   }
 
   async #readFindings(): Promise<ReadonlySet<string>> {
-    // Only the register's entries are passed on, because findings depend on no other journal entries.
+    // Only the register's entries are filtered, because findings depend on no other decisions.
     const journal: UserStore['journal'] = async (after, options) =>
       Promise.all(
         (await this.#whole.journal(after, options)).map(async (entry) =>
-          withContent(entry, isOfRegister(entry.kind) ? await this.itemsOf(entry.content as ChangeContent) : null),
+          isOfRegister(entry.kind) ? withContent(entry, await this.itemsOf(entry.content as ChangeContent)) : entry,
         ),
       );
-    const register = new Journal({ journal, addToJournal: this.#store.addToJournal.bind(this.#store) });
+    const addToJournal = this.#store.addToJournal.bind(this.#store);
+    const register = new Journal({ journal, addToJournal, visibility: this.#visibility });
     const findings = await networkFindings(this.#store, register);
     return new Set(findings.map(({ id }) => id));
   }

@@ -69,12 +69,13 @@ export function maySeeRule(
   { visibility = EVERYTHING, contents = false }: RuleViewer,
   { scope, usesContents }: Pick<Rule, 'scope' | 'usesContents'>,
 ): boolean {
-  return (
-    (contents || !usesContents) &&
-    covers(visibility.organizations, scope.organizations) &&
-    covers(visibility.channels, scope.channels)
-  );
+  return (contents || !usesContents) && seesAllOf(visibility, scope);
 }
+
+export const seesAllOf = (viewer: Visibility, part: Visibility): boolean =>
+  covers(viewer.organizations, part.organizations) && covers(viewer.channels, part.channels);
+
+export const seesTheSame = (a: Visibility, b: Visibility): boolean => seesAllOf(a, b) && seesAllOf(b, a);
 
 const covers = (allowed: readonly string[] | null, needed: readonly string[] | null): boolean =>
   allowed === null || needed?.every((name) => allowed.includes(name)) === true;
