@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { ruleOfFile } from '#server/rules/savedRules.ts';
+import { ruleOfFile } from '#server/rules/fileRules.ts';
 import { readRuleFile } from './ruleFile.ts';
 
 function read(text: string) {

@@ -3,7 +3,7 @@ import { ConfigError } from '#app/config/loadOptions.ts';
 import { readText } from '#base/readText.ts';
 import { parseInput } from '#server/http/parseInput.ts';
 import { checkRule } from '#server/rules/ruleSearch.ts';
-import { FileRule } from '#server/rules/savedRules.ts';
+import { FileRule } from '#server/rules/fileRules.ts';
 
 /**
  * Reads the list of rules in the file of `--rules`, optionally under the key `rules`.

@@ -4,7 +4,7 @@ import { tryOr } from '#base/tryOr.ts';
 import type { UserAccount } from '#server/access/accounts.ts';
 import type { OwnRule } from '#server/rules/ruleDefinition.ts';
 import { ruleQuery } from '#server/rules/ruleSearch.ts';
-import { ruleOfFile } from '#server/rules/savedRules.ts';
+import { ruleOfFile } from '#server/rules/fileRules.ts';
 import { maySeeRule } from '#trace/rules/rule.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';

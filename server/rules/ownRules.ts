@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import pLimit from 'p-limit';
 import type { Logger } from 'pino';
 import { BACKGROUND_CLOCK, sleep } from '#base/clock.ts';
@@ -17,13 +18,14 @@ import type { Journal } from '../journal/journal.ts';
 import { type Subject, textOfSubject } from '../journal/subjects.ts';
 import type { RuleAlert, RuleAlerts } from '../monitoring/alerts/ruleAlerts.ts';
 import type { LedgerOpener } from './changeMatches.ts';
+import { type FileRule, ruleOfFile, withKnownIds } from './fileRules.ts';
 import { punctuationNotices } from './punctuationNotices.ts';
 import { QuestionWatch } from './questions/questionWatch.ts';
 import type { Reading } from './questions/readRows.ts';
 import { alertOfRule } from './ruleAlert.ts';
 import { hasQuestion, type OwnRule, type QuestionRule } from './ruleDefinition.ts';
 import { type RuleResult, RuleWatch } from './ruleWatch.ts';
-import { currentRules, type FileRule, ruleOfFile, SAVED_RULES } from './savedRules.ts';
+import { currentRules, SAVED_RULES } from './savedRules.ts';
 
 /** The interval of full searches, which alone notice deleted transactions and reread contents, as these change no summary. */
 const WHOLE_SEARCH_MS = 15 * 60_000;
@@ -119,7 +121,7 @@ export class OwnRules {
     return isCounted ? shown : this.#withOpen(shown, () => viewer.visibility ?? EVERYTHING);
   }
 
-  /** Gives a rule that was just saved the first answer to its question. */
+  /** Gives a rule the first answer to the question that was just saved. */
   async begin(id: string, reading: Reading): Promise<void> {
     const rule = (await this.#current()).filter(hasQuestion).find((one) => one.id === id);
     await (rule && this.#questionWatch(rule).begin(reading));
@@ -137,7 +139,8 @@ export class OwnRules {
   /** Like `shownSubjects`, by the ID of a rule, which may have been removed. */
   async shownRules(viewer: RuleViewer): Promise<(id: string) => boolean> {
     const saved = await this.journal.state(SAVED_RULES);
-    const ruleOf = (id: string) => saved.get(id)?.rule ?? this.#ofFile.find((rule) => rule.id === id);
+    const ofFile = await withKnownIds(this.#ofFile, this.journal);
+    const ruleOf = (id: string) => saved.get(id)?.rule ?? ofFile.find((rule) => rule.id === id);
     // A rule that was removed from the file is unknown, so it is treated as the most restricted kind of rule.
     return (id) => maySeeRule(viewer, ruleOf(id) ?? { scope: EVERYTHING, usesContents: true });
   }
@@ -145,7 +148,10 @@ export class OwnRules {
   /** Never rejects. @param viewer without one, the alerts of all rules */
   async alerts(viewer?: RuleViewer): Promise<RuleAlert[]> {
     await orTimeout(this.#freshen(), PATIENCE_MS, () => {}, BACKGROUND_CLOCK);
-    return this.#alertsOf((rule) => viewer === undefined || isReportedTo(viewer, rule));
+    return this.#alertsOf(
+      (rule) => viewer === undefined || isReportedTo(viewer, rule),
+      () => true,
+    );
   }
 
   /** Returns the current alerts without waiting, so that a slow rule delays no other alert. Rules of limited users send no alerts. */
@@ -153,7 +159,10 @@ export class OwnRules {
     void this.#freshen();
     const states = this.#isEvaluated ? this.#states : null;
     return {
-      alerts: this.#alertsOf(({ scope }) => !isBound(scope)),
+      alerts: this.#alertsOf(
+        ({ scope }) => !isBound(scope),
+        ({ isNameSent }) => isNameSent,
+      ),
       isKnown: (id) => states?.every(({ rule, result }) => rule.id !== id || result !== null) ?? false,
     };
   }
@@ -182,8 +191,10 @@ export class OwnRules {
     );
   }
 
-  #alertsOf(isWanted: (rule: Rule) => boolean): RuleAlert[] {
-    return this.#states.flatMap(({ rule, open }) => (isWanted(rule) && alertOfRule(rule, open, this.#now())) || []);
+  #alertsOf(isWanted: (rule: Rule) => boolean, isNamed: (rule: OwnRule) => boolean): RuleAlert[] {
+    return this.#states.flatMap(
+      ({ rule, open }) => (isWanted(rule) && alertOfRule(rule, open, this.#now(), isNamed(rule))) || [],
+    );
   }
 
   #current(): Promise<OwnRule[]> {
@@ -222,16 +233,15 @@ export class OwnRules {
     }
     this.#states = await this.#withOpen(searched, ({ scope }) => scope);
     for (const id of this.#watches.keys()) {
-      if (!rules.some((rule) => rule.id === id)) {
+      if (!rules.some((rule) => rule.id === id && !hasQuestion(rule))) {
         this.#watches.delete(id);
       }
     }
     for (const [id, watch] of this.#questions) {
       // A rule that was saved during this update is not among `rules` either.
-      if (
-        !rules.some((rule) => rule.id === id) &&
-        (await this.journal.state(SAVED_RULES)).get(id)?.isRemoved === true
-      ) {
+      const isAsked = rules.some((rule) => rule.id === id && hasQuestion(rule));
+      const saved = isAsked ? undefined : (await this.journal.state(SAVED_RULES)).get(id);
+      if (saved !== undefined && (saved.isRemoved || !hasQuestion(saved.rule))) {
         this.#questions.delete(id);
         void watch.forget();
       }
@@ -251,7 +261,7 @@ export class OwnRules {
     const { store, contents, isCommand = false, logger } = this.#modules;
     const known = this.#questions.get(rule.id);
     const watch =
-      known?.rule === rule
+      known !== undefined && isDeepStrictEqual(known.rule, rule)
         ? known
         : new QuestionWatch(rule, {
             context: { store: this.storeFor(rule.scope), contents },
@@ -269,9 +279,9 @@ export class OwnRules {
   async #search(rule: Rule, changedFrom: number): Promise<Omit<RuleState, 'open'>> {
     const { logger, openLedger } = this.#modules;
     const earlier = this.#watches.get(rule.id);
-    // The rule objects are compared, because an edited rule may keep its ID.
+    // An edited rule keeps its ID, and is searched again.
     const known =
-      earlier?.watch.rule === rule
+      earlier !== undefined && isDeepStrictEqual(earlier.watch.rule, rule)
         ? earlier
         : { watch: new RuleWatch(rule, this.storeFor(rule.scope), openLedger), wholeAt: -Infinity };
     this.#watches.set(rule.id, known);

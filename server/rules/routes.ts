@@ -7,9 +7,9 @@ import { EVERYTHING, type Rule, seesTheSame } from '#trace/rules/rule.ts';
 import { verbatim } from '#trace/texts/phrases.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import { isBound } from '#trace/visibility.ts';
 import { channelOfChaincode } from '../contents/chaincodeChannel.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
-import { given } from '../http/given.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import { type Principal, requireOperator } from '../http/principal.ts';
 import { ApiProblem, invalidInput } from '../http/problems.ts';
@@ -27,7 +27,7 @@ import { readRows } from './questions/readRows.ts';
 import type { OwnRule, OwnRuleDefinition } from './ruleDefinition.ts';
 import { checkRule, ruleQuery } from './ruleSearch.ts';
 import { type RuleResult, RuleWatch } from './ruleWatch.ts';
-import { RULE_REMOVED, RULE_SAVED } from './savedRules.ts';
+import { RULE_REMOVED, RULE_SAVED, SAVED_RULES, savedRuleOf, type SavedRuleState } from './savedRules.ts';
 import {
   NewRule,
   outcomeOf,
@@ -48,6 +48,10 @@ const TEXTS = defineTexts('ruleRoutes', {
     '该规则检查交易内容中的字段，但保存时没有查看交易内容的权限。请移除它，再由具有该权限的账户重新保存',
   ],
   sameName: ['another rule has this name', '已有同名规则'],
+  hidesFromAuthor: [
+    'this would hide the rule from its author {author}, who lacks the right to see contents. Copy the rule, and change the copy',
+    '此更改会使规则对其作者 {author} 不可见，因为该作者没有查看交易内容的权限。请复制该规则，再修改副本',
+  ],
   ofFile: [
     'This rule is defined in the --rules file. Change or remove it there.',
     '此规则保存在 --rules 指定的文件中，请在该文件中移除或修改。',
@@ -57,9 +61,7 @@ const TEXTS = defineTexts('ruleRoutes', {
 /** The maximum number of rules with one scope that a user sees. */
 const MAX_RULES = 50;
 
-/** The parts of a rule that decide its findings. */
-const SELECTING = ['search', 'changes', 'threshold', 'question'] as const;
-type Selecting = Pick<OwnRuleDefinition, (typeof SELECTING)[number]>;
+type Selecting = Pick<OwnRuleDefinition, 'search' | 'changes' | 'threshold' | 'question'>;
 
 type Context = RequestContext & RulesContext & ContentsContext;
 
@@ -69,13 +71,17 @@ const DEFINITION = {
   severity: 'warning',
   threshold: { moreThan: 10, within: '1h', per: 'client' },
 } as const;
+const SAVED = { at: '2026-11-21T08:12:05.310Z', by: 'Ann Meyer', verified: false };
 const RULE: z.infer<typeof SavedRule> = {
   id: '5f0c2a9be741',
   ...DEFINITION,
   from: '2026-11-21T08:12:05.310Z',
   scope: { organizations: null, channels: null },
   usesContents: false,
-  saved: { at: '2026-11-21T08:12:05.310Z', by: 'Ann Meyer', verified: false },
+  saved: SAVED,
+  author: SAVED,
+  selectsSince: SAVED.at,
+  isNameSent: true,
 };
 const OUTCOME = { matches: 4, examinedFrom: null, unattributed: 0, total: 0, open: 0, findings: [] };
 
@@ -174,7 +180,7 @@ export const addRule = jsonOperation({
   method: 'post',
   tag: 'decisions',
   summary: 'Save a new or edited rule',
-  description: `Only operators may do so, for at most ${MAX_RULES} rules. The rule covers the data that its author may currently see. An edited rule keeps its ID, scope and acknowledgements if its search and threshold, or its question, stay the same. Otherwise a new rule takes its place. A question is answered first, and refused if that fails.`,
+  description: `Only operators may do so, for at most ${MAX_RULES} rules. The rule covers the data that its author may currently see. An edited rule keeps its ID, author, scope and silences, and the decisions about its findings. Notifications contain the name. A question is answered first, and refused if that fails.`,
   body: {
     name: 'NewRule',
     schema: NewRule,
@@ -198,39 +204,43 @@ export const addRule = jsonOperation({
     const usesContents = await admit(written, context);
     const { question } = written;
     // A rule can be renamed even while its question is refused.
-    const replaced = (await rules.rules(principal)).find(({ id }) => id === replaces);
+    const replaced = (await rules.rules(principal)).find((one) => one.id === replaces);
+    const { organizations, channels } = replaced?.scope ?? principal.visibility ?? EVERYTHING;
+    const scope = { organizations, channels };
+    // An editor may see more than the rule does, and the first answer must be the rule's own.
+    const inScope = { ...context, store: rules.storeFor(scope) };
     const reading =
       question === undefined || isDeepStrictEqual(replaced?.question, question)
         ? null
-        : await withLowPriority(() => readRows(context, principal, question));
+        : await withLowPriority(() =>
+            readRows(inScope, { ...principal, ...(isBound(scope) && { visibility: scope }) }, question),
+          );
     // The question is saved with its channels, so that it still has one meaning if another channel gets the chaincode.
     const definition = { ...written, ...(reading && { question: reading.question }) };
-    const { rule, saved } = await rules.journal.add(principal, async () => {
+    const decision = await rules.journal.add(principal, async () => {
       const all = await rules.rules(principal);
       const edited = replaces === undefined ? null : requireSaved(all, replaces, seen);
       // The rules of a limited account take neither names nor places from accounts that see more.
-      const scope = edited?.scope ?? principal.visibility ?? EVERYTHING;
       const others = all.filter((one) => one !== edited && seesTheSame(one.scope, scope));
       if (others.length >= MAX_RULES || others.some(({ name }) => name === definition.name)) {
         const message = others.length >= MAX_RULES ? TEXTS.tooMany({ count: others.length }) : TEXTS.sameName();
         throw invalidInput([{ path: 'name', ...messageOf(message) }], 'body');
       }
-      // A changed search gets a new ID, because decisions and notes belong to one search, and only its viewers may read them.
-      const isSame = SELECTING.every((part) => edited !== null && isDeepStrictEqual(edited[part], definition[part]));
-      const kept = isSame ? edited : null;
-      const id = kept?.id ?? randomBytes(6).toString('hex');
-      const { organizations, channels } = kept?.scope ?? principal.visibility ?? EVERYTHING;
+      const before = edited && (await rules.journal.state(SAVED_RULES)).get(edited.id);
       const content = {
         ...definition,
-        from: (includesPast ?? edited?.from === null) ? null : (kept?.from ?? new Date().toISOString()),
-        scope: { organizations, channels },
-        usesContents: kept?.usesContents ?? usesContents,
+        from: (includesPast ?? edited?.from === null) ? null : (edited?.from ?? new Date().toISOString()),
+        scope,
+        isNameSent: true,
+        ...(before
+          ? audienceAfterEdit(before, definition, usesContents, principal)
+          : { usesContents, authorSeesContents: principal.contents === true }),
       };
-      return { by, kind: RULE_SAVED, subject: id, content: given({ ...content, replaces }), rule: { id, ...content } };
+      return { by, kind: RULE_SAVED, subject: edited?.id ?? randomBytes(6).toString('hex'), content, before };
     });
-    await (reading && rules.begin(rule.id, reading));
+    await (reading && rules.begin(decision.subject, reading));
     rules.invalidate();
-    return { body: { ...rule, saved } };
+    return { body: savedRuleOf(decision.subject, decision.content, decision.saved, decision.before?.rule) };
   },
 });
 
@@ -258,6 +268,32 @@ export const removeRule = jsonOperation({
     return { body: rule };
   },
 });
+
+/**
+ * Who sees a rule after an edit.
+ * @param usesContents what `admit` returned for the editor
+ * @throws ApiProblem `invalid_request` if the author would no longer see the rule
+ */
+function audienceAfterEdit(
+  { rule, authorSeesContents }: SavedRuleState,
+  definition: Selecting,
+  usesContents: boolean,
+  editor: Principal,
+): Pick<SavedRuleState, 'authorSeesContents'> & Pick<Rule, 'usesContents'> {
+  const isAuthor = editor.isAnonymous === true || editor.name === rule.author?.by;
+  const seesContents = isAuthor ? editor.contents === true : authorSeesContents;
+  const isSame = (['search', 'changes', 'threshold', 'question'] as const).every((part) =>
+    isDeepStrictEqual(rule[part], definition[part]),
+  );
+  // Plain words are searched in contents only if the author is known to have the right.
+  const gainsContents = !isSame && (seesContents === true ? usesContents : checkRule(definition).needs);
+  if (gainsContents && seesContents === false && !rule.usesContents) {
+    const message = TEXTS.hidesFromAuthor({ author: rule.author!.by });
+    throw invalidInput([{ path: 'search', ...messageOf(message) }], 'body');
+  }
+  // A rule stays one on contents, because the notes about its findings may repeat them.
+  return { usesContents: rule.usesContents || gainsContents, authorSeesContents: seesContents };
+}
 
 /** @throws ApiProblem `decided_meanwhile`, `rule_not_found`, or `invalid_request` for a rule of the file */
 function requireSaved(rules: readonly OwnRule[], id: string, seen: Seen): OwnRule {

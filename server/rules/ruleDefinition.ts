@@ -14,7 +14,22 @@ export type OwnRuleDefinition = z.infer<typeof OwnRuleDefinition>;
 
 export interface OwnRule extends Rule {
   readonly question?: Question | undefined;
+  /** Who first saved it. Null for a rule of the file. */
+  readonly author: Rule['saved'];
+  /** Since when it has selected what it selects now (ISO 8601); null if that is unknown. */
+  readonly selectsSince: string | null;
+  /** Whether receivers get its name, or only its ID. */
+  readonly isNameSent: boolean;
 }
+
+/** The parts of a rule that decide its findings. */
+export const selectionOf = (rule: OwnRuleDefinition & Pick<Rule, 'from'>): unknown[] => [
+  rule.search,
+  rule.changes,
+  rule.threshold,
+  rule.question,
+  rule.from,
+];
 
 export type QuestionRule = OwnRule & { readonly question: Question };
 

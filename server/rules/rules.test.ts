@@ -128,7 +128,7 @@ test('raises a finding and an alert for a transition, also in later blocks, and 
   await server.add([...transfer(6, 'Org2MSP/Bob', 7), ...transfer(7, 'Org2MSP/Bob', 8)]);
   const findings = (await rulesOf('reader'))[1]?.outcome?.findings;
   expect(findings?.map(({ transactions }) => transactions[0]?.txId)).toEqual([txIdOf('a6'), txIdOf('a4')]);
-  expect(await alertsOf('holder')).toContain(`Rule ${String(id)} has new findings`);
+  expect(await alertsOf('holder')).toContain('Rule “Devalued” has new findings');
   expect(await rulesOf('administrator')).toHaveLength(1);
 });
 
@@ -155,12 +155,12 @@ test('raises a finding above a sum, and keeps it from alerts and from users with
     unsummed: 4,
     findings: [{ sum: '5000' }],
   });
-  const { id } = (await ask('holder', 'rules', rule)).body;
+  await ask('holder', 'rules', rule);
   expect((await rulesOf('holder'))[1]?.outcome?.findings).toMatchObject([
     { subject: 'Org1MSP/Ann', count: 4, sum: '15005' },
   ]);
   expect(await rulesOf('administrator')).toHaveLength(1);
-  expect(await alertsOf('holder')).toContain(`Rule ${String(id)} has new findings`);
+  expect(await alertsOf('holder')).toContain('Rule “Large for Zoe” has new findings');
 });
 
 test('adds only the values of a transaction that the search of a rule asks about', async () => {
@@ -187,7 +187,7 @@ test('keeps the ID, scope and acknowledgements of an edited rule with the same s
   ]);
 });
 
-test('replaces a rule when its search is edited, and keeps the notes on the replaced contents rule hidden', async () => {
+test('keeps the notes on a contents rule hidden when an edit removes its condition on contents', async () => {
   const { id } = (await ask('holder', 'rules', LARGE)).body;
   const [ofFile, saved] = await rulesOf('holder');
   const subject = { type: 'rule_finding', id: saved?.outcome?.findings[0]?.id };
@@ -197,8 +197,8 @@ test('replaces a rule when its search is edited, and keeps the notes on the repl
   expect([await edit('reader'), await edit('administrator'), await edit('holder', ofFile?.id)]).toEqual([
     403, 404, 400,
   ]);
-  expect([await edit('holder'), await edit('holder')]).toEqual([200, 404]);
-  expect((await rulesOf('holder')).slice(1)).toMatchObject([{ search: 'state:valid', outcome: { open: 5 } }]);
+  expect([await edit('holder'), await edit('holder')]).toEqual([200, 200]);
+  expect((await rulesOf('holder')).slice(1)).toMatchObject([{ id, search: 'state:valid', outcome: { open: 4 } }]);
   expect((await ask('administrator', 'acknowledgements')).text).not.toContain('Zoe');
 });
 
@@ -240,13 +240,13 @@ test('fires an alert until the findings are acknowledged or an hour old', async 
   expect((await ask('holder', 'follow-ups', { subject: { ...subject, id: `${rule?.id}-0` } })).status).toBe(404);
 });
 
-test('sends only the ID in the alert of a rule on contents, and sends no alert for the rule of a limited account', async () => {
+test('sends only the name in the alert of a rule on contents, and sends no alert for the rule of a limited account', async () => {
   const limited = (await ask<{ id: string }>('org1', 'rules', { ...LARGE, name: 'Limited' })).body.id;
-  const { id } = (await ask('holder', 'rules', LARGE)).body;
+  const { id } = (await ask('holder', 'rules', { ...LARGE, name: 'Large' })).body;
   expect(await webhook.alert(({ labels }) => labels['rule'] === id)).toMatchObject({
     labels: { alertname: 'FtlRuleMatched', severity: 'critical' },
-    annotations: { summary: `Rule ${String(id)} has new findings` },
-    startsAt: new Date(START).toISOString(),
+    annotations: { summary: 'Rule “Large” has new findings' },
+    startsAt: new Date(START + 10 * 60_000).toISOString(),
     generatorURL: `https://ftl/rules?rule=${String(id)}`,
   });
   expect(JSON.stringify(webhook.told)).not.toMatch(new RegExp(`Zoe|Value|Ann|${limited}`));
@@ -264,7 +264,7 @@ test.each([
     expect((await ask(author, path, { subject, note: 'About Zoe' })).status).toBe(200);
     expect((await ask(author, path)).text).toContain('About Zoe');
   }
-  expect(await alertsOf(author)).toContain(`Rule ${id} has new findings`);
+  expect(await alertsOf(author)).toContain('Rule “Large for Zoe” has new findings');
   for (const user of hiddenFrom) {
     for (const path of ['rules', 'alerts', 'acknowledgements', 'follow-ups', 'follow-ups.csv']) {
       const { status, text } = await ask(user, path);

@@ -84,7 +84,12 @@ export const SavedRule = z.object({
   from: z.string().nullable().describe('Findings that end earlier are not raised; null for no limit'),
   scope: z.object({ organizations: Names, channels: Names }).describe('What its author may see; null for all'),
   usesContents: z.boolean().describe('Only users with the right to see contents see the rule'),
-  saved: z.object(DecidedBy).nullable().describe('Null for a rule from the `--rules` file'),
+  saved: z.object(DecidedBy).nullable().describe('The latest edit. Null for a rule from the `--rules` file'),
+  author: z.object(DecidedBy).nullable().describe('Who first saved it. Null for a rule from the `--rules` file'),
+  selectsSince: z.string().nullable().describe('When the parts that select its findings last changed; null if unknown'),
+  isNameSent: z
+    .boolean()
+    .describe('False for a rule on contents that 0.5.0 knew. Notifications then have its ID in place of its name'),
 });
 
 export const RuleList = z.object({
@@ -126,12 +131,12 @@ export const PreviewQuery = z.strictObject({
   per: z.enum(RULE_GROUPS).describe('Default: `client`').optional(),
 });
 
-const SeenRule = seenField('`saved.at` of the rule that is replaced or removed');
+const SeenRule = seenField('`saved.at` of the rule that is edited or removed');
 
 export const NewRule = OwnRuleDefinition.extend({
   includesPast: z
     .boolean()
-    .describe('Also raises findings for earlier transactions or rows. Default: false, or as in the replaced rule')
+    .describe('Also raises findings for earlier transactions or rows. Default: false, or as in the edited rule')
     .optional(),
   replaces: z.string().max(64).describe('The ID of the saved rule to edit').optional(),
   seen: SeenRule,

@@ -23,7 +23,14 @@ export const NotifiedIncident = z.object({
 });
 
 /** The number and time of a rule's last notification, with the count of its findings and the time of the latest finding. */
-export const NotifiedRule = z.object({ number: z.number(), at: z.number(), count: z.number(), latest: z.number() });
+export const NotifiedRule = z.object({
+  number: z.number(),
+  at: z.number(),
+  count: z.number(),
+  latest: z.number(),
+  /** When the alert began. Earlier releases do not save this. */
+  since: z.string().optional(),
+});
 
 /** The saved state of the alert about one cause. */
 export const AlertState = z.object({

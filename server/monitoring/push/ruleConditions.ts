@@ -10,10 +10,12 @@ const PAUSE = { firstMs: 10_000, maxMs: 3_600_000 };
 export function ruleConditions(states: readonly AlertState[], { alerts }: RuleAlerts, now: number): Condition[] {
   return alerts.map((alert) => {
     const last = states.find((state) => causeKey(state) === causeKey(alert))?.rule;
-    const rule = nextNotification(last, alert, now);
+    // An alert without a time of its own begins when FTL first sends it. The start does not move while the alert fires.
+    const since = last?.since ?? alert.since ?? new Date(now).toISOString();
+    const rule = { ...nextNotification(last, alert, now), since };
     // A repeat gets a numbered label, because receivers do not notify again about the same labels.
     const labels = { ...alert.labels, ...(rule.number > 1 && { notification: String(rule.number) }) };
-    return { alert: withLabels(alert, labels), rule };
+    return { alert: withLabels({ ...alert, since }, labels), rule };
   });
 }
 

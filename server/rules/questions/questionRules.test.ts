@@ -100,11 +100,11 @@ async function commit(server: TestServer, ...transactions: LedgerTransaction[]) 
 const rowsOf = ({ findings }: Awaited<ReturnType<typeof answered>>) =>
   findings.map(({ row }) => row?.cells?.join(' ') ?? row?.state);
 
-it('notifies of a new row without naming the rule or a value, and not of the rows that it began with', async () => {
+it('notifies of a new row with the name of the rule and no value, and not of the rows that it began with', async () => {
   await using webhook = await AlertWebhook.start();
   const push = { urls: [webhook.url], format: 'webhook', network: null, pageUrl: 'https://ftl' } as const;
   const server = await serve({ monitoring: { push } });
-  const id = await addRule(server, UNLICENSED);
+  const id = await addRule(server, UNLICENSED, { name: 'Unlicensed' });
   expect(await ruleOf(server)).toMatchObject({
     question: { from: { channel: 'mychannel' } },
     outcome: { total: 0, answer: { count: 1, earlier: 1 } },
@@ -118,7 +118,7 @@ it('notifies of a new row without naming the rule or a value, and not of the row
   onTestFinished(() => clearInterval(clock));
   expect(await webhook.alert(({ labels }) => labels['rule'] === id)).toMatchObject({
     labels: { alertname: 'FtlRuleMatched', severity: 'critical' },
-    annotations: { summary: `Rule ${id} has new findings` },
+    annotations: { summary: 'Rule “Unlicensed” has new findings' },
     generatorURL: `https://ftl/rules?rule=${id}`,
   });
   const { findings } = await answered(server);
@@ -145,6 +145,20 @@ it('keeps the finding of a row that leaves, and raises another when an old row l
   expect(await hasAlert(server)).toBe(false);
   const outcome = await commit(server, { writes: { 'licence-3': null } });
   expect([rowsOf(outcome), outcome.open, await hasAlert(server)]).toEqual([['shipment-3', 'left'], 1, true]);
+});
+
+it('keeps the findings of a rule whose question is edited, and alerts on no row that only the edit brings', async () => {
+  const server = await serve();
+  const id = await addRule(server, HEAVY, {}, 'org1');
+  const [first] = (await commit(server, shipment(3, 60), shipment(4, 20), { ...shipment(5, 20), msp: 'Org2MSP' }))
+    .findings;
+  await ask(server, 'acknowledgements', { subject: { type: 'rule_finding', id: first!.id } });
+  expect(await addRule(server, { ...HEAVY, where: [{ ...HEAVY.where[0]!, value: 10 }] }, { replaces: id })).toBe(id);
+  expect((await ruleOf(server, 'org1')).outcome).toMatchObject({
+    findings: [{ id: first!.id, isOpen: false }],
+    answer: { count: 2, earlier: 1 },
+  });
+  expect(rowsOf(await commit(server, shipment(6, 20)))).toEqual(['shipment-6', 'shipment-3']);
 });
 
 it('raises one finding for a group whose total passes a limit, however it grows afterwards', async () => {

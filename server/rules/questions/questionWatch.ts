@@ -15,7 +15,7 @@ import type { SourceMarks } from '../../questions/sources.ts';
 import type { QuestionRule } from '../ruleDefinition.ts';
 import type { RuleResult } from '../ruleWatch.ts';
 import { type Reading, readRows } from './readRows.ts';
-import { NO_ROWS, readSeenRows, type SeenRows, withReading, writeSeenRows } from './seenRows.ts';
+import { NO_ROWS, readSeenRows, type SeenRows, withAnswer, writeSeenRows } from './seenRows.ts';
 
 /** Between two answers, a rule pauses at least this long, and this many times as long as the last one took. */
 export const MIN_PAUSE_MS = 10 * SECOND_MS;
@@ -50,6 +50,7 @@ export class QuestionWatch {
   /** The evaluation that runs or waits for its turn. It never rejects. */
   running: Promise<void> | null = null;
   readonly #modules: QuestionModules;
+  readonly #question: NonNullable<SeenRows['question']>;
   readonly #remembering = pLimit(1);
   #marks: SourceMarks | null = null;
   /** The rows that the store did not take, such as a read-only one. */
@@ -60,6 +61,10 @@ export class QuestionWatch {
   constructor(rule: QuestionRule, modules: QuestionModules) {
     this.rule = rule;
     this.#modules = modules;
+    this.#question = {
+      hash: hash('sha256', JSON.stringify(rule.question)).slice(0, 16),
+      since: rule.selectsSince === null ? modules.now() : Date.parse(rule.selectsSince),
+    };
   }
 
   /** Starts an evaluation if the store has changed since the last one, and the pause is over. */
@@ -81,7 +86,7 @@ export class QuestionWatch {
   /** Takes the answer with which the rule was saved as its first, so that every later row is new. */
   async begin(reading: Reading): Promise<void> {
     this.#pausedUntil = this.#modules.now() + MIN_PAUSE_MS;
-    await this.#accept(reading).catch((error: unknown) => this.#fail(error));
+    await this.#accept(reading, true).catch((error: unknown) => this.#fail(error));
   }
 
   /** Deletes the stored rows of a removed rule. */
@@ -109,10 +114,14 @@ export class QuestionWatch {
     }
   }
 
-  async #accept(reading: Reading): Promise<void> {
-    const seen = await this.#remember((before) => withReading(before, reading, this.#modules.now()));
+  async #accept(reading: Reading, isEdited = false): Promise<void> {
+    const seen = await this.#remember((before) =>
+      withAnswer(before, reading, this.#modules.now(), this.#question, isEdited),
+    );
     const { blocks, columns, rows, cannotTell, undecidedGroups, omissions } = reading;
-    const earlier = seen.sightings.find(({ isFirst }) => isFirst)?.rows.filter((row) => rows.has(row)).length ?? 0;
+    const earlier = seen.sightings
+      .flatMap((one) => (one.isFirst ? one.rows : []))
+      .filter((row) => rows.has(row)).length;
     const isRemembered = this.#unsaved === null;
     this.result = {
       matches: [],

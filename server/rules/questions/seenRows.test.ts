@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { HOUR_MS } from '#base/timeUnits.ts';
 import { MAX_WATCHED_ROWS } from './readRows.ts';
-import { NO_ROWS, type SeenRows, withReading } from './seenRows.ts';
+import { NO_ROWS, type SeenRows, withAnswer, withReading } from './seenRows.ts';
 
 const reading = (block: number, rows: readonly string[], doubtful: readonly string[] = []) => ({
   blocks: [{ channel: 'mychannel', block }],
@@ -14,6 +14,20 @@ it('marks only the rows of the first answer as earlier, even if that answer is e
   for (const before of [withReading(null, reading(1, []), 5), NO_ROWS]) {
     expect(withReading(before, reading(2, ['a']), 6).sightings).toMatchObject([{ at: 6, isFirst: false, rows: ['a'] }]);
   }
+});
+
+it('takes the rows of 0.5.0 for those of the present question, and ignores a late answer to an earlier question', () => {
+  const [earlier, edited] = [
+    { hash: 'a', since: 1 },
+    { hash: 'b', since: 3 },
+  ];
+  const upgraded = withAnswer(withReading(null, reading(1, []), 1), reading(2, ['a']), 2, earlier, false);
+  const seen = withAnswer(upgraded, reading(3, ['a', 'b']), 3, edited, false);
+  expect(seen.sightings).toMatchObject([
+    { isFirst: false, rows: ['a'] },
+    { isFirst: true, rows: ['b'] },
+  ]);
+  expect(withAnswer(seen, reading(4, ['a']), 4, earlier, false)).toBe(seen);
 });
 
 it('takes a row that returns for new, unless it was only in doubt', () => {

@@ -15,7 +15,7 @@ const Blocks = z.array(z.object({ channel: z.string(), block: z.int() }));
 const Sighting = z.object({
   at: z.number(),
   blocks: Blocks,
-  /** Whether it is the rule's first answer, whose rows were there before the rule. */
+  /** Whether it is the first answer to the rule's question, whose rows were there before that question. */
   isFirst: z.boolean(),
   /** How many rows had left the answer before. It is part of a finding's ID, so that a row that returns is a new finding. */
   departures: z.int(),
@@ -30,6 +30,8 @@ const SeenRows = z.object({
   departures: z.int(),
   /** The oldest first. */
   sightings: z.array(Sighting),
+  /** A hash of the question that was last answered, and when the rule got it. 0.5.0 does not save this. */
+  question: z.object({ hash: z.string(), since: z.number() }).optional(),
 });
 export type SeenRows = z.infer<typeof SeenRows>;
 
@@ -42,6 +44,28 @@ const isOutdated = (seen: SeenRows, { blocks }: Pick<Reading, 'blocks'>, now: nu
   blocks.some(({ channel, block }) => seen.blocks.some((one) => one.channel === channel && one.block > block));
 
 /**
+ * Like `withReading`, for a rule whose question may have been edited. The rows that only the edit brings are not new.
+ * @param isEdited whether the question is known to differ from that of `before`
+ */
+export function withAnswer(
+  before: SeenRows | null,
+  reading: Parameters<typeof withReading>[1],
+  now: number,
+  question: NonNullable<SeenRows['question']>,
+  isEdited: boolean,
+): SeenRows {
+  const last = before?.question;
+  const isOther = last === undefined ? isEdited : last.hash !== question.hash;
+  // An answer to the earlier question can arrive after the edit, for example from another server.
+  if (last !== undefined && isOther && question.since < last.since) {
+    return before!;
+  }
+  const seen = withReading(before, reading, now, before === null || isOther);
+  const isNoted = seen === before && (last?.hash === question.hash || isOutdated(seen, reading, now));
+  return isNoted ? seen : { ...seen, question };
+}
+
+/**
  * Notes the rows that an answer has gained and lost. Returns `before` itself if there are none.
  * @param before null for the rule's first answer
  */
@@ -49,6 +73,7 @@ export function withReading(
   before: SeenRows | null,
   reading: Pick<Reading, 'blocks' | 'rows' | 'isInDoubt'>,
   now: number,
+  isFirst = before === null,
 ): SeenRows {
   const seen = before ?? NO_ROWS;
   if (isOutdated(seen, reading, now)) {
@@ -69,7 +94,7 @@ export function withReading(
       left: [...one.left, ...one.rows.filter((row) => lost.has(row))].filter(() => room-- > 0),
     }),
   );
-  const latest = { at: now, blocks, isFirst: before === null, departures, rows: gained, left: [] };
+  const latest = { at: now, blocks, isFirst, departures, rows: gained, left: [] };
   const sightings = [...earlier.toReversed(), latest].filter((one) => one.rows.length + one.left.length > 0);
   return { at: now, blocks, departures, sightings };
 }

@@ -173,12 +173,15 @@ export function concurrentEditsSuite(newPlace: () => Promise<readonly TraceStore
       expect([...outcomes]).toEqual(expect.arrayContaining(['200', '409']));
     });
 
-    it('saves only one of two rules with the same name, and one of two replacements of a rule', async () => {
+    it('saves only one of two rules with the same name, and one of two edits of the same version of a rule', async () => {
       const { store, api, statusesOf } = await twoServers();
       expect(await statusesOf(['rules', rule('a')], ['rules', rule('a')])).toEqual([200, 400]);
-      const { id: replaces } = await EDITABLES['a rule']!.read(api, store);
-      const replacement = (name: string): Request => ['rules', { ...rule(name), search: 'state:valid', replaces }];
-      expect(await statusesOf(replacement('b'), replacement('c'))).toEqual([200, 404]);
+      const { id: replaces, seen } = await EDITABLES['a rule']!.read(api, store);
+      const replacement = (name: string): Request => [
+        'rules',
+        { ...rule(name), search: 'state:valid', replaces, seen },
+      ];
+      expect(await statusesOf(replacement('b'), replacement('c'))).toEqual([200, 409]);
     });
 
     it('keeps the changes of different items of the register, also from the same version', async () => {

@@ -85,7 +85,6 @@ export function RuleForm({ draft, decider, onClose }: Props) {
   const [asked, setAsked] = useState(draft.search === '' && draft.threshold === undefined ? null : query);
   const preview = useRulePreview(asked);
   const isCurrent = JSON.stringify(asked) === JSON.stringify(query);
-  const isChanged = JSON.stringify([search.trim(), threshold]) !== JSON.stringify([draft.search, draft.threshold]);
   const outcome = isCurrent ? preview.data : undefined;
   return (
     <section className="panel pad rule-form" aria-labelledby={`${id}title`}>
@@ -131,7 +130,6 @@ export function RuleForm({ draft, decider, onClose }: Props) {
           <RuleOutcomeView outcome={outcome} isSaved={false} />
         </>
       )}
-      {replaces !== undefined && isChanged && <Alert type="warning" title={text('replacesFindings')} />}
       {/* The form stays mounted while it is hidden, so that the typed name survives a change of the search. */}
       <div hidden={outcome === undefined}>
         {decider.mayDecide ? (

@@ -55,7 +55,8 @@ export function RulePanel({ rule, decider, isWanted, onDraft }: Props) {
       panel.current?.scrollIntoView({ block: 'nearest' });
     }
   }, [isWanted]);
-  const { id, name, search, changes, question, severity, threshold, from, scope, saved, outcome, refusal } = rule;
+  const { id, name, search, changes, question, severity, threshold, from, scope, saved, author, outcome, refusal } =
+    rule;
   const copy = { search, changes, question, severity, threshold };
   const matchesPath = changes ? statePath(changes, { view: 'changes', q: search }) : searchPath(search);
   const mayChange = decider.mayDecide && saved !== null;
@@ -99,16 +100,22 @@ export function RulePanel({ rule, decider, isWanted, onDraft }: Props) {
         </p>
       )}
       <p className="muted rule-facts">
-        {saved === null ? (
+        {author === null ? (
           <span>{text('ofFile')}</span>
         ) : (
           <span>
-            {text('savedBy')} <DecidedBy entry={saved} />
+            {text('savedBy')} <DecidedBy entry={author} />
+          </span>
+        )}
+        {saved !== null && saved.at !== author?.at && (
+          <span>
+            {text('editedBy')} <DecidedBy entry={saved} />
           </span>
         )}
         {from !== null && <span>{text('since', { time: formatMinute(from) })}</span>}
         {rule.usesContents && <span>{changes ? text('changesOf', placeWords(changes)) : text('usesContents')}</span>}
         {limits !== '' && <span>{text('limited', { limits: userText(limits) })}</span>}
+        {!rule.isNameSent && limits === '' && <span>{text(saved === null ? 'unnamedInFile' : 'unnamed')}</span>}
         <span className="mono">{id}</span>
       </p>
       {rule.hasFailed && (

@@ -62,8 +62,8 @@ export const ruleTexts = definePageTexts('rules', {
   previewFirst: ['Look at the past matches first. Then you can save the rule.', '请先查看历史匹配，然后即可保存规则。'],
   name: ['Name of the rule', '规则名称'],
   nameHint: [
-    'Alerts contain the name, unless the rule searches contents.',
-    '告警中会包含此名称，除非规则涉及交易内容。',
+    'Notifications contain the name, so keep confidential values out of it.',
+    '通知中会包含此名称，请勿在其中写入机密内容。',
   ],
   severity: ['Severity', '严重程度'],
   includesPast: ['Also raise findings for past transactions', '同时产生历史问题'],
@@ -79,6 +79,9 @@ export const ruleTexts = definePageTexts('rules', {
   ],
   since: ['Findings since {time}', '自 {time} 起产生问题'],
   savedBy: ['Saved by', '保存者：'],
+  editedBy: ['Edited by', '编辑者：'],
+  unnamed: ['Notifications omit the name until you save the rule again', '再次保存此规则之前，通知中不含其名称'],
+  unnamedInFile: ['Notifications omit the name until you rename the rule', '重命名此规则之前，通知中不含其名称'],
   ofFile: ['From the rules file', '来自规则文件'],
   usesContents: ['Searches contents', '涉及交易内容'],
   limited: ['Covers only {limits}, and sends no alerts', '仅涵盖 {limits}，且不发送告警'],
@@ -104,10 +107,6 @@ export const ruleTexts = definePageTexts('rules', {
   copy: ['Copy', '复制'],
   edit: ['Edit', '编辑'],
   editRule: ['Edit rule', '编辑规则'],
-  replacesFindings: [
-    'Changing the search or threshold discards the rule’s current findings, acknowledgements and silences.',
-    '更改搜索条件或阈值后，此规则现有的问题、确认和静默将不再保留。',
-  ],
   remove: ['Remove', '移除'],
   removeQuestion: [
     'Remove the rule “{name}”? Its findings are removed too.',
