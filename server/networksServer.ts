@@ -22,6 +22,7 @@ import { ServerCertificate } from './http/transport/serverCertificate.ts';
 import { Warnings } from './http/warnings.ts';
 import { isHealthy } from './fleet/networksHealth.ts';
 import { NetworkApi } from './fleet/networkApi.ts';
+import { prepareJournal } from './fleet/prepareJournal.ts';
 import { type NetworkName, ServedNetworks } from './fleet/servedNetworks.ts';
 
 export interface RunningServer {
@@ -85,6 +86,7 @@ export class NetworksServer {
       await this.#markers.get(name)?.close();
       this.#markers.set(name, marker);
     }
+    await prepareJournal(options, modules, server.access);
     const metrics = name === null ? server.metrics : { ...server.metrics, ...createLiveMetrics(labelled(name)) };
     const metricNames = () => new Set(metrics.registry.getMetricsAsArray().map((metric) => metric.name));
     const before = metricNames();

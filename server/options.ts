@@ -16,7 +16,7 @@ import type { Demonstration } from './demonstration/demonstration.ts';
 import type { LiveOptions } from './live/options.ts';
 import type { RawLogs } from './logs/routes.ts';
 import type { MonitoringOptions } from './monitoring/monitoring.ts';
-import type { FileRule } from './rules/savedRules.ts';
+import type { FileRule } from './rules/fileRules.ts';
 import type { TraceMetricsOptions } from './traceMetrics/traceMetrics.ts';
 import type { PageBuild } from './page/webPage.ts';
 
