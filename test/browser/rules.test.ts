@@ -36,7 +36,7 @@ const WORDS = {
     remove: 'Remove',
     edit: 'Edit',
     each: 'For each transaction',
-    replaces: /discards the rule’s current findings/,
+    editedBy: 'Edited by',
     inReport: 'Findings of custom rules',
   },
   'zh-CN': {
@@ -56,7 +56,7 @@ const WORDS = {
     remove: '移除',
     edit: '编辑',
     each: '每笔交易',
-    replaces: /将不再保留/,
+    editedBy: '编辑者：',
     inReport: '自定义规则的问题',
   },
 };
@@ -112,10 +112,10 @@ test.each(['en-GB', 'zh-CN'] as const)(
     await rule.getByRole('button', { name: words.acknowledged }).waitFor();
     await button(words.edit).click();
     await page.getByText(words.each, { exact: true }).click();
-    await page.getByText(words.replaces).waitFor();
     await button(words.preview).click();
     await button(words.save).click();
     await rule.getByRole('button', { name: words.acknowledged }).waitFor({ state: 'detached' });
+    await rule.getByText(words.editedBy).waitFor();
     await rule.getByRole('button', { name: words.remove }).click();
     await dialog.getByRole('button', { name: words.remove }).click();
     await rule.waitFor({ state: 'detached' });

@@ -385,7 +385,7 @@ test('regulator 7: is told about the next large payment', async () => {
   const txId = await sent('cc:token fn:Burn event.value:6000');
   await page.getByRole('article', { name: 'Large payments' }).locator(`a[href*="${txId}"]`).waitFor();
   await step.open('Incidents');
-  await shows(page.getByRole('article'), /Rule \S+ has new findings/);
+  await shows(page.getByRole('article'), /Rule “Large payments” has new findings/);
 });
 
 test('regulator 2: sees that the network is in order, and what the past fault harmed', async () => {
