@@ -10,7 +10,7 @@ import { cellTexts, columnCell } from './columnCells.ts';
 import { countsValidOnly } from './countsValidOnly.ts';
 import { GroupedSums } from './groupedSums.ts';
 import { SearchSums } from './searchSums.ts';
-import { amountsOf, sumBursts } from './sumBursts.ts';
+import { amountsOf, sumBursts, withRecords } from './sumBursts.ts';
 import { sumsCsv } from './sumsCsv.ts';
 import { joinContents, type Transaction } from './transactionFields.ts';
 
@@ -171,7 +171,25 @@ test('gives the sum of a finding with each record once too, and counts a key ane
     const amounts = amountsOf(transaction(writes({ v })), 'write.v', [{ namespace: 'basic', key: 'k0', version }]);
     return Object.assign(matchOf(SUMMARY_EXAMPLE)!, { time, summed: amounts });
   });
-  expect([...sumBursts(matches, 10, 10)]).toMatchObject([{ raised: 2, sum: '15', sumOnce: '5' }]);
+  const counted = withRecords(matches, false).matches;
+  expect([...sumBursts(counted, 10, 10, true)]).toMatchObject([{ raised: 2, sum: '15', sumOnce: '10' }]);
+  expect([...sumBursts(counted, 10, 10)]).toEqual([]);
+  expect([...sumBursts(counted, 9, 10)]).toMatchObject([{ raised: 2, sum: '15', sumOnce: '10' }]);
+});
+
+test('counts a record with the highest number that is still in the window', () => {
+  const written = [
+    [0, { v: 9 }],
+    [5, { v: 4 }],
+    [6, { v: 3 }],
+    [12, { other: 1 }, { v: 7 }],
+  ] as const;
+  const matches = written.map(([time, ...values]) =>
+    Object.assign(matchOf(SUMMARY_EXAMPLE)!, { time, summed: amountsOf(transaction(writes(...values)), 'write.v') }),
+  );
+  expect([...sumBursts(withRecords(matches, false).matches, 10, 10)]).toMatchObject([
+    { raised: 12, sum: '14', sumOnce: '11' },
+  ]);
 });
 
 test.each([

@@ -157,7 +157,8 @@ export const previewRule = jsonOperation({
   async handle({ query }, context: Context) {
     const { search = '', changes: chaincode, channel, moreThan, sum, within = '1h', per = 'client' } = query;
     const { store, contents } = context;
-    const limit = sum === undefined ? { moreThan: Number(moreThan) } : { moreThan: moreThan ?? '', sum };
+    const everyWrite = query.everyWrite === 'true';
+    const limit = sum === undefined ? { moreThan: Number(moreThan) } : { moreThan: moreThan ?? '', sum, everyWrite };
     if (chaincode !== undefined) {
       contents.require();
     }

@@ -49,6 +49,7 @@ const TEXTS = defineTexts('ruleSearch', {
     '必须是不小于 0 的数字，例如 10000 或 0.5。超过 15 位的数字请加引号',
   ],
   summed: ['must be a field of the contents, such as event.value', '必须是交易内容中的字段，例如 event.value'],
+  onlyWithSum: ['applies only to a threshold with a sum', '仅适用于设有求和字段的阈值'],
   sumOfChanges: [
     'a rule on changes can count transactions, but has no sum',
     '针对变更的规则可以统计交易笔数，但不能求和',
@@ -166,6 +167,9 @@ function checkThreshold(threshold: Threshold): void {
     throw invalid(TEXTS.window(), 'within');
   }
   if (sum === undefined) {
+    if (threshold.everyWrite === true) {
+      throw invalid(TEXTS.onlyWithSum(), 'everyWrite');
+    }
     if (!Number.isInteger(moreThan) || Number(moreThan) < 1 || Number(moreThan) > MAX_COUNT_THRESHOLD) {
       throw invalid(TEXTS.count({ max: MAX_COUNT_THRESHOLD }), 'moreThan');
     }

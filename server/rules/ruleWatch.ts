@@ -1,21 +1,18 @@
 import type { Frozen } from '#base/frozen.ts';
 import { approximateTime, formatTime } from '#base/timestamps.ts';
-import { accountNamesOf } from '#ledger/names/accountNames.ts';
-import { mayBeWritten } from '#ledger/tables/contentFields.ts';
 import type { Omission } from '#ledger/tables/omission.ts';
-import { valueSelection } from '#ledger/tables/selectedValues.ts';
-import { amountsOf, sumBursts } from '#ledger/tables/sumBursts.ts';
+import { sumBursts, withRecords } from '#ledger/tables/sumBursts.ts';
 import { allTraces } from '#store/allTraces.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import type { Rule, WatchedRecords } from '#trace/rules/rule.ts';
 import { findingsOf, matchOf, type RuleFinding, type RuleMatch, windowOf } from '#trace/rules/ruleFindings.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
-import type { TraceQuery } from '#trace/search/traceQuery.ts';
-import type { TraceSummary } from '#trace/trace.ts';
-import { transactionsOf, uncheckedSource } from '../traces/columns.ts';
+import { sumSource } from '../sums/sumSource.ts';
+import { uncheckedSource } from '../traces/columns.ts';
 import { changeMatches, type LedgerOpener } from './changeMatches.ts';
 import type { WatchedAnswer } from './questions/schemas.ts';
 import { ruleQuery } from './ruleSearch.ts';
+import { summedMatches } from './summedMatches.ts';
 
 /** A rule keeps its newest matches in memory. The limit is twice the highest threshold. */
 export const MAX_MATCHES = 20_000;
@@ -28,7 +25,7 @@ export interface RuleResult {
   /** The latest first. */
   readonly findings: readonly RuleFinding[];
   readonly unattributed: number;
-  /** For a rule on changes or on a question: why matches may be missing. */
+  /** Why matches may be missing, or a sum too high. */
   readonly omissions: readonly Omission[];
   /** For a rule on a question, which has no `matches`. */
   readonly answer?: Frozen<WatchedAnswer>;
@@ -54,7 +51,7 @@ export class RuleWatch {
 
   /**
    * @param store limited to the rule's scope
-   * @param openLedger only a rule on changes needs it
+   * @param openLedger a rule on changes or with a sum needs it
    */
   constructor(rule: RuleWatch['rule'], store: UserStore, openLedger: LedgerOpener | null) {
     this.rule = rule;
@@ -82,20 +79,32 @@ export class RuleWatch {
     const all = [...kept, ...found.toReversed()].toSorted((a, b) => a.time - b.time);
     const isComplete = all.length <= MAX_MATCHES && (from <= earliest || before?.isComplete !== false);
     const matches = all.slice(-MAX_MATCHES);
-    this.result = {
-      matches,
-      isComplete,
-      omissions,
-      ...findingsOf(rule, matches, rule.threshold?.sum === undefined ? undefined : sumBursts),
-    };
+    const judged = rule.threshold?.sum === undefined ? { omissions, ...findingsOf(rule, matches) } : this.#sum(matches);
+    this.result = { matches, isComplete, ...judged };
     return this.result;
+  }
+
+  #sum(all: readonly RuleMatch[]): Pick<RuleResult, 'findings' | 'unattributed' | 'omissions'> {
+    const everyWrite = this.rule.threshold?.everyWrite === true;
+    const { matches, unknown } = withRecords(all, everyWrite);
+    return {
+      omissions: unknown === 0 ? [] : [{ kind: 'earlier_record', count: unknown }],
+      ...findingsOf(this.rule, matches, (own, moreThan, window) => sumBursts(own, moreThan, window, everyWrite)),
+    };
   }
 
   async #searchTraces(from: number): Promise<Search> {
     const query = await ruleQuery(this.#store, this.rule, this.rule.usesContents);
+    const { sum, everyWrite } = (this.rule.usesContents && this.rule.threshold) || {};
+    // A rule runs without a request. The right to see contents is checked when the rule is saved, and whenever it is shown.
+    const source = sumSource(uncheckedSource(this.#store), (channel) => this.#openLedger!(this.#store, channel));
     const found: RuleMatch[] = [];
     for await (const page of allTraces(this.#store, { ...query, from: formatTime(from) }, MAX_MATCHES + 1)) {
-      found.push(...(await this.#matchesOf(page, query)));
+      found.push(
+        ...(sum === undefined
+          ? page.flatMap((trace) => matchOf(trace) ?? [])
+          : await summedMatches(source, page, query, { sum, everyWrite })),
+      );
     }
     return { found, isKept: ({ time }) => time < from, omissions: [] };
   }
@@ -113,21 +122,5 @@ export class RuleWatch {
       isKept: ({ block }) => update !== undefined && block!.number < firstBlock,
       omissions: [...lasting, ...omissions].map(({ kind }) => ({ kind })),
     };
-  }
-
-  async #matchesOf(traces: readonly TraceSummary[], query: TraceQuery): Promise<RuleMatch[]> {
-    const sum = this.rule.usesContents ? this.rule.threshold?.sum : undefined;
-    if (sum === undefined) {
-      return traces.flatMap((trace) => matchOf(trace) ?? []);
-    }
-    const keySets = mayBeWritten(sum) ? await this.#store.keySets(traces) : [];
-    const reads = new Map(keySets.map((keys) => [nameOfTrace(keys), keys.reads]));
-    const select = valueSelection(query, await accountNamesOf(this.#store));
-    // A rule runs without a request. The right to see contents is checked when the rule is saved, and whenever it is shown.
-    const matches = await Array.fromAsync(transactionsOf(uncheckedSource(this.#store), traces, [sum]), (one) => {
-      const match = matchOf(one.trace);
-      return match && { ...match, summed: amountsOf(one, sum, reads.get(nameOfTrace(one.trace)), select) };
-    });
-    return matches.filter((match) => match !== null);
   }
 }

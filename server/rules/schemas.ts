@@ -28,7 +28,9 @@ const RuleFinding = z.object({
   sum: z.string().describe('For a threshold with `sum`: the exact sum of its transactions').optional(),
   sumOnce: z
     .string()
-    .describe('Present if these transactions rewrote a record: the sum that counts each record once')
+    .describe(
+      'Present if these transactions rewrote a record: the sum that counts each record once, with its highest number. The threshold tests this sum, unless it has `everyWrite`',
+    )
     .optional(),
   row: GainedRow.describe('For a rule on a question, in place of transactions').optional(),
   isOpen: z.boolean().describe('Nobody has acknowledged it'),
@@ -66,7 +68,9 @@ export const RuleOutcome = z.object({
     .optional(),
   omissions: z
     .array(Omission)
-    .describe('Present if a rule on changes or on a question may have missed matches')
+    .describe(
+      'Present if a rule on changes or on a question may have missed matches, or if a sum may count a record again',
+    )
     .optional(),
   total: z.int().describe('Number of findings'),
   open: z.int().describe('Number of unacknowledged findings'),
@@ -127,6 +131,7 @@ export const PreviewQuery = z.strictObject({
   channel: WatchedRecords.shape.channel.describe('With `changes`, if several channels have the chaincode').optional(),
   moreThan: z.string().max(100).describe('A number, which adds a threshold').optional(),
   sum: Threshold.shape.sum,
+  everyWrite: z.enum(['true', 'false']).describe('As in a threshold').optional(),
   within: Threshold.shape.within.describe('Default: `1h`').optional(),
   per: z.enum(RULE_GROUPS).describe('Default: `client`').optional(),
 });

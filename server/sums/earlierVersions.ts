@@ -1,7 +1,7 @@
 import { inBatches } from '#base/inBatches.ts';
 import { giveWayIfDue } from '#base/priority.ts';
-import { contributionsOf, fieldsOf, type Grouping } from '#ledger/tables/contributions.ts';
-import type { KnownRecord, RewrittenRecords } from '#ledger/tables/rewrittenRecords.ts';
+import { contributionsOf, fieldsOf, type Grouping, type RecordWrite } from '#ledger/tables/contributions.ts';
+import type { KnownRecord } from '#ledger/tables/rewrittenRecords.ts';
 import { keyId, writtenVersions } from '#ledger/tables/writtenVersions.ts';
 import { allInBlockOrder } from '#store/blockOrder.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
@@ -12,6 +12,13 @@ const RECORDS_AT_ONCE = 500;
 /** The previous write decides for most records. For the others, this many earlier writes are searched. */
 const DEPTHS = [1, 20];
 
+interface ComparedRecords {
+  /** Each record with its oldest write in the period. */
+  known(): Iterable<KnownRecord>;
+  addEarlier(write: RecordWrite): void;
+  addUnknown(id: string): void;
+}
+
 /**
  * Compares the records of a period with the writes that the same search finds before it. Otherwise a record that is rewritten every month
  * would count in every month.
@@ -20,7 +27,7 @@ export async function compareWithEarlierVersions(
   source: SumSource,
   withoutPeriod: TraceQuery,
   grouping: Grouping,
-  records: RewrittenRecords,
+  records: ComparedRecords,
 ): Promise<void> {
   for await (const batch of inBatches([...records.known()], RECORDS_AT_ONCE)) {
     let open: readonly KnownRecord[] = batch;
@@ -34,7 +41,7 @@ export async function compareWithEarlierVersions(
           depth,
         );
         if (hasUnknown) {
-          records.addUnknown();
+          records.addUnknown(record.id);
         } else if (txIds.length > 0) {
           pending.set(record.id, { ...record, txIds });
         }
@@ -60,7 +67,7 @@ export async function compareWithEarlierVersions(
           for (const id of omitted.has('masked') || omitted.has('cut')
             ? [...pending.keys()].filter(isEarlierWrite)
             : []) {
-            records.addUnknown();
+            records.addUnknown(id);
             pending.delete(id);
           }
         }

@@ -19,6 +19,10 @@ export const Threshold = z.strictObject({
     .max(200)
     .describe('A field of the contents to add up, such as `event.value`')
     .optional(),
+  everyWrite: z
+    .boolean()
+    .describe('With `sum` of a written field: adds every write. By default, each record counts once')
+    .optional(),
   within: z.string().max(20).describe('The length of the sliding window, from `1s` to `31d`'),
   per: z.enum(RULE_GROUPS).describe('Whose transactions are counted together'),
 });

@@ -5,11 +5,22 @@ import { parseDuration } from '../search/writtenValues.ts';
 import type { TraceSummary } from '../trace.ts';
 import type { Rule, Threshold } from './rule.ts';
 
+/** The record of a written amount. A record is a key from its creation to its deletion. */
+export interface SummedRecord {
+  /** A hash of the key and the field. */
+  readonly id: string;
+  /** The `id` that it had before, if the transaction moved it to a new key. */
+  readonly formerId?: string;
+  /** Whether the transaction created it. */
+  isNew: boolean;
+  /** Its amount in the last earlier write that the rule's search selects, if that was looked up; null if FTL cannot tell. */
+  before?: string | null;
+}
+
 export interface RuleAmount {
   readonly scope: string;
   readonly amount: string;
-  /** For a written value: a hash of its key and field, and whether the transaction created the key. */
-  readonly record?: { readonly id: string; readonly isNew: boolean };
+  readonly record?: SummedRecord;
 }
 
 /** A transaction that a rule's search selects. */
@@ -54,7 +65,7 @@ export interface RuleFinding {
   readonly matches: readonly RuleMatch[];
   readonly row?: GainedRow;
   readonly sum?: string;
-  /** Present if `sum` has several versions of a record. It counts only the last of them. */
+  /** Present if `sum` has several versions of a record. It counts only the highest of them. */
   readonly sumOnce?: string;
 }
 

@@ -61,7 +61,7 @@ function lacksOf({ rule: { name }, result, hasFailed }: RuleState): Lack[] {
   return reasons.map((reason) => lack('partial', reason));
 }
 
-function foundOf({ id, name }: RuleState['rule'], finding: RuleFinding): Found {
+function foundOf({ id, name, threshold }: RuleState['rule'], finding: RuleFinding): Found {
   const { matches, row } = finding;
   const shared = (field: 'channel' | 'chaincode') =>
     matches.every((one) => one[field] === matches[0]![field]) ? (matches[0]?.[field] ?? null) : null;
@@ -72,7 +72,7 @@ function foundOf({ id, name }: RuleState['rule'], finding: RuleFinding): Found {
       : [];
   return {
     identity: { type: 'rule_finding', id: finding.id },
-    text: textOf(name, finding),
+    text: textOf(name, finding, threshold?.everyWrite === true ? finding.sum : (finding.sumOnce ?? finding.sum)),
     at: formatTime(endOf(finding)),
     channel: shared('channel'),
     chaincode: shared('chaincode'),
@@ -82,7 +82,7 @@ function foundOf({ id, name }: RuleState['rule'], finding: RuleFinding): Found {
   };
 }
 
-function textOf(name: string, { matches, subject, sum, row }: RuleFinding): Text {
+function textOf(name: string, { matches, subject, row }: RuleFinding, sum: string | undefined): Text {
   if (row === undefined) {
     const of = subject === null ? '' : TEXTS.of({ subject: shortName(subject) });
     return paragraph(

@@ -113,7 +113,16 @@ export function RuleForm({ draft, decider, onClose }: Props) {
           </Form.Item>
           {threshold !== undefined && <ThresholdFields value={threshold} onChange={setThreshold} />}
         </div>
-        {threshold?.sum !== undefined && <p className="muted">{text('sumRules')}</p>}
+        {threshold?.sum !== undefined && (
+          <Form.Item extra={text('sumRules')}>
+            <Checkbox
+              checked={threshold.everyWrite === true}
+              onChange={({ target }) => setThreshold({ ...threshold, everyWrite: target.checked || undefined })}
+            >
+              {text('everyWrite')}
+            </Checkbox>
+          </Form.Item>
+        )}
         <Space wrap>
           <Button type={outcome === undefined ? 'primary' : 'default'} htmlType="submit" loading={preview.isFetching}>
             {text('preview')}

@@ -114,6 +114,7 @@ export function RulePanel({ rule, decider, isWanted, onDraft }: Props) {
         )}
         {from !== null && <span>{text('since', { time: formatMinute(from) })}</span>}
         {rule.usesContents && <span>{changes ? text('changesOf', placeWords(changes)) : text('usesContents')}</span>}
+        {threshold?.everyWrite === true && <span>{text('countsEveryWrite')}</span>}
         {limits !== '' && <span>{text('limited', { limits: userText(limits) })}</span>}
         {!rule.isNameSent && limits === '' && <span>{text(saved === null ? 'unnamedInFile' : 'unnamed')}</span>}
         <span className="mono">{id}</span>

@@ -28,7 +28,7 @@ export function useRulePreview(query: RulePreviewQuery | null) {
   return useApi(
     ['rulePreview', query],
     'previewRule',
-    { ...query, moreThan: query?.moreThan?.toString() },
+    { ...query, moreThan: query?.moreThan?.toString(), everyWrite: query?.everyWrite === true ? 'true' : undefined },
     { enabled: query !== null },
   );
 }

@@ -39,9 +39,14 @@ export const ruleTexts = definePageTexts('rules', {
     '{per}在 {within} 内 {field} 的总和超过 {amount}，且交易符合以下条件：',
   ],
   sumRules: [
-    'Only valid transactions count, unless the search asks for others. Each chaincode and event name has its own sum.',
-    '除非搜索条件另有指定，否则只计入有效交易。每个链码和事件名称分别求和。',
+    'Only valid transactions count, unless the search asks for others. Each chaincode and event name has its own sum. By default, a record that is written again counts once.',
+    '除非搜索条件另有指定，否则只计入有效交易。每个链码和事件名称分别求和。默认情况下，被再次写入的记录只计一次。',
   ],
+  everyWrite: [
+    'Count every write, for example if one key holds several payments in turn',
+    '计入每次写入，例如同一个键先后用于多笔付款时',
+  ],
+  countsEveryWrite: ['Counts every write', '计入每次写入'],
   findingSum: ['Sum', '总和'],
   unsummed: [
     'Matches with a value that was not added, because it is missing, masked, cut, negative or not a number: {count}.',
