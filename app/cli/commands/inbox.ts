@@ -13,9 +13,6 @@ import { askStore } from '../store/refreshedStore.ts';
 import { rulesOfStore } from '../status/rulesOfStore.ts';
 import { textTable } from '../terminal/textTable.ts';
 
-/** The command gets no right to see contents, because the audit trail does not record its use. */
-const WITHOUT_CONTENTS = { ...COMMAND_LINE, contents: false };
-
 export function inboxCommand(): Command {
   const command: Command = new Command('inbox')
     .description('List what needs attention: incidents, findings and follow-ups, with one entry for each fault')
@@ -37,7 +34,7 @@ Examples:
   ftl inbox
   ftl inbox --view needed --from 24h
 
-Alerts on the metrics of nodes, and rules on contents, appear only on the page and in the API.
+Alerts on the metrics of nodes appear only on the page and in the API.
 
 Exit status: 0, even if something needs attention (see ftl status).`,
     )
@@ -46,12 +43,8 @@ Exit status: 0, even if something needs attention (see ftl status).`,
       const query = checkFlags(command, getInbox, { view, from, to });
       const { options } = optionsOf(command, [...STORE_OPTIONS, 'rules']);
       const inbox = await askStore(options, (store) =>
-        withApiOf(
-          options,
-          store,
-          (_, context) =>
-            askerFor(WITHOUT_CONTENTS, { ...context, rules: rulesOfStore(options, context) })(getInbox, query),
-          WITHOUT_CONTENTS,
+        withApiOf(options, store, (_, context) =>
+          askerFor(COMMAND_LINE, { ...context, rules: rulesOfStore(options, context) })(getInbox, query),
         ),
       );
       if (inbox.problem !== null || inbox.lag !== undefined) {
