@@ -1,9 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { afterAll, describe, expect, it } from 'vitest';
+import { readQuestion } from '#app/cli/questions/readQuestion.ts';
 import { loadOptions } from '#app/config/loadOptions.ts';
 import { readNodes } from '#app/config/readNodes.ts';
+import { readOptionFile } from '#app/config/readOptionFile.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ftl-text-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -31,8 +34,22 @@ describe('a configuration file', () => {
 
   it('refuses a file in another code page, and names the offending line', () => {
     const bytes = Buffer.from(text, 'latin1');
-    const why = /line 3 is not valid UTF-8; its encoding may be Windows-1252 \(“- \/srv\/Zürich/;
+    const why = 'line 3 is not valid UTF-8. Save the file as UTF-8';
     expect(() => load(bytes)).toThrow(why);
     expect(() => readNodes(saved(bytes))).toThrow(why);
+  });
+});
+
+describe('other texts', () => {
+  const cyrillic = Buffer.from([0xc8, 0xe2, 0xe0, 0xed]);
+
+  it('refuses the file of a secret in another code page, and drops a byte-order mark', () => {
+    expect(() => readOptionFile('evidenceKeyFile', saved(cyrillic))).toThrow('Save the file as UTF-8');
+    expect(readOptionFile('evidenceKeyFile', saved(Buffer.from('\ufeffИван')))).toBe('Иван');
+  });
+
+  it('refuses a question on standard input in another code page', async () => {
+    const input = () => Readable.from([Buffer.from('{"from": "'), cyrillic, Buffer.from('"}')]);
+    await expect(readQuestion('-', input)).rejects.toThrow('line 1 is not valid UTF-8. Save the file as UTF-8');
   });
 });

@@ -1,4 +1,5 @@
-import { readFileSync } from 'node:fs';
+import { EncodingError } from '#base/decodeText.ts';
+import { readText } from '#base/readText.ts';
 import { ConfigError } from './loadOptions.ts';
 import { flagName, type OptionKey } from './options.ts';
 
@@ -8,8 +9,12 @@ import { flagName, type OptionKey } from './options.ts';
  */
 export function readOptionFile(key: OptionKey, path: string): string {
   try {
-    return readFileSync(path, 'utf8');
+    return readText(path);
   } catch (error) {
-    throw new ConfigError(`--${flagName(key)}: cannot read ${path}: ${(error as Error).message}`, { cause: error });
+    // A key or certificate in DER is the likeliest file that is no text at all.
+    const hint = error instanceof EncodingError ? ', or as PEM if it is a key or certificate' : '';
+    throw new ConfigError(`--${flagName(key)}: cannot read ${path}: ${(error as Error).message}${hint}`, {
+      cause: error,
+    });
   }
 }

@@ -1,13 +1,14 @@
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { parse, YAMLError } from 'yaml';
+import { EncodingError } from '#base/decodeText.ts';
 import { isObject, tryParseJson } from '#base/json.ts';
-import { textOf } from '#base/textEncoding.ts';
+import { readText } from '#base/readText.ts';
 import { recovering } from '#base/tryOr.ts';
 import { encodePem } from '#fabric/crypto/pem.ts';
 import { MissingFile, SourceProblem } from '../sourceProblem.ts';
 import { PROFILE_TEXTS } from './texts.ts';
 
-// These files contain private keys, so errors must not quote them, as the errors of parsers and of `readText` would.
+// These files contain private keys, so errors must not quote them, as the errors of parsers would.
 
 const MAX_BYTES = 4 * 1024 * 1024;
 const PEM = /-----BEGIN ([A-Z ]+)-----([^-]+)-----END \1-----/g;
@@ -25,11 +26,11 @@ export function readSecretText(path: string): string {
   try {
     const stats = statSync(path);
     if (stats.isFile() && stats.size <= MAX_BYTES) {
-      return textOf(readFileSync(path));
+      return readText(path);
     }
     code = stats.isFile() ? 'larger than 4 MiB' : 'not a file';
   } catch (error) {
-    throw fileProblem(path, error);
+    throw fileProblem(path, error instanceof EncodingError ? { code: error.message } : error);
   }
   throw fileProblem(path, { code });
 }

@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import { finished } from 'node:stream';
 import type { Request } from 'express';
 import { type DecodeLimits, excessOfJson } from '#base/decodeLimits.ts';
@@ -12,6 +13,7 @@ const TEXTS = defineTexts('requestBody', {
     'The limit is {maxParts} JSON values on {maxDepth} levels. Send fewer items in one request.',
     '上限为 {maxParts} 个 JSON 值、{maxDepth} 层嵌套。请减少单个请求中的条目。',
   ],
+  encoding: ['The body is not valid UTF-8. Save the file as UTF-8.', '正文不是有效的 UTF-8。请将文件另存为 UTF-8。'],
   object: ['The body must be a JSON object.', '正文必须是 JSON 对象。'],
 });
 
@@ -58,8 +60,12 @@ export async function readJson(request: Request, maxBytes = MAX_BYTES): Promise<
   if (excessOfJson(body, LIMITS) !== null) {
     throw new ApiProblem('body_too_large', { detail: TEXTS.structure({ ...LIMITS }) });
   }
+  if (!isUtf8(body)) {
+    throw new ApiProblem('body_not_json', { detail: TEXTS.encoding() });
+  }
   try {
-    const value: unknown = JSON.parse(body.toString('utf8'));
+    // The decoder drops a byte-order mark.
+    const value: unknown = JSON.parse(new TextDecoder().decode(body));
     if (typeof value === 'object' && value !== null) {
       return value;
     }

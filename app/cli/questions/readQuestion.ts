@@ -1,7 +1,7 @@
 import { buffer } from 'node:stream/consumers';
 import { ConfigError } from '#app/config/loadOptions.ts';
+import { decodeText } from '#base/decodeText.ts';
 import { readText } from '#base/readText.ts';
-import { textOf } from '#base/textEncoding.ts';
 
 const IS_JSON = /^\s*[{[]/;
 const IS_ADDRESS = /^(?:https?:\/\/|\S*[?&]question=)/;
@@ -16,9 +16,17 @@ export async function readQuestion(
   input: () => AsyncIterable<Uint8Array> = () => process.stdin,
 ): Promise<string> {
   const isInline = IS_JSON.test(given) || IS_ADDRESS.test(given);
-  const text = (isInline ? given : given === '-' ? textOf(await buffer(input())) : fileText(given)).trim();
+  const text = (isInline ? given : given === '-' ? inputText(await buffer(input())) : fileText(given)).trim();
   // Indentation must not count towards the length of a question. No text in JSON can contain a line break, and error positions keep their line.
   return IS_JSON.test(text) || !IS_ADDRESS.test(text) ? text.replaceAll(/\r?\n[ \t]*/g, '\n') : questionIn(text);
+}
+
+function inputText(bytes: Uint8Array): string {
+  try {
+    return decodeText(bytes);
+  } catch (error) {
+    throw new ConfigError(`Cannot read the question from standard input: ${(error as Error).message}`);
+  }
 }
 
 function fileText(path: string): string {

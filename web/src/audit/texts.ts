@@ -125,6 +125,10 @@ export const auditTexts = definePageTexts('audit', {
     '“{found}”不是有效类型。请使用 identity、organization、chaincode 或 function。',
   ],
   workbook: ['This is a workbook. Save it as CSV.', '这是工作簿文件。请将其另存为 CSV。'],
+  encoding: [
+    'The file is not in UTF-8, as line {found} shows. Save it as UTF-8. In Excel, choose the file type “CSV UTF-8”.',
+    '该文件不是 UTF-8 编码（见第 {found} 行）。请将其另存为 UTF-8。在 Excel 中，请选择文件类型“CSV UTF-8”。',
+  ],
   headingsUnknown: [
     'The columns “{found}” are unknown. Name them kind, name and note, or MSP ID, Common name and Note.',
     '无法识别列“{found}”。请将列命名为 kind、name、note，或 MSP ID、Common name、Note。',

@@ -37,26 +37,10 @@ describe('a table', () => {
     ],
     [
       'reads a table from German Excel',
-      bytesOf('Art;Name;Bemerkung\r\nIdentit', [0xe4], 't;Org1MSP/M', [0xfc], 'ller;Pr', [0xfc], 'fer\r\n'),
+      utf8('\uFEFFArt;Name;Bemerkung\r\nIdentität;Org1MSP/Müller;Prüfer\r\n'),
       ['identity | Org1MSP/Müller | Prüfer'],
     ],
-    [
-      'reads a table from Chinese Excel',
-      // 类型,名称,备注 and 身份,…,审计 in GBK
-      bytesOf(
-        [0xc0, 0xe0, 0xd0, 0xcd],
-        ',',
-        [0xc3, 0xfb, 0xb3, 0xc6],
-        ',',
-        [0xb1, 0xb8, 0xd7, 0xa2],
-        '\r\n',
-        [0xc9, 0xed, 0xb7, 0xdd],
-        ',Org1MSP/ann,',
-        [0xc9, 0xf3, 0xbc, 0xc6],
-        '\r\n',
-      ),
-      [`${ANN} | 审计`],
-    ],
+    ['reads a table from Chinese Excel', utf8('\uFEFF类型,名称,备注\r\n身份,Org1MSP/ann,审计\r\n'), [`${ANN} | 审计`]],
     ['reads a table that was saved as Unicode text', utf16('Kind\tName\r\nidentity\tOrg1MSP/ann\r\n'), [ANN]],
     ['reads a table in UTF-16 without a byte-order mark', utf16('identity;Org1MSP/ann\r\n', false), [ANN]],
     [
@@ -144,6 +128,9 @@ test.for<[string, Uint8Array, string]>([
     'line 1: certificate',
   ],
   ['a private key', utf8('-----BEGIN PRIVATE KEY-----\nMIIB\n-----END PRIVATE KEY-----'), 'line null: nothing'],
+  ['Windows-1251', bytesOf('kind,name\r\nidentity,Org1MSP/', [0xc8, 0xe2, 0xe0, 0xed]), 'line null: encoding 2'],
+  ['Windows-1252', bytesOf('Org1MSP/M', [0xfc], 'ller'), 'line null: encoding 1'],
+  ['GBK', bytesOf([0xc0, 0xe0, 0xd0, 0xcd], ',', [0xc3, 0xfb, 0xb3, 0xc6]), 'line null: encoding 1'],
   ['a workbook', bytesOf('PK', [3, 4, 0]), 'line null: workbook'],
 ])('%s is reported', ([, bytes, expected]) => {
   expect(read(bytes)).toEqual([expected]);

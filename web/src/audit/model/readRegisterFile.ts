@@ -1,6 +1,6 @@
 import { isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
+import { decodeText, EncodingError } from '#base/decodeText.ts';
 import type { RegisterKind } from '../../shared/api/types.ts';
-import { decodeFile, isWorkbook } from './decodeFile.ts';
 import { commonNameOf, isDer, isPem, lineAt, readPem } from './readCertificate.ts';
 import { type ItemProblem, kindOf, kindOfName, makeItem, type NewItem } from './registerItem.ts';
 import { type Column, type TableColumns, tableWithHeadings, tableWithoutHeadings } from './tableColumns.ts';
@@ -13,6 +13,7 @@ export interface FileProblem {
     | 'kindMissing'
     | 'kindUnknown'
     | 'workbook'
+    | 'encoding'
     | 'syntax'
     | 'alias'
     | 'nothing'
@@ -40,9 +41,21 @@ export function readRegisterFile(bytes: Uint8Array, msp = ''): RegisterFile {
   } else if (isDer(bytes)) {
     readCertificates([{ line: 1, der: bytes }], found);
   } else {
-    readText(decodeFile(bytes), found);
+    try {
+      readText(decodeText(bytes), found);
+    } catch (error) {
+      if (!(error instanceof EncodingError)) {
+        throw error;
+      }
+      found.report(null, 'encoding', String(error.line));
+    }
   }
   return found.result();
+}
+
+/** Workbooks are archives or compound files, not text. */
+function isWorkbook([a, b, c, d]: Uint8Array): boolean {
+  return (a === 0x50 && b === 0x4b && c === 3 && d === 4) || (a === 0xd0 && b === 0xcf && c === 0x11 && d === 0xe0);
 }
 
 function readText(text: string, found: FoundItems): void {
