@@ -49,7 +49,7 @@ describe('other texts', () => {
   });
 
   it('refuses a question on standard input in another code page', async () => {
-    const input = () => Readable.from([Buffer.from('{"from": "'), cyrillic, Buffer.from('"}')]);
-    await expect(readQuestion('-', input)).rejects.toThrow('line 1 is not valid UTF-8. Save the file as UTF-8');
+    const input = Readable.from([Buffer.from('{"from": "'), cyrillic, Buffer.from('"}')]);
+    await expect(readQuestion('-', () => input)).rejects.toThrow('line 1 is not valid UTF-8. Save the file as UTF-8');
   });
 });

@@ -178,13 +178,13 @@ test('gives the sum of a finding with each record once too, and counts a key ane
 });
 
 test('counts a record with the highest number that is still in the window', () => {
-  const written = [
+  const versions = [
     [0, { v: 9 }],
     [5, { v: 4 }],
     [6, { v: 3 }],
     [12, { other: 1 }, { v: 7 }],
   ] as const;
-  const matches = written.map(([time, ...values]) =>
+  const matches = versions.map(([time, ...values]) =>
     Object.assign(matchOf(SUMMARY_EXAMPLE)!, { time, summed: amountsOf(transaction(writes(...values)), 'write.v') }),
   );
   expect([...sumBursts(withRecords(matches, false).matches, 10, 10)]).toMatchObject([

@@ -1,10 +1,11 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { testServer } from '#test/kit/server/runningServer.ts';
 
+const register = (name: string) => JSON.stringify({ items: [{ kind: 'organization', name }], by: 'Ann' });
+
 it('refuses a register in Windows-1251, and accepts one in UTF-8 with a byte-order mark', async () => {
   const server = await testServer();
   onTestFinished(() => server.stop());
-  const register = (name: string) => JSON.stringify({ items: [{ kind: 'organization', name }], by: 'Ann' });
   const post = (body: Buffer<ArrayBuffer>) =>
     fetch(`${server.url}/api/v1/register`, { method: 'POST', headers: { 'content-type': 'application/json' }, body });
   const refused = await post(Buffer.from(register('\xc1\xe0\xed\xea'), 'latin1'));

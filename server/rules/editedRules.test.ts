@@ -5,7 +5,7 @@ import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import { ADMIN, recordsOfAll, TRADER } from '#test/kit/behaviour/habitRecords.ts';
 import { AlertWebhook } from '#test/kit/monitoring/alertWebhook.ts';
 import { expectAnswer } from '#test/kit/server/answers.ts';
-import { testServer } from '#test/kit/server/runningServer.ts';
+import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { ALERT_OUTBOX_PREFIX } from '#trace/checkpoints/alertMarks.ts';
 import { EVERYTHING } from '#trace/rules/rule.ts';
 import type { Principal } from '../http/principal.ts';
@@ -37,21 +37,21 @@ async function network() {
   const store = await openSqliteStore(':memory:');
   await store.append(RECORDS);
   await store.refresh();
-  let stop = () => Promise.resolve();
+  let running: TestServer | undefined;
   onTestFinished(async () => {
     vi.useRealTimers();
-    await stop();
+    await running?.stop();
     await store.close();
   });
   async function start(rules: readonly FileRule[] = [], webhook?: AlertWebhook) {
-    await stop();
+    await running?.stop();
     const push = webhook && ({ urls: [webhook.url], format: 'webhook', network: null, pageUrl: '' } as const);
     const server = await testServer(
       { authorize: (request) => USERS[request.get('x-user') as User], rules, monitoring: { ...(push && { push }) } },
       [],
       () => store,
     );
-    stop = () => server.stop();
+    running = server;
     const get = (path: string, user: User = 'regulator') => server.get(`/api/v1/${path}`, { 'x-user': user });
     const post = (path: string, body: object, user: User = 'regulator') =>
       fetch(`${server.url}/api/v1/${path}`, {
@@ -67,7 +67,7 @@ async function network() {
         (await expectAnswer(await get('alerts'), AlertList)).items.filter(({ labels }) => labels['rule']),
       silenced: async () => (await expectAnswer(await get('silences'), SilenceList)).items.flatMap((one) => one.rules),
       /** Acknowledges the first rule's latest finding, and silences the rule. */
-      async decide() {
+      decide: async () => {
         const { id, outcome } = (await listed())[0]!;
         await post('acknowledgements', { subject: { type: 'rule_finding', id: outcome!.findings[0]!.id } });
         await post('silences', { match: { rule: [id] }, duration: '1h' });
@@ -159,7 +159,7 @@ it('calls the alerts of new rules by their names, and lets none begin before its
   });
   for (const summary of Object.keys(shown)) {
     const sent = await webhook.alert(({ annotations }) => annotations['summary'] === summary);
-    expect(Date.parse(sent.startsAt)).toBeGreaterThanOrEqual(START + NOW);
+    expect(sent).toMatchObject({ startsAt: expect.toSatisfy((time: string) => Date.parse(time) >= START + NOW) });
   }
 });
 

@@ -276,7 +276,7 @@ export class OwnRules {
     return watch;
   }
 
-  async #search(rule: Rule, changedFrom: number): Promise<Omit<RuleState, 'open'>> {
+  async #search(rule: OwnRule, changedFrom: number): Promise<Omit<RuleState, 'open'>> {
     const { logger, openLedger } = this.#modules;
     const earlier = this.#watches.get(rule.id);
     // An edited rule keeps its ID, and is searched again.

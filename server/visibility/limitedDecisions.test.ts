@@ -35,6 +35,7 @@ const LISTS = [
   'follow-ups',
   `worth-a-look?from=${at(0)}&to=${at(30 * DAY_MS)}`,
 ];
+const chaincode = (name: string) => ({ items: [{ kind: 'chaincode', name }] });
 const identities = (...names: string[]) => ({ items: names.map((name) => ({ kind: 'identity', name })) });
 
 async function serve(shared?: {
@@ -133,7 +134,6 @@ it('limits the decisions that 0.5.0 stored by the accounts of their authors, als
   const { store, subject } = first;
   const stored = (by: string, kind: string, about: string, content: Record<string, unknown>, when = new Date()) =>
     store.addToJournal({ at: when.toISOString(), by, verified: true, kind, subject: about, content });
-  const chaincode = (name: string) => ({ items: [{ kind: 'chaincode', name }] });
   await stored('org2', 'acknowledgement', textOfSubject(subject), { acknowledged: true });
   await stored('org2', 'register.added', 'register', identities(NEWCOMER));
   await stored('org2', 'register.added', 'register', chaincode('ofNamesake'), new Date(0));

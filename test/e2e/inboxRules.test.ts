@@ -11,6 +11,7 @@ import { runFtl } from '../kit/processes/ftlProcess.ts';
 const folder = temporaryFolder();
 const storeFile = join(folder.path, 'ftl.db');
 const inbox = (...args: string[]) => runFtl(['inbox', '--store', `sqlite:${storeFile}`, ...args]);
+const rulesIn = ({ items }: Inbox) => items.flatMap(({ rule }) => rule ?? []);
 let server: TestServer;
 
 beforeAll(async () => {
@@ -33,7 +34,6 @@ test('`ftl inbox` lists the rules on questions and on contents that the page lis
     const headers = { 'content-type': 'application/json' };
     expect((await fetch(`${server.url}/api/v1/rules`, { method: 'POST', headers, body })).status).toBe(200);
   }
-  const rulesIn = ({ items }: Inbox) => items.flatMap(({ rule }) => rule ?? []);
   const onPage = rulesIn(await expectAnswer(await server.get('/api/v1/inbox'), Inbox));
   expect(onPage.map(({ name, outcome }) => `${name} ${outcome?.open}`)).toEqual(['Heavy 1', 'Light 1', 'Valid 2']);
   expect(rulesIn(Inbox.parse(JSON.parse((await inbox('--json')).stdout)))).toEqual(onPage);
