@@ -123,7 +123,7 @@ export const SLOW: readonly string[] = [
   'server/monitoring/scraping/scraper.test.ts',
   'server/questions/tablesFile.test.ts',
   'server/rules/questions/questionRules.test.ts',
-  'server/rules/rules.test.ts',
+  'server/rules/{editedRules,rules,summedMatches}.test.ts',
   'server/sums/routes.test.ts',
   'server/sums/workflows.test.ts',
   'server/traces/{contentsRoutes,routes}.test.ts',

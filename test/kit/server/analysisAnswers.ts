@@ -16,7 +16,7 @@ const SEARCHES = [
   'key=m*',
 ];
 /** Matches the values that differ between servers: the IDs and times of saved rules, and cursors. */
-const OWN = /"[\da-f]{12}(-[\da-f]{16})?"|"saved":\{.*?\}|"next":"[^"]*"/g;
+const OWN = /"[\da-f]{12}(-[\da-f]{16})?"|"(saved|author)":\{.*?\}|"(next|selectsSince)":"[^"]*"/g;
 
 /**
  * Saves some rules, and returns a network's API responses, by path, about keys, contents, changes, behaviour, rules, advice, conflicts and
