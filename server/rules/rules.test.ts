@@ -87,6 +87,8 @@ async function ask<T = Record<string, unknown>>(user: User, path: string, body?:
   return { status: response.status, text, body: (path.endsWith('.csv') ? null : JSON.parse(text)) as T };
 }
 const rulesOf = async (user: User) => (await ask<z.infer<typeof RuleList>>(user, 'rules')).body.items;
+const totalAbove = async (limit: string) =>
+  (await ask('holder', `rules/preview?sum=write.Value&moreThan=${limit}`)).body['total'];
 const alertsOf = async (user: User) =>
   (await ask<{ items: { name: string; summary: string }[] }>(user, 'alerts')).body.items.flatMap(({ name, summary }) =>
     name === 'FtlRuleMatched' ? [summary] : [],
@@ -147,10 +149,12 @@ test('says that a rule on changes may be incomplete, and refuses one that cannot
 });
 
 test('raises a finding above a sum, and keeps it from alerts and from users without the right to see contents', async () => {
-  const threshold = { ...THRESHOLD, sum: 'write.Value', moreThan: 15_004.5 };
+  // All these transfers use one key.
+  const threshold = { ...THRESHOLD, sum: 'write.Value', moreThan: 15_004.5, everyWrite: true };
   const rule = { ...LARGE, search: 'function:Transfer', threshold };
   expect((await ask('administrator', 'rules', rule)).status).toBe(403);
-  expect((await ask('holder', 'rules/preview?sum=write.Value&moreThan=15005')).body).toMatchObject({ total: 0 });
+  const limits = ['15005&everyWrite=true', '15004&everyWrite=true', '15004'];
+  expect(await Promise.all(limits.map(totalAbove))).toEqual([0, 1, 0]);
   expect((await ask('org2', 'rules/preview?sum=write.Value&moreThan=1&per=all')).body).toMatchObject({
     unsummed: 4,
     findings: [{ sum: '5000' }],
