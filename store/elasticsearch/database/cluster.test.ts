@@ -2,12 +2,15 @@ import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { withLowPriority } from '#base/priority.ts';
+import { StoreError } from '../../errors.ts';
 import { parseElasticsearchUrl } from './address.ts';
 import { type BulkItem, Cluster } from './cluster.ts';
 import { Connection } from './connection.ts';
+import type { LeaseDocument } from './documents.ts';
 import { indexNames } from './indices.ts';
+import { LEASE_MS, Lease } from './lease.ts';
 
 const HEADERS = { 'content-type': 'application/json', 'x-elastic-product': 'Elasticsearch' };
 const DONE = { status: 200 };
@@ -106,3 +109,59 @@ test.each([
     expect(held.filter((url) => url.includes('max_concurrent_searches=1'))).toHaveLength(5);
   },
 );
+
+describe('a lease whose write meets a conflict', () => {
+  type Document = LeaseDocument & { readonly position: number };
+
+  /** Holds the lease. With `answer`, Elasticsearch applies the next write, but responds with that status. */
+  async function heldLease() {
+    const stored = {
+      document: { turn: 1, holder: null, unclean: false, position: 0 } as Document,
+      seqNo: 1,
+      answer: 200,
+    };
+    const cluster = await clusterOf((request, response) => {
+      void text(request).then((body) => {
+        const isWrite = request.method === 'PUT';
+        const isCurrent = request.url?.includes(`if_seq_no=${stored.seqNo}&`) === true;
+        const status = !isWrite ? 200 : isCurrent ? stored.answer : 409;
+        if (isWrite && isCurrent) {
+          Object.assign(stored, { document: JSON.parse(body) as Document, seqNo: stored.seqNo + 1, answer: 200 });
+        }
+        return response
+          .writeHead(status, HEADERS)
+          .end(JSON.stringify({ _source: stored.document, _seq_no: stored.seqNo, _primary_term: 1 }));
+      });
+    });
+    const lease = new Lease<Document>(cluster, 'lease');
+    expect(await lease.claim()).toBe(true);
+    return { lease, stored };
+  }
+
+  test.each([{ position: 2 }, { holder: null }])(
+    'succeeds if an earlier attempt of the same write was applied: %j',
+    async (change) => {
+      const { lease, stored } = await heldLease();
+      stored.answer = 409;
+      expect(await lease.change(change)).toBe(true);
+      expect(stored.document).toMatchObject(change);
+    },
+  );
+
+  test('is lost if a renewal was applied although its request failed', async () => {
+    const { lease, stored } = await heldLease();
+    stored.answer = 400;
+    await expect(lease.change({})).rejects.toThrow(StoreError);
+    expect([await lease.change({ position: 2 }), lease.isMine, stored.document.position]).toEqual([false, false, 0]);
+  });
+
+  test('is lost if another process has changed the document without taking the lease, and is then taken over as unclean', async () => {
+    const { lease, stored } = await heldLease();
+    Object.assign(stored, { document: { ...stored.document, turn: 3, position: 1 }, seqNo: 3 });
+    expect([await lease.change({ position: 2 }), lease.isMine]).toEqual([false, false]);
+    const later = performance.now() + LEASE_MS + 1;
+    using _ = vi.spyOn(performance, 'now').mockReturnValue(later);
+    expect(await lease.take()).toBe(true);
+    expect(stored.document).toEqual({ turn: 4, holder: lease.me, unclean: true, position: 1 });
+  });
+});

@@ -23,7 +23,7 @@ type Change<D> = Partial<Omit<D, 'kind' | 'schemaVersion' | 'turn'>> | Partial<O
 export class Lease<D extends LeaseDocument> {
   readonly #cluster: Cluster;
   readonly #id: string;
-  readonly me = randomUUID();
+  #me = randomUUID();
   #document: D | null = null;
   #version = versionOf({});
   /** Time since which this process has seen the document unchanged. */
@@ -35,6 +35,11 @@ export class Lease<D extends LeaseDocument> {
   constructor(cluster: Cluster, id: string) {
     this.#cluster = cluster;
     this.#id = id;
+  }
+
+  /** The name under which this process holds the lease. */
+  get me(): string {
+    return this.#me;
   }
 
   /** The document as last read or written. */
@@ -50,7 +55,7 @@ export class Lease<D extends LeaseDocument> {
   }
 
   get isMine(): boolean {
-    return this.#document?.holder === this.me;
+    return this.#document?.holder === this.#me;
   }
 
   /** Whether no other process holds the lease. */
@@ -75,7 +80,7 @@ export class Lease<D extends LeaseDocument> {
   /** Takes the lease only if its document exists and nobody holds it. */
   async claim(): Promise<boolean> {
     await this.#read();
-    return this.isFree && this.change({ holder: this.me });
+    return this.isFree && this.change({ holder: this.#me });
   }
 
   async #read(): Promise<boolean> {
@@ -98,11 +103,11 @@ export class Lease<D extends LeaseDocument> {
     const deadline = performance.now() + WAIT_MS;
     for (;;) {
       if (this.isFree) {
-        if (await this.change({ holder: this.me })) {
+        if (await this.change({ holder: this.#me })) {
           return true;
         }
       } else if (!this.isTaken) {
-        if (await this.change({ holder: this.me, unclean: true })) {
+        if (await this.change({ holder: this.#me, unclean: true })) {
           return true;
         }
       } else if ((await meanwhile?.()) === true || performance.now() > deadline) {
@@ -140,7 +145,7 @@ export class Lease<D extends LeaseDocument> {
   }
 
   /**
-   * Writes the document with these changes and the next fencing token, which also renews the lease. Returns false if another process has
+   * Writes the document with these changes and the next fencing token, which also renews the lease. Returns false if another write has
    * changed the document in the meantime. This process has then lost the lease.
    */
   async change(change: Change<D>): Promise<boolean> {
@@ -151,7 +156,7 @@ export class Lease<D extends LeaseDocument> {
 
   async #change(change: Change<D>): Promise<boolean> {
     // The lease was lost, so the cached lease document belongs to another process.
-    if (!this.isMine && !('holder' in change && change.holder === this.me)) {
+    if (!this.isMine && !('holder' in change && change.holder === this.#me)) {
       return false;
     }
     const { names } = this.#cluster;
@@ -165,8 +170,16 @@ export class Lease<D extends LeaseDocument> {
     });
     if (status === 409) {
       await this.#read();
-      // The response to an earlier attempt of this very request may have been lost.
-      return this.isMine && this.document.turn === next.turn;
+      // The response to an earlier attempt of this very request may have been lost. The holder and `turn` do not prove that, because
+      // another write can have them too: one whose request failed although it was applied, or one of `updateRefreshState`.
+      if (isDeepStrictEqual(this.#document, JSON.parse(JSON.stringify(next)))) {
+        return true;
+      }
+      if (this.isMine) {
+        // The step's progress was not saved. Under a new name, this process recovers the lease like that of any interrupted holder.
+        this.#me = randomUUID();
+      }
+      return false;
     }
     this.#document = next;
     this.#version = versionOf(body);
