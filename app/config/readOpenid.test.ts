@@ -61,6 +61,8 @@ it('splits limits at Chinese separators, but does not split a claim value at com
 it.each([
   [{ clientAuthentication: 'post' }, 'client_secret_post'],
   [{ issuer: 'http://login.example.com' }, 'entry 1, issuer: must begin with https://'],
+  [{ issuer: 'https://login.microsoftonline.com/common/v2.0' }, "with your tenant's ID"],
+  [{ issuer: 'https://login.partner.microsoftonline.cn/organizations/v2.0' }, "with your tenant's ID"],
   [{ rights: [] }, 'entry 1, rights: '],
   [{ rights: [{ role: 'reader', channels: 'trade' }] }, 'channels: must be a list, or {claim: NAME}'],
   [{ rights: [{ role: 'boss' }] }, 'entry 1, rights, entry 1, role: '],

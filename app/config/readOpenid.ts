@@ -7,6 +7,10 @@ import { OpenIdEntry } from './options/signInEntries.ts';
 import { folderOf, placeOf, readEntries } from './readEntries.ts';
 import { readText } from '#base/readText.ts';
 
+/** Anybody can create a tenant and choose its claims, so rules must hold for one tenant. */
+const MANY_TENANTS =
+  /^https:\/\/login\.(microsoftonline\.(com|us)|partner\.microsoftonline\.cn|chinacloudapi\.cn|windows\.net)\/(common|organizations)(\/|$)/i;
+
 /**
  * Reads the OpenID Connect providers: a list in the configuration file, or the path of a file with the list.
  * @throws ConfigError which names the file, the provider and the key
@@ -25,6 +29,12 @@ export function readOpenid(
   const repeated = names.find((name, at) => names.indexOf(name) !== at);
   if (repeated !== undefined) {
     throw new ConfigError(`${where}: the name \`${repeated}\` appears twice.`);
+  }
+  const shared = providers.find(({ issuer }) => MANY_TENANTS.test(issuer));
+  if (shared !== undefined) {
+    throw new ConfigError(
+      `${where}: ${shared.name}: issuer: this address of Microsoft Entra ID stands for all tenants. Replace \`common\` or \`organizations\` with your tenant's ID, and list a provider for each tenant.`,
+    );
   }
   const folder = folderOf(list);
   return providers.map(({ session, endProviderSession, ...one }) => ({

@@ -4,7 +4,7 @@ import { claimedRights } from './claimedRights.ts';
 
 function auditorWithoutMsp(...rights: object[]) {
   const [provider] = readOpenid([{ name: 'a', issuer: 'https://id.example', clientId: 'ftl', rights }], {});
-  return claimedRights({ groups: ['auditors'] }, provider!);
+  return claimedRights({ claims: { groups: ['auditors'] } }, provider!);
 }
 
 const everybody = { role: 'reader' };

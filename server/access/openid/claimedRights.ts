@@ -4,6 +4,7 @@ import type { Text } from '#trace/texts/text.ts';
 import type { Rights } from '../rights.ts';
 import { LIMIT_KEYS, type OpenIdProvider, type RightsRule } from '#base/settings/openIdProvider.ts';
 import { SignInRefused } from '../signInRefused.ts';
+import { doubtAbout, givesAtLeast, type SentClaims } from './undecidedRules.ts';
 import { type Claims, isVerified } from './verifiedClaims.ts';
 
 const TEXTS = defineTexts('claimedRights', {
@@ -31,13 +32,21 @@ const TEXTS = defineTexts('claimedRights', {
  * Returns the rights of somebody with these claims.
  * @throws SignInRefused which says what claim is missing, or why a rule cannot be decided
  */
-export function claimedRights(claims: Claims, provider: OpenIdProvider): Rights {
+export function claimedRights(sent: SentClaims, provider: OpenIdProvider): Rights {
+  const { claims } = sent;
   const { title, rights } = provider;
   const missing: Text[] = [];
   const undecided: { readonly rule: RightsRule; readonly key: (typeof LIMIT_KEYS)[number] }[] = [];
   const valuesOf = (claim: string, wanted: string | null = null) => usableValues(claims, claim, wanted, provider);
+  const doubts: { readonly rule: RightsRule; readonly refusal: SignInRefused }[] = [];
   for (const rule of rights) {
-    if (rule.claim !== null && valuesOf(rule.claim, rule.value).length === 0) {
+    const isMatch = rule.claim === null || valuesOf(rule.claim, rule.value).length > 0;
+    const doubt = doubtAbout(rule, isMatch, sent, title);
+    if (doubt !== null) {
+      doubts.push({ rule, refusal: doubt });
+      continue;
+    }
+    if (!isMatch) {
       missing.push(describeRule(claims, rule));
       continue;
     }
@@ -51,6 +60,10 @@ export function claimedRights(claims: Claims, provider: OpenIdProvider): Rights 
       continue;
     }
     if (absent.length === 0) {
+      const narrower = doubts.find((skipped) => !givesAtLeast(skipped.rule, rule));
+      if (narrower !== undefined) {
+        throw narrower.refusal;
+      }
       const [organizations = null, channels = null, networks = null] = limits;
       const named = networks?.map((name) => (name === '-' ? null : name)) ?? null;
       const contents = rule.contents === true && { contents: true };
@@ -70,7 +83,7 @@ export function claimedRights(claims: Claims, provider: OpenIdProvider): Rights 
     }
   }
   const needs = [...new Map(missing.map((one) => [JSON.stringify(one), one])).values()];
-  throw new SignInRefused(403, TEXTS.noAccess({ title, needed: joined(needs, TEXTS.or()) }));
+  throw doubts[0]?.refusal ?? new SignInRefused(403, TEXTS.noAccess({ title, needed: joined(needs, TEXTS.or()) }));
 }
 
 /** The texts in a claim. A name with dots, such as `realm_access.roles`, can also be a path. */

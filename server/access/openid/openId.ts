@@ -159,12 +159,12 @@ export class OpenId {
 }
 
 /** @throws SignInRefused which names the person */
-function rightsOf({ claims, subject }: ProviderAnswer, provider: OpenIdProvider): Rights {
+function rightsOf(answer: ProviderAnswer, provider: OpenIdProvider): Rights {
   try {
-    return claimedRights(claims, provider);
+    return claimedRights(answer, provider);
   } catch (error) {
     throw error instanceof SignInRefused
-      ? new SignInRefused(error.status, error.text, error, `${provider.issuer} ${subject}`)
+      ? new SignInRefused(error.status, error.text, error, `${provider.issuer} ${answer.subject}`)
       : error;
   }
 }

@@ -22,8 +22,10 @@ import { backoffDelay } from '#base/backoff.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { type Warning, warningOf } from '../../http/warnings.ts';
 import { CLIENT_AUTHENTICATIONS, type OpenIdProvider } from '#base/settings/openIdProvider.ts';
+import { hasAllClaimsInIdToken } from './microsoft.ts';
 import { isClientRefused, refusalOf, statusOf } from './providerErrors.ts';
 import { SignInRefused } from '../signInRefused.ts';
+import type { SentClaims } from './undecidedRules.ts';
 import { type Claims, mergeClaims } from './verifiedClaims.ts';
 
 const TEXTS = defineTexts('openIdClient', {
@@ -41,6 +43,8 @@ const TIMEOUT_S = 10;
 /** A generous tolerance is safe: each sign-in has its own nonce, so an old ID token cannot be replayed. */
 const CLOCK_TOLERANCE_S = 300;
 const RETURN_CHECK_MS = 3000;
+/** Microsoft Entra ID refuses longer addresses (AADSTS90015), and an ID token grows with its user's groups. */
+const MAX_END_ADDRESS_LENGTH = 2000;
 const RETRY = { firstMs: 5000, maxMs: 300_000 };
 
 /** The values that the callback needs to verify the provider's response. */
@@ -50,9 +54,8 @@ export interface Checks {
   readonly verifier: string;
 }
 
-export interface ProviderAnswer {
+export interface ProviderAnswer extends SentClaims {
   readonly subject: string;
-  readonly claims: Claims;
   /** Tells the provider whose session to end. */
   readonly idToken: string;
 }
@@ -122,7 +125,12 @@ export class OpenIdClient {
         throw new Error('no ID token');
       }
       const userinfo = await this.#userinfo(configurations[0], tokens.access_token, claims.sub);
-      return { subject: claims.sub, claims: mergeClaims(claims, userinfo), idToken: tokens.id_token };
+      return {
+        subject: claims.sub,
+        claims: mergeClaims(claims, userinfo ?? {}),
+        isPartial: userinfo === null,
+        idToken: tokens.id_token,
+      };
     } catch (error) {
       const refusal = refusalOf(error, this.provider);
       if (refusal.status >= 500) {
@@ -143,10 +151,12 @@ export class OpenIdClient {
       return null;
     }
     const returns = this.provider.returnsAfterSignOut ?? (await this.#acceptsReturn(configuration, returnTo));
-    return buildEndSessionUrl(configuration, {
-      ...(idToken === undefined ? {} : { id_token_hint: idToken }),
-      ...(returns ? { post_logout_redirect_uri: returnTo } : {}),
-    }).href;
+    const parameters = returns ? { post_logout_redirect_uri: returnTo } : {};
+    const hinted = idToken && buildEndSessionUrl(configuration, { id_token_hint: idToken, ...parameters }).href;
+    // Without the hint, the provider asks the person to confirm.
+    return hinted && hinted.length <= MAX_END_ADDRESS_LENGTH
+      ? hinted
+      : buildEndSessionUrl(configuration, parameters).href;
   }
 
   /** Tries the second method of sending the secret if the provider lists but refuses the first. The code stays valid meanwhile. */
@@ -165,20 +175,21 @@ export class OpenIdClient {
     }
   }
 
-  /** Tolerates a refusal, because some providers (AD FS) refuse their own access tokens here. Their ID token has all claims. */
-  async #userinfo(configuration: Configuration, accessToken: string, subject: string): Promise<Claims> {
-    if (configuration.serverMetadata().userinfo_endpoint === undefined) {
+  /** Returns null if the endpoint fails. The ID token may still decide the person's rights. */
+  async #userinfo(configuration: Configuration, accessToken: string, subject: string): Promise<Claims | null> {
+    const server = configuration.serverMetadata();
+    if (server.userinfo_endpoint === undefined || hasAllClaimsInIdToken(server)) {
       return {};
     }
     try {
       return await fetchUserInfo(configuration, accessToken, subject);
     } catch (error) {
+      // The status is logged without the error, because an error about the response's content holds the person's claims.
       const status = statusOf(error);
-      if (status !== 401 && status !== 403) {
-        throw error;
-      }
-      this.#warnOnce(`its userinfo endpoint returned ${status}, so FTL uses only the ID token's claims`);
-      return {};
+      this.#logger.warn(
+        `OpenID provider ${this.provider.name}: its userinfo endpoint ${status === null ? `failed (${String(error)})` : `returned ${status}`}, so FTL uses only the ID token's claims. Check that FTL can reach ${server.userinfo_endpoint}`,
+      );
+      return null;
     }
   }
 

@@ -1,5 +1,6 @@
+import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { CookieBrowser } from '#test/kit/server/cookieBrowser.ts';
 import { type OpenIdRegistration, type OpenIdServer, openIdServer } from '#test/kit/server/openIdServer.ts';
 import { type PrefixProxy, prefixProxy } from '#test/kit/server/prefixProxy.ts';
@@ -20,6 +21,7 @@ const PEOPLE = {
   textImpostor: { email: BOSS, email_verified: 'false' },
   readingImpostor: { email: BOSS, email_verified: false, groups: ['auditors'] },
   unknown: { email: BOSS },
+  member: { groups: ['auditors', ...Array.from({ length: 60 }, () => randomUUID())] },
   busy: {
     _claim_names: { groups: 'src1' },
     _claim_sources: { src1: { endpoint: 'http://127.0.0.1:1/getMemberObjects' } },
@@ -41,22 +43,22 @@ let proxy: PrefixProxy;
 let server: TestServer;
 const register = (how: Partial<OpenIdRegistration> = {}): void =>
   provider.start({ id: 'ftl', secret: 'secret', ftl: proxy.url, names: Object.keys(SETTINGS), ...how });
+const usual = () => ({
+  title: 'Example Inc.',
+  issuer: provider.issuer,
+  clientId: 'ftl',
+  clientSecret: 'secret',
+  scopes: ['openid', 'profile', 'email', 'groups'],
+  nameClaim: null,
+  rights: [BY_EMAIL, BY_GROUP],
+  sessionMs: 3_600_000,
+  endsProviderSession: true,
+});
 
 beforeAll(async () => {
   [provider, proxy] = await Promise.all([openIdServer(PEOPLE), prefixProxy('/tools/ftl')]);
   register();
-  const usual = {
-    title: 'Example Inc.',
-    issuer: provider.issuer,
-    clientId: 'ftl',
-    clientSecret: 'secret',
-    scopes: ['openid', 'profile', 'email', 'groups'],
-    nameClaim: null,
-    rights: [BY_EMAIL, BY_GROUP],
-    sessionMs: 3_600_000,
-    endsProviderSession: true,
-  };
-  const openid = Object.entries(SETTINGS).map(([name, own]) => Object.assign({ name }, usual, own));
+  const openid = Object.entries(SETTINGS).map(([name, own]) => Object.assign({ name }, usual(), own));
   server = await testServer(
     { access: { file: join(folder.path, 'accounts.db') }, openid, publicUrl: `${proxy.url}/` },
     [],
@@ -145,8 +147,44 @@ describe('the userinfo endpoint', () => {
 
   it('fails the sign-in when userinfo returns 500, so that missing claims cannot match a later rule', async () => {
     provider.quirks = { userinfo: { status: 500 } };
-    expect(await signIn('ann', 'generous')).toMatchObject(refusedWith('could not use the response'));
+    expect(await signIn('ann', 'generous')).toMatchObject(refusedWith('does not settle the claim “groups”'));
   });
+
+  it.each([401, 403])('does not let missing claims match a later rule when userinfo returns %i', async (status) => {
+    provider.quirks = { userinfo: { status } };
+    expect(await signIn('ann', 'generous')).toMatchObject(refusedWith('does not settle the claim “groups”'));
+  });
+
+  it.each([{ userinfo: { status: 429 } }, { userinfo: { status: 503 } }, { dropsUserinfo: true }])(
+    'signs in with the claims of the ID token when userinfo is busy or unreachable: %j',
+    async (quirks) => {
+      register({ hasClaimsInIdToken: true });
+      provider.quirks = quirks;
+      expect(await signIn('ann', 'generous')).toMatchObject({ name: 'ann (generous)', role: 'reader' });
+      expect(await signIn('boss')).toMatchObject({ role: 'administrator' });
+      expect(warnings()).toContainEqual(expect.stringContaining(`Check that FTL can reach ${provider.issuer}/me`));
+    },
+  );
+
+  it.each([{ msgraph_host: 'graph.example' }, { microsoft_multi_refresh_token: true }])(
+    'takes the ID token for all claims, and does not call userinfo, at a provider of Microsoft: %j',
+    async (metadata) => {
+      provider.quirks = { metadata, dropsUserinfo: true };
+      register({ hasClaimsInIdToken: true });
+      const openid = [{ ...usual(), name: 'generous', rights: [BY_GROUP, EVERYBODY] }];
+      const own = await testServer(
+        { access: { file: join(folder.path, `${randomUUID()}.db`) }, openid, publicUrl: `${proxy.url}/` },
+        [],
+      );
+      onTestFinished(async () => {
+        proxy.target = server.url;
+        await own.stop();
+      });
+      proxy.target = own.url;
+      expect(await signIn('boss', 'generous')).toMatchObject({ role: 'operator' });
+      expect(JSON.stringify(own.log)).not.toContain('userinfo');
+    },
+  );
 });
 
 it.each(['company', 'generous'])('reports a groups overage, and applies no later rule: %s', async (via) => {
@@ -207,6 +245,18 @@ async function signOut(): Promise<[string | null, number]> {
 
 it('asks the provider to return to the sign-in page after signing out', async () => {
   expect(await signOut()).toEqual([`${proxy.url}/sign-in`, 200]);
+});
+
+it('leaves a long ID token out of the address that signs out of the provider', async () => {
+  register({ hasClaimsInIdToken: true });
+  const { browser } = await signIn('member');
+  const answer = await browser.open(`${proxy.url}/api/v1/session`, { method: 'DELETE' });
+  const { continueAt } = (await answer.json()) as { continueAt: string };
+  expect(Object.fromEntries(new URL(continueAt).searchParams)).toEqual({
+    client_id: 'ftl',
+    post_logout_redirect_uri: `${proxy.url}/sign-in`,
+  });
+  expect(await (await browser.open(continueAt)).text()).toContain('Yes, sign me out');
 });
 
 it('signs out without an unregistered post-logout redirect URI, and logs a warning', async () => {

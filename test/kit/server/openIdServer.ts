@@ -9,8 +9,12 @@ import { Provider } from 'oidc-provider';
 export interface Quirks {
   /** The token endpoint lists `client_secret_basic` but refuses it, like Google does with an encoded client ID. */
   readonly refusesBasic?: boolean;
-  /** The status with which the userinfo endpoint answers everything. AD FS answers 401. */
+  /** The status with which the userinfo endpoint answers everything. */
   readonly userinfo?: { readonly status: number; readonly challenge?: string };
+  /** The userinfo endpoint closes each connection without a response. */
+  readonly dropsUserinfo?: boolean;
+  /** Further entries of the discovery document. FTL reads it only until it has it. */
+  readonly metadata?: Readonly<Record<string, unknown>>;
   /** Seconds by which its clock is ahead. Its ID tokens then have `nbf`, like those of Microsoft Entra ID. */
   readonly clockAheadS?: number;
 }
@@ -119,7 +123,7 @@ export async function openIdServer(
         },
       });
       provider.use(async (context, next) => {
-        const { refusesBasic = false, userinfo, clockAheadS } = self.quirks;
+        const { refusesBasic = false, userinfo, dropsUserinfo = false, metadata, clockAheadS } = self.quirks;
         const isBasic = context.get('Authorization').startsWith('Basic ');
         if (context.path === '/token') {
           self.tokenRequests.push(isBasic ? 'basic' : 'post');
@@ -130,6 +134,12 @@ export async function openIdServer(
         } else if (context.path === '/me' && userinfo !== undefined) {
           context.status = userinfo.status;
           context.set(userinfo.challenge === undefined ? {} : { 'WWW-Authenticate': userinfo.challenge });
+        } else if (context.path === '/me' && dropsUserinfo) {
+          context.respond = false;
+          context.socket.destroy();
+        } else if (context.path === '/.well-known/openid-configuration') {
+          await next();
+          context.body = { ...(context.body as object), ...metadata };
         } else {
           await next();
           const body = context.body as { id_token?: string } | undefined;
