@@ -9,7 +9,7 @@ import { readPrivateData } from '#node/gossip/privateData/blockPrivateData.ts';
 import type { ClientStream, GrpcClient } from '#fabric/grpc/client.ts';
 import { RpcError } from '#fabric/grpc/rpcError.ts';
 import type { Party } from '#node/tracing/party.ts';
-import type { CommitterIdentity } from './committerIdentity.ts';
+import { type CommitterCertificate, type CommitterIdentity, checkValidity } from './committerIdentity.ts';
 import {
   BLOCKS_PATH,
   greetingBytes,
@@ -68,13 +68,12 @@ export class CommitterClient {
    * @throws RoleError, RpcError, ProtoError; the signal's reason
    */
   async *heights(signal: AbortSignal): AsyncGenerator<number, never> {
-    let isProven = false;
+    let certificate: CommitterCertificate | null = null;
     for await (const { request, response, stream } of this.#call(HEIGHT_PATH, 0, signal)) {
       const { height, signature } = readHeightResponse(response);
-      if (!isProven) {
-        await this.#verify(greetingBytes(request), signature);
-        isProven = true;
-      }
+      certificate ??= await this.#verify(greetingBytes(request), signature);
+      // Orderers send no blocks to a committer whose certificate has expired or is revoked, so its height no longer proves anything.
+      checkValidity(certificate, this.#modules.chain.bundle, new Date());
       yield height;
       await stream.send(QUESTION);
     }
@@ -111,10 +110,11 @@ export class CommitterClient {
     }
   }
 
-  async #verify(message: Uint8Array, signature: Uint8Array): Promise<void> {
+  async #verify(message: Uint8Array, signature: Uint8Array): Promise<CommitterCertificate> {
     const { identity, chain } = this.#modules;
-    const bytes = await identity.signerOf(message, signature, chain.bundle, new Date());
-    this.#party = peerParty({ bytes }, this.#address);
+    const certificate = await identity.signerOf(message, signature, chain.bundle, new Date());
+    this.#party = peerParty({ bytes: certificate.bytes }, this.#address);
+    return certificate;
   }
 }
 

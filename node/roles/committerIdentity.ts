@@ -5,7 +5,7 @@ import type { X509Identity } from '#fabric/msp/x509Identity.ts';
 import type { X509Msp } from '#fabric/msp/x509Msp.ts';
 import { RoleError } from './roleError.ts';
 
-interface Configured {
+export interface CommitterCertificate {
   /** A serialised `msp.SerializedIdentity`. */
   readonly bytes: Uint8Array;
   readonly identity: X509Identity;
@@ -13,7 +13,7 @@ interface Configured {
 
 /** The identities that an endorser accepts as its committer: more than one while a certificate is renewed. */
 export class CommitterIdentity {
-  readonly #configured: readonly Configured[];
+  readonly #configured: readonly CommitterCertificate[];
 
   /** @param certificates PEM @throws RoleError `bad_committer` for one that is not a member of the peer's organisation */
   constructor(certificates: readonly Uint8Array[], localMsp: Pick<X509Msp, 'mspId' | 'deserializeIdentity'>) {
@@ -36,20 +36,30 @@ export class CommitterIdentity {
 
   /**
    * @param bundle of the channel, whose revocation lists apply
-   * @returns the serialised identity that signed the message
+   * @returns the certificate that signed the message
    * @throws RoleError `not_signed`
    */
-  async signerOf(message: Uint8Array, signature: Uint8Array, bundle: ChannelBundle, now: Date): Promise<Uint8Array> {
-    for (const { bytes, identity } of this.#configured) {
-      if (await identity.verify(message, signature)) {
-        const problem = now > identity.expiresAt ? 'has expired' : isRevoked(bytes, bundle) ? 'is revoked' : null;
-        if (problem !== null) {
-          throw new RoleError('not_signed', `the certificate of the committer ${identity.label} ${problem}`);
-        }
-        return bytes;
+  async signerOf(
+    message: Uint8Array,
+    signature: Uint8Array,
+    bundle: ChannelBundle,
+    now: Date,
+  ): Promise<CommitterCertificate> {
+    for (const configured of this.#configured) {
+      if (await configured.identity.verify(message, signature)) {
+        checkValidity(configured, bundle, now);
+        return configured;
       }
     }
     throw new RoleError('not_signed', 'the signature matches no certificate in ftl.committer.certificates');
+  }
+}
+
+/** @throws RoleError `not_signed` */
+export function checkValidity({ bytes, identity }: CommitterCertificate, bundle: ChannelBundle, now: Date): void {
+  const problem = now > identity.expiresAt ? 'has expired' : isRevoked(bytes, bundle) ? 'is revoked' : null;
+  if (problem !== null) {
+    throw new RoleError('not_signed', `the certificate of the committer ${identity.label} ${problem}`);
   }
 }
 
