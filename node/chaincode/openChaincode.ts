@@ -19,7 +19,7 @@ import type { ChaincodeMetrics } from './chaincodeMetrics.ts';
 import { ChaincodeRuntime } from './chaincodeRuntime.ts';
 import { checkChaincodes } from './checkChaincodes.ts';
 import { buildFolderName } from './launch/buildFolder.ts';
-import { openContainers } from './launch/container/openContainers.ts';
+import { openContainers, refuseLostEndpoint } from './launch/container/openContainers.ts';
 import { DiskPackageStore } from './packages/diskPackageStore.ts';
 import { readIndexFiles } from './packages/indexFiles.ts';
 
@@ -61,6 +61,8 @@ export async function openChaincode(
       : await openContainers(settings.containers, { buildsFolder, mspId, environment }, { log, metrics });
   if (containers !== null) {
     operations.health.register('docker', () => containers.ping().then(() => []));
+  } else if (!settings.wantsProcesses) {
+    await refuseLostEndpoint(buildsFolder);
   }
   // The runtime, the caller for chaincode-to-chaincode calls and the package builder depend on each other.
   const caller = new ProposalChaincodeCaller({

@@ -16,8 +16,6 @@ export interface ContainerSettings {
   /** `vm.endpoint`, for messages. */
   readonly endpoint: string;
   readonly address: EngineAddress;
-  /** The socket, if the endpoint is the one in Fabric's sample files. That value does not prove that the operator wants containers. */
-  readonly sampleSocket: string | null;
   /** Prefix of image and container names. */
   readonly namePrefix: string;
   readonly images: Readonly<Record<'builder' | 'golang' | 'java' | 'node', string>>;
@@ -64,13 +62,9 @@ export function containerSettings(config: FabricConfig): ContainerSettings | nul
     return null;
   }
   const endpoint = config.value('vm.endpoint', 'text');
-  const address = addressOf(endpoint, config);
-  // Match only the end of the path, because fabric-samples mounts the socket below /host.
-  const isSample = runAs === 'auto' && 'socketPath' in address && address.socketPath.endsWith('/var/run/docker.sock');
   return {
     endpoint,
-    address,
-    sampleSocket: isSample && !confinesChaincode(config) ? address.socketPath : null,
+    address: addressOf(endpoint, config),
     namePrefix: `${config.value('peer.networkId', 'text')}-${config.value('peer.id', 'text')}`,
     images: {
       builder: image(config, 'chaincode.builder'),
@@ -89,14 +83,6 @@ export function containerSettings(config: FabricConfig): ContainerSettings | nul
       CORE_CHAINCODE_LOGGING_FORMAT: config.get('chaincode.logging.format', 'text') ?? '',
     },
   };
-}
-
-/** Whether the operator has set limits that only a container enforces. No sample file sets them. */
-function confinesChaincode(config: FabricConfig): boolean {
-  return (
-    config.get('vm.docker.hostConfig.ReadonlyRootfs', 'switch') === true ||
-    ['CapDrop', 'SecurityOpt'].some((name) => config.get(`vm.docker.hostConfig.${name}`, 'texts')?.length)
-  );
 }
 
 function addressOf(endpoint: string, config: FabricConfig): EngineAddress {

@@ -63,15 +63,13 @@ it('applies settings that come from a merge key of YAML', () => {
   expect(config.value('peer.tls.clientAuthRequired', 'switch')).toBe(true);
 });
 
-it.each([
-  ['CapDrop: [ALL]', true],
-  ['SecurityOpt: [no-new-privileges]', true],
-  ['ReadonlyRootfs: true', true],
-  ['ReadonlyRootfs: false, CapDrop: [], Memory: 2147483648', false],
-])("decides whether the sample's endpoint with %s requires containers: %s", (limit, insists) => {
-  const config = core(`vm: { endpoint: 'unix:///absent/var/run/docker.sock', docker: { hostConfig: { ${limit} } } }`);
-  expect(peerSettings(config, {}).containers?.sampleSocket === null).toBe(insists);
-});
+it.each(['CapDrop: [ALL]', 'SecurityOpt: [no-new-privileges]', 'ReadonlyRootfs: true', 'Memory: 2147483648'])(
+  "requires containers with the sample's endpoint and %s",
+  (limit) => {
+    const config = core(`vm: { endpoint: 'unix:///absent/var/run/docker.sock', docker: { hostConfig: { ${limit} } } }`);
+    expect(peerSettings(config, {}).containers?.address).toEqual({ socketPath: '/absent/var/run/docker.sock' });
+  },
+);
 
 it('does not load a vscc library if ftl.acceptIgnored lists the validators', () => {
   const accepted = { CORE_FTL_ACCEPTIGNORED: 'peer.handlers.validators' };

@@ -200,6 +200,8 @@ export function peerSettings(
     },
     /** Null if chaincode runs as processes. */
     containers: containerSettings(config),
+    /** Whether the operator has chosen processes explicitly. */
+    wantsProcesses: config.value('ftl.chaincode.runAs', 'text') === 'process',
     discovery: {
       enabled: config.value('peer.discovery.enabled', 'switch'),
       authCache: {

@@ -196,7 +196,7 @@ describe('chaincode in containers', { ...needs('containers'), timeout: LONG_MS }
       const options = { buildsFolder, mspId: 'Org1MSP', environment: {}, removeMs: LONG_MS };
       await (
         await openContainers(settingsWith(), options, { log: NO_LOG, metrics: NO_CHAINCODE_METRICS })
-      )?.removeLeftovers();
+      ).removeLeftovers();
     };
     await restart(join(bed.folder, 'other'));
     expect(await engine.containers()).toHaveLength(1);

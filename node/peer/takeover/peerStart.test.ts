@@ -7,9 +7,12 @@ import { FabricConfig } from '#node/settings/fabricConfig.ts';
 import { peerSettings } from '#node/settings/peerSettings.ts';
 import { CHANNEL, GoPeerFolder, LATE_CONTENTS } from '#test/kit/peer/goPeerFolder.ts';
 import { LocalNodes } from '#test/kit/processes/localNodes.ts';
+import { needs } from '#test/kit/setup/needs.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 
 const HOST = 'peer0.org1.example.com';
+const REMINDER =
+  "the stopped Go peer's files keep private data that expires or is purged. If you will not go back to Go, stop this peer, and delete these folders and Go's databases in CouchDB";
 const base = temporaryFolder();
 let nodes: LocalNodes;
 
@@ -38,9 +41,33 @@ it("a peer takes over a Go peer's folder at its first start, and does not open a
     await peer.stop();
   }
   expect(nodes.lines(HOST, 'taking over the ledgers of a Go peer')).toHaveLength(1);
+  expect(nodes.lines(HOST, REMINDER)).toHaveLength(2);
   expect(await folder.contents()).toEqual(LATE_CONTENTS);
   expect(existsSync(join(folder.root, 'externalbuilder'))).toBe(false);
 });
+
+it("a peer no longer reminds of the Go peer's private data once its folders are deleted", async () => {
+  using folder = await GoPeerFolder.of('early');
+  await folder.pauseInGo();
+  await folder.takeOver();
+  const before = nodes.lines(HOST, REMINDER).length;
+  for (const name of ['ledgersData', 'transientstore']) {
+    rmSync(join(folder.root, name), { recursive: true, force: true });
+  }
+  await (await nodes.startPeer(HOST, { CORE_PEER_FILESYSTEMPATH: folder.root })).stop();
+  expect(nodes.lines(HOST, REMINDER)).toHaveLength(before);
+});
+
+it(
+  'a peer that has had a container engine starts without one only if it is told to run processes',
+  needs('posix'),
+  async () => {
+    const own = { CORE_PEER_FILESYSTEMPATH: join(base.path, 'confined') };
+    await (await nodes.startPeer(HOST, { ...own, CORE_VM_ENDPOINT: `unix://${base.path}/engine.sock` })).stop();
+    await expect(nodes.startPeer(HOST, own)).rejects.toThrow('vm.endpoint is not set, but this peer has used');
+    await (await nodes.startPeer(HOST, { ...own, CORE_FTL_CHAINCODE_RUNAS: 'process' })).stop();
+  },
+);
 
 it('a peer does not wait for the former height of a channel that Go has paused since the rollback', async () => {
   using folder = await GoPeerFolder.of('early');

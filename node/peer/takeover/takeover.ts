@@ -55,6 +55,9 @@ export class Takeover implements AsyncDisposable {
       const folders = new LedgerFolders(fileSystemPath);
       pending = { go, fingerprint, plans: hasPendingPlan(folders) ? null : await planTakeover(go, folders, modules) };
     }
+    if (pending === null) {
+      remindOfPrivateData(folder, log);
+    }
     return new Takeover(resources.move(), pending, modules);
   }
 
@@ -91,13 +94,19 @@ export class Takeover implements AsyncDisposable {
     // Remove the scratch folder now, because it has private data and no later start would remove it once the takeover is recorded.
     await go[Symbol.asyncDispose]();
     await writeTakeoverRecord(root, { fingerprint, channels });
-    log.info(
-      { folder: folders.root },
-      "takeover complete. The Go peer's files are unchanged, and keep private data that expires or is purged from now on",
-    );
+    log.info({ folder: folders.root }, "takeover complete. The Go peer's files are unchanged");
+    remindOfPrivateData(go.folder, log);
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.#resources.disposeAsync();
   }
+}
+
+/** Call it only once FTL has a complete copy of Go's ledgers. */
+function remindOfPrivateData(folder: GoFolder, log: LogSink): void {
+  log.warn(
+    { folders: [folder.path('ledgers'), folder.path('transientStore')] },
+    "the stopped Go peer's files keep private data that expires or is purged. If you will not go back to Go, stop this peer, and delete these folders and Go's databases in CouchDB",
+  );
 }

@@ -229,7 +229,7 @@ export class Engine {
       }
       throw new ChaincodeError(
         'launch_failed',
-        `cannot connect to Docker endpoint ${this.#endpoint}: ${textOfError(cause)}. Start the engine and let the peer's user access it, or correct vm.endpoint and vm.docker.tls`,
+        `cannot connect to Docker endpoint ${this.#endpoint}: ${textOfError(cause)}. Start the engine and let the peer's user access it, or correct vm.endpoint and vm.docker.tls. To run chaincode without isolation, set ftl.chaincode.runAs to process`,
         { cause },
       );
     }

@@ -51,24 +51,23 @@ function open(keys: Readonly<Record<string, string>> = {}): ReturnType<typeof op
 }
 
 describe("with the endpoint of Fabric's sample files", needs('posix'), () => {
-  it('runs chaincode as processes and warns if the container engine is unreachable, unless containers are required', async () => {
-    expect(await open()).toBeNull();
-    expect(warnings).toEqual([expect.stringContaining('Set ftl.chaincode.runAs')]);
-    expect(await open({ 'ftl.chaincode.runAs': 'container' })).not.toBeNull();
+  it('does not run chaincode as processes if the socket is missing, and names the setting that would', async () => {
+    await expect((await open()).ping()).rejects.toThrow(/connect ENOENT.*set ftl\.chaincode\.runAs to process/);
+    await expect.poll(() => warnings).toEqual(['container engine is unavailable']);
   });
 
-  it('keeps running chaincode as processes after an upgrade, although a container engine is available', async () => {
+  it('uses containers although the peer has built chaincode as a process before', async () => {
     await using _ = await listen(sampleSocket());
     await buildInto(join(folder.path, 'builds/basic'), 'ftl node', async () => true);
-    expect(await open()).toBeNull();
+    await expect((await open()).ping()).resolves.toBeUndefined();
   });
 
   it('never falls back to processes once it has found a container engine', async () => {
     {
       await using _ = await listen(sampleSocket());
-      await expect((await open())?.ping()).resolves.toBeUndefined();
+      await expect((await open()).ping()).resolves.toBeUndefined();
     }
-    await expect((await open())?.ping()).rejects.toThrow('failed to ping to Docker daemon');
+    await expect((await open()).ping()).rejects.toThrow('failed to ping to Docker daemon');
   });
 });
 
@@ -79,9 +78,9 @@ it('says what to do if another endpoint is unreachable, and ignores DOCKER_HOST'
   const containers = await open({ 'vm.endpoint': `unix://${folder.path}/absent.sock` });
   const empty = new Uint8Array(0);
   const one = { packageId: 'a:1', metadata: { type: 'node', path: '', label: 'a' }, metadataBytes: empty, code: empty };
-  const message = await containers?.launchable(one, new AbortController().signal).then(String, textOfError);
+  const message = await containers.launchable(one, new AbortController().signal).then(String, textOfError);
   expect(message).toMatch(/cannot connect to Docker endpoint \S+absent.sock: connect ENOENT.*Start the engine/);
-  expect(findCause(message ?? '')?.id).toBe('docker_unreachable');
+  expect(findCause(message)?.id).toBe('docker_unreachable');
 });
 
 it('reaches an engine with the certificates of vm.docker.tls, and refuses an engine whose certificate is from another CA', async () => {
@@ -96,7 +95,7 @@ it('reaches an engine with the certificates of vm.docker.tls, and refuses an eng
     const endpoint = `tcp://127.0.0.1:${(engine.address() as AddressInfo).port}`;
     return (
       await open({ 'vm.endpoint': endpoint, 'vm.docker.tls.enabled': 'true', ...Object.fromEntries(files) })
-    )?.ping();
+    ).ping();
   };
   await expect(ping(ca)).resolves.toBeUndefined();
   await expect(ping(tlsMaterial().ca)).rejects.toThrow(/certificate.*vm\.docker\.tls/);
@@ -115,7 +114,7 @@ async function requestsTo(version: string, call: () => Promise<unknown>): Promis
 }
 
 it("sends the engine's API version, and asks for it again after a failure", needs('posix'), async () => {
-  const containers = (await open({ 'ftl.chaincode.runAs': 'container' }))!;
+  const containers = await open();
   expect(await requestsTo('1.41', () => containers.ping())).toEqual(['/_ping', '/v1.41/_ping']);
   await expect(containers.ping()).rejects.toThrow('failed to ping');
   expect(await requestsTo('1.52', () => containers.ping())).toEqual(['/_ping', '/v1.52/_ping']);
@@ -134,7 +133,7 @@ it(
     const searches: unknown[] = [];
     engine.on('request', ({ url }) => searches.push(url));
     const start = async (): Promise<unknown> => {
-      await (await open())?.removeLeftovers();
+      await (await open()).removeLeftovers();
       return searches.at(-1);
     };
     const first = await start();

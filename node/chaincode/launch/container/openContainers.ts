@@ -1,11 +1,10 @@
 import { hash, randomUUID } from 'node:crypto';
-import { once } from 'node:events';
-import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
-import { connect } from 'node:net';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { textOfError } from '#base/errorText.ts';
 import type { ContainerSettings } from '#node/settings/containerSettings.ts';
-import { builtBy, exists, isOwnBuilder } from '../buildFolder.ts';
+import { badValue } from '#node/settings/fabricConfigError.ts';
+import { exists } from '../buildFolder.ts';
 import type { Environment } from '../environment.ts';
 import type { ChaincodeContainers, ContainersModules } from './chaincodeContainers.ts';
 
@@ -20,27 +19,15 @@ export interface OpenContainersOptions {
 /** Exists in the folder of builds once the peer has chosen containers. Holds the peer's `instanceId`. */
 const MARKER = 'uses-containers';
 
-/**
- * Decides whether chaincode runs in containers, and only then loads Docker's client. An engine that is down does not keep the peer from
- * starting.
- * @returns null if chaincode runs as processes
- */
+/** Loads Docker's client. An engine that is down does not keep the peer from starting, but no chaincode starts without it. */
 export async function openContainers(
   settings: ContainerSettings,
   { buildsFolder, mspId, environment, removeMs = 15_000 }: OpenContainersOptions,
   modules: ContainersModules,
-): Promise<ChaincodeContainers | null> {
-  const { endpoint, sampleSocket, namePrefix } = settings;
+): Promise<ChaincodeContainers> {
+  const { endpoint, namePrefix } = settings;
   const { log } = modules;
   await mkdir(buildsFolder, { recursive: true });
-  const reason = sampleSocket === null ? null : await reasonForProcesses(sampleSocket, buildsFolder);
-  if (reason !== null) {
-    log.warn(
-      { endpoint, reason },
-      'chaincode runs as processes, although vm.endpoint is set. Set ftl.chaincode.runAs to container or process',
-    );
-    return null;
-  }
   const { ChaincodeContainers } = await import('./chaincodeContainers.ts');
   const owner = hash(
     'sha256',
@@ -67,23 +54,13 @@ async function instanceId(buildsFolder: string): Promise<string> {
 }
 
 /**
- * A peer keeps its first choice between containers and processes. Otherwise a late engine would make it run chaincode without isolation.
+ * Call this if the settings name neither an engine nor processes. A lost variable must not make a peer run chaincode without isolation.
+ * @throws FabricConfigError if the peer has used containers
  */
-async function reasonForProcesses(socketPath: string, buildsFolder: string): Promise<string | null> {
+export async function refuseLostEndpoint(buildsFolder: string): Promise<void> {
   if (await exists(join(buildsFolder, MARKER))) {
-    return null;
-  }
-  const builders = await Promise.all((await readdir(buildsFolder)).map((name) => builtBy(join(buildsFolder, name))));
-  if (builders.some((name) => name !== null && isOwnBuilder(name))) {
-    return 'this peer has run chaincode as processes before';
-  }
-  const socket = connect(socketPath);
-  try {
-    await once(socket, 'connect');
-    return null;
-  } catch (error) {
-    return textOfError(error);
-  } finally {
-    socket.destroy();
+    throw badValue(
+      'vm.endpoint is not set, but this peer has used a container engine before. Set vm.endpoint again, or set ftl.chaincode.runAs to process, which runs chaincode without isolation',
+    );
   }
 }
