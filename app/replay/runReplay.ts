@@ -16,6 +16,7 @@ import { resolvePrefix } from './resolvePrefix.ts';
 import type { ReplayResult } from './result.ts';
 import { transactionLines } from './resultText.ts';
 import { RunQueue } from './runQueue.ts';
+import { AFTER_DIFFERENCE } from './skipReasons.ts';
 import { Summary } from './summary.ts';
 import { TransientProbe } from './transientProbe.ts';
 
@@ -47,11 +48,13 @@ export async function runReplay(request: ReplayRequest, options: Options, signal
   const summary = new Summary();
   let isComplete = true;
   let unasked = 0;
+  let undecided = 0;
   try {
     for await (const result of results(request, options, summary, signal)) {
       summary.add(result);
       isComplete &&= result.reason !== 'unreachable';
       unasked += Number(result.result === 'skipped' && result.reason !== 'excluded');
+      undecided += Number(AFTER_DIFFERENCE.has(result.reason));
       if (request.isJson) {
         await write(`${terminalJson(result)}\n`);
       } else if (request.txId !== undefined) {
@@ -69,6 +72,11 @@ export async function runReplay(request: ReplayRequest, options: Options, signal
   if (summary.total === 0) {
     tell(`${request.chaincode} has no transactions in this time range.`);
   }
+  if (summary.counts.differs > 0 && [...request.places.values()].some((place) => 'address' in place)) {
+    tell(
+      'FTL cannot tell whether a service has read transient data, which could explain a difference. With --path, it checks the source.',
+    );
+  }
   if (summary.counts.differs > 0 || !isComplete) {
     return summary.counts.differs > 0 ? EXIT.differs : EXIT.incomplete;
   }
@@ -77,6 +85,12 @@ export async function runReplay(request: ReplayRequest, options: Options, signal
       unasked > 0
         ? `--strict: ${unasked} of ${summary.total} were skipped and may hide a change. To accept that for a function, name it with --skip.`
         : '--strict: no transaction was compared.',
+    );
+    return EXIT.unproven;
+  }
+  if (undecided > 0 || (unasked > 0 && summary.counts.same === 0)) {
+    tell(
+      'FTL cannot tell whether the code gives the results of the blocks. To leave a function out, name it with --skip.',
     );
     return EXIT.unproven;
   }

@@ -1,7 +1,7 @@
 /** The reasons why a transaction is skipped, and so counts as neither the same nor different. */
 export const SKIP_REASONS = {
   private_data: 'it uses private data, and blocks contain only its hashes',
-  transient_data: "it depends on transient data or the proposal's signature, which blocks do not contain",
+  transient_data: "it may depend on transient data or the proposal's signature, which blocks do not contain",
   missing_state: 'it reads state from before the first of these blocks, or from a gap between them',
   rich_query: 'the blocks do not record the results of its rich query, or their order',
   pagination: 'the blocks do not record the bookmark of its paginated query',

@@ -3,13 +3,10 @@ import { parsePackage } from '#node/chaincode/packages/chaincodePackage.ts';
 import { readTar } from '#node/chaincode/packages/tarArchive.ts';
 import type { GivenChaincode } from './givenChaincode.ts';
 import type { PastTransaction } from './pastTransaction.ts';
+import { transientReaders } from './transientReaders.ts';
 
 const SOURCE = /\.(?:[cm]?js|ts|go|java|kt)$/;
 const LIBRARY = /(?:^|\/)(?:vendor|tests?)\/|[._](?:test|spec)\./;
-/** The calls, in all shims, that return the parts of a proposal that a block lacks. */
-const READS_PROPOSAL = /[gG]et(?:Transient|SignedProposal)\(/;
-/** The head of a function, a method or an arrow function, up to its brace. */
-const DEFINITION = /\b(\w+)\s*(?:[:=]\s*(?:async\s*)?(?:function\s*)?)?\([^(){};]{0,1000}\)[^{};=]{0,200}(?:=>\s*)?\{/g;
 const QUOTED = /(?<=["'`])[\w.:-]{1,64}(?=["'`])/g;
 const WORD = /[\w-]{1,64}/g;
 const MAX_NAMES = 5000;
@@ -21,13 +18,17 @@ const VALUE = Buffer.from('{"replay":"transient data here"}');
  * into the function's source, and otherwise offers data under each name that the chaincode may use, to see whether the outcome changes.
  */
 export class TransientProbe {
-  readonly #names = new Set<string>();
-  /** The function names are in lower case, because Go contracts accept either case. */
-  readonly #readers = new Set<string>();
+  readonly #names: ReadonlySet<string>;
+  readonly #isReader: (name: string) => boolean;
+
+  private constructor(sources: readonly string[]) {
+    this.#names = new Set(sources.flatMap((text) => text.match(QUOTED) ?? []));
+    this.#isReader = transientReaders(sources);
+  }
 
   /** Returns null if all source code is available and none of it reads transient data. */
   static async of(given: readonly GivenChaincode[]): Promise<TransientProbe | null> {
-    const probe = new TransientProbe();
+    const sources: string[] = [];
     let mayRead = false;
     for (const { bytes } of given) {
       let hasSource = false;
@@ -36,18 +37,18 @@ export class TransientProbe {
           const text = Buffer.from(file.bytes).toString();
           hasSource = true;
           mayRead ||= /transient|SignedProposal/i.test(text);
-          probe.#add(text);
+          sources.push(text);
         }
       }
       mayRead ||= !hasSource;
     }
-    return mayRead ? probe : null;
+    return mayRead ? new TransientProbe(sources) : null;
   }
 
-  /** Whether the called function itself reads transient data, or its error says so. */
+  /** Whether the called function reads transient data, itself or through others, or its error says so. */
   isEvident({ envelope }: PastTransaction, failure: string | null): boolean {
     const name = envelope.transaction.action.functionName?.split(':').at(-1) ?? '';
-    return this.#readers.has(name.toLowerCase()) || /transient/i.test(failure ?? '');
+    return this.#isReader(name) || /transient/i.test(failure ?? '');
   }
 
   /** Serialised for the proposal. @param failure an error often names what is missing */
@@ -63,22 +64,4 @@ export class TransientProbe {
     }
     return writer.finish();
   }
-
-  #add(text: string): void {
-    text.match(QUOTED)?.forEach((name) => this.#names.add(name));
-    for (const { 0: head, 1: name, index } of READS_PROPOSAL.test(text) ? text.matchAll(DEFINITION) : []) {
-      if (READS_PROPOSAL.test(bodyAt(text, index + head.length))) {
-        this.#readers.add(name!.toLowerCase());
-      }
-    }
-  }
-}
-
-/** Returns the function body up to its closing brace. Braces in strings and comments nearly always come in pairs. */
-function bodyAt(text: string, start: number): string {
-  let end = start;
-  for (let depth = 1; depth > 0 && end < text.length; end++) {
-    depth += text[end] === '{' ? 1 : text[end] === '}' ? -1 : 0;
-  }
-  return text.slice(start, end);
 }

@@ -123,6 +123,25 @@ describe('ftl replay with the code that wrote the ledger', () => {
     expect(status).toBe(3);
   });
 
+  it('cannot tell, and exits with 3, if a helper expects a certain transient value', async () => {
+    const path = changed(
+      ['const functions = {', "const password = (stub) => String(stub.getTransient().get('value'));\n$&"],
+      [
+        "const value = stub.getTransient().get('value');",
+        "const value = password(stub) === 'passed' ? 'passed' : undefined;",
+      ],
+      ["throw new Error('the value is missing');", "throw new Error('denied');"],
+    );
+    const { status, others } = await resultsOf(onLedger('--path', path, '--skip', 'Random', '--json'));
+    expect(others).toEqual(['37 Call other_chaincode', ...ALWAYS_SKIPPED, '57 Random excluded']);
+    expect(status).toBe(3);
+  });
+
+  it('exits with 3 if all transactions are skipped', async () => {
+    const { status, stderr } = await onLedger('--path', CHAINCODE, '--tx', idIn(51));
+    expect([status, stderr]).toEqual([3, expect.stringContaining('FTL cannot tell')]);
+  });
+
   it('starts a contract that has no start script, as a local network does', async () => {
     const path = join(folder.path, 'contract');
     mkdirSync(path);

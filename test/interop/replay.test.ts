@@ -29,6 +29,8 @@ function isUnknown({ chaincode, args: [name, id] }: Committed): boolean {
 }
 
 const unchanged = (call: Committed): string => (isUnknown(call) ? 'skipped' : 'same');
+const statusOf = (results: readonly string[]): number =>
+  results.includes('differs') ? 1 : results.includes('same') ? 0 : 3;
 
 describe("ftl replay on a ledger that Go peers wrote with fabric-samples' chaincodes", {
   ...needs('FABRIC_SAMPLES'),
@@ -79,7 +81,7 @@ describe("ftl replay on a ledger that Go peers wrote with fabric-samples' chainc
   }
 
   const expected = (name: SampleName, resultOf: (call: Committed) => string) => ({
-    status: callsOf(name).map(resultOf).includes('differs') ? 1 : 0,
+    status: statusOf(callsOf(name).map(resultOf)),
     results: callsOf(name).map((call) => `${call.args.join(' ')}: ${resultOf(call)}`),
   });
 

@@ -84,8 +84,8 @@ Examples:
 
 Each transaction runs against the state that it read. Nothing is sent to the network. Transactions that need data from outside the blocks are skipped.
 
-Exit status: 0 if no transaction differs, 1 if one does, 2 if the replay could not be completed.
-A skipped transaction can hide a change, so use --strict in CI. It exits with 3 if skipped transactions make the result inconclusive.`,
+Exit status: 0 if no transaction differs, 1 if one does, 2 if the replay could not be completed, 3 if FTL cannot tell: all
+transactions were skipped, or missing input may explain a different result. With --strict, every skip except by --skip gives 3.`,
     )
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : FAILED))
     .action(async (chaincode: string) => {
