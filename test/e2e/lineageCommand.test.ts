@@ -36,7 +36,8 @@ test('prints a line of JSON for each ancestor', async () => {
 });
 
 test('draws the descendants as a tree, and says where it stopped', async () => {
-  const { stdout, stderr } = await key('b-fab2', '--went-into', '--limit', '2');
+  const { status, stdout, stderr } = await key('b-fab2', '--went-into', '--limit', '2');
+  expect(status).toBe(0);
   expect(stdout).toMatch(
     /^probably went into .* value\.quantity +value\.latestOwner .*\nb-fab2 \(deleted\) +quantity 900$/m,
   );

@@ -13,6 +13,10 @@ import { LONG_NAMES, monthlyLedger } from '#test/kit/ledger/monthlyLedger.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { shortName } from '#trace/texts/shortName.ts';
 import { assetsCommand } from '../commands/assets.ts';
+import { eventsCommand } from '../commands/events.ts';
+import { queryCommand } from '../commands/query.ts';
+import { stateCommand } from '../commands/state.ts';
+import { tracesCommand } from '../commands/traces.ts';
 import { traceCommand } from '../commands/trace.ts';
 
 const HUGE = 2n ** 70n;
@@ -151,6 +155,30 @@ it.each([
   expect((await runOn(expired, line.replace('--block 0', '--block 2'))).stdout).toMatch(
     /^Cannot tell, because retention has deleted blocks/,
   );
+});
+
+const QUESTION = JSON.stringify({ from: { chaincode: 'app', of: 'events', name: 'Transfer' } });
+
+it.each([
+  ['transfers app', assetsCommand, 2],
+  ['transfers app --limit 2 --json', assetsCommand, 2],
+  ['holders app --csv', assetsCommand, 2],
+  ['statement app ann', assetsCommand, 2],
+  ['reconcile app', assetsCommand, 3],
+  [QUESTION, queryCommand, 2],
+  [`${QUESTION} --limit 2 --csv`, queryCommand, 2],
+  ['app --limit 2', stateCommand, 2],
+  ['app --changes --limit 2', stateCommand, 2],
+  ['--counts', eventsCommand, 2],
+  ['--group-by event.to --sum event.value', tracesCommand, 2],
+])('`%s` exits with 0 for a whole ledger, but not after retention', async (line, command, status) => {
+  expect(await runOn(months, line, command())).toMatchObject({ status: 0 });
+  expect(await runOn(expired, line, command())).toMatchObject({ status });
+});
+
+it('exits with 2 for a period after the collected ledger', async () => {
+  const answers = [await runOn(months, `transfers app ${MAY}`), await runOn(months, `${MAY} --csv`, eventsCommand())];
+  expect(answers).toMatchObject([{ status: 2 }, { status: 2 }]);
 });
 
 it('cannot tell who signed for accounts that are plain text', async () => {

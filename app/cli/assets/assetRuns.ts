@@ -76,7 +76,7 @@ const listChaincodes: Run = async (options, flags) => {
   if (!hasContents) {
     throw new ConfigError(`No arguments and values are stored. ${contentsAdvice()}`);
   }
-  items.filter((one) => one.dating !== undefined || caveatsOf(one).length > 0).forEach(noteCoverage);
+  items.filter((one) => one.dating !== undefined || caveatsOf(one).length > 0).forEach((one) => noteCoverage(one));
   unmappedTexts(unmapped).forEach((text) => note(english(text)));
   if (flags.csv) {
     const rows = items.map(chaincodeRow);
@@ -273,7 +273,7 @@ const reconcile: Run = async (options, flags) => {
   note(
     `Transactions that differ: ${english(figureText(String(differing), isCertain))}. Transactions that could not be checked: ${unchecked}.`,
   );
-  process.exitCode = found.items.length === 0 ? 0 : 2;
+  process.exitCode = found.items.length > 0 ? 2 : isCertain && cannotTell(found) === null ? 0 : 3;
 };
 
 const list: Run = (options, flags) => (flags.chaincode === undefined ? listChaincodes : listAssets)(options, flags);

@@ -10,6 +10,7 @@ import { COUNTS_AT, csvParts, type Listed, type Row, type Table } from '#server/
 import { withKeyLabels } from '#trace/keys/keysInValues.ts';
 import { figureText } from '#trace/texts/figureText.ts';
 import { english } from '#trace/texts/render.ts';
+import { markIncomplete, realOmissions } from '../incompleteAnswer.ts';
 import { printParts } from '../terminal/printParts.ts';
 import { textTable } from '../terminal/textTable.ts';
 import { secondOf } from '../terminal/secondOf.ts';
@@ -33,8 +34,11 @@ const AMOUNTS = new Set(['Amount', 'Paid', 'Received', 'Supply', 'Minted', 'Burn
 
 export const note = (text: string): void => void process.stderr.write(`${terminalText(text)}\n`);
 
-/** Says on standard error what an answer rests on, so that standard output has only its rows. */
-export function noteCoverage(coverage: Coverage): void {
+/**
+ * Says on standard error what an answer rests on, so that standard output has only its rows, and sets the exit status.
+ * @param limit the number of rows that the user has asked for
+ */
+export function noteCoverage(coverage: Coverage, limit?: number): void {
   const { channel, chaincode, mapping, fit } = coverage;
   const { saved, isConfigured } = mapping;
   const unsaved = isConfigured ? 'as configured' : 'guessed from the shape of the contents';
@@ -43,6 +47,7 @@ export function noteCoverage(coverage: Coverage): void {
   const explained = fit === undefined ? '' : ` ${english(fitText(fit))}`;
   note(`${chaincode} on ${channel}, ${blocks}. Mapping: ${mapping.name}, ${origin}.${explained}`);
   caveatsOf(coverage).forEach(({ en }) => note(`Incomplete: ${en}`));
+  markIncomplete(caveatsOf({ ...coverage, omissions: realOmissions(coverage.omissions, limit) }).length > 0);
 }
 
 /** Says what the balances of these rows are, unless they are the ones that the chaincode wrote. */
@@ -73,11 +78,11 @@ export const jsonLines = (items: readonly object[]): string => items.map((one) =
 
 /** Prints a list as a table, as JSON or as CSV. A long table repeats its headings on each page. */
 export async function printList<Item extends object>(
-  { json, csv }: Format,
+  { json, csv, limit }: Format & { readonly limit?: string | number },
   list: Listed<Item>,
   table: Drawn<Item>,
 ): Promise<void> {
-  noteCoverage(list.coverage);
+  noteCoverage(list.coverage, limit === undefined ? undefined : Number(limit));
   const pages = table.balances === undefined ? list.pages : withNotes(list);
   if (csv) {
     return printParts(csvParts(table, { ...list, pages }));

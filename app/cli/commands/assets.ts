@@ -24,14 +24,15 @@ const EXAMPLES: Readonly<Record<keyof typeof RUNS, readonly string[]>> = {
   reconcile: ['reconcile token'],
 };
 
-const helpOf = (examples: readonly string[], status = '') => `
+const helpOf = (examples: readonly string[], status = '2 if the answer may be incomplete') => `
 Examples:
 ${examples.map((example) => `  ftl assets ${example}`).join('\n')}
 
 FTL reads assets from the contents that --contents collects. Standard error names the blocks and the mapping, and says if anything may
 be missing. A table then marks uncertain figures with ?. It also shortens long names, which --json and --csv keep whole.
 
-Exit status: 0, even if the answer is incomplete; 1 if the chaincode, its assets or the account are unknown or ambiguous${status}.`;
+Exit status: 0, even if the answer is empty; 1 if the chaincode, its assets or the account are unknown or ambiguous;
+${status}.`;
 
 export function assetsCommand(): Command {
   const list = new Command('list')
@@ -104,7 +105,10 @@ function completed(command: Command): Command {
     .option('--to <time>', 'last day, or an exclusive end time', (text) => moment(text, 'end'))
     .option('--json', 'print one JSON object per line')
     .addOption(new Option('--csv', 'print a table for spreadsheets, with times in UTC').conflicts('json'));
-  const status = name === 'reconcile' ? ';\n2 if a transaction differs; 3 if the mapping has nothing to compare' : '';
+  const status =
+    name === 'reconcile'
+      ? '2 if a transaction differs; 3 if FTL cannot tell, or the mapping has nothing to compare'
+      : undefined;
   return addOptions(command, OPTIONS)
     .addHelpText('after', helpOf(EXAMPLES[name], status))
     .action(async () => {

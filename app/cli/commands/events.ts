@@ -10,11 +10,12 @@ import { withOptionNames } from '#trace/texts/optionNames.ts';
 import { withApi } from '../api/withApi.ts';
 import { addOptions, optionsOf, STORE_OPTIONS, wholeNumber } from '../arguments/commandOptions.ts';
 import { SearchCommand } from '../arguments/searchArguments.ts';
-import { printSums, sumNotes } from '../traces/sumsDrawing.ts';
+import { markSums, printSums, sumNotes } from '../traces/sumsDrawing.ts';
 import { textTable } from '../terminal/textTable.ts';
 import { noteMoreMatches } from '../terminal/noteMoreMatches.ts';
 import { secondOf } from '../terminal/secondOf.ts';
 import { commandSource } from '../traces/commandSource.ts';
+import { markIncomplete } from '../incompleteAnswer.ts';
 
 const HEADINGS = ['BLOCK', 'STARTED (UTC)', 'TRANSACTION', 'CHAINCODE', 'EVENT', 'PAYLOAD'];
 const USUAL_LIMIT = 50;
@@ -45,7 +46,7 @@ Examples:
 
 The search is that of \`ftl traces\`. An invalid transaction emits no event, and is not listed.
 
-Exit status: 0, even if there are no events; 1 for an invalid filter.`,
+Exit status: 0, even if there are no events; 1 for an invalid filter; 2 if events may be missing.`,
     )
     .action(async () => {
       const {
@@ -61,11 +62,13 @@ Exit status: 0, even if there are no events; 1 for an invalid filter.`,
         const source = commandSource(options, context);
         const asked = await command.readQuery(context);
         const counts = await countEvents(source, asked);
+        const hasContents = await context.store.hasContents();
         const notes = [
           command.issueText(await sumsNotices(source, asked, counts), 'Note'),
-          (await context.store.hasContents()) ? '' : withOptionNames(NO_CONTENTS),
+          hasContents ? '' : withOptionNames(NO_CONTENTS),
         ];
         process.stderr.write(notes.map((note) => note && `${note}\n`).join(''));
+        markIncomplete(!hasContents);
         const events = newest(allEvents(source, asked), limit);
         if (isOnlyCounts) {
           printSums(counts, json ? 'json' : csv ? 'csv' : 'line', true);
@@ -78,6 +81,7 @@ Exit status: 0, even if there are no events; 1 for an invalid filter.`,
             }
           }
           process.stderr.write(sumNotes(counts, true));
+          markSums(counts);
         } else {
           const rows = await Array.fromAsync(events, (event) => withPosition(cellsOf(event), String(event.index + 1)));
           const headings = withPosition(HEADINGS, 'POSITION');

@@ -90,8 +90,9 @@ A client's name, such as bob, @bob or Org1MSP/bob, can stand for its client ID. 
 
 Values are shown if the contents of the chaincode are collected. Private keys and values are hashed on this machine, and are not stored.
 
-Exit status: 0 if found, 1 if not found or in several channels. With --check-value: 0 if the value matches the last write,
-2 if it matches only an earlier version, 3 if it matches no version, 4 if FTL lacks versions or hashes to decide.`,
+Exit status: 0 if found, 1 if not found or in several channels, 2 if a lineage or the related records may be incomplete.
+With --check-value: 0 if the value matches the last write, 2 if it matches only an earlier version, 3 if it matches no version,
+4 if FTL lacks versions or hashes to decide.`,
     )
     .action(async (chaincode: string, [first, ...attributes]: readonly string[]) => {
       const flags = command.opts<Flags>();

@@ -11,6 +11,7 @@ import { COMMAND_LINE } from '../api/withApi.ts';
 import { withLedgerApi } from '../api/withLedgerApi.ts';
 import { addOptions, optionsOf, STORE_OPTIONS, wholeNumber } from '../arguments/commandOptions.ts';
 import { issueText } from '../arguments/issueText.ts';
+import { markIncomplete } from '../incompleteAnswer.ts';
 import { drawAnswer, drawOther, linesOf } from '../questions/answerDrawing.ts';
 import { readQuestion } from '../questions/readQuestion.ts';
 import { printParts } from '../terminal/printParts.ts';
@@ -24,7 +25,7 @@ Examples:
 
 \`ftl tables\` lists the tables and their columns. If the answer may be incomplete, standard error says why.
 
-Exit status: 0, even if the answer is empty or incomplete; 1 for a question that is invalid or exceeds a limit.`;
+Exit status: 0, even if the answer is empty; 1 for a question that is invalid or exceeds a limit; 2 if the answer may be incomplete.`;
 
 export function queryCommand(): Command {
   const command: Command = new Command('query')
@@ -40,11 +41,9 @@ export function queryCommand(): Command {
   return addOptions(command, STORE_OPTIONS)
     .addHelpText('after', HELP)
     .action(async (given: string) => {
-      const {
-        json,
-        csv,
-        limit = json || csv ? MAX_EXPORTED_ROWS : TABLE_ROWS,
-      } = command.opts<{ json?: true; csv?: true; limit?: number }>();
+      const { json, csv, limit: asked } = command.opts<{ json?: true; csv?: true; limit?: number }>();
+      const limit = asked ?? (json || csv ? MAX_EXPORTED_ROWS : TABLE_ROWS);
+      const wantsAll = (json ?? csv) === true && asked === undefined;
       const { question } = parseFlags(
         (issues) => command.error(issueText(issues, 'error', (path) => `${path}:`)),
         queryTables,
@@ -59,6 +58,12 @@ export function queryCommand(): Command {
         );
         process.stderr.write(linesOf(answerWarnings(answer)));
         await printParts(json || csv ? [] : [drawOther(answer, names)]);
+        for (const { rows, count, cannotTell, undecidedGroups, omissions } of [answer, answer.other ?? []].flat()) {
+          // A question for the undecided rows lists them, so it lacks none of them.
+          const undecided = question.undecided === true ? 0 : cannotTell + undecidedGroups;
+          const hasPartial = rows.some(({ partial }) => partial !== undefined);
+          markIncomplete(undecided + omissions.length > 0 || hasPartial || (wantsAll && rows.length < count));
+        }
       });
     });
 }

@@ -12,6 +12,7 @@ import { addOptions, optionsOf, STORE_OPTIONS, wholeNumber } from '../arguments/
 import { OptionWithValues } from '../completion/optionWithValues.ts';
 import { moment } from '../arguments/moment.ts';
 import { printFilterDoubts } from '../state/printFilterDoubts.ts';
+import { markOmissions } from '../incompleteAnswer.ts';
 import { printParts } from '../terminal/printParts.ts';
 import { datingLine, drawState } from '../state/stateDrawing.ts';
 import { textTable } from '../terminal/textTable.ts';
@@ -42,7 +43,9 @@ Examples:
   ftl state lots --changes change:edited --group-by field
   ftl state lots --life-cycle --field status docType:lot
 
-The contents of the chaincode must be collected. If the table may be incomplete, standard error says why.`;
+The contents of the chaincode must be collected. If the table may be incomplete, standard error says why.
+
+Exit status: 0, even if the table is empty; 1 for an invalid filter; 2 if the table may be incomplete.`;
 
 export function stateCommand(): Command {
   const command: Command = new Command('state')
@@ -139,6 +142,7 @@ export function stateCommand(): Command {
         process.stderr.write(csv || json ? datingLine(state) : '');
         printFilterDoubts(given.q, { columns: state.head.allColumns, hasMatches: state.head.count > 0 });
         stateWarnings(state.head).forEach((warning) => process.stderr.write(`${terminalText(warning)}\n`));
+        markOmissions(state.head.omissions);
       });
     });
 }

@@ -14,6 +14,8 @@ import { proseWidth } from '../terminal/wrapText.ts';
 const OPEN_INCIDENT = 1;
 /** Other commands fail with exit status 1. Here 1 means an incident, which a script must distinguish from a mistyped path. */
 const FAILED = 2;
+/** As in the plugins of Nagios. */
+const UNKNOWN = 3;
 
 export function statusCommand(): Command {
   const command: Command = new Command('status')
@@ -34,7 +36,7 @@ Examples:
 With --docker, --kubernetes, --profile or --deliver, the command reads the running network directly, and writes nothing.
 The verdict describes the present in that case, or while a collector writes to the store. Otherwise it describes the time of the last record.
 
-Exit status: 0 if no incident is open (the state is ok or unknown), 1 if one is, 2 if the store, a file or a source cannot be read.`,
+Exit status: 0 if the state is ok, 1 if an incident is open, 2 if the store, a file or a source cannot be read, 3 if the state is unknown.`,
     )
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : FAILED))
     .action(async (files: string[]) => {
@@ -58,6 +60,8 @@ Exit status: 0 if no incident is open (the state is ok or unknown), 1 if one is,
         process.stdout.write(json ? `${terminalJson(status)}\n` : drawStatus(status, outputDrawing(), list));
         if (status.state === 'incident') {
           process.exitCode = OPEN_INCIDENT;
+        } else if (status.state === 'unknown') {
+          process.exitCode ??= UNKNOWN;
         }
       } catch (error) {
         throw new CommandFailure(FAILED, error);

@@ -109,7 +109,7 @@ Options also take several values with commas. Repeat --function, --participant a
 A name that appears in no record matches nothing. A note on standard error lists the known names.
 
 Exit status: 0, even if no trace matches; 1 for an invalid filter or an unknown incident, with --strict for an unknown name or filter,
-and with --send if the destination does not accept all traces.`,
+and with --send if the destination does not accept all traces; 2 if groups or sums may be incomplete.`,
     )
     .action(async () => {
       const { json, csv, send, latency, strict, limit } = command.opts() as {

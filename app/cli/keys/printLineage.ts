@@ -13,6 +13,7 @@ import { keyLabel } from '#trace/keys/keyParts.ts';
 import { parseFlags } from '../api/checkFlags.ts';
 import { channelWithContents } from '../api/storedContents.ts';
 import { withLedgerApi } from '../api/withLedgerApi.ts';
+import { markIncomplete, markOmissions } from '../incompleteAnswer.ts';
 import { printParts } from '../terminal/printParts.ts';
 import { keyOfNames } from './keyOfNames.ts';
 import { drawFields, drawLineage, drawRecallList } from './lineageDrawing.ts';
@@ -96,6 +97,8 @@ export async function printLineage(command: Command, options: Options, chaincode
       ...notes,
       ...(isCut ? ['Use --csv or --json for all records.'] : []),
     ]);
+    markOmissions(head.omissions, limit ?? (isCut ? DRAWN_RECORDS : undefined));
+    markIncomplete(head.undecided.length > 0);
   });
 }
 

@@ -11,6 +11,7 @@ import { english } from '#trace/texts/render.ts';
 import { parseFlags } from '../api/checkFlags.ts';
 import { channelWithContents } from '../api/storedContents.ts';
 import { withLedgerApi } from '../api/withLedgerApi.ts';
+import { markIncomplete } from '../incompleteAnswer.ts';
 import { linesOf } from '../questions/answerDrawing.ts';
 import { textTable } from '../terminal/textTable.ts';
 import { keyOfNames } from './keyOfNames.ts';
@@ -44,6 +45,7 @@ export async function printRelated(command: Command, options: Options, chaincode
         ...related.omissions.map((one) => omissionText(one).en),
       ]),
     );
+    markIncomplete(!related.isComplete);
   });
 }
 

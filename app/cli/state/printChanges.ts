@@ -8,6 +8,7 @@ import { changesCsv, changeWarnings } from '#server/recordChanges/changesCsv.ts'
 import { getLifeCycle, type listRecordChanges, requestedChanges } from '#server/recordChanges/routes.ts';
 import { channelWithContents, requireStored } from '../api/storedContents.ts';
 import { withLedgerApi } from '../api/withLedgerApi.ts';
+import { markOmissions } from '../incompleteAnswer.ts';
 import { printFilterDoubts } from './printFilterDoubts.ts';
 import { printParts } from '../terminal/printParts.ts';
 import { drawChanges } from './changesDrawing.ts';
@@ -15,8 +16,10 @@ import { drawLifeCycle } from './lifeCycleDrawing.ts';
 
 type Format = 'table' | 'json' | 'csv';
 
-const warn = (head: Parameters<typeof changeWarnings>[0]): void =>
+function warn(head: Parameters<typeof changeWarnings>[0]): void {
   changeWarnings(head).forEach((warning) => process.stderr.write(`${terminalText(warning)}\n`));
+  markOmissions(head.omissions);
+}
 
 export async function printChanges(
   options: Options,

@@ -7,6 +7,8 @@ import { sumsCsv } from '#ledger/tables/sumsCsv.ts';
 import { countedText, hasRepeats, periodTexts, scopeText } from '#ledger/tables/sumsText.ts';
 import { utcSecondOf } from '../terminal/secondOf.ts';
 import { textTable } from '../terminal/textTable.ts';
+import { cannotTell } from '#ledger/wording/certainty.ts';
+import { markIncomplete, markOmissions } from '../incompleteAnswer.ts';
 
 export type ListFormat = 'line' | 'json' | 'csv';
 
@@ -21,6 +23,13 @@ export function printSums(sums: Sums, format: ListFormat, isOfEvents = false): v
     process.stdout.write([...(format === 'csv' ? sumsCsv(terminalTexts(sums)) : jsonLines(sums))].join(''));
     process.stderr.write(notes);
   }
+  markSums(sums);
+}
+
+/** Sets the exit status if something is missing, or if the period begins after the collected ledger. */
+export function markSums({ omissions, periods = [] }: Sums): void {
+  markOmissions(omissions);
+  markIncomplete(periods.some((period) => cannotTell({ ...period, omissions: [] }) !== null));
 }
 
 export function sumNotes(sums: Sums, isOfEvents: boolean): string {
