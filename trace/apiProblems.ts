@@ -71,4 +71,5 @@ export const PROBLEMS = {
   busy: { status: 503, title: ['Too many concurrent requests', '并发请求过多'] },
   too_many_listeners: { status: 503, title: ['Too many live streams', '实时流过多'] },
   shutting_down: { status: 503, title: ['The server is shutting down', '服务器正在关闭'] },
+  http_version_too_old: { status: 505, title: ['This download needs HTTP/1.1', '此下载需要 HTTP/1.1'] },
 } as const satisfies Record<string, { readonly status: number; readonly title: Template }>;

@@ -273,6 +273,9 @@ function responses(operation: Operation): OpenApiOperation['responses'] {
   for (const code of ANYWHERE) {
     addProblem(result, code, false);
   }
+  if (operation.kind !== 'json' && /csv|ndjson|sqlite/.test(operation.answer.mediaType)) {
+    addProblem(result, 'http_version_too_old', false);
+  }
   const others = operation.kind === 'json' ? Object.entries(operation.otherStatuses ?? {}) : [];
   for (const [status, description] of others) {
     const entry = result[status];
