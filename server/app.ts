@@ -6,6 +6,7 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { certificateRoutes } from './access/certificate/certificateSignIn.ts';
 import { accessControl } from './access/accessControl.ts';
 import { recordRequests } from './access/recordRequests.ts';
+import { needsLength } from './http/transport/wholeBody.ts';
 import { operationsRouter, refuseMethods } from './http/mount.ts';
 import type { ApiContext, ServerContext } from './context.ts';
 import { OPERATIONS } from './operations.ts';
@@ -80,7 +81,11 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
   );
   app.use(
     compression({
-      filter: (request, response) => !LIVE.test(request.url ?? '') && compression.filter(request, response),
+      filter: (request, response) =>
+        !LIVE.test(request.url ?? '') &&
+        // Compression would remove the length, by which an HTTP/1.0 client notices a cut download.
+        !(needsLength(request) && response.hasHeader('Content-Disposition')) &&
+        compression.filter(request, response),
     }),
   );
 
