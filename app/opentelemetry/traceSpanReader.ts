@@ -1,4 +1,5 @@
 import { TraceExplainer } from '#diagnosis/traces/traceExplainer.ts';
+import { withoutChaincodeText } from '#store/visible/withoutChaincodeText.ts';
 import { traceWithoutValues } from '#trace/contents/endorsedValues.ts';
 import type { ReadableSpan } from '@opentelemetry/sdk-trace';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
@@ -29,8 +30,9 @@ export class TraceSpanReader {
   readonly #settings: SpanSettings;
 
   constructor(store: IncidentSource, { network, publicUrl }: NetworkSettings) {
-    this.#store = store;
-    this.#explainer = new TraceExplainer(store);
+    // Whoever reads the spans has no account, and so no right to see contents.
+    this.#store = withoutChaincodeText(store);
+    this.#explainer = new TraceExplainer(this.#store);
     const base =
       publicUrl === null ? null : `${publicUrl.replace(/\/+$/, '')}${network === null ? '' : `/networks/${network}`}`;
     this.#settings = {

@@ -49,6 +49,8 @@ export interface ErrorGroup extends Pick<Citation, 'at' | 'node' | 'records'> {
   readonly stage: 'endorse' | 'order';
   /** As the first call had it. The others may differ in IDs and numbers. */
   readonly error: string;
+  /** No chaincode wrote any of the error. Releases before 0.6.0 did not store this. */
+  readonly isOfNode?: true;
   /** A lower bound, because FTL reads only a sample of the records in a flood of failures. */
   readonly count: number;
 }

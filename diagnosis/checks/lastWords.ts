@@ -1,15 +1,9 @@
-import { defineTexts } from '#trace/texts/templates.ts';
 import { lastWordsOf } from '../signals/chaincodeOutput.ts';
 import { NOTICE_MS } from '../signals/durations.ts';
 import { seenAt } from '../signals/seen.ts';
 import { between, timeValue } from '../signals/time.ts';
+import { LAST_WORDS_TEXTS as TEXTS } from '../wording/lastWordsTexts.ts';
 import { checkOf } from './candidate.ts';
-
-const TEXTS = defineTexts('incident.lastWords', {
-  seen: ['A chaincode of {node} printed: “{quote}”', '{node} 的一个链码输出了：“{quote}”'],
-  reason: ['The chaincode’s last words were “{quote}”.', '链码最后的输出为“{quote}”。'],
-  test: ['Read the chaincode’s output before {time}.', '请查看链码在 {time} 之前的输出。'],
-});
 
 /** Quotes what an unavailable chaincode printed when it ended. A chaincode can print any text, so this proves nothing. */
 export const lastWords = checkOf('errors', ({ kind, element, from, to, channel }, { timeline }) => {

@@ -1,3 +1,4 @@
+import { splitAtChaincodeText } from '../causes/chaincodeText.ts';
 import { causeOf } from '../causes/findCause.ts';
 import type { ErrorGroup } from '../basics/incident.ts';
 import { errorKey, innermostError } from '../signals/innermostError.ts';
@@ -68,7 +69,8 @@ export function errorGroupsOf(calls: readonly ReadTransaction[]): ErrorGroup[] {
     }
     const { at, by, called, isOfOrdering, message, record } = logged;
     const [stage, error] = [isOfOrdering ? 'order' : 'endorse', innermostError(message)] as const;
-    return { at: isoOf(at), stage, node: called ?? by, error, count: 1, records: [record] };
+    const group = { at: isoOf(at), stage, node: called ?? by, error, count: 1, records: [record] };
+    return splitAtChaincodeText(message) === null ? { ...group, isOfNode: true } : group;
   });
   const groups = Map.groupBy(failures, keyOfGroup).values();
   return largestGroups(Array.from(groups, (alike) => ({ ...alike[0]!, count: alike.length })));

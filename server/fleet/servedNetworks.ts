@@ -7,6 +7,7 @@ import { ApiProblem } from '../http/problems.ts';
 import { isBound } from '#trace/visibility.ts';
 import type { Principal } from '../http/principal.ts';
 import type { NetworkApi, SeenNetwork } from './networkApi.ts';
+import { withoutContentsRight } from './withoutContentsRight.ts';
 
 const TEXTS = defineTexts('servedNetworks', {
   starting: ['It is starting.', '它正在启动。'],
@@ -101,17 +102,20 @@ export class ServedNetworks {
   }
 
   /** The networks as the principal sees them. */
-  seenBy({ networks, visibility }: Principal): NetworkList {
-    if (networks === undefined && !isBound(visibility)) {
+  seenBy({ networks, visibility, contents }: Principal): NetworkList {
+    const seesAll = networks === undefined && !isBound(visibility);
+    if (seesAll && contents === true) {
       return this;
     }
+    const seen = (api: NetworkApi): SeenNetwork => {
+      const visible = isBound(visibility) ? api.seenBy(visibility) : api;
+      return contents === true ? visible : withoutContentsRight(visible, this.figureTurns);
+    };
     const all = this.all
       .filter(({ name }) => networks?.includes(name) !== false)
-      .map(
-        (network): ServedNetwork =>
-          isBound(visibility) ? Object.assign({}, network, { api: network.api?.seenBy(visibility) ?? null }) : network,
-      );
-    return { all, registries: [], running: (name) => runningIn(all, name, networks !== undefined) };
+      .map((network): ServedNetwork => Object.assign({}, network, { api: network.api && seen(network.api) }));
+    const registries = seesAll ? this.registries : [];
+    return { all, registries, running: (name) => runningIn(all, name, networks !== undefined) };
   }
 
   start(): void {

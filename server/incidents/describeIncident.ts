@@ -54,7 +54,7 @@ const describeProof = (proof: CauseProof) => ({ ...proof, ...messageOf(PROOF_TEX
 
 const describeResponsibility = (one: Responsibility) => ({ ...one, ...messageOf(responsibilityText(one)) });
 
-const describeErrors = (group: ErrorGroup) => ({
+const describeErrors = ({ isOfNode: _isOfNode, ...group }: ErrorGroup) => ({
   ...group,
   ...describeObservation({ ...group, text: errorGroupText(group) }),
 });

@@ -8,6 +8,7 @@ import { endEngineProcesses } from '#store/questions/engineClient.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import type { TraceStore, UserStore } from '#store/traceStore.ts';
 import { VisibleStore } from '#store/visible/visibleStore.ts';
+import { withoutChaincodeText } from '#store/visible/withoutChaincodeText.ts';
 import { nameOptions, type OptionNames } from '#trace/texts/optionNames.ts';
 import { isBound, type Visibility } from '#trace/visibility.ts';
 import { ContentsAccess } from '../contents/contentsAccess.ts';
@@ -71,7 +72,8 @@ async function handle(task: ReadTask, response: RelayedResponse): Promise<Answer
     },
     () => network.ledgers,
   );
-  const context = { store: seenBy(network, principal.visibility), contents };
+  const store = seenBy(network, principal.visibility);
+  const context = { store: contents.isAllowed ? store : withoutChaincodeText(store), contents };
   const input = inputWithoutRequest(operation, task.input);
   return answerOf(operation, input, context, response as unknown as Response);
 }

@@ -5,6 +5,7 @@ import type { Logger } from 'pino';
 import type { Inventory } from '#trace/checkpoints/inventory.ts';
 import { readLag } from '#trace/lag.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
+import { reportWithoutChaincodeText } from '#store/visible/withoutChaincodeText.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { RequestContext } from '../http/operation.ts';
 import type { AlertSource } from './alerts/alerts.ts';
@@ -162,7 +163,8 @@ export class Monitoring {
       const incidents = async () => {
         // The lag is read first. Otherwise FTL could catch up in between, and outdated incidents would seem current.
         const lag = await readLag(store);
-        return { ...(await readIncidents(store)), lag };
+        // Receivers of notifications have no account, so they do not have the right to see contents.
+        return { ...reportWithoutChaincodeText(await readIncidents(store)), lag };
       };
       createIncidentGauge(registry, incidents);
       const expiries = new ExpiryWatch((now) => readExpiriesToSend(store, now, alertmanager !== undefined));

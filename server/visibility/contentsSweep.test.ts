@@ -6,6 +6,7 @@ import {
   leaksOf,
   PLANTED,
   PLANTED_BLOCK,
+  quotingChaincode,
   SWEPT,
   type SweptServers,
   sweptServers,
@@ -93,10 +94,16 @@ const nameOf = ({ method, path }: Call) =>
   `${method} ${path.replace(/^\/networks\/\w+/, '').replaceAll('Holder', 'Owner')}`;
 
 it.each(WITHOUT_RIGHT)('gives the user %s no answer that contains the contents or depends on them', async (user) => {
-  const revealing = new Set(differing(ofHolder).map(({ call }) => nameOf(call)));
+  const revealing = new Set([...differing(ofHolder), ...quotingChaincode(ofHolder)].map(({ call }) => nameOf(call)));
   const isWanted = (call: Call) =>
     IS_LONG || IN_FULL.has(user) || revealing.has(nameOf(call)) || OF_DECISIONS.has(call.operation);
-  expect(leaksOf(await servers.sweep(user, isWanted))).toEqual([]);
+  const answered = await servers.sweep(user, isWanted);
+  expect([...leaksOf(answered), ...quotingChaincode(answered)]).toEqual([]);
+});
+
+it("shows a chaincode's errors to a user with the right, so that their absence for others means something", () => {
+  const quoting = ['getTrace', 'listRecords', 'listSpans', 'searchErrorMessages', 'listIncidents', 'getIncident'];
+  expect([...operationsOf(quotingChaincode(ofHolder))]).toEqual(expect.arrayContaining(quoting));
 });
 
 it('answers another organisation about its own part of the tables, so that equal answers are not only refusals', async () => {

@@ -2,7 +2,7 @@ import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import pino from 'pino';
 import { vi } from 'vitest';
-import { DAY_MS } from '#base/timeUnits.ts';
+import { DAY_MS, HOUR_MS } from '#base/timeUnits.ts';
 import type { Question, TableName } from '#ledger/questions/question.ts';
 import type { Rights } from '#server/access/rights.ts';
 import type { EvidenceExport } from '#server/evidence/evidenceExport.ts';
@@ -25,6 +25,7 @@ import { addUsers, EVERYTHING } from './addUsers.ts';
 import { type Call, callsOf } from './everyCall.ts';
 import { CHANNEL, type LedgerTransaction, ledgerWithContents, txIdAt } from './ledgerWithContents.ts';
 import { targetAt } from './nodeTargets.ts';
+import { CHAINCODE_TEXT, GUESSED_WORDS, REFUSED_CALLS, refusedCalls } from './refusedCalls.ts';
 import { isSqlite, sqliteText } from './sqliteDownload.ts';
 import { lockingOutClients, WHOLE_CONFIG } from './wholeConfig.ts';
 import { IDLE_DEMONSTRATION } from './idleDemonstration.ts';
@@ -102,6 +103,8 @@ const SILENCE = 'of-kept-rule';
 
 interface Found {
   readonly incident: string;
+  /** The incidents of the calls that a chaincode refused. */
+  readonly refusals: readonly string[];
   /** Two findings of the first rule: one that both servers have, and one that only the planted contents raise. */
   readonly ruleFindings: { readonly common: string; readonly planted: string };
 }
@@ -136,7 +139,7 @@ const ownedBy = (owner: string): Question => ({
   groupBy: [{ column: 'arg1' }],
 });
 
-function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
+function callsFor(user: User, { incident, refusals, ruleFindings }: Found): Call[] {
   // The holder of the right searches for a different value than the other users, who must not learn that value.
   const field = user === 'holder' ? 'Holder' : 'Owner';
   const [word, conditions] = [`planted${field}`, [`${field}:planted${field}`, 'Value>1000']];
@@ -226,6 +229,12 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
     ['previewRule', 'rules/preview?changes=basic&search=before>1000'],
     ['listMissingEvidence', 'evidence/missing?chaincode=basic&statement=plantedOwner'],
     ['listMissingEvidence', `evidence/missing?case=${word}`],
+    ['searchErrorMessages', `error-messages?text=${GUESSED_WORDS}`],
+    ['searchTraces', `traces?text=${GUESSED_WORDS}`],
+    ['listSpans', `traces/${REFUSED_CALLS[0]}/spans`],
+    ['listRecords', `traces/${REFUSED_CALLS[0]}/records`],
+    ...REFUSED_CALLS.map((txId) => ['getTrace', `traces/${txId}?records=true`] as const),
+    ...refusals.map((id) => ['getIncident', `incidents/${id}`] as const),
   ] as const) {
     calls.push({ operation, method: 'GET', path: `/networks/trade/api/v1/${path}` });
   }
@@ -265,6 +274,10 @@ export const leaksOf = (answered: readonly Answered[]): Answered[] => [
   ...differing(answered),
 ];
 
+/** The answers that quote a chaincode. Both servers have the same errors. */
+export const quotingChaincode = (answered: readonly Answered[]): Answered[] =>
+  answered.filter(({ answers: [text = ''] }) => CHAINCODE_TEXT.test(text));
+
 export interface SweptServers extends AsyncDisposable {
   /** The store, log and accounts of the server with the planted contents. */
   readonly planted: { readonly store: TraceStore; readonly log: readonly string[]; readonly accountsFile: string };
@@ -300,6 +313,9 @@ export async function sweptServers(storeOfTrade = () => openStore('sqlite::memor
       await store.append([record(WHOLE_CONFIG), ...ledgerWithContents(transactions, DAY_MS)]);
       while ((await store.refresh()).remaining > 0) {}
     }
+    // Only a few, because the search for an error message has a time limit, and both servers must finish it.
+    await networks[0].store.append(refusedCalls(LAST_BLOCK * DAY_MS + HOUR_MS, ['ownPeer']));
+    while ((await networks[0].store.refresh()).remaining > 0) {}
     filled.push(networks);
   }
   for (const [n, networks] of filled.entries()) {
@@ -372,7 +388,9 @@ async function idsIn(store: TraceStore): Promise<Found> {
     { id: KEPT_RULE, from: null },
     items.flatMap((trace) => matchOf(trace) ?? []),
   ).findings;
-  return { incident: incidents[0]!.id, ruleFindings: { common: common!.id, planted: planted!.id } };
+  const refusals = incidents.filter(({ transactions }) => transactions.rejected > 0).map(({ id }) => id);
+  const incident = incidents.find(({ id }) => !refusals.includes(id))!.id;
+  return { incident, refusals, ruleFindings: { common: common!.id, planted: planted!.id } };
 }
 
 async function ask(url: string, token: string, { operation, method, path, body }: Call): Promise<string> {

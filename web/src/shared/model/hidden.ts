@@ -18,6 +18,10 @@ export const hiddenTexts = definePageTexts('hidden', {
     'The values that the endorsers returned are hidden. Viewing them requires the right to see contents, and masks hide them from everyone.',
     '背书节点返回的值已隐藏。查看这些值需要查看交易内容的权限；设有屏蔽规则时，对所有人隐藏。',
   ],
+  errors: [
+    'The chaincode’s message is hidden, because it can contain values. Viewing it requires the right to see contents.',
+    '链码的消息可能包含数据值，因此已隐藏。查看它需要查看交易内容的权限。',
+  ],
   keys: [
     'The keys are hidden, because another organisation started the transaction.',
     '键已隐藏，因为交易由其他组织发起。',
@@ -43,6 +47,9 @@ export function hiddenNote({ hidden = [] }: Hiding): string | null {
   }
   if (hidden.every((part) => part === 'endorsementDifferences')) {
     return hiddenTexts.text('values');
+  }
+  if (hidden.every((part) => part === 'errors' || part === 'endorsementDifferences')) {
+    return hiddenTexts.text('errors');
   }
   const isOthers = hidden.some((part) => part === 'function' || part === 'creator' || part === 'readWriteSets');
   return hiddenTexts.text(isOthers ? 'contents' : 'others');
