@@ -2,6 +2,7 @@ import compression from 'compression';
 import express, { type ErrorRequestHandler, type Express, type RequestHandler, Router } from 'express';
 import type { Logger } from 'pino';
 import { isLoopback } from '#base/address.ts';
+import { beganOnThisMachine } from '#base/proxiedRequest.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { certificateRoutes } from './access/certificate/certificateSignIn.ts';
 import { accessControl } from './access/accessControl.ts';
@@ -21,7 +22,7 @@ import { securityHeaders } from './http/middleware/securityHeaders.ts';
 import { requestContext } from './fleet/requestContext.ts';
 import { addressOf, type ServedNetworks } from './fleet/servedNetworks.ts';
 import { webPage } from './page/webPage.ts';
-import { authorization, everybody, principalOf, VISITOR } from './http/principal.ts';
+import { authorization, type Authorize, everybody, principalOf, VISITOR } from './http/principal.ts';
 import { clientConcurrencyLimit, clientRateLimit } from './http/transport/clientLimits.ts';
 import { watchSlowClients } from './http/transport/slowClients.ts';
 import { ApiProblem, sendProblem } from './http/problems.ts';
@@ -73,7 +74,7 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
   app.use(originCheck(options.allowedHosts ?? [], metrics));
   app.use(requestLimits(limits, metrics));
   app.use(clientRateLimit(limits, metrics));
-  const everyone = everybody(isLoopback(bound));
+  const everyone: Authorize = (request) => everybody(isLoopback(bound) && beganOnThisMachine(request))(request);
   app.use(
     access === null
       ? authorization(options.authorize ?? everyone)

@@ -71,7 +71,7 @@ export interface ServerOptions extends HealthOptions, ReplicaOptions {
   readonly allowedHosts?: readonly string[];
   /** Addresses of reverse proxies, as Express accepts them for `trust proxy`. Their `X-Forwarded-For` says who the client is. */
   readonly trustedProxies?: readonly string[];
-  /** Authenticates and authorises requests. By default, every client is an `operator` on a loopback address and a `reader` on any other. */
+  /** Authenticates and authorises requests. By default, a client on this machine is an `operator`, and any other a `reader`. */
   readonly authorize?: Authorize;
   /** Accounts, sign-in and the audit trail. Not used with `authorize`. */
   readonly access?: AccessOptions;

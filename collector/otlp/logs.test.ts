@@ -155,6 +155,11 @@ test('refuses logs without the logs token if browser origins are allowed, even i
   expect([await post(request, { origin }), await post(request), await linesRead()]).toEqual([403, 403, 0]);
 });
 
+test('refuses logs without the logs token if a local proxy has passed them on', async () => {
+  await rig.start(PATIENT);
+  expect([await post(requestOf(BATCHES[0]!), { 'x-forwarded-for': '192.0.2.1' }), await linesRead()]).toEqual([403, 0]);
+});
+
 test('needs the token for logs if one address is open to other machines', () => {
   const listen = ['127.0.0.1', '0.0.0.0'].map((host) => ({ host, port: 4318, tls: null }));
   expect(isLocalOnly({ listen, allowedOrigins: [] })).toBe(false);

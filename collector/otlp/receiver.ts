@@ -1,5 +1,6 @@
 import { hash, timingSafeEqual } from 'node:crypto';
 import type { Logger } from 'pino';
+import { beganOnThisMachine } from '#base/proxiedRequest.ts';
 import type { RejectionLog } from '../rejectionLog.ts';
 import { AllowedOrigins, preflightHeaders } from './allowedOrigins.ts';
 import type { AnyRequest, AnyResponse, Exchange } from './exchange.ts';
@@ -106,9 +107,9 @@ export class Receiver {
    * The logs of nodes are evidence. The token of applications does not cover them, because even web pages have it.
    * @throws OtlpError `unauthenticated`, `forbidden`
    */
-  #authorize({ headers: { authorization: header = '' } }: AnyRequest, isLog: boolean): void {
+  #authorize(request: AnyRequest, isLog: boolean): void {
     const { token, logsToken } = this.#options;
-    const given = /^Bearer +(.+)$/i.exec(header)?.[1] ?? '';
+    const given = /^Bearer +(.+)$/i.exec(request.headers.authorization ?? '')?.[1] ?? '';
     const bears = (one: string | null) => one !== null && given !== '' && timingSafeEqual(digest(one), digest(given));
     if (bears(logsToken)) {
       return;
@@ -125,7 +126,7 @@ export class Receiver {
         'FTL requires a token. Set OTEL_EXPORTER_OTLP_HEADERS=Authorization=Bearer%20TOKEN',
       );
     }
-    if (isLog && !isLocalOnly(this.#options)) {
+    if (isLog && !(isLocalOnly(this.#options) && beganOnThisMachine(request))) {
       throw new OtlpError(
         'forbidden',
         `To send logs to this address, start FTL with --otlp-logs-token-file, and give their sender that token. ${ONLY_NODES}`,

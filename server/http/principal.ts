@@ -8,6 +8,10 @@ import { ApiProblem } from './problems.ts';
 const TEXTS = defineTexts('principal', {
   changeNodes: ['change nodes', '更改节点'],
   onlyOperators: ['Only operators can {what}.', '只有运维人员可以 {what}。'],
+  onlyLocal: [
+    'Only operators can {what}. Without sign-in, an operator connects to a loopback address, and not through a proxy. To do this from here, add an account with `ftl user add`, and sign in.',
+    '只有运维人员可以 {what}。未启用登录时，只有通过环回地址直接访问（不经过代理）的用户才是运维人员。如需在此处操作，请使用 `ftl user add` 添加账户并登录。',
+  ],
   noRawLogs: [
     'This needs an account without limits that has the right to read raw logs. An administrator can grant it on the Accounts page.',
     '需要查看范围不受限制且有权读取原始日志的账户。管理员可以在“账户”页面授予该权限。',
@@ -63,14 +67,17 @@ export function plainPrincipal({
  */
 export type Authorize = (request: Request) => Principal | Promise<Principal>;
 
+/** A client that may be on another machine, while there is no sign-in. */
+export const ANYBODY: Principal = { name: 'anybody', role: 'reader', isAnonymous: true, contents: true };
+
 /**
- * The default without accounts. Every client is an operator on a loopback address. On any other address, which other machines can reach,
- * every client is a reader. All see the contents that were collected, and only operators see raw logs.
+ * The default without accounts. A client on this machine is an operator, and any other client is a reader.
+ * All see the contents that were collected, and only operators see raw logs.
  */
-export function everybody(loopback: boolean): Authorize {
-  const principal: Principal = loopback
+export function everybody(isLocal: boolean): Authorize {
+  const principal: Principal = isLocal
     ? { name: 'operator', role: 'operator', isAnonymous: true, contents: true, rawLogs: true }
-    : { name: 'anybody', role: 'reader', isAnonymous: true, contents: true };
+    : ANYBODY;
   return () => principal;
 }
 
@@ -91,10 +98,10 @@ export function hasRole(role: Role | undefined, needed: Role): boolean {
  * @param what completes the sentence "Only operators can …"
  * @throws ApiProblem `forbidden`
  */
-export function requireOperator({ role }: Principal, what = TEXTS.changeNodes()): void {
-  if (!hasRole(role, 'operator')) {
+export function requireOperator(principal: Principal, what = TEXTS.changeNodes()): void {
+  if (!hasRole(principal.role, 'operator')) {
     throw new ApiProblem('forbidden', {
-      detail: TEXTS.onlyOperators({ what }),
+      detail: principal === ANYBODY ? TEXTS.onlyLocal({ what }) : TEXTS.onlyOperators({ what }),
     });
   }
 }

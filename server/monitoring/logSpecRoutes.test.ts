@@ -185,7 +185,9 @@ describe('log specification routes', () => {
     ['a page without an origin', { Origin: 'null' }, 403],
     ['the server’s own page', { Origin: 'http://localhost', 'Sec-Fetch-Site': 'same-origin' }, 200],
     ['an older browser, for the server’s own page', { Origin: 'http://localhost' }, 200],
-    ['a page behind a proxy with a name of its own', { Origin: 'https://ftl.example' }, 200],
+    ['a page behind a proxy with a name of its own', { Origin: 'https://ftl.example' }, 403],
+    ['a page behind a proxy that adds no header', { Origin: 'http://192.0.2.1', 'Sec-Fetch-Site': 'same-origin' }, 403],
+    ['a program behind a proxy', { 'X-Forwarded-For': '192.0.2.1' }, 403],
     ['a program', {}, 200],
   ])('checks the origin of PUT and DELETE requests from %s', async (_who, origin, status) => {
     const { url, levels } = await servers.node();
@@ -200,6 +202,18 @@ describe('log specification routes', () => {
     expect(levels.spec).toBe(status === 200 ? 'debug' : 'info');
     expect(await ask('DELETE')).toBe(status);
     expect(levels.spec).toBe('info');
+  });
+
+  it('accepts a change from an operator whose page is behind a proxy with a name of its own', async () => {
+    const { url, levels } = await servers.node();
+    const server = await servers.serve(
+      { targets: () => [targetAt(url, NODE)] },
+      { allowedHosts: ['ftl.example'], authorize: () => ({ name: 'ann', role: 'operator' }) },
+    );
+    const headers = { Host: 'localhost', 'Content-Type': 'application/json', Origin: 'https://ftl.example' };
+    const body = '{"spec":"debug","minutes":1}';
+    await rawRequest(`${server.url}${NODE_PATH}/logspec`, { method: 'PUT', headers, body });
+    expect(levels.spec).toBe('debug');
   });
 
   it('changes nothing and keeps serving when the client disconnects mid-request', async () => {

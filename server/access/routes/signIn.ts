@@ -3,7 +3,7 @@ import { optionNames } from '#trace/texts/optionNames.ts';
 import { z } from 'zod';
 import { isLoopback } from '#base/address.ts';
 import type { Frozen } from '#base/frozen.ts';
-import { mayReadRawLogs, type Principal, VISITOR } from '../../http/principal.ts';
+import { ANYBODY, mayReadRawLogs, type Principal, VISITOR } from '../../http/principal.ts';
 import { isoTimeOrNull } from './answers.ts';
 import { type AccessContext, accessOf, ownAccount } from './context.ts';
 import { AccountName, Password, Session, SignedOut } from '../schemas.ts';
@@ -172,7 +172,7 @@ function sessionOf(
     ...(optionNames() && { optionNames: optionNames() }),
     signIn: {
       isRequired,
-      isOpenToOthers: !isRequired && !isLoopback(options.host ?? '127.0.0.1'),
+      isOpenToOthers: !isRequired && (principal === ANYBODY || !isLoopback(options.host ?? '127.0.0.1')),
       isFirstAccountMissing: access?.firstAccountCode != null,
       methods: [
         ...(hasAccounts ? [{ method: 'password', title: null, path: null } as const] : []),

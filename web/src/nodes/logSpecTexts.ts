@@ -3,8 +3,8 @@ import { definePageTexts } from '../shared/i18n/pageTexts.ts';
 export const logSpecTexts = definePageTexts('logSpec', {
   unreachable: ['Unknown while the node is unreachable.', '节点无法访问，配置未知。'],
   onlyOperators: [
-    'Only operators can change it. By default, clients are operators if FTL listens on a loopback address.',
-    '只有运维人员可以更改。默认情况下，如果 FTL 监听环回地址，则客户端即为运维人员。',
+    'Only operators can change it. Without sign-in, you are an operator only at a loopback address, and not through a proxy.',
+    '只有运维人员可以更改。未启用登录时，只有通过环回地址直接访问（不经过代理）的用户才是运维人员。',
   ],
   current: ['Current: <spec/>', '当前：<spec/>'],
   until: ['until {time}', '至 {time}'],
