@@ -25,7 +25,12 @@ export const SERVER_OPTIONS = {
     type: z.string().min(1),
     fallback: '127.0.0.1',
     placeholder: '<address>',
-    meaning: 'Address to listen on. Until an account exists, anyone who can reach this address can read all traces.',
+    meaning: 'Address to listen on. An address that other machines can reach needs sign-in or `allowAnonymousReaders`.',
+  }),
+  allowAnonymousReaders: option({
+    type: z.stringbool().or(z.boolean()),
+    fallback: false,
+    meaning: 'Let everybody who can reach `host` read all data without signing in, until an account exists.',
   }),
   port: option({
     type: Port,
