@@ -1,5 +1,6 @@
+import { Server } from 'node:net';
 import pino from 'pino';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { ServerError, startServer } from './httpServer.ts';
 import { EventReader } from '#test/kit/server/eventStream.ts';
 import { replacing, testServer } from '#test/kit/server/runningServer.ts';
@@ -25,9 +26,23 @@ describe('server startup', () => {
     await server.stop();
   });
 
+  it.each(['0.0.0.0', '::', 'ftl.example.com'])('refuses to listen on %s without sign-in', async (host) => {
+    const server = await testServer();
+    using listen = vi.spyOn(Server.prototype, 'listen').mockImplementation(() => expect.unreachable('bound'));
+    await expect(startServer({ host, port: 0, version: '1' }, { store: server.store, logger })).rejects.toMatchObject({
+      code: 'sign_in_missing',
+      message: expect.stringMatching(/--sign-in required.*--allow-anonymous-readers/) as string,
+    });
+    expect(listen).not.toHaveBeenCalled();
+    await server.stop();
+  });
+
   it('fails with address_unknown when the host is not a local address', async () => {
     const server = await testServer();
-    const elsewhere = startServer({ host: '192.0.2.1', port: 0, version: '1' }, { store: server.store, logger });
+    const elsewhere = startServer(
+      { host: '192.0.2.1', allowAnonymousReaders: true, port: 0, version: '1' },
+      { store: server.store, logger },
+    );
     await expect(elsewhere).rejects.toMatchObject({ code: 'address_unknown' });
     await server.stop();
   });

@@ -16,7 +16,7 @@ import { createLiveMetrics, createLongReadsGauge, createMetrics, createNetworkGa
 import { LIMITS, type ServerLimits } from './http/limits.ts';
 import { LongReads } from './longReads/longReads.ts';
 import type { NetworkServerOptions, ServerModules, ServerOptions } from './options.ts';
-import { listenError, type ServerError } from './http/serverError.ts';
+import { listenError, type ServerError, signInMissing } from './http/serverError.ts';
 import { Listener } from './http/transport/listener.ts';
 import { ServerCertificate } from './http/transport/serverCertificate.ts';
 import { Warnings } from './http/warnings.ts';
@@ -130,12 +130,21 @@ export class NetworksServer {
     this.#context.networks.fail(name, problem);
   }
 
-  /** @throws ServerError with a remedy, if the server cannot listen on the address */
+  /** @throws ServerError with a remedy, if the server cannot listen on the address, or would be open to everybody there */
   async listen(): Promise<RunningServer> {
     const { access, limits, logger, longReads, networks, openId, warnings } = this.#context;
     const host = this.#options.host ?? '127.0.0.1';
     const certificate = this.#certificate;
     const isRequired = await startAccess(access);
+    const { allowAnonymousReaders = false, authorize } = this.#options;
+    if (!isLoopback(host) && !allowAnonymousReaders && authorize === undefined) {
+      if (!isRequired) {
+        await this.closeAccess();
+        throw signInMissing(host);
+      }
+      // A cluster that is down now may turn out to have no accounts.
+      access?.requireSignIn();
+    }
     const listener = new Listener(buildApp(host, this.#context), limits, {
       pair: certificate?.pair ?? null,
       clientAuthorities: this.#options.certificateSignIn?.authorities ?? [],

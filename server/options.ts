@@ -73,6 +73,8 @@ export interface ServerOptions extends HealthOptions, ReplicaOptions {
   readonly trustedProxies?: readonly string[];
   /** Authenticates and authorises requests. By default, a client on this machine is an `operator`, and any other a `reader`. */
   readonly authorize?: Authorize;
+  /** Lets a server without sign-in or `authorize` listen on an address that other machines can reach. */
+  readonly allowAnonymousReaders?: boolean;
   /** Accounts, sign-in and the audit trail. Not used with `authorize`. */
   readonly access?: AccessOptions;
   /** OpenID Connect providers with which people can sign in. They need `access`. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { loadOptions } from '#app/config/loadOptions.ts';
 import type { OptionKey } from '#app/config/options.ts';
-import { commonCollectorOptions, historyOptions, otlpListen } from './collectorOptions.ts';
+import { beatsListen, commonCollectorOptions, historyOptions, otlpListen } from './collectorOptions.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ftl-otlp-options-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -50,9 +50,10 @@ describe('OTLP listen addresses', () => {
   it.each<[string, string, number, 'TLS' | 'plain text', object]>([
     ['127.0.0.1:4318', '127.0.0.1', 4318, 'plain text', {}],
     ['[::1]:4317', '::1', 4317, 'plain text', {}],
-    ['http://0.0.0.0:4318', '0.0.0.0', 4318, 'plain text', {}],
+    ['http://0.0.0.0:4318', '0.0.0.0', 4318, 'plain text', { allowAnonymousSenders: true }],
     ['127.0.0.1:4318', '127.0.0.1', 4318, 'TLS', certificate],
-    ['0.0.0.0:4318', '0.0.0.0', 4318, 'TLS', certificate],
+    ['0.0.0.0:4318', '0.0.0.0', 4318, 'TLS', { ...certificate, otlpClientCa: certificate.otlpCertificate }],
+    ['0.0.0.0:4318', '0.0.0.0', 4318, 'TLS', { ...certificate, otlpTokenFile: file('long', 'a'.repeat(16)) }],
     ['http://127.0.0.1:4318', '127.0.0.1', 4318, 'plain text', certificate],
   ])('parses %s as host %s, port %i, %s', (address, host, port, mode, more) => {
     const [found] = listen({ otlp: [address], ...more })?.listen ?? [];
@@ -64,11 +65,34 @@ describe('OTLP listen addresses', () => {
     ['0.0.0.0:4318', {}, /--otlp-certificate and --otlp-key are required.*http:\/\/HOST:PORT/],
     ['https://127.0.0.1:4318', {}, /--otlp-certificate and --otlp-key are required/],
     ['0.0.0.0:4318', { otlpClientCa: certificate.otlpCertificate }, /must be set together/],
+    ['0.0.0.0:4318', certificate, /--otlp-token-file.*--otlp-client-ca.*--allow-anonymous-senders/],
+    // Client certificates do not protect an address without TLS.
+    ['http://[::]:4318', { ...certificate, otlpClientCa: certificate.otlpCertificate }, /--allow-anonymous-senders/],
     ['4318', {}, /"4318" is not a valid address for OTLP. Use HOST:PORT/],
     ['http://127.0.0.1:4318/v1/traces', {}, /not a valid address/],
     ['127.0.0.1:4318', { otlpTokenFile: file('short', '1234\n') }, /at least 16 characters/],
   ])('rejects %s with %o and says how to fix it', (address, more, message) => {
     expect(() => listen({ otlp: [address], ...more })).toThrow(message);
+  });
+});
+
+describe('Beats listen addresses', () => {
+  const tls = { beatsCertificate: certificate.otlpCertificate, beatsKey: certificate.otlpKey };
+  const beats = (flags: object) => beatsListen(loadOptions({ flags, environment: {} }).options).beats;
+
+  it.each([
+    { beats: 'tcp://127.0.0.1:5044' },
+    { beats: '0.0.0.0:5044', ...tls, beatsClientCa: tls.beatsCertificate },
+    { beats: 'tcp://0.0.0.0:5044', allowAnonymousSenders: true },
+  ])('accepts %o', (flags) => {
+    expect(beats(flags)?.port).toBe(5044);
+  });
+
+  it.each([
+    { beats: '0.0.0.0:5044', ...tls },
+    { beats: 'tcp://0.0.0.0:5044', ...tls, beatsClientCa: tls.beatsCertificate },
+  ])('refuses %o, which anybody could send to, and names both remedies', (flags) => {
+    expect(() => beats(flags)).toThrow(/--beats-client-ca.*--allow-anonymous-senders/);
   });
 });
 

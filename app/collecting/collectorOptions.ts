@@ -123,14 +123,26 @@ export const pollMsOf = ({ pollInterval }: CollectorSettings): number | undefine
   pollInterval === '' ? undefined : durationMs(pollInterval);
 
 /** @throws ConfigError, CollectorError for an address or files that cannot be used */
-function beatsListen(options: CollectorSettings): Pick<CollectorOptions, 'beats'> {
+export function beatsListen(options: CollectorSettings): Pick<CollectorOptions, 'beats'> {
   if (options.beats === '') {
     return {};
   }
   const { host, port, plaintext } = parseBeatsAddress(options.beats);
   const versions = options.beatsVersions.map((version) => (version === '1' ? 1 : 2));
-  return { beats: { host, port, versions, tls: plaintext ? null : readBeatsFiles(options) } };
+  const tls = plaintext ? null : readBeatsFiles(options);
+  if (isOpenToAnybody({ host, port, tls }) && !options.allowAnonymousSenders) {
+    const remedy = `Use TLS, and require client certificates with --${flagName('beatsClientCa')}`;
+    throw openListener(`--beats ${options.beats}`, 'logs', remedy);
+  }
+  return { beats: { host, port, versions, tls } };
 }
+
+const isOpenToAnybody = ({ host, tls }: InputListen): boolean => !isLoopback(host) && tls?.clientCa === undefined;
+
+const openListener = (listener: string, what: string, remedy: string): ConfigError =>
+  new ConfigError(
+    `Other machines can reach ${listener}, and anybody could send forged ${what}. ${remedy}. If you trust everybody who can reach this address, set --${flagName('allowAnonymousSenders')}.`,
+  );
 
 /** @throws ConfigError, CollectorError */
 export function collectorPlan(
@@ -180,11 +192,18 @@ export function otlpListen(options: CollectorSettings): Pick<CollectorOptions, '
     }
     return { host, port, tls };
   });
+  const [token, logsToken] = [readOtlpToken(options, 'otlpToken'), readOtlpToken(options, 'otlpLogsToken')];
+  const open = options.otlp[listen.findIndex(isOpenToAnybody)];
+  if (open !== undefined && (token ?? logsToken) === null && !options.allowAnonymousSenders) {
+    const remedy = `Require a token with --${flagName('otlpTokenFile')}, or client certificates with TLS and --${flagName('otlpClientCa')}`;
+    throw openListener(`--otlp ${open}`, 'spans', remedy);
+  }
   return {
     otlp: {
       listen,
-      token: readOtlpToken(options, 'otlpToken'),
-      logsToken: readOtlpToken(options, 'otlpLogsToken'),
+      token,
+      logsToken,
+      allowAnonymousSenders: options.allowAnonymousSenders,
       allowedOrigins: options.otlpAllowedOrigins,
       omittedAttributes: options.otlpOmittedAttributes,
     },

@@ -16,6 +16,7 @@ export function serverOptions(options: ServerSettings & StoreSettings): ServerOp
   return {
     host,
     port,
+    allowAnonymousReaders: options.allowAnonymousReaders,
     allowedHosts,
     openid: readOpenid(options.openid, process.env),
     ...(options.publicUrl === '' ? {} : { publicUrl: options.publicUrl }),

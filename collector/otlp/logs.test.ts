@@ -160,6 +160,15 @@ test('refuses logs without the logs token if a local proxy has passed them on', 
   expect([await post(requestOf(BATCHES[0]!), { 'x-forwarded-for': '192.0.2.1' }), await linesRead()]).toEqual([403, 0]);
 });
 
+test.each([
+  [{}, 403],
+  [{ logsToken: 'shipper' }, 403],
+  [{ allowAnonymousSenders: true }, 200],
+])('answers spans that a proxy passes on without a token, given %j, with %i', async (options, expected) => {
+  await rig.start({ ...PATIENT, ...options });
+  expect((await rig.post(new Uint8Array(), { connection: 'close', via: '1.1 proxy' })).status).toBe(expected);
+});
+
 test('needs the token for logs if one address is open to other machines', () => {
   const listen = ['127.0.0.1', '0.0.0.0'].map((host) => ({ host, port: 4318, tls: null }));
   expect(isLocalOnly({ listen, allowedOrigins: [] })).toBe(false);

@@ -3,10 +3,12 @@ import { CollectorError } from '../errors.ts';
 import type { InputListen } from '../inputServer.ts';
 
 export const OTLP_DEFAULTS = {
-  /** Senders must send `Authorization: Bearer TOKEN`. Null: they need no token. */
+  /** Senders must send `Authorization: Bearer TOKEN`. Null: senders on this machine, and senders with a client certificate, need no token. */
   token: null as string | null,
   /** The token that senders of nodes' logs need. It also allows spans. If it is null, `isLocalOnly` decides. */
   logsToken: null as string | null,
+  /** Without `token`, everybody may send spans. */
+  allowAnonymousSenders: false as boolean,
   /** Origins of pages whose browsers may send spans; `*` for all. */
   allowedOrigins: [] as readonly string[],
   /** Names of attributes that are not stored. `*` matches any characters. */

@@ -1,6 +1,8 @@
 import { hash, timingSafeEqual } from 'node:crypto';
+import type { TLSSocket } from 'node:tls';
 import type { Logger } from 'pino';
-import { beganOnThisMachine } from '#base/proxiedRequest.ts';
+import { isLoopback } from '#base/address.ts';
+import { beganOnThisMachine, isProxied } from '#base/proxiedRequest.ts';
 import type { RejectionLog } from '../rejectionLog.ts';
 import { AllowedOrigins, preflightHeaders } from './allowedOrigins.ts';
 import type { AnyRequest, AnyResponse, Exchange } from './exchange.ts';
@@ -132,6 +134,12 @@ export class Receiver {
         `To send logs to this address, start FTL with --otlp-logs-token-file, and give their sender that token. ${ONLY_NODES}`,
       );
     }
+    if (token === null && !this.#options.allowAnonymousSenders && !isKnownSender(request)) {
+      throw new OtlpError(
+        'forbidden',
+        'To send spans from another machine or through a proxy, start FTL with --otlp-token-file and send that token, or start it with --allow-anonymous-senders',
+      );
+    }
   }
 
   #refuse(request: AnyRequest, exchange: Exchange, cause: unknown): void {
@@ -147,6 +155,12 @@ export class Receiver {
     request.resume();
     exchange.refuse(error);
   }
+}
+
+/** `Host` and `Origin` do not count here, because local containers and allowed pages send spans under other names. */
+function isKnownSender(request: AnyRequest): boolean {
+  const { authorized, remoteAddress = '' } = request.socket as Partial<TLSSocket>;
+  return authorized === true || (isLoopback(remoteAddress.replace('::ffff:', '')) && !isProxied(request));
 }
 
 const pathOf = ({ url = '' }: AnyRequest): string => url.split('?')[0]!;

@@ -2,7 +2,7 @@ import { CodedError } from '#base/codedError.ts';
 
 /** Why the server could not start. */
 export class ServerError extends CodedError<
-  'port_taken' | 'port_forbidden' | 'address_unknown' | 'listen_failed' | 'tls_invalid'
+  'port_taken' | 'port_forbidden' | 'address_unknown' | 'listen_failed' | 'tls_invalid' | 'sign_in_missing'
 > {
   override readonly name = 'ServerError';
 
@@ -10,6 +10,13 @@ export class ServerError extends CodedError<
     super(code, message, { cause });
   }
 }
+
+export const signInMissing = (host: string): ServerError =>
+  new ServerError(
+    'sign_in_missing',
+    `Other machines can reach ${host}, and could read all data without signing in. Require sign-in with --sign-in required, or add an account with \`ftl user add\`. If everybody who can reach this address may read, set --allow-anonymous-readers.`,
+    undefined,
+  );
 
 /** Adds a remedy to an error of `listen`. */
 export function listenError(error: NodeJS.ErrnoException, host: string, port: number): ServerError {

@@ -138,7 +138,7 @@ describe('the nodes of a live network', () => {
     );
     ({ prometheus } = alerting);
     const external = ['--prometheus-url', prometheus.url, '--alertmanager-url', alerting.alertmanager.url];
-    asking = await run(['serve', '--host', '0.0.0.0', ...external, ...shared]);
+    asking = await run(['serve', '--host', '0.0.0.0', '--allow-anonymous-readers', ...external, ...shared]);
     stack.defer(() => end(asking));
 
     const memory = await openSqliteStore(':memory:');

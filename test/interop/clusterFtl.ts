@@ -58,7 +58,7 @@ export async function startFromChart(
   await cluster.install(own, 'ftl', join(CHECKOUT, 'deploy/helm/ftl'), {
     image: { tag },
     kubernetes: { namespace },
-    config: { signIn: 'auto', useSecrets: true, useNodeKeys: true },
+    config: { signIn: 'auto', allowAnonymousReaders: true, useSecrets: true, useNodeKeys: true },
     ...values,
   });
   await kubectl('rollout', 'status', 'statefulset/ftl', '--timeout=300s');

@@ -240,7 +240,9 @@ describe("a real cluster with bevel-operator-fabric's charts, from outside and f
   });
 
   it("names the chart's values in its advice", async () => {
-    const ftl = await startFromChart(cluster, network.namespace, run, { config: { signIn: 'auto' } });
+    const ftl = await startFromChart(cluster, network.namespace, run, {
+      config: { signIn: 'auto', allowAnonymousReaders: true },
+    });
     const advice = 'config.useSecrets=true and config.useNodeKeys=true';
     await expect.poll(ftl.printed, POLL).toContain(advice);
     await expect.poll(async () => JSON.stringify(await read(ftl, 'sources')), POLL).toContain(advice);

@@ -16,8 +16,9 @@ import { listOf, mapOf, read, textOf, type Yaml, type YamlMap } from '../unit/el
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
 /** Everything that can be switched on. */
+const CLIENT_CA = { beatsClientCa: '/etc/ftl-beats/ca.crt' };
 const ALL: YamlMap = {
-  config: { retention: '30d', operations: ['/fabric/targets.json'] },
+  config: { retention: '30d', operations: ['/fabric/targets.json'], ...CLIENT_CA },
   tls: { certificateSecret: 'ftl-tls' },
   beats: { enabled: true, certificateSecret: 'beats-tls' },
   otlp: { enabled: true, certificateSecret: 'otlp-tls', tokenSecret: 'otlp-token' },
@@ -201,7 +202,11 @@ describe('the Helm chart, rendered', () => {
     expect(mapOf(only(objects, 'ServiceMonitor')['metadata'])['labels']).toMatchObject({ release: 'prometheus' });
     const open = { enabled: true, plainText: true };
     const plain = { beats: 'tcp://0.0.0.0:5044', otlp: ['http://0.0.0.0:4318'] };
-    expect(optionsIn(renderChart({ beats: open, otlp: open }))).toMatchObject(plain);
+    expect(optionsIn(renderChart({ beats: open, otlp: open, config: { allowAnonymousSenders: true } }))).toMatchObject(
+      plain,
+    );
+    expect(() => renderChart({ beats: open })).toThrow('config.beatsClientCa, or set config.allowAnonymousSenders');
+    expect(() => renderChart({ otlp: open })).toThrow('otlp.tokenSecret, or set config.allowAnonymousSenders');
     expect(() => renderChart({ beats: { enabled: true } })).toThrow('needs beats.certificateSecret');
     expect(() => renderChart({ otlp: { enabled: true } })).toThrow('needs otlp.certificateSecret');
   });
@@ -254,13 +259,13 @@ describe('the Helm chart, rendered', () => {
     const named = JSON.stringify(renderChart({ ...ALL, replicas: 2, evidenceKeySecret: 'our-key' }));
     expect(named).toContain('"secretName":"our-key"');
     expect(named).not.toContain('"key.pem":');
-    const withHsm = renderChart({ ...ALL, replicas: 2, config: { evidenceHsmLibrary: '/hsm.so' } });
+    const withHsm = renderChart({ ...ALL, replicas: 2, config: { ...CLIENT_CA, evidenceHsmLibrary: '/hsm.so' } });
     expect(JSON.stringify(withHsm)).not.toContain('ftl-evidence');
   });
 
   it('refuses two replicas that would not share their records or accounts', () => {
     expect(() => renderChart({ replicas: 2 })).toThrow(/needs Elasticsearch.*Set elasticsearch\.url, or replicas: 1/);
-    expect(() => renderChart({ ...ALL, replicas: 2, config: { accountsIn: 'file' } })).toThrow(
+    expect(() => renderChart({ ...ALL, replicas: 2, config: { ...CLIENT_CA, accountsIn: 'file' } })).toThrow(
       'Remove config.accountsIn',
     );
   });

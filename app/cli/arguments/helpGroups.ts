@@ -39,7 +39,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Web server and sign-in:': keysOf(SERVER_OPTIONS),
   'Retention:': keysOf(STORE_OPTIONS),
   'Elasticsearch:': keysOf(STORE_OPTIONS, /^elasticsearch/),
-  'Receiving from Filebeat and OpenTelemetry:': keysOf(COLLECTOR_OPTIONS, /^(?:beats|otlp|inbox)/),
+  'Receiving from Filebeat and OpenTelemetry:': keysOf(COLLECTOR_OPTIONS, /^(?:beats|otlp|inbox|allowAnonymous)/),
   'Exporting spans:': keysOf(OTLP_EXPORT_OPTIONS),
   'Signing evidence:': keysOf(EVIDENCE_OPTIONS),
 };

@@ -216,7 +216,7 @@ export const COLLECTOR_OPTIONS = {
   beatsCertificate: fileOption('Server certificate (PEM, with intermediates) for `beats`.'),
   beatsKey: fileOption('Private key (PEM) for `beats`.'),
   beatsClientCa: fileOption(
-    'CA certificates (PEM) for client certificates of senders. Empty: no client certificate is required.',
+    'CA certificates (PEM) for client certificates of senders. An address that other machines can reach needs them or `allowAnonymousSenders`.',
   ),
   beatsVersions: option({
     type: z.array(z.coerce.string().pipe(z.enum(['1', '2']))).min(1),
@@ -250,7 +250,8 @@ export const COLLECTOR_OPTIONS = {
     type: z.string(),
     fallback: '',
     secret: true,
-    meaning: 'Token that applications send as `Authorization: Bearer TOKEN`. Empty: no token is required.',
+    meaning:
+      'Token that applications send as `Authorization: Bearer TOKEN`. An address that other machines can reach needs a token, `otlpClientCa` or `allowAnonymousSenders`.',
   }),
   otlpTokenFile: fileOption('File with the token for `otlp`.'),
   otlpLogsToken: option({
@@ -261,6 +262,12 @@ export const COLLECTOR_OPTIONS = {
       'Token for sending the logs of nodes to `otlp`. Empty: FTL reads logs only if it listens on loopback addresses and allows no origins.',
   }),
   otlpLogsTokenFile: fileOption('File with the token for sending the logs of nodes to `otlp`.'),
+  allowAnonymousSenders: option({
+    type: z.stringbool().or(z.boolean()),
+    fallback: false,
+    meaning:
+      'Let everybody who can reach `beats` send logs, and everybody who can reach `otlp` send spans, if that address requires no token or client certificate. Otherwise only this machine may send without them.',
+  }),
   otlpAllowedOrigins: option({
     type: Strings,
     fallback: [] as string[],

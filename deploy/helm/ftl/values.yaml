@@ -37,7 +37,8 @@ metricsTokenSecret: ''
 # chart makes a key for several. Set it if Helm cannot ask the cluster, as with `helm template`, which makes a new key each time.
 evidenceKeySecret: ''
 
-# Lets Filebeat and Logstash send logs to port 5044.
+# Lets Filebeat and Logstash send logs to port 5044. Senders need a client certificate, unless `config.allowAnonymousSenders` is true.
+# Name their CA in `config.beatsClientCa`: the key ca.crt of `certificateSecret` is the file /etc/ftl-beats/ca.crt.
 beats:
   enabled: false
   # Existing secret of the type kubernetes.io/tls.
@@ -52,7 +53,7 @@ otlp:
   certificateSecret: ''
   # Without a certificate, where nobody else can listen.
   plainText: false
-  # Existing secret with the key `token`, which applications have to send. Empty: they need none.
+  # Existing secret with the key `token`, which applications have to send. It is required, unless `config.allowAnonymousSenders` is true.
   tokenSecret: ''
 
 # Records are in SQLite on the persistent volume, unless this names an Elasticsearch.

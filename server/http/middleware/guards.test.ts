@@ -39,13 +39,13 @@ describe('the host header', () => {
   });
 
   it('accepts any Host name when bound to 0.0.0.0, unless allowedHosts is set', async () => {
-    const open = await testServer({ host: '0.0.0.0' });
+    const open = await testServer({ host: '0.0.0.0', allowAnonymousReaders: true });
     expect(open.log.some((line) => String(line['msg']).includes('accepts connections from other machines'))).toBe(true);
     expect(open.url).toBe(`http://localhost:${open.port}`);
     const url = `http://127.0.0.1:${open.port}/version`;
     expect((await rawRequest(url, { headers: { host: 'ftl:8080' } })).response.statusCode).toBe(200);
     await open.stop();
-    const named = await testServer({ host: '0.0.0.0', allowedHosts: ['ftl'] });
+    const named = await testServer({ host: '0.0.0.0', allowAnonymousReaders: true, allowedHosts: ['ftl'] });
     const at = `http://127.0.0.1:${named.port}/version`;
     expect((await rawRequest(at, { headers: { host: 'ftl:8080' } })).response.statusCode).toBe(200);
     expect((await rawRequest(at, { headers: { host: '10.0.0.7:8080' } })).response.statusCode).toBe(200);

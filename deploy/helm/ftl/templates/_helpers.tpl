@@ -107,6 +107,17 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- fail "otlp.enabled needs otlp.certificateSecret. To take spans without TLS, set otlp.plainText." }}
 {{- end }}
 {{- end }}
+{{- $given := .Values.config }}
+{{- if not $given.allowAnonymousSenders }}
+{{- if and .Values.beats.enabled (not (and .Values.beats.certificateSecret $given.beatsClientCa)) }}
+{{- fail "With beats.enabled, anybody who reaches the port could send forged logs. Require client certificates with beats.certificateSecret and config.beatsClientCa, or set config.allowAnonymousSenders." }}
+{{- end }}
+{{- $hasToken := or .Values.otlp.tokenSecret $given.otlpTokenFile $given.otlpLogsTokenFile }}
+{{- range .Values.env }}{{ $hasToken = or $hasToken (regexMatch "^FTL_OTLP_(LOGS_)?TOKEN" .name) }}{{ end }}
+{{- if and .Values.otlp.enabled (not $hasToken) (not (and .Values.otlp.certificateSecret $given.otlpClientCa)) }}
+{{- fail "With otlp.enabled, anybody who reaches the port could send forged spans. Require a token with otlp.tokenSecret, or set config.allowAnonymousSenders." }}
+{{- end }}
+{{- end }}
 {{- merge (deepCopy .Values.config) $config | toYaml }}
 {{- end }}
 
