@@ -45,6 +45,7 @@ const INHERITED: ReadonlySet<OptionKey> = new Set([
   'otlpLogsTokenFile',
   'otlpAllowedOrigins',
   'otlpOmittedAttributes',
+  'allowAnonymousSenders',
   'contents',
   'contentsMask',
   'contentsUnmask',
