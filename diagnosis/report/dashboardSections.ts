@@ -107,7 +107,8 @@ export const questionList: List = (report, isWhole) => {
   const { say, span, columns } = wordingOf(report);
   const { questions } = report.dashboard;
   if (questions === null) {
-    return tag('p.note', say(report.organization === null ? 'questionsHidden' : 'notOfOrganization'));
+    const ofContents = report.quotes === 'none' ? 'notQuoted' : 'questionsHidden';
+    return tag('p.note', say(report.organization === null ? ofContents : 'notOfOrganization'));
   }
   const { rows, rest } = shortened(report, 'questions', questions, isWhole);
   const cells = rows.map(({ sentence, unit, current, previous, notes }) => [

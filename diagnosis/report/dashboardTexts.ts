@@ -32,6 +32,11 @@ export const DASHBOARD_TEXTS = defineTexts('dashboardParts', {
   followUpNote: ['{by}, {time}: “{note}”', '{by}，{time}：“{note}”'],
   unverifiedName: ['{by} (name not verified)', '{by}（姓名未验证）'],
   noQuestions: ['No saved questions.', '没有已保存的问题。'],
+  notQuoted: ['Left out, because this report quotes no contents.', '未列出，因为本报告不引用交易内容。'],
+  entriesNotQuoted: [
+    'Entries that rest on the contents of transactions are left out, because this report quotes no contents.',
+    '基于交易内容的条目未列出，因为本报告不引用交易内容。',
+  ],
   questionsHidden: [
     'Left out, because questions need the right to see the contents of transactions.',
     '未列出，因为提问需要查看交易内容的权限。',

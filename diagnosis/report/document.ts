@@ -10,6 +10,7 @@ import type { PeriodReport } from './periodReport.ts';
 import { wordingOf } from './wording.ts';
 
 const RESULTS = { met: ['met', '.good'], missed: ['missed', '.bad'], unknown: ['undecided', ''] } as const;
+const QUOTES = { none: 'quotesNone', notes: 'quotesNotes', all: 'quotesAll' } as const;
 
 /** The dashboard and how the network ran. Then come the assets and the appendix if the report has them. */
 export function documentOf(report: PeriodReport): Tag {
@@ -39,9 +40,13 @@ function headOf(report: PeriodReport): Content {
   const { organization: msp, channel, limitedTo, version } = report;
   const period = span(report.period);
   const scope = channel === null ? say('allChannels') : say('oneChannel', { channel });
+  const quotes = say(QUOTES[report.quotes]);
   return [
     tag('h1.lines2', msp === null ? say('title', { period }) : say('titleOf', { msp, period })),
-    tag('p.note', `${scope} · ${say('made', { zone: report.timeZone, time: time(report.madeAt), version })}`),
+    tag(
+      'p.note',
+      `${scope} · ${say('made', { zone: report.timeZone, time: time(report.madeAt), version })} · ${quotes}`,
+    ),
     msp !== null && tag('p.note', say('ofOrganization')),
     limitedTo !== null && tag('p.lines2', say('limited', { names: limitedTo.join(', ') })),
   ];

@@ -124,6 +124,11 @@ export const PeriodReport = z.object({
   channel: z.string().nullable(),
   organization: z.string().nullable(),
   limitedTo: Names.nullable().describe('The organisations and channels of a limited account'),
+  quotes: z
+    .enum(['none', 'notes', 'all'])
+    .describe(
+      '`all`: contents, notes and saved questions. `notes`: only notes, because the account may not see contents',
+    ),
   period: Figures,
   before: Figures,
   slices: list({ ...PERIOD, ...TIMES, commits: z.object(TIMES) }).describe('Days, or equal parts of the period'),

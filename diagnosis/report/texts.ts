@@ -35,6 +35,9 @@ export const TEXTS = defineTexts('periodReport', {
     'This report shows and counts only the data that the requesting account may see: {names}. Hidden transactions may have been committed in time that counts as unavailable.',
     '本报告仅显示和统计生成它的账户可查看的内容：{names}。在计为不可用的时间内，隐藏的交易仍可能已提交。',
   ],
+  quotesNone: ['Quotes no contents, notes or saved questions', '未引用交易内容、备注和已保存的问题'],
+  quotesNotes: ['Quotes notes, but no contents or saved questions', '引用了备注，未引用交易内容和已保存的问题'],
+  quotesAll: ['Confidential: quotes contents, notes and saved questions', '机密：引用了交易内容、备注和已保存的问题'],
   ofOrganization: [
     'This report covers the transactions that the organisation started, its own incidents and the incidents that affected it. All other sections cover the whole network.',
     '交易仅含该组织发起的交易，故障仅含其自身的或对其有影响的故障，其余内容针对整个网络。',

@@ -41,7 +41,8 @@ async function answerOf(server: TestServer, tool: string, input: object) {
   return (await callTool(client, tool, input)).data;
 }
 
-const htmlOf = async (server: TestServer, query: string) => (await server.get(`/api/v1/report.html?${query}`)).text();
+const htmlOf = async (server: TestServer, query: string) =>
+  (await server.get(`/api/v1/report.html?quotes=true&${query}`)).text();
 /** The words of a report's last sheet. */
 const sheetOf = async (server: TestServer, query: string) =>
   (await htmlOf(server, query))
@@ -103,7 +104,7 @@ it('bounds long names in a report, and keeps them whole in its data', async () =
   expect(new Set((await sheetOf(sound, 'month=2026-03')).match(/W{16}…M{6}#[\da-f]{6}/g)).size).toBe(2);
   expect(await sheetOf(sound, 'month=2026-03')).not.toContain('W'.repeat(17));
   expect(await htmlOf(sound, 'month=2026-03')).toContain(LONG_NAMES[1]);
-  const { assets } = PeriodReport.parse(await (await sound.get('/api/v1/report?month=2026-03')).json());
+  const { assets } = PeriodReport.parse(await (await sound.get('/api/v1/report?quotes=true&month=2026-03')).json());
   expect(assets!.chaincodes[0]!.volumes[0]!.flows.map(({ to }) => to)).toContain(`"${LONG_NAMES[1]}"`);
 });
 

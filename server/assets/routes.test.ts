@@ -57,7 +57,7 @@ beforeAll(async () => {
     () => store,
   );
   // An export waits for the whole ledger, so no later answer depends on the speed of the machine.
-  await linesOf(`report.html?${ALWAYS}`);
+  await linesOf(`report.html?quotes=true&${ALWAYS}`);
 });
 afterAll(async () => {
   await server.stop();
@@ -135,14 +135,14 @@ it.each([
 });
 
 it('reports volumes and the largest flows only with the right to see contents', async () => {
-  const { assets } = await ask(PeriodReport, `report?${ALWAYS}`);
+  const { assets } = await ask(PeriodReport, `report?quotes=true&${ALWAYS}`);
   const [volume] = assets!.chaincodes.find((one) => one.chaincode === chaincode)!.volumes;
   const paid = Object.values(answerTo('senders') as Record<string, number>).reduce((a, b) => a + b);
   expect(volume).toMatchObject({ paid: { count: 252, amount: String(paid) }, supply: '707345' });
   expect(volume!.flows[0]).toEqual({ from: 'minter (Org1MSP)', to: 'alice (Org1MSP)', count: 2, amount: '84000' });
-  expect((await linesOf(`report.html?${ALWAYS}`)).join()).toContain('>707,345<');
-  expect(await ask(PeriodReport, `report?${ALWAYS}`, { contents: false })).not.toHaveProperty('assets');
-  expect(await ask(PeriodReport, 'report?month=2025-01')).not.toHaveProperty('assets');
+  expect((await linesOf(`report.html?quotes=true&${ALWAYS}`)).join()).toContain('>707,345<');
+  expect(await ask(PeriodReport, `report?quotes=true&${ALWAYS}`, { contents: false })).not.toHaveProperty('assets');
+  expect(await ask(PeriodReport, 'report?quotes=true&month=2025-01')).not.toHaveProperty('assets');
 });
 
 it('exports a statement as evidence, whose figures count only as stated without its blocks', async () => {

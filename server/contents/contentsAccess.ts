@@ -147,6 +147,11 @@ export class ContentsAccess {
     }
   }
 
+  /** The access of the same request, as if its user lacked the right. */
+  withoutRight(): ContentsAccess {
+    return new ContentsAccess({ name: this.#principal.name }, this.#trail, this.#ledgers);
+  }
+
   /** @throws ApiProblem `forbidden` */
   require(): void {
     requireContents(this.#principal);

@@ -26,6 +26,7 @@ export const REPORT_EXAMPLE: PeriodReport = {
   channel: null,
   organization: null,
   limitedTo: null,
+  quotes: 'all',
   period: figures(NOVEMBER, DECEMBER),
   before: figures(OCTOBER, NOVEMBER),
   slices: [{ from: NOVEMBER, to: '2026-11-02T00:00:00.000Z', ...AVAILABLE_DAY, commits: AVAILABLE_DAY }],

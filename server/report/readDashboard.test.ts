@@ -25,7 +25,8 @@ let server: TestServer;
 const get = (path: string, query: object = {}, user = 'ann') =>
   server.get(`/api/v1/${path}?${new URLSearchParams({ ...PERIOD, ...query }).toString()}`, { 'x-user': user });
 const json = async (...request: Parameters<typeof get>): Promise<unknown> => (await get(...request)).json();
-const reportOf = async (query: object = {}, user = 'ann') => PeriodReport.parse(await json('report', query, user));
+const reportOf = async (query: object = {}, user = 'ann') =>
+  PeriodReport.parse(await json('report', { quotes: 'true', ...query }, user));
 
 async function post(path: string, body: object): Promise<void> {
   const headers = { 'x-user': 'ann', 'content-type': 'application/json' };
@@ -84,7 +85,7 @@ test('marks the same counts as minimums as the dashboard, and has no row for the
 });
 
 test('writes the entries into the file as text, with the warning that they are not a clearance', async () => {
-  const html = await (await get('report.html')).text();
+  const html = await (await get('report.html', { quotes: 'true' })).text();
   expect(html).toContain('Price &lt;b&gt;950&lt;/b&gt;');
   expect(html).toContain('does not show that all is in order');
 });
@@ -95,6 +96,28 @@ test('shows neither the questions of another account, nor contents without the r
   expect(dashboard.questions).toBeNull();
   expect(JSON.stringify(dashboard)).not.toMatch(/950|order-/);
   expect(dashboard.worthALook!.gaps.join()).toContain('may not see');
+});
+
+test('quotes contents and saved questions only on request, and says whether it does', async () => {
+  const report = PeriodReport.parse(await json('report', { appendix: 'true' }));
+  expect(report).toMatchObject({ quotes: 'none', dashboard: { questions: null } });
+  expect(JSON.stringify([report.dashboard, report.appendix?.rules])).not.toMatch(/950|order-|may not see/);
+  const html = await (await get('report.html')).text();
+  expect(html).toContain('Quotes no contents, notes or saved questions');
+  expect(html).toContain('Entries that rest on the contents of transactions are left out');
+  expect(await (await get('report.html', { quotes: 'true' })).text()).toContain('Confidential: quotes contents');
+  expect((await reportOf({}, 'reader')).quotes).toBe('notes');
+});
+
+test('quotes the note of a follow-up only on request', async () => {
+  await post('rules', { name: 'Org2', search: 'startedBy:Org2MSP', severity: 'warning', includesPast: true });
+  const { items } = WorthALook.parse(await json('worth-a-look', {}, 'reader'));
+  const { subject } = items.flatMap(({ reports }) => reports).find(({ source }) => source === 'rules')!;
+  await post('follow-ups', { subject, state: 'open', note: 'Ask Rosalind' });
+  const decisions = async (quotes: string) => JSON.stringify((await reportOf({ quotes })).dashboard.worthALook);
+  expect(await decisions('true')).toContain('Ask Rosalind');
+  expect(await decisions('false')).toMatch(/"decisions":\["/);
+  expect(await decisions('false')).not.toContain('Rosalind');
 });
 
 test('limits all four parts to the channel', async () => {

@@ -24,6 +24,8 @@ const WORST_FIRST: readonly LedgerComparison['state'][] = ['different', 'unknown
 
 interface ReportSources extends AppendixSources {
   readonly version: string;
+  /** What the other sources quote. Defaults to `none`. */
+  readonly quotes?: PeriodReport['quotes'];
   readonly readDashboard: (request: ReportRequest) => Promise<PeriodReport['dashboard']>;
   /** Undefined if the user can see no contents. */
   readonly readAssets?: ((question: AssetsQuestion) => Promise<ReportedAssets>) | undefined;
@@ -31,7 +33,7 @@ interface ReportSources extends AppendixSources {
 
 /** The one computation behind the page, the API and `ftl report`. @throws ApiProblem `invalid_request` */
 export async function readReport(sources: ReportSources, query: ReportQuery, now = Date.now()): Promise<PeriodReport> {
-  const { store, version } = sources;
+  const { store, version, quotes = 'none' } = sources;
   const request = await resolveQuery(store, query, now);
   const { period, channel, organization, timeZone, language, target } = request;
   const basis = await readBasis(store);
@@ -49,6 +51,7 @@ export async function readReport(sources: ReportSources, query: ReportQuery, now
     channel: channel ?? null,
     organization: organization ?? null,
     limitedTo: visibility === undefined ? null : [...(visibility.organizations ?? []), ...(visibility.channels ?? [])],
+    quotes,
     period: figures,
     before: (await readPeriod(store, basis, { ...request, period: earlier })).figures,
     slices: slicesOf(period, timeZone).map((slice) =>

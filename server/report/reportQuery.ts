@@ -54,6 +54,12 @@ export const ReportQuery = z.strictObject({
     .describe(`Availability in percent. Defaults to ${DEFAULT_TARGET}`)
     .optional(),
   appendix: z.enum(['true', 'false']).describe('Whether to add the appendix').optional(),
+  quotes: z
+    .enum(['true', 'false'])
+    .describe(
+      'Whether to quote contents, notes and saved questions, as far as the user may see them. Defaults to `false`',
+    )
+    .optional(),
 });
 export type ReportQuery = z.output<typeof ReportQuery>;
 

@@ -12,6 +12,7 @@ import { readReport } from './readReport.ts';
 import { type AssetsQuestion, assetsOfReport } from './reportedAssets.ts';
 import { reportHtml } from './reportHtml.ts';
 import { ReportQuery, type ReportRequest } from './reportQuery.ts';
+import { dashboardWithoutQuotes, withoutContentsRight } from './withoutQuotes.ts';
 
 type Context = JournalContext & RulesContext & ContentsContext & { readonly options: { readonly version: string } };
 
@@ -19,24 +20,29 @@ const SHARED = {
   tag: 'incidents',
   query: ReportQuery,
   problems: ['channel_not_found'],
-  exampleQuery: 'from=2026-01&to=2026-12&appendix=true',
+  exampleQuery: 'from=2026-01&to=2026-12&appendix=true&quotes=true',
 } as const;
 
 async function reportFor(
-  { query, principal }: Input<unknown, ReportQuery>,
-  context: Context,
+  { query, principal: user }: Input<unknown, ReportQuery>,
+  whole: Context,
   isExport = false,
 ): Promise<PeriodReport> {
+  const isQuoting = query.quotes === 'true';
+  const { context, principal } = isQuoting ? { context: whole, principal: user } : withoutContentsRight(whole, user);
   const { store, journal, options, contents } = context;
   const ruleStates = () => shownRuleStates(context, principal);
   const readAssets =
     contents.isAllowed && (await store.hasContents())
       ? (question: AssetsQuestion) => assetsOfReport.ask({ ...question, isExport }, principal, context)
       : undefined;
-  const inWords = async (request: ReportRequest) =>
-    dashboardInWords(await readDashboard(context, principal, { ...request, isExport }), request);
+  const inWords = async (request: ReportRequest) => {
+    const dashboard = await readDashboard(context, principal, { ...request, isExport });
+    return dashboardInWords(isQuoting ? dashboard : dashboardWithoutQuotes(dashboard), request);
+  };
+  const quotes = isQuoting ? (contents.isAllowed ? 'all' : 'notes') : 'none';
   return readReport(
-    { store, journal, ruleStates, readAssets, readDashboard: inWords, version: options.version },
+    { store, journal, ruleStates, readAssets, readDashboard: inWords, quotes, version: options.version },
     query,
   );
 }
@@ -63,7 +69,7 @@ export const exportReport = rawOperation({
   summary: 'The report of a period as a self-contained file',
   answer: {
     mediaType: 'text/html',
-    description: 'At most five A4 pages, then any assets, and the appendix on request',
+    description: 'At most five A4 pages, then on request any assets and the appendix',
   },
   async handle(input, context: Context, response) {
     const report = await reportFor(input, context, true);

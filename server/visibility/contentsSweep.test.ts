@@ -106,6 +106,12 @@ it("shows a chaincode's errors to a user with the right, so that their absence f
   expect([...operationsOf(quotingChaincode(ofHolder))]).toEqual(expect.arrayContaining(quoting));
 });
 
+it('keeps contents out of a report that a user with the right requests without quotes', () => {
+  const reports = ofHolder.filter(({ call }) => call.operation.endsWith('Report') && !call.path.includes('quotes='));
+  expect(reports.filter(isSuccess).length).toBeGreaterThan(2);
+  expect([...leaksOf(reports), ...quotingChaincode(reports)]).toEqual([]);
+});
+
 it('answers another organisation about its own part of the tables, so that equal answers are not only refusals', async () => {
   const asking = new Set(['listColumns', 'suggestJoins', 'queryTables', 'exportQuery', 'exportTables']);
   const answered = await servers.sweep('otherOrganisation', ({ operation }) => asking.has(operation));

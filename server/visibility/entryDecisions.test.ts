@@ -27,8 +27,8 @@ const WITH_NOTES = [
   'follow-ups.csv',
   'inbox',
   `worth-a-look?${PERIOD}`,
-  `report?${PERIOD}&appendix=true`,
-  `report.html?${PERIOD}&appendix=true`,
+  `report?${PERIOD}&appendix=true&quotes=true`,
+  `report.html?${PERIOD}&appendix=true&quotes=true`,
 ];
 const TRAILS = ['audit-trail', 'audit-trail.csv', 'audit-trail.ndjson'];
 

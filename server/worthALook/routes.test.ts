@@ -80,7 +80,7 @@ it('lists the rare transitions and the patterns of recorded applications, with t
   onTestFinished(() => store.close());
   await start([], () => store);
   // An export waits for the whole ledger, so no later answer depends on the speed of the machine.
-  await (await get('report.html?from=2026-06&to=2027-03')).text();
+  await (await get('report.html?quotes=true&from=2026-06&to=2027-03')).text();
   const rare = reportsOf(await list('source=transitions&chaincode=spice')).find(({ message }) =>
     message.includes('from “REJECTED” to “APPROVED”'),
   )!;

@@ -19,6 +19,7 @@ export function reportCommand(): Command {
     .option('--target <percent>', `availability target (default: ${DEFAULT_TARGET})`)
     .addOption(new OptionWithValues('--language <language>', 'en or zh (default: en)', REPORT_LANGUAGES))
     .option('--appendix', 'add complete lists, findings, hashes, certificates and failed transactions')
+    .option('--quotes', 'quote contents (such as assets and their payers), notes and saved questions')
     .option('--out <file>', 'file to write or replace, or - for standard output (default: ftl-report_….html)')
     .option('--json', 'JSON instead of HTML, by default on standard output');
   return addOptions(command, OPTIONS)

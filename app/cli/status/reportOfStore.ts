@@ -10,8 +10,15 @@ import { periodFlagsOf } from '../arguments/periodFlags.ts';
 
 /** Exits if a flag is invalid, or has a name that the store does not know. */
 export function reportOfStore(command: Command, options: Options): Promise<AnswerOf<typeof getReport>> {
-  const { organization, language, target, appendix } = command.opts<Record<string, unknown>>();
-  const query = checkFlags(command, getReport, { ...periodFlagsOf(command), organization, language, target, appendix });
+  const { organization, language, target, appendix, quotes } = command.opts<Record<string, unknown>>();
+  const query = checkFlags(command, getReport, {
+    ...periodFlagsOf(command),
+    organization,
+    language,
+    target,
+    appendix,
+    quotes,
+  });
   return withAuditApi(command, options, (context, principal) =>
     askerFor(principal, { ...context, options: { version: FTL_VERSION } })(getReport, query),
   );

@@ -67,6 +67,7 @@ export function crowdedReport(language: PeriodReport['language']): PeriodReport 
     language,
     channel,
     limitedTo: [long],
+    quotes: 'all',
     period,
     before: period,
     unseen: UNSEEN_REASONS.map((reason) => ({ reason, ms: 5e7, count: 300, longest: [span] })),

@@ -65,12 +65,15 @@ export function ReportChoices({ period, now }: { readonly period: Period; readon
           onBlur={({ target }) => setParams(changed({ target: target.value }), { replace: true })}
         />
       </label>
-      <Checkbox
-        checked={params.get('appendix') === 'true'}
-        onChange={({ target }) => setParams(changed({ appendix: target.checked ? 'true' : '' }))}
-      >
-        {text('appendix')}
-      </Checkbox>
+      {(['appendix', 'quotes'] as const).map((name) => (
+        <Checkbox
+          key={name}
+          checked={params.get(name) === 'true'}
+          onChange={({ target }) => setParams(changed({ [name]: target.checked ? 'true' : '' }))}
+        >
+          {text(name)}
+        </Checkbox>
+      ))}
     </div>
   );
 }

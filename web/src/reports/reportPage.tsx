@@ -54,7 +54,7 @@ export function ReportPage() {
   return <Redirect to={`?${new URLSearchParams({ ...choicesIn(params), ...fixed })}`} />;
 }
 
-const CHOICES = ['channel', 'target', 'appendix'] as const;
+const CHOICES = ['channel', 'target', 'appendix', 'quotes'] as const;
 type Choices = { readonly [Name in (typeof CHOICES)[number]]?: Extract<Input<'getReport'>[Name], string> };
 
 /** The server validates the values. */

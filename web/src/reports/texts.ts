@@ -8,6 +8,7 @@ export const reportsTexts = definePageTexts('reports', {
   all: ['all channels', '所有通道'],
   target: ['Target in %', '目标（%）'],
   appendix: ['Appendix', '附录'],
+  quotes: ['Quote contents, notes and questions', '引用交易内容、备注和问题'],
   html: ['Save as HTML', '保存为 HTML'],
   csv: ['All transactions as CSV', '全部交易（CSV）'],
 });
