@@ -198,8 +198,8 @@ it('starts a second worker only while the first is busy, and never for the ledge
 });
 
 it.each([
-  ['report?from=2020-01&to=2029-12', '"transfers":3'],
-  ['report.html?from=2020-01&to=2029-12', 'Assets'],
+  ['report?quotes=true&from=2020-01&to=2029-12', '"transfers":3'],
+  ['report.html?quotes=true&from=2020-01&to=2029-12', 'Assets'],
   ['evidence/missing?chaincode=basic&statement=ann', '"items"'],
 ])('moves the building of the ledger index to a worker for /%s', async (path, expected) => {
   const { state, wrap } = endlessSearch(({ blocks }) => blocks !== undefined);

@@ -95,7 +95,7 @@ test.each(['en-GB', 'zh-CN'] as const)(
     // The list "Worth a look" of the same report names the rule too.
     const findings = page.locator('section', { has: page.getByRole('heading', { name: words.inReport }) }).last();
     const counts = findings.getByRole('row', { name: /For <Tom>/ }).getByRole('cell');
-    await page.goto(`${ftl.url}/reports/period?appendix=true`);
+    await page.goto(`${ftl.url}/reports/period?appendix=true&quotes=true`);
     await page.getByRole('heading', { name: words.inReport }).waitFor();
     const [, , total, open] = await counts.allTextContents();
     expect(Number(total) - Number(open)).toBe(1);

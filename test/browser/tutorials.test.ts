@@ -374,6 +374,7 @@ test('regulator 10: asks a question, and finds it on the dashboard and in the re
   const tile = region(step.term('My questions')).getByRole('listitem').filter({ hasText: QUESTION });
   await shows(tile.locator('.tile-current'), /^7 groups/);
   await openEntry(page, 'Audit', 'Reports');
+  await page.getByLabel(step.term('Quote contents, notes and questions')).click();
   await shows(page.locator('.doc-report').getByRole('row').filter({ hasText: QUESTION }), /7\s*groups/);
 });
 
