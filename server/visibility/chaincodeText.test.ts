@@ -1,8 +1,9 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { TraceSpanReader } from '#app/opentelemetry/traceSpanReader.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
-import { P2, peer, record, txIdOf } from '#store/conformance/exampleRecords.ts';
+import { P2, peer, record, START, txIdOf } from '#store/conformance/exampleRecords.ts';
 import { incidentWithoutChaincodeText } from '#store/visible/hideChaincodeText.ts';
+import { AlertWebhook } from '#test/kit/monitoring/alertWebhook.ts';
 import { CHANNEL, ledgerWithContents } from '#test/kit/server/ledgerWithContents.ts';
 import { callTool, mcpOverHttp, requiredInput, TOOL_NAMES } from '#test/kit/server/mcpClient.ts';
 import { CHAINCODE_TEXT, GUESSED_WORDS, REFUSED_CALLS, refusedCalls } from '#test/kit/server/refusedCalls.ts';
@@ -83,6 +84,18 @@ it('keeps the text out of the answers of all MCP tools', async () => {
   };
   expect(await quoting(HOLDER)).toEqual(expect.arrayContaining(['get_trace', 'get_incident']));
   expect(await quoting(WITHOUT_RIGHT)).toEqual([]);
+});
+
+it('keeps the text out of notifications', async () => {
+  await using webhook = await AlertWebhook.start();
+  const push = { urls: [webhook.url], format: 'webhook', network: null, pageUrl: '' } as const;
+  const notifying = await testServer({ monitoring: { push } }, [
+    ...refusedCalls(Date.now() - START - 100_000, ['goPeer']),
+    record({ ms: Date.now() - START, node: P2, point: 'node.start', sender: peer(P2) }),
+  ]);
+  onTestFinished(() => notifying.stop());
+  await webhook.alert((alert) => JSON.stringify(alert).includes('(hidden)'));
+  expect(JSON.stringify(webhook.told)).not.toMatch(CHAINCODE_TEXT);
 });
 
 it('keeps the text out of exported spans', async () => {
