@@ -70,6 +70,7 @@ function contentsOf({ creator, transaction: { action } }: EnvelopeView): string[
 const limitedTo = (organizations: string[] | null, channels: string[] | null = null): Principal => ({
   name: 'ann',
   role: 'reader',
+  contents: true,
   visibility: { organizations, channels },
 });
 

@@ -136,13 +136,13 @@ export class ContentsAccess {
   }
 
   /**
-   * Admits a request for whole blocks, which would bypass the right. The right is not required while no contents are stored.
+   * Admits a request for whole blocks. They have all arguments and values, even if the store has no contents.
    * A download is recorded as an export of contents.
    * @throws ApiProblem `forbidden`
    */
   async admitBlocks(store: ContentsLookup): Promise<void> {
+    this.require();
     if (await store.hasContents()) {
-      this.require();
       this.#trail?.note('contents_viewed');
     }
   }

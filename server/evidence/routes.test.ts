@@ -37,7 +37,7 @@ afterAll(async () => {
   folder.remove();
 });
 
-const operator: Principal = { name: 'operator', role: 'operator' };
+const operator: Principal = { name: 'operator', role: 'operator', contents: true };
 
 async function verified(query: string) {
   const response = await server.get(`/api/v1/evidence.zip?${query}`);
@@ -88,12 +88,14 @@ test.each([
   await expectProblem(response, status, code);
 });
 
-test('refuses evidence to anonymous readers, because blocks contain arguments and values', async () => {
-  for (const [isAnonymous, status] of [
-    [true, 403],
-    [false, 200],
+test('refuses evidence to anonymous readers and without the right to see contents, even if none are stored', async () => {
+  expect(await recorded.store.hasContents()).toBe(false);
+  for (const [isAnonymous, contents, status] of [
+    [true, true, 403],
+    [false, false, 403],
+    [false, true, 200],
   ] as const) {
-    principal = { name: 'reader', role: 'reader', isAnonymous };
+    principal = { name: 'reader', role: 'reader', isAnonymous, contents };
     expect((await server.get(`/api/v1/evidence.zip?txId=${txId}`)).status).toBe(status);
     expect((await server.get(`/api/v1/evidence/missing?txId=${txId}`)).status).toBe(status);
   }

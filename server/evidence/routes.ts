@@ -125,11 +125,11 @@ const PROBLEMS = [
 
 export const exportEvidence = rawOperation({
   id: 'exportEvidence',
-  shows: 'recordsAndContents',
+  shows: 'onlyContents',
   path: '/api/v1/evidence.zip',
   tag: 'traces',
   summary: 'Transactions with their proofs',
-  description: `A signed ZIP file that \`ftl evidence verify\` checks offline, as \`ftl evidence export\` writes it. It covers a transaction, the transactions that an organisation started or endorsed, the history of a key, the statement of an account, the steps of a case, or a whole time range. At most ${MAX_TRANSACTIONS} transactions. The user must be signed in or an operator, because blocks contain arguments and values. If contents are stored, it needs the right to see them. Users who may see only some organisations get blocks that contain only the transactions that these organisations started. If the server cannot complete the file, it aborts the connection.`,
+  description: `A signed ZIP file that \`ftl evidence verify\` checks offline, as \`ftl evidence export\` writes it. It covers a transaction, the transactions that an organisation started or endorsed, the history of a key, the statement of an account, the steps of a case, or a whole time range. At most ${MAX_TRANSACTIONS} transactions. The user must be signed in or an operator, and needs the right to see contents, because blocks contain unmasked arguments and values. Users who may see only some organisations get blocks that contain only the transactions that these organisations started. If the server cannot complete the file, it aborts the connection.`,
   query: EvidenceQuery,
   answer: { mediaType: 'application/zip', description: 'The evidence file' },
   problems: PROBLEMS,
@@ -181,7 +181,7 @@ export const MissingEvidenceList = z.object({
 
 export const listMissingEvidence = jsonOperation({
   id: 'listMissingEvidence',
-  shows: 'recordsAndContents',
+  shows: 'onlyContents',
   path: '/api/v1/evidence/missing',
   tag: 'traces',
   summary: 'Blocks that an evidence file would lack',
@@ -220,7 +220,7 @@ export const listMissingEvidence = jsonOperation({
   },
 });
 
-/** A statement and a case always need the right to see contents, and enter the audit trail when a ledger is opened. */
+/** A statement and a case enter the audit trail when a ledger is opened. */
 async function admitBlocks(query: z.output<typeof EvidenceQuery>, { store, contents }: EvidenceContext): Promise<void> {
   if ((query.statement ?? query.case) === undefined) {
     await contents.admitBlocks(store);

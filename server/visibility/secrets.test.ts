@@ -25,7 +25,7 @@ import type { Principal } from '../http/principal.ts';
 const SECRET = 'Zq7Xw9Kv3Jm5';
 const ERROR = `fetching https://build:${SECRET}@repo.example.com/cc.tgz: 401`;
 const REDACTED = 'https://build:(removed)@repo.example.com';
-const READER: Principal = { name: 'Ann', role: 'reader', contents: false, rawLogs: true };
+const READER: Principal = { name: 'Ann', role: 'reader', contents: true, rawLogs: true };
 const TEXTS = defineTexts('secretsTest', { wrote: ['It wrote {message}', '它写道 {message}'] });
 
 async function served(log: string) {

@@ -24,6 +24,9 @@ import type { RecordWriter } from '#store/traceStore.ts';
 import { openExporter } from '#app/evidence/openExporter.ts';
 import { recordsIn, recordsOf } from '#app/evidence/recordSources.ts';
 
+const WITH_OTHERS = "It has whole blocks, with the unmasked arguments and values of other people's transactions.";
+const WITHOUT_OTHERS = 'It has the unmasked arguments and values of its transactions.';
+
 export interface ExportFlags {
   readonly out?: string;
   readonly organization?: string;
@@ -91,13 +94,14 @@ export async function exportToFile(txId: string | undefined, flags: ExportFlags,
       if (flags.key === undefined) {
         await noteOtherSigners(store, signer.key);
       }
+      const warning = flags.others ? WITH_OTHERS : WITHOUT_OTHERS;
       if (flags.json === true) {
         const counts = { transactions: transactions.length, parts: parts.length };
-        process.stdout.write(`${terminalJson({ file, ...counts, missing, key: signer.key })}\n`);
+        process.stdout.write(`${terminalJson({ file, ...counts, missing, key: signer.key, warning })}\n`);
         return;
       }
       const count = transactions.length === 1 ? '1 transaction' : `${transactions.length} transactions`;
-      process.stdout.write(`${terminalText(file)}: ${count}, signed with key ${signer.key}\n`);
+      process.stdout.write(`${terminalText(file)}: ${count}, signed with key ${signer.key}\n  ${warning}\n`);
       for (const { text } of missing) {
         process.stdout.write(`  missing: ${terminalText(text)}\n`);
       }

@@ -12,15 +12,17 @@ const KINDS = ['block', 'configuration', 'headers'] as const;
 const COMMANDS = ['ftl serve --blocks blocks/', 'ftl evidence export TXID --blocks blocks/'];
 const MAX_DETAILS = 3;
 
-/** Says before the download what an evidence file would lack, or that its signer is uncertain, and what to do. */
+/** Asks before the download. It says what an evidence file reveals, what it would lack, and whether its signer is uncertain. */
 export function EvidenceCheckDialog({ check, onSave, onClose }: Props) {
   const text = evidenceTexts.useText();
   const isComplete = check.items.length === 0;
+  const hasOneSigner = check.differentSigners === undefined;
+  const [title, save] = hasOneSigner ? (['question', 'saveFile'] as const) : (['twoSigners', 'save'] as const);
   return (
     <Modal
       open
-      title={text(isComplete ? 'twoSigners' : 'incomplete')}
-      okText={text(isComplete ? 'save' : 'saveAnyway')}
+      title={text(isComplete ? title : 'incomplete')}
+      okText={text(isComplete ? save : 'saveAnyway')}
       cancelText={text('cancel')}
       closable={{ 'aria-label': text('close') }}
       onOk={onSave}
@@ -28,8 +30,9 @@ export function EvidenceCheckDialog({ check, onSave, onClose }: Props) {
       width={560}
     >
       <Flex vertical gap="small">
+        <p>{text('unmasked')}</p>
         {!isComplete && <MissingBlocks {...check} />}
-        {check.differentSigners !== undefined && <p>{text('signers')}</p>}
+        {!hasOneSigner && <p>{text('signers')}</p>}
         {check.differentSigners?.map(({ server, key }) => (
           <p key={server + key}>
             {server} <code style={{ overflowWrap: 'anywhere' }}>{key}</code>

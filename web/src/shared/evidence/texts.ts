@@ -3,10 +3,16 @@ import { definePageTexts } from '../i18n/pageTexts.ts';
 export const evidenceTexts = definePageTexts('evidence', {
   button: ['Evidence file', '证据文件'],
   hint: [
-    'Save the transactions with their blocks, signatures and certificates as one file. `ftl evidence verify` checks it offline. The file can contain unrelated transactions.',
-    '将交易连同其区块、签名和证书保存为一个文件。`ftl evidence verify` 可以离线验证它。文件中可能包含他人的交易。',
+    'Save the transactions with their blocks, signatures and certificates as one file. `ftl evidence verify` checks it offline.',
+    '将交易连同其区块、签名和证书保存为一个文件。`ftl evidence verify` 可以离线验证它。',
   ],
   saving: ['Collecting the evidence', '正在收集证据'],
+  question: ['Save the evidence file?', '保存证据文件？'],
+  unmasked: [
+    'The file can contain the unmasked arguments and values of other people’s transactions.',
+    '该文件可能包含他人交易中未经屏蔽的参数和值。',
+  ],
+  saveFile: ['Save file', '保存文件'],
   incomplete: ['The evidence file would be incomplete', '证据文件将不完整'],
   block: [
     'Blocks that the server cannot find: {blocks}. Without its block, nothing about a transaction is proved.',
