@@ -115,7 +115,8 @@ test('leads from a client to its statement, along the money, and to a trace that
   expect(await amountsIn(page.locator('[data-side=out] li'))).toEqual((truth('paid') as { to: object }).to);
   await expect.poll(() => idsIn(region('Entries'))).toHaveLength(45);
   expect(await download(link('CSV'))).toContain('32631');
-  expect(await download(page.getByRole('button', { name: 'Evidence file' }))).toMatch(/^PK/);
+  await page.getByRole('button', { name: 'Evidence file' }).click();
+  expect(await download(page.getByRole('dialog').getByRole('button', { name: /^Save/ }))).toMatch(/^PK/);
   await page.evaluate('void (window.print = () => { document.title = "printed"; })');
   await page.getByRole('button', { name: 'Print' }).click();
   await expect.poll(() => page.title()).toBe('printed');

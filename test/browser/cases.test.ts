@@ -45,6 +45,7 @@ test.for([1280, 390])('leads from the search to the file of a trade, at %i pixel
   expect(await accessibilityProblems(page)).toEqual([]);
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: /Evidence/ }).click();
+  await page.getByRole('dialog').getByRole('button', { name: /^Save/ }).click();
   expect((await saved).suggestedFilename()).toBe('evidence-trade_1.zip');
   await page.emulateMedia({ media: 'print' });
   expect(await page.getByRole('button', { name: 'Print' }).isVisible()).toBe(false);

@@ -121,15 +121,17 @@ test('says before the download that the evidence file lacks its block, and how t
   expect(opened.complaints).toEqual([]);
 });
 
-test('saves an evidence file with its block at once if `ftl serve` has --blocks', async () => {
+test('asks first, and then saves an evidence file with its block if `ftl serve` has --blocks', async () => {
   const served = spawnServing(['serve', '--store', ftl.store, '--blocks', `${RECORDING}/blocks`]);
   try {
     await using other = await openPage(browser, await served.url);
     await other.page.goto(new URL(`/trace/${txId}`, await served.url).href);
     await openTraceMenu(other.page);
+    await other.page.getByRole('button', { name: 'Evidence file' }).click();
+    await other.page.getByRole('dialog').getByText('unmasked arguments and values').waitFor();
     const [download] = await Promise.all([
       other.page.waitForEvent('download'),
-      other.page.getByRole('button', { name: 'Evidence file' }).click(),
+      other.page.getByRole('button', { name: 'Save file' }).click(),
     ]);
     const { result, statements } = await verifyEvidence(await savedPath(download));
     expect(result).toBe('correct');

@@ -320,7 +320,8 @@ test('regulator 8: lists the changes with their signers', async () => {
 test('regulator 9: takes away a report, and evidence that verifies', async () => {
   const step = regulator[9]!;
   const verify = async () => {
-    const file = await downloadedBy(step.control('Evidence file', page.locator('body')));
+    await step.control('Evidence file', page.locator('body')).click();
+    const file = await downloadedBy(page.getByRole('dialog').getByRole('button', { name: /^Save/ }));
     return (await terminal.run(`npx ftl evidence verify ${file}`)).stdout;
   };
   await step.open('Audit → Reports');

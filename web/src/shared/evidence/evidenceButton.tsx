@@ -40,7 +40,7 @@ export function EvidenceButton({ about, size }: Props) {
     (about.key ?? about.case)?.replaceAll(/\W+/g, '_') ??
     otherwise
   ).slice(0, 16);
-  // Resolves with the problems that the file would have, or with null once the file is saved.
+  // Resolves with what to ask the user about, or with null once the file is saved.
   const {
     mutate,
     reset,
@@ -50,7 +50,7 @@ export function EvidenceButton({ about, size }: Props) {
   } = useMutation<MissingEvidenceList | null, ApiError, 'complete' | 'anyway'>({
     async mutationFn(how) {
       const found = how === 'anyway' ? null : await ask('listMissingEvidence', about);
-      if (found !== null && (found.items.length > 0 || found.differentSigners !== undefined)) {
+      if (found !== null) {
         return found;
       }
       saveFile(await getFile('exportEvidence', about), `evidence-${name}.zip`);
