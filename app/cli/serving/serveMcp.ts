@@ -10,6 +10,7 @@ import { loggedProblem } from '#server/asProblem.ts';
 import { ContentsAccess } from '#server/contents/contentsAccess.ts';
 import { type McpSession, mcpServer } from '#server/mcp/mcpServer.ts';
 import { LedgerIndexes } from '#store/ledgerIndex/ledgerIndexes.ts';
+import { withoutChaincodeText } from '#store/visible/withoutChaincodeText.ts';
 import { withApiOf } from '../api/withApi.ts';
 import { rulesOfStore } from '../status/rulesOfStore.ts';
 import { askStore } from '../store/refreshedStore.ts';
@@ -34,7 +35,7 @@ export async function serveMcp(options: Options, showsContents: boolean): Promis
         askStore(options, (store) =>
           withApiOf(
             options,
-            store,
+            showsContents ? store : withoutChaincodeText(store),
             (_, opened) => {
               const context = { ...opened, ...ofKept };
               return use({ ...context, rules: rulesOfStore(options, context) });
