@@ -54,6 +54,7 @@ it('sends every option of a collector and its store to a thread without a change
     otlpClientCa: certificate,
     otlpTokenFile: token,
     otlpLogsTokenFile: file('logsToken', 'another-token-for-the-tests-of-the-plan'),
+    allowAnonymousSenders: true,
     otlpAllowedOrigins: ['*'],
     otlpOmittedAttributes: ['user.*'],
     nodes: file('nodes.json', [{ name: 'peer0', msp: 'Org1MSP', kind: 'peer' }]),

@@ -395,7 +395,14 @@ async function idsIn(store: TraceStore): Promise<Found> {
   return { incident, refusals, ruleFindings: { common: common!.id, planted: planted!.id } };
 }
 
-async function ask(url: string, token: string, { operation, method, path, body }: Call): Promise<string> {
+/** A busy server lists a network without its figures, and has them at a later request. */
+async function ask(url: string, token: string, call: Call, attempts = 10): Promise<string> {
+  const text = await askOnce(url, token, call);
+  const isReading = call.operation === 'listNetworks' && text.includes('"figures":null');
+  return isReading && attempts > 1 ? ask(url, token, call, attempts - 1) : text;
+}
+
+async function askOnce(url: string, token: string, { operation, method, path, body }: Call): Promise<string> {
   const isStream = operation === 'live';
   const response = await fetch(url + path + (isStream ? '&after=0' : ''), {
     method,
