@@ -76,9 +76,10 @@ describe('OTLP listen addresses', () => {
   });
 });
 
+const beats = (flags: object) => beatsListen(loadOptions({ flags, environment: {} }).options).beats;
+
 describe('Beats listen addresses', () => {
   const tls = { beatsCertificate: certificate.otlpCertificate, beatsKey: certificate.otlpKey };
-  const beats = (flags: object) => beatsListen(loadOptions({ flags, environment: {} }).options).beats;
 
   it.each([
     { beats: 'tcp://127.0.0.1:5044' },

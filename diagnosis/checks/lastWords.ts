@@ -1,8 +1,8 @@
 import { lastWordsOf } from '../signals/chaincodeOutput.ts';
 import { NOTICE_MS } from '../signals/durations.ts';
+import { LAST_WORDS_TEXTS as TEXTS } from '../signals/lastWordsTexts.ts';
 import { seenAt } from '../signals/seen.ts';
 import { between, timeValue } from '../signals/time.ts';
-import { LAST_WORDS_TEXTS as TEXTS } from '../wording/lastWordsTexts.ts';
 import { checkOf } from './candidate.ts';
 
 /** Quotes what an unavailable chaincode printed when it ended. A chaincode can print any text, so this proves nothing. */

@@ -109,12 +109,13 @@ test('quotes contents and saved questions only on request, and says whether it d
   expect((await reportOf({}, 'reader')).quotes).toBe('notes');
 });
 
+const decisions = async (quotes: string) => JSON.stringify((await reportOf({ quotes })).dashboard.worthALook);
+
 test('quotes the note of a follow-up only on request', async () => {
   await post('rules', { name: 'Org2', search: 'startedBy:Org2MSP', severity: 'warning', includesPast: true });
   const { items } = WorthALook.parse(await json('worth-a-look', {}, 'reader'));
   const { subject } = items.flatMap(({ reports }) => reports).find(({ source }) => source === 'rules')!;
   await post('follow-ups', { subject, state: 'open', note: 'Ask Rosalind' });
-  const decisions = async (quotes: string) => JSON.stringify((await reportOf({ quotes })).dashboard.worthALook);
   expect(await decisions('true')).toContain('Ask Rosalind');
   expect(await decisions('false')).toMatch(/"decisions":\["/);
   expect(await decisions('false')).not.toContain('Rosalind');

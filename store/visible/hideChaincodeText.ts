@@ -1,7 +1,7 @@
 import { mapStrings } from '#base/mapStrings.ts';
 import type { Citation, Incident } from '#diagnosis/basics/incident.ts';
 import { splitAtChaincodeText } from '#diagnosis/causes/chaincodeText.ts';
-import { isLastWords } from '#diagnosis/wording/lastWordsTexts.ts';
+import { isLastWords } from '#diagnosis/signals/lastWordsTexts.ts';
 import type { NodeEvent } from '#trace/record/nodeEvents.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { redactStored } from '#trace/record/redactRecord.ts';
@@ -97,14 +97,15 @@ export function traceWithoutChaincodeText(trace: Trace, records: readonly Stored
 export const eventsWithoutChaincodeText = <Events extends readonly NodeEvent[]>(events: Events): Events =>
   mapStrings(events, (text, name) => (name === 'message' ? hideIntroduced(text) : text));
 
+const quotesChaincode = (text: Text) =>
+  isLastWords(text) || quotesIn(text).some((quote) => hideIntroduced(quote) !== quote);
+
 /** Returns the same object if the incident quotes no chaincode. */
 export function incidentWithoutChaincodeText(incident: Incident): Incident {
   const { title, cause, remedy, evidence, clues, observations, candidates, errors } = incident;
   const citations = [...evidence, ...(clues ?? [])];
   const texts = [title, cause, remedy, ...[...citations, ...(observations ?? [])].map(({ text }) => text)];
   const mayBeOfChaincode = errors?.filter(({ stage, isOfNode }) => stage === 'endorse' && isOfNode !== true) ?? [];
-  const quotesChaincode = (text: Text) =>
-    isLastWords(text) || quotesIn(text).some((quote) => hideIntroduced(quote) !== quote);
   if (mayBeOfChaincode.length === 0 && !texts.some(quotesChaincode)) {
     return incident;
   }
