@@ -68,10 +68,20 @@ async function served(principal: Principal, masks: string[]) {
   };
 }
 
+const PATHS = [`traces/${DIFFERING}?records=true`, `traces/${DIFFERING}/records`, 'error-messages?text=different'];
+
+it('withholds the values of differing endorsements, and evidence files, without the right to see contents', async () => {
+  const server = await served(WITHOUT_RIGHT, []);
+  expect(JSON.parse(await server.text(`evidence.zip?txId=${DIFFERING}`))).toMatchObject({ status: 403 });
+  for (const text of await Promise.all(PATHS.map(server.text))) {
+    expect(text).toContain('asset7');
+    expect(text).not.toContain(SECRET);
+  }
+});
+
 it.each([
   ['shows', 'with the right to see contents', ALLOWED, []],
   ['shows', 'of the organisation that started the transaction', LIMITED, []],
-  ['withholds', 'without the right to see contents', WITHOUT_RIGHT, []],
   ['withholds', 'with the right if the store has a mask', ALLOWED, ['basic:Owner']],
   ['withholds', 'with limits if the store has a mask', LIMITED, ['Owner']],
 ])('%s the values of differing endorsements for an account %s', async (outcome, _, principal, masks) => {
@@ -79,8 +89,7 @@ it.each([
   const evidence = await server.evidence(DIFFERING);
   expect(evidence.result).toBe('incomplete');
   expect(evidence.text.includes('endorsements differ were left out')).toBe(outcome === 'withholds');
-  const paths = [`traces/${DIFFERING}?records=true`, `traces/${DIFFERING}/records`, 'error-messages?text=different'];
-  for (const text of [evidence.text, ...(await Promise.all(paths.map(server.text)))]) {
+  for (const text of [evidence.text, ...(await Promise.all(PATHS.map(server.text)))]) {
     expect(text).toContain('asset7');
     expect(text.includes(SECRET)).toBe(outcome === 'shows');
   }
@@ -88,7 +97,7 @@ it.each([
 
 it('leaves chained records out of an evidence file only if they are hashed together with a withheld value', async () => {
   expect((await (await served(ALLOWED, [])).evidence(EARLIER)).text).toContain(SECRET);
-  const server = await served(WITHOUT_RIGHT, []);
+  const server = await served(ALLOWED, ['Owner']);
   const { text } = await server.evidence(EARLIER);
   expect(text).not.toContain(SECRET);
   expect(text).toContain('hashed together with values');

@@ -62,7 +62,9 @@ export class Replica implements AsyncDisposable {
 }
 
 export async function addAnn(store: string): Promise<void> {
-  const added = await runFtl(['user', 'add', ANN.name, '--raw-logs', '--store', store], { input: ANN.password });
+  const added = await runFtl(['user', 'add', ANN.name, '--raw-logs', '--contents', '--store', store], {
+    input: ANN.password,
+  });
   expect(added.status, added.stderr).toBe(0);
 }
 
