@@ -5,7 +5,7 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { type Expression, formulaOf, type Scope, singleValue, whereSql } from './expressions.ts';
 import { canonicalSql, type FactDatabase, IN_PIECE } from './factDatabase.ts';
 import type { FactTable } from './factTable.ts';
-import { LIMIT_TEXTS, MAX_ROWS, QuestionRefusal } from './limits.ts';
+import { LIMIT_TEXTS, MAX_ROWS, MAX_SQL_LENGTH, QuestionRefusal } from './limits.ts';
 import { unknownName } from './unknownName.ts';
 
 const TEXTS = defineTexts('questionJoins', {
@@ -20,6 +20,12 @@ const MAX_FORMULA_LENGTH = 50_000;
 export type OpenTable = (name: PlacedTable) => FactTable;
 
 export const nameIsTaken = (name: string) => new QuestionRefusal(TEXTS.taken({ name }));
+
+function checkSqlLength(length: number): void {
+  if (length > MAX_SQL_LENGTH) {
+    throw new QuestionRefusal(LIMIT_TEXTS.complex());
+  }
+}
 
 /** A table of a question. Only the columns that the question uses are read, so only they can add omissions. */
 class UsedTable {
@@ -65,6 +71,7 @@ export class JoinedRows {
   readonly #joins: PlannedJoin[] = [];
   readonly #computed = new Map<string, Expression>();
   readonly #where: string;
+  #usedSqlLength = 0;
 
   constructor(db: FactDatabase, open: OpenTable, question: Question) {
     this.#db = db;
@@ -105,7 +112,15 @@ export class JoinedRows {
     return [...new Map(byReason).values()];
   }
 
+  /** Each use of a joined column repeats the keys and conditions of its join, so the SQL grows exponentially along a chain of joins. */
   readonly scope: Scope = (column: Column) => {
+    const expression = this.#expressionOf(column);
+    this.#usedSqlLength += expression.sql.length;
+    checkSqlLength(this.#usedSqlLength);
+    return expression;
+  };
+
+  #expressionOf(column: Column): Expression {
     if (typeof column === 'string') {
       return this.#computed.get(column) ?? this.#from.use(column);
     }
@@ -116,9 +131,10 @@ export class JoinedRows {
     const { used, isMatched } = planned;
     const { sql, type } = used.use(own);
     // If a doubtful match is none, `all` keeps the row with empty cells.
-    const hasCells = planned.join.keep === 'all' ? isMatched : `${used.alias}.rowid NOT NULL`;
-    return { sql: `CASE WHEN ${hasCells} THEN ${sql} WHEN ${isMatched} = 0 THEN '' END`, type };
-  };
+    return planned.join.keep === 'all'
+      ? { sql: `CASE ${isMatched} WHEN 1 THEN ${sql} WHEN 0 THEN '' END`, type }
+      : { sql: `CASE WHEN ${used.alias}.rowid NOT NULL THEN ${sql} WHEN ${isMatched} = 0 THEN '' END`, type };
+  }
 
   #plan(join: Join, table: FactTable): PlannedJoin {
     if (this.#joins.some((other) => other.join.as === join.as)) {
@@ -187,14 +203,12 @@ export class JoinedRows {
     );
     // With a test for each part, SQLite drops a row as early as it can.
     const parts = [...kept, this.#where];
-    const name = db.scratchInPieces(
-      `WITH ${tables.join(', ')}
+    const select = `WITH ${tables.join(', ')}
       SELECT t0.place AS place, ${parts.join(' AND ')} AS verdict ${values.map((sql, n) => `, ${sql} AS v${n}`).join('')}
       FROM (SELECT 1 ${doubts}) AS doubt CROSS JOIN t0 ${joins.join(' ')} 
-      WHERE ${parts.map((part) => `(${part}) IS NOT 0`).join(' AND ')}`,
-      this.from.facts,
-      MAX_ROWS,
-    );
+      WHERE ${parts.map((part) => `(${part}) IS NOT 0`).join(' AND ')}`;
+    checkSqlLength(select.length);
+    const name = db.scratchInPieces(select, this.from.facts, MAX_ROWS);
     if (db.number(`SELECT max(rowid) FROM ${name}`) > MAX_ROWS) {
       throw new QuestionRefusal(LIMIT_TEXTS.rows({ count: MAX_ROWS }));
     }

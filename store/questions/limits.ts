@@ -10,6 +10,8 @@ export const MAX_ROWS = 2_000_000;
 export const MAX_EXPORTED_ROWS = 50_000;
 /** The copied facts, and the intermediate tables of one question. */
 export const MAX_DATABASE_MB = 512;
+/** The characters of a question's SQL. SQLite needs 20 times as much memory to compile it, which no other limit covers. */
+export const MAX_SQL_LENGTH = 1_000_000;
 /** Names of fields can be data, so a chaincode may have any number of them. */
 export const MAX_COLUMNS = 2000;
 /** Clients choose the names of functions, and chaincodes may put data into the names of events. */
@@ -23,6 +25,10 @@ export const LIMIT_TEXTS = defineTexts('questionLimits', {
   rows: [
     'The question has more than {count} rows. Add a condition, or join on a column with fewer repeated values.',
     '该问题的行数超过 {count}。请添加条件，或改用重复值更少的列进行关联。',
+  ],
+  complex: [
+    'The question is too complex, because its joins, conditions and columns refer to earlier joins or computed columns too often. Use fewer of them, or move conditions from the joins to the question’s own `where`.',
+    '该问题过于复杂，因为其中的关联、条件和列过多地引用了前面的关联或计算列。请减少这类引用，或将关联中的条件移到问题自身的 `where` 中。',
   ],
   memory: [
     'The question needs more than {megabytes} MB. Add a condition, or use fewer chaincodes, columns or joins.',

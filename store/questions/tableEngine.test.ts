@@ -1,5 +1,6 @@
-import { describe, expect, it } from 'vitest';
-import type { Comparison, Question, TableName } from '#ledger/questions/question.ts';
+import { describe, expect, it, vi } from 'vitest';
+import { DatabaseSync } from '#base/sqlite.ts';
+import type { Column, Comparison, Join, Question, TableName } from '#ledger/questions/question.ts';
 import { type FactTransaction, type FactWrite, REPLACED } from '#ledger/tables/ledgerFacts.ts';
 import { contentValue } from '#test/kit/server/ledgerWithContents.ts';
 import { Dice } from '#test/kit/simulation/dice.ts';
@@ -376,6 +377,37 @@ describe('rows', () => {
     const joins = ['b', 'c'].map((as) => ({ as, table: table('a'), on: [{ column: 'x', equals: 'x' }] }));
     expect(() => ask({ joins, show: ['x'] })).toThrow(`more than ${MAX_ROWS} rows`);
     expect(ask({}).count).toBe(130);
+  });
+});
+
+/** Four joins, each with a key and some conditions that use the previous one. */
+const chain = (keep: Join['keep'], conditions: number): Join[] =>
+  [1, 2, 3, 4].map((n) => {
+    const previous = (column: string): Column => (n === 1 ? column : [`j${n - 1}`, column]);
+    const where = Array.from(
+      { length: conditions },
+      (_, at): Comparison => ({ column: previous('n'), is: 'differs', value: String(100 + at) }),
+    );
+    return { as: `j${n}`, table: table('a'), keep, on: [{ column: previous('id'), equals: 'id' }], where };
+  });
+
+describe('a chain of four joins', () => {
+  const fields = Object.fromEntries(Array.from({ length: 30 }, (_, n) => [`f${n}`, n]));
+  const { ask } = engineWith(records('a', ...[0, 1, 2].map((n) => value({ id: `i${n}`, n, ...fields }))));
+
+  it.each(['all', 'matched'] as const)('with a condition each shows all usual columns (%s)', (keep) => {
+    const { cells, cannotTell } = ask({ joins: chain(keep, 1) });
+    expect(cells.map((row) => row.filter((cell) => /^i\d$/.test(cell!)).join(' '))).toEqual(
+      ['i0', 'i1', 'i2'].map((id) => [id, id, id, id, id].join(' ')),
+    );
+    expect(cannotTell).toBe(0);
+  });
+
+  it.each([10, 20])('is refused before SQLite sees it if each join has %i conditions on the previous one', (count) => {
+    using exec = vi.spyOn(DatabaseSync.prototype, 'exec');
+    expect(() => ask({ joins: chain('all', count) })).toThrow('refer to earlier joins');
+    expect(exec.mock.calls.filter(([sql]) => sql.includes('verdict'))).toEqual([]);
+    expect(ask({ show: ['id'] }).count).toBe(3);
   });
 });
 
