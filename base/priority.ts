@@ -16,6 +16,9 @@ export const withNormalPriority = <T>(work: () => T): T => LOW.run(null, work);
 /** An object that is the same in all steps of the running query with low priority. Null for other work. */
 export const currentQuery = (): object | null => LOW.getStore() ?? null;
 
+/** Aborts when nobody waits for the running query any more. */
+export const querySignal = (): AbortSignal | undefined => LOW.getStore()?.signal;
+
 export const hasLowPriority = (): boolean => currentQuery() !== null;
 
 /** Resolves in the last turn of the event loop that a query with low priority has reserved. */

@@ -30,7 +30,7 @@ export function ledgerOptions(options: Pick<Options, 'assets' | 'store' | 'netwo
 /** Removes what the store no longer has from the files of its ledger indexes. Their code is loaded only if there is a folder. */
 export async function cleanLedgerIndexes(
   store: TraceStore,
-  place: IndexPlace,
+  place: LedgerIndexOptions,
   hasDeleted: boolean,
   signal?: AbortSignal,
 ): Promise<void> {

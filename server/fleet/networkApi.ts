@@ -110,8 +110,9 @@ export class NetworkApi implements SeenNetwork {
     this.#turns = turns;
     this.figures = new FigureCache((range) => readFigures(this.context, range), this.#turns, logger);
     this.ledgers = new LedgerIndexes(options.ledgers ?? {});
-    this.readSource =
-      options.storeFile === undefined ? null : { file: options.storeFile, ledgers: options.ledgers ?? {} };
+    // A worker does the jobs of its indexes itself.
+    const ledgers = { ...options.ledgers, thread: undefined };
+    this.readSource = options.storeFile === undefined ? null : { file: options.storeFile, ledgers };
     this.collectorRegistry = options.metricsRegistry;
     this.#changes = changes;
     this.#traceMetrics = traceMetrics;

@@ -16,20 +16,24 @@ import type { KeyLookup, LedgerReader } from '#ledger/tables/ledgerReader.ts';
 import { uncollectedTail } from '#trace/history/uncollectedTail.ts';
 import type { AnyReader } from '#trace/reader.ts';
 import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
-import { bookedUntil, findBook, openBook } from './books/book.ts';
+import { indexError } from '../errors.ts';
+import { type Book, bookedUntil, findBook, openBook } from './books/book.ts';
 import { bookReader } from './books/bookReader.ts';
 import { bookTransactions } from './books/bookTransactions.ts';
 import { dropRemovedBooks } from './books/dropBooks.ts';
 import { previewBook } from './books/previewBook.ts';
 import { sampleContents } from './books/sampleContents.ts';
 import { checkGuessedMapping } from './books/checkGuessedMapping.ts';
+import { inBriefSteps, LongJob } from './briefSteps.ts';
 import { BlockCopier, dropOutdated } from './copyBlocks.ts';
 import { dropExpired, isExpiring } from './expiry/dropExpired.ts';
 import { scrubFile } from './expiry/scrubFile.ts';
 import type { IndexFile } from './files/indexFile.ts';
-import { type HabitReader, openHabits } from './habits/channelHabits.ts';
+import { type HabitReader, habitReader } from './habits/channelHabits.ts';
+import { HabitJob } from './habits/countHabits.ts';
 import { blockOf, startOf } from './indexDatabase.ts';
 import { type Extent, hidesOthers, IndexedLedger } from './indexedLedger.ts';
+import type { IndexJob } from './indexJobs.ts';
 import { JobQueue, type Pace } from './jobQueue.ts';
 import { ChannelLinks } from './lineage/channelLinks.ts';
 import { readProgress } from './progress.ts';
@@ -75,6 +79,18 @@ export interface OpenOptions {
   readonly onProgress?: ((block: number, lastBlock: number) => void) | undefined;
 }
 
+/** Takes over the jobs that are too long for a server's main thread. */
+export interface Relief {
+  /** Whether to try no job in this thread first. */
+  readonly isBusy: () => boolean;
+  readonly run: (reader: AnyReader, job: IndexJob, pace: Pace) => Promise<Extent | null>;
+}
+
+const UNHURRIED: Pace = { deadline: Infinity, isGentle: false };
+
+const lastBooked = (book: Book, { lastBlock }: Extent): number =>
+  Math.max(0, Math.min(lastBlock, blockOf(bookedUntil(book)) - 1));
+
 /**
  * The ledger index of one channel, for the users with one visibility. Each query first brings it up to date: it notices changes in the
  * store (storeChanges.ts), removes expired data (expiry/), and copies new blocks (copyBlocks.ts). Transfers (books/), the links of
@@ -84,6 +100,7 @@ export class ChannelIndex {
   readonly #db: IndexFile;
   readonly #channel: string;
   readonly #mappings: readonly AssetEntry[];
+  readonly #relief: Relief | undefined;
   readonly #copying: JobQueue;
   readonly #dropping: JobQueue;
   readonly #counting: JobQueue;
@@ -91,7 +108,8 @@ export class ChannelIndex {
   /** By the ID of the book. */
   readonly #booking = new Map<number, JobQueue>();
 
-  constructor(db: IndexFile, channel: string, mappings: readonly AssetEntry[]) {
+  constructor(db: IndexFile, channel: string, mappings: readonly AssetEntry[], relief?: Relief) {
+    this.#relief = relief;
     this.#db = db;
     this.#channel = channel;
     this.#mappings = mappings;
@@ -107,9 +125,68 @@ export class ChannelIndex {
 
   /** Removes what the store no longer has, without copying anything. */
   async clean(reader: AnyReader): Promise<void> {
+    await this.#run(reader, { type: 'clean' }, UNHURRIED);
+  }
+
+  /** Runs a job in this thread, however long its steps are. */
+  async runHere(
+    reader: AnyReader,
+    job: IndexJob,
+    pace: Pace,
+    onProgress?: OpenOptions['onProgress'],
+  ): Promise<Extent | null> {
+    const db = this.#db;
+    switch (job.type) {
+      case 'copy':
+        return this.#copy(reader, pace, onProgress);
+      case 'clean':
+        await this.#clean(reader, pace);
+        break;
+      case 'book':
+        await this.#book(openBook(db, job.chaincode, job.mapping), job.extent, pace, onProgress);
+        break;
+      case 'links':
+        await this.#links.derive(job.chaincode, job.extent, pace);
+        break;
+      case 'habits': {
+        const habits = new HabitJob(db, job.extent.isHidden);
+        await this.#counting.run(pace, (transactions) => habits.step(job.extent.lastBlock, transactions));
+      }
+    }
+    return null;
+  }
+
+  /** With a relief, this thread takes only brief steps. */
+  async #run(
+    reader: AnyReader,
+    job: IndexJob,
+    pace: Pace,
+    onProgress?: OpenOptions['onProgress'],
+  ): Promise<Extent | null> {
+    const relief = this.#relief;
+    if (relief === undefined) {
+      return this.runHere(reader, job, pace, onProgress);
+    }
+    try {
+      if (!relief.isBusy()) {
+        return await inBriefSteps(() => this.runHere(reader, job, pace, onProgress));
+      }
+    } catch (error) {
+      if (!(error instanceof LongJob)) {
+        throw error;
+      }
+    }
+    const result = await relief.run(reader, job, pace);
+    if (job.type === 'clean' || (job.type === 'copy' && pace.isGentle)) {
+      // Only the main thread may scrub the file.
+      await this.#copying.run(UNHURRIED, () => scrubFile(this.#db));
+    }
+    return result;
+  }
+
+  async #clean(reader: AnyReader, pace: Pace): Promise<void> {
     const [db, channel] = [this.#db, this.#channel];
     await noticeBlocks(db, reader, channel);
-    const pace = { deadline: Infinity, isGentle: false };
     await this.#copying.run(
       pace,
       async () => dropOutdated(db) || (await dropExpired(db, reader, channel)) || scrubFile(db),
@@ -142,11 +219,7 @@ export class ChannelIndex {
     }
   }
 
-  async #open(
-    reader: AnyReader,
-    pace: Pace,
-    onProgress: OpenOptions['onProgress'],
-  ): Promise<OpenLedger & IndexedLedger> {
+  async #copy(reader: AnyReader, pace: Pace, onProgress: OpenOptions['onProgress']): Promise<Extent> {
     const [db, channel] = [this.#db, this.#channel];
     // This part has no deadline, because a value that a new mask hides must not be shown any more.
     await noticeBlocks(db, reader, channel);
@@ -171,12 +244,12 @@ export class ChannelIndex {
     const next = isExpiring(db, progress) ? 0 : progress.next;
     if (isDone && next <= Math.min(target, progress.lastBlock)) {
       // Another request has noticed a further change.
-      return this.#open(reader, pace, onProgress);
+      return this.#copy(reader, pace, onProgress);
     }
     const read = Math.max(0, Math.min(target, next - 1));
     const whole = waiting === 'recent' && isDone ? await lastWholeBlock(db, reader, channel, read) : read;
     const [highest] = (await reader.blocks({ channel, limit: 1 })).items;
-    const extent: Extent = {
+    return {
       tail: await uncollectedTail(reader, channel, target, highest?.number ?? 0),
       channel,
       gaps,
@@ -185,6 +258,15 @@ export class ChannelIndex {
       isHidden: hidesOthers(reader),
       edition,
     };
+  }
+
+  async #open(
+    reader: AnyReader,
+    pace: Pace,
+    onProgress: OpenOptions['onProgress'],
+  ): Promise<OpenLedger & IndexedLedger> {
+    const [db, channel] = [this.#db, this.#channel];
+    const extent = (await this.#run(reader, { type: 'copy' }, pace, onProgress))!;
     const choices = await readerChoices(reader, channel);
     const defined = (chaincode: string) =>
       definedMappings(this.#mappings, choices(chaincode).mappings, { channel, chaincode });
@@ -207,8 +289,14 @@ export class ChannelIndex {
         const [mapping] = this.#candidates(chaincode, [{ name: UNNAMED, rules }]);
         return mapping ? previewBook(db, extent, chaincode, mapping, await accountNamesOf(reader)) : null;
       },
-      links: (chaincode: string, ending?: DisposableStack) => this.#links.open(chaincode, extent, pace, ending),
-      habits: () => openHabits(db, this.#counting, extent, pace),
+      links: async (chaincode: string, ending?: DisposableStack) => {
+        await this.#run(reader, { type: 'links', chaincode, extent }, pace);
+        return this.#links.open(chaincode, extent, ending);
+      },
+      habits: async () => {
+        await this.#run(reader, { type: 'habits', extent }, pace);
+        return habitReader(db, extent);
+      },
       savedLineageFields: (chaincode: string) => choices(chaincode).lineage,
       rejectedMappings: async (chaincode: string) => (await choose(chaincode)).rejected,
     });
@@ -241,6 +329,14 @@ export class ChannelIndex {
     return shapes.length === 0 ? [] : candidateMappings(defined, shapes, name);
   }
 
+  async #book(book: Book, extent: Extent, pace: Pace, onProgress: OpenOptions['onProgress']): Promise<void> {
+    await getOrMake(this.#booking, book.id, () => new JobQueue(this.#db)).run(pace, (transactions) => {
+      const hasMore = bookTransactions(book, extent, transactions);
+      onProgress?.(lastBooked(book, extent), extent.lastBlock);
+      return hasMore;
+    });
+  }
+
   /** Builds the book of each candidate mapping in turn, and returns the reader of the first book that the ledger does not contradict. */
   async #assets(
     reader: AnyReader,
@@ -253,17 +349,17 @@ export class ChannelIndex {
   ): Promise<{ readonly assets: AssetReader | null; readonly rejected: RejectedMapping[] }> {
     const rejected: RejectedMapping[] = [];
     for (const mapping of candidates) {
-      const book = openBook(this.#db, chaincode, mapping);
-      const booked = () => Math.max(0, Math.min(extent.lastBlock, blockOf(bookedUntil(book)) - 1));
-      await getOrMake(this.#booking, book.id, () => new JobQueue(this.#db)).run(pace, (transactions) => {
-        const hasMore = bookTransactions(book, extent, transactions);
-        onProgress?.(booked(), extent.lastBlock);
-        return hasMore;
-      });
-      const own = { ...extent, lastBlock: booked(), isIndexing: extent.isIndexing || booked() < extent.lastBlock };
+      await this.#run(reader, { type: 'book', chaincode, mapping, extent }, pace, onProgress);
+      const book = findBook(this.#db, chaincode, mapping);
+      if (book === null) {
+        // Its mapping was changed or removed meanwhile.
+        throw indexError('index_changed');
+      }
+      const booked = lastBooked(book, extent);
+      const own = { ...extent, lastBlock: booked, isIndexing: extent.isIndexing || booked < extent.lastBlock };
       const trial = mapping.isConfigured ? undefined : checkGuessedMapping(book);
       // An incomplete book cannot refute a guessed mapping. Its answers say that FTL is still reading.
-      if (trial?.refutation === undefined || booked() < extent.lastBlock) {
+      if (trial?.refutation === undefined || booked < extent.lastBlock) {
         const db = ending === undefined ? this.#db : this.#db.snapshot(ending);
         const ledger = new IndexedLedger(db, own);
         return { assets: bookReader({ ...book, db }, ledger, await accountNamesOf(reader), trial?.fit), rejected };

@@ -1,5 +1,6 @@
 import type { AnyReader } from '#trace/reader.ts';
 import type { Database } from '../sqlite/database/database.ts';
+import { beginStep } from './briefSteps.ts';
 import { blockOf, rewind, startOf } from './indexDatabase.ts';
 import { type Progress, readProgress, saveStep } from './progress.ts';
 import { readBlocks } from './readBlocks.ts';
@@ -51,7 +52,7 @@ export class BlockCopier {
     const writer = this.#written?.deletions === deletions ? this.#written.writer : new TransactionWriter(db);
     const isSaved = saveStep(db, known, { next: held + 1, held, deletions }, () => {
       if (known.held >= known.next) {
-        rewind(db, known.next);
+        rewindStep(db, known.next);
       }
       writer.addBlocks(transactions);
     });
@@ -67,8 +68,13 @@ export function dropOutdated(db: Database): boolean {
     return false;
   }
   const first = firstToRewind(db, known);
-  saveStep(db, known, { held: first - 1, deletions: known.deletions + 1 }, () => rewind(db, first));
+  saveStep(db, known, { held: first - 1, deletions: known.deletions + 1 }, () => rewindStep(db, first));
   return true;
+}
+
+function rewindStep(db: Database, block: number): void {
+  beginStep({ transactions: db.number('SELECT count(*) FROM tx WHERE place > ?', startOf(block)) });
+  rewind(db, block);
 }
 
 function firstToRewind(db: Database, { next }: Progress): number {

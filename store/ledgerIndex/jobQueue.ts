@@ -1,9 +1,10 @@
 import { sleep } from '#base/clock.ts';
 import { giveWay } from '#base/priority.ts';
+import { beginLongStep, BRIEF_STEP, isBrief, MAX_BRIEF_STEPS } from './briefSteps.ts';
 import type { IndexFile } from './files/indexFile.ts';
 import { TRANSACTIONS_PER_STEP } from './indexDatabase.ts';
 
-/** A step of this size keeps requests and alerts waiting for some tens of milliseconds. */
+/** A step of this size keeps other jobs waiting for some tens of milliseconds. */
 const GENTLE_STEP = 250;
 const MAX_PAUSE_MS = 500;
 const SNAPSHOT_POLL_MS = 20;
@@ -41,7 +42,9 @@ export class JobQueue {
     this.#waiting.add(caller);
     // If a job fails after its deadline, the next job repeats the step, and its caller gets the error.
     this.#last = this.#last
-      .then(() => (isGentle ? this.#repeatGently(step) : this.#repeat(step)))
+      .then(() =>
+        isBrief() ? this.#repeatBriefly(step, isGentle) : isGentle ? this.#repeatGently(step) : this.#repeat(step),
+      )
       .then(resolve, reject)
       .finally(() => this.#waiting.delete(caller));
     return promise;
@@ -66,10 +69,28 @@ export class JobQueue {
     return overdue.length === this.#waiting.size;
   }
 
+  /** All these steps together are shorter than one ordinary step, so no deadline ends them. */
+  async #repeatBriefly(step: Step, isGentle: boolean): Promise<boolean> {
+    for (let [steps, began] = [1, performance.now()]; await step(BRIEF_STEP.transactions); began = performance.now()) {
+      if (++steps > MAX_BRIEF_STEPS) {
+        beginLongStep();
+      }
+      if (isGentle) {
+        await this.#pauseAfter(began);
+      }
+      await giveWay();
+    }
+    return true;
+  }
+
+  #pauseAfter(began: number): Promise<unknown> {
+    return sleep(this.#waiting.size > 1 ? 0 : Math.min(MAX_PAUSE_MS, performance.now() - began));
+  }
+
   async #repeatGently(step: Step): Promise<boolean> {
     for (let began = performance.now(); await step(GENTLE_STEP); began = performance.now()) {
       const version = this.#db.dataVersion();
-      await sleep(this.#waiting.size > 1 ? 0 : Math.min(MAX_PAUSE_MS, performance.now() - began));
+      await this.#pauseAfter(began);
       await giveWay();
       // Another thread or process that writes to the index would only take the same steps.
       if (this.#waiting.size > 1 || this.#db.dataVersion() !== version) {

@@ -1,5 +1,7 @@
 import { existsSync } from 'node:fs';
 import { BoundedMap } from '#base/boundedMap.ts';
+import { querySignal } from '#base/priority.ts';
+import { orAborted } from '#base/race.ts';
 import { tryOr } from '#base/tryOr.ts';
 import type { Timer } from '#base/clock.ts';
 import { onTicks } from '#base/ticks.ts';
@@ -16,11 +18,13 @@ import { endIdleEngines } from '../questions/engines.ts';
 import { TEMPORARY } from '../sqlite/database/database.ts';
 import { temporaryFolderOfSqlite } from '../sqlite/database/fileFormat.ts';
 import { type SkippedTransaction, skippedTransactions } from './attempts.ts';
-import { ChannelIndex, type OpenLedger, type OpenOptions } from './channelIndex.ts';
+import { ChannelIndex, type OpenLedger, type OpenOptions, type Relief } from './channelIndex.ts';
 import { releaseDeletedFiles } from './expiry/scrubFile.ts';
 import { spareBytes } from './files/diskRoom.ts';
 import { deleteIndexFile, IndexFile, SMALL_CACHE_KIB, WHOLE_CACHE_KIB } from './files/indexFile.ts';
 import { IndexFolder, type IndexName, type IndexPlace, labelOf } from './files/indexFolder.ts';
+import type { Extent } from './indexedLedger.ts';
+import { type IndexThread, receivedJob, type SentJob, sentJob } from './indexJobs.ts';
 import { readerChoices } from './readerChoices.ts';
 
 export type { OpenLedger, OpenOptions };
@@ -28,6 +32,8 @@ export type { OpenLedger, OpenOptions };
 /** Without a place, all indexes are temporary. */
 export interface LedgerIndexOptions extends IndexPlace {
   readonly mappings?: readonly AssetEntry[] | undefined;
+  /** Without it, the caller's thread does all jobs, in steps that can take seconds. */
+  readonly thread?: IndexThread | undefined;
 }
 
 interface Entry {
@@ -49,11 +55,31 @@ const MAX_TEMPORARY_BYTES = 8 << 20;
 const MAX_WITHOUT_ROOM = 20_000;
 /** How often to close indexes whose files were deleted. A file's space is free only when every connection has closed it. */
 const LOOK_MS = 10_000;
+/** The commit that fills the write-ahead log to this size also copies it into the file, which must be brief in the main thread. */
+const BRIEF_LOG_PAGES = 1000;
 
 const nameOf = ({ visibility }: AnyReader, channel: string): IndexName => ({ channel, visibility: visibility ?? null });
 
 const hasAtLeast = async (reader: AnyReader, channel: string, count: number): Promise<boolean> =>
   (await reader.countTraces({ channel }, count)) >= count;
+
+function reliefBy(thread: IndexThread, name: IndexName, db: IndexFile): Relief {
+  db.exec(`PRAGMA wal_autocheckpoint = ${BRIEF_LOG_PAGES}`);
+  return {
+    isBusy: () => thread.isBusy,
+    async run(_reader, job, pace) {
+      try {
+        const result = await orAborted(thread.run(sentJob(name, job, pace)), querySignal());
+        // The result is of another file if this one was deleted meanwhile.
+        db.requireInPlace();
+        return result;
+      } catch (error) {
+        // This thread decides when to build the index again, so it must know the size that did not fit.
+        throw error instanceof StoreError && error.code === 'index_too_large' ? db.discard(error.code, error) : error;
+      }
+    },
+  };
+}
 
 /**
  * The ledger indexes of one store. An index has a channel's valid writes and transfers in the order of the ledger. It is derived from a
@@ -63,6 +89,9 @@ export class LedgerIndexes {
   /** Null if all indexes are temporary. */
   readonly folder: IndexFolder | null;
   readonly #mappings: readonly AssetEntry[];
+  readonly #thread: IndexThread | undefined;
+  /** The labels of short channels whose blocks are too large for the main thread. Another thread can work only on a file. */
+  readonly #costly = new BoundedMap<string, true>(MAX_OPEN);
   /** By label. */
   readonly #entries = new BoundedMap<string, Entry>(MAX_OPEN);
   /**
@@ -73,7 +102,8 @@ export class LedgerIndexes {
   #timer: Timer | undefined;
   #isClosed = false;
 
-  constructor({ mappings = [], ...place }: LedgerIndexOptions = {}) {
+  constructor({ mappings = [], thread, ...place }: LedgerIndexOptions = {}) {
+    this.#thread = thread;
     this.#mappings = mappings;
     this.folder = IndexFolder.of(place);
   }
@@ -147,6 +177,15 @@ export class LedgerIndexes {
     }
   }
 
+  /** Does a job for the main thread, which has the same index open. */
+  async runSent(reader: AnyReader, sent: SentJob): Promise<Extent | null> {
+    const { db, index } = await this.#entry(reader, sent.name.channel);
+    const result = await index.runHere(reader, ...receivedJob(sent));
+    // Otherwise the main thread's next commit would copy the log.
+    db.number('PRAGMA wal_checkpoint(PASSIVE)');
+    return result;
+  }
+
   /** The latest transactions whose values the open indexes have skipped. */
   skipped(): (SkippedTransaction & { readonly channel: string })[] {
     this.#closeDeleted();
@@ -197,7 +236,11 @@ export class LedgerIndexes {
 
   async #isLarge(reader: AnyReader, name: IndexName): Promise<boolean> {
     const bytes = this.#current(name)?.db.bytes() ?? 0;
-    return bytes > MAX_TEMPORARY_BYTES || hasAtLeast(reader, name.channel, MIN_TRANSACTIONS);
+    return (
+      this.#costly.has(labelOf(name)) ||
+      bytes > MAX_TEMPORARY_BYTES ||
+      hasAtLeast(reader, name.channel, MIN_TRANSACTIONS)
+    );
   }
 
   #lacksRoom(name: IndexName): boolean {
@@ -221,12 +264,30 @@ export class LedgerIndexes {
       known?.db.retire();
     }
     const db = file ?? known?.db ?? new IndexFile(TEMPORARY, SMALL_CACHE_KIB);
-    const entry = db === known?.db ? known : { name, db, index: new ChannelIndex(db, channel, this.#mappings) };
+    const entry = db === known?.db ? known : this.#newEntry(name, db);
     this.#entries.set(labelOf(name), entry);
     if (file !== null) {
       this.#timer ??= onTicks(LOOK_MS, () => this.#closeDeleted());
     }
     return entry;
+  }
+
+  #newEntry(name: IndexName, db: IndexFile): Entry {
+    const thread = this.#thread;
+    const inTemporary: Relief = {
+      isBusy: () => false,
+      run: (reader, job, pace) => {
+        if (job.type !== 'copy' || this.#costly.has(labelOf(name))) {
+          return index.runHere(reader, job, pace);
+        }
+        // `open` tries again, with a file if it can have one.
+        this.#costly.set(labelOf(name), true);
+        throw indexError('index_changed');
+      },
+    };
+    const relief = thread && (db.path === TEMPORARY ? inTemporary : reliefBy(thread, name, db));
+    const index: ChannelIndex = new ChannelIndex(db, name.channel, this.#mappings, relief);
+    return { name, db, index };
   }
 
   /** @throws StoreError `index_too_large` */

@@ -1,9 +1,11 @@
+import { contentsBytes } from '#trace/contents/flatten.ts';
 import type { KeySet } from '#trace/keys/keySet.ts';
 import type { AnyReader } from '#trace/reader.ts';
 import type { Contents } from '#trace/record/contents.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { allTraces } from '../allTraces.ts';
 import { placeOf } from '../core/keyUses.ts';
+import { beginStep } from './briefSteps.ts';
 import { blockOf, STEP_BYTES } from './indexDatabase.ts';
 
 // Reads whole blocks from the store, with the summaries, keys and contents of their transactions. The ledger index copies them
@@ -13,6 +15,8 @@ const KEY_SETS_AT_ONCE = 500;
 const CONTENTS_AT_ONCE = 1000;
 /** Stands for a key and its value if the size of the transaction is not recorded. */
 const BYTES_PER_KEY = 500;
+/** Most of an ordinary transaction is certificates and signatures. */
+const SHARE_OF_VALUES = 1 / 8;
 
 /** What a store has about a transaction. */
 export interface StoredTransaction {
@@ -41,6 +45,7 @@ export async function readBlocks(
   limit: number,
 ): Promise<StoredBlocks> {
   const { summaries, last } = await wholeBlocks(reader, channel, range, limit);
+  beginStep({ transactions: summaries.length });
   const placed = summaries
     .map((summary): StoredTransaction => ({ place: placeOfSummary(summary), summary }))
     .filter(({ place }) => place > 0)
@@ -49,6 +54,7 @@ export async function readBlocks(
   const isTaken = ({ place }: StoredTransaction) => blockOf(place) <= lastBlock;
   const transactions = placed.filter(isTaken);
   await addContents(reader, transactions);
+  beginStep({ bytes: contentsBytes(transactions.flatMap(({ contents }) => contents ?? [])) });
   return { transactions, lastBlock };
 }
 
@@ -85,6 +91,7 @@ async function addKeys(reader: AnyReader, wanted: readonly StoredTransaction[], 
       lastBlock = bytes > STEP_BYTES ? Math.min(lastBlock, blockOf(transaction.place)) : lastBlock;
     }
   }
+  beginStep({ bytes: bytes * SHARE_OF_VALUES });
   return lastBlock;
 }
 

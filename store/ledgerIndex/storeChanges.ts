@@ -4,6 +4,7 @@ import { readLag } from '#trace/lag.ts';
 import { type AnyReader, isLimited } from '#trace/reader.ts';
 import type { Database } from '../sqlite/database/database.ts';
 import { hasNewWitness } from './blockDates.ts';
+import { isBrief, MAX_BRIEF_STEP } from './briefSteps.ts';
 import { hasLostContents } from './expiry/dropExpired.ts';
 import { doubtAssumptions } from './expiry/rebook.ts';
 import { forgetHabits } from './habits/habitProgress.ts';
@@ -90,7 +91,8 @@ export async function noticeSummaries(
   if (known.revision >= upTo) {
     return false;
   }
-  const { revision, traces } = await reader.changes(known.revision, { limit: CHANGES_AT_ONCE, upTo });
+  const limit = isBrief() ? MAX_BRIEF_STEP.transactions : CHANGES_AT_ONCE;
+  const { revision, traces } = await reader.changes(known.revision, { limit, upTo });
   let { next } = known;
   for (const summary of traces) {
     const place = summary.channel === channel ? placeOfSummary(summary) : 0;

@@ -14,7 +14,7 @@ const PAUSE_MS = 10_000;
 /** A `VisibleStore` needs a filter for the journal. This filter shows nothing, because an index reads no decisions about findings. */
 const NO_DECISIONS = { shown: async () => [], check: async () => {} };
 
-const readerOf = (store: TraceStore, { visibility }: IndexName): AnyReader =>
+export const readerOf = (store: TraceStore, { visibility }: IndexName): AnyReader =>
   visibility === null ? store : new VisibleStore(store, visibility, NO_DECISIONS);
 
 /** Continues after an error, so that one failing index does not keep expired values in the others. @throws the first error */

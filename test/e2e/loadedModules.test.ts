@@ -134,7 +134,7 @@ describe('tracing an outside network loads no module of node/ and no library for
     expect(unwanted(modules)).toEqual([]);
   });
 
-  it.each(['app/threads/collectorWorker.ts', 'app/threads/summaryWorker.ts'])(
+  it.each(['app/threads/collectorWorker.ts', 'app/threads/summaryWorker.ts', 'app/threads/indexWorker.ts'])(
     'the worker %s, which starts only under load, loads no unneeded modules',
     async (file) => {
       const code = `import("${RECORDER}").then(() => import("${ROOT}${file}")).then(() => process.exit())`;

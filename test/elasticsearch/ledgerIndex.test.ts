@@ -4,7 +4,7 @@ import { refreshAll } from '#store/conformance/readEverything.ts';
 import { LedgerIndexes } from '#store/ledgerIndex/ledgerIndexes.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { importedVectors } from '../kit/collector/importedRecording.ts';
-import { followStore, STORE_HISTORY } from '../kit/ledger/followStore.ts';
+import { alwaysInThread, followStore, STORE_HISTORY } from '../kit/ledger/followStore.ts';
 import { testServer } from '../kit/server/runningServer.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 import { newPlace } from './freshStore.ts';
@@ -58,4 +58,10 @@ test.for(fc.sample(STORE_HISTORY, 4))('equals a new index at each step of histor
   await followStore(await newPlace().open(), history, (kept, fresh) =>
     expect({ history, ...kept }).toEqual({ history, ...fresh }),
   );
+});
+
+test('equals a new index at each step of a history if a thread does all jobs', async () => {
+  const [place, history] = [newPlace(), fc.sample(STORE_HISTORY, 1)[0]!];
+  const check = (kept: object, fresh: object) => expect({ history, ...kept }).toEqual({ history, ...fresh });
+  await followStore(await place.open(), history, check, alwaysInThread(place.url));
 });

@@ -1,4 +1,5 @@
 import { indexError } from '../../errors.ts';
+import { beginStep, BRIEF_STEP, isBrief } from '../briefSteps.ts';
 import { STEP_BYTES, startOf, TRANSACTIONS_PER_STEP } from '../indexDatabase.ts';
 import type { Extent } from '../indexedLedger.ts';
 import { readProgress } from '../progress.ts';
@@ -48,7 +49,8 @@ export function endOfStep(
     FROM (SELECT place, size FROM tx WHERE place >= ? AND place < ? ORDER BY place LIMIT ?)`;
   for (let most = limit; ; most = Math.ceil(most / 2)) {
     const [count, bytes, last] = db.get(sql, start, end, most) as [number, number, number];
-    if (bytes <= maxBytes || most === 1) {
+    if (bytes <= (isBrief() ? Math.min(maxBytes, BRIEF_STEP.bytes) : maxBytes) || most === 1) {
+      beginStep({ bytes });
       return count < most ? end : last + 1;
     }
   }

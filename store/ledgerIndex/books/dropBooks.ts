@@ -1,6 +1,7 @@
 import type { ChosenMapping } from '#ledger/assets/chooseMapping.ts';
 import type { ChannelChoices } from '../../savedChoices.ts';
 import { type Database, IN_LIST } from '../../sqlite/database/database.ts';
+import { beginLongStep } from '../briefSteps.ts';
 import { BOOK_TABLES } from '../indexDatabase.ts';
 import { changeProgress } from '../progress.ts';
 
@@ -25,6 +26,7 @@ export function dropRemovedBooks(db: Database, choices: ChannelChoices): boolean
   if (removed().length === 0 && dropping() === 0) {
     return false;
   }
+  beginLongStep();
   db.write(() => {
     const ids = JSON.stringify(removed());
     db.run(`UPDATE book SET chaincode = NULL, mapping = ?, until = 0 WHERE id ${IN_LIST}`, DROPPING, ids);

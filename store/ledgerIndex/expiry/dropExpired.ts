@@ -2,6 +2,7 @@ import type { AnyReader } from '#trace/reader.ts';
 import { placeOf } from '../../core/keyUses.ts';
 import { type Database, IN_LIST } from '../../sqlite/database/database.ts';
 import { Attempts } from '../attempts.ts';
+import { beginLongStep } from '../briefSteps.ts';
 import { forgetHabits, trimHabits } from '../habits/habitProgress.ts';
 import { blockOf, startOf } from '../indexDatabase.ts';
 import { forgetLinks, linkedChaincodes, trimLinks } from '../lineage/linkProgress.ts';
@@ -42,6 +43,9 @@ export const isExpiring = (db: Database, { suspects, hasLostContents: hasLost }:
 /** Takes one step of removing what the store no longer has. Returns whether more may follow. */
 export async function dropExpired(db: Database, reader: AnyReader, channel: string): Promise<boolean> {
   const known = readProgress(db);
+  if (isExpiring(db, known)) {
+    beginLongStep();
+  }
   const [suspect, ...others] = known.suspects;
   if (suspect !== undefined) {
     const [first, last, isWhole] = suspect;

@@ -3,10 +3,11 @@ import type { SQLInputValue } from 'node:sqlite';
 import { dirname } from 'node:path';
 import { tryOr } from '#base/tryOr.ts';
 import { add } from '#ledger/tables/decimal.ts';
-import { indexError, type StoreError } from '../../errors.ts';
+import { indexError, StoreError } from '../../errors.ts';
 import { asStoreError, Database, type Row, TEMPORARY } from '../../sqlite/database/database.ts';
 import { temporaryFolderOfSqlite } from '../../sqlite/database/fileFormat.ts';
 import { ATTEMPTS_SUFFIX } from '../attempts.ts';
+import { beginLongStep, isBrief } from '../briefSteps.ts';
 import { SCHEMA } from '../indexDatabase.ts';
 import { readProgress } from '../progress.ts';
 import { spareBytes } from './diskRoom.ts';
@@ -86,7 +87,7 @@ export class IndexFile extends Database {
    * @throws StoreError
    */
   snapshot(ending: DisposableStack): IndexFile {
-    this.#requireInPlace();
+    this.requireInPlace();
     this.#snapshots++;
     ending.defer(() => {
       this.#snapshots--;
@@ -101,7 +102,7 @@ export class IndexFile extends Database {
       return ending.use(new IndexFile(this.path, SMALL_CACHE_KIB, true));
     } finally {
       // Another process may have deleted or replaced the file just now.
-      this.#requireInPlace();
+      this.requireInPlace();
     }
   }
 
@@ -134,11 +135,19 @@ export class IndexFile extends Database {
     return this.#guard(() => (this.readOnly ? work() : super.read(work)));
   }
 
+  /** A brief step does not wait for the lock, because that would block its thread during the whole step of another writer. */
   override write<T>(work: () => T): T {
-    return this.#guard(() => {
-      this.requireRoom();
-      return super.write(this.#isShared ? () => this.#onlyAdding(work) : work);
-    });
+    try {
+      return this.#guard(() => {
+        this.requireRoom();
+        return super.write(this.#isShared ? () => this.#onlyAdding(work) : work, isBrief() ? 0 : undefined);
+      });
+    } catch (error) {
+      if (error instanceof StoreError && error.code === 'busy') {
+        beginLongStep();
+      }
+      throw error;
+    }
   }
 
   /** @throws StoreError `index_too_large` */
@@ -167,7 +176,8 @@ export class IndexFile extends Database {
     return this.#loss;
   }
 
-  #requireInPlace(): void {
+  /** @throws StoreError */
+  requireInPlace(): void {
     if (!this.isInPlace) {
       throw this.#loss ?? indexError('index_changed');
     }
@@ -183,7 +193,7 @@ export class IndexFile extends Database {
     if (readProgress(this).deletions !== deletions) {
       this.retire();
     }
-    this.#requireInPlace();
+    this.requireInPlace();
     return result;
   }
 

@@ -6,8 +6,6 @@ import { sha256Hex } from '#base/sha256.ts';
 import type { IndexFile } from '../files/indexFile.ts';
 import { blockOf } from '../indexDatabase.ts';
 import { type Extent, IndexedLedger } from '../indexedLedger.ts';
-import type { JobQueue, Pace } from '../jobQueue.ts';
-import { HabitJob } from './countHabits.ts';
 import { countedUntil } from './habitProgress.ts';
 import { indexedCounts } from './indexedCounts.ts';
 
@@ -16,10 +14,8 @@ export interface HabitReader {
   read(range: TimeRange): ChannelHabits;
 }
 
-/** Brings the counts of a channel up to date, as far as the pace allows. */
-export async function openHabits(db: IndexFile, queue: JobQueue, extent: Extent, pace: Pace): Promise<HabitReader> {
-  const job = new HabitJob(db, extent.isHidden);
-  await queue.run(pace, (transactions) => job.step(extent.lastBlock, transactions));
+/** Reads the counts of a channel, as far as they reach. */
+export function habitReader(db: IndexFile, extent: Extent): HabitReader {
   const { channel } = extent;
   const entryId = (txId: string) => sha256Hex(`habit ${channel} ${txId}`).slice(0, 32);
   return {

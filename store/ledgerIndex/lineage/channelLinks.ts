@@ -19,13 +19,16 @@ export class ChannelLinks {
     this.#db = db;
   }
 
-  /** With `ending`, it reads from a snapshot, which is taken when the links are complete. */
-  async open(chaincode: string, extent: Extent, pace: Pace, ending?: DisposableStack): Promise<LinkReader> {
-    const linked = openLinked(this.#db, chaincode);
-    const job = new LinkJob(linked);
+  async derive(chaincode: string, extent: Extent, pace: Pace): Promise<void> {
+    const job = new LinkJob(openLinked(this.#db, chaincode));
     await getOrMake(this.#queues, chaincode, () => new JobQueue(this.#db)).run(pace, (transactions) =>
       job.step(extent.lastBlock, transactions),
     );
+  }
+
+  /** With `ending`, it reads from a snapshot. */
+  open(chaincode: string, extent: Extent, ending?: DisposableStack): LinkReader {
+    const linked = openLinked(this.#db, chaincode);
     return indexedLinks(ending === undefined ? linked : { ...linked, db: this.#db.snapshot(ending) }, extent);
   }
 

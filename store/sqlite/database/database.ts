@@ -172,13 +172,14 @@ export class Database {
   /**
    * Runs a write transaction. It takes the write lock at the start, because a writer first reads the data that its writes depend on. The
    * callback must be synchronous.
+   * @param timeoutMs how long it waits for the lock
    */
-  write<T>(work: () => T): T {
+  write<T>(work: () => T, timeoutMs?: number): T {
     if (this.#refusal !== null) {
       throw this.#refusal;
     }
     this.#limitLog();
-    this.#lock();
+    this.#lock(timeoutMs);
     try {
       return this.#commit(work);
     } finally {

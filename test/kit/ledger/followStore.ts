@@ -1,4 +1,6 @@
 import * as fc from 'fast-check';
+import { pino } from 'pino';
+import { NetworkIndexThread } from '#app/threads/networkIndexThread.ts';
 import type { AssetEntry } from '#ledger/assets/mapping.ts';
 import { DIRECTIONS } from '#ledger/lineage/answers.ts';
 import { RecordLineage } from '#ledger/lineage/lineageOf.ts';
@@ -7,6 +9,7 @@ import { applyRetention } from '#store/applyRetention.ts';
 import { at, stored } from '#store/conformance/exampleRecords.ts';
 import { CHANNEL, MVCC } from '#store/conformance/keyBlocks.ts';
 import { refreshAll } from '#store/conformance/readEverything.ts';
+import type { IndexPlace } from '#store/ledgerIndex/files/indexFolder.ts';
 import { LedgerIndexes } from '#store/ledgerIndex/ledgerIndexes.ts';
 import { cleanIndexFiles } from '#store/ledgerIndex/upkeep.ts';
 import type { TraceStore } from '#store/traceStore.ts';
@@ -166,15 +169,27 @@ async function answersOf(indexes: LedgerIndexes, reader: AnyReader) {
   };
 }
 
+class BusyThread extends NetworkIndexThread {
+  override get isBusy(): boolean {
+    return true;
+  }
+}
+
+/** For `followStore`: leaves even the briefest job to the index thread, which opens the store at this URL. */
+export const alwaysInThread = (url: string) => (place: IndexPlace) =>
+  new BusyThread({ store: { url }, place }, pino({ enabled: false }));
+
 /** Plays a history on an empty store, and passes on the answers of the kept indexes of two visibilities, and those of new ones. */
 export async function followStore(
   store: TraceStore,
   history: History,
   check: (kept: object, fresh: object) => void,
+  newThread?: ReturnType<typeof alwaysInThread>,
 ): Promise<void> {
   using data = temporaryFolder();
   const mappings = history.application === 'events' ? [EVENTS] : [];
-  const options = { mappings, folder: `${data.path}/ledger/store` };
+  const place = { folder: `${data.path}/ledger/store` };
+  const options = { ...place, mappings, thread: newThread?.(place) };
   [null, only('Org1MSP')].forEach((visibility) => emptyIndexFile(options, visibility));
   let kept = new LedgerIndexes(options);
   const compare = async () => {
@@ -214,5 +229,6 @@ export async function followStore(
     await compare();
   } finally {
     kept.close();
+    await options.thread?.close();
   }
 }
