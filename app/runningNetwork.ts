@@ -39,6 +39,7 @@ import { retentionOptions } from './store/retentionOptions.ts';
 import { StoreUpkeep } from './store/storeUpkeep.ts';
 import { watchStore } from './store/storeWatch.ts';
 import { watchReplicas } from './store/watchReplicas.ts';
+import { NetworkIndexThread } from './threads/networkIndexThread.ts';
 import type { MovableWork } from './threads/threads.ts';
 import { createProbeMetrics } from '#server/health/probeMetrics.ts';
 
@@ -118,6 +119,9 @@ export async function startNetwork(
   const onWritten = (count: number): void => void (written += count);
   const incidents = new IncidentKeeper(store, logger, isReadOnly ? null : linesPath(options));
   const { round, close: closeRound } = openRound(options, { collects, serves: roles.serve }, logger);
+  const place = { ...ledgerPlace(options), isServer: roles.serve };
+  // Another thread would make its own copy of an older store.
+  const thread = copy.isCopy ? undefined : new NetworkIndexThread({ store: storeAccess(options), place }, logger);
   let upkeep: StoreUpkeep | null = null;
   let otlpExport: OtlpExport | null = null;
   try {
@@ -128,7 +132,7 @@ export async function startNetwork(
       const when = isSharedStore(options) ? { pollMs: SHARED_POLL_MS } : { once: !collects };
       upkeep = new StoreUpkeep(
         { ...retention, ...when },
-        { store, round, logger, registry, ledgers: ledgerPlace(options), incidents, onWritten },
+        { store, round, logger, registry, ledgers: { ...ledgerPlace(options), thread }, incidents, onWritten },
       );
       const { summaries } = upkeep;
       collector =
@@ -138,6 +142,7 @@ export async function startNetwork(
     closeRound();
     await upkeep?.stop();
     await otlpExport?.stop();
+    await thread?.close();
     await store.close();
     throw error;
   }
@@ -203,7 +208,7 @@ export async function startNetwork(
       monitoring: { ...monitoringOptions(options, logger, name), succession: recreation, replica: replicas?.id },
       replicas: replicas ?? undefined,
       rules: options.rules === '' ? [] : readRuleFile(options.rules),
-      ledgers: { ...ledgerOptions(options), isServer: true },
+      ledgers: { ...ledgerOptions(options), isServer: true, thread },
       // Each worker would make its own copy of an older store.
       storeFile: isFile && !copy.isCopy ? sqliteFileOf(options)! : undefined,
       evidence: evidenceExport(options, logger, store),
@@ -231,6 +236,9 @@ export async function startNetwork(
         await otlpExport?.stop();
       }
     },
-    close: () => store.close().finally(() => folderLock.dispose()),
+    async close() {
+      await thread?.close();
+      await store.close().finally(() => folderLock.dispose());
+    },
   };
 }

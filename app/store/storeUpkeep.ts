@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import { Counter, type Registry } from 'prom-client';
 import type { Round } from '#base/round.ts';
-import type { IndexPlace } from '#store/ledgerIndex/files/indexFolder.ts';
+import type { LedgerIndexOptions } from '#store/ledgerIndex/ledgerIndexes.ts';
 import { SummaryLoop, type SummaryLoopOptions } from '#store/summaryLoop.ts';
 import type { StoreMaintenance, TraceStore } from '#store/traceStore.ts';
 import type { SummaryThread } from '../threads/threads.ts';
@@ -19,7 +19,7 @@ interface Modules {
   readonly round: Round;
   readonly logger: Logger;
   readonly registry: Registry;
-  readonly ledgers: IndexPlace;
+  readonly ledgers: LedgerIndexOptions;
   readonly incidents: Pick<IncidentKeeper, 'keep'>;
   /** Called with the number of traces that the main thread has summarised. */
   readonly onWritten: (traces: number) => void;
