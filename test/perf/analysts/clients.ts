@@ -12,6 +12,8 @@ export const QUESTIONS = {
 /** The durations in milliseconds of the requests of one kind that succeeded, and the reasons of those that failed. */
 export class Tally {
   readonly times: number[] = [];
+  /** When each of them began (`performance.now`). */
+  readonly began: number[] = [];
   readonly failures: string[] = [];
 }
 
@@ -32,6 +34,7 @@ export async function timedGet(url: string, tally: Tally): Promise<void> {
   });
   if (failure === null) {
     tally.times.push(performance.now() - began);
+    tally.began.push(began);
   } else {
     tally.failures.push(`${new URL(url).pathname}: ${failure}`);
   }

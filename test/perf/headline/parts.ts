@@ -40,7 +40,7 @@ export const PARTS: Readonly<Record<PartName, Part>> = {
     needsGo: true,
   },
   lookup: {
-    question: 'a lookup alone and beside analysts',
+    question: 'a lookup while indexing, alone and beside analysts',
     command: 'analysts.ts',
     full: '--transactions 20000 --seconds 20',
     quick: '--transactions 1100 --seconds 2',

@@ -49,13 +49,22 @@ function alertRows({ alert }: Results): Row[] {
 }
 
 function lookupRows({ lookup }: Results): Row[] {
-  const { transactions, aloneMs, besideMs, aloneMb, besideMb } = lookup.figures;
+  const { transactions, indexingMs, aloneMs, besideMs, aloneMb, besideMb } = lookup.figures;
   return [
     [
       `a lookup among ${whole(transactions)} transactions beside eight analysts, 95th percentile`,
       `${whole(besideMs)} ms, at most ${whole(besideMb)} MB`,
       `alone: ${whole(aloneMs)} ms, ${whole(aloneMb)} MB`,
     ],
+    ...(indexingMs === undefined
+      ? []
+      : [
+          [
+            'the same while FTL builds its ledger index',
+            `${whole(indexingMs)} ms`,
+            `after that: ${whole(aloneMs)} ms`,
+          ] satisfies Row,
+        ]),
   ];
 }
 
