@@ -1,3 +1,4 @@
+import { atOnce } from '#base/steps.ts';
 import { printable } from '#collector/blocks/printable.ts';
 import { contentValue, cutValue } from '#collector/contents/contentValue.ts';
 import type { ContentsSettings } from '#collector/contents/contentsSettings.ts';
@@ -117,7 +118,7 @@ function masked(past: PastTransaction, all: readonly Uint8Array[], settings: Con
   }
   const values = new Map(all.map((bytes) => [idOf(bytes), plain(bytes)]));
   const keys = [...accesses.values()].flatMap(({ reads, writes }) => [...reads, ...writes].map(({ key }) => key));
-  const masking = new Masking(paths, [...values.values()], keys);
+  const masking = atOnce(Masking.of(paths, [...values.values()], keys));
   settings.noteMatches(involved, (path) => masking.hasField(path));
-  return (bytes) => maskInBatch(masking.apply(values.get(idOf(bytes)) ?? plain(bytes)), masking.soughtCount);
+  return (bytes) => maskInBatch(atOnce(masking.apply(values.get(idOf(bytes)) ?? plain(bytes))), masking.soughtCount);
 }

@@ -1,7 +1,6 @@
 import { CodedError } from '#base/codedError.ts';
 import { textOfError } from '#base/errorText.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
-import { catching } from '#base/tryOr.ts';
 import { codeOf } from '../errors.ts';
 
 /**
@@ -27,8 +26,8 @@ export class BlockError extends CodedError<BlockErrorCode> {
 }
 
 /** Decodes a block that is read out of order. An invalid block becomes a dead letter only when it is later read in order. */
-export function recordsOrNone(decode: () => StoredRecord[]): StoredRecord[] {
-  return catching(BlockError, decode, []);
+export function recordsOrNone(reading: Promise<StoredRecord[]>): Promise<StoredRecord[]> {
+  return reading.catch((error: unknown) => (error instanceof BlockError ? [] : Promise.reject(error as Error)));
 }
 
 /** Converts an error of the file system or of decompression. */

@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { BoundedMap } from '#base/boundedMap.ts';
 import { hex } from '#base/bytes.ts';
+import type { Steps } from '#base/steps.ts';
 import { tryOr } from '#base/tryOr.ts';
 import { encodeConfig } from '#fabric/channel/configGroup.ts';
 import { decodeConfigEnvelope } from '#fabric/channel/configUpdate.ts';
@@ -97,16 +98,17 @@ export class BlockMemory {
 }
 
 /** Returns all records of a valid block: the header, the transactions, facts about the network that are new to `memory`, and contents. */
-export function blockRecords(
+export function* blockRecords(
   block: BlockView,
   channel: string,
   dialect: Dialect,
   memory: BlockMemory,
   { contents, onlyContents = false }: { readonly contents?: ContentsSettings; readonly onlyContents?: boolean } = {},
-): StoredRecord[] {
+): Steps<StoredRecord[]> {
   const writer = new Writer(block, channel, dialect, memory);
-  const records = onlyContents ? [] : writer.write();
-  return contents === undefined ? records : [...records, ...writer.contents(contents)];
+  // The pauses come first, so that another source cannot rely on a fact in `memory` whose record is not on its way to the store.
+  const ofContents = contents === undefined ? [] : yield* writer.contents(contents);
+  return onlyContents ? ofContents : [...writer.write(), ...ofContents];
 }
 
 class Writer {
@@ -148,22 +150,24 @@ class Writer {
     return [this.#header(signers), ...this.#transactions.map((one) => this.#transaction(one)), ...this.#facts];
   }
 
-  contents(settings: ContentsSettings): StoredRecord[] {
-    return this.#transactions.flatMap(({ fields, time, action }, txIndex) => {
+  *contents(settings: ContentsSettings): Steps<StoredRecord[]> {
+    const records: StoredRecord[] = [];
+    for (const [txIndex, { fields, time, action }] of this.#transactions.entries()) {
       const { tx_id: txId, chaincode = '', sender } = fields;
-      const contents = action && transactionContents(action, chaincode, settings);
+      const contents = action && (yield* transactionContents(action, chaincode, settings));
       if (contents === null) {
-        return [];
+        continue;
       }
       const place = { channel: this.#channel, txId, block: this.#block.number, txIndex };
       // Earlier releases stored these transactions without the three facts. Another ID replaces only their contents.
       const added = (contents.status ?? contents.message ?? contents.isInit) === undefined ? '' : '\0response';
-      return {
+      records.push({
         // The ID depends on the masks, so that changed masks give a new record, which replaces the earlier one.
         id: this.#idOf(CONTENTS_POINT, `${txIndex}\0${settings.fingerprint}${added}`),
         record: contentsRecord({ ...place, chaincode, msp: sender?.msp, time: time ?? this.#time, ...contents }),
-      };
-    });
+      });
+    }
+    return records;
   }
 
   #header(signers: PartialIdentity[]): StoredRecord {

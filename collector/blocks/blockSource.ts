@@ -1,8 +1,11 @@
+import { inTurns } from '#base/inTurns.ts';
+import { atOnce, type Steps } from '#base/steps.ts';
+import { catching } from '#base/tryOr.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { type ContentsOptions, ContentsSettings, type MaskObserver } from '../contents/contentsSettings.ts';
 import { blockFormOf, uncheckedBlockOf } from './blockContent.ts';
-import { BlockError, recordsOrNone } from './blockError.ts';
+import { BlockError } from './blockError.ts';
 import { blockRecords } from './blockRecords.ts';
 import { ChainMemories } from './chainMemories.ts';
 import { ChannelDialects } from './channelDialects.ts';
@@ -48,16 +51,27 @@ export class BlockSource {
    * @throws BlockError for an invalid block
    */
   decode(bytes: Uint8Array): StoredRecord[] {
-    return this.recordsOf(uncheckedBlockOf(bytes, this.#options), undefined, blockFormOf(bytes) === 'json');
+    return atOnce(this.#steps(bytes));
+  }
+
+  /** Like `decode` or `recordsOf`, but lets other work run while it reads large contents. @throws BlockError */
+  read(block: BlockView | Uint8Array, asked?: string): Promise<StoredRecord[]> {
+    return inTurns(this.#steps(block, asked));
   }
 
   /**
    * Returns the records of a parsed block.
    * @param asked the requested channel, for blocks without a channel name
-   * @param isRestored whether the block was restored from JSON
    * @throws BlockError for an invalid block
    */
-  recordsOf(block: BlockView, asked?: string, isRestored = false): StoredRecord[] {
+  recordsOf(block: BlockView, asked?: string): StoredRecord[] {
+    return atOnce(this.#steps(block, asked));
+  }
+
+  *#steps(given: BlockView | Uint8Array, asked?: string, what = this.#what): Steps<StoredRecord[]> {
+    const isEncoded = given instanceof Uint8Array;
+    const block = isEncoded ? uncheckedBlockOf(given, this.#options) : given;
+    const isRestored = isEncoded && blockFormOf(given) === 'json';
     const channel = block.channel ?? asked ?? this.#options.channel ?? '';
     const dialect = this.#dialects.check(block, channel.slice(0, MAX_CHANNEL), isRestored);
     if (channel === '' || channel.length > MAX_CHANNEL) {
@@ -65,14 +79,14 @@ export class BlockSource {
         channel === '' ? 'no transaction contains a channel name' : `a channel name of ${channel.length} characters`;
       throw new BlockError('no_channel', `block ${block.number}: ${why}`);
     }
-    return blockRecords(block, channel, dialect, this.#memories.of(block, channel), this.#what);
+    return yield* blockRecords(block, channel, dialect, this.#memories.of(block, channel), what);
   }
 
-  /** Decodes the given blocks of one chain, oldest first, as context for later blocks. Invalid blocks are skipped silently here. */
+  /** Decodes the given blocks of one chain, oldest first, as context for later blocks. It reads no contents, and skips invalid blocks silently. */
   resumeAfter(blocks: readonly BlockView[], asked: string): StoredRecord[] {
     return blocks.flatMap((block) => {
       this.#memories.link(blocks[0]!, block);
-      return recordsOrNone(() => this.recordsOf(block, asked));
+      return catching(BlockError, () => atOnce(this.#steps(block, asked, {})), []);
     });
   }
 }

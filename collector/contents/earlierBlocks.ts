@@ -57,7 +57,7 @@ export function earlierOfChannel(
       for await (const block of range(next, target.from + total - 1, false)) {
         next = block.number + 1;
         yield {
-          records: recordsOrNone(() => blocks.recordsOf(block, channel)),
+          records: await recordsOrNone(blocks.read(block, channel)),
           progress: { read: next - target.from, total },
         };
       }

@@ -1,7 +1,8 @@
 import { halfWidth, SEPARATOR } from '#base/settings/typedList.ts';
+import { atOnce, forEachInSteps, type Steps } from '#base/steps.ts';
 import { splitAtClientIds } from '#trace/clientIds/splitAtClientIds.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
-import { flatten, isDecimal, type JsonScalar, opensJson, scalarsOf } from '#trace/contents/flatten.ts';
+import { flatten, isDecimal, type JsonScalar, opensJson, scalarSteps, workOf } from '#trace/contents/flatten.ts';
 import { isTelling, maskScalars, maskWhole } from '#trace/contents/masks/maskScalars.ts';
 import { textsOfKeys } from '#trace/contents/masks/maskTexts.ts';
 import { isNumberedPath } from '#trace/contents/protobuf/numberedFields.ts';
@@ -18,58 +19,93 @@ const MIN_SOUGHT_DIGITS = 6;
  */
 export class Masking {
   /** The number of distinct masked values whose copies are sought within other texts. */
-  readonly soughtCount: number;
+  soughtCount = 0;
   readonly #paths: readonly string[];
   readonly #quoted: readonly string[];
   readonly #scalars = new Map<ContentValue, readonly JsonScalar[]>();
   /** The masked values, in lower case because searches ignore case. */
   readonly #secrets = new Set<string>();
-  readonly #sought: SoughtTexts;
+  #sought = new SoughtTexts([]);
   /** JSON that was not read may have masked values, so any text may be a copy of one. */
   #hasUnread: boolean;
-  readonly #hasMaskedNumber: boolean;
+  #hasMaskedNumber = false;
   readonly #shown: Set<string>;
   /** A field of a protobuf message is `face_value` in its `.proto` file, and `faceValue` in code. A mask may use either spelling. */
   readonly #spelling: (path: string) => string;
   #fields: Fields | undefined;
+  #last: { readonly names: readonly string[]; readonly isMasked: boolean } | undefined;
 
   /**
    * @param keys the keys that the transaction read or wrote, which its trace shows anyway
    * @param lacksValues whether the transaction has further values
    */
-  constructor(paths: readonly string[], values: readonly ContentValue[], keys: readonly string[], lacksValues = false) {
-    const hasMessages = values.some(({ messageType }) => messageType !== undefined);
+  static *of(
+    paths: readonly string[],
+    values: readonly ContentValue[],
+    keys: readonly string[],
+    lacksValues = false,
+  ): Steps<Masking> {
+    const masking = new Masking(paths, values, keys, lacksValues);
+    yield* masking.#read(values);
+    return masking;
+  }
+
+  private constructor(
+    paths: readonly string[],
+    values: readonly ContentValue[],
+    keys: readonly string[],
+    lacksValues: boolean,
+  ) {
+    const hasMessages = values.some(isMessage);
     this.#hasUnread =
       lacksValues || values.some(({ cut, text }) => cut && (hasMessages || text === '' || opensJson(text)));
     this.#spelling = hasMessages ? (path) => path.replaceAll('_', '') : (path) => path;
     this.#paths = paths.map(comparable).map(this.#spelling);
     this.#quoted = paths.map(comparable).flatMap(quotedForms);
     this.#shown = textsOfKeys(keys);
+  }
+
+  *#read(values: readonly ContentValue[]): Steps {
     // Any field of protobuf without names may be a masked one, of which a named message has a copy.
-    for (const value of hasMessages ? values.map(withNumberedFields).filter(({ protobuf }) => protobuf) : []) {
-      flatten(value).forEach(({ text }) => this.#shown.has(text) || this.#secrets.add(text.toLowerCase()));
+    for (const value of values.some(isMessage) ? values : []) {
+      const numbered = withNumberedFields(value);
+      yield workOf(numbered);
+      const fields = numbered.protobuf ? flatten(numbered) : [];
+      yield* forEachInSteps(fields, ({ text }) => this.#shown.has(text) || this.#secrets.add(text.toLowerCase()));
     }
     for (const value of values.filter(({ form }) => form === 'json')) {
-      const scalars = scalarsOf(value.text, (names) => this.#isMasked(names));
-      this.#scalars.set(value, scalars);
-      for (const { names, text, start, end, isUnread } of scalars) {
-        this.#hasUnread ||= isUnread === true && this.#quotesMasked(text);
-        if (this.#isMasked(names)) {
-          for (const inner of scalarsOf(value.text.slice(start, end))) {
-            this.#secrets.add(inner.text.toLowerCase());
-            this.#hasUnread ||= inner.isUnread === true;
-          }
-        } else if (names.length > 0 && !this.#quotesMasked(text) && !isUnnamedPart(value, { names, text })) {
-          this.#shown.add(text);
-        }
-      }
+      yield* this.#readJson(value);
     }
-    this.#hasMaskedNumber = this.#secrets.values().some(isDecimal);
-    const sought = [...this.#secrets].filter(
-      (one) => isTelling(one) && (one.length >= MIN_SOUGHT_DIGITS || Number.isNaN(Number(one))),
-    );
+    const sought: string[] = [];
+    yield* forEachInSteps(this.#secrets, (one) => {
+      this.#hasMaskedNumber ||= isDecimal(one);
+      if (isTelling(one) && (one.length >= MIN_SOUGHT_DIGITS || Number.isNaN(Number(one)))) {
+        sought.push(one);
+      }
+    });
     this.#sought = new SoughtTexts(sought);
     this.soughtCount = sought.length;
+  }
+
+  *#readJson(value: ContentValue): Steps {
+    const scalars = yield* scalarSteps(value.text, (names) => this.#isMasked(names));
+    this.#scalars.set(value, scalars);
+    const masked: JsonScalar[] = [];
+    yield* forEachInSteps(scalars, (scalar) => {
+      const { names, text, isUnread } = scalar;
+      this.#hasUnread ||= isUnread === true && this.#quotesMasked(text);
+      if (this.#isMasked(names)) {
+        masked.push(scalar);
+      } else if (names.length > 0 && !this.#quotesMasked(text) && !isUnnamedPart(value, scalar)) {
+        this.#shown.add(text);
+      }
+    });
+    for (const { start, end } of masked) {
+      yield* forEachInSteps(yield* scalarSteps(value.text.slice(start, end)), (inner) => {
+        this.#secrets.add(inner.text.toLowerCase());
+        this.#hasUnread ||= inner.isUnread === true;
+      });
+    }
   }
 
   /**
@@ -87,20 +123,28 @@ export class Masking {
     }
   }
 
-  /** @param value one of the values that were passed to the constructor */
-  apply(value: ContentValue): ContentValue {
+  /** @param value one of the values that were passed to `of` */
+  *apply(value: ContentValue): Steps<ContentValue> {
     const { form, text } = value;
     const scalars = this.#scalars.get(value);
+    yield text.length;
     if (scalars === undefined) {
       return form === 'text' && !value.cut && this.#keepsUnnamed(text) ? value : maskWhole(value);
     }
-    const hidden = scalars.filter((one) => isUnnamedPart(value, one) || this.#hides(one, text));
+    const hidden: JsonScalar[] = [];
+    yield* forEachInSteps(scalars, (one) => (isUnnamedPart(value, one) || this.#hides(one, text)) && hidden.push(one));
     return maskScalars(value, hidden);
+  }
+
+  /** Does the work of `hasField` in advance. */
+  *readFields(): Steps {
+    this.#fields ??= yield* fieldsOf(this.#scalars.keys());
   }
 
   /** Whether a value has a field with this path, also within a field that another mask hides. */
   hasField(path: string): boolean {
-    const { endings, quoting } = (this.#fields ??= fieldsOf(this.#scalars.keys()));
+    atOnce(this.readFields());
+    const { endings, quoting } = this.#fields!;
     const sought = comparable(path);
     return (
       endings.some((one) => this.#spelling(one).endsWith(`.${this.#spelling(sought)}`)) ||
@@ -130,13 +174,19 @@ export class Masking {
   }
 
   #isMasked(names: readonly string[]): boolean {
-    return endsWithAny(this.#spelling(names.join('.')), this.#paths);
+    // The items of a list share one array of names.
+    if (this.#last?.names !== names) {
+      this.#last = { names, isMasked: endsWithAny(this.#spelling(names.join('.')), this.#paths) };
+    }
+    return this.#last.isMasked;
   }
 
   #quotesMasked(text: string): boolean {
     return quotesAny(text, this.#quoted);
   }
 }
+
+const isMessage = ({ messageType }: ContentValue): boolean => messageType !== undefined;
 
 /** Bytes in a protobuf message, and fields that its `.proto` file does not name, may contain a masked field. */
 const isUnnamedPart = ({ messageType }: ContentValue, { names, text }: Pick<JsonScalar, 'names' | 'text'>): boolean =>
@@ -145,17 +195,24 @@ const isUnnamedPart = ({ messageType }: ContentValue, { names, text }: Pick<Json
 /** The data that masks can match: the paths of all members, and the texts that may quote JSON. */
 type Fields = Readonly<Record<'endings' | 'quoting', readonly string[]>>;
 
-function fieldsOf(values: Iterable<ContentValue>): Fields {
-  const scalars = [...values].flatMap(({ text }) => scalarsOf(text));
+function* fieldsOf(values: Iterable<ContentValue>): Steps<Fields> {
   const paths = new Set<string>();
-  // The items of a list share one array of names, so process each array only once.
-  for (const names of new Set(scalars.map((scalar) => scalar.names))) {
-    names.forEach((_, at) => paths.add(names.slice(0, at + 1).join('.')));
+  const [endings, quoting]: [string[], string[]] = [[], []];
+  let last: readonly string[] | undefined;
+  for (const value of values) {
+    yield* forEachInSteps(yield* scalarSteps(value.text), ({ names, text }) => {
+      // The items of a list share one array of names, so process each array only once.
+      if (names !== last) {
+        names.forEach((_, at) => paths.add(names.slice(0, at + 1).join('.')));
+        last = names;
+      }
+      if (text.includes('"')) {
+        quoting.push(text);
+      }
+    });
   }
-  return {
-    endings: [...paths].flatMap(endingsOf),
-    quoting: scalars.map(({ text }) => text).filter((text) => text.includes('"')),
-  };
+  yield* forEachInSteps(paths, (path) => endingsOf(path).forEach((ending) => endings.push(ending)));
+  return { endings, quoting };
 }
 
 /** Nearly all names match this, and only need to be converted to lower case. */

@@ -1,4 +1,6 @@
 import { peer } from '@hyperledger/fabric-protos';
+import { TURN_WORK } from '#base/inTurns.ts';
+import type { Steps } from '#base/steps.ts';
 import { deletes } from '#fabric/protos/deletions.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
@@ -7,8 +9,9 @@ import type { TransactionActionView } from '#fabric/protos/transactionView.ts';
 import { MAX_TOTAL_BYTES } from '#trace/record/contentLimits.ts';
 import type { ContentValue, RecordedContents } from '#trace/record/contents.ts';
 import { LONG_LIST } from '#trace/record/keyLimits.ts';
-import { mapValues, MASK, valuesOf } from '#trace/contents/flatten.ts';
-import { maskLarge } from '#trace/contents/masks/maskLarge.ts';
+import { contentsBytes, mapValues, mapValuesInSteps, MASK, valuesOf } from '#trace/contents/flatten.ts';
+import { maskLarge, valuesBeyondLimits } from '#trace/contents/masks/maskLarge.ts';
+import { maskWhole } from '#trace/contents/masks/maskScalars.ts';
 import { printable } from '../blocks/printable.ts';
 import type { ContentsSettings } from './contentsSettings.ts';
 import { contentValue, cutValue } from './contentValue.ts';
@@ -24,11 +27,11 @@ const STATUS_OK = 200;
  * cannot be decoded.
  * @param chaincode the chaincode that the client called
  */
-export function transactionContents(
+export function* transactionContents(
   action: TransactionActionView,
   chaincode: string,
   settings: ContentsSettings,
-): RecordedContents | null {
+): Steps<RecordedContents | null> {
   try {
     const { namespaces } = action.readWriteSet;
     const isOwn = settings.collects(chaincode);
@@ -41,6 +44,7 @@ export function transactionContents(
     // Masks need the complete JSON, so values are masked before they are truncated.
     const isMasked = paths.length > 0;
     const plain = read(isOwn ? action : null, written, isMasked ? MAX_TOTAL_BYTES : settings.maxValueBytes);
+    yield contentsBytes([plain]);
     const called = action.functionName ?? '';
     const { namers } = settings;
     const hasSchema = involved.some((one) => namers.has(one));
@@ -50,16 +54,20 @@ export function transactionContents(
       return contents;
     }
     const keys = namespaces.flatMap(({ reads, writes }) => [...reads, ...writes].map(({ key }) => key));
-    const masking = new Masking(paths, valuesOf(contents), keys, contents.omitted !== undefined);
+    const masking = yield* Masking.of(paths, valuesOf(contents), keys, contents.omitted !== undefined);
     for (const { namespace, key, value } of contents.writes) {
       if (value && settings.unmasks('numbers', namespace)) {
         masking.showNumber([key, called], value);
       }
     }
+    // The observer asks only until each mask has matched, and cannot pause.
+    if (contentsBytes([contents]) > TURN_WORK) {
+      yield* masking.readFields();
+    }
     settings.noteMatches(involved, (path) => masking.hasField(path));
     const owners = [...(isOwn ? [chaincode] : []), ...written.map(({ namespace }) => namespace)];
-    const whole = masked(contents, masking);
     const showsLarge = owners.every((one) => settings.unmasks('large', one));
+    const whole = yield* masked(contents, masking, showsLarge ? new Set() : valuesBeyondLimits(contents));
     const kept = showsLarge ? whole : maskLarge(whole, keys, masking.soughtCount);
     return mapValues(kept, (value) => cutValue(value, settings.maxValueBytes));
   } catch (error) {
@@ -118,7 +126,14 @@ function read(call: TransactionActionView | null, written: readonly NamespaceVie
   return omitted === 0 ? contents : { ...contents, omitted };
 }
 
-function masked(contents: RecordedContents, masking: Masking): RecordedContents {
-  const kept = mapValues(contents, (value) => masking.apply(value));
+/** @param hidden the values that `maskLarge` hides as a whole, so that masking their fields would be wasted */
+function* masked(
+  contents: RecordedContents,
+  masking: Masking,
+  hidden: ReadonlySet<ContentValue>,
+): Steps<RecordedContents> {
+  const kept = yield* mapValuesInSteps(contents, function* (value) {
+    return hidden.has(value) ? maskWhole(value) : yield* masking.apply(value);
+  });
   return kept.event && masking.repeats(kept.event.name) ? { ...kept, event: { ...kept.event, name: MASK } } : kept;
 }

@@ -447,7 +447,7 @@ class ChannelFollower {
     const checkpoint = [this.#key, JSON.stringify(read)] as const;
     await pipeline.room();
     try {
-      const records = blocks.recordsOf(block, this.#channel);
+      const records = await blocks.read(block, this.#channel);
       pipeline.addRecords(this.#past?.notice(block, records) ?? records, checkpoint);
     } catch (error) {
       const file = `${this.#target.address}/${this.#channel}/${block.number}`;

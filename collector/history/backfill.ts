@@ -99,7 +99,7 @@ export class Backfill {
       if (block.number > range.from) {
         this.#giveUp(splitOff(state, range, block.number, [block]));
       }
-      if (!this.#take(segment, block)) {
+      if (!(await this.#take(segment, block))) {
         const following = blocks.filter(({ number }) => number === block.number + 1);
         markDamaged(state, range, seamTime(following, range.before));
       }
@@ -177,16 +177,18 @@ export class Backfill {
   }
 
   /** Returns whether the block is intact. */
-  #take(segment: Segment, block: BlockView): boolean {
+  async #take(segment: Segment, block: BlockView): Promise<boolean> {
     this.past.checkLink(segment.previous, block);
     segment.previous = block;
     try {
-      const records = segment.decoder.recordsOf(block, this.ledger.channel);
+      const records = await segment.decoder.read(block, this.ledger.channel);
+      this.#signal.throwIfAborted();
       this.past.want(definitionBlocks(records));
       this.#modules.pipeline.addRecords(inSegment(records, this.ledger.channel, segment.start));
       this.#modules.metrics[this.ledger.counter].inc();
       return true;
     } catch (error) {
+      this.#signal.throwIfAborted();
       const { code, reason } = failureOf(error);
       this.past.report(code, reason);
       return false;

@@ -28,12 +28,12 @@ export async function* blocksOfFile(
 ): AsyncGenerator<BlockResult, void> {
   try {
     if (kind === 'block') {
-      yield { records: source.decode(await readBlockFile(path)) };
+      yield { records: await source.read(await readBlockFile(path)) };
       return;
     }
     let wasFabricX = false;
     for await (const place of ledgerBlocks(path, from)) {
-      const result = resultOf(place, source);
+      const result = await resultOf(place, source);
       const isFabricX = 'failure' in result && result.failure.code === 'fabric_x';
       // Report Fabric-X only once, but keep reading, because a forged block must not hide the blocks after it.
       yield isFabricX && wasFabricX ? { place, records: [] } : result;
@@ -44,9 +44,9 @@ export async function* blocksOfFile(
   }
 }
 
-export function resultOf(place: LedgerBlock, source: BlockSource): BlockResult {
+export async function resultOf(place: LedgerBlock, source: BlockSource): Promise<BlockResult> {
   try {
-    return { place, records: source.recordsOf(place.block) };
+    return { place, records: await source.read(place.block) };
   } catch (error) {
     return { place, failure: failureOf(error) };
   }

@@ -1,4 +1,5 @@
 import { inBatches } from '#base/inBatches.ts';
+import { inTurns } from '#base/inTurns.ts';
 import { DAY_MS } from '#base/timeUnits.ts';
 import { allTraces } from '#store/allTraces.ts';
 import { actOf, hasKnownClient, isAct, numbersOf, ownContents } from '#trace/behaviour/acts.ts';
@@ -101,9 +102,11 @@ async function readActs({ store, contents }: Source, summaries: readonly TraceSu
     contents?.(summaries.filter(({ block }) => block !== null).map(keyOf)) ?? [],
   ]);
   const [keys, values] = [byName(keySets), byName(found)];
-  return summaries.map((summary) =>
-    actOf(summary, keys.get(nameOfTrace(summary))?.[0], values.get(nameOfTrace(summary))),
-  );
+  const acts: Act[] = [];
+  for (const summary of summaries) {
+    acts.push(await inTurns(actOf(summary, keys.get(nameOfTrace(summary))?.[0], values.get(nameOfTrace(summary)))));
+  }
+  return acts;
 }
 
 const byName = <T extends TraceKey>(items: readonly T[]) => Map.groupBy(items, nameOfTrace);
@@ -145,7 +148,7 @@ export async function withOtherContents({ contents }: Source, slices: readonly S
     const found = byName(await contents(some.map(({ key }) => key)));
     for (const { slice, key, identity, numbers } of some) {
       const now = ownContents(identity, found.get(nameOfTrace(key)));
-      if (JSON.stringify(numbersOf(now)) !== numbers) {
+      if (JSON.stringify(await inTurns(numbersOf(now))) !== numbers) {
         changed.push(slice);
       }
     }

@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { getOrMake } from '#base/getOrMake.ts';
+import { inTurns } from '#base/inTurns.ts';
 import { currentQuery, giveWay } from '#base/priority.ts';
 import type { IncidentRow } from '#diagnosis/incidents/stored/incidentStore.ts';
 import type { BehaviourSums, SummedPeriod } from '#trace/behaviour/sums.ts';
@@ -36,6 +37,7 @@ import type { View } from '#trace/search/view.ts';
 import { Appender } from './records/append.ts';
 import { behaviourPeriods, behaviourSums } from './sums/readBehaviour.ts';
 import { changesAfter } from './refresh/changes.ts';
+import { prepareContents } from './contents/contents.ts';
 import { indexContents } from './contents/segments.ts';
 import { readCheckpoints } from './state/checkpoints.ts';
 import { readCounter } from './database/counters.ts';
@@ -161,12 +163,14 @@ class SqliteBackend implements Backend {
   }
 
   async append(records: readonly StoredRecord[], checkpoints?: ReadonlyMap<string, string>): Promise<AppendResult> {
+    const hasContents = records.some(({ record }) => record.ftl.contents);
+    const contents = hasContents ? await inTurns(prepareContents(records)) : undefined;
     return this.#do((wasReopened) => {
       // The first write after a replacement fails on purpose, because the writer may have to send earlier records again.
       if (wasReopened) {
         throw new StoreError('gone', 'Another store has replaced the previous one.');
       }
-      const result = this.#current.appender.append(records, checkpoints);
+      const result = this.#current.appender.append(records, checkpoints, contents);
       this.#file.confirm();
       return result;
     });
@@ -200,10 +204,7 @@ class SqliteBackend implements Backend {
       }
       await setImmediate();
     }
-    const isIndexing = await this.#repeat(
-      limit / TRACES_PER_STEP.contents,
-      () => indexEarlierProtobuf(this.#parts.db) || indexContents(this.#parts.db),
-    );
+    const isIndexing = await this.#repeat(limit / TRACES_PER_STEP.contents, () => this.#indexContents());
     const isSumming =
       this.#do(() => this.#current.sums.isDueAfter(refreshed, remaining, quietMs > 0)) &&
       (await this.#repeat(limit / TRACES_PER_STEP.sums, () => this.#current.sums.step()));
@@ -211,10 +212,19 @@ class SqliteBackend implements Backend {
     return { refreshed, remaining, ...(due !== null && { dueInMs: due }) };
   }
 
+  async #indexContents(): Promise<boolean> {
+    try {
+      return indexEarlierProtobuf(this.#parts.db) || (await inTurns(indexContents(this.#parts.db)));
+    } catch (error) {
+      throw asStoreError(error, this.#file.path);
+    }
+  }
+
   /** Runs `step` at most `times` times, and lets other work run in between. Like `step`, returns whether more steps are due. */
-  async #repeat(times: number, step: () => boolean): Promise<boolean> {
+  async #repeat(times: number, step: () => boolean | Promise<boolean>): Promise<boolean> {
     for (let left = times; left > 0; left--) {
-      if (!this.#do(step)) {
+      const hasMore = this.#do(step);
+      if (!(hasMore instanceof Promise ? await hasMore : hasMore)) {
         return false;
       }
       await setImmediate();

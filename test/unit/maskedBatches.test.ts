@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { atOnce } from '#base/steps.ts';
 import { contentValue, cutValue } from '#collector/contents/contentValue.ts';
 import { Masking } from '#collector/contents/masking.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
@@ -11,8 +12,8 @@ const texts = (count: number) => Array.from({ length: count }, (_, n) => `x${n.t
 /** What is shown of a written total, if 0.4.0 stored it beside this argument. */
 function totalBeside(argument: object): string | undefined {
   const values = [{ total: 5137 }, argument].map((one) => contentValue(Buffer.from(JSON.stringify(one)), Infinity));
-  const masking = new Masking(['salary'], values, []);
-  const [value, ...given] = values.map((one) => cutValue(masking.apply(one), LIMIT));
+  const masking = atOnce(Masking.of(['salary'], values, []));
+  const [value, ...given] = values.map((one) => cutValue(atOnce(masking.apply(one)), LIMIT));
   const contents = { writes: [{ namespace: 'hr', key: 'batch', value: value! }], arguments: given };
   const record: TraceRecord = {
     '@timestamp': '2026-11-02T09:00:00.000000Z',

@@ -1,5 +1,7 @@
+import { getOrMake } from '#base/getOrMake.ts';
+import type { Steps } from '#base/steps.ts';
 import type { Contents, ContentValue } from '../record/contents.ts';
-import { flatten } from '../contents/flatten.ts';
+import { flatten, workOf } from '../contents/flatten.ts';
 import type { KeySet } from '../keys/keySet.ts';
 import { mspIdOf, unnamedClient } from '../organizationOf.ts';
 import { isFailed, type TxState } from '../states.ts';
@@ -44,7 +46,11 @@ export const isAct = (summary: TraceSummary): boolean =>
   countsAsAct(outcomeOf(summary.state), summary.block !== null);
 
 /** @param summary a transaction for which `isAct` is true */
-export function actOf(summary: TraceSummary, keys: KeySet | undefined, copies: readonly Contents[] | undefined): Act {
+export function* actOf(
+  summary: TraceSummary,
+  keys: KeySet | undefined,
+  copies: readonly Contents[] | undefined,
+): Steps<Act> {
   const { channel, txId, state } = summary;
   return {
     identity: summary.creator!,
@@ -54,7 +60,7 @@ export function actOf(summary: TraceSummary, keys: KeySet | undefined, copies: r
     call: callOf(summary),
     outcome: outcomeOf(state),
     deletions: state === 'valid' ? deletionsIn(keys) : null,
-    numbers: numbersOf(ownContents(summary.creator!, copies)),
+    numbers: yield* numbersOf(ownContents(summary.creator!, copies)),
   };
 }
 
@@ -62,26 +68,28 @@ export function actOf(summary: TraceSummary, keys: KeySet | undefined, copies: r
  * The numbers in arguments and written values. A field is named by its path, an argument by its position (`#2`, `#2.price`), and a
  * written value that is a bare number is `=`.
  */
-export function numbersOf(contents: Contents | undefined): Act['numbers'] {
+export function* numbersOf(contents: Contents | undefined): Steps<Act['numbers']> {
   const { arguments: given = [], writes = [] } = contents ?? {};
-  const fields = new Set<string>();
-  const numbers: [string, number][] = [];
-  const add = (value: ContentValue, position: string) => {
+  const ranges = new Map<string, { min: number; max: number; count: number }>();
+  function* add(value: ContentValue, position: string): Steps {
+    yield workOf(value);
     for (const { path, number } of flatten(value)) {
-      const field = [position, path].filter(Boolean).join('.') || '=';
-      if (number !== undefined && Number.isFinite(number) && (fields.has(field) || fields.size < MAX_FIELDS)) {
-        fields.add(field);
-        numbers.push([field, number]);
+      const field = (position && path ? `${position}.${path}` : position || path) || '=';
+      if (number !== undefined && Number.isFinite(number) && (ranges.has(field) || ranges.size < MAX_FIELDS)) {
+        const range = getOrMake(ranges, field, () => ({ min: number, max: number, count: 0 }));
+        range.min = Math.min(range.min, number);
+        range.max = Math.max(range.max, number);
+        range.count++;
       }
     }
-  };
+  }
   for (const { value } of writes) {
     if (value !== null) {
-      add(value, '');
+      yield* add(value, '');
     }
   }
   for (const [n, value] of given.entries()) {
-    add(value, `#${n + 1}`);
+    yield* add(value, `#${n + 1}`);
   }
-  return numbers;
+  return Array.from(ranges, ([field, { min, max, count }]) => [field, min, max, count]);
 }

@@ -16,8 +16,8 @@ export interface Act extends Moment {
   readonly outcome: 'valid' | 'failed' | 'other';
   /** Keys that it deleted from the ledger; null if its read-write set is unknown. */
   readonly deletions: number | null;
-  /** The numbers in its contents, by field. */
-  readonly numbers: readonly (readonly [field: string, value: number])[];
+  /** The numbers in its contents, by field. Without `max` and `count`, the field has one number. */
+  readonly numbers: readonly (readonly [field: string, min: number, max?: number, count?: number])[];
 }
 
 /** The values of one field in the calls of one function. */
@@ -67,8 +67,8 @@ export function hoursOf(acts: Iterable<Act>): Hour[] {
     hour.deletions += deletions ?? 0;
     if (call !== null) {
       addCalls(hour, call, 1, moment);
-      for (const [field, value] of act.numbers) {
-        addValues(hour, { call, field, count: 1, min: value, minIn: moment, max: value, maxIn: moment });
+      for (const [field, min, max = min, count = 1] of act.numbers) {
+        addValues(hour, { call, field, count, min, minIn: moment, max, maxIn: moment });
       }
     }
   }

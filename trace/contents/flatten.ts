@@ -1,4 +1,5 @@
 import { tryParseJson } from '#base/json.ts';
+import { atOnce, STEP_WORK, type Steps } from '#base/steps.ts';
 import { derivedRoom } from '../record/contentLimits.ts';
 import type { ContentValue, RecordedContents } from '../record/contents.ts';
 import { keptName, SHORT_PLACE } from './places.ts';
@@ -156,9 +157,24 @@ export function mapValues<T extends RecordedContents>(contents: T, map: (value: 
   };
 }
 
+/** `mapValues` with a step for each value. */
+export function* mapValuesInSteps<T extends RecordedContents>(
+  contents: T,
+  map: (value: ContentValue) => Steps<ContentValue>,
+): Steps<T> {
+  const mapped = new Map<ContentValue, ContentValue>();
+  for (const value of valuesOf(contents)) {
+    mapped.set(value, yield* map(value));
+  }
+  return mapValues(contents, (value) => mapped.get(value)!);
+}
+
+/** The work of reading a value's fields (base/steps.ts). */
+export const workOf = ({ text, protobuf = '' }: ContentValue): number => text.length + protobuf.length;
+
 /** Roughly the bytes that these contents take in memory. */
 export const contentsBytes = (all: readonly RecordedContents[]): number =>
-  all.flatMap(valuesOf).reduce((sum, { text, protobuf = '' }) => sum + 100 + text.length + protobuf.length, 0);
+  all.flatMap(valuesOf).reduce((sum, value) => sum + 100 + workOf(value), 0);
 
 function fieldOf(path: string, place: string, text: string): ContentField {
   return isDecimal(text) ? { path, place, text, number: Number(text) } : { path, place, text };
@@ -169,8 +185,14 @@ function fieldOf(path: string, place: string, text: string): ContentField {
  * recursion, because clients choose the depth. If the places would be far longer than the JSON, only those that are short are divided.
  * @param isLeaf says for the names of a member whether its value counts as one scalar, even if it is an object or an array
  */
-export const scalarsOf = (json: string, isLeaf?: LeafTest): JsonScalar[] =>
-  scan(json, isLeaf, Infinity, derivedRoom(json.length)) ?? scan(json, isLeaf, SHORT_PLACE, Infinity)!;
+export function* scalarSteps(json: string, isLeaf?: LeafTest): Steps<JsonScalar[]> {
+  return (
+    (yield* scan(json, isLeaf, Infinity, derivedRoom(json.length))) ??
+    (yield* scan(json, isLeaf, SHORT_PLACE, Infinity))!
+  );
+}
+
+export const scalarsOf = (json: string, isLeaf?: LeafTest): JsonScalar[] => atOnce(scalarSteps(json, isLeaf));
 
 type LeafTest = (names: readonly string[]) => boolean;
 
@@ -178,12 +200,12 @@ type LeafTest = (names: readonly string[]) => boolean;
  * @param maxPlace an object or an array with a longer place counts as one scalar
  * @returns null if all places together have more characters than `room`
  */
-function scan(json: string, isLeaf: LeafTest | undefined, maxPlace: number, room: number): JsonScalar[] | null {
+function* scan(json: string, isLeaf: LeafTest | undefined, maxPlace: number, room: number): Steps<JsonScalar[] | null> {
   const scalars: JsonScalar[] = [];
   /** `index` is -1 for an object. */
   const open: { names: readonly string[]; place: string; index: number }[] = [];
   let [names, place, expectsName] = [NO_NAMES, '', false];
-  let used = 0;
+  let [used, paused] = [0, 0];
   for (let at = 0; at < json.length; ) {
     const character = json[at] as string;
     const parent = open.at(-1);
@@ -225,6 +247,10 @@ function scan(json: string, isLeaf: LeafTest | undefined, maxPlace: number, room
       return null;
     }
     at = end;
+    if (at - paused >= STEP_WORK) {
+      yield at - paused;
+      paused = at;
+    }
   }
   return scalars;
 }

@@ -1,6 +1,7 @@
+import { atOnce, forEachInSteps, type Steps } from '#base/steps.ts';
 import { MAX_TOTAL_BYTES } from '../record/contentLimits.ts';
 import type { ContentValue, RecordedContents } from '../record/contents.ts';
-import { flatten } from '../contents/flatten.ts';
+import { flatten, workOf } from '../contents/flatten.ts';
 import { isInDates } from './comparedDates.ts';
 import { type ClientMatch, type ContentsMatch, folded, MAX_PATH_NAMES } from './contentsMatch.ts';
 import { type ClientId, readClientId } from '../clientIds/clientId.ts';
@@ -36,24 +37,28 @@ const termBytes = (line: string, path: string, isNumber: boolean): number =>
   line.length * (/[^\t !#-[\]-~]/.test(line) ? 3 : 1) * (path.split('.').length - 1) * (isNumber ? 2 : 1);
 
 /** Defines what the stores search. Masked values and bytes are left out. */
-export function searchedContents(contents: RecordedContents): SearchedContents {
+export function* searchedSteps(contents: RecordedContents): Steps<SearchedContents> {
   const texts = new Set<string>();
   const fields = new Map<string, SearchedField>();
   let [room, termRoom] = [MAX_FIELD_CHARACTERS, MAX_TERM_BYTES];
-  visitValues(contents, (root, value) => {
+  for (const [root, value] of rootedValues(contents)) {
+    yield workOf(value);
     // The field that the cut falls into is not among the leading fields, but its beginning can be found as text.
-    if (value?.cut && value.form === 'text') {
+    if (value.cut && value.form === 'text') {
       texts.add(folded(value.text));
     }
-    for (const { path: names, text: written, number, masked, cut } of value ? flatten(value) : []) {
+    let last = { names: '', path: pathOf(root, '') };
+    yield* forEachInSteps(flatten(value), ({ path: names, text: written, number, masked, cut }) => {
       if (masked) {
-        continue;
+        return;
       }
       const text = folded(written);
       texts.add(text);
       // A truncated value must not match as if it were the whole value.
       if (written.length <= MAX_SEARCHED_LENGTH && room > 0 && termRoom > 0 && cut !== 'text') {
-        const path = pathOf(root, names);
+        // The elements of an array share their path.
+        last = names === last.names ? last : { names, path: pathOf(root, names) };
+        const { path } = last;
         const line = `${path}\t${text}`;
         if (!fields.has(line)) {
           room -= line.length;
@@ -61,33 +66,36 @@ export function searchedContents(contents: RecordedContents): SearchedContents {
         }
         fields.set(line, { path, root, names, text, number });
       }
-    }
-  });
+    });
+  }
   return { texts: [...texts], fields: [...fields.values()] };
 }
 
-function visitValues(
-  { arguments: given = [], writes, response, event }: RecordedContents,
-  add: (root: string, value: ContentValue | null | undefined) => void,
-): void {
+export const searchedContents = (contents: RecordedContents): SearchedContents => atOnce(searchedSteps(contents));
+
+/** Each value with the first name of its fields' paths. */
+function rootedValues({ arguments: given = [], writes, response, event }: RecordedContents) {
+  const values: [root: string, value: ContentValue][] = [];
+  const add = (root: string, value: ContentValue | null | undefined) => value && values.push([root, value]);
   given.forEach((value, n) => add(`arg${n + 1}`, value));
   add('event', event && { form: 'text', text: event.name, size: 0 });
   add('event', event?.payload);
   writes.forEach(({ value }) => add('write', value));
   add('response', response);
+  return values;
 }
 
 function namesClient({ clients, field }: ClientMatch, contents: RecordedContents): boolean {
   const found: (ClientId | null)[] = [];
-  visitValues(contents, (root, value) => {
-    for (const { path, text, cut } of value ? flatten(value) : []) {
+  for (const [root, value] of rootedValues(contents)) {
+    for (const { path, text, cut } of flatten(value)) {
       if (field === undefined) {
         clientIdsIn(cut === 'text' ? `${text}…` : text).forEach((client) => found.push(client));
       } else if (cut !== 'text' && pathOf(root, path).endsWith(`.${field}`)) {
         found.push(readClientId(text));
       }
     }
-  });
+  }
   return found.some((client) => client !== null && (clients === null || isSought(client, clients)));
 }
 

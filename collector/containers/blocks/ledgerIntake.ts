@@ -106,7 +106,7 @@ export class LedgerIntake {
       return [];
     }
     this.#seen.set(content, true);
-    const result = resultOf(place, isStored ? this.#onlyContents : blocks);
+    const result = await resultOf(place, isStored ? this.#onlyContents : blocks);
     if ('failure' in result) {
       deadLetters.add({ origin: { file: key, offset }, ...result.failure, line: '' });
       return [];

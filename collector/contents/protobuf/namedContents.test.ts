@@ -1,5 +1,6 @@
 import protobuf from 'protobufjs';
 import { describe, expect, it } from 'vitest';
+import { atOnce } from '#base/steps.ts';
 import { schemaOf } from '#test/kit/collector/protoFiles.ts';
 import { valuesOf } from '#trace/contents/flatten.ts';
 import type { ContentValue, RecordedContents } from '#trace/record/contents.ts';
@@ -148,8 +149,8 @@ describe('values with a .proto file', () => {
 
 function masked(mask: string, contents: Partial<RecordedContents>, called = 'run'): ContentValue[] {
   const values = valuesOf(named(contents, { called, isMasked: true }));
-  const masking = new Masking([mask], values, ['lot7']);
-  return values.map((value) => masking.apply(value));
+  const masking = atOnce(Masking.of([mask], values, ['lot7']));
+  return values.map((value) => atOnce(masking.apply(value)));
 }
 
 describe('masks on protobuf', () => {

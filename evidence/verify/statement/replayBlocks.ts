@@ -1,3 +1,4 @@
+import { atOnce } from '#base/steps.ts';
 import { catching } from '#base/tryOr.ts';
 import { type DecodedTransaction, decodeTransaction } from '#collector/blocks/transactionRecord.ts';
 import { ContentsSettings } from '#collector/contents/contentsSettings.ts';
@@ -96,7 +97,7 @@ export class BlockReplay {
     }
     const chaincode = fields.chaincode ?? '';
     const contents = withAllNumberedFields(
-      (action && transactionContents(action, chaincode, this.#settings)) ?? { writes: [] },
+      (action && atOnce(transactionContents(action, chaincode, this.#settings))) ?? { writes: [] },
     );
     const written = contents.writes.filter((one) => one.namespace === namespace);
     if (isListed || (position.block >= firstBlock && position.block <= lastBlock)) {

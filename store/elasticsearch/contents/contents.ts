@@ -1,3 +1,4 @@
+import { inTurns } from '#base/inTurns.ts';
 import type { Contents } from '#trace/record/contents.ts';
 import { contentsOf } from '#trace/contents/contentsRecord.ts';
 import { hasEarlierContents, maskEarlierContents } from '#trace/contents/masks/earlierContents.ts';
@@ -7,7 +8,7 @@ import { normalId } from '../../core/normalId.ts';
 import { retentionTime } from '../../core/retention.ts';
 import type { ContentsRows } from '../../core/rows.ts';
 import { type Cluster, type Hit, PAGE } from '../database/cluster.ts';
-import { searchedTerms } from './contentsSearch.ts';
+import { searchedTerms, termSteps } from './contentsSearch.ts';
 import { stateId } from '../database/indices.ts';
 import type { Parts } from '../parts.ts';
 import { readEarlierMasks } from '../state/checkpoints.ts';
@@ -38,7 +39,7 @@ interface ContentsDocument extends ReturnType<typeof searchedTerms> {
 export async function writeContents(cluster: Cluster, all: readonly StoredContents[]): Promise<number> {
   let [added, lines] = [0, ''];
   for (const [n, one] of all.entries()) {
-    lines += linesOf(one);
+    lines += linesOf(one, await inTurns(termSteps(one.contents)));
     if (lines.length >= LONGEST_REQUEST || n === all.length - 1) {
       const items = await cluster.write(lines, [cluster.names.contents]);
       added += items.filter(({ status }) => status === 201).length;
@@ -48,7 +49,10 @@ export async function writeContents(cluster: Cluster, all: readonly StoredConten
   return added;
 }
 
-export function documentOf({ id, record, contents }: StoredContents): ContentsDocument {
+export function documentOf(
+  { id, record, contents }: StoredContents,
+  terms = searchedTerms(contents),
+): ContentsDocument {
   const channel = normalId(contents.channel);
   return {
     traceId: traceIdOf(channel, normalId(contents.txId)),
@@ -57,12 +61,12 @@ export function documentOf({ id, record, contents }: StoredContents): ContentsDo
     time: approximateTime(contents.time),
     id,
     record: JSON.stringify(record),
-    ...searchedTerms(contents),
+    ...terms,
   };
 }
 
-function linesOf(stored: StoredContents): string {
-  const document = documentOf(stored);
+function linesOf(stored: StoredContents, terms: ReturnType<typeof searchedTerms>): string {
+  const document = documentOf(stored, terms);
   const place = stateId('contents', document.traceId, `${stored.contents.block}:${stored.contents.txIndex}`);
   return `${JSON.stringify({ index: { _id: place } })}\n${JSON.stringify(document)}\n`;
 }

@@ -1,11 +1,12 @@
 import { inBatches } from '#base/inBatches.ts';
+import { atOnce, forEachInSteps, type Steps } from '#base/steps.ts';
 import { DAY_MS } from '#base/timeUnits.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import type { RecordedContents } from '#trace/record/contents.ts';
 import type { ContentsTest, Test } from '#trace/search/condition.ts';
 import { clientHints, ID_STARTS } from '#trace/search/clientHints.ts';
 import type { DateRange } from '#trace/search/comparedDates.ts';
-import { MAX_SEARCHED_LENGTH, searchedContents } from '#trace/search/searchedContents.ts';
+import { MAX_SEARCHED_LENGTH, searchedSteps } from '#trace/search/searchedContents.ts';
 import { confirmsMatch } from '../../core/confirmsMatch.ts';
 import { all, anyOf, type Clause, literal } from '../database/clause.ts';
 import { type Cluster, type Hit, PAGE } from '../database/cluster.ts';
@@ -24,10 +25,12 @@ const RECORDS_AT_ONCE = 250;
 export const ONLY_IDS = { _source: false, docvalue_fields: ['traceId'] } as const;
 
 /** Returns the index terms of a transaction's contents. A field gets one term for each suffix of its path: `owner`, `write.owner`. */
-export function searchedTerms(contents: RecordedContents): Record<'grams' | 'texts' | 'fields' | 'numbers', string[]> {
-  const searched = searchedContents(contents);
+export function* termSteps(
+  contents: RecordedContents,
+): Steps<Record<'grams' | 'texts' | 'fields' | 'numbers', string[]>> {
+  const searched = yield* searchedSteps(contents);
   const [fields, numbers] = [new Set<string>(), new Set<string>()];
-  for (const { path, text, number } of searched.fields) {
+  yield* forEachInSteps(searched.fields, ({ path, text, number }) => {
     for (let dot = 0; dot !== -1; dot = path.indexOf('.', dot + 1)) {
       const name = path.slice(dot + 1);
       fields.add(`${name}\t${text}`);
@@ -35,7 +38,7 @@ export function searchedTerms(contents: RecordedContents): Record<'grams' | 'tex
         numbers.add(`${name}\t${sortable(number)}`);
       }
     }
-  }
+  });
   let room = MAX_WITH_GRAMS;
   const { indexed = [], scanned = [] } = Object.groupBy(
     searched.texts.toSorted((a, b) => a.length - b.length),
@@ -44,6 +47,8 @@ export function searchedTerms(contents: RecordedContents): Record<'grams' | 'tex
   const grams = indexed.map((text) => gramsOf(text).join(' '));
   return { grams, texts: scanned.flatMap(piecesOf), fields: [...fields], numbers: [...numbers] };
 }
+
+export const searchedTerms = (contents: RecordedContents) => atOnce(termSteps(contents));
 
 /** Returns the trigram at each position, so the last two are shorter. White space is escaped with a control character that no folded text contains. */
 function gramsOf(text: string): string[] {

@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
+import { inTurns } from '#base/inTurns.ts';
 import { SizedBatches } from '#base/sizedBatches.ts';
 import { approximateTime } from '#base/timestamps.ts';
 import { actOf, isAct } from '#trace/behaviour/acts.ts';
@@ -41,7 +42,7 @@ export async function summedTraces(parts: Parts, range: TimeRange): Promise<Summ
     for (const document of documents) {
       const { summary, started, blockEdges, from, until, deletions } = document;
       const copies = contents.get(nameOfTrace(summary)) ?? [];
-      const act = isAct(summary) ? actOf(summary, keys.get(document) ?? undefined, copies) : null;
+      const act = isAct(summary) ? await inTurns(actOf(summary, keys.get(document) ?? undefined, copies)) : null;
       traces.push({
         summary,
         started,

@@ -1,8 +1,9 @@
+import type { Steps } from '#base/steps.ts';
 import { approximateTime } from '#base/timestamps.ts';
 import type { Contents } from '#trace/record/contents.ts';
-import { contentsOf } from '#trace/contents/contentsRecord.ts';
+import { contentsOf, contentsSteps } from '#trace/contents/contentsRecord.ts';
 import { hasEarlierContents, maskEarlierContents } from '#trace/contents/masks/earlierContents.ts';
-import type { TraceRecord } from '#trace/record/record.ts';
+import type { StoredRecord, TraceRecord } from '#trace/record/record.ts';
 import type { ContentsTest, TraceKey } from '#trace/search/condition.ts';
 import { clientHints, ID_STARTS } from '#trace/search/clientHints.ts';
 import { isInDates } from '#trace/search/comparedDates.ts';
@@ -10,7 +11,8 @@ import { confirmsMatch } from '../../core/confirmsMatch.ts';
 import { normalId } from '../../core/normalId.ts';
 import type { ContentsRows } from '../../core/rows.ts';
 import { contentsChanges, LAST_CONTENTS_KEY, noteDeletedContents } from './contentsChanges.ts';
-import { searchedColumns } from './searchedColumns.ts';
+import { columnSteps } from './searchedColumns.ts';
+import type { SearchedColumns } from './terms.ts';
 import { type Database, IN_LIST } from '../database/database.ts';
 import { mayMissProtobuf } from './earlierProtobuf.ts';
 import { joinSql, type Sql } from '../search/shapeSql.ts';
@@ -20,14 +22,33 @@ import { fromStoredId, type StoredTxId, toStoredId } from '../records/txId.ts';
 // The table `contents` has the contents of transactions, one record for each. This file writes and reads the table, and compiles searches
 // of contents to SQL.
 
+/** The parts of a row that are costly to make. */
+interface ContentsRow {
+  readonly contents: Contents;
+  readonly columns: SearchedColumns;
+  readonly json: string;
+}
+
+export type PreparedContents = ReadonlyMap<TraceRecord, ContentsRow>;
+
+/** Makes the rows for the records that have contents. It needs no transaction, so it holds no lock and can be paused. */
+export function* prepareContents(records: readonly StoredRecord[]): Steps<PreparedContents> {
+  const rows = new Map<TraceRecord, ContentsRow>();
+  for (const { record } of records.filter(({ record: { ftl } }) => ftl.contents)) {
+    const contents = yield* contentsSteps(record);
+    if (contents !== null) {
+      rows.set(record, { contents, columns: yield* columnSteps(contents), json: JSON.stringify(record) });
+    }
+  }
+  return rows;
+}
+
 /** A new record for the same transaction and position replaces the stored record. */
 export function addContents(
   db: Database,
   id: Uint8Array,
-  record: TraceRecord,
-  contents: Contents,
+  { contents, columns, json }: ContentsRow,
 ): 'added' | 'replaced' | 'known' {
-  const columns = searchedColumns(contents);
   const place = [toStoredId(normalId(contents.txId)), normalId(contents.channel), contents.block, contents.txIndex];
   const insert = () =>
     db.run(
@@ -38,7 +59,7 @@ export function addContents(
       approximateTime(contents.time),
       normalId(contents.msp ?? ''),
       ...columns,
-      JSON.stringify(record),
+      json,
     );
   if (insert() === 1) {
     return 'added';
@@ -71,10 +92,13 @@ export function shownRecord(db: Database, json: string): TraceRecord {
 }
 
 /** In the order of the ledger. */
-export const storedContentsOf = (db: Database, { channel, txId }: TraceKey): Contents[] =>
+export const storedRecordsOf = (db: Database, { channel, txId }: TraceKey): TraceRecord[] =>
   db
     .all('SELECT json FROM contents WHERE tx = ? AND channel = ? ORDER BY block, position', toStoredId(txId), channel)
-    .flatMap(([json]) => contentsOf(shownRecord(db, json as string)) ?? []);
+    .map(([json]) => shownRecord(db, json as string));
+
+export const storedContentsOf = (db: Database, key: TraceKey): Contents[] =>
+  storedRecordsOf(db, key).flatMap((record) => contentsOf(record) ?? []);
 
 export function contentsRows(db: Database): ContentsRows {
   return {

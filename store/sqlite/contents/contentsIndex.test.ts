@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { atOnce } from '#base/steps.ts';
 import { parseTime } from '#base/timestamps.ts';
 import type { Contents } from '#trace/record/contents.ts';
 import { type ContentsTest, inContents } from '#trace/search/condition.ts';
@@ -62,7 +63,7 @@ beforeEach(() => {
 afterEach(() => parts.db.close());
 
 function index(): void {
-  while (indexContents(parts.db, 100)) {}
+  while (atOnce(indexContents(parts.db, 100))) {}
 }
 
 function listed(match: ContentsTest['match']): string[] {
@@ -131,4 +132,18 @@ it('finds each form of a client ID by its name in indexed rows', () => {
     const expected = more.filter((_, n) => owners[n]?.name === name).map(({ txId }) => txId);
     expect(listed({ field: 'owner', clients: [{ name }] })).toEqual(expected);
   }
+});
+
+it('saves no segment with the terms of a row that was deleted while it was built', () => {
+  new Appender(parts).append(recordsOf(Array.from({ length: 50 }, (_, n) => contentsOf(250 + n))));
+  const building = indexContents(parts.db, 100);
+  expect(building.next().done).toBe(false);
+  parts.db.write(() => parts.db.run('DELETE FROM contents WHERE key = 260'));
+  new Appender(parts).append(recordsOf([contentsOf(300)]));
+  expect(atOnce(building)).toBe(true);
+  expect(parts.db.number('SELECT max(last) FROM contents_segment')).toBe(200);
+  index();
+  const [range] = requiredTerms(readFieldMatch('ID:item259')!)[0]!;
+  expect(rowsWithTerms(parts.db, 301, range!)).toEqual([]);
+  expect([259, 260].map((n) => listed(readFieldMatch(`ID:item${n}`)!).length)).toEqual([0, 1]);
 });

@@ -2,6 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { afterAll, expect, it } from 'vitest';
+import { atOnce } from '#base/steps.ts';
 import { contentValue } from '#test/kit/server/ledgerWithContents.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { contentsRecord } from '#trace/contents/contentsRecord.ts';
@@ -61,7 +62,7 @@ it.each([
     const store = await openSqliteStore(file);
     await store.append(ALL.map((n) => contentsOf(n, 'secret')));
     const db = openDatabase(file);
-    while (indexContents(db, 200)) {}
+    while (atOnce(indexContents(db, 200))) {}
     db.emptyLog();
     db.close();
     expect(deletedAmountsIn(file)).toEqual(ALL.filter((n) => !isKept(n)));

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { atOnce } from '#base/steps.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { PROTOBUF_RECORDS, PROTOBUF_SEARCHES } from '../../conformance/contentsSuite.ts';
 import { indexContents } from './segments.ts';
@@ -19,7 +20,7 @@ it('says that it may miss the protobuf of an earlier release, and indexes it on 
     db.exec(
       `UPDATE contents SET numbers = '', texts = '', fields = ''; DELETE FROM meta WHERE name = 'protobufUnindexed'`,
     );
-    indexContents(db, 1);
+    atOnce(indexContents(db, 1));
     expect([await found(), await store.mayMissProtobuf()]).toEqual([[0, 0, 0], true]);
     await store.refresh();
     expect([await found(), await store.mayMissProtobuf()]).toEqual([[1, 1, 1], false]);

@@ -1,13 +1,19 @@
+import { atOnce, forEachInSteps, type Steps } from '#base/steps.ts';
 import type { RecordedContents } from '#trace/record/contents.ts';
-import { searchedContents } from '#trace/search/searchedContents.ts';
+import { searchedSteps } from '#trace/search/searchedContents.ts';
 import type { SearchedColumns } from './terms.ts';
 
 /** The columns `numbers`, `texts` and `fields` of a row of `contents`. */
-export function searchedColumns(contents: RecordedContents): SearchedColumns {
-  const { texts, fields } = searchedContents(contents);
-  return [
-    fields.map(({ path, number }) => (number === undefined ? '' : `${path}\t${number}\n`)).join(''),
-    texts.join('\n'),
-    fields.map(({ path, text }) => `${path}\t${text}\n`).join(''),
-  ];
+export function* columnSteps(contents: RecordedContents): Steps<SearchedColumns> {
+  const { texts, fields } = yield* searchedSteps(contents);
+  const [numbers, lines]: [string[], string[]] = [[], []];
+  yield* forEachInSteps(fields, ({ path, text, number }) => {
+    lines.push(`${path}\t${text}\n`);
+    if (number !== undefined) {
+      numbers.push(`${path}\t${number}\n`);
+    }
+  });
+  return [numbers.join(''), texts.join('\n'), lines.join('')];
 }
+
+export const searchedColumns = (contents: RecordedContents): SearchedColumns => atOnce(columnSteps(contents));

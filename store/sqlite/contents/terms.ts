@@ -30,11 +30,10 @@ function hashOf(text: string, start = 0, end = text.length): number {
   return hash;
 }
 
-/** Visits the terms of a row, some of them repeatedly. */
-export function visitTerms(
-  [numbers, texts, fields]: SearchedColumns,
-  visit: (list: number, term: number) => void,
-): void {
+/** Gets the terms of whole lines of a column, some of them repeatedly. */
+type Visit = (list: number, term: number) => void;
+
+export function visitTexts(texts: string, visit: Visit): void {
   for (let start = 0; start < texts.length; start++) {
     const end = Math.min(start + GRAM, texts.length);
     for (let at = start, hash = SEED; at < end && texts.charCodeAt(at) !== NEWLINE; at++) {
@@ -42,10 +41,16 @@ export function visitTerms(
       visit(HASHES, hash);
     }
   }
+}
+
+export function visitFields(fields: string, visit: Visit): void {
   visitNames(fields, (dot, value, end) => {
     visit(HASHES, hashOf(fields, dot, value));
     visit(HASHES, hashOf(fields, dot, end));
   });
+}
+
+export function visitNumbers(numbers: string, visit: Visit): void {
   visitNames(numbers, (dot, value, end) => visit(hashOf(numbers, dot, value), Number(numbers.slice(value, end))));
 }
 

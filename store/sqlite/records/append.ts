@@ -1,5 +1,5 @@
+import { atOnce } from '#base/steps.ts';
 import { approximateTime } from '#base/timestamps.ts';
-import { contentsOf } from '#trace/contents/contentsRecord.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 import { changesSummaries } from '#trace/record/points.ts';
 import type { StoredRecord, TraceRecord, TxRef } from '#trace/record/record.ts';
@@ -8,7 +8,7 @@ import { kindOf } from '../../core/recordKind.ts';
 import { StoreError } from '../../errors.ts';
 import type { AppendResult } from '../../traceStore.ts';
 import type { BlockRow } from './blocks.ts';
-import { addContents } from '../contents/contents.ts';
+import { addContents, prepareContents, type PreparedContents } from '../contents/contents.ts';
 import { startContentsEpoch } from '../contents/contentsChanges.ts';
 import { readCounter, writeCounter } from '../database/counters.ts';
 import { deleteLedgerIndexes } from '../database/ledgerIndexFolder.ts';
@@ -34,14 +34,18 @@ export class Appender {
     this.#parts = parts;
   }
 
-  append(records: readonly StoredRecord[], checkpoints?: ReadonlyMap<string, string>): AppendResult {
+  append(
+    records: readonly StoredRecord[],
+    checkpoints?: ReadonlyMap<string, string>,
+    contents: PreparedContents = atOnce(prepareContents(records)),
+  ): AppendResult {
     const { db } = this.#parts;
     const invalid = records.find(({ id }) => !RECORD_ID.test(id));
     if (invalid !== undefined) {
       throw new StoreError('invalid_record', `"${invalid.id}" is not a valid record ID.`);
     }
     const { hasReplacedContents, writtenContents, ...result } = this.#parts.write(() => {
-      const batch = records.length === 0 ? null : new Batch(this.#parts);
+      const batch = records.length === 0 ? null : new Batch(this.#parts, contents);
       const added = batch?.write(records) ?? 0;
       const written = batch?.writtenContents ?? 0;
       if (written > 0 && !this.#hasWrittenContents) {
@@ -80,9 +84,11 @@ class Batch {
   readonly #listed = new Map<number, readonly [first: number, last: number]>();
   /** The transactions with new contents, whose numbers are part of the sums of behaviour. */
   readonly #withContents: TraceKey[] = [];
+  readonly #contents: PreparedContents;
   hasReplacedContents = false;
 
-  constructor(parts: Parts) {
+  constructor(parts: Parts, contents: PreparedContents) {
+    this.#contents = contents;
     this.#parts = parts;
     this.#watermarks = new Watermarks(parts.db);
     this.#transactions = new TransactionBatch(parts);
@@ -132,12 +138,12 @@ class Batch {
     if (ftl.point === 'span') {
       return ftl.span === undefined ? this.#addLoose(id, record) : addSpan(this.#parts.db, id, record, ftl.span);
     }
-    const contents = contentsOf(record);
-    if (contents !== null) {
-      const outcome = addContents(this.#parts.db, id, record, contents);
+    const row = this.#contents.get(record);
+    if (row !== undefined) {
+      const outcome = addContents(this.#parts.db, id, row);
       this.hasReplacedContents ||= outcome === 'replaced';
       if (outcome !== 'known') {
-        this.#withContents.push(contents);
+        this.#withContents.push(row.contents);
       }
       return outcome === 'added';
     }

@@ -1,3 +1,4 @@
+import type { Steps } from '#base/steps.ts';
 import {
   callOf,
   clientOf,
@@ -8,10 +9,13 @@ import {
   ownContents,
 } from '#trace/behaviour/acts.ts';
 import { type Act, hoursOf } from '#trace/behaviour/hours.ts';
+import { contentsSteps } from '#trace/contents/contentsRecord.ts';
+import type { Contents } from '#trace/record/contents.ts';
 import { pickFromKeySets } from '../../core/keys/keySets.ts';
 import type { TimeRange } from '../../core/statistics/slices.ts';
 import { runSync, type Task } from '../../core/task.ts';
-import { storedContentsOf } from '../contents/contents.ts';
+import { storedRecordsOf } from '../contents/contents.ts';
+import type { Database } from '../database/database.ts';
 import type { Parts } from '../parts.ts';
 import { rowsOf } from '../records/rows.ts';
 import { IN_RANGE } from './pieces.ts';
@@ -22,13 +26,24 @@ import { type DeletionHint, NO_DELETIONS } from '../../core/sums/deletionHint.ts
 import { BehaviourSum, countTransaction, presenceName } from '../../core/sums/behaviour.ts';
 
 const PIECE = 1000;
-/** The work of reading a summary with its ID, and of decoding a transaction's records or contents. */
-const WORK = { summary: 4, decoding: 30 };
+/** The work of reading a summary with its ID, of decoding a transaction's records or contents, and of reading a character of its values. */
+const WORK = { summary: 4, decoding: 30, character: 1 / 16 };
 
 type Columns = readonly [started: number[], shape: number[], block: number[], hint: DeletionHint[], txId: string[]];
 const COLUMNS = ['started', 'shape', 'block', 'deletions', ID_TEXT].map((one) => `json_group_array(${one})`).join();
 
 type OpenAct = { -readonly [Name in keyof Act]: Act[Name] };
+
+function* storedNumbers(db: Database, act: Act): Steps<Act['numbers']> {
+  const copies: Contents[] = [];
+  for (const record of storedRecordsOf(db, act)) {
+    const contents = yield* contentsSteps(record);
+    if (contents !== null) {
+      copies.push(contents);
+    }
+  }
+  return yield* numbersOf(ownContents(act.identity, copies));
+}
 
 /**
  * Adds up what clients did in one period, for the table `behaviour_sum`. An act is one transaction of a client (trace/behaviour/acts.ts).
@@ -63,7 +78,7 @@ export class PeriodBehaviour implements PartReader {
     return data === undefined ? null : TERM_WORK * this.#sum.addStored(data as Uint8Array);
   }
 
-  summaries({ from, to }: TimeRange): number {
+  *summaries({ from, to }: TimeRange): Task<number> {
     const { db } = this.#parts;
     const sql = `SELECT ${COLUMNS} FROM summary INDEXED BY summary_started CROSS JOIN tx ON tx.key = summary.tx WHERE ${IN_RANGE}`;
     const columns = (db.get(sql, from, to) as string[]).map((text): unknown => JSON.parse(text));
@@ -88,7 +103,7 @@ export class PeriodBehaviour implements PartReader {
         }
       }
     }
-    const decoded = this.#readDeletions(withoutHint) + this.#readNumbers(inBlocks);
+    const decoded = this.#readDeletions(withoutHint) + (yield* this.#readNumbers(inBlocks));
     this.#sum.addHours([...Map.groupBy(acts, ({ channel }) => channel).values()].flatMap(hoursOf));
     return WORK.summary * times.length + WORK.decoding * decoded;
   }
@@ -100,13 +115,18 @@ export class PeriodBehaviour implements PartReader {
     return acts.length;
   }
 
-  #readNumbers(acts: readonly OpenAct[]): number {
+  *#readNumbers(acts: readonly OpenAct[]): Task<number> {
     const { db } = this.#parts;
     if (db.get('SELECT 1 FROM contents LIMIT 1') === undefined) {
       return 0;
     }
     for (const act of acts) {
-      act.numbers = numbersOf(ownContents(act.identity, storedContentsOf(db, act)));
+      const steps = storedNumbers(db, act);
+      let step = steps.next();
+      for (; step.done !== true; step = steps.next()) {
+        yield step.value * WORK.character;
+      }
+      act.numbers = step.value;
     }
     return acts.length;
   }

@@ -38,7 +38,8 @@ export const IN_LEVEL = 'width = ? AND start >= ? AND start <= ?';
 export interface PartReader {
   /** Adds the stored sums of a shorter period. Returns null if they were deleted meanwhile. */
   period(width: number, start: number): number | null;
-  summaries(range: TimeRange): number;
+  /** It may pause in between. */
+  summaries(range: TimeRange): number | Task<number>;
 }
 
 /**
@@ -65,7 +66,8 @@ export function* readParts(
   });
   for (const gap of gaps) {
     for (const piece of piecesOf(db, BY_START, gap, pieceSize)) {
-      yield reader.summaries(piece);
+      const work = reader.summaries(piece);
+      yield typeof work === 'number' ? work : yield* work;
     }
   }
 }

@@ -24,12 +24,12 @@ export const batchWrites = (length: number, status: string) =>
 /** What a transaction does. */
 export type BatchCall = Omit<NamespaceWrites, 'namespace'> & Pick<TransactionParts, 'args' | 'event' | 'time'>;
 
-/** Yields a peer's blocks from block 0 on, each with one valid transaction. That of block 0 has no keys. */
-export function* batchBlocks(sets: Iterable<BatchCall>): Generator<Uint8Array> {
+/** Yields a peer's blocks from block 0 on, each with one valid transaction or a list of them. That of block 0 has no keys. */
+export function* batchBlocks(sets: Iterable<BatchCall | readonly BatchCall[]>): Generator<Uint8Array> {
   const { node: signer } = makeOrganization('Org1MSP', 'peer');
   const maker = new BlockMaker(signer);
-  const blockOf = (set: BatchCall) => {
-    const transaction = signedTransaction({
+  const transactionOf = (set: BatchCall) =>
+    signedTransaction({
       ...set,
       channelId: BATCH_CHANNEL,
       creator: signer,
@@ -37,15 +37,16 @@ export function* batchBlocks(sets: Iterable<BatchCall>): Generator<Uint8Array> {
       chaincode: BATCH_CHAINCODE,
       results: readWriteSet([{ namespace: BATCH_CHAINCODE, ...set }]),
     });
-    const block = common.Block.deserializeBinary(maker.next([transaction]));
+  const blockOf = (calls: readonly BatchCall[]) => {
+    const block = common.Block.deserializeBinary(maker.next(calls.map(transactionOf)));
     const metadata = block.getMetadata()!;
     metadata.setMetadataList(
-      metadata.getMetadataList_asU8().with(common.BlockMetadataIndex.TRANSACTIONS_FILTER, Uint8Array.of(0)),
+      metadata.getMetadataList_asU8().with(common.BlockMetadataIndex.TRANSACTIONS_FILTER, new Uint8Array(calls.length)),
     );
     return block.serializeBinary();
   };
-  yield blockOf({});
+  yield blockOf([{}]);
   for (const set of sets) {
-    yield blockOf(set);
+    yield blockOf([set].flat());
   }
 }

@@ -38,7 +38,7 @@ export const maskInBatch = (value: ContentValue, maskedValues: number): ContentV
   maskedValues > MAX_MASKED_VALUES ? maskTexts(value, isTelling) : value;
 
 /** Writes count first, because they are what the ledger keeps. */
-function valuesBeyondLimits(contents: RecordedContents): Set<ContentValue> {
+export function valuesBeyondLimits(contents: RecordedContents): Set<ContentValue> {
   const { writes, arguments: given = [], response, event, message } = contents;
   const written = writes.map(({ value }) => value);
   const beyond = [...written.slice(MAX_WRITES), ...given.slice(MAX_ARGUMENTS)];

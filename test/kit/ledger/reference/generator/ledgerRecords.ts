@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { atOnce } from '#base/steps.ts';
 import { BlockMemory, blockRecords } from '#collector/blocks/blockRecords.ts';
 import { ContentsSettings } from '#collector/contents/contentsSettings.ts';
 import { encodeBlock } from '#fabric/protos/blockEncoder.ts';
@@ -43,7 +44,7 @@ export class BlockCollector {
       metadata: [join(), join(), Buffer.from(codes)],
     });
     const options = collected === 'noContents' ? {} : { contents: this.#contents };
-    return blockRecords(BlockView.fromBytes(bytes), CHANNEL, 'fabric', this.#memory, options);
+    return atOnce(blockRecords(BlockView.fromBytes(bytes), CHANNEL, 'fabric', this.#memory, options));
   }
 }
 
