@@ -3,7 +3,11 @@ import { stub, summaryOf } from '#test/kit/trace/exampleHarm.ts';
 import { isoOf } from '../signals/time.ts';
 import { readCalls, readProposals } from './chaincodeCalls.ts';
 
-const found = (code: string) => ({ findings: [{ code: 'slow_stage' }, { code }] });
+const found = (code: string, state = 'unknown', fields = {}) => ({
+  state,
+  findings: [{ code: 'slow_stage' }, { code }],
+  ...fields,
+});
 
 test.for<[object, ...string[]]>([
   [{}, 'unknown'],
@@ -14,6 +18,16 @@ test.for<[object, ...string[]]>([
   [found('no_response'), 'failed'],
   [found('other'), 'unknown'],
   [{ ...found('no_response'), stages: { endorse: 1 } }, 'unknown'],
+  [found('endorsement_failed', 'rejected', { endorsers: ['p'] }), 'failed'],
+  [found('endorsement_failed', 'valid', { block: {} }), 'succeeded'],
+  [found('endorsements_differ', 'valid', { block: {} }), 'succeeded'],
+  [found('no_response', 'valid', { block: {} }), 'succeeded'],
+  [found('endorsement_failed', 'invalid', { block: {}, code: 'MVCC_READ_CONFLICT' }), 'succeeded'],
+  [found('endorsement_failed', 'invalid', { block: {}, code: 'ENDORSEMENT_POLICY_FAILURE' }), 'failed'],
+  [found('endorsement_failed', 'unknown', { block: {} }), 'unknown'],
+  [found('endorsement_failed', 'lost'), 'succeeded'],
+  [found('endorsement_failed', 'query', { endorsers: ['p'] }), 'succeeded'],
+  [found('endorsement_failed', 'query'), 'failed'],
   [{ chaincode: null }],
 ])('reads the result of a call with %j', async ([fields, ...results]) => {
   const calls = await readCalls(stub({ traces: () => Promise.resolve({ items: [summaryOf(1, fields)] }) }));

@@ -1,5 +1,6 @@
 import { isBlindSpot } from '../incidents/blindness.ts';
 import type { IncidentSource } from '../incidents/readIncidents.ts';
+import { failedPolicy } from '../signals/endorsements.ts';
 import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { TraceSummary } from '#trace/trace.ts';
@@ -15,11 +16,25 @@ const LOOKED_AT = 50;
 export type CountProposals = (peers: readonly NodeSummary[], since: number) => Promise<ProposalCounts>;
 
 /** A call whose chaincode merely ran has an unknown result, because a Go peer does not log the response at level info. */
-function resultOf({ stages, endorsers, findings, block }: TraceSummary): Call['result'] {
+function resultOf(summary: TraceSummary): Call['result'] {
+  const { stages, endorsers, findings, block } = summary;
   const has = (code: (typeof findings)[number]['code']) => findings.some((one) => one.code === code);
   const hasFailed =
     has('endorsement_failed') || has('endorsements_differ') || (has('no_response') && stages.endorse === null);
-  return hasFailed ? 'failed' : endorsers.length > 0 || block !== null ? 'succeeded' : 'unknown';
+  if (hasFailed) {
+    return resultAfterError(summary);
+  }
+  return endorsers.length > 0 || block !== null ? 'succeeded' : 'unknown';
+}
+
+/** After one endorser's error, gateways and clients ask another endorser. So the error fails the call only if no later step succeeded. */
+function resultAfterError(summary: TraceSummary): Call['result'] {
+  const { state, block, endorsers } = summary;
+  if (state === 'unknown' && block !== null) {
+    return 'unknown';
+  }
+  const wasEndorsed = state === 'valid' || state === 'lost' || (state === 'invalid' && !failedPolicy(summary));
+  return wasEndorsed || (state === 'query' && endorsers.length > 0) ? 'succeeded' : 'failed';
 }
 
 /** Reads the latest calls. Excludes system chaincodes, which are part of the peer, and calls in progress, which have no findings yet. */
