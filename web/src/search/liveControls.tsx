@@ -24,7 +24,7 @@ export function LiveSwitch({ address, live }: { readonly address: SearchAddress;
 /** The buttons above the list that show new rows, and that reload the list after missed updates. */
 export function LiveButtons({ live }: { readonly live: LiveRows }) {
   const words = searchTexts.useText();
-  const waiting = live.state.waiting.length;
+  const { waiting } = live;
   return (
     <>
       {waiting > 0 && !live.isEmpty && (

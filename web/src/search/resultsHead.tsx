@@ -22,7 +22,7 @@ interface Props {
   /** The added columns, which the files have too. */
   readonly column: readonly string[];
   readonly sorting: Sorting;
-  /** The rows of the loaded pages, and whether these are all. */
+  /** The displayed rows, and whether these are all. */
   readonly listed: { readonly count: number; readonly isExact: boolean };
   /** Number of rows that were added to the list since it was loaded. */
   readonly added: number;
@@ -31,14 +31,13 @@ interface Props {
 /** The number of matches, and all of them as a file. */
 export function ResultsHead({ search, conditions, column, sorting, listed, added }: Props) {
   const text = searchTexts.useText();
-  const counted = useTotal(conditions).data;
+  const counted = useTotal(conditions, added).data;
   const isStopped = counted?.isExact === false && counted.count < MAX_TOTAL;
   // Use the list's length if the count stopped early and the list has searched further.
   const total = isStopped && listed.count >= counted.count ? listed : counted;
   const timeless = ['since', 'until', 'incident'].reduce((rest, key) => withToken(rest, key, null), search);
   const mayOperate = useMayOperate();
   const { isPurge, ...others } = conditions;
-  const number = (total?.count ?? 0) + added;
   // Time and channel filters also apply to the comparison group, so a search with only these has nothing to compare with.
   const isPart = Object.keys(conditions).some((name) => !['from', 'to', 'channel'].includes(name));
   return (
@@ -47,7 +46,7 @@ export function ResultsHead({ search, conditions, column, sorting, listed, added
         {total === undefined
           ? ''
           : total.isExact
-            ? text('total', { count: number })
+            ? text('total', { count: total.count })
             : text(isStopped ? 'totalAtLeast' : 'totalOver', { number: total.count.toLocaleString('en') })}
       </output>
       <Link to={latencyPath(search, isPart ? 'search' : 'slowest')}>{text(isPart ? 'differences' : 'whySlowest')}</Link>

@@ -13,7 +13,7 @@ export function ResultsList({ search: { address, results, live } }: SearchProps)
           conditions={conditions}
           column={address.column}
           sorting={address.sorting}
-          listed={{ count: results.listed.length, isExact: !list.hasNextPage }}
+          listed={{ count: live.rows.length, isExact: !list.hasNextPage }}
           added={live.state.admitted.length}
         />
       )}

@@ -47,11 +47,16 @@ export function explanationQuery(text: string) {
   };
 }
 
-/** The number of matching transactions on all pages. */
-export function useTotal(conditions: TraceConditions) {
+/**
+ * The number of matching transactions on all pages.
+ *
+ * @param added how many live rows the list shows. The store counts again when this changes, because its last count may already include
+ * some of them
+ */
+export function useTotal(conditions: TraceConditions, added = 0) {
   const input = { ...conditions, limit: 1, count: true, partial: true };
   return useQuery<TraceList['total'], ApiError>({
-    queryKey: ['total', input],
+    queryKey: ['total', input, added],
     queryFn: async ({ signal }) => (await ask('searchTraces', input, signal)).total,
     placeholderData: keepPreviousData,
   });

@@ -32,10 +32,12 @@ export function useLiveRows(
   const onScreen = useMemo(() => new Set(rows.map(rowKey)), [rows]);
   const isOnScreen = (row: TraceSummary) => onScreen.has(rowKey(row));
   const isEmpty = list.isSuccess && rows.length === 0;
+  const isNewestFirst = sorting.sort === 'startedAt' && sorting.order === 'desc';
+  const lastListed = isNewestFirst && list.hasNextPage ? listed.at(-1) : undefined;
 
   const update = (received: readonly TraceSummary[], isMatching?: boolean) =>
     setState((before) => {
-      const next = received.reduce((known, row) => receive(known, row, { onScreen, isMatching }), before);
+      const next = received.reduce((known, row) => receive(known, row, { onScreen, isMatching, lastListed }), before);
       // Show new rows at once if the list is empty, because there is no scroll position to preserve.
       return isEmpty ? admit(next) : next;
     });
@@ -51,7 +53,6 @@ export function useLiveRows(
   const connection = connectionOf(isLive, stream);
   useSettling(rows, updateOnScreen);
 
-  const isNewestFirst = sorting.sort === 'startedAt' && sorting.order === 'desc';
   useMissedRows(connection === 'open' && isNewestFirst ? conditions : null, (newest, isAll) => {
     // Unless the newest rows reach back to the list, further rows may lie between the two.
     if (isAll || isEmpty || newest.some(isOnScreen)) {
@@ -68,7 +69,9 @@ export function useLiveRows(
   };
   // Add new rows at the top only if the newest come first. In any other order, reload the list.
   const showWaiting = () => (isNewestFirst ? setState(admit) : reload());
-  return { rows, isEmpty, state, connection, hasMissedUpdates, reload, showWaiting };
+  // A page that was loaded since may already show a row that waits.
+  const waiting = state.waiting.filter((row) => !isOnScreen(row)).length;
+  return { rows, isEmpty, state, waiting, connection, hasMissedUpdates, reload, showWaiting };
 }
 
 /** The state that the live switch shows. The stream starts only after the list is loaded, which counts as connecting. */

@@ -37,6 +37,18 @@ test('holds back new rows until the user asks for them, and updates known rows i
   expect(shownRows(admit(state), [valid, failed]).map(rowKey)).toEqual([conflict, failed, valid].map(rowKey));
 });
 
+test('admits a row once if it arrives again before it is rendered', () => {
+  const empty = { onScreen: new Set<string>() };
+  const state = admit(receive(admit(receive(NO_LIVE, valid, empty)), { ...valid, committed: 5 }, empty));
+  expect(state.admitted).toHaveLength(1);
+  expect(shownRows(state, [])).toEqual([{ ...valid, committed: 5 }]);
+});
+
+test('does not offer a changed row of a later page as new', () => {
+  const place = { onScreen: new Set([rowKey(failed)]), lastListed: { ...failed, startedAt: '2026-11-21T00:20:50Z' } };
+  expect(receive(receive(NO_LIVE, valid, place), conflict, place).waiting).toEqual([conflict]);
+});
+
 test('keeps a shown row that no longer matches, but drops a held-back row that no longer matches', () => {
   const known = { onScreen: new Set([rowKey(valid)]) };
   const waiting = receive(receive(NO_LIVE, valid, known), failed, known);

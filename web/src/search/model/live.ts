@@ -45,14 +45,19 @@ interface Place {
   readonly onScreen: ReadonlySet<string>;
   /** Undefined if unknown. */
   readonly isMatching?: boolean | undefined;
+  /** The last loaded row of a list that has the newest rows first and further pages. Older rows belong to those pages, and are not new. */
+  readonly lastListed?: TraceSummary | undefined;
 }
+
+const startOf = (row: TraceSummary) => microsOf(row.startedAt) ?? 0;
 
 /**
  * Handles a received row. Displayed rows are updated in place, and new ones wait. Displayed rows never move, even if they no longer match.
  */
-export function receive(state: LiveState, row: TraceSummary, { onScreen, isMatching }: Place): LiveState {
+export function receive(state: LiveState, row: TraceSummary, { onScreen, isMatching, lastListed }: Place): LiveState {
   const key = rowKey(row);
-  if (onScreen.has(key)) {
+  // A row may arrive again between its admission and the rendering that updates `onScreen`.
+  if (onScreen.has(key) || state.admitted.some((other) => rowKey(other) === key)) {
     const unmatched = new Set(state.unmatched);
     if (isMatching === true) {
       unmatched.delete(key);
@@ -63,10 +68,9 @@ export function receive(state: LiveState, row: TraceSummary, { onScreen, isMatch
     return { ...state, unmatched, updates: new Map(state.updates).set(key, row) };
   }
   const rest = state.waiting.filter((other) => rowKey(other) !== key);
-  return { ...state, waiting: isMatching === false ? rest : [row, ...rest].slice(0, MAX_WAITING) };
+  const isNew = isMatching !== false && (lastListed === undefined || startOf(row) >= startOf(lastListed));
+  return { ...state, waiting: isNew ? [row, ...rest].slice(0, MAX_WAITING) : rest };
 }
-
-const startOf = (row: TraceSummary) => microsOf(row.startedAt) ?? 0;
 
 /** Displays the waiting rows. */
 export function admit(state: LiveState): LiveState {
