@@ -13,6 +13,7 @@ import type { RuleAlerts } from '../alerts/ruleAlerts.ts';
 import type { Evaluation, Expiries } from './evaluation.ts';
 import { linkTo, type Origin, withNetwork } from './firing.ts';
 import { Heartbeat, HEARTBEAT_ALERT } from './heartbeat.ts';
+import { orphanedOutboxes, warnOfOrphans } from './orphanedOutboxes.ts';
 import type { IsSilenced } from './outbox.ts';
 import { type DestinationState, PushDestination } from './pushDestination.ts';
 import { openReceiver, openReceivers, type ReceiversOptions } from './receivers/openReceivers.ts';
@@ -91,9 +92,18 @@ export class AlertPush {
     this.#options = options;
     this.#modules = modules;
     this.#now = now;
-    this.#destinations = (modules.receivers ?? openReceivers(options, now)).map((receiver) => {
-      const reserve = reserveFolder === undefined ? undefined : reserveFile(join(reserveFolder, receiver.key));
-      return new PushDestination(receiver, { store, reserve, isSilenced, origin: options, logger, now });
+    const receivers = modules.receivers ?? openReceivers(options, now);
+    const reserveOf = (key: string) =>
+      reserveFolder === undefined ? undefined : reserveFile(join(reserveFolder, key));
+    let hasWarned = false;
+    this.#destinations = receivers.map((receiver) => {
+      const formerKey = (saved: ReadonlyMap<string, string>) => {
+        const orphans = orphanedOutboxes(saved, receivers);
+        warnOfOrphans(hasWarned ? [] : orphans, logger, now());
+        hasWarned = true;
+        return orphans.find(({ heir }) => heir === receiver)?.key;
+      };
+      return new PushDestination(receiver, { store, reserveOf, formerKey, isSilenced, origin: options, logger, now });
     });
     const heartbeat = modules.heartbeat ?? (options.heartbeat && openReceiver(options.heartbeat, options.pageUrl, now));
     const labels = withNetwork(HEARTBEAT_ALERT.labels, options);

@@ -34,22 +34,35 @@ export class OutboxStore {
     this.#reads.delete(ALERT_OUTBOX_PREFIX);
   }
 
-  /**
-   * Returns the checkpoint: empty if it does not exist, or null if the store cannot be read. The next call gets the answer to a read that
-   * has timed out, because a store that is always slow would otherwise never answer.
-   */
+  /** Returns the checkpoint: empty if it does not exist, or null if the store cannot be read. */
   async read(prefix: string, name: string): Promise<string | null> {
+    const texts = await this.readAll(prefix);
+    return texts && (texts.get(name) ?? '');
+  }
+
+  /**
+   * Returns the checkpoints by their names after the prefix, or null if the store cannot be read. The next call gets the answer to a read
+   * that has timed out, because a store that is always slow would otherwise never answer.
+   */
+  async readAll(prefix: string): Promise<ReadonlyMap<string, string> | null> {
     const reading = getOrMake(this.#reads, prefix, () => this.#store.checkpoints(prefix).catch(() => null));
     const texts = await orTimeout(reading, TIMEOUT_MS, () => 'late' as const, BACKGROUND_CLOCK);
     if (texts !== 'late') {
       this.#reads.delete(prefix);
     }
-    return texts === 'late' || texts === null ? null : (texts.get(prefix + name) ?? '');
+    if (texts === 'late' || texts === null) {
+      return null;
+    }
+    return new Map(
+      [...texts].flatMap(([key, text]) => (key.startsWith(prefix) ? [[key.slice(prefix.length), text]] : [])),
+    );
   }
 
-  async write(key: string, text: string): Promise<boolean> {
+  /** @param emptied a checkpoint that is emptied in the same step */
+  async write(key: string, text: string, emptied?: string): Promise<boolean> {
     try {
-      await this.#writeOnce(key, text);
+      const checkpoints = new Map([[key, text]]);
+      await this.#writeOnce(key, emptied === undefined ? checkpoints : checkpoints.set(emptied, ''));
       this.#failures.delete(key);
       this.#hasWritten = true;
       return true;
@@ -60,13 +73,13 @@ export class OutboxStore {
   }
 
   /** One write at a time for each key, so that a late write cannot overtake a newer one. */
-  async #writeOnce(key: string, text: string): Promise<void> {
+  async #writeOnce(key: string, checkpoints: ReadonlyMap<string, string>): Promise<void> {
     if (this.#running.has(key)) {
       noResponse();
     }
     this.#running.add(key);
     await orTimeout(
-      this.#store.append([], new Map([[key, text]])).finally(() => this.#running.delete(key)),
+      this.#store.append([], checkpoints).finally(() => this.#running.delete(key)),
       TIMEOUT_MS,
       noResponse,
       BACKGROUND_CLOCK,

@@ -11,8 +11,7 @@ import { firingOf, type Origin } from './firing.ts';
 import { type IsSilenced, Outbox } from './outbox.ts';
 import { OutboxStore } from './outboxStore.ts';
 import type { Delivery, PushedAlert, Receiver } from './receivers/receiver.ts';
-import type { Reserve } from './reserveFile.ts';
-import { emptyState, type OutboxState, SavedOutbox } from './savedOutbox.ts';
+import { emptyState, type OutboxPlaces, type OutboxState, SavedOutbox } from './savedOutbox.ts';
 import { type Outcome, SenderLease, type SenderStatus } from './senderLease.ts';
 
 const RETRY = { firstMs: 2000, maxMs: 60_000 };
@@ -30,10 +29,9 @@ export interface DestinationState extends Trouble {
   readonly lastSentAt: string | null;
 }
 
-interface DestinationModules {
+interface DestinationModules extends OutboxPlaces {
   /** Without a store, the outbox is kept in memory. */
   readonly store: RecordWriter | undefined;
-  readonly reserve: Reserve | undefined;
   readonly isSilenced: IsSilenced;
   readonly origin: Origin;
   readonly logger: Logger;
@@ -68,8 +66,8 @@ export class PushDestination {
     this.#modules = modules;
     if (modules.store !== undefined) {
       const store = new OutboxStore(modules.store);
-      const { key } = receiver;
-      this.#shared = { store, lease: new SenderLease(store, key), saved: new SavedOutbox(store, key, modules.reserve) };
+      const lease = new SenderLease(store, receiver.key);
+      this.#shared = { store, lease, saved: new SavedOutbox(store, receiver, modules) };
     }
   }
 

@@ -4,9 +4,10 @@ import { SavedAlerts } from './alertStateMachine.ts';
 import { migrateOutbox } from './migrateOutbox.ts';
 import { OutboxEntry } from './outbox.ts';
 import { type OutboxStore, parseSaved } from './outboxStore.ts';
+import type { Receiver } from './receivers/receiver.ts';
 import type { Reserve } from './reserveFile.ts';
 
-const OutboxState = z.preprocess(
+export const OutboxState = z.preprocess(
   migrateOutbox,
   SavedAlerts.extend({
     format: z.literal(2),
@@ -15,6 +16,8 @@ const OutboxState = z.preprocess(
     entries: z.array(OutboxEntry),
     /** The receiver has asked for no request before this time. */
     pausedUntil: z.number(),
+    /** Releases before 0.6.0 do not save this. */
+    receiver: z.object({ address: z.string(), destination: z.string() }).optional(),
   }),
 );
 export type OutboxState = z.infer<typeof OutboxState>;
@@ -32,19 +35,28 @@ export const emptyState = (): OutboxState => ({
 const significantPart = (state: OutboxState): string =>
   JSON.stringify(state, (name, value: unknown) => (name === 'annotations' || name === 'savedAt' ? undefined : value));
 
+export interface OutboxPlaces {
+  /** Returns the reserve of the receiver with this key. */
+  readonly reserveOf: (key: string) => Reserve | undefined;
+  /** Returns the key that the receiver had before it was renamed. It gets the texts of all outboxes, by their keys. */
+  readonly formerKey: (saved: ReadonlyMap<string, string>) => string | undefined;
+}
+
 /** Saves the alert states and the outbox of one receiver in one checkpoint, so that both change atomically. */
 export class SavedOutbox {
   readonly #store: OutboxStore;
-  readonly #name: string;
-  readonly #reserve: Reserve | undefined;
+  readonly #receiver: Receiver;
+  readonly #places: OutboxPlaces;
+  /** Set until the outbox of a renamed receiver has moved to its new key. */
+  #formerKey: string | undefined;
   #lastWritten = '';
   #isInStore = false;
   #saving: Promise<void> = Promise.resolve();
 
-  constructor(store: OutboxStore, name: string, reserve: Reserve | undefined) {
+  constructor(store: OutboxStore, receiver: Receiver, places: OutboxPlaces) {
     this.#store = store;
-    this.#name = name;
-    this.#reserve = reserve;
+    this.#receiver = receiver;
+    this.#places = places;
   }
 
   /** Whether the last save reached the store, where other servers can load it. */
@@ -54,14 +66,19 @@ export class SavedOutbox {
 
   /** Null if the store cannot be read. */
   async load(): Promise<OutboxState | null> {
-    const text = await this.#store.read(ALERT_OUTBOX_PREFIX, this.#name);
-    if (text === null) {
+    const saved = await this.#store.readAll(ALERT_OUTBOX_PREFIX);
+    if (saved === null) {
       return null;
     }
+    const { key, address, destination } = this.#receiver;
     this.#isInStore = false;
-    const stored = parseSaved(OutboxState, text) ?? emptyState();
-    const reserved = parseSaved(OutboxState, this.#reserve?.read() ?? '');
-    return reserved !== null && reserved.savedAt > stored.savedAt ? reserved : stored;
+    this.#formerKey = this.#places.formerKey(saved);
+    const latest = [key, this.#formerKey ?? []]
+      .flat()
+      .flatMap((one) => [saved.get(one), this.#places.reserveOf(one)?.read()])
+      .flatMap((text = '') => parseSaved(OutboxState, text) ?? [])
+      .reduce((a, b) => (b.savedAt > a.savedAt ? b : a), { ...emptyState(), savedAt: -1 });
+    return { ...latest, receiver: { address, destination } };
   }
 
   /** Writes only if the state differs from the stored state. Never rejects. */
@@ -78,9 +95,15 @@ export class SavedOutbox {
     }
     state.savedAt = Math.max(now, state.savedAt + 1);
     const text = JSON.stringify(state);
-    const isInStore = await this.#store.write(ALERT_OUTBOX_PREFIX + this.#name, text);
+    const [{ key }, formerKey] = [this.#receiver, this.#formerKey];
+    const emptied = formerKey && ALERT_OUTBOX_PREFIX + formerKey;
+    const isInStore = await this.#store.write(ALERT_OUTBOX_PREFIX + key, text, emptied);
+    if (isInStore && formerKey !== undefined) {
+      this.#places.reserveOf(formerKey)?.write('');
+      this.#formerKey = undefined;
+    }
     if (isInStore ? !this.#isInStore : isChanged) {
-      this.#reserve?.write(isInStore ? '' : text);
+      this.#places.reserveOf(key)?.write(isInStore ? '' : text);
     }
     this.#lastWritten = significant;
     this.#isInStore = isInStore;

@@ -43,6 +43,7 @@ async function timesOf(report: () => ReportWithLag, seconds = { incidents: 0, ch
       receivers: [
         {
           key: 'receiver',
+          destination: 'receiver',
           address: '',
           format: 'webhook',
           mustRepeat: false,

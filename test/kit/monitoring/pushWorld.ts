@@ -25,7 +25,6 @@ import { ALERT_OUTBOX_PREFIX } from '#trace/checkpoints/alertMarks.ts';
 import { reportOf, sampleIncident } from '../server/sampleIncident.ts';
 
 const LOOK_MS = 2000;
-const LOGGER = pino({ level: 'silent' });
 
 export const OUTAGE: Undelivered = {
   isDelivered: false,
@@ -54,6 +53,7 @@ export class PushWorld {
   /** The key of the receiver that accepted each alert in `received`. */
   readonly acceptedBy = new Map<PushedAlert, string>();
   heartbeats = 0;
+  readonly logger = pino({ level: 'silent' });
   /** Overrides fields of the report. */
   report: Partial<ReportWithLag> = {};
   rules: RuleAlerts = { alerts: [], isKnown: () => true };
@@ -117,6 +117,7 @@ export class PushWorld {
     };
     const receiverOf = (key: string): Receiver => ({
       key,
+      destination: key,
       address: 'http://127.0.0.1',
       format: 'webhook',
       mustRepeat: false,
@@ -167,7 +168,7 @@ export class PushWorld {
             return DELIVERED;
           },
         },
-        logger: LOGGER,
+        logger: this.logger,
         registry: new Registry(),
         now: () => this.now,
       },

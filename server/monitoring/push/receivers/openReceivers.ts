@@ -50,6 +50,7 @@ export function openReceiver(settings: ReceiverSettings, pageUrl: string, now: (
     ...SENDERS[format].pace,
     // The key of a named receiver does not depend on its address, so its outbox survives a change of the address.
     key: fingerprintOf(name === undefined ? { format, url: settings.url } : { format, name }),
+    destination: destinationOf(settings),
     address: name === undefined || name === format ? origin : `${origin} (${name})`,
     format,
     channels,
@@ -73,3 +74,7 @@ export function openReceiver(settings: ReceiverSettings, pageUrl: string, now: (
     },
   };
 }
+
+/** All users of PagerDuty share its address, and all recipients share a mail server. Other secrets do not select a destination. */
+const destinationOf = ({ format, url, secret = '', to }: ReceiverSettings): string =>
+  fingerprintOf({ format, url, ...(format === 'pagerduty' && { secret }), ...(to && { to: to.toSorted().join() }) });

@@ -62,6 +62,8 @@ export interface Pace {
 export interface Receiver extends Pace {
   /** 16 hexadecimal digits that stay the same across restarts. */
   readonly key: string;
+  /** A hash of where the messages go. Unlike `key`, it stays the same when the receiver is renamed. */
+  readonly destination: string;
   /** Without path and query, which may contain a secret. */
   readonly address: string;
   readonly format: ReceiverFormat;
