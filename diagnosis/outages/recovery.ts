@@ -2,11 +2,19 @@ import { runsNode } from '#trace/record/containerEvent.ts';
 import { EXITS } from '#trace/record/nodeEvents.ts';
 import { starvingCut } from '../reach/cuts.ts';
 import { containersOf } from '../signals/containers.ts';
-import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, STALL_MS, STOPPING_MS } from '../signals/durations.ts';
+import {
+  APART_MS,
+  BRIEF_MS,
+  IN_FLIGHT_MS,
+  NOTICE_MS,
+  STALL_MS,
+  STARTUP_MS,
+  STOPPING_MS,
+} from '../signals/durations.ts';
 import type { ProbeFailure } from '../signals/probeFailures.ts';
 import type { Report } from '../signals/reports.ts';
 import { between, endOf, firstAfter, indexAfter, lastUntil } from '../signals/time.ts';
-import type { NodeHistory, Timeline, Work } from '../signals/timeline.ts';
+import { type NodeHistory, STARTING_MS, type Timeline, type Work } from '../signals/timeline.ts';
 import { isChannelStop, isRetirement, stoppedUntil } from './channelStops.ts';
 import { WORKS_WHILE_EXITING_MS } from './exitDurations.ts';
 import { isOnlyProbed, type OutageSignal, probeFailuresIn, splitByType } from './outageSignal.ts';
@@ -83,16 +91,25 @@ function factsOf(timeline: Timeline, node: NodeHistory, signals: readonly Outage
   const { own, lags } = splitByType(signals);
   const [lastProbe] = probeFailuresIn(signals).toSorted((a, b) => endOf(b) - endOf(a) || b.from - a.from);
   const channelStop = own.findLast(isChannelStop);
-  const exitedAt = ({ at }: Report) =>
-    Math.min(firstAfter(node.starts, at)?.at ?? Infinity, at + WORKS_WHILE_EXITING_MS);
   // A lag or a channel's stop counts until 1 ms before its end, so that the block which ends it can prove the recovery.
   const failedUntil = [
     lastProbe === undefined ? 0 : endOf(lastProbe),
     ...lags.filter(({ isProved }) => isProved).map(({ until }) => (until ?? Infinity) - 1),
-    ...own.filter(isExit).map(exitedAt),
+    ...own.filter(isExit).map((exit) => exitedAt(node, exit)),
     channelStop === undefined ? 0 : stoppedUntil(timeline, channelStop) - 1,
   ].reduce((a, b) => Math.max(a, b), signals.at(-1)!.at);
   return { timeline, node, signals, own, lastProbe, failedUntil, nextSignalAt };
+}
+
+/**
+ * The time by which the process had ended. After a signal to stop, a node may first finish its calls and blocks, which is no recovery. A
+ * log that goes on for longer than a restart takes belongs to a new process, whose start was not collected.
+ */
+function exitedAt({ starts, life }: NodeHistory, { kind, at }: Report): number {
+  const start = firstAfter(starts, at)?.at ?? Infinity;
+  const until = Math.min(start - STARTING_MS, at + STARTUP_MS + STALL_MS);
+  const lastAt = kind === 'stopped' ? Math.max(at, lastUntil(life, until)?.at ?? at) : at;
+  return Math.min(start, (lastAt - at > STARTUP_MS ? at : lastAt) + WORKS_WHILE_EXITING_MS);
 }
 
 /** An orderer whose channel had stopped was removed from its channels and shut down, so it will never work again. */
