@@ -48,8 +48,7 @@ export function splitIntoOutages(timeline: Timeline, node: NodeHistory, signals:
 }
 
 function append(run: Run, signal: OutageSignal): void {
-  const isRepetition = signal.type === 'failed_contact' && run.signals.at(-1)!.type === 'failed_contact';
-  if (isRepetition && run.signals.length >= MAX_SIGNALS) {
+  if (signal.type === 'failed_contact' && run.signals.length >= MAX_SIGNALS && endsWithRepetition(run)) {
     run.signals.pop();
     run.deciding.pop();
   }
@@ -58,6 +57,14 @@ function append(run: Run, signal: OutageSignal): void {
   if (signal.type === 'own') {
     run.deciding = decidingSignals(run.deciding);
   }
+}
+
+/** The first contact that failed in a new way stays, because an incident states its time. */
+function endsWithRepetition({ signals }: Run): boolean {
+  const last = signals.at(-1)!;
+  const isAlike = (one: OutageSignal) =>
+    one.type === 'failed_contact' && last.type === 'failed_contact' && one.failure === last.failure;
+  return last.type === 'failed_contact' && signals.find(isAlike) !== last;
 }
 
 /** A run ends when the node has recovered. It also ends if it proves no outage and the next signal is unrelated to it. */

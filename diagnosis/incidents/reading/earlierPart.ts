@@ -15,7 +15,7 @@ export type EarlierPart = (recent: TiedIncident, recentTxIds: ReadonlySet<string
 type Figure = number | string;
 
 /** Replaces the totals in texts, and the times before `border`. A total is identified by its text, and a time by its value. */
-function mapFigures<T>(texts: T, border: string, replace: (name: string, figure: Figure) => Figure): T {
+export function mapFigures<T>(texts: T, border: string, replace: (name: string, figure: Figure) => Figure): T {
   const seen = new Map<string, number>();
   function visit(value: unknown, key: string, text: string): unknown {
     if (typeof value === 'number' && runningFigures(text)[key] === 'total') {
@@ -34,9 +34,9 @@ function mapFigures<T>(texts: T, border: string, replace: (name: string, figure:
   return visit(texts, '', '') as T;
 }
 
-const textsOf = ({ title, cause, remedy }: Incident) => ({ title, cause, remedy });
+export const textsOf = ({ title, cause, remedy }: Incident) => ({ title, cause, remedy });
 
-function figuresOf(incident: Incident, border: string): (readonly [string, Figure])[] {
+export function figuresOf(incident: Incident, border: string): (readonly [string, Figure])[] {
   const figures: [string, Figure][] = [];
   mapFigures(textsOf(incident), border, (name, figure) => figures.push([name, figure]));
   return figures;

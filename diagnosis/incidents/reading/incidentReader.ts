@@ -216,8 +216,9 @@ export class IncidentReader {
       return null;
     }
     const evidence = { ...look.evidence, network: all.network, transactions: all.transactions };
-    const readSince = Math.max(keptSince, this.#oldest, this.#transactions.readSince);
-    const report = await this.#history.advance({ ...look, evidence, lag, keptSince, readSince });
+    const limitedSince = this.#transactions.readSince;
+    const readSince = Math.max(keptSince, this.#oldest, limitedSince);
+    const report = await this.#history.advance({ ...look, evidence, lag, keptSince, readSince, limitedSince });
     await this.#moveWindow(all, look, derive);
     if (report.isLive && lag === null && report.failedChecks === undefined) {
       const faults = [...watch.groups, ...report.incidents.map(periodOf)];

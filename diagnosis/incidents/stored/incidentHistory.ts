@@ -20,6 +20,8 @@ interface Derivation extends Look {
   readonly keptSince: number;
   /** Milliseconds. The evidence has no earlier transactions. */
   readonly readSince: number;
+  /** Milliseconds. Earlier transactions exist, but are beyond the limits of what is read. */
+  readonly limitedSince?: number;
 }
 
 /** Joins each derivation with the stored incidents. */
@@ -35,7 +37,15 @@ export class IncidentHistory {
     this.table = table;
   }
 
-  async advance({ report, evidence, lag, keptSince, readSince, cut }: Derivation): Promise<IncidentReport> {
+  async advance({
+    report,
+    evidence,
+    lag,
+    keptSince,
+    readSince,
+    limitedSince = -Infinity,
+    cut,
+  }: Derivation): Promise<IncidentReport> {
     const isOld = hasEndedBefore(cut?.since);
     const isLeftOut = hasEndedBefore(cut?.border);
     const isDeleted = hasEndedBefore(keptSince);
@@ -65,7 +75,8 @@ export class IncidentHistory {
     // Metrics are deleted in chunks, and a clue may come minutes after its baseline.
     const metricsSince = Math.max(keptSince, (evidence.metrics?.at(-1)?.from ?? 0) - KEPT_MS) + 2 * BASELINE_MS;
     const isIrreplaceable = ({ type, at }: Clue) => Date.parse(at) < (type === 'metric' ? metricsSince : keptSince);
-    const next = reconcile({ stored, derived, settled, basisOf, endOfWithdrawn, isIrreplaceable });
+    const lostBefore = Math.max(keptSince, limitedSince);
+    const next = reconcile({ stored, derived, settled, basisOf, endOfWithdrawn, isIrreplaceable, lostBefore });
     this.table.update(report.failedChecks ? provisional(next, stored) : next, report.isLive);
     const kept = this.table.all.values().filter((one) => !isDeleted(one));
     return { ...report, ...storedListsOf(kept) };

@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { endOf, isWithin, overlaps } from '../../signals/time.ts';
 import type { Clue, Incident } from '../../basics/incident.ts';
+import { withKeptStart } from './keptStart.ts';
 import { likeness, shortIdOf } from './likeness.ts';
 import { type BasisChange, MARGIN_MS, type PeriodBasis, SLACK_MS } from './periodBasis.ts';
 import { countEffects, endedAtOf, periodOf, type StoredIncident } from './storedIncident.ts';
@@ -16,11 +17,13 @@ export interface Reconciliation {
   readonly endOfWithdrawn: (incident: Incident) => string;
   /** Whether the evidence of a clue was deleted, so that a new derivation cannot find the clue again. */
   readonly isIrreplaceable?: (clue: Clue) => boolean;
+  /** Milliseconds. The derivation lacks earlier records, which an earlier derivation may have had. */
+  readonly lostBefore?: number;
 }
 
 /** Returns the stored incidents after a new derivation. No ID is removed, and an untouched incident stays the same object. */
 export function reconcile(input: Reconciliation): Map<string, StoredIncident> {
-  const { stored, derived, settled, basisOf } = input;
+  const { stored, derived, settled, basisOf, lostBefore = -Infinity } = input;
   const pairs = pairsOf(input);
   const kept = new Map([...settled.keys()].map((one) => [one, periodOf(one.incident)]));
   const next = new Map(stored);
@@ -47,11 +50,12 @@ export function reconcile(input: Reconciliation): Map<string, StoredIncident> {
     if (whole === undefined) {
       const own = near.length === 0 ? one : withoutTransactionsOf(near, one);
       const clues = before?.incident.clues ?? [];
+      const incident = isNew ? own.incident : withKeptStart(before.incident, own.incident, lostBefore);
       next.set(id, {
         ...own,
-        incident: { ...own.incident, id, ...(clues.some((clue) => input.isIrreplaceable?.(clue)) && { clues }) },
+        incident: { ...incident, id, ...(clues.some((clue) => input.isIrreplaceable?.(clue)) && { clues }) },
         createdAt: (before ?? one).createdAt,
-        ...(to !== null && { basis: basisOf(one.incident) }),
+        ...(to !== null && { basis: basisOf(incident) }),
       });
     }
   }

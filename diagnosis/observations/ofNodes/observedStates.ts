@@ -6,7 +6,7 @@ import { consentersOf } from '../../signals/consenters.ts';
 import { exitAt } from '../../signals/containers.ts';
 import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, SETTLING_MS, STALL_MS } from '../../signals/durations.ts';
 import { type Lag, lagsOf } from '../../signals/lags.ts';
-import { between, endOf, firstAfter } from '../../signals/time.ts';
+import { between, byTime, endOf, firstAfter } from '../../signals/time.ts';
 import { STARTING_MS } from '../../signals/timeline.ts';
 import { type Case, isOnlyHeardOf, type OutageState, reasonOf } from './outageCase.ts';
 import type { Report } from '../../signals/reports.ts';
@@ -43,7 +43,7 @@ function exited({ timeline, outage: { node, from, own, starts }, next }: Case): 
 /** A firewall also refuses connections, so they never prove that the node is down. */
 function refusing(known: Case): OutageState | null {
   const { from, probes, failedContacts, starts } = known.outage;
-  const refusal = [...probes, ...failedContacts].find(({ failure }) => failure === 'refused');
+  const [refusal] = [...probes, ...failedContacts].filter(({ failure }) => failure === 'refused').toSorted(byTime);
   const isInTime = refusal !== undefined && (probes.length > 0 || refusal.at - from < NOTICE_MS);
   const isAmbiguous = !isOnlyHeardOf(known.timeline, known.outage);
   return !isInTime || starts.length > 0 || loggedMeanwhile(known)
