@@ -14,6 +14,7 @@ import { withoutEarlyCalls } from '../observations/ofCalls/deployments.ts';
 import { outagesOf } from '../outages/outages.ts';
 import { judge } from '../proofs/judge.ts';
 import { unrefutedGuesses, withoutRefutedGuess } from '../refutations/possibleCauses.ts';
+import { withoutShutdownEffects } from '../refutations/shutdowns.ts';
 import { withoutRefuted } from '../refutations/withoutRefuted.ts';
 import { sceneOf } from '../relations/placeOfGroup.ts';
 import { relate } from '../relations/relate.ts';
@@ -59,7 +60,8 @@ export function findFaults(evidence: IncidentEvidence) {
     const guarded = (one: Observation): Observation => ({ ...one, fit: (call) => attempt(name, () => one.fit(call)) });
     return attempt(name, () => observe(signals).map(guarded)) ?? [];
   });
-  const observations = attempt('refutations', () => withoutRefuted(signals, seen)) ?? seen;
+  const observations =
+    attempt('refutations', () => withoutRefuted(signals, withoutShutdownEffects(timeline, seen))) ?? seen;
   const groups = attempt('relations', () => relate(signals, observations)) ?? [];
   const reported = evidence.transactions.filter(isOnlyReported);
   /** The faults that only applications report. @param ofNodes the incidents that may explain their reports */

@@ -6,6 +6,7 @@ import { contactsProveOutage } from './contactRules.ts';
 import type { Outage } from './outage.ts';
 import { type OutageSignal, splitByType } from './outageSignal.ts';
 import type { Recovery } from './recovery.ts';
+import { wasLeftStopped } from './shutdowns.ts';
 import { wasStoppedAlone } from './tearDowns.ts';
 import { hasWitness } from './witnesses.ts';
 
@@ -73,7 +74,11 @@ function ownFailuresProveOutage(timeline: Timeline, outage: Outage, durationMs: 
     switch (kind) {
       case 'stopped':
         // Every node logs a stop when the whole network is shut down.
-        return hasWitness(timeline, outage, STOPPING_MS) || wasStoppedAlone(timeline, node, from);
+        return (
+          hasWitness(timeline, outage, STOPPING_MS) ||
+          wasStoppedAlone(timeline, node, from) ||
+          wasLeftStopped(timeline, outage)
+        );
       case 'block_refused':
         // A refused block matters only if the peer stays stuck, because the next orderer or peer usually sends a valid copy.
         return isOpen && durationMs >= APART_MS && timeline.isPeer(node);
