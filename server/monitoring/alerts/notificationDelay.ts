@@ -9,6 +9,8 @@ import { OWN_ALERTS } from './ownAlerts.ts';
 export interface ReportWithLag extends IncidentReport {
   /** Set if FTL has not read or summarised all records, so that incidents may be missing. */
   readonly lag?: Lag | null;
+  /** When a health check last failed, by the ID of each node that has not passed it since. */
+  readonly failedCheckAt?: ReadonlyMap<string, number>;
 }
 
 /** These kinds of incidents are delayed, because a restart or a busy machine causes them for a moment. */

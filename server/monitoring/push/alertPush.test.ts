@@ -225,7 +225,8 @@ test.for<[string, number, Partial<typeof OPEN>, Partial<typeof OPEN>]>([
   state.report = reportOf([{ ...OPEN, ...first }]);
   await after(0);
   state.report = reportOf([{ ...OPEN, ...second }]);
-  expect(seconds > 1 ? await after(seconds - 1) : []).toEqual([]);
+  // A longer step would count as a suspension of the process.
+  expect(seconds > 1 ? [...(await after(60)), ...(await after(seconds - 61))] : []).toEqual([]);
   expect((await after(1)).at(-1)).toMatchObject({ body: { status: 'firing', commonLabels: { kind: second.kind } } });
   expect(await after(600)).toEqual([]);
 });

@@ -10,6 +10,7 @@ import { StoreError } from '#store/errors.ts';
 import type { RecordWriter } from '#store/traceStore.ts';
 import type { ReportWithLag } from '../alerts/notificationDelay.ts';
 import type { RuleAlerts } from '../alerts/ruleAlerts.ts';
+import { CatchUp } from './catchUp.ts';
 import type { Evaluation, Expiries } from './evaluation.ts';
 import { linkTo, type Origin, withNetwork } from './firing.ts';
 import { Heartbeat, HEARTBEAT_ALERT } from './heartbeat.ts';
@@ -78,6 +79,7 @@ export class AlertPush {
   readonly #now: () => number;
   readonly #destinations: readonly PushDestination[];
   readonly #heartbeat: Heartbeat | undefined;
+  readonly #catchUp: CatchUp;
   #checkedIds: ReadonlySet<string> = new Set();
   #reading: Promise<void> | null = null;
   #last: { readonly report: ReportWithLag | null; readonly at: number } = { report: null, at: -Infinity };
@@ -92,6 +94,7 @@ export class AlertPush {
     this.#options = options;
     this.#modules = modules;
     this.#now = now;
+    this.#catchUp = new CatchUp(now());
     const receivers = modules.receivers ?? openReceivers(options, now);
     const reserveOf = (key: string) =>
       reserveFolder === undefined ? undefined : reserveFile(join(reserveFolder, key));
@@ -173,7 +176,9 @@ export class AlertPush {
     const error = errors.find((one) => one != null);
     this.#storeFailure = error === undefined ? null : { error, since: this.#storeFailure?.since ?? this.#now() };
     const expiries = this.#modules.expiries?.(this.#now()) ?? null;
-    return { report, isStale, rules: ruleAlerts?.() ?? NO_RULES, expiries, builtIn, storeFailure: this.#storeFailure };
+    const rules = ruleAlerts?.() ?? NO_RULES;
+    const evaluation = { report, isStale, rules, expiries, builtIn, storeFailure: this.#storeFailure };
+    return { ...evaluation, unconfirmed: this.#catchUp.unconfirmedIn(evaluation, this.#now()) };
   }
 
   async #read(): Promise<ReportWithLag | null> {

@@ -62,12 +62,12 @@ export class AlertStateMachine {
 
   /** Applies an evaluation. An alert for which the evaluation is inconclusive is in neither of the returned lists. */
   update(evaluation: Evaluation, now: number): { firing: Alert[]; ended: EndedAlert[] } {
-    const { report, rules, storeFailure } = evaluation;
+    const { report, unconfirmed, rules, storeFailure } = evaluation;
     const { alerts } = this.#saved;
     const isWatching = report?.isLive === true && !isBehind(evaluation);
     const historyUntil = this.#advanceHistory(isWatching, now);
     const recent = report?.incidents.filter(({ to }) => to === null || Date.parse(to) > historyUntil) ?? [];
-    const watch = { now, resumedAt: isWatching ? this.#resumedAt : null, recent, isHeard: this.#isHeard };
+    const watch = { now, resumedAt: isWatching ? this.#resumedAt : null, recent, unconfirmed, isHeard: this.#isHeard };
     const conditions = [
       ...storeConditions(storeFailure, now),
       ...(report === null

@@ -1,3 +1,4 @@
+import type { Incident } from '#diagnosis/basics/incident.ts';
 import type { ExpiryBatch } from '#diagnosis/configuration/expiry/expiry.ts';
 import type { BuiltInState } from '../alerts/builtInAlerts.ts';
 import type { ReportWithLag } from '../alerts/notificationDelay.ts';
@@ -15,6 +16,8 @@ export interface Evaluation {
   readonly report: ReportWithLag | null;
   /** The report is from an earlier evaluation, because the store is too slow to give a new one. */
   readonly isStale?: boolean;
+  /** The incidents of the report that rest on evidence from before FTL's start, while FTL has not caught up. */
+  readonly unconfirmed?: ReadonlySet<Incident>;
   readonly rules: RuleAlerts;
   /** Null or absent while the certificates are unknown. */
   readonly expiries?: Expiries | null;

@@ -36,6 +36,7 @@ interface Watch {
   readonly resumedAt: number | null;
   /** The incidents that are open, or that ended too recently to be history. */
   readonly recent: readonly Incident[];
+  readonly unconfirmed: Evaluation['unconfirmed'];
   readonly overdue: ReadonlySet<Incident>;
   /** Whether an alert with these labels reaches the receiver now. Only such an alert can stand for other incidents. */
   readonly isHeard: (labels: Labels) => boolean;
@@ -52,6 +53,7 @@ interface Carrier extends Notified {
 /** Returns the alerts that fire for the incidents of a report. An incident that ended before its alert could fire is returned once. */
 export function incidentConditions(states: readonly AlertState[], report: ReportWithLag, watch: Watch): Condition[] {
   const { now, recent, overdue, isHeard } = watch;
+  const isConfirmed = (incident: Incident) => watch.unconfirmed?.has(incident) !== true;
   // The alert of a merged incident continues for its successor.
   const byIncident = Map.groupBy(states, ({ labels: { incident } }) => incident && currentId(report, incident));
   /** By the incident ID in their labels. */
@@ -71,9 +73,10 @@ export function incidentConditions(states: readonly AlertState[], report: Report
     const isResolved = latest.phase === 'resolved' && incident.to !== null;
     const whole = isResolved ? incident : withRecurrences(incident, report.incidents);
     const isNews =
-      whole.to === null
+      isConfirmed(incident) &&
+      (whole.to === null
         ? needsNewNotification(whole, latest, watch)
-        : recent.includes(incident) && hasFailedCalls(whole) && isMoreUrgent(whole, latest.labels);
+        : recent.includes(incident) && hasFailedCalls(whole) && isMoreUrgent(whole, latest.labels));
     const sent = isNews ? newNotification(whole, now, latest.labels) : latest;
     if (whole.to === null || isNews) {
       [sent, ...others.filter(({ phase }) => phase === 'firing')].forEach((one) => fire(whole, one));
@@ -88,11 +91,11 @@ export function incidentConditions(states: readonly AlertState[], report: Report
   for (const incident of recent.filter((one) => !byIncident.has(one.id) && isDue(one)).toSorted(byImportance)) {
     const isOpen = incident.to === null;
     const carrier = carriers.find((one) => !(isOpen && one.isResolved) && covers(one, incident, report.incidents, now));
-    if (carrier === undefined) {
+    if (carrier === undefined && isConfirmed(incident)) {
       const sent = newNotification(incident, now);
       fire(incident, sent);
       carry(incident, sent, false);
-    } else if (isOpen && !conditions.has(carrier.labels['incident']!)) {
+    } else if (carrier !== undefined && isOpen && !conditions.has(carrier.labels['incident']!)) {
       // The shared alert must not be resolved while one of its incidents is open.
       fire({ ...incident, from: carrier.incident.from }, carrier.sent);
     }
