@@ -3,9 +3,6 @@ import type { Registry } from 'prom-client';
 import type { Rounds } from '#base/round.ts';
 import type { Logger } from 'pino';
 import type { Inventory } from '#trace/checkpoints/inventory.ts';
-import { readLag } from '#trace/lag.ts';
-import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
-import { reportWithoutChaincodeText } from '#store/visible/withoutChaincodeText.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { RequestContext } from '../http/operation.ts';
 import type { AlertSource } from './alerts/alerts.ts';
@@ -14,6 +11,7 @@ import { BuiltInAlerts } from './alerts/builtInAlerts.ts';
 import { ExpiryWatch, readExpiriesToSend } from './alerts/expiryWatch.ts';
 import { createIncidentGauge } from './alerts/incidentMetric.ts';
 import type { ReportWithLag } from './alerts/notificationDelay.ts';
+import { readReport } from './alerts/readReport.ts';
 import type { RuleAlerts } from './alerts/ruleAlerts.ts';
 import type { ClientTls } from './nodes/ask.ts';
 import { DiscoveredTargets } from './nodes/discoveredTargets.ts';
@@ -160,12 +158,7 @@ export class Monitoring {
         : new NodeProbes(options.probes ?? {}, { store, logger, targets, client, prometheus: asked, isRunning });
     if (store !== undefined) {
       this.#recorder = new MetricRecorder({ store, logger, registry, targets, prometheus: asked });
-      const incidents = async () => {
-        // The lag is read first. Otherwise FTL could catch up in between, and outdated incidents would seem current.
-        const lag = await readLag(store);
-        // Receivers of notifications have no account, so they do not have the right to see contents.
-        return { ...reportWithoutChaincodeText(await readIncidents(store)), lag };
-      };
+      const incidents = () => readReport(store);
       createIncidentGauge(registry, incidents);
       const expiries = new ExpiryWatch((now) => readExpiriesToSend(store, now, alertmanager !== undefined));
       this.#expiries = expiries;

@@ -1,5 +1,6 @@
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { TraceStore } from '#store/traceStore.ts';
+import { reportWithoutChaincodeText } from '#store/visible/withoutChaincodeText.ts';
 import { readLag } from '#trace/lag.ts';
 import type { ReportWithLag } from './notificationDelay.ts';
 
@@ -7,7 +8,8 @@ import type { ReportWithLag } from './notificationDelay.ts';
 export async function readReport(store: TraceStore): Promise<ReportWithLag> {
   // The lag is read first. Otherwise FTL could catch up in between, and outdated incidents would seem current.
   const lag = await readLag(store);
-  const report = await readIncidents(store);
+  // Receivers of notifications have no account, so they do not have the right to see contents.
+  const report = reportWithoutChaincodeText(await readIncidents(store));
   const nodes = report.incidents.some(({ to }) => to === null) ? await store.nodes() : [];
   const failedCheckAt = new Map(
     nodes.flatMap(({ id, events }) => {
