@@ -147,6 +147,8 @@ test('sends alerts from a store that is read-only from the start, and raises no 
   world.set('a');
   await world.run(2);
   world.writeError = new StoreError('read_only', 'read-only');
+  // A collector that may write keeps the report current.
+  world.report = { at: world.time(-60_000) };
   world.start();
   expect(await world.run(60)).toEqual(['firing a']);
 });
