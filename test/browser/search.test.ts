@@ -60,6 +60,18 @@ test('says how far back a partial search got, and searches the rest on request',
   expect(await page.getByText('Searched as far as').count()).toBe(0);
 });
 
+test('counts the transactions once that arrive between the list and its count', async () => {
+  const list = await search('code=VALID&limit=100');
+  const json = { ...list, items: list.items.slice(9) };
+  await page.route(/\/api\/v1\/traces\?.*code=VALID.*matches=true/, (route) => route.fulfill({ json }));
+  await page.goto(`${ftl.url.replace(/\/$/, '')}/transactions?q=code:VALID&live=1`);
+  const total = await expectTotal('code=VALID');
+  const button = page.getByRole('button', { name: '9 new transactions' });
+  await button.click();
+  await button.waitFor({ state: 'detached' });
+  await expect.poll(() => page.locator('.total').textContent()).toBe(`${total} transactions`);
+});
+
 test('finds the transactions that Org2 started in the last hour in three clicks', async () => {
   await page.getByRole('button', { name: 'last hour' }).click();
   // A filter extends the rendered search, so wait until the page shows it.
