@@ -25,6 +25,7 @@ export const HEAVY: readonly string[] = [
   'diagnosis/harm/harm.test.ts',
   'diagnosis/incidents/reading/evidenceWindow.test.ts',
   'diagnosis/incidents/deriveIncidents.test.ts',
+  'diagnosis/refutations/shutdowns.test.ts',
   'diagnosis/verdict/silentApplications.test.ts',
   'evidence/export/exportEvidence.test.ts',
   'evidence/verify/{channelProof,completeness,forgedFiles,headerChain,tampering}.test.ts',

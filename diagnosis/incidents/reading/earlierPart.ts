@@ -14,17 +14,24 @@ export type EarlierPart = (recent: TiedIncident, recentTxIds: ReadonlySet<string
 
 type Figure = number | string;
 
-/** Replaces the totals in texts, and the times before `border`. A total is identified by its text, and a time by its value. */
-export function mapFigures<T>(texts: T, border: string, replace: (name: string, figure: Figure) => Figure): T {
+/**
+ * Replaces the totals in texts, and the times before `border`. A total is identified by its text, and a time by its value. `replace` also
+ * gets the ID of the text that contains the figure.
+ */
+export function mapFigures<T>(
+  texts: T,
+  border: string,
+  replace: (name: string, figure: Figure, text: string) => Figure,
+): T {
   const seen = new Map<string, number>();
   function visit(value: unknown, key: string, text: string): unknown {
     if (typeof value === 'number' && runningFigures(text)[key] === 'total') {
       const name = `${text} ${key}`;
       seen.set(name, (seen.get(name) ?? 0) + 1);
-      return replace(`${name} ${seen.get(name)}`, value);
+      return replace(`${name} ${seen.get(name)}`, value, text);
     }
     if (typeof value !== 'object' || value === null) {
-      return key === 'time' && typeof value === 'string' && value < border ? replace(value, value) : value;
+      return key === 'time' && typeof value === 'string' && value < border ? replace(value, value, text) : value;
     }
     const id = 'id' in value ? String(value.id) : text;
     return Array.isArray(value)
@@ -36,7 +43,7 @@ export function mapFigures<T>(texts: T, border: string, replace: (name: string, 
 
 export const textsOf = ({ title, cause, remedy }: Incident) => ({ title, cause, remedy });
 
-export function figuresOf(incident: Incident, border: string): (readonly [string, Figure])[] {
+function figuresOf(incident: Incident, border: string): (readonly [string, Figure])[] {
   const figures: [string, Figure][] = [];
   mapFigures(textsOf(incident), border, (name, figure) => figures.push([name, figure]));
   return figures;

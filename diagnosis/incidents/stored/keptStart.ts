@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isText, valuesIn, wordingOf } from '#trace/texts/mapValues.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { EFFECTS, type Incident } from '../../basics/incident.ts';
 import { isoOf } from '../../signals/time.ts';
-import { figuresOf, mapFigures, textsOf } from '../reading/earlierPart.ts';
+import { mapFigures, textsOf } from '../reading/earlierPart.ts';
 
 /** Sorts after every time. */
 const NEVER = '~';
@@ -31,19 +31,16 @@ export function withKeptStart(stored: Incident, derived: Incident, lostBefore: n
   };
 }
 
-const wordingsOf = (incident: Incident): unknown[] =>
-  Object.values(textsOf(incident)).flatMap((text) => [text, ...valuesIn(text).filter(isText)].map(wordingOf));
-
-/** While the wording stays the same, the texts keep their times from the lost period, and their totals do not fall. */
+/** A sentence that the incident still has keeps its times from the lost period, and its totals do not fall. */
 function keptTexts(stored: Incident, derived: Incident, lostBefore: string) {
-  const figures = figuresOf(stored, NEVER).map(([, figure]) => figure);
-  const isAlike =
-    isDeepStrictEqual(wordingsOf(stored), wordingsOf(derived)) && figures.length === figuresOf(derived, NEVER).length;
-  return mapFigures(textsOf(derived), NEVER, (_, figure) => {
-    const before = isAlike ? figures.shift()! : figure;
+  const known = new Map<string, (number | string)[]>();
+  const alike = (text: string, figure: number | string) => getOrMake(known, `${text} ${typeof figure}`, () => []);
+  mapFigures(textsOf(stored), NEVER, (_, figure, text) => alike(text, figure).push(figure));
+  return mapFigures(textsOf(derived), NEVER, (_, figure, text) => {
+    const before = alike(text, figure).shift() ?? figure;
     if (typeof figure === 'number') {
       return Math.max(figure, Number(before));
     }
-    return typeof before === 'string' && before < lostBefore ? before : figure;
+    return String(before) < lostBefore && String(before) < figure ? before : figure;
   });
 }
