@@ -1,10 +1,10 @@
-import { useMutation } from '@tanstack/react-query';
 import { Button } from 'antd';
 import { useEffect } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import type { Statement, Transfer } from '#ledger/assets/answers.ts';
 import { flowPath } from '#trace/pagePaths.ts';
 import { addressOf } from '../shared/api/client.ts';
+import { useAction } from '../shared/api/useAction.ts';
 import { useAssets } from '../shared/assets/assetQueries.ts';
 import { transferTexts } from '../shared/assets/texts.ts';
 import { EvidenceButton } from '../shared/evidence/evidenceButton.tsx';
@@ -54,7 +54,7 @@ function StatementView({ scope, statement }: { readonly scope: Scope; readonly s
   // The entries and the files end with the statement's last block, so that they match its sums while the ledger grows.
   const period = { ...scope, block: String(lastBlock) };
   const entries = useTransfers({ ...period, account: account.id, order: 'asc', limit: PAGE });
-  const printing = useMutation({
+  const printing = useAction({
     async mutationFn() {
       for (let pages = 0, list = entries; pages < PRINTED_PAGES && list.hasNextPage && !list.isError; pages++) {
         list = await list.fetchNextPage();

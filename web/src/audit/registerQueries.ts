@@ -1,8 +1,9 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useQueryClient } from '@tanstack/react-query';
 import { type ApiError, ask } from '../shared/api/client.ts';
 import { SELDOM } from '../shared/api/monitoring.ts';
 import type { RegisterKind } from '../shared/api/types.ts';
 import { useApi } from '../shared/api/useApi.ts';
+import { useAction } from '../shared/api/useAction.ts';
 import type { NewItem } from './model/registerItem.ts';
 
 const KEY = 'register';
@@ -48,7 +49,7 @@ function send(update: RegisterUpdate & { readonly seen: string | null | undefine
 /** Changes the register, and loads everything that depends on it again. */
 export function useUpdateRegister() {
   const queries = useQueryClient();
-  return useMutation<Awaited<ReturnType<typeof send>>, ApiError, Parameters<typeof send>[0]>({
+  return useAction<Awaited<ReturnType<typeof send>>, ApiError, Parameters<typeof send>[0]>({
     mutationFn: send,
     onSuccess: () => Promise.all([KEY, 'networkFindings'].map((key) => queries.invalidateQueries({ queryKey: [key] }))),
   });

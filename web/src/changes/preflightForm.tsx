@@ -1,8 +1,8 @@
-import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useChannels } from '../shared/api/channels.ts';
 import { type ApiError, ask } from '../shared/api/client.ts';
 import type { Preflight } from '../shared/api/types.ts';
+import { useAction } from '../shared/api/useAction.ts';
 import { Change } from '../shared/changes/ruleUpdates.tsx';
 import { changesTexts } from '../shared/changes/texts.ts';
 import { serverText } from '../shared/model/serverText.ts';
@@ -25,7 +25,7 @@ export function PreflightForm() {
   const text = changesTexts.useText();
   const channels = useChannels().data?.items ?? [];
   const [upload, setUpload] = useState<Upload>({});
-  const { data, error, isPending, mutate, reset } = useMutation<Preflight, ApiError, Upload>({ mutationFn: send });
+  const { data, error, isPending, mutate, reset } = useAction<Preflight, ApiError, Upload>({ mutationFn: send });
   const choose = (next: Upload) => {
     setUpload(next);
     return next.file ? mutate(next) : reset();

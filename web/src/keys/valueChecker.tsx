@@ -1,7 +1,7 @@
-import { useMutation } from '@tanstack/react-query';
 import { Button, Input } from 'antd';
 import { useState } from 'react';
 import type { KeyName } from '../../../trace/keys/keyHistory.ts';
+import { useAction } from '../shared/api/useAction.ts';
 import { checkValue, type ValueCheck } from '../../../trace/keys/valueCheck.ts';
 import { sha256Hex } from '../shared/model/hashes.ts';
 import { PlainForm } from '../shared/parts/plainForm.tsx';
@@ -26,7 +26,7 @@ const LOOKS = {
 export function ValueChecker({ name, block }: Props) {
   const text = keyTexts.useText();
   const [typed, setTyped] = useState('');
-  const check = useMutation<ValueCheck, Error, Blob>({
+  const check = useAction<ValueCheck, Error, Blob>({
     mutationFn: async (value) =>
       checkValue(new Uint8Array(await value.arrayBuffer()), await wholeHistory(name, block), sha256Hex),
     gcTime: 0,

@@ -1,8 +1,8 @@
-import { useMutation } from '@tanstack/react-query';
 import { Button } from 'antd';
 import { useEffect, useRef, useState } from 'react';
 import { type ApiError, ask } from '../shared/api/client.ts';
 import type { Session } from '../shared/api/types.ts';
+import { useAction } from '../shared/api/useAction.ts';
 import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { AccountError } from '../shared/session/accountError.tsx';
 import { fieldTexts } from '../shared/session/fieldTexts.ts';
@@ -26,7 +26,7 @@ export function PasswordForm({ code, onSignedIn }: Props) {
   const isNew = code !== null;
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => form.current?.querySelector('input')?.focus(), []);
-  const signIn = useMutation<Session, ApiError>(
+  const signIn = useAction<Session, ApiError>(
     {
       mutationFn: () =>
         isNew

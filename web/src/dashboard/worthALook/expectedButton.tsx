@@ -1,10 +1,11 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useQueryClient } from '@tanstack/react-query';
 import { Button } from 'antd';
 import { useState } from 'react';
 import { type ApiError, ask } from '../../shared/api/client.ts';
 import type { Answer } from '../../shared/api/types.ts';
 import { useSeen } from '../../shared/api/useSeen.ts';
 import type { Entry } from '../../shared/api/worthALook.ts';
+import { useAction } from '../../shared/api/useAction.ts';
 import { DecisionDialog, type Signed } from '../../shared/decisions/decisionDialog.tsx';
 import { DecisionHistory } from '../../shared/decisions/decisionHistory.tsx';
 import { isSameSubject } from '../../shared/decisions/model/isSameSubject.ts';
@@ -55,7 +56,7 @@ function ExpectedDialog({ entry: current, onClose }: { readonly entry: Entry; re
     .flatMap((item) => item.history)
     .toSorted((a, b) => Date.parse(b.at) - Date.parse(a.at))
     .filter((one, n, all) => n === 0 || wordsOf(one) !== wordsOf(all[n - 1]!));
-  const decide = useMutation<void, ApiError, Signed & { readonly seen: ReturnType<typeof useSeen> }>({
+  const decide = useAction<void, ApiError, Signed & { readonly seen: ReturnType<typeof useSeen> }>({
     async mutationFn({ seen, ...signed }) {
       for (const [n, { subject, at: until }] of changed.entries()) {
         const body = {

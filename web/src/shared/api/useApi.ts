@@ -2,7 +2,6 @@ import {
   type MutateOptions,
   type QueryClient,
   type QueryKey,
-  useMutation,
   type UseMutationOptions,
   useQuery,
   type UseQueryOptions,
@@ -10,6 +9,7 @@ import {
 } from '@tanstack/react-query';
 import { type ApiError, ask } from './client.ts';
 import type { Answer, Exact, Input, OperationId } from './types.ts';
+import { useAction } from './useAction.ts';
 
 type Settings<Id extends OperationId> = [
   options?: Omit<UseQueryOptions<Answer<Id>, ApiError>, 'queryKey' | 'queryFn'> | undefined,
@@ -49,7 +49,6 @@ export function useApi<Id extends OperationId, Given extends Input<Id>>(
 
 interface Change<Id extends OperationId> {
   readonly input: Input<Id>;
-  readonly send: () => Promise<Answer<Id>>;
 }
 
 /** Asks an operation that changes something. Its `mutate` checks the input as `ask` does. */
@@ -57,12 +56,15 @@ export function useApiMutation<Id extends OperationId>(
   id: Id,
   options: Omit<UseMutationOptions<Answer<Id>, ApiError, Change<Id>>, 'mutationFn'>,
 ) {
-  const mutation = useMutation<Answer<Id>, ApiError, Change<Id>>({ ...options, mutationFn: ({ send }) => send() });
+  const mutation = useAction<Answer<Id>, ApiError, Change<Id>>({
+    ...options,
+    mutationFn: ({ input }) => ask<Id, Input<Id>>(id, input as Exact<Input<Id>, Input<Id>>),
+  });
   return {
     ...mutation,
     mutate: <const Given extends Input<Id>>(
       input: Exact<Given, Input<Id>>,
       callbacks?: MutateOptions<Answer<Id>, ApiError, Change<Id>>,
-    ) => mutation.mutate({ input, send: () => ask<Id, Given>(id, input) }, callbacks),
+    ) => mutation.mutate({ input }, callbacks),
   };
 }

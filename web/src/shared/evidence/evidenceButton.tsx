@@ -1,7 +1,7 @@
-import { useMutation } from '@tanstack/react-query';
 import { Button } from 'antd';
 import { type ApiError, ask, getFile } from '../api/client.ts';
 import type { Input, MissingEvidenceList } from '../api/types.ts';
+import { useAction } from '../api/useAction.ts';
 import { saveFile } from '../model/saveFile.ts';
 import { InlineError } from '../parts/inlineError.tsx';
 import { useSession } from '../session/useSession.ts';
@@ -47,7 +47,7 @@ export function EvidenceButton({ about, size }: Props) {
     data: check = null,
     isPending,
     error,
-  } = useMutation<MissingEvidenceList | null, ApiError, 'complete' | 'anyway'>({
+  } = useAction<MissingEvidenceList | null, ApiError, 'complete' | 'anyway'>({
     async mutationFn(how) {
       const found = how === 'anyway' ? null : await ask('listMissingEvidence', about);
       if (found !== null) {

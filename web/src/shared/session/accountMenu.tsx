@@ -1,8 +1,8 @@
-import { useMutation } from '@tanstack/react-query';
 import { Dropdown } from 'antd';
 import { Link } from 'react-router';
 import { type ApiError, ask } from '../api/client.ts';
 import type { SignedOut } from '../api/types.ts';
+import { useAction } from '../api/useAction.ts';
 import { withBasePath } from '../model/basePath.ts';
 import { accountsPath, auditTrailPath, ownAccountPath } from '../model/paths.ts';
 import { problemWords } from '../model/problemWords.ts';
@@ -17,7 +17,7 @@ export function AccountMenu({ isComparison }: { readonly isComparison: boolean }
   const text = sessionTexts.useText();
   const { data: session } = useSession();
   const networks = useNetworks();
-  const signOut = useMutation<SignedOut, ApiError>(
+  const signOut = useAction<SignedOut, ApiError>(
     { mutationFn: () => ask('signOut', {}), onSuccess: leave },
     serverQueries,
   );

@@ -1,0 +1,35 @@
+import {
+  type MutateOptions,
+  type QueryClient,
+  replaceEqualDeep,
+  // oxlint-disable-next-line no-restricted-imports -- This is the one use, which all others go through.
+  useMutation,
+  type UseMutationOptions,
+} from '@tanstack/react-query';
+import { useState } from 'react';
+import { ignoreRestOfGesture } from './repeatedGesture.ts';
+
+/**
+ * What a form or a button does. It is `useMutation`, except that it runs once however fast the clicks come. A button's `loading` cannot
+ * ensure that, because it is drawn only after the next click may have come.
+ */
+export function useAction<Result, Failure = Error, Variables = void>(
+  options: UseMutationOptions<Result, Failure, Variables>,
+  client?: QueryClient,
+) {
+  const { mutateAsync, ...state } = useMutation(options, client);
+  const [running] = useState(() => new Set<Variables>());
+  const mutate = (variables: Variables, callbacks?: MutateOptions<Result, Failure, Variables>): void => {
+    // Other variables mean another action, such as the removal of the next row of a list.
+    if ([...running].some((other) => replaceEqualDeep(other, variables) === other)) {
+      return;
+    }
+    running.add(variables);
+    ignoreRestOfGesture();
+    void mutateAsync(variables, callbacks)
+      // The caller shows `error`.
+      .catch(() => {})
+      .finally(() => running.delete(variables));
+  };
+  return { ...state, mutate };
+}
