@@ -6,6 +6,7 @@ import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import type { BlockDetails } from '#trace/block.ts';
 import { openChromium } from './chromium.ts';
 import { openEntry } from './navigation.ts';
+import { settled } from './settledPage.ts';
 import { openPage } from './watchedPage.ts';
 
 const RECORDING = fileURLToPath(new URL('../../localnet/recording', import.meta.url));
@@ -44,6 +45,7 @@ test("opens a block by number, and navigates to the previous block and the chann
   await page.keyboard.press('ArrowLeft');
   await page.getByRole('heading', { name: 'Block 11' }).waitFor();
   await page.getByLabel('Go to block').press('ArrowLeft');
+  await settled(page);
   expect(new URL(page.url()).pathname).toBe('/blocks/mychannel/11');
 
   await page.getByRole('link', { name: 'mychannel', exact: true }).click();

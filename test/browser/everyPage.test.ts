@@ -8,6 +8,7 @@ import { accessibilityProblems } from './accessibility.ts';
 import { interceptApi } from './apiRequests.ts';
 import { openChromium } from './chromium.ts';
 import { textProblems } from './readableText.ts';
+import { withoutWaiting } from './settledPage.ts';
 import { openPage } from './watchedPage.ts';
 
 declare const document: {
@@ -95,6 +96,7 @@ test('covers every route of the app with a test address', () => {
 async function settledTextProblems(page: Page): Promise<string[]> {
   let problems = await textProblems(page);
   for (let tries = 0; tries < 20 && problems.length > 0; tries++) {
+    // oxlint-disable-next-line no-restricted-properties -- Only a page with problems waits.
     await page.waitForTimeout(250);
     problems = await textProblems(page);
   }
@@ -141,8 +143,7 @@ test.concurrent.for([
       const path = address(example);
       await page.goto(new URL(path, ftl.url).href);
       await page.locator('main :is(h1, h2)').first().waitFor();
-      await page.waitForLoadState('networkidle');
-      await page.locator('main .ant-skeleton').first().waitFor({ state: 'detached' });
+      expect(await page.locator('main .ant-skeleton').count(), path).toBe(0);
       expect(await page.evaluate(() => document.documentElement.lang)).toMatch(locale.slice(0, 2));
       for (const width of widths) {
         await page.setViewportSize({ width, height: 900 });
@@ -173,7 +174,6 @@ test('ends the columns of a trace together, leaves out empty panels, and prints 
   const { page } = opened;
   await page.goto(`${ftl.url}/trace/be8ab01d`);
   await page.locator('.commit-table').waitFor();
-  await page.waitForLoadState('networkidle');
   const bottomOf = async (selector: string) => {
     const { y, height } = (await page.locator(selector).last().boundingBox())!;
     return Math.round(y + height);
@@ -249,7 +249,7 @@ test('renders every page with an empty store', { timeout: 300_000 }, async () =>
     await visitAll(empty.url, 0, async (page, path) => {
       await page.goto(new URL(path, empty.url).href);
       await page.locator('main :is(h1, h2)').first().waitFor();
-      await page.locator('main .ant-skeleton').first().waitFor({ state: 'detached' });
+      expect(await page.locator('main .ant-skeleton').count(), path).toBe(0);
       if ((await crashed(page)) > 0) {
         problems.push(`${path} fails`);
       }
@@ -271,10 +271,12 @@ test('shows a placeholder on every page while the server is slow, then renders t
     const problems: string[] = [];
     await visitAll(partial.url, 2, async (page, path, route) => {
       const slow = Promise.withResolvers<'continue'>();
-      await using _ = await interceptApi(page, () => slow.promise);
+      await using stack = new AsyncDisposableStack();
+      stack.use(await interceptApi(page, () => slow.promise));
       await page.goto(new URL(path, partial.url).href);
       const placeholder = page.locator('main .ant-skeleton').first();
       if (!WITHOUT_DATA.has(route)) {
+        using _ = withoutWaiting(page);
         await placeholder.waitFor({ timeout: 60_000 }).catch(() => problems.push(`${path} shows no placeholder`));
       }
       slow.resolve('continue');

@@ -75,8 +75,7 @@ async function compareFigures(ftl: StartedFtl, paths: readonly string[], sought 
       .locator(WITH_FIGURES.includes(path) ? '[data-figure]' : 'main :is(h1, h2)')
       .first()
       .waitFor({ state: 'attached' });
-    await page.waitForLoadState('networkidle');
-    await page.locator('main .ant-skeleton').first().waitFor({ state: 'detached' });
+    expect(await page.locator('main .ant-skeleton').count(), path).toBe(0);
     for (const { href, text, figure } of await linksOf(page)) {
       const { pathname, searchParams } = new URL(href, ftl.url);
       const search = searchParams.get('q') ?? '';

@@ -179,7 +179,6 @@ test('shows an open incident first on the overview and the wall screen of a netw
     expect(await verdict.innerText()).toMatch(/lost its Raft log.*What to do\s+Restart the leader/s);
     expect(await verdict.locator('[data-area="peers"][data-state="unknown"]').innerText()).toContain('Add the logs');
     await page.locator('.attention').waitFor({ state: 'attached' });
-    await page.waitForLoadState('networkidle');
     expect(await page.locator('main').innerText()).not.toMatch(/✔|0 %|No active alerts|not read any logs/);
   }
   expect(await accessibilityProblems(page)).toEqual([]);
@@ -208,7 +207,7 @@ test('an ID in the search box leads to the incident of its transaction, without 
   const { items } = (await lost.json()) as { items: { txId: string }[] };
   await page.goto(at(recovered, '/sources'));
   await page.getByRole('searchbox').fill(items[0]!.txId);
-  await Promise.all([page.waitForResponse(/api\/v1\/.*blocks/), page.keyboard.press('Enter')]);
+  await page.keyboard.press('Enter');
   await rowsOf(page).waitFor();
   await expect.poll(() => page.locator('.choices').count()).toBe(0);
   await rowsOf(page).click();
@@ -252,7 +251,7 @@ test('an ended incident is one line of the inbox, and only an open incident show
 test("a node's page names a missing source once, and has no panels for it", async () => {
   await using opened = await openPage(browser, recovered.url);
   const { page } = opened;
-  await page.goto(at(recovered, '/nodes/OrdererMSP/orderer1.example.com'), { waitUntil: 'networkidle' });
+  await page.goto(at(recovered, '/nodes/OrdererMSP/orderer1.example.com'));
   await expect.poll(() => page.getByText('--operations').count()).toBe(1);
   expect(await page.getByRole('heading', { name: /Metrics|Log specification/ }).count()).toBe(0);
 });

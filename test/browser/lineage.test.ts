@@ -12,6 +12,7 @@ import { accessibilityProblems } from './accessibility.ts';
 import { openChromium } from './chromium.ts';
 import { downloadedBy } from './downloads.ts';
 import { clickArrow, clickBox, drawnGraph } from './drawnGraph.ts';
+import { withoutWaiting } from './settledPage.ts';
 import { openPage } from './watchedPage.ts';
 
 const QUESTIONS = JSON.parse(readFileSync(vectorPath('fabric-workflows', 'questions.json'), 'utf8')) as {
@@ -65,8 +66,12 @@ test('says that it is loading, and then shows that a batch was created with more
   await using opened = await open();
   const { page } = opened;
   const loading = page.getByText('Loading the lineage…');
-  await page.route('**/api/v1/lineage?*', (route) => loading.waitFor().then(() => route.continue()));
-  await openKey(page, 'textile', 'b-shirt2');
+  {
+    using _ = withoutWaiting(page);
+    const isShown = loading.waitFor();
+    await page.route('**/api/v1/lineage?*', (route) => isShown.then(() => route.continue()));
+    await Promise.all([openKey(page, 'textile', 'b-shirt2'), isShown]);
+  }
   await expect.poll(() => boxesOf(page)).toContain('b-fab2: created with quantity 900, deleted');
   const rows = await page.locator('.lineage-table tbody').allInnerTexts();
   expect(rows).toContainEqual(expect.stringMatching(/^b-cot3 .*700 before deletion\s+created with 1,?200/s));

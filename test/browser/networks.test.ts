@@ -129,7 +129,6 @@ test('keeps the first attention item visible below the warnings of the wall scre
   await page.goto(`${url}/networks/trade/?wall=1&every=0`);
   await page.getByText(/^Stale data: newest record/).waitFor();
   await page.locator('.attention-list li').first().waitFor();
-  await page.waitForLoadState('networkidle');
   // Content that does not fit overflows to the right of the panel, out of sight.
   const { finding, panel } = await page.locator('.attention').evaluate((attention: Measured) => ({
     finding: attention.querySelector('.attention-list li').getBoundingClientRect().toJSON(),

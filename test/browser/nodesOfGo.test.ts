@@ -98,6 +98,7 @@ async function panelsShowTheAnswers(id: string, panels: readonly string[]): Prom
           return answer;
         }
       }
+      // oxlint-disable-next-line no-restricted-properties -- The charts follow refreshes in the background.
       await page.waitForTimeout(50);
     }
   } finally {

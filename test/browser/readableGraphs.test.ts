@@ -122,7 +122,7 @@ test('a graph that is too large for the window opens cropped with 12 px text, pa
   await canvas.hover({ position: start });
   const corner = (await canvas.boundingBox())!;
   await page.mouse.down();
-  // G6 ignores what the pointer does in the first 100 ms.
+  // oxlint-disable-next-line no-restricted-properties -- G6 ignores what the pointer does in the first 100 ms.
   await page.waitForTimeout(200);
   await page.mouse.move(corner.x + start.x - 100, corner.y + start.y, { steps: 4 });
   await page.mouse.up();

@@ -75,8 +75,6 @@ test('has one line for all doubts about a key with gaps, and marks their places 
   await using opened = await open();
   const { page, complaints } = opened;
   await page.goto(keyPath({ channel: 'spice', namespace: 'spice', key: compositeKey('lot', ['L1']) }));
-  await page.locator('.related[aria-busy=false]').waitFor();
-  await page.locator('.lineage[aria-busy=false]').waitFor();
   await expect.poll(() => page.locator('.key-gap').first().innerText()).toBe('gap');
   const doubts = page.locator('.key-head .doubts');
   expect(await doubts.innerText()).toMatch(/^\d+ things may be missing ▸$/);

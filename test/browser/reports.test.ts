@@ -7,6 +7,7 @@ import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { reportHtml } from '#server/report/reportHtml.ts';
 import { crowdedReport } from '#test/kit/server/crowdedReport.ts';
 import { openChromium } from './chromium.ts';
+import { withoutWaiting } from './settledPage.ts';
 import { openPage } from './watchedPage.ts';
 
 const RECORDING = fileURLToPath(new URL('../../localnet/recording', import.meta.url));
@@ -105,6 +106,7 @@ test('asks to print the report again if it is still loading', async () => {
   await page.route(/\/api\/v1\/report\?/, () => {
     // This request is never answered.
   });
+  using _ = withoutWaiting(page);
   await page.goto(new URL('/reports/period', ftl.url).href);
   await page.locator('.report .ant-skeleton').waitFor();
   await page.emulateMedia({ media: 'print' });

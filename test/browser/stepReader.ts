@@ -41,7 +41,6 @@ export class StepReader {
   async open(path: string): Promise<void> {
     const [entry = '', subPage, link] = this.term(path).split(' → ');
     await openEntry(this.#page, entry, subPage);
-    // The page before stays until the new one has loaded, and may have the same labels.
     await this.#page
       .locator('nav a[aria-current]')
       .filter({ hasText: subPage ?? entry })

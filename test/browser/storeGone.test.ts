@@ -27,7 +27,6 @@ test('shows a notice while the store file is missing, and removes it when the fi
   await page.goto(ftl.url);
   const notice = page.getByRole('alert').filter({ hasText: 'FTL is unhealthy' });
   await verdictOf(page).waitFor();
-  await page.waitForLoadState('networkidle');
   expect(await notice.count()).toBe(0);
   const file = ftl.store.replace(/^sqlite:/, '');
   renameSync(file, `${file}.away`);
@@ -73,7 +72,6 @@ test('an open page says that the server no longer responds', async () => {
   const { page } = opened;
   await page.goto(ftl.url);
   await verdictOf(page).waitFor();
-  await page.waitForLoadState('networkidle');
   await ftl.stop();
   await page.getByRole('alert').filter({ hasText: 'The FTL server no longer responds.' }).waitFor();
   expect(await page.getByRole('heading', { name: 'Overview' }).count()).toBe(1);

@@ -6,6 +6,7 @@ import { questionPath } from '#trace/pagePaths.ts';
 import { accessibilityProblems } from './accessibility.ts';
 import { textProblems } from './readableText.ts';
 import { startWithBrowser, tablesControls } from './tablesPage.ts';
+import { settled } from './settledPage.ts';
 import { openPage } from './watchedPage.ts';
 
 const LEDGER = ledgerWithContents([
@@ -47,6 +48,7 @@ test('builds joins, formulas and totals by clicking, opens the rows of a figure,
   await step('With').getByRole('button', { name: 'Remove' }).click();
   await expect.poll(() => column(2)).toHaveLength(4);
 
+  await settled(page);
   const address = page.url();
   await press('Group');
   await step('Group by').getByText('Unfinished').waitFor();

@@ -70,6 +70,7 @@ test('a healthy network under steady load shows no alarm', async () => {
     await page.locator('.results .row').first().waitFor();
     const end = performance.now() + WATCHED_MS;
     // Keep watching for up to a minute longer if a slow machine has not produced enough transactions yet.
+    // oxlint-disable-next-line no-restricted-properties -- The test watches the page for a time.
     for (; performance.now() < end + (hasSeenLoad() ? 0 : 60_000); await page.waitForTimeout(LOOK_MS)) {
       const answer = await fetch(`${ftl.url}/api/v1/traces?sort=startedAt&order=desc&limit=200`);
       seen = TraceList.parse(await answer.json()).items;
@@ -190,6 +191,7 @@ test('names a paused peer as the cause of a slow endorsement', async () => {
   const endorsing = network.endorse(['put', 'slow', '1']);
   endorsing.catch(() => {});
   try {
+    // oxlint-disable-next-line no-restricted-properties -- This is how long the peer is paused.
     await page.waitForTimeout(3000);
   } finally {
     process.kill(pid, 'SIGCONT');

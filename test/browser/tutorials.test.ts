@@ -1,4 +1,3 @@
-/* oxlint-disable vitest/expect-expect -- A step fails if the page does not show what it waits for. */
 import { readFileSync, rmSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
@@ -182,7 +181,6 @@ test('regulator 1: finds the irregular inspections', async () => {
   const list = region(step.term('Worth a look'));
   await step.click('Broken habits', list);
   await list.getByRole('button', { name: 'Broken habits', pressed: true }).waitFor();
-  await page.locator('#worth-a-look[aria-busy="false"]').waitFor();
   // The random calls of `assets` break some habits by chance, which can make the list longer than its first page.
   for (const more of await list.locator('.entries-more').all()) {
     await more.click();

@@ -1,4 +1,5 @@
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import { waitWhileBusy } from './settledPage.ts';
 
 declare const document: {
   addEventListener(type: string, told: (event: { violatedDirective: string; blockedURI: string }) => void): void;
@@ -11,7 +12,10 @@ export interface WatchedPage extends AsyncDisposable {
   readonly complaints: string[];
 }
 
-/** @param url the URL of the only server that the page may contact */
+/**
+ * Opens a page whose reads and clicks wait while it is busy (`settledPage.ts`).
+ * @param url the URL of the only server that the page may contact
+ */
 export async function openPage(
   browser: Browser,
   url: string,
@@ -25,6 +29,7 @@ export async function openPage(
   // Use the same timeout as `expect.poll`.
   context.setDefaultTimeout(60_000);
   const page = await context.newPage();
+  waitWhileBusy(page);
   page.on('console', (message) => {
     if (message.type() === 'error' || message.type() === 'warning') {
       complaints.push(message.text());

@@ -7,6 +7,7 @@ import { HABITS, idOfBlock, recordsOfAll, SURPRISES } from '#test/kit/behaviour/
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { accessibilityProblems } from './accessibility.ts';
 import { openChromium } from './chromium.ts';
+import { settled, withoutWaiting } from './settledPage.ts';
 import { openPage } from './watchedPage.ts';
 
 const DONE = [...HABITS, ...SURPRISES];
@@ -89,8 +90,10 @@ test('takes a decision back while the list of decisions is still being reloaded'
   const decisions = /\/api\/v1\/acknowledgements/;
   await page.goto(`${server.url}/dashboard?source=behaviour`);
   const entry = entryOf(page, 'Called basic.DeleteAsset');
-  await Promise.all([page.waitForResponse(decisions), entry.getByRole('button', { name: 'Expected' }).click()]);
+  await entry.getByRole('button', { name: 'Expected' }).click();
+  await settled(page);
   // From now on, the list never arrives.
+  using _ = withoutWaiting(page);
   await page.route(decisions, (route) => (route.request().method() === 'GET' ? undefined : route.continue()));
   await decide(page, 'Mark as expected');
   await page.getByText('Marked as expected (1)').click();

@@ -35,12 +35,11 @@ export async function takePicture(browser: Browser, url: string, picture: Pictur
     await page.goto(url + path);
     await page.locator(ready).first().waitFor();
     await act?.(page);
-    await page.locator('.ant-skeleton, [aria-busy="true"]').first().waitFor({ state: 'hidden' });
     await page
       .getByText(/FTL is behind|FTL 进度落后/)
       .first()
       .waitFor({ state: 'hidden' });
-    // A live page never stops sending requests, so wait for a fixed time.
+    // A live page keeps filling from its stream, which does not make it busy.
     await setTimeout(1500);
     const input = await (typeof frame === 'number' ? page : page.locator(frame).first()).screenshot();
     writeFileSync(

@@ -18,6 +18,7 @@ import { median } from '#base/quantile.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { openStore } from '#store/openStore.ts';
 import { openChromium } from '../browser/chromium.ts';
+import { withoutWaiting } from '../browser/settledPage.ts';
 import { openPage } from '../browser/watchedPage.ts';
 import { ElasticsearchNode } from '../kit/elasticsearch/elasticsearch.ts';
 import { elasticsearchPlace } from '../kit/elasticsearch/elasticsearchDistribution.ts';
@@ -131,6 +132,7 @@ async function load(browser: Browser, url: string, [path, shown]: readonly [stri
   let bytes = 0;
   for (let n = 0; n < LOADS; n++) {
     await using opened = await openPage(browser, url);
+    using _ = withoutWaiting(opened.page);
     await delay(REST_MS);
     await opened.page.goto(url + path, { waitUntil: 'commit' });
     times.push(await untilShown(opened.page, shown));

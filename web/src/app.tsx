@@ -8,6 +8,7 @@ import { ComparedRangePicker } from './fleet/comparedRangePicker.tsx';
 import { WallBar } from './fleet/wall/wallBar.tsx';
 import type { ApiError } from './shared/api/client.ts';
 import type { Session } from './shared/api/types.ts';
+import { trackQueries } from './shared/busy/pendingWork.ts';
 import { Crash } from './shared/frame/crash.tsx';
 import { frameTexts } from './shared/frame/texts.ts';
 import { ComparisonBar, TopBar } from './shared/frame/topBar.tsx';
@@ -142,7 +143,7 @@ function queriesOf(place: string): QueryClient {
       },
     },
   });
-  clients.set(place, made);
+  clients.set(place, trackQueries(made));
   return made;
 }
 

@@ -1,4 +1,5 @@
 import { useEffect, useEffectEvent, useReducer } from 'react';
+import { useBusyWhile } from '../shared/busy/pendingWork.ts';
 import type { StepRange } from './model/networkRange.ts';
 
 /** Milliseconds without a move after which the range is reported. */
@@ -42,12 +43,14 @@ export function useMoved(
     change({ what: 'told', to });
     onRest(to);
   });
+  const isUntold = moved !== null && moved.expected.at(-1) !== textOf(moved.to);
+  useBusyWhile(isUntold);
   useEffect(() => {
-    if (moved === null || moved.expected.at(-1) === textOf(moved.to)) {
+    if (!isUntold) {
       return undefined;
     }
     const timer = setTimeout(() => rested(moved.to), REST_MS);
     return () => clearTimeout(timer);
-  }, [moved]);
+  }, [moved, isUntold]);
   return [moved?.expected[0] === given ? moved.to : steps, (to) => change({ what: 'moved', to })];
 }

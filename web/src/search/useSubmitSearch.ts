@@ -3,6 +3,7 @@ import { useNavigate } from 'react-router';
 import { readHash } from '#trace/search/writtenHash.ts';
 import { fitForAddress } from '#trace/texts/errorExcerpt.ts';
 import { tracePath } from '../shared/api/client.ts';
+import { busyUntil } from '../shared/busy/pendingWork.ts';
 import { onlyShortId, readPasted, shortIdText } from '../shared/model/pasted.ts';
 import { explanationQuery, isTransaction } from './searchQueries.ts';
 
@@ -22,7 +23,7 @@ export function useSubmitSearch(setText: (text: string) => void): (written: stri
     const hasCause = answer !== null && answer.causes.length > 0;
     // A full ID may also be the hash of a block or the ID of a container, so open the trace only if the text or the store says otherwise.
     const isNamed = blockHash === null && (answer === null || answer.txIds.some((id) => id === txId));
-    if (!hasCause && txId !== undefined && txIds.length === 1 && (isNamed || (await isTransaction(txId)))) {
+    if (!hasCause && txId !== undefined && txIds.length === 1 && (isNamed || (await busyUntil(isTransaction(txId))))) {
       void navigate(tracePath(undefined, txId));
     } else {
       const shortId = onlyShortId(typed, pasted);

@@ -7,6 +7,7 @@ import {
   type UseMutationOptions,
 } from '@tanstack/react-query';
 import { useState } from 'react';
+import { busyUntil } from '../busy/pendingWork.ts';
 import { ignoreRestOfGesture } from './repeatedGesture.ts';
 
 /**
@@ -26,7 +27,7 @@ export function useAction<Result, Failure = Error, Variables = void>(
     }
     running.add(variables);
     ignoreRestOfGesture();
-    void mutateAsync(variables, callbacks)
+    void busyUntil(mutateAsync(variables, callbacks))
       // The caller shows `error`.
       .catch(() => {})
       .finally(() => running.delete(variables));

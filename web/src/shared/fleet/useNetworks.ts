@@ -2,12 +2,15 @@ import { QueryClient } from '@tanstack/react-query';
 import { MINUTE_MS } from '../../../../base/timeUnits.ts';
 import type { ListedNetwork } from '../api/types.ts';
 import { useApi } from '../api/useApi.ts';
+import { trackQueries } from '../busy/pendingWork.ts';
 import { networkAddress } from './networkAddress.ts';
 
 /** The cache for queries about the whole server. Each network has a separate cache for its own queries. */
-export const serverQueries = new QueryClient({
-  defaultOptions: { queries: { retry: false, refetchOnWindowFocus: false } },
-});
+export const serverQueries = trackQueries(
+  new QueryClient({
+    defaultOptions: { queries: { retry: false, refetchOnWindowFocus: false } },
+  }),
+);
 
 /** All networks of the server, without figures. */
 export function useNetworks() {

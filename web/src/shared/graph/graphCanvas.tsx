@@ -2,6 +2,7 @@
 import type { Graph, GraphOptions, IElementEvent, IPointerEvent } from '@antv/g6';
 import { Button } from 'antd';
 import { type CSSProperties, type ReactNode, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import { useBusyWhile } from '../busy/pendingWork.ts';
 import { loadedLater } from '../parts/loadedLater.tsx';
 import { useWidth } from '../parts/useWidth.ts';
 import { graphTexts } from './texts.ts';
@@ -72,6 +73,7 @@ export function GraphCanvas(props: Props) {
   const [ready, setReady] = useState(0);
   const [fitted, setFitted] = useState(false);
   const [isPartial, setPartial] = useState(false);
+  useBusyWhile(width > 0 && !fitted);
   const zoom = width < MIN_READABLE_ZOOM * size.width ? 1 : Math.min(1, width / size.width);
   const paperZoom = Math.min(1, PAPER_WIDTH / Math.max(1, Math.min(width, size.width) - PAPER_SLACK));
   const height = Math.round(Math.min(maxHeight, Math.max(minHeight, size.height * zoom)));

@@ -1,4 +1,5 @@
 import { type ComponentType, type ReactNode, useEffect, useState } from 'react';
+import { useBusyWhile } from '../busy/pendingWork.ts';
 
 /**
  * A component whose code is loaded when it is first needed, with a placeholder until then. A failure is thrown where the component would be.
@@ -13,6 +14,7 @@ export function loadedLater<Props extends object>(
   return function LoadedLater(props: Props) {
     const [Loaded, setLoaded] = useState(() => loaded);
     const [failure, setFailure] = useState<{ readonly error: unknown } | null>(null);
+    useBusyWhile(Loaded === null);
     useEffect(() => {
       if (Loaded !== null) {
         return undefined;
