@@ -134,11 +134,13 @@ describe('the web UI', () => {
     await (await checkout.get('/api/v1/traces')).text();
     expect(start).not.toHaveBeenCalled();
     const building = await checkout.get('/', HTML);
-    expect([building.status, building.headers.get('refresh')]).toEqual([503, '2']);
-    expect(await building.text()).toContain('FTL is building the web page');
+    expect([building.status, building.headers.get('retry-after')]).toEqual([503, '2']);
+    expect(await building.text()).toMatch(/FTL is building the web page.*<script src="\/reload\.js">/s);
+    expect(await (await checkout.get('/reload.js')).text()).toContain('location.reload()');
     const failed = await checkout.get('/', HTML);
-    expect(failed.headers.get('refresh')).toBeNull();
-    expect(await failed.text()).toContain('npm run build:web');
+    const advice = await failed.text();
+    expect(advice).not.toContain('<script');
+    expect(advice).toContain('npm run build:web');
     build();
     expect(await (await checkout.get('/', HTML)).text()).toContain('<title>FTL</title>');
   });

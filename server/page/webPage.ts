@@ -11,6 +11,13 @@ const YEAR_SECONDS = 365 * 24 * 3600;
 const HASHED = /[/\\]assets[/\\][^/\\]+-[\w-]{8,}\.\w+$/;
 const FOR_A_YEAR = `public, max-age=${YEAR_SECONDS}, immutable`;
 
+/**
+ * The header `Refresh` cannot do this. If the address has a fragment, as the link for the first account does, a browser only scrolls to it.
+ * The script is a file, because the content security policy forbids inline scripts.
+ */
+const RELOAD_SCRIPT = 'setTimeout(() => location.reload(), 2000);\n';
+const RELOAD_PATH = '/reload.js';
+
 /** Builds the web page if it is missing. */
 export interface PageBuild {
   /** Where the page will be. */
@@ -37,6 +44,9 @@ export function webPage(webRoot: string | undefined, basePath: string, build?: P
       void readOnly(request, response, next);
     }
   });
+  if (build !== undefined) {
+    router.get(RELOAD_PATH, (request, response) => sendRevalidated(request, response.type('js'), RELOAD_SCRIPT));
+  }
   if (root !== null) {
     router.use(compressedAssets(root, { 'Cache-Control': FOR_A_YEAR }));
     router.use(
@@ -85,11 +95,12 @@ function isPageAddress(request: Request): boolean {
 function notBuilt(response: Response, basePath: string, isBuilding: boolean): void {
   const base = escapeHtml(basePath);
   const links = `<p>Available now: <a href="${base}/api/docs">API documentation</a>, <a href="${base}/healthz">server health</a>.</p>`;
+  const text = isBuilding ? `${BUILDING}\n<script src="${base}${RELOAD_PATH}"></script>` : NOT_BUILT;
   response
     .status(503)
-    .set({ 'Cache-Control': 'no-store', ...(isBuilding && { Refresh: '2', 'Retry-After': '2' }) })
+    .set({ 'Cache-Control': 'no-store', ...(isBuilding && { 'Retry-After': '2' }) })
     .type('html')
-    .send(plainPage('FTL: web page not built', `<main>${isBuilding ? BUILDING : NOT_BUILT}\n${links}</main>`));
+    .send(plainPage('FTL: web page not built', `<main>${text}\n${links}</main>`));
 }
 
 const BUILDING = `<h1>FTL is building the web page</h1>
