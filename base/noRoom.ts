@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { rmSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
+import { causeChain } from './causeChain.ts';
 import { tryOr } from './tryOr.ts';
 
 /** More than SQLite needs to open a database: the index of its write-ahead log has 32 KiB. */
@@ -9,7 +10,7 @@ const PROBE_BYTES = 64 * 1024;
 
 /** Why a write had no room, according to the system's error or one of its causes. Null for any other error. */
 export function noRoomReason(error: unknown): string | null {
-  for (let cause = error; cause instanceof Error; cause = cause.cause) {
+  for (const cause of causeChain(error)) {
     const { code, errno } = cause as NodeJS.ErrnoException;
     if (code === 'ENOSPC') {
       return 'the disk is full';

@@ -1,23 +1,41 @@
 import type { Logger } from 'pino';
 import { INDEX_ERRORS, StoreError } from '#store/errors.ts';
+import { ENGINE_ENDED, hasEngineEnded } from '#store/questions/engineEnded.ts';
 import { sentenceOf } from '#trace/texts/phrases.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { AccountsError } from './access/accountsError.ts';
+import { diskTrouble } from './diskTrouble.ts';
 import { ApiProblem } from './http/problems.ts';
 import { MonitoringError } from './monitoring/monitoringError.ts';
 
 const TEXTS = defineTexts('problems', {
   undecodable: ['The URL cannot be decoded.', '无法解码该 URL。'],
+  withRemedy: ['{detail} {remedy}', '{detail}{remedy}'],
 });
 
 /** Converts an error, notes it in the `locals` of its request, and logs the cause of a server error. */
 export function loggedProblem(error: unknown, logger: Logger, locals: Record<string, unknown> = {}): ApiProblem {
-  const problem = asProblem(error);
+  const problem = withDiskTrouble(asProblem(error));
   locals['problem'] = problem.code;
   if (problem.status >= 500 && problem.details.cause !== undefined) {
     logger.error({ err: problem.details.cause, 'http.request.id': locals['requestId'] }, 'request failed');
   }
   return problem;
+}
+
+/** Names a full or read-only disk, whichever write it has failed. A problem that programs know keeps its code. */
+function withDiskTrouble(problem: ApiProblem): ApiProblem {
+  const { code, status, details } = problem;
+  const { detail, cause } = details;
+  // The ledger index has its own remedy.
+  const remedy = status < 500 || detail === INDEX_ERRORS.index_too_large ? null : diskTrouble(cause);
+  if (remedy === null) {
+    return problem;
+  }
+  return new ApiProblem(code === 'internal' ? 'disk_not_writable' : code, {
+    ...details,
+    detail: detail === undefined ? remedy : TEXTS.withRemedy({ detail, remedy }),
+  });
 }
 
 /**
@@ -36,6 +54,9 @@ function asProblem(error: unknown): ApiProblem {
       detail: TEXTS.undecodable(),
       cause: error,
     });
+  }
+  if (hasEngineEnded(error)) {
+    return new ApiProblem('interrupted', { detail: ENGINE_ENDED, cause: error, headers: { 'Retry-After': '1' } });
   }
   if (error instanceof AccountsError) {
     return new ApiProblem('accounts_unavailable', { cause: error, headers: { 'Retry-After': '5' } });

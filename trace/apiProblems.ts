@@ -69,7 +69,12 @@ export const PROBLEMS = {
   evidence_unavailable: { status: 503, title: ['This server cannot export evidence', '此服务器无法导出证据'] },
   network_unavailable: { status: 503, title: ['The network has not started', '该网络尚未启动'] },
   busy: { status: 503, title: ['Too many concurrent requests', '并发请求过多'] },
+  interrupted: {
+    status: 503,
+    title: ['The server’s work on the request was interrupted', '服务器对该请求的处理被中断'],
+  },
   too_many_listeners: { status: 503, title: ['Too many live streams', '实时流过多'] },
   shutting_down: { status: 503, title: ['The server is shutting down', '服务器正在关闭'] },
   http_version_too_old: { status: 505, title: ['This download needs HTTP/1.1', '此下载需要 HTTP/1.1'] },
+  disk_not_writable: { status: 507, title: ['The server cannot write to its disk', '服务器无法写入磁盘'] },
 } as const satisfies Record<string, { readonly status: number; readonly title: Template }>;

@@ -109,6 +109,8 @@ const ANYWHERE: readonly ProblemCode[] = [
   'store_unavailable',
   'audit_trail_unavailable',
   'busy',
+  'interrupted',
+  'disk_not_writable',
   'internal',
 ];
 

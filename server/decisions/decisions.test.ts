@@ -213,7 +213,7 @@ describe('recording decisions', () => {
       body: JSON.stringify({ subject: KIND, by: 'Ann' }),
     });
     const { detail } = await expectProblem(response, 503, 'decision_not_saved');
-    expect(detail).toBe('Reason: the store is read-only.');
+    expect(detail).toMatch(/^Reason: the store is read-only\. A disk, .* must make it writable/);
     await own.stop();
   });
 });

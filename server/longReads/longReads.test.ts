@@ -184,6 +184,44 @@ it("ends and collects a worker's process for questions when the workers stop", n
   expect(children()).not.toContain(started[0]);
 });
 
+it.for([
+  ['the main thread', { readWorkers: 0 }],
+  ['a worker', { longReadMs: 0 }],
+] as const)(
+  'says that the process for questions of %s was killed, and answers the next question',
+  needs('linux'),
+  async ([, limits]) => {
+    const before = children();
+    await using server = await serverWith(limits);
+    const path = `/api/v1/query?question=${JSON.stringify({ from: { chaincode: 'basic', of: 'calls', name: 'TransferAsset' } })}`;
+    const answer = server.get(path);
+    // The process is killed long before it has loaded its code.
+    const started = await vi.waitUntil(() => children().find((id) => !before.includes(id)), {
+      interval: 1,
+      timeout: 60_000,
+    });
+    process.kill(Number(started), 'SIGKILL');
+    const { detail, translations } = await expectProblem(await answer, 503, 'interrupted');
+    expect(detail).toMatch(/^The process that answers questions has ended unexpectedly.* Ask again/);
+    expect(translations?.['zh-CN']).toContain('意外终止');
+    expect((await server.get(path)).status).toBe(200);
+  },
+);
+
+it.each([
+  ['ERR_WORKER_OUT_OF_MEMORY', /ran out of memory\. Repeat the request/],
+  ['ERR_OTHER', /has ended unexpectedly\. Repeat the request/],
+])('tells a running read that its worker has died of %s', async (code, words) => {
+  await using server = await serverWith({ longReadMs: 0 });
+  // The read waits for the worker, which fails instead of starting.
+  vi.spyOn(Worker.prototype, 'postMessage').mockImplementationOnce(function (this: Worker) {
+    setImmediate(() => this.emit('error', Object.assign(new Error('/secret/path'), { code })));
+  });
+  const problem = await expectProblem(await server.get('/api/v1/traces.csv'), 503, 'interrupted');
+  expect(problem.detail).toMatch(words);
+  expect(JSON.stringify(problem)).not.toContain('secret');
+});
+
 it('starts a second worker only while the first is busy, and never for the ledger', async () => {
   const started = vi.spyOn(Worker.prototype, 'postMessage');
   await using server = await serverWith({ longReadMs: 0, readWorkers: 2 }, 1100);

@@ -3,6 +3,7 @@ import type { Response } from 'express';
 import type { Logger } from 'pino';
 import { tryOr } from '#base/tryOr.ts';
 import { hasIndexChanged } from '#store/errors.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
 import type { Answer, Call } from '../http/answer.ts';
 import type { ServerLimits } from '../http/limits.ts';
 import type { ServerMetrics } from '../http/metrics.ts';
@@ -13,6 +14,17 @@ import { untilDoneOrSlow } from '../http/transport/slowClients.ts';
 import { FairQueue } from './fairQueue.ts';
 import type { ReadSource } from './messages.ts';
 import { type Client, ReadWorkers, type WorkerRead } from './readWorkers.ts';
+
+const TEXTS = defineTexts('longReads', {
+  heapFull: [
+    'A thread for long reads ran out of memory. Repeat the request. If it happens again, ask for a shorter time range or fewer rows.',
+    '执行长时间读取的线程内存不足。请重试该请求。如果再次发生，请缩短时间范围或减少行数。',
+  ],
+  failed: [
+    'A thread for long reads has ended unexpectedly. Repeat the request. The operator finds the reason in FTL’s log.',
+    '执行长时间读取的线程意外终止。请重试该请求。运维人员可在 FTL 的日志中查看原因。',
+  ],
+});
 
 /** While no worker runs, the main thread takes this many reads at once. */
 const READS_IN_MAIN_THREAD = 2;
@@ -204,7 +216,8 @@ export class LongReads {
         ? 'worker thread for long reads ran out of memory, starting another'
         : 'worker thread for long reads failed, continuing in the main thread',
     );
-    this.#stopWorkers();
+    const detail = isHeapFull ? TEXTS.heapFull() : TEXTS.failed();
+    this.#stopWorkers(new ApiProblem('interrupted', { detail, headers: { 'Retry-After': '1' } }));
     if (isHeapFull) {
       this.#startWorkers();
     } else {
@@ -212,10 +225,11 @@ export class LongReads {
     }
   }
 
-  #stopWorkers(): void {
+  /** @param reason the answer to the reads that the workers are doing */
+  #stopWorkers(reason = interrupted()): void {
     if (this.#workers !== null) {
       clearTimeout(this.#idleTimer);
-      const stopped = this.#workers.stop(interrupted());
+      const stopped = this.#workers.stop(reason);
       this.#stopping = this.#stopping.then(() => stopped);
       this.#workers = null;
       this.#idleTimer = undefined;

@@ -4,6 +4,7 @@ import { SECOND_MS } from '#base/timeUnits.ts';
 import type { LedgerFacts } from '#ledger/tables/ledgerFacts.ts';
 import { verbatim } from '#trace/texts/phrases.ts';
 import { indexError } from '../errors.ts';
+import { EngineEndedError } from './engineEnded.ts';
 import type { EngineMethod, EngineReply, EngineRequest } from './engineMessages.ts';
 import { MAX_QUESTION_MS, QuestionRefusal, tooLarge, tooSlow } from './limits.ts';
 import { sourceId, type SourceName } from './sourceExtent.ts';
@@ -47,11 +48,13 @@ export class EngineClient {
       resolve();
     });
     this.#child.on('message', (reply: EngineReply) => this.#pending?.resolve(reply));
-    this.#child.on('error', (error) => this.end(error));
+    this.#child.on('error', (error) => this.end(new EngineEndedError(error)));
     // Node aborts if its heap is full.
     this.#child.on('exit', (status, signal) =>
       this.end(
-        signal === 'SIGABRT' ? tooLarge() : new Error(`the process for questions ended with ${signal ?? status}`),
+        signal === 'SIGABRT'
+          ? tooLarge()
+          : new EngineEndedError(new Error(`the process for questions ended with ${signal ?? status}`)),
       ),
     );
     // The timer of a request keeps a command alive, and an idle process must not.
