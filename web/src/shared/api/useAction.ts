@@ -1,5 +1,4 @@
 import {
-  type MutateOptions,
   type QueryClient,
   replaceEqualDeep,
   // oxlint-disable-next-line no-restricted-imports -- This is the one use, which all others go through.
@@ -19,15 +18,16 @@ export function useAction<Result, Failure = Error, Variables = void>(
   client?: QueryClient,
 ) {
   const { mutateAsync, ...state } = useMutation(options, client);
-  const [running] = useState(() => new Set<Variables>());
-  const mutate = (variables: Variables, callbacks?: MutateOptions<Result, Failure, Variables>): void => {
+  const [running] = useState(() => new Set<unknown>());
+  const mutate = (...call: Parameters<typeof mutateAsync>): void => {
+    const [variables] = call;
     // Other variables mean another action, such as the removal of the next row of a list.
     if ([...running].some((other) => replaceEqualDeep(other, variables) === other)) {
       return;
     }
     running.add(variables);
     ignoreRestOfGesture();
-    void busyUntil(mutateAsync(variables, callbacks))
+    void busyUntil(mutateAsync(...call))
       // The caller shows `error`.
       .catch(() => {})
       .finally(() => running.delete(variables));
