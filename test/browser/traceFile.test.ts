@@ -10,6 +10,7 @@ import { accessibilityProblems } from './accessibility.ts';
 import { openChromium } from './chromium.ts';
 import { downloadedBy, savedPath } from './downloads.ts';
 import { openTraceMenu } from './navigation.ts';
+import { withoutWaiting } from './settledPage.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
 declare const window: { __ftlGraph?: { getElementState(id: string): string[] } };
@@ -64,7 +65,11 @@ test('selects steps with the arrow keys in the list, the graph, the timeline and
   expect(await accessibilityProblems(page)).toEqual([]);
   // Space starts playback from this step, and playback stops at the last step.
   await page.keyboard.press('Space');
-  await page.getByRole('button', { name: 'Pause' }).waitFor();
+  {
+    // On a slow machine, playback may be over before the page is no longer busy.
+    using _ = withoutWaiting(page);
+    await page.getByRole('button', { name: 'Pause' }).waitFor();
+  }
   await page.getByRole('button', { name: 'Play' }).waitFor();
   await page.locator('.sentence.later').first().waitFor({ state: 'detached' });
   await page.keyboard.press('Escape');
