@@ -26,6 +26,10 @@ const TEXTS = defineTexts('principal', {
 export interface Principal {
   /** For logs. */
   readonly name: string;
+  /** Identifies the account, and is never given to another one. Without it, the name does. */
+  readonly accountId?: string;
+  /** Whether the name meant this account at a time, in milliseconds since 1970. If so, it owns what was saved under only the name then. */
+  hadNameAt?(at: number): Promise<boolean>;
   /**
    * An operator may also change log specifications of nodes, and record decisions. An administrator may also manage accounts. Defaults to
    * `reader`.
@@ -49,6 +53,7 @@ export interface Principal {
  */
 export function plainPrincipal({
   name,
+  accountId,
   role,
   isAnonymous,
   visibility,
@@ -57,8 +62,8 @@ export function plainPrincipal({
   rawLogs,
 }: Principal): Principal {
   const limits = visibility && { organizations: visibility.organizations, channels: visibility.channels };
-  const fields = { role, isAnonymous, visibility: limits, networks, contents, rawLogs };
-  return { name, ...given(fields satisfies Record<Exclude<keyof Principal, 'name'>, unknown>) };
+  const fields = { accountId, role, isAnonymous, visibility: limits, networks, contents, rawLogs };
+  return { name, ...given(fields satisfies Record<Exclude<keyof Principal, 'name' | 'hadNameAt'>, unknown>) };
 }
 
 /**
@@ -147,6 +152,6 @@ export async function confirmAccess(locals: Record<string, unknown>): Promise<vo
 
 /** The name under which a request shares the server with others. Without sign-in, each client address counts as an account. */
 export function accountOf({ locals, req }: Response): string {
-  const { name, isAnonymous = false } = principalOf(locals);
-  return isAnonymous ? `${name} ${req.ip}` : name;
+  const { name, accountId = name, isAnonymous = false } = principalOf(locals);
+  return isAnonymous ? `${name} ${req.ip}` : accountId;
 }
