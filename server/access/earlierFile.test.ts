@@ -17,6 +17,9 @@ const TOKEN = 'ftl_UqYmne5szwKpbjTiU8J-99nqA4E2wvLdaLQSD2cOkeE';
 const SESSIONS = ['rJ-EMSSYWviUYGGLzno5RT7-3cBbxDrLfVST2MwBGk0', 'Lk-lZ9e2v-UfA318SuGc-QP0h8CdcLAzhHPbkX1GyS8'];
 const now = () => Date.UTC(2026, 4, 1, 12);
 const ACTOR = { by: 'root', via: 'command_line', client: null };
+/** Stores keep the IDs of accounts, so every release must derive the same ones. */
+const identified = (name: string, accountId: string) => ({ name, accountId, hadNameAt: expect.any(Function) });
+const ANN = identified('ann', '3ceb6e48ffbf5b53ba8672786174adc2');
 
 const folder = temporaryFolder();
 afterAll(folder.remove);
@@ -44,9 +47,13 @@ it.each([
   expect(await accounts.verifyPassword('ben', 'seven quiet otters')).toMatchObject({ id: 2 });
   const signedIn = [new Tokens(file, now).find(TOKEN), ...SESSIONS.map((one) => new Sessions(file, now).find(one))];
   expect(signedIn.map((one) => one?.principal)).toEqual([
-    { name: 'ann', role: 'administrator' },
-    { name: 'ben', role: 'operator', visibility: { organizations: ['Org1MSP'], channels: null } },
-    { name: 'eve (company)', role: 'reader' },
+    { ...ANN, role: 'administrator' },
+    {
+      ...identified('ben', '6f16cb6e4b0b3f67a2f87ec660a040b9'),
+      role: 'operator',
+      visibility: { organizations: ['Org1MSP'], channels: null },
+    },
+    { ...identified('eve (company)', '860419dfc1bd6549fc0c3a4ebb2ead15'), role: 'reader' },
   ]);
   expect(await new AuditTrail(file).check()).toMatchObject({ entries: 5, brokenAt: null });
   expect(file.probe() === null).toBe(name === 'writable');
@@ -97,7 +104,7 @@ it('does not give tokens of format 1 the right to see contents when their accoun
   const file = open('given', BYTES);
   const accounts = new Accounts(file, now);
   expect((await accounts.change(ACTOR, 'ann', { ...accounts.get('ann'), contents: true })).contents).toBe(true);
-  expect(new Tokens(file, now).find(TOKEN)?.principal).toEqual({ name: 'ann', role: 'administrator' });
+  expect(new Tokens(file, now).find(TOKEN)?.principal).toEqual({ ...ANN, role: 'administrator' });
 });
 
 it('opens an upgraded accounts file after an older FTL has reset its format number', async () => {

@@ -44,7 +44,7 @@ function recordUnlessRepeated(access: Access, request: Request, action: Contents
   const response = request.res as Response;
   const times: Recorded = recent.get(access) ?? new LRUCache({ max: 1000 });
   recent.set(access, times);
-  const key = JSON.stringify([actor, action, originalUrl]);
+  const key = JSON.stringify([actor, access.signedInOf(request)?.principal.accountId, action, originalUrl]);
   const earlier = times.get(key);
   const elapsed = access.now() - (earlier?.at ?? Number.NEGATIVE_INFINITY);
   if (method === 'GET' && action !== 'contents_exported' && elapsed >= 0 && elapsed < REPEATED_MS) {

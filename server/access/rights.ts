@@ -4,6 +4,7 @@ import type { Text } from '#trace/texts/text.ts';
 import { hasRole, type Principal } from '../http/principal.ts';
 import type { Role } from '#base/settings/roles.ts';
 import { ApiProblem } from '../http/problems.ts';
+import type { AccountIdentity } from './accountIdentity.ts';
 
 const TEXTS = defineTexts('rights', {
   metrics: [
@@ -71,10 +72,12 @@ export function invalidField(path: string, message: Text): ApiProblem {
 
 export function principalWith(
   name: string,
+  identity: AccountIdentity,
   { role, organizations, channels, networks, contents, rawLogs }: Rights,
 ): Principal {
   return {
     name,
+    ...identity,
     role,
     ...(organizations !== null || channels !== null ? { visibility: { organizations, channels } } : {}),
     ...(networks !== null ? { networks } : {}),

@@ -1,9 +1,10 @@
 import type { Database, Row } from '#store/sqlite/database/database.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { ApiProblem } from '../http/problems.ts';
-import { accountNotFound, type CheckedPassword, idOf, keyOfName, noteSignIn, requireValid } from './accounts.ts';
+import { type AccountIdentity, externalAccountId, localAccountId, localIdentity } from './accountIdentity.ts';
+import { accountNotFound, type CheckedPassword, idOf, noteSignIn, requireValid } from './accounts.ts';
 import type { AccountsStore } from './accountsStore.ts';
-import { type Actor, appendToTrail } from './auditTrail.ts';
+import { type Actor, appendToTrail, AuditTrail, entryOf } from './auditTrail.ts';
 import { principalWith, RIGHTS_COLUMNS, rightsOf } from './rights.ts';
 import { hashOfSecret, newSecret } from './secret.ts';
 import type { ExternalIdentity, SignedIn, SignInMethod } from './signedIn.ts';
@@ -22,11 +23,12 @@ export const LONGEST_SESSION_MS = 7 * 24 * 3_600_000;
 export const USE_PRECISION_MS = 60_000;
 
 const FIND = `
-SELECT s.method, s.used, s.expires, s.external, a.name, a.disabled, ${RIGHTS_COLUMNS}
+SELECT s.method, s.used, s.expires, s.external, a.id, a.created, a.name, a.disabled, ${RIGHTS_COLUMNS}
 FROM session s LEFT JOIN account a ON a.id = s.account WHERE s.hash = ?`;
 
 const LIST = `
-SELECT coalesce(a.name, json_extract(s.external, '$.name')), s.account IS NOT NULL, s.method, s.created, s.used, s.expires
+SELECT coalesce(a.name, json_extract(s.external, '$.name')), s.account IS NOT NULL, s.method, s.created, s.used, s.expires,
+  s.external, a.id, a.created
 FROM session s LEFT JOIN account a ON a.id = s.account WHERE s.expires > ? AND s.used > ? ORDER BY s.used DESC`;
 
 export interface Session {
@@ -93,7 +95,7 @@ export class Sessions {
       if (account !== null) {
         noteSignIn(db, account, now, actor.client);
       }
-      const subject = 'hash' in who ? null : `${who.issuer} ${who.subject}`;
+      const subject = 'hash' in who ? null : signInSubject(who);
       appendToTrail(db, now, { ...actor, action: 'sign_in', subject, detail: null });
     });
     return { secret, expires: end };
@@ -107,7 +109,7 @@ export class Sessions {
     if (row === null || row === undefined) {
       return null;
     }
-    const [method, used, expires, external, name, disabled, ...ofAccount] = row;
+    const [method, used, expires, external, id, created, name, disabled, ...ofAccount] = row;
     const now = this.#now();
     if (now >= (expires as number) || now - (used as number) >= SESSION_IDLE_MS || disabled === 1) {
       return null;
@@ -118,7 +120,10 @@ export class Sessions {
     const identity = external === null ? null : (JSON.parse(external as string) as ExternalIdentity);
     const rights = identity ?? rightsOf(ofAccount);
     return {
-      principal: principalWith(identity?.name ?? (name as string), rights),
+      principal:
+        identity === null
+          ? principalWith(name as string, localIdentity(id as number, created as number, name as string), rights)
+          : principalWith(identity.name, this.#externalIdentity(identity), rights),
       rights,
       account: name as string | null,
       via: method as SignInMethod,
@@ -129,11 +134,11 @@ export class Sessions {
     };
   }
 
-  /** @param name lists only the sessions of this account or external identity; null for all */
-  list(name: string | null): Session[] {
+  /** @param accountId lists only the sessions of this account or external identity; null for all */
+  list(accountId: string | null): Session[] {
     const now = this.#now();
     const rows = this.#store.read((db) => db.all(LIST, now, now - SESSION_IDLE_MS)) ?? [];
-    return rows.map(sessionOf).filter((session) => name === null || keyOfName(session.name) === keyOfName(name));
+    return rows.filter((row) => accountId === null || accountIdOf(row) === accountId).map(sessionOf);
   }
 
   /**
@@ -159,11 +164,34 @@ export class Sessions {
     await this.#store.write((db) => this.#end(db, actor, session));
   }
 
+  /**
+   * An issuer can give a name to somebody else at any time. The name meant this person if the audit trail shows that only this person can
+   * have had a session under it.
+   */
+  #externalIdentity(who: ExternalIdentity): AccountIdentity {
+    const hadNameAt = async (at: number) => {
+      const query = { by: who.name, actions: ['sign_in'], from: at - LONGEST_SESSION_MS, to: at + 1 } as const;
+      const lines = (await Array.fromAsync(new AuditTrail(this.#store).pages(query))).flat();
+      return lines.length > 0 && lines.every((line) => entryOf(line).subject === signInSubject(who));
+    };
+    return { accountId: externalAccountId(who), hadNameAt };
+  }
+
   #end(db: Database, actor: Actor, session: Buffer | null): void {
     if (db.run('DELETE FROM session WHERE hash = ?', session) > 0) {
       appendToTrail(db, this.#now(), { ...actor, action: 'sign_out', subject: null, detail: null });
     }
   }
+}
+
+const signInSubject = ({ issuer, subject }: ExternalIdentity): string => `${issuer} ${subject}`;
+
+/** @param row of `LIST` */
+function accountIdOf(row: Row): string {
+  const [external, id, created] = row.slice(-3);
+  return external === null
+    ? localAccountId(id as number, created as number, row[0] as string)
+    : externalAccountId(JSON.parse(external as string) as ExternalIdentity);
 }
 
 function sessionOf([name, hasAccount, method, created, used, expires]: Row): Session {

@@ -4,6 +4,7 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { hasRole } from '../http/principal.ts';
 import type { Role } from '#base/settings/roles.ts';
 import { ApiProblem } from '../http/problems.ts';
+import { localIdentity } from './accountIdentity.ts';
 import { keyOfName, requiredId } from './accounts.ts';
 import type { AccountsStore } from './accountsStore.ts';
 import { type Actor, appendToTrail } from './auditTrail.ts';
@@ -62,7 +63,7 @@ const ROLES: Readonly<Record<TokenScope, Role>> = {
 
 const LIST = `SELECT t.id, a.name, t.label, t.scope, t.created, t.expires, t.used, t.contents, t.raw_logs FROM token t JOIN account a ON a.id = t.account`;
 const FIND = `
-SELECT t.id, t.scope, t.expires, t.used, t.contents, t.raw_logs, a.name, a.disabled, ${RIGHTS_COLUMNS}
+SELECT t.id, t.scope, t.expires, t.used, t.contents, t.raw_logs, a.id, a.created, a.name, a.disabled, ${RIGHTS_COLUMNS}
 FROM token t JOIN account a ON a.id = t.account WHERE t.hash = ?`;
 
 /** Tokens with which programs authenticate. They have the rights of an account, limited by their scope. */
@@ -153,7 +154,7 @@ export class Tokens {
     if (row === null || row === undefined) {
       return null;
     }
-    const [id, given, expires, used, contents, rawLogs, name, disabled, ...ofAccount] = row;
+    const [id, given, expires, used, contents, rawLogs, account, created, name, disabled, ...ofAccount] = row;
     const now = this.#now();
     if (now >= (expires as number) || disabled === 1) {
       return null;
@@ -166,7 +167,11 @@ export class Tokens {
     const role = hasRole(own.role, ROLES[scope]) ? ROLES[scope] : own.role;
     const rights = { ...own, role, contents: own.contents && contents === 1, rawLogs: own.rawLogs && rawLogs === 1 };
     return {
-      principal: principalWith(name as string, rights),
+      principal: principalWith(
+        name as string,
+        localIdentity(account as number, created as number, name as string),
+        rights,
+      ),
       rights,
       account: name as string,
       via: 'token',

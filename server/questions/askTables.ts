@@ -37,14 +37,14 @@ export type QuestionContext = RequestContext & ContentsContext;
 
 /** Gives the account's process the facts of these sources, as the account's own reader shows them, and lets `use` ask it. */
 export async function withTables<T>(
-  { name, visibility }: Principal,
+  { name, accountId = name, visibility }: Principal,
   sources: readonly Source[],
   moment: Moment,
   use: (engine: EngineClient, extents: readonly SourceExtent[]) => Promise<T>,
 ): Promise<T> {
   const distinct = [...new Map(sources.map((one) => [sourceId(one), one])).values()];
   try {
-    return await withEngine(JSON.stringify([name, visibility]), async (engine) => {
+    return await withEngine(JSON.stringify([accountId, visibility]), async (engine) => {
       for (const source of distinct) {
         await engine.copy(source, source.ledger.facts);
       }

@@ -40,6 +40,15 @@ it('keeps a reader’s question once, and lets no other account see or remove it
   expect((await ask(ANN, id)).items).toEqual([]);
 });
 
+it('tells namesakes of an embedding program apart by their IDs', async () => {
+  const ask = await serve();
+  await ask(ANN, about('by-name'));
+  const first = { ...ANN, accountId: '1' };
+  expect((await ask(first, about('lot'))).items).toMatchObject([about('lot')]);
+  expect((await ask({ ...ANN, accountId: '2' })).items).toEqual([]);
+  expect((await ask(ANN)).items).toMatchObject([about('by-name')]);
+});
+
 it('hides a question from an account that sees less than when it saved the question', async () => {
   const ask = await serve();
   await ask(ANN, about('secret'));

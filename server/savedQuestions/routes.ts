@@ -6,13 +6,14 @@ import { Question } from '#ledger/questions/question.ts';
 import { EVERYTHING } from '#trace/rules/rule.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
+import { given } from '../http/given.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import { hasRole, type Principal } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { omitFromTrail } from '../http/soughtContents.ts';
 import { KeptQuestion, QUESTION_BODY_BYTES } from '../questions/questionParameter.ts';
 import type { RulesContext } from '../rules/ownRules.ts';
-import { QUESTION_REMOVED, QUESTION_SAVED, questionsOf } from './savedQuestions.ts';
+import { ownQuestions, QUESTION_REMOVED, QUESTION_SAVED, questionsOf } from './savedQuestions.ts';
 
 const MAX_SAVED = 50;
 /** The journal never shrinks, and even readers may save, so its growth needs a bound. */
@@ -104,7 +105,7 @@ export const saveQuestion = jsonOperation({
     const { journal } = context.rules;
     const { organizations, channels } = principal.visibility ?? EVERYTHING;
     await journal.add(principal, async () => {
-      const all = await questionsOf(journal, principal);
+      const all = await ownQuestions(journal, principal);
       const kept = all.filter(({ isRemoved }) => !isRemoved);
       if (kept.some((one) => isDeepStrictEqual(one.question, question))) {
         return null;
@@ -115,7 +116,7 @@ export const saveQuestion = jsonOperation({
       if (all.filter(({ savedAt }) => Date.now() - Date.parse(savedAt) < DAY_MS).length >= MAX_SAVES_A_DAY) {
         throw new ApiProblem('invalid_request', { detail: TEXTS.tooOften({ count: MAX_SAVES_A_DAY }) });
       }
-      const content = { question, scope: { organizations, channels } };
+      const content = given({ question, scope: { organizations, channels }, owner: principal.accountId });
       return { by: principal.name, kind: QUESTION_SAVED, subject: randomBytes(6).toString('hex'), content };
     });
     return listOf(principal, context);
@@ -135,7 +136,7 @@ export const removeSavedQuestion = jsonOperation({
     requireSaver(principal, context);
     const { journal } = context.rules;
     await journal.add(principal, async () =>
-      (await questionsOf(journal, principal)).some((one) => one.id === id && !one.isRemoved)
+      (await ownQuestions(journal, principal)).some((one) => one.id === id && !one.isRemoved)
         ? { by: principal.name, kind: QUESTION_REMOVED, subject: id, content: {} }
         : null,
     );

@@ -1,44 +1,99 @@
 import { z } from 'zod';
-import { getOrMake } from '#base/getOrMake.ts';
 import { Question } from '#ledger/questions/question.ts';
 import { maySeeRule } from '#trace/rules/rule.ts';
 import type { Principal } from '../http/principal.ts';
+import { ApiProblem } from '../http/problems.ts';
 import type { Journal, Projection } from '../journal/journal.ts';
 
 /** Kinds of journal entries. Their subject is the ID of the saved question. */
 export const QUESTION_SAVED = 'question.saved';
 export const QUESTION_REMOVED = 'question.removed';
+/** Gives an owner to questions that were saved under a name only. Its subject is the ID of the account. */
+const QUESTIONS_CLAIMED = 'questions.claimed';
 
 const Names = z.array(z.string()).nullable();
-const Content = z.object({ question: Question, scope: z.object({ organizations: Names, channels: Names }) });
+const Content = z.object({
+  question: Question,
+  scope: z.object({ organizations: Names, channels: Names }),
+  /** The ID of the account. It is missing if the author had only a name, as all had in FTL 0.5.0. */
+  owner: z.string().optional(),
+});
+const Claim = z.object({ ids: z.array(z.string()) });
 
 interface Entry extends z.infer<typeof Content> {
   readonly id: string;
   readonly savedAt: string;
+  /** The author's name. Without sign-in there is one list, whose author is null. */
+  readonly author: string | null;
   isRemoved: boolean;
 }
 
-/** By account, the oldest first. Without sign-in there is one list, whose owner is null. */
-const SAVED_QUESTIONS: Projection<Map<string | null, Map<string, Entry>>> = {
+/** By ID, the oldest first. */
+const SAVED_QUESTIONS: Projection<Map<string, Entry>> = {
   begin: () => new Map(),
-  apply(all, { kind, subject: id, content, at, by, verified }) {
-    const owner = verified ? by : null;
+  apply(all, { kind, subject, content, at, by, verified }) {
     const data = kind === QUESTION_SAVED ? Content.safeParse(content).data : undefined;
-    const removed = kind === QUESTION_REMOVED ? all.get(owner)?.get(id) : undefined;
+    const removed = kind === QUESTION_REMOVED ? all.get(subject) : undefined;
     if (data !== undefined) {
-      getOrMake(all, owner, () => new Map()).set(id, { ...data, id, savedAt: at, isRemoved: false });
+      all.set(subject, { ...data, id: subject, savedAt: at, author: verified ? by : null, isRemoved: false });
     } else if (removed !== undefined) {
       removed.isRemoved = true;
+    } else if (kind === QUESTIONS_CLAIMED) {
+      for (const claimed of Claim.safeParse(content).data?.ids.flatMap((id) => all.get(id) ?? []) ?? []) {
+        claimed.owner ??= subject;
+      }
     }
   },
 };
+
+async function isOwn({ owner, author, savedAt, isRemoved }: Entry, principal: Principal): Promise<boolean> {
+  if (principal.isAnonymous === true) {
+    return author === null;
+  }
+  if (owner !== undefined || author !== principal.name) {
+    return owner !== undefined && owner === principal.accountId;
+  }
+  return (
+    principal.accountId === undefined || (!isRemoved && (await principal.hadNameAt?.(Date.parse(savedAt))) === true)
+  );
+}
 
 /**
  * The questions that an account has saved, also the removed ones. A question quotes what its author could see, so like a rule it is hidden
  * from an account that sees less now.
  * @param journal of the whole store
  */
+export async function ownQuestions(journal: Journal, principal: Principal): Promise<Readonly<Entry>[]> {
+  const own: Entry[] = [];
+  // The entries are copied first, because the state can grow during the loop.
+  for (const entry of Array.from((await journal.state(SAVED_QUESTIONS)).values())) {
+    if (await isOwn(entry, principal)) {
+      own.push(entry);
+    }
+  }
+  return own.filter(({ scope }) => maySeeRule(principal, { scope, usesContents: true }));
+}
+
+/**
+ * Like `ownQuestions`, but also records the owner of the account's questions that have none. The proof that they are the account's may be
+ * in the audit trail, whose entries expire.
+ */
 export async function questionsOf(journal: Journal, principal: Principal): Promise<Readonly<Entry>[]> {
-  const own = (await journal.state(SAVED_QUESTIONS)).get(principal.isAnonymous === true ? null : principal.name);
-  return [...(own?.values() ?? [])].filter(({ scope }) => maySeeRule(principal, { scope, usesContents: true }));
+  const own = await ownQuestions(journal, principal);
+  const { accountId, isAnonymous = false } = principal;
+  const claim = () => {
+    const ids = own.filter(({ owner }) => owner === undefined).map(({ id }) => id);
+    return accountId === undefined || isAnonymous || ids.length === 0
+      ? null
+      : { kind: QUESTIONS_CLAIMED, subject: accountId, content: { ids } };
+  };
+  if (claim() !== null) {
+    await journal.add(principal, claim).catch((error: unknown) => {
+      // A read-only store still shows the questions.
+      if (!(error instanceof ApiProblem && error.code === 'decision_not_saved')) {
+        throw error;
+      }
+    });
+  }
+  return own;
 }

@@ -71,6 +71,8 @@ test.for([1, 2, 3])('moves the passwords, tokens, sessions and the chain of a fi
   expect(await trail.check()).toEqual({ ...chain, entries: 5, brokenAt: null });
   expect(await accounts.verifyPassword('ben', 'seven quiet otters')).toMatchObject({ id: 2 });
   expect(tokens.find('ftl_UqYmne5szwKpbjTiU8J-99nqA4E2wvLdaLQSD2cOkeE')?.principal).toEqual({
+    accountId: '3ceb6e48ffbf5b53ba8672786174adc2',
+    hadNameAt: expect.any(Function),
     name: 'ann',
     role: 'administrator',
   });

@@ -31,8 +31,8 @@ export const listSessions = jsonOperation({
   summary: 'Your open sessions; for administrators, all open sessions',
   answer,
   problems: ['unauthenticated', 'forbidden'],
-  async handle({ principal: { name, role } }, context: AccessContext) {
-    const sessions = accessOf(context).sessions.list(hasRole(role, 'administrator') ? null : name);
+  async handle({ principal: { name, accountId = name, role } }, context: AccessContext) {
+    const sessions = accessOf(context).sessions.list(hasRole(role, 'administrator') ? null : accountId);
     return { body: { items: sessions.map(openSessionAnswer) } };
   },
 });
