@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type { AUDIT_ACTIONS } from '#base/auditActions.ts';
 import type { Database } from '#store/sqlite/database/database.ts';
+import type { Topics } from '#trace/auditTopics.ts';
 import { chainedLine, nextChain } from './auditChain.ts';
 import type { AccountsStore } from './accountsStore.ts';
 import {
@@ -31,6 +32,8 @@ export interface AuditEvent extends Actor {
   /** The account, token or address that the entry is about. */
   readonly subject: string | null;
   readonly detail: string | null;
+  /** Every stored entry has it, unless FTL 0.5.0 or earlier wrote the entry. */
+  readonly about?: Topics;
 }
 
 export interface AuditEntry extends AuditEvent {
@@ -58,9 +61,9 @@ export interface TrailCheck {
 /** Adds an entry, in the transaction of the change that it is about. */
 export function appendToTrail(db: Database, at: number, event: AuditEvent): void {
   const previous = endOf(db);
-  const { action, by, via, client, subject, detail } = event;
+  const { action, by, via, client, subject, detail, about = {} } = event;
   const seq = previous.seq + 1;
-  const line = plainJson({ seq, at: new Date(at).toISOString(), action, by, via, client, subject, detail });
+  const line = plainJson({ seq, at: new Date(at).toISOString(), action, by, via, client, subject, detail, about });
   insertEntry(db, { seq, at, action, actor: by, line, chain: nextChain(previous.chain, line) });
 }
 

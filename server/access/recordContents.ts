@@ -3,6 +3,7 @@ import { LRUCache } from 'lru-cache';
 import { type ContentsUse, contentsUses, withoutSought } from '../http/soughtContents.ts';
 import { holdResponse } from '../http/transport/holdResponse.ts';
 import type { Access } from './access.ts';
+import { topicsOfRequest } from './requestTopics.ts';
 
 /** An open page repeats its request at every change, so identical requests of a client are recorded once in this interval. */
 const REPEATED_MS = 60_000;
@@ -61,6 +62,7 @@ function recordUnlessRepeated(access: Access, request: Request, action: Contents
     action,
     subject: `${method} ${(baseUrl + path).slice(0, 500)}`,
     detail,
+    about: topicsOfRequest(response),
   });
   times.set(key, { at: access.now(), saved });
   saved?.catch(() => times.delete(key));

@@ -5,6 +5,7 @@ import { gateResponse } from '../http/transport/holdResponse.ts';
 import type { Access } from './access.ts';
 import type { AuditAction } from './auditTrail.ts';
 import { recordContents } from './recordContents.ts';
+import { topicsOfRequest } from './requestTopics.ts';
 import { TOKEN_PREFIX } from './tokens.ts';
 
 const READING = new Set(['GET', 'HEAD', 'OPTIONS']);
@@ -22,6 +23,7 @@ export function recordRequests(access: Access, selfRecorded: ReadonlySet<string>
   return (request, response, next) => {
     // The path is captured now, because the router rewrites it.
     const subject = `${request.method.slice(0, 16)} ${request.path.slice(0, 500)}`;
+    const common = () => ({ ...access.actorOf(request), subject, about: topicsOfRequest(response) });
     const isMcp = MCP_PATH.test(request.path);
     beforeDownload(response, () => {
       const uses = contentsUses(response);
@@ -29,7 +31,7 @@ export function recordRequests(access: Access, selfRecorded: ReadonlySet<string>
       // Export operations reject unknown parameters, so the recorded parameters contain no secrets.
       const detail = detailOf(response, Object.keys(query).length === 0 ? undefined : query);
       // The response waits for the entry, and reports its failure.
-      void access.recordBefore(response, { ...access.actorOf(request), action: 'export', subject, detail });
+      void access.recordBefore(response, { ...common(), action: 'export', detail });
       if (uses.has('contents_viewed')) {
         recordContents(access, request, 'contents_exported');
       }
@@ -42,7 +44,7 @@ export function recordRequests(access: Access, selfRecorded: ReadonlySet<string>
         const hasBody = action === 'change' && !contentsUses(response).has('contents_searched');
         const detail = detailOf(response, hasBody ? response.locals['body'] : undefined);
         isRecorded = true;
-        return access.record({ ...access.actorOf(request), action, subject, detail });
+        return access.record({ ...common(), action, detail });
       }
     };
     gateResponse(response, { beforeSending: recordOutcome });

@@ -1,8 +1,10 @@
 import type { Request } from 'express';
 import { trailOf } from '../access/recordContents.ts';
+import { callsOf } from '../access/requestTopics.ts';
 import { ContentsAccess, type ContentsContext } from '../contents/contentsAccess.ts';
 import type { ServerContext } from '../context.ts';
 import type { SchedulingContext } from '../http/answer.ts';
+import type { AuditedContext } from '../http/ask.ts';
 import type { Principal } from '../http/principal.ts';
 import type { SeenNetwork } from './networkApi.ts';
 
@@ -15,10 +17,11 @@ export function requestContext(
   principal: Principal,
   request: Request,
   network: () => SeenNetwork,
-): ContentsContext & SchedulingContext {
+): ContentsContext & SchedulingContext & AuditedContext {
   const trail = trailOf(access, request);
   return {
     contents: new ContentsAccess(principal, trail, () => network().ledgers),
+    noteFields: (fields) => void callsOf(request.res!).push(fields),
     schedule: (call) => longReads.run(call, { response: request.res!, trail }, () => network().readSource),
   };
 }

@@ -1,5 +1,6 @@
 import type { Response } from 'express';
 import type { z } from 'zod';
+import type { OperationFields } from '#trace/auditTopics.ts';
 import { type Answer, scheduledAnswerOf, type SchedulingContext } from './answer.ts';
 import { COMPLETE_FROM, completenessFor, withCompleteness } from './completeFrom.ts';
 import { errorSeenBy } from './limitedProblem.ts';
@@ -7,6 +8,7 @@ import {
   type Input,
   inputWithoutRequest,
   type JsonOperation,
+  methodOf,
   type Operation,
   type RequestContext,
 } from './operation.ts';
@@ -57,13 +59,20 @@ export function parsePart(schema: z.ZodType, value: object, where: 'path' | 'que
   return result.data;
 }
 
+export interface AuditedContext {
+  /** Tells the audit trail what a request is about. A command has no audit trail. */
+  readonly noteFields?: (fields: OperationFields) => void;
+}
+
 /** Runs an operation with validated input. Returns null if its handler has written the response itself. */
 export async function runOperation<C extends RequestContext>(
   operation: Operation<C>,
   input: Input<unknown, unknown>,
-  context: C & SchedulingContext,
+  context: C & SchedulingContext & AuditedContext,
   response: Response | null,
 ): Promise<Answer | null> {
+  const note = (fields: unknown) => context.noteFields?.({ path: operation.path, fields });
+  [input.params, input.query, input.body].forEach(note);
   // Probes of health and scrapes of metrics would cause rounds that nobody waits for.
   if (operation.tag !== 'service' && operation.tag !== 'access') {
     await context.round?.request();
@@ -73,7 +82,13 @@ export async function runOperation<C extends RequestContext>(
     response?.setHeader(COMPLETE_FROM, completeness.from);
   }
   try {
-    return await scheduledAnswerOf(operation, input, context, response);
+    const answer = await scheduledAnswerOf(operation, input, context, response);
+    if (answer !== null && methodOf(operation) !== 'get') {
+      // Only the answer has the ID of something new, and says what a removed rule or an ended silence covered.
+      const { id, question, changes, match } = JSON.parse(answer.json) as Record<string, unknown>;
+      note({ id, question, changes, match });
+    }
+    return answer;
   } catch (error) {
     throw withCompleteness(errorSeenBy(input.principal, error), completeness);
   }

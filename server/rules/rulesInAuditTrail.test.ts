@@ -4,7 +4,7 @@ import { BrowserSession } from '#test/kit/server/browserSession.ts';
 import { testServer } from '#test/kit/server/runningServer.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 
-test('keeps the name, search and question of a rule, notes on its findings, and saved questions out of the audit trail', async () => {
+test('keeps the name, search and conditions of a rule, notes on its findings, and saved questions out of the audit trail', async () => {
   const folder = temporaryFolder();
   const server = await testServer({ access: { file: join(folder.path, 'accounts.db'), signIn: 'required' } });
   onTestFinished(async () => {
@@ -19,7 +19,8 @@ test('keeps the name, search and question of a rule, notes on its findings, and 
   const rights = { role: 'administrator', organizations: null, channels: null, networks: null, contents: true };
   await ann.send('PUT', 'accounts/ann', { ...rights, isDisabled: false });
   await ann.send('POST', 'session', { name: 'ann', password: 'kiwi garden lamp' });
-  const question = { from: { chaincode: 'basic', of: 'records', name: 'Zoe' } };
+  const where = [{ column: 'Owner', is: 'equals', value: 'Zoe' }];
+  const question = { from: { chaincode: 'basic', of: 'records', name: 'asset' }, where };
   expect((await ann.send('POST', 'saved-questions', { question })).status).toBe(200);
   await ann.send('POST', 'rules', { name: 'Of Zoe', question, severity: 'info' });
   const [id] = /[\da-f]{12}-[\da-f]{16}/.exec(await (await ann.get('rules')).text()) ?? [];

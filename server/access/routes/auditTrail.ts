@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { AUDIT_ACTIONS } from '#base/auditActions.ts';
 import { BYTE_ORDER_MARK, csvLine } from '#base/csvLine.ts';
+import { TOPIC_KINDS } from '#trace/auditTopics.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { type ExportFormat, sendExport } from '../../http/sendExport.ts';
 import { type AuditEntry, type AuditQuery, entryOf } from '../auditTrail.ts';
@@ -25,6 +26,12 @@ const Entry = z.object({
   client: z.string().nullable().describe('Address of the client'),
   subject: z.string().nullable().describe('The account, token or API path that the entry refers to'),
   detail: z.string().nullable(),
+  about: z
+    .partialRecord(z.enum(TOPIC_KINDS), z.array(z.string()))
+    .optional()
+    .describe(
+      'The names or IDs of what the request asked about or changed. A table is `TYPE/NAME`. After ten of a kind, `…` stands for the rest. Old entries may lack this field',
+    ),
   chain: z.string().describe('Hash of the trail up to this entry'),
 });
 export const AuditTrailPage = z.object({ items: z.array(Entry), next: z.string().nullable() });
@@ -44,6 +51,7 @@ const EXAMPLE: z.infer<typeof Entry> = {
   client: '192.0.2.7',
   subject: 'PUT /api/v1/nodes/Org1MSP/peer0.org1.example.com/log-spec',
   detail: 'status 200',
+  about: { node: ['Org1MSP/peer0.org1.example.com'] },
   chain: '9f2c1b7de4a85360f1c2d3e4b5a697887766554433221100ffeeddccbbaa9988',
 };
 const PAGE = 1000;
@@ -91,6 +99,7 @@ const COLUMNS: readonly (readonly [heading: string, value: (entry: AuditEntry) =
   ['Subject', ({ subject }) => subject],
   ['Detail', ({ detail }) => detail],
   ['Chain', ({ chain }) => chain],
+  ['About', ({ about = {} }) => (Object.keys(about).length === 0 ? null : JSON.stringify(about))],
 ];
 const HEADING = BYTE_ORDER_MARK + csvLine(COLUMNS.map(([heading]) => heading));
 
