@@ -119,9 +119,13 @@ test('the reader signs in, returns to the requested page, and is denied administ
 test('the administrator finds the refusal in the audit trail', async () => {
   const { page } = administrator;
   await page.goto(addressOf('/audit-trail?by=ben'));
-  const refused = page.getByRole('row', { name: /ben password Refused GET \/api\/v1\/accounts/ });
+  const refused = page.getByRole('row', { name: /ben password Refused Accounts Request/ });
   await refused.waitFor();
   expect(await refused.count()).toBe(1);
+  const path = refused.getByText('GET /api/v1/accounts');
+  expect(await path.isVisible()).toBe(false);
+  await refused.getByText('Request').click();
+  await path.waitFor();
   await page.getByText(/Intact: all \d+ entries/).waitFor();
 });
 
@@ -166,7 +170,9 @@ test("a reader of Org2 signs in with OpenID Connect, sees only Org2's data, and 
   const answer = await page.request.post(`${url}/api/v1/follow-ups`, { data });
   expect(answer.status()).toBe(403);
   await administrator.page.goto(addressOf('/audit-trail?by=cleo (company)'));
-  const refused = administrator.page.getByRole('row', { name: /OpenID Connect Refused POST \/api\/v1\/follow-ups/ });
+  const refused = administrator.page.getByRole('row', {
+    name: /OpenID Connect Refused Adding or updating a follow-up · identity Org2MSP/,
+  });
   await refused.waitFor();
 });
 

@@ -93,7 +93,7 @@ test('the only administrator sees contents after granting themselves the right, 
   await page.getByText('Changed item22').waitFor();
   await page.goto(`${url}/audit-trail?by=ann`);
   await page
-    .getByRole('row', { name: new RegExp(`Contents viewed GET /api/v1/traces/${TRANSFER}/contents`) })
+    .getByRole('row', { name: new RegExp(`Contents viewed The contents of a transaction · transaction ${TRANSFER}`) })
     .first()
     .waitFor();
 });
