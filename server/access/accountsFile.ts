@@ -12,7 +12,7 @@ import { format1 } from './migrations/format1.ts';
 import { format2 } from './migrations/format2.ts';
 import { format3 } from './migrations/format3.ts';
 import { MemoryNotes } from './notes.ts';
-import { countEntries, type EntryQuery, selectEntries, startOf, type StoredEntries } from './trailTable.ts';
+import { countEntries, type EntryQuery, readEntries, type StoredEntries } from './trailTable.ts';
 
 /** The application ID spells "FTLa". */
 export const ACCOUNTS_FORMAT: FileFormat = { applicationId: 0x46544c61, migrations: [format1, format2, format3] };
@@ -65,7 +65,7 @@ export class AccountsFile implements AccountsStore {
   async refresh(): Promise<void> {}
 
   async entries(query: EntryQuery): Promise<StoredEntries | null> {
-    return this.read((db) => db.read(() => ({ start: startOf(db), entries: selectEntries(db, query) })));
+    return this.read((db) => db.read(() => readEntries(db, query)));
   }
 
   async countEntries(before: number): Promise<number> {

@@ -278,6 +278,15 @@ export function accountsStoreCompliance(name: string, newPlace: () => () => Acco
       expect(await other.trail.check()).toMatchObject({ entries: 1, first: 1107, brokenAt: null });
     });
 
+    it('shows that the newest entries were deleted, also after another process has added one', async () => {
+      const { one, other } = await twoProcesses();
+      await one.trail.record(1, EVENT, EVENT, EVENT);
+      await one.store.write((db) => db.run('DELETE FROM trail WHERE seq > 2'));
+      expect(await other.trail.check()).toMatchObject({ last: 2, brokenAt: 3, deletedUpTo: 4 });
+      await other.trail.record(2, EVENT);
+      expect(await one.trail.check()).toMatchObject({ last: 5, brokenAt: 5, deletedUpTo: null });
+    });
+
     it('keeps notes of different kinds apart, and hands a note to only one of two takers', async () => {
       const { notes } = (await twoProcesses()).one.store;
       const [kind, otherKind] = ['a', 'b'].map((one): NoteKind<number> => ({ name: one, keptMs: 60_000 }));

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { AccountsFile } from './accountsFile.ts';
-import { type AuditEvent, AuditTrail } from './auditTrail.ts';
+import { type AuditEntry, type AuditEvent, AuditTrail } from './auditTrail.ts';
 import { checkTrailFile } from './checkTrailFile.ts';
 import { RefusalRecorder } from './refusalRecorder.ts';
 
@@ -47,6 +47,17 @@ it('keeps the audit trail verifiable when the oldest entries are deleted', async
   expect(await trail.shorten(4000, 9000, actor)).toBe(3);
   expect(await trail.check()).toMatchObject({ entries: 3, first: 4, last: 6, brokenAt: null });
   expect(await trail.list({ limit: 1 })).toMatchObject([{ seq: 6, action: 'trail_shortened', via: 'retention' }]);
+  file.close();
+});
+
+it('does not take entries that somebody else has deleted for expired ones', async () => {
+  const { file, trail } = trailOf('beheaded.db', 5);
+  const [{ seq, chain }] = (await trail.list({ before: 3, limit: 1 })) as [AuditEntry];
+  file.write((db) => {
+    db.run('DELETE FROM trail WHERE seq <= ?', seq);
+    db.run("UPDATE meta SET value = ? WHERE name = 'trail'", JSON.stringify({ seq, chain }));
+  });
+  expect(await trail.check()).toMatchObject({ first: 3, brokenAt: 3 });
   file.close();
 });
 

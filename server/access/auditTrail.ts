@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import type { AUDIT_ACTIONS } from '#base/auditActions.ts';
+import { sha256Hex } from '#base/sha256.ts';
 import type { Database } from '#store/sqlite/database/database.ts';
 import type { Topics } from '#trace/auditTopics.ts';
 import { chainedLine, nextChain } from './auditChain.ts';
@@ -11,6 +12,7 @@ import {
   entryPages,
   type EntryQuery,
   insertEntry,
+  setEnd,
   startOf,
   type StoredEntry,
 } from './trailTable.ts';
@@ -34,7 +36,19 @@ export interface AuditEvent extends Actor {
   readonly detail: string | null;
   /** Every stored entry has it, unless FTL 0.5.0 or earlier wrote the entry. */
   readonly about?: Topics;
+  /** Only in the entry about an export of the trail itself. */
+  readonly exported?: ExportedEntries | undefined;
 }
+
+/** Where an export begins and ends. */
+export interface ExportedEntries {
+  readonly first: number;
+  readonly last: number;
+  readonly digest: string;
+}
+
+/** The chain proves the lines between these two. */
+export const exportDigest = (firstLine: string, lastLine: string): string => sha256Hex(`${firstLine}\n${lastLine}\n`);
 
 export interface AuditEntry extends AuditEvent {
   readonly seq: number;
@@ -56,15 +70,30 @@ export interface TrailCheck {
   readonly chain: string;
   /** Number of the first entry that does not fit the chain; null if all do. */
   readonly brokenAt: number | null;
+  /** If the only fault is that the newest entries are missing, from `brokenAt` on: the number of the last of them. Otherwise null. */
+  readonly deletedUpTo: number | null;
 }
 
 /** Adds an entry, in the transaction of the change that it is about. */
 export function appendToTrail(db: Database, at: number, event: AuditEvent): void {
   const previous = endOf(db);
-  const { action, by, via, client, subject, detail, about = {} } = event;
+  const { action, by, via, client, subject, detail, about = {}, exported } = event;
   const seq = previous.seq + 1;
-  const line = plainJson({ seq, at: new Date(at).toISOString(), action, by, via, client, subject, detail, about });
-  insertEntry(db, { seq, at, action, actor: by, line, chain: nextChain(previous.chain, line) });
+  const line = plainJson({
+    seq,
+    at: new Date(at).toISOString(),
+    action,
+    by,
+    via,
+    client,
+    subject,
+    detail,
+    about,
+    exported,
+  });
+  const chain = nextChain(previous.chain, line);
+  insertEntry(db, { seq, at, action, actor: by, line, chain });
+  setEnd(db, { seq, chain });
 }
 
 const lineOf = ({ line, chain }: StoredEntry): string => chainedLine(line, chain);
@@ -94,16 +123,28 @@ export class AuditTrail {
   }
 
   /** Reads all matching entries in pages, oldest first, as the exact lines that were hashed. */
-  async *pages(query: Omit<AuditQuery, 'limit' | 'before' | 'after'>): AsyncGenerator<readonly string[]> {
+  async *pages(query: Omit<AuditQuery, 'limit'>): AsyncGenerator<readonly string[]> {
     for await (const page of entryPages(this.#store, query)) {
       yield page.map(lineOf);
     }
+  }
+
+  /** Returns the entries that match now. The caller records `exported` in the entry about the export, which is not part of the export. */
+  async export(query: Omit<AuditQuery, 'limit' | 'before' | 'after'>) {
+    const [firstLine] = await this.lines({ ...query, after: 0, limit: 1 });
+    const [lastLine] = await this.lines({ ...query, limit: 1 });
+    const exported: ExportedEntries | undefined =
+      firstLine === undefined || lastLine === undefined
+        ? undefined
+        : { first: entryOf(firstLine).seq, last: entryOf(lastLine).seq, digest: exportDigest(firstLine, lastLine) };
+    return { exported, pages: this.pages({ ...query, before: (exported?.last ?? 0) + 1 }) };
   }
 
   /** Recalculates the hashes of all entries, and lets other work run in between. */
   async check(): Promise<TrailCheck | null> {
     let last: ChainLink = { seq: -1, chain: '' };
     let check = { entries: 0, first: null as number | null, brokenAt: null as number | null };
+    let isStartRecorded = false;
     for (;;) {
       const found = await this.#store.entries({ after: last.seq, limit: ENTRIES_PER_PAGE });
       if (found === null) {
@@ -113,9 +154,12 @@ export class AuditTrail {
       if (found.start.seq > last.seq) {
         last = found.start;
         check = { entries: 0, first: null, brokenAt: null };
+        isStartRecorded = found.start.seq === 0;
       }
       const entries = found.entries.filter(({ seq }) => seq > last.seq);
-      for (const { seq, line, chain } of entries) {
+      for (const { seq, action, line, chain } of entries) {
+        // Retention records where it has made the trail start. Without that entry, somebody else has deleted the oldest entries.
+        isStartRecorded ||= action === 'trail_shortened' && line.includes(`whose chain is ${found.start.chain}"`);
         const isNext = seq === last.seq + 1 && chain === nextChain(last.chain, line);
         check.brokenAt ??= isNext ? null : seq;
         check.first ??= seq;
@@ -124,7 +168,16 @@ export class AuditTrail {
       }
       // Waiting for an empty page could take forever while other servers write.
       if (entries.length === 0 || found.entries.length < ENTRIES_PER_PAGE) {
-        return { ...check, last: check.entries === 0 ? null : last.seq, chain: last.chain };
+        const { start, end } = found;
+        const brokenAt = check.brokenAt ?? (isStartRecorded ? null : start.seq + 1);
+        const isCut = brokenAt === null && end.seq > last.seq;
+        return {
+          ...check,
+          last: check.entries === 0 ? null : last.seq,
+          chain: last.chain,
+          brokenAt: isCut ? last.seq + 1 : (brokenAt ?? (end.chain === last.chain ? null : last.seq)),
+          deletedUpTo: isCut ? end.seq : null,
+        };
       }
       await setImmediate();
     }

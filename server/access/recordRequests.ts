@@ -3,7 +3,7 @@ import { MCP_PATH } from '../http/mcpPath.ts';
 import { contentsUses, exportedParameters } from '../http/soughtContents.ts';
 import { gateResponse } from '../http/transport/holdResponse.ts';
 import type { Access } from './access.ts';
-import type { AuditAction } from './auditTrail.ts';
+import type { AuditAction, ExportedEntries } from './auditTrail.ts';
 import { recordContents } from './recordContents.ts';
 import { topicsOfRequest } from './requestTopics.ts';
 import { TOKEN_PREFIX } from './tokens.ts';
@@ -30,8 +30,9 @@ export function recordRequests(access: Access, selfRecorded: ReadonlySet<string>
       const query = exportedParameters(request, response);
       // Export operations reject unknown parameters, so the recorded parameters contain no secrets.
       const detail = detailOf(response, Object.keys(query).length === 0 ? undefined : query);
+      const exported = response.locals['exportedEntries'] as ExportedEntries | undefined;
       // The response waits for the entry, and reports its failure.
-      void access.recordBefore(response, { ...common(), action: 'export', detail });
+      void access.recordBefore(response, { ...common(), action: 'export', detail, exported });
       if (uses.has('contents_viewed')) {
         recordContents(access, request, 'contents_exported');
       }

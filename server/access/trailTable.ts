@@ -31,6 +31,8 @@ export interface EntryQuery {
 export interface StoredEntries {
   /** The last entry that was deleted. The hash chain continues from it. */
   readonly start: ChainLink;
+  /** The last entry that was written, even if somebody has deleted it. */
+  readonly end: ChainLink;
   readonly entries: readonly StoredEntry[];
 }
 
@@ -40,11 +42,27 @@ export function startOf(db: Database): ChainLink {
   return JSON.parse(db.get("SELECT value FROM meta WHERE name = 'trail'")?.[0] as string) as ChainLink;
 }
 
-/** The link that the next entry continues. */
+/**
+ * The link that the next entry continues. It is also kept outside the table, so that deleting the newest entries leaves a gap, which
+ * later entries do not close. FTL 0.5.0 does not update that copy.
+ */
 export function endOf(db: Database): ChainLink {
-  const last = db.get('SELECT seq, chain FROM trail ORDER BY seq DESC LIMIT 1');
-  return last === undefined ? startOf(db) : { seq: last[0] as number, chain: last[1] as string };
+  const row = db.get('SELECT seq, chain FROM trail ORDER BY seq DESC LIMIT 1');
+  const last = row === undefined ? startOf(db) : { seq: row[0] as number, chain: row[1] as string };
+  const kept = db.get("SELECT value FROM meta WHERE name = 'end'")?.[0] as string | undefined;
+  const written = kept === undefined ? last : (JSON.parse(kept) as ChainLink);
+  return written.seq >= last.seq ? written : last;
 }
+
+export function setEnd(db: Database, end: ChainLink): void {
+  db.run("INSERT OR REPLACE INTO meta (name, value) VALUES ('end', ?)", JSON.stringify(end));
+}
+
+export const readEntries = (db: Database, query: EntryQuery): StoredEntries => ({
+  start: startOf(db),
+  end: endOf(db),
+  entries: selectEntries(db, query),
+});
 
 export function insertEntry(db: Database, { seq, at, action, actor, line, chain }: StoredEntry): void {
   const sql = 'INSERT INTO trail (seq, at, action, actor, line, chain) VALUES (?, ?, ?, ?, ?, ?)';
@@ -77,9 +95,9 @@ export const countEntries = (db: Database, before: number): number =>
 /** Reads all matching entries in pages, oldest first. */
 export async function* entryPages(
   source: { entries(query: EntryQuery): Promise<StoredEntries | null> },
-  query: Omit<EntryQuery, 'limit' | 'after'>,
+  query: Omit<EntryQuery, 'limit'>,
 ): AsyncGenerator<readonly StoredEntry[]> {
-  for (let after = 0; ; ) {
+  for (let after = query.after ?? 0; ; ) {
     const page = (await source.entries({ ...query, after, limit: ENTRIES_PER_PAGE }))?.entries ?? [];
     yield page;
     if (page.length < ENTRIES_PER_PAGE) {

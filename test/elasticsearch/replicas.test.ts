@@ -187,7 +187,7 @@ test(`two servers behind a load balancer lose nothing while each is killed ${KIL
   const trail = await (await ann.get('audit-trail.ndjson')).text();
   expect(audited.length).toBeGreaterThan(10);
   expect(audited.filter((text) => !trail.includes(text))).toEqual([]);
-  expect((await runFtl(['audit-trail', 'verify', '--store', place.url])).stdout).toContain('Unchanged');
+  expect((await runFtl(['audit-trail', 'verify', '--store', place.url])).stdout).toContain('Consistent');
 
   await expect.poll(() => peers.flatMap((peer) => unresolved(peer)), PATIENT).toEqual([]);
   const messages = Map.groupBy(webhook.told, ({ status, labels }) => JSON.stringify([status, labels]));

@@ -70,7 +70,7 @@ test('shares an account of `ftl user add` between two `ftl serve` in other folde
     await Promise.all(servers.map((server) => server.end()));
   }
   const verified = await runFtl(['audit-trail', 'verify', ...store], { cwd: folder.path });
-  expect(verified.stdout).toContain('Unchanged: 2 entries');
+  expect(verified.stdout).toContain('Consistent: 2 entries');
   expect(['', 'first', 'second'].filter((name) => existsSync(join(folder.path, name, 'ftl-data/accounts.db')))).toEqual(
     [],
   );

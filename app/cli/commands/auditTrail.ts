@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { Command } from 'commander';
 import { ConfigError } from '#app/config/loadOptions.ts';
-import type { TrailCheck } from '#server/access/auditTrail.ts';
 import { addOptions } from '../arguments/commandOptions.ts';
 import { accountsCommand } from '../access/accountsCommand.ts';
 import { ACCOUNTS_OPTIONS } from '../access/accountsOptions.ts';
+import { exportVerdict, trailVerdict } from '../access/trailVerdicts.ts';
 
 export function auditTrailCommand(): Command {
   return new Command('audit-trail')
@@ -15,11 +15,13 @@ export function auditTrailCommand(): Command {
 
 function exportCommand(): Command {
   const description = 'Print the audit trail, oldest entry first, as one JSON object per line';
-  return accountsCommand('export', description, async ({ trail }) => {
-    for await (const page of trail.pages({})) {
-      process.stdout.write(page.map((line) => `${line}\n`).join(''));
-    }
-  }).addHelpText('after', '\nExample:\n  ftl audit-trail export > audit-trail.ndjson');
+  return accountsCommand('export', description, async (open) => {
+    const { exportTrail } = await import('../access/exportTrail.ts');
+    await exportTrail(open);
+  }).addHelpText(
+    'after',
+    '\nThe audit trail records the export, so that `verify` can detect a file that was cut.\n\nExample:\n  ftl audit-trail export > audit-trail.ndjson',
+  );
 }
 
 function verifyCommand(): Command {
@@ -31,8 +33,9 @@ function verifyCommand(): Command {
     .addHelpText(
       'after',
       `
-Anyone who can write to the accounts file or index can also recompute the hashes. To detect this, keep the printed hash or an export elsewhere, and
-verify the export later.`,
+Anyone who can write to the accounts file or index can also recompute the hashes. To detect this, keep an export elsewhere, and verify it later.
+
+The exit status is 1 if the trail or the file was changed or cut, and 2 if FTL cannot tell whether the file is complete.`,
     )
     .action(async (file: string | undefined) => {
       if (file !== undefined && !existsSync(file)) {
@@ -42,32 +45,20 @@ verify the export later.`,
         import('../access/openAccounts.ts'),
         import('#server/access/checkTrailFile.ts'),
       ]);
-      await withAccounts(command, async ({ trail }) => {
-        const checked = await (file === undefined ? trail.check() : checkTrailFile(file, trail));
-        const isBad =
-          checked !== null && (checked.brokenAt !== null || ('differsAt' in checked && checked.differsAt !== null));
-        process.exitCode = isBad ? 1 : 0;
-        process.stdout.write(
-          `${command.opts<{ json?: boolean }>().json === true ? JSON.stringify(checked) : describe(checked)}\n`,
-        );
+      await withAccounts(command, async ({ store, trail }) => {
+        const print = (checked: object | null, verdict: string) =>
+          process.stdout.write(
+            `${command.opts<{ json?: boolean }>().json === true ? JSON.stringify(checked) : verdict}\n`,
+          );
+        if (file === undefined) {
+          const checked = await trail.check();
+          process.exitCode = (checked?.brokenAt ?? null) === null ? 0 : 1;
+          print(checked, trailVerdict(checked));
+        } else {
+          const checked = await checkTrailFile(file, trail);
+          process.exitCode = { unchanged: 0, changed: 1, cut: 1, unknown: 2 }[checked.result];
+          print(checked, exportVerdict(checked, store.location));
+        }
       });
     });
-}
-
-interface Checked extends TrailCheck {
-  readonly differsAt?: number | null;
-}
-
-function describe(checked: Checked | null): string {
-  if (checked === null || checked.entries === 0) {
-    return 'There are no entries.';
-  }
-  const { entries, first, last, chain, brokenAt, differsAt = null } = checked;
-  if (brokenAt !== null) {
-    return `Changed: entry ${brokenAt} does not match the hash of the previous entry.`;
-  }
-  if (differsAt !== null) {
-    return `Changed: entry ${differsAt} of the file differs from the audit trail.`;
-  }
-  return `Unchanged: ${entries} entries, ${first} to ${last}. The hash of entry ${last} is ${chain}`;
 }

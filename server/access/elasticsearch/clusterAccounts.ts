@@ -2,7 +2,7 @@ import type { Database } from '#store/sqlite/database/database.ts';
 import { AccountsError, clusterError, OutdatedAccountsError } from '../accountsError.ts';
 import { idIn } from '../accountsFile.ts';
 import type { AccountsStore } from '../accountsStore.ts';
-import { countEntries, type EntryQuery, selectEntries, startOf, type StoredEntries } from '../trailTable.ts';
+import { countEntries, type EntryQuery, readEntries, startOf, type StoredEntries } from '../trailTable.ts';
 import type { AccountsIndex, Revision } from './accountsIndex.ts';
 import { backUpCluster } from './backUpCluster.ts';
 import { ClusterNotes } from './clusterNotes.ts';
@@ -95,11 +95,11 @@ export class ClusterAccounts implements AccountsStore {
 
   async entries(query: EntryQuery): Promise<StoredEntries | null> {
     await this.refresh();
-    const found = this.read((db) => ({ start: startOf(db), latest: selectEntries(db, query) }));
+    const found = this.read((db) => readEntries(db, query));
     if (found === null) {
       return null;
     }
-    const { start, latest } = found;
+    const { start, end, entries: latest } = found;
     const isOldestFirst = query.after !== undefined;
     const limit = isOldestFirst ? query.limit : query.limit - latest.length;
     const older = await searchOlder(this.index, this.#olderEntries(), { ...query, limit });
@@ -108,7 +108,7 @@ export class ClusterAccounts implements AccountsStore {
     if (startOf(this.#copy.db).seq !== start.seq) {
       return this.entries(query);
     }
-    return { start, entries: isOldestFirst ? [...older, ...latest].slice(0, limit) : [...latest, ...older] };
+    return { start, end, entries: isOldestFirst ? [...older, ...latest].slice(0, limit) : [...latest, ...older] };
   }
 
   async countEntries(before: number): Promise<number> {

@@ -32,6 +32,10 @@ const Entry = z.object({
     .describe(
       'The names or IDs of what the request asked about or changed. A table is `TYPE/NAME`. After ten of a kind, `…` stands for the rest. Old entries may lack this field',
     ),
+  exported: z
+    .object({ first: z.int(), last: z.int(), digest: z.string().describe('SHA-256 of the first and the last line') })
+    .optional()
+    .describe('For an export of the audit trail as NDJSON: the numbers of its first and last entry'),
   chain: z.string().describe('Hash of the trail up to this entry'),
 });
 export const AuditTrailPage = z.object({ items: z.array(Entry), next: z.string().nullable() });
@@ -118,7 +122,7 @@ export const [exportAuditTrailAsCsv, exportAuditTrailAsNdjson] = [
     extension: 'ndjson',
     mediaType: 'application/x-ndjson',
     summary: 'The audit trail, one JSON object per line',
-    description: `The oldest entries first. \`ftl audit-trail verify FILE\` checks the hashes, if the file has no gaps. ${WHO}`,
+    description: `The oldest entries first. \`ftl audit-trail verify FILE\` checks that the file is unchanged and complete, unless it was filtered by name or action. ${WHO}`,
     heading: '',
     line: (text) => `${text}\n`,
   }),
@@ -150,11 +154,13 @@ function exportOperation<Id extends string>({
     problems: ['unauthenticated', 'forbidden'],
     async handle({ principal, query }, context: AccessContext, response) {
       requireAdministrator(principal);
-      const { trail } = accessOf(context);
+      const { exported, pages } = await accessOf(context).trail.export(queryOf(query));
+      // The entry about this download keeps the range, so that a cut file can be detected.
+      response.locals['exportedEntries'] = extension === 'ndjson' ? exported : undefined;
       const time = new Date().toISOString().replaceAll(/\.\d+|[-:]/g, '');
       async function* parts() {
         yield heading;
-        for await (const page of trail.pages(queryOf(query))) {
+        for await (const page of pages) {
           yield page.map(line).join('');
         }
       }

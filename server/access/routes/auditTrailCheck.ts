@@ -8,6 +8,10 @@ export const AuditTrailCheck = z.object({
   last: z.int().nullable(),
   chain: z.string().describe('Hash of the last entry. It proves all entries before it'),
   brokenAt: z.int().nullable().describe('Number of the first entry that breaks the hash chain; null if none does'),
+  deletedUpTo: z
+    .int()
+    .nullable()
+    .describe('If the newest entries were deleted, from `brokenAt` on: the number of the last of them'),
 });
 
 export const checkAuditTrail = jsonOperation({
@@ -18,7 +22,7 @@ export const checkAuditTrail = jsonOperation({
   scope: 'server',
   summary: 'Verify the audit trail by recomputing the hashes of all entries',
   description:
-    'Anyone who can write to the accounts file or index can also replace the whole chain. Only a hash that is kept elsewhere proves that this did not happen. Only administrators can read it.',
+    'Anyone who can write to the accounts file or index can also rewrite the chain, or restore an older one. Only an export that is kept elsewhere proves that this did not happen. Only administrators can read it.',
   answer: {
     name: 'AuditTrailCheck',
     schema: AuditTrailCheck,
@@ -29,12 +33,13 @@ export const checkAuditTrail = jsonOperation({
       last: 42,
       chain: '9f2c1b7de4a85360f1c2d3e4b5a697887766554433221100ffeeddccbbaa9988',
       brokenAt: null,
+      deletedUpTo: null,
     },
   },
   problems: ['unauthenticated', 'forbidden'],
   async handle({ principal }, context: AccessContext) {
     requireAdministrator(principal);
-    const nothing = { entries: 0, first: null, last: null, chain: '', brokenAt: null };
+    const nothing = { entries: 0, first: null, last: null, chain: '', brokenAt: null, deletedUpTo: null };
     return { body: (await accessOf(context).trail.check()) ?? nothing };
   },
 });

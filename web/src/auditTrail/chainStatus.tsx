@@ -2,7 +2,7 @@ import { InlineError } from '../shared/parts/inlineError.tsx';
 import { auditTrailTexts } from './texts.ts';
 import { useTrailCheck } from './trailQueries.ts';
 
-/** Shows whether anybody has changed or removed an entry of the audit trail. */
+/** Shows whether the entries of the audit trail fit their hashes, and what that does not prove. */
 export function ChainStatus() {
   const text = auditTrailTexts.useText();
   const { data, error, refetch } = useTrailCheck();
@@ -12,7 +12,7 @@ export function ChainStatus() {
   if (data === undefined) {
     return <p className="muted">{text('checking')}</p>;
   }
-  const { entries, first, chain, brokenAt } = data;
+  const { entries, first, chain, brokenAt, deletedUpTo } = data;
   return (
     <div className="trail-status">
       {brokenAt === null ? (
@@ -20,12 +20,16 @@ export function ChainStatus() {
           <b className="good-text">
             <span aria-hidden="true">✔</span> {text('intact', { count: entries })}
           </b>{' '}
-          {first !== null && first > 1 && text('shortened', { first })}
+          {first !== null && first > 1 && text('shortened', { first })}{' '}
+          <span className="muted">{auditTrailTexts.rich('keep', { code: <code /> })}</span>
         </p>
       ) : (
         <p role="alert">
           <b className="bad-text">
-            <span aria-hidden="true">✘</span> {text('broken', { number: brokenAt })}
+            <span aria-hidden="true">✘</span>{' '}
+            {deletedUpTo === null
+              ? text('broken', { number: brokenAt })
+              : text('cut', { first: brokenAt, last: deletedUpTo })}
           </b>
         </p>
       )}
@@ -33,7 +37,6 @@ export function ChainStatus() {
         <details>
           <summary>{text('hash')}</summary>
           <code>{chain}</code>
-          <p className="muted">{text('keep')}</p>
         </details>
       )}
     </div>

@@ -4,23 +4,27 @@ export const auditTrailTexts = definePageTexts('auditTrail', {
   title: ['Audit trail', '审计日志'],
   checking: ['Checking the hashes of all entries…', '正在检查所有条目的哈希…'],
   intact: [
-    'Intact: all {count} entries match their hashes.',
-    '完整：全部 {count} 个条目均与其哈希一致。',
-    'Intact: {count} entry matches its hash.',
+    'Consistent: all {count} entries match their hashes.',
+    '前后一致：全部 {count} 个条目均与其哈希一致。',
+    'Consistent: {count} entry matches its hash.',
   ],
   shortened: [
     'The entries before number {first} were deleted by the retention setting.',
     '编号 {first} 之前的条目已按设置删除。',
   ],
   broken: [
-    'Changed: entry {number} does not match its hash. Only the entries before it are proven.',
-    '已被更改：条目 {number} 与其哈希不一致。只有它之前的条目得到证明。',
+    'Changed: entry {number} was changed, or entries before it were deleted.',
+    '已被更改：条目 {number} 被更改，或它之前的条目被删除。',
+  ],
+  cut: [
+    'Changed: the newest entries, {first} to {last}, were deleted.',
+    '已被更改：最新的条目（{first} 至 {last}）已被删除。',
   ],
   keep: [
-    'Hash of the latest entry. Keep it elsewhere to detect if someone replaces the whole audit trail.',
-    '最新条目的哈希。请另行保存，以便发现有人替换整个审计日志。',
+    'A trail that was rewritten or set back to an earlier state can be consistent too. To rule that out, keep an NDJSON export elsewhere, and check it later with <code>ftl audit-trail verify FILE</code>.',
+    '被整体改写或回退到较早状态的审计日志也可能前后一致。要排除这种情况，请另行保存 NDJSON 导出文件，之后用 <code>ftl audit-trail verify FILE</code> 检查。',
   ],
-  hash: ['Proof', '证明'],
+  hash: ['Hash of the latest entry', '最新条目的哈希'],
 
   action: ['Action', '操作'],
   anyAction: ['Any action', '所有操作'],
