@@ -126,7 +126,7 @@ test('the administrator finds the refusal in the audit trail', async () => {
   expect(await path.isVisible()).toBe(false);
   await refused.getByText('Request').click();
   await path.waitFor();
-  await page.getByText(/Intact: all \d+ entries/).waitFor();
+  await page.getByText(/Consistent: all \d+ entries/).waitFor();
 });
 
 /** Serves the same transactions and accounts, and an empty network, below a path to people who sign in at a provider. */
