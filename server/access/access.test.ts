@@ -290,8 +290,10 @@ it('records changes, exports and refusals in the audit trail with their user', a
   const last = await (await ann.get(`audit-trail?action=account_added&cursor=${first.next}`)).json();
   expect(last).toMatchObject({ items: [{ subject: 'Ann', by: null, via: 'first_account_link' }], next: null });
   const lines = (await (await ann.get('/api/v1/audit-trail.ndjson')).text()).trim().split('\n');
-  expect(lines.length).toBe(actions.length + 1);
-  expect(JSON.parse(lines.at(-1) ?? '')).toMatchObject({ action: 'export', subject: 'GET /api/v1/audit-trail.ndjson' });
+  expect(lines.length).toBe(actions.length);
+  expect(await (await ann.get('/api/v1/audit-trail?limit=1')).json()).toMatchObject({
+    items: [{ action: 'export', by: 'Ann', exported: { first: 1, last: lines.length } }],
+  });
 });
 
 it('asks for sign-in as soon as another process adds an account', async () => {

@@ -1,6 +1,5 @@
 import { sha256Hex } from '#base/sha256.ts';
 import type { Principal } from '../http/principal.ts';
-import type { ExternalIdentity } from './signedIn.ts';
 
 /** What tells an account from its namesakes. */
 export type AccountIdentity = Required<Pick<Principal, 'accountId' | 'hadNameAt'>>;
@@ -11,7 +10,8 @@ const idOf = (...parts: readonly (string | number)[]): string => sha256Hex(JSON.
 /** The row's number alone is not enough, because a restored backup or a new accounts file hands it out again. */
 export const localAccountId = (row: number, created: number, name: string): string => idOf('local', row, created, name);
 
-export const externalAccountId = ({ issuer, subject }: ExternalIdentity): string => idOf('external', issuer, subject);
+export const externalAccountId = ({ issuer, subject }: { readonly issuer: string; readonly subject: string }): string =>
+  idOf('external', issuer, subject);
 
 /** A local account cannot be renamed, so it has had its name since it was created. */
 export const localIdentity = (row: number, created: number, name: string): AccountIdentity => ({

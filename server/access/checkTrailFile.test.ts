@@ -23,18 +23,18 @@ function setUp() {
   return {
     ...own,
     open,
-    async addEntries(count: number) {
+    addEntries: async (count: number) => {
       await own.store.write(() => {});
       for (let at = 1; at <= count; at++) {
         await own.trail.record(at * 1000, EVENT);
       }
     },
-    async exportAll() {
+    exportAll: async () => {
       const { exported, pages } = await own.trail.export({});
       await own.trail.record(Date.now(), { ...EVENT, action: 'export', exported });
       return (await Array.fromAsync(pages)).flat();
     },
-    check(lines: readonly string[], trail = own.trail) {
+    check: (lines: readonly string[], trail = own.trail) => {
       const path = join(folder, 'export.ndjson');
       writeFileSync(path, lines.map((line) => `${line}\n`).join(''));
       return checkTrailFile(path, trail);

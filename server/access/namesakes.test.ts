@@ -10,7 +10,22 @@ import { AccountsFile } from './accountsFile.ts';
 import { ADMINISTRATOR, PASSWORD, READER, ROOT, rulesOn } from './accountsStore.compliance.ts';
 
 const about = (name: string) => ({ from: { chaincode: 'basic', of: 'records', name } });
+const ago = (days: number) => Date.now() - days * DAY_MS;
+
 const CLEO = 'cleo (company)';
+
+const clientOf = (session: BrowserSession, headers: Record<string, string> = {}) => {
+  const itemsOf = async (path: string) => {
+    const response = await session.send('GET', path, undefined, headers);
+    expect(response.status).toBe(200);
+    return ((await response.json()) as { items: { id: string; question: ReturnType<typeof about> }[] }).items;
+  };
+  return {
+    itemsOf,
+    post: (path: string, body: object) => session.send('POST', path, body, headers),
+    tables: async () => (await itemsOf('saved-questions')).map(({ question }) => question.from.name),
+  };
+};
 
 /** @param wrap replaces methods of the store that the server uses */
 async function serve(wrap = (store: TraceStore) => store) {
@@ -25,36 +40,24 @@ async function serve(wrap = (store: TraceStore) => store) {
     file.close();
     folder.remove();
   });
-  const clientOf = (session: BrowserSession, headers: Record<string, string> = {}) => {
-    const itemsOf = async (path: string) => {
-      const response = await session.send('GET', path, undefined, headers);
-      expect(response.status).toBe(200);
-      return ((await response.json()) as { items: { id: string; question: ReturnType<typeof about> }[] }).items;
-    };
-    return {
-      itemsOf,
-      post: (path: string, body: object) => session.send('POST', path, body, headers),
-      tables: async () => (await itemsOf('saved-questions')).map(({ question }) => question.from.name),
-    };
-  };
   return {
     accounts,
     trail,
-    async addAnn() {
+    addAnn: async () => {
       await accounts.add(ROOT, { name: 'ann', password: PASSWORD, ...READER, contents: true });
       const session = new BrowserSession(server.url);
       await session.send('POST', 'session', { name: 'ann', password: PASSWORD });
       return clientOf(session);
     },
     /** Begins a session as the sign-in with OpenID or a certificate does. */
-    async signIn(subject: string, { name = CLEO, at = Date.now() } = {}) {
+    signIn: async (subject: string, { name = CLEO, at = Date.now() } = {}) => {
       const who = { issuer: 'https://id.example.com', subject, name, ...READER, contents: true };
       const actor = { by: name, via: 'openid', client: null };
       const { secret } = await rulesOn(file, () => at).sessions.start(actor, { who, method: 'openid' });
       return clientOf(new BrowserSession(server.url), { cookie: `ftl-${file.id()}=${secret}` });
     },
     /** Writes the entry as FTL 0.5.0 did, with only the author's name. */
-    async saveByName(by: string, table: string, at = Date.now()) {
+    saveByName: async (by: string, table: string, at = Date.now()) => {
       const content = { question: about(table), scope: { organizations: null, channels: null } };
       const entry = { at: new Date(at).toISOString(), by, verified: true, kind: 'question.saved', subject: table };
       await whole.addToJournal({ ...entry, content }, (await whole.journal(0)).length);
@@ -103,7 +106,6 @@ it.each([
 
 it('gives a question of 0.5.0 to the external person who was signed in under that name, also after retention', async () => {
   const { signIn, saveByName, trail } = await serve();
-  const ago = (days: number) => Date.now() - days * DAY_MS;
   for (const [subjects, table, days] of [
     [['1'], 'first', 40],
     [['2'], 'second', 30],

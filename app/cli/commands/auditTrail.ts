@@ -24,6 +24,9 @@ function exportCommand(): Command {
   );
 }
 
+const print = (command: Command, checked: object | null, verdict: string) =>
+  process.stdout.write(`${command.opts<{ json?: boolean }>().json === true ? JSON.stringify(checked) : verdict}\n`);
+
 function verifyCommand(): Command {
   const command = new Command('verify')
     .description('Verify the hash chain of the audit trail, or of an exported file, to detect changes')
@@ -46,18 +49,14 @@ The exit status is 1 if the trail or the file was changed or cut, and 2 if FTL c
         import('#server/access/checkTrailFile.ts'),
       ]);
       await withAccounts(command, async ({ store, trail }) => {
-        const print = (checked: object | null, verdict: string) =>
-          process.stdout.write(
-            `${command.opts<{ json?: boolean }>().json === true ? JSON.stringify(checked) : verdict}\n`,
-          );
         if (file === undefined) {
           const checked = await trail.check();
           process.exitCode = (checked?.brokenAt ?? null) === null ? 0 : 1;
-          print(checked, trailVerdict(checked));
+          print(command, checked, trailVerdict(checked));
         } else {
           const checked = await checkTrailFile(file, trail);
           process.exitCode = { unchanged: 0, changed: 1, cut: 1, unknown: 2 }[checked.result];
-          print(checked, exportVerdict(checked, store.location));
+          print(command, checked, exportVerdict(checked, store.location));
         }
       });
     });
