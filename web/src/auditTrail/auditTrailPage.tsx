@@ -1,3 +1,4 @@
+import '../shared/model/withoutEval.ts';
 import { Link, useLocation, useSearchParams } from 'react-router';
 import { QueryError } from '../shared/parts/inlineError.tsx';
 import { PendingPage } from '../shared/parts/states.tsx';
