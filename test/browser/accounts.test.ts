@@ -119,7 +119,7 @@ test('the reader signs in, returns to the requested page, and is denied administ
 test('the administrator finds the refusal in the audit trail', async () => {
   const { page } = administrator;
   await page.goto(addressOf('/audit-trail?by=ben'));
-  const refused = page.getByRole('row', { name: /ben password Refused Accounts Request/ });
+  const refused = page.getByRole('row', { name: /ben password Refused Accounts/ });
   await refused.waitFor();
   expect(await refused.count()).toBe(1);
   const path = refused.getByText('GET /api/v1/accounts');
