@@ -234,7 +234,7 @@ export const addRule = jsonOperation({
         scope,
         isNameSent: true,
         ...(before
-          ? audienceAfterEdit(before, definition, usesContents, principal)
+          ? await audienceAfterEdit(before, definition, usesContents, principal)
           : { usesContents, authorSeesContents: principal.contents === true }),
       };
       return { by, kind: RULE_SAVED, subject: edited?.id ?? randomBytes(6).toString('hex'), content, before };
@@ -275,13 +275,15 @@ export const removeRule = jsonOperation({
  * @param usesContents what `admit` returned for the editor
  * @throws ApiProblem `invalid_request` if the author would no longer see the rule
  */
-function audienceAfterEdit(
+async function audienceAfterEdit(
   { rule, authorSeesContents }: SavedRuleState,
   definition: Selecting,
   usesContents: boolean,
   editor: Principal,
-): Pick<SavedRuleState, 'authorSeesContents'> & Pick<Rule, 'usesContents'> {
-  const isAuthor = editor.isAnonymous === true || editor.name === rule.author?.by;
+): Promise<Pick<SavedRuleState, 'authorSeesContents'> & Pick<Rule, 'usesContents'>> {
+  const isAuthor =
+    editor.isAnonymous === true ||
+    (editor.name === rule.author?.by && (await editor.hadNameAt?.(Date.parse(rule.author.at))) !== false);
   const seesContents = isAuthor ? editor.contents === true : authorSeesContents;
   const isSame = (['search', 'changes', 'threshold', 'question'] as const).every((part) =>
     isDeepStrictEqual(rule[part], definition[part]),

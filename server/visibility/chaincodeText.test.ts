@@ -89,11 +89,13 @@ it('keeps the text out of the answers of all MCP tools', async () => {
 it('keeps the text out of notifications', async () => {
   await using webhook = await AlertWebhook.start();
   const push = { urls: [webhook.url], format: 'webhook', network: null, pageUrl: '' } as const;
-  const notifying = await testServer({ monitoring: { push } }, [
-    ...refusedCalls(Date.now() - START - 100_000, ['goPeer']),
-    record({ ms: Date.now() - START, node: P2, point: 'node.start', sender: peer(P2) }),
-  ]);
+  const notifying = await testServer({ monitoring: { push } }, []);
   onTestFinished(() => notifying.stop());
+  // Only an incident with evidence from after the server's start is sent.
+  await notifying.add([
+    ...refusedCalls(Date.now() - START, ['goPeer']),
+    record({ ms: Date.now() - START + 100_000, node: P2, point: 'node.start', sender: peer(P2) }),
+  ]);
   await webhook.alert((alert) => JSON.stringify(alert).includes('(hidden)'));
   expect(JSON.stringify(webhook.told)).not.toMatch(CHAINCODE_TEXT);
 });

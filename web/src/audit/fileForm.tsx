@@ -1,6 +1,7 @@
 import { useId, useState } from 'react';
 import { Input } from 'antd';
 import { useNodes } from '../shared/api/monitoring.ts';
+import { busyUntil } from '../shared/busy/pendingWork.ts';
 import { userText } from '../shared/model/userText.ts';
 import type { FormProps } from './addForm.tsx';
 import { DecisionForm } from './decisionFields.tsx';
@@ -42,7 +43,7 @@ export function FileForm({ register, onClose }: FormProps) {
           <input
             type="file"
             accept=".csv,.tsv,.txt,.json,.yaml,.yml,.pem,.crt,.cer,.id,text/csv"
-            onChange={({ target }) => void readFile(target.files?.[0]).then(setReader)}
+            onChange={({ target }) => void busyUntil(readFile(target.files?.[0]).then(setReader))}
           />
         </label>
         {lacksMsp && (
