@@ -8,6 +8,7 @@ import { CHANNEL, ledgerWithContents } from '#test/kit/server/ledgerWithContents
 import { callTool, mcpOverHttp, requiredInput, TOOL_NAMES } from '#test/kit/server/mcpClient.ts';
 import { CHAINCODE_TEXT, GUESSED_WORDS, REFUSED_CALLS, refusedCalls } from '#test/kit/server/refusedCalls.ts';
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
+import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
 import type { Trace } from '#trace/trace.ts';
 import type { Principal } from '../http/principal.ts';
 
@@ -89,14 +90,15 @@ it('keeps the text out of the answers of all MCP tools', async () => {
 it('keeps the text out of notifications', async () => {
   await using webhook = await AlertWebhook.start();
   const push = { urls: [webhook.url], format: 'webhook', network: null, pageUrl: '' } as const;
-  const notifying = await testServer({ monitoring: { push } }, []);
+  const notifying = await testServer({ monitoring: { push } }, refusedCalls(Date.now() - START - 100_000, ['goPeer']));
   onTestFinished(() => notifying.stop());
-  // Only an incident with evidence from after the server's start is sent.
-  await notifying.add([
-    ...refusedCalls(Date.now() - START, ['goPeer']),
-    record({ ms: Date.now() - START + 100_000, node: P2, point: 'node.start', sender: peer(P2) }),
-  ]);
-  await webhook.alert((alert) => JSON.stringify(alert).includes('(hidden)'));
+  // An incident from before the server's start is sent only when a collector has caught up.
+  const since = Date.now();
+  const beat = async () => {
+    await notifying.store.append([], new Map([[`${HEARTBEAT_PREFIX}a`, JSON.stringify({ since, until: Date.now() })]]));
+    return JSON.stringify(webhook.told);
+  };
+  await expect.poll(beat, { interval: 500 }).toContain('(hidden)');
   expect(JSON.stringify(webhook.told)).not.toMatch(CHAINCODE_TEXT);
 });
 

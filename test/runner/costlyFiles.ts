@@ -130,7 +130,7 @@ export const SLOW: readonly string[] = [
   'server/sums/routes.test.ts',
   'server/sums/workflows.test.ts',
   'server/traces/{contentsRoutes,routes}.test.ts',
-  'server/visibility/{contentsSweep,everyRoute,markerSweep}.test.ts',
+  'server/visibility/{chaincodeText,contentsSweep,everyRoute,markerSweep}.test.ts',
   'store/core/factEffects.test.ts',
   'store/elasticsearch/database/partialAnswers.test.ts',
   'store/lines/lines.test.ts',

@@ -56,6 +56,16 @@ test('sends a fault that outlasted the pause without a collector, once a health 
   expect([await world.run(2), await world.run(200)]).toEqual([['firing down'], []]);
 });
 
+test('sends a fault that outlasted the pause without a collector, once it harms more transactions', async () => {
+  const world = new PushWorld();
+  await pauseWithPendingIncident(world, 3_600_000);
+  world.report = { isLive: false };
+  world.start();
+  expect(await world.run(16)).toEqual([]);
+  world.set('down', { transactions: { lost: 0, rejected: 1, invalid: 0, delayed: 0 } });
+  expect([await world.run(2), await world.run(200)]).toEqual([['firing down'], []]);
+});
+
 test('sends a new fault at once while FTL catches up', async () => {
   const world = new PushWorld();
   world.report = { lag: SUMMARISING };

@@ -1,5 +1,5 @@
 import { MINUTE_MS } from '#base/timeUnits.ts';
-import type { Incident } from '#diagnosis/basics/incident.ts';
+import { EFFECTS, type Incident } from '#diagnosis/basics/incident.ts';
 import { BEHIND_MS } from '#trace/lag.ts';
 import { RECENT_MS, type ReportWithLag } from '../alerts/notificationDelay.ts';
 import { type Evaluation, isBehind } from './evaluation.ts';
@@ -16,6 +16,8 @@ export class CatchUp {
   #updatedAt: number;
   #hasCaughtUp = false;
   #confirmedIds: ReadonlySet<string> = new Set();
+  /** How many transactions each incident had harmed at the previous evaluation. */
+  #harmed: ReadonlyMap<string, number> = new Map();
 
   constructor(now: number) {
     this.#since = now;
@@ -25,7 +27,7 @@ export class CatchUp {
   /** Returns the incidents that may cause no new notification. */
   unconfirmedIn(evaluation: Evaluation, now: number): ReadonlySet<Incident> {
     if (now - this.#updatedAt > SUSPENDED_MS) {
-      [this.#since, this.#hasCaughtUp, this.#confirmedIds] = [now, false, new Set()];
+      [this.#since, this.#hasCaughtUp, this.#confirmedIds, this.#harmed] = [now, false, new Set(), new Map()];
     }
     this.#updatedAt = now;
     const { report } = evaluation;
@@ -35,7 +37,10 @@ export class CatchUp {
     // The heartbeat may be that of the previous process, and a backlog counts as lag only after `BEHIND_MS`.
     const isLive = report.isLive && Date.parse(report.at ?? '') >= this.#since + BEHIND_MS;
     this.#hasCaughtUp ||= isLive && !isBehind(evaluation);
+    // Logstash writes no heartbeat, and an incident does not cite a repeated error again. Its growing count shows that it lasts.
+    const isFed = !report.isLive && Date.parse(report.at ?? '') >= Math.max(this.#since, now - RECENT_MS);
     const isConfirmed = (one: Incident) =>
+      (isFed && harmedBy(one) > (this.#harmed.get(one.id) ?? Infinity)) ||
       (isLive && this.#hasCaughtUp) ||
       this.#confirmedIds.has(one.id) ||
       lastSeenAt(one, report) >= Math.max(this.#since, now - RECENT_MS);
@@ -43,9 +48,12 @@ export class CatchUp {
       isConfirmed(one) ? 'confirmed' : 'others',
     );
     this.#confirmedIds = new Set(confirmed.map(({ id }) => id));
+    this.#harmed = new Map(report.incidents.map((one) => [one.id, harmedBy(one)]));
     return new Set(others);
   }
 }
+
+const harmedBy = ({ transactions }: Incident): number => EFFECTS.reduce((sum, effect) => sum + transactions[effect], 0);
 
 /** An incident leaves out repeated evidence, so the failed health checks of its nodes count too. */
 const lastSeenAt = ({ from, to, evidence, nodes }: Incident, { failedCheckAt }: ReportWithLag): number =>
