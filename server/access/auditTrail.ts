@@ -3,8 +3,10 @@ import type { AUDIT_ACTIONS } from '#base/auditActions.ts';
 import { sha256Hex } from '#base/sha256.ts';
 import type { Database } from '#store/sqlite/database/database.ts';
 import type { Topics } from '#trace/auditTopics.ts';
+import type { Principal } from '../http/principal.ts';
 import { chainedLine, nextChain } from './auditChain.ts';
 import type { AccountsStore } from './accountsStore.ts';
+import { sealKeyIn, sealTables, unsealTables } from './sealedTables.ts';
 import {
   type ChainLink,
   endOf,
@@ -88,7 +90,7 @@ export function appendToTrail(db: Database, at: number, event: AuditEvent): void
     client,
     subject,
     detail,
-    about,
+    about: sealTables(db, seq, about),
     exported,
   });
   const chain = nextChain(previous.chain, line);
@@ -115,6 +117,12 @@ export class AuditTrail {
 
   async list(query: AuditQuery): Promise<AuditEntry[]> {
     return (await this.lines(query)).map(entryOf);
+  }
+
+  /** Returns a function that shows a stored entry to a reader, with or without the names of tables. */
+  shownTo({ contents }: Pick<Principal, 'contents'>): (entry: AuditEntry) => AuditEntry {
+    const key = contents === true ? this.#store.read(sealKeyIn) : null;
+    return (entry) => (entry.about === undefined ? entry : { ...entry, about: unsealTables(key, entry.about) });
   }
 
   /** Returns entries as they are exported, the latest first unless `after` is set. */

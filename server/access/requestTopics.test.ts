@@ -83,3 +83,24 @@ it.each([
   await callTool(client, 'query_tables', { question: QUESTION });
   expect(await latest(action)).toEqual({ ...OF_QUESTION, tool: ['query_tables'] });
 });
+
+it('shows the name of a table only to an administrator with the right to see contents', async () => {
+  await rulesOn(file).accounts.add(ROOT, { name: 'ben', password: PASSWORD, ...ADMINISTRATOR, contents: false });
+  const ben = new BrowserSession(server.url);
+  await ben.send('POST', 'session', { name: 'ben', password: PASSWORD });
+  const question = { from: { chaincode: 'app', of: 'records', name: 'Überweisung/"x"' } };
+  await post('saved-questions', { question });
+  await post('saved-questions', { question });
+  const read = async (who: BrowserSession, path: string) => (await who.get(path)).text();
+  for (const path of ['audit-trail', 'audit-trail.csv']) {
+    expect(await read(ann, path)).toContain('records/Überweisung/');
+    expect(await read(ben, path)).toContain('records/(hidden)');
+    expect(await read(ben, path)).not.toMatch(/berweisung|Transfer/);
+  }
+  const lines = await read(ben, 'audit-trail.ndjson');
+  expect(lines).not.toMatch(/berweisung|Transfer/);
+  // Equal texts would let Ben confirm a guess with a request of his own.
+  const sealed = lines.match(/"(?:records|events)\/[\w-]+"/g) ?? [];
+  expect(sealed.length).toBeGreaterThan(1);
+  expect(new Set(sealed).size).toBe(sealed.length);
+});

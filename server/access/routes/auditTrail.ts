@@ -30,7 +30,7 @@ const Entry = z.object({
     .partialRecord(z.enum(TOPIC_KINDS), z.array(z.string()))
     .optional()
     .describe(
-      'The names or IDs of what the request asked about or changed. A table is `TYPE/NAME`. After ten of a kind, `…` stands for the rest. Old entries may lack this field',
+      'The names or IDs of what the request asked about or changed. A table is `TYPE/NAME`. Its name is hidden without the right to see contents, and encrypted in NDJSON. After ten of a kind, `…` stands for the rest. Old entries may lack this field',
     ),
   exported: z
     .object({ first: z.int(), last: z.int(), digest: z.string().describe('SHA-256 of the first and the last line') })
@@ -88,7 +88,7 @@ export const listAuditTrail = jsonOperation({
     requireAdministrator(principal);
     const before = cursor === undefined ? undefined : Number(cursor);
     const found = await accessOf(context).trail.list({ ...queryOf(conditions), before, limit: limit + 1 });
-    const items = found.slice(0, limit);
+    const items = found.slice(0, limit).map(accessOf(context).trail.shownTo(principal));
     return { body: { items, next: found.length > limit ? String(items.at(-1)?.seq) : null } };
   },
 });
@@ -115,7 +115,7 @@ export const [exportAuditTrailAsCsv, exportAuditTrailAsNdjson] = [
     summary: 'The audit trail as a table',
     description: `For spreadsheets, the oldest entries first. ${WHO}`,
     heading: HEADING,
-    line: (text) => csvLine(COLUMNS.map(([, value]) => value(entryOf(text)))),
+    line: ({ entry }) => csvLine(COLUMNS.map(([, value]) => value(entry))),
   }),
   exportOperation({
     id: 'exportAuditTrailAsNdjson',
@@ -124,9 +124,15 @@ export const [exportAuditTrailAsCsv, exportAuditTrailAsNdjson] = [
     summary: 'The audit trail, one JSON object per line',
     description: `The oldest entries first. \`ftl audit-trail verify FILE\` checks that the file is unchanged and complete, unless it was filtered by name or action. ${WHO}`,
     heading: '',
-    line: (text) => `${text}\n`,
+    line: ({ text }) => `${text}\n`,
   }),
 ];
+
+/** An entry as it was hashed, and as the reader may see it. */
+interface Exported {
+  readonly text: string;
+  readonly entry: AuditEntry;
+}
 
 function exportOperation<Id extends string>({
   id,
@@ -136,7 +142,7 @@ function exportOperation<Id extends string>({
   description,
   heading,
   line,
-}: ExportFormat<string, Id>) {
+}: ExportFormat<Exported, Id>) {
   return rawOperation({
     id,
     shows: 'accounts',
@@ -149,7 +155,7 @@ function exportOperation<Id extends string>({
     answer: {
       mediaType,
       description: 'All matching entries',
-      example: heading.trimStart() + line(JSON.stringify(EXAMPLE)),
+      example: heading.trimStart() + line({ text: JSON.stringify(EXAMPLE), entry: EXAMPLE as AuditEntry }),
     },
     problems: ['unauthenticated', 'forbidden'],
     async handle({ principal, query }, context: AccessContext, response) {
@@ -158,10 +164,11 @@ function exportOperation<Id extends string>({
       // The entry about this download keeps the range, so that a cut file can be detected.
       response.locals['exportedEntries'] = extension === 'ndjson' ? exported : undefined;
       const time = new Date().toISOString().replaceAll(/\.\d+|[-:]/g, '');
+      const shown = accessOf(context).trail.shownTo(principal);
       async function* parts() {
         yield heading;
         for await (const page of pages) {
-          yield page.map(line).join('');
+          yield page.map((text) => line({ text, entry: shown(entryOf(text)) })).join('');
         }
       }
       await sendExport(response, `audit-trail-${time}.${extension}`, mediaType, parts());
