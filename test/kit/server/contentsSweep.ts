@@ -56,6 +56,8 @@ const CONFLICTS = 10;
 const LAST_BLOCK = PLANTED_BLOCK + CONFLICTS + 1;
 /** Matches a rule's ID, which is random. */
 const RANDOM_ID = /\b[\da-f]{12}\b/g;
+/** Matches the hashes of the audit trail in JSON and CSV. They cover the IDs of rules, and nothing but the entries, which are compared. */
+const TRAIL_HASH = /(?<="(?:chain|digest)":")[\da-f]{64}|(?<=,)[\da-f]{64}(?=,(?:"\{|\r))/g;
 export const PLANTED = /planted|987654/i;
 
 function ledger(word: string, outlier: number): LedgerTransaction[] {
@@ -426,5 +428,6 @@ async function askOnce(url: string, token: string, { operation, method, path, bo
     }
   }
   const headers = [...response.headers].filter(([name]) => name.startsWith('ftl-') || name.startsWith('x-'));
-  return `${response.status} ${headers.join(' ')} ${text}`.replaceAll(url, '').replaceAll(RANDOM_ID, 'ID');
+  const compared = operation.includes('AuditTrail') ? text.replaceAll(TRAIL_HASH, 'HASH') : text;
+  return `${response.status} ${headers.join(' ')} ${compared}`.replaceAll(url, '').replaceAll(RANDOM_ID, 'ID');
 }
