@@ -141,7 +141,9 @@ test('says that a rule on changes may be incomplete, and refuses one that cannot
   expect((await ask('holder', 'rules', { ...rule, threshold })).text).toContain('has no sum');
   await ask('holder', 'rules', rule);
   expect((await rulesOf('reader'))[1]?.outcome).toMatchObject({ matches: 0, omissions: [{ kind: 'contents' }] });
-  expect((await ask('reader', `report?appendix=true&from=${at(0)}&to=${at(9 * 60_000)}`)).body).toMatchObject({
+  expect(
+    (await ask('reader', `report?appendix=true&quotes=true&from=${at(0)}&to=${at(9 * 60_000)}`)).body,
+  ).toMatchObject({
     appendix: { rules: [{ isPartial: false }, { total: 0, isPartial: true }] },
   });
   const limited = await ask('org2', 'rules/preview?changes=basic&search=field:Value before:5');

@@ -104,7 +104,7 @@ const QUESTIONS = [
   'assets',
   `lineage?${SACKS}&key=one`,
   `keys/history?${SACKS}&key=one`,
-  'report',
+  'report?quotes=true',
 ];
 
 /** The report also says in sentences what its list "Worth a look" leaves out. These reasons are true, and do not doubt the ledger. */

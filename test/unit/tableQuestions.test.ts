@@ -163,7 +163,7 @@ async function startRunaway(query: (question: Question) => Promise<unknown>) {
   subscribe('child_process', note);
   await query(LOTS).finally(() => unsubscribe('child_process', note));
   const send = vi.spyOn(started[0]!, 'send');
-  const outcome = query(RUNAWAY).catch(String);
+  const outcome = query(RUNAWAY).catch((error: Error) => `${String(error)} ${String(error.cause)}`);
   await vi.waitUntil(() => send.mock.calls.some(([sent]) => (sent as { method: string }).method === 'answer'), {
     timeout: 20_000,
     interval: 5,

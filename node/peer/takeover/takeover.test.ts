@@ -29,7 +29,9 @@ describe("the takeover of a Go peer's folder", () => {
     expect(folder.log).toContainEqual(
       expect.objectContaining({ message: "committing the Go peer's blocks", channel: CHANNEL, height: 19 }),
     );
-    expect(folder.log.filter(({ level }) => level !== 'info')).toEqual([]);
+    expect(folder.log.filter(({ level }) => level !== 'info')).toEqual([
+      expect.objectContaining({ level: 'warn', message: expect.stringContaining('files keep private data') }),
+    ]);
   });
 
   it("changes none of Go's files, and adds only its own folders", async () => {
