@@ -5,7 +5,7 @@ import { summary } from './runner/summary.ts';
 
 /**
  * `node test/run.ts quick|all [STAGE…] [ARGUMENT OF VITEST…]` runs the named stages, or else those of `npm test` or `npm run test:all`.
- * `node test/run.ts third [1|2|3]` runs the checks, the essential and the touched files, and one third of the other files of `all`.
+ * `node test/run.ts third [1|2|3]` runs the checks, the essential files, and a third of the other files of `all`, touched ones first.
  */
 const plan = await planOf(process.argv.slice(2));
 if ('error' in plan) {

@@ -38,12 +38,18 @@ it('runs the checks and the essential files in every run', () => {
   }
 });
 
-it('adds the files that a change touches to every third, and leaves nothing else out for them', async () => {
+it('runs the files that a change touches in every third, in place of as many others', async () => {
   const touched = ['test/browser/tables.test.ts', 'store/sqlite/sqliteStore.test.ts'];
   for (const [n, third] of THIRDS.entries()) {
-    const plan = await planOf(['third', String(third)], () => ['README.md', ...touched]);
-    expect(new Set(filesIn(plan as Plan))).toEqual(new Set([...filesIn(thirds[n]!), ...touched]));
+    const files = filesIn((await planOf(['third', String(third)], () => ['README.md', ...touched])) as Plan);
+    expect(files).toEqual(expect.arrayContaining([...touched, ...essential]));
+    expect(files).toHaveLength(filesIn(thirds[n]!).length);
   }
+});
+
+it('runs all touched files even if they are more than a third', async () => {
+  const touched = filesOf(suiteNamed('browser'));
+  expect(filesIn((await planOf(['third', '1'], () => touched)) as Plan)).toEqual(expect.arrayContaining(touched));
 });
 
 it('counts every sweep and every test of released stores as essential', () => {

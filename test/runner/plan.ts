@@ -30,7 +30,7 @@ async function planThird(args: readonly string[], changed: readonly string[]): P
   const selections = await Promise.all(OTHER_SUITES.map((suite) => selectThird(suite, third, touched)));
   return {
     stages: [...CHECKS, ...selections.flatMap(({ suite, files }) => stagesOfFiles(suite, files))],
-    heading: `Running the checks, the essential files, the ${touched.size} files that the change touches, and third ${third} of the other files.\n`,
+    heading: `Running the checks, the essential files, the ${touched.size} files that the change touches, and others of third ${third}.\n`,
     leftOut: leftOutReport(selections, third),
   };
 }

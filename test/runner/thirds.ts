@@ -26,11 +26,16 @@ async function shard(files: readonly string[], third: Third): Promise<string[]> 
   return (await new BaseSequencer({ config } as Vitest).shard(specifications)).map(({ moduleId }) => moduleId);
 }
 
-/** Selects the suite's essential and touched files, and one third of its other files. */
+/**
+ * Selects the suite's essential and touched files, and at least one third of its other files. Touched files count towards that third, so a
+ * run grows only if a change touches more.
+ */
 export async function selectThird(suite: Suite, third: Third, touched: ReadonlySet<string>): Promise<Selection> {
   const all = new Set(filesOf(suite));
   const others = all.difference(new Set(filesOf({ include: ESSENTIAL })));
-  const leftOut = others.difference(new Set(await shard([...others], third))).difference(touched);
+  const [ofChange, ofThird] = [others.intersection(touched), await shard([...others], third)];
+  const chosen = [...new Set([...ofChange, ...ofThird])].slice(0, Math.max(ofChange.size, ofThird.length));
+  const leftOut = others.difference(new Set(chosen));
   return { suite, files: [...all.difference(leftOut)], leftOut: [...leftOut] };
 }
 
