@@ -73,13 +73,17 @@ export async function* driveService(drive: Drive, advance: (ms: number) => void)
     const began = Date.now();
     for (let minutes = drive.step; minutes <= drive.hours * 60; minutes += drive.step) {
       const to = began + minutes * MINUTE_MS;
-      logs.write(to - drive.step * MINUTE_MS, to, minutes % drive.faultEvery === 0);
-      const heartbeats = surroundings.heartbeats();
+      const hasFault = minutes % drive.faultEvery === 0;
+      logs.write(to - drive.step * MINUTE_MS, to, hasFault);
+      const [heartbeats, { alerts }] = [surroundings.heartbeats(), surroundings.counts];
       advance(Math.max(0, to - Date.now()));
       await tickUntil(isSummarised);
       await tickUntil(isFollowing);
       // The next jump of the clock must not come before FTL has looked for alerts, which its heartbeat proves.
       await tickUntil(() => surroundings.heartbeats() > heartbeats);
+      // A jump looks like a suspension, after which FTL catches up before it sends an alert.
+      const lookedAt = Date.now();
+      await tickUntil(() => !hasFault || surroundings.counts.alerts > alerts || Date.now() > lookedAt + MINUTE_MS);
       await pages.visit(logs.lastTxId);
       const hours = (to - began) / HOUR_MS;
       if (hours % drive.every === 0) {
