@@ -84,6 +84,8 @@ it.each([
   expect(await latest(action)).toEqual({ ...OF_QUESTION, tool: ['query_tables'] });
 });
 
+const read = async (who: BrowserSession, path: string) => (await who.get(path)).text();
+
 it('shows the name of a table only to an administrator with the right to see contents', async () => {
   await rulesOn(file).accounts.add(ROOT, { name: 'ben', password: PASSWORD, ...ADMINISTRATOR, contents: false });
   const ben = new BrowserSession(server.url);
@@ -91,7 +93,6 @@ it('shows the name of a table only to an administrator with the right to see con
   const question = { from: { chaincode: 'app', of: 'records', name: 'Überweisung/"x"' } };
   await post('saved-questions', { question });
   await post('saved-questions', { question });
-  const read = async (who: BrowserSession, path: string) => (await who.get(path)).text();
   for (const path of ['audit-trail', 'audit-trail.csv']) {
     expect(await read(ann, path)).toContain('records/Überweisung/');
     expect(await read(ben, path)).toContain('records/(hidden)');

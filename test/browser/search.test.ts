@@ -9,6 +9,11 @@ import { openChromium } from './chromium.ts';
 import { savedPath } from './downloads.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
+declare const document: {
+  readonly documentElement: { readonly scrollWidth: number };
+  querySelector(selector: string): { readonly scrollTop: number };
+};
+
 const RECORDING = fileURLToPath(new URL('../../localnet/recording', import.meta.url));
 
 let ftl: StartedFtl;
@@ -84,7 +89,7 @@ test('finds the transactions that Org2 started in the last hour in three clicks'
   expect((last?.x ?? 0) + (last?.width ?? Infinity)).toBeLessThanOrEqual(1280);
   // This size equals the same window at a zoom of 200 %.
   await page.setViewportSize({ width: 640, height: 400 });
-  await page.waitForFunction('document.documentElement.scrollWidth <= 640');
+  await page.waitForFunction(() => document.documentElement.scrollWidth <= 640);
   expect(opened.complaints).toEqual([]);
 });
 
@@ -179,7 +184,7 @@ test('Back restores the scroll position of the list', async () => {
   const rows = page.locator('.ant-table-tbody-virtual-holder');
   await rows.hover();
   await page.mouse.wheel(0, 1500);
-  await page.waitForFunction(`document.querySelector('.ant-table-tbody-virtual-holder').scrollTop >= 1000`);
+  await page.waitForFunction(() => document.querySelector('.ant-table-tbody-virtual-holder').scrollTop >= 1000);
   // The page renders only the visible rows.
   await rows.locator('a[href^="/trace/"]').nth(8).click();
   await page.locator('.trace-page h1').waitFor();
