@@ -172,6 +172,42 @@ test('newcomer 3: the verdict names the function that disagrees', async () => {
   await step.control('Stop a peer').waitFor();
 });
 
+// This step comes early, because the month soon has more transactions than the page saves at once.
+test('regulator 9: takes away a report, and evidence that verifies', async () => {
+  const step = regulator[9]!;
+  const verify = async () => {
+    await step.control('Evidence file', page.locator('body')).click();
+    const file = await downloadedBy(page.getByRole('dialog').getByRole('button', { name: /^Save/ }));
+    return (await terminal.run(`npx ftl evidence verify ${file}`)).stdout;
+  };
+  await step.open('Audit → Reports');
+  step.promise('choose a month');
+  await page.getByRole('combobox', { name: 'Other month' }).click();
+  await page.locator('.ant-select-item-option').first().click();
+  await heading(/^Network report: [A-Z][a-z]+ \d{4}$/);
+  step.promise('the four parts of the dashboard, and then availability, failures, incidents and changes');
+  expect((await page.locator('.doc-report h2').allInnerTexts()).slice(0, 7)).toEqual([
+    'Can I rely on the record?',
+    'Worth a look',
+    'Who did what',
+    'My questions',
+    'How the network ran',
+    'Incidents',
+    'Changes of membership, policy and code',
+  ]);
+  expect((await printedBy(step.control('Print or save as PDF'))).toString('latin1')).toMatch(PDF_PAGE);
+  // The month is still running, so its last block may hold a transaction that FTL has not finished reading.
+  expect(await verify()).toMatch(/^Nothing in the file is wrong/m);
+
+  const isComplete = /^Nothing in the file is wrong, and nothing is missing\./m;
+  step.promise('Each statement has the same button');
+  await page.goto(`${url}/assets/mychannel/token/statement?account=treasury`);
+  expect(await verify()).toMatch(isComplete);
+  await searchAndOpen(MINT, await sent(MINT));
+  await step.click('More');
+  expect(await verify()).toMatch(isComplete);
+});
+
 test('regulator 1: finds the irregular inspections', async () => {
   const step = regulator[1]!;
   await step.open('Audit → Dashboard');
@@ -313,41 +349,6 @@ test('regulator 8: lists the changes with their signers', async () => {
   await shows(main().getByRole('listitem'), 'The channel was created with Org1MSP, Org2MSP and OrdererMSP.');
   await shows(main().getByRole('listitem'), /The chaincode token was deployed.*Approved by Org1MSP, Org2MSP/);
   expectWording(step.term('Weakened'));
-});
-
-test('regulator 9: takes away a report, and evidence that verifies', async () => {
-  const step = regulator[9]!;
-  const verify = async () => {
-    await step.control('Evidence file', page.locator('body')).click();
-    const file = await downloadedBy(page.getByRole('dialog').getByRole('button', { name: /^Save/ }));
-    return (await terminal.run(`npx ftl evidence verify ${file}`)).stdout;
-  };
-  await step.open('Audit → Reports');
-  step.promise('choose a month');
-  await page.getByRole('combobox', { name: 'Other month' }).click();
-  await page.locator('.ant-select-item-option').first().click();
-  await heading(/^Network report: [A-Z][a-z]+ \d{4}$/);
-  step.promise('the four parts of the dashboard, and then availability, failures, incidents and changes');
-  expect((await page.locator('.doc-report h2').allInnerTexts()).slice(0, 7)).toEqual([
-    'Can I rely on the record?',
-    'Worth a look',
-    'Who did what',
-    'My questions',
-    'How the network ran',
-    'Incidents',
-    'Changes of membership, policy and code',
-  ]);
-  expect((await printedBy(step.control('Print or save as PDF'))).toString('latin1')).toMatch(PDF_PAGE);
-  // The month is still running, so its last block may hold a transaction that FTL has not finished reading.
-  expect(await verify()).toMatch(/^Nothing in the file is wrong/m);
-
-  const isComplete = /^Nothing in the file is wrong, and nothing is missing\./m;
-  step.promise('Each statement has the same button');
-  await page.goto(`${url}/assets/mychannel/token/statement?account=treasury`);
-  expect(await verify()).toMatch(isComplete);
-  await searchAndOpen(MINT, await sent(MINT));
-  await step.click('More');
-  expect(await verify()).toMatch(isComplete);
 });
 
 test('regulator 10: asks a question, and finds it on the dashboard and in the report', async () => {
