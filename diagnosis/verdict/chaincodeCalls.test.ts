@@ -28,6 +28,7 @@ test.for<[object, ...string[]]>([
   [found('endorsement_failed', 'lost'), 'succeeded'],
   [found('endorsement_failed', 'query', { endorsers: ['p'] }), 'succeeded'],
   [found('endorsement_failed', 'query'), 'failed'],
+  [found('endorsements_differ', 'query', { endorsers: ['p', 'q'] }), 'failed'],
   [{ chaincode: null }],
 ])('reads the result of a call with %j', async ([fields, ...results]) => {
   const calls = await readCalls(stub({ traces: () => Promise.resolve({ items: [summaryOf(1, fields)] }) }));

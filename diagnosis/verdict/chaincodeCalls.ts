@@ -29,12 +29,15 @@ function resultOf(summary: TraceSummary): Call['result'] {
 
 /** After one endorser's error, gateways and clients ask another endorser. So the error fails the call only if no later step succeeded. */
 function resultAfterError(summary: TraceSummary): Call['result'] {
-  const { state, block, endorsers } = summary;
+  const { state, block, endorsers, findings } = summary;
   if (state === 'unknown' && block !== null) {
     return 'unknown';
   }
   const wasEndorsed = state === 'valid' || state === 'lost' || (state === 'invalid' && !failedPolicy(summary));
-  return wasEndorsed || (state === 'query' && endorsers.length > 0) ? 'succeeded' : 'failed';
+  // A query has no later step that would show that the client got over differing results.
+  const wasAnswered =
+    state === 'query' && endorsers.length > 0 && !findings.some(({ code }) => code === 'endorsements_differ');
+  return wasEndorsed || wasAnswered ? 'succeeded' : 'failed';
 }
 
 /** Reads the latest calls. Excludes system chaincodes, which are part of the peer, and calls in progress, which have no findings yet. */
