@@ -74,7 +74,7 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
   app.use(originCheck(options.allowedHosts ?? [], metrics));
   app.use(requestLimits(limits, metrics));
   app.use(clientRateLimit(limits, metrics));
-  const everyone: Authorize = (request) => everybody(isLoopback(bound) && beganOnThisMachine(request))(request);
+  const everyone: Authorize = (request) => everybody(isLoopback(bound) && beganOnThisMachine(request));
   app.use(
     access === null
       ? authorization(options.authorize ?? everyone)

@@ -1,3 +1,4 @@
+import { causeChain } from '#base/causeChain.ts';
 import { noRoomReason } from '#base/noRoom.ts';
 import { Command } from 'commander';
 import { chartValues } from '#app/config/chartValues.ts';
@@ -58,7 +59,7 @@ async function explain(error: unknown): Promise<string> {
 
 /** Advice for a folder that the system does not allow to be created. */
 function writableFolderAdvice(error: Error): string {
-  for (let cause: unknown = error; cause instanceof Error; cause = cause.cause) {
+  for (const cause of causeChain(error)) {
     const { code = '', syscall } = cause as NodeJS.ErrnoException;
     if (syscall === 'mkdir' && ['EACCES', 'EPERM', 'EROFS'].includes(code)) {
       return `${error.message.endsWith('.') ? '' : '.'} Run ftl in a folder where you have write permission, or specify one (see --help).`;

@@ -11,7 +11,7 @@ export function readOptionFile(key: OptionKey, path: string): string {
   try {
     return readText(path);
   } catch (error) {
-    // A key or certificate in DER is the likeliest file that is no text at all.
+    // A key or certificate in DER is the likeliest file that is not text at all.
     const hint = error instanceof EncodingError ? ', or as PEM if it is a key or certificate' : '';
     throw new ConfigError(`--${flagName(key)}: cannot read ${path}: ${(error as Error).message}${hint}`, {
       cause: error,

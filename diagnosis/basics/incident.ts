@@ -12,6 +12,10 @@ import type { Responsibility } from './responsibility.ts';
 export const EFFECTS = ['lost', 'rejected', 'invalid', 'delayed'] as const;
 export type Effect = (typeof EFFECTS)[number];
 
+/** The number of transactions that an incident has harmed in any way. */
+export const harmedCount = ({ transactions }: Incident): number =>
+  EFFECTS.reduce((sum, effect) => sum + transactions[effect], 0);
+
 /** An incident's lanes and block times begin this long before it, and end this long after it. */
 export const LANE_MARGIN_MS = 15_000;
 

@@ -102,8 +102,8 @@ function factsOf(timeline: Timeline, node: NodeHistory, signals: readonly Outage
 }
 
 /**
- * The time by which the process had ended. After a signal to stop, a node may first finish its calls and blocks, which is no recovery. A
- * log that goes on for longer than a restart takes belongs to a new process, whose start was not collected.
+ * The time by which the process had ended. After a signal to stop, a node may first finish its calls and blocks, which does not mean
+ * that it has recovered. A log that goes on for longer than a restart takes belongs to a new process, whose start was not collected.
  */
 function exitedAt({ starts, life }: NodeHistory, { kind, at }: Report): number {
   const start = firstAfter(starts, at)?.at ?? Infinity;

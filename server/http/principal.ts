@@ -79,12 +79,8 @@ export const ANYBODY: Principal = { name: 'anybody', role: 'reader', isAnonymous
  * The default without accounts. A client on this machine is an operator, and any other client is a reader.
  * All see the contents that were collected, and only operators see raw logs.
  */
-export function everybody(isLocal: boolean): Authorize {
-  const principal: Principal = isLocal
-    ? { name: 'operator', role: 'operator', isAnonymous: true, contents: true, rawLogs: true }
-    : ANYBODY;
-  return () => principal;
-}
+export const everybody = (isLocal: boolean): Principal =>
+  isLocal ? { name: 'operator', role: 'operator', isAnonymous: true, contents: true, rawLogs: true } : ANYBODY;
 
 /** The principal of a client that is not signed in. */
 export const VISITOR: Principal = {

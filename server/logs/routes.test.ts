@@ -131,7 +131,7 @@ it('refuses raw logs to an administrator without the right, and refuses to grant
 
 it.each([
   ['a limited user whom a provider gives the right', () => ({ name: 'eve', rawLogs: true, networks: [null] })],
-  ['everybody on a public address without sign-in', everybody(false)],
+  ['everybody on a public address without sign-in', () => everybody(false)],
 ])('refuses %s', async (_, authorize) => {
   const other = await testServer({ rawLogs, authorize }, []);
   onTestFinished(() => other.stop());

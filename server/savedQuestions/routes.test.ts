@@ -59,7 +59,7 @@ it('hides a question from an account that sees less than when it saved the quest
 
 it('has one list without sign-in, which only operators change', async () => {
   const ask = await serve();
-  const [operator, reader] = [await everybody(true)(undefined as never), await everybody(false)(undefined as never)];
+  const [operator, reader] = [everybody(true), everybody(false)];
   await ask(operator, about('lot'));
   expect(await ask(reader)).toMatchObject({ items: [about('lot')], maySave: false, isShared: true });
   expect(await ask(reader, about('crate'))).toMatchObject({ status: 403, detail: expect.stringContaining('Bookmark') });

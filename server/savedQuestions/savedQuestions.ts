@@ -3,6 +3,7 @@ import { Question } from '#ledger/questions/question.ts';
 import { maySeeRule } from '#trace/rules/rule.ts';
 import type { Principal } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
+import { Limits } from '../journal/authorLimits.ts';
 import type { Journal, Projection } from '../journal/journal.ts';
 
 /** Kinds of journal entries. Their subject is the ID of the saved question. */
@@ -11,10 +12,9 @@ export const QUESTION_REMOVED = 'question.removed';
 /** Gives an owner to questions that were saved under a name only. Its subject is the ID of the account. */
 const QUESTIONS_CLAIMED = 'questions.claimed';
 
-const Names = z.array(z.string()).nullable();
 const Content = z.object({
   question: Question,
-  scope: z.object({ organizations: Names, channels: Names }),
+  scope: Limits,
   /** The ID of the account. It is missing if the author had only a name, as all had in FTL 0.5.0. */
   owner: z.string().optional(),
 });

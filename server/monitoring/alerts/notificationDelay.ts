@@ -1,6 +1,6 @@
 import { RECREATION_MS } from '#diagnosis/signals/durations.ts';
 import { holdsDespiteLag, isBlindSpot, restsOnSilence } from '#diagnosis/incidents/blindness.ts';
-import { EFFECTS, type Incident, type IncidentReport } from '#diagnosis/basics/incident.ts';
+import { harmedCount, type Incident, type IncidentReport } from '#diagnosis/basics/incident.ts';
 import type { IncidentKind } from '#diagnosis/basics/kinds.ts';
 import type { Lag } from '#trace/lagSchema.ts';
 import { alertSeverityOf, isBehindGateway } from './alertSeverity.ts';
@@ -36,7 +36,7 @@ export const isCurrent = ({ isLive, at }: IncidentReport, now: number): boolean 
 
 /** How long an incident must last before its alert fires, like `for` in a Prometheus rule. */
 function delayOf(incident: Incident): number {
-  const { kind, severity, transactions, hasUncountedHarm = false } = incident;
+  const { kind, severity, hasUncountedHarm = false } = incident;
   if (kind === 'network_stopped') {
     return RECREATION_MS;
   }
@@ -49,9 +49,8 @@ function delayOf(incident: Incident): number {
     return OWN_ALERTS.downMs;
   }
   const isDoubtful = severity === 'warning' && incident.certainty === 'suspected';
-  const cost = EFFECTS.reduce((sum, effect) => sum + transactions[effect], 0);
   // One failed call does not make a doubtful warning urgent.
-  const isHarmful = severity === 'critical' || hasUncountedHarm || cost > Number(isDoubtful);
+  const isHarmful = severity === 'critical' || hasUncountedHarm || harmedCount(incident) > Number(isDoubtful);
   const mayBeTransient = TRANSIENT_KINDS.has(kind) || isDoubtful;
   return isHarmful || !mayBeTransient ? 0 : OWN_ALERTS.downMs;
 }

@@ -1,5 +1,5 @@
 import { MINUTE_MS } from '#base/timeUnits.ts';
-import { EFFECTS, type Incident } from '#diagnosis/basics/incident.ts';
+import { harmedCount, type Incident } from '#diagnosis/basics/incident.ts';
 import { BEHIND_MS } from '#trace/lag.ts';
 import { RECENT_MS, type ReportWithLag } from '../alerts/notificationDelay.ts';
 import { type Evaluation, isBehind } from './evaluation.ts';
@@ -40,7 +40,7 @@ export class CatchUp {
     // Logstash writes no heartbeat, and an incident does not cite a repeated error again. Its growing count shows that it lasts.
     const isFed = !report.isLive && Date.parse(report.at ?? '') >= Math.max(this.#since, now - RECENT_MS);
     const isConfirmed = (one: Incident) =>
-      (isFed && harmedBy(one) > (this.#harmed.get(one.id) ?? Infinity)) ||
+      (isFed && harmedCount(one) > (this.#harmed.get(one.id) ?? Infinity)) ||
       (isLive && this.#hasCaughtUp) ||
       this.#confirmedIds.has(one.id) ||
       lastSeenAt(one, report) >= Math.max(this.#since, now - RECENT_MS);
@@ -48,12 +48,10 @@ export class CatchUp {
       isConfirmed(one) ? 'confirmed' : 'others',
     );
     this.#confirmedIds = new Set(confirmed.map(({ id }) => id));
-    this.#harmed = new Map(report.incidents.map((one) => [one.id, harmedBy(one)]));
+    this.#harmed = new Map(report.incidents.map((one) => [one.id, harmedCount(one)]));
     return new Set(others);
   }
 }
-
-const harmedBy = ({ transactions }: Incident): number => EFFECTS.reduce((sum, effect) => sum + transactions[effect], 0);
 
 /** An incident leaves out repeated evidence, so the failed health checks of its nodes count too. */
 const lastSeenAt = ({ from, to, evidence, nodes }: Incident, { failedCheckAt }: ReportWithLag): number =>
