@@ -12,7 +12,7 @@ import { format1 } from './migrations/format1.ts';
 import { format2 } from './migrations/format2.ts';
 import { format3 } from './migrations/format3.ts';
 import { MemoryNotes } from './notes.ts';
-import { countEntries, type EntryQuery, readEntries, type StoredEntries } from './trailTable.ts';
+import { type EntryQuery, readEntries, type StoredEntries } from './trailTable.ts';
 
 /** The application ID spells "FTLa". */
 export const ACCOUNTS_FORMAT: FileFormat = { applicationId: 0x46544c61, migrations: [format1, format2, format3] };
@@ -66,10 +66,6 @@ export class AccountsFile implements AccountsStore {
 
   async entries(query: EntryQuery): Promise<StoredEntries | null> {
     return this.read((db) => db.read(() => readEntries(db, query)));
-  }
-
-  async countEntries(before: number): Promise<number> {
-    return this.read((db) => countEntries(db, before)) ?? 0;
   }
 
   /** A transaction deletes from the file at once. */

@@ -93,7 +93,12 @@ export function accountsStoreCompliance(name: string, newPlace: () => () => Acco
       const { store, accounts, trail } = rulesOn(newPlace()());
       await store.refresh();
       await trail.record(1, EVENT);
-      expect([store.id(), accounts.list(), await trail.check(), await trail.count()]).toEqual([null, [], null, 0]);
+      expect([store.id(), accounts.list(), await trail.check(), await trail.list({ limit: 1 })]).toEqual([
+        null,
+        [],
+        null,
+        [],
+      ]);
     });
 
     it('shows accounts, sessions and tokens to another process, and ends them there', async () => {
@@ -261,7 +266,8 @@ export function accountsStoreCompliance(name: string, newPlace: () => () => Acco
       expect(await numbers({ actions: ['export', 'account_added'], limit: 9 })).toEqual([1104, 1102, 1]);
       expect(await numbers({ by: 'Eve "x"', limit: 9 })).toEqual([1102]);
       expect(await numbers({ from: later, to: later + 1, before: 4, limit: 9 })).toEqual([3, 2]);
-      expect([await one.trail.count(later + 1), await one.trail.count()]).toEqual([1101, 1105]);
+      const count = async (query: { to?: number }) => (await Array.fromAsync(one.trail.pages(query))).flat().length;
+      expect([await count({ to: later + 1 }), await count({})]).toEqual([1101, 1105]);
 
       using folder = temporaryFolder();
       const backup = rulesOn(new AccountsFile(join(folder.path, 'backup.db')));

@@ -31,8 +31,6 @@ export interface AccountsStore {
 
   /** Reads the whole audit trail. Returns null if nothing was ever written. */
   entries(query: EntryQuery): Promise<StoredEntries | null>;
-  /** The number of entries before a time. */
-  countEntries(before: number): Promise<number>;
   /** Removes what transactions have deleted, if the store still holds it. */
   tidy(): Promise<void>;
 

@@ -191,11 +191,6 @@ export class AuditTrail {
     }
   }
 
-  /** The number of entries before a time. */
-  count(before = Number.MAX_SAFE_INTEGER): Promise<number> {
-    return this.#store.countEntries(before);
-  }
-
   /** Deletes entries from before a time. The chain stays verifiable, because the hash of the last deleted entry is kept. */
   async shorten(before: number, at: number, actor: Actor): Promise<number> {
     const first = async (query: Omit<EntryQuery, 'limit'>) =>

@@ -33,7 +33,7 @@ test('deletes expired entries of the audit trail at the start, and again each da
   await vi.advanceTimersByTimeAsync(1000);
   const times = async () =>
     (await Array.fromAsync(access.trail.pages({}))).flat().map((line) => Date.parse(JSON.parse(line).at));
-  expect([await access.trail.count(2000), await times()]).toEqual([0, [now, now]]);
+  expect([await access.trail.list({ to: 2000, limit: 1 }), await times()]).toEqual([[], [now, now]]);
   await vi.advanceTimersByTimeAsync(DAY_MS);
   expect(await times()).toEqual([now + DAY_MS]);
 });

@@ -89,9 +89,6 @@ export function selectEntries(
     .map(([seq, at, action, actor, line, chain]) => ({ seq, at, action, actor, line, chain }) as StoredEntry);
 }
 
-export const countEntries = (db: Database, before: number): number =>
-  db.number('SELECT count(*) FROM trail WHERE at < ?', before);
-
 /** Reads all matching entries in pages, oldest first. */
 export async function* entryPages(
   source: { entries(query: EntryQuery): Promise<StoredEntries | null> },

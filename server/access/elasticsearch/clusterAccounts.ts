@@ -2,7 +2,7 @@ import type { Database } from '#store/sqlite/database/database.ts';
 import { AccountsError, clusterError, OutdatedAccountsError } from '../accountsError.ts';
 import { idIn } from '../accountsFile.ts';
 import type { AccountsStore } from '../accountsStore.ts';
-import { countEntries, type EntryQuery, readEntries, startOf, type StoredEntries } from '../trailTable.ts';
+import { type EntryQuery, readEntries, startOf, type StoredEntries } from '../trailTable.ts';
 import type { AccountsIndex, Revision } from './accountsIndex.ts';
 import { backUpCluster } from './backUpCluster.ts';
 import { ClusterNotes } from './clusterNotes.ts';
@@ -15,7 +15,7 @@ import {
   newGeneration,
   type Snapshot,
 } from './documents.ts';
-import { countOlder, type OlderEntries, searchOlder } from './olderEntries.ts';
+import { type OlderEntries, searchOlder } from './olderEntries.ts';
 import { readAllRows, type Rows } from './tableRows.ts';
 import { TablesCopy, type Trial, type Work } from './tablesCopy.ts';
 import { inTurns } from './inTurns.ts';
@@ -109,12 +109,6 @@ export class ClusterAccounts implements AccountsStore {
       return this.entries(query);
     }
     return { start, end, entries: isOldestFirst ? [...older, ...latest].slice(0, limit) : [...latest, ...older] };
-  }
-
-  async countEntries(before: number): Promise<number> {
-    await this.refresh();
-    const latest = this.read((db) => countEntries(db, before));
-    return latest === null ? 0 : latest + (await countOlder(this.index, this.#olderEntries(), before));
   }
 
   async tidy(): Promise<void> {

@@ -115,10 +115,6 @@ export class LocatedAccounts implements AccountsStore {
     return this.#store.entries(query);
   }
 
-  async countEntries(before: number): Promise<number> {
-    return this.#store.countEntries(before);
-  }
-
   async tidy(): Promise<void> {
     await this.#current?.tidy();
   }

@@ -27,11 +27,6 @@ export async function searchOlder(
   return hits.hits.map((hit) => hit['_source']!);
 }
 
-export async function countOlder(index: AccountsIndex, older: OlderEntries, to: number): Promise<number> {
-  const { hits } = await index.search({ query: clauseOf(older, { to }), size: 0, track_total_hits: true });
-  return (hits.total as estypes.SearchTotalHits).value;
-}
-
 function clauseOf(
   older: OlderEntries,
   { from, to, by, actions, before = older.before, after = older.after }: Omit<EntryQuery, 'limit'>,
