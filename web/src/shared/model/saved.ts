@@ -2,19 +2,19 @@ import { tryParseJson } from '#base/json.ts';
 import { networkAddress } from '../fleet/networkAddress.ts';
 import { readStored, writeStored } from './browserStorage.ts';
 
-/** Each network has its own. */
-const stored = (): string => `ftl.searches${networkAddress()}`;
+/** The key of the list that people share without sign-in. Each network has its own. */
+export const sharedSearchesKey = (): string => `ftl.searches${networkAddress()}`;
 const MAX_SAVED = 20;
 
 /** Searches kept in this browser, oldest first. */
-export function readSaved(): readonly string[] {
-  const found = tryParseJson(readStored(stored()) ?? '[]');
+export function readSaved(key: string): readonly string[] {
+  const found = tryParseJson(readStored(key) ?? '[]');
   return Array.isArray(found) ? found.filter((one) => typeof one === 'string').slice(-MAX_SAVED) : [];
 }
 
 /** @returns the texts that are kept */
-export function writeSaved(texts: readonly string[]): readonly string[] {
+export function writeSaved(key: string, texts: readonly string[]): readonly string[] {
   const kept = texts.slice(-MAX_SAVED);
-  writeStored(stored(), JSON.stringify(kept));
+  writeStored(key, JSON.stringify(kept));
   return kept;
 }
