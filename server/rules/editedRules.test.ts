@@ -75,11 +75,11 @@ async function network() {
       },
     };
   }
-  const saveAs050 = (id: string, rule: object) =>
+  const saveAs050 = (id: string, rule: object, verified = true) =>
     store.addToJournal({
       at: at(0),
       by: 'plain',
-      verified: true,
+      verified,
       kind: 'rule.saved',
       subject: id,
       content: { from: null, scope: EVERYTHING, usesContents: false, ...rule },
@@ -119,6 +119,28 @@ it('does not take a rule from an author without the right to see contents', asyn
   expect([refused.status, await refused.text()]).toEqual([400, expect.stringContaining('its author plain')]);
   await post('rules', { ...SALES, search: 'basic', replaces });
   expect(await listed('plain')).toMatchObject([{ id: replaces, search: 'basic' }]);
+});
+
+it('does not take a rule from an author whose rights 0.5.0 did not store', async () => {
+  const { start, saveAs050 } = await network();
+  const replaces = '00000000000a';
+  await saveAs050(replaces, SALES);
+  const { post, listed } = await start();
+  await post('rules', { ...SALES, search: 'basic', replaces });
+  const refused = await post('rules', { ...LARGE, replaces });
+  expect([refused.status, await refused.text()]).toEqual([400, expect.stringContaining('its author plain')]);
+  expect(await listed('plain')).toMatchObject([{ id: replaces, search: 'basic' }]);
+});
+
+it('lets a rule of 0.5.0 test contents if it was saved without sign-in, or already tests them', async () => {
+  const { start, saveAs050 } = await network();
+  await saveAs050('00000000000a', SALES, false);
+  await saveAs050('00000000000b', { ...LARGE, usesContents: true });
+  const { post, listed } = await start();
+  for (const { id: replaces, name } of await listed()) {
+    expect((await post('rules', { ...LARGE, name, search: 'Price>2000', replaces })).status).toBe(200);
+  }
+  expect(await listed()).toMatchObject([{ usesContents: true }, { usesContents: true }]);
 });
 
 it('keeps the ID that 0.5.0 gave a rule of the file when its search changes, and then its name', async () => {

@@ -52,6 +52,10 @@ const TEXTS = defineTexts('ruleRoutes', {
     'this would hide the rule from its author {author}, who lacks the right to see contents. Copy the rule, and change the copy',
     '此更改会使规则对其作者 {author} 不可见，因为该作者没有查看交易内容的权限。请复制该规则，再修改副本',
   ],
+  mayHideFromAuthor: [
+    'this may hide the rule from its author {author}, because an earlier release did not record whether the author may see contents. Ask the author to save the rule again, or copy the rule and change the copy',
+    '此更改可能使规则对其作者 {author} 不可见，因为早期版本没有记录该作者是否有查看交易内容的权限。请让作者重新保存该规则，或复制该规则再修改副本',
+  ],
   ofFile: [
     'This rule is defined in the --rules file. Change or remove it there.',
     '此规则保存在 --rules 指定的文件中，请在该文件中移除或修改。',
@@ -273,7 +277,7 @@ export const removeRule = jsonOperation({
 /**
  * Who sees a rule after an edit.
  * @param usesContents what `admit` returned for the editor
- * @throws ApiProblem `invalid_request` if the author would no longer see the rule
+ * @throws ApiProblem `invalid_request` if the author might no longer see the rule
  */
 async function audienceAfterEdit(
   { rule, authorSeesContents }: SavedRuleState,
@@ -284,14 +288,17 @@ async function audienceAfterEdit(
   const isAuthor =
     editor.isAnonymous === true ||
     (editor.name === rule.author?.by && (await editor.hadNameAt?.(Date.parse(rule.author.at))) !== false);
-  const seesContents = isAuthor ? editor.contents === true : authorSeesContents;
+  // 0.5.0 did not store the author's right, but everybody had it without sign-in.
+  const stored = authorSeesContents ?? (rule.author?.verified === false ? true : undefined);
+  const seesContents = isAuthor ? editor.contents === true : stored;
   const isSame = (['search', 'changes', 'threshold', 'question'] as const).every((part) =>
     isDeepStrictEqual(rule[part], definition[part]),
   );
   // Plain words are searched in contents only if the author is known to have the right.
   const gainsContents = !isSame && (seesContents === true ? usesContents : checkRule(definition).needs);
-  if (gainsContents && seesContents === false && !rule.usesContents) {
-    const message = TEXTS.hidesFromAuthor({ author: rule.author!.by });
+  if (gainsContents && seesContents !== true && !rule.usesContents) {
+    const author = rule.author!.by;
+    const message = seesContents === false ? TEXTS.hidesFromAuthor({ author }) : TEXTS.mayHideFromAuthor({ author });
     throw invalidInput([{ path: 'search', ...messageOf(message) }], 'body');
   }
   // A rule stays one on contents, because the notes about its findings may repeat them.
