@@ -147,7 +147,10 @@ export class OwnRules {
 
   /** Never rejects. @param viewer without one, the alerts of all rules */
   async alerts(viewer?: RuleViewer): Promise<RuleAlert[]> {
-    await orTimeout(this.#freshen(), PATIENCE_MS, () => {}, BACKGROUND_CLOCK);
+    // A command has no earlier results, and asks only once.
+    await (this.#modules.isCommand
+      ? this.states(viewer ?? { contents: true }).catch(() => {})
+      : orTimeout(this.#freshen(), PATIENCE_MS, () => {}, BACKGROUND_CLOCK));
     return this.#alertsOf(
       (rule) => viewer === undefined || isReportedTo(viewer, rule),
       () => true,
