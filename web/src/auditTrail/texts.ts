@@ -40,6 +40,7 @@ export const auditTrailTexts = definePageTexts('auditTrail', {
   nobody: ['not signed in', '未登录'],
   failed: ['Change failed', '更改失败'],
   request: ['Request', '请求'],
+  refusals: ['{count} more refusals. The last one:', '另有 {count} 次拒绝，最后一次：', '{count} more refusal:'],
   nothing: ['No entries match.', '没有匹配的条目。'],
   latest: ['Latest entries', '最新条目'],
   older: ['Older entries', '更早的条目'],

@@ -48,6 +48,7 @@ function Row({ entry }: { readonly entry: AuditEntry }) {
           recorded
         ) : (
           <>
+            {request.refusals !== undefined && <b>{text('refusals', { count: request.refusals })}</b>}
             <RequestWords request={request} />
             <details className="trail-request">
               <summary className="muted">{text('request')}</summary>
@@ -56,7 +57,7 @@ function Row({ entry }: { readonly entry: AuditEntry }) {
           </>
         )}
       </td>
-      <td className="muted">{client !== null && userText(client)}</td>
+      <td className="muted trail-client">{client !== null && userText(client)}</td>
     </tr>
   );
 }

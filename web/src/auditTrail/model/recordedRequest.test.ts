@@ -37,6 +37,12 @@ test.each([
   expect(read(subject, detail)).toEqual({ topics: {}, network: null, key: null, hasFailed: false, ...expected });
 });
 
+test('reads how many refusals an entry stands for', () => {
+  const subject = 'POST /api/v1/silences/ends';
+  const refusals = (detail: string) => recordedRequest({ action: 'refused', subject, detail })?.refusals;
+  expect([refusals('14 more requests, this one last'), refusals('status 403')]).toEqual([14, undefined]);
+});
+
 test('takes no account or person for a request', () => {
   expect(recordedRequest({ action: 'sign_in_failed', subject: 'GET /api/v1/traces', detail: null })).toBeNull();
 });

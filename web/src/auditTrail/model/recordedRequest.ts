@@ -15,6 +15,8 @@ export interface RecordedRequest {
   readonly key: string | null;
   /** The request was answered with an error. */
   readonly hasFailed: boolean;
+  /** How many refusals the entry stands for, if they were too many to record each one. It describes the last of them. */
+  readonly refusals?: number;
 }
 
 const OMITTED = '(omitted)';
@@ -54,12 +56,14 @@ export function recordedRequest({
   );
   // An older entry has no topics, and neither has a request that was refused before its input was read.
   const derived = topicsOf([inPath, inDetail].map((fields) => ({ path, fields })));
+  const refusals = /^(\d+) more requests, this one last$/.exec(detail ?? '')?.[1];
   return {
     activity: activityOf(method, path),
     topics: { ...derived, ...about },
     network: network === undefined ? null : decoded(network),
     key: typeof inDetail['key'] === 'string' ? inDetail['key'] : null,
     hasFailed: Number(status) >= 400,
+    ...(refusals !== undefined && { refusals: Number(refusals) }),
   };
 }
 
