@@ -46,6 +46,7 @@ export const UserAccount = z.object({
 
 export const Session = z.object({
   name: z.string().nullable().describe('Null if nobody is signed in'),
+  accountId: z.string().optional().describe('Tells this account from others that have or had the same name'),
   role: Role.nullable().describe('What this client may do; null if it has to sign in first'),
   ...Limits,
   contents: ContentsRight,

@@ -51,7 +51,7 @@ test('keeps the searches of 0.5.0 without sign-in', async () => {
   expect(await savedSearches(watched.page)).toEqual(['Zoe', 'basic']);
 });
 
-test('shows each account in one browser only its own searches', async () => {
+test('shows each account in one browser only its own searches, and gives those of 0.5.0 to the first', async () => {
   await using watched = await upgradedBrowser(guarded);
   const { page } = watched;
   const send = (method: string, path: string, data?: object) =>
@@ -69,5 +69,10 @@ test('shows each account in one browser only its own searches', async () => {
   expect(await savedSearches(page)).toEqual(['Xenia']);
 
   await signIn('ann');
-  expect(await savedSearches(page)).toEqual(['Yusuf']);
+  expect(await savedSearches(page)).toEqual(['Zoe', 'Yusuf']);
+
+  await send('DELETE', 'accounts/ben');
+  await send('POST', 'accounts', { name: 'ben', password, role: 'reader' });
+  await signIn('ben');
+  expect(await savedSearches(page)).toEqual([]);
 });

@@ -153,13 +153,14 @@ function sessionOf(
   principal: Principal,
   { access, options }: AccessContext,
 ): Frozen<z.infer<typeof Session>> {
-  const { name, role = 'reader', visibility, networks, contents = false, isAnonymous } = principal;
+  const { name, accountId, role = 'reader', visibility, networks, contents = false, isAnonymous } = principal;
   const signedIn = access?.signedInOf(request) ?? null;
   const isRequired = access?.isRequired ?? options.authorize !== undefined;
   const isVisitor = isRequired && isAnonymous === true;
   const hasAccounts = access?.accounts.hasAny() ?? false;
   return {
     name: isAnonymous === true ? null : name,
+    ...(accountId !== undefined && { accountId }),
     role: isVisitor ? null : role,
     organizations: visibility?.organizations ?? null,
     channels: visibility?.channels ?? null,

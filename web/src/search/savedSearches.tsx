@@ -1,20 +1,18 @@
 import { useState } from 'react';
 import { Link } from 'react-router';
 import { searchPath } from '../shared/model/paths.ts';
-import { readSaved, sharedSearchesKey, writeSaved } from '../shared/model/saved.ts';
+import { sharedSearchesKey, takeOverSaved, writeSaved } from '../shared/model/saved.ts';
 import { userText } from '../shared/model/userText.ts';
 import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { useOwnKey } from '../shared/session/useOwnKey.ts';
 import { useSession } from '../shared/session/useSession.ts';
 import { searchTexts } from './texts.ts';
 
-/**
- * Searches kept in this browser, with a button to keep or remove the current one. They may quote contents, so each account has its own.
- * No account gets the shared list, because 0.5.0 put the searches of all accounts there.
- */
+/** Searches kept in this browser, with a button to keep or remove the current one. They may quote contents, so each account has its own. */
 export function SavedSearches({ current }: { readonly current: string }) {
   const session = useSession().data;
-  const ownKey = useOwnKey('searches');
+  // A name can pass to another person.
+  const ownKey = useOwnKey(`searches ${session?.accountId ?? ''}`);
   if (session === undefined) {
     return null;
   }
@@ -24,7 +22,7 @@ export function SavedSearches({ current }: { readonly current: string }) {
 
 function SearchList({ storageKey, current }: { readonly storageKey: string; readonly current: string }) {
   const text = searchTexts.useText();
-  const [saved, setSaved] = useState(() => readSaved(storageKey));
+  const [saved, setSaved] = useState(() => takeOverSaved(storageKey));
   const isSaved = saved.includes(current);
   const put = (searches: readonly string[]) => setSaved(writeSaved(storageKey, searches));
   return (

@@ -12,6 +12,16 @@ export function readSaved(key: string): readonly string[] {
   return Array.isArray(found) ? found.filter((one) => typeof one === 'string').slice(-MAX_SAVED) : [];
 }
 
+/** Gives an account the shared list, into which 0.5.0 also put the searches of accounts. The next account no longer finds it. */
+export function takeOverSaved(key: string): readonly string[] {
+  const shared = key === sharedSearchesKey() ? [] : readSaved(sharedSearchesKey());
+  if (shared.length > 0) {
+    writeSaved(key, [...new Set([...shared, ...readSaved(key)])]);
+    writeSaved(sharedSearchesKey(), []);
+  }
+  return readSaved(key);
+}
+
 /** @returns the texts that are kept */
 export function writeSaved(key: string, texts: readonly string[]): readonly string[] {
   const kept = texts.slice(-MAX_SAVED);
