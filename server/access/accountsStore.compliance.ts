@@ -213,6 +213,20 @@ export function accountsStoreCompliance(name: string, newPlace: () => () => Acco
       expect(await statusesOf([one.sessions.start(ROOT, { who, method: 'openid' })])).toEqual(['forbidden']);
     });
 
+    it('ends the session of an external person whose name an account has got since', async () => {
+      const { one } = await twoProcesses();
+      const who = { name: 'ben', issuer: 'https://id.example.com', subject: '7', ...READER };
+      await one.sessions.start(ROOT, { who, method: 'openid' });
+      await one.sessions.start(ROOT, { who: { ...who, name: 'cleo', subject: '8' }, method: 'openid' });
+      await one.accounts.add(ROOT, { name: 'ben', password: PASSWORD, ...READER });
+      await one.sessions.start(ROOT, {
+        who: (await one.accounts.verifyPassword('ben', PASSWORD))!,
+        method: 'password',
+      });
+      await one.sessions.endAll(ROOT, 'ben');
+      expect(one.sessions.list(null).map((session) => session.name)).toEqual(['cleo']);
+    });
+
     it('creates one first account when two processes try at once', async () => {
       const open = newPlace();
       const adding = ['ann', 'ben'].map((first) =>

@@ -142,16 +142,13 @@ export class Sessions {
   }
 
   /**
-   * Ends all sessions of an account or external identity.
+   * Ends all sessions under a name. An external identity can have signed in before an account got the same name, so this ends both.
    * @throws ApiProblem `account_not_found` if there is neither such an account nor such a session
    */
   async endAll(actor: Actor, name: string): Promise<void> {
     await this.#store.write((db) => {
       const id = idOf(db, name);
-      const ended =
-        id === null
-          ? db.run("DELETE FROM session WHERE json_extract(external, '$.name') = ?", name)
-          : db.run('DELETE FROM session WHERE account = ?', id);
+      const ended = db.run("DELETE FROM session WHERE account = ? OR json_extract(external, '$.name') = ?", id, name);
       if (id === null && ended === 0) {
         throw accountNotFound(name);
       }
