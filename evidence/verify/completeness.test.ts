@@ -148,6 +148,15 @@ describe('an honest period with a rejected proposal', () => {
     const next = await timeOfBlock(5);
     expect((await verifiedWithProposal('nochannel', iso(next - 10), iso(next + 10))).result).toBe('correct');
   });
+
+  it('says so if the proposal has no channel', async () => {
+    const next = await timeOfBlock(6);
+    const { result, statements } = await verifiedWithProposal('', iso(next - 10), iso(next + 10));
+    expect(result).toBe('correct');
+    expect(statements.filter(({ code }) => code === 'not_complete')).toEqual([
+      { verdict: 'stated', code: 'not_complete', text: expect.stringContaining('transactions without a channel') },
+    ]);
+  });
 });
 
 it('does not accept a period that was moved to another year, even if the trace timestamps were changed to match', async () => {

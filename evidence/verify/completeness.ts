@@ -65,7 +65,9 @@ export class Completeness {
       report.add(
         isPeriod && !mayHaveNoBlocks ? 'missing' : 'stated',
         'not_complete',
-        `No block of ${channel} in the file has a transaction of ${this.#subject}. Nothing shows that other blocks have none.`,
+        channel === ''
+          ? `The file lists transactions without a channel. No block can show that it lists all such transactions of ${this.#subject}.`
+          : `No block of ${channel} in the file has a transaction of ${this.#subject}. Nothing shows that other blocks have none.`,
       );
       return;
     }
