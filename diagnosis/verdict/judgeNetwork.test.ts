@@ -88,6 +88,15 @@ function withError(
   };
   return { nodes: [node(ORDERER), node(PEER, { starts, events: [event as NodeEvent] })] };
 }
+/** Each node has logged its stop, and the first node starts at these times. */
+const allStopped = (starts: string[] = []) => ({
+  nodes: [ORDERER, PEER, OTHER].map((id, n) =>
+    node(id, {
+      starts: n === 0 ? starts : [],
+      events: withError(0, '', { node: id, kind: 'stopped' }).nodes![1]!.events,
+    }),
+  ),
+});
 const misconfigured = (severity: NetworkFinding['severity']) => ({
   configurationFindings: [{ severity } as NetworkFinding],
 });
@@ -98,6 +107,9 @@ test.for<[string, Partial<VerdictEvidence>, string]>([
   ['a working network', {}, 'ok: The network is in order'],
   ['imported logs', IMPORTED, 'ok: No open incident at the end of the logs'],
   ['an idle network', { report: live(600) }, 'ok: The network is in order. The network is idle'],
+  ['nodes that have all stopped', { ...allStopped(), report: live(600) }, 'unknown: All nodes whose logs FTL reads'],
+  ['stopped nodes of which one has started again', { ...allStopped([at(5)]), report: live(10) }, 'ok: '],
+  ['imported logs that end with a stop', { ...allStopped(), ...IMPORTED }, 'ok: No open incident at the end'],
   ['a network without transactions', { hasTransactions: false }, 'ok: The network is in order. The records contain no'],
   ['two hours of silence', { report: live(7200) }, 'unknown: Nothing has been logged for 2 h'],
   ['two hours of silence of nodes that are asked', { report: live(7200), isProbing: true }, 'ok: '],

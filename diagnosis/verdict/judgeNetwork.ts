@@ -2,12 +2,15 @@ import { excerptOf } from '#base/excerpt.ts';
 import { holdsDespiteLag, isBlindSpot, isInconclusive } from '../incidents/blindness.ts';
 import type { Incident } from '../basics/incident.ts';
 import { dayOf } from '../configuration/networkFinding.ts';
+import { STOPPING_MS } from '../signals/durations.ts';
 import { nodeList } from '../signals/seen.ts';
+import type { NodeSummary } from '#trace/topology/summaries.ts';
 import { paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { judgeAreas, type JudgedArea } from './areas.ts';
 import type { VerdictEvidence } from './evidence.ts';
 import { type ExplainedError, explainedErrors } from './explainedErrors.ts';
+import { isStopped } from './isStopped.ts';
 import { HEADLINES as TEXTS } from './texts.ts';
 import { unrecognizedErrors } from './unrecognizedErrors.ts';
 import type { Moment, Verdict } from './verdict.ts';
@@ -104,18 +107,33 @@ function blindness({ isCollecting, nodes }: VerdictEvidence, { about }: Facts, s
 }
 
 /** Why the records unexpectedly fail to show the current state; null if they show it. */
-function staleness({ readUntil, isProbing, probed = [], lag }: VerdictEvidence, facts: Facts): Conclusion | null {
+function staleness(
+  { nodes, readUntil, isProbing, probed = [], lag }: VerdictEvidence,
+  facts: Facts,
+): Conclusion | null {
   if (lag !== null) {
     return unknown(TEXTS.behind(), lag.reading === null ? TEXTS.behindSummarising() : TEXTS.behindReading());
   }
   if (facts.about === 'collector_stopped' && readUntil !== null) {
     return unknown(TEXTS.stopped(), TEXTS.stoppedDetail({ day: dayOf(readUntil), time: { time: readUntil } }));
   }
+  // Only a stop that a collector has followed becomes an incident, and only after a moment.
+  const observed = nodes.filter((node) => node.observed);
+  if (facts.about === 'now' && observed.length > 0 && observed.every(endsWithStop)) {
+    return unknown(TEXTS.allStopped(), TEXTS.allStoppedDetail());
+  }
   const silence = silenceOf(facts);
   return silence > SILENT_MS && !isProbing && probed.length === 0
     ? unknown(TEXTS.silent({ duration: inMinutes(silence) }), TEXTS.silentDetail())
     : null;
 }
+
+/** A node that logs long after its stop is running, even if its log lacks the start. */
+const endsWithStop = (node: NodeSummary): boolean =>
+  isStopped(node) &&
+  node.events.some(
+    ({ kind, to }) => kind === 'stopped' && Date.parse(node.lastSeenAt ?? to) - Date.parse(to) < STOPPING_MS,
+  );
 
 const unknown = (headline: Text, detail: Text | null): Conclusion => ({ state: 'unknown', headline, detail });
 const leftOpenBy = ({ title, cause, remedy }: Incident): Conclusion => unknown(title, paragraph(cause, remedy));

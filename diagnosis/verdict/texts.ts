@@ -45,6 +45,11 @@ export const HEADLINES = defineTexts('verdict', {
     '{nodes} 的时间按日志原样显示，并非 UTC，因为 {zone} 可能对应多个时区。请在这些节点上设置 TZ=UTC。',
   ],
   noneOpenThen: ['No incident was open then.', '当时没有未结束的故障。'],
+  allStopped: ['All nodes whose logs FTL reads have logged a stop', 'FTL 读取其日志的所有节点均已记录停止'],
+  allStoppedDetail: [
+    'No node has logged a start after its stop. Start the network, or check that its new logs reach FTL.',
+    '没有节点在停止后记录启动。请启动网络，或检查其新日志是否送达 FTL。',
+  ],
   silent: ['Nothing has been logged for {duration}', '已有 {duration} 没有任何日志'],
   silentDetail: [
     'The network is idle or stopped, or its logs no longer arrive. With --operations, FTL checks the health of the nodes.',

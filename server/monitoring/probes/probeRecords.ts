@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import type { Logger } from 'pino';
+import { isStopped } from '#diagnosis/verdict/isStopped.ts';
 import { type FtlFields, RECORD_VERSION, type StoredRecord } from '#trace/record/record.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { TraceStore } from '#store/traceStore.ts';
@@ -167,12 +168,6 @@ function summaryOf(stored: readonly NodeSummary[], { id, node }: NodeRef): NodeS
 
 function isOpen(node: NodeSummary | undefined, event: ProbedEvent): boolean {
   return node?.events.findLast(({ kind }) => kind === event)?.ended === false;
-}
-
-/** Whether the node has stopped gracefully and has not started since. */
-function isStopped(node: NodeSummary | undefined): boolean {
-  const stop = node?.events.findLast(({ kind }) => kind === 'stopped');
-  return stop !== undefined && node?.starts.every((start) => start < stop.to) === true;
 }
 
 export function probeRecord({ id, kind }: NodeRef, atMs: number, fields: ProbedFields): StoredRecord {
