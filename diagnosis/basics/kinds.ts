@@ -33,7 +33,7 @@ export const INCIDENT_KINDS = {
   limit_reached: 'A node refuses requests because a configured limit is reached.',
   disk_full: 'A node cannot write to its disk.',
   resource_pressure: 'A container’s CPU limit delays calls, or its memory or disk is nearly used up.',
-  network_stopped: 'The containers of all nodes were stopped together.',
+  network_stopped: 'All nodes, or their containers, were stopped together.',
   conflict_storm: 'Many transactions conflict on one key.',
   chaincode_slow: 'A chaincode, or one of its functions, runs much longer than normal.',
   node_slow: 'A peer or an orderer works, but so slowly that clients wait.',

@@ -22,7 +22,7 @@ import { deniedBlocks } from './ofNodes/deniedBlocks.ts';
 import { failedProbes } from './ofNodes/failedProbes.ts';
 import { nodeOutages } from './ofNodes/nodeOutages.ts';
 import { restartLoops } from './ofNodes/restartLoops.ts';
-import { stoppedNetwork } from './ofNodes/stoppedNetwork.ts';
+import { shutdown, stoppedNetwork } from './ofNodes/stoppedNetwork.ts';
 import { flappingLeaders } from './ofOrdering/flappingLeaders.ts';
 import { leaderlessPeriods } from './ofOrdering/leaderlessPeriods.ts';
 import { notConsenter } from './ofOrdering/missingChannels.ts';
@@ -35,6 +35,7 @@ export const OBSERVERS: Readonly<Record<string, Observer>> = {
   blindSpots,
   leaderlessPeriods,
   stoppedNetwork,
+  shutdown,
   brokenLink,
   deniedBlocks,
   withheldBlocks,

@@ -41,7 +41,7 @@ export const ACCEPTED: Partial<Record<IncidentKind, readonly Prover[]>> = {
   node_cut_off: [mutualFailures],
   channel_stopped: [ownLog],
   disk_full: [ownLog],
-  network_stopped: [platformEvent],
+  network_stopped: [platformEvent, ownLog],
   resource_pressure: [platformEvent],
   state_database_unavailable: [ownLog, platformEvent, statingError, probeResponse],
   chaincode_unavailable: [platformEvent, statingError],

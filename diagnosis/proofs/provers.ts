@@ -25,6 +25,7 @@ export const ownLog = prover('own_log', (claim, cited, timeline) => {
   const { kind, nodes, from } = claim;
   const isLastWord = (one: Report) =>
     (kind.startsWith('node_') && EXITS.has(one.kind)) ||
+    (kind === 'network_stopped' && one.kind === 'stopped') ||
     EVENTS[one.kind] === kind ||
     causeOf(one.message)?.incident === kind;
   const own = cited.reports().filter((one) => isLogged(one) && isLastWord(one));

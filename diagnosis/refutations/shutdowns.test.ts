@@ -16,6 +16,9 @@ interface Restart {
   readonly atStop?: (scenario: Scenario) => void;
   /** A node that does not run after the pause. */
   readonly missing?: ExampleNode;
+  /** When the collector starts, if not with the nodes. */
+  readonly collector?: number;
+  readonly start?: number;
 }
 
 const event = (name: string, fields: object = {}) =>
@@ -24,17 +27,17 @@ const event = (name: string, fields: object = {}) =>
   >[2];
 
 /** Stops all nodes, starts them one after the other, and returns the incidents and the pages of a collector that starts with them. */
-async function restart({ source, atStop, missing }: Restart) {
+async function restart({ source, atStop, missing, start = START, collector = start }: Restart) {
   const scenario = new Scenario().blocks(0, STOP - 2);
   atStop?.(scenario);
   for (const [n, node] of NODES.entries()) {
     scenario.add(STOP + n / 2, node, event('stopped', { source }));
     if (node !== missing) {
-      scenario.start(START + 10 + n, node);
+      scenario.start(start + 10 + n, node);
     }
   }
-  scenario.blocks(START + 24, START + 120, { without: missing ? [missing] : [] });
-  const since = T0 / 1000 + START * 1000;
+  scenario.blocks(start + 24, start + 120, { without: missing ? [missing] : [] });
+  const since = T0 / 1000 + collector * 1000;
   const [titles, pages] = [new Set<string>(), [] as unknown[]];
   const times = { since, from: since, to: Infinity, stepMs: 4000 };
   for await (const step of replay({ records: scenario.records, metrics: [] }, times)) {
@@ -76,6 +79,14 @@ test('does not take a stopped Go node as a witness that the network kept running
 test('pages once for a peer that does not start again', async () => {
   const { incidents, pages } = await restart({ missing: LAST });
   expect([incidents, pages]).toEqual([[`node_down ${LAST.name}`], 1]);
+});
+
+test.for([
+  ['pages once if it lasts ten minutes', STOP + 640, 1],
+  ['pages nobody if it is shorter', STOP + 100, 0],
+] as const)('reports a stop of the whole network that a collector follows, and %s', async ([, start, pages]) => {
+  const incidents = [expect.stringMatching(/^network_stopped /)];
+  expect(await restart({ start, collector: STOP - 10 })).toEqual({ incidents, pages });
 });
 
 test('reports a crash during the stop', async () => {

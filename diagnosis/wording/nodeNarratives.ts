@@ -33,6 +33,8 @@ const STOPPED = defineTexts('incident.stopped', {
     '{nodes} received a signal to stop, starting at {time}, and none has started again.',
     '{nodes} 自 {time} 起收到停止信号，且均未再次启动。',
   ],
+  ended: ['All nodes whose logs FTL reads were stopped', 'FTL 读取其日志的所有节点曾被停止'],
+  endedCause: ['{nodes} received a signal to stop, starting at {time}.', '{nodes} 自 {time} 起收到停止信号。'],
   remedy: ['Start the network, beginning with the orderers.', '请启动网络，先启动排序节点。'],
   silent: [
     'FTL has no record of {nodes} after {time}. Later blocks contain no transactions or endorsements from their organisation, as happens when a host has failed.',
@@ -100,9 +102,9 @@ export const NODE_NARRATIVES: Narratives<
     };
   },
 
-  stops: ({ main: { nodes, from } }) => ({
-    title: STOPPED.title(),
-    statements: [STOPPED.cause({ nodes: nodeList(nodes), time: timeValue(from) })],
+  stops: ({ main: { nodes, from, to } }) => ({
+    title: to === null ? STOPPED.title() : STOPPED.ended(),
+    statements: [(to === null ? STOPPED.cause : STOPPED.endedCause)({ nodes: nodeList(nodes), time: timeValue(from) })],
     nextStep: STOPPED.remedy(),
   }),
 

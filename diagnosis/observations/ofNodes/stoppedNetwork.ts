@@ -1,6 +1,8 @@
+import { shutdownsOf } from '../../outages/shutdowns.ts';
+import { tearDownsOf } from '../../outages/tearDowns.ts';
 import { seenIn } from '../../signals/seen.ts';
-import { between, byTime, firstAfter } from '../../signals/time.ts';
-import { APART_MS, SETTLING_MS, STALL_MS, STOPPING_MS } from '../../signals/durations.ts';
+import { between, byTime, firstAfter, isWithin } from '../../signals/time.ts';
+import { APART_MS, RECREATION_MS, SETTLING_MS, STALL_MS, STARTUP_MS, STOPPING_MS } from '../../signals/durations.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import type { NodeHistory, Timeline } from '../../signals/timeline.ts';
 import { observedAt, type Observer } from '../observation.ts';
@@ -33,7 +35,30 @@ export const stoppedNetwork: Observer = ({ timeline, outages }) => {
     : [observedAt(timeline, peers, { ...down, type: 'silence', isAmbiguous: true, from, evidence })];
 };
 
-/** FTL's own nodes are left to the probes, which know when `ftl network` stops them. */
+/**
+ * Observes an orderly stop of FTL's own nodes while a collector follows them. Like a tear-down of containers, it is a warning, and remains
+ * an incident only if it was long. The demonstration's collector stops with its nodes, so it reports no pause.
+ */
+export const shutdown: Observer = ({ timeline }) =>
+  shutdownsOf(timeline)
+    .filter(({ from, to, stops }) => {
+      const hasLasted = to === null ? timeline.at - stops.at(-1)!.at >= STOPPING_MS : to - from >= RECREATION_MS;
+      const isTearDown = tearDownsOf(timeline).some((one) => isWithin(from, one, STARTUP_MS));
+      return hasLasted && timeline.isFollowedAt(from) && !isTearDown;
+    })
+    .map(({ from, to, stops }) =>
+      observedAt(timeline, [...new Set(stops.map(({ node }) => node))], {
+        type: 'stops',
+        fact: null,
+        kind: 'network_stopped',
+        severity: 'warning',
+        from,
+        to,
+        evidence: stops.map(seenIn),
+      }),
+    );
+
+/** The stops of FTL's own nodes are a `shutdown` instead. */
 function finalStop({ reports }: Timeline, { id, life, starts }: NodeHistory) {
   const stop = reports.findLast(({ node, kind, isEnd }) => node === id && kind === 'stopped' && !isEnd);
   return stop?.source === 'log' && life.at(-1)!.at < stop.at + APART_MS && !firstAfter(starts, stop.at) ? stop : [];

@@ -36,7 +36,7 @@ export const PROOFS: Partial<Record<IncidentKind, Partial<Record<ProofKind, Proo
   node_cut_off: { both_ends: mutualFailures },
   channel_stopped: { own_log: loggedFault },
   disk_full: { own_log: loggedFault },
-  network_stopped: { platform_event: EXITED_OR_PAUSED },
+  network_stopped: { platform_event: EXITED_OR_PAUSED, own_log: loggedExit },
   resource_pressure: { platform_event: containerEvent(/throttled|pressure/) },
   state_database_unavailable: {
     own_log: loggedFault,
