@@ -1,4 +1,5 @@
 import { causeChain } from '#base/causeChain.ts';
+import { EncodingError } from '#base/decodeText.ts';
 import { noRoomReason } from '#base/noRoom.ts';
 import { Command } from 'commander';
 import { chartValues } from '#app/config/chartValues.ts';
@@ -45,7 +46,7 @@ export async function main(argv: readonly string[]): Promise<number> {
 /** Errors that a user can act on are printed as one sentence. Any other error is a defect of FTL and is printed with its stack. */
 async function explain(error: unknown): Promise<string> {
   if (error instanceof ConfigError) {
-    return error.message + (await describeFile(error.file));
+    return error.message + (await describeFile(error));
   }
   if (error instanceof Error && 'code' in error) {
     const noRoom = 'syscall' in error ? noRoomReason(error) : null;
@@ -69,14 +70,18 @@ function writableFolderAdvice(error: Error): string {
 }
 
 /** Describes a file that was passed to the wrong option. */
-async function describeFile(file: string | undefined): Promise<string> {
+async function describeFile({ file, cause }: ConfigError): Promise<string> {
   if (file === undefined) {
     return '';
   }
   const { recogniseFile } = await import('#collector/sources/recogniseFile.ts');
+  const { FILE_KINDS } = await import('#collector/files/fileKinds.ts');
   const found = await recogniseFile(file).catch(() => null);
   if (found?.kind === 'other') {
-    return ` The file is ${found.other.what}.`;
+    // Text in a regional encoding looks like binary data, and its error already names the remedy.
+    return cause instanceof EncodingError && found.other.what === FILE_KINDS.binary.what
+      ? ''
+      : ` The file is ${found.other.what}.`;
   }
   if (found?.kind === 'ledger') {
     return ' The file is a ledger file: pass it with --blocks.';

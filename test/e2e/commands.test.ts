@@ -284,6 +284,12 @@ test('doctor reports unsupported files and files passed to the wrong option', as
   expect(mixed.stdout).toMatch(/^• .*crypto-config\.yaml: a crypto-config\.yaml/m);
 });
 
+test('does not call a text in a regional encoding binary data', async () => {
+  const file = join(folder, 'windows-1251.yaml');
+  writeFileSync(file, Buffer.from(`title: ${'\xcf\xeb\xe0\xf2\xe5\xe6\xe8 '.repeat(9)}\n`, 'latin1'));
+  expect((await runFtl(['traces', '--config', file])).stderr).toMatch(/not valid UTF-8\. Save the file as UTF-8\n$/);
+});
+
 test('names the type of a file that was passed to the wrong option', async () => {
   const profile = join(CASES, 'files-given-in-the-wrong-place/connection-nordfracht.json');
   const log = join(CASES, 'control/peer0-nord.log');
