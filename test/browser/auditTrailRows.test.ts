@@ -8,7 +8,8 @@ test('shows how many refusals a row stands for, and its address on one line besi
     startFtl({ imports: [], arguments: ['--sign-in', 'required'] }),
     openChromium(),
   ]);
-  onTestFinished(() => browser.close().finally(() => ftl.stop()));
+  onTestFinished(() => ftl.stop());
+  onTestFinished(() => browser.close());
   const { page } = await openPage(browser, ftl.url, { baseURL: ftl.url });
   const printedCode = () => /#first-account=(\S+)/.exec(ftl.printed())?.[1];
   await expect.poll(printedCode).toBeDefined();
