@@ -56,7 +56,7 @@ export interface AlertFigures {
 export interface LookupFigures {
   readonly transactions: number;
   /** The 95th percentiles of a lookup by ID: while the first start builds the ledger index, after that, and beside the analysts. */
-  readonly indexingMs?: number;
+  readonly indexingMs: number;
   readonly aloneMs: number;
   readonly besideMs: number;
   /** FTL's memory before the analysts begin, and its maximum. */

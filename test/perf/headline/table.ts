@@ -56,15 +56,7 @@ function lookupRows({ lookup }: Results): Row[] {
       `${whole(besideMs)} ms, at most ${whole(besideMb)} MB`,
       `alone: ${whole(aloneMs)} ms, ${whole(aloneMb)} MB`,
     ],
-    ...(indexingMs === undefined
-      ? []
-      : [
-          [
-            'the same while FTL builds its ledger index',
-            `${whole(indexingMs)} ms`,
-            `after that: ${whole(aloneMs)} ms`,
-          ] satisfies Row,
-        ]),
+    ['the same while FTL builds its ledger index', `${whole(indexingMs)} ms`, `after that: ${whole(aloneMs)} ms`],
   ];
 }
 
