@@ -56,7 +56,11 @@ function lookupRows({ lookup }: Results): Row[] {
       `${whole(besideMs)} ms, at most ${whole(besideMb)} MB`,
       `alone: ${whole(aloneMs)} ms, ${whole(aloneMb)} MB`,
     ],
-    ['the same while FTL builds its ledger index', `${whole(indexingMs)} ms`, `after that: ${whole(aloneMs)} ms`],
+    [
+      'a lookup without analysts while FTL builds its ledger index, 95th percentile',
+      `${whole(indexingMs)} ms`,
+      `after that: ${whole(aloneMs)} ms`,
+    ],
   ];
 }
 
