@@ -1,7 +1,7 @@
 // How Go's nodes convert a value from a file or a variable. The peer takes a value that it cannot convert as zero or false. The orderer
 // does not start with it.
 
-import { parseGoDuration } from '#fabric/channel/goDuration.ts';
+import { parseGoDuration } from '#base/goDuration.ts';
 import { readSwitch } from '#node/settings/values.ts';
 import { scalarText } from '../files/readFile.ts';
 import type { NodeKind } from '../nodes/nodeSource.ts';

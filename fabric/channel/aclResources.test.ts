@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { AccessControlList, localPolicyFor } from './aclResources.ts';
-import { goDurationError, parseGoDuration, printGoDuration } from './goDuration.ts';
+import { goDurationError, parseGoDuration, printGoDuration } from '#base/goDuration.ts';
 
 describe('access control', () => {
   it('uses the configured policy of a resource, or else the default', () => {

@@ -4,7 +4,7 @@ import { OrdererCapabilities } from './capabilities.ts';
 import type { ChannelCapabilities } from './capabilities.ts';
 import { ChannelError } from './channelError.ts';
 import type { ConfigGroup } from './configGroup.ts';
-import { goDurationError, parseGoDuration, printGoDuration } from './goDuration.ts';
+import { goDurationError, parseGoDuration, printGoDuration } from '#base/goDuration.ts';
 import { type MspCollector, type OrdererOrganization, readOrdererOrganization } from './organizations.ts';
 import { ORDERER_VALUES, readValues } from './values.ts';
 

@@ -3,7 +3,7 @@ import { sameBytes } from '#base/bytes.ts';
 import { checkBftConfig } from '#fabric/channel/bftPolicy.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { type ConfigGroup } from '#fabric/channel/configGroup.ts';
-import { goDurationError, parseGoDuration } from '#fabric/channel/goDuration.ts';
+import { goDurationError, parseGoDuration } from '#base/goDuration.ts';
 import type { Consenter, OrdererSection } from '#fabric/channel/ordererSection.ts';
 import { Certificate } from '#fabric/crypto/certificate.ts';
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '#fabric/protos/blockView.ts';

@@ -2,7 +2,7 @@ import type { orderer } from '@hyperledger/fabric-protos';
 import { sameBytes } from '#base/bytes.ts';
 import { catching } from '#base/tryOr.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
-import { parseGoDuration } from '#fabric/channel/goDuration.ts';
+import { parseGoDuration } from '#base/goDuration.ts';
 import type { OrdererSection } from '#fabric/channel/ordererSection.ts';
 import { Certificate } from '#fabric/crypto/certificate.ts';
 import { CryptoError } from '#fabric/crypto/cryptoError.ts';

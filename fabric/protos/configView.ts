@@ -4,7 +4,7 @@ import { type PolicyView, policyView } from './policyText.ts';
 import { CertificateView, IdentityView } from './serializedIdentity.ts';
 import { decodeMessage } from './decodeMessage.ts';
 import type { MessageType } from './messageType.ts';
-import { parseGoDuration } from '../channel/goDuration.ts';
+import { parseGoDuration } from '#base/goDuration.ts';
 
 export interface OrganizationView {
   /** Name of its group in the configuration. Often, but not always, the same as the MSP ID. */

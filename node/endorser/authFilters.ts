@@ -1,5 +1,5 @@
 import { catching } from '#base/tryOr.ts';
-import { printGoDuration } from '#fabric/channel/goDuration.ts';
+import { printGoDuration } from '#base/goDuration.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
 import type { Timestamp } from '#fabric/protos/timestamp.ts';

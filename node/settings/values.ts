@@ -1,6 +1,6 @@
 import { isAbsolute, join } from 'node:path';
 import { parse } from 'yaml';
-import { goDurationMs } from '#fabric/channel/goDuration.ts';
+import { goDurationMs } from '#base/goDuration.ts';
 import type { KeyKind } from './keySpec.ts';
 
 const SIZE = /^(\d+)\s*([kmg])?b?$/i;

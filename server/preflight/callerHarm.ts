@@ -1,7 +1,7 @@
 import { median, quantile } from '#base/quantile.ts';
 import { recovering, tryOr } from '#base/tryOr.ts';
 import { CHANNEL_DEFAULTS } from '#fabric/channel/aclResources.ts';
-import { parseGoDuration } from '#fabric/channel/goDuration.ts';
+import { parseGoDuration } from '#base/goDuration.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
 import { POLICY_PATHS } from '#fabric/policy/policyManager.ts';
 import { enumerate } from '#trace/findings/wording.ts';

@@ -1,5 +1,5 @@
 import { textOfError } from '#base/errorText.ts';
-import { parseGoDuration } from '#fabric/channel/goDuration.ts';
+import { parseGoDuration } from '#base/goDuration.ts';
 import type { ConnectOptions } from '#fabric/grpc/client.ts';
 import { ChaincodeError } from '../chaincodeError.ts';
 

@@ -1,4 +1,4 @@
-import { goDurationMs } from '#fabric/channel/goDuration.ts';
+import { goDurationMs } from '#base/goDuration.ts';
 import type { Entry } from '../entry.ts';
 
 /** Rounding error of the durations in `finished chaincode` and of the timestamps in the console format. */

@@ -1,5 +1,5 @@
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
-import { parseGoDuration } from '#fabric/channel/goDuration.ts';
+import { parseGoDuration } from '#base/goDuration.ts';
 import type { BatchSize, OrdererSection } from '#fabric/channel/ordererSection.ts';
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '#fabric/protos/blockView.ts';
 

@@ -2,7 +2,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Registry } from 'prom-client';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
-import { printGoDuration } from '#fabric/channel/goDuration.ts';
+import { printGoDuration } from '#base/goDuration.ts';
 import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
 import { type Clock, FOREGROUND_CLOCK } from '#base/clock.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
