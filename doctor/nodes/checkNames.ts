@@ -25,6 +25,7 @@ const EXAMPLES: Readonly<Record<GoKind | 'section', string>> = {
   section: 'a section with keys',
   switch: 'true or false',
   count: 'a whole number',
+  integer: 'a whole number',
   port: 'a port number',
   number: 'a number',
   duration: 'a duration such as 30s',

@@ -80,6 +80,7 @@ const SPANS: readonly (readonly [RegExp, ReleaseRange])[] = [
   [/^General\.(?:Backoff|Throttling)\.|\.ReplicationPolicy$/, { first: 3.0 }],
   [/^peer\.deliveryclient\.(?:blockCensorship|minimalReconnect|policy)/, { first: 3.0 }],
   [/^chaincode\.runtimeParams\./, { first: 3.1 }],
+  [/^General\.Limits\.|\.(?:maxConcurrentStreams|maxRecvBytes\w+|maxRWSetSize)$/i, { first: 3.1 }],
 ];
 
 export const FTL_KEYS: Record<NodeKind, KeyTable> = { peer: CORE_KEYS, orderer: ORDERER_KEYS };

@@ -49,6 +49,7 @@ function isSize(text: string): boolean {
 function fits(kind: GoKind, text: string, node: NodeKind, release: GoRelease): boolean {
   switch (kind) {
     case 'count':
+    case 'integer':
       return isCount(text, Infinity);
     case 'port':
       return isCount(text, 2 ** 16);
@@ -86,5 +87,5 @@ export function goValue(kind: GoKind, value: unknown, node: NodeKind, release: G
   if (typeof value === 'string' && !fits(kind, value, node, release)) {
     return undefined;
   }
-  return kind === 'count' || kind === 'port' ? String(goInteger(text) ?? text) : text;
+  return kind === 'count' || kind === 'integer' || kind === 'port' ? String(goInteger(text) ?? text) : text;
 }

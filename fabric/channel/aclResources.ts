@@ -28,6 +28,7 @@ export const CHANNEL_DEFAULTS: Readonly<Record<string, string>> = {
   'event/FilteredBlock': READERS,
   'gateway/CommitStatus': READERS,
   'gateway/ChaincodeEvents': READERS,
+  'gateway/Submit': WRITERS,
 };
 
 /**

@@ -3,6 +3,8 @@ export type KeyKind =
   | 'text'
   | 'switch'
   | 'count'
+  /** Like `count`, but it may be negative, which turns a limit off. */
+  | 'integer'
   | 'number'
   /** A duration in Go's format, such as `30s`, `1m30s` or `500ms`. A bare number is in nanoseconds. */
   | 'duration'

@@ -43,6 +43,34 @@ export const ORDERER_KEYS: KeyTable = {
   'General.ConnectionTimeout': used('duration', '0s', 'of TLS handshakes; 0 means 120 s'),
   'General.MaxRecvMsgSize': used('size', 104_857_600),
   'General.MaxSendMsgSize': used('size', 104_857_600),
+  'General.MaxConcurrentStreams': used('count', 2500, 'per connection. A separate cluster listener has no limit'),
+  'General.Limits.DeliverSeekTimeout': used(
+    'duration',
+    '30s',
+    'a Deliver stream that sends no request for this long is ended. Negative: never',
+  ),
+  'General.Limits.Concurrency.DeliverPreAuth': used(
+    'integer',
+    500,
+    'Deliver streams that wait for a request. -1: no limit',
+  ),
+  'General.Limits.Concurrency.DeliverService': used('integer', 100, 'Deliver requests for whole blocks. -1: no limit'),
+  'General.Limits.Concurrency.DeliverHeaderService': used(
+    'integer',
+    1000,
+    'Deliver requests for headers. -1: no limit',
+  ),
+  'General.Limits.Concurrency.ClusterReplication': used('integer', -1, 'Deliver requests of consenters. -1: no limit'),
+  'General.Limits.Concurrency.BroadcastPreAuth': used(
+    'integer',
+    64,
+    'Broadcast streams that wait for their first message. -1: no limit',
+  ),
+  'General.Limits.Concurrency.BroadcastService': used(
+    'integer',
+    2500,
+    'Broadcast streams after their first message. -1: no limit',
+  ),
   'General.Throttling.Rate': used('count', 0),
   'General.Throttling.InactivityTimeout': used('duration', '5s'),
   'General.Cluster.ListenAddress': used(

@@ -13,6 +13,7 @@ export interface KindValues {
   text: string;
   switch: boolean;
   count: number;
+  integer: number;
   number: number;
   duration: number;
   size: number;
@@ -34,6 +35,8 @@ export function readValue(kind: KeyKind, value: unknown, folder: string): unknow
       return typeof value === 'boolean' ? value : readSwitch(String(value));
     case 'count':
       return readNumber(value, /^\d+$/);
+    case 'integer':
+      return readNumber(value, /^-?\d+$/);
     case 'number':
       return readNumber(value, /^-?\d+(?:\.\d+)?$/);
     case 'duration':
