@@ -1,9 +1,11 @@
 import { common } from '@hyperledger/fabric-protos';
+import { catching } from '#base/tryOr.ts';
 import type { MspManager } from '#fabric/msp/mspManager.ts';
 import { PolicyError } from '#fabric/policy/policyError.ts';
 import { type PolicyGroup, PolicyManager } from '#fabric/policy/policyManager.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
+import { CURRENT_RULES, OLDER_RULES, type RuleSet } from '#fabric/validation/ruleSets.ts';
 import type { ApplicationSection, ChannelSections, ConsortiumsSection, HashingAlgorithm } from './sections.ts';
 import { ApplicationCapabilities, type ChannelCapabilities } from './capabilities.ts';
 import { validateTransition } from './validateTransition.ts';
@@ -38,13 +40,21 @@ export class ChannelBundle {
   /** `host:port` of the whole channel; empty from V3_0 on, because organisations list their own endpoints there. */
   readonly ordererAddresses: readonly string[];
   readonly validator: ConfigValidator;
+  /** The rules that its MSPs, policies and updates follow. */
+  readonly rules: RuleSet;
+  /**
+   * Why these rules refuse a configuration that the older rules accept; null if they do not. A ledger with such a configuration must still
+   * open, so the refused parts keep their older meaning. Whoever takes a new configuration calls `requireAccepted`.
+   */
+  readonly refusal: ChannelError | null;
   readonly #options: MspOptions;
+  #older: ChannelBundle | null | undefined;
 
   private constructor(
     channelId: string,
     config: Config,
     sections: ChannelSections,
-    policies: PolicyManager,
+    { policies, refusal }: CompiledPolicies,
     options: MspOptions,
   ) {
     this.#options = options;
@@ -60,7 +70,9 @@ export class ChannelBundle {
     this.hashingAlgorithm = sections.hashingAlgorithm;
     this.blockDataHashingWidth = sections.blockDataHashingWidth;
     this.ordererAddresses = sections.ordererAddresses;
-    this.validator = new ConfigValidator(channelId, config, policies);
+    this.rules = options.rules ?? CURRENT_RULES;
+    this.validator = new ConfigValidator(channelId, config, policies, this.rules);
+    this.refusal = sections.refusal ?? refusal ?? this.validator.refusal;
   }
 
   /**
@@ -74,7 +86,7 @@ export class ChannelBundle {
     const { channelGroup } = config;
     return reading(() => {
       const sections = readSections(channelGroup, options);
-      const policies = policiesOf(channelGroup, sections.mspManager);
+      const policies = compiledPolicies(channelGroup, sections.mspManager, options.rules ?? CURRENT_RULES);
       return new ChannelBundle(channelId, config, sections, policies, options);
     });
   }
@@ -123,6 +135,15 @@ export class ChannelBundle {
     return this.config.sequence;
   }
 
+  /** The same configuration as releases with the older rules read it; null if they refuse it. Only for readers of recorded ledgers. */
+  get underOlderRules(): ChannelBundle | null {
+    if (this.#older === undefined) {
+      const options = { ...this.#options, rules: OLDER_RULES };
+      this.#older = catching(ChannelError, () => ChannelBundle.fromConfig(this.channelId, this.config, options), null);
+    }
+    return this.#older;
+  }
+
   /** The capabilities that decide how transactions are validated. A channel without peers has none. */
   get applicationCapabilities(): ApplicationCapabilities {
     return this.application?.capabilities ?? new ApplicationCapabilities([]);
@@ -157,11 +178,19 @@ export class ChannelBundle {
     this.application.capabilities.requireSupported();
   }
 
+  /** @throws ChannelError the `refusal` */
+  requireAccepted(): void {
+    if (this.refusal !== null) {
+      throw this.refusal;
+    }
+  }
+
   /**
-   * Checks that another configuration may follow this one, by the rules that no signature can override.
-   * @throws ChannelError `section_removed`, `section_added`, `consensus_type_changed`, `endpoints_missing`, `msp_id_changed`
+   * Checks that another configuration is accepted, and may follow this one by the rules that no signature can override.
+   * @throws ChannelError `section_removed`, `section_added`, `consensus_type_changed`, `endpoints_missing`, `msp_id_changed`; its `refusal`
    */
   validateTransition(next: ChannelBundle): void {
+    next.requireAccepted();
     validateTransition(this, next);
   }
 
@@ -181,14 +210,25 @@ export class ChannelBundle {
   }
 }
 
-function policiesOf(group: ConfigGroup, msps: MspManager): PolicyManager {
+interface CompiledPolicies {
+  readonly policies: PolicyManager;
+  readonly refusal: ChannelError | null;
+}
+
+function compiledPolicies(group: ConfigGroup, msps: MspManager, rules: RuleSet): CompiledPolicies {
+  const compile = (under: RuleSet) => PolicyManager.fromGroup(policyGroup(group), msps, 'Channel', under);
   try {
-    return PolicyManager.fromGroup(policyGroup(group), msps);
+    return { policies: compile(rules), refusal: null };
   } catch (cause) {
-    if (cause instanceof PolicyError) {
-      throw new ChannelError('bad_policy', null, cause.message, { cause });
+    if (!(cause instanceof PolicyError)) {
+      throw cause;
     }
-    throw cause;
+    const refusal = new ChannelError('bad_policy', null, cause.message, { cause });
+    const policies = catching(PolicyError, () => compile(OLDER_RULES), null);
+    if (policies === null) {
+      throw refusal;
+    }
+    return { policies, refusal };
   }
 }
 

@@ -7,7 +7,7 @@ import { CodedError } from '#base/codedError.ts';
  * type of envelope), `bad_name` (a channel or an element with a name that Fabric does not allow).
  *
  * An invalid configuration: `unexpected_value`, `disallowed_group`, `bad_value`, `capability_order` (capabilities of one section without
- * those of the orderers), `bad_msp`, `bad_policy`, `unsupported_capability`.
+ * those of the orderers), `bad_msp`, `bad_policy`, `unsupported_capability`, `too_large` (too many elements, also in an update).
  *
  * An update that does not apply: `wrong_channel`, `wrong_sequence`, `stale_read_set`, `empty_update`, `bad_mod_policy`, `wrong_version`,
  * `missing_policy` (the modification policy of an element does not exist), `policy_not_satisfied`, `incomplete_write_set`, `wrong_result`
@@ -30,6 +30,7 @@ export type ChannelErrorCode =
   | 'bad_msp'
   | 'bad_policy'
   | 'unsupported_capability'
+  | 'too_large'
   | 'wrong_channel'
   | 'wrong_sequence'
   | 'stale_read_set'

@@ -1,7 +1,10 @@
+import { hasChecksOf, type RuleSet } from '#fabric/validation/ruleSets.ts';
 import { ChannelError } from './channelError.ts';
 import type { ConfigGroup, ConfigPolicy, ConfigValue } from './configGroup.ts';
 
 const MAX_NAME = 249;
+/** Fabric's limit since 3.1.6, for a configuration and for each set of an update. */
+const MAX_ELEMENTS = 100_000;
 
 /** One element of a configuration, with its own version and modification policy. */
 export type ConfigElement = {
@@ -50,6 +53,20 @@ export function elementsOf(root: ConfigGroup | null): Map<string, ConfigElement>
     walk(root, [], ROOT);
   }
   return elements;
+}
+
+/** @returns null if the rules allow that many elements */
+export function sizeRefusal({ size }: ConfigElements, what: string, rules: RuleSet): ChannelError | null {
+  return size > MAX_ELEMENTS && hasChecksOf(rules, '3.1.6')
+    ? new ChannelError(
+        'too_large',
+        null,
+        `${what} has ${size} groups, values and policies, more than ${MAX_ELEMENTS}`,
+        {
+          words: `config contains more than the maximum supported ${MAX_ELEMENTS} entries`,
+        },
+      )
+    : null;
 }
 
 /**

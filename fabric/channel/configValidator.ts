@@ -1,6 +1,7 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import type { SignatureOrigin } from '#fabric/msp/mspIdentity.ts';
 import type { Policy, PolicyResult, SignedData } from '#fabric/policy/policy.ts';
+import { CURRENT_RULES, type RuleSet } from '#fabric/validation/ruleSets.ts';
 import { ChannelError } from './channelError.ts';
 import {
   checkChannelId,
@@ -10,6 +11,7 @@ import {
   elementsOf,
   fabricPath,
   groupOf,
+  sizeRefusal,
 } from './configElements.ts';
 import { type Config, type ConfigGroup, sameGroup } from './configGroup.ts';
 import {
@@ -33,11 +35,14 @@ export interface PolicySource {
 export class ConfigValidator {
   readonly channelId: string;
   readonly sequence: number;
+  /** See `ChannelBundle.refusal`. */
+  readonly refusal: ChannelError | null;
   readonly #elements: ConfigElements;
+  readonly #rules: RuleSet;
   readonly #policies: PolicySource;
 
   /** @throws ChannelError `bad_name`, `missing` */
-  constructor(channelId: string, config: Config, policies: PolicySource) {
+  constructor(channelId: string, config: Config, policies: PolicySource, rules = CURRENT_RULES) {
     if (config.channelGroup === null) {
       throw new ChannelError('missing', null, 'the configuration has no channel group');
     }
@@ -46,6 +51,8 @@ export class ConfigValidator {
     this.sequence = config.sequence;
     this.#elements = elementsOf(config.channelGroup);
     this.#policies = policies;
+    this.#rules = rules;
+    this.refusal = sizeRefusal(this.#elements, 'the configuration', rules);
   }
 
   /**
@@ -89,9 +96,9 @@ export class ConfigValidator {
         },
       );
     }
-    const readSet = elementsOf(update.readSet);
+    const readSet = this.#elementsOf(update.readSet, 'the read set');
     this.#checkReadSet(readSet);
-    const writeSet = elementsOf(update.writeSet);
+    const writeSet = this.#elementsOf(update.writeSet, 'the write set');
     const changes = changesOf(readSet, writeSet);
     await this.#checkChanges(
       changes,
@@ -109,6 +116,15 @@ export class ConfigValidator {
       }
     }
     return groupOf(proposed);
+  }
+
+  #elementsOf(set: ConfigGroup | null, what: string): ConfigElements {
+    const elements = elementsOf(set);
+    const refusal = sizeRefusal(elements, what, this.#rules);
+    if (refusal !== null) {
+      throw refusal;
+    }
+    return elements;
   }
 
   #checkReadSet(readSet: ConfigElements): void {

@@ -1,5 +1,7 @@
 import type { msp } from '@hyperledger/fabric-protos';
 import { sameBytes } from '#base/bytes.ts';
+import { textOfError } from '#base/errorText.ts';
+import { tryOr } from '#base/tryOr.ts';
 import { IdemixMsp } from '#fabric/idemix/idemixMsp.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
 import { idemixMspId, readMspConfig } from '#fabric/msp/mspDefinition.ts';
@@ -7,6 +9,7 @@ import { MspManager } from '#fabric/msp/mspManager.ts';
 import type { MspVersion } from '#fabric/msp/mspVersion.ts';
 import { X509Msp } from '#fabric/msp/x509Msp.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
+import { CURRENT_RULES, OLDER_RULES, type RuleSet } from '#fabric/validation/ruleSets.ts';
 import { ChannelError } from './channelError.ts';
 import { type ConfigGroup } from './configGroup.ts';
 import {
@@ -37,17 +40,23 @@ export interface MspOptions {
    * count.
    */
   readonly skipsIdemix?: boolean;
+  /** Default: the current ones. */
+  readonly rules?: RuleSet;
 }
 
 /** Collects the MSPs of a configuration while its organisations are read. */
 export class MspCollector {
+  /** Why the rules refuse an MSP that the older rules accept. It is set up by those, so that a ledger with it can be opened. */
+  refusal: ChannelError | null = null;
+  readonly #rules: RuleSet;
   readonly #version: MspVersion;
   readonly #skipsIdemix: boolean;
   readonly #configs = new Map<string, msp.MSPConfig>();
   readonly #certified: X509Msp[] = [];
   readonly #idemix = new Map<string, IdemixMsp | null>();
 
-  constructor(version: MspVersion, { skipsIdemix = false }: MspOptions = {}) {
+  constructor(version: MspVersion, { skipsIdemix = false, rules = CURRENT_RULES }: MspOptions = {}) {
+    this.#rules = rules;
     this.#skipsIdemix = skipsIdemix;
     this.#version = version;
   }
@@ -72,9 +81,9 @@ export class MspCollector {
         return mspId;
       }
       if (typeof found === 'string') {
-        this.#idemix.set(mspId, this.#skipsIdemix ? null : new IdemixMsp(bytes, this.#version));
+        this.#idemix.set(mspId, this.#skipsIdemix ? null : this.#idemixMsp(bytes, element));
       } else {
-        this.#certified.push(new X509Msp(found, this.#version));
+        this.#certified.push(new X509Msp(found, this.#version, this.#rules));
       }
     } catch (cause) {
       throw cause instanceof MspError || cause instanceof ProtoError
@@ -93,6 +102,19 @@ export class MspCollector {
 
   manager(): MspManager {
     return new MspManager(this.#certified, this.#idemix);
+  }
+
+  #idemixMsp(bytes: Uint8Array, element: string): IdemixMsp {
+    try {
+      return new IdemixMsp(bytes, this.#version, this.#rules);
+    } catch (cause) {
+      const older = tryOr(() => new IdemixMsp(bytes, this.#version, OLDER_RULES), null);
+      if (older === null) {
+        throw cause;
+      }
+      this.refusal ??= new ChannelError('bad_msp', element, textOfError(cause), { cause });
+      return older;
+    }
   }
 }
 

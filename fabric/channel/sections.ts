@@ -41,6 +41,8 @@ export interface ChannelSections {
   readonly orderer: OrdererSection | null;
   readonly consortiums: ConsortiumsSection | null;
   readonly mspManager: MspManager;
+  /** See `ChannelBundle.refusal`. */
+  readonly refusal: ChannelError | null;
 }
 
 const ROOT = '/Channel';
@@ -107,6 +109,7 @@ export function readSections(root: ConfigGroup, options?: MspOptions): ChannelSe
     orderer,
     consortiums,
     mspManager: msps.manager(),
+    refusal: msps.refusal,
   };
 }
 

@@ -11,6 +11,7 @@ import { decodePem } from '#fabric/crypto/pem.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
 import type { MspVersion } from '#fabric/msp/mspVersion.ts';
 import type { IdentityView } from '#fabric/protos/serializedIdentity.ts';
+import { CURRENT_RULES, type RuleSet } from '#fabric/validation/ruleSets.ts';
 import { IdemixIdentity, type IdemixIssuer } from './idemixIdentity.ts';
 import { MSP_CONFIG } from './messages.ts';
 import { decode, type Message } from './schemaMessage.ts';
@@ -28,6 +29,7 @@ const setups = new BoundedMap<string, string | null>(100);
 export class IdemixMsp implements IdemixIssuer {
   readonly mspId: string;
   readonly version: MspVersion;
+  readonly rules: RuleSet;
   readonly issuerKey: Uint8Array;
   readonly #identities = new LRUCache<string, IdemixIdentity>({ max: IDENTITIES });
 
@@ -36,10 +38,11 @@ export class IdemixMsp implements IdemixIssuer {
    * @param bytes a serialised `msp.IdemixMSPConfig`
    * @throws MspError, ProtoError
    */
-  constructor(bytes: Uint8Array, version: MspVersion) {
+  constructor(bytes: Uint8Array, version: MspVersion, rules: RuleSet = CURRENT_RULES) {
     const config = decode(MSP_CONFIG, bytes, 'msp.IdemixMSPConfig');
     this.mspId = config.name;
     this.version = version;
+    this.rules = rules;
     this.issuerKey = new Uint8Array(config.issuerKey);
     if (version === '1.0' || version === '3.0') {
       throw new MspError(

@@ -1,5 +1,6 @@
 import type { KeyObject } from 'node:crypto';
 import type { Certificate } from '#fabric/crypto/certificate.ts';
+import type { RuleSet } from '#fabric/validation/ruleSets.ts';
 import type { SignatureDigest } from '../crypto/hash.ts';
 import type { MspError } from './mspError.ts';
 import type { MspIdentity } from './mspIdentity.ts';
@@ -26,6 +27,7 @@ export interface CertifiedIdentity extends MspIdentity {
 export interface CertificateMsp {
   readonly mspId: string;
   readonly version: MspVersion;
+  readonly rules: RuleSet;
   /** Null if the MSP names an unknown hash family. ECDSA signatures of its members are then invalid. */
   readonly signatureDigest: SignatureDigest | null;
   readonly identifierDigest: string;

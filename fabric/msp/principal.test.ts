@@ -2,6 +2,7 @@ import { msp } from '@hyperledger/fabric-protos';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { rolePrincipal, type PolicyRole } from '#fabric/policy/policyDsl.ts';
+import type { RuleSet } from '#fabric/validation/ruleSets.ts';
 import type { MspVersion } from './mspVersion.ts';
 import { authority, definition, issue, NODE_UNITS, serialized } from '#test/kit/organization/authority.ts';
 import { X509Msp } from './x509Msp.ts';
@@ -47,9 +48,9 @@ const anonymity = (type: number) => {
   return principal(Kind.ANONYMITY, message.serializeBinary());
 };
 
-function owner(version: MspVersion, enable = true): X509Msp {
+function owner(version: MspVersion, enable = true, rules?: RuleSet): X509Msp {
   const admins = version === '1.4.3' || version === '3.0' || !enable ? [listed.pem] : [];
-  return new X509Msp(definition([root], { admins, nodeUnits: enable ? NODE_UNITS : null }), version);
+  return new X509Msp(definition([root], { admins, nodeUnits: enable ? NODE_UNITS : null }), version, rules);
 }
 
 const reasonOf = (one: X509Msp, person: Person, asked: msp.MSPPrincipal) =>
@@ -160,12 +161,22 @@ describe('principals other than roles', () => {
     expect(reasonOf(one, 'peer', combined())).toContain('combined principal is empty');
   });
 
-  it('throws too_large for principals that are nested too deeply', () => {
-    let nested = role('peer');
-    for (let level = 0; level < 500; level++) {
-      nested = combined(nested);
-    }
-    expect(() => reasonOf(one, 'peer', nested)).toThrow(expect.objectContaining({ code: 'too_large' }));
+  const nested = (levels: number): msp.MSPPrincipal => (levels === 0 ? role('peer') : combined(nested(levels - 1)));
+  const wide = (parts: number) => combined(...Array.from({ length: parts }, () => role('peer')));
+
+  it('denies a combined principal with more than 8 levels, or with more than 1,024 parts on all levels', () => {
+    const reasons = (...all: msp.MSPPrincipal[]) => all.map((each) => reasonOf(one, 'peer', each));
+    expect(reasons(nested(8), wide(1_024), combined(wide(1_000), wide(24)))).toEqual([null, null, null]);
+    expect(reasons(nested(9), nested(500))).toEqual(Array(2).fill(expect.stringContaining('more than 8 levels')));
+    expect(reasons(wide(1_025), combined(wide(1_000), wide(25)), wide(10_001))).toEqual(
+      Array(3).fill(expect.stringContaining('more than 1024 parts')),
+    );
+  });
+
+  it("follows a combined principal up to FTL's own limits under the older rules", () => {
+    const older = owner('3.0', true, '3.1.5');
+    expect([satisfies(older, 'peer', nested(9)), satisfies(older, 'peer', wide(1_025))]).toEqual([true, true]);
+    expect(() => reasonOf(older, 'peer', nested(500))).toThrow(expect.objectContaining({ code: 'too_large' }));
   });
 
   it('treats X.509 identities as nominal, never as anonymous', () => {

@@ -1,6 +1,7 @@
 import { msp } from '@hyperledger/fabric-protos';
 import { isOwnLimit, ProtoError } from '#fabric/protos/protoError.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
+import { hasChecksOf } from '#fabric/validation/ruleSets.ts';
 import type { CertifiedIdentity } from './certifiedIdentity.ts';
 import { MspError } from './mspError.ts';
 import { isAtLeast, type MspVersion } from './mspVersion.ts';
@@ -10,9 +11,16 @@ const Kind = msp.MSPPrincipal.Classification;
 const Role = msp.MSPRole.MSPRoleType;
 const Anonymity = msp.MSPIdentityAnonymity.MSPIdentityAnonymityType;
 
-/** Maximum number of principals in one combined principal, and maximum nesting. Go has no limits. */
-const MAX_COMBINED = 10_000;
-const MAX_DEPTH = 256;
+/** Nobody satisfies a combined principal with more levels, or with more parts on all levels together. */
+export interface CombinedLimits {
+  readonly levels: number;
+  readonly parts: number;
+}
+
+/** Fabric's limits for certificates, since 3.1.6. */
+const CERTIFIED_LIMITS: CombinedLimits = { levels: 8, parts: 1_024 };
+/** How far FTL follows a principal where Fabric has no limits, as in releases before 3.1.6. */
+const OWN_LIMITS: CombinedLimits = { levels: 256, parts: 10_000 };
 
 /** A key that equal principals share. */
 export function principalKey(principal: msp.MSPPrincipal): string {
@@ -26,7 +34,8 @@ export function principalKey(principal: msp.MSPPrincipal): string {
  * @throws ProtoError beyond FTL's own limits
  */
 export function denialReason(identity: CertifiedIdentity, principal: msp.MSPPrincipal): string | null {
-  return firstDenial(identity.msp, principal, (part) => partDenialReason(identity, part));
+  const limits = hasChecksOf(identity.msp.rules, '3.1.6') ? CERTIFIED_LIMITS : null;
+  return firstDenial(identity.msp, principal, (part) => partDenialReason(identity, part), limits);
 }
 
 interface Owner {
@@ -36,15 +45,17 @@ interface Owner {
 
 /**
  * Checks each part of a combined principal, or any other principal directly. A principal that cannot be decoded is not satisfied.
+ * @param limits null if Fabric has none
  * @throws ProtoError beyond FTL's own limits
  */
 export function firstDenial(
   owner: Owner,
   principal: msp.MSPPrincipal,
   reasonOf: (part: msp.MSPPrincipal) => string | null,
+  limits: CombinedLimits | null = null,
 ): string | null {
   try {
-    for (const part of flatten(owner, principal)) {
+    for (const part of flatten(owner, principal, limits)) {
       const reason = reasonOf(part);
       if (reason !== null) {
         return reason;
@@ -60,16 +71,30 @@ export function firstDenial(
 }
 
 /** The parts of a combined principal, in order; any other principal itself. */
-function flatten(owner: Owner, principal: msp.MSPPrincipal): readonly msp.MSPPrincipal[] {
+function flatten(
+  owner: Owner,
+  principal: msp.MSPPrincipal,
+  limits: CombinedLimits | null,
+): readonly msp.MSPPrincipal[] {
   const parts: msp.MSPPrincipal[] = [];
+  const requireWithin = (limit: keyof CombinedLimits, count: number): void => {
+    const most = (limits ?? OWN_LIMITS)[limit];
+    if (count > most) {
+      const detail = `the combined principal has more than ${most} ${limit}`;
+      throw limits === null
+        ? new ProtoError('too_large', 'common.CombinedPrincipal', detail)
+        : new MspError('malformed', owner.mspId, detail);
+    }
+  };
   const collect = (one: msp.MSPPrincipal, depth: number): void => {
     if (one.getPrincipalClassification() !== Kind.COMBINED) {
-      parts.push(one);
+      requireWithin('parts', parts.push(one));
       return;
     }
     if (!isAtLeast(owner.version, '1.3')) {
       throw new MspError('malformed', owner.mspId, 'combined principals need channel capability V1_3');
     }
+    requireWithin('levels', depth + 1);
     const list = decodeMessage(
       msp.CombinedPrincipal,
       one.getPrincipal_asU8(),
@@ -77,13 +102,6 @@ function flatten(owner: Owner, principal: msp.MSPPrincipal): readonly msp.MSPPri
     ).getPrincipalsList();
     if (list.length === 0) {
       throw new MspError('malformed', owner.mspId, 'the combined principal is empty');
-    }
-    if (depth >= MAX_DEPTH || parts.length + list.length > MAX_COMBINED) {
-      throw new ProtoError(
-        'too_large',
-        'common.CombinedPrincipal',
-        `more than ${MAX_COMBINED} combined principals, or more than ${MAX_DEPTH} levels`,
-      );
     }
     for (const part of list) {
       collect(part, depth + 1);

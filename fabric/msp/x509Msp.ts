@@ -7,6 +7,7 @@ import { isEcdsa } from '#fabric/crypto/keys.ts';
 import { decodePem } from '#fabric/crypto/pem.ts';
 import { RevocationList } from '#fabric/crypto/revocationList.ts';
 import type { IdentityView } from '#fabric/protos/serializedIdentity.ts';
+import { CURRENT_RULES, type RuleSet } from '#fabric/validation/ruleSets.ts';
 import { CertificateAuthorities, checkTlsAuthorities } from './certificateAuthorities.ts';
 import type { CertificateMsp, CertifiedIdentity } from './certifiedIdentity.ts';
 import type { MspDefinition } from './mspDefinition.ts';
@@ -25,6 +26,7 @@ const IDENTITY_BYTES = 16 * 1024;
 export class X509Msp implements CertificateMsp {
   readonly mspId: string;
   readonly version: MspVersion;
+  readonly rules: RuleSet;
   readonly signatureDigest: SignatureDigest | null;
   readonly identifierDigest: string;
   readonly authorities: CertificateAuthorities;
@@ -41,9 +43,10 @@ export class X509Msp implements CertificateMsp {
    * Sets up the MSP with all of Fabric's checks.
    * @throws MspError
    */
-  constructor(definition: MspDefinition, version: MspVersion) {
+  constructor(definition: MspDefinition, version: MspVersion, rules: RuleSet = CURRENT_RULES) {
     this.mspId = definition.mspId;
     this.version = version;
+    this.rules = rules;
     this.signatureDigest = signatureDigest(definition.signatureHashFamily);
     this.identifierDigest = this.#read('bad_config', () => identifierDigest(definition.identifierHash));
     if (definition.rootCerts.length === 0) {

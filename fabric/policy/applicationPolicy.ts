@@ -2,6 +2,7 @@ import { common, peer } from '@hyperledger/fabric-protos';
 import type { IdentityDeserializer } from '#fabric/msp/mspIdentity.ts';
 import { bytesSize, writeBytes } from '#fabric/protos/blockEncoder.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
+import type { RuleSet } from '#fabric/validation/ruleSets.ts';
 import type { Policy } from './policy.ts';
 import { PolicyError } from './policyError.ts';
 import type { PolicyManager } from './policyManager.ts';
@@ -11,6 +12,8 @@ import { decodePolicy, SignaturePolicy } from './signaturePolicy.ts';
 export interface PolicyContext {
   readonly policies: PolicyManager;
   readonly msps: IdentityDeserializer;
+  /** Default: the current ones. */
+  readonly rules?: RuleSet;
 }
 
 /**
@@ -18,11 +21,11 @@ export interface PolicyContext {
  * policy of the channel (Fabric, `ApplicationPolicyEvaluator`).
  * @throws PolicyError
  */
-export function applicationPolicy(bytes: Uint8Array, { policies, msps }: PolicyContext): Policy {
+export function applicationPolicy(bytes: Uint8Array, { policies, msps, rules }: PolicyContext): Policy {
   const message = decodePolicy(peer.ApplicationPolicy, bytes, 'protos.ApplicationPolicy');
   const signaturePolicy = message.getSignaturePolicy();
   if (signaturePolicy !== undefined) {
-    return SignaturePolicy.fromEnvelope(signaturePolicy, msps);
+    return SignaturePolicy.fromEnvelope(signaturePolicy, msps, rules);
   }
   if (message.hasChannelConfigPolicyReference()) {
     const reference = message.getChannelConfigPolicyReference();

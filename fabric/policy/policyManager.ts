@@ -1,6 +1,7 @@
 import { common } from '@hyperledger/fabric-protos';
 import type { IdentityDeserializer } from '#fabric/msp/mspIdentity.ts';
 import type { ConfigGroupNode } from '#fabric/protos/configTree.ts';
+import { CURRENT_RULES, type RuleSet } from '#fabric/validation/ruleSets.ts';
 import { ImplicitMetaPolicy } from './implicitMeta.ts';
 import type { Policy } from './policy.ts';
 import { PolicyError } from './policyError.ts';
@@ -49,10 +50,15 @@ export class PolicyManager {
    * @param path of the group; `Channel` for the root
    * @throws PolicyError for a policy that cannot be used, which makes the whole configuration unusable
    */
-  static fromGroup(group: PolicyGroup, msps: IdentityDeserializer, path = 'Channel'): PolicyManager {
+  static fromGroup(
+    group: PolicyGroup,
+    msps: IdentityDeserializer,
+    path = 'Channel',
+    rules: RuleSet = CURRENT_RULES,
+  ): PolicyManager {
     const managers = new Map<string, PolicyManager>();
     for (const [name, below] of group.groups) {
-      managers.set(name, PolicyManager.fromGroup(below, msps, `${path}/${name}`));
+      managers.set(name, PolicyManager.fromGroup(below, msps, `${path}/${name}`, rules));
     }
     const policies = new Map<string, Policy>();
     for (const [name, configPolicy] of group.policies) {
@@ -60,7 +66,7 @@ export class PolicyManager {
       if (policy === undefined) {
         throw new PolicyError('malformed', `policy ${name} at path ${path} was nil`);
       }
-      policies.set(name, compile(policy, { name, path, managers, msps }));
+      policies.set(name, compile(policy, { name, path, managers, msps, rules }));
     }
     for (const [groupName, manager] of managers) {
       for (const [name, policy] of manager.#policies) {
@@ -107,14 +113,15 @@ function compile(
     readonly path: string;
     readonly managers: ReadonlyMap<string, PolicyManager>;
     readonly msps: IdentityDeserializer;
+    readonly rules: RuleSet;
   },
 ): Policy {
   const bytes = policy.getValue_asU8();
-  const { name, path, managers, msps } = where;
+  const { name, path, managers, msps, rules } = where;
   try {
     switch (policy.getType()) {
       case PolicyType.SIGNATURE:
-        return SignaturePolicy.fromBytes(bytes, msps);
+        return SignaturePolicy.fromBytes(bytes, msps, rules);
       case PolicyType.IMPLICIT_META: {
         const groups = [...managers].toSorted(([one], [other]) => (one < other ? -1 : 1));
         const below = (subPolicy: string) =>

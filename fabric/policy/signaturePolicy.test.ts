@@ -2,6 +2,8 @@ import { common, msp } from '@hyperledger/fabric-protos';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { IdentityDeserializer, MspIdentity } from '#fabric/msp/mspIdentity.ts';
+import { tryOr } from '#base/tryOr.ts';
+import type { RuleSet } from '#fabric/validation/ruleSets.ts';
 import { nOutOf, parsePolicy, rolePrincipal, signedBy } from './policyDsl.ts';
 import { decodePolicy, SignaturePolicy } from './signaturePolicy.ts';
 
@@ -70,11 +72,13 @@ function possible(one: Rule, free: readonly (readonly number[] | null)[]): (type
   return states.filter(({ count }) => count >= one.n).map((state) => state.free);
 }
 
-function policyOf(one: Rule): SignaturePolicy {
+const hasNegative = (one: Rule): boolean => typeof one !== 'number' && (one.n < 0 || one.rules.some(hasNegative));
+
+function policyOf(one: Rule, rules?: RuleSet): SignaturePolicy {
   const envelope = new common.SignaturePolicyEnvelope();
   envelope.setRule(message(one));
   envelope.setIdentitiesList(PRINCIPALS);
-  return compile(envelope);
+  return SignaturePolicy.fromEnvelope(envelope, nobody, rules);
 }
 
 const readEnvelope = (bytes: Uint8Array) => decodePolicy(common.SignaturePolicyEnvelope, bytes, 'policy');
@@ -84,7 +88,7 @@ describe('signature policy evaluation', () => {
     const seen = { satisfied: 0, unsatisfied: 0 };
     fc.assert(
       fc.property(rule, people, (one, cans) => {
-        const result = policyOf(one).evaluateIdentities(
+        const result = policyOf(one, hasNegative(one) ? '3.1.5' : '3.1.6').evaluateIdentities(
           cans.map((can, index) =>
             person(
               `p${index}`,
@@ -101,6 +105,11 @@ describe('signature policy evaluation', () => {
       { numRuns: 2000 },
     );
     expect(Math.min(seen.satisfied, seen.unsatisfied)).toBeGreaterThan(200);
+  });
+
+  it('refuses exactly the policies that have a negative threshold on any level', () => {
+    fc.assert(fc.property(rule, (one) => (tryOr(() => policyOf(one), null) === null) === hasNegative(one)));
+    expect(() => policyOf({ n: 1, rules: [0, { n: -1, rules: [] }] })).toThrow('the negative threshold -1');
   });
 
   it('never succeeds if no assignment of identities satisfies the policy', () => {

@@ -5,6 +5,7 @@ import type { MessageType } from '#fabric/protos/messageType.ts';
 import { type PolicyRule, principalText, printPolicyRule } from '#fabric/protos/policyText.ts';
 import { isOwnLimit, ProtoError } from '#fabric/protos/protoError.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
+import { CURRENT_RULES, hasChecksOf, type RuleSet } from '#fabric/validation/ruleSets.ts';
 import type { Policy, PolicyResult, SatisfiedPrincipal, SignedData, UnsatisfiedPrincipal } from './policy.ts';
 import { PolicyError } from './policyError.ts';
 import { validIdentities } from './validIdentities.ts';
@@ -33,11 +34,11 @@ export class SignaturePolicy implements Policy {
   readonly #rule: Rule;
   readonly #msps: IdentityDeserializer;
 
-  private constructor(envelope: common.SignaturePolicyEnvelope, msps: IdentityDeserializer) {
+  private constructor(envelope: common.SignaturePolicyEnvelope, msps: IdentityDeserializer, rules: RuleSet) {
     this.envelope = envelope;
     this.#msps = msps;
     const principals = envelope.getIdentitiesList().map((message) => ({ message, text: nameOf(message) }));
-    this.#rule = compile(envelope.getRule(), principals);
+    this.#rule = compile(envelope.getRule(), principals, rules);
     this.expression = printPolicyRule(textRule(this.#rule));
   }
 
@@ -45,20 +46,24 @@ export class SignaturePolicy implements Policy {
    * A policy from a chaincode definition or a key.
    * @throws PolicyError `malformed`, `out_of_range`
    */
-  static fromEnvelope(envelope: common.SignaturePolicyEnvelope, msps: IdentityDeserializer): SignaturePolicy {
-    return new SignaturePolicy(envelope, msps);
+  static fromEnvelope(
+    envelope: common.SignaturePolicyEnvelope,
+    msps: IdentityDeserializer,
+    rules = CURRENT_RULES,
+  ): SignaturePolicy {
+    return new SignaturePolicy(envelope, msps, rules);
   }
 
   /**
    * A policy from the channel's configuration, which must have a known version.
    * @throws PolicyError
    */
-  static fromBytes(bytes: Uint8Array, msps: IdentityDeserializer): SignaturePolicy {
+  static fromBytes(bytes: Uint8Array, msps: IdentityDeserializer, rules = CURRENT_RULES): SignaturePolicy {
     const envelope = decodePolicy(common.SignaturePolicyEnvelope, bytes, 'common.SignaturePolicyEnvelope');
     if (envelope.getVersion() !== 0) {
       throw new PolicyError('unsupported', `unsupported signature policy version ${envelope.getVersion()}`);
     }
-    return new SignaturePolicy(envelope, msps);
+    return new SignaturePolicy(envelope, msps, rules);
   }
 
   async evaluate(signed: readonly SignedData[]): Promise<PolicyResult> {
@@ -99,13 +104,22 @@ export function decodePolicy<T extends object>(type: MessageType<T>, bytes: Uint
   }
 }
 
-function compile(policy: common.SignaturePolicy | undefined, principals: readonly NamedPrincipal[]): Rule {
+function compile(
+  policy: common.SignaturePolicy | undefined,
+  principals: readonly NamedPrincipal[],
+  rules: RuleSet,
+): Rule {
   if (policy === undefined) {
     throw new PolicyError('malformed', 'the signature policy has no rule');
   }
   const outOf = policy.getNOutOf();
   if (outOf !== undefined) {
-    return { n: outOf.getN(), rules: outOf.getRulesList().map((rule) => compile(rule, principals)) };
+    const n = outOf.getN();
+    // Under the older rules, a negative threshold is reached without any signature.
+    if (n < 0 && hasChecksOf(rules, '3.1.6')) {
+      throw new PolicyError('malformed', `the signature policy has the negative threshold ${n}`);
+    }
+    return { n, rules: outOf.getRulesList().map((rule) => compile(rule, principals, rules)) };
   }
   if (!policy.hasSignedBy()) {
     throw new PolicyError('malformed', 'the rule is neither a principal nor a list of rules');

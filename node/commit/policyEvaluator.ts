@@ -70,8 +70,8 @@ export class PolicyEvaluator {
 function compile(bytes: Uint8Array, bundle: ChannelBundle): Policy | PolicyError {
   try {
     return bundle.applicationCapabilities.v20Validation
-      ? applicationPolicy(bytes, { policies: bundle.policies, msps: bundle.mspManager })
-      : SignaturePolicy.fromBytes(bytes, bundle.mspManager);
+      ? applicationPolicy(bytes, { policies: bundle.policies, msps: bundle.mspManager, rules: bundle.rules })
+      : SignaturePolicy.fromBytes(bytes, bundle.mspManager, bundle.rules);
   } catch (error) {
     if (error instanceof PolicyError) {
       return error;
