@@ -73,7 +73,7 @@ export function goDurationError(text: string): string {
 }
 
 function quoted(text: string): string {
-  const escaped = Array.from(Buffer.from(text.slice(0, 200)), (byte) =>
+  const escaped = Array.from(new TextEncoder().encode(text.slice(0, 200)), (byte) =>
     byte < 0x20 || byte >= 0x80
       ? `\\x${byte.toString(16).padStart(2, '0')}`
       : byte === 0x22 || byte === 0x5c

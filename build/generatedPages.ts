@@ -3,6 +3,7 @@ import { loggingSpecPage } from './loggingSpecPage.ts';
 import { configurationPage } from './configurationPage.ts';
 import { configurationSchema } from './configurationSchema.ts';
 import { nodeConfigurationPage } from './nodeConfigurationPage.ts';
+import { nodeKeysFile } from './nodeKeysFile.ts';
 import { metricsPage } from './metricsPage.ts';
 import { openApiText } from './openApiPage.ts';
 import { HEADLINE_PAGES } from '#test/perf/headline/pages.ts';
@@ -30,6 +31,7 @@ export const GENERATED_PAGES: Readonly<Record<string, () => string>> = {
   'docs/operate/security.md': securityPage,
   'docs/reference/alerts.md': alertsPage,
   'server/monitoring/alerts/shippedRules.ts': shippedRulesFile,
+  'trace/releases/nodeKeys.ts': nodeKeysFile,
   'docs/reference/causes.md': causesPage,
   'docs/reference/configuration.md': configurationPage,
   'docs/reference/figures.md': figuresPage,

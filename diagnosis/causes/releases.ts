@@ -1,3 +1,4 @@
+import { compareReleases, isAtLeast, isExact } from '#trace/releases/release.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 
@@ -10,20 +11,13 @@ export interface AffectedReleases {
 
 const endsOf = (range: string) => range.split(' - ') as [first: string, last?: string];
 
-/** Returns a number that orders releases; NaN for a development build or a preview, which may or may not have a fix. */
-function ordinalOf(release: string): number {
-  const [, major, minor, patch] = /^v?(\d{1,3})\.(\d{1,3})\.(\d{1,3})$/.exec(release) ?? [];
-  return Number(major) * 1e6 + Number(minor) * 1e3 + Number(patch);
-}
-
 /**
  * Null if the release does not settle the question. A release older than the defect does not settle it, because an orderer logs its release
  * only after it has opened its channels. The log of a failed upgrade therefore still shows the previous release.
  */
 export function isAffected({ affected }: AffectedReleases, release = ''): boolean | null {
-  const ordinal = ordinalOf(release);
-  const range = affected.map(endsOf).findLast(([first]) => ordinalOf(first) <= ordinal);
-  return range === undefined ? null : ordinal <= ordinalOf(range[1] ?? range[0]);
+  const range = affected.map(endsOf).findLast(([first]) => isAtLeast(release, first));
+  return range === undefined || !isExact(release) ? null : compareReleases(release, range[1] ?? range[0]) <= 0;
 }
 
 const TEXTS = defineTexts('cause.defect', {

@@ -1,5 +1,5 @@
+import { isAtLeast } from '#trace/releases/release.ts';
 import type { NodeSetup } from '../nodes/nodeSetup.ts';
-import { isAtLeast } from '../nodes/release.ts';
 import type { Server } from '../tls/server.ts';
 import type { Channel, ChannelUse } from './channel.ts';
 
@@ -13,7 +13,7 @@ export interface BlockUsers {
 }
 
 function startsFrom(node: NodeSetup | null, file: string): boolean {
-  if (node?.kind !== 'orderer' || isAtLeast(node.source.release, 3)) {
+  if (node?.kind !== 'orderer' || isAtLeast(node.source.release, '3')) {
     return false;
   }
   const { method, file: written } = node.bootstrap;

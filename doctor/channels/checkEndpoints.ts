@@ -1,7 +1,7 @@
 import { isLoopback, joinHostPort } from '#base/address.ts';
 import { ordererEndpointsOf } from '#diagnosis/configuration/ordererEndpoints.ts';
+import { isBefore } from '#trace/releases/release.ts';
 import type { Findings, Severity } from '../findings.ts';
-import { isBefore } from '../nodes/release.ts';
 import { type Address, parseAddress } from '../tls/address.ts';
 import { type Server, serversAt } from '../tls/server.ts';
 import { hasName, nameMissing } from '../tls/trust.ts';
@@ -32,7 +32,7 @@ export function checkEndpoints(
       const [certificate, { node }] = [tls.certificates[0]!, found[0]!];
       // Releases before 2.3 may be built with a Go that still accepts the common name.
       const mayPass =
-        node === null || (isBefore(node.source.release, 2, 3) && certificate.subject.commonName === address.host);
+        node === null || (isBefore(node.source.release, '2.3') && certificate.subject.commonName === address.host);
       findings.add(mayPass ? 'warning' : own, nameMissing(tls.file, certificate, address.host, { name, file }));
     }
   };

@@ -1,11 +1,11 @@
 import { type ConfigFinding, flawsOfConfig } from '#diagnosis/configuration/configRules.ts';
 import { STOPPED_ON_FABRIC_3 } from '#diagnosis/configuration/fabric3Obstacles.ts';
 import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
+import { isAtLeast } from '#trace/releases/release.ts';
 import { english } from '#trace/texts/render.ts';
 import { paragraph } from '#trace/texts/templates.ts';
 import type { Flaw, Severity } from '../findings.ts';
 import type { Inspection } from '../inspection.ts';
-import { isAtLeast } from '../nodes/release.ts';
 import type { Server } from '../tls/server.ts';
 import type { Channel } from './channel.ts';
 import { holdersOf } from './checkConsenters.ts';
@@ -37,7 +37,7 @@ function withPresentedCertificates(channel: Channel, servers: readonly Server[])
 function isFatal({ code, key, severity }: ConfigFinding, servers: readonly Server[]): boolean {
   if (code === 'fabric_3') {
     const nodes = servers.flatMap(({ kind, node }) => (kind === STOPPED_ON_FABRIC_3[key[0]!] ? (node ?? []) : []));
-    return nodes.length > 0 && nodes.every(({ source }) => isAtLeast(source.release, 3));
+    return nodes.length > 0 && nodes.every(({ source }) => isAtLeast(source.release, '3'));
   }
   return code === 'consenter_wrong_name' && severity === 'warning';
 }

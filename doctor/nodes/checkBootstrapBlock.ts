@@ -3,6 +3,7 @@ import { common } from '@hyperledger/fabric-protos';
 import { tryOr } from '#base/tryOr.ts';
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
+import { isAtLeast, isBefore } from '#trace/releases/release.ts';
 import { readBytes } from '../files/readFile.ts';
 import { entryAt } from '../files/scanFolders.ts';
 import { errorIf, Findings, shown } from '../findings.ts';
@@ -10,7 +11,6 @@ import { gapIn, isVacant, pathsNearby } from '../missingFolders.ts';
 import { localPath, materialOf, namesIn } from './material.ts';
 import type { NodePaths } from './nodePaths.ts';
 import type { NodeSetup } from './nodeSetup.ts';
-import { isAtLeast, isBefore } from './release.ts';
 import { sharedName } from './sharedName.ts';
 
 type Content = 'system channel' | 'application channel' | 'other block' | 'not a block' | 'unknown';
@@ -33,7 +33,7 @@ export function checkBootstrapBlock(
   findings: Findings,
 ): void {
   const { method, fileKey, file } = node.bootstrap;
-  if (isAtLeast(node.source.release, 3) || !readsBlock(node)) {
+  if (isAtLeast(node.source.release, '3') || !readsBlock(node)) {
     return;
   }
   const name = sharedName(node, nodes, (one) => [one.bootstrap, one.source.release, localPath(one, fileKey)]);
@@ -98,12 +98,12 @@ function checkContent(
   });
 }
 
-const canJoin = ({ source }: NodeSetup): boolean => !isBefore(source.release, 2, 3);
+const canJoin = ({ source }: NodeSetup): boolean => !isBefore(source.release, '2.3');
 
 /** From Fabric 2.3, an orderer that has a ledger does not open the block. */
 function readsBlock(node: NodeSetup): boolean {
   const ledger = localPath(node, node.keys.ledger);
-  return ledger === null || isBefore(node.source.release, 2, 3) || isVacant(join(ledger, 'chains'));
+  return ledger === null || isBefore(node.source.release, '2.3') || isVacant(join(ledger, 'chains'));
 }
 
 /**

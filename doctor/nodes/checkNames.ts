@@ -1,10 +1,11 @@
 import { nearest } from '#base/nearest.ts';
 import { shortened } from '#base/terminalText.ts';
+import { type GoKind, keysOfRelease } from '#trace/releases/goKeys.ts';
 import { scalarText } from '../files/readFile.ts';
 import { entryAt } from '../files/scanFolders.ts';
 import { errorIf, type Findings } from '../findings.ts';
 import { checkLists } from '../settings/checkLists.ts';
-import { FTL_KEYS, type GoKind, keysOfRelease } from '../settings/goKeys.ts';
+import { FTL_KEYS } from '../settings/readAsFtl.ts';
 import { hasAllKeysOf, releaseRangeText } from '../settings/goReleases.ts';
 import type { Objection } from '../settings/reading.ts';
 import type { NodeSetup } from './nodeSetup.ts';
@@ -101,7 +102,7 @@ function reportName(check: Check, objection: Exclude<Objection, Of<'value'>>): v
             `is not a known setting, ${effect}`,
             near === undefined || near === name ? 'Remove it, or correct its name.' : `Write ${near}.`,
           ];
-  const isOfFabric2 = stops && objection.type === 'other release' && objection.span.last === 2.5;
+  const isOfFabric2 = stops && objection.type === 'other release' && objection.span.last === '2.5';
   findings.add(errorIf(isFatal), {
     code: isOfFabric2 ? 'fabric_3' : isVariable ? 'unknown_variable' : 'unknown_key',
     file,

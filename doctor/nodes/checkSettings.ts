@@ -118,7 +118,7 @@ function checkLogging(node: NodeSetup, findings: Findings): void {
     .map((part) => part.split('=').at(-1)!)
     .find((one) => one !== '' && !(LOG_LEVEL.test(one) && [one.toLowerCase(), one.toUpperCase()].includes(one)));
   if (bad !== undefined && !isUnresolved(value) && !node.isFtl) {
-    findings.add(errorIf(!node.runs({ last: 1.3 })), {
+    findings.add(errorIf(!node.runs({ last: '1.3' })), {
       code: 'bad_value',
       file,
       problem: `FABRIC_LOGGING_SPEC has the unknown level ${JSON.stringify(shortened(bad, 40))}. Go's ${node.kind} does not start with it.`,

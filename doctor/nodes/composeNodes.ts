@@ -1,4 +1,5 @@
 import { dirname, posix } from 'node:path';
+import { isBefore } from '#trace/releases/release.ts';
 import type { ComposeProject, Service } from '../compose/service.ts';
 import { entryAt } from '../files/scanFolders.ts';
 import { errorIf, type Findings, shown } from '../findings.ts';
@@ -7,7 +8,7 @@ import { type Assessment, assessService, hasMspId, setAsideAmong } from './asses
 import { type NodeCommand, readCommand } from './command.ts';
 import { type Container, imageConfigFolder, isWithin, locateIn, USUAL_CONFIG_FOLDER } from './containerFiles.ts';
 import { CONFIG_FILES, CONFIG_NAMES, NODE_VARIABLES, type NodeKind, type NodeSource } from './nodeSource.ts';
-import { isBefore, releaseOf } from './release.ts';
+import { releaseOf } from './release.ts';
 
 const NODE_IMAGE = /fabric-(peer|orderer)(?:[:@]|$)/;
 const OFFICIAL_IMAGE = /(?:^|\/)hyperledger\/fabric-(?:peer|orderer)(?:[:@]|$)/;
@@ -67,7 +68,7 @@ function nodeOf(kind: NodeKind, container: Container, assessment: Assessment, fi
   const configured = variables.get('FABRIC_CFG_PATH')?.value;
   const first = posix.resolve('/', workingFolder, configured ?? imageConfigFolder(release));
   // A peer looks nowhere else if FABRIC_CFG_PATH is set, and neither does an orderer before Fabric 2.3.
-  const looksFurther = configured === '' || (kind === 'orderer' && !isBefore(release, 2, 3));
+  const looksFurther = configured === '' || (kind === 'orderer' && !isBefore(release, '2.3'));
   const folders = looksFurther ? [first, posix.resolve('/', workingFolder), USUAL_CONFIG_FOLDER] : [first];
   const found = folders.map((folder) => ({ folder, config: configIn(kind, container, folder) }));
   const { folder, config } = found.find((one) => one.config !== 'none') ?? found[0]!;

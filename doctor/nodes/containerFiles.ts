@@ -1,8 +1,8 @@
 import { dirname, join, posix } from 'node:path';
+import { isAtLeast, isBefore, type Release } from '#trace/releases/release.ts';
 import type { Mount, Service } from '../compose/service.ts';
 import { isOfAnotherMachine } from './anotherMachine.ts';
 import type { Location } from './nodeSource.ts';
-import { isAtLeast, isBefore, type Release } from './release.ts';
 import { isUnresolved } from './variables.ts';
 
 export const USUAL_CONFIG_FOLDER = '/etc/hyperledger/fabric';
@@ -18,7 +18,7 @@ export const isWithin = (path: string, folder: string): boolean =>
 
 /** The folder in which Fabric's image keeps its configuration file and sample MSP. */
 export const imageConfigFolder = (release: Release | null): string =>
-  isAtLeast(release, 2, 5) && isBefore(release, 2, 5, 6) ? INTERIM_CONFIG_FOLDER : USUAL_CONFIG_FOLDER;
+  isAtLeast(release, '2.5') && isBefore(release, '2.5.6') ? INTERIM_CONFIG_FOLDER : USUAL_CONFIG_FOLDER;
 
 export interface Container {
   readonly service: Service;
@@ -52,7 +52,7 @@ export function locateIn({ service, release, isClosed, possibleMounts }: Contain
     return 'unknown';
   }
   const sample = `${imageConfigFolder(release)}/msp`;
-  if (isWithin(path, sample) && !isAtLeast(release, 3, 1, 2)) {
+  if (isWithin(path, sample) && !isAtLeast(release, '3.1.2')) {
     return path === sample ? 'sample' : 'unknown';
   }
   return release === null && isWithin(path, INTERIM_CONFIG_FOLDER) ? 'unknown' : 'absent';

@@ -1,10 +1,10 @@
 import { basename, dirname } from 'node:path';
 import { isLoopback } from '#base/address.ts';
 import { nearest } from '#base/nearest.ts';
+import { variableOf } from '#trace/releases/goKeys.ts';
+import { isWithin, type ReleaseRange } from '#trace/releases/release.ts';
 import { scalarText } from '../files/readFile.ts';
 import type { Findings } from '../findings.ts';
-import { variableOf } from '../settings/goKeys.ts';
-import { isWithin, type ReleaseRange } from '../settings/goReleases.ts';
 import type { Reading, Setting } from '../settings/reading.ts';
 import { type Readings, readSettings } from '../settings/readSettings.ts';
 import { type Address, parseAddress } from '../tls/address.ts';
@@ -138,7 +138,7 @@ export class NodeSetup {
     const keyOf = (key: string, old: string) => {
       const isFromOld =
         this.given(key) === null && this.given(old) !== null && [null, this.text(old)].includes(this.text(key));
-      return isFromOld || this.runs({ last: 1.4 }) ? old : key;
+      return isFromOld || this.runs({ last: '1.4' }) ? old : key;
     };
     const methodKey = keyOf('General.BootstrapMethod', 'General.GenesisMethod');
     const fileKey = keyOf('General.BootstrapFile', 'General.GenesisFile');

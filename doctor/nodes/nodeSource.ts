@@ -1,5 +1,5 @@
+import type { Release } from '#trace/releases/release.ts';
 import type { ComposeProject, Mount, Service } from '../compose/service.ts';
-import type { Release } from './release.ts';
 import type { Variables } from './variables.ts';
 
 export type NodeKind = 'peer' | 'orderer';

@@ -62,7 +62,7 @@ function checkAdmin(node: NodeSetup, report: Report, hasNoSystemChannel: boolean
 
 function checkParticipation(node: NodeSetup, report: Report, hasNoSystemChannel: boolean): void {
   const participation = 'ChannelParticipation.Enabled';
-  if (hasNoSystemChannel && node.runs({ first: 2.3, last: 2.5 }) && node.isOn(participation) === false) {
+  if (hasNoSystemChannel && node.runs({ first: '2.3', last: '2.5' }) && node.isOn(participation) === false) {
     const problem = `The orderer has no system channel, and ${participation} is false, so osnadmin cannot join a channel.`;
     report('warning', 'conflict', [participation], problem, `Set ${node.origin(participation).name} to true.`);
   }
@@ -76,14 +76,14 @@ function checkMethod(node: NodeSetup, report: Report): void {
   const { name } = node.origin(methodKey);
   if (method === 'file') {
     report(
-      errorIf(node.isFtl || node.runs({ first: 3.0 })),
+      errorIf(node.isFtl || node.runs({ first: '3.0' })),
       'fabric_3',
       [methodKey],
       `${name} is file, which starts a system channel. Fabric 3 does not start with it.`,
       'Remove the system channel while on Fabric 2.5, set BootstrapMethod to none, and join channels with osnadmin.',
     );
-  } else if (method !== 'provisional' || methodKey !== 'General.GenesisMethod' || node.runs({ first: 2.0 })) {
-    const fix = node.runs({ last: 2.2 }) ? 'Write file.' : 'Write none, or file for a system channel of Fabric 2.';
+  } else if (method !== 'provisional' || methodKey !== 'General.GenesisMethod' || node.runs({ first: '2.0' })) {
+    const fix = node.runs({ last: '2.2' }) ? 'Write file.' : 'Write none, or file for a system channel of Fabric 2.';
     report('error', 'bad_value', [methodKey], `${name} is not a known bootstrap method.`, fix);
   }
 }

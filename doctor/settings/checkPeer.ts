@@ -63,8 +63,8 @@ function checkRequired(node: NodeSetup, report: Report): void {
   const builders = node.value('chaincode.externalBuilders');
   const hasBuilders = node.given('chaincode.externalBuilders') !== null || listOf(builders).length > 0;
   const ofFile = [
-    ...(node.runs({ first: 2.5 }) ? ['peer.BCCSP'] : []),
-    ...(node.runs({ first: 2.0 }) && !hasBuilders ? ['vm.endpoint'] : []),
+    ...(node.runs({ first: '2.5' }) ? ['peer.BCCSP'] : []),
+    ...(node.runs({ first: '2.0' }) && !hasBuilders ? ['vm.endpoint'] : []),
   ];
   const missing = [...REQUIRED, ...(node.source.configFile === null ? [] : ofFile)].filter(isMissing);
   if (missing.length > 0) {
@@ -80,7 +80,7 @@ function checkRequired(node: NodeSetup, report: Report): void {
   }
   const key = node.lacks('ledger.snapshots.rootDir') ? 'peer.fileSystemPath' : 'ledger.snapshots.rootDir';
   const isRelative = key === 'peer.fileSystemPath' ? isMissing(key) : !isAbsolute(node.text(key) ?? '/');
-  if (isRelative && node.runs({ first: 2.2 })) {
+  if (isRelative && node.runs({ first: '2.2' })) {
     const problem = `${node.origin(key).name} is not an absolute path, which Go's peer needs for its snapshots.`;
     report('error', 'bad_value', [key], problem, 'Write an absolute path.');
   }
@@ -99,7 +99,7 @@ function checkClientAuthWithoutTls(node: NodeSetup, report: Report): void {
   };
   if (node.isOn(required) === true && node.isOn(tls) === false && pair.some(isAbsent)) {
     const problem = `${node.origin(required).name} is true, so the peer needs its TLS certificate and key although TLS is off. It does not have them.`;
-    const isProven = node.isProven('peer.tls.key.file') && !node.runs({ last: 1.4 });
+    const isProven = node.isProven('peer.tls.key.file') && !node.runs({ last: '1.4' });
     report(errorIf(isProven), 'conflict', [required, tls], problem, 'Turn both settings on, or both off.');
   }
 }
@@ -113,7 +113,7 @@ function checkSystemChaincodes(node: NodeSetup, report: Report): void {
     return;
   }
   const system = fieldsOf(node.readings.at(-1)!.settings.get(key)?.value);
-  const needed = node.runs({ first: 2.0 }) || system.has('_lifecycle') ? ['cscc', '_lifecycle'] : ['cscc'];
+  const needed = node.runs({ first: '2.0' }) || system.has('_lifecycle') ? ['cscc', '_lifecycle'] : ['cscc'];
   const name = needed.find((one) => !ENABLED.test(scalarText(system.get(one)) ?? ''));
   if (name !== undefined) {
     const problem = `The system chaincode ${name} is not enabled, so the peer cannot ${name === 'cscc' ? 'join channels' : 'install or approve chaincode'}.`;

@@ -3,10 +3,10 @@
 
 import { parseGoDuration } from '#base/goDuration.ts';
 import { readSwitch } from '#node/settings/values.ts';
+import type { GoKind } from '#trace/releases/goKeys.ts';
+import { isBefore } from '#trace/releases/release.ts';
 import { scalarText } from '../files/readFile.ts';
 import type { NodeKind } from '../nodes/nodeSource.ts';
-import type { GoKind } from './goKeys.ts';
-import type { GoRelease } from './goReleases.ts';
 
 const INTEGER = /^[-+]?(?:0x(?:_?[\da-f])+|0b(?:_?[01])+|0o?(?:_?[0-7])+|0|[1-9](?:_?\d)*)$/i;
 const FLOAT = /^[-+]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?$/i;
@@ -46,7 +46,7 @@ function isSize(text: string): boolean {
     : Number(count) * 1024 ** ('kmg'.indexOf(unit.toLowerCase()) + 1) < 2 ** 32;
 }
 
-function fits(kind: GoKind, text: string, node: NodeKind, release: GoRelease): boolean {
+function fits(kind: GoKind, text: string, node: NodeKind, release: string): boolean {
   switch (kind) {
     case 'count':
     case 'integer':
@@ -58,7 +58,9 @@ function fits(kind: GoKind, text: string, node: NodeKind, release: GoRelease): b
     case 'size':
       return isSize(text);
     case 'duration':
-      return parseGoDuration(text) !== null || ((node === 'peer' || release <= 2.2) && isCount(text, Infinity));
+      return (
+        parseGoDuration(text) !== null || ((node === 'peer' || isBefore(release, '2.3')) && isCount(text, Infinity))
+      );
     default:
       // The orderer takes any text in brackets for a list.
       return node === 'peer' || !BRACKETS.test(text);
@@ -66,7 +68,7 @@ function fits(kind: GoKind, text: string, node: NodeKind, release: GoRelease): b
 }
 
 /** @returns a boolean for a switch, texts for a list, a structure unchanged, and otherwise a text. `undefined` if Go cannot convert it */
-export function goValue(kind: GoKind, value: unknown, node: NodeKind, release: GoRelease): unknown {
+export function goValue(kind: GoKind, value: unknown, node: NodeKind, release: string): unknown {
   if (kind === 'structure') {
     return value;
   }

@@ -1,12 +1,16 @@
 import { dirname } from 'node:path';
+import { CORE_KEYS } from '#node/settings/coreKeys.ts';
 import { FabricConfig } from '#node/settings/fabricConfig.ts';
 import type { KeySpec, KeyTable } from '#node/settings/keySpec.ts';
+import { ORDERER_KEYS } from '#node/settings/ordererKeys.ts';
 import { readValue } from '#node/settings/values.ts';
+import { variableOf } from '#trace/releases/goKeys.ts';
 import { scalarText } from '../files/readFile.ts';
-import { CONFIG_NAMES, type NodeSource } from '../nodes/nodeSource.ts';
+import { CONFIG_NAMES, type NodeKind, type NodeSource } from '../nodes/nodeSource.ts';
 import { isUnresolved } from '../nodes/variables.ts';
-import { FTL_KEYS, variableOf } from './goKeys.ts';
 import type { Objection, Reading, Setting } from './reading.ts';
+
+export const FTL_KEYS: Record<NodeKind, KeyTable> = { peer: CORE_KEYS, orderer: ORDERER_KEYS };
 
 /** FTL's nodes resolve paths on this machine, which does not suit a check. */
 const AS_WRITTEN = { path: 'text', paths: 'texts' } as Readonly<Record<string, KeySpec['kind'] | undefined>>;

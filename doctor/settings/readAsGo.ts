@@ -1,8 +1,8 @@
+import { codeDefaults, OLD_NAMES, sampleValues } from '#trace/releases/goDefaults.ts';
+import { covers, GO_KEYS, type GoKey, keysOfRelease, variableOf } from '#trace/releases/goKeys.ts';
+import { isAtLeast, isBefore } from '#trace/releases/release.ts';
 import type { NodeKind } from '../nodes/nodeSource.ts';
 import { isUnresolved, type Variables } from '../nodes/variables.ts';
-import { codeDefaults, OLD_NAMES, sampleValues } from './goDefaults.ts';
-import { covers, GO_KEYS, type GoKey, keysOfRelease, variableOf } from './goKeys.ts';
-import type { GoRelease } from './goReleases.ts';
 import { goValue, isMap } from './goValues.ts';
 import type { Content, GoYaml } from './goYaml.ts';
 import type { Objection, Reading, Setting } from './reading.ts';
@@ -20,7 +20,7 @@ export interface GoInput {
 const OPEN_SECTION = /^(?:General\.BCCSP|Consensus)\./;
 
 /** The first release whose parser refuses a repeated key, and reads `yes` as a text. */
-export const NEWER_YAML: Record<NodeKind, GoRelease> = { peer: 3.0, orderer: 3.1 };
+export const NEWER_YAML: Record<NodeKind, string> = { peer: '3.0', orderer: '3.1' };
 
 /** The sections around a key, outermost first. */
 function sectionsOf(key: string): string[] {
@@ -29,10 +29,10 @@ function sectionsOf(key: string): string[] {
 }
 
 /** Works out a node's settings as the Go node of one release does: its defaults, then its file, then its variables. */
-export const readAsGo = (input: GoInput, release: GoRelease): Reading => new GoReading(input, release);
+export const readAsGo = (input: GoInput, release: string): Reading => new GoReading(input, release);
 
 class GoReading implements Reading {
-  readonly release: GoRelease;
+  readonly release: string;
   readonly settings = new Map<string, Setting>();
   objections: Objection[] = [];
   readonly #kind: NodeKind;
@@ -42,7 +42,7 @@ class GoReading implements Reading {
   /** The keys and sections that the node's file has, even if a key has no value. */
   readonly #inFile = new Set<string>();
 
-  constructor({ kind, content, variables, addsSample }: GoInput, release: GoRelease) {
+  constructor({ kind, content, variables, addsSample }: GoInput, release: string) {
     this.release = release;
     this.#kind = kind;
     this.#keys = keysOfRelease(kind, release);
@@ -51,7 +51,7 @@ class GoReading implements Reading {
       this.#readSample();
     }
     if (content !== null) {
-      this.#readSection(release >= NEWER_YAML[kind] ? content.yaml12 : content.yaml11, '');
+      this.#readSection(isAtLeast(release, NEWER_YAML[kind]) ? content.yaml12 : content.yaml11, '');
     }
     this.#readVariables(variables);
     this.#addDefaults();
@@ -91,7 +91,7 @@ class GoReading implements Reading {
         this.#refuseAsSection(inner, name, written, false);
       } else if (key !== undefined || isPath || !this.#keys.some((one) => covers(one.name.toLowerCase(), lower))) {
         // The orderer decodes its file strictly. From 2.3 on, it drops keys without a value first.
-        if (written !== null || (isOrderer && this.release <= 2.2)) {
+        if (written !== null || (isOrderer && isBefore(this.release, '2.3'))) {
           this.#objectToName(name, written, false);
         }
       }
@@ -100,7 +100,7 @@ class GoReading implements Reading {
 
   /** Up to 2.2, the peer ignores the case only in the first part of a key. */
   #isSpelt(written: string, key: string): boolean {
-    return this.#kind === 'orderer' || this.release >= 2.3 || written.endsWith(key.slice(key.indexOf('.')));
+    return this.#kind === 'orderer' || isAtLeast(this.release, '2.3') || written.endsWith(key.slice(key.indexOf('.')));
   }
 
   #readVariables(variables: Variables): void {
@@ -108,7 +108,7 @@ class GoReading implements Reading {
     const keys = new Map(this.#keys.map((key) => [variableOf(this.#kind, key.name), key]));
     const sections = new Map(this.#sections.values().map((name) => [variableOf(this.#kind, name), name]));
     // An empty variable counts as not set, except for the peer of Fabric 3, where it clears the key.
-    const readsEmpty = (name: string) => this.#kind === 'peer' && this.release >= 3 && keys.has(name);
+    const readsEmpty = (name: string) => this.#kind === 'peer' && isAtLeast(this.release, '3') && keys.has(name);
     for (const [name, { value }] of variables.entries().filter(([one, set]) => set.value !== '' || readsEmpty(one))) {
       const [key, section] = [keys.get(name), sections.get(name)];
       const about = { name, isVariable: true, written: value, stops: false };
@@ -175,7 +175,7 @@ class GoReading implements Reading {
     const stops = this.#kind === 'orderer' && isSeen && !OPEN_SECTION.test(`${key}.`);
     this.objections.push({ type: 'value', name, isVariable, written, stops, key, kind: 'section' });
     // From 2.3 on, a peer's variable for a section hides what the file has in that section.
-    if (this.#kind === 'peer' && isVariable && this.release >= 2.3) {
+    if (this.#kind === 'peer' && isVariable && isAtLeast(this.release, '2.3')) {
       for (const [below, { from }] of this.settings) {
         if (below.startsWith(`${key}.`) && from !== 'variable') {
           this.settings.delete(below);
@@ -200,7 +200,7 @@ class GoReading implements Reading {
   }
 
   #addDefaults(): void {
-    const defaults = codeDefaults(this.release);
+    const defaults = codeDefaults(this.#kind, this.release);
     for (const key of this.#keys.filter(({ name }) => !this.settings.has(name))) {
       const old = this.settings.get(OLD_NAMES[key.name] ?? '');
       const value = old?.value ?? defaults[key.name] ?? (key.kind === 'switch' ? false : undefined);

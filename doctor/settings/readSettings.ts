@@ -1,11 +1,11 @@
 import { basename, extname } from 'node:path';
 import { FabricConfigError } from '#node/settings/fabricConfigError.ts';
 import { fieldsOf } from '#node/settings/values.ts';
+import { distinctReleases, variableOf } from '#trace/releases/goKeys.ts';
+import { isAtLeast } from '#trace/releases/release.ts';
 import { readBytes } from '../files/readFile.ts';
 import { errorIf, type Findings } from '../findings.ts';
 import type { NodeSource } from '../nodes/nodeSource.ts';
-import { variableOf } from './goKeys.ts';
-import { plausibleReleases } from './goReleases.ts';
 import { type GoYaml, parseGoYaml, SYNTAX_FIX, type SyntaxFlaw } from './goYaml.ts';
 import { readAsFtl } from './readAsFtl.ts';
 import { readAsGo, NEWER_YAML } from './readAsGo.ts';
@@ -52,7 +52,7 @@ export function readSettings(source: NodeSource, findings: Findings): Readings |
   const [section, inner] = OF_GO[kind];
   const addsSample = service === null && !fieldsOf(top.get(section)).has(inner);
   const input = { kind, content: yaml.content, variables, addsSample };
-  const all = bestFitting(plausibleReleases(source.release).map((release) => readAsGo(input, release)));
+  const all = bestFitting(distinctReleases(source.release).map((release) => readAsGo(input, release)));
   checkSyntax(source, yaml, all, findings);
   const hasImageFile = source.isKnownImage && source.locate(`${kind === 'peer' ? 'core' : kind}.yaml`) === 'absent';
   return { all, areDefaultsProven: configFile === null ? hasImageFile : !addsSample };
@@ -88,15 +88,15 @@ function checkSyntax(
   findings: Findings,
 ): void {
   const first = NEWER_YAML[kind];
-  const areNewer = new Set(all.map(({ release }) => release! >= first));
+  const areNewer = new Set(all.map(({ release }) => isAtLeast(release, first)));
   const report = (stops: boolean, problem: string, fix: string) =>
     findings.add(errorIf(stops), { code: 'syntax', file: configFile!, problem, fix });
   if (yaml.repeatedKey !== undefined) {
-    const problem = `Line ${yaml.repeatedKey} repeats a key. From Fabric ${first.toFixed(1)} on, the ${kind} does not start with that. Earlier releases read only the last value.`;
+    const problem = `Line ${yaml.repeatedKey} repeats a key. From Fabric ${first} on, the ${kind} does not start with that. Earlier releases read only the last value.`;
     report(!areNewer.has(false), problem, 'Keep only one of the two.');
   }
   if (yaml.tabAfterComment !== undefined && areNewer.has(false)) {
-    const problem = `Line ${yaml.tabAfterComment} starts with a tab. Before Fabric ${first.toFixed(1)}, the ${kind} does not start with that.`;
+    const problem = `Line ${yaml.tabAfterComment} starts with a tab. Before Fabric ${first}, the ${kind} does not start with that.`;
     report(!areNewer.has(true), problem, SYNTAX_FIX);
   }
 }

@@ -1,5 +1,5 @@
-import type { GoKind } from './goKeys.ts';
-import type { GoRelease, ReleaseRange } from './goReleases.ts';
+import type { GoKind } from '#trace/releases/goKeys.ts';
+import type { ReleaseRange } from '#trace/releases/release.ts';
 
 /** The effective value of a key. */
 export interface Setting {
@@ -27,7 +27,7 @@ export type Objection = {
 /** A node's file and variables, as one program reads them. */
 export interface Reading {
   /** Null for FTL's nodes. */
-  readonly release: GoRelease | null;
+  readonly release: string | null;
   /** Has no entry for a key without a value. */
   readonly settings: ReadonlyMap<string, Setting>;
   readonly objections: readonly Objection[];

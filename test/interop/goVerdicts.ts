@@ -1,7 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { delimiter, join } from 'node:path';
-import { GO_RELEASES } from '#doctor/settings/goReleases.ts';
+import { NEWEST_RELEASE } from '#trace/releases/release.ts';
 import { freePorts } from '#localnet/ports.ts';
 import { writeSpelledNode } from '#test/kit/settings/spelledNode.ts';
 import type { Spelling } from '#test/kit/settings/spellings.ts';
@@ -22,7 +22,7 @@ export const goNodes = (): GoNodes[] =>
     .map((bin) => {
       const { stdout } = spawnSync(join(bin, 'orderer'), ['version'], { encoding: 'utf8' });
       // A build without a version number is taken as the newest release.
-      return { bin, release: /Version: v?(\d\S*)/.exec(stdout)?.[1] ?? `${GO_RELEASES.at(-1)}` };
+      return { bin, release: /Version: v?(\d\S*)/.exec(stdout)?.[1] ?? NEWEST_RELEASE };
     });
 
 /** Writes a node into a new folder, and starts Go's program on it. @returns null if it starts, and otherwise the end of its log */
