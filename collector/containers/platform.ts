@@ -1,4 +1,5 @@
 import type { Text } from '#trace/texts/text.ts';
+import type { Environment } from './environment.ts';
 
 /** A container as Docker or Kubernetes describes it. */
 export interface Container {
@@ -13,6 +14,8 @@ export interface Container {
   readonly labels: Readonly<Record<string, string>>;
   /** Returns an environment variable. This is a function, so that passwords in the environment cannot end up in a log or store. */
   readonly variable: (name: string) => string | undefined;
+  /** The settings among the variables. */
+  readonly environment: Environment;
   /** The Kubernetes node that runs the container. */
   readonly machine?: string;
   readonly restarts: number;

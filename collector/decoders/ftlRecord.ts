@@ -252,6 +252,7 @@ function isFtlField(key: string, value: unknown): boolean {
     case 'creator':
       return isIdentity(value);
     case 'settings':
+    case 'environment':
       return Array.isArray(value) && value.every((one) => typeof one === 'string');
     case 'trait':
       return FtlFields.shape.trait.unwrap().strict().safeParse(value).success;
@@ -268,6 +269,7 @@ function isFtlField(key: string, value: unknown): boolean {
     case 'write_details':
     case 'contents':
     case 'mask_rules':
+    case 'settings_rules':
     case 'config':
     case 'definition':
     case 'refused_certificate':

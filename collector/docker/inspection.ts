@@ -1,3 +1,4 @@
+import { environmentOf } from '../containers/environment.ts';
 import type { Container, Run } from '../containers/platform.ts';
 
 type Ports = Readonly<Record<string, readonly { readonly HostIp: string; readonly HostPort: string }[] | null>> | null;
@@ -70,6 +71,9 @@ export function containerOf(inspection: Inspection, run: Run | null, previousRun
     command: [inspection.Path, ...(inspection.Args ?? [])],
     labels: config.Labels ?? {},
     variable: (key) => config.Env?.findLast((entry) => entry.startsWith(`${key}=`))?.slice(key.length + 1),
+    environment: environmentOf(
+      (config.Env ?? []).map((entry) => [entry.split('=', 1)[0]!, entry.replace(/^[^=]*=?/, '')]),
+    ),
     isPaused: inspection.State.Status === 'paused',
     restarts: inspection.RestartCount,
     memoryLimitBytes: host.Memory > 0 ? host.Memory : null,

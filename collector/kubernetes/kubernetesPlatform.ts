@@ -142,13 +142,10 @@ class KubernetesPlatform implements Platform {
     }
     const state = podContainer(pod, spec, before?.container.run ?? null, this.#suffix);
     // Read the variables again only for a new run, because a process keeps the environment that it started with.
-    let variable = before?.container.variable;
-    if (variable === undefined || before?.container.run?.startedAt !== state.run?.startedAt) {
-      const variables = await this.#data.variables(pod, spec);
-      variable = (name) => variables.get(name);
-    }
+    const isSameRun = before !== undefined && before.container.run?.startedAt === state.run?.startedAt;
+    const { variable, environment } = isSameRun ? before.container : await this.#data.variables(pod, spec);
     return {
-      container: { ...state, variable },
+      container: { ...state, variable, environment },
       pod,
       podName: pod.metadata?.name ?? '',
       spec,

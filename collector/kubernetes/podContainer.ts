@@ -10,7 +10,7 @@ export function podContainer(
   spec: V1Container,
   known: Run | null,
   suffix: string,
-): Omit<Container, 'variable'> {
+): Omit<Container, 'variable' | 'environment'> {
   const status = pod.status?.containerStatuses?.find(({ name }) => name === spec.name);
   const last = runOf(status?.lastState);
   // While a container waits for a restart, its last state is its latest run.

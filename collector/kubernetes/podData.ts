@@ -1,7 +1,9 @@
 import { posix } from 'node:path';
 import { Readable } from 'node:stream';
 import type { V1ConfigMap, V1Container, V1EnvVarSource, V1Pod, V1VolumeProjection } from '@kubernetes/client-node';
-import type { ContainerFile } from '../containers/platform.ts';
+import { REMOVED } from '#base/redaction.ts';
+import { environmentOf } from '../containers/environment.ts';
+import type { Container, ContainerFile } from '../containers/platform.ts';
 import { type ApiClient, nullIfStatus } from './apiClient.ts';
 
 type Resource = 'configmaps' | 'secrets';
@@ -20,10 +22,16 @@ export class PodData {
   }
 
   /** The Secrets of other applications in the namespace are never read. */
-  async variables(pod: V1Pod, spec: V1Container): Promise<ReadonlyMap<string, string>> {
+  async variables(pod: V1Pod, spec: V1Container): Promise<Pick<Container, 'variable' | 'environment'>> {
     const open = await this.#variables(pod, spec, false);
     const isFabric = FABRIC_IMAGE.test(spec.image ?? '') || open.keys().some((name) => FABRIC_VARIABLE.test(name));
-    return this.#useSecrets && isFabric ? this.#variables(pod, spec, true) : open;
+    const all = this.#useSecrets && isFabric ? await this.#variables(pod, spec, true) : open;
+    // A value that comes from a Secret, even in part, is never a recorded setting.
+    const shown = (name: string, value = open.get(name)) =>
+      value === undefined || value !== all.get(name) || value.includes('$(') ? REMOVED : value;
+    const fromSecrets = (spec.env ?? []).flatMap(({ name, valueFrom }) => (valueFrom?.secretKeyRef ? name : []));
+    const environment = environmentOf([...all.keys(), ...fromSecrets].map((name) => [name, shown(name)]));
+    return { variable: (name) => all.get(name), environment };
   }
 
   async *files(pod: V1Pod, { volumeMounts = [] }: V1Container, path: string): AsyncGenerator<ContainerFile> {

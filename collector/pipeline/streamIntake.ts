@@ -247,7 +247,8 @@ export class StreamIntake implements LineHandler, CheckpointSource {
     const first = firstLines.get(record);
     if (first === undefined) {
       // Leave out the settings, so that the record has the same ID as in stores of earlier releases.
-      return contentId(name, JSON.stringify({ ...record, ftl: { ...record.ftl, settings: undefined } }));
+      const ftl = { ...record.ftl, settings: undefined, settings_rules: undefined };
+      return contentId(name, JSON.stringify({ ...record, ftl }));
     }
     const bytes = Buffer.from(first.line);
     return this.#ids.of(name, bytes, 0, bytes.length, first.index);

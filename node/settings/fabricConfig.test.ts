@@ -402,3 +402,20 @@ describe('the reference of node configuration keys', () => {
     expect(readFileSync(inCheckout('docs/nodes/configuration.md'), 'utf8')).toBe(nodeConfigurationPage());
   });
 });
+
+describe('the recorded settings', () => {
+  it('are the effective values without secrets', () => {
+    const recorded = core('peer:\n  id: p\nledger:\n  state:\n    couchDBConfig:\n      password: 1234', {
+      CORE_LEDGER_STATE_TOTALQUERYLIMIT: '5',
+    }).recorded();
+    expect(recorded).toEqual(
+      expect.arrayContaining(['peer.id=p', 'ledger.state.totalQueryLimit=5', 'peer.gossip.bootstrap=[127.0.0.1:7051]']),
+    );
+    expect(recorded.join()).not.toMatch(/password|peer\.gateway\.dialTimeout/);
+  });
+
+  it('withhold no default of a peer or an orderer', () => {
+    const all = [...core(null).recorded(), ...orderer('General: {}').recorded()];
+    expect(all.filter((one) => one.endsWith('=(removed)'))).toEqual([]);
+  });
+});

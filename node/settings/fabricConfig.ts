@@ -2,6 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseDocument } from 'yaml';
 import { readText } from '#base/readText.ts';
+import { flatSettings, recordedSettings } from '#trace/record/recordedSettings.ts';
 import { FabricConfigError, badValue } from './fabricConfigError.ts';
 import type { KeyKind, KeySpec, KeyTable } from './keySpec.ts';
 import { fromEnvironment, type KindValues, readValue } from './values.ts';
@@ -103,10 +104,26 @@ export class FabricConfig {
     if (spec === undefined || spec.kind !== _kind) {
       throw new TypeError(`${key} is not a key of kind ${_kind}`);
     }
+    const value = this.#effective(key, spec);
+    return value === null || value === undefined ? null : (readValue(spec.kind, value, this.#folder) as KindValues[K]);
+  }
+
+  /** The values that have an effect on the node, as `name=value` and without secrets, for the record of its start. */
+  recorded(): string[] {
+    const keys = Object.entries(this.#keys).filter(([, { state, isSecret }]) => state !== 'no effect' && !isSecret);
+    return recordedSettings(
+      keys.flatMap(([key, spec]) =>
+        key.endsWith('.*')
+          ? flatSettings(key.slice(0, -2), Object.fromEntries(this.below(key.slice(0, -2))))
+          : flatSettings(key, this.#effective(key, spec)),
+      ),
+    );
+  }
+
+  #effective(key: string, spec: KeySpec): unknown {
     const given = this.#values.get(key);
     const fallback = this.#isWrittenForGo ? (spec.goFallback ?? spec.fallback) : spec.fallback;
-    const value = given === undefined || given === null || given === '' ? fallback : given;
-    return value === null || value === undefined ? null : (readValue(spec.kind, value, this.#folder) as KindValues[K]);
+    return given === undefined || given === null || given === '' ? fallback : given;
   }
 
   /** Like `get`, for keys that must have a value. */

@@ -25,6 +25,8 @@ export interface NodeModules {
   readonly levels?: LoggerLevels;
   /** Lines that the log could not write, since the start. */
   readonly lostLogLines?: () => number;
+  /** The settings for the record of the node's start. */
+  readonly recordedSettings?: string[];
   /** Resolves when the node should stop. It ends any waiting during startup. */
   readonly interrupted?: Promise<void>;
 }

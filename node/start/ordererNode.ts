@@ -122,7 +122,7 @@ async function startParts(configured: OrdererSettings, modules: NodeModules & Or
     );
   }
   shutdown.add(renewal.start(log));
-  context.tracer.nodeStart(NODE_RELEASE, server.address);
+  context.tracer.nodeStart(NODE_RELEASE, server.address, undefined, modules.recordedSettings);
   shutdown.add(() => context.problems.stopping());
   // Scripts wait for this line of Go's orderer.
   log.info({}, 'Beginning to serve requests');

@@ -143,7 +143,7 @@ async function startParts(configured: PeerSettings, modules: NodeModules, shutdo
   watchCertificates(context, shownCertificates(settings), log);
   shutdown.add(renewal.start(log));
   const address = reachable(settings.address, server.port);
-  tracer.nodeStart(NODE_RELEASE, address, roleName === 'full' ? undefined : roleName);
+  tracer.nodeStart(NODE_RELEASE, address, roleName === 'full' ? undefined : roleName, modules.recordedSettings);
   await gossip.start();
   privateData.start();
   shutdown.add(() => privateData.close());

@@ -13,6 +13,7 @@ import {
   type PeerRole,
   traceIdOf,
 } from '#trace/record/record.ts';
+import { SETTINGS_RULES } from '#trace/record/recordedSettings.ts';
 import { formatMillis } from '#base/duration.ts';
 import type { RecordFields } from './recordLines.ts';
 import type { RecordWriter } from './recordWriter.ts';
@@ -57,10 +58,11 @@ export class NodeTracer implements Tracer {
     this.#self = modules.writer.self;
   }
 
-  nodeStart(version: string, address?: string, role?: PeerRole): void {
+  nodeStart(version: string, address?: string, role?: PeerRole, settings?: string[]): void {
     this.#role = role === undefined ? {} : { role };
     const sender = address === undefined ? this.#self : { ...this.#self, address };
-    this.#record(() => ({ point: 'node.start', sender, node_version: version, ...this.#role }));
+    const stated = settings && { settings, settings_rules: SETTINGS_RULES };
+    this.#record(() => ({ point: 'node.start', sender, node_version: version, ...this.#role, ...stated }));
   }
 
   nodeEvent(

@@ -108,7 +108,7 @@ export type ConsensusFields = Pick<
  */
 export interface Tracer {
   /** @param address `host:port` at which other nodes reach this one; absent if unknown @param role also for the records of commits */
-  nodeStart(version: string, address?: string, role?: PeerRole): void;
+  nodeStart(version: string, address?: string, role?: PeerRole, settings?: string[]): void;
   /** `NodeProblems` decides when to call it. */
   nodeEvent(problem: NodeProblem, stage: 'began' | 'lasts' | 'ended', error?: string): void;
   endorseRequest(step: TransactionStep): void;

@@ -203,7 +203,8 @@ export const POINTS = {
     scope: 'network',
     writtenBy: 'any',
     hop: '(none)',
-    meaning: 'Identifiers of one node in `sender`: ID, name, address, PKI-ID, fingerprint, MSP.',
+    meaning:
+      'Identifiers of one node in `sender`: ID, name, address, PKI-ID, fingerprint, MSP. It may also hold the node’s settings or release, or the `environment` of its `container`.',
   },
   'certificate.seen': {
     scope: 'network',
@@ -264,7 +265,7 @@ export const POINTS = {
     writtenBy: 'any node',
     hop: '(none)',
     meaning:
-      'The node (`sender`) started. `node_version` is its release, if known, and `role` that of a committer or endorser.',
+      'The node (`sender`) started. `node_version` is its release, if known, and `role` that of a committer or endorser. FTL’s own nodes add their `settings`.',
   },
   'endorse.mismatch': {
     scope: 'tx',

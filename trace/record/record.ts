@@ -219,10 +219,14 @@ export const FtlFields = z.looseObject({
   role: z.enum(PEER_ROLES).optional(),
   /** For `gossip.duplicates`: the number of duplicates. For `node.event`: the number of earlier such lines, if they are counted. */
   duplicates: z.int().min(0).optional(),
-  /** Release of the node's software (`node.start`). */
+  /** Release of the node's software: for `node.start`, and for a `node.identity` that FTL wrote after it asked the node. */
   node_version: z.string().optional(),
-  /** For `node.identity`: the settings that a Go node logged at its start, as `name=value`, without secrets. */
+  /** The settings at a start, as `name=value`, without secrets: for a Go node's `node.identity`, and the `node.start` of FTL's own nodes. */
   settings: z.array(z.string()).optional(),
+  /** The version of the rules that chose `settings`. Earlier releases kept fewer settings, and did not write this field. */
+  settings_rules: z.int().min(1).optional(),
+  /** For a `node.identity` with `container`: the settings that the variables of one run gave the node, as `name=value`, without secrets. */
+  environment: z.array(z.string()).optional(),
   /** For `node.identity`: what a Go node logged about a certificate or channel. For `logging`, `of` holds the previous log levels. For `operations`, it holds the scheme of the listen address. */
   trait: z.object({ name: z.string(), of: z.string(), value: z.string() }).optional(),
   commit_hash: z.string().optional(),

@@ -77,7 +77,8 @@ function factsIn({ id: recordId, record }: StoredRecord, selfKind: ParticipantKi
   const nodeName = record['service.node.name'];
   const starts = ftl.point === 'node.start' ? [record['@timestamp']] : [];
   // FTL's own reports repeat the ID that it gave the node at that time, which may differ from the ID in its certificate.
-  const isOwnReport = ftl.point === 'node.event' && nodeName === undefined;
+  const isOwnReport =
+    (ftl.point === 'node.event' || ftl.node_version !== undefined) && nodeName === undefined && starts.length === 0;
   const add = (who: PartialIdentity | undefined, fallbackKind?: ParticipantKind, seat?: string) => {
     if (!who || who.kind === 'client' || who.kind === 'chaincode' || overrideOf(who.address) !== null) {
       return;

@@ -59,5 +59,5 @@ export function loadNode(name: ConfigName, overrides: Readonly<Record<string, st
     log.warn({}, warning);
   }
   log.info({ file: config.file, withoutEffect: config.withoutEffect }, 'loaded configuration');
-  return { config, log, modules: { log: sink, levels, lostLogLines } };
+  return { config, log, modules: { log: sink, levels, lostLogLines, recordedSettings: config.recorded() } };
 }

@@ -37,6 +37,21 @@ export function asRemoved({ container, ...subject }: Subject, at: number): Subje
   return { ...subject, container: { ...container, run } };
 }
 
+/**
+ * The settings in the variables of a node's current run. A Go peer's dump lacks each variable that has no key in its file. The record is no
+ * `container.event`, because retention deletes those, and has no `sender`, because the node's log decides on its name.
+ */
+export function environmentRecords({ container: { run, workload, environment }, node, role }: Subject): StoredRecord[] {
+  if (run === null || (role !== 'peer' && role !== 'orderer') || environment[role].length === 0) {
+    return [];
+  }
+  const { record } = containerRecord(run.startedAt, { event: 'started', node, role, workload });
+  const ftl = { ...record.ftl, point: 'node.identity' as const, environment: [...environment[role]] };
+  return [
+    { id: contentId(node, JSON.stringify([workload, 'environment', run.startedAt])), record: { ...record, ftl } },
+  ];
+}
+
 /** The starts, requests to stop and exits that the platform remembers. */
 export function runRecords({ container, node, role }: Subject): StoredRecord[] {
   const { workload, image, memoryLimitBytes, previousRun, run } = container;

@@ -6,6 +6,7 @@ import type { TraceStore } from '#store/traceStore.ts';
 import { readUsage, seriesOf } from '#trace/checkpoints/usageHistory.ts';
 import { TraceRecord } from '#trace/record/record.ts';
 import { CONTAINER_KEY_PREFIX } from '../containerContext.ts';
+import { environmentOf } from '../environment.ts';
 import type { Container, Platform } from '../platform.ts';
 import { ContainerSignals, type RecognisedContainer } from './containerSignals.ts';
 
@@ -34,6 +35,7 @@ const peer = (fields: Partial<Container> = {}): RecognisedContainer => ({
     command: [],
     labels: {},
     variable: () => undefined,
+    environment: { peer: [], orderer: [] },
     restarts: 0,
     memoryLimitBytes: 1000,
     run: { startedAt: NOW - 1000, exit: null },
@@ -76,6 +78,23 @@ test('records a kill once, also after a restart of FTL, and creates no node', as
   start([peer({ run: killed })]).stop();
   start([peer({ previousRun: killed })]).stop();
   expect(await events()).toEqual(['started', 'out_of_memory', 'started']);
+  expect(await store.nodes()).toEqual([]);
+});
+
+test('records the settings among the variables once for each run, and retention keeps them', async () => {
+  const environment = environmentOf([
+    ['CORE_LEDGER_STATE_MAXRWSETSIZE', '65536'],
+    ['CORE_CHAINCODE_SYSTEM__LIFECYCLE', 'enable'],
+    ['CORE_LEDGER_STATE_COUCHDBCONFIG_PASSWORD', '1234'],
+    ['CORE_PEER_ID', ''],
+    ['ORDERER_GENERAL_LISTENPORT', '7050'],
+  ]);
+  start([peer({ environment })]).stop();
+  start([peer({ environment })]).stop();
+  await applyRetention(store, new Date(NOW + 1000).toISOString());
+  expect((await store.network()).facts.map(({ record }) => TraceRecord.parse(record).ftl.environment)).toEqual([
+    ['chaincode.system._lifecycle=enable', 'ledger.state.maxrwsetsize=65536'],
+  ]);
   expect(await store.nodes()).toEqual([]);
 });
 

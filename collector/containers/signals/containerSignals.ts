@@ -15,7 +15,7 @@ import { runsNode } from '#trace/record/containerEvent.ts';
 import type { RecordPipeline } from '../../pipeline/recordPipeline.ts';
 import { CONTAINER_KEY_PREFIX } from '../containerContext.ts';
 import type { Container, Platform, Usage } from '../platform.ts';
-import { asRemoved, runRecords, type Subject } from './containerRecords.ts';
+import { asRemoved, environmentRecords, runRecords, type Subject } from './containerRecords.ts';
 import { Periods } from './periods.ts';
 import { Pressures, runOf } from './pressures.ts';
 
@@ -74,7 +74,7 @@ export class ContainerSignals {
     const removed = this.#running
       .filter((one) => runsNode(one) && !listed.has(one.container.id))
       .map((one) => asRemoved(one, this.#modules.clock()));
-    const records = [...subjects, ...removed].flatMap(runRecords);
+    const records = [...[...subjects, ...removed].flatMap(runRecords), ...subjects.flatMap(environmentRecords)];
     const added = records.filter(({ id }) => !this.#recorded.has(id));
     if (added.length > 0) {
       this.#modules.pipeline.addRecords(added);

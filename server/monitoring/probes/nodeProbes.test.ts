@@ -2,6 +2,7 @@ import type { RequestListener } from 'node:http';
 import { pino } from 'pino';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { StoredRecord } from '#trace/record/record.ts';
+import { buildNetwork } from '#trace/topology/buildNetwork.ts';
 import { NEVER_STARVED, starvedIf } from '#test/kit/monitoring/starvation.ts';
 import { targetAt } from '#test/kit/server/nodeTargets.ts';
 import { standIn } from '#test/kit/server/standIn.ts';
@@ -30,7 +31,7 @@ function probing(
   const probes = new NodeProbes(
     { intervalMs: 20, timeoutMs: 1000 },
     {
-      store: { append, nodes: () => Promise.resolve([]) },
+      store: { append, nodes: () => Promise.resolve([]), network: () => Promise.resolve(buildNetwork([])) },
       logger: pino({ level: 'silent' }),
       targets: () => targets,
       client: new NodeClient({ timeoutMs: 5000, watchStarvation }),

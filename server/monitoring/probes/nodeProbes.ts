@@ -8,7 +8,8 @@ import type { NodeClient } from '../nodes/nodeClient.ts';
 import type { NodeTarget } from '../nodes/nodeTarget.ts';
 import type { PrometheusClient } from '../prometheus/prometheusClient.ts';
 import { probeRecord, ProbeRecords } from './probeRecords.ts';
-import { lastScrapes } from './prometheusProbes.ts';
+import { ProbedReleases } from './probedReleases.ts';
+import { lastScrapes, scrapedReleases } from './prometheusProbes.ts';
 import { silenceOf } from './silence.ts';
 import { sameSpec } from '../logSpecs/logSpecText.ts';
 
@@ -22,11 +23,12 @@ const PROBES: ProbeOptions = { intervalMs: 2000, timeoutMs: 3000 };
 /** Rounds after which the store's nodes are read again, to find them in Prometheus. */
 const NODES_ROUNDS = 15;
 const LOG_SPEC_ROUNDS = 5;
+const RELEASE_ROUNDS = 15;
 /** The share of the interval for which a probe waits whether another request of the same tick, such as a scrape, gets a response. */
 const OTHERS_SHARE = 0.05;
 
 interface ProbeModules {
-  readonly store: Pick<TraceStore, 'append' | 'nodes'>;
+  readonly store: Pick<TraceStore, 'append' | 'nodes' | 'network'>;
   readonly logger: Logger;
   readonly targets: () => readonly NodeTarget[];
   readonly client: NodeClient;
@@ -43,6 +45,7 @@ export class NodeProbes {
   readonly #options: ProbeOptions;
   readonly #modules: ProbeModules;
   readonly #records: ProbeRecords;
+  readonly #releases: ProbedReleases;
   readonly #stop = new AbortController();
   /** The running probes, by node and check. A node that hangs does not delay other probes. */
   readonly #running = new Map<string, Promise<void>>();
@@ -60,6 +63,7 @@ export class NodeProbes {
   constructor(options: Partial<ProbeOptions>, modules: ProbeModules) {
     this.#options = { ...PROBES, ...options };
     this.#modules = modules;
+    this.#releases = new ProbedReleases(modules.store);
     this.#records = new ProbeRecords({
       ...modules,
       nodes: () => [...modules.targets(), ...(this.#inPrometheus ?? [])],
@@ -80,6 +84,8 @@ export class NodeProbes {
 
   #round(): void {
     const { targets, prometheus } = this.#modules;
+    // The first rounds are skipped, because the node's log may be about to give its release.
+    const isReleaseDue = this.#rounds % RELEASE_ROUNDS === LOG_SPEC_ROUNDS;
     for (const target of targets()) {
       this.#once(`response ${target.id}`, () => this.#probeResponse(target));
       if (target.kind === 'peer' && this.#rounds % 2 === 0) {
@@ -88,9 +94,12 @@ export class NodeProbes {
       if (this.#reached.has(target.id) && this.#rounds % LOG_SPEC_ROUNDS === 0) {
         this.#once(`logspec ${target.id}`, () => this.#probeLogSpec(target));
       }
+      if (this.#responding.has(target.id) && isReleaseDue) {
+        this.#once(`release ${target.id}`, () => this.#probeRelease(target));
+      }
     }
     if (prometheus !== null) {
-      this.#once('prometheus', () => this.#askPrometheus(prometheus));
+      this.#once('prometheus', () => this.#askPrometheus(prometheus, isReleaseDue));
     }
     this.#rounds++;
   }
@@ -169,7 +178,11 @@ export class NodeProbes {
     this.#logSpecs.set(target.id, value);
   }
 
-  async #askPrometheus(prometheus: PrometheusClient): Promise<void> {
+  async #probeRelease(target: NodeTarget): Promise<void> {
+    await this.#releases.add(target, await this.#modules.client.version(target, this.#stop.signal), Date.now());
+  }
+
+  async #askPrometheus(prometheus: PrometheusClient, isReleaseDue: boolean): Promise<void> {
     const { store, targets } = this.#modules;
     if (this.#stored.length === 0 || this.#rounds % NODES_ROUNDS === 0) {
       this.#stored = nodeRefsOf(await store.nodes());
@@ -181,6 +194,15 @@ export class NodeProbes {
       const error = failure === null ? null : silenceOf(node, failure, this.#records.hasAnswered(node));
       if ((failure === null || error !== null) && !this.#reached.has(node.id) && !this.#stop.signal.aborted) {
         await this.#records.add({ node, event: 'not_answering', at, error });
+      }
+    }
+    // A node that FTL reaches is asked itself, because Prometheus may still have the release from before a restart.
+    const others = scrapes.flatMap(({ node, failure }) =>
+      failure === null && !this.#reached.has(node.id) ? node : [],
+    );
+    for (const { node, release } of isReleaseDue ? await scrapedReleases(prometheus, others) : []) {
+      if (!this.#stop.signal.aborted) {
+        await this.#releases.add(node, release, at);
       }
     }
   }

@@ -17,7 +17,7 @@ const NODES_CACHE_MS = 1000;
 
 export type ProbedEvent = 'not_answering' | 'state_database_unreachable';
 
-type ProbedFields = Pick<FtlFields, 'point' | 'event' | 'stage' | 'error' | 'trait'>;
+type ProbedFields = Pick<FtlFields, 'point' | 'event' | 'stage' | 'error' | 'trait' | 'node_version'>;
 
 /** The result of a probe. */
 export interface Probe {
@@ -171,7 +171,7 @@ function isOpen(node: NodeSummary | undefined, event: ProbedEvent): boolean {
 }
 
 export function probeRecord({ id, kind }: NodeRef, atMs: number, fields: ProbedFields): StoredRecord {
-  const { point, event = point, stage = '' } = fields;
+  const { point, event = point, node_version: release = '', stage = release } = fields;
   const time = new Date(atMs).toISOString().replace('Z', '000Z');
   return {
     id: hash('sha256', `${event}\0${id}\0${stage}\0${time}`).slice(0, 16),

@@ -58,6 +58,19 @@ export async function lastScrapes(client: PrometheusClient, known: readonly Node
   });
 }
 
+/** The releases in the nodes' latest scrapes. @throws MonitoringError */
+export async function scrapedReleases(client: PrometheusClient, nodes: readonly NodeRef[]) {
+  if (nodes.length === 0) {
+    return [];
+  }
+  const { result } = (await client.get('/api/v1/query', { query: 'timestamp(fabric_version)' }, Up, TIMEOUT_MS)).data;
+  const seen = result.map(({ metric, value }) => ({ labels: metric, seen: Number(value[1]) }));
+  return nodes.flatMap((node) => {
+    const release = targetOf(node, seen)?.labels['version'];
+    return release === undefined ? [] : { node, release };
+  });
+}
+
 function labelledNode(labels: Readonly<Record<string, string>>, known: readonly NodeRef[]): NodeRef[] {
   const { node, msp = '', kind } = labels;
   const isKnown = known.some((one) => targetOf(one, [{ labels, seen: 0 }]) !== null);

@@ -1,3 +1,4 @@
+import { environmentOf } from '#collector/containers/environment.ts';
 import { EventEmitter, once } from 'node:events';
 import { Readable } from 'node:stream';
 import type { Container, ContainerFile, LogLine, LogRequest, Platform } from '#collector/containers/platform.ts';
@@ -14,6 +15,7 @@ export function containerOf({ env = {}, ...spec }: ContainerSpec): Container {
     command: [],
     labels: {},
     variable: (name) => env[name],
+    environment: environmentOf(Object.entries(env)),
     restarts: 0,
     memoryLimitBytes: null,
     run: { startedAt: EPOCH, exit: null },

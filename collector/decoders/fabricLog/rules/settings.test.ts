@@ -1,30 +1,64 @@
 import { expect, test } from 'vitest';
-import { operationsIn, settingsIn } from './settings.ts';
+import { readDump } from './settings.ts';
 
-test('lists the settings of a peer without secrets', () => {
-  const dump = `ledger:
+test('lists the settings of a peer, with its lists and folded lines, and without secrets', () => {
+  const dump = `Peer config with combined core.yaml settings and environment variable overrides:
+chaincode:
+    externalbuilders:
+        - name: first
+          propagateenvironment:
+            - HOME
+        - name: second
+ledger:
     couchdbconfig:
-        address: admin:x@couch:5984
-        password: x
+        couchdbaddress: admin:x@couch:5984
+        password: |-
+            maxretries: 9
         username: x
         maxretries: 3
 peer:
     bccsp:
+        default: PKCS11
         pkcs11:
+            label: x
             pin: 1234
-    id: peer0
-    hsmpin: 1234
-    hook: https://host/${'a1'.repeat(16)}
+    gossip:
+        bootstrap: a:1
+            b:2
     my-secrets:
         first: x
+unknown:
+    enabled: true
 vm:
-    endpoint: x`;
-  expect(settingsIn(dump)).toEqual(['ledger.couchdbconfig.maxretries=3', 'peer.id=peer0']);
+    endpoint: unix:///run/docker.sock`;
+  expect(readDump(dump, 'peer').settings).toEqual([
+    'chaincode.externalbuilders.name=[first second]',
+    'ledger.couchdbconfig.couchdbaddress=(removed)',
+    'ledger.couchdbconfig.maxretries=3',
+    'peer.bccsp.default=PKCS11',
+    'peer.gossip.bootstrap=a:1 b:2',
+    'vm.endpoint=unix:///run/docker.sock',
+  ]);
+});
+
+test('reads the other sections of a peer if one is damaged', () => {
+  expect(readDump('ledger:\n  a: [1\npeer:\n  id: p\n', 'peer').settings).toEqual(['peer.id=p']);
 });
 
 test('lists the settings of an orderer without secrets', () => {
-  const dump = '\tGeneral.TLS.PrivateKey = "x"\n\tGeneral.ListenAddress = "::"\n\tKafka.SASL.Password = "x"';
-  expect(settingsIn(dump)).toEqual(['General.ListenAddress=::']);
+  const dump = `\tGeneral.TLS.PrivateKey = "x"
+\tGeneral.ListenAddress = "::"
+\tKafka.SASLPlain.Password = "x"
+\tKafka.TLS.Certificate = "-----BEGIN CERTIFICATE-----
+MIIC
+"
+\tConsensus = map[EvictionSuspicion:5m0s WALDir:/my data/wal]`;
+  expect(readDump(dump, 'orderer').settings).toEqual([
+    'General.ListenAddress=::',
+    'Kafka.TLS.Certificate=(removed)',
+    'Consensus.EvictionSuspicion=5m0s',
+    'Consensus.WALDir=/my data/wal',
+  ]);
 });
 
 test.each([
@@ -34,5 +68,6 @@ test.each([
   ['operations:\n    listenaddress: host/path?:80', undefined],
   ['operations:\n    listenaddress: 127.0.0.1:0', undefined],
 ])('finds the operations service in %j', (dump, found) => {
-  expect(operationsIn(dump)).toEqual(found && { name: 'operations', ...found });
+  const { trait } = readDump(dump, dump.startsWith('\t') ? 'orderer' : 'peer');
+  expect(trait).toEqual(found && { name: 'operations', ...found });
 });

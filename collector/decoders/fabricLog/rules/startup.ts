@@ -2,11 +2,12 @@ import { hash } from 'node:crypto';
 import { parse } from 'yaml';
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
+import { SETTINGS_RULES } from '#trace/record/recordedSettings.ts';
 import type { Entry } from '../entry.ts';
 import { isReachable, makeRecord } from '../record.ts';
 import { type LoggerRules, ofOrderer, ofPeer, type Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
-import { operationsIn, settingsIn } from './settings.ts';
+import { readDump } from './settings.ts';
 
 /** Rules for the start of a node, with its name, MSP ID, addresses and release. */
 export const startupRules: Readonly<Record<string, LoggerRules>> = {
@@ -59,8 +60,7 @@ function identities(
 ): TraceRecord[] {
   const reachable = [...new Set(addresses)].filter(isReachable);
   const records: TraceRecord[] = [];
-  const settings = settingsIn(entry.message);
-  const trait = operationsIn(entry.message);
+  const { settings, trait } = readDump(entry.message, identity.kind === 'orderer' ? 'orderer' : 'peer');
   const stated = [...settings, ...Object.values(trait ?? {})];
   const digest = settings.length === 0 ? state.settings : hash('sha256', stated.join('\n'));
   for (const address of reachable.length === 0 ? [undefined] : reachable) {
@@ -69,7 +69,7 @@ function identities(
     const hasChanged = digest !== state.settings;
     state.settings = digest;
     if (state.isNew(key) || hasChanged) {
-      const dumped = hasChanged && { settings, ...(trait && { trait }) };
+      const dumped = hasChanged && { settings, settings_rules: SETTINGS_RULES, ...(trait && { trait }) };
       records.push(makeRecord(entry, state, 'node.identity', { sender: fact, ...dumped }));
     }
   }
