@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { redact } from '#base/redaction.ts';
+import { goSettingsOf } from '../releases/goSettings.ts';
+import { NEWEST_PATCHES } from '../releases/release.ts';
 import { isKeptByFirstRules, recordedSettings } from './recordedSettings.ts';
 
 test.each([
@@ -50,4 +52,17 @@ test.each([
   ['peer.magicword', 'x', false],
 ])('says whether records of both rules agree on %s=%s', (name, value, isKept) => {
   expect(isKeptByFirstRules(name, value)).toBe(isKept);
+});
+
+test('keeps every setting of every Go release, except for its secrets', () => {
+  const known = NEWEST_PATCHES.flatMap((release) =>
+    (['peer', 'orderer'] as const).flatMap((role) => [...goSettingsOf(role, release).values()]),
+  );
+  const exampleOf = (name: string, kind: string) =>
+    /format$/i.test(name) ? '%{message}' : /^(?:text|path)$/.test(kind) && !name.startsWith('Consensus') ? 'word' : '1';
+  const lost = known.filter(({ name, kind, sample = exampleOf(name, kind) }) =>
+    recordedSettings([[name, sample]]).every((line) => line.endsWith('=(removed)')),
+  );
+  const lastParts = new Set(lost.map(({ name }) => name.replace(/^.*\.(?:Client|Server)?/, '')));
+  expect([...lastParts].toSorted()).toEqual(['AltID', 'Label', 'Pin', 'PrivateKey', 'password', 'username']);
 });

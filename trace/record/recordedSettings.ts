@@ -7,19 +7,19 @@ import { REMOVED } from '#base/redaction.ts';
 export const SETTINGS_RULES = 2;
 
 const SECTIONS =
-  /^(?:peer|chaincode|ledger|vm|operations|metrics|general|fileledger|debug|consensus|channelparticipation|admin|kafka|ftl)\./i;
+  /^(?:peer|chaincode|ledger|vm|operations|metrics|general|(?:file|ram)ledger|debug|consensus|channelparticipation|admin|kafka|ftl)\./i;
 const NAME = /^[\w.-]{1,200}$/;
 const SECRET_NAME =
-  /pass|pwd|pin(?:code)?\b|puk\b|secret|token|credential|user|login|auth$|code$|bccsp|key(?:id)?$|\.pem|env(?:ironment)?\b/i;
+  /pass|pwd|pin(?:code)?\b|puk\b|secret|token|credential|user|login|(?<!pre)auth$|code$|bccsp|key(?:id)?$|\.pem|env(?:ironment)?\b/i;
 /** Fabric's own names that only look like those of secrets. */
 const HARMLESS_NAME =
   /\.blockcensorshiptimeoutkey$|\.bccsp\.(?:default|(?:sw|pkcs11)\.(?:hash|security|library|softwareverify|immutable|filekeystore\.keystore(?:path)?))$/i;
 /** The ends of the names whose values are addresses, paths and keywords. */
 const NAME_OF_TEXT = new RegExp(
   `(?:${[
-    String.raw`address|endpoint|bootstrap|brokers|\.dns(?:search)?|extrahosts|overrides\.(?:from|to)`,
+    String.raw`address|endpoint|bootstrap|brokers|\.dns(?:search)?|extrahosts|hostoverride|overrides\.(?:from|to)`,
     String.raw`files?|path|dir|location|library|keystore|certificates?|rootcas`,
-    String.raw`^peer\.id|networkid|mspid|topicids|\.name|prefix|bucket|region`,
+    String.raw`^peer\.id|networkid|mspid|topicids|\.name|prefix|systemchannel|bucket|region`,
     String.raw`policy|provider|mode|type|method|mechanism|network|database|level|shim|role|runas|richqueries|version`,
     String.raw`\.default|\.hash|\.builder|\.runtime|^chaincode\.system\.\w+|capadd|capdrop|securityopt|cgroupparent|cpuset\w+`,
   ].join('|')})$`,
@@ -36,7 +36,7 @@ const LOG_FORMAT = /^(?!.*\w{32})(?=.*%\{\w+)[ -~]{1,300}$/;
 const MAX_SETTINGS = 1000;
 
 function isHarmless(name: string, value: string): boolean {
-  if (/\.logging\.format$/i.test(name)) {
+  if (/\.log(?:ging\.)?format$/i.test(name)) {
     return value === 'json' || value === '' || LOG_FORMAT.test(value);
   }
   return QUANTITY.test(value) || (NAME_OF_TEXT.test(name) && (PLAIN_TEXT.test(value) || IMAGE_WITH_DIGEST.test(value)));
