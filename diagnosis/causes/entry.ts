@@ -1,7 +1,7 @@
 import type { IncidentKind } from '../basics/kinds.ts';
+import type { AffectedReleases } from '#trace/releases/affectedReleases.ts';
 import type { Template } from '#trace/texts/templates.ts';
 import type { Program } from './programs.ts';
-import type { AffectedReleases } from './releases.ts';
 
 /**
  * How informative a message is, from least to most. A `phrase` ends or wraps the errors of many steps. A `symptom` says which step failed.

@@ -1,3 +1,4 @@
+import { isAffected } from '#trace/releases/affectedReleases.ts';
 import { defineTexts, paragraph, type Template } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { KnownCause } from '#trace/findings/explanation.ts';
@@ -7,7 +8,7 @@ import { CAUSE_ENTRIES } from './catalogue.ts';
 import { type Alternative, type CauseEntry, RANKS } from './entry.ts';
 import { plainMessage } from './plainMessage.ts';
 import { holdsFor, type Program } from './programs.ts';
-import { defectTexts, isAffected } from './releases.ts';
+import { defectTexts } from './releases.ts';
 import { causesOfRequest } from './requestText.ts';
 import { CHAINCODE } from './subjects/chaincode.ts';
 import { COUCHDB } from './subjects/couchDb.ts';

@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { isAffected } from '#trace/releases/affectedReleases.ts';
 import { render } from '#trace/texts/render.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { CAUSE_ENTRIES } from './catalogue.ts';
 import { explainText } from './explanation.ts';
 import { findCause } from './findCause.ts';
-import { defectTexts, isAffected } from './releases.ts';
+import { defectTexts } from './releases.ts';
 
 const WAL = readFileSync(vectorPath('reported-faults/wal-entry-limit/error.txt'), 'utf8');
 

@@ -1,24 +1,6 @@
-import { compareReleases, isAtLeast, isExact } from '#trace/releases/release.ts';
+import { type AffectedReleases, endsOf, isAffected } from '#trace/releases/affectedReleases.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-
-/** The releases of Go Fabric that have a defect, in ascending order. Releases before 2.2 were not examined. */
-export interface AffectedReleases {
-  /** Single releases, or inclusive ranges as semver writes them: `2.5.0 - 2.5.3`. */
-  readonly affected: readonly string[];
-  readonly fixedIn: readonly string[];
-}
-
-const endsOf = (range: string) => range.split(' - ') as [first: string, last?: string];
-
-/**
- * Null if the release does not settle the question. A release older than the defect does not settle it, because an orderer logs its release
- * only after it has opened its channels. The log of a failed upgrade therefore still shows the previous release.
- */
-export function isAffected({ affected }: AffectedReleases, release = ''): boolean | null {
-  const range = affected.map(endsOf).findLast(([first]) => isAtLeast(release, first));
-  return range === undefined || !isExact(release) ? null : compareReleases(release, range[1] ?? range[0]) <= 0;
-}
 
 const TEXTS = defineTexts('cause.defect', {
   range: ['{first} to {last}', '{first} 至 {last}'],

@@ -23,6 +23,9 @@ export const NEWEST_PATCHES: readonly string[] = [
 ];
 export const NEWEST_RELEASE = NEWEST_PATCHES.at(-1)!;
 
+/** The lines that still get fixes. */
+const MAINTAINED_LINES = ['2.5', '3.1'];
+
 const numberOf = (text: string | undefined): number | null => (text === undefined ? null : Number(text));
 
 /** Null also for a development build or a preview, which may or may not have the changes of the release that it names. */
@@ -84,6 +87,9 @@ export function isNewerThanKnown(release: ReleaseLike): boolean {
   const newest = newestPatchOf(release);
   return newest === undefined ? isAtLeast(release, NEWEST_PATCHES[0]!) : compareReleases(release, newest) > 0;
 }
+
+export const isMaintained = (release: ReleaseLike): boolean =>
+  MAINTAINED_LINES.some((line) => compareReleases(release, line) === 0);
 
 /** The known release whose tables come closest: the release itself, or else the last one before it. */
 export function nearestKnown(release: Release): string {

@@ -1,3 +1,4 @@
+import { KNOWN_FAULTS } from '#trace/releases/knownFaults.ts';
 import { SLOW_QUERY } from '../commonAlternatives.ts';
 import type { ProgramRemedy, Subject } from '../entry.ts';
 import { FABRIC_PROGRAMS } from '../programs.ts';
@@ -45,7 +46,7 @@ export const CHAINCODE: Subject = {
       '`docker version` shows the engine’s version. You can also use Docker Engine 28, or run the chaincode as a service.',
       '`docker version` 可显示引擎版本。也可以使用 Docker Engine 28，或以服务方式运行链码。',
     ],
-    defect: { affected: ['2.2.0 - 2.5.14', '3.0.0 - 3.1.3'], fixedIn: ['2.5.15', '3.1.4'] },
+    defect: KNOWN_FAULTS.docker_api,
   },
   chaincode_container_exited: {
     patterns: [/container exited with (?<status>-?\d+)/],

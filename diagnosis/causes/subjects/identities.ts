@@ -1,8 +1,8 @@
+import { KNOWN_FAULTS } from '#trace/releases/knownFaults.ts';
 import { CHANNEL_NOT_JOINED, EXPIRED_OR_REVOKED, MSP_ID_WRONG, OTHER_CA, ROLE_MISSING } from '../commonAlternatives.ts';
 import type { Subject } from '../entry.ts';
 import { CHECK_IDENTITY, USE_CURRENT_IDENTITY } from '../programRemedies.ts';
 import { FABRIC_PROGRAMS } from '../programs.ts';
-import { RENEWED_TOO_LATE } from './defects.ts';
 
 export const IDENTITIES: Subject = {
   certificate_revoked: {
@@ -100,14 +100,9 @@ export const IDENTITIES: Subject = {
     possibleDefects: [
       {
         when: /CA Certificate is not valid/,
-        affected: ['2.2.0 - 2.2.5', '2.3.0 - 2.4.2'],
-        fixedIn: ['2.2.6', '2.4.3'],
-        words: [
-          'a node does not start if any TLS CA certificate in a channel has expired',
-          '只要通道中有 TLS CA 证书过期，节点就无法启动',
-        ],
+        ...KNOWN_FAULTS.expired_tls_authority,
       },
-      { when: /gossip/, ...RENEWED_TOO_LATE },
+      { when: /gossip/, ...KNOWN_FAULTS.renewed_too_late },
     ],
   },
   creator_refused: {

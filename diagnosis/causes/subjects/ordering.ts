@@ -1,3 +1,4 @@
+import { KNOWN_FAULTS } from '#trace/releases/knownFaults.ts';
 import { EXPIRED_OR_REVOKED, MSP_ID_WRONG, OTHER_CA, ROLE_MISSING } from '../commonAlternatives.ts';
 import type { Subject } from '../entry.ts';
 import { CHECK_IDENTITY } from '../programRemedies.ts';
@@ -226,16 +227,7 @@ export const ORDERING: Subject = {
       'Check which orderers run. The leader changes by itself if a quorum runs: 3 of 4, or 5 of 7.',
       '请检查哪些排序节点在运行。只要达到法定人数（4 个中的 3 个，或 7 个中的 5 个），领导者会自动更换。',
     ],
-    possibleDefects: [
-      {
-        affected: ['3.0.0 - 3.1.0'],
-        fixedIn: ['3.1.1'],
-        words: [
-          'an orderer deadlocks if the view changes while it commits a block',
-          '提交区块时发生视图切换会使排序节点死锁',
-        ],
-      },
-    ],
+    possibleDefects: [KNOWN_FAULTS.bft_deadlock],
   },
   no_orderer_accepted: {
     patterns: [

@@ -1,5 +1,5 @@
+import { KNOWN_FAULTS } from '#trace/releases/knownFaults.ts';
 import type { Subject } from '../entry.ts';
-import { RENEWED_TOO_LATE } from './defects.ts';
 
 export const PRIVATE_DATA: Subject = {
   required_peer_count: {
@@ -228,7 +228,7 @@ export const PRIVATE_DATA: Subject = {
       'If it persists, check that the other peer has a valid certificate, and that its address leads to it. Then restart the peers that log this message, because they keep the old PKI-ID in memory.',
       '若问题持续，请检查对方节点的证书是否有效，以及其地址是否指向它。然后重启记录此消息的节点，因为它们在内存中保留着旧的 PKI-ID。',
     ],
-    possibleDefects: [RENEWED_TOO_LATE],
+    possibleDefects: [KNOWN_FAULTS.renewed_too_late],
   },
   gossip_same_identity: {
     patterns: [/Received AliveMessage from a peer with the same PKI-ID as myself/],

@@ -55,7 +55,7 @@ export function lastWords(line: string, time: string, state: FabricState): Outco
 
 /** Whether a line is a Go runtime error. It does not say what crashed, so only the stack trace can identify a known defect. */
 export const isRuntimeError = (line: string): boolean =>
-  /^(?:panic: (?:runtime error|\w+ o[nf] closed channel)|fatal error: concurrent map)/.test(line);
+  /^(?:panic: (?:runtime error|\w+ o[nf] closed channel|non-positive interval)|fatal error: concurrent map)/.test(line);
 
 const FABRIC_FRAME = /^github\.com\/hyperledger\/fabric\/([\w/.*()-]{1,200})\([^()]*\)$/;
 
