@@ -4,7 +4,7 @@ import { EXITS } from '#trace/record/nodeEvents.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import { commitsOfMost } from '#trace/topology/commitsOfMost.ts';
 import type { Network } from '#trace/topology/network.ts';
-import { nodeOfContainer } from '#diagnosis/signals/containers.ts';
+import { nodeOfContainer } from '#trace/topology/nodeOfContainer.ts';
 import {
   BLOCKS_AT_ONCE,
   chainHashes,

@@ -8,7 +8,7 @@ import { canAvoid } from '../observations/ofOrdering/quorum.ts';
 import { mutualCutsOf } from '../reach/cuts.ts';
 import type { Claim } from '../refutations/claim.ts';
 import { consentersOf } from '../signals/consenters.ts';
-import { nodeOfContainer } from '../signals/containers.ts';
+import { nodeOfContainer } from '#trace/topology/nodeOfContainer.ts';
 import { APART_MS, NOTICE_MS } from '../signals/durations.ts';
 import { recordOfBlock } from '../signals/recordOfBlock.ts';
 import { between, endOf, groupedBy, isWithin, overlaps } from '../signals/time.ts';

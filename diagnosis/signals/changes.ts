@@ -2,8 +2,16 @@ import { countUntil } from '#base/countUntil.ts';
 import { memoised } from '#base/memoised.ts';
 import { MINUTE_MS, SECOND_MS } from '#base/timeUnits.ts';
 import type { NetworkChange } from '#trace/changes/networkChanges.ts';
-import { type NodeChange, nodeChanges, type Statement, together } from '#trace/changes/nodeChanges.ts';
+import {
+  changesOfTransition,
+  type NodeChange,
+  nodeChanges,
+  type Statement,
+  together,
+} from '#trace/changes/nodeChanges.ts';
+import { ROLLOUT_PAUSE_MS } from '#trace/settings/transitions.ts';
 import { containersOf } from './containers.ts';
+import { rolloutsIn } from './nodeSettings.ts';
 import { recordOfBlock } from './recordOfBlock.ts';
 import { byTime, runsOf } from './time.ts';
 import type { Timeline } from './timeline.ts';
@@ -24,7 +32,7 @@ export interface Change extends NetworkChange {
   /** The changes of the same kind that nodes made at about the same time, including this one. Name, text and nodes cover them all. */
   group?: readonly Change[];
   nodes?: readonly string[];
-  /** For a key-level policy: the record of the transaction that set it. */
+  /** The record of the transaction that set a key-level policy, or of a node's new settings. */
   readonly record?: string | undefined;
 }
 
@@ -38,12 +46,8 @@ function changesOfNodes(timeline: Timeline): (NodeChange & Change)[] {
     add(node, at, 'image', role === 'chaincode' ? null : image);
   }
   for (const { record } of [...network.factsAt('node.start'), ...network.factsAt('node.identity')]) {
-    const { sender, node_version: release, settings, trait } = record.ftl;
+    const { sender, trait } = record.ftl;
     const [node, at] = [timeline.names.ofWriter(record, sender), Date.parse(record['@timestamp'])];
-    add(node, at, 'release', release);
-    // The MSP ID is a setting too, so it must not decide whose settings these are.
-    const owner = settings && record['service.node.name'] ? timeline.names.ofWriter(record) : node;
-    add(owner, at, 'settings', settings?.join('\n'));
     add(node, at, 'identity', sender?.name && sender.name === record['service.node.name'] ? sender.pki_id : null);
     // A height is a change only if the node had committed the next block before.
     const committed = trait?.name === 'height' ? blockOf(timeline, trait.of, +trait.value)?.times.get(node) : -Infinity;
@@ -51,7 +55,9 @@ function changesOfNodes(timeline: Timeline): (NodeChange & Change)[] {
       add(node, at, trait.name, trait.value, trait.of);
     }
   }
-  return [...Map.groupBy(all.toSorted(byTime), ({ node }) => node)].flatMap(([node, own]) => nodeChanges(node, own));
+  return [...Map.groupBy(all.toSorted(byTime), ({ node }) => node)]
+    .flatMap(([node, own]) => nodeChanges(node, own))
+    .concat(rolloutsIn(timeline).flatMap(({ transitions }) => transitions.flatMap(changesOfTransition)));
 }
 
 function blockOf(timeline: Timeline, channel: string, wanted: number) {
@@ -82,7 +88,8 @@ export const changesOf = memoised((timeline: Timeline): readonly Change[] => {
   }
   const kinds = Map.groupBy(ofNodes, (one) => [one.aspect, one.channel, one.names, !one.isUndoing, isJoin(one)].join());
   for (const own of kinds.values().filter(([first]) => first!.aspect !== 'start')) {
-    for (const group of runsOf(own, (a, b) => b.at >= Math.min(a.at + MINUTE_MS, a.next?.at ?? Infinity))) {
+    const pauseMs = own[0]!.aspect === 'release' ? ROLLOUT_PAUSE_MS : MINUTE_MS;
+    for (const group of runsOf(own, (a, b) => b.at >= Math.min(a.at + pauseMs, a.next?.at ?? Infinity))) {
       const described = together(group);
       group.forEach((change) => Object.assign(change, described, { group }));
     }
@@ -92,21 +99,14 @@ export const changesOf = memoised((timeline: Timeline): readonly Change[] => {
 
 /** The ID of the record that shows a change of the ledger or of a node's settings. */
 export function recordOfChange(timeline: Timeline, change: Change): string | undefined {
-  const { at, channel, block, chaincode, organization, element, failed, record } = change;
+  const { channel, block, chaincode, organization, failed, record } = change;
   if (channel === undefined || block === undefined) {
-    return element === 'settings' ? settingsRecords(timeline).get(at) : undefined;
+    return record;
   }
   const ofChaincode = organization === undefined ? 'chaincode.definition' : 'chaincode.approval';
   const point = chaincode === undefined ? 'channel.config' : ofChaincode;
   return failed === undefined ? recordOfBlock(timeline, point, channel, block, chaincode) : record;
 }
-
-const settingsRecords = memoised(({ evidence: { network } }: Timeline) => {
-  const facts = [...network.factsAt('node.start'), ...network.factsAt('node.identity')];
-  return new Map(
-    facts.flatMap(({ id, record }) => (record.ftl.settings ? [[Date.parse(record['@timestamp']), id] as const] : [])),
-  );
-});
 
 export const isJoin = ({ element, after }: Change): boolean => element === 'channel' && after === 'served';
 

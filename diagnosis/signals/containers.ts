@@ -1,15 +1,11 @@
 import { memoised } from '#base/memoised.ts';
 import { MINUTE_MS, SECOND_MS } from '#base/timeUnits.ts';
-import { mspIdOf } from '#trace/organizationOf.ts';
 import { CONTAINER_EXITS, type ContainerEvent, PRESSURES, runsNode } from '#trace/record/containerEvent.ts';
-import { isUnknownNode } from '#trace/record/identity.ts';
-import type { Network } from '#trace/topology/network.ts';
+import { nodeOfContainer } from '#trace/topology/nodeOfContainer.ts';
 import { causeOf } from '../causes/findCause.ts';
 import type { Report } from './reports.ts';
 import { endOf, firstAfter, isWithin, type Period, runsBy } from './time.ts';
 import type { Timeline } from './timeline.ts';
-
-type Container = Pick<ContainerEvent, 'node' | 'role' | 'workload'>;
 
 export interface ContainerSignal extends ContainerEvent {
   readonly at: number;
@@ -50,24 +46,6 @@ const EVALUATION_MS = 10 * SECOND_MS;
 /** Whether a container may run this chaincode. It is named after its package's label, which usually contains the chaincode's name. */
 export const mayRun = ({ workload }: ContainerSignal, chaincode: string | null): boolean =>
   chaincode === null || workload.toLowerCase().includes(chaincode.toLowerCase());
-
-/** Returns the ID of a container's node. If its settings and its certificate name it differently, it is found by its workload. */
-export function nodeOfContainer(network: Network, container: Container): string {
-  const id = namedNode(network, container);
-  return isUnknownNode(id) ? (nodesByWorkload(network).get(container.workload) ?? id) : id;
-}
-
-/** Maps workloads to nodes, because the collector renames a node once it finds another container with the same common name. */
-const nodesByWorkload = memoised((network: Network) => {
-  const events = network.factsAt('container.event').flatMap(({ record }) => record.ftl.container ?? []);
-  const named = events.map((one) => [one.workload, namedNode(network, one)] as const);
-  return new Map(named.filter(([, id]) => !isUnknownNode(id)));
-});
-
-function namedNode(network: Network, { node, role }: Container): string {
-  const [msp, name] = [mspIdOf(node), node.slice(node.indexOf('/') + 1)];
-  return network.resolve({ kind: role === 'orderer' ? role : 'peer', name, ...(msp !== null && { msp }) }).id;
-}
 
 /** The events that Docker or Kubernetes reported. The signals of each container are sorted by time. */
 export const containersOf = memoised((timeline: Timeline) => {

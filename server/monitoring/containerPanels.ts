@@ -1,5 +1,5 @@
 import { CONTAINER_PANELS } from '#diagnosis/metricPanels.ts';
-import { nodeOfContainer } from '#diagnosis/signals/containers.ts';
+import { nodeOfContainer } from '#trace/topology/nodeOfContainer.ts';
 import { between, lastUntil } from '#diagnosis/signals/time.ts';
 import {
   downsample,

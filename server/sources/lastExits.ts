@@ -1,4 +1,4 @@
-import { nodeOfContainer } from '#diagnosis/signals/containers.ts';
+import { nodeOfContainer } from '#trace/topology/nodeOfContainer.ts';
 import { type AnyReader, isLimited } from '#trace/reader.ts';
 import { CONTAINER_EXITS, runsNode } from '#trace/record/containerEvent.ts';
 

@@ -2,7 +2,8 @@ import { mspIdOf } from '../organizationOf.ts';
 import type { FtlFields } from '../record/record.ts';
 import { defineTexts } from '../texts/templates.ts';
 import type { TextValue } from '../texts/text.ts';
-import { differences, type Fields, VERBS } from './differences.ts';
+import type { Transition } from '../settings/transitions.ts';
+import { differences, VERBS } from './differences.ts';
 import type { NetworkChange } from './networkChanges.ts';
 
 const TEXTS = defineTexts('nodeChanges', {
@@ -35,6 +36,8 @@ export interface NodeChange extends NetworkChange {
   readonly did: TextValue;
   /** The settings that differ. */
   readonly names?: readonly string[];
+  /** The ID of the record that states the new settings. */
+  readonly record?: string;
 }
 
 /** Describes changes of one aspect in one sentence. Organisations share no clause, because they must not see each other's values. */
@@ -49,7 +52,25 @@ export function together(changes: readonly Pick<NodeChange, 'node' | 'aspect' | 
   return { nodes, name: TEXTS.name({ what, nodes: listed(byNode) }), text: TEXTS.sentence({ clauses: { list } }) };
 }
 
-const fieldsIn = (lines: string): Fields => Object.fromEntries(lines.split('\n').map((line) => line.split('=')));
+type Particulars = Pick<NodeChange, 'at' | 'node' | 'aspect' | 'did'> & Partial<NodeChange>;
+
+function described(own: Particulars): NodeChange {
+  const change = { element: own.aspect, words: [], ...own };
+  return { ...change, ...together([change]) };
+}
+
+/** A new release and the settings that somebody edited are two changes, because either can be the cause of a harm. */
+export function changesOfTransition({ node, at, isOfRelease, edits, ...states }: Transition): NodeChange[] {
+  const quoted = (quote: string) => ({ quote, by: node });
+  const [before = '', after = ''] = [states.before.release, states.after.release];
+  const did = VERBS.changed({ name: TEXTS.release(), before: quoted(before), after: quoted(after) });
+  const valuesOf = (side: 'before' | 'after') => Object.fromEntries(edits.map((one) => [one.name, one[side]]));
+  const edited = { ...differences(valuesOf('before'), valuesOf('after'), quoted), record: states.after.record };
+  return [
+    ...(isOfRelease ? [described({ at, node, aspect: 'release', did, before, after })] : []),
+    ...(edits.length > 0 ? [described({ at, node, aspect: 'settings', ...edited })] : []),
+  ];
+}
 
 /** Compares each statement of a node with its previous one. @param statements sorted by time, with only the heights that fell */
 export function nodeChanges(node: string, statements: readonly Statement[]): NodeChange[] {
@@ -60,10 +81,8 @@ export function nodeChanges(node: string, statements: readonly Statement[]): Nod
   for (const { at, name, of, value: after } of statements) {
     const before = name === 'logging' ? of : (values.get(name + of) ?? after);
     values.set(name + of, after);
-    const add = (aspect: NodeChange['aspect'], did: TextValue, more?: Partial<NodeChange>) => {
-      const change = { at, node, aspect, did, element: aspect, before, after, words: [], ...more };
-      changes.push({ ...change, ...together([change]) });
-    };
+    const add = (aspect: NodeChange['aspect'], did: TextValue, more?: Partial<NodeChange>) =>
+      changes.push(described({ at, node, aspect, did, before, after, ...more }));
     const move = (channel: string, how: 'joined' | 'left' | 'opened' | 'missing') => {
       const [was, is] = [channels.get(channel), how === 'left' || how === 'missing' ? 'gone' : 'served'] as const;
       if (how !== 'opened' || was === 'gone') {
@@ -82,12 +101,9 @@ export function nodeChanges(node: string, statements: readonly Statement[]): Nod
       add('ledger', TEXTS.height({ channel: of, height: after }), { channel: of, before: after });
     } else if (before !== after && (name === 'expiry' || name === 'identity')) {
       add('certificate', TEXTS[name]({ use: of }), { element: name + of });
-    } else if (before !== after && (name === 'release' || name === 'image' || name === 'logging')) {
+    } else if (before !== after && (name === 'image' || name === 'logging')) {
       add(name, VERBS.changed({ name: TEXTS[name](), before: quoted(before), after: quoted(after) }));
-    } else if (before !== after && name === 'settings') {
-      const found = differences(fieldsIn(before), fieldsIn(after), quoted);
-      add(name, found.did, found);
     }
   }
-  return changes.filter(({ names }) => names?.length !== 0);
+  return changes;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nodeOfContainer } from '#diagnosis/signals/containers.ts';
+import { nodeOfContainer } from './nodeOfContainer.ts';
 import { CHANNEL, exampleNode, hex, stored, T0 } from '#test/kit/trace/exampleNetwork.ts';
 import type { PartialIdentity } from '../record/identity.ts';
 import type { StoredRecord } from '../record/record.ts';
