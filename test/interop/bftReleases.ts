@@ -1,11 +1,4 @@
-import type { TestOptions } from 'vitest';
-import { GoTools } from './goTools.ts';
+import { releasesFrom } from './releasesFrom.ts';
 
-/** Returns `describe.each` cases for the releases with BFT orderers, and options that report a named skip if FABRIC_BIN has none. */
-export async function bftReleases(): Promise<{ cases: (readonly [string, GoTools])[]; options: TestOptions }> {
-  const all = (await GoTools.all()).map((tools) => [tools.release, tools] as const);
-  const cases = all.filter(([release]) => !release.startsWith('2.'));
-  return cases.length > 0
-    ? { cases, options: {} }
-    : { cases: all, options: { skip: true, meta: { skipReason: 'FABRIC_BIN has no release from 3.0 on' } } };
-}
+/** The releases with BFT orderers. */
+export const bftReleases = (): ReturnType<typeof releasesFrom> => releasesFrom('3.0');

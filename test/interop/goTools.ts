@@ -46,6 +46,11 @@ export class GoTools {
     return new GoTools(folder, /Version: v?(\S+)/.exec(stdout)?.[1] ?? 'unknown');
   }
 
+  /** Whether these programs are of that release or a later one. A build without a number counts as the newest. */
+  isAtLeast(release: string): boolean {
+    return this.release.localeCompare(release, 'en', { numeric: true }) >= 0;
+  }
+
   path(program: Program): string {
     return join(this.folder, program);
   }

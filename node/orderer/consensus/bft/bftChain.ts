@@ -9,10 +9,11 @@ import type { BftLog } from './bftLog.ts';
 import { BftNode } from './core/bftNode.ts';
 import type { Message, SavedRecord } from './core/messages.ts';
 import type { BftEvent, BftMachine, BftStatus, Ready } from './core/nodeTypes.ts';
-import { decodeMessage, encodeMessage } from './core/wire.ts';
+import { encodeMessage } from './core/wire.ts';
 import { logEvent, logMessage } from './eventLog.ts';
 import { Intake } from './intake.ts';
 import type { BftRequest } from './requests.ts';
+import { PROTOCOL_VERSION, ProtocolVersions } from './protocolVersions.ts';
 import { Tasks } from './tasks.ts';
 import { Verifier } from './verifier.ts';
 
@@ -25,7 +26,7 @@ export interface BftChainModules {
 const MIN_TICK_MS = 5;
 const MAX_TICK_MS = 100;
 /** Every consenter answers this request, whatever its role and view. */
-const QUESTION = encodeMessage({ type: 'stateTransferRequest' });
+const QUESTION = encodeMessage({ type: 'stateTransferRequest' }, PROTOCOL_VERSION);
 
 /** Drives the state machine of one channel: gives it time, messages and requests, and saves, sends and runs what it returns. */
 export class BftChain {
@@ -39,6 +40,7 @@ export class BftChain {
   readonly #saves: RetriedWrites;
   /** A proposal is encoded only once for the log and all consenters. A received proposal is never encoded again. */
   readonly #encoded = new WeakMap<Message, Uint8Array>();
+  readonly #versions = new ProtocolVersions((message) => this.#context.log.warn(message));
   #draining: Promise<void> | null = null;
   #recalling: Promise<void> | undefined;
   #timer: Timer | null = null;
@@ -131,7 +133,10 @@ export class BftChain {
 
   /** @throws ProtoError, which ends the sender's stream */
   #receive(from: number, payload: Uint8Array): undefined {
-    const message = decodeMessage(payload);
+    const message = this.#versions.read(from, payload);
+    if (message === null) {
+      return;
+    }
     this.#context.records.heard(from, message.type);
     logMessage(this.#context, from, message);
     // Drop messages while the log cannot be saved, because nothing is sent then and the answers would pile up.
@@ -199,7 +204,7 @@ export class BftChain {
     for (const { to, message } of messages) {
       const payload = this.#encode(message);
       for (const id of to) {
-        this.#link.sendConsensus(id, payload);
+        this.#link.sendConsensus(id, this.#versions.payloadFor(id, message, payload));
       }
     }
     for (const { to, request } of forwards) {
@@ -219,7 +224,7 @@ export class BftChain {
   }
 
   #encode(message: Message): Uint8Array {
-    const payload = this.#encoded.get(message) ?? encodeMessage(message);
+    const payload = this.#encoded.get(message) ?? encodeMessage(message, PROTOCOL_VERSION);
     if (message.type === 'prePrepare') {
       this.#encoded.set(message, payload);
     }

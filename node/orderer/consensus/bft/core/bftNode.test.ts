@@ -98,6 +98,33 @@ describe('a BFT channel with an honest leader', () => {
     expect(cluster.node(4).status()).toMatchObject({ seq: 3, poolCount: 0 });
   });
 
+  it.each([
+    [1, { seq: 2 }, { seq: 3 }],
+    [0, { seq: 1, isVersion0: true }, { seq: 2, isVersion0: true }],
+  ] as const)('lets a follower ask for nothing until a heartbeat of version %d shows a gap', (_, level, ahead) => {
+    const cluster = new ScriptedCluster();
+    cluster.submit('a');
+    cluster.run(1200);
+    let questions = 0;
+    let isScripted = false;
+    cluster.loses = ({ from, message }) => {
+      questions += Number(from === 4 && message.type === 'stateTransferRequest');
+      return from === 1 && message.type === 'heartBeat' && !isScripted;
+    };
+    const beat = (heartbeat: typeof level | typeof ahead): void => {
+      for (let round = 0; round < 6; round++) {
+        isScripted = true;
+        cluster.inject(1, [2, 3, 4], { type: 'heartBeat', view: 0, ...heartbeat });
+        isScripted = false;
+        cluster.run(300);
+      }
+    };
+    beat(level);
+    expect([questions, cluster.events(4, 'syncBegun')]).toEqual([0, []]);
+    beat(ahead);
+    expect(cluster.events(4, 'syncBegun')).not.toEqual([]);
+  });
+
   it('rotates the leader, and skips a blacklisted one', () => {
     const cluster = new ScriptedCluster(4, { decisionsPerLeader: 1, requestBatchMaxCount: 1 });
     cluster.silent.add(1);

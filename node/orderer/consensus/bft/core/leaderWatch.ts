@@ -60,14 +60,14 @@ export class LeaderWatch<R extends Request> {
     this.#lagging = seq < state.seq - 1;
   }
 
-  receive(from: number, { view, seq }: HeartBeat): void {
+  receive(from: number, { view, seq, isVersion0 }: HeartBeat): void {
     const state = this.#state;
-    this.heard(from, view, seq);
+    this.heard(from, view, isVersion0 === true ? seq : seq - 1);
     this.#sync.claimed(from, seq - 1);
     if (view < state.view) {
       state.out.send([from], { type: 'heartBeatResponse', view: state.view });
     }
-    if (view !== state.view || from !== state.leader || seq !== state.seq) {
+    if (isVersion0 !== true || view !== state.view || from !== state.leader || seq !== state.seq) {
       return;
     }
     // This node lacks one block, unless the leader is a Go orderer that has decided nothing since it started. A state request shows which
@@ -91,8 +91,7 @@ export class LeaderWatch<R extends Request> {
       return;
     }
     this.#sentAt = state.now;
-    // Go's followers compare the sequence with their last decision, and would sync repeatedly if it named the next decision.
-    state.broadcast({ type: 'heartBeat', view: state.view, seq: state.seq - 1 });
+    state.broadcast({ type: 'heartBeat', view: state.view, seq: state.seq });
   }
 
   #paused(since: number): boolean {

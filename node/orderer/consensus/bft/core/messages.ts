@@ -124,8 +124,10 @@ export interface NewView {
 export interface HeartBeat {
   readonly type: 'heartBeat';
   readonly view: number;
-  /** The sequence of the last decision. A Go leader names the next one until it has decided something. */
+  /** The sequence of the next decision. */
   readonly seq: number;
+  /** In version 0 of the protocol, `seq` is that of the last decision, unless a Go leader has decided nothing since it started the view. */
+  readonly isVersion0?: true;
 }
 
 /** Tells a leader that its view has ended. */

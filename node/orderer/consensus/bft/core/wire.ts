@@ -1,6 +1,6 @@
 /** SmartBFT's protobuf encoding. Encoders write the same bytes as Go's. Decoders throw only ProtoError, whatever the input. */
 import { ProtoError } from '#fabric/protos/protoError.ts';
-import { lengthTag } from '#fabric/protos/wireScanner.ts';
+import { lengthTag, varintTag } from '#fabric/protos/wireScanner.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import type {
   Message,
@@ -72,7 +72,7 @@ const VIEW_METADATA = new Schema<ViewMetadata>('ViewMetadata', {
 
 /** Go would log a warning for each message of a new type, so a lock travels as a marked prepare. */
 type WireMessage = Exclude<Message, { type: 'prepare' | 'lock' }> | (Prepare & { readonly locked: boolean });
-type Content<Type extends WireMessage['type']> = Omit<Extract<WireMessage, { type: Type }>, 'type'>;
+type Content<Type extends WireMessage['type']> = Omit<Extract<WireMessage, { type: Type }>, 'type' | 'isVersion0'>;
 
 /** The `oneof` of `Message`, in the order of its field numbers, which start at 1. */
 const CONTENTS: { readonly [Type in WireMessage['type']]: Schema<Content<Type>> } = {
@@ -108,19 +108,25 @@ const CONTENTS: { readonly [Type in WireMessage['type']]: Schema<Content<Type>> 
   }),
 };
 
+const VERSION_FIELD = 11;
+
 const MEMBERS = (Object.entries(CONTENTS) as unknown as [WireMessage['type'], Schema<object>][]).map(
   ([type, schema], index) => ({
     type,
     schema,
     tag: lengthTag(index + 1),
-    alone: new Schema<{ content: object }>('Message', { content: required(index + 1, schema) }),
+    alone: new Schema<{ content: object; version: number }>('Message', {
+      content: required(index + 1, schema),
+      version: uint64(VERSION_FIELD),
+    }),
   }),
 );
 
-export function encodeMessage(message: Message): Uint8Array {
+/** @param version of the protocol. Version 0 has no such field */
+export function encodeMessage(message: Message, version = 0): Uint8Array {
   const content = toWire(message);
   const { alone } = MEMBERS.find(({ type }) => type === content.type) as (typeof MEMBERS)[number];
-  return alone.encode({ content });
+  return alone.encode({ content, version });
 }
 
 function toWire(message: Message): WireMessage {
@@ -140,21 +146,37 @@ function fromWire(message: WireMessage): Message {
 }
 
 export function decodeMessage(encoded: Uint8Array): Message {
+  return known(decodeVersioned(encoded).message);
+}
+
+/** @throws ProtoError for a message of no known type */
+export function known(message: Message | null): Message {
+  if (message === null) {
+    throw new ProtoError('missing', 'SmartBFT message', 'it is of no known type');
+  }
+  return message;
+}
+
+/** The message is null if it is of no known type, which a later version may have added. */
+export function decodeVersioned(encoded: Uint8Array): { readonly message: Message | null; readonly version: number } {
+  let version = 0;
   const reader = new Reader(encoded, 'SmartBFT message');
   let last: { readonly type: WireMessage['type']; readonly content: object } | undefined;
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     const member = MEMBERS.find((one) => one.tag === tag);
-    if (member === undefined) {
+    if (tag === varintTag(VERSION_FIELD)) {
+      version = reader.safeInteger();
+    } else if (member === undefined) {
       reader.skip();
     } else {
       const { type, schema } = member;
       last = { type, content: reader.nested(schema, last?.type === type ? last.content : undefined) };
     }
   }
-  if (last === undefined) {
-    throw new ProtoError('missing', 'SmartBFT message', 'it is of no known type');
-  }
-  return fromWire({ type: last.type, ...last.content } as WireMessage);
+  return {
+    message: last === undefined ? null : fromWire({ type: last.type, ...last.content } as WireMessage),
+    version,
+  };
 }
 
 export function encodeViewData(viewData: ViewData): Uint8Array {
