@@ -50,19 +50,35 @@ export async function collectionPermission(
   return { read: !memberOnlyRead, write: !memberOnlyWrite };
 }
 
+/**
+ * Reads a chaincode's definition into the read set, as a Go peer does before any use of a collection.
+ * @returns null without a definition
+ */
+export async function readDefinition(
+  chaincode: string,
+  simulator: TxSimulator,
+): Promise<{ readonly collections: Uint8Array | null } | null> {
+  if ((await simulator.getState(LIFECYCLE_NAMESPACE, metadataKey(NAMESPACES, chaincode))) === null) {
+    return null;
+  }
+  let collections: Uint8Array | null = null;
+  for (const field of DEFINITION_FIELDS) {
+    const value = await simulator.getState(LIFECYCLE_NAMESPACE, fieldKey(NAMESPACES, chaincode, field));
+    collections = field === 'Collections' ? value : collections;
+  }
+  return { collections };
+}
+
 async function findCollection(
   chaincode: string,
   collection: string,
   simulator: TxSimulator,
 ): Promise<CollectionConfig | 'implicit' | null> {
-  if ((await simulator.getState(LIFECYCLE_NAMESPACE, metadataKey(NAMESPACES, chaincode))) === null) {
+  const definition = await readDefinition(chaincode, simulator);
+  if (definition === null) {
     return null;
   }
-  let bytes: Uint8Array | null = null;
-  for (const field of DEFINITION_FIELDS) {
-    const value = await simulator.getState(LIFECYCLE_NAMESPACE, fieldKey(NAMESPACES, chaincode, field));
-    bytes = field === 'Collections' ? value : bytes;
-  }
+  const bytes = definition.collections;
   if (implicitOwner(collection) !== null) {
     return 'implicit';
   }

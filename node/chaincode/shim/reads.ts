@@ -1,6 +1,7 @@
 import { peer } from '@hyperledger/fabric-protos';
 import { readGetState } from '#fabric/protos/shimMessages.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
+import { readDefinition } from './collectionAccess.ts';
 import { checkMetadataCapability, checkNotInit, type Request, withAccess, withSimulator } from './requestContext.ts';
 
 const NOTHING = new Uint8Array(0);
@@ -32,9 +33,11 @@ export const getStateMultiple: Request = async (payload, context, modules) => {
 export const getPrivateDataHash: Request = async (payload, context) => {
   const { key, collection } = readGetState(payload);
   checkNotInit(context);
-  const found = await withSimulator(context, collection, (simulator) =>
-    simulator.getPrivateDataHash(context.namespace, collection, key),
-  );
+  const found = await withSimulator(context, collection, async (simulator) => {
+    // Anybody may read a hash, but Go looks the collection up, and the read sets of all endorsers must be equal.
+    await readDefinition(context.namespace, simulator);
+    return simulator.getPrivateDataHash(context.namespace, collection, key);
+  });
   return found ?? NOTHING;
 };
 
