@@ -6,6 +6,7 @@ import type { CallContext } from '#fabric/grpc/service.ts';
 import type { PeerChannel } from '#node/peer/peerChannel.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { VALID } from '#fabric/protos/enumNames.ts';
+import { decodedOrNull } from '#fabric/protos/protoError.ts';
 import type { ChaincodeEventMessage } from '#fabric/protos/shimMessages.ts';
 import { readTransaction } from '#fabric/protos/transactionMessages.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
@@ -35,13 +36,15 @@ export async function* chaincodeEvents(
       if (block === null) {
         throw new Error(`block ${number} does not exist`);
       }
-      let events = eventsOf(block);
+      let transactions = transactionsOf(block);
       if (after !== '') {
-        const at = events.findIndex(({ txId }) => txId === after);
+        const at = transactions.findIndex(({ txId }) => txId === after);
         after = at < 0 ? after : '';
-        events = at < 0 ? [] : events.slice(at + 1);
+        transactions = at < 0 ? [] : transactions.slice(at + 1);
       }
-      const wanted = events.filter(({ chaincodeId }) => chaincodeId === chaincode);
+      const wanted = transactions
+        .flatMap(({ events }) => events)
+        .filter(({ chaincodeId }) => chaincodeId === chaincode);
       if (wanted.length > 0) {
         yield response(number, wanted);
       }
@@ -73,15 +76,29 @@ async function startBlock(
   }
 }
 
-/** Caches the events of each block, because several clients usually read the same blocks. */
-const eventsOf = memoised((block: BlockView): readonly ChaincodeEventMessage[] => {
+interface TransactionEvents {
+  /** Null if the header cannot be read. */
+  readonly txId: string | null;
+  readonly events: readonly ChaincodeEventMessage[];
+}
+
+/**
+ * Lists invalid transactions and those without an event too, because a client may resume after any of them. The result is cached, because
+ * several clients usually read the same blocks.
+ */
+const transactionsOf = memoised((block: BlockView): readonly TransactionEvents[] => {
   const codes = block.transactionsFilter;
-  const events = block.envelopes.flatMap(({ channelHeader, payload }, index) =>
-    codes[index] === VALID && channelHeader.type === common.HeaderType.ENDORSER_TRANSACTION
-      ? readTransaction(payload.data).flatMap((action) => chaincodeEventOf(action.payload) ?? [])
-      : [],
-  );
-  return events.filter(({ chaincodeId, eventName, txId }) => chaincodeId !== '' && eventName !== '' && txId !== '');
+  return block.envelopes.map((envelope, index) => {
+    const header = decodedOrNull(() => envelope.channelHeader);
+    const hasEvents = codes[index] === VALID && header?.type === common.HeaderType.ENDORSER_TRANSACTION;
+    const actions = hasEvents ? readTransaction(envelope.payload.data) : [];
+    return {
+      txId: header?.txId ?? null,
+      events: actions
+        .flatMap((action) => chaincodeEventOf(action.payload) ?? [])
+        .filter(({ chaincodeId, eventName, txId }) => chaincodeId !== '' && eventName !== '' && txId !== ''),
+    };
+  });
 });
 
 function response(block: number, events: readonly ChaincodeEventMessage[]): Uint8Array {

@@ -1,8 +1,9 @@
 import { common, gateway, orderer } from '@hyperledger/fabric-protos';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
-import type { CallOptions, GrpcClient } from '#fabric/grpc/client.ts';
+import type { GrpcClient } from '#fabric/grpc/client.ts';
 import { RpcError } from '#fabric/grpc/rpcError.ts';
+import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import { NO_TRACER } from '#node/tracing/tracer.ts';
 import { channelConfig, makeOrganization } from '#test/kit/channel/signedChannel.ts';
 import { withOrderers } from '#test/kit/orderer/deliveringOrderer.ts';
@@ -36,20 +37,23 @@ function gatewayWith(condition: Condition) {
   const state = { condition, calls: 0, accepted: 0 };
   const connect = ({ address }: { readonly address: string }): GrpcClient =>
     ({
-      stream: (_: string, { signal }: CallOptions) => {
+      stream: () => {
+        const cancelled = new AbortController();
         const isFirst = address === ADDRESSES[0];
         state.calls += Number(isFirst);
-        const call = answers(isFirst ? state.condition : 'healthy', signal as AbortSignal);
-        return Object.assign(call, { send: async () => {}, end: () => {} });
+        const call = answers(isFirst ? state.condition : 'healthy', cancelled.signal);
+        return Object.assign(call, { send: async () => {}, end: () => {}, cancel: () => cancelled.abort() });
       },
     }) as unknown as GrpcClient;
   const modules = {
     channels: { channel: () => ({ bundle }) },
     orderers: new GatewayOrderers({ overrides: new Map() }, { connections: new NodeConnections(connect, () => true) }),
+    access: { check: async () => {} },
     tracer: NO_TRACER,
     log: { warn() {} },
   } as unknown as GatewayModules;
   const envelope = new common.Envelope();
+  envelope.setPayload(new WireWriter().message(1, (header) => header.string(1, 'header')).finish());
   envelope.setSignature('signature');
   const request = new gateway.SubmitRequest();
   request.setPreparedTransaction(envelope);

@@ -1,13 +1,14 @@
-import { common, orderer } from '@hyperledger/fabric-protos';
+import { common, type orderer } from '@hyperledger/fabric-protos';
+import { memoised } from '#base/memoised.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { isKnownRequest, isOrderedRequest } from '#fabric/client/knownRequest.ts';
 import { configuredOrderers, type EndpointOverrides } from '#node/deliver/ordererEndpoints.ts';
 import { statusName } from '#fabric/client/deliverResponse.ts';
-import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
+import type { GrpcClient } from '#fabric/grpc/client.ts';
+import { BroadcastStreams } from './broadcastStreams.ts';
 import { callErrorText } from './gatewayError.ts';
 import type { NodeConnections } from './nodeConnections.ts';
 
-const BROADCAST = '/orderer.AtomicBroadcast/Broadcast';
 /** An orderer that has answered no call for this long is probably frozen or unreachable. */
 const SILENT_MS = 1000;
 /** Interval at which one transaction tries a silent orderer first, to find out whether it has recovered. */
@@ -62,14 +63,12 @@ export class GatewayOrderers {
         this.#unanswered.set(address, { first: this.#unanswered.get(address)?.first ?? now, last: now });
         try {
           const client = this.#connections.client({ address, tlsRoots });
-          const call = client.stream(BROADCAST, { signal });
-          await call.send(transaction);
-          call.end();
-          for await (const response of call) {
-            this.#unanswered.delete(address);
-            return judge(decodeMessage(orderer.BroadcastResponse, response, 'orderer.BroadcastResponse'));
+          const response = await streamsOf(client).send(transaction, signal);
+          if (response === null) {
+            return { isAccepted: false, status: null, message: 'EOF' };
           }
-          return { isAccepted: false, status: null, message: 'EOF' };
+          this.#unanswered.delete(address);
+          return judge(response);
         } catch (error) {
           return { isAccepted: false, status: null, message: callErrorText(signal.aborted ? signal.reason : error) };
         }
@@ -83,6 +82,8 @@ export class GatewayOrderers {
     return calls !== undefined && now - calls.first >= SILENT_MS && now - calls.last < RETRY_MS;
   }
 }
+
+const streamsOf = memoised((client: GrpcClient) => new BroadcastStreams(client));
 
 function judge(response: orderer.BroadcastResponse): BroadcastAnswer {
   const [status, info] = [response.getStatus(), response.getInfo()];

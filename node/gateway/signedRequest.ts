@@ -1,9 +1,10 @@
 import type { AccessChecks } from '#node/endorser/accessChecks.ts';
 import { RpcError } from '#fabric/grpc/rpcError.ts';
-import { AccessError } from '#node/peer/accessControl.ts';
+import { AccessError, NO_CHANNEL } from '#node/peer/accessControl.ts';
 import type { PeerChannel } from '#node/peer/peerChannel.ts';
 import type { SignedData } from '#fabric/policy/policy.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
+import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { MessageType } from '#fabric/protos/messageType.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 
@@ -33,6 +34,18 @@ export function readSignedRequest<T extends object>(
   }
 }
 
+/** The creator's signature of a transaction. @throws RpcError PERMISSION_DENIED, as in Go, if its header cannot be read */
+export function signedDataOf(envelope: EnvelopeView): SignedData {
+  try {
+    return { data: envelope.payloadBytes, identity: envelope.signatureHeader.creator, signature: envelope.signature };
+  } catch (cause) {
+    if (cause instanceof ProtoError) {
+      throw new RpcError('PERMISSION_DENIED', cause.code === 'missing' ? 'Missing Header' : cause.message, { cause });
+    }
+    throw cause;
+  }
+}
+
 /** @returns the channel, if the signer may use the resource @throws RpcError PERMISSION_DENIED */
 export async function authorize(
   resource: string,
@@ -42,7 +55,8 @@ export async function authorize(
 ): Promise<PeerChannel> {
   const channel = modules.channels.channel(channelId);
   if (channel === null) {
-    throw new RpcError('PERMISSION_DENIED', `Failed to get policy manager for channel [${channelId}]`);
+    const message = channelId === '' ? NO_CHANNEL : `Failed to get policy manager for channel [${channelId}]`;
+    throw new RpcError('PERMISSION_DENIED', message);
   }
   try {
     await modules.access.check(resource, { channelId, bundle: channel.bundle }, { ...signed, origin: 'request' });

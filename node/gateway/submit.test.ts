@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { bftQuorum } from '#base/quorums.ts';
 import type { RpcError } from '#fabric/grpc/rpcError.ts';
 import type { CallContext } from '#fabric/grpc/service.ts';
+import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import { NO_TRACER } from '#node/tracing/tracer.ts';
 import type { GatewayModules } from './gatewayModules.ts';
 import type { BroadcastAnswer, GatewayOrderer } from './orderers.ts';
@@ -24,6 +25,7 @@ function submitBft(answers: readonly Promise<BroadcastAnswer>[], signal = new Ab
     }),
   );
   const envelope = new common.Envelope();
+  envelope.setPayload(new WireWriter().message(1, (header) => header.string(1, 'header')).finish());
   envelope.setSignature('signature');
   const request = new gateway.SubmitRequest();
   request.setPreparedTransaction(envelope);
@@ -32,6 +34,7 @@ function submitBft(answers: readonly Promise<BroadcastAnswer>[], signal = new Ab
   const modules = {
     channels: { channel: () => ({ bundle: { orderer: { consensusType: 'BFT' } } }) },
     orderers: { of: () => orderers },
+    access: { check: async () => {} },
     tracer: NO_TRACER,
     log,
   } as unknown as GatewayModules;

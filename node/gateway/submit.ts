@@ -1,19 +1,22 @@
 import { gateway } from '@hyperledger/fabric-protos';
 import { bftQuorum } from '#base/quorums.ts';
+import type { ChannelBundle } from '#fabric/channel/bundle.ts';
+import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { shuffled } from '#node/deliver/ordererEndpoints.ts';
-import { RpcError } from '#fabric/grpc/rpcError.ts';
+import { GO_STATUS_NAMES, RpcError } from '#fabric/grpc/rpcError.ts';
 import type { CallContext } from '#fabric/grpc/service.ts';
 import type { TransactionStep } from '#node/tracing/tracer.ts';
 import { withDeadline } from './callDeadline.ts';
-import { gatewayError, type NodeFailure, unknownChannel } from './gatewayError.ts';
+import { gatewayError, type NodeFailure } from './gatewayError.ts';
 import type { GatewayModules, GatewayOptions } from './gatewayModules.ts';
 import type { BroadcastAnswer, GatewayOrderer } from './orderers.ts';
+import { authorize, signedDataOf } from './signedRequest.ts';
 
 const TIMEOUT = 'submit timeout expired while broadcasting to ordering service';
 
 /**
  * Sends a signed transaction to the ordering service: to one orderer after the other until one accepts it, or in a BFT channel to all,
- * until a quorum has accepted it.
+ * until a quorum has accepted it. The peer calls the orderers with its own TLS certificate, so the creator must satisfy `gateway/Submit`.
  * @throws RpcError
  */
 export async function submit(
@@ -30,22 +33,40 @@ export async function submit(
     throw new RpcError('INVALID_ARGUMENT', 'prepared transaction must be signed');
   }
   const channelId = request.getChannelId();
-  const bundle = modules.channels.channel(channelId)?.bundle;
-  if (bundle === undefined) {
-    throw new RpcError('FAILED_PRECONDITION', unknownChannel(channelId));
-  }
-  const orderers = modules.orderers.of(bundle);
-  if (orderers.length === 0) {
-    throw new RpcError('UNAVAILABLE', 'no orderer nodes available');
-  }
   const step = {
     channelId,
     txId: request.getTransactionId(),
     caller: { kind: 'client', address: context.address },
   } as const;
-  const submission = new Submission(transaction.serializeBinary(), step, context.signal, options, modules);
+  const envelope = EnvelopeView.fromBytes(transaction.serializeBinary());
+  const { bundle, orderers } = await routeOf(envelope, step, modules);
+  const submission = new Submission(envelope.bytes, step, context.signal, options, modules);
   await (bundle.orderer?.consensusType === 'BFT' ? submission.toQuorum(orderers) : submission.toOne(orderers));
   return new gateway.SubmitResponse();
+}
+
+/** @throws RpcError if the creator may not submit, or the channel has no orderer */
+async function routeOf(
+  envelope: EnvelopeView,
+  step: TransactionStep,
+  modules: GatewayModules,
+): Promise<{ readonly bundle: ChannelBundle; readonly orderers: readonly GatewayOrderer[] }> {
+  const { channelId: channel, caller } = step;
+  try {
+    const { bundle } = await authorize('gateway/Submit', channel, signedDataOf(envelope), modules);
+    const orderers = modules.orderers.of(bundle);
+    if (orderers.length === 0) {
+      throw new RpcError('UNAVAILABLE', 'no orderer nodes available');
+    }
+    return { bundle, orderers };
+  } catch (error) {
+    // A channel that this peer lacks leaves no record, because the client can make up any name.
+    if (error instanceof RpcError && modules.channels.channel(channel) !== null) {
+      modules.tracer.gatewayRefusal(step, `Submit returned ${GO_STATUS_NAMES[error.status]}: ${error.message}`);
+      modules.log.warn({ channel, address: caller.address }, `submit refused: ${error.message}`);
+    }
+    throw error;
+  }
 }
 
 /** One transaction on its way to the orderers. */

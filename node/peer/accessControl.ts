@@ -35,6 +35,9 @@ export interface GuardedChannel {
   readonly bundle: ChannelBundle;
 }
 
+export const NO_CHANNEL =
+  'Invalid channel ID name during check policy on signed data. Name must be different from nil.';
+
 /** Go has different messages for proposals and for other signed requests. */
 const OF_PROPOSAL = {
   unreadable: 'Failed deserializing proposal creator',
@@ -71,11 +74,7 @@ export class AccessControl {
     if (role !== null) {
       await this.#checkLocal(resource, role, signed);
     } else if (channel === null) {
-      throw new AccessError(
-        'no_channel',
-        resource,
-        'Invalid channel ID name during check policy on signed data. Name must be different from nil.',
-      );
+      throw new AccessError('no_channel', resource, NO_CHANNEL);
     } else {
       await checkChannel(resource, channel, signed, verified);
     }

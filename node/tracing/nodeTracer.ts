@@ -144,6 +144,11 @@ export class NodeTracer implements Tracer {
     this.#transaction(step, () => ({ ...this.#call('gateway.submit', step, orderer, answer), ...stage }));
   }
 
+  gatewayRefusal(step: TransactionStep, error: string): void {
+    const answer = { error, durationUs: 0 };
+    this.#transaction(step, () => ({ ...this.#call('gateway.submit', step, null, answer), stage: 'refused' }));
+  }
+
   gatewayCommitStatus(
     step: TransactionStep,
     { code, error }: { readonly code?: string; readonly error?: string },

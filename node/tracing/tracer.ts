@@ -124,6 +124,8 @@ export interface Tracer {
   endorseMismatch(step: TransactionStep, endorsers: readonly Party[], difference: EndorsementDifference): void;
   /** This gateway peer submits a transaction. @param orderer null: no orderer accepted it @param answer absent before the call */
   gatewaySubmit(step: TransactionStep, orderer: Party | null, answer?: GatewayAnswer): void;
+  /** This gateway peer refuses a submission before it calls an orderer. */
+  gatewayRefusal(step: TransactionStep, error: string): void;
   /** A client received the commit status from this gateway peer, or an error. @param code name of the TxValidationCode */
   gatewayCommitStatus(step: TransactionStep, result: { readonly code?: string; readonly error?: string }): void;
   /** A chaincode starts or stops delaying transactions. */
@@ -181,6 +183,7 @@ export const NO_TRACER: Tracer = {
   endorseResult: nothing,
   endorseMismatch: nothing,
   gatewaySubmit: nothing,
+  gatewayRefusal: nothing,
   gatewayCommitStatus: nothing,
   chaincodeOverdue: nothing,
   broadcastRequest: nothing,

@@ -1,6 +1,11 @@
 import { fileURLToPath } from 'node:url';
-import { type Contract, type Gateway, GatewayError } from '@hyperledger/fabric-gateway';
+import { status } from '@grpc/grpc-js';
+import { checkpointers, type Contract, type Gateway, GatewayError } from '@hyperledger/fabric-gateway';
+import { common, gateway as protos } from '@hyperledger/fabric-protos';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { encodeSignatureHeader } from '#fabric/client/envelope.ts';
+import type { Signer } from '#fabric/crypto/sign.ts';
+import { readSigner } from '#fabric/msp/mspFolder.ts';
 import { connectGateway } from './connectGateway.ts';
 import { deploy, joinOrderer, joinPeers } from './channel.ts';
 import { GoTools } from './goTools.ts';
@@ -58,10 +63,6 @@ const CALLS: Readonly<
     gateway.getNetwork('nowhere').getContract(NAME).submitTransaction('get', 'a'),
   'proposal with a wrong signature': async (contract, gateway) =>
     gateway.newSignedProposal(contract.newProposal('get').getBytes(), SIGNATURE).evaluate(),
-  'transaction with a wrong signature': async (contract, gateway) => {
-    const transaction = await contract.newProposal('put', { arguments: ['b', '1'] }).endorse();
-    return gateway.newSignedTransaction(transaction.getBytes(), SIGNATURE).submit();
-  },
   'commit status with a wrong signature': async (contract, gateway) => {
     const commit = await contract.submitAsync('put', { arguments: ['b', '1'] });
     return gateway.newSignedCommit(commit.getBytes(), SIGNATURE).getStatus();
@@ -78,6 +79,57 @@ const CALLS: Readonly<
     return { code, successful };
   },
 };
+
+/** Submits an endorsed transaction after a change. */
+async function submitChanged(
+  contract: Contract,
+  gateway: Gateway,
+  change: (envelope: common.Envelope, payload: common.Payload) => Promise<Uint8Array>,
+): Promise<unknown> {
+  const endorsed = await contract.newProposal('put', { arguments: ['b', '1'] }).endorse();
+  const prepared = protos.PreparedTransaction.deserializeBinary(endorsed.getBytes());
+  const envelope = prepared.getEnvelope() as common.Envelope;
+  const signature = await change(envelope, common.Payload.deserializeBinary(envelope.getPayload_asU8()));
+  await gateway.newSignedTransaction(prepared.serializeBinary(), signature).submit();
+  return 'accepted';
+}
+
+/** The calls whose results Fabric 3.1.6 has changed. The orderers' administrator may write to the channel, but is no application. */
+const CHANGED_CALLS: Readonly<
+  Record<string, (contract: Contract, gateway: Gateway, outsider: Signer) => Promise<unknown>>
+> = {
+  'transaction with a wrong signature': (contract, gateway) => submitChanged(contract, gateway, async () => SIGNATURE),
+  'transaction of an outsider': (contract, gateway, outsider) =>
+    submitChanged(contract, gateway, (envelope, payload) => {
+      payload.getHeader()?.setSignatureHeader(encodeSignatureHeader(outsider.identity));
+      envelope.setPayload(payload.serializeBinary());
+      return outsider.sign(envelope.getPayload_asU8());
+    }),
+  'submission to an unknown channel': (contract, gateway) =>
+    submitChanged(contract, gateway, async (envelope, payload) => {
+      const header = common.ChannelHeader.deserializeBinary(payload.getHeader()!.getChannelHeader_asU8());
+      header.setChannelId('nowhere');
+      payload.getHeader()?.setChannelHeader(header.serializeBinary());
+      envelope.setPayload(payload.serializeBinary());
+      return SIGNATURE;
+    }),
+  'events after a transaction without one': async (contract, gateway) => {
+    const { blockNumber, transactionId } = await (
+      await contract.submitAsync('put', { arguments: ['c', '1'] })
+    ).getStatus();
+    await contract.submitTransaction('announce', 'c', 'later');
+    const checkpoint = checkpointers.inMemory();
+    await checkpoint.checkpointTransaction(blockNumber, transactionId);
+    const events = await gateway.getNetwork(CHANNEL).getChaincodeEvents(NAME, { checkpoint });
+    for await (const { payload } of events) {
+      events.close();
+      return payload;
+    }
+    return null;
+  },
+};
+
+const denied = (reason: string) => ({ code: status.PERMISSION_DENIED, message: expect.stringContaining(reason) });
 
 describe.each(await GoTools.all())('the gateways of FTL and Go ($release)', (tools) => {
   let network: InteropNetwork;
@@ -114,5 +166,28 @@ describe.each(await GoTools.all())('the gateways of FTL and Go ($release)', (too
       }),
     );
     expect(outcomes[0]).toEqual(outcomes[1]);
+  });
+
+  it("checks who submits, and resumes events after any transaction, as Go's gateway does from 3.1.6 on", async () => {
+    const outsider = readSigner(
+      network.folder.organization(network.ordering).user('Admin').msp,
+      network.ordering.mspId,
+    );
+    const outcomesAt = async (host: string): Promise<unknown> => {
+      const gateway = connectGateway(network, host, stack);
+      const found: Record<string, unknown> = {};
+      for (const [name, call] of Object.entries(CHANGED_CALLS)) {
+        found[name] = await outcomeOf(call(gateway.getNetwork(CHANNEL).getContract(NAME), gateway, outsider));
+      }
+      return found;
+    };
+    const ours = await outcomesAt(PEER1);
+    expect(ours).toMatchObject({
+      'transaction with a wrong signature': denied('/Channel/Application/Writers'),
+      'transaction of an outsider': denied('/Channel/Application/Writers'),
+      'submission to an unknown channel': denied('nowhere'),
+      'events after a transaction without one': 'later',
+    });
+    expect(tools.isAtLeast('3.1.6') ? await outcomesAt(PEER2) : ours).toEqual(ours);
   });
 });

@@ -118,6 +118,27 @@ describe('chaincode events', () => {
     expect((await silent).code).toBe(status.CANCELLED);
   });
 
+  it('resumes after a transaction that set no event, and after an invalid one', async () => {
+    const letThrough = bed.holdBlocks();
+    const commits = [];
+    for (const [name, key] of [
+      ['get', 'g'],
+      ['put', 'h'],
+      ['put', 'h'],
+      ['put', 'i'],
+    ] as const) {
+      commits.push(await bed.contract().submitAsync(name, { arguments: [key] }));
+    }
+    letThrough();
+    const [silent, , invalid] = await Promise.all(commits.map((one) => one.getStatus()));
+    expect(invalid!.successful).toBe(false);
+    const checkpoint = checkpointers.inMemory();
+    await checkpoint.checkpointTransaction(silent!.blockNumber, silent!.transactionId);
+    expect(await keysOf(await listen({ checkpoint }), 2)).toEqual(['h', 'i']);
+    await checkpoint.checkpointTransaction(invalid!.blockNumber, invalid!.transactionId);
+    expect(await keysOf(await listen({ checkpoint }), 1)).toEqual(['i']);
+  });
+
   it('refuses non-members of the channel and invalid start positions', async () => {
     const foreign = await bed.gateway(stranger.client).getNetwork(CHANNEL).getChaincodeEvents('basic');
     expect((await failure(keysOf(foreign, 1))).code).toBe(status.PERMISSION_DENIED);

@@ -2,6 +2,8 @@ import { status } from '@grpc/grpc-js';
 import { common, gateway } from '@hyperledger/fabric-protos';
 import { EndorseError, GatewayError } from '@hyperledger/fabric-gateway';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import type { Signer } from '#fabric/crypto/sign.ts';
+import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import { basic, org1, org2, stranger } from '../endorser/endorserNetwork.ts';
 import { responseOf } from '#test/kit/peer/inProcessChaincodes.ts';
 import { channelPeer, CLOSED, GatewayBed, planOf } from './gatewayBed.ts';
@@ -170,6 +172,8 @@ describe('a query', () => {
   });
 });
 
+const denied = (message: unknown) => ({ status: 'PERMISSION_DENIED', message });
+
 describe('submitting', () => {
   it('tries another orderer when one fails, and reports all failures if none accepts', async () => {
     const failed = { isAccepted: false, status: null, message: 'down' } as const;
@@ -201,6 +205,38 @@ describe('submitting', () => {
     await expect(bed.raw('Evaluate', new Uint8Array(0))).rejects.toMatchObject({
       message: 'failed to unpack transaction proposal: a signed proposal is required',
     });
+  });
+
+  it('refuses a creator outside the writers, a wrong signature and an unknown channel, before it calls an orderer', async () => {
+    const endorsed = await bed
+      .contract()
+      .newProposal('put', { arguments: ['i'] })
+      .endorse();
+    const prepared = gateway.PreparedTransaction.deserializeBinary(endorsed.getBytes()).getEnvelope()!;
+    const submit = async (payload: Uint8Array, signer: Signer, channel = 'trade'): Promise<unknown> => {
+      const envelope = new common.Envelope();
+      envelope.setPayload(payload);
+      envelope.setSignature(await signer.sign(payload));
+      const request = new gateway.SubmitRequest();
+      request.setChannelId(channel);
+      request.setPreparedTransaction(envelope);
+      return bed.raw('Submit', request.serializeBinary());
+    };
+    const own = prepared.getPayload_asU8();
+    const foreign = new WireWriter()
+      .message(1, (header) => header.message(2, (signature) => signature.bytes(1, stranger.client.identity)))
+      .finish();
+    const byPolicy = denied(expect.stringContaining('with policy [/Channel/Application/Writers]'));
+    await expect(submit(foreign, stranger.client)).rejects.toMatchObject(byPolicy);
+    await expect(submit(own, stranger.client)).rejects.toMatchObject(byPolicy);
+    await expect(submit(new Uint8Array(0), org1.client)).rejects.toMatchObject(denied('Missing Header'));
+    await expect(submit(own, org1.client, 'nowhere')).rejects.toMatchObject(
+      denied('Failed to get policy manager for channel [nowhere]'),
+    );
+    expect(bed.sent).toEqual([]);
+    expect(bed.logged.filter(({ message }) => message.startsWith('submit refused: '))).toHaveLength(3);
+    await submit(own, org1.client);
+    expect(bed.sent).toHaveLength(1);
   });
 
   it('stops at the first orderer that rejects the transaction as invalid', async () => {
