@@ -31,7 +31,7 @@ export function metricsPage(fabric: readonly FabricMetric[]): string {
   return `<!-- Made by \`npm run docs\` from what the nodes declare; a test proves it current. -->
 # Metrics of peers and orderers
 
-FTL's own nodes serve metrics at \`/metrics\` of the operations service if \`metrics.provider\` is \`prometheus\`, or send them to StatsD if it is \`statsd\`. They have the names, types and labels of Fabric 3.1, so dashboards and alerts for Fabric work. Additional metrics begin with \`ftl_\`.
+FTL's own nodes serve metrics at \`/metrics\` of the operations service if \`metrics.provider\` is \`prometheus\`, or send them to StatsD if it is \`statsd\`. They have the names, types and labels of Fabric 3.1.6, so dashboards and alerts for Fabric work. Additional metrics begin with \`ftl_\`.
 
 In StatsD, label values follow the name in the given order, with \`_\` for \`.\`, \`|\`, \`:\` and spaces. Durations are in seconds.
 

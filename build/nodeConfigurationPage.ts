@@ -9,7 +9,7 @@ export function nodeConfigurationPage(): string {
 
 \`ftl peer node start\` reads \`core.yaml\`, \`ftl orderer start\` reads \`orderer.yaml\`, in the folder \`FABRIC_CFG_PATH\`, the working folder, or \`/etc/hyperledger/fabric\`. Environment variables override the file: \`CORE_PEER_LISTENADDRESS\` sets \`peer.listenAddress\`. The case of names does not matter. A node warns about unknown keys.
 
-Keys mean the same as in Fabric, and have the defaults of Fabric 3.1's sample files. A *file for Go* is a \`core.yaml\` with the section \`chaincode.system\`, which only Go's peer needs. In it, two keys have Go's built-in defaults. If a key is missing in the file, Go Fabric uses other defaults for \`chaincode.startuptimeout\` (5 s), \`ledger.state.totalQueryLimit\` (10,000) and \`peer.limits.concurrency\` (no limit). The sample's \`vm.endpoint\`, and its \`Memory\` and \`LogConfig\` for containers, are not defaults. Keys below \`ftl\` exist only here.
+Keys mean the same as in Fabric, and have the defaults of Fabric 3.1.6's sample files. A *file for Go* is a \`core.yaml\` with the section \`chaincode.system\`, which only Go's peer needs. In it, two keys have Go's built-in defaults. If a key is missing in the file, Go Fabric uses other defaults for \`chaincode.startuptimeout\` (5 s), \`ledger.state.totalQueryLimit\` (10,000) and \`peer.limits.concurrency\` (no limit). The sample's \`vm.endpoint\`, and its \`Memory\` and \`LogConfig\` for containers, are not defaults. Keys below \`ftl\` exist only here. [Limits](limits.md) explains the keys that limit clients.
 
 ## core.yaml
 

@@ -21,6 +21,8 @@ export interface GrpcServerOptions {
   /** Maximum message size in bytes; default 100 MiB, as Fabric's. */
   readonly maxReceiveBytes?: number;
   readonly maxSendBytes?: number;
+  /** Calls of one connection. HTTP/2 announces the limit, so clients hold further calls back. Default: no limit. */
+  readonly maxConcurrentStreams?: number | undefined;
   readonly keepalive?: {
     /** How long a connection is idle before the server sends a ping. */
     readonly intervalMs: number;
@@ -65,7 +67,7 @@ export class GrpcServer {
     services: readonly GrpcService[],
     { metrics = null }: GrpcServerModules,
   ) {
-    const { keepalive } = options;
+    const { keepalive, maxConcurrentStreams } = options;
     this.#metrics = metrics;
     this.#minPingIntervalMs = keepalive?.minIntervalMs ?? null;
     this.#credentials = options.tls === null ? null : new Credentials(options.tls, options.connectionTimeoutMs);
@@ -81,6 +83,7 @@ export class GrpcServer {
             'grpc.keepalive_timeout_ms': keepalive.timeoutMs,
             'grpc.keepalive_permit_without_calls': 1,
           }),
+      ...(maxConcurrentStreams !== undefined && { 'grpc.max_concurrent_streams': maxConcurrentStreams }),
       'grpc.enable_channelz': 0,
     });
     for (const service of services) {

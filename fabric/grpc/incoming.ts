@@ -4,11 +4,20 @@ export interface MessageSource {
   resume(): unknown;
 }
 
+/** The messages that have arrived and that the reader has not taken yet. */
+export interface Backlog {
+  readonly bytes: number;
+  /** Called after each message that arrives. */
+  onGrowth: (() => void) | null;
+}
+
 /** Messages that may be buffered for the reader before flow control stops the sender. */
 const AHEAD = 8;
 
 /** The messages of one direction of a call, for a single reader. */
-export class Incoming implements AsyncIterable<Uint8Array> {
+export class Incoming implements AsyncIterable<Uint8Array>, Backlog {
+  bytes = 0;
+  onGrowth: (() => void) | null = null;
   readonly #source: MessageSource;
   readonly #waiting: Uint8Array[] = [];
   #wake: (() => void) | null = null;
@@ -21,6 +30,8 @@ export class Incoming implements AsyncIterable<Uint8Array> {
 
   push(message: Uint8Array): void {
     this.#waiting.push(message);
+    this.bytes += message.length;
+    this.onGrowth?.();
     if (this.#waiting.length >= AHEAD && !this.#paused) {
       this.#paused = true;
       this.#source.pause();
@@ -54,6 +65,7 @@ export class Incoming implements AsyncIterable<Uint8Array> {
   #next(): Promise<IteratorResult<Uint8Array, void>> {
     const value = this.#waiting.shift();
     if (value !== undefined) {
+      this.bytes -= value.length;
       if (this.#paused && this.#waiting.length === 0) {
         this.#paused = false;
         this.#source.resume();

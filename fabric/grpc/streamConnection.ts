@@ -14,7 +14,7 @@ import { tryOr } from '#base/tryOr.ts';
 import type { ClientStream, ConnectOptions, GrpcClient } from './client.ts';
 import { STREAM_WINDOW_BYTES, widenConnectionWindow } from './flowControl.ts';
 import { checkShifted, MAX_MESSAGE_BYTES, secureContextOf, sentName, verificationOf } from './grpcClient.ts';
-import { Incoming } from './incoming.ts';
+import { type Backlog, Incoming } from './incoming.ts';
 import { keyingMaterialOf, type TlsExporter } from './keyingMaterial.ts';
 import { framed, MessageReader } from './messageReader.ts';
 import { RPC_STATUS, RpcError, type RpcStatus } from './rpcError.ts';
@@ -30,6 +30,7 @@ export type StreamClient = Pick<GrpcClient, 'address' | 'certificateHash' | 'rea
 
 /** A stream whose caller can frame messages itself, to send many in one write. */
 export interface FrameStream extends ClientStream, TlsExporter {
+  readonly backlog: Backlog;
   /** @param written called when the connection has taken the chunks. Not called if the stream ends first */
   write(chunks: readonly Uint8Array[], written: () => void): void;
 }
@@ -225,6 +226,10 @@ class Stream implements FrameStream {
       // Callers of `send` no longer have to wait.
       this.#resume();
     });
+  }
+
+  get backlog(): Backlog {
+    return this.#incoming;
   }
 
   async send(message: Uint8Array): Promise<void> {

@@ -46,6 +46,15 @@ export interface Delivery {
   respond(block: BlockView, chain: Chain, signed: SignedData): Uint8Array | Promise<Uint8Array>;
   /** Records a block that was sent to a node. Default: as `deliver.send`. */
   readonly trace?: Tracer['deliverSend'];
+  readonly admission?: Admission;
+}
+
+/** Decides whether the node has room for one stream. A stream without room ends with SERVICE_UNAVAILABLE. */
+export interface Admission {
+  /** Called for an authorised request, and again before each of its blocks. */
+  admits(bundle: Chain['bundle'], signed: SignedData, headersOnly: boolean): Promise<boolean>;
+  /** Called after a request has succeeded. @returns whether the stream may wait for the next one */
+  awaitRequest(): Promise<boolean>;
 }
 
 /**
@@ -85,6 +94,10 @@ export class DeliverService {
         const status = yield* this.#answer(delivery, request, context);
         yield statusResponse(status);
         if (status !== SUCCESS) {
+          return;
+        }
+        if ((await delivery.admission?.awaitRequest()) === false) {
+          yield statusResponse(SERVICE_UNAVAILABLE);
           return;
         }
       }
@@ -153,6 +166,11 @@ export class DeliverService {
     if (denied !== null) {
       return no(FORBIDDEN, denied);
     }
+    // The admission logs a full pool itself, at a limited rate.
+    const admits = () => delivery.admission?.admits(chain.bundle, signed, seek.headersOnly);
+    if ((await admits()) === false) {
+      return SERVICE_UNAVAILABLE;
+    }
     if (seek.start === null || seek.stop === null) {
       return no(BAD_REQUEST, 'seekInfo with missing start or stop');
     }
@@ -178,6 +196,9 @@ export class DeliverService {
       const revoked = await access.denialReason();
       if (revoked !== null) {
         return no(FORBIDDEN, revoked);
+      }
+      if ((await admits()) === false) {
+        return SERVICE_UNAVAILABLE;
       }
       const isHeader = seek.headersOnly && !isConfigBlock(block);
       const response = isHeader ? headerResponse(block) : await delivery.respond(block, chain, signed);

@@ -5,8 +5,7 @@ import { joinHostPort } from '#base/address.ts';
 import { connectionErrorText, textOfError } from '#base/errorText.ts';
 import { ChannelGossip, type ChannelGossipModules, type GossipChain } from './channelGossip.ts';
 import type { Clock } from '#base/clock.ts';
-import type { ConnectionCounters } from './connections/connection.ts';
-import { Connections, type SignedGossip, unsigned } from './connections/connections.ts';
+import { Connections, type ConnectionsModules, type SignedGossip, unsigned } from './connections/connections.ts';
 import type { GossipLink, GossipNetwork } from './connections/gossipLink.ts';
 import { channelMac, type StateInfo } from './channel/stateInfos.ts';
 import { Emitter } from './emitter.ts';
@@ -30,7 +29,7 @@ export interface GossipModules {
   readonly tracer: Tracer;
   /** Is notified when other peers respond or fail to, and when this peer falls behind. */
   readonly problems?: NonNullable<ChannelGossipModules['problems']>;
-  readonly metrics: ConnectionCounters & ChannelGossipModules['metrics'];
+  readonly metrics: ConnectionsModules['counters'] & ChannelGossipModules['metrics'];
   readonly chaincodes: ChannelGossipModules['chaincodes'];
   readonly privateData: ChannelGossipModules['privateData'];
   readonly onEvent: ChannelGossipModules['onEvent'];
@@ -71,7 +70,11 @@ export class Gossip implements KnownPeers, GossipMessenger {
       onExpired: ({ pkiId, mspId }) => onEvent({ kind: 'expired', pkiId, mspId }),
     });
     this.#connections = new Connections(
-      { handshakeTimeoutMs: connection.timeoutMs, sendBuffer: connection.sendBuffer },
+      {
+        handshakeTimeoutMs: connection.timeoutMs,
+        sendBuffer: connection.sendBuffer,
+        receiveBytes: connection.receiveBytes,
+      },
       {
         ...modules,
         identities: this.#identities,
@@ -84,6 +87,7 @@ export class Gossip implements KnownPeers, GossipMessenger {
         },
         onReplaced: (before) => this.#members.forget(before),
         onRefused: (address, reason) => onProblem('refused a connection', { address, reason }),
+        onOverfull: ({ address }, reason) => onProblem('closed a connection', { address, reason }),
         onDropped: ({ address }, reason) => onProblem('dropped a message of a peer', { address, reason }),
       },
     );

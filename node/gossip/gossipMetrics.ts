@@ -11,6 +11,18 @@ export function gossipMetrics(registry: Registry) {
   const sent = counter('gossip_comm_messages_sent', 'Number of messages sent');
   const received = counter('gossip_comm_messages_received', 'Number of messages received');
   const overflowed = counter('gossip_comm_overflow_count', 'Number of outgoing queue buffer overflows');
+  const overBudget = counter(
+    'gossip_comm_receive_budget_drops',
+    'Number of connections dropped for exceeding the per-connection receive byte budget',
+  );
+  const evicted = counter(
+    'gossip_comm_receive_shared_evictions',
+    'Number of connections evicted for exceeding the node-wide receive byte budget',
+  );
+  const overcommitted = counter(
+    'gossip_comm_receive_shared_overcommit',
+    'Number of times the node-wide receive byte budget was exceeded by undelivered bytes of removed connections',
+  );
   const members = gauge('gossip_membership_total_peers_known', 'Total known peers');
   const buffer = gauge('gossip_payload_buffer_size', 'Size of the payload buffer');
   const leader = gauge('gossip_leader_election_leader', 'Peer is leader (1) or follower (0)');
@@ -18,6 +30,9 @@ export function gossipMetrics(registry: Registry) {
     sent: () => sent.inc(),
     received: () => received.inc(),
     overflowed: () => overflowed.inc(),
+    overBudget: () => overBudget.inc(),
+    evicted: () => evicted.inc(),
+    overcommitted: () => overcommitted.inc(),
     /** Other peers of the channel that are alive. */
     members: (channel: string, count: number) => members.set({ channel }, count),
     /** Records the number of blocks that wait in the buffer to be committed. */

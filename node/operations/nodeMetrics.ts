@@ -12,6 +12,7 @@ import { archiveMetrics } from '#node/ledger/archive/archiveMetrics.ts';
 import { BlockStoreMetrics } from '#node/ledger/blocks/blockStoreMetrics.ts';
 import { couchMetrics } from '#node/ledger/state/couchMetrics.ts';
 import { ClusterMetrics } from '#node/orderer/cluster/clusterMetrics.ts';
+import { poolMetrics } from '#node/orderer/limits/streamPool.ts';
 import { declareTraceMetrics, type TraceStatistics } from '#node/tracing/traceMetrics.ts';
 import { CertificateMetrics } from './certificateMetrics.ts';
 import { declareLostLogLines } from '#fabric/operations/lostLogLines.ts';
@@ -44,6 +45,7 @@ export function ordererNodeMetrics(registry: Registry) {
     grpc: new GrpcMetrics(registry),
     deliver: new DeliverMetrics(registry),
     cluster: new ClusterMetrics(registry),
+    pools: poolMetrics(registry),
   };
 }
 

@@ -43,6 +43,8 @@ export interface JoinedChannelOptions extends Omit<PeerLedgerOptions, 'folder'> 
   readonly pipeline?: BlockPipelineOptions;
   /** Whether the peer answers rich queries itself if its state database does not. */
   readonly richQueries?: boolean;
+  /** Limits the reads and writes of each simulation. Default: no limit. */
+  readonly maxReadWriteSetBytes?: number;
   /** For how many blocks the transient store keeps uncommitted private data. Default 20,000, as in Fabric. */
   readonly transientRetention?: number;
   /** How private data of a block is fetched from other peers. Default: for up to 60 seconds, as in Fabric. */
@@ -68,6 +70,7 @@ interface Parts {
   readonly coordinator: PrivateDataCoordinator;
   readonly snapshots: SnapshotRequests;
   readonly queries: PeerQueries | null;
+  readonly maxReadWriteSetBytes: number | undefined;
 }
 
 /**
@@ -82,6 +85,7 @@ export class JoinedChannel implements PeerChannel {
   readonly snapshots: SnapshotRequests;
   readonly #coordinator: PrivateDataCoordinator;
   readonly #queries: PeerQueries | null;
+  readonly #maxReadWriteSetBytes: number | undefined;
   readonly #modules: JoinedChannelModules;
   readonly #listeners = new Set<(block: CommittedBlock) => void>();
   readonly #waiting = new Waiters();
@@ -101,6 +105,7 @@ export class JoinedChannel implements PeerChannel {
     this.snapshots = parts.snapshots;
     this.#coordinator = parts.coordinator;
     this.#queries = parts.queries;
+    this.#maxReadWriteSetBytes = parts.maxReadWriteSetBytes;
     this.#modules = modules;
     this.#height = parts.ledger.height;
   }
@@ -143,7 +148,11 @@ export class JoinedChannel implements PeerChannel {
         },
       );
       const queries = options.richQueries === true && ledger.state.indexes === undefined ? new PeerQueries() : null;
-      const channel = new JoinedChannel({ ledger, transientStore, coordinator, snapshots: requests, queries }, modules);
+      const { maxReadWriteSetBytes } = options;
+      const channel = new JoinedChannel(
+        { ledger, transientStore, coordinator, snapshots: requests, queries, maxReadWriteSetBytes },
+        modules,
+      );
       const onCommit = (block: CommittedBlock): void => channel.#committed(block);
       channel.#pipeline = await BlockPipeline.open(options.pipeline ?? {}, {
         ledger: coordinator,
@@ -214,7 +223,7 @@ export class JoinedChannel implements PeerChannel {
   }
 
   async simulator(txId: string): Promise<TxSimulator> {
-    return new TxSimulator({ txId }, this.#queryModules());
+    return new TxSimulator({ txId, maxBytes: this.#maxReadWriteSetBytes }, this.#queryModules());
   }
 
   async query(): Promise<QueryExecutor> {

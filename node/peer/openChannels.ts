@@ -85,6 +85,7 @@ export async function openChannels(
     {
       ...ledgers,
       richQueries: settings.richQueries,
+      maxReadWriteSetBytes: settings.maxReadWriteSetBytes,
       transientRetention,
       privateDataPull,
       purging: {

@@ -8,7 +8,7 @@ const PLUGINS = used('structure', null, '`library` is the path of a JavaScript o
 const SYSTEM_CHAINCODES = noEffect('structure', null, 'all system chaincodes are enabled');
 
 /**
- * Keys of `core.yaml`, with the defaults of Fabric 3.1's sample file. An environment variable is `CORE_` and the name in upper case, with
+ * Keys of `core.yaml`, with the defaults of Fabric 3.1.6's sample file. An environment variable is `CORE_` and the name in upper case, with
  * underscores instead of dots.
  */
 export const CORE_KEYS: KeyTable = {

@@ -1,9 +1,12 @@
 import { leaderConflict } from './conflicts.ts';
 import type { FabricConfig } from './fabricConfig.ts';
 import { badValue } from './fabricConfigError.ts';
+import { orUnlimited } from './limitSettings.ts';
 
 /** The validated settings below `peer.gossip`, without private data. Durations are in milliseconds. */
 export type GossipSettings = ReturnType<typeof gossipSettings>;
+
+const MAX_MESSAGE_BYTES = 100 * 1024 * 1024;
 
 type LeaderChoice = 'elected' | 'static' | 'none' | 'committer';
 
@@ -54,6 +57,7 @@ export function gossipSettings(config: FabricConfig, peerAddress: string) {
       dialTimeoutMs: duration('dialTimeout'),
       timeoutMs: duration('connTimeout'),
       sendBuffer: count('sendBuffSize'),
+      receiveBytes: receiveBytes(config),
     },
     alive: {
       intervalMs: duration('aliveTimeInterval'),
@@ -78,6 +82,15 @@ export function gossipSettings(config: FabricConfig, peerAddress: string) {
       maxRetries: count('state.maxRetries'),
     },
   } as const;
+}
+
+/** Limits of received bytes that wait to be handled. By default, a connection has room for two messages of the largest size. */
+function receiveBytes(config: FabricConfig): { readonly perConnection: number; readonly total: number } {
+  const byDefault = Math.floor(2.5 * (config.value('peer.maxRecvMsgSize', 'size') || MAX_MESSAGE_BYTES));
+  const perConnection = config.get('peer.gossip.maxRecvBytesInFlight', 'integer') ?? byDefault;
+  const total =
+    config.get('peer.gossip.maxRecvBytesTotal', 'integer') ?? 4 * (perConnection > 0 ? perConnection : byDefault);
+  return { perConnection: orUnlimited(perConnection), total: orUnlimited(total) };
 }
 
 /** For an endorser, which takes blocks only from its committer: it never leads, and has no room for blocks of other peers. */

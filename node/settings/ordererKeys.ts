@@ -7,7 +7,7 @@ export const WAL_DIR = '/var/hyperledger/production/orderer/etcdraft/wal';
 export const SNAP_DIR = '/var/hyperledger/production/orderer/etcdraft/snapshot';
 
 /**
- * Keys of `orderer.yaml`, with the defaults of Fabric 3.1's sample file, and keys that only exist in Fabric 2.x. An environment variable is
+ * Keys of `orderer.yaml`, with the defaults of Fabric 3.1.6's sample file, and keys that only exist in Fabric 2.x. An environment variable is
  * `ORDERER_` and the name in upper case, with underscores instead of dots.
  */
 export const ORDERER_KEYS: KeyTable = {

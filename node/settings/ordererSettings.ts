@@ -4,6 +4,7 @@ import { adminAuthConflict } from './conflicts.ts';
 import type { FabricConfig } from './fabricConfig.ts';
 import { FabricConfigError, badValue } from './fabricConfigError.ts';
 import { kafkaSettings } from './kafkaSettings.ts';
+import { maxConcurrentStreams, ordererLimits } from './limitSettings.ts';
 import { type OperationsSettings, operationsSettings } from './operationsSettings.ts';
 import { SNAP_DIR, WAL_DIR } from './ordererKeys.ts';
 import { keyPairSettings, type TlsSettings } from './tlsSettings.ts';
@@ -67,6 +68,8 @@ export function ordererSettings(config: FabricConfig) {
     // As in Fabric, the value 0 selects the default, for this key and the following keys.
     maxReceiveBytes: config.value('General.MaxRecvMsgSize', 'size') || MAX_MESSAGE_BYTES,
     maxSendBytes: config.value('General.MaxSendMsgSize', 'size') || MAX_MESSAGE_BYTES,
+    maxConcurrentStreams: maxConcurrentStreams(config, 'General.MaxConcurrentStreams'),
+    limits: ordererLimits(config),
     /** Timeout of TLS handshakes. */
     connectionTimeoutMs: duration('General.ConnectionTimeout') || HANDSHAKE_MS,
     timeWindowMs: duration('General.Authentication.TimeWindow') || TIME_WINDOW_MS,

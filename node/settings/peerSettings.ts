@@ -8,6 +8,7 @@ import type { FabricConfig } from './fabricConfig.ts';
 import { badValue } from './fabricConfigError.ts';
 import { isBesideGo } from './peerFolder.ts';
 import { gossipSettings, withoutBlocks } from './gossipSettings.ts';
+import { maxConcurrentStreams, orUnlimited } from './limitSettings.ts';
 import { operationsSettings } from './operationsSettings.ts';
 import { roleSettings } from './roleSettings.ts';
 import { keyPairSettings, type TlsSettings } from './tlsSettings.ts';
@@ -122,6 +123,7 @@ export function peerSettings(
     },
     maxReceiveBytes: config.value('peer.maxRecvMsgSize', 'size'),
     maxSendBytes: config.value('peer.maxSendMsgSize', 'size'),
+    maxConcurrentStreams: maxConcurrentStreams(config, 'peer.maxConcurrentStreams'),
     /** Timeout of TLS handshakes. */
     connectionTimeoutMs: duration('peer.connectiontimeout') || HANDSHAKE_MS,
     // As in Fabric, 0 selects the default.
@@ -217,6 +219,8 @@ export function peerSettings(
     checkpointIntervalMs: config.positive('ftl.state.checkpointInterval', 'duration') as number,
     history: config.value('ledger.history.enableHistoryDatabase', 'switch'),
     totalQueryLimit: count('ledger.state.totalQueryLimit'),
+    /** Of one simulation. Infinity: no limit. */
+    maxReadWriteSetBytes: orUnlimited(config.value('ledger.state.maxRWSetSize', 'integer')),
     /** Whether the peer answers rich queries itself, without CouchDB. */
     richQueries: config.value('ftl.state.richQueries', 'switch'),
     /** Module paths by plugin name, in addition to the built-in `escc` and `vscc`. */

@@ -16,6 +16,8 @@ export interface ServingSettings {
   readonly connectionTimeoutMs: number;
   readonly maxReceiveBytes: number;
   readonly maxSendBytes: number;
+  /** Per connection; undefined for no limit. */
+  readonly maxConcurrentStreams: number | undefined;
   readonly keepalive: { readonly intervalMs: number; readonly timeoutMs: number; readonly minIntervalMs: number };
 }
 
@@ -30,10 +32,19 @@ export async function serve(
   services: readonly GrpcService[],
   { metrics, shutdown }: ServedBy,
 ): Promise<GrpcServer> {
-  const { listenAddress: address, connectionTimeoutMs, maxReceiveBytes, maxSendBytes, keepalive } = settings;
+  const { listenAddress: address, connectionTimeoutMs, keepalive } = settings;
+  const { maxReceiveBytes, maxSendBytes, maxConcurrentStreams } = settings;
   const names = services.map(({ name }) => name);
   const server = await GrpcServer.listen(
-    { address, tls: serverTls(settings.tls), connectionTimeoutMs, maxReceiveBytes, maxSendBytes, keepalive },
+    {
+      address,
+      tls: serverTls(settings.tls),
+      connectionTimeoutMs,
+      maxReceiveBytes,
+      maxSendBytes,
+      maxConcurrentStreams,
+      keepalive,
+    },
     [...services, healthService(names, () => true)],
     { metrics },
   );

@@ -6,6 +6,6 @@ const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.me
 };
 
 /** The version that nodes report: the Fabric release whose rules they follow, and the release of FTL. */
-export const NODE_RELEASE = `ftl-${manifest.version} (Fabric 3.1)`;
+export const NODE_RELEASE = `ftl-${manifest.version} (Fabric 3.1.6)`;
 /** The commit that a published package was built from. A checkout reports the same text as a development build of Fabric. */
 export const NODE_COMMIT = manifest.gitHead ?? 'development build';

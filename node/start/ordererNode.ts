@@ -2,12 +2,13 @@ import { availableParallelism } from 'node:os';
 import type { OrdererSettings } from '#node/settings/ordererSettings.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { openDeliver } from '#node/deliver/openDeliver.ts';
-import { ordererDeliver } from '#node/deliver/ordererDeliver.ts';
 import type { Method } from '#fabric/grpc/service.ts';
 import { checkKeyPair, checkServerTls } from '#fabric/grpc/tlsMaterial.ts';
 import { ordererNodeMetrics } from '#node/operations/nodeMetrics.ts';
 import { NODE_RELEASE } from './nodeRelease.ts';
 import { GrpcCluster } from '#node/orderer/cluster/grpcCluster.ts';
+import { limitBroadcast } from '#node/orderer/limits/broadcastLimits.ts';
+import { limitedDeliver } from '#node/orderer/limits/deliverLimits.ts';
 import { openOrderer } from '#node/orderer/openOrderer.ts';
 import type { Orderer, OrdererModules } from '#node/orderer/orderer.ts';
 import { refuseRunningGoOrderer } from '#node/orderer/replacement/goFolder.ts';
@@ -87,16 +88,23 @@ async function startParts(configured: OrdererSettings, modules: NodeModules & Or
     { chains: orderer.registrar, metrics: metrics.deliver },
   );
   const { wrapDeliver = (method) => method } = modules;
-  const services = [
-    {
-      name: 'orderer.AtomicBroadcast',
-      methods: { Broadcast: orderer.broadcast, Deliver: wrapDeliver(ordererDeliver(deliver)) },
-    },
-    ...(listener === null ? cluster.services : []),
-  ];
+  const log = operations.logs.named('orderer.common.server');
+  const { limits } = settings;
+  const methods = {
+    Broadcast: limitBroadcast(orderer.broadcast, limits.broadcast, { metrics: metrics.pools.broadcast, log }),
+    Deliver: wrapDeliver(
+      limitedDeliver(deliver, limits.deliver, {
+        bundles: () => bundlesOf(orderer),
+        metrics: metrics.pools.deliver,
+        log,
+      }),
+    ),
+  };
+  const services = [{ name: 'orderer.AtomicBroadcast', methods }, ...(listener === null ? cluster.services : [])];
   const servedBy = { metrics: metrics.grpc, shutdown };
   if (listener !== null) {
-    const own = { ...settings, listenAddress: listener.address, tls: listener.tls };
+    // The streams of consenters never end, so a limit on them could stop channels for good.
+    const own = { ...settings, listenAddress: listener.address, tls: listener.tls, maxConcurrentStreams: undefined };
     consenterRoots.guard(await serve(own, cluster.services, servedBy));
   }
   const server = await serve(settings, services, servedBy);
@@ -104,7 +112,6 @@ async function startParts(configured: OrdererSettings, modules: NodeModules & Or
   // Close the orderer before the servers stop, so that a leader can transfer its leadership.
   shutdown.add(() => orderer.close());
 
-  const log = operations.logs.named('orderer.common.server');
   const isShared =
     tls !== null && clientCertificate !== null && Buffer.compare(tls.certificate, clientCertificate.certificate) === 0;
   const shown = {

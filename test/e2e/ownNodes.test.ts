@@ -481,7 +481,7 @@ describe('an orderer process and a peer process with mutual TLS', () => {
 
   it.each(['peer', 'orderer'])('prints the version of the %s on the line that scripts read', async (program) => {
     const { stdout } = await runFtl([program, 'version']);
-    expect(stdout).toMatch(new RegExp(`^${program}:\n Version: ftl-\\S+ \\(Fabric 3\\.1\\)\n Commit SHA: `));
+    expect(stdout).toMatch(new RegExp(`^${program}:\n Version: ftl-\\S+ \\(Fabric 3\\.1\\.6\\)\n Commit SHA: `));
   });
 
   it('stops the orderer cleanly on a signal during start-up', async () => {

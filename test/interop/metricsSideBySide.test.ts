@@ -27,6 +27,7 @@ const DIFFERENT: readonly (readonly [series: RegExp, why: string])[] = [
   [/^consensus_etcdraft_data_persist_duration/, 'Go also counts the rounds of Raft that write nothing'],
   [/^endorser_proposal_validation_failures/, 'Go has no counter before the first'],
 ];
+const BEFORE_LIMITS = [/^(?:deliver|broadcast)_sessions_/, 'Go has no pools before 3.1.6'] as const;
 /** These counts vary, because the set-up polled the orderer until it was ready. */
 const AS_OFTEN_AS_IT_TOOK = /^(?:grpc_comm_conn_|(?:deliver_|grpc_server_stream_).*)/;
 const FAILED_WRITE = /^chaincode_shim_requests_completed.*chaincode="assets".*success="false",type="PUT_STATE"/;
@@ -34,6 +35,7 @@ const FAILED_WRITE = /^chaincode_shim_requests_completed.*chaincode="assets".*su
 const cases = (await GoTools.all()).map((tools) => [tools.release, tools] as const);
 
 describe.each(cases)("the metrics of FTL's and Go's nodes after the same workload (%s)", (_, tools) => {
+  const different = tools.isAtLeast('3.1.6') ? DIFFERENT : [...DIFFERENT, BEFORE_LIMITS];
   let told: Record<Maker, Record<(typeof KINDS)[number], Map<string, string>>>;
 
   beforeAll(async () => {
@@ -46,7 +48,7 @@ describe.each(cases)("the metrics of FTL's and Go's nodes after the same workloa
     const differing = [...new Set([...ours.keys(), ...go.keys()])].filter(
       (series) => ours.get(series) !== go.get(series),
     );
-    const unexplained = differing.filter((series) => !DIFFERENT.some(([pattern]) => pattern.test(series)));
+    const unexplained = differing.filter((series) => !different.some(([pattern]) => pattern.test(series)));
     expect(
       Object.fromEntries(unexplained.map((series) => [series, [ours.get(series) ?? null, go.get(series) ?? null]])),
     ).toEqual({});
@@ -58,7 +60,7 @@ describe.each(cases)("the metrics of FTL's and Go's nodes after the same workloa
         (series) => told.ours[kind].get(series) !== told.go[kind].get(series),
       ),
     );
-    for (const [pattern, why] of DIFFERENT) {
+    for (const [pattern, why] of different) {
       expect(
         differing.some((series) => pattern.test(series)),
         why,

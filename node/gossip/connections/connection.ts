@@ -73,21 +73,38 @@ export class Connection {
     }
   }
 
-  /** Passes on messages one after the other, so that a slow reader slows down the sender. Resolves with the end of the connection. */
-  async receive(messages: AsyncIterator<Uint8Array>, handle: (envelope: Uint8Array) => Promise<void>): Promise<void> {
+  /**
+   * Passes on messages one after the other, so that a slow reader slows down the sender. Resolves with the end of the connection.
+   * @param hold gets the size of the message that is being handled and of those that wait, whenever it changes. It may close the connection
+   */
+  async receive(
+    messages: AsyncIterator<Uint8Array>,
+    handle: (envelope: Uint8Array) => Promise<void>,
+    hold: (bytes: number) => void,
+  ): Promise<void> {
+    const backlog = this.#link.backlog ?? { bytes: 0, onGrowth: null };
+    let handling = 0;
+    const account = (): void => hold(handling + backlog.bytes);
+    backlog.onGrowth = account;
     try {
       for (;;) {
         const { value, done } = await messages.next();
+        handling = done === true ? 0 : value.length;
+        account();
         if (done === true || this.#closed) {
           return;
         }
         this.#counters.received();
         await handle(value);
+        handling = 0;
+        account();
       }
     } catch {
       // The other side is gone. The next message to that peer opens a new connection.
     } finally {
       this.close();
+      backlog.onGrowth = null;
+      hold(0);
     }
   }
 

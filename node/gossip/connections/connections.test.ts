@@ -9,7 +9,7 @@ import { type GossipMessage, TAG } from '#node/gossip/message/gossipMessage.ts';
 import type { Recipient } from '#node/gossip/messenger.ts';
 import { Connections, type SignedGossip, unsigned } from './connections.ts';
 
-const OPTIONS = { handshakeTimeoutMs: 2000, sendBuffer: 10 };
+const OPTIONS = { handshakeTimeoutMs: 2000, sendBuffer: 10, receiveBytes: { perConnection: 2 ** 27, total: Infinity } };
 
 /** Creates a message that the test can recognise by its text. */
 function message(text: string): GossipMessage {
@@ -37,6 +37,9 @@ class Node {
         sent: () => void this.counts.sent++,
         received: () => void this.counts.received++,
         overflowed: () => void this.counts.overflowed++,
+        overBudget: () => {},
+        evicted: () => {},
+        overcommitted: () => {},
       },
       onMessage: async (received) => {
         this.received.push(received.message.channel);
@@ -45,6 +48,7 @@ class Node {
       onUnreachable: (_, error) => void this.events.push(`unreachable: ${(error as Error).message}`),
       onReplaced: (before, after) => void this.events.push(`${before} is ${after}`),
       onRefused: (_, reason) => void this.events.push(`refused: ${reason}`),
+      onOverfull: (_, reason) => void this.events.push(`closed: ${reason}`),
       onDropped: (_, reason) => void this.events.push(`dropped: ${reason}`),
     });
     links.listen(endpoint, (link) => void this.connections.accept(link));

@@ -12,6 +12,7 @@ import { textOfError } from '#base/errorText.ts';
 import { Connection, type ConnectionCounters, type ConnectionOrigin } from './connection.ts';
 import type { GossipLink, GossipNetwork } from './gossipLink.ts';
 import { ClosedEarlyError, type HandshakeModules, shakeHands } from './handshake.ts';
+import { type BudgetCounters, ReceiveBudget, type ReceiveLimits } from './receiveBudget.ts';
 
 /** A message with the envelope that others signed, to pass it on. */
 export interface SignedGossip extends ReceivedGossip {
@@ -25,13 +26,14 @@ export interface ConnectionsOptions {
   readonly handshakeTimeoutMs: number;
   /** `peer.gossip.sendBuffSize`: messages for one peer. */
   readonly sendBuffer: number;
+  readonly receiveBytes: ReceiveLimits;
 }
 
 export interface ConnectionsModules extends HandshakeModules {
   readonly network: GossipNetwork;
   readonly clock: Clock;
   readonly random: Random;
-  readonly counters: ConnectionCounters;
+  readonly counters: ConnectionCounters & BudgetCounters;
   /** Receives the messages of each connection one at a time. */
   readonly onMessage: (received: SignedGossip) => Promise<void>;
   readonly onUnreachable: (recipient: Recipient, error: unknown) => void;
@@ -40,6 +42,8 @@ export interface ConnectionsModules extends HandshakeModules {
   readonly onRefused: (address: string, reason: string) => void;
   /** A message was dropped, since it could not be read or handled. */
   readonly onDropped: (sender: ConnectedPeer, reason: string) => void;
+  /** A connection was closed, because too many of its bytes wait to be handled. */
+  readonly onOverfull: (sender: ConnectedPeer, reason: string) => void;
 }
 
 /** How long two connections to the same peer both stay open, so that each side sees both before it closes one. */
@@ -62,12 +66,16 @@ export class Connections {
   /** The open connections to each peer. The last connection in a list is used for sending. */
   readonly #open = new Map<PkiId, Connection[]>();
   readonly #dialling = new Map<PkiId, Dialling>();
+  readonly #budget: ReceiveBudget<Connection>;
   readonly #ending = new AbortController();
 
   constructor(options: ConnectionsOptions, modules: ConnectionsModules) {
     this.#options = options;
     this.#modules = modules;
     this.#acknowledgements = new Answers(modules.clock);
+    this.#budget = new ReceiveBudget(options.receiveBytes, modules.counters, ({ peer }, reason) =>
+      modules.onOverfull(peer, reason),
+    );
   }
 
   /** Never waits. */
@@ -249,7 +257,11 @@ export class Connections {
     const origin = { isOutgoing, openedAt: clock.now() };
     const connection = new Connection(link, peer, origin, this.#options.sendBuffer, counters);
     this.#add(connection);
-    await connection.receive(messages, (envelope) => this.#handle(envelope, connection));
+    await connection.receive(
+      messages,
+      (envelope) => this.#handle(envelope, connection),
+      (bytes) => this.#budget.hold(connection, bytes),
+    );
     const left = (this.#open.get(peer.pkiId) ?? []).filter((one) => one !== connection);
     if (left.length === 0) {
       this.#open.delete(peer.pkiId);

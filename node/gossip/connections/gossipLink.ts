@@ -1,3 +1,5 @@
+import type { Backlog } from '#fabric/grpc/incoming.ts';
+
 /** SHA-256 of the certificates at both ends of a TLS connection. */
 export interface LinkCertificates {
   readonly own: Uint8Array;
@@ -13,6 +15,8 @@ export interface GossipLink {
   readonly certificates: LinkCertificates | null;
   /** Each a serialised `gossip.Envelope`. Ends or throws with the connection. */
   readonly messages: AsyncIterable<Uint8Array>;
+  /** Absent if the link does not read ahead. */
+  readonly backlog?: Backlog;
   /** Resolves when there is room for more. */
   send(envelope: Uint8Array): Promise<void>;
   close(): void;

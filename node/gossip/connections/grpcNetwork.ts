@@ -1,5 +1,6 @@
 import { sha256 } from '#base/sha256.ts';
 import type { ConnectOptions } from '#fabric/grpc/client.ts';
+import { Incoming } from '#fabric/grpc/incoming.ts';
 import type { CallContext, GrpcService } from '#fabric/grpc/service.ts';
 import { connectForStreams, type StreamClient } from '#fabric/grpc/streamConnection.ts';
 import type { GossipSettings } from '#node/settings/gossipSettings.ts';
@@ -23,6 +24,7 @@ export async function dialPeer(options: ConnectOptions, limits: GossipSettings['
       address,
       certificates: own === undefined ? null : { own, remote },
       messages: stream,
+      backlog: stream.backlog,
       send: (envelope) => stream.send(envelope),
       close() {
         stream.cancel();
@@ -64,6 +66,7 @@ export function gossipService(hasTls: boolean, accept: (link: GossipLink) => Pro
       address: context.address,
       certificates: hasTls ? { own: context.serverCertificateHash ?? NOTHING, remote } : null,
       messages,
+      ...(messages instanceof Incoming && { backlog: messages }),
       send: (envelope) => sent.send(envelope),
       close: () => sent.close(),
     };

@@ -8,6 +8,7 @@ import { decodeMetadata } from '../state/stateMetadata.ts';
 import { QueryLog } from './queryLog.ts';
 import { RichQueryIterator } from './richQueryIterator.ts';
 import { SimulationError } from './simulationError.ts';
+import { OVERHEAD, type SizeMeter } from './sizeMeter.ts';
 import { RangeIterator, type StateIterator } from './stateIterator.ts';
 
 /** What a simulation uses of a snapshot. */
@@ -36,6 +37,7 @@ export interface PageRequest {
 
 /** Records reads for the read set. A plain query has no recorder. */
 export interface ReadRecorder {
+  readonly meter: SizeMeter;
   addRead(namespace: string, key: string, version: Height | null): void;
   addHashedRead(namespace: string, collection: string, key: string, version: Height | null): void;
 }
@@ -181,7 +183,7 @@ export class QueryExecutor implements AsyncDisposable {
     await this.checkCollection(namespace, collection);
     this.checkNotDone();
     const entries = this.state.range(privateNamespace(namespace, collection), start, end);
-    return new RangeIterator({ namespace, start, end, pageSize: 0, collect: false }, entries);
+    return new RangeIterator({ namespace, start, end, pageSize: 0, meter: null }, entries);
   }
 
   /** Closes the iterators and the state snapshot. Can be called more than once. */
@@ -240,10 +242,11 @@ export class QueryExecutor implements AsyncDisposable {
 
   #rangeOf(namespace: string, start: string, end: string, pageSize: number): RangeIterator {
     this.checkNotDone();
-    const collect = this.#recorder !== null;
+    const meter = this.#recorder?.meter ?? null;
+    meter?.add(OVERHEAD.rangeQuery + Buffer.byteLength(start) + Buffer.byteLength(end));
     const entries = this.state.range(namespace, start, end);
     const lastBookmark = this.state.bookmarksEndOfRange === true ? end : '';
-    const iterator = new RangeIterator({ namespace, start, end, pageSize, collect, lastBookmark }, entries);
+    const iterator = new RangeIterator({ namespace, start, end, pageSize, meter, lastBookmark }, entries);
     this.iterators.push(iterator);
     return iterator;
   }

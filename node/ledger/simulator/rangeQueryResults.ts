@@ -1,6 +1,7 @@
 import { sha256 } from '#base/sha256.ts';
 import type { MerkleSummaryView, ReadView, VersionView } from '#fabric/protos/readWriteSetView.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
+import { OVERHEAD, type SizeMeter } from './sizeMeter.ts';
 
 /** Maximum number of reads before Merkle hashes replace them, and maximum number of hashes in one node of the tree. */
 export const MAX_DEGREE = 50;
@@ -21,17 +22,25 @@ export function writeRead(writer: WireWriter, key: string, version: VersionView 
  */
 export class RangeQueryResults {
   readonly #maxDegree: number;
+  readonly #meter: SizeMeter | undefined;
   #pending: ReadView[] = [];
+  #pendingBytes = 0;
   /** Level 1 (hashes over reads) is at index 1. */
   readonly #levels: Uint8Array[][] = [];
   #maxLevel = 1;
 
-  /** @param maxDegree 2 or more. */
-  constructor(maxDegree: number = MAX_DEGREE) {
+  /** @param maxDegree 2 or more. @param meter counts the reads until a hash replaces them */
+  constructor(maxDegree: number = MAX_DEGREE, meter?: SizeMeter) {
+    this.#meter = meter;
     this.#maxDegree = maxDegree;
   }
 
   add(key: string, version: VersionView | null): void {
+    if (this.#meter !== undefined) {
+      const bytes = OVERHEAD.rangeResult + Buffer.byteLength(key);
+      this.#meter.add(bytes);
+      this.#pendingBytes += bytes;
+    }
     this.#pending.push({ key, version });
     if (this.#pending.length > this.#maxDegree) {
       this.#hashPending();
@@ -73,6 +82,8 @@ export class RangeQueryResults {
       writer.message(1, (read) => writeRead(read, key, version));
     }
     this.#pending = [];
+    this.#meter?.add(-this.#pendingBytes);
+    this.#pendingBytes = 0;
     this.#level(1).push(sha256(writer.finish()));
     for (let level = 1; ; level++) {
       const hashes = this.#level(level);

@@ -13,8 +13,10 @@ import { getOrMake } from '#base/getOrMake.ts';
 import type { Height } from '../state/height.ts';
 import { sortedKeys } from '../state/keyOrder.ts';
 import { encodeKeyReadWriteSet, encodeReadWriteSet, type NamespaceReadWriteSet } from './readWriteSetCodec.ts';
+import { metadataBytes, OVERHEAD, SizeMeter } from './sizeMeter.ts';
 
 const EMPTY = new Uint8Array(0);
+const HASH_BYTES = 32;
 
 type HashedRead = HashedCollectionView['reads'][number];
 type HashedWrite = HashedCollectionView['writes'][number];
@@ -51,35 +53,51 @@ export interface BuiltReadWriteSet {
 /**
  * Collects the reads and writes of a simulation, each key once (the last one counts), and encodes them as Fabric's endorsers do.
  * Namespaces, collections and keys are sorted, so that all endorsers of a transaction sign the same bytes
- * (core/ledger/kvledger/txmgmt/rwsetutil/rwset_builder.go).
+ * (core/ledger/kvledger/txmgmt/rwsetutil/rwset_builder.go). Every method throws SimulationError `too_large` once the meter's limit is exceeded.
  */
 export class ReadWriteSetBuilder {
   readonly #namespaces = new Map<string, Namespace>();
+  readonly meter: SizeMeter;
+
+  constructor(meter = new SizeMeter()) {
+    this.meter = meter;
+  }
 
   addRead(namespace: string, key: string, version: Height | null): void {
-    (this.#namespace(namespace).reads ??= new Map()).set(key, { key, version });
+    const reads = (this.#namespace(namespace).reads ??= new Map());
+    this.meter.add(reads.has(key) ? 0 : OVERHEAD.read + Buffer.byteLength(key));
+    reads.set(key, { key, version });
   }
 
   /** @param value empty or null deletes. */
   addWrite(namespace: string, key: string, value: Uint8Array | null): void {
-    (this.#namespace(namespace).writes ??= new Map()).set(key, write(key, value));
+    const writes = (this.#namespace(namespace).writes ??= new Map<string, WriteView>());
+    const next = write(key, value);
+    this.meter.add(writeBytes(next) - writeBytes(writes.get(key)));
+    writes.set(key, next);
   }
 
   /** @param metadata empty removes the metadata. */
   addMetadataWrite(namespace: string, key: string, metadata: ReadonlyMap<string, Uint8Array>): void {
-    (this.#namespace(namespace).metadataUpdates ??= new Map()).set(key, { key, entries: entries(metadata) });
+    const updates = (this.#namespace(namespace).metadataUpdates ??= new Map<string, MetadataUpdateView>());
+    this.meter.add(metadataGrowth(metadata, updates.get(key), Buffer.byteLength(key)));
+    updates.set(key, { key, entries: entries(metadata) });
   }
 
   addRangeQuery(namespace: string, query: RangeQueryView): void {
     const rangeQueries = (this.#namespace(namespace).rangeQueries ??= new Map());
     const id = JSON.stringify([query.startKey, query.endKey, query.exhausted]);
     if (!rangeQueries.has(id)) {
+      // The iterator has counted the keys and the reads.
+      this.meter.add(summaryBytes(query.merkle));
       rangeQueries.set(id, query);
     }
   }
 
   addHashedRead(namespace: string, collection: string, key: string, version: Height | null): void {
-    this.#collection(namespace, collection).reads.set(key, { keyHash: sha256(Buffer.from(key)), version });
+    const { reads } = this.#collection(namespace, collection);
+    this.meter.add(reads.has(key) ? 0 : OVERHEAD.read + Buffer.byteLength(key) + HASH_BYTES);
+    reads.set(key, { keyHash: sha256(Buffer.from(key)), version });
   }
 
   /** @param value empty or null deletes. */
@@ -99,12 +117,14 @@ export class ReadWriteSetBuilder {
     metadata: ReadonlyMap<string, Uint8Array>,
   ): void {
     const { privateMetadataWrites, metadataWrites } = this.#collection(namespace, collection);
+    this.meter.add(metadataGrowth(metadata, metadataWrites.get(key), 2 * Buffer.byteLength(key) + HASH_BYTES));
     // The private write set gets only the key, so that committing peers also raise the version of the private value.
     privateMetadataWrites.add(key);
     metadataWrites.set(key, { keyHash: sha256(Buffer.from(key)), entries: entries(metadata) });
   }
 
   build(): BuiltReadWriteSet {
+    this.meter.check();
     const publicSets: NamespaceReadWriteSet[] = [];
     const privateSets: CollectionData[] = [];
     const namespaces = sortedKeys(this.#namespaces.keys());
@@ -144,6 +164,7 @@ export class ReadWriteSetBuilder {
   #addPrivate(namespace: string, collection: string, key: string, value: Uint8Array | null, isPurge: boolean): void {
     const { privateWrites, writes } = this.#collection(namespace, collection);
     const plain = write(key, value);
+    this.meter.add(privateWriteBytes(plain) - privateWriteBytes(privateWrites.get(key)));
     privateWrites.set(key, plain);
     writes.set(key, {
       keyHash: sha256(Buffer.from(key)),
@@ -190,6 +211,30 @@ function privateBytes({ privateWrites, privateMetadataWrites }: Collection): Uin
 /** An empty value counts as a delete. */
 function write(key: string, value: Uint8Array | null): WriteView {
   return { key, isDelete: value === null || value.length === 0, value: value ?? EMPTY };
+}
+
+function writeBytes(one: WriteView | undefined): number {
+  return one === undefined ? 0 : OVERHEAD.write + Buffer.byteLength(one.key) + one.value.length;
+}
+
+/** The hashed write counts too, with the key and the hashes of key and value. */
+function privateWriteBytes(one: WriteView | undefined): number {
+  return one === undefined ? 0 : writeBytes(one) + Buffer.byteLength(one.key) + (one.isDelete ? 1 : 2) * HASH_BYTES;
+}
+
+function metadataGrowth(
+  next: ReadonlyMap<string, Uint8Array>,
+  before: { readonly entries: readonly MetadataEntryView[] } | undefined,
+  keyBytes: number,
+): number {
+  return before === undefined
+    ? OVERHEAD.write + keyBytes + metadataBytes(next)
+    : metadataBytes(next) - metadataBytes(before.entries.map(({ name, value }) => [name, value]));
+}
+
+/** The size of a `kvrwset.QueryReadsMerkleSummary`: two numbers below 128, and the hashes, each with two bytes before it. */
+function summaryBytes(merkle: RangeQueryView['merkle']): number {
+  return merkle === null ? 0 : 4 + merkle.hashes.length * (2 + HASH_BYTES);
 }
 
 function entries(metadata: ReadonlyMap<string, Uint8Array>): MetadataEntryView[] {

@@ -10,7 +10,8 @@ import { CodedError } from '#base/codedError.ts';
  * - `no_collections`, `no_such_collection`: the chaincode has no collections, or none with that name;
  * - `private_data_missing`: this peer does not have the private value that matches the hash;
  * - `metadata_by_hash`: a read set cannot record such a read; `rich_query`, `rich_query_page`: needs another state database;
- * - `invalid_key`: the key is not valid UTF-8; `not_storable`: CouchDB reserves the key or a field of the value.
+ * - `invalid_key`: the key is not valid UTF-8; `not_storable`: CouchDB reserves the key or a field of the value;
+ * - `too_large`: the reads and writes exceed `ledger.state.maxRWSetSize`.
  */
 export type SimulationErrorCode =
   | 'done'
@@ -26,7 +27,8 @@ export type SimulationErrorCode =
   | 'rich_query'
   | 'not_storable'
   | 'rich_query_page'
-  | 'invalid_key';
+  | 'invalid_key'
+  | 'too_large';
 
 /** The error that query executors and simulators throw. The chaincode receives its message. */
 export class SimulationError extends CodedError<SimulationErrorCode> {

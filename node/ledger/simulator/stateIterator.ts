@@ -1,6 +1,7 @@
 import type { RangeQueryView } from '#fabric/protos/readWriteSetView.ts';
 import type { VersionedEntry } from '../state/stateDatabase.ts';
-import { RangeQueryResults } from './rangeQueryResults.ts';
+import { MAX_DEGREE, RangeQueryResults } from './rangeQueryResults.ts';
+import type { SizeMeter } from './sizeMeter.ts';
 
 export interface FoundKey {
   readonly namespace: string;
@@ -23,8 +24,8 @@ export interface RangeOptions {
   readonly end: string;
   /** Maximum number of entries to return, or 0 for all. */
   readonly pageSize: number;
-  /** Whether to record the results for the read set. */
-  readonly collect: boolean;
+  /** The meter of the read set that records the results; null if they are not recorded. */
+  readonly meter: SizeMeter | null;
   /** The bookmark of the last page. Default empty. */
   readonly lastBookmark?: string;
 }
@@ -52,7 +53,7 @@ export class RangeIterator implements StateIterator {
     this.#end = options.end;
     this.#pageSize = options.pageSize;
     this.#lastBookmark = options.lastBookmark ?? '';
-    this.#results = options.collect ? new RangeQueryResults() : null;
+    this.#results = options.meter === null ? null : new RangeQueryResults(MAX_DEGREE, options.meter);
     this.#entries = entries[Symbol.asyncIterator]();
   }
 

@@ -4,6 +4,7 @@ import { decodeMetadata } from '../state/stateMetadata.ts';
 import { keyHashOf, type PageRequest, QueryExecutor, type QueryModules } from './queryExecutor.ts';
 import { type BuiltReadWriteSet, ReadWriteSetBuilder } from './readWriteSetBuilder.ts';
 import { SimulationError } from './simulationError.ts';
+import { metadataBytes, SizeMeter } from './sizeMeter.ts';
 import type { StateIterator } from './stateIterator.ts';
 
 /** The metadata that a written key had before the simulation. */
@@ -36,8 +37,9 @@ export class TxSimulator extends QueryExecutor {
   #queriedPage = false;
   #resultsTaken = false;
 
-  constructor(options: { readonly txId: string }, modules: QueryModules) {
-    const builder = new ReadWriteSetBuilder();
+  /** @param options `maxBytes` limits the reads and writes. Default: no limit */
+  constructor(options: { readonly txId: string; readonly maxBytes?: number | undefined }, modules: QueryModules) {
+    const builder = new ReadWriteSetBuilder(new SizeMeter(options.maxBytes));
     super(options, modules, builder);
     this.#builder = builder;
   }
@@ -195,6 +197,9 @@ export class TxSimulator extends QueryExecutor {
           : await this.state.get(hashedNamespace(namespace, collection), keyHashOf(key));
       metadata = decodeMetadata(found?.metadata ?? null);
     }
-    getOrMake(this.#writtenKeys, id, () => ({ namespace, collection, key, metadata }));
+    getOrMake(this.#writtenKeys, id, () => {
+      this.#builder.meter.add(metadataBytes(metadata));
+      return { namespace, collection, key, metadata };
+    });
   }
 }

@@ -14,7 +14,12 @@ export const GO_SETTINGS: GossipSettings = {
   requestStateInfoMs: 4000,
   publishStateInfoMs: 4000,
   publishIdentityMs: 10_000,
-  connection: { dialTimeoutMs: 3000, timeoutMs: 2000, sendBuffer: 200 },
+  connection: {
+    dialTimeoutMs: 3000,
+    timeoutMs: 2000,
+    sendBuffer: 200,
+    receiveBytes: { perConnection: 262_144_000, total: 1_048_576_000 },
+  },
   alive: {
     intervalMs: 5000,
     expirationMs: 25_000,

@@ -77,6 +77,9 @@ export class SimulatedPeer {
         sent: () => void counts.sent++,
         received: () => void counts.received++,
         overflowed: () => void counts.overflowed++,
+        overBudget: () => {},
+        evicted: () => {},
+        overcommitted: () => {},
         members: () => {},
         buffered: () => {},
         leads: (_, leads) => {

@@ -128,7 +128,7 @@ describe('a peer', () => {
     const told = metricsCatalogue().filter(({ nodes }) => nodes.includes('peer'));
     expect(typesOf(text)).toEqual(new Map(told.map(({ name, type }) => [name, type])));
     for (const line of [
-      `fabric_version{version="ftl-${FTL_VERSION} (Fabric 3.1)"} 1`,
+      `fabric_version{version="ftl-${FTL_VERSION} (Fabric 3.1.6)"} 1`,
       'ledger_blockchain_height{channel="mychannel"} 1',
       'gossip_state_height{channel="mychannel"} 1',
       'gossip_leader_election_leader{channel="mychannel"} 1',
