@@ -1,7 +1,9 @@
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { ChannelError } from '#fabric/channel/channelError.ts';
+import { applyRecorded, underEitherRules } from '#fabric/channel/eitherRules.ts';
 import { CommitError } from '#fabric/validation/commitError.ts';
 import { isConfigBlock, transactionsNotWellFormed } from '#fabric/validation/envelopeForm.ts';
+import { olderVerdictText } from '#fabric/validation/ruleSets.ts';
 import { verifyBlockSignatures } from '#fabric/validation/verifyBlock.ts';
 import type { MspIdentity } from '#fabric/msp/mspIdentity.ts';
 import type { X509Identity } from '#fabric/msp/x509Identity.ts';
@@ -185,7 +187,9 @@ export class ChannelBlocks {
         );
         return null;
       }
-      const { satisfiedBy } = await verifyBlockSignatures(block, configuration.bundle);
+      const verified = await underEitherRules(configuration.bundle, (one) => verifyBlockSignatures(block, one));
+      this.#reportOlderRules(`The set of the orderers' signatures of ${name}`, verified.refusal);
+      const { satisfiedBy } = verified.value;
       const identities = [...new Set(satisfiedBy.map(({ identity }) => identity))];
       const signers = identities.flatMap((one) => signerOf(one, configuration.bundle, this.#trust) ?? []);
       // A policy may be satisfied without any signature, and "all signers are trusted" would then be vacuously true.
@@ -204,7 +208,9 @@ export class ChannelBlocks {
 
   #bundleOf(block: BlockView): ChannelBundle | null {
     try {
-      return ChannelBundle.fromBlock(block, { skipsIdemix: true });
+      const bundle = ChannelBundle.fromBlock(block, { skipsIdemix: true });
+      this.#reportOlderRules(`Configuration block ${block.number} of ${this.channel}`, bundle.refusal);
+      return bundle;
     } catch (error) {
       if (!(error instanceof ChannelError)) {
         throw error;
@@ -219,10 +225,22 @@ export class ChannelBlocks {
     }
   }
 
+  /** Nothing in a block says which release ordered it, so the reader must judge whether an older one did. */
+  #reportOlderRules(what: string, refusal: Error | null): void {
+    if (refusal !== null) {
+      this.#report.add(
+        'stated',
+        'older_rules',
+        `${what} is ${olderVerdictText('accepted', 'refuses it', refusal.message)}.`,
+      );
+    }
+  }
+
   /** Checks that the organisations signed the update as the configuration before requires. */
   async #isApproved(block: BlockView, before: Configuration): Promise<boolean> {
     try {
-      await before.bundle.apply((block.envelopes[0] as BlockView['envelopes'][number]).payload.data);
+      const { refusal } = await applyRecorded(before.bundle, (block.envelopes[0] as EnvelopeView).payload.data);
+      this.#reportOlderRules(`Configuration block ${block.number} of ${this.channel}`, refusal);
       return true;
     } catch (error) {
       if (!(error instanceof ChannelError)) {

@@ -138,10 +138,14 @@ export class ChannelBundle {
   /** The same configuration as releases with the older rules read it; null if they refuse it. Only for readers of recorded ledgers. */
   get underOlderRules(): ChannelBundle | null {
     if (this.#older === undefined) {
-      const options = { ...this.#options, rules: OLDER_RULES };
-      this.#older = catching(ChannelError, () => ChannelBundle.fromConfig(this.channelId, this.config, options), null);
+      this.#older = catching(ChannelError, () => this.under(OLDER_RULES), null);
     }
     return this.#older;
+  }
+
+  /** The same configuration under other rules. @throws ChannelError */
+  under(rules: RuleSet): ChannelBundle {
+    return ChannelBundle.fromConfig(this.channelId, this.config, { ...this.#options, rules });
   }
 
   /** The capabilities that decide how transactions are validated. A channel without peers has none. */
@@ -223,8 +227,9 @@ function compiledPolicies(group: ConfigGroup, msps: MspManager, rules: RuleSet):
     if (!(cause instanceof PolicyError)) {
       throw cause;
     }
-    const refusal = new ChannelError('bad_policy', null, cause.message, { cause });
     const policies = catching(PolicyError, () => compile(OLDER_RULES), null);
+    const words = cause.words && `initializing policymanager failed: ${cause.words}`;
+    const refusal = new ChannelError('bad_policy', null, cause.message, { cause, words, isNewRule: policies !== null });
     if (policies === null) {
       throw refusal;
     }

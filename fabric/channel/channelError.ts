@@ -51,7 +51,8 @@ export type ChannelErrorCode =
   | 'bad_json';
 
 export interface ChannelErrorOptions extends ErrorOptions {
-  readonly words?: string;
+  readonly words?: string | null;
+  readonly isNewRule?: boolean;
 }
 
 export class ChannelError extends CodedError<ChannelErrorCode> {
@@ -60,10 +61,13 @@ export class ChannelError extends CodedError<ChannelErrorCode> {
   readonly words: string | null;
   /** The affected element, e.g. `[Value] /Channel/Orderer/BatchSize`; null if the error concerns the whole. */
   readonly path: string | null;
+  /** Only the current rules refuse it, and not the older ones (`ruleSets.ts`). */
+  readonly isNewRule: boolean;
 
   constructor(code: ChannelErrorCode, path: string | null, detail: string, options?: ChannelErrorOptions) {
     super(code, path === null ? detail : `${path}: ${detail}`, options);
     this.words = options?.words ?? null;
     this.path = path;
+    this.isNewRule = options?.isNewRule ?? false;
   }
 }

@@ -55,15 +55,24 @@ export function elementsOf(root: ConfigGroup | null): Map<string, ConfigElement>
   return elements;
 }
 
+/** Our name of each counted part, and how Fabric's refusal of it begins. */
+const PARTS = {
+  whole: ['the configuration', 'initializing configtx manager failed: error converting config to map'],
+  read: ['the read set', 'error authorizing update: error mapping ReadSet'],
+  write: ['the write set', 'error authorizing update: error mapping WriteSet'],
+} as const;
+
 /** @returns null if the rules allow that many elements */
-export function sizeRefusal({ size }: ConfigElements, what: string, rules: RuleSet): ChannelError | null {
+export function sizeRefusal({ size }: ConfigElements, part: keyof typeof PARTS, rules: RuleSet): ChannelError | null {
+  const [what, context] = PARTS[part];
   return size > MAX_ELEMENTS && hasChecksOf(rules, '3.1.6')
     ? new ChannelError(
         'too_large',
         null,
         `${what} has ${size} groups, values and policies, more than ${MAX_ELEMENTS}`,
         {
-          words: `config contains more than the maximum supported ${MAX_ELEMENTS} entries`,
+          words: `${context}: config contains more than the maximum supported ${MAX_ELEMENTS} entries`,
+          isNewRule: true,
         },
       )
     : null;

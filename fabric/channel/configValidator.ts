@@ -52,7 +52,7 @@ export class ConfigValidator {
     this.#elements = elementsOf(config.channelGroup);
     this.#policies = policies;
     this.#rules = rules;
-    this.refusal = sizeRefusal(this.#elements, 'the configuration', rules);
+    this.refusal = sizeRefusal(this.#elements, 'whole', rules);
   }
 
   /**
@@ -96,9 +96,9 @@ export class ConfigValidator {
         },
       );
     }
-    const readSet = this.#elementsOf(update.readSet, 'the read set');
+    const readSet = this.#elementsOf(update.readSet, 'read');
     this.#checkReadSet(readSet);
-    const writeSet = this.#elementsOf(update.writeSet, 'the write set');
+    const writeSet = this.#elementsOf(update.writeSet, 'write');
     const changes = changesOf(readSet, writeSet);
     await this.#checkChanges(
       changes,
@@ -118,9 +118,9 @@ export class ConfigValidator {
     return groupOf(proposed);
   }
 
-  #elementsOf(set: ConfigGroup | null, what: string): ConfigElements {
+  #elementsOf(set: ConfigGroup | null, which: 'read' | 'write'): ConfigElements {
     const elements = elementsOf(set);
-    const refusal = sizeRefusal(elements, what, this.#rules);
+    const refusal = sizeRefusal(elements, which, this.#rules);
     if (refusal !== null) {
       throw refusal;
     }

@@ -112,7 +112,7 @@ export class MspCollector {
       if (older === null) {
         throw cause;
       }
-      this.refusal ??= new ChannelError('bad_msp', element, textOfError(cause), { cause });
+      this.refusal ??= new ChannelError('bad_msp', element, textOfError(cause), { cause, isNewRule: true });
       return older;
     }
   }

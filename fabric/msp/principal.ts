@@ -1,4 +1,6 @@
 import { msp } from '@hyperledger/fabric-protos';
+import { cacheKey } from '#base/cacheKey.ts';
+import { memoised } from '#base/memoised.ts';
 import { isOwnLimit, ProtoError } from '#fabric/protos/protoError.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { hasChecksOf } from '#fabric/validation/ruleSets.ts';
@@ -22,12 +24,11 @@ const CERTIFIED_LIMITS: CombinedLimits = { levels: 8, parts: 1_024 };
 /** How far FTL follows a principal where Fabric has no limits, as in releases before 3.1.6. */
 const OWN_LIMITS: CombinedLimits = { levels: 256, parts: 10_000 };
 
-/** A key that equal principals share. */
-export function principalKey(principal: msp.MSPPrincipal): string {
-  const bytes = principal.getPrincipal_asU8();
-  const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1');
-  return `${principal.getPrincipalClassification()}:${text}`;
-}
+/** A key that equal principals share. It is computed once, because a policy may name a large principal a million times. */
+export const principalKey = memoised(
+  (principal: msp.MSPPrincipal): string =>
+    `${principal.getPrincipalClassification()}:${cacheKey(principal.getPrincipal_asU8())}`,
+);
 
 /**
  * Why an identity does not satisfy a principal, by the rules of its MSP's version; null if it does.

@@ -1,5 +1,6 @@
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { Certificate } from '#fabric/crypto/certificate.ts';
+import { CURRENT_RULES, OLDER_RULES } from '#fabric/validation/ruleSets.ts';
 import { OrdererError, rejected } from './ordererError.ts';
 import { checkedRaftMetadata } from './raftMetadata.ts';
 import { changeMembership, consentersOf, type ListedConsenter, losesQuorum, type Membership } from './membership.ts';
@@ -14,7 +15,7 @@ export interface RunningState {
 export function validateConsenters(next: ChannelBundle, { membership, activeNodes, cluster }: RunningState): void {
   let consenters: readonly ListedConsenter[];
   try {
-    consenters = checkedConsenters(next);
+    consenters = checkedConsenters(next, CURRENT_RULES);
     checkSettings(consenters, cluster);
   } catch (error) {
     throw error instanceof OrdererError ? error.within('invalid new config metadata') : error;
@@ -36,9 +37,12 @@ export function validateConsenters(next: ChannelBundle, { membership, activeNode
   }
 }
 
-/** @throws OrdererError `config_rejected` */
-export function checkedConsenters(bundle: ChannelBundle): readonly ListedConsenter[] {
-  checkedRaftMetadata(bundle);
+/**
+ * @param rules by default the older ones, because an orderer must start with the configuration that its ledger has
+ * @throws OrdererError `config_rejected`
+ */
+export function checkedConsenters(bundle: ChannelBundle, rules = OLDER_RULES): readonly ListedConsenter[] {
+  checkedRaftMetadata(bundle, rules);
   return consentersOf(bundle) as readonly ListedConsenter[];
 }
 

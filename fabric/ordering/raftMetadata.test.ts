@@ -90,7 +90,8 @@ it.each<readonly [options: Options | null, error: string]>([
   [['500ms', 10, 0, 5], 'none of HeartbeatTick (0), ElectionTick (10) and MaxInflightBlocks (5) can be zero'],
   [['500ms', 5, 5, 5], 'ElectionTick (5) must be greater than HeartbeatTick (5)'],
   [['soon', 10, 1, 5], 'failed to parse TickInterval (soon) to time duration'],
-  [['0s', 10, 1, 5], 'TickInterval cannot be zero'],
+  [['0s', 10, 1, 5], 'TickInterval (0s) must be positive'],
+  [['-500ms', 10, 1, 5], 'TickInterval (-500ms) must be positive'],
 ])('validates the etcdraft options %j: %s', (options, error) => {
   expect(errorOf(options)).toBe(error);
 });

@@ -8,7 +8,8 @@ import { Certificate } from '#fabric/crypto/certificate.ts';
 import { CryptoError } from '#fabric/crypto/cryptoError.ts';
 import { CertificatePool, findChains, type TrustAnchors } from '#fabric/msp/certificateChain.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
-import { textOfError, rejected } from './ordererError.ts';
+import { CURRENT_RULES, hasChecksOf, type RuleSet } from '#fabric/validation/ruleSets.ts';
+import { textOfError, rejected, rejecting } from './ordererError.ts';
 
 type ConfigMetadata = orderer.etcdraft.ConfigMetadata;
 
@@ -17,7 +18,7 @@ type ConfigMetadata = orderer.etcdraft.ConfigMetadata;
  * ordering organisations' TLS CAs issued the consenters' TLS certificates. Expiry is ignored.
  * @throws OrdererError `config_rejected`
  */
-export function checkedRaftMetadata(bundle: ChannelBundle): ConfigMetadata {
+export function checkedRaftMetadata(bundle: ChannelBundle, rules = CURRENT_RULES): ConfigMetadata {
   const section = bundle.orderer as OrdererSection;
   let metadata: ConfigMetadata | null;
   try {
@@ -31,7 +32,7 @@ export function checkedRaftMetadata(bundle: ChannelBundle): ConfigMetadata {
   if (metadata === null) {
     throw rejected(`consensus type ${section.consensusType} is not etcdraft`);
   }
-  checkOptions(metadata);
+  checkOptions(metadata, rules);
   const consenters = metadata.getConsentersList();
   if (consenters.length === 0) {
     throw rejected('empty consenter set');
@@ -53,12 +54,25 @@ export function checkedRaftMetadata(bundle: ChannelBundle): ConfigMetadata {
   return metadata;
 }
 
+/** Checks the options of a configuration that an orderer is to start Raft with. @throws OrdererError `config_rejected` */
+export function checkNewRaftChannel(bundle: ChannelBundle): void {
+  if (bundle.orderer?.consensusType === 'etcdraft') {
+    rejecting('failed to validate config metadata of ordering config', () => checkedRaftMetadata(bundle));
+  }
+}
+
+/** Fabric refuses such a configuration since 3.1.6 and 2.5.17. Its orderers of any release crash when they start with it. */
+export function hasNegativeTick({ orderer: section }: ChannelBundle): boolean {
+  const text = catching(ProtoError, () => section?.raftMetadata()?.getOptions()?.getTickInterval(), undefined);
+  return (parseGoDuration(text ?? '') ?? 0n) < 0n;
+}
+
 /** Whether a consenter's certificate has the same public key as `own`. False if the certificate cannot be read. */
 export function hasPublicKeyOf(pem: Uint8Array, own: Certificate): boolean {
   return catching(CryptoError, () => sameBytes(Certificate.fromPem(pem).rawPublicKey, own.rawPublicKey), false);
 }
 
-function checkOptions(metadata: ConfigMetadata): void {
+function checkOptions(metadata: ConfigMetadata, rules: RuleSet): void {
   const options = metadata.getOptions();
   if (options === undefined) {
     throw rejected('nil Raft config metadata options');
@@ -80,8 +94,8 @@ function checkOptions(metadata: ConfigMetadata): void {
   if (tick === null) {
     throw rejected(`failed to parse TickInterval (${options.getTickInterval()}) to time duration`);
   }
-  if (tick === 0n) {
-    throw rejected('TickInterval cannot be zero');
+  if (tick === 0n || (tick < 0n && hasChecksOf(rules, '3.1.6'))) {
+    throw rejected(`TickInterval (${options.getTickInterval()}) must be positive`);
   }
 }
 

@@ -1,12 +1,12 @@
-import { common, peer } from '@hyperledger/fabric-protos';
+import { peer } from '@hyperledger/fabric-protos';
 import type { IdentityDeserializer } from '#fabric/msp/mspIdentity.ts';
 import { bytesSize, writeBytes } from '#fabric/protos/blockEncoder.ts';
-import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import type { RuleSet } from '#fabric/validation/ruleSets.ts';
+import { decodeApplicationPolicy } from './decodePolicy.ts';
 import type { Policy } from './policy.ts';
 import { PolicyError } from './policyError.ts';
 import type { PolicyManager } from './policyManager.ts';
-import { decodePolicy, SignaturePolicy } from './signaturePolicy.ts';
+import { SignaturePolicy } from './signaturePolicy.ts';
 
 /** Resolves policy references and identities. */
 export interface PolicyContext {
@@ -22,7 +22,7 @@ export interface PolicyContext {
  * @throws PolicyError
  */
 export function applicationPolicy(bytes: Uint8Array, { policies, msps, rules }: PolicyContext): Policy {
-  const message = decodePolicy(peer.ApplicationPolicy, bytes, 'protos.ApplicationPolicy');
+  const message = decodeApplicationPolicy(bytes);
   const signaturePolicy = message.getSignaturePolicy();
   if (signaturePolicy !== undefined) {
     return SignaturePolicy.fromEnvelope(signaturePolicy, msps, rules);
@@ -43,10 +43,9 @@ export const VALIDATION_PARAMETER = 'VALIDATION_PARAMETER';
 
 /**
  * Converts a `common.SignaturePolicyEnvelope`, which key-level policies and legacy definitions use, to a `protos.ApplicationPolicy`.
- * @throws ProtoError for other bytes
+ * Bytes that cannot be decoded give a policy that cannot be decoded either, and that is therefore never satisfied.
  */
 export function signaturePolicyAsApplicationPolicy(bytes: Uint8Array): Uint8Array {
-  decodeMessage(common.SignaturePolicyEnvelope, bytes, 'common.SignaturePolicyEnvelope');
   const wrapped = new Uint8Array(1 + bytesSize(bytes));
   wrapped[0] = 0x0a;
   writeBytes(wrapped, 1, bytes);

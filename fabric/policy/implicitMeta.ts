@@ -1,9 +1,10 @@
 import { common } from '@hyperledger/fabric-protos';
 import { majorityOf } from '#base/quorums.ts';
 import type { IdentityDeserializer, MspIdentity } from '#fabric/msp/mspIdentity.ts';
+import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
+import { readingPolicy } from './decodePolicy.ts';
 import type { Policy, PolicyResult, SignedData } from './policy.ts';
 import { PolicyError } from './policyError.ts';
-import { decodePolicy } from './signaturePolicy.ts';
 import { validIdentities } from './validIdentities.ts';
 
 export type ImplicitMetaRule = 'ANY' | 'ALL' | 'MAJORITY';
@@ -29,7 +30,7 @@ export class ImplicitMetaPolicy implements Policy {
    * @throws PolicyError `malformed`
    */
   constructor(bytes: Uint8Array, subPolicies: (name: string) => readonly SubPolicy[], msps: IdentityDeserializer) {
-    const message = decodePolicy(common.ImplicitMetaPolicy, bytes, 'common.ImplicitMetaPolicy');
+    const message = readingPolicy(() => decodeMessage(common.ImplicitMetaPolicy, bytes, 'common.ImplicitMetaPolicy'));
     const rule = RULES[message.getRule()];
     this.#name = message.getSubPolicy();
     this.#msps = msps;

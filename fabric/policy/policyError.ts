@@ -17,4 +17,11 @@ export type PolicyErrorCode =
 
 export class PolicyError extends CodedError<PolicyErrorCode> {
   override readonly name = 'PolicyError';
+  /** Fabric's own message, so that users can search for it; null if unknown. */
+  readonly words: string | null;
+
+  constructor(code: PolicyErrorCode, message: string, options?: ErrorOptions & { readonly words?: string | null }) {
+    super(code, message, options);
+    this.words = options?.words ?? null;
+  }
 }

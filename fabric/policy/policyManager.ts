@@ -133,7 +133,9 @@ function compile(
     }
   } catch (cause) {
     if (cause instanceof PolicyError) {
-      throw new PolicyError(cause.code, `policy ${name} at path ${path} did not compile: ${cause.message}`, { cause });
+      const context = `policy ${name} at path ${path} did not compile`;
+      const words = cause.words && `${context}: ${cause.words}`;
+      throw new PolicyError(cause.code, `${context}: ${cause.message}`, { cause, words });
     }
     throw cause;
   }

@@ -4,8 +4,9 @@ import { describe, expect, it } from 'vitest';
 import type { IdentityDeserializer, MspIdentity } from '#fabric/msp/mspIdentity.ts';
 import { tryOr } from '#base/tryOr.ts';
 import type { RuleSet } from '#fabric/validation/ruleSets.ts';
+import { decodeSignaturePolicy } from './decodePolicy.ts';
 import { nOutOf, parsePolicy, rolePrincipal, signedBy } from './policyDsl.ts';
-import { decodePolicy, SignaturePolicy } from './signaturePolicy.ts';
+import { SignaturePolicy } from './signaturePolicy.ts';
 
 /** A fake identity that satisfies exactly the listed principals. */
 function person(label: string, principals: readonly msp.MSPPrincipal[]): MspIdentity {
@@ -80,8 +81,6 @@ function policyOf(one: Rule, rules?: RuleSet): SignaturePolicy {
   envelope.setIdentitiesList(PRINCIPALS);
   return SignaturePolicy.fromEnvelope(envelope, nobody, rules);
 }
-
-const readEnvelope = (bytes: Uint8Array) => decodePolicy(common.SignaturePolicyEnvelope, bytes, 'policy');
 
 describe('signature policy evaluation', () => {
   it('matches Fabric: principals take the first free identity, a failed list releases its identities, no backtracking', () => {
@@ -198,7 +197,7 @@ describe('signature policy compilation', () => {
   });
 
   it('accepts another version in a chaincode definition, as Fabric does', () => {
-    const envelope = readEnvelope(
+    const envelope = decodeSignaturePolicy(
       broken((one) => {
         one.setVersion(1);
         one.setRule(nOutOf(0, []));

@@ -1,27 +1,34 @@
-import { common, type msp } from '@hyperledger/fabric-protos';
+import type { common, msp } from '@hyperledger/fabric-protos';
 import { catching } from '#base/tryOr.ts';
 import type { IdentityDeserializer, MspIdentity } from '#fabric/msp/mspIdentity.ts';
-import type { MessageType } from '#fabric/protos/messageType.ts';
 import { type PolicyRule, principalText, printPolicyRule } from '#fabric/protos/policyText.ts';
-import { isOwnLimit, ProtoError } from '#fabric/protos/protoError.ts';
-import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
+import { ProtoError } from '#fabric/protos/protoError.ts';
 import { CURRENT_RULES, hasChecksOf, type RuleSet } from '#fabric/validation/ruleSets.ts';
+import { decodeSignaturePolicy } from './decodePolicy.ts';
 import type { Policy, PolicyResult, SatisfiedPrincipal, SignedData, UnsatisfiedPrincipal } from './policy.ts';
 import { PolicyError } from './policyError.ts';
 import { validIdentities } from './validIdentities.ts';
 
 /** Maximum number of unsatisfied principals in a result, and of identities reported for each. */
 const MAX_REPORTED = 50;
+/** These limit the text of a policy. A small policy that repeats a long name would otherwise exceed the largest string. */
+const MAX_SHOWN_RULES = 200;
+const MAX_PRINCIPAL_TEXT = 200;
 
 /** A compiled rule. */
-type Rule = { readonly principal: NamedPrincipal } | { readonly n: number; readonly rules: readonly Rule[] };
+type Rule = { readonly principal: NamedPrincipal } | RuleList;
+
+interface RuleList {
+  readonly n: number;
+  readonly rules: readonly Rule[];
+}
 
 interface NamedPrincipal {
   readonly message: msp.MSPPrincipal;
   readonly text: string;
 }
 
-/** Result of a rule, with the satisfied principals. If the rule failed, there are none. */
+/** Result of a policy, with the satisfied principals. */
 interface Outcome {
   readonly satisfied: boolean;
   readonly met: readonly SatisfiedPrincipal[];
@@ -37,8 +44,7 @@ export class SignaturePolicy implements Policy {
   private constructor(envelope: common.SignaturePolicyEnvelope, msps: IdentityDeserializer, rules: RuleSet) {
     this.envelope = envelope;
     this.#msps = msps;
-    const principals = envelope.getIdentitiesList().map((message) => ({ message, text: nameOf(message) }));
-    this.#rule = compile(envelope.getRule(), principals, rules);
+    this.#rule = compile(envelope, rules);
     this.expression = printPolicyRule(textRule(this.#rule));
   }
 
@@ -59,7 +65,7 @@ export class SignaturePolicy implements Policy {
    * @throws PolicyError
    */
   static fromBytes(bytes: Uint8Array, msps: IdentityDeserializer, rules = CURRENT_RULES): SignaturePolicy {
-    const envelope = decodePolicy(common.SignaturePolicyEnvelope, bytes, 'common.SignaturePolicyEnvelope');
+    const envelope = decodeSignaturePolicy(bytes);
     if (envelope.getVersion() !== 0) {
       throw new PolicyError('unsupported', `unsupported signature policy version ${envelope.getVersion()}`);
     }
@@ -78,8 +84,7 @@ export class SignaturePolicy implements Policy {
    */
   evaluateIdentities(identities: readonly MspIdentity[]): PolicyResult {
     const unmet: UnsatisfiedPrincipal[] = [];
-    const used = identities.map(() => false);
-    const { satisfied, met } = ask(this.#rule, identities, used, unmet);
+    const { satisfied, met } = ask(this.#rule, identities, unmet);
     return {
       satisfied,
       expression: this.expression,
@@ -92,35 +97,37 @@ export class SignaturePolicy implements Policy {
   }
 }
 
-/** @throws PolicyError `malformed`; ProtoError beyond FTL's own limits */
-export function decodePolicy<T extends object>(type: MessageType<T>, bytes: Uint8Array, what: string): T {
-  try {
-    return decodeMessage(type, bytes, what);
-  } catch (cause) {
-    if (cause instanceof ProtoError && !isOwnLimit(cause)) {
-      throw new PolicyError('malformed', cause.message, { cause });
+/** Neither this nor `ask` is recursive, because a policy may have thousands of levels. */
+function compile(envelope: common.SignaturePolicyEnvelope, rules: RuleSet): Rule {
+  const principals = envelope.getIdentitiesList().map((message) => ({ message, text: nameOf(message) }));
+  const root: Rule[] = [];
+  const waiting = [{ policy: envelope.getRule(), siblings: root }];
+  // The loop also visits the entries that it appends.
+  for (const { policy, siblings } of waiting) {
+    if (policy === undefined) {
+      throw new PolicyError('malformed', 'the signature policy has no rule');
     }
-    throw cause;
+    const outOf = policy.getNOutOf();
+    if (outOf === undefined) {
+      siblings.push({ principal: principalOf(policy, principals) });
+      continue;
+    }
+    const list = { n: outOf.getN(), rules: [] as Rule[] };
+    // Under the older rules, a negative threshold is reached without any signature.
+    if (list.n < 0 && hasChecksOf(rules, '3.1.6')) {
+      throw new PolicyError('malformed', `the signature policy has the negative threshold ${list.n}`, {
+        words: `invalid NOutOf policy: negative predicate ${list.n}`,
+      });
+    }
+    siblings.push(list);
+    for (const rule of outOf.getRulesList()) {
+      waiting.push({ policy: rule, siblings: list.rules });
+    }
   }
+  return root[0] as Rule;
 }
 
-function compile(
-  policy: common.SignaturePolicy | undefined,
-  principals: readonly NamedPrincipal[],
-  rules: RuleSet,
-): Rule {
-  if (policy === undefined) {
-    throw new PolicyError('malformed', 'the signature policy has no rule');
-  }
-  const outOf = policy.getNOutOf();
-  if (outOf !== undefined) {
-    const n = outOf.getN();
-    // Under the older rules, a negative threshold is reached without any signature.
-    if (n < 0 && hasChecksOf(rules, '3.1.6')) {
-      throw new PolicyError('malformed', `the signature policy has the negative threshold ${n}`);
-    }
-    return { n, rules: outOf.getRulesList().map((rule) => compile(rule, principals, rules)) };
-  }
+function principalOf(policy: common.SignaturePolicy, principals: readonly NamedPrincipal[]): NamedPrincipal {
   if (!policy.hasSignedBy()) {
     throw new PolicyError('malformed', 'the rule is neither a principal nor a list of rules');
   }
@@ -131,41 +138,55 @@ function compile(
       `identity index out of range, requested ${policy.getSignedBy()}, but identities length is ${principals.length}`,
     );
   }
-  return { principal };
+  return principal;
 }
 
-function ask(rule: Rule, identities: readonly MspIdentity[], used: boolean[], unmet: UnsatisfiedPrincipal[]): Outcome {
-  if ('principal' in rule) {
-    return evaluatePrincipal(rule.principal, identities, used, unmet);
-  }
-  let verified = 0;
-  const met: SatisfiedPrincipal[] = [];
-  for (const one of rule.rules) {
-    const trial = [...used];
-    const outcome = ask(one, identities, trial, unmet);
-    if (outcome.satisfied) {
-      verified++;
-      met.push(...outcome.met);
-      trial.forEach((taken, index) => {
-        used[index] = taken;
-      });
+function ask(rule: Rule, identities: readonly MspIdentity[], unmet: UnsatisfiedPrincipal[]): Outcome {
+  const used = identities.map(() => false);
+  const taken: { readonly principal: string; readonly index: number }[] = [];
+  const begin = (list: RuleList) => ({ list, next: 0, verified: 0, takenBefore: taken.length });
+  const root = begin('principal' in rule ? { n: 1, rules: [rule] } : rule);
+  const outer: (typeof root)[] = [];
+  for (let current = root; current !== root || root.next < root.list.rules.length; ) {
+    const one = current.list.rules[current.next++];
+    if (one === undefined) {
+      const { list, verified, takenBefore } = current;
+      current = outer.pop() as typeof root;
+      if (verified >= list.n) {
+        current.verified++;
+      } else {
+        for (const { index } of taken.splice(takenBefore)) {
+          used[index] = false;
+        }
+      }
+    } else if ('principal' in one) {
+      const index = firstSatisfying(one.principal, identities, used, unmet);
+      if (index !== null) {
+        used[index] = true;
+        taken.push({ principal: one.principal.text, index });
+        current.verified++;
+      }
+    } else {
+      outer.push(current);
+      current = begin(one);
     }
   }
-  return { satisfied: verified >= rule.n, met };
+  const met = taken.map(({ principal, index }) => ({ principal, identity: identities[index] as MspIdentity }));
+  return { satisfied: root.verified >= root.list.n, met };
 }
 
-function evaluatePrincipal(
+/** The index of the first unused identity that satisfies the principal; null if there is none. */
+function firstSatisfying(
   principal: NamedPrincipal,
   identities: readonly MspIdentity[],
-  used: boolean[],
+  used: readonly boolean[],
   unmet: UnsatisfiedPrincipal[],
-): Outcome {
+): number | null {
   const reasons: string[] = [];
   for (const [index, identity] of identities.entries()) {
     const reason = used[index] === true ? 'already used for another principal' : identity.satisfies(principal.message);
     if (reason === null) {
-      used[index] = true;
-      return { satisfied: true, met: [{ principal: principal.text, identity }] };
+      return index;
     }
     if (reasons.length < MAX_REPORTED && unmet.length < MAX_REPORTED) {
       reasons.push(`${identity.label}: ${reason}`);
@@ -174,16 +195,36 @@ function evaluatePrincipal(
   if (unmet.length < MAX_REPORTED) {
     unmet.push({ principal: principal.text, reasons });
   }
-  return { satisfied: false, met: [] };
+  return null;
 }
 
 /** In the policy language. A principal that cannot be decoded gets a name that no valid principal has. */
 function nameOf(principal: msp.MSPPrincipal): string {
-  return catching(ProtoError, () => principalText(principal), `unreadable(${principal.getPrincipalClassification()})`);
+  const text = catching(ProtoError, () => principalText(principal), null);
+  if (text === null) {
+    return `unreadable(${principal.getPrincipalClassification()})`;
+  }
+  return text.length > MAX_PRINCIPAL_TEXT ? `${text.slice(0, MAX_PRINCIPAL_TEXT)}…` : text;
 }
 
-function textRule(rule: Rule): PolicyRule {
-  return 'principal' in rule ? { principal: rule.principal.text } : { n: rule.n, rules: rule.rules.map(textRule) };
+/** The rules beyond the limit are shown as `…`. */
+function textRule(root: Rule): PolicyRule {
+  let left = MAX_SHOWN_RULES;
+  const convert = (rule: Rule): PolicyRule => {
+    left--;
+    if ('principal' in rule) {
+      return { principal: rule.principal.text };
+    }
+    const rules: PolicyRule[] = [];
+    for (const one of rule.rules) {
+      if (left <= 0) {
+        return { n: rule.n, rules: [...rules, { principal: '…' }] };
+      }
+      rules.push(convert(one));
+    }
+    return { n: rule.n, rules };
+  };
+  return convert(root);
 }
 
 function satisfiedReason(expression: string, met: readonly SatisfiedPrincipal[]): string {
@@ -202,5 +243,7 @@ function unsatisfiedReason(
 ): string {
   const missing = unmet.length === 0 ? '' : `: missing ${names(unmet)}`;
   const there = met.length === 0 ? '' : ` (present: ${names(met)})`;
-  return `${expression} is not satisfied${missing}${there}`;
+  // The text of a combined principal hides its inner parts, so say what is wrong with it.
+  const why = unmet.find(({ principal }) => principal.startsWith('all('))?.reasons[0]?.slice(0, MAX_PRINCIPAL_TEXT);
+  return `${expression} is not satisfied${missing}${there}${why === undefined ? '' : `; ${why}`}`;
 }

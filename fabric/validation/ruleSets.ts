@@ -26,3 +26,9 @@ export function hasChecksOf(rules: RuleSet, release: RuleSet): boolean {
 export function olderVerdictText(recorded: string, current: string, reason: string | null): string {
   return `${recorded} under ${OLDER_RELEASES}; Fabric ${CURRENT_RULES} ${current}${reason === null ? '' : `: ${reason}`}`;
 }
+
+/** A node's warning about a configuration that it has started with, although it would not accept it now. */
+export function refusedInForce({ message }: Error): string {
+  const verdict = olderVerdictText('accepted', 'refuses it', message);
+  return `the configuration in force was ${verdict}. Correct it with the next update, because no update that keeps this is accepted`;
+}

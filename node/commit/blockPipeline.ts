@@ -1,5 +1,7 @@
 import { textOfError } from '#base/errorText.ts';
+import { memoised } from '#base/memoised.ts';
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
+import { type Judged, underEitherRules } from '#fabric/channel/eitherRules.ts';
 import { ChaincodeDefinitions } from '#fabric/definitions/chaincodeDefinitions.ts';
 import type { CommitLedger } from './commitLedger.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
@@ -15,11 +17,12 @@ import {
 import { commitBlock } from './commitBlock.ts';
 import { CommitError } from '#fabric/validation/commitError.ts';
 import { withCommittersCodes } from './committersResult.ts';
-import { applyConfigurations } from './configTransactions.ts';
+import { applyConfiguration } from './configTransactions.ts';
 import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
+import { asRecorded, type BlockResults, olderAcceptance, type OlderVerdict } from './olderVerdicts.ts';
 import { PolicyEvaluator } from './policyEvaluator.ts';
 import type { ValidationPlugins } from './validationPlugins.ts';
-import { Code, type ValidationResult } from '#fabric/validation/validationResult.ts';
+import { Code } from '#fabric/validation/validationResult.ts';
 import { type ChainTip, verifyBlockSignatures, verifyChain } from '#fabric/validation/verifyBlock.ts';
 
 /**
@@ -42,6 +45,11 @@ export interface BlockPipelineOptions {
   readonly inFlight?: number;
   /** Keep decoded messages from step to step (FastFabric, P-III). Default true; false measures the benefit. */
   readonly decodeOnce?: boolean;
+  /**
+   * The blocks come from an existing ledger, and not from the channel. What only the rules of older releases explain is then taken as it was
+   * recorded, and reported in `olderVerdicts`. Default false.
+   */
+  readonly isRecorded?: boolean;
 }
 
 /** Called with every committed block, before the next one is committed. `gossip.commit` is recorded here. */
@@ -60,7 +68,7 @@ interface StartedBlock {
   readonly isConfig: boolean;
   readonly bundle: ChannelBundle;
   readonly durations: Durations;
-  readonly checks: Promise<readonly CheckedTransaction[]>;
+  readonly checks: Promise<[transactions: readonly CheckedTransaction[], ofSignatures: OlderVerdict[]]>;
 }
 
 /**
@@ -82,7 +90,8 @@ interface StartedBlock {
  * CommittedBlock   hook `gossip.commit`
  * ```
  *
- * An endorser takes the codes from its committer (committersResult.ts), and checks only the block and a new configuration.
+ * An endorser takes the codes from its committer (committersResult.ts), and checks only the block and a new configuration. A recorded
+ * block is validated a second time if the rules of older releases may explain its codes (olderVerdicts.ts).
  */
 export class BlockPipeline {
   readonly #ledger: CommitLedger;
@@ -93,8 +102,9 @@ export class BlockPipeline {
   readonly #decodeOnce: boolean;
   readonly #definitions: ChaincodeDefinitions;
   readonly #plugins: ValidationPlugins;
+  readonly #isRecorded: boolean;
+  readonly #evaluatorOf = memoised((bundle: ChannelBundle) => new PolicyEvaluator(bundle));
   #bundle: ChannelBundle | null;
-  #evaluator: PolicyEvaluator | null;
   #running = false;
 
   private constructor(options: BlockPipelineOptions, modules: BlockPipelineModules, bundle: ChannelBundle | null) {
@@ -107,7 +117,7 @@ export class BlockPipeline {
     this.#definitions = new ChaincodeDefinitions(modules.ledger.state);
     this.#plugins = modules.validationPlugins ?? {};
     this.#bundle = bundle;
-    this.#evaluator = bundle === null ? null : new PolicyEvaluator(bundle);
+    this.#isRecorded = options.isRecorded ?? false;
   }
 
   /** Reads the channel's configuration from the ledger; an empty ledger gets it from block 0. */
@@ -187,8 +197,8 @@ export class BlockPipeline {
               : this.#checkTransactions(view.envelopes, bundle),
           ),
       // Skip the signatures of a genesis block. It has none, so its source must be trusted.
-      view.number === 0 ? null : timed(durations, 'verify', () => verifyBlockSignatures(view, bundle)),
-    ]).then(([transactions]) => transactions);
+      view.number === 0 ? [] : timed(durations, 'verify', () => this.#verifySignatures(view, bundle)),
+    ]);
     checks.catch(() => {});
     return { received, isConfig: isConfigBlock(view), bundle, durations, checks };
   }
@@ -196,53 +206,82 @@ export class BlockPipeline {
   /** Validates and commits the block. The previous block must already be in the ledger. */
   async #finish(started: StartedBlock): Promise<CommittedBlock> {
     const { received, isConfig, bundle, durations } = started;
-    const transactions = await started.checks;
+    const [transactions, olderVerdicts] = await started.checks;
     const verified: VerifiedBlock = { ...received, isConfig, bundle, durations };
-    const validated = await this.#validate(verified, transactions);
+    const validated = await this.#validate(verified, transactions, olderVerdicts);
     const { committed, prepared } = await commitBlock(validated, transactions, this.#ledger);
     this.#definitions.changed(prepared.result.updates.public.keys());
-    if (validated.newBundle !== null) {
-      this.#bundle = validated.newBundle;
-      this.#evaluator = new PolicyEvaluator(validated.newBundle);
-    }
+    this.#bundle = validated.newBundle ?? this.#bundle;
     this.#onCommit(committed);
     return committed;
   }
 
-  async #validate(verified: VerifiedBlock, transactions: readonly CheckedTransaction[]): Promise<ValidatedBlock> {
+  async #validate(
+    verified: VerifiedBlock,
+    checked: readonly CheckedTransaction[],
+    olderVerdicts: OlderVerdict[],
+  ): Promise<ValidatedBlock> {
     const { bundle } = verified;
     const view = this.#decodeOnce ? verified.view : BlockView.fromBytes(verified.view.bytes);
     const { number } = view;
-    let results: readonly ValidationResult[] = transactions.map(({ result }) => result);
-    let newBundle: ChannelBundle | null = bundle;
+    let judged: BlockResults = { transactions: checked, results: checked.map(({ result }) => result) };
+    let applied: Judged<ChannelBundle> | null = { value: bundle, refusal: bundle.refusal };
     if (verified.isValidated === true) {
-      const applied = await applyConfigurations(number, transactions, bundle);
-      newBundle = applied === null ? null : usable(applied);
+      // The committer has accepted the configuration, under whatever release it ran then.
+      applied = await applyConfiguration(number, checked, bundle, true);
     } else if (number > 0) {
-      const evaluator = this.#evaluator ?? new PolicyEvaluator(bundle);
-      const { state, blocks } = this.#ledger;
-      await timed(verified.durations, 'policies', async () => {
-        const definitions = this.#definitions;
-        results = await checkBlock(transactions, {
-          bundle,
-          evaluator,
-          definitions,
-          state,
-          blocks,
-          plugins: this.#plugins,
-          inFlight: this.#inFlight,
-        });
-        const applied = await applyConfigurations(number, transactions, bundle);
-        newBundle = applied === null ? null : usable(applied);
+      applied = await timed(verified.durations, 'policies', async () => {
+        judged = await this.#judge(checked, bundle);
+        if (this.#isRecorded) {
+          const chosen = await asRecorded(view, judged, () => this.#judgeUnderOlderRules(view, bundle));
+          olderVerdicts.push(...chosen.verdicts);
+          judged = chosen;
+        }
+        return applyConfiguration(number, judged.transactions, bundle, this.#isRecorded);
       });
     }
+    if (applied?.refusal) {
+      olderVerdicts.push(olderAcceptance(number, 'its configuration is', applied.refusal));
+    }
     const reasons = new Map<number, string>();
-    for (const [index, { code, reason }] of results.entries()) {
+    for (const [index, { code, reason }] of judged.results.entries()) {
       if (code !== Code.VALID && reason !== null) {
         reasons.set(index, reason);
       }
     }
-    return { ...verified, view, codes: Uint8Array.from(results, ({ code }) => code), reasons, newBundle };
+    const codes = Uint8Array.from(judged.results, ({ code }) => code);
+    return { ...verified, view, codes, reasons, olderVerdicts, newBundle: applied && usable(applied.value) };
+  }
+
+  async #judge(transactions: readonly CheckedTransaction[], bundle: ChannelBundle): Promise<BlockResults> {
+    const { state, blocks } = this.#ledger;
+    const results = await checkBlock(transactions, {
+      bundle,
+      evaluator: this.#evaluatorOf(bundle),
+      definitions: this.#definitions,
+      state,
+      blocks,
+      plugins: this.#plugins,
+      inFlight: this.#inFlight,
+    });
+    return { transactions, results };
+  }
+
+  async #judgeUnderOlderRules(
+    view: BlockView,
+    { underOlderRules: older }: ChannelBundle,
+  ): Promise<BlockResults | null> {
+    return older && this.#judge(await this.#checkTransactions(view.envelopes, older), older);
+  }
+
+  /** @returns why only the older rules accept the orderers' signatures, if so */
+  async #verifySignatures(view: BlockView, bundle: ChannelBundle): Promise<OlderVerdict[]> {
+    if (!this.#isRecorded) {
+      await verifyBlockSignatures(view, bundle);
+      return [];
+    }
+    const { refusal } = await underEitherRules(bundle, (one) => verifyBlockSignatures(view, one));
+    return refusal === null ? [] : [olderAcceptance(view.number, "the set of its orderers' signatures is", refusal)];
   }
 
   #genesisBundle(view: BlockView): ChannelBundle {

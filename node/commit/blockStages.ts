@@ -2,6 +2,7 @@ import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { TxPrivateData } from '#fabric/privateData/privateData.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { Party } from '#node/tracing/party.ts';
+import type { OlderVerdict } from './olderVerdicts.ts';
 import type { TxCode } from '#fabric/validation/validationResult.ts';
 
 /** The steps of processing a block whose durations are reported, in microseconds. */
@@ -50,6 +51,7 @@ export interface ValidatedBlock extends VerifiedBlock {
   readonly reasons: ReadonlyMap<number, string>;
   /** The configuration from the next block on; null if this block does not change it. */
   readonly newBundle: ChannelBundle | null;
+  readonly olderVerdicts: readonly OlderVerdict[];
 }
 
 export interface CommittedTransaction {
@@ -75,6 +77,8 @@ export interface CommittedBlock {
   readonly transactions: readonly CommittedTransaction[];
   readonly isConfig: boolean;
   readonly durations: Durations;
+  /** What the block was committed with only because older releases judge so. */
+  readonly olderVerdicts: readonly OlderVerdict[];
   /** The stored block. */
   readonly view: BlockView;
   /** The node that delivered it; null if unknown. */

@@ -64,6 +64,7 @@ export async function commitBlock(
       commitHash: hash,
       isConfig: validated.isConfig,
       durations,
+      olderVerdicts: validated.olderVerdicts,
       view: stored,
       sender: validated.sender ?? null,
       transactions: transactions.map((one, index): CommittedTransaction => {

@@ -17,6 +17,7 @@ const block: CommittedBlock = {
     { id: 'bb', type: 'ENDORSER_TRANSACTION', code: Code.BAD_RWSET, codeName: 'BAD_RWSET', reason: 'broken' },
   ],
   isConfig: false,
+  olderVerdicts: [],
   durations: { signatures: 30, mvcc: 12 },
   view: testBlock(7, []),
   sender: null,

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { ChaincodeDefinition } from '#fabric/definitions/chaincodeDefinition.ts';
 import type { ChaincodeDefinitions } from '#fabric/definitions/chaincodeDefinitions.ts';
+import { nestedLists } from '#test/kit/policies/craftedPolicies.ts';
 import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
 import { policyReference } from '#fabric/policy/applicationPolicy.ts';
 import { signaturePolicyView } from '#fabric/protos/policyText.ts';
@@ -62,10 +63,8 @@ describe('the endorsement policy of a chaincode', () => {
     expect(rules.collectionPolicy('any')).toBeNull();
     const broken = Uint8Array.of(255);
     expect((await rulesOf({ legacy: true, validationParameter: broken })).policy).toBe(broken);
-    // Other peers may be able to decode a policy that is nested too deeply for this peer.
-    await expect(rulesOf({ legacy: true, validationParameter: nested(1_100) })).rejects.toMatchObject({
-      code: 'too_deep',
-    });
+    const deep = nestedLists(1_100);
+    expect((await rulesOf({ legacy: true, validationParameter: deep })).policy.length).toBeGreaterThan(deep.length);
   });
 
   it('passes the validation parameter unchanged to a custom plugin, and rejects an unknown plugin', async () => {
@@ -81,18 +80,6 @@ describe('the endorsement policy of a chaincode', () => {
     }
   });
 });
-
-const delimited = (content: Uint8Array): Uint8Array =>
-  Buffer.concat([Uint8Array.of(0x12, (content.length & 0x7f) | 0x80, content.length >> 7), content]);
-
-/** A `common.SignaturePolicyEnvelope` whose rules are nested this many levels deep. */
-function nested(levels: number): Uint8Array {
-  let rule: Uint8Array = Uint8Array.of(8, 0);
-  for (let level = 0; level < levels; level++) {
-    rule = delimited(delimited(rule));
-  }
-  return delimited(rule);
-}
 
 const lifecyclePolicy = async (mspIds: readonly string[], paths: readonly string[]): Promise<Uint8Array> => {
   const rules = await endorsementRules('_lifecycle', definitionsOf(null), bundleOf(mspIds, paths));

@@ -1,5 +1,6 @@
 import { peer } from '@hyperledger/fabric-protos';
 import { majorityOf } from '#base/quorums.ts';
+import { catching } from '#base/tryOr.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { ChaincodeDefinition } from '#fabric/definitions/chaincodeDefinition.ts';
 import { type ChaincodeDefinitions, findLegacyDefinition } from '#fabric/definitions/chaincodeDefinitions.ts';
@@ -11,7 +12,8 @@ import { Code } from '#fabric/validation/validationResult.ts';
 import type { StateReader } from '#node/ledger/state/stateDatabase.ts';
 import { implicitOwner } from '#base/implicitCollections.ts';
 import { LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
-import { isOwnLimit, ProtoError } from '#fabric/protos/protoError.ts';
+import { decodeSignaturePolicy } from '#fabric/policy/decodePolicy.ts';
+import { PolicyError } from '#fabric/policy/policyError.ts';
 import { CommitError } from '#fabric/validation/commitError.ts';
 import type { ValidationPlugin, ValidationPlugins } from './validationPlugins.ts';
 import { policyReference, signaturePolicyAsApplicationPolicy } from '#fabric/policy/applicationPolicy.ts';
@@ -146,15 +148,9 @@ export function definedRules(definition: ChaincodeDefinition, bundle: ChannelBun
 }
 
 /** Definitions from before 2.0 contain a bare signature policy. One that cannot be decoded stays as it is, and is never satisfied. */
-function legacyRules(definition: ChaincodeDefinition): EndorsementRules {
-  let policy = definition.validationParameter;
-  try {
-    policy = signaturePolicyAsApplicationPolicy(policy);
-  } catch (error) {
-    if (!(error instanceof ProtoError) || isOwnLimit(error)) {
-      throw error;
-    }
-  }
+function legacyRules({ validationParameter: stored }: ChaincodeDefinition): EndorsementRules {
+  const isReadable = catching(PolicyError, () => decodeSignaturePolicy(stored), null) !== null;
+  const policy = isReadable ? signaturePolicyAsApplicationPolicy(stored) : stored;
   return { policy, collectionPolicy: () => null };
 }
 

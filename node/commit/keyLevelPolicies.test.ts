@@ -109,13 +109,12 @@ describe('policies of keys', () => {
     expect(policies.policyOf(publicKey('a', 'other'))).toBeNull();
   });
 
-  it('fails only the lookup of the affected key if a key-level policy is unreadable', async () => {
+  it('fails only the lookup of the affected key if its metadata is damaged, and leaves an unreadable policy to its evaluation', async () => {
     const policies = await KeyLevelPolicies.load(stateOf({ a: entry(Uint8Array.of(255)), b: Uint8Array.of(255) }), [
       written,
     ]);
-    for (const key of ['a', 'b']) {
-      expect(() => policies.policyOf(publicKey(key))).toThrow(expect.objectContaining({ code: 'state_unreadable' }));
-    }
+    expect(policies.policyOf(publicKey('a'))).toEqual(Uint8Array.of(10, 1, 255));
+    expect(() => policies.policyOf(publicKey('b'))).toThrow(expect.objectContaining({ code: 'state_unreadable' }));
     expect(policies.policyOf(publicKey('c'))).toBeNull();
   });
 

@@ -115,8 +115,9 @@ export class KeyLevelPolicies {
   }
 
   /**
-   * The key's own policy, converted; null if its collection's or chaincode's policy applies.
-   * @throws CommitError `state_unreadable` for a policy that cannot be read, because validation cannot continue then, as in Fabric
+   * The key's own policy, converted; null if its collection's or chaincode's policy applies. Its bytes may be anything that a
+   * chaincode chose, and only fail the transaction.
+   * @throws CommitError `state_unreadable` for damaged metadata, which the peer itself encoded
    */
   policyOf(key: WrittenKey): Uint8Array | null {
     const policy = this.isEmpty ? null : (this.#policies.get(nameOf(key.stateKey)) ?? null);
@@ -151,7 +152,7 @@ export class KeyLevelPolicies {
       }
     } catch (cause) {
       if (cause instanceof ProtoError) {
-        const what = `endorsement policy of key ${JSON.stringify(key.key)} in ${key.namespace}`;
+        const what = `metadata of key ${JSON.stringify(key.key)} in ${key.namespace}`;
         const error = new CommitError('state_unreadable', null, `${what}: ${cause.message}`, { cause });
         this.#policies.set(nameOf(key), error);
         return;

@@ -1,4 +1,5 @@
 import { BoundedMap } from '#base/boundedMap.ts';
+import { cacheKey } from '#base/cacheKey.ts';
 import { textOfError } from '#base/errorText.ts';
 import { getOrMake } from '#base/getOrMake.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
@@ -12,6 +13,8 @@ import { CommitError } from '#fabric/validation/commitError.ts';
 
 /** Maximum number of compiled policies in the cache. */
 const MAX_POLICIES = 4_096;
+/** Larger policies, which do not occur in practice, are not cached, because each key of the state could have another one. */
+const MAX_POLICY_BYTES = 8 * 1024;
 /** Maximum number of cached results, one for each policy and set of endorsers. */
 const MAX_RESULTS = 16_384;
 
@@ -40,7 +43,7 @@ export class PolicyEvaluator {
     if (endorsers.refusal !== undefined) {
       return endorsers.refusal;
     }
-    const name = Buffer.from(policyBytes.buffer, policyBytes.byteOffset, policyBytes.byteLength).toString('latin1');
+    const name = cacheKey(policyBytes);
     const question = `${name}\u0000${endorsers.key}`;
     let answer = this.#results.get(question);
     if (answer === undefined) {
@@ -52,7 +55,8 @@ export class PolicyEvaluator {
 
   #ask(name: string, policyBytes: Uint8Array, endorsers: CheckedEndorsers): PolicyAnswer {
     try {
-      const policy = getOrMake(this.#policies, name, () => compile(policyBytes, this.#bundle));
+      const make = () => compile(policyBytes, this.#bundle);
+      const policy = policyBytes.length > MAX_POLICY_BYTES ? make() : getOrMake(this.#policies, name, make);
       if (policy instanceof PolicyError) {
         return policy.message;
       }

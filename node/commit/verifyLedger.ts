@@ -7,6 +7,7 @@ import { validationCodeName } from '#fabric/protos/enumNames.ts';
 import { isPrivateNamespace } from '#node/ledger/state/namespaces.ts';
 import { BlockPipeline } from './blockPipeline.ts';
 import type { CommittedBlock, ReceivedBlock } from './blockStages.ts';
+import type { OlderVerdict } from './olderVerdicts.ts';
 import { ShadowLedger } from './shadowLedger.ts';
 import type { ValidationPlugins } from './validationPlugins.ts';
 
@@ -40,6 +41,9 @@ export interface LedgerVerification {
   /** At most {@link MAX_DISCREPANCIES}; `more` counts the rest. */
   readonly discrepancies: readonly Discrepancy[];
   readonly more: number;
+  /** What is valid only under the rules of older releases. At most {@link MAX_DISCREPANCIES}; `moreOlderVerdicts` counts the rest. */
+  readonly olderVerdicts: readonly OlderVerdict[];
+  readonly moreOlderVerdicts: number;
 }
 
 export const MAX_DISCREPANCIES = 100;
@@ -56,7 +60,8 @@ export interface VerifyLedgerModules {
 
 /**
  * Validates a stored ledger as if its blocks had just arrived: the hash chain, the orderers' signatures, all checks of every transaction,
- * versions and ranges. Then compares the results with the codes and commit hashes that the peer stored, and with its state.
+ * versions and ranges. Then compares the results with the codes and commit hashes that the peer stored, and with its state. A block that
+ * only the rules of older releases explain is validated by those, so that its recorded results carry on into the later blocks.
  *
  * @throws CommitError if a block does not belong to the chain (hash chain, signatures), because the blocks after it prove nothing
  */
@@ -68,8 +73,9 @@ export async function verifyLedger({
   validationPlugins = {},
 }: VerifyLedgerModules): Promise<LedgerVerification> {
   const found = new Findings();
+  const older = new Findings<OlderVerdict>();
   const shadow = new ShadowLedger(blocks, scratch);
-  const pipeline = await BlockPipeline.open({}, { ledger: shadow, validationPlugins });
+  const pipeline = await BlockPipeline.open({ isRecorded: true }, { ledger: shadow, validationPlugins });
   let transactions = 0;
   let count = 0;
   let isHashed = true;
@@ -82,6 +88,9 @@ export async function verifyLedger({
       if (isHashed) {
         compareCommitHash(stored, computed, found);
       }
+    }
+    for (const verdict of computed.olderVerdicts) {
+      older.add(verdict);
     }
     transactions += computed.transactions.length;
     count++;
@@ -96,6 +105,8 @@ export async function verifyLedger({
     keys: state === null ? null : await compareStates(state, scratch, found),
     discrepancies: found.list,
     more: found.more,
+    olderVerdicts: older.list,
+    moreOlderVerdicts: older.more,
   };
 }
 
@@ -105,11 +116,11 @@ async function* received(blocks: BlockReader): AsyncGenerator<ReceivedBlock> {
   }
 }
 
-class Findings {
-  readonly list: Discrepancy[] = [];
+class Findings<T = Discrepancy> {
+  readonly list: T[] = [];
   more = 0;
 
-  add(one: Discrepancy): void {
+  add(one: T): void {
     if (this.list.length < MAX_DISCREPANCIES) {
       this.list.push(one);
     } else {

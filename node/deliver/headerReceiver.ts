@@ -1,5 +1,5 @@
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
-import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
+import { isConfigBlock, transactionsNotWellFormed } from '#fabric/validation/envelopeForm.ts';
 import { verifyBlockSignatures } from '#fabric/validation/verifyBlock.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 
@@ -41,6 +41,10 @@ export class HeaderReceiver {
       if (isConfigBlock(header)) {
         if (!header.dataHashMatches) {
           throw new Error(`the data of block ${header.number} does not match its header`);
+        }
+        const malformed = transactionsNotWellFormed(header);
+        if (malformed !== null) {
+          throw new Error(`block ${header.number} is malformed: ${malformed}`);
         }
         this.#bundle = ChannelBundle.fromBlock(header);
       }

@@ -88,8 +88,15 @@ export class ChannelLedger {
     }
   }
 
-  /** The configuration in a block; null for a block of transactions. @throws OrdererError `config_rejected` */
+  /** The configuration in a new block; null for a block of transactions. @throws OrdererError `config_rejected` */
   bundleOf(block: BlockView): ChannelBundle | null {
+    const bundle = this.recordedBundleOf(block);
+    rejecting(`error checking bundle for channel: ${this.channelId}`, () => bundle?.requireAccepted());
+    return bundle;
+  }
+
+  /** Like `bundleOf`, but also takes a configuration that only older releases accept. */
+  recordedBundleOf(block: BlockView): ChannelBundle | null {
     return isConfigBlock(block) ? getOrMake(this.#bundles, block, () => usableBundle(block, this)) : null;
   }
 

@@ -5,7 +5,17 @@ import type { ConsensusType } from './consensus/consenter.ts';
 import type { Join } from './follower/onboarding.ts';
 import { checkUsable } from './messageProcessor.ts';
 import { consensusOf } from './orderingChain.ts';
+import { checkNewRaftChannel } from '#fabric/ordering/raftMetadata.ts';
 import { OrdererError, rejecting } from '#fabric/ordering/ordererError.ts';
+
+const MEMBERSHIP = 'failed to determine cluster membership from join-block';
+
+/** Like `checkJoinBlock`, with the checks that a join need not pass if an older release has begun it. */
+export function checkNewJoinBlock(block: BlockView, consensusTypes: ReadonlyMap<string, ConsensusType>): Join {
+  const join = checkJoinBlock(block, consensusTypes);
+  rejecting(MEMBERSHIP, () => checkNewRaftChannel(ChannelBundle.fromBlock(block)));
+  return join;
+}
 
 /**
  * Checks whether this orderer can join a channel with a configuration block.
@@ -19,9 +29,7 @@ export function checkJoinBlock(block: BlockView, consensusTypes: ReadonlyMap<str
   try {
     member = type.isMember(bundle);
   } catch (error) {
-    throw error instanceof OrdererError
-      ? error.within('failed to determine cluster membership from join-block')
-      : error;
+    throw error instanceof OrdererError ? error.within(MEMBERSHIP) : error;
   }
   if (block.number > 0 && ordererEndpoints(bundle).length === 0) {
     throw new OrdererError(

@@ -1,5 +1,6 @@
 import { catching } from '#base/tryOr.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
+import { refusedInForce } from '#fabric/validation/ruleSets.ts';
 import type { Chain } from '#node/deliver/chain.ts';
 import type { BlockStoreOptions } from '#node/ledger/blocks/blockStore.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
@@ -12,6 +13,7 @@ import type { PullerModules } from './follower/blockPuller.ts';
 import { Follower } from './follower/follower.ts';
 import { MessageProcessor } from './messageProcessor.ts';
 import { OrdererError, textOfError, rejected } from '#fabric/ordering/ordererError.ts';
+import { checkNewRaftChannel } from '#fabric/ordering/raftMetadata.ts';
 import type { Participant, StatusReporter } from './participant.ts';
 import type { PendingOperations } from './pendingOperations.ts';
 
@@ -180,6 +182,7 @@ export class OrderingChain implements Chain, Participant {
   #checkMigration(current: ChannelBundle, next: ChannelBundle): void {
     const type = consensusOf(next, this.#modules.consensusTypes);
     type.validateMigration?.(current, next);
+    checkNewRaftChannel(next);
     type.isMember(next);
   }
 
@@ -206,6 +209,9 @@ export class OrderingChain implements Chain, Participant {
     };
     const modules = { ...this.#modules, statusChanged: () => this.#report() };
     const follows = (await followed.list()).includes(channelId);
+    if (bundle.refusal !== null) {
+      this.#modules.warn(`channel ${channelId}: ${refusedInForce(bundle.refusal)}`, null);
+    }
     if (type.isMember(bundle)) {
       if (follows) {
         await followed.remove(channelId);

@@ -12,7 +12,7 @@ import { ChannelLedger } from './channelLedger.ts';
 import { BFT } from '#fabric/ordering/bftConfig.ts';
 import type { ChannelStatus, ConsensusRelation, ConsenterStatus } from './consensus/consenter.ts';
 import { type Join, Onboarding } from './follower/onboarding.ts';
-import { checkJoinBlock } from './joinCheck.ts';
+import { checkJoinBlock, checkNewJoinBlock } from './joinCheck.ts';
 import { LedgerFolder } from './ledgerFolder.ts';
 import { OrdererError, textOfError } from '#fabric/ordering/ordererError.ts';
 import { OrderingChain, type OrderingChainModules, type OrderingChainOptions } from './orderingChain.ts';
@@ -235,7 +235,7 @@ export class Registrar implements Chains {
     if (this.#channels.has(channelId)) {
       throw new OrdererError('channel_exists', 'channel already exists');
     }
-    const joining = checkJoinBlock(block, this.#modules.consensusTypes);
+    const joining = checkNewJoinBlock(block, this.#modules.consensusTypes);
     await this.#joins.save(channelId, block.bytes);
     let channel: Participant;
     try {

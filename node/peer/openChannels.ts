@@ -1,3 +1,4 @@
+import { refusedInForce } from '#fabric/validation/ruleSets.ts';
 import type { PeerSettings } from '#node/settings/peerSettings.ts';
 import type { ValidationPlugins } from '#node/commit/validationPlugins.ts';
 import type { BlockSources } from '#node/deliver/blockSource.ts';
@@ -54,6 +55,9 @@ export async function openChannels(
     }
     if (health.opened(channel)) {
       log.info({ channel: channelId, height }, 'channel recovered');
+    }
+    if (channel.bundle.refusal !== null) {
+      log.warn({ channel: channelId }, refusedInForce(channel.bundle.refusal));
     }
     metrics.blocks.height(channelId, height);
     metrics.state.height(channelId, height);

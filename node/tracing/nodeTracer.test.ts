@@ -311,6 +311,7 @@ describe('records of blocks and of the node', () => {
         { id: 'tx', type: 'ENDORSER_TRANSACTION', code: 11, codeName: 'MVCC_READ_CONFLICT', reason: 'key a' },
       ],
       isConfig: false,
+      olderVerdicts: [],
       durations: { verify: 3, state: 4 },
       view: block,
       sender: null,

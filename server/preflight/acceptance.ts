@@ -1,6 +1,7 @@
 import { common } from '@hyperledger/fabric-protos';
 import { checkBftConfig } from '#fabric/channel/bftPolicy.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
+import { ChannelError } from '#fabric/channel/channelError.ts';
 import { encodeConfigEnvelope, signedDataOf, updateOfEnvelope } from '#fabric/channel/configUpdate.ts';
 import { ConfigValidator } from '#fabric/channel/configValidator.ts';
 import { BFT, checkMigratedConsenters } from '#fabric/ordering/bftConfig.ts';
@@ -9,12 +10,14 @@ import { CreatorCheck } from '#fabric/ordering/creatorCheck.ts';
 import { checkMaintenance } from '#fabric/ordering/maintenanceFilter.ts';
 import { consentersOf, readBlockMetadata } from '#fabric/ordering/membership.ts';
 import { asOrdererError, OrdererError } from '#fabric/ordering/ordererError.ts';
+import { hasNegativeTick } from '#fabric/ordering/raftMetadata.ts';
 import { signedByNOutOf } from '#fabric/policy/policyDsl.ts';
 import { POLICY_PATHS } from '#fabric/policy/policyManager.ts';
 import { SignaturePolicy } from '#fabric/policy/signaturePolicy.ts';
 import { validIdentities } from '#fabric/policy/validIdentities.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import { distinct, enumerate } from '#trace/findings/wording.ts';
+import type { Text } from '#trace/texts/text.ts';
 import { type Change, finding, type PreflightFinding } from './finding.ts';
 import { allows, isSatisfiable } from './members.ts';
 import type { Proposal } from './proposal.ts';
@@ -72,6 +75,17 @@ export async function* signatures(
       yield finding('critical', 'sender_denied', TEXTS.sender({ reason: asOrdererError(error).message }));
     }
   }
+}
+
+/**
+ * Names the releases that would not refuse an update; null if all refuse it.
+ * @param next null if the update gives no valid configuration
+ */
+export function differingReleases(refusal: unknown, next: ChannelBundle | null): Text | null {
+  if (refusal instanceof ChannelError && refusal.isNewRule) {
+    return TEXTS.newRule();
+  }
+  return next !== null && hasNegativeTick(next) ? TEXTS.negativeTick() : null;
 }
 
 /**

@@ -171,6 +171,8 @@ describe('an update', () => {
     ['Orderer.values.BatchTimeout.value.timeout', '0s', 'not a positive duration'],
     ['Orderer.values.Capabilities.value.capabilities.V9_9', {}, 'not supported'],
     [CONSENTERS, (all: object[]) => all.slice(2), 'more than one consenter'],
+    [`${BANK}.policies.Readers.policy.value.rule.n_out_of.n`, -1, 'threshold -1. Fabric checks this since 3.1.6'],
+    ['Orderer.values.ConsensusType.value.metadata.options.tick_interval', '-500ms', 'since 3.1.6 and 2.5.17'],
   ])('is refused, even unsigned, for a wrong %s', async ([path, value, reason]) => {
     const { acceptance, findings } = await judge(edited(path, value), 'trade');
     expect([acceptance, findings[0]?.message]).toEqual(['refused', expect.stringContaining(reason)]);

@@ -65,6 +65,14 @@ export const TEXTS = defineTexts('preflight', {
   mayHarm: ['FTL found no certain harm, but read the warnings.', 'FTL 未发现确定的损害，但请阅读警告。'],
   noHarm: ['FTL found no harm.', 'FTL 未发现损害。'],
   reason: ['Reason: {reason}.', '原因：{reason}。'],
+  newRule: [
+    'Fabric checks this since 3.1.6, and FTL since 0.6.0. Orderers of earlier releases, also of Fabric 2.5, do not. If they order the change, every node with the check stops the channel.',
+    'Fabric 自 3.1.6 起、FTL 自 0.6.0 起进行此项检查，更早版本（包括 Fabric 2.5）的排序节点不检查。如果它们对此变更排序，所有进行此项检查的节点都会停止该通道。',
+  ],
+  negativeTick: [
+    'Fabric refuses a negative `TickInterval` since 3.1.6 and 2.5.17, and FTL since 0.6.0. Orderers of earlier releases do not. If they order the change, Go’s orderers crash at their next start.',
+    'Fabric 自 3.1.6 和 2.5.17 起、FTL 自 0.6.0 起拒绝负的 `TickInterval`，更早版本的排序节点不拒绝。如果它们对此变更排序，Go 排序节点将在下次启动时崩溃。',
+  ],
   applied: [
     'It was already applied in block {block}. FTL judges it by the channel as it was before that block.',
     '它已在区块 {block} 中生效。FTL 按该区块之前的通道状态进行判断。',

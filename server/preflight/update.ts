@@ -17,7 +17,7 @@ import { asPlanned } from '#trace/changes/plannedTexts.ts';
 import type { RuleChange } from '#trace/changes/ruleChange.ts';
 import { isRevokedBy, type Revocation, revocationsOf } from '#trace/topology/revocations.ts';
 import { ApiProblem } from '../http/problems.ts';
-import { applyUnsigned, checkAsOrderer, signatures, unsignedEnvelope } from './acceptance.ts';
+import { applyUnsigned, checkAsOrderer, differingReleases, signatures, unsignedEnvelope } from './acceptance.ts';
 import { findInEffect } from './alreadyInEffect.ts';
 import { type Evidence, readEvidence } from './evidence.ts';
 import { type Change, finding, type PreflightFinding } from './finding.ts';
@@ -47,6 +47,7 @@ export async function judgeUpdate(store: UserStore, proposal: Proposal, options:
   let evidence = await readEvidence(store, channel, { original: options.original });
   requireConsensusState(proposal, evidence);
   let changes: RuleChange[] = [];
+  let next: ChannelBundle | null = null;
   const findings: PreflightFinding[] = [];
   try {
     const envelope = envelopeOf(proposal, evidence);
@@ -62,6 +63,7 @@ export async function judgeUpdate(store: UserStore, proposal: Proposal, options:
     const { config, needed } = await applyUnsigned(evidence.before.bundle, envelope);
     findings.push(...(await Array.fromAsync(signatures(evidence.before.bundle, envelope, needed, proposal))));
     const change = changeTo(config, evidence);
+    next = change.after.bundle;
     changes = describe(change, envelope).map((one) => (block === null ? asPlanned(one) : one));
     const down = block === null && changes.some(({ kind }) => kind === 'consenter') ? await downConsenters(change) : [];
     checkAsOrderer(change, envelope, down);
@@ -72,7 +74,8 @@ export async function judgeUpdate(store: UserStore, proposal: Proposal, options:
   } catch (error) {
     const { code, message: reason } = error instanceof ChannelError ? error : asOrdererError(error);
     const isStale = code === 'stale_read_set' || code === 'wrong_version';
-    const refusal = finding('critical', isStale ? 'stale' : 'refused', TEXTS[isStale ? 'stale' : 'reason']({ reason }));
+    const why = TEXTS[isStale ? 'stale' : 'reason']({ reason });
+    const refusal = finding('critical', isStale ? 'stale' : 'refused', why, differingReleases(error, next));
     return report(evidence, changes, [refusal, ...findings]);
   }
 }

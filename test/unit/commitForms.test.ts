@@ -132,8 +132,8 @@ describe('transactions in unusual protobuf encodings', () => {
     expect(Buffer.from((await state.get('basic', 'yes'))?.value ?? []).toString()).toBe('2');
   });
 
-  it('evaluates a policy that is nested 500 levels deep', async () => {
-    await using channel = await ownChannel({}, [{ name: 'basic', policy: nestedPolicy(500) }]);
+  it.each([500, 3_000])('evaluates a policy that is nested %d levels deep', async (levels) => {
+    await using channel = await ownChannel({}, [{ name: 'basic', policy: nestedPolicy(levels) }]);
     const block = await channel.block(
       transaction([put('a')], { endorsers: [org1.node] }),
       transaction([put('b')], { endorsers: [] }),
@@ -141,8 +141,9 @@ describe('transactions in unusual protobuf encodings', () => {
     expect(codesOf(block)).toEqual(['VALID', 'ENDORSEMENT_POLICY_FAILURE']);
   });
 
-  it('stops the channel for a policy that is nested too deeply for this node, but that Go might accept', async () => {
-    await using channel = await ownChannel({}, [{ name: 'basic', policy: nestedPolicy(3_000) }]);
+  it('stops the channel for a policy with more fields than this node reads, which Go might accept', async () => {
+    const policy = Buffer.concat([nestedPolicy(1), Buffer.alloc(8_000_002, Uint8Array.of(0x78, 0))]);
+    await using channel = await ownChannel({}, [{ name: 'basic', policy }]);
     await expect(channel.block(transaction([put('a')]))).rejects.toMatchObject({ code: 'beyond_limits' });
     expect(channel.ledger.height).toBe(2);
   });

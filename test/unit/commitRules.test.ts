@@ -249,12 +249,6 @@ const cases: readonly (readonly [what: string, code: string, reason: RegExp | nu
     () => ofType(common.HeaderType.CONFIG_UPDATE),
   ],
   [
-    'a configuration without content',
-    'INVALID_CONFIG_TRANSACTION',
-    /no configuration/,
-    () => ofType(common.HeaderType.CONFIG, new Uint8Array(0)),
-  ],
-  [
     'a creator whom nobody knows',
     'BAD_CREATOR_SIGNATURE',
     /StrangerMSP/,
@@ -336,6 +330,13 @@ describe('every check of a transaction', () => {
     for (const [index, [, , reason]] of cases.entries()) {
       expect(block.transactions[index]?.reason ?? 'valid').toMatch(reason ?? /^valid$/);
     }
+  });
+
+  it('invalidates a configuration without content, which must be alone in its block', async () => {
+    const { transactions } = await channel.block(ofType(common.HeaderType.CONFIG, new Uint8Array(0)));
+    expect(transactions).toMatchObject([
+      { codeName: 'INVALID_CONFIG_TRANSACTION', reason: expect.stringContaining('no configuration') },
+    ]);
   });
 
   it('detects an ID that is already in the ledger, whether or not that transaction was valid', async () => {
@@ -602,7 +603,7 @@ describe('errors that stop a channel', () => {
     expect(channel.ledger.height).toBe(2);
   });
 
-  it('stops the channel if a key-level policy cannot be read', async () => {
+  it('fails only the transaction if a key-level policy cannot be read', async () => {
     await using channel = await ownChannel();
     await channel.block(
       transaction([
@@ -613,8 +614,8 @@ describe('errors that stop a channel', () => {
         },
       ]),
     );
-    await expect(channel.block(transaction([put('k')]))).rejects.toMatchObject({ code: 'state_unreadable' });
-    expect(channel.ledger.height).toBe(3);
+    const block = await channel.block(transaction([put('k')]), transaction([put('other')]));
+    expect(codesOf(block)).toEqual(['ENDORSEMENT_POLICY_FAILURE', 'VALID']);
   });
 
   it('stops the channel on a configuration that the channel does not allow', async () => {

@@ -2,8 +2,10 @@ import { availableParallelism } from 'node:os';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { hex } from '#base/bytes.ts';
 import type { CommittedBlock } from '#node/commit/blockStages.ts';
+import type { LedgerVerification } from '#node/commit/verifyLedger.ts';
 import type { PluginLibraries } from '#node/endorser/pluginLibraries.ts';
 import { archiveCommand } from '../ledger/archiveCommand.ts';
+import { olderVerdictLine } from '../ledger/olderVerdictLine.ts';
 import { progressBar } from '../terminal/progressBar.ts';
 import { jsonText } from '../terminal/jsonText.ts';
 import type { VerifyFolderOptions } from '../ledger/verifyFolder.ts';
@@ -63,7 +65,7 @@ Examples:
 
 A new ledger starts with block 0. This genesis block defines the channel and its organisations, so make sure that you trust it.
 Files are read in the order of the numbers in their names. Blocks that are already in the ledger are skipped, so an interrupted
-import can be resumed with the same command.
+import can be resumed with the same command. If a peer's blocks hold a verdict that only older releases give, it is kept and printed.
 
 Exit status: 0 if all blocks were committed, whatever the validation codes of their transactions; 1 if a block was rejected. The
 message gives the reason; this block and all later ones are not committed.`,
@@ -82,6 +84,7 @@ message gives the reason; this block and all later ones are not committed.`,
       const isQuiet = options.quiet === true || (options.json === true && process.stdout.isTTY);
       const bar = await progressBar(isQuiet, BLOCKS);
       let total = 0;
+      const older: string[] = [];
       const abort = new AbortController();
       process.once('SIGINT', () => abort.abort());
       process.once('SIGTERM', () => abort.abort());
@@ -103,11 +106,14 @@ message gives the reason; this block and all later ones are not committed.`,
             bar.update(block.number + 1, Math.max(total, block.number + 1), {});
             if (options.json === true) {
               printLine(blockLine(block));
+            } else {
+              older.push(...block.olderVerdicts.map(olderVerdictLine));
             }
           },
         });
         bar.stop();
         if (options.json !== true) {
+          process.stdout.write(older.splice(0).join(''));
           const codes = [...result.codes].map(([name, count]) => `${count} ${name}`).join(', ') || 'none';
           process.stdout.write(
             `${result.channelId}: ${result.added} blocks added, ${result.known} already known, height ${result.height}; transactions: ${codes}\n`,
@@ -118,6 +124,8 @@ message gives the reason; this block and all later ones are not committed.`,
         }
       } finally {
         bar.stop();
+        // A rejected block ends the import, but the blocks before it stay committed.
+        process.stdout.write(older.join(''));
       }
     });
   return command;
@@ -129,6 +137,7 @@ function blockLine(block: CommittedBlock): object {
     hash: hexOrNull(block.hash),
     commitHash: hexOrNull(block.commitHash),
     codes: block.transactions.map(({ codeName }) => codeName),
+    ...(block.olderVerdicts.length === 0 ? {} : { olderVerdicts: block.olderVerdicts }),
   };
 }
 
@@ -157,8 +166,10 @@ A Go peer may be running, because its ledger is only read. Stop an FTL peer firs
 hash chain, the orderers' signatures, each validation code and the commit hashes, which it computes again. For an FTL ledger, it
 also compares each key of the state. Blocks in object storage are read with the core.yaml in FABRIC_CFG_PATH.
 
-Exit status: 0 if the ledger is valid, 1 if there are discrepancies, 2 if it is hashed with SM3 and its hash chain, the only
-part that FTL checks then, is intact.`,
+A verdict that only older releases give is printed with these releases and the reason, and is no discrepancy.
+
+Exit status: 0 if the ledger is valid, also with such verdicts, 1 if there are discrepancies, 2 if it is hashed with SM3 and its
+hash chain, the only part that FTL checks then, is intact.`,
     )
     .action(async () => {
       const options = command.opts<VerifyFolderOptions & { json?: boolean; quiet?: boolean }>();
@@ -183,6 +194,10 @@ part that FTL checks then, is intact.`,
             `${result.channelId}: the SM3 hash chain of ${result.blocks} blocks is intact. Signatures, validation codes and commit hashes were not checked. Compare the last block hash with that of a peer that you trust: ${result.lastHash}\n`,
           );
         } else {
+          process.stdout.write(result.olderVerdicts.map(olderVerdictLine).join(''));
+          if (result.moreOlderVerdicts > 0) {
+            process.stdout.write(`… and ${result.moreOlderVerdicts} more verdicts of older releases\n`);
+          }
           for (const one of result.discrepancies) {
             process.stdout.write(`${discrepancyText(one)}\n`);
           }
@@ -191,9 +206,7 @@ part that FTL checks then, is intact.`,
           }
           const state = result.keys === null ? 'state not compared' : `${result.keys} state keys match`;
           process.stdout.write(
-            `${result.channelId}: ${result.blocks} blocks, ${result.transactions} transactions verified; ${state}; ${
-              result.discrepancies.length === 0 ? 'the ledger is valid' : 'the ledger is NOT valid'
-            }\n`,
+            `${result.channelId}: ${result.blocks} blocks, ${result.transactions} transactions verified; ${state}; ${conclusionOf(result)}\n`,
           );
         }
         if ('hashAlgorithm' in result) {
@@ -206,6 +219,16 @@ part that FTL checks then, is intact.`,
       }
     });
   return command;
+}
+
+function conclusionOf({ discrepancies, olderVerdicts, moreOlderVerdicts }: LedgerVerification): string {
+  if (discrepancies.length > 0) {
+    return 'the ledger is NOT valid';
+  }
+  const count = olderVerdicts.length + moreOlderVerdicts;
+  return count === 0
+    ? 'the ledger is valid'
+    : `the ledger is valid, but ${count === 1 ? '1 verdict holds' : `${count} verdicts hold`} only under older releases`;
 }
 
 function snapshotCommand(): Command {

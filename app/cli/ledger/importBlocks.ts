@@ -49,7 +49,10 @@ export async function importBlocks(options: ImportBlocksOptions): Promise<Import
     state: options.state,
     onRecovery: ({ block, height }) => options.onRecovery?.(block, height),
   });
-  const pipeline = await BlockPipeline.open({ overlap: options.overlap }, { ledger, validationPlugins });
+  const pipeline = await BlockPipeline.open(
+    { overlap: options.overlap, isRecorded: true },
+    { ledger, validationPlugins },
+  );
   options.onStart?.({ channelId, height: ledger.height, files: files.length });
   const codes = new Map<string, number>();
   const counts = { known: 0, added: 0 };

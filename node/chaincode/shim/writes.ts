@@ -1,4 +1,7 @@
 import { peer } from '@hyperledger/fabric-protos';
+import { textOfError } from '#base/errorText.ts';
+import { VALIDATION_PARAMETER } from '#fabric/policy/applicationPolicy.ts';
+import { decodeSignaturePolicy } from '#fabric/policy/decodePolicy.ts';
 import { type KeyMessage, readDelState, readPutState } from '#fabric/protos/shimMessages.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { ChaincodeError } from '../chaincodeError.ts';
@@ -96,9 +99,20 @@ async function writeMetadata(
 ): Promise<void> {
   checkMetadataCapability(context, modules);
   const metadata = new Map([[entry?.getMetakey() ?? '', entry?.getValue_asU8() ?? NOTHING]]);
+  checkKeyPolicy(key, metadata.get(VALIDATION_PARAMETER) ?? NOTHING);
   await withAccess(context, collection, 'write', modules, (simulator) =>
     collection === ''
       ? simulator.setStateMetadata(context.namespace, key, metadata)
       : simulator.setPrivateDataMetadata(context.namespace, collection, key, metadata),
   );
+}
+
+/** Nobody could write a key again whose policy cannot be decoded, and peers before Fabric 3.1.6 would stop the channel at the attempt. */
+function checkKeyPolicy(key: string, policy: Uint8Array): void {
+  try {
+    decodeSignaturePolicy(policy);
+  } catch (cause) {
+    const reason = `error unmarshalling SignaturePolicyEnvelope: ${textOfError(cause)}`;
+    throw new ChaincodeError('protocol', `invalid validation parameter for key [${key}]: ${reason}`, { cause });
+  }
 }

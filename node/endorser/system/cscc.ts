@@ -161,6 +161,7 @@ function checkConfigBlock(block: BlockView): void {
     throw new Refusal(`Bad configuration envelope: invalid type ${typeName}, expected CONFIG`);
   }
   const bundle = ChannelBundle.fromEnvelope(envelope);
+  bundle.requireAccepted();
   if (bundle.application === null) {
     throw new Refusal('Invalid configuration block, missing Application configuration group');
   }

@@ -102,7 +102,8 @@ export class Onboarding implements Participant, PulledChain {
     if (this.#ledger === null) {
       this.#ledger = await ChannelLedger.create(this.#store, block, this.#modules.metrics);
     } else {
-      await this.#ledger.append(block);
+      // The join block's configuration was accepted, and replaces any earlier one that only older releases accept.
+      await this.#ledger.append(block, this.#ledger.recordedBundleOf(block));
     }
     this.#task.progressed();
   }

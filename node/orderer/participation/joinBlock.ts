@@ -3,7 +3,8 @@ import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { decodeConfigUpdate, updateOfEnvelope } from '#fabric/channel/configUpdate.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
-import { ProtoError, decodedOrNull } from '#fabric/protos/protoError.ts';
+import { ProtoError } from '#fabric/protos/protoError.ts';
+import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
 import { OrdererError, rejected, asOrdererError, rejecting } from '#fabric/ordering/ordererError.ts';
 
 /**
@@ -28,7 +29,7 @@ export function readJoinBlock(bytes: Uint8Array): { readonly channelId: string; 
 function channelOf(block: BlockView): string {
   const context = 'invalid join block';
   const [envelope] = block.envelopes;
-  if (envelope === undefined || decodedOrNull(() => envelope.channelHeader.type) !== common.HeaderType.CONFIG) {
+  if (envelope === undefined || !isConfigBlock(block)) {
     throw bad(`${context}: block is not a config block`);
   }
   if (block.metadata.length === 0) {
@@ -40,6 +41,7 @@ function channelOf(block: BlockView): string {
   let bundle: ChannelBundle;
   try {
     bundle = ChannelBundle.fromEnvelope(envelope);
+    bundle.requireAccepted();
   } catch (error) {
     const cause = asOrdererError(error);
     throw bad(`${context}: ${cause.message}`, cause);

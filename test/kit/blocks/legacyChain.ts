@@ -1,15 +1,12 @@
 import { common } from '@hyperledger/fabric-protos';
-import { ChannelBundle } from '#fabric/channel/bundle.ts';
-import { computeUpdate } from '#fabric/channel/computeUpdate.ts';
 import type { Config, ConfigGroup, ConfigValue } from '#fabric/channel/configGroup.ts';
-import { encodeConfigEnvelope, encodeConfigUpdate } from '#fabric/channel/configUpdate.ts';
-import { configUpdateEnvelope, signConfigUpdate } from '#fabric/client/signConfigUpdate.ts';
 import { signaturePolicyAsApplicationPolicy } from '#fabric/policy/applicationPolicy.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { validationCodeName } from '#fabric/protos/enumNames.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
-import { channelConfig, genesisEnvelope, type TestOrganization } from '../channel/signedChannel.ts';
+import { channelConfig, genesisEnvelope } from '../channel/signedChannel.ts';
 import { withOrderers } from '../orderer/deliveringOrderer.ts';
+import { type ChainParts, configTransaction } from './configTransaction.ts';
 import {
   type Blocks,
   calls,
@@ -20,7 +17,7 @@ import {
   upgrades,
 } from './legacyCases.ts';
 import { lsccCall, ORG2 } from './lsccTransactions.ts';
-import { BlockMaker, definitionWrites, readWriteSet, signedEnvelope, signedTransaction } from './signedBlocks.ts';
+import { BlockMaker, definitionWrites, readWriteSet, signedTransaction } from './signedBlocks.ts';
 
 /** The capabilities of each configuration section, separated by spaces. */
 interface Stage {
@@ -41,19 +38,11 @@ const UPGRADED: Stage = { channel: 'V2_0', orderer: 'V2_0', application: 'V2_0' 
 /** The first stage in which a chaincode can have collections. */
 const WITH_COLLECTIONS = 2;
 
-export interface LegacyChainParts {
-  readonly channelId: string;
-  readonly org1: TestOrganization;
-  readonly org2: TestOrganization;
-  readonly orderers: TestOrganization;
-  readonly ordererAddress: string;
-}
-
 /**
  * The blocks of a channel that begins without capabilities and is upgraded step by step to V2_0, with the same cases at each step. They
  * have no validation codes. Each transaction's nonce is its title.
  */
-export async function legacyChain(parts: LegacyChainParts): Promise<Uint8Array[]> {
+export async function legacyChain(parts: ChainParts): Promise<Uint8Array[]> {
   const { channelId, org1, org2, orderers } = parts;
   const members: Members = {
     client1: org1.client,
@@ -76,7 +65,7 @@ export async function legacyChain(parts: LegacyChainParts): Promise<Uint8Array[]
     }
   };
   const enter = async (stage: Stage): Promise<void> => {
-    const update = await updateTo(config, withStage(config, stage), parts);
+    const update = await configTransaction(config, withStage(config, stage), parts);
     config = update.config;
     blocks.push(maker.next([update.envelope]));
   };
@@ -117,7 +106,7 @@ function afterUpgrade(n: string, members: Members): Blocks {
 }
 
 /** Organisations cannot list their orderers before V1_4_2, and a peer of Fabric 3 pulls no blocks of a solo channel. */
-function firstConfig({ org1, org2, orderers, ordererAddress }: LegacyChainParts): Config {
+function firstConfig({ org1, org2, orderers, ordererAddress }: ChainParts): Config {
   const config = withOrderers(channelConfig([org1, org2], orderers), [], 'etcdraft');
   const withoutEndpoints = (group: ConfigGroup): ConfigGroup => ({
     ...group,
@@ -148,20 +137,6 @@ function withStage(config: Config, { channel, orderer, application }: Stage): Co
     ['Orderer', withCapabilities(root.groups.get('Orderer'), orderer)],
   ]);
   return { ...config, channelGroup: { ...root, groups } };
-}
-
-/** Builds the configuration transaction that an orderer creates from an update that all organisations signed. */
-async function updateTo(current: Config, wanted: Config, { channelId, org1, org2, orderers }: LegacyChainParts) {
-  const configUpdate = encodeConfigUpdate(computeUpdate(channelId, current, wanted));
-  const signatures = await Promise.all([org1, org2, orderers].map((one) => signConfigUpdate(configUpdate, one.client)));
-  const update = await configUpdateEnvelope(channelId, { configUpdate, signatures }, org1.client);
-  const proposed = await ChannelBundle.fromConfig(channelId, current).validator.proposeConfigUpdate(update);
-  const channelHeader = new WireWriter().number(1, common.HeaderType.CONFIG).string(4, channelId).finish();
-  const signatureHeader = new WireWriter().bytes(1, orderers.node.identity).string(2, 'configuration').finish();
-  return {
-    config: proposed.config as Config,
-    envelope: signedEnvelope(channelHeader, signatureHeader, encodeConfigEnvelope(proposed), orderers.node),
-  };
 }
 
 /** Returns the title and validation code of each transaction in a peer's copy of the chain, one line each. */

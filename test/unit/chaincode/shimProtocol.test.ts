@@ -2,6 +2,7 @@ import { peer } from '@hyperledger/fabric-protos';
 import { afterAll, beforeAll, beforeEach, afterEach, describe, expect, test } from 'vitest';
 import { Registry } from 'prom-client';
 import { chaincodeMetrics } from '#node/chaincode/chaincodeMetrics.ts';
+import { signaturePolicyBytes } from '../../kit/channel/signedChannel.ts';
 import { ChaincodeBed } from '../../chaincode/chaincodeBed.ts';
 import { RawShim, textOf } from '../../chaincode/rawShim.ts';
 
@@ -76,7 +77,7 @@ describe('newer shims', () => {
     const policy = record(Write.PUT_STATE_METADATA, 'b1');
     const metadata = new peer.StateMetadata();
     metadata.setMetakey('VALIDATION_PARAMETER');
-    metadata.setValue(bytesOf('p'));
+    metadata.setValue(signaturePolicyBytes("OR('Org1MSP.peer')"));
     policy.setMetadata(metadata);
     batch.setRecList([
       record(Write.PUT_STATE, 'b1', { value: 'one' }),
@@ -108,6 +109,15 @@ describe('newer shims', () => {
     expect(await values(hidden)).toEqual(['hidden', '']);
     batch.setRecList([policy]);
     expect((await shim.ask(reader, Type.WRITE_BATCH_STATE, batch)).getType()).toBe(Type.RESPONSE);
+    metadata.setValue(Uint8Array.of(0xff));
+    const single = new peer.PutStateMetadata();
+    single.setKey('p1');
+    single.setCollection('secrets');
+    single.setMetadata(metadata);
+    expect([
+      textOf(await shim.ask(reader, Type.WRITE_BATCH_STATE, batch)),
+      textOf(await shim.ask(reader, Type.PUT_STATE_METADATA, single)),
+    ]).toEqual(['b1', 'p1'].map((key) => expect.stringContaining(`invalid validation parameter for key [${key}]`)));
     batch.setRecList([record(Write.PURGE_PRIVATE_DATA, 'b1')]);
     expect(textOf(await shim.ask(reader, Type.WRITE_BATCH_STATE, batch))).toMatch(
       /^WRITE_BATCH_STATE failed: transaction ID: [0-9a-f]{64}: only applicable for private data$/,

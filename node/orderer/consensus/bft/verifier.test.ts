@@ -190,7 +190,7 @@ describe('the verifier of a BFT consenter', () => {
     const update = await network.update(bundle, { ...channel, maxMessageCount: 3 });
     const [config, copy] = [await configFrom(update), await configFrom(update)];
     expect(await verifier.proposal(propose(blockOf([config.bytes])))).toEqual([requestIdOf(copy)]);
-    await expect(verifier.proposal(propose(blockOf([good, config.bytes])))).rejects.toThrow('only endorser');
+    await expect(verifier.proposal(propose(blockOf([good, config.bytes])))).rejects.toThrow('must be alone');
     await expect(verifier.proposal(propose(blockOf([update])))).rejects.toThrow('CONFIG_UPDATE is not allowed');
 
     const other = await configFrom(await network.update(bundle, { ...channel, maxMessageCount: 4 }));

@@ -72,9 +72,6 @@ export class Verifier {
       throw invalid("the block's metadata does not match the proposal's view and the last configuration block");
     }
     const ids = block.envelopes.map(requestIdOf);
-    if (ids.length > 1 && block.envelopes.some(isConfig)) {
-      throw invalid('only endorser transactions can be sent with other transactions');
-    }
     await Promise.all(block.envelopes.map((envelope, index) => this.#checkProposed(envelope, ids[index]!, index)));
     return ids;
   }
@@ -154,11 +151,6 @@ export class Verifier {
   }
 
   async #checkConfig(envelope: EnvelopeView): Promise<void> {
-    // Check the encoding: two concatenated envelopes decode as the second one, but have the same data hash as a block with both.
-    const malformed = envelopeNotWellFormed(envelope);
-    if (malformed !== null) {
-      throw invalid(`the configuration ${malformed}`);
-    }
     const { config } = configEnvelopeOf(envelope);
     const computed = await this.#support.processConfig(envelope, { isProposed: true });
     const expected = configEnvelopeOf(computed.envelope).config as Config;

@@ -18,14 +18,17 @@ export interface ChannelOptions {
 const MAX_PREFERRED_BYTES = MAX_BLOCK_BYTES - 8 * 1024 * 1024;
 const DEFAULT_SNAPSHOT_INTERVAL_BYTES = 16 * 1024 * 1024;
 
-/** Options that are missing, as after a migration to another consensus type, have the defaults of `configtxgen`. */
+/**
+ * Options that are missing, as after a migration to another consensus type, have the defaults of `configtxgen`. So has a negative tick
+ * interval, which older releases accepted.
+ */
 export function channelOptionsOf(bundle: ChannelBundle): ChannelOptions {
   const section = bundle.orderer as OrdererSection;
   const options = section.raftMetadata()?.getOptions();
   const { maxMessageCount, preferredMaxBytes, absoluteMaxBytes } = section.batchSize;
   const tickNs = parseGoDuration(options?.getTickInterval() ?? '');
   return {
-    tickMs: tickNs === null ? 500 : Math.max(1, Number(tickNs) / 1e6),
+    tickMs: tickNs === null || tickNs < 0n ? 500 : Math.max(1, Number(tickNs) / 1e6),
     electionTick: options?.getElectionTick() || 10,
     heartbeatTick: options?.getHeartbeatTick() || 1,
     maxInflightBlocks: options?.getMaxInflightBlocks() || 5,

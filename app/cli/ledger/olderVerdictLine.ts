@@ -1,0 +1,5 @@
+import type { OlderVerdict } from '#node/commit/olderVerdicts.ts';
+
+export function olderVerdictLine({ block, index, txId, text }: OlderVerdict): string {
+  return `block ${block}${index === null ? '' : `, transaction ${index} (${txId})`}: ${text}\n`;
+}
