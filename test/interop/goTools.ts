@@ -21,6 +21,8 @@ export interface CommandResult {
   readonly stderr: string;
 }
 
+const lineOf = (release: string): string => release.split('.', 2).join('.');
+
 /** Go Fabric's programs of one release. */
 export class GoTools {
   readonly folder: string;
@@ -49,6 +51,11 @@ export class GoTools {
   /** Whether these programs are of that release or a later one. A build without a number counts as the newest. */
   isAtLeast(release: string): boolean {
     return this.release.localeCompare(release, 'en', { numeric: true }) >= 0;
+  }
+
+  /** Like `isAtLeast`, for a fix that came to several lines. @param releases the first one of each line, the newest last */
+  hasFixOf(...releases: readonly string[]): boolean {
+    return this.isAtLeast(releases.find((one) => lineOf(one) === lineOf(this.release)) ?? releases.at(-1)!);
   }
 
   path(program: Program): string {

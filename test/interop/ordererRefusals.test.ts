@@ -1,14 +1,48 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { ChannelBundle } from '#fabric/channel/bundle.ts';
+import { computeUpdate } from '#fabric/channel/computeUpdate.ts';
+import { encodeConfigUpdate } from '#fabric/channel/configUpdate.ts';
+import { configUpdateEnvelope } from '#fabric/client/signConfigUpdate.ts';
+import { BlockView } from '#fabric/protos/blockView.ts';
+import { outOf, withPolicies } from '../kit/policies/craftedPolicies.ts';
 import { joinArguments, joinOrderer, joinPeers } from './channel.ts';
 import { batchSize, type ConfigJson, group, makeUpdate } from './configUpdate.ts';
 import { type CommandResult, GoTools } from './goTools.ts';
 import { CHANNEL } from './interopLayout.ts';
 import { InteropNetwork } from './interopNetwork.ts';
+import { organizationOf } from './organizationOf.ts';
 import type { PeerCommand } from './peerCommand.ts';
 
 const PEER = 'peer0.org1.example.com';
 const ORDERER = 'orderer.example.com';
+
+interface NewRefusal {
+  readonly since: readonly string[];
+  readonly ask: Ask;
+  readonly words: string;
+}
+
+const REFUSED_SINCE: Readonly<Record<string, NewRefusal>> = {
+  'a negative tick': {
+    since: ['2.5.17', '3.1.6'],
+    ask: update((config) => {
+      const { metadata } = value(config, 'ConsensusType') as { metadata: { options: object } };
+      Object.assign(metadata.options, { tick_interval: '-500ms' });
+    }),
+    words: 'TickInterval (-500ms) must be positive',
+  },
+  'a negative threshold': {
+    since: ['3.1.6'],
+    ask: addedPolicies(1, -1),
+    words: 'negative predicate -1',
+  },
+  'more than 100,000 elements': {
+    since: ['3.1.6'],
+    ask: addedPolicies(100_000, 0),
+    words: 'more than the maximum supported 100000 entries',
+  },
+};
 
 const cases = (await GoTools.all()).map((tools) => [tools.release, tools] as const);
 
@@ -92,10 +126,32 @@ describe.each(cases)("FTL's orderer refuses requests with the same messages as G
     expect(ours).toEqual(go);
     expect(go?.said).not.toBe('');
   });
+
+  // These come last, because an orderer of an older release applies them.
+  it.each(Object.entries(REFUSED_SINCE))('%s', async (__, { since, ask, words }) => {
+    const [ours, go] = (await Promise.all(networks.map(ask))).map(said);
+    expect(ours?.said).toContain(words);
+    expect(go).toMatchObject(tools.hasFixOf(...since) ? ours! : { status: 0 });
+  });
 });
 
 function value(config: ConfigJson, name: string): unknown {
   return group(config.channel_group, 'Orderer').values[name]?.value;
+}
+
+/** Sends an update that adds policies with this threshold to the orderer's section. configtxlator would take minutes for a large one. */
+function addedPolicies(count: number, threshold: number): Ask {
+  return async (network) => {
+    const policy = outOf(threshold);
+    const added = Array.from({ length: count }, (_, at): [string, Uint8Array] => [`P${count + at}`, policy]);
+    const [block, file] = [network.file('config.block'), network.file('update.tx')];
+    await network.ordererAdmin.run('channel', 'fetch', 'config', block, '-c', CHANNEL, ...network.ordererFlags);
+    const { config } = ChannelBundle.fromBlock(BlockView.fromBytes(readFileSync(block)));
+    const configUpdate = encodeConfigUpdate(computeUpdate(CHANNEL, config, withPolicies(config, ['Orderer'], added)));
+    const { client } = organizationOf(network, 'Orderer');
+    writeFileSync(file, await configUpdateEnvelope(CHANNEL, { configUpdate, signatures: [] }, client));
+    return network.ordererAdmin.attempt(['channel', 'update', '-f', file, '-c', CHANNEL, ...network.ordererFlags]);
+  };
 }
 
 type Ask = (network: InteropNetwork) => Promise<CommandResult>;

@@ -18,6 +18,8 @@ const LIMIT_MS = 120_000;
 export interface ValidatingPeer extends AsyncDisposable {
   /** Returns the peer's copy of the block. */
   commit(block: Uint8Array): Promise<BlockView>;
+  /** Like `commit`, but returns null once the peer has logged this refusal. */
+  attempt(block: Uint8Array, refusal: RegExp): Promise<BlockView | null>;
   /** The peer's state after the last block, from a snapshot. */
   state(): Promise<VersionedEntry[]>;
 }
@@ -27,6 +29,7 @@ export async function validatingPeer(
   network: InteropNetwork,
   channelId: string,
   genesis: Uint8Array,
+  maker = network.makerOf(VALIDATOR),
 ): Promise<ValidatingPeer> {
   await using stack = new AsyncDisposableStack();
   const { data } = network.folder.node(VALIDATOR);
@@ -36,7 +39,7 @@ export async function validatingPeer(
   stack.use(await deliveringOrderer(chain, `127.0.0.1:${network.orderer.port}`, tls));
   rmSync(data, { recursive: true, force: true });
   stack.defer(() => network.stopNode(VALIDATOR, 'SIGKILL'));
-  await network.startNode(VALIDATOR);
+  await network.replaceNode(VALIDATOR, maker);
   const admin = network.peerOf(VALIDATOR);
   writeFileSync(network.file('genesis.block'), genesis);
   await admin.run('channel', 'join', '-b', network.file('genesis.block'));
@@ -48,13 +51,32 @@ export async function validatingPeer(
   const request = { client, service: 'peer', signer, channelId, signal: AbortSignal.timeout(LIMIT_MS) } as const;
   const stored = deliverBlocks({ ...request, from: 1 })[Symbol.asyncIterator]();
   const resources = stack.move();
+  const commit = async (block: Uint8Array): Promise<BlockView> => {
+    chain.add(block);
+    const { value } = await stored.next().catch((cause: unknown) => {
+      throw new Error(network.log(VALIDATOR).slice(-4000), { cause });
+    });
+    return value as BlockView;
+  };
   return {
-    async commit(block) {
-      chain.add(block);
-      const { value } = await stored.next().catch((cause: unknown) => {
-        throw new Error(network.log(VALIDATOR).slice(-4000), { cause });
+    commit,
+    async attempt(block, refusal) {
+      const { length } = network.log(VALIDATOR);
+      const hasRefused = () => refusal.test(network.log(VALIDATOR).slice(length));
+      const outcome: { block: BlockView | null } = { block: null };
+      // A peer that refuses a block may exit, which ends the stream.
+      commit(block).then(
+        (one) => (outcome.block = one ?? null),
+        () => {},
+      );
+      await until(
+        'the peer commits or refuses the block',
+        () => outcome.block !== null || hasRefused(),
+        LIMIT_MS,
+      ).catch((cause: unknown) => {
+        throw new Error(network.log(VALIDATOR).slice(length, length + 4000), { cause });
       });
-      return value as BlockView;
+      return outcome.block;
     },
     async state() {
       await admin.run('snapshot', 'submitrequest', '-c', channelId, ...network.peerFlag(VALIDATOR));
