@@ -65,11 +65,16 @@ export function privateRwset(entries: Readonly<Record<string, string>>): ledger.
   return set;
 }
 
-/** Builds the private data that an endorser stores until the transaction is committed. */
-export function endorsedData(entries: Readonly<Record<string, string>>): Uint8Array {
+/** Builds the private data that an endorser stores until the transaction is committed. @param members by the endorser's definitions */
+export function endorsedData(
+  entries: Readonly<Record<string, string>>,
+  members = "OR('Org1MSP.member', 'Org2MSP.member')",
+): Uint8Array {
   const message = new transientstore.TxPvtReadWriteSetWithConfigInfo();
   message.setEndorsedAt(1);
   message.setPvtRwset(privateRwset(entries));
+  const configs = Object.keys(entries).map((name) => collectionConfig({ name, members }));
+  message.getCollectionConfigsMap().set('basic', CollectionConfigPackage.of(configs).message);
   return message.serializeBinary();
 }
 

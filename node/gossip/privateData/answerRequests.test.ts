@@ -5,7 +5,7 @@ import type { TxPrivateData } from '#fabric/privateData/privateData.ts';
 import { encodeTxPrivateData } from '#fabric/privateData/txPrivateRwset.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import { CHANNEL, org1, org2, stranger } from '#test/unit/commitNetwork.ts';
-import { collectionConfig, endorsedData, rwsetOf } from '#test/unit/privateDataBlocks.ts';
+import { collectionConfig, endorsedData, privateRwset, rwsetOf } from '#test/unit/privateDataBlocks.ts';
 import { implicitCollectionsOnly, PeersOfChannel, type TestGossip } from '#test/unit/privateDataPeers.ts';
 import { PrivateDataResponder } from './answerRequests.ts';
 import { CollectionAccess } from './collectionAccess.ts';
@@ -121,6 +121,15 @@ describe('a request for private data', () => {
     expect(await peer.ask(org1.other, former)).toEqual([]);
   });
 
+  it('withholds uncommitted data from a member unless the definition that came with the data admits it too', async () => {
+    const peer = new Answering();
+    const withoutDefinition = new WireWriter().bytes(2, privateRwset({ [OURS]: 'c' }).serializeBinary()).finish();
+    peer.entries = [endorsedData({ [OURS]: 'b' }, "OR('Org2MSP.member')"), withoutDefinition];
+    expect(await peer.ask(org1.other, digest())).toEqual([]);
+    peer.entries = [...peer.entries, endorsedData({ [OURS]: 'a' })];
+    expect(await peer.ask(org1.other, digest())).toEqual([{ digest: digest(), rwsets: [rwsetOf('a')] }]);
+  });
+
   it('answers a request even if the ledger fails', async () => {
     const peer = new Answering();
     expect(await peer.ask(org1.other, digest({ block: 9 }))).toEqual([]);
@@ -143,7 +152,10 @@ describe('a request for private data', () => {
     const large = [1, 2].map((first) => {
       const rwset = new Uint8Array(30 * 1024 * 1024).fill(first, 0, 1);
       const data = encodeTxPrivateData({ tx: 0, collections: [{ namespace: 'basic', collection: OURS, rwset }] });
-      return new WireWriter().bytes(2, data).finish();
+      return new WireWriter()
+        .raw(endorsedData({ [OURS]: 'a' }))
+        .bytes(2, data)
+        .finish();
     });
     peer.entries = [...large, endorsedData({ [OURS]: 'a' })];
     const [element] = await peer.ask(org1.other, digest());

@@ -8,6 +8,7 @@ import { type ContentOf, type PrivateDataDigest, type PrivateDataElement, TAG } 
 import type { ReceivedGossip } from '../messenger.ts';
 import { type CollectionAccess, satisfies } from './collectionAccess.ts';
 import type { PrivateDataMetrics } from './privateDataMetrics.ts';
+import { storedDefinition } from './sentDefinition.ts';
 import { SenderLimit } from '../senderLimit.ts';
 
 /** The parts of a channel that other peers' requests are answered from. */
@@ -75,7 +76,7 @@ async function elementsFor(
       continue;
     }
     seen.add(name);
-    const rwsets = await writeSets(digest, from.channel);
+    const rwsets = await writeSets(identity, digest, from);
     const size = rwsets.reduce((sum, { length }) => sum + length, 0);
     if (elements.length > 0 && bytes + size > MAX_RESPONSE_BYTES) {
       break;
@@ -90,7 +91,7 @@ async function elementsFor(
 
 /**
  * Members under the latest definition may have all data. Former members may have the data committed while they were members. Definitions
- * that came with private data do not count, because any peer of the channel could have sent them.
+ * that came with private data grant nothing, because any peer of the channel could have sent them.
  */
 async function mayHave(
   identity: MspIdentity | null,
@@ -107,8 +108,15 @@ async function mayHave(
   return satisfies(identity, access.policyOf(before));
 }
 
-/** Reads write sets from the ledger or, for a block that this peer has not committed yet, returns all that endorsers have sent. */
-async function writeSets(digest: PrivateDataDigest, channel: AnsweringChannel): Promise<readonly Uint8Array[]> {
+/**
+ * Reads write sets from the ledger or, for a block that this peer has not committed yet, returns those that endorsers have sent. The
+ * definition that came with such a write set must admit the requester too, because this peer may not yet have committed a member's removal.
+ */
+async function writeSets(
+  identity: MspIdentity | null,
+  digest: PrivateDataDigest,
+  { channel, access }: { readonly channel: AnsweringChannel; readonly access: CollectionAccess },
+): Promise<readonly Uint8Array[]> {
   const { txId, namespace, collection, block, tx } = digest;
   const isWanted = (name: string, one: string): boolean => name === namespace && one === collection;
   if (block < channel.height) {
@@ -118,6 +126,9 @@ async function writeSets(digest: PrivateDataDigest, channel: AnsweringChannel): 
   const found = new Map<string, Uint8Array>();
   if (txId !== '') {
     for await (const { data } of channel.transientStore.ofTransaction(txId)) {
+      if (!satisfies(identity, access.policyOf(storedDefinition(data, namespace, collection)))) {
+        continue;
+      }
       for (const one of endorsedData(data)) {
         if (isWanted(one.namespace, one.collection)) {
           found.set(hash('sha256', one.rwset), one.rwset);

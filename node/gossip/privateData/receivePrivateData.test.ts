@@ -7,6 +7,7 @@ import { collectionConfig, rwsetOf } from '#test/unit/privateDataBlocks.ts';
 import { implicitCollectionsOnly, PeersOfChannel } from '#test/unit/privateDataPeers.ts';
 import { CollectionAccess } from './collectionAccess.ts';
 import { PrivateDataReceiver } from './receivePrivateData.ts';
+import { storedDefinition } from './sentDefinition.ts';
 
 const NOTHING = new Uint8Array(0);
 const TX_ID = 'ab'.repeat(32);
@@ -79,6 +80,13 @@ describe('private data that an endorser sends', () => {
     expect(endorsedData(stored?.data ?? NOTHING)).toEqual([
       { namespace: 'basic', collection: '_implicit_org_Org1MSP', rwset: rwsetOf('a') },
     ]);
+  });
+
+  it('stores the definition that came with private data', async () => {
+    const peer = new Receiving();
+    await peer.send(payload({ collection: 'new', collectionConfigs: definition("OR('Org1MSP.member')") }));
+    const stored = storedDefinition(peer.stored[0]?.data ?? NOTHING, 'basic', 'new');
+    expect(['Org1MSP', 'Org2MSP'].map((mspId) => stored?.isMemberOrg(mspId))).toEqual([true, false]);
   });
 
   it('accepts private data for a collection that is not committed yet only if the attached definition makes this peer a member', async () => {

@@ -1,4 +1,3 @@
-import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
 import type { TransientStore } from '#node/ledger/privateData/transientStore.ts';
 import { encodeTxPrivateData } from '#fabric/privateData/txPrivateRwset.ts';
 import { decodedOrNull } from '#fabric/protos/protoError.ts';
@@ -7,6 +6,7 @@ import { textOfError } from '#base/errorText.ts';
 import type { ContentOf, PrivatePayload } from '../message/gossipMessage.ts';
 import type { ReceivedGossip } from '../messenger.ts';
 import type { CollectionAccess } from './collectionAccess.ts';
+import { SENT_DEFINITIONS, sentDefinition } from './sentDefinition.ts';
 import { SenderLimit } from '../senderLimit.ts';
 
 /** The parts of a channel that receive private data of endorsers. */
@@ -43,7 +43,8 @@ export class PrivateDataReceiver {
       received.acknowledge('malformed private data message');
       return;
     }
-    const started = this.#limit.run(sender.pkiId, payload.rwset.length + MESSAGE_BYTES, async () => {
+    const bytes = payload.rwset.length + payload.collectionConfigs.length + MESSAGE_BYTES;
+    const started = this.#limit.run(sender.pkiId, bytes, async () => {
       try {
         received.acknowledge(await this.#store(payload, sender.mspId, { channel, access }));
       } catch (error) {
@@ -61,7 +62,7 @@ export class PrivateDataReceiver {
     sender: string,
     { channel, access }: { readonly channel: ReceivingChannel; readonly access: CollectionAccess },
   ): Promise<string | null> {
-    const { txId, namespace, collection, rwset } = payload;
+    const { txId, namespace, collection, rwset, collectionConfigs } = payload;
     if (!(await this.#isMember(payload, access))) {
       return `this peer is not a member of collection ${collection} of chaincode ${namespace}`;
     }
@@ -70,7 +71,10 @@ export class PrivateDataReceiver {
       return null;
     }
     const data = encodeTxPrivateData({ tx: 0, collections: [{ namespace, collection, rwset }] });
-    const entry = new WireWriter(data.length + 16).bytes(2, data).finish();
+    const entry = new WireWriter(data.length + collectionConfigs.length + 256)
+      .bytes(2, data)
+      .message(SENT_DEFINITIONS, (pair) => pair.string(1, namespace).element(2, collectionConfigs))
+      .finish();
     // Use this peer's height, because a false height from the sender could keep the data from ever being removed.
     await channel.transientStore.persist(txId, channel.height, entry, sender);
     return null;
@@ -82,7 +86,6 @@ export class PrivateDataReceiver {
     if (latest?.isMemberOrg(this.#mspId) === true) {
       return true;
     }
-    const sent = () => CollectionConfigPackage.fromBytes(collectionConfigs).byName.get(collection);
-    return decodedOrNull(() => sent()?.isMemberOrg(this.#mspId)) === true;
+    return decodedOrNull(() => sentDefinition(collectionConfigs, collection)?.isMemberOrg(this.#mspId)) === true;
   }
 }
