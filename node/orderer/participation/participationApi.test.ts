@@ -172,6 +172,14 @@ describe('osnadmin', () => {
       expect(BlockView.fromBytes(found.bytes).number).toBe(number);
     }
     expect(await ask('GET', '/participation/v1/channels/mychannel/blocks/7')).toMatchObject({ status: 404 });
+    for (const [id, status] of [
+      ['-1', 400],
+      ['+1', 400],
+      [2n ** 64n, 400],
+      [2n ** 64n - 1n, 404],
+    ]) {
+      expect(await ask('GET', `/participation/v1/channels/mychannel/blocks/${id}`)).toMatchObject({ status });
+    }
     expect(await ask('GET', '/participation/v1/channels/mychannel/blocks/last')).toMatchObject({
       status: 400,
       text: '{"error":"invalid block ID: \'last\' not equal \\u003cnewest|oldest|config|(number)\\u003e"}\n',

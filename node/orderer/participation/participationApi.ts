@@ -115,7 +115,8 @@ export class ParticipationApi {
   }
 
   async #block(channelId: string, blockId: string): Promise<Reply> {
-    if (!/^(?:newest|oldest|config|[+-]?\d+)$/u.test(blockId)) {
+    const isNumber = /^\d+$/u.test(blockId) && BigInt(blockId) < 2n ** 64n;
+    if (!isNumber && !['newest', 'oldest', 'config'].includes(blockId)) {
       return failed(400, `invalid block ID: '${blockId}' not equal <newest|oldest|config|(number)>`);
     }
     try {
