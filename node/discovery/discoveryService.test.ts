@@ -6,6 +6,7 @@ import type { Signer } from '#fabric/crypto/sign.ts';
 import type { CallContext } from '#fabric/grpc/service.ts';
 import { channelConfig, makeOrganization } from '#test/kit/channel/signedChannel.ts';
 import { fakePeer, FakePeers } from '#test/kit/discovery/fakePeers.ts';
+import { keyPolicyQuery, MALFORMED_KEY_POLICIES } from '#test/kit/discovery/keyPolicies.ts';
 import { ownOrganization } from '#test/kit/organization/ownOrganization.ts';
 import { DiscoveryAccess, type DiscoveryAccessOptions } from './discoveryAccess.ts';
 import { DiscoveryService } from './discoveryService.ts';
@@ -200,6 +201,13 @@ describe('the discovery service', () => {
       'failed constructing descriptor for chaincodes:{name:"none"} chaincodes:{name:"other"}',
     ]);
     expect(given.refusals.at(-1)).toContain('No metadata was found for chaincode none in channel mychannel');
+  });
+
+  it('refuses a malformed key policy with Go’s message', async () => {
+    const queries = MALFORMED_KEY_POLICIES.map(([policy]) => keyPolicyQuery(CHANNEL, 'basic', policy));
+    expect(errors(await ask(rig(), org1.client, ...queries))).toEqual(
+      MALFORMED_KEY_POLICIES.map(([, reason]) => `invalid key policy 1 of chaincode basic: ${reason}`),
+    );
   });
 });
 

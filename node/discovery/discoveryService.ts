@@ -18,6 +18,7 @@ import { type DiscoveryRequest, readDiscoveryRequest } from './discoveryRequest.
 import type { EndorsementAnalyzer } from './endorsementAnalyzer.ts';
 import type { EndorsementPlan } from './endorsementPlan.ts';
 import { interestText } from './interestText.ts';
+import { malformedRule } from './policyRule.ts';
 
 const { QueryCase } = discovery.Query;
 
@@ -151,6 +152,17 @@ function checkInterests(interests: readonly peer.ChaincodeInterest[]): void {
     }
     if (calls.some((call) => call.getName() === '')) {
       throw new DiscoveryError('bad_request', 'chaincode name in interest cannot be empty');
+    }
+    for (const call of calls) {
+      for (const [index, policy] of call.getKeyPoliciesList().entries()) {
+        const problem = malformedRule(policy);
+        if (problem !== null) {
+          throw new DiscoveryError(
+            'bad_request',
+            `invalid key policy ${index} of chaincode ${call.getName()}: ${problem}`,
+          );
+        }
+      }
     }
   }
 }

@@ -69,6 +69,29 @@ export function signaturePolicyRule(envelope: common.SignaturePolicyEnvelope, nu
   return convert(envelope.getRule(), 0);
 }
 
+/** Why a policy that a client sent is malformed, in Go's words; null if it is not. */
+export function malformedRule(envelope: common.SignaturePolicyEnvelope): string | null {
+  const principals = envelope.getIdentitiesList().length;
+  const open = [envelope.getRule()];
+  while (open.length > 0) {
+    const rule = open.pop();
+    const outOf = rule?.getNOutOf();
+    if (outOf !== undefined) {
+      if (outOf.getN() < 0) {
+        return `NOutOf threshold ${outOf.getN()} is negative`;
+      }
+      for (const below of outOf.getRulesList().toReversed()) {
+        open.push(below);
+      }
+    } else if (rule?.hasSignedBy() !== true) {
+      return 'policy rule is empty or of an unknown type';
+    } else if (rule.getSignedBy() < 0 || rule.getSignedBy() >= principals) {
+      return `SignedBy index ${rule.getSignedBy()} out of range of ${principals} principals`;
+    }
+  }
+  return null;
+}
+
 /** Converts a channel policy to a rule. An organisation that lacks the sub-policy cannot contribute, but the others still can. */
 function channelPolicyRule(policy: Policy, numberOf: PrincipalNumbers): PolicyRule {
   if (policy instanceof SignaturePolicy) {

@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
+import { discovery } from '@hyperledger/fabric-protos';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { missingEndorsers } from '#fabric/client/discovery.ts';
+import { discoveryRequest, missingEndorsers } from '#fabric/client/discovery.ts';
 import { connect } from '#fabric/grpc/grpcClient.ts';
 import { readSigner } from '#fabric/msp/mspFolder.ts';
+import { keyPolicyQuery, MALFORMED_KEY_POLICIES } from '../kit/discovery/keyPolicies.ts';
 import { deploy, joinOrderer, joinPeers } from './channel.ts';
 import { discoverAt } from './discoverCommand.ts';
 import { GoTools } from './goTools.ts';
@@ -81,15 +83,31 @@ describe.each(all)("Discovery at FTL's and Go's peers of one channel ($release)"
     expect(ours).toMatchObject({ msps: { Org1MSP: {} }, orderers: { OrdererMSP: { endpoint: [{}] } } });
   });
 
-  // Go's source has a check of the TLS binding, but its peer never enables that check, and its `discover` would fail it.
-  it.each([OURS, GO])('does not bind a request to a TLS certificate without mutual TLS (%s)', async (host) => {
+  function adminAt(host: string) {
     const organization = network.organization('Org1');
     const paths = network.folder.organization(organization);
     const address = `127.0.0.1:${organization.peers.find((one) => one.host === host)?.port}`;
-    const signer = readSigner(paths.user('Admin').msp, organization.mspId);
     const client = connect({ address, tlsRoots: readFileSync(paths.tlsCaCertificate) });
     stack.defer(() => client.close());
+    return { client, signer: readSigner(paths.user('Admin').msp, organization.mspId) };
+  }
+
+  // Go's source has a check of the TLS binding, but its peer never enables that check, and its `discover` would fail it.
+  it.each([OURS, GO])('does not bind a request to a TLS certificate without mutual TLS (%s)', async (host) => {
+    const { client, signer } = adminAt(host);
     expect(await missingEndorsers(client, { channelId: CHANNEL, chaincode: 'every' }, signer)).toBeNull();
+  });
+
+  // An older Go peer hangs or crashes on these.
+  it.each(tools.isAtLeast('3.1.6') ? [OURS, GO] : [OURS])('refuses malformed key policies (%s)', async (host) => {
+    const { client, signer } = adminAt(host);
+    for (const [policy, reason] of MALFORMED_KEY_POLICIES) {
+      const request = await discoveryRequest(keyPolicyQuery(CHANNEL, 'every', policy), signer);
+      const answer = discovery.Response.deserializeBinary(await client.unary('/discovery.Discovery/Discover', request));
+      expect(answer.getResultsList()[0]?.getError()?.getContent()).toBe(
+        `invalid key policy 1 of chaincode every: ${reason}`,
+      );
+    }
   });
 
   it('finds the same endorsers', async () => {
