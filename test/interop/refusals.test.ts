@@ -1,5 +1,7 @@
+import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { packageOfZeros } from '../kit/peer/packageOfZeros.ts';
 import { deploy, joinOrderer, joinPeers } from './channel.ts';
 import { GoTools } from './goTools.ts';
 import { CHANNEL } from './interopLayout.ts';
@@ -88,6 +90,15 @@ describe.each(cases)("FTL's peer refuses requests with the same messages as Go's
     const remedy = /\. Set ledger\.state\.stateDatabase .*? ftl\.state\.richQueries to true/;
     expect(ours.said).toMatch(remedy);
     expect({ ...ours, said: ours.said.replace(remedy, '') }).toEqual(go);
+  });
+
+  it('refuses code that unpacks to more than 256 MiB', async () => {
+    writeFileSync(network.file('large.tgz'), await packageOfZeros(257));
+    const [ours, go] = await Promise.all(
+      [OURS, GO].map((host) => answer(host, lifecycle('install', network.file('large.tgz')))),
+    );
+    expect(ours?.said).toContain('archive unpacks to more than 268435456 bytes');
+    expect(go?.said.includes('exceeds the maximum decompressed size')).toBe(tools.isAtLeast('3.1.6'));
   });
 
   it('refuses administrative commands from members who are not administrators', async () => {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { ChaincodeError } from '../chaincodeError.ts';
 import type { InstalledPackage, PackageStore } from '../chaincodeSupport.ts';
 import { checkCode, packageIdOf, parsePackage } from './chaincodePackage.ts';
-import { TAR_LIMITS, type TarLimits } from './tarArchive.ts';
+import { INSTALL_LIMITS, type TarLimits } from './tarArchive.ts';
 
 const FILE_NAME = /^(?<label>.+)\.(?<hash>[0-9a-f]{64})\.tar\.gz$/;
 const PACKAGE_ID = /^(?<label>[a-zA-Z0-9][a-zA-Z0-9_.+-]*):(?<hash>[0-9a-f]{64})$/;
@@ -36,7 +36,7 @@ export class DiskPackageStore implements PackageStore {
         await rm(join(options.folder, name), { force: true });
       }
     }
-    return new DiskPackageStore(options.folder, options.limits ?? TAR_LIMITS);
+    return new DiskPackageStore(options.folder, options.limits ?? INSTALL_LIMITS);
   }
 
   async save(packageBytes: Uint8Array): Promise<InstalledPackage> {

@@ -1,4 +1,5 @@
 import { textOfError } from '#base/errorText.ts';
+import { isObject } from '#base/json.ts';
 import { ChaincodeError } from '../chaincodeError.ts';
 
 const ROOT = 'META-INF/';
@@ -6,8 +7,8 @@ const INDEX = /^META-INF\/statedb\/couchdb\/(?:collections\/[A-Za-z0-9_-]+\/)?in
 const DATABASE = 'META-INF/statedb/';
 
 /**
- * Files under META-INF are CouchDB indexes. A package is the same on every peer, so FTL rejects what a Go peer rejects
- * (internal/ccmetadata/validators.go).
+ * Files under META-INF are CouchDB indexes. Go checks them when it packs a chaincode (internal/ccmetadata/validators.go). FTL checks their
+ * paths and that each defines an index, also when it installs a package.
  * @throws ChaincodeError `bad_package`
  */
 export function checkMetaInf(name: string, bytes: Uint8Array): void {
@@ -27,7 +28,7 @@ export function checkMetaInf(name: string, bytes: Uint8Array): void {
   } catch (cause) {
     throw refusal(`index metadata file [${name}] is not a valid JSON: ${textOfError(cause)}`);
   }
-  if (typeof parsed !== 'object' || parsed === null || typeof Reflect.get(parsed, 'index') !== 'object') {
+  if (!isObject(parsed) || !isObject(parsed['index'])) {
     throw refusal(`index metadata file [${name}] does not define an index`);
   }
 }

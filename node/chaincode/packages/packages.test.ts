@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { pack } from 'tar-stream';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { packageOfZeros } from '#test/kit/peer/packageOfZeros.ts';
 import { needs } from '#test/kit/setup/needs.ts';
 import { parsePackage } from './chaincodePackage.ts';
 import { createPackage } from './createPackage.ts';
@@ -175,11 +176,20 @@ describe('DiskPackageStore', () => {
     await expect(store.load(packageId)).rejects.toMatchObject({ code: 'bad_package' });
   });
 
+  test('refuses to install code that unpacks to more than 256 MiB', async () => {
+    const bytes = await packageOfZeros(257);
+    await expect((await DiskPackageStore.open({ folder })).save(bytes)).rejects.toThrow('more than 268435456 bytes');
+  });
+
   test('stores nothing of a package whose code is invalid', async () => {
     const store = await DiskPackageStore.open({ folder });
     const metadata = { name: 'metadata.json', bytes: bytesOf('{"type":"node","label":"a"}') };
-    const index = await writeTar([{ name: 'META-INF/statedb/couchdb/indexes/a.json', bytes: bytesOf('{}') }]);
-    const codes = [await rawTar([{ name: '../out' }]), bytesOf('no archive'), index];
+    const indexes = await Promise.all(
+      ['{}', '{"index":null}', '{"index":[]}'].map((json) =>
+        writeTar([{ name: 'META-INF/statedb/couchdb/indexes/a.json', bytes: bytesOf(json) }]),
+      ),
+    );
+    const codes = [await rawTar([{ name: '../out' }]), bytesOf('no archive'), ...indexes];
     for (const bytes of codes) {
       const bad = await writeTar([metadata, { name: 'code.tar.gz', bytes }]);
       await expect(store.save(bad)).rejects.toMatchObject({ code: 'bad_package' });

@@ -12,7 +12,10 @@ export interface TarLimits {
   readonly maxEntries: number;
 }
 
+/** For reading a package that is installed. Earlier releases installed packages of this size. */
 export const TAR_LIMITS: TarLimits = { maxBytes: 512 * 1024 * 1024, maxEntries: 100_000 };
+/** For installing a package. The size is Go's, and applies both to the package and to the code in it. */
+export const INSTALL_LIMITS: TarLimits = { ...TAR_LIMITS, maxBytes: 256 * 1024 * 1024 };
 
 export interface TarFile {
   /** Relative, with `/`, without `.` and `..`. */
