@@ -2,52 +2,70 @@ import { createHash } from 'node:crypto';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { G1, type G1Point, G2, type G2Point } from './curve.ts';
 import type { G1_POINT, G2_POINT } from './messages.ts';
+import { FAST, type Multiplier } from './multiplication.ts';
 import { bytesOf, FIELD_ORDER, GROUP_ORDER, isOnCurve, NUMBER_BYTES, numberOf } from './parameters.ts';
 import type { Message } from './schemaMessage.ts';
 
-/** Points and scalars as Fabric reads and hashes them from 2.5.6 on. Earlier releases read the first 32 bytes of a scalar. */
+/** How a release of Fabric reads scalars and points, and which form of a computed point it hashes. Readers throw ProtoError. */
+export interface Encoding {
+  scalar(bytes: Uint8Array, what: string): bigint;
+  g1(point: Message<typeof G1_POINT> | null, what: string): G1Point;
+  g2(point: Message<typeof G2_POINT> | null, what: string): G2Point;
+  /** Computes a point that will be hashed. */
+  commitment(compute: (multiplier: Multiplier) => G1Point): G1Point;
+  /** a·p + b·q, to be hashed. */
+  commitmentInG2(p: G2Point, a: bigint, q: G2Point, b: bigint): G2Point;
+}
 
-/** BigInt has a maximum size, so a long scalar is reduced in parts. */
-const PART_BYTES = 4096;
+/** From Fabric 3.1.6 on, each value has one encoding, and no input may be the point at infinity. */
+export const CANONICAL: Encoding = {
+  scalar(bytes, what) {
+    const value = bytes.length === NUMBER_BYTES ? numberOf(bytes) : GROUP_ORDER;
+    if (value >= GROUP_ORDER) {
+      throw new ProtoError('malformed', what, `expected a number of ${NUMBER_BYTES} bytes below the group order`);
+    }
+    return value;
+  },
+  g1: (point, what) => required(g1OrNull(point, what), what),
+  g2(point, what) {
+    const parts = g2Coordinates(point, what);
+    const found = parts.every((part) => part < FIELD_ORDER) ? g2OrNull(parts) : null;
+    return required(found?.isTorsionFree() === true ? found : null, what);
+  },
+  commitment(compute) {
+    const point = compute(FAST);
+    return point.is0() ? G1.ZERO : point;
+  },
+  commitmentInG2(p, a, q, b) {
+    const point = p.multiplyUnsafe(a).add(q.multiplyUnsafe(b));
+    return point.is0() ? G2.ZERO : point;
+  },
+};
 
-/** Accepts any length. Go reduces only values above the group order, so the order itself is kept, and hashes differently from 0. */
-export function readScalar(bytes: Uint8Array): bigint {
-  let value = 0n;
-  let isReduced = false;
-  for (let at = 0; at < bytes.length; at += PART_BYTES) {
-    const part = bytes.subarray(at, at + PART_BYTES);
-    value = (value << BigInt(8 * part.length)) + numberOf(part);
-    isReduced ||= value > GROUP_ORDER;
-    value = isReduced ? value % GROUP_ORDER : value;
+function required<Point>(point: Point | null, what: string): Point {
+  if (point === null) {
+    throw new ProtoError('malformed', what, 'a point is not in its group on the curve FP256BN');
   }
-  return value;
+  return point;
 }
 
-/** Whether a proof's challenge is the expected one. It may have leading zeros, but is not reduced. */
-export function isChallenge(bytes: Uint8Array, expected: bigint): boolean {
-  const leading = bytes.subarray(0, -NUMBER_BYTES);
-  return leading.every((byte) => byte === 0) && numberOf(bytes.subarray(leading.length)) === expected;
-}
-
-export function hashToScalar(...parts: readonly Uint8Array[]): bigint {
-  return numberOf(parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest()) % GROUP_ORDER;
+/** Null if the point is not on the curve. @throws ProtoError */
+export function g1OrNull(point: Message<typeof G1_POINT> | null, what: string): G1Point | null {
+  const [x, y] = [coordinate(point?.x, what), coordinate(point?.y, what)];
+  return isOnCurve(x, y) ? G1.fromAffine({ x, y }) : null;
 }
 
 /** @throws ProtoError */
-export function readG1(point: Message<typeof G1_POINT> | null, what: string): G1Point {
-  const [x, y] = [coordinate(point?.x, what), coordinate(point?.y, what)];
-  return isOnCurve(x, y) ? G1.fromAffine({ x, y }) : G1.ZERO;
+export function g2Coordinates(point: Message<typeof G2_POINT> | null, what: string): readonly bigint[] {
+  return [point?.xa, point?.xb, point?.ya, point?.yb].map((bytes) => coordinate(bytes, what));
 }
 
-/** Unlike in G1, coordinates are reduced. A point that is not on the twist is the point at infinity. @throws ProtoError */
-export function readG2(point: Message<typeof G2_POINT> | null, what: string): G2Point {
-  const part = (name: keyof typeof G2_POINT) => coordinate(point?.[name], what) % FIELD_ORDER;
-  const [x, y] = [
-    { c0: part('xa'), c1: part('xb') },
-    { c0: part('ya'), c1: part('yb') },
-  ];
+/** Null if the point is not on the twist. */
+export function g2OrNull([xa = 0n, xb = 0n, ya = 0n, yb = 0n]: readonly bigint[]): G2Point | null {
+  const x = { c0: xa, c1: xb };
+  const y = { c0: ya, c1: yb };
   const { Fp } = G2;
-  return Fp.eql(Fp.sqr(y), Fp.add(Fp.mul(Fp.sqr(x), x), G2.CURVE().b)) ? G2.fromAffine({ x, y }) : G2.ZERO;
+  return Fp.eql(Fp.sqr(y), Fp.add(Fp.mul(Fp.sqr(x), x), G2.CURVE().b)) ? G2.fromAffine({ x, y }) : null;
 }
 
 function coordinate(bytes: Uint8Array | undefined, what: string): bigint {
@@ -57,9 +75,19 @@ function coordinate(bytes: Uint8Array | undefined, what: string): bigint {
   return numberOf(bytes);
 }
 
+/** Whether a proof's challenge is the expected one. It is not reduced. */
+export function isChallenge(bytes: Uint8Array, expected: bigint): boolean {
+  const leading = bytes.subarray(0, -NUMBER_BYTES);
+  return leading.every((byte) => byte === 0) && numberOf(bytes.subarray(leading.length)) === expected;
+}
+
+export function hashToScalar(...parts: readonly Uint8Array[]): bigint {
+  return numberOf(parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest()) % GROUP_ORDER;
+}
+
 const UNCOMPRESSED = Uint8Array.of(4);
 
-/** See `multiplication.ts` for the point at infinity. */
+/** The point at infinity keeps its projective coordinates: see `multiplication.ts`. */
 export function g1Bytes(point: G1Point): Uint8Array {
   const { x, y } = point.is0() ? { x: point.X, y: point.Y } : point.toAffine();
   return Buffer.concat([UNCOMPRESSED, bytesOf(x), bytesOf(y)]);

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { MspError } from '#fabric/msp/mspError.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
+import { CURRENT_RULES, OLDER_RULES, type RuleSet } from '#fabric/validation/ruleSets.ts';
 import { CASES, type IdemixCase } from '#test/kit/idemix/cases.ts';
 import { MSP_ID } from '#test/kit/idemix/material.ts';
 import { sampled } from '#test/kit/setup/testRuns.ts';
@@ -11,8 +12,8 @@ import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { IdemixMsp } from './idemixMsp.ts';
 
 const VERDICTS = JSON.parse(readFileSync(vectorPath('idemix', 'verdicts.json'), 'utf8')) as Record<
-  string,
-  Record<string, string>
+  RuleSet,
+  Record<string, Record<string, string>>
 >;
 
 function orRefused<T>(make: () => T): T | null {
@@ -26,8 +27,11 @@ function orRefused<T>(make: () => T): T | null {
   }
 }
 
-async function verdictOf({ config, version, idBytes, message, signature, principals }: IdemixCase): Promise<string> {
-  const owner = orRefused(() => new IdemixMsp(config, version));
+async function verdictOf(
+  { config, version, idBytes, message, signature, principals }: IdemixCase,
+  rules: RuleSet,
+): Promise<string> {
+  const owner = orRefused(() => new IdemixMsp(config, version, rules));
   const identity = owner && orRefused(() => owner.identityOf(IdentityView.of(MSP_ID, idBytes)));
   if (identity === null) {
     return owner === null ? 'MSP refused' : 'unreadable';
@@ -43,14 +47,15 @@ async function verdictOf({ config, version, idBytes, message, signature, princip
   ].join(' ');
 }
 
-describe('an Idemix MSP', () => {
+describe.each([CURRENT_RULES, OLDER_RULES])('an Idemix MSP under the rules of Fabric %s', (rules) => {
   it.each(Object.entries(CASES))(
     'returns the same result as Go for the test cases of the group %s',
     async (group, cases) => {
-      // Sample fewer configurations, because each costs as much time as several identities.
-      const chosen = sampled(Object.entries(cases), group === 'configuration' ? 3 : 1);
-      const verdicts = await Promise.all(chosen.map(async ([name, one]) => [name, await verdictOf(one)]));
-      expect(verdicts).toEqual(chosen.map(([name]) => [name, VERDICTS[group]?.[name]]));
+      // Sample fewer configurations, because each costs as much time as several identities, and fewer cases for old ledgers.
+      const step = group === 'configuration' ? 4 : 1;
+      const chosen = sampled(Object.entries(cases), rules === OLDER_RULES && group !== 'crafted' ? 3 * step : step);
+      const verdicts = await Promise.all(chosen.map(async ([name, one]) => [name, await verdictOf(one, rules)]));
+      expect(verdicts).toEqual(chosen.map(([name]) => [name, VERDICTS[rules][group]?.[name]]));
     },
   );
 });

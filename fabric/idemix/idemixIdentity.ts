@@ -4,12 +4,14 @@ import { sameBytes } from '#base/bytes.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
 import type { AnonymousCredential, MspIdentity, SignatureOrigin } from '#fabric/msp/mspIdentity.ts';
 import { isAtLeast, type MspVersion } from '#fabric/msp/mspVersion.ts';
-import { firstDenial, otherMsp } from '#fabric/msp/principal.ts';
+import { type CombinedLimits, firstDenial, otherMsp } from '#fabric/msp/principal.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { type DisclosedAttributes, readIdemixIdentity } from '#fabric/protos/idemixIdentity.ts';
 import { isOwnLimit, ProtoError } from '#fabric/protos/protoError.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
-import { ROLE, UNIT } from './messages.ts';
+import { hasChecksOf, type RuleSet } from '#fabric/validation/ruleSets.ts';
+import type { RevocationAuthority } from './epochs.ts';
+import { NEWER_IDENTITY_FIELDS, ROLE, UNIT } from './messages.ts';
 import { bytesOf, isOnCurve, NUMBER_BYTES, numberOf } from './parameters.ts';
 import { proofQueue } from './proofThreads.ts';
 import { ROLE_ATTRIBUTE } from './roles.ts';
@@ -19,10 +21,14 @@ const Kind = msp.MSPPrincipal.Classification;
 const Role = msp.MSPRole.MSPRoleType;
 const Anonymity = msp.MSPIdentityAnonymity.MSPIdentityAnonymityType;
 
+/** Fabric's limits for anonymous identities, since 3.1.6. */
+const COMBINED_LIMITS: CombinedLimits = { levels: 32, parts: Infinity };
+
 /** The parts of an MSP that its members' identities need. */
-export interface IdemixIssuer {
+export interface IdemixIssuer extends RevocationAuthority {
   readonly mspId: string;
   readonly version: MspVersion;
+  readonly rules: RuleSet;
   readonly issuerKey: Uint8Array;
 }
 
@@ -48,6 +54,9 @@ export class IdemixIdentity implements MspIdentity {
     this.idBytes = idBytes;
     try {
       ({ message: this.#message, disclosed: this.#disclosed } = readIdemixIdentity(idBytes));
+      if (hasChecksOf(issuer.rules, '3.1.6')) {
+        checkForm(this.#message, idBytes);
+      }
       this.#nym = pseudonymOf(this.#message);
     } catch (cause) {
       throw cause instanceof ProtoError && !isOwnLimit(cause)
@@ -66,7 +75,7 @@ export class IdemixIdentity implements MspIdentity {
     return `${this.mspId}/anonymous ${this.#disclosed.role}`;
   }
 
-  /** Credentials do not expire, and Go has no revocation. */
+  /** Credentials do not expire. Only a new epoch in the MSP ends them. */
   validate(): void {
     const reason = this.#invalidReason === undefined ? 'the credential has not been verified' : this.#invalidReason;
     if (reason !== null) {
@@ -76,7 +85,8 @@ export class IdemixIdentity implements MspIdentity {
 
   verify(message: Uint8Array, signature: Uint8Array, origin: SignatureOrigin = 'internal'): Promise<boolean> {
     const verified = (async () => {
-      const job = { issuerKey: this.#issuer.issuerKey, nym: this.#nym, message, signature };
+      const { issuerKey, rules } = this.#issuer;
+      const job = { issuerKey, rules, nym: this.#nym, message, signature };
       if ((await proofQueue.verify(job, origin)) !== null) {
         return false;
       }
@@ -89,10 +99,16 @@ export class IdemixIdentity implements MspIdentity {
   }
 
   satisfies(principal: msp.MSPPrincipal): string | null {
-    return firstDenial({ mspId: this.mspId, version: this.#issuer.version }, principal, (part) => {
+    const reasonOf = (part: msp.MSPPrincipal) => {
       this.validate();
       return this.#denialReason(part);
-    });
+    };
+    return firstDenial(
+      this.#issuer,
+      principal,
+      reasonOf,
+      hasChecksOf(this.#issuer.rules, '3.1.6') ? COMBINED_LIMITS : null,
+    );
   }
 
   /** Verifies the proof. A block never reuses the check of a client's request, which may be refused or wait behind other requests. */
@@ -111,8 +127,9 @@ export class IdemixIdentity implements MspIdentity {
 
   async #verifyProof(origin: SignatureOrigin): Promise<void> {
     const { unit, role } = this.#disclosed;
-    const claim = { proof: this.#message.getProof_asU8(), unit, role: ROLE_ATTRIBUTE[role] };
-    this.#invalidReason = await proofQueue.verify({ issuerKey: this.#issuer.issuerKey, ...claim }, origin);
+    const { issuerKey, rules, revocationKey, epoch } = this.#issuer;
+    const claim = { nym: this.#nym, proof: this.#message.getProof_asU8(), unit, role: ROLE_ATTRIBUTE[role] };
+    this.#invalidReason = await proofQueue.verify({ issuerKey, rules, revocationKey, epoch, ...claim }, origin);
   }
 
   #denialReason(principal: msp.MSPPrincipal): string | null {
@@ -169,18 +186,37 @@ export class IdemixIdentity implements MspIdentity {
   }
 }
 
+const WHAT = 'msp.SerializedIdemixIdentity';
+
+/** The checks of an identity that came with Fabric 3.1.6. @throws ProtoError */
+function checkForm(message: msp.SerializedIdemixIdentity, idBytes: Uint8Array): void {
+  decode(NEWER_IDENTITY_FIELDS, idBytes, WHAT);
+  const [x, y] = [message.getNymX_asU8(), message.getNymY_asU8()];
+  if (x.length !== NUMBER_BYTES || y.length !== NUMBER_BYTES || !isOnCurve(numberOf(x), numberOf(y))) {
+    throw new ProtoError(
+      'malformed',
+      WHAT,
+      `the pseudonym is not a point of the curve with coordinates of ${NUMBER_BYTES} bytes`,
+    );
+  }
+  const { role } = decode(ROLE, message.getRole_asU8(), 'common.MSPRole');
+  if (role < Role.MEMBER || role > Role.PEER) {
+    throw new ProtoError('malformed', WHAT, `an anonymous identity cannot have role ${role}`);
+  }
+}
+
 const INFINITY = Buffer.concat([bytesOf(0n), bytesOf(1n)]);
 
 /**
- * Returns both coordinates of the pseudonym. Go joins the two fields and splits them in the middle. If one byte is missing, 3.x tries again
- * with a leading 4.
+ * Returns both coordinates of the pseudonym. Up to 3.1.5, Go joins the two fields and splits them in the middle, tries again with a leading
+ * 4 if one byte is missing, and reads a point off the curve as the point at infinity.
  * @throws ProtoError
  */
 function pseudonymOf(message: msp.SerializedIdemixIdentity): Buffer {
   const [x, y] = [message.getNymX_asU8(), message.getNymY_asU8()];
   const missing = 2 * NUMBER_BYTES - x.length - y.length;
   if (x.length === 0 || y.length === 0 || (missing !== 0 && missing !== 1)) {
-    throw new ProtoError('malformed', 'msp.SerializedIdemixIdentity', 'the pseudonym is invalid');
+    throw new ProtoError('malformed', WHAT, 'the pseudonym is invalid');
   }
   const nym = Buffer.concat([Buffer.alloc(missing, 4), x, y]);
   return isOnCurve(numberOf(nym.subarray(0, NUMBER_BYTES)), numberOf(nym.subarray(NUMBER_BYTES))) ? nym : INFINITY;

@@ -11,11 +11,15 @@ import { decodePem } from '#fabric/crypto/pem.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
 import type { MspVersion } from '#fabric/msp/mspVersion.ts';
 import type { IdentityView } from '#fabric/protos/serializedIdentity.ts';
-import { CURRENT_RULES, type RuleSet } from '#fabric/validation/ruleSets.ts';
+import { CURRENT_RULES, hasChecksOf, type RuleSet } from '#fabric/validation/ruleSets.ts';
 import { IdemixIdentity, type IdemixIssuer } from './idemixIdentity.ts';
-import { MSP_CONFIG } from './messages.ts';
+import { MSP_CONFIG, NEWER_CONFIG_FIELDS } from './messages.ts';
+import { CURVE_ID } from './parameters.ts';
 import { decode, type Message } from './schemaMessage.ts';
 import type * as Setup from './setupProblem.ts';
+
+const WHAT = 'msp.IdemixMSPConfig';
+type MspConfig = Message<typeof MSP_CONFIG>;
 
 /** Identities to cache with their verdict, which cannot change. Go verifies an identity's proof again for each principal. */
 const IDENTITIES = 2_000;
@@ -31,6 +35,8 @@ export class IdemixMsp implements IdemixIssuer {
   readonly version: MspVersion;
   readonly rules: RuleSet;
   readonly issuerKey: Uint8Array;
+  readonly revocationKey: Uint8Array;
+  readonly epoch: bigint;
   readonly #identities = new LRUCache<string, IdemixIdentity>({ max: IDENTITIES });
 
   /**
@@ -39,21 +45,29 @@ export class IdemixMsp implements IdemixIssuer {
    * @throws MspError, ProtoError
    */
   constructor(bytes: Uint8Array, version: MspVersion, rules: RuleSet = CURRENT_RULES) {
-    const config = decode(MSP_CONFIG, bytes, 'msp.IdemixMSPConfig');
+    const config = decode(MSP_CONFIG, bytes, WHAT, rules);
     this.mspId = config.name;
     this.version = version;
     this.rules = rules;
     this.issuerKey = new Uint8Array(config.issuerKey);
-    if (version === '1.0' || version === '3.0') {
+    this.epoch = config.epoch;
+    const isStrict = hasChecksOf(rules, '3.1.6');
+    if (version === '1.0' || (version === '3.0' && !isStrict)) {
+      const range = isStrict ? 'from V1_1 on' : 'from V1_1 to V2_0';
       throw new MspError(
         'unsupported_type',
         this.mspId,
-        'Fabric accepts an Idemix MSP only with a channel capability from V1_1 to V2_0',
+        `Fabric accepts an Idemix MSP only with a channel capability ${range}`,
       );
     }
-    const digest = hash('sha256', bytes, 'base64');
+    if (isStrict) {
+      decode(NEWER_CONFIG_FIELDS, bytes, WHAT);
+      checkCurveAndEpoch(config);
+    }
+    this.revocationKey = revocationKeyOf(config);
+    const digest = `${rules} ${hash('sha256', bytes, 'base64')}`;
     if (!setups.has(digest)) {
-      setups.set(digest, revocationKeyProblem(config.revocationKey) ?? issuerProblem(config));
+      setups.set(digest, issuerProblem(config, rules));
     }
     const problem = setups.get(digest) ?? null;
     if (problem !== null) {
@@ -77,30 +91,42 @@ export class IdemixMsp implements IdemixIssuer {
   }
 }
 
+/** Fabric 3.1.6 has seven more curves and a second scheme (BBS+), which FTL does not verify. @throws MspError */
+function checkCurveAndEpoch({ name, curveId, epoch }: MspConfig): void {
+  if (curveId !== '' && curveId !== CURVE_ID) {
+    throw new MspError(
+      'unsupported_type',
+      name,
+      `FTL verifies Idemix only on the curve ${CURVE_ID}, not on ${JSON.stringify(curveId.slice(0, 50))}`,
+    );
+  }
+  if (epoch < 0n) {
+    throw new MspError('bad_config', name, `the epoch ${epoch} is negative`);
+  }
+}
+
 /**
  * The only arithmetic on the calling thread, once for each key: a configuration is read synchronously, and only administrators can
  * introduce a new key. The library is loaded here, so that networks without Idemix never load it.
  */
-function issuerProblem({ issuerKey, signer }: Message<typeof MSP_CONFIG>): string | null {
+function issuerProblem({ issuerKey, signer }: MspConfig, rules: RuleSet): string | null {
   const file = fileURLToPath(new URL('./setupProblem.ts', import.meta.url));
-  return (createRequire(import.meta.url)(file) as typeof Setup).setupProblem(issuerKey, signer);
+  return (createRequire(import.meta.url)(file) as typeof Setup).setupProblem(issuerKey, signer, rules);
 }
 
-/** Checks only the format of the revocation key. Go requires the key, but verifies nothing with it. */
-function revocationKeyProblem(pem: Uint8Array): string | null {
+/** The revocation authority's key as DER. @throws MspError */
+function revocationKeyOf({ name, revocationKey }: MspConfig): Uint8Array {
   const problem = 'the revocation public key is not an ECDSA key in PEM';
-  const block = decodePem(pem);
-  if (block === null) {
-    return problem;
-  }
   try {
-    const reader = new DerReader(block.bytes);
-    const key = importKey(reader.next().raw);
-    return reader.done && key !== null && isEcdsa(keyKind(key)) ? null : problem;
-  } catch (error) {
-    if (error instanceof CryptoError) {
-      return `${problem}: ${error.message}`;
+    const reader = new DerReader(decodePem(revocationKey)?.bytes ?? new Uint8Array(0));
+    const key = reader.done ? null : importKey(reader.next().raw);
+    if (reader.done && key !== null && isEcdsa(keyKind(key))) {
+      return key.export({ type: 'spki', format: 'der' });
     }
-    throw error;
+  } catch (cause) {
+    throw cause instanceof CryptoError
+      ? new MspError('bad_config', name, `${problem}: ${cause.message}`, { cause })
+      : cause;
   }
+  throw new MspError('bad_config', name, problem);
 }

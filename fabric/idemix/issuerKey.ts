@@ -1,11 +1,16 @@
+import { CURRENT_RULES, type RuleSet } from '#fabric/validation/ruleSets.ts';
 import type { G1Point, G2Point } from './curve.ts';
-import { hashToScalar, readG1, readG2 } from './encoding.ts';
+import { type Encoding, hashToScalar } from './encoding.ts';
 import { ISSUER_KEY } from './messages.ts';
+import { encodingOf } from './olderEncoding.ts';
 import { bytesOf } from './parameters.ts';
 import { decode, encode, type Message } from './schemaMessage.ts';
 
 /** An issuer's public key, with the names of Camenisch, Drijvers and Lehmann (eprint 2016/663). */
 export interface IssuerKey {
+  /** The rules by which the key was read, and by which proofs under it are verified. */
+  readonly rules: RuleSet;
+  readonly encoding: Encoding;
   readonly message: Message<typeof ISSUER_KEY>;
   /** Base for a member's secret key. */
   readonly hSk: G1Point;
@@ -19,15 +24,18 @@ export interface IssuerKey {
 }
 
 /** Does not check the key's proof: see `setupProblem`. @throws ProtoError */
-export function readIssuerKey(bytes: Uint8Array): IssuerKey {
+export function readIssuerKey(bytes: Uint8Array, rules = CURRENT_RULES): IssuerKey {
   const what = 'issuer public key';
-  const message = decode(ISSUER_KEY, bytes, what);
+  const message = decode(ISSUER_KEY, bytes, what, rules);
+  const encoding = encodingOf(rules);
   return {
+    rules,
+    encoding,
     message,
-    hSk: readG1(message.hSk, what),
-    hRand: readG1(message.hRand, what),
-    hAttrs: message.hAttrs.map((point) => readG1(point, what)),
-    w: readG2(message.w, what),
+    hSk: encoding.g1(message.hSk, what),
+    hRand: encoding.g1(message.hRand, what),
+    hAttrs: message.hAttrs.map((point) => encoding.g1(point, what)),
+    w: encoding.g2(message.w, what),
     hash: bytesOf(hashToScalar(encode(ISSUER_KEY, { ...message, hash: new Uint8Array(0) }))),
   };
 }

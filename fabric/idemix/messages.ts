@@ -45,6 +45,8 @@ export const CREDENTIAL_PROOF = {
   nym: [12, G1_POINT],
   sRNym: [13, 'bytes'],
   epochKey: [14, G2_POINT],
+  epochSignature: [15, 'bytes'],
+  epoch: [16, 'int64'],
   nonRevocation: [17, { algorithm: [1, 'int32'] }],
   eidNym: [18, ATTRIBUTE_NYM],
   rhNym: [19, ATTRIBUTE_NYM],
@@ -65,7 +67,12 @@ export const CREDENTIAL = {
   attrs: [5, 'bytes', ALL],
 } as const satisfies Schema;
 
-export const REVOCATION_INFORMATION = { epochKey: [2, G2_POINT], algorithm: [4, 'int32'] } as const satisfies Schema;
+/** Without its signature, this is what the revocation authority signs. */
+export const REVOCATION_INFORMATION = {
+  epoch: [1, 'int64'],
+  epochKey: [2, G2_POINT],
+  algorithm: [4, 'int32'],
+} as const satisfies Schema;
 
 /** The only revocation algorithm that Go has. */
 export const NO_REVOCATION = 0;
@@ -85,8 +92,16 @@ export const MSP_CONFIG = {
   issuerKey: [2, 'bytes'],
   signer: [3, SIGNER_CONFIG],
   revocationKey: [4, 'bytes'],
+  epoch: [5, 'int64'],
   curveId: [6, 'text'],
 } as const satisfies Schema;
+
+/** Fields that Fabric knows from 3.1.6 on. It does not use them, but they must be text. */
+export const NEWER_CONFIG_FIELDS = {
+  signer: [3, { curveId: [8, 'text'], schema: [9, 'text'] }],
+  schema: [7, 'text'],
+} as const satisfies Schema;
+export const NEWER_IDENTITY_FIELDS = { schema: [6, 'text'] } as const satisfies Schema;
 
 export const ROLE = { mspId: [1, 'text'], role: [2, 'int32'] } as const satisfies Schema;
 export const UNIT = { mspId: [1, 'text'], name: [2, 'text'], certifiers: [3, 'bytes'] } as const satisfies Schema;

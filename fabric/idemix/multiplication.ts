@@ -3,10 +3,10 @@ import { CUBE_ROOT, G1, type G1Point, G2, type G2Point, LATTICE } from './curve.
 import { FIELD_ORDER, GROUP_ORDER } from './parameters.ts';
 
 /**
- * Verifiers hash points that they compute. Go encodes the point at infinity with the projective y that its computation left behind, and a
- * signer can steer a computation there. Whether Go accepts such a signature then depends on its exact sequence of additions and doublings.
- * `@noble/curves` has the same complete formulas (Renes, Costello and Batina), so the same sequence gives the same y. That is why its
- * version is pinned.
+ * Verifiers hash points that they compute. Up to 3.1.5, Go encodes the point at infinity with the projective y that its computation left
+ * behind, and a signer can steer a computation there. The verdict in an old ledger then depends on Go's exact sequence of additions and
+ * doublings. `@noble/curves` has the same complete formulas (Renes, Costello and Batina), so the same sequence gives the same y. That is
+ * why its version is pinned.
  */
 
 /** Scalars range from 0 to the group order, inclusive. */
@@ -16,20 +16,12 @@ export interface Multiplier {
   sum(p: G1Point, a: bigint, q: G1Point, b: bigint): G1Point;
 }
 
-const FAST: Multiplier = {
+export const FAST: Multiplier = {
   times: (point, scalar) => point.multiplyUnsafe(scalar % GROUP_ORDER),
   sum: (p, a, q, b) => FAST.times(p, a).add(FAST.times(q, b)),
 };
 
-const AS_GO: Multiplier = { times: bySplitScalar, sum: byJointWindows };
-
-/**
- * Computes a point that will be hashed. It uses the fast method, and recomputes by Go's sequence if the result is the point at infinity.
- */
-export function commitment(compute: (multiplier: Multiplier) => G1Point): G1Point {
-  const point = compute(FAST);
-  return point.is0() ? compute(AS_GO) : point;
-}
+export const AS_GO: Multiplier = { times: bySplitScalar, sum: byJointWindows };
 
 /** Multiplies with Go's sequence of operations, in windows of 4 bits. The point may lie outside G2. */
 export function timesInG2(point: G2Point, scalar: bigint): G2Point {

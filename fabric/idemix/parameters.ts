@@ -1,7 +1,10 @@
 /**
- * FP256BN, the 256-bit Barreto-Naehrig curve y² = x³ + 3 of ISO/IEC 15946-5. Every Fabric release from 2.2 to 3.1 uses it for an Idemix
- * MSP, whatever curve the configuration names.
+ * FP256BN, the 256-bit Barreto-Naehrig curve y² = x³ + 3 of ISO/IEC 15946-5. Up to 3.1.5, Fabric uses it for every Idemix MSP,
+ * whatever curve the configuration names. Since then, it is the default.
  */
+
+/** The name in an MSP's configuration. */
+export const CURVE_ID = 'FP256BN_AMCL';
 
 /** The curve's seed is the negative of this number. */
 export const SEED = 0x6882f5c030b0a801n;
@@ -20,7 +23,6 @@ export function bytesOf(number: bigint): Buffer {
   return Buffer.from(number.toString(16).padStart(2 * NUMBER_BYTES, '0'), 'hex');
 }
 
-/** Go does not refuse other coordinates. It reads them as the point at infinity. */
 export function isOnCurve(x: bigint, y: bigint): boolean {
   return x < FIELD_ORDER && y < FIELD_ORDER && (y * y - x * x * x - CURVE_B) % FIELD_ORDER === 0n;
 }

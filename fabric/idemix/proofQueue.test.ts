@@ -2,7 +2,16 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { type ProofJob, ProofQueue } from './proofQueue.ts';
 
 const NOTHING = new Uint8Array(0);
-const job = (unit: string): ProofJob => ({ issuerKey: NOTHING, proof: NOTHING, role: 1, unit });
+const job = (unit: string): ProofJob => ({
+  issuerKey: NOTHING,
+  rules: '3.1.6',
+  revocationKey: NOTHING,
+  epoch: 0n,
+  nym: NOTHING,
+  proof: NOTHING,
+  role: 1,
+  unit,
+});
 
 /** Creates a queue whose threads answer with the job's name, and fail for a job named `crash`. */
 function queueOf(maxThreads: number) {

@@ -1,8 +1,9 @@
 import type { SignatureOrigin } from '#fabric/msp/mspIdentity.ts';
 import { RpcError } from '#fabric/grpc/rpcError.ts';
+import type { RuleSet } from '#fabric/validation/ruleSets.ts';
 import type { CredentialClaim, NymSignature } from './proofs.ts';
 
-export type ProofJob = { readonly issuerKey: Uint8Array } & (CredentialClaim | NymSignature);
+export type ProofJob = { readonly issuerKey: Uint8Array; readonly rules: RuleSet } & (CredentialClaim | NymSignature);
 
 /** Verifies one job at a time. */
 export interface ProofThread {

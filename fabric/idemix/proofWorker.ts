@@ -10,11 +10,11 @@ import type { ProofJob } from './proofQueue.ts';
 const WINDOW_BITS = 5;
 const keys = new BoundedMap<string, IssuerKey>(16);
 
-function keyOf(bytes: Uint8Array): IssuerKey {
-  const name = Buffer.from(bytes).toString('latin1');
+function keyOf({ issuerKey, rules }: ProofJob): IssuerKey {
+  const name = `${rules} ${Buffer.from(issuerKey).toString('latin1')}`;
   let key = keys.get(name);
   if (key === undefined) {
-    key = readIssuerKey(bytes);
+    key = readIssuerKey(issuerKey, rules);
     for (const base of [key.hSk, key.hRand, ...key.hAttrs].filter((point) => !point.is0())) {
       base.precompute(WINDOW_BITS);
     }
@@ -24,6 +24,6 @@ function keyOf(bytes: Uint8Array): IssuerKey {
 }
 
 parentPort?.on('message', (job: ProofJob) => {
-  const key = keyOf(job.issuerKey);
+  const key = keyOf(job);
   parentPort?.postMessage('proof' in job ? credentialProblem(key, job) : signatureProblem(key, job));
 });

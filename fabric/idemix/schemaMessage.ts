@@ -1,20 +1,28 @@
 import { eachRawField, type RawField, WIRE } from '#fabric/protos/rawFields.ts';
 import { textOf } from '#fabric/protos/text.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
+import { CURRENT_RULES, hasChecksOf, type RuleSet } from '#fabric/validation/ruleSets.ts';
 
 /**
  * Decodes and encodes Idemix's messages exactly as Go does: it has no limits, and it keeps unknown fields, because Go hashes them. The
  * codec of the BFT orderer (`wireSchema.ts`) must do the opposite, so that a hostile consenter cannot fill its memory.
  */
 
-type Kind = 'bytes' | 'text' | 'int32' | Schema;
+interface Scalars {
+  readonly bytes: Uint8Array;
+  readonly text: string;
+  readonly int32: number;
+  readonly int64: bigint;
+}
+
+type Kind = keyof Scalars | Schema;
 
 /** For each name the field's number, its kind and, for a list, how many entries to keep. In the order of the numbers. */
 export interface Schema {
   readonly [name: string]: readonly [number, Kind] | readonly [number, Kind, number];
 }
 
-type Value<K> = K extends Schema ? Message<K> : K extends 'bytes' ? Uint8Array : K extends 'text' ? string : number;
+type Value<K> = K extends Schema ? Message<K> : Scalars[K & keyof Scalars];
 
 export type Message<S extends Schema> = {
   readonly [Name in keyof S]: S[Name] extends readonly [number, Kind, number]
@@ -25,11 +33,18 @@ export type Message<S extends Schema> = {
 const UNKNOWN = Symbol('unknown fields');
 type Draft = Record<string, unknown> & { [UNKNOWN]?: WireWriter };
 
-const DEFAULTS = { bytes: new Uint8Array(0), text: '', int32: 0 } as const;
+const DEFAULTS: Scalars = { bytes: new Uint8Array(0), text: '', int32: 0, int64: 0n };
+
+const isNumber = (kind: Kind): boolean => kind === 'int32' || kind === 'int64';
 
 /** Has no limit on the number of fields, so every message gets Go's verdict. @throws ProtoError */
-export function decode<S extends Schema>(schema: S, bytes: Uint8Array, what: string): Message<S> {
-  return merge(schema, empty(schema), bytes, what) as Message<S>;
+export function decode<S extends Schema>(
+  schema: S,
+  bytes: Uint8Array,
+  what: string,
+  rules = CURRENT_RULES,
+): Message<S> {
+  return merge(schema, empty(schema), bytes, what, rules) as Message<S>;
 }
 
 /** The bytes that Go writes for a message that it has decoded: known fields in order, then the unknown ones. */
@@ -38,8 +53,8 @@ export function encode<S extends Schema>(schema: S, message: Message<S>): Uint8A
   const writer = new WireWriter();
   for (const [name, [field, kind, kept]] of Object.entries(schema)) {
     for (const value of kept === undefined ? [draft[name]] : (draft[name] as unknown[])) {
-      if (kind === 'int32') {
-        writer.number(field, value as number);
+      if (isNumber(kind)) {
+        writer.number(field, value as number | bigint);
       } else if (typeof kind === 'string') {
         const bytes = kind === 'text' ? Buffer.from(value as string) : (value as Uint8Array);
         writer.element(field, bytes.length === 0 && kept === undefined ? null : bytes);
@@ -61,7 +76,7 @@ function empty(schema: Schema): Draft {
 }
 
 /** The last value of a field wins, and the parts of a nested message are merged. A field with another wire type is unknown. */
-function merge(schema: Schema, draft: Draft, bytes: Uint8Array, what: string): Draft {
+function merge(schema: Schema, draft: Draft, bytes: Uint8Array, what: string, rules: RuleSet): Draft {
   const entries = Object.entries(schema);
   for (const raw of eachRawField(bytes, what)) {
     const entry = entries.find(([, [field]]) => field === raw.field);
@@ -70,13 +85,15 @@ function merge(schema: Schema, draft: Draft, bytes: Uint8Array, what: string): D
       continue;
     }
     const [name, [, kind, kept]] = entry;
-    if (raw.wire !== (kind === 'int32' ? WIRE.varint : WIRE.bytes)) {
+    if (raw.wire !== (isNumber(kind) ? WIRE.varint : WIRE.bytes)) {
       keepUnknown(draft, raw);
-      // Create the nested message anyway, because Go's decoder for Idemix's older generated code does so before it checks the wire type.
-      draft[name] ??= empty(kind as Schema);
+      if (!hasChecksOf(rules, '3.1.6')) {
+        // Go's decoder for Idemix's older generated code creates a nested message before it checks the wire type.
+        draft[name] ??= empty(kind as Schema);
+      }
       continue;
     }
-    const value = valueOf(kind, raw, kept === undefined ? draft[name] : null, what);
+    const value = valueOf(kind, raw, kept === undefined ? draft[name] : null, what, rules);
     if (kept === undefined) {
       draft[name] = value;
     } else if ((draft[name] as unknown[]).length < kept) {
@@ -86,7 +103,7 @@ function merge(schema: Schema, draft: Draft, bytes: Uint8Array, what: string): D
   return draft;
 }
 
-function valueOf(kind: Kind, { bytes, value }: RawField, before: unknown, what: string): unknown {
+function valueOf(kind: Kind, { bytes, value }: RawField, before: unknown, what: string, rules: RuleSet): unknown {
   switch (kind) {
     case 'bytes':
       return bytes;
@@ -94,8 +111,10 @@ function valueOf(kind: Kind, { bytes, value }: RawField, before: unknown, what: 
       return textOf(bytes, what);
     case 'int32':
       return Number(BigInt.asIntN(32, value));
+    case 'int64':
+      return BigInt.asIntN(64, value);
     default:
-      return merge(kind, (before as Draft | null) ?? empty(kind), bytes, what);
+      return merge(kind, (before as Draft | null) ?? empty(kind), bytes, what, rules);
   }
 }
 

@@ -8,7 +8,7 @@ export interface DisclosedAttributes {
   readonly unit: string;
 }
 
-/** By `MSPRoleType`. The proof treats any other value as a member. */
+/** By `MSPRoleType`. Before Fabric 3.1.6, the proof treats any other value as a member. */
 const ROLES = ['member', 'admin', 'client', 'peer'] as const;
 
 /** Does not check the proof. @throws ProtoError */

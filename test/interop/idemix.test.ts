@@ -8,11 +8,20 @@ import { GatewayClient } from '#fabric/client/gateway.ts';
 import { createProposal, type Proposal, signProposal } from '#fabric/client/proposal.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import type { GrpcClient } from '#fabric/grpc/client.ts';
+import { OLDER_RELEASES } from '#fabric/validation/ruleSets.ts';
 import type { Tree } from '../kit/channel/ownChannel.ts';
-import { borrowedSigner } from '../kit/idemix/borrowedSigner.ts';
+import { credentialSigner } from '../kit/idemix/credentialSigner.ts';
 import { flipped, withValue } from '../kit/idemix/changes.ts';
 import { MATERIAL } from '../kit/idemix/material.ts';
-import { anonymousOrganization, CREATORS, endorsedWrite, ENDORSERS, POLICIES } from '../kit/idemix/transactions.ts';
+import { TestRevocationAuthority } from '../kit/idemix/revocationAuthority.ts';
+import {
+  type Accepted,
+  anonymousOrganization,
+  CREATORS,
+  endorsedWrite,
+  ENDORSERS,
+  POLICIES,
+} from '../kit/idemix/transactions.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
 import { makeUpdate } from './configUpdate.ts';
 import { GoTools } from './goTools.ts';
@@ -33,9 +42,20 @@ const open = ({ channel_group: root }: Tree) => {
   root.policies.Writers.policy = { type: 1, value: { identities: [], rule: { n_out_of: { n: 0, rules: [] } } } };
 };
 
+const upgrade = ({ channel_group: root }: Tree) => {
+  root.values.Capabilities.value.capabilities = { V3_0: {} };
+  delete root.values.OrdererAddresses;
+};
+
 describe.each(cases)("Idemix clients of FTL's and Go's nodes (%s)", (_, tools) => {
   let mixed: IdemixNetwork;
   const stack = new AsyncDisposableStack();
+
+  const isCurrent = tools.isAtLeast('3.1.6');
+  /** The verdicts of FTL's node and of Go's. */
+  const verdicts = (accepted: Accepted) => [accepted === true, accepted === 'formerly' ? !isCurrent : accepted];
+  const codesOf = (accepted: Accepted, refusal: string) =>
+    verdicts(accepted).map((isValid) => (isValid ? 'VALID' : refusal));
 
   beforeAll(async () => {
     mixed = await startIdemixNetwork(tools, stack, POLICIES);
@@ -69,9 +89,9 @@ describe.each(cases)("Idemix clients of FTL's and Go's nodes (%s)", (_, tools) =
     await mixed.anonymous('member').run(...fetch, ...network.ordererFlags);
   });
 
-  it('grants and denies Idemix clients the same access on FTL and Go nodes, in every service', async () => {
-    const { txId } = await commit('plain', borrowedSigner(), [mixed.endorser]);
-    for (const [name, [signer, isValid]] of Object.entries(CREATORS)) {
+  it('grants and denies Idemix clients access as Go 3.1.6 does, in every service', async () => {
+    const { txId } = await commit('plain', credentialSigner(), [mixed.endorser]);
+    for (const [name, [signer, accepted]] of Object.entries(CREATORS)) {
       const proposal = createProposal(
         { channelId: CHANNEL, chaincode: 'qscc', args: ['GetChainInfo', CHANNEL] },
         signer,
@@ -95,21 +115,24 @@ describe.each(cases)("Idemix clients of FTL's and Go's nodes (%s)", (_, tools) =
           endorsedWrite('plain', signer, [mixed.endorser]).then(({ envelope }) => broadcast(client, envelope)),
         ]),
       ];
-      expect([name, await Promise.all(calls.map(isGranted))]).toEqual([name, calls.map(() => isValid)]);
+      const expected = [4, 2].flatMap((services) =>
+        verdicts(accepted).flatMap((one) => Array<boolean>(services).fill(one)),
+      );
+      expect([name, await Promise.all(calls.map(isGranted))]).toEqual([name, expected]);
     }
   });
 
-  it('gives the same validation codes for Idemix endorsers', async () => {
-    for (const [name, [chaincode, endorsers, isSatisfied]] of Object.entries(ENDORSERS)) {
-      const code = isSatisfied ? 'VALID' : 'ENDORSEMENT_POLICY_FAILURE';
-      expect([name, (await commit(chaincode, borrowedSigner(), endorsers)).codes]).toEqual([name, [code, code]]);
+  it('gives Idemix endorsers the validation codes of Go 3.1.6', async () => {
+    for (const [name, [chaincode, endorsers, accepted]] of Object.entries(ENDORSERS)) {
+      const codes = codesOf(accepted, 'ENDORSEMENT_POLICY_FAILURE');
+      expect([name, (await commit(chaincode, credentialSigner(), endorsers)).codes]).toEqual([name, codes]);
     }
   });
 
   it('refuses an invalid issuer key at both orderers', async () => {
     const { network } = mixed;
     const file = await makeUpdate(network, network.peerOf(PEERS[0]), (config: Tree) => {
-      const forged = anonymousOrganization(withValue(MATERIAL.issuerKey, '9', flipped));
+      const forged = anonymousOrganization({ issuerKey: withValue(MATERIAL.issuerKey, '9', flipped) });
       config.channel_group.groups.Application.groups.AnonMSP = forged;
     });
     for (const orderer of network.ordering.orderers) {
@@ -125,16 +148,42 @@ describe.each(cases)("Idemix clients of FTL's and Go's nodes (%s)", (_, tools) =
     await mixed.update(open, mixed.anonymous('admin'), ...others);
   });
 
-  it('gives the same validation codes for valid and forged creators', async () => {
-    for (const [name, [creator, isValid]] of Object.entries(CREATORS)) {
-      const code = isValid ? 'VALID' : 'BAD_CREATOR_SIGNATURE';
-      expect([name, (await commit('plain', creator, [mixed.endorser])).codes]).toEqual([name, [code, code]]);
+  it('gives valid and forged creators the validation codes of Go 3.1.6', async () => {
+    for (const [name, [creator, accepted]] of Object.entries(CREATORS)) {
+      const codes = codesOf(accepted, 'BAD_CREATOR_SIGNATURE');
+      expect([name, (await commit('plain', creator, [mixed.endorser])).codes]).toEqual([name, codes]);
     }
   });
 
-  it("verifies the validation codes and commit hashes in the Go peer's ledger", async () => {
+  it.runIf(isCurrent)('keeps the Idemix organisation with the channel capability V3_0', async () => {
+    const { network } = mixed;
+    await mixed.update(upgrade, mixed.anonymous('admin'), network.peerOf(PEERS[0]), network.ordererAdmin);
+    expect((await commit('plain', credentialSigner(), [mixed.endorser])).codes).toEqual(['VALID', 'VALID']);
+  });
+
+  it('accepts only credentials of the epoch that the MSP names', async () => {
+    const authority = new TestRevocationAuthority();
+    await mixed.update(({ channel_group: root }: Tree) => {
+      const { values } = anonymousOrganization({ revocationKey: authority.publicKey, epoch: 2 }) as Tree;
+      root.groups.Application.groups.AnonMSP.values.MSP.value = values.MSP.value;
+    }, mixed.anonymous('admin'));
+    for (const [epoch, accepted] of [
+      [1n, 'formerly'],
+      [2n, true],
+      [3n, 'formerly'],
+    ] as const) {
+      const { codes } = await commit('plain', credentialSigner(MATERIAL.member, authority.epoch(epoch)), [
+        mixed.endorser,
+      ]);
+      expect([epoch, codes]).toEqual([epoch, codesOf(accepted, 'BAD_CREATOR_SIGNATURE')]);
+    }
+  });
+
+  it("verifies the validation codes and commit hashes in the Go peer's ledger, and names the releases that explain an old verdict", async () => {
     await mixed.network.stopNode(PEERS[1]);
     const folder = join(mixed.network.folder.node(PEERS[1]).data, 'ledgersData');
-    expect(await runFtl(['ledger', 'verify', '--ledger', folder, '--channel', CHANNEL])).toMatchObject({ status: 0 });
+    const { status, stdout } = await runFtl(['ledger', 'verify', '--ledger', folder, '--channel', CHANNEL]);
+    expect(status).toBe(0);
+    expect(stdout.includes(OLDER_RELEASES)).toBe(!isCurrent);
   });
 });

@@ -3,7 +3,7 @@ import type { Signer } from '#fabric/crypto/sign.ts';
 import type { GrpcClient } from '#fabric/grpc/client.ts';
 import { GoTools } from '../interop/goTools.ts';
 import { ORDERERS, PEERS, startIdemixNetwork } from '../interop/idemixNetwork.ts';
-import { borrowedSigner } from '../kit/idemix/borrowedSigner.ts';
+import { credentialSigner } from '../kit/idemix/credentialSigner.ts';
 import { endorsedWrite } from '../kit/idemix/transactions.ts';
 import { mainThreadMs, residentMb, treeCpuMs } from './processUse.ts';
 
@@ -42,11 +42,11 @@ async function commit(creator: () => Signer, count: number): Promise<void> {
 }
 
 const certified = connections.signer(network.organization('Org1'), 'User1');
-const known = borrowedSigner();
+const known = credentialSigner();
 const creators = {
   'X.509': () => certified,
   'Idemix, one pseudonym': () => known,
-  'Idemix, new pseudonyms': () => borrowedSigner(),
+  'Idemix, new pseudonyms': () => credentialSigner(),
 };
 const rows: Record<string, Record<string, number>> = {};
 for (const [name, creator] of Object.entries(creators)) {

@@ -238,12 +238,12 @@ export const CHANNELS: Subject = {
     example: 'creating the MSP manager failed: Invalid *IdemixNewOpts. Version not recognized [4]',
     title: ['The channel’s capability does not allow an Idemix MSP', '通道的能力不允许使用 Idemix MSP'],
     cause: [
-      'Fabric sets up an Idemix MSP only under the channel capabilities `V1_1` to `V2_0`. With `V3_0`, which BFT needs, the configuration is invalid.',
-      'Fabric 只在通道能力为 `V1_1` 至 `V2_0` 时才建立 Idemix MSP。使用 BFT 所需的 `V3_0` 时，该配置无效。',
+      'An Idemix MSP needs the channel capability `V1_1` or a later one. Fabric up to 3.1.5 and FTL up to 0.5.0 also refuse it with `V3_0`, which BFT needs.',
+      'Idemix MSP 需要 `V1_1` 或更高的通道能力。3.1.5 及更早的 Fabric 和 0.5.0 及更早的 FTL 在 BFT 所需的 `V3_0` 下也会拒绝它。',
     ],
     remedy: [
-      'Keep the channel capability at `V2_0`, or remove the Idemix organisation from the channel first.',
-      '请将通道能力保持为 `V2_0`，或先从通道中移除该 Idemix 组织。',
+      'For `V3_0`, first upgrade every peer and orderer of the channel to Fabric 3.1.6 or later, or to a current FTL. Until then, use the channel capability `V2_0`.',
+      '如需 `V3_0`，请先将通道的所有 Peer 和排序节点升级到 Fabric 3.1.6 或更高版本，或当前版本的 FTL。在此之前，请使用通道能力 `V2_0`。',
     ],
   },
   orderer_endpoints_invalid: {

@@ -2,7 +2,7 @@ import type { MspVersion } from '#fabric/msp/mspVersion.ts';
 import { eachFieldChanged, field, join, replaced, varint, withValue } from './changes.ts';
 import { MATERIAL, MESSAGE, MSP_ID, mspConfig, readVector, serialized } from './material.ts';
 
-/** Input for an Idemix MSP. `test/vectors/idemix/verdicts.json` has Go's verdict on each, by group and name. */
+/** Input for an Idemix MSP. `test/vectors/idemix/verdicts.json` has Go's verdict on each, by release, group and name. */
 export interface IdemixCase {
   readonly config: Uint8Array;
   readonly version: MspVersion;
@@ -28,6 +28,13 @@ const withRole = (role: bigint, idBytes = member.idBytes) => withValue(idBytes, 
 const IDENTITIES = {
   unchanged: member.idBytes,
   'another epoch': inProof(varint(16, 5n)),
+  'a negative epoch': inProof(varint(16, -1n)),
+  'a schema': join(member.idBytes, field(6, 'w3c')),
+  'a schema that is not UTF-8': join(member.idBytes, field(6, join([0xff]))),
+  'a byte after the signature of the epoch': withValue(member.idBytes, '5.15', (value) => join(value, [0])),
+  'a third number in the signature of the epoch': withValue(member.idBytes, '5.15', (value) =>
+    join([0x30, (value[1] as number) + 3], value.subarray(2), [2, 1, 1]),
+  ),
   'revocation algorithm 1': inProof(field(17, varint(1, 1n))),
   'revocation algorithm 2^32': inProof(field(17, varint(1, 2n ** 32n))),
   'a non-revocation proof': inProof(field(17, field(2, 'proof'))),
@@ -46,6 +53,14 @@ const CONFIGS = {
   'another curve': join(VALID.config, field(6, 'BLS12_381')),
   'a curve that is not UTF-8': join(VALID.config, field(6, join([0xff]))),
   'another epoch': join(VALID.config, varint(5, 3n)),
+  'the default curve': join(VALID.config, field(6, 'FP256BN_AMCL')),
+  'the same curve in another library': join(VALID.config, field(6, 'FP256BN_AMCL_MIRACL')),
+  'an unknown curve': join(VALID.config, field(6, 'amcl.Fp256bn')),
+  'a negative epoch': join(VALID.config, varint(5, -1n)),
+  'a schema': join(VALID.config, field(7, 'w3c')),
+  'a schema that is not UTF-8': join(VALID.config, field(7, join([0xff]))),
+  'a signer with another curve': mspConfig(undefined, join(member.signerConfig, field(8, 'BN254'))),
+  'a signer with a curve that is not UTF-8': mspConfig(undefined, join(member.signerConfig, field(8, join([0xff])))),
   'an administrator as signer': mspConfig(undefined, admin.signerConfig),
   'a member who claims to be an administrator': mspConfig(undefined, join(member.signerConfig, varint(4, 2n))),
   'a signer with revocation algorithm 1': withValue(withSigner, '3.6', (value) => join(value, varint(4, 1n))),
@@ -56,6 +71,7 @@ const principal = (kind: number, ...parts: readonly Uint8Array[]) =>
 const role = (number: number, mspId = MSP_ID) => principal(0, field(1, mspId), varint(2, BigInt(number)));
 const unit = (name: string, mspId = MSP_ID) => principal(1, field(1, mspId), field(2, name), field(3, 'any CA'));
 const combined = (...parts: readonly Uint8Array[]) => principal(4, ...parts.map((part) => field(1, part)));
+const nested = (levels: number): Uint8Array => (levels === 0 ? role(0) : combined(nested(levels - 1)));
 const extended = withValue(member.idBytes, '3', (value) => join(value, varint(9, 1n)));
 
 const PRINCIPALS = {
@@ -78,6 +94,9 @@ const PRINCIPALS = {
   salesMember: combined(role(0), combined(unit('sales'))),
   auditAdmin: combined(role(1), unit('audit')),
   emptyCombined: combined(role(0), combined()),
+  levels32: nested(32),
+  levels33: nested(33),
+  parts1025: combined(...Array.from({ length: 1025 }, () => role(0))),
   unknownKind: principal(5),
 };
 
@@ -97,7 +116,7 @@ const HOLDERS: Readonly<Record<string, Partial<IdemixCase>>> = {
 const PROOF_MESSAGES = ['5', '5.1', '5.2', '5.3', '5.12', '5.14', '5.17'];
 const KEY_MESSAGES = ['2', '2.2', '2.3', '2.4', '2.5', '2.6', '2.7'];
 const ofSigner = [...eachFieldChanged(withSigner, ['3', '3.1', '3.6'])].filter(([name]) =>
-  /^3\S* (missing|as a number|flipped|with a leading zero|truncated)$/.test(name),
+  /^3\S* (missing|as a number|flipped|with a leading zero|truncated|plus the order)$/.test(name),
 );
 const crafted = readVector('crafted.json') as Readonly<Record<string, Partial<IdemixCase>>>;
 
