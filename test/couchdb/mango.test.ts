@@ -169,7 +169,7 @@ it.each([
 
 it('reports all documents as examined without an index, and never fewer than were returned', async () => {
   const { inCouch } = await bothWith(CARS, []);
-  const request = { namespace, query: '{"selector":{"type":"car"}} }', bookmark: '' };
+  const request = { namespace, query: '{"selector":{"type":"car"}}', bookmark: '' };
   expect(await inCouch({ ...request, pageSize: 100 })).toMatchObject({ examined: 30, index: '_all_docs' });
   expect((await inCouch({ ...request, pageSize: 2 })).examined ?? 2).toBeGreaterThanOrEqual(2);
 });

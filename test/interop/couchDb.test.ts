@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hex } from '#base/bytes.ts';
+import { findCause } from '#diagnosis/causes/findCause.ts';
 import { NetworkConnections } from '#localnet/connections.ts';
 import type { PeerLayout } from '#localnet/layout.ts';
 import { broadcast } from '#fabric/client/broadcast.ts';
@@ -13,6 +14,8 @@ import { deliverBlocks } from '#fabric/client/deliverClient.ts';
 import { connect } from '#fabric/grpc/grpcClient.ts';
 import { readSigner } from '#fabric/msp/mspFolder.ts';
 import { validationCodeName } from '#fabric/protos/enumNames.ts';
+import { isReservedField } from '#node/ledger/state/couch/documents.ts';
+import { readGoObject } from '#node/ledger/state/couch/readGoJson.ts';
 import { readWriteSet, signedTransaction } from '../kit/blocks/signedBlocks.ts';
 import { CouchDbServer } from '../kit/couchdb/couchDbServer.ts';
 import { generatedValues } from '../kit/couchdb/generatedValues.ts';
@@ -28,7 +31,6 @@ const FOLDER = fileURLToPath(new URL('../chaincode/bytes', import.meta.url));
 const NAME = 'Bytes';
 const [OURS, GO] = ['peer0.org1.example.com', 'peer0.org2.example.com'];
 const [OUR_SPARE, GO_SPARE] = ['peer1.org1.example.com', 'peer1.org2.example.com'];
-const VALUES = generatedValues(simulationRuns(60));
 /** A `common.SignaturePolicyEnvelope` that needs no signature. */
 const ANYBODY = '12021200';
 
@@ -40,10 +42,18 @@ const comparable = ({ response, payload }: ProposalAnswer) => ({
   payload: response.message.includes('field [') ? null : hex(payload),
 });
 
-const forAll = <T>(call: (key: string, value: Buffer, index: number) => Promise<T>): Promise<T[]> =>
-  Promise.all(VALUES.map((value, index) => call(`k${index}`, value, index)));
+/** Go 3.1.6 stops at a broken object with a reserved name before the error. Older releases rewrite broken objects, and escape U+2028. */
+function isComparable(value: Buffer, tools: GoTools): boolean {
+  const { fields = {}, error = null } = readGoObject(value) ?? {};
+  return tools.isAtLeast('3.1.6')
+    ? error === null || !Object.keys(fields).some(isReservedField)
+    : error === null && !/[\u2028\u2029]/.test(JSON.stringify(fields));
+}
 
 describe.each(await GoTools.all())('a peer beside a Go peer, both on CouchDB ($release)', (tools) => {
+  const values = generatedValues(simulationRuns(60)).filter((value) => isComparable(value, tools));
+  const forAll = <T>(call: (key: string, value: Buffer, index: number) => Promise<T>): Promise<T[]> =>
+    Promise.all(values.map((value, index) => call(`k${index}`, value, index)));
   let network: InteropNetwork;
   let connections: NetworkConnections;
   const stack = new AsyncDisposableStack();
@@ -81,11 +91,15 @@ describe.each(await GoTools.all())('a peer beside a Go peer, both on CouchDB ($r
   });
   afterAll(() => stack.disposeAsync());
 
-  /** Sends a proposal to both peers, and checks that their responses are equal. */
-  async function propose(args: readonly string[]) {
+  async function askBoth(args: readonly string[]) {
     const proposal = createProposal({ channelId: CHANNEL, chaincode: NAME, args }, user());
     const signed = await signProposal(proposal, user());
-    const answers = await Promise.all(sides().map(({ client }) => processProposal(client, signed)));
+    return { proposal, answers: await Promise.all(sides().map(({ client }) => processProposal(client, signed))) };
+  }
+
+  /** Sends a proposal to both peers, and checks that their responses are equal. */
+  async function propose(args: readonly string[]) {
+    const { proposal, answers } = await askBoth(args);
     const [ours, go] = answers.map(comparable);
     expect(ours, args.join(' ').slice(0, 2000)).toEqual(go);
     return { proposal, answers, ...(go as NonNullable<typeof go>) };
@@ -113,9 +127,9 @@ describe.each(await GoTools.all())('a peer beside a Go peer, both on CouchDB ($r
     const first = await forAll((key, value) => submit(['put', '', key, hex(value)]));
     expect(new Set(first)).toEqual(new Set(['VALID', 'refused']));
     const read = await forAll(async (key, value) => (await propose(['get', '', key])).result !== hex(value));
-    expect(read.filter(Boolean).length).toBeGreaterThan(VALUES.length / 3);
+    expect(read.filter(Boolean).length).toBeGreaterThan(values.length / 3);
     // The keys are in the cache now.
-    await forAll((key, _, index) => submit(['put', '', key, hex(VALUES.at(index - 1) as Buffer)]));
+    await forAll((key, _, index) => submit(['put', '', key, hex(values.at(index - 1) as Buffer)]));
     await forAll((key) => submit(['copy', key, `copy of ${key}`]));
     for (const [start, end, size] of [
       ['', '', '1000'],
@@ -133,6 +147,27 @@ describe.each(await GoTools.all())('a peer beside a Go peer, both on CouchDB ($r
     ['{"selector":{},"sort":["a"]}', 500],
   ])('both peers answer the rich query %s alike', async (query, status) => {
     expect((await propose(['query', query, '40'])).status).toBe(status);
+  });
+
+  it.runIf(tools.isAtLeast('3.1.6'))('both peers return nested fields in the order of the request', async () => {
+    expect((await propose(['query', '{"selector":{"a.z":1},"fields":["a.z","a.9","a.b"]}', '40'])).result).toContain(
+      hex(Buffer.from('{"a":{"z":1,"9":2,"b":3}}')),
+    );
+  });
+
+  it.each([
+    ['{"selector":{"a":b}}', true],
+    ['{"selector":{', true],
+    ['[]', true],
+    ['{"selector":{}}}', false],
+    ['{"selector":{"a":1,"a":2}}', false],
+  ])('the tracer names the cause of each refusal of the query %s', async (query, isRefusedByAll) => {
+    const { answers } = await askBoth(['query', query, '1']);
+    const causes = answers.map(({ response }) =>
+      response.status === 200 ? 'answered' : (findCause(response.message)?.id ?? response.message),
+    );
+    const ofGo = isRefusedByAll || tools.isAtLeast('3.1.6') ? 'couchdb_query_invalid' : 'answered';
+    expect(causes).toEqual(['couchdb_query_invalid', ofGo]);
   });
 
   // This test must run before any key has a policy. After that, Go fails to look up the policy of an invalid key, and stops the channel.

@@ -133,7 +133,7 @@ export const COUCHDB: Subject = {
   couchdb_query_invalid: {
     patterns: [
       /Error: ?(?:invalid_\w+|missing_required_key|bad_arg|bad_request), Status Code: ?400/,
-      /GET_QUERY_RESULT failed: transaction ID: \w+: (?:invalid character|unexpected end of JSON)/,
+      /GET_QUERY_RESULT failed: transaction ID: \w+: (?:jsontext: |json: (?:cannot|unable to) unmarshal|invalid character|unexpected (?:end of JSON|EOF))/,
     ],
     example:
       'error handling CouchDB request. Error:invalid_operator,  Status Code:400,  Reason:Invalid operator: $like',

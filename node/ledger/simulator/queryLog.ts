@@ -1,7 +1,6 @@
 import { queryShape } from '#trace/record/queryShape.ts';
 import { MAX_RECORDED_QUERIES, type RecordedQuery } from '#trace/record/richQuery.ts';
 import { CouchError } from '../state/couch/couchError.ts';
-import { leadingObject } from '../state/couch/findRequest.ts';
 import { getOrMake } from '#base/getOrMake.ts';
 import type { QueryPage } from '../state/richQueries.ts';
 
@@ -19,7 +18,7 @@ export class QueryLog {
 
   /** Returns a function that measures each request of one query. */
   begin({ chaincode, query, ...place }: AskedQuery): (find: () => Promise<QueryPage>) => Promise<QueryPage> {
-    const shape = { query: queryShape(leadingObject(query) ?? ''), ...place };
+    const shape = { query: queryShape(query), ...place };
     let pages = 0;
     return async (find) => {
       const start = performance.now();

@@ -88,7 +88,9 @@ describe('a rich query in a simulation', () => {
   it.each([
     ['', 'EOF'],
     ['{"selector":{', 'unexpected EOF'],
-    ['{"selector":{"owner":Zoe}}', /^invalid character (?!.*Zoe)/],
+    ['{"selector":{"owner":Zoe}}', /^jsontext: invalid character (?!.*Zoe)/],
+    ['{"selector":{}}}', 'jsontext: invalid character at position 15'],
+    ['{"selector":{"a":1,"a":2}}', 'jsontext: duplicate object member name'],
     ['{"selector":{},"fields":"owner"}', 'fields definition must be an array'],
   ])('refuses the query %j', async (query, message) => {
     await expect((await simulator()).one.executeQuery('cc', query)).rejects.toThrow(message);
@@ -99,7 +101,7 @@ describe('the record of rich queries', () => {
   it('aggregates queries of the same shape, records error names, and contains no values', async () => {
     const { one } = await simulator();
     await keysOf(one.executeQuery('cc', ZOES));
-    await keysOf(one.executeQuery('cc', '{"selector":{"owner":"Eve"}}}'));
+    await keysOf(one.executeQuery('cc', '{"selector":{"owner":"Eve"}}'));
     await one.executePrivateQuery('cc', 'col', '{"selector":{"a":{"$in":[{"Zoe":1}]}},"sort":["a"]}').catch(() => {});
     const recorded = one.takeRichQueries('cc');
     expect(recorded).toMatchObject([

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 
 /** Each character represents one byte. */
-const piece = fc.constantFrom(
+const soundPiece = fc.constantFrom(
   'a',
   'B',
   '_',
@@ -16,11 +16,6 @@ const piece = fc.constantFrom(
   '\xe2\x80\xa8',
   '\xef\xbf\xbf',
   '\xf0\x9f\x98\x80',
-  '\xff',
-  '\xe2\x82',
-  '\xed\xa0\x80',
-  '\xc0\x80',
-  '\xf4\x90\x80\x80',
   '\\n',
   '\\b',
   '\\f',
@@ -33,10 +28,19 @@ const piece = fc.constantFrom(
   '\\u2029',
   '\\uE000',
   '\\uffff',
-  '\\ud83d',
-  '\\uDE00',
   '\\ud83d\\ude00',
 );
+/** One of these makes the whole value an attachment, so they are rare. */
+const brokenPiece = fc.constantFrom(
+  '\xff',
+  '\xe2\x82',
+  '\xed\xa0\x80',
+  '\xc0\x80',
+  '\xf4\x90\x80\x80',
+  '\\ud83d',
+  '\\uDE00',
+);
+const piece = fc.oneof({ weight: 40, arbitrary: soundPiece }, { weight: 1, arbitrary: brokenPiece });
 const text = fc.array(piece, { maxLength: 4 }).map((pieces) => `"${pieces.join('')}"`);
 const name = fc.oneof(
   { weight: 12, arbitrary: text },
@@ -88,6 +92,12 @@ const SPECIAL = [
   '\x00\xff',
   '{"b": 1e999, "a": 1}',
   '{"a": 1e999, "a": 1}',
+  '{"a": {"z": 1, "9": 2, "b": 3}}',
+  '{"a": [1, {"b": 2, "b": 3}], "c": 4}',
+  '{"a": [1, 2',
+  '{"b": 1, "a": "\xff"}',
+  '{"b": 1, "a": "\\ud83d"}',
+  '{"a": "\\u2028"}',
   '{"_a": 1}',
   '{"~version": 1}',
   '{"a": {"_a": 1}}',

@@ -1,6 +1,8 @@
 import { LRUCache } from 'lru-cache';
 import { queryShape } from '#trace/record/queryShape.ts';
 import { ALL_DOCUMENTS } from '#trace/record/richQuery.ts';
+import { project } from '../mango/project.ts';
+import { pathOf } from '../mango/values.ts';
 import type { QueryMatch, QueryPage, QueryRequest } from '../richQueries.ts';
 import type { CouchClient } from './couchClient.ts';
 import { CouchError } from './couchError.ts';
@@ -36,7 +38,8 @@ export async function findInCouch(place: CouchNamespace, query: QueryRequest): P
   const { docs, bookmark = '', warning = '', execution_stats: stats } = answer;
   const matches: QueryMatch[] = [];
   for (const document of docs) {
-    matches.push(entryOfDocument(place.namespace, lacksAttachment(document) ? await whole(place, document) : document));
+    const found = lacksAttachment(document) ? await whole(place, document) : inRequestedOrder(document, request);
+    matches.push(entryOfDocument(place.namespace, found));
   }
   const examined = stats === undefined ? null : stats.total_docs_examined + stats.total_quorum_docs_examined;
   return {
@@ -52,6 +55,17 @@ export async function findInCouch(place: CouchNamespace, query: QueryRequest): P
 export async function createCouchIndex({ client, database }: CouchNamespace, definition: string): Promise<void> {
   await client.request({ operation: 'CreateIndex', method: 'POST', database, path: '_index', body: definition });
   EXPLAINED.delete(client);
+}
+
+/** Restores the order in which CouchDB listed nested fields, which JavaScript's objects do not keep. */
+function inRequestedOrder(document: CouchDocument, { fields }: JsonObject): CouchDocument {
+  if (!Array.isArray(fields)) {
+    return document;
+  }
+  const own = fields.filter(
+    (field): field is string => typeof field === 'string' && !/^(?:_|~version(?:\.|$))/.test(field),
+  );
+  return { ...document, ...project(document, own.map(pathOf)) };
 }
 
 /** Does not fetch by URL: the key may be too long, and the client would mistake a document's field `error` for a CouchDB error. */

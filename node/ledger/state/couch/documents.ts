@@ -4,7 +4,8 @@ import { isHashedNamespace } from '../namespaces.ts';
 import type { VersionedEntry } from '../stateDatabase.ts';
 import { StateError } from '../stateError.ts';
 import type { StateUpdate } from '../stateUpdates.ts';
-import { type JsonObject, readGoObject, writeGoJson } from './goJson.ts';
+import { type JsonObject, writeGoJson } from './goJson.ts';
+import { readGoObject } from './readGoJson.ts';
 
 /** Keys and values as documents, in the format of a Go peer. A JSON object is the document itself; any other value is its attachment. */
 
@@ -45,7 +46,7 @@ export function writeRefusal(key: string, value: Uint8Array | null): string | nu
     return refusal;
   }
   const object = readGoObject(value);
-  const field = object === null || object.overflows ? undefined : Object.keys(object.fields).find(isReservedField);
+  const field = object?.error === null ? Object.keys(object.fields).find(isReservedField) : undefined;
   return field === undefined ? null : `field [${field}] is not valid for the CouchDB state database`;
 }
 
@@ -62,10 +63,11 @@ export function encodeDocument({ value, metadata, version }: StateUpdate): Encod
     return { members: `${head},"_deleted":true`, json: null };
   }
   const object = readGoObject(value);
+  // Beside the attachment of a broken object, Go stores the fields that it could read. If one is reserved, its commit fails.
   const json = object === null ? '{}' : writeGoJson(object.fields, isReservedField);
   const members = json === '{}' ? head : `${json.slice(1, -1)},${head}`;
   // Validation does not see private values. A private value with a reserved field is stored as an attachment; a Go peer panics instead.
-  if (object !== null && !object.overflows && !Object.keys(object.fields).some(isReservedField)) {
+  if (object?.error === null && !Object.keys(object.fields).some(isReservedField)) {
     return { members, json };
   }
   const data = Buffer.from(value.buffer, value.byteOffset, value.length).toString('base64');

@@ -1,8 +1,9 @@
 import { QueryError, type QueryRequest } from '../richQueries.ts';
 import { VERSION_FIELD } from './documents.ts';
 import { type JsonObject, parseKeepingNumbers } from './goJson.ts';
+import { queryError } from './readGoJson.ts';
 
-/** What CouchDB's `_find` gets for one page of a chaincode's query. The messages are Go's. @throws QueryError `invalid` */
+/** What CouchDB's `_find` gets for one page of a chaincode's query. @throws QueryError `invalid` */
 export function findRequest({ query, pageSize, bookmark }: QueryRequest): JsonObject {
   const request = readObject(query);
   const { fields } = request;
@@ -18,40 +19,11 @@ export function findRequest({ query, pageSize, bookmark }: QueryRequest): JsonOb
   };
 }
 
-/** The text up to the end of its first object, or null if that does not end. Go ignores the rest, such as a brace too many. */
-export function leadingObject(text: string): string | null {
-  let depth = 0;
-  for (let at = 0; at < text.length; at++) {
-    if (text[at] === '"') {
-      for (at++; at < text.length && text[at] !== '"'; at++) {
-        at += text[at] === '\\' ? 1 : 0;
-      }
-    } else if (text[at] === '{') {
-      depth++;
-    } else if (text[at] === '}' && --depth === 0) {
-      return text.slice(0, at + 1);
-    }
-  }
-  return null;
-}
-
 function readObject(query: string): JsonObject {
-  const first = /[^ \t\r\n]/.exec(query)?.[0];
-  if (first !== '{') {
-    throw new QueryError(
-      'invalid',
-      first === undefined ? 'EOF' : `invalid character '${first}': expected a JSON object`,
-    );
+  // Go's message begins alike, but quotes the query, and the peer's log must not show its values.
+  const error = queryError(query);
+  if (error !== null) {
+    throw new QueryError('invalid', `jsontext: ${error} in the JSON of the query`);
   }
-  const json = leadingObject(query);
-  if (json === null) {
-    throw new QueryError('invalid', 'unexpected EOF');
-  }
-  try {
-    return parseKeepingNumbers(json) as JsonObject;
-  } catch (error) {
-    // Report only the position, because the parser's message quotes the query, and the peer's log must not show its values.
-    const position = / at position \d+/.exec((error as Error).message)?.[0] ?? '';
-    throw new QueryError('invalid', `invalid character${position} in the JSON of the query`);
-  }
+  return parseKeepingNumbers(query) as JsonObject;
 }

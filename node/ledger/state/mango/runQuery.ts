@@ -2,13 +2,15 @@ import { setImmediate } from 'node:timers/promises';
 import { tryParseJson } from '#base/json.ts';
 import { ALL_DOCUMENTS } from '#trace/record/richQuery.ts';
 import { isReservedField } from '../couch/documents.ts';
-import { type JsonObject, readGoObject, writeGoJson } from '../couch/goJson.ts';
+import { writeGoJson } from '../couch/goJson.ts';
+import { readGoObject } from '../couch/readGoJson.ts';
 import { compareKeys } from '../keyOrder.ts';
 import type { QueryMatch, QueryPage, QueryRequest } from '../richQueries.ts';
 import type { StateReader, VersionedEntry } from '../stateDatabase.ts';
 import { chooseIndex, type FieldRange, type QueryPlan } from './chooseIndex.ts';
 import { matches } from './matcher.ts';
 import { type MangoIndex, type MangoQuery, parseQuery } from './parseQuery.ts';
+import { project } from './project.ts';
 import { badRequest, collate, isValue, pathOf, unsupported, valueAt } from './values.ts';
 
 export { parseIndex } from './parseQuery.ts';
@@ -137,35 +139,12 @@ function isWithin(values: readonly unknown[], ranges: readonly FieldRange[]): bo
 /** With the bytes that a Go peer with CouchDB returns. */
 function matchOf({ key, value, version }: VersionedEntry, { fields }: MangoQuery): QueryMatch {
   const object = readGoObject(value);
-  if (fields === null && (object === null || object.overflows)) {
+  if (fields === null && object?.error !== null) {
     return { key, value, version };
   }
   const whole = object?.fields ?? {};
   const json = writeGoJson(fields === null ? whole : project(whole, fields), isReservedField);
   return { key, value: Buffer.from(json), version };
-}
-
-function project(document: JsonObject, paths: readonly (readonly string[])[]): JsonObject {
-  const made = new Set<unknown>();
-  const make = (): JsonObject => {
-    const object = Object.create(null) as JsonObject;
-    made.add(object);
-    return object;
-  };
-  const result = make();
-  for (const path of paths) {
-    const value = valueAt(document, path);
-    let parent = isValue(value) ? result : null;
-    for (const name of path.slice(0, -1)) {
-      const next = parent === null ? null : (parent[name] ??= make());
-      // Descend only into objects created here. Any other object is part of the document, and already contains the value.
-      parent = made.has(next) ? (next as JsonObject) : null;
-    }
-    if (parent !== null) {
-      parent[path.at(-1) as string] = value;
-    }
-  }
-  return result;
 }
 
 const encodeBookmark = ({ values, key }: Position): string =>
