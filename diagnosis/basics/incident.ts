@@ -34,8 +34,11 @@ export interface Citation {
   readonly about?: { readonly channel: string | null; readonly starter?: string | null | undefined };
 }
 
-/** The question that a clue answers: what changed, which log message is new, which metric deviates, or who cannot reach whom. */
-export const CLUE_TYPES = ['change', 'message', 'metric', 'link'] as const;
+/**
+ * The question that a clue answers: what changed, which log message is new, which metric deviates, who cannot reach whom, or which setting
+ * of a node fits.
+ */
+export const CLUE_TYPES = ['change', 'message', 'metric', 'link', 'setting'] as const;
 
 /** An observation that matches the time and place of an incident. It is a fact, but need not be the cause. */
 export interface Clue extends Citation {
@@ -167,6 +170,11 @@ export interface Incident {
   readonly to: string | null;
   /** How often the fault recurred before it was over, such as crashes after a restart. */
   readonly relapses: number;
+  /**
+   * Set if the nodes were told to stop, and have not been away for longer than a restart takes. `rolloutAt` is the beginning of the upgrade
+   * or the rolling edit that they started with.
+   */
+  readonly restart?: { readonly rolloutAt: string | null };
   /** The channels that the fault stopped. A channel is null if it is hidden or unknown. Absent if there are none. */
   readonly standstills?: readonly Standstill<string | null>[];
   /** A headline without a full stop. */

@@ -13,6 +13,7 @@ export const RELATION_TEXTS = defineTexts('incident.relation', {
   clue: ['it has the same clue', '它有相同的线索'],
   error: ['it has the same error', '它有相同的错误'],
   restart: ['it is a restart of the same node', '它是同一节点的一次重启'],
+  rollout: ['it is a step of the same rolling change', '它是同一次滚动变更中的一步'],
 });
 
 export type Relation = keyof typeof RELATION_TEXTS;

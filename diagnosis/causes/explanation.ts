@@ -9,6 +9,7 @@ import { redact } from '#base/redaction.ts';
 import { errorsIn, type FoundError } from './errorsIn.ts';
 import { nearestCauses } from './nearestCauses.ts';
 import { PROGRAM_IDS, PROGRAMS } from './programs.ts';
+import { settingsOfError } from './settingsOfError.ts';
 import { MAX_IDS } from './transactionIds.ts';
 
 const MAX_CAUSES = 4;
@@ -53,6 +54,15 @@ export const ExplainedText = z.object({
     .object({ text: z.string(), translations: z.object({ 'zh-CN': z.string() }) })
     .nullable()
     .describe('Where the unexplained error happened, according to the words around it'),
+  settings: z
+    .array(
+      z.object({
+        name: z.string(),
+        role: z.enum(['peer', 'orderer']),
+        default: z.string().nullable().describe('In the newest release that FTL knows; null if there is none'),
+      }),
+    )
+    .describe('For an unknown error: the settings whose words it has. They may not be its cause'),
   nearest: z
     .array(ExplainedCause)
     .describe('For an unknown error: known ones with similar words, the nearest first. They may not apply'),
@@ -69,8 +79,10 @@ export function explainText(pasted: string): ExplainedText {
   const text = redact(pasted);
   const { errors, unexplained, places, programs } = errorsIn(text);
   const unknown = unexplained ?? (errors.length === 0 ? text : null);
-  const nearest =
-    unknown === null ? [] : nearestCauses(unknown, programs).map((cause) => explained({ cause, line: null }));
+  const settings = unknown === null ? [] : settingsOfError(unknown);
+  // A setting with the error's own words says more than another error with similar ones.
+  const similar = unknown === null || settings.length > 0 ? [] : nearestCauses(unknown, programs);
+  const nearest = similar.map((cause) => explained({ cause, line: null }));
   const where = places.length === 0 ? null : render(paragraph(...places));
   const context = where && { text: where.en, translations: { 'zh-CN': where.zh } };
   const named = programs.map((id) => ({
@@ -83,7 +95,7 @@ export function explainText(pasted: string): ExplainedText {
     return { id, title: en, translations: { 'zh-CN': zh } };
   });
   const causes = errors.slice(0, MAX_CAUSES).map(explained);
-  return { causes, further, unexplained: quoted(unexplained), context, nearest, programs: named };
+  return { causes, further, unexplained: quoted(unexplained), context, settings, nearest, programs: named };
 }
 
 const MAX_QUOTE = 400;

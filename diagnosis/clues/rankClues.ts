@@ -5,6 +5,10 @@ const MIN_SCORE = 0.25;
 const TELLING_SCORE = 0.6;
 /** With this score, the errors also name it, or the harm ended with it. */
 const PROVING_SCORE = 0.9;
+/** The words of an error point to a setting with this score. */
+const WORDED_SCORE = 0.8;
+/** A setting with this score may be the cause of a fault that has a kind of its own. */
+const SUSPECT_SCORE = 0.75;
 const MAX_CLUES = 8;
 /** Each further answer to the same question counts less, so that one question does not crowd out the others. */
 const REPETITION_WEIGHT = 0.75;
@@ -25,6 +29,17 @@ export function rankClues(answers: readonly Answer[]): Answer[] {
 export const provedChange = (clues: readonly Answer[]): Answer | undefined =>
   clues.find(({ type, score, suspicion }) => type === 'change' && score >= PROVING_SCORE && suspicion !== undefined);
 
-/** The clue that an operator would follow first. */
+const settingAbove = (clues: readonly Answer[], least: number): Answer | undefined =>
+  clues.find(({ type, score, suspicion }) => type === 'setting' && score >= least && suspicion !== undefined);
+
+/** The setting that the errors of the fault name. */
+export const namedSetting = (clues: readonly Answer[]) => settingAbove(clues, PROVING_SCORE);
+
+/** The setting that an error hints at, or in which the node at fault differs strikingly from its twins. */
+export const suspectedSetting = (clues: readonly Answer[]) => settingAbove(clues, SUSPECT_SCORE);
+
+/** The clue that an operator would follow first. A setting says more than the message that points to it. */
 export const leadOf = (clues: readonly Answer[]): Answer | undefined =>
-  provedChange(clues) ?? clues.find(({ score, suspicion }) => score >= TELLING_SCORE && suspicion !== undefined);
+  provedChange(clues) ??
+  settingAbove(clues, WORDED_SCORE) ??
+  clues.find(({ score, suspicion }) => score >= TELLING_SCORE && suspicion !== undefined);

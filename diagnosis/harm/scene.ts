@@ -8,6 +8,10 @@ export interface Scene extends Period {
   readonly place: Place;
   /** The nodes of the place, the nodes that reported the fault, and the nodes at which its calls failed. */
   readonly involved: ReadonlySet<string>;
+  /** The endorsers, if their results differ. */
+  readonly disagreeing?: readonly string[];
+  /** The IDs of the records from which the fault was observed. */
+  readonly records?: ReadonlySet<string>;
   /** The harmed calls, oldest first. */
   readonly transactions: readonly ReadTransaction[];
   /** Nodes responded to most of the harmed calls with an error, which says more than any metric. */

@@ -4,6 +4,7 @@ import { rankCandidates } from '../checks/rankCandidates.ts';
 import { type Examined, withCommonSuspects } from '../clues/commonSuspects.ts';
 import { QUESTIONS } from '../clues/questions.ts';
 import { rankClues } from '../clues/rankClues.ts';
+import { withRollouts } from '../clues/rollingChanges.ts';
 import { findHarms } from '../harm/findHarms.ts';
 import { locateCall } from '../harm/locate.ts';
 import type { Scene } from '../harm/scene.ts';
@@ -86,7 +87,7 @@ export function explainFaults(faults: Faults): IncidentReport {
         const clues = questions.flatMap((ask) => ask(scene)).map((clue) => withoutRefutedGuess(signals, group, clue));
         return { group, ties, clues: rankClues(clues) };
       });
-  const examined = attempt('relations', () => withCommonSuspects(examine())) ?? [];
+  const examined = attempt('relations', () => withRollouts(timeline, withCommonSuspects(examine()))) ?? [];
 
   // The time, the place and the cost of each incident are settled before any check runs.
   const check = (observed: Group) =>

@@ -7,6 +7,7 @@ import type { Candidate } from '../checks/candidate.ts';
 import type { Answer } from '../clues/clue.ts';
 import type { Examined } from '../clues/commonSuspects.ts';
 import { rankClues } from '../clues/rankClues.ts';
+import { isRestart } from '../clues/rollingChanges.ts';
 import { errorGroupsOf } from '../harm/errorGroups.ts';
 import { allMembers, type Group, groupOf, membersBy } from '../observations/group.ts';
 import type { Observation } from '../observations/observation.ts';
@@ -83,6 +84,7 @@ export function incidentOf(signals: Signals, { group, ties, clues }: Examined, j
     from: isoOf(startOf(group, harmed)),
     to: to === null ? null : isoOf(Math.max(from, to)),
     relapses,
+    ...(isRestart(group) && { restart: { rolloutAt: group.rollout ? isoOf(group.rollout.from) : null } }),
     ...(standstills.length > 0 && { standstills }),
     ...statement,
     ...(blamedBlocks.length > 0 && { blamedBlocks }),

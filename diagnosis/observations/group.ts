@@ -1,3 +1,4 @@
+import type { Rollout } from '#trace/settings/transitions.ts';
 import type { Relation } from '../basics/relations.ts';
 import type { Standstill } from '../basics/standstill.ts';
 import { laterEnd } from '../signals/time.ts';
@@ -8,6 +9,8 @@ import { type Fit, FITS, type Observation } from './observation.ts';
 export interface Group<Type extends FactType = FactType> extends Observation<Type> {
   readonly main: Observation<Type>;
   readonly members: readonly Member[];
+  /** The upgrade or edit for which its nodes were restarted. */
+  readonly rollout?: Rollout;
 }
 
 export interface Member {

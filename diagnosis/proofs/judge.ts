@@ -3,7 +3,7 @@ import type { Candidate } from '../checks/candidate.ts';
 import { assuming } from '../checks/rankCandidates.ts';
 import type { Answer } from '../clues/clue.ts';
 import type { Examined } from '../clues/commonSuspects.ts';
-import { leadOf, provedChange } from '../clues/rankClues.ts';
+import { leadOf, namedSetting, provedChange, suspectedSetting } from '../clues/rankClues.ts';
 import { isSymptom, type Observation } from '../observations/observation.ts';
 import type { Signals } from '../observations/signals.ts';
 import { type Proof, proofOf } from './proofOf.ts';
@@ -14,13 +14,24 @@ export interface Judgement {
   readonly proof: Proof | null;
   /** The most likely cause that a check found. */
   readonly checked: Candidate | undefined;
-  /** The clue that is more likely still. With a proof, it is a change that only adds to the cause. */
+  /** The clue that is more likely still. With a proof, it is a change or a setting that only adds to the cause. */
   readonly lead: Answer | undefined;
   /** All possible causes, the most likely first. */
   readonly candidates: readonly Candidate[];
   /** The group as it is if the cause that a check found is true. */
   readonly assumed: Observation;
 }
+
+/** The kinds of faults that a node's setting can produce. */
+const OF_SETTINGS: ReadonlySet<IncidentKind> = new Set([
+  'misconfiguration',
+  'limit_reached',
+  'repeated_error',
+  'endorsements_differ',
+  'chaincode_unavailable',
+  'state_database_unavailable',
+  'clock_skew',
+]);
 
 const onlyNames = ({ kind, suspects, against }: Candidate): boolean => (kind ?? suspects ?? against) === undefined;
 
@@ -32,8 +43,9 @@ export function judge(signals: Signals, { group, clues }: Examined, offered: rea
   const assumed = checked === undefined ? group : assuming({ candidate: checked, observed: group });
   const { kind } = assumed;
   const proof = ownProof ?? (checked === undefined ? null : proofOf(signals, assumed));
-  // A kind of fault gives way only to a change, because a new log message may belong to another fault.
-  const best = proof === null && isSymptom(assumed) ? leadOf(clues) : provedChange(clues);
+  const setting = OF_SETTINGS.has(kind) ? (proof === null ? suspectedSetting : namedSetting)(clues) : undefined;
+  // A kind of fault gives way only to a change or a setting, because a new log message may belong to another fault.
+  const best = proof === null && isSymptom(assumed) ? leadOf(clues) : (provedChange(clues) ?? setting);
   // A standstill is explained only by a definite suspect, because every outage of ordering makes nodes log ambiguous errors.
   const lead = kind === 'no_leader' && best?.suspicion!.name === null ? undefined : best;
   const candidates = proof === null ? [...(lead ? [lead.suspicion!] : []), ...offered] : [];

@@ -67,5 +67,12 @@ export function sceneOf(timeline: Timeline, group: Observation, { harmed }: Ties
   const involved = [nodes, place.nodes, affectedNodes, element?.nodes ?? [], evidence.map(({ node }) => node), failing];
   const scene = { from, to, channel, place, involved: new Set(uniqueIds(involved.flat())), transactions: harmed };
   const isOfRequests = shareOf(harmed, isOfRequest) >= NEARLY_ALL && nodes.length === 0;
-  return { ...scene, isRefused: isOfRequests || wereRefused(group, harmed), isOfRequests };
+  const sides = factOf(group, 'results')?.errors.flatMap((one) => one.sides.flat());
+  return {
+    ...scene,
+    ...(sides && { disagreeing: uniqueIds(sides) }),
+    records: new Set(evidence.flatMap(({ records }) => records)),
+    isRefused: isOfRequests || wereRefused(group, harmed),
+    isOfRequests,
+  };
 }

@@ -15,14 +15,15 @@ export interface Fault extends Pick<Signals, 'timeline' | 'transactions'> {
   readonly harmed: readonly ReadTransaction[];
 }
 
-/** A suspected change of a node takes the place of the observation. A new message or a deviating metric does not, because it may be a mere effect. */
+/** A suspected change or setting of a node takes the place of the observation. A new message or a deviating metric does not, because it may be a mere effect. */
 export function faultOf(
   signals: Signals,
   { assumed, lead, proof }: Judgement,
   place: Place,
   harmed: readonly ReadTransaction[],
 ): Fault {
-  const nodes = proof === null && lead?.type === 'change' ? (lead.suspicion!.suspects ?? []) : [];
+  const nodes =
+    proof === null && (lead?.type === 'change' || lead?.type === 'setting') ? (lead.suspicion!.suspects ?? []) : [];
   const likely: Observation = nodes.length === 0 ? assumed : { ...assumed, kind: 'misconfiguration', nodes };
   return { ...signals, assumed: likely, place, harmed };
 }

@@ -1,6 +1,6 @@
 import type { ContainerFact, FactType } from '../observations/facts.ts';
 import { type Group, latestOf, membersBy } from '../observations/group.ts';
-import { isSymptom, type Observation } from '../observations/observation.ts';
+import { factOf, isSymptom, type Observation } from '../observations/observation.ts';
 import type { Signals } from '../observations/signals.ts';
 import type { Exit } from '../signals/containers.ts';
 import { groupedBy } from '../signals/time.ts';
@@ -13,6 +13,7 @@ import { jointNarrative, withCompanions } from './jointNarrative.ts';
 import { NODE_NARRATIVES } from './nodeNarratives.ts';
 import { ORDERING_NARRATIVES } from './orderingNarratives.ts';
 import { PLATFORM_NARRATIVES } from './platformNarratives.ts';
+import { rolloutNarrative } from './rolloutNarrative.ts';
 
 const NARRATIVES: Narratives<FactType> = {
   ...NODE_NARRATIVES,
@@ -29,6 +30,10 @@ const ownNarrative = <Type extends FactType>(group: Group<Type>, signals: Signal
 
 /** The words for the main observation of a group, with what its members add. */
 export function narrativeOf(signals: Signals, group: Group): Narrative {
+  if (group.rollout !== undefined) {
+    const { outage, wasLeader } = factOf(group, 'outage')!;
+    return rolloutNarrative(group.rollout, outage.node, ownNarrative(group, signals), wasLeader);
+  }
   if (membersBy(group, 'together').length > 0) {
     return group.type === 'quorum'
       ? withCompanions(signals.timeline, group, ownNarrative(group, signals))

@@ -47,7 +47,7 @@ export function statementOf(signals: Signals, group: Group, judgement: Judgement
   const guess = proof === null ? lead?.suspicion : undefined;
   const isOpen = proof === null && checked === undefined && guess === undefined;
   const name = guess?.name ?? checked?.name ?? null;
-  const alike = membersBy(group, 'error', 'clue', 'restart').filter((one) => isAlike(group, one));
+  const alike = membersBy(group, 'error', 'clue', 'restart').filter((one) => !group.rollout && isAlike(group, one));
   const counted = (title: Text) => (alike.length === 0 ? title : TEXTS.more({ title, count: alike.length }));
   const observed = counted(proof === null ? narrative.title : (name ?? narrative.title));
   const titles = alike.slice(0, MAX_TITLES).map((one) => narrativeOf(signals, one).title);

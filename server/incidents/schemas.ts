@@ -138,7 +138,9 @@ const Candidate = z.object({
 });
 
 const Clue = Observation.extend({
-  type: z.enum(CLUE_TYPES).describe('A change, a new log message, a deviating metric, or failed links between nodes'),
+  type: z
+    .enum(CLUE_TYPES)
+    .describe('A change, a new log message, a deviating metric, failed links between nodes, or a setting of a node'),
   block: z.int().optional().describe('The block that made the change'),
   series: z
     .array(z.object({ node: z.string(), points: z.array(z.array(z.number()).length(2)) }))

@@ -300,6 +300,7 @@ class IncidentFilter {
       relapses,
       ...(isWithdrawn && { isWithdrawn }),
       ...(incident.hasGuessInTitle && { hasGuessInTitle: true }),
+      ...(incident.restart && { restart: incident.restart }),
       ...(incident.blamedBlocks && { blamedBlocks: incident.blamedBlocks }),
       ...(subject && { subject: withoutDetails(subject) }),
       ...(standstills && {

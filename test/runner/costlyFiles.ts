@@ -57,7 +57,7 @@ export const HEAVY: readonly string[] = [
   'test/unit/{assembleRecorded,blockDialects,blocksOfIncidents,causesInFindings,commitForms,commitFuzzed}.test.ts',
   'test/unit/{commitDisputed,commitRecorded,commitRules,cuts,greyFailures,incidentCuts,incidentHorizon}.test.ts',
   'test/unit/{derivationWithoutClock,expiryWarning,incidentChecker,incidentClaims,incidentErrors,pagesOfCommonFaults,sidesOfRecordings}.test.ts',
-  'test/unit/{incidentRetention,incidentsOfRecordings,operationsFaults,ownCluster,productionFaults,reportedFaults}.test.ts',
+  'test/unit/{incidentRetention,incidentsOfRecordings,operationsFaults,ownCluster,productionFaults,reportedFaults,upgradeRecording}.test.ts',
   'test/unit/{habitsReference,ledgerReference,policiesOfGo,recallReference,sharedNames,states,storedIncidents}.test.ts',
   'test/unit/{contraryEvidence,keptIncidents}.test.ts',
   'test/unit/overlappingFaults.test.ts',

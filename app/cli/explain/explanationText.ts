@@ -7,24 +7,32 @@ const ADVICE =
   "If this is part of a longer message, give the whole text, including the `details` of a gateway error. `ftl status LOGS` shows what the nodes' logs report.";
 const INNER_ADVICE =
   "Search for these words in the logs and the source of the programs named above. `ftl status LOGS` shows what the nodes' logs report.";
+const SETTING_ADVICE = 'Check the value on the node that wrote the error. `ftl settings` shows it for each node.';
 
 /** The causes of an error for the terminal. */
 export function explanationText(
-  { causes, further, unexplained, context, nearest, programs }: ExplainedText,
+  { causes, further, unexplained, context, settings, nearest, programs }: ExplainedText,
   width: number,
 ): string {
   const row = (label: string, text: string | null) => {
     const lines = wrapBeside(LABEL_WIDTH, terminalText(text ?? ''), width);
     return lines.map((line, n) => (n === 0 ? `  ${label}` : '').padEnd(LABEL_WIDTH) + line);
   };
+  const pointers = settings.flatMap(({ name, role, default: usual }) =>
+    row('Setting', `Its words point to \`${name}\` of the ${role}${usual === null ? '' : ` (default: ${usual})`}.`),
+  );
+  const advice = (otherwise: string) => [
+    ...pointers,
+    ...row('Advice', settings.length > 0 ? SETTING_ADVICE : otherwise),
+  ];
   const unknown =
     context === null
-      ? ['FTL does not know this error', ...row('Line', unexplained), ...row('Advice', ADVICE)]
+      ? ['FTL does not know this error', ...row('Line', unexplained), ...advice(ADVICE)]
       : [
           'FTL does not know the innermost error',
           ...row('Error', unexplained),
           ...row('Where', context.text),
-          ...row('Advice', INNER_ADVICE),
+          ...advice(INNER_ADVICE),
         ];
   const rowsOf = ({ title, line, cause, remedy, alternatives, releases }: ExplainedCause) => [
     terminalText(title),

@@ -1,6 +1,7 @@
 import { countUntil } from '#base/countUntil.ts';
 import type { Point } from '#trace/record/points.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
+import { firstStatements } from '#trace/settings/nodeStates.ts';
 import type { IncidentEvidence } from '../../signals/evidence.ts';
 import { between, countFactsUntil, isoOf } from '../../signals/time.ts';
 
@@ -22,20 +23,24 @@ const REPEATED = new Set<Point>([
 ]);
 
 function sortOf({ id, record }: StoredRecord): string {
-  const { point, source, channel, event, stage, sender, receiver, container, error, settings, trait } = record.ftl;
+  const { point, source, channel, event, stage, sender, receiver, container, error, trait } = record.ftl;
   if (!REPEATED.has(point)) {
     return id;
   }
   const who = [record['service.node.name'], sender, receiver, container?.node, container?.role, container?.image];
   const words = error?.replaceAll(/[0-9a-f]{8,}|\d+/g, '');
-  const topic = [!settings, trait?.name, trait?.of, record.ftl.probe?.question, record.ftl.probe?.chaincode];
+  const topic = [trait?.name, trait?.of, record.ftl.probe?.question, record.ftl.probe?.chaincode];
   return JSON.stringify([point, source, channel, event ?? container?.event, stage, who, words, topic]);
 }
 
-/** The facts that may still hold. Of the facts that repeat, only the last of each kind is kept. */
+/**
+ * The facts that may still hold. Of the facts that repeat, only the last of each kind is kept. Every change of a node's release or settings
+ * is kept too, because it can explain an incident however old it is.
+ */
 export function standingFacts(facts: readonly StoredRecord[]): StoredRecord[] {
   const last = new Set(new Map(facts.map((one) => [sortOf(one), one])).values());
-  return facts.filter((one) => last.has(one));
+  const changes = firstStatements(facts);
+  return facts.filter((one) => last.has(one) || changes.has(one));
 }
 
 /** The evidence after a time. @param standing the facts that replace all facts up to that time */

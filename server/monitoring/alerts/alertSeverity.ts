@@ -42,7 +42,8 @@ function isUrgent(incident: Incident): boolean {
   if (severity === 'critical') {
     return true;
   }
-  if (kind === 'conflict_storm' || subject?.type === 'conflict') {
+  // Somebody is at work on a node that is back with another release or other settings.
+  if (kind === 'conflict_storm' || subject?.type === 'conflict' || incident.restart?.rolloutAt != null) {
     return false;
   }
   const failed = transactions.lost + transactions.rejected + (DELAYS.has(kind) ? 0 : transactions.invalid);
@@ -60,7 +61,7 @@ function isUrgent(incident: Incident): boolean {
 
 /**
  * The severity of an incident's alert. It is critical if a channel stands still, ledgers differ, an orderer misbehaves, or calls fail or
- * may fail unseen. It is a warning if calls are only delayed or conflict, or if a node has failed that no call needs.
+ * may fail unseen. It is a warning if calls are only delayed or conflict, if a node has failed that no call needs, or for an upgrade.
  * @param earlier the severity that the alert has had. It never falls, so that receivers do not take a change for a recovery
  */
 export const alertSeverityOf = (incident: Incident, earlier?: string): IncidentAlertSeverity =>

@@ -1,4 +1,4 @@
-import { RECREATION_MS } from '#diagnosis/signals/durations.ts';
+import { RECREATION_MS, STALL_MS } from '#diagnosis/signals/durations.ts';
 import { holdsDespiteLag, isBlindSpot, restsOnSilence } from '#diagnosis/incidents/blindness.ts';
 import { harmedCount, type Incident, type IncidentReport } from '#diagnosis/basics/incident.ts';
 import type { IncidentKind } from '#diagnosis/basics/kinds.ts';
@@ -47,6 +47,10 @@ function delayOf(incident: Incident): number {
   // The first failed calls may show only seconds after a node has failed. A warning before them would be a second notification.
   if (severity === 'error' && isBehindGateway(incident) && alertSeverityOf(incident) === 'warning') {
     return OWN_ALERTS.downMs;
+  }
+  // Only its start shows whether an orderer was stopped for an upgrade, and the others replace a leader within this time anyway.
+  if (incident.restart?.rolloutAt === null && incident.area === 'ordering' && harmedCount(incident) > 0) {
+    return STALL_MS;
   }
   const isDoubtful = severity === 'warning' && incident.certainty === 'suspected';
   // One failed call does not make a doubtful warning urgent.

@@ -82,6 +82,7 @@ export const incidentsTexts = definePageTexts('incidents', {
   clueLog: ['The node’s log at this time', '该节点此时的日志'],
   clue_change: ['Change', '变更'],
   clue_message: ['Log message', '日志消息'],
+  clue_setting: ['Setting', '设置'],
   clue_metric: ['Metric', '指标'],
   clue_link: ['Connection', '连接'],
   evidence: ['Evidence', '证据'],

@@ -17,7 +17,7 @@ interface Props {
 
 /** Cause and remedy of a pasted error, and the transactions that it names. */
 export function ErrorExplanation({ text, explanation }: Props) {
-  const { unexplained, context, further, nearest, txIds, traces } = explanation;
+  const { unexplained, context, further, settings, nearest, txIds, traces } = explanation;
   const causes = explanation.causes.filter(({ isContext }) => !isContext);
   const unknown = causes.length === 0 ? 'unknownError' : 'unknownPart';
   const words = searchTexts.useText();
@@ -29,6 +29,12 @@ export function ErrorExplanation({ text, explanation }: Props) {
           <h2>{words(context === null ? unknown : 'unknownInnerError')}</h2>
           {unexplained !== null && <blockquote>{userText(unexplained)}</blockquote>}
           {context !== null && <p>{withCode(serverText(context.text, context.translations).text)}</p>}
+          {settings.map(({ name, role, default: usual }) => (
+            <p key={name}>
+              {withCode(words(role === 'peer' ? 'settingOfPeer' : 'settingOfOrderer', { name }))}{' '}
+              {usual !== null && words('settingDefault', { value: usual })}
+            </p>
+          ))}
           <p>{words(context === null ? 'unknownErrorHint' : 'unknownInnerErrorHint')}</p>
         </div>
       )}

@@ -80,6 +80,9 @@ export const searchTexts = definePageTexts('search', {
     '文本过长，FTL 只保留了其中最新的警告和错误，并省略了标有 {gap} 的部分。`ftl explain < FILE` 可读取整整 1 MB。',
   ],
   furtherErrors: ['Further errors in the text', '文本中的其他错误'],
+  settingOfPeer: ['Its words point to the peer’s setting `{name}`.', '其措辞指向节点的设置 `{name}`。'],
+  settingOfOrderer: ['Its words point to the orderer’s setting `{name}`.', '其措辞指向排序节点的设置 `{name}`。'],
+  settingDefault: ['The default is {value}.', '默认值为 {value}。'],
   unknownErrorHint: [
     'If this is part of a longer message, paste the whole text, including the details of a gateway error.',
     '若它是更长错误的一部分，请粘贴完整文本，包括网关错误的详情。',
