@@ -12,6 +12,7 @@ export const PROBLEMS = {
   trace_not_found: { status: 404, title: ['Transaction not found', '未找到交易'] },
   node_not_found: { status: 404, title: ['Node not found', '未找到节点'] },
   node_not_monitored: { status: 404, title: ['Node not monitored', '节点未受监控'] },
+  metric_not_found: { status: 404, title: ['Metric not found', '未找到该指标'] },
   finding_not_found: { status: 404, title: ['Finding not found', '未找到该问题'] },
   incident_not_found: { status: 404, title: ['Incident not found', '未找到该故障'] },
   silence_not_found: { status: 404, title: ['Silence not found', '未找到该静默'] },

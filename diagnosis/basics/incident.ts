@@ -151,6 +151,8 @@ export interface Incident {
   readonly area: Area;
   /** `critical`: a channel cannot work, or its ledgers differ. `error`: a node or transactions fail. */
   readonly severity: 'warning' | 'error' | 'critical';
+  /** Something is new, and no call is known to be harmed. It is a warning that notifies nobody, and does not change the verdict. */
+  readonly isNotice?: true;
   /** Null if the incident concerns a node with several channels, or with no known channel. */
   readonly channel: string | null;
   /** Identity IDs of the nodes at fault or, without a proof, under suspicion. Empty if no node is, or if it is unknown which. */

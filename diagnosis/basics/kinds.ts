@@ -48,6 +48,8 @@ export const INCIDENT_KINDS = {
   endorsements_differ:
     'Endorsers return different results: the chaincode is not deterministic, or an organisation runs different code.',
   repeated_error: 'A node logs the same error for minutes, or calls keep failing for the same reason.',
+  repeated_warning: 'A node has begun to repeat a warning or an error, and no call is known to be harmed.',
+  refusals_rising: 'A node’s counter of refusals or drops has begun to rise, and no call is known to be harmed.',
   policy_changed: 'Transactions fail after an endorsement policy changed.',
   ledgers_diverge: 'Peers have different blocks or validation codes.',
   misconfiguration: 'Calls fail because of a setting of the channel, a node or a chaincode.',
@@ -70,6 +72,8 @@ export const WITHOUT_CAUSE: ReadonlySet<IncidentKind> = new Set<IncidentKind>([
 /** Unrelated faults have these kinds in common, so only the subject tells them apart. */
 export const GENERAL_KINDS: ReadonlySet<IncidentKind> = new Set([
   'repeated_error',
+  'repeated_warning',
+  'refusals_rising',
   'misconfiguration',
   'conflict_storm',
   'transactions_failing',

@@ -10,6 +10,7 @@ export const RELATION_TEXTS = defineTexts('incident.relation', {
   relapse: ['the fault returned', '故障再次出现'],
   calls: ['its calls match the time and place', '其调用的时间和位置相符'],
   platform: ['it concerns a container that the failed part needs', '它涉及故障部分所需的容器'],
+  preceded: ['it began earlier, at the same node', '它更早在同一节点上开始'],
   clue: ['it has the same clue', '它有相同的线索'],
   error: ['it has the same error', '它有相同的错误'],
   restart: ['it is a restart of the same node', '它是同一节点的一次重启'],

@@ -51,8 +51,8 @@ const failedAlike = (one: Group, other: Group): boolean =>
 /** Why faults of different elements share a notification; null if they do not. Only a symptom or a restart gives way to a log message. */
 export function relationOf(first: Examined, next: Examined): Relation | null {
   const both = [first.group, next.group] as const;
-  // An accusation has its own evidence and its own suspect, which a merge would drop.
-  if (both.some(({ accusation }) => accusation !== undefined)) {
+  // An accusation has its own evidence and its own suspect, which a merge would drop. What began as a notice explains no other harm.
+  if (both.some(({ accusation, main }) => accusation !== undefined || main.ifHarmless === 'notice')) {
     return null;
   }
   const suspectOf = both.some((one) => isSymptom(one) || one.ifHarmless === 'drop') ? leadOf : provedChange;

@@ -1,6 +1,6 @@
 import { memoised } from '#base/memoised.ts';
 import { MINUTE_MS, SECOND_MS } from '#base/timeUnits.ts';
-import { type GatewayScrape, gatewayScrapes } from '#trace/checkpoints/gatewayScrapes.ts';
+import { type GatewayScrape, gatewayScrapes } from '#trace/checkpoints/counterScrapes.ts';
 import { nodeOfTarget } from '#trace/metrics/metricLabels.ts';
 import { between, overlaps, type Period, runsBy } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';

@@ -52,7 +52,8 @@ export function incidentOf(signals: Signals, { group, ties, clues }: Examined, j
   const fault = faultOf(signals, judgement, place, harmed);
   const responsibility = responsibilityOf(fault, proof !== null);
   const advice = adviceOf(fault, responsibility, statement);
-  const isPlanned = group.ifHarmless === 'warn' && harmed.length === 0;
+  const isNotice = group.ifHarmless === 'notice' && harmed.length === 0;
+  const isPlanned = isNotice || (group.ifHarmless === 'warn' && harmed.length === 0);
   const isOpenError = to === null && !isPlanned && severity === 'error';
   const isOfOneChannel = harmed.every(({ summary: { channel } }) => channel === '' || channel === group.channel);
   const affected = affectedOf(ties);
@@ -78,6 +79,7 @@ export function incidentOf(signals: Signals, { group, ties, clues }: Examined, j
     ...(subject && { subject }),
     area: proof !== null && kind === 'chaincode_slow' ? 'chaincode' : group.area,
     severity: isPlanned ? 'warning' : severity,
+    ...(isNotice && { isNotice }),
     channel,
     nodes: guess?.suspects ?? assumed.nodes,
     ...(accusation !== undefined && { accusation }),

@@ -33,6 +33,9 @@ const SUBJECTS: Subjects = {
     const { cause, report } = clearestOf(withRelapses(group).fact.errors);
     return ofError(cause, report.message, group.main.affectedNodes!);
   },
+  warnings: ({ fact: { lines }, main: { error, nodes } }) =>
+    error?.id === undefined ? ofError(null, lines[0]!.report.message, nodes) : { type: 'error', cause: error.id },
+  counter: ({ fact, main }) => ofError(null, fact.selector, main.nodes),
   denial: ({ fact: { report } }) => ({
     type: 'error',
     cause: reasonOf(report)?.id ?? null,

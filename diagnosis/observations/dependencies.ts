@@ -31,7 +31,9 @@ const DEPENDENCIES = {
   writing: { chaincode: 'own', process: 'own' },
   /** A peer that refuses blocks does receive them, so a fault of its links or its identity need not be the reason. */
   verification: { process: 'own', ledger: 'own', delivery: 'sometimes' },
-  delivery: { node: 'own', consenter: 'supplier', ordering: 'sometimes' },
+  delivery: { node: 'own', consenter: 'supplier', ordering: 'sometimes', deliver_slot: 'own' },
+  /** The place that an orderer's limit leaves for the Deliver stream of this node. */
+  deliver_slot: {},
   ordering: { quorum: 'own', consenter: 'leader' },
   quorum: { node: 'namedOrderer', link: 'anyOrderer' },
   consenter: { node: 'own' },

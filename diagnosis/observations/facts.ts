@@ -1,3 +1,4 @@
+import type { Increase } from '#trace/checkpoints/counterScrapes.ts';
 import type { Cause } from '../causes/findCause.ts';
 import type { signOf } from '../harm/changeEffects.ts';
 import type { Harm } from '../harm/harm.ts';
@@ -8,6 +9,7 @@ import type { ClockOffset } from '../signals/clockOffsets.ts';
 import type { Removal } from '../signals/consenters.ts';
 import type { ContainerSignal, Exit } from '../signals/containers.ts';
 import type { Disagreement } from '../signals/disagreements.ts';
+import type { LoggedLine } from '../signals/loggedLines.ts';
 import type { ProbeFailure } from '../signals/probeFailures.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 import type { Repetition } from '../signals/repetitions.ts';
@@ -36,6 +38,10 @@ export interface Facts {
 
   /** Nodes logged an error, or calls failed with it. */
   errors: { readonly errors: Errors };
+  /** A node began to repeat a warning or an error. `hasBecomeUsual`: it ended only by no longer being new. */
+  warnings: { readonly lines: readonly LoggedLine[]; readonly hasBecomeUsual: boolean };
+  /** A node's counter of refusals began to rise. */
+  counter: { readonly selector: string; readonly increases: readonly Increase[]; readonly hasBecomeUsual: boolean };
   /** More calls failed or were slow than normal. */
   harm: {
     readonly harm: Harm;

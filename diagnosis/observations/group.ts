@@ -36,8 +36,10 @@ export const latestOf = (group: Group): Group =>
   group;
 
 /** Faults that are reported together count as much as the gravest of them. */
-export const ifAllHarmless = (all: readonly Observation[]): 'drop' | 'warn' | null =>
-  ([null, 'warn', 'drop'] as const).find((level) => all.some(({ ifHarmless = null }) => ifHarmless === level)) ?? null;
+export const ifAllHarmless = (all: readonly Observation[]): NonNullable<Observation['ifHarmless']> | null =>
+  ([null, 'warn', 'notice', 'drop'] as const).find((level) =>
+    all.some(({ ifHarmless = null }) => ifHarmless === level),
+  ) ?? null;
 
 export function bestFit(fits: readonly (Fit | null)[]): Fit | null {
   return FITS.findLast((fit) => fits.includes(fit)) ?? null;

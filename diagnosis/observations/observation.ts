@@ -46,8 +46,11 @@ export interface Observation<Type extends FactType = FactType>
   readonly affectedNodes?: readonly string[];
   /** Distinguishes the incident from others of the same kind that begin at the same time, such as the key of a conflict storm. */
   readonly subject?: string;
-  /** If it affected no transaction, a brief fault is dropped, and a fault that looks like maintenance is only a warning. */
-  readonly ifHarmless?: 'drop' | 'warn' | null;
+  /**
+   * If it affected no transaction, a brief fault is dropped, and a fault that looks like maintenance is only a warning. A notice is listed,
+   * but notifies nobody.
+   */
+  readonly ifHarmless?: 'drop' | 'notice' | 'warn' | null;
   /** The fault was reported only when a timer expired. It began at this time, or with an earlier transaction that it affected. */
   readonly waitingSince?: number;
   readonly standstills?: readonly Standstill[];

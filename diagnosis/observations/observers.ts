@@ -9,9 +9,11 @@ import { nearLimit } from './ofContainers/pressures.ts';
 import { unobservedNodes } from './ofContainers/unobserved.ts';
 import { certificate } from './ofErrors/certificates.ts';
 import { chaincodeDown } from './ofErrors/chaincodeDown.ts';
+import { newWarnings } from './ofErrors/newWarnings.ts';
 import { nodeLimit } from './ofErrors/nodeLimits.ts';
 import { repeatedError } from './ofErrors/repeatedErrors.ts';
 import { revocation } from './ofErrors/revocations.ts';
+import { risingRefusals } from './ofErrors/risingRefusals.ts';
 import { setting } from './ofErrors/settings.ts';
 import { misbehavingOrderer } from './ofMisbehaviour/accusations.ts';
 import { blindSpots } from './ofNodes/blindSpots.ts';
@@ -59,4 +61,6 @@ export const OBSERVERS: Readonly<Record<string, Observer>> = {
   tearDown,
   unobservedNodes,
   failedProbes,
+  newWarnings,
+  risingRefusals,
 };

@@ -46,6 +46,8 @@ const REFUTERS: Readonly<Record<ClaimKind, readonly [Refuter, ...Refuter[]] | Ex
   resource_pressure: 'stated',
   network_stopped: 'stated',
   repeated_error: 'stated',
+  repeated_warning: 'stated',
+  refusals_rising: 'stated',
   misconfiguration: 'stated',
   gateway_unreachable: 'stated',
 

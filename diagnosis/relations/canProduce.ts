@@ -45,6 +45,7 @@ const PRODUCES: Readonly<Record<Part, Modes>> = {
   commit: OF_NODE,
   writing: OF_PEER,
   delivery: OF_NODE,
+  deliver_slot: ['slow_deliver'],
   submission: [...OF_ORDERING, 'denied'],
   ordering: OF_ORDERING,
   quorum: OF_ORDERING,

@@ -9,6 +9,7 @@ import { withoutRefuted } from '../refutations/withoutRefuted.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { withHarms } from './assignHarms.ts';
 import { joinRoots, joinStarved } from './joinRoots.ts';
+import { isNovelty, withNovelties } from './notices.ts';
 import { withPlatformEvent } from './platformEvents.ts';
 import { idleGateways, untracedHarms } from './untracedCalls.ts';
 
@@ -31,7 +32,7 @@ export function relate(signals: Signals, observations: readonly Observation[]): 
       outages.filter((one) => isOfType(one, 'outage')),
       (loss) => withoutRefuted(signals, [loss]).length === 0,
     ),
-    ...observations.filter(({ type }) => type !== 'outage' && type !== 'container'),
+    ...observations.filter((one) => one.type !== 'outage' && one.type !== 'container' && !isNovelty(one)),
   ];
   const groups = withHarms(signals, withEvents(ofNodes.map(groupOf), 'failure', 'reason'));
   groups.push(...untracedHarms(signals, groups).map(groupOf));
@@ -40,7 +41,8 @@ export function relate(signals: Signals, observations: readonly Observation[]): 
   const tested = new Set(ofNodes.concat(ofPlatform).map((one) => groupOf(one).main));
   const standing = groups.flatMap((one) => (tested.has(one.main) ? one : withoutRefuted(signals, [one]).map(groupOf)));
   // What proves nothing comes last, so that no harm is attributed to it.
-  return withEvents(joinRoots(timeline, standing), 'nothing').map((one) => sparingMaintenance(timeline, one));
+  const faults = withEvents(joinRoots(timeline, standing), 'nothing').map((one) => sparingMaintenance(timeline, one));
+  return withNovelties(faults, observations.filter(isNovelty));
 }
 
 /**

@@ -52,6 +52,7 @@ function withoutExplained(run: Lines, groups: readonly Observation[]): Lines {
   const tookMs = waitedMs ?? (kind.startsWith('call_') ? MINUTE_MS : 0);
   const faults = groups.filter(
     (one) =>
+      one.ifHarmless !== 'notice' &&
       (one.severity !== 'warning' || one.harm !== undefined) &&
       at - tookMs <= endOf(one) + SLOT_MS &&
       // Errors that begin late in a fault and outlast it have another cause.

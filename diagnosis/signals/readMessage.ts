@@ -70,10 +70,14 @@ const STATEMENTS = {
   forbidden: /FORBIDDEN|\b403\b|access denied|permission denied/,
   /** An orderer rejects these requests regardless of its own state. */
   invalid_request:
-    /FORBIDDEN|BAD_REQUEST|REQUEST_ENTITY_TOO_LARGE|\b(?:400|403|413)\b|permission denied|policy evaluation failed/,
-  too_many_requests: /too many requests/i,
-  /** The peer's own line about a call that it refused without reading it. */
+    /FORBIDDEN|BAD_REQUEST|REQUEST_ENTITY_TOO_LARGE|\b(?:400|403|413)\b|permission denied|policy evaluation failed|^Submit returned (?:PermissionDenied|InvalidArgument)/,
+  too_many_requests: /too many (?:requests|[\w -]{1,40}, exceeding concurrency limit)/i,
+  /** The peer's own line about a call that it refused without reading it. An orderer logs only one such line a minute. */
   call_over_limit: /^Too many requests for /,
+  /** An orderer refused a Deliver stream. That fails no transaction, because its caller can ask another orderer. */
+  deliver_over_limit: /too many [\w-]{1,40} requests, exceeding concurrency limit/i,
+  /** The head of a failed call's message, if the node refused the caller or the request whatever its own state. */
+  caller_refused: /^\w+ returned (?:PermissionDenied|Unauthenticated|InvalidArgument|FORBIDDEN|BAD_REQUEST)\b/,
   too_few_peers:
     /no combination of peers|no peer combination|no peers available|any endorsing peers|no endorsement plan|failed to select a set of endorsers|eligible peers/i,
   too_few_collection_peers: /eligible peers/,

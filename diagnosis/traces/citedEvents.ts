@@ -53,7 +53,8 @@ export function incidentsInTheWay(
   const { first, shownBy } = periodOf(trace);
   const needed = new Set([...orderers, ...trace.participants.map(({ id }) => id)]);
   return incidents.filter(
-    ({ area, channel, nodes, from, to }) =>
+    ({ area, channel, nodes, from, to, isNotice }) =>
+      !isNotice &&
       (channel ?? trace.channel) === trace.channel &&
       (area === 'ordering' || nodes.some((id) => needed.has(id))) &&
       Date.parse(from) <= shownBy &&

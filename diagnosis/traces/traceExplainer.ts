@@ -23,6 +23,7 @@ const TEXTS = defineTexts('traceExplainer', {
 /** The findings that a problem of a node can explain, the most specific first. */
 const OF_NODES: readonly FindingCode[] = [
   'endorsement_failed',
+  'rejected_by_gateway',
   'rejected_by_orderer',
   'no_response',
   'never_ordered',

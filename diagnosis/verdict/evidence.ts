@@ -48,6 +48,8 @@ export interface MissingChaincode {
 /** All the input for a verdict. */
 export interface VerdictEvidence {
   readonly report: Pick<IncidentReport, 'at' | 'isLive' | 'incidents' | 'failedChecks'>;
+  /** The notices, which `report` lacks. */
+  readonly notices?: IncidentReport['incidents'];
   /** The time until which a collector has read the logs; null if none ever ran. */
   readonly readUntil: string | null;
   /** Whether a collector runs, even if it cannot read its sources. */

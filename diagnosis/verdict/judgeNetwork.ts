@@ -1,6 +1,7 @@
 import { excerptOf } from '#base/excerpt.ts';
 import { holdsDespiteLag, isBlindSpot, isInconclusive } from '../incidents/blindness.ts';
 import type { Incident } from '../basics/incident.ts';
+import { causeIdOf } from '../basics/subject.ts';
 import { dayOf } from '../configuration/networkFinding.ts';
 import { STOPPING_MS } from '../signals/durations.ts';
 import { nodeList } from '../signals/seen.ts';
@@ -23,6 +24,7 @@ const SILENT_MS = 60 * 60_000;
 const READ_LAG_MS = 60_000;
 /** The maximum number of errors outside incidents that the verdict explains. */
 const MAX_EXPLAINED = 2;
+const MAX_NOTICES = 3;
 const MAX_QUOTE = 300;
 
 type Conclusion = Pick<Verdict, 'state' | 'headline' | 'detail'>;
@@ -42,7 +44,11 @@ export function judgeNetwork(evidence: VerdictEvidence): Verdict {
   const at = about === 'nothing_read' ? null : (report.at ?? read.lastRecordAt);
   const current = report.incidents.filter((one) => one.to === null && holdsDespiteLag(one, lag, report.isLive));
   const open = current.filter((one) => !isInconclusive(one));
-  const unrecognized = unrecognizedErrors(nodes, at, report.incidents);
+  const { notices = [] } = evidence;
+  // A known error that is a notice raises no doubt, because it is known to harm nothing by itself.
+  const unrecognized = unrecognizedErrors(nodes, at, report.incidents).filter(
+    ({ cause }) => cause === null || !notices.some((one) => causeIdOf(one) === cause.id),
+  );
   const facts: Facts = {
     about,
     at,
@@ -61,11 +67,11 @@ export function judgeNetwork(evidence: VerdictEvidence): Verdict {
       ? withoutRecords(evidence)
       : conclude(facts, stale, explainedErrors(evidence, at, isWorking(facts)), inconclusive);
   const defect = report.failedChecks && TEXTS.failedChecks({ checks: [...report.failedChecks.keys()].join(', ') });
-  const zones = ambiguousZones(evidence);
+  const notes = [...noticeTexts(notices), ...ambiguousZones(evidence)];
   const doubt = stale?.detail ?? (defect && TEXTS.incomplete());
   return {
     ...(defect && conclusion.state === 'ok' ? unknown(TEXTS.incomplete(), null) : conclusion),
-    ...((defect || zones.length > 0) && { detail: paragraph(defect ?? null, conclusion.detail, ...zones) }),
+    ...((defect || notes.length > 0) && { detail: paragraph(defect ?? null, conclusion.detail, ...notes) }),
     ...facts,
     areas: facts.areas.map(({ area, state, summary, hint, incidents }) =>
       // If the records are out of date, show a healthy area as unknown, because it may have failed since.
@@ -74,6 +80,13 @@ export function judgeNetwork(evidence: VerdictEvidence): Verdict {
         : { area, state, summary, hint, incidents },
     ),
   };
+}
+
+function noticeTexts(notices: readonly Incident[]): Text[] {
+  const open = notices.filter(({ to }) => to === null);
+  return open
+    .slice(0, MAX_NOTICES + 1)
+    .map(({ id, title }, n) => (n < MAX_NOTICES ? TEXTS.notice({ title, id }) : TEXTS.moreNotices()));
 }
 
 const ambiguousZones = ({ nodes }: VerdictEvidence): Text[] =>

@@ -7,6 +7,7 @@ import { HEARTBEAT_PREFIX, readHeartbeats, STOPPED_AFTER_MS } from '#trace/check
 import { completenessOf } from '#trace/history/readCompleteness.ts';
 import { isLimited } from '#trace/reader.ts';
 import { type IncidentSource, shownIncidents } from '../incidents/readIncidents.ts';
+import { withoutNotices } from '../incidents/notices.ts';
 import { type CountProposals, readCalls, readProposals } from './chaincodeCalls.ts';
 import type { VerdictEvidence } from './evidence.ts';
 import { judgeNetwork } from './judgeNetwork.ts';
@@ -27,7 +28,7 @@ export async function readVerdict(
 ): Promise<Verdict> {
   // Read the lag first. Otherwise FTL could catch up after old data was read, and the verdict would show no lag.
   const lag = await shownLag(store);
-  const [report, heartbeats, nodes, leaders, ledgers, certificates, traces, calls, lastFailure] = await Promise.all([
+  const [all, heartbeats, nodes, leaders, ledgers, certificates, traces, calls, lastFailure] = await Promise.all([
     shownIncidents(store),
     isLimited(store) ? store.heartbeats() : store.checkpoints(HEARTBEAT_PREFIX),
     store.nodes(),
@@ -38,10 +39,12 @@ export async function readVerdict(
     readCalls(store),
     readLastFailure(store),
   ]);
+  const report = withoutNotices(all);
   const beats = readHeartbeats(heartbeats.values());
   const now = report.at === null ? Date.now() : Date.parse(report.at);
   return judgeNetwork({
     report,
+    notices: all.incidents.filter(({ isNotice }) => isNotice),
     readUntil: beats.length === 0 ? null : new Date(Math.max(...beats.map(({ until }) => until))).toISOString(),
     isCollecting: beats.some(({ at = 0 }) => Date.now() - at < STOPPED_AFTER_MS),
     lag,

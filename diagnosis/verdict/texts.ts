@@ -68,6 +68,8 @@ export const HEADLINES = defineTexts('verdict', {
   reports: ['{node} reports an error: {title}', '{node} 报告了错误：{title}'],
   wrote: ['It wrote at {time}: “{message}”.', '该节点于 {time} 写道：“{message}”。'],
   reported: ['{node} reported at {time}: {title}.', '{node} 于 {time} 报告：{title}。'],
+  notice: ['Notice {id}: {title}.', '提示 {id}：{title}。'],
+  moreNotices: ['The list of incidents has further notices.', '故障列表中还有其他提示。'],
   moreErrors: ['The node pages show more errors.', '各节点的页面显示了更多错误。'],
   unrecognizedDetail: [
     'It wrote at {time}: “{message}”. Read its log around that time.',

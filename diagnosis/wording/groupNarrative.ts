@@ -11,6 +11,7 @@ import { ERROR_NARRATIVES } from './errorNarratives.ts';
 import { describeHarm, HARM_NARRATIVES } from './harmNarratives.ts';
 import { jointNarrative, withCompanions } from './jointNarrative.ts';
 import { NODE_NARRATIVES } from './nodeNarratives.ts';
+import { NOTICE_NARRATIVES } from './noticeNarratives.ts';
 import { ORDERING_NARRATIVES } from './orderingNarratives.ts';
 import { PLATFORM_NARRATIVES } from './platformNarratives.ts';
 import { rolloutNarrative } from './rolloutNarrative.ts';
@@ -21,6 +22,7 @@ const NARRATIVES: Narratives<FactType> = {
   ...CALL_NARRATIVES,
   ...HARM_NARRATIVES,
   ...ERROR_NARRATIVES,
+  ...NOTICE_NARRATIVES,
   ...PLATFORM_NARRATIVES,
   ...CLAIM_NARRATIVES,
 };

@@ -12,6 +12,7 @@ const FAILURES: ReadonlySet<FindingCode> = new Set<FindingCode>([
   'mvcc_conflict',
   'phantom_read',
   'invalid_transaction',
+  'rejected_by_gateway',
   'rejected_by_orderer',
 ]);
 /** An incident explains these findings also for transactions that are only linked to it. */

@@ -50,7 +50,8 @@ function reportsOfSources(sources: InboxSources): Report[] {
   const { incidents, alerts, networkFindings, kinds, rules, acknowledgements, silencedIds } = sources;
   return [
     ...incidents.map((incident): Report => {
-      const { id, severity, to, acknowledgement } = incident;
+      const { id, to, acknowledgement, isNotice } = incident;
+      const severity = isNotice ? 'info' : incident.severity;
       const own = alerts.filter((alert) => alert.incident === id);
       const isSilenced = silencedIds.includes(id) || (own.length > 0 && own.every(({ silenced }) => silenced));
       const group = to === null ? groupOf(severity, acknowledgement !== null || isSilenced) : 'over';

@@ -110,6 +110,7 @@ export function summarizeIncident(incident: Incident, acknowledgements: Acknowle
     ...(causeId !== null && { causeId }),
     area,
     severity,
+    ...(incident.isNotice && { isNotice: true }),
     channel,
     nodes,
     certainty: incident.certainty,

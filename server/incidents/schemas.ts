@@ -199,6 +199,12 @@ export const IncidentSummary = z.object({
   transactions: z
     .record(z.enum(EFFECTS), z.int())
     .describe('Number of affected transactions that the user may see. `/traces?incident=ID` lists them'),
+  isNotice: z
+    .literal(true)
+    .optional()
+    .describe(
+      'Something is new, and no call is known to be harmed. It notifies nobody, and does not change the verdict',
+    ),
   isCountPartial: z
     .literal(true)
     .optional()

@@ -1,4 +1,5 @@
 import { getOrMake } from '#base/getOrMake.ts';
+import { withoutNotices } from '#diagnosis/incidents/notices.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import type { BlockDetails } from '#trace/block.ts';
@@ -54,7 +55,7 @@ function stateDatabases(network: Network, at: number) {
 
 /** The peers and orderers as they were at a time. */
 export async function readNodeStates(store: UserStore, time: string, channel: string | undefined) {
-  const report = await shownIncidents(store);
+  const report = withoutNotices(await shownIncidents(store));
   const at = Math.min(Date.parse(time), Date.now());
   const to = new Date(at).toISOString();
   const open = filterIncidents(report.incidents, { from: to, to });

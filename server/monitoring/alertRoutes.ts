@@ -1,3 +1,4 @@
+import { withoutNotices } from '#diagnosis/incidents/notices.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { isBound } from '#trace/visibility.ts';
 import { messageOf } from '#trace/texts/render.ts';
@@ -112,7 +113,7 @@ export async function listedAlerts(context: AlertsContext, principal: Principal)
 }
 
 async function endedAlerts(context: AlertModules): ReturnType<typeof listedAlerts> {
-  const ended = (await shownIncidents(context.store)).incidents.filter(({ to }) => to !== null);
+  const ended = withoutNotices(await shownIncidents(context.store)).incidents.filter(({ to }) => to !== null);
   return {
     items: await listed(
       ended.map((incident) => alertOfIncident(incident)),

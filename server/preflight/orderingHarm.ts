@@ -4,6 +4,7 @@ import { quorumOf } from '#base/quorums.ts';
 import { hostOf } from '#base/address.ts';
 import { recovering } from '#base/tryOr.ts';
 import { ordererEndpointsOf } from '#diagnosis/configuration/ordererEndpoints.ts';
+import { withoutNotices } from '#diagnosis/incidents/notices.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { BFT, validateBftUpdate } from '#fabric/ordering/bftConfig.ts';
 import type { ConsenterView } from '#fabric/protos/configView.ts';
@@ -26,7 +27,7 @@ const endpointsOf = (rules: Rules) => ordererEndpointsOf(configOf(rules));
 
 /** The addresses of the consenters that have an open outage. */
 export async function downConsenters({ store, before }: Change): Promise<string[]> {
-  const { incidents } = await shownIncidents(store);
+  const { incidents } = withoutNotices(await shownIncidents(store));
   const open = incidents.filter(
     ({ to, kind }) => to === null && /^node_(?:down|frozen|unreachable|not_starting)$/.test(kind),
   );

@@ -1,4 +1,5 @@
 import type { IncidentReport } from '#diagnosis/basics/incident.ts';
+import { withoutNotices } from '#diagnosis/incidents/notices.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { type AvailabilityEvidence, availabilityOf, MAX_PAUSE_MS, type Stall, timelineOf } from './availability.ts';
 import { inIso, lengthOf, outside } from '#diagnosis/report/period.ts';
@@ -24,7 +25,7 @@ export interface Basis extends Pick<AvailabilityEvidence, 'keptFrom' | 'readFrom
 
 export async function readBasis(store: UserStore): Promise<Basis> {
   const completeness = await completenessOf(store);
-  const [diagnosis, nodes] = await Promise.all([shownIncidents(store), store.nodes()]);
+  const [diagnosis, nodes] = await Promise.all([shownIncidents(store).then(withoutNotices), store.nodes()]);
   const starts = nodes.flatMap(({ firstSeenAt }) => (firstSeenAt === null ? [] : Date.parse(firstSeenAt)));
   return {
     diagnosis,

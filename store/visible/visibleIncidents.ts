@@ -299,6 +299,7 @@ class IncidentFilter {
       to,
       relapses,
       ...(isWithdrawn && { isWithdrawn }),
+      ...(incident.isNotice && { isNotice: true }),
       ...(incident.hasGuessInTitle && { hasGuessInTitle: true }),
       ...(incident.restart && { restart: incident.restart }),
       ...(incident.blamedBlocks && { blamedBlocks: incident.blamedBlocks }),

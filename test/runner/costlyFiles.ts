@@ -60,6 +60,7 @@ export const HEAVY: readonly string[] = [
   'test/unit/{incidentRetention,incidentsOfRecordings,operationsFaults,ownCluster,productionFaults,reportedFaults,upgradeRecording}.test.ts',
   'test/unit/{habitsReference,ledgerReference,policiesOfGo,recallReference,sharedNames,states,storedIncidents}.test.ts',
   'test/unit/{contraryEvidence,keptIncidents}.test.ts',
+  'test/unit/refusalsOfUpgrade.test.ts',
   'test/unit/overlappingFaults.test.ts',
   'test/unit/docs/commands.test.ts',
   'test/unit/grafana/grafanaFiles.test.ts',

@@ -25,6 +25,7 @@ import { recordsAltered } from './recordsAltered.ts';
 import { recordsContradictLedger } from './recordsContradictLedger.ts';
 import { recordsMissing } from './recordsMissing.ts';
 import { recordsUnchecked } from './recordsUnchecked.ts';
+import { rejectedByGateway } from './rejectedByGateway.ts';
 import { rejectedByOrderer } from './rejectedByOrderer.ts';
 import type { FindingRule, Found } from './rule.ts';
 import { slowStage } from './slowStage.ts';
@@ -60,6 +61,7 @@ export const RULES = {
   block_signature_invalid: blockSignatureInvalid,
   unindexed_query: unindexedQuery,
   call_unanswered: callUnanswered,
+  rejected_by_gateway: rejectedByGateway,
 } as const satisfies Record<FindingCode, FindingRule>;
 
 const ALL = FINDING_CODES.map((code) => ({ code, rule: RULES[code] }));

@@ -27,5 +27,6 @@ export const FINDING_CODES = [
   'block_signature_invalid',
   'unindexed_query',
   'call_unanswered',
+  'rejected_by_gateway',
 ] as const;
 export type FindingCode = (typeof FINDING_CODES)[number];

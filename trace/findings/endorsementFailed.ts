@@ -44,6 +44,8 @@ export const endorsementFailed: FindingRule = (half) => {
   };
 };
 
+const isOfSubmit = ({ call }: GatewayFailure): boolean => call === 'submit' || call === 'unsent';
+
 const attributed = ({ returnedErrors }: TraceWithoutFindings, error: string | undefined): QuotedError | undefined =>
   returnedErrors?.has(error) === true ? { returned: error! } : error;
 
@@ -51,7 +53,7 @@ const attributed = ({ returnedErrors }: TraceWithoutFindings, error: string | un
 function gatewayFailed(half: TraceWithoutFindings): ReturnType<FindingRule> {
   const { gateway, differences } = half;
   const failure = gateway?.failure ?? null;
-  if (failure === null || failure.call === 'submit' || differences.length > 0) {
+  if (failure === null || isOfSubmit(failure) || differences.length > 0) {
     return null;
   }
   return {
@@ -71,7 +73,7 @@ function failureText({ call, peer, error }: GatewayFailure): Text {
 /** The gateway peer's error, unless it only repeats or refers to the endorsers' errors. */
 function ownErrorOf({ gateway }: TraceWithoutFindings, failed: readonly Edge[]): Text[] {
   const failure = gateway?.failure ?? null;
-  if (failure === null || failure.call === 'submit' || failure.error === undefined) {
+  if (failure === null || isOfSubmit(failure) || failure.error === undefined) {
     return [];
   }
   const said = failure.error;

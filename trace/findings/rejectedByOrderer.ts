@@ -1,4 +1,4 @@
-import { isRefusedCall } from '../assemble/outcome/failures.ts';
+import { isRefusedCall, wasTurnedAway } from '../assemble/outcome/failures.ts';
 import type { GatewayFailure } from '../assemble/outcome/gatewayOutcome.ts';
 import { parseMicros } from '../assemble/clocks/time.ts';
 import type { TraceWithoutFindings } from '../assemble/traceWithoutFindings.ts';
@@ -31,6 +31,7 @@ const TEXTS = defineTexts('rejectedByOrderer', {
   ],
   gaveUp: ['{peer} returned an error to the client{reason}.', '{peer} 向客户端返回了错误{reason}。'],
   notReceived: ['{orderer} did not receive it{reason}', '{orderer} 未收到该交易{reason}'],
+  turnedAway: ['{orderer} refused the call{reason}', '{orderer} 拒绝了该调用{reason}'],
   rejected: [
     '{orderer} rejected it with status {status}{name}{reason}',
     '{orderer} 拒绝了该交易，状态 {status}{name}{reason}',
@@ -125,7 +126,7 @@ function orderedAfter({ peer, at }: GatewayFailure, { commits, block }: TraceWit
 export function rejection({ from, to, status, error }: Edge): Text {
   const values = { orderer: { node: to }, reason: reasonGiven(error, typeof status === 'number' ? to : from) };
   if (typeof status !== 'number') {
-    return TEXTS.notReceived(values);
+    return (wasTurnedAway(error) ? TEXTS.turnedAway : TEXTS.notReceived)(values);
   }
   const name = STATUS[status];
   return TEXTS.rejected({

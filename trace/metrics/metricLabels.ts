@@ -3,10 +3,10 @@ import type { MetricSeries } from './metricSeries.ts';
 
 /** A scrape configuration may add other labels, which differ between nodes. */
 const FABRIC_LABELS =
-  /^(?:channel|chaincode|database|function_name|result|host|level|method|status|success|\w*(?:code|type))$/;
+  /^(?:channel|chaincode|database|function_name|result|host|level|method|pool|reason|status|success|\w*(?:code|type))$/;
 
 /** Names a series alike on all nodes. A chaincode's package ID loses its hash, because each organisation may have its own package. */
-export function selectorOf({ name, labels }: MetricSeries): string {
+export function selectorOf({ name, labels }: Pick<MetricSeries, 'name' | 'labels'>): string {
   const pairs = Object.entries(labels)
     .filter(([label]) => FABRIC_LABELS.test(label))
     .map(([label, value]) => `${label}="${value.replace(/:[\da-f]{64}$/, ':…')}"`);

@@ -1,4 +1,4 @@
-import { isCounter } from './fabricMetrics.ts';
+import { isCounter, TYPE_LABEL } from './fabricMetrics.ts';
 import { type MetricChunk, TIME } from './metricChunk.ts';
 
 type Labels = Readonly<Record<string, string>>;
@@ -18,6 +18,12 @@ export interface MetricSeries {
   readonly points: readonly MetricPoint[];
 }
 
+/** The name and the labels in the key of a column. */
+export function seriesOfKey(key: string): Pick<MetricSeries, 'name' | 'labels'> {
+  const space = key.indexOf(' ');
+  return { name: key.slice(0, space), labels: JSON.parse(key.slice(space)) as Labels };
+}
+
 /** @param chunks oldest first */
 export function* seriesIn(chunks: readonly MetricChunk[]): Generator<MetricSeries> {
   for (const node of new Set(chunks.flatMap(Object.keys))) {
@@ -31,13 +37,14 @@ export function* seriesIn(chunks: readonly MetricChunk[]): Generator<MetricSerie
       if (name === undefined || (keys.has(`${name.replace(/_count$/, '_sum')} ${labels}`) && name.endsWith('_count'))) {
         continue;
       }
-      const how = sum ? 'mean' : isCounter(name) ? 'rate' : 'gauge';
+      const own = JSON.parse(labels!) as Labels;
+      const how = sum ? 'mean' : isCounter(name, own[TYPE_LABEL]) ? 'rate' : 'gauge';
       const divisors = sum ? column(`${name}_count ${labels}`) : scrapes.map(({ at }) => at / 1000);
       const values = how === 'gauge' ? column(key) : ratiosOf(column(key), divisors);
       const points = scrapes
         .map(({ at }, n) => ({ at, value: values[n]! }))
         .filter(({ value }) => Number.isFinite(value));
-      yield { target, name, labels: JSON.parse(labels!) as Labels, how, points };
+      yield { target, name, labels: own, how, points };
     }
   }
 }

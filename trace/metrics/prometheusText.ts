@@ -26,6 +26,20 @@ export function* parseSamples(text: string, wanted: Pick<ReadonlySet<string>, 'h
   }
 }
 
+export interface MetricMetadata {
+  readonly type?: string;
+  readonly help?: string;
+}
+
+/** Reads the lines `# TYPE` and `# HELP`, by the name of the metric. */
+export function parseMetadata(text: string): Map<string, MetricMetadata> {
+  const all = new Map<string, MetricMetadata>();
+  for (const [, key, name, value] of text.matchAll(/^# (TYPE|HELP) ([\w:]+) (.*)/gm)) {
+    all.set(name!, { ...all.get(name!), ...(key === 'TYPE' ? { type: value! } : { help: unescaped(value!) }) });
+  }
+  return all;
+}
+
 function nameAt(text: string, start: number, end: number): string {
   let at = start;
   for (; at < end; at++) {

@@ -12,7 +12,8 @@ export const NODE_EVENTS = {
   peer_unreachable: 'The node could not reach another peer.',
   delivery_refused: 'An orderer refused to deliver blocks to the peer, or did not send a block that others had.',
   request_refused: 'The node rejected a request. Its log does not name the transaction.',
-  call_failed: 'Calls of the gateway failed. Its log does not name their transactions.',
+  call_failed:
+    'Calls of a gateway failed, or an orderer rejected transactions. Its log does not name their transactions.',
   call_slow: 'Calls of the gateway took at least 5 seconds. Its log does not name their transactions.',
   endorsements_differ: 'Endorsers returned different results to the gateway. Its log does not name the transaction.',
   no_leader: 'The ordering service had no consensus leader.',

@@ -91,7 +91,7 @@ export const POINTS = {
     writtenBy: 'gateway peer',
     hop: 'gateway peer → orderer',
     meaning:
-      'The gateway submitted the transaction to an orderer. `stage`: `response` if the orderer accepted it, `accepted` if it did so at an unknown earlier time, `failed` if not, `gave_up` if the client received an error. `consensus.quorum`: how many BFT orderers had to accept it.',
+      'The gateway submitted the transaction to an orderer. `stage`: `response` if the orderer accepted it, `accepted` if it did so at an unknown earlier time, `failed` if not, `gave_up` if the client received an error, `refused` if it received one before any orderer was called. From a Go peer’s log, the transaction of `refused` is inferred. `consensus.quorum`: how many BFT orderers had to accept it.',
   },
   'gateway.commit_status': {
     scope: 'tx',

@@ -49,6 +49,7 @@ export const ASKED_IN: readonly FindingCode[] = [
   'endorsement_failed',
   'endorsements_differ',
   'no_response',
+  'rejected_by_gateway',
   'rejected_by_orderer',
 ];
 

@@ -193,9 +193,9 @@ function proofSections(proof: NonNullable<NonNullable<IncidentJson['accusation']
 function incidentLines(incident: IncidentSummaryJson, at: string | null, drawing: Drawing): string[] {
   const paint = painter(drawing);
   const title =
-    incident.to === null
+    incident.to === null && !incident.isNotice
       ? paint(['red', 'bold'], beside('✖ ', incident.title, drawing))
-      : paint('bold', beside('• ', `${incident.title} (ended)`, drawing));
+      : paint('bold', beside('• ', `${incident.title} (${incident.to === null ? 'notice' : 'ended'})`, drawing));
   return [title, ...incidentBody(incident, at, drawing)];
 }
 
@@ -229,7 +229,7 @@ function endedLines(ended: readonly IncidentSummaryJson[], at: string | null, dr
 }
 
 function incidentLine(incident: IncidentSummaryJson, at: string | null, drawing: Drawing): string {
-  const impact = impactOf(incident);
+  const impact = incident.isNotice ? 'notice' : impactOf(incident);
   const title = impact === '' ? incident.title : `${incident.title} (${impact})`;
   const label = `  ${secondOf(incident.from)}  ${durationOf(incident, at).padStart(10)}  `;
   return beside(label, `${title}  ${incident.id}`, drawing);

@@ -102,6 +102,11 @@ export class FabricState extends Restored {
   submits = this.saved.submits ?? [];
   /** Newest first. */
   endedSubmits = this.saved.endedSubmits ?? [];
+  /** Transactions that the gateway has endorsed and not sent, oldest first. */
+  endorsed = this.saved.endorsed ?? [];
+  /** Oldest first. */
+  refusedSubmits = this.saved.refusedSubmits ?? [];
+  denials = this.saved.denials ?? [];
   readonly troubles = new BoundedMap(64, this.saved.troubles);
   /** Facts about identities that have already been reported. */
   readonly seen = new BoundedMap(256, asEntries(this.saved.seen));
@@ -159,6 +164,9 @@ export class FabricState extends Restored {
       ...(this.unrecognised.length === 0 ? {} : { unrecognised: [...this.unrecognised] }),
       ...(this.submits.length === 0 ? {} : { submits: structuredClone(this.submits) }),
       ...(this.endedSubmits.length === 0 ? {} : { endedSubmits: [...this.endedSubmits] }),
+      ...(this.endorsed.length === 0 ? {} : { endorsed: copiesOf(this.endorsed) }),
+      ...(this.refusedSubmits.length === 0 ? {} : { refusedSubmits: [...this.refusedSubmits] }),
+      ...(this.denials.length === 0 ? {} : { denials: [...this.denials] }),
       ...(this.troubles.size === 0 ? {} : { troubles: this.troubles.entries() }),
     };
   }
@@ -210,7 +218,8 @@ export class FabricState extends Restored {
   restarted(): void {
     const { start, membership, former, isStarting, settings, heights, consenters, anchorPeers } = this;
     const aboutNode = { start, membership, former, isStarting, settings, heights, consenters, anchorPeers };
-    const reported = { bursts: this.bursts, unrecognised: this.unrecognised, troubles: this.troubles, seen: this.seen };
+    const { bursts, refusedSubmits, unrecognised, troubles, seen } = this;
+    const reported = { bursts, refusedSubmits, unrecognised, troubles, seen };
     Object.assign(this, new FabricState({ fallbackName: this.#fallbackName }, EMPTY), aboutNode, reported);
   }
 

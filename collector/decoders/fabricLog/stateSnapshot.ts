@@ -70,6 +70,8 @@ const OpenProposal = z.object({
   isLogged: z.boolean().optional(),
   /** A bit mask of the methods whose calls had this proposal as a candidate. */
   methods: z.number().optional(),
+  /** The address of the client whose successful Endorse call had this proposal as a candidate. */
+  endorsedFor: z.string().optional(),
 });
 export type OpenProposal = z.infer<typeof OpenProposal>;
 
@@ -142,6 +144,19 @@ export type OpenSubmit = z.infer<typeof OpenSubmit>;
 const EndedSubmit = z.object({ began: z.number(), error: z.string().optional() });
 export type EndedSubmit = z.infer<typeof EndedSubmit>;
 
+/** A Submit call that the gateway refused, and whose transaction is not known yet. `isCounted`: another line counts it. */
+const RefusedSubmit = z.object({
+  time: z.string(),
+  address: z.string(),
+  error: z.string(),
+  certificate: RefusedCertificate.optional(),
+  isCounted: z.boolean().optional(),
+});
+export type RefusedSubmit = z.infer<typeof RefusedSubmit>;
+
+/** A caller that did not satisfy a policy, at a time in milliseconds. */
+const Denial = z.object({ time: z.number(), certificate: RefusedCertificate.optional() });
+
 /** Number of forwarded queries that were recorded since a time in milliseconds. */
 const Forwarded = z.object({ since: z.number(), count: z.number() });
 
@@ -196,6 +211,9 @@ export const Snapshot = z.object({
   forwarded: Forwarded.optional(),
   submits: z.array(OpenSubmit).optional(),
   endedSubmits: z.array(EndedSubmit).optional(),
+  endorsed: z.array(OpenProposal).optional(),
+  refusedSubmits: z.array(RefusedSubmit).optional(),
+  denials: z.array(Denial).optional(),
   troubles: z.array(z.tuple([z.string(), ReportedProblem])).optional(),
 });
 export type Snapshot = z.infer<typeof Snapshot>;

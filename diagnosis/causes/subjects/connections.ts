@@ -1,11 +1,43 @@
 import { ADDRESS_BLOCKED, HANDSHAKE_FAILED, NODE_DOWN } from '../commonAlternatives.ts';
-import type { Subject } from '../entry.ts';
+import type { Alternative, Subject } from '../entry.ts';
 import { RESOLVE_NAME } from '../programRemedies.ts';
 import { APPLICATIONS, FABRIC_PROGRAMS } from '../programs.ts';
 
 /** A failed look-up in one of the public domains that answer with a loopback or private address. */
 const LOOPBACK_NAME =
   /(?:lookup|target|ENOTFOUND|EAI_AGAIN|Exception:|host|failed for) (?:dns:)?[\w.-]*\b(?:(?:127|10|172|192)(?:[.-]\d+){3}\.(?:nip|sslip)\.io|localho\.st|vcap\.me|lvh\.me|localtest\.me)\b/;
+
+/** The pools of an orderer's streams since Fabric 3.1.6: their words in an error, their setting, and the streams that they hold. */
+const ORDERER_POOLS: readonly Pool[] = [
+  ['block requests', 'DeliverService', 'Deliver streams of peers and block listeners', '节点和区块监听器的 Deliver 流'],
+  ['header requests', 'DeliverHeaderService', 'Deliver streams for block headers', '获取区块头的 Deliver 流'],
+  ['replication requests', 'ClusterReplication', 'Deliver streams of other orderers', '其他排序节点的 Deliver 流'],
+  ['preauth requests', 'DeliverPreAuth', 'Deliver streams that are not yet authorised', '尚未通过授权的 Deliver 流'],
+  ['broadcast active streams', 'BroadcastService', 'Broadcast streams', 'Broadcast 流'],
+  [
+    'broadcast preauth streams',
+    'BroadcastPreAuth',
+    'Broadcast streams that have sent nothing yet',
+    '尚未发送任何内容的 Broadcast 流',
+  ],
+];
+
+type Pool = readonly [words: string, setting: string, english: string, chinese: string];
+
+const poolIsFull = ([words, setting, english, chinese]: Pool): Alternative => ({
+  shownBy: new RegExp(`many ${words}`),
+  isOnlyIfShown: true,
+  title: [`An orderer’s limit ${setting} is reached`, `已达到排序节点的上限 ${setting}`],
+  cause: [
+    `The orderer refused a stream because all {limit} slots of \`General.Limits.Concurrency.${setting}\` were in use. They are for ${english}.`,
+    `排序节点拒绝了一个流，因为 \`General.Limits.Concurrency.${setting}\` 的 {limit} 个名额均已占用。这些名额用于${chinese}。`,
+  ],
+  test: [`The error says “too many ${words}”.`, `错误中包含“too many ${words}”。`],
+  remedy: [
+    `Close the streams that are not needed, or raise \`General.Limits.Concurrency.${setting}\` and restart the orderer.`,
+    `请关闭不需要的流，或提高 \`General.Limits.Concurrency.${setting}\` 并重启排序节点。`,
+  ],
+});
 
 export const CONNECTIONS: Subject = {
   concurrency_limit: {
@@ -33,17 +65,36 @@ export const CONNECTIONS: Subject = {
     ],
   },
   service_concurrency_limit: {
-    patterns: [/too many requests for (?<service>\/protos\.\w+), exceeding concurrency limit \((?<limit>\d+)\)/],
+    patterns: [
+      /too many (?:requests for (?<service>\/protos\.\w+)|[\w -]+ (?:requests|streams)), exceeding concurrency limit \((?<limit>\d+)\)/,
+    ],
     incident: 'limit_reached',
     example: 'too many requests for /protos.Endorser, exceeding concurrency limit (2500)',
-    title: ['A peer’s concurrency limit is reached', '已达到节点的并发上限'],
+    title: ['A node’s concurrency limit is reached', '已达到节点的并发上限'],
     cause: [
-      'The peer refused the call because {limit} other calls of {service} were in progress.',
-      '节点拒绝了该调用，因为另有 {limit} 个 {service} 调用正在进行。',
+      'The node refused the call because {limit} other calls of its kind were in progress.',
+      '节点拒绝了该调用，因为另有 {limit} 个同类调用正在进行。',
     ],
     remedy: [
-      'Send fewer calls at once and close unused event streams, or raise `endorserService` or `deliverService` under `peer.limits.concurrency`.',
-      '请减少同时发送的调用并关闭不用的事件流，或提高 `peer.limits.concurrency` 下的 `endorserService` 或 `deliverService`。',
+      'Send fewer calls at once and close unused streams, or raise the limit under `peer.limits.concurrency` or `General.Limits.Concurrency`.',
+      '请减少同时发送的调用并关闭不用的流，或提高 `peer.limits.concurrency` 或 `General.Limits.Concurrency` 下的上限。',
+    ],
+    alternatives: [
+      {
+        shownBy: /requests for \/protos\./,
+        isOnlyIfShown: true,
+        title: ['A peer’s concurrency limit is reached', '已达到节点的并发上限'],
+        cause: [
+          'The peer refused the call because {limit} other calls of {service} were in progress.',
+          '节点拒绝了该调用，因为另有 {limit} 个 {service} 调用正在进行。',
+        ],
+        test: ['The error names a service under `/protos`.', '错误中指明了 `/protos` 下的某个服务。'],
+        remedy: [
+          'Send fewer calls at once and close unused event streams, or raise `endorserService` or `deliverService` under `peer.limits.concurrency`.',
+          '请减少同时发送的调用并关闭不用的事件流，或提高 `peer.limits.concurrency` 下的 `endorserService` 或 `deliverService`。',
+        ],
+      },
+      ...ORDERER_POOLS.map(poolIsFull),
     ],
   },
   connection_refused: {

@@ -123,6 +123,14 @@ export const ENDORSEMENT: Subject = {
         ],
         remedy: ['Run the same code in all organisations.', '请在所有组织中运行相同的代码。'],
       },
+      {
+        cause: ['A setting differs between the peers.', '各节点的某项设置不同。'],
+        test: [
+          'The peers have different values of a setting that limits results, such as `ledger.state.totalQueryLimit`.',
+          '各节点上某项限制结果的设置取值不同，例如 `ledger.state.totalQueryLimit`。',
+        ],
+        remedy: ['Give the setting the same value on all endorsers.', '请在所有背书节点上为该设置使用相同的值。'],
+      },
     ],
   },
   endorsement_failed: {

@@ -181,6 +181,13 @@ export const ORDERING: Subject = {
       'The orderer refuses to deliver blocks while the channel’s consensus is not running on it. With Raft, this means that it has no leader, which is normal for a few seconds after a channel is created or a leader fails.',
       '当通道的共识未在该排序节点上运行时，它会拒绝分发区块。对 Raft 而言即没有领导者；通道刚创建或领导者故障后的数秒内属正常现象。',
     ],
+    details: [
+      [
+        /SERVICE_UNAVAILABLE/,
+        'Since Fabric 3.1.6, it gives the same status if a limit of its Deliver streams is reached, such as `General.Limits.Concurrency.DeliverService`. Its log then says “exceeding concurrency limit”.',
+        '从 Fabric 3.1.6 起，Deliver 流达到上限（如 `General.Limits.Concurrency.DeliverService`）时，它也返回同一状态。此时其日志中会出现“exceeding concurrency limit”。',
+      ],
+    ],
     remedy: [
       'If it persists, check that a majority of the consenters run and can reach each other.',
       '若问题持续，请检查多数共识节点是否在运行并能互相连接。',
@@ -395,6 +402,37 @@ export const ORDERING: Subject = {
       },
     ],
   },
+  gateway_submit_denied: {
+    patterns: [/failed evaluating policy on signed data during check policy [^:]*\[(?<policy>\/Channel\/[\w/.-]+)\]:/],
+    // A gateway gives this code for other calls too, but by default these need only `Readers`.
+    context: /\bSubmit(?:Error|Exception)?\b|Permission_?Denied[^:]*:? [^:]*\/Writers\]/,
+    example:
+      "SubmitError: 7 PERMISSION_DENIED: Failed evaluating policy on signed data during check policy on channel [mychannel] with policy [/Channel/Application/Writers]: [implicit policy evaluation failed - 0 sub-policies were satisfied, but this policy requires 1 of the 'Writers' sub-policies to be satisfied]",
+    title: ['The client may not submit through the gateway', '客户端无权通过网关提交交易'],
+    cause: [
+      'The client does not satisfy {policy}, which the ACL `gateway/Submit` requires. Gateways check this ACL since Fabric 3.1.6, so the same call may have worked before an upgrade. Its default is the application’s `Writers`.',
+      '客户端不满足 ACL `gateway/Submit` 所要求的 {policy}。网关从 Fabric 3.1.6 起检查该 ACL，因此同一调用在升级前可能是成功的。其默认值是应用的 `Writers`。',
+    ],
+    remedy: [
+      'Use an identity that satisfies the policy. Or update the channel: admit the client’s role in its organisation’s `Writers`, or point `gateway/Submit` to another policy.',
+      '请使用满足该策略的身份。或者更新通道配置：在其组织的 `Writers` 中允许该客户端的角色，或将 `gateway/Submit` 指向其他策略。',
+    ],
+  },
+  shared_cluster_listener: {
+    patterns: [/The cluster shares the client-facing listener, so General\.MaxConcurrentStreams \((?<limit>\d+)\)/],
+    isRoutine: true,
+    example:
+      'The cluster shares the client-facing listener, so General.MaxConcurrentStreams (2500) caps consensus streams as well',
+    title: ['Clients and other orderers share one listener', '客户端与其他排序节点共用一个监听器'],
+    cause: [
+      'Since Fabric 3.1.6, an orderer without a separate cluster listener logs this at each start. It is harmless unless the consensus streams come near `General.MaxConcurrentStreams` ({limit}).',
+      '从 Fabric 3.1.6 起，没有独立集群监听器的排序节点每次启动时都会记录此消息。除非共识流的数量接近 `General.MaxConcurrentStreams`（{limit}），否则无害。',
+    ],
+    remedy: [
+      'Nothing needs to be done. With very many channels, raise the limit, or give the cluster its own listener under `General.Cluster`.',
+      '无需处理。如果通道非常多，请提高该上限，或在 `General.Cluster` 下为集群配置独立的监听器。',
+    ],
+  },
   writers_policy_failed: {
     patterns: [
       /requires \d+ of the Writers sub-policies to be satisfied/,
@@ -414,6 +452,13 @@ export const ORDERING: Subject = {
       '节点日志中此前的 `msp` 和 `policies` 日志行会说明具体原因。请检查 `CORE_PEER_LOCALMSPID` 和 `CORE_PEER_MSPCONFIGPATH`，或应用程序的身份。',
     ],
     remedies: CHECK_IDENTITY,
+    details: [
+      [
+        /\/Channel\/Application\/Writers/,
+        'A peer asks for this policy in the ACL `peer/Propose`, and since Fabric 3.1.6 also in `gateway/Submit`.',
+        '节点在 ACL `peer/Propose` 中要求该策略，从 Fabric 3.1.6 起在 `gateway/Submit` 中也是如此。',
+      ],
+    ],
     alternatives: [MSP_ID_WRONG, OTHER_CA, EXPIRED_OR_REVOKED, ROLE_MISSING],
   },
   block_number_unexpected: {

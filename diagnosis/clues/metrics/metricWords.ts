@@ -1,3 +1,4 @@
+import { countsRefusals } from '#trace/metrics/fabricMetrics.ts';
 import { selectorOf } from '#trace/metrics/metricLabels.ts';
 import type { MetricSeries } from '#trace/metrics/metricSeries.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
@@ -91,6 +92,7 @@ export const RESTATES =
 export const NOISE = /chaincode="(?:_lifecycle|[clq]scc)[".:]|^logging_(?!.*"debug")/;
 /** A call waits for these steps once for each key that it reads. */
 export const PER_KEY = /^(?:couchdb|chaincode_shim)_/;
-const FAILURES = /^\w+_(?:fail|timeout|dropped|overflow)|success="false"|[{,_](?:code|status)="(?!OK|SUCCESS|VALID)/;
+const FAILURES = /^\w+_(?:fail|timeout)|success="false"|[{,_](?:code|status)="(?!OK|SUCCESS|VALID)/;
 
-export const countsFailures = (one: MetricSeries): boolean => one.how === 'rate' && FAILURES.test(selectorOf(one));
+export const countsFailures = (one: MetricSeries): boolean =>
+  one.how === 'rate' && (FAILURES.test(selectorOf(one)) || countsRefusals(`${one.name} ${JSON.stringify(one.labels)}`));

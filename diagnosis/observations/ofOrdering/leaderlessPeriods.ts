@@ -14,6 +14,7 @@ import { APART_MS, IN_FLIGHT_MS, SETTLING_MS, STALL_MS, STARTUP_MS } from '../..
 import type { End } from '../../signals/episodes.ts';
 import { unansweredSubmissions } from '../../outages/submissions.ts';
 import type { Observation } from '../observation.ts';
+import { isAtDeliverLimit, isDeliveryRefused } from '../ofErrors/nodeLimits.ts';
 import type { Signals } from '../signals.ts';
 
 const TEXTS = defineTexts('incident.noLeader', {
@@ -21,18 +22,19 @@ const TEXTS = defineTexts('incident.noLeader', {
 });
 
 /** An orderer without a leader refuses to deliver blocks, so the logs of peers show it too. */
-const isSign = ({ kind, says, isEnd }: Report): boolean =>
-  !isEnd &&
-  (kind === 'no_leader' ||
-    (kind === 'delivery_refused' && says.has('service_unavailable')) ||
-    says.has('consenter_error'));
+const isSign = (timeline: Timeline, report: Report): boolean =>
+  isDeliveryRefused(report)
+    ? !isAtDeliverLimit(timeline, report)
+    : !report.isEnd && (report.kind === 'no_leader' || report.says.has('consenter_error'));
 
 /** Finds the periods in which a channel had no leader. Most of them are consequences of other incidents. */
 export function leaderlessPeriods(signals: Signals): Observation<'leaderless'>[] {
   const { timeline } = signals;
   return timeline.channels.flatMap((channel) => {
     const { isOnKafkaAt } = consentersOf(timeline, channel);
-    const signs = timeline.reports.filter((one) => one.channel === channel && isSign(one) && !isOnKafkaAt(one.at));
+    const signs = timeline.reports.filter(
+      (one) => one.channel === channel && isSign(timeline, one) && !isOnKafkaAt(one.at),
+    );
     return periodsOf(signals, channel, signs);
   });
 }

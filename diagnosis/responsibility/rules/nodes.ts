@@ -21,8 +21,12 @@ export const accusedOrderer: SideRule = ({ assumed }) =>
   assumed.area === 'ordering' && assumed.accusation ? ORDERING_SERVICE : null;
 
 /** A gateway that only logged failures of its clients need not have caused them, unless they were its own handshakes. */
-export const untracedCalls: SideRule = ({ assumed }) => {
-  const example = factOf(assumed, 'untraced')?.example;
+export const untracedCalls: SideRule = ({ timeline, assumed }) => {
+  const { example, gateways = [] } = factOf(assumed, 'untraced') ?? {};
+  // Clients normally use a gateway of their own organisation. An orderer's callers may be anybody's.
+  if (example?.says.has('caller_refused') === true && gateways.every((id) => timeline.isPeer(id))) {
+    return asGuess(sideOfNodes(timeline, gateways, 'own_application')) ?? CANNOT_TELL;
+  }
   return example === undefined ||
     example.says.has('tls') ||
     (assumed.kind !== 'transactions_failing' && assumed.kind !== 'transactions_slow')

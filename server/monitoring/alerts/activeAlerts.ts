@@ -2,6 +2,7 @@ import type { Incident } from '#diagnosis/basics/incident.ts';
 import type { ExpiryBatch } from '#diagnosis/configuration/expiry/expiry.ts';
 import { readExpiries } from '#diagnosis/configuration/expiry/expiryBatches.ts';
 import type { UserStore } from '#store/traceStore.ts';
+import { withoutNotices } from '#diagnosis/incidents/notices.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
@@ -38,7 +39,7 @@ export async function activeAlerts({ monitoring, store }: AlertModules): Promise
   const now = Date.now();
   const [rules, report, expiries] = await Promise.allSettled([
     monitoring?.alerts.active() ?? [],
-    shownIncidents(store),
+    shownIncidents(store).then(withoutNotices),
     shownExpiries(store, now),
   ]);
   const batches = expiries.status === 'fulfilled' ? expiries.value : [];

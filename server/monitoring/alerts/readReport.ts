@@ -1,3 +1,4 @@
+import { withoutNotices } from '#diagnosis/incidents/notices.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { reportWithoutChaincodeText } from '#store/visible/withoutChaincodeText.ts';
@@ -9,7 +10,7 @@ export async function readReport(store: TraceStore): Promise<ReportWithLag> {
   // The lag is read first. Otherwise FTL could catch up in between, and outdated incidents would seem current.
   const lag = await readLag(store);
   // Receivers of notifications have no account, so they do not have the right to see contents.
-  const report = reportWithoutChaincodeText(await readIncidents(store));
+  const report = reportWithoutChaincodeText(withoutNotices(await readIncidents(store)));
   const nodes = report.incidents.some(({ to }) => to === null) ? await store.nodes() : [];
   const failedCheckAt = new Map(
     nodes.flatMap(({ id, events }) => {

@@ -89,6 +89,14 @@ function refusedCalls(): Scenario {
   return all;
 }
 
+function newWarning(): Scenario {
+  const scenario = new Scenario().blocks(0, 20).blocks(190, 200);
+  for (let second = 140; second <= 190; second += 5) {
+    scenario.report(second, P02, 'unrecognised', `WARN [gossip] ${MARKERS.nodeLog} is odd on ${CHANNEL}`);
+  }
+  return scenario;
+}
+
 /** One chaincode fails on two channels, so its incident has no channel. */
 const onTwoChannels = () =>
   [CHANNEL, `${CHANNEL}b`].reduce(
@@ -178,5 +186,6 @@ export const everyIncident = (): StoredRecord[][] =>
     everyEvent(),
     failingCalls(),
     refusedCalls(),
+    newWarning(),
     ...Object.values(FAULTS).map((fault) => ({ records: recordsOf({ until: 92, ...fault }, MARKERS) })),
   ].map(({ records }) => records);

@@ -77,7 +77,15 @@ export async function markedServer({ records, endsAt }: ReturnType<typeof marked
 /** A peer's launches fail at the start of each incident. Org2's metrics, and the metrics of hidden channels, have markers. */
 export async function addMetrics(store: TraceStore): Promise<void> {
   const builder = new ChunkBuilder();
-  for (const { from, channel, place } of (await readIncidents(store)).incidents) {
+  for (const { kind, from, channel, place } of (await readIncidents(store)).incidents) {
+    // A counter of refusals rises some minutes after a new warning.
+    if (kind === 'repeated_warning') {
+      const labels = { node: place.nodes[0]!, channel: channel!, reason: MARKERS.nodeLog };
+      const add = builder.series({ name: 'deliver_sessions_rejected', labels });
+      for (let step = 0; step < 50; step++) {
+        add?.(Date.parse(from) + step * STEP_MS, Math.max(0, step - 40));
+      }
+    }
     for (const node of place.nodes) {
       const own = node.startsWith('Org2MSP/') ? MARKERS.nodeLog : 'basic';
       const labels =

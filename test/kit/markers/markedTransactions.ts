@@ -148,6 +148,9 @@ export function everyFinding(by: Starter): StoredRecord[] {
     });
   next().submit();
   next().submit({ status: 403, error });
+  next()
+    .answer()
+    .step(0.02, P01, { point: 'gateway.submit', sender: P01.full, receiver: undefined, stage: 'refused', error });
   next().invalid('ENDORSEMENT_POLICY_FAILURE', `the policy of ${key} is not satisfied`);
   next().invalid('BAD_PAYLOAD', error);
   next().invalid('BAD_CREATOR_SIGNATURE', error);

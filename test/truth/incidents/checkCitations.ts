@@ -1,4 +1,4 @@
-import type { Citation } from '#diagnosis/basics/incident.ts';
+import type { Citation, RelatedObservation } from '#diagnosis/basics/incident.ts';
 import { isFailure, type Row } from './recorded.ts';
 import { type Case, partsOf, TOLERANCE_MS } from './statements.ts';
 
@@ -60,9 +60,10 @@ function evidenceProblems({ given }: Case, { at, node, text, records }: Citation
 }
 
 /** The records of an observation are from the incident's time. A peer that catches up validates its transactions later. */
-function observationProblems({ given, span }: Case, { text, records }: Citation): string[] {
-  const isInTime = ({ at, point }: Row) =>
-    at >= span[0] - TOLERANCE_MS && (at <= span[1] + 4 * TOLERANCE_MS || point === 'validate.tx');
+function observationProblems({ given, span }: Case, { text, records, relation }: RelatedObservation): string[] {
+  // A new warning that the harm followed began up to an hour earlier.
+  const since = span[0] - TOLERANCE_MS - (relation === 'preceded' ? 3_600_000 : 0);
+  const isInTime = ({ at, point }: Row) => at >= since && (at <= span[1] + 4 * TOLERANCE_MS || point === 'validate.tx');
   return given.cited(records).every(isInTime) ? [] : [`the record of ${text.id} is from another time`];
 }
 

@@ -5,6 +5,11 @@ export const wasNeverSent = (error: string | undefined): boolean =>
 const FAILED_DIAL_IN_GO = /error while dialing|connection refused|no such host|could not dial/i;
 const FAILED_DIAL_IN_NODE = /\bconnect E[A-Z]+ |\bgetaddrinfo E[A-Z_]+ /;
 
+/** Whether a node turned the call away before it read the request, such as at its limit of concurrent streams. */
+export const wasTurnedAway = (error: string | undefined): boolean =>
+  error !== undefined &&
+  /^rpc error: code = (?:ResourceExhausted|PermissionDenied|Unauthenticated|Unimplemented)\b/.test(error);
+
 /** Whether an endorser found the transaction's ID on its ledger. */
 export const isDuplicate = (error: string | undefined): boolean =>
   error !== undefined && /duplicate transaction found/i.test(error);
@@ -23,4 +28,4 @@ export const isRefusedCall = ({
 }: {
   readonly status: number | string | null;
   readonly error?: string | undefined;
-}): boolean => (typeof status === 'number' ? status >= 400 : wasNeverSent(error));
+}): boolean => (typeof status === 'number' ? status >= 400 : wasNeverSent(error) || wasTurnedAway(error));

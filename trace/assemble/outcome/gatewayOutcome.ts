@@ -3,7 +3,8 @@ import { isForwardedQuery } from '../edges/forwardedQuery.ts';
 
 /** A call for which a gateway peer returned an error to its client. */
 export interface GatewayFailure {
-  readonly call: 'evaluate' | 'endorse' | 'submit';
+  /** `unsent`: the gateway refused a Submit call before it called an orderer. */
+  readonly call: 'evaluate' | 'endorse' | 'unsent' | 'submit';
   readonly peer: string;
   /** Absent if concurrent calls failed with different errors. */
   readonly error?: string | undefined;
@@ -12,6 +13,8 @@ export interface GatewayFailure {
   /** Microseconds, by the gateway's clock. */
   readonly at: number;
   readonly record: string;
+  /** Go's log does not name the transaction of an `unsent` call, so the decoder has matched it. */
+  readonly isInferred?: true;
 }
 
 /** What gateway peers did with the transaction. */
@@ -38,7 +41,9 @@ export function gatewayOutcomeOf(evidence: Evidence, isOrdered: boolean): Gatewa
   let [isEvaluated, isAnswered, isSubmitted, isAccepted] = [false, false, false, false];
   for (const item of evidence.tx) {
     const { point, ftl, clock, id } = item;
-    if (point === 'gateway.submit') {
+    if (isUnsent(item)) {
+      early = failureOf('unsent', item, null);
+    } else if (point === 'gateway.submit') {
       isSubmitted = true;
       isAccepted ||= ftl.stage === 'accepted' && item.receiver === null;
       submit = endsSubmit(item) ? failureOf('submit', item, submit) : submit;
@@ -58,9 +63,11 @@ export function gatewayOutcomeOf(evidence: Evidence, isOrdered: boolean): Gatewa
   if (!isOrdered && !isEvaluated && early === null && isForwardedQuery(evidence)) {
     [isEvaluated, isAnswered] = [true, true];
   }
-  const failure = submit ?? (isOrdered || isAnswered ? null : early);
+  const failure = submit ?? (isOrdered || isAnswered || (isSubmitted && early?.call === 'unsent') ? null : early);
   return { failure, isEvaluated, isAnswered, isSubmitted, isAccepted, ambiguous };
 }
+
+export const isUnsent = ({ point, ftl }: Item): boolean => point === 'gateway.submit' && ftl.stage === 'refused';
 
 /** Whether the record says that a Submit call failed as a whole. A timeout and a missed quorum name no orderer. */
 export const endsSubmit = ({ ftl, receiver }: Item): boolean =>
@@ -76,5 +83,6 @@ function failureOf(
     return before;
   }
   const quorum = ftl.consensus?.quorum ?? before?.quorum;
-  return { call, peer: clock.id, error: ftl.error ?? before?.error, quorum, at, record: id };
+  const failure = { call, peer: clock.id, error: ftl.error ?? before?.error, quorum, at, record: id };
+  return call === 'unsent' && ftl.source === 'log' ? { ...failure, isInferred: true } : failure;
 }

@@ -7,6 +7,7 @@ import { callerRecord } from './caller.ts';
 import { settleMismatches } from './mismatch.ts';
 import { proposalCallEnded } from './proposalCalls.ts';
 import { isRefusedCall, NOT_A_CONSENTER, refusedCall, refusedStep } from './refusedCall.ts';
+import { callerDenied, isOverLimit, submitRefused } from './refusedSubmits.ts';
 import { withWaitsLast } from './slowCalls.ts';
 import { submitEnded } from './submitCalls.ts';
 import { untracedCall } from './untracedCalls.ts';
@@ -26,6 +27,7 @@ export const accessRules: Readonly<Record<string, LoggerRules>> = {
     ],
     note: noteSubject,
   },
+  policy: { rules: [{ starts: 'Failed evaluating policy on signed data', apply: callerDenied }] },
 };
 
 const ADDRESS = 'grpc.peer_address';
@@ -37,11 +39,11 @@ const FAILED_EVENTS = /(?:gateway\.Gateway|protos\.Deliver)\b.{0,1000}\berror\b/
 function settles(line: string, at: number, state: FabricState): boolean {
   const key = line.indexOf(METHOD, at);
   const method = key === -1 ? undefined : valueAt(line, key + METHOD.length);
-  if (method === 'Submit') {
-    return state.submits.length > 0;
+  if (method === 'Submit' && state.submits.length > 0) {
+    return true;
   }
   // The trace already shows how long a successful CommitStatus call waited.
-  if (method === 'CommitStatus') {
+  if (method === 'CommitStatus' || method === 'Submit') {
     return valueAt(line, line.indexOf(CODE, key) + CODE.length) !== 'OK';
   }
   const isAnyOpen = state.open.length + state.mismatches.length + state.unpaired.length + state.slowRuns.length > 0;
@@ -58,7 +60,7 @@ function refused(entry: Entry, state: FabricState): Outcome {
   if (event === 'unreadable') {
     return event;
   }
-  const hasRun = AFTER_EXECUTION.test(entry.field('error') ?? '');
+  const hasRun = entry.field(METHOD) === 'Submit' || AFTER_EXECUTION.test(entry.field('error') ?? '');
   return [event ?? [], hasRun ? settle(entry, state) : untracedCall(entry, state)].flat();
 }
 
@@ -72,9 +74,9 @@ function settle(entry: Entry, state: FabricState): TraceRecord[] {
   const method = entry.field(METHOD) ?? '';
   // Only a call that failed has this field.
   const error = entry.field('error');
-  // The limit on concurrent calls rejects a call before the peer reads it.
-  if (error?.startsWith('too many requests for ') === true) {
-    return [];
+  const unsent = method === 'Submit' ? submitRefused(entry, state) : null;
+  if (unsent !== null || isOverLimit(entry)) {
+    return unsent ?? [];
   }
   if (method === 'CommitStatus') {
     return error === undefined ? [] : untracedCall(entry, state);

@@ -75,12 +75,14 @@ describe('broadcast', () => {
     const event = { point: 'node.event', channel: 'c', stage: 'began', sender: { name: 'node', kind: 'orderer' } };
     expect(ftlOf(refused('because of error: bad'))).toEqual([
       { ...event, event: 'request_refused', error: 'bad (called from 1.1.1.1:1)' },
+      expect.objectContaining({ event: 'call_failed', error: 'Broadcast returned BAD_REQUEST: bad' }),
     ]);
     expect(ftlOf(refused('with SERVICE_UNAVAILABLE: rejected by Order: no Raft leader'))).toEqual([
       { ...event, event: 'no_leader', error: 'rejected by Order: no Raft leader' },
     ]);
     expect(ftlOf(refused('because of error: broadcast client identity expired'))).toMatchObject([
       { event: 'certificate_expired' },
+      { event: 'call_failed' },
     ]);
   });
 
@@ -94,7 +96,11 @@ describe('broadcast', () => {
 
   it('records the reason of each of several consecutive refusals', () => {
     const reasons = ['payload is 12 bytes', 'permission denied', 'payload is 13 bytes'];
-    expect(ftlOf(reasons.flatMap((reason) => refused(`because of error: ${reason}`)))).toMatchObject([
+    const records = ftlOf(reasons.flatMap((reason) => refused(`because of error: ${reason}`)));
+    expect(records.filter(({ event }) => event === 'call_failed').map(({ duplicates }) => duplicates)).toEqual([
+      0, 0, 1,
+    ]);
+    expect(records.filter(({ event }) => event !== 'call_failed')).toMatchObject([
       { event: 'request_refused', error: 'payload is 12 bytes (called from 1.1.1.1:1)' },
       { event: 'request_refused', error: 'permission denied (called from 1.1.1.1:1)' },
     ]);

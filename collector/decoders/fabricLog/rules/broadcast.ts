@@ -2,10 +2,12 @@ import type { RefusedCertificate } from '#trace/record/recordedNetwork.ts';
 import type { Entry } from '../entry.ts';
 import { loggedCertificate } from '../loggedIdentity.ts';
 import { errorOf, makeRecord, remote, txIdOf } from '../record.ts';
+import { reportRefusal } from '../refusalBursts.ts';
 import { type LoggerRules, ofOrderer, type Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
 import { reportProblem } from '../nodeProblems.ts';
 import type { PendingBroadcast } from '../stateSnapshot.ts';
+import { joinOutcomes } from './eventRule.ts';
 import { callerRefused } from './refusedCall.ts';
 
 const NO_PROCESSOR = '] Could not get message processor for ';
@@ -143,7 +145,10 @@ function answer(entry: Entry, state: FabricState, address: string, status: numbe
   }
   // At info level, requests are not logged, so the transaction of a response is unknown. An update of the configuration has no ID.
   if (item === undefined || item === null) {
-    return error === undefined ? undefined : refusal(entry, state, address, error, certificate);
+    if (error === undefined) {
+      return undefined;
+    }
+    return joinOutcomes(refusal(entry, state, address, error, certificate), failedCall(entry, state, status, error));
   }
   return makeRecord(entry, state, 'broadcast.response', {
     channel: item.channel,
@@ -155,6 +160,15 @@ function answer(entry: Entry, state: FabricState, address: string, status: numbe
     ...(certificate !== undefined && { refused_certificate: certificate }),
   });
 }
+
+/** Every orderer rejects an invalid transaction, so its client's call has failed. After any other status, it may try the next orderer. */
+function failedCall(entry: Entry, state: FabricState, status: number, error: string): Outcome {
+  return status < 500 && entry.message.includes('] Rejecting broadcast of normal message ')
+    ? reportRefusal(entry, state, errorOf(`Broadcast returned ${STATUS_NAMES[status]}: ${error}`), 'call_failed')
+    : undefined;
+}
+
+const STATUS_NAMES: Readonly<Record<number, string>> = { 400: 'BAD_REQUEST', 403: 'FORBIDDEN', 404: 'NOT_FOUND' };
 
 function refusal(
   entry: Entry,

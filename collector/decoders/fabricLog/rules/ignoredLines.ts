@@ -82,6 +82,7 @@ export const IGNORED_LINES: readonly { readonly reason: string; readonly lines: 
       [ANY, 'Configuration key peer.gossip.pvtData.'],
       ['chaincode', 'chaincode.logging.', 'has invalid log level . defaulting'],
       [ANY, 'General.Genesis'],
+      ['orderer.common.server', 'The cluster shares the client-facing listener'],
       [ANY, 'Config defines both orderer org specific endpoints and global endpoints'],
       [ANY, 'Normal message was validated against '],
       [ANY, 'Config message was validated against '],

@@ -6,6 +6,7 @@ import type { OpenProposal } from '../stateSnapshot.ts';
 import { millisecondsOf } from '../timestamp.ts';
 import type { UnpairedCall } from '../unpairedCalls.ts';
 import { startOfCall } from './callWindow.ts';
+import { noteEndorsed, noteSent, settleRefusals } from './refusedSubmits.ts';
 import { noteCall, waitOf } from './slowCalls.ts';
 import { untracedCall } from './untracedCalls.ts';
 
@@ -62,6 +63,7 @@ export function queryLogged(state: FabricState, txId: string): void {
 /** A transaction that the gateway sends to an orderer is neither a query nor a failed call. */
 export function proposalSubmitted(entry: Entry, state: FabricState, txId: string): TraceRecord[] {
   close(state, txId);
+  noteSent(state, txId);
   const wait = waitOf(state, txId, 'Endorse');
   const records = settleCalls(entry, state);
   return wait === undefined ? records : [...records, wait];
@@ -136,6 +138,7 @@ export function proposalCallEnded(
   const proposal = candidates.length === 1 && only !== FORGOTTEN ? only : undefined;
   // A successful Endorse call needs no record. Its proposal stops being a candidate for other calls when the client submits it.
   if (method === 'Endorse' && error === undefined) {
+    noteEndorsed(entry, state, candidates);
     if (proposal !== undefined) {
       close(state, proposal.id);
     }
@@ -194,6 +197,7 @@ export function settleCalls(entry: Pick<Entry, 'time'> | null, state: FabricStat
   while (unpaired.length > MAX_UNPAIRED || (unpaired.length > 0 && millisecondsOf(unpaired.oldest!.time) < since)) {
     records.push(...ambiguous(state, unpaired.takeOldest()));
   }
+  records.push(...settleRefusals(entry, state));
   return records;
 }
 

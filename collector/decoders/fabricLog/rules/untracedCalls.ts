@@ -14,12 +14,18 @@ const OF_ENDORSER = /chaincode response |endorser returned error|see attached de
 /** A stream of events usually ends when its client leaves. */
 const CLIENT_LEFT = /context (?:canceled|deadline)|is closing|EOF$/;
 
+const reasonIn = (entry: Entry): string => (entry.field('error') ?? '').replace(/^rpc error: code = \w+ desc = /, '');
+const durationOf = (entry: Entry): number => Math.round(millisecondsOf(entry.field('grpc.call_duration')) ?? 0);
+
+/** Words the failed call of an access log line. */
+export const failureOf = (entry: Entry, hasReason = true): string =>
+  `${entry.field('grpc.method')} returned ${entry.field('grpc.code')} after ${durationOf(entry)} ms${hasReason ? `: ${reasonIn(entry)}` : ''}`;
+
 /** Counts a client's failed or slow call that matches no proposal in this log. */
 export function untracedCall(entry: Entry, state: FabricState): TraceRecord[] {
   const method = entry.field('grpc.method');
   const code = entry.field('grpc.code') ?? 'OK';
-  const error = (entry.field('error') ?? '').replace(/^rpc error: code = \w+ desc = /, '');
-  const ms = Math.round(millisecondsOf(entry.field('grpc.call_duration')) ?? 0);
+  const [error, ms] = [reasonIn(entry), durationOf(entry)];
   const isOverdue = Date.parse(entry.field('grpc.request_deadline') ?? '') - Date.parse(entry.time) <= EARLY_MS;
   const hasFailed = code === 'Canceled' ? isOverdue : code !== 'OK' && !OF_ENDORSER.test(error);
   const isFelt = entry.message.startsWith('streaming')
@@ -28,10 +34,9 @@ export function untracedCall(entry: Entry, state: FabricState): TraceRecord[] {
   if (!method || method === 'ProcessProposal' || !isFelt) {
     return [];
   }
-  const failure = errorOf(`${method} returned ${code} after ${ms} ms${hasFailed ? `: ${error}` : ''}`);
   const record =
     code === 'OK'
       ? reportRefusal(entry, state, `${method} took at least ${SLOW_MS / 1000} s`, 'call_slow')
-      : reportRefusal(entry, state, failure, 'call_failed');
+      : reportRefusal(entry, state, errorOf(failureOf(entry, hasFailed)), 'call_failed');
   return record === undefined ? [] : [record];
 }

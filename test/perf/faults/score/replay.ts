@@ -1,5 +1,6 @@
 // Feeds a recording to FTL as if its network were running.
 import { currentId } from '#diagnosis/incidents/incidentById.ts';
+import { withoutNotices } from '#diagnosis/incidents/notices.ts';
 import type { IncidentSource } from '#diagnosis/incidents/readIncidents.ts';
 import { IncidentReader } from '#diagnosis/incidents/reading/incidentReader.ts';
 import { ExpiryWatch, readExpiriesToSend } from '#server/monitoring/alerts/expiryWatch.ts';
@@ -84,7 +85,10 @@ export async function* replay(
     const report = await reader.read();
     await inspect?.(Object.assign(store, { incidents: () => Promise.resolve(report) }));
     await watch.refresh(at);
-    const { firing, ended } = alerts.update({ report, rules, expiries: watch.current(at), storeFailure: null }, at);
+    const { firing, ended } = alerts.update(
+      { report: withoutNotices(report), rules, expiries: watch.current(at), storeFailure: null },
+      at,
+    );
     outbox.update(
       firing.map((alert) => firingOf(alert, { network: null, pageUrl: '' })),
       ended,

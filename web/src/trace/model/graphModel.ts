@@ -103,7 +103,7 @@ export function errorsOf(trace: Trace): string[] {
   if (failed.size === 0 && trace.state === 'rejected') {
     // A gateway's error belongs to no step. Its finding quotes it, and then gives advice.
     return trace.findings
-      .filter(({ code }) => code === 'endorsement_failed' || code === 'rejected_by_orderer')
+      .filter(({ code }) => code === 'endorsement_failed' || code.startsWith('rejected_by_'))
       .map(({ message, translations }) => `✘ ${serverText(message, translations).text.split(/(?<=”)[.。]/)[0]}`);
   }
   return Array.from(failed, ([error, all]) =>

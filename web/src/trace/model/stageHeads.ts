@@ -63,7 +63,7 @@ function stopOf({ state, edges, findings }: Trace): Box['stage'] | null {
   const failed = (point: Edge['point'], ...codes: Trace['findings'][number]['code'][]) =>
     edges.some((edge) => edge.point === point && toneOfEdge(edge) === 'bad') ||
     findings.some(({ code }) => codes.includes(code));
-  if (failed('broadcast', 'rejected_by_orderer')) {
+  if (failed('broadcast', 'rejected_by_orderer', 'rejected_by_gateway')) {
     return 'orderer';
   }
   return failed('endorse', 'endorsement_failed', 'endorsements_differ') ? 'endorser' : null;
