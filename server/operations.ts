@@ -24,6 +24,7 @@ import type { ApiContext } from './context.ts';
 import { addAcknowledgement, listAcknowledgements } from './decisions/acknowledgementRoutes.ts';
 import type { FleetContext } from './fleet/servedNetworks.ts';
 import { listAlerts, sendTestAlert } from './monitoring/alertRoutes.ts';
+import { getExposedMetric, listExposedMetrics } from './monitoring/exposedMetricRoutes.ts';
 import { exportAuditTrailAsCsv, exportAuditTrailAsNdjson, listAuditTrail } from './access/routes/auditTrail.ts';
 import { checkAuditTrail } from './access/routes/auditTrailCheck.ts';
 import { getActivity } from './behaviour/activityRoutes.ts';
@@ -232,6 +233,8 @@ export const TYPED_OPERATIONS = [
   getMonitoring,
   getNodeHealth,
   getNodeMetrics,
+  listExposedMetrics,
+  getExposedMetric,
   getLogSpec,
   putLogSpec,
   deleteLogSpec,

@@ -20,6 +20,8 @@ type Store = Pick<WholeReader, 'checkpoints' | 'network'>;
 /** Adds the resources of a node's container and of its CouchDB, which need no operations service. */
 export const withContainerPanels = (source: MetricsSource, store: Store): MetricsSource => ({
   kind: source.kind,
+  exposed: (node) => source.exposed(node),
+  lines: (node, panel, query) => source.lines(node, panel, query),
   heights: (nodes) => source.heights(nodes),
   proposals: (nodes, since) => source.proposals(nodes, since),
   close: () => source.close(),

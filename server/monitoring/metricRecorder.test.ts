@@ -67,3 +67,20 @@ test('reports that it stores nothing while the store is full of later metrics', 
   }
   expect(recorder.warning?.reason).toContain('dated later');
 });
+
+test('stores a limited number of unknown series of each node, with their declared types', async () => {
+  const { store, recorder } = await recording();
+  const many = Array.from({ length: 500 }, (_, n) => `frob_size{n="${n}"} 1\n`).join('');
+  for (const second of [0, 10]) {
+    const text = `# TYPE frob_spins counter\nfrob_spins ${second}\n${many}go_threads 7\ngossip_size 1\n`;
+    recorder.addScrape('A/p0', second * 1000, text);
+    await recorder.save(second * 1000);
+  }
+  const series = [...seriesIn((await readMetrics(store)).map(({ packed }) => unpack(packed)))];
+  const counts = Map.groupBy(series, ({ name, how }) => `${name} ${how}`);
+  expect(Array.from(counts, ([key, { length }]) => `${length} ${key}`)).toEqual([
+    '99 frob_size gauge',
+    '1 frob_spins rate',
+    '1 gossip_size gauge',
+  ]);
+});

@@ -2,9 +2,7 @@ import type { Logger } from 'pino';
 import { Counter, type Registry } from 'prom-client';
 import type { TraceStore } from '#store/traceStore.ts';
 import { withMetrics } from '#trace/checkpoints/metricHistory.ts';
-import { DIAGNOSED_METRICS } from '#trace/metrics/fabricMetrics.ts';
-import { ChunkBuilder, KEPT_HOURS, MAX_KEY_LENGTH, MAX_SERIES, STEP_MS } from '#trace/metrics/metricChunk.ts';
-import { parseSamples } from '#trace/metrics/prometheusText.ts';
+import { KEPT_HOURS, MAX_KEY_LENGTH, MAX_SERIES, STEP_MS } from '#trace/metrics/metricChunk.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { compareText } from '#base/compareText.ts';
@@ -14,6 +12,7 @@ import { type Warning, warningOf } from '../http/warnings.ts';
 import { type NodeRef, nodeRefsOf } from './metricsSource.ts';
 import type { PrometheusClient } from './prometheus/prometheusClient.ts';
 import { prometheusSamples } from './prometheus/prometheusSamples.ts';
+import { StoredSeries } from './storedSeries.ts';
 
 const TEXTS = defineTexts('metricRecorder', {
   tooManySeries: [
@@ -95,19 +94,18 @@ export class MetricRecorder {
 
   async save(now: number): Promise<void> {
     const { store, targets, prometheus } = this.#modules;
-    const builder = new ChunkBuilder();
+    const series = new StoredSeries();
     // The order is fixed, so that the limit drops the same series each time. A counter that comes and goes would look like a burst.
     for (const [node, { at, text }] of [...this.#scrapes].toSorted(([a], [b]) => compareText(a, b))) {
-      for (const { name, labels, value } of parseSamples(text, DIAGNOSED_METRICS)) {
-        builder.series({ name, labels: { ...labels, node } })?.(at, value);
-      }
+      series.addScrape(node, at, text);
     }
     this.#scrapes.clear();
     if (prometheus !== null) {
       // The ranges overlap, because a sample has the time at which its scrape began.
       const rangeMs = Math.min(BACKFILL_MS, Math.abs(now - this.#savedAt) + STEP_MS);
-      await prometheusSamples(prometheus, [...targets(), ...nodeRefsOf(await store.nodes())], rangeMs, builder);
+      await prometheusSamples(prometheus, [...targets(), ...nodeRefsOf(await store.nodes())], rangeMs, series);
     }
+    const builder = series.finish();
     if (builder.chunks.size > 0 && !this.#isClosed) {
       const { checkpoints, refused } = await withMetrics(store, builder.chunks);
       await store.append([], checkpoints);

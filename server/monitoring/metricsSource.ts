@@ -1,6 +1,7 @@
 import type { ProposalCounts } from '#diagnosis/verdict/evidence.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
+import type { ExposedMetric } from './exposedMetrics.ts';
 import type { Heights } from './heights.ts';
 import type { Trouble } from './monitoringError.ts';
 import type { NodeTarget } from './nodes/nodeTarget.ts';
@@ -54,6 +55,10 @@ export interface MetricsSource {
   readonly kind: 'prometheus' | 'scraper';
   /** @throws MonitoringError */
   range(node: NodeRef, query: RangeQuery): Promise<NodeMetrics>;
+  /** All metrics that the node has exposed in the last hour. @throws MonitoringError */
+  exposed(node: NodeRef): Promise<readonly ExposedMetric[]>;
+  /** The lines of any metric. @throws MonitoringError */
+  lines(node: NodeRef, panel: Panel, query: RangeQuery): Promise<PanelLines>;
   /** Block heights of these nodes. Never rejects; a failure is in `problem` of each node. */
   heights(nodes: readonly NodeRef[]): Promise<Heights>;
   /** The peers' counters of proposals. Never rejects. @param since in milliseconds */

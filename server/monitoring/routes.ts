@@ -37,7 +37,7 @@ const TEXTS = defineTexts('monitoring', {
   beforeTo: ['must be before to, by at most 7 days', '必须早于 to，且最多相差 7 天'],
 });
 
-const EXAMPLE_NODE = { msp: 'Org1MSP', name: 'peer0.org1.example.com' };
+export const EXAMPLE_NODE = { msp: 'Org1MSP', name: 'peer0.org1.example.com' };
 const DEFAULT_RANGE_MS = 15 * MINUTE_MS;
 const MAX_RANGE_MS = 7 * 24 * 60 * MINUTE_MS;
 const POINTS = 120;
@@ -237,7 +237,7 @@ function targetOf(params: Params, monitoring: MonitoringContext['monitoring']): 
 }
 
 /** Also finds nodes that only traces contain, because Prometheus may scrape them. @throws ApiProblem `node_not_found` */
-async function nodeOf(params: Params, { monitoring, store }: MonitoringContext): Promise<NodeRef> {
+export async function nodeOf(params: Params, { monitoring, store }: MonitoringContext): Promise<NodeRef> {
   const id = idOf(params);
   const target = monitoring.target(id);
   if (target !== null) {
@@ -251,7 +251,7 @@ async function nodeOf(params: Params, { monitoring, store }: MonitoringContext):
 }
 
 /** @throws ApiProblem `invalid_request` */
-function rangeOf(fromText: string | undefined, toText: string | undefined): RangeQuery {
+export function rangeOf(fromText: string | undefined, toText: string | undefined): RangeQuery {
   const to = toText === undefined ? undefined : Date.parse(toText);
   const from = fromText === undefined ? (to ?? Date.now()) - DEFAULT_RANGE_MS : Date.parse(fromText);
   const until = to ?? (fromText === undefined ? Date.now() : Math.min(Date.now(), from + DEFAULT_RANGE_MS));

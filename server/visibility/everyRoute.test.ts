@@ -225,6 +225,8 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   addFollowUp: { calls: [{ path: `${API}/follow-ups`, body: { subject: subject(SHARED) } }] },
   getNodeHealth: { ...get(...nodePaths('health')), others: [404] },
   getNodeMetrics: { ...get(...nodePaths('metrics')), others: [404] },
+  listExposedMetrics: { ...get(...nodePaths('exposed-metrics')), others: [404] },
+  getExposedMetric: { ...get(...nodePaths('exposed-metrics/ledger_blockchain_height')), others: [404] },
   getLogSpec: { ...get(...nodePaths('logspec')), others: [404] },
   putLogSpec: {
     calls: nodePaths('logspec').map((path) => ({ path, body: { spec: 'debug', minutes: 1 } })),

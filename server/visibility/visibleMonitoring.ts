@@ -8,7 +8,7 @@ import { affectedNodes } from '../monitoring/alerts/alertSubject.ts';
 import type { Alert } from '../monitoring/alerts/alerts.ts';
 import { describeAlert } from '../monitoring/alerts/describeAlert.ts';
 import type { Heights, NodeHeights } from '../monitoring/heights.ts';
-import type { MetricsSource, PanelLines } from '../monitoring/metricsSource.ts';
+import type { MetricsSource, NodeRef, PanelLines } from '../monitoring/metricsSource.ts';
 import type { MonitoringView } from '../monitoring/monitoring.ts';
 import type { NodeState } from '../monitoring/nodes/nodeStates.ts';
 import { ApiProblem } from '../http/problems.ts';
@@ -54,15 +54,31 @@ export function visibleMonitoring(
           lines: panel.panel.by === 'channel' ? panel.lines.filter(({ name }) => isSeen(name)) : [],
           more: 0,
         };
+  const requireOwn = (node: NodeRef): void => {
+    if (!isOwnNode(node)) {
+      throw new ApiProblem('node_not_found', { isAboutVisibility: true, detail: TEXTS.ownNodes() });
+    }
+  };
   const source: MetricsSource = {
     kind: all.source.kind,
+    // Any other label may name or count something of a hidden channel, and so may a sum over the channels.
+    async exposed(node) {
+      requireOwn(node);
+      const metrics = await all.source.exposed(node);
+      return channels === null
+        ? metrics
+        : metrics
+            .filter(({ labels }) => labels.length === 0 || labels.includes('channel'))
+            .map((one) => Object.assign({}, one, { labels: one.labels.filter((label) => label === 'channel') }));
+    },
+    async lines(node, panel, query) {
+      const isUnlabelled = async () =>
+        (await all.source.exposed(node)).some(({ name, labels }) => name === panel.id && labels.length === 0);
+      const isShown = isOwnNode(node) && (channels === null || panel.by === 'channel' || (await isUnlabelled()));
+      return isShown ? linesOf(await all.source.lines(node, panel, query)) : { panel, lines: [], more: 0 };
+    },
     async range(node, query) {
-      if (!isOwnNode(node)) {
-        throw new ApiProblem('node_not_found', {
-          isAboutVisibility: true,
-          detail: TEXTS.ownNodes(),
-        });
-      }
+      requireOwn(node);
       const metrics = await all.source.range(node, query);
       return { ...metrics, panels: metrics.panels.map(linesOf) };
     },

@@ -244,6 +244,17 @@ describe('Go nodes that FTL scrapes itself', () => {
     expect(opened.complaints).toEqual([]);
   });
 
+  test('charts a metric that has no panel, and keeps the choice in the address', async () => {
+    await page.goto(at(ftl, `/nodes/${PEER}`));
+    const choice = page.getByRole('combobox', { name: 'Metric' });
+    await choice.fill('go_goroutines');
+    await choice.press('Enter');
+    await page.waitForURL((url) => url.searchParams.get('metric') === 'go_goroutines');
+    await page.getByRole('img', { name: /^go_goroutines.*peer0\.org1/ }).waitFor();
+    await page.getByText('Number of goroutines that currently exist.').waitFor();
+    expect(opened.complaints).toEqual([]);
+  });
+
   test('explains that an old transaction has no metrics, and suggests --prometheus-url', async () => {
     const list = (await (await fetch(at(ftl, '/api/v1/traces?code=VALID&limit=1'))).json()) as TraceList;
     const [row] = list.items;
@@ -314,6 +325,13 @@ describe(`Go nodes that a real Prometheus scrapes`, () => {
     await expect.poll(() => drawnPixels('memory')).toBeGreaterThan(0);
     await page.goto(at(ftl, `/nodes/${ORDERER}`));
     await panelsShowTheAnswers(ORDERER, ['cpu', 'memory', 'enqueue', 'broadcasts', 'blockWrite']);
+    expect(opened.complaints).toEqual([]);
+  });
+
+  test('charts any histogram from Prometheus, split by a label of the node', async () => {
+    await page.goto(at(ftl, `/nodes/${PEER}?metric=grpc_server_unary_request_duration&by=method&statistic=rate`));
+    await page.getByRole('img', { name: /^method="ProcessProposal".*peer0\.org1/ }).waitFor();
+    await page.getByText('observations per second').waitFor();
     expect(opened.complaints).toEqual([]);
   });
 

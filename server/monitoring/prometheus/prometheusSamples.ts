@@ -1,10 +1,13 @@
-import { DROPPED_METRICS, KEPT_METRICS } from '#trace/metrics/fabricMetrics.ts';
-import type { ChunkBuilder } from '#trace/metrics/metricChunk.ts';
+import { DROPPED_METRICS } from '#trace/metrics/fabricMetrics.ts';
 import type { NodeRef } from '../metricsSource.ts';
 import { TARGET_LABELS, targetOf } from '../nodes/nodeLabels.ts';
+import type { StoredSeries } from '../storedSeries.ts';
 import type { PrometheusClient } from './prometheusClient.ts';
 import { Vector } from './prometheusHeights.ts';
 import { Matrix } from './prometheusSource.ts';
+
+/** Most of the series that FTL would discard anyway. */
+const RUNTIME = '(go_(gc|memstats|sched)|nodejs|promhttp|scrape|ftl)_.+';
 
 /**
  * Adds the nodes' raw samples of the last `rangeMs`. Each node has its own query, which keeps the responses small.
@@ -14,7 +17,7 @@ export async function prometheusSamples(
   client: PrometheusClient,
   nodes: readonly NodeRef[],
   rangeMs: number,
-  builder: ChunkBuilder,
+  series: StoredSeries,
 ): Promise<void> {
   const { result } = (await client.get('/api/v1/query', { query: 'timestamp(fabric_version)' }, Vector)).data;
   const seen = result.map(({ metric, value }) => ({ labels: metric, seen: Number(value[1]) }));
@@ -23,11 +26,11 @@ export async function prometheusSamples(
       continue;
     }
     const matchers = TARGET_LABELS.map((name) => `${name}=${JSON.stringify(target.labels[name] ?? '')}`).join();
-    const query = `{__name__=~"${KEPT_METRICS}",__name__!~"${DROPPED_METRICS}",${matchers}}[${rangeMs}ms]`;
+    const query = `{__name__=~".+",__name__!~"${DROPPED_METRICS}|${RUNTIME}",${matchers}}[${rangeMs}ms]`;
     for (const { metric, values } of (await client.get('/api/v1/query', { query }, Matrix)).data.result) {
       const { __name__: name = '', ...labels } = metric;
-      const add = builder.series({ name, labels: { ...labels, node: node!.id } });
-      values.forEach(([seconds, value]) => add?.(Math.round(seconds * 1000), Number(value)));
+      const samples = values.map(([seconds, value]) => [Math.round(seconds * 1000), Number(value)] as const);
+      series.add(node!.id, { name, labels }, samples);
     }
   }
 }

@@ -3,12 +3,14 @@ import { BoundedMap } from '#base/boundedMap.ts';
 import type { ProposalCounts } from '#diagnosis/verdict/evidence.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import type { ExposedMetric } from '../exposedMetrics.ts';
 import type { Heights } from '../heights.ts';
 import { NO_TROUBLE, troubleOf } from '../monitoringError.ts';
 import type { Line, MetricsSource, NodeMetrics, NodeRef, PanelLines, RangeQuery } from '../metricsSource.ts';
 import { type SeenTarget, TARGET_LABELS, targetOf } from '../nodes/nodeLabels.ts';
 import { type Panel, panelsOf, WINDOW_S } from '#diagnosis/metricPanels.ts';
 import type { PrometheusClient } from './prometheusClient.ts';
+import { prometheusExposed } from './prometheusExposed.ts';
 import { PrometheusHeights, Vector } from './prometheusHeights.ts';
 import { prometheusProposals } from './prometheusProposals.ts';
 import { firstLines, timesOf } from '../panelLines.ts';
@@ -68,6 +70,16 @@ export class PrometheusSource implements MetricsSource {
       since: null,
       ...(warning == null ? NO_TROUBLE : warningText(warning)),
     };
+  }
+
+  async exposed(node: NodeRef): Promise<ExposedMetric[]> {
+    const target = await this.#targetOf(node, this.#now());
+    return target === null ? [] : prometheusExposed(this.#client, target.selector);
+  }
+
+  async lines(node: NodeRef, panel: Panel, query: RangeQuery): Promise<PanelLines> {
+    const target = await this.#targetOf(node, query.to);
+    return target === null ? { panel, lines: [], more: 0 } : this.#lines(panel, target, query);
   }
 
   heights(nodes: readonly NodeRef[]): Promise<Heights> {

@@ -1,18 +1,21 @@
 import { Counter, type Registry } from 'prom-client';
 import { sleep } from '#base/clock.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { untilTick } from '#base/ticks.ts';
 import type { ProposalCounts } from '#diagnosis/verdict/evidence.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import type { ExposedMetric } from '../exposedMetrics.ts';
+import { MAX_BYTES, MAX_NODE_BYTES, ScrapeArchive } from './scrapeArchive.ts';
 import type { Heights, NodeHeights } from '../heights.ts';
 import type { Scraped } from './scraped.ts';
 import { heightsMinuteAgo, lastHeights } from './scrapedHeights.ts';
 import { PROPOSAL_SERIES, scrapedProposals, withProposalSeries } from './scrapedProposals.ts';
-import type { MetricsSource, NodeMetrics, NodeRef, RangeQuery } from '../metricsSource.ts';
+import type { MetricsSource, NodeMetrics, NodeRef, PanelLines, RangeQuery } from '../metricsSource.ts';
 import { MonitoringError, NO_TROUBLE, StarvedError, type Trouble, troubleOf } from '../monitoringError.ts';
 import type { NodeClient } from '../nodes/nodeClient.ts';
 import type { NodeTarget } from '../nodes/nodeTarget.ts';
-import { PANELS, panelsOf } from '#diagnosis/metricPanels.ts';
+import { type Panel, PANELS, panelsOf } from '#diagnosis/metricPanels.ts';
 import { parseSamples } from '#trace/metrics/prometheusText.ts';
 import { type Warning, warningOf } from '../../http/warnings.ts';
 import { MAX_NODE_SERIES, MAX_SERIES, SampleHistory, samplesOf, SeriesBudget } from './sampleHistory.ts';
@@ -66,6 +69,7 @@ export class Scraper implements MetricsSource {
   readonly #wanted = samplesOf(PANELS);
   readonly #budget: SeriesBudget;
   readonly #nodes = new Map<string, Scraped>();
+  readonly #archives = new Map<string, ScrapeArchive>();
   readonly #scrapes: Counter<'result'>;
   readonly #cut: Counter;
   /** The nodes whose last scrape had samples that were dropped. */
@@ -119,6 +123,14 @@ export class Scraper implements MetricsSource {
     const history = known?.history;
     const panels = panelsOf(node.kind).map((panel) => history?.lines(panel, query) ?? { panel, lines: [], more: 0 });
     return Promise.resolve({ panels, since: history?.since ?? null, ...this.#troubleOf(node) });
+  }
+
+  exposed({ id }: NodeRef): Promise<ExposedMetric[]> {
+    return this.#archives.get(id)?.exposed() ?? Promise.resolve([]);
+  }
+
+  lines({ id }: NodeRef, panel: Panel, query: RangeQuery): Promise<PanelLines> {
+    return this.#archives.get(id)?.lines(panel, query) ?? Promise.resolve({ panel, lines: [], more: 0 });
   }
 
   heights(nodes: readonly NodeRef[]): Promise<Heights> {
@@ -176,6 +188,7 @@ export class Scraper implements MetricsSource {
       }
       history.clear();
       this.#nodes.delete(id);
+      this.#archives.delete(id);
     }
     const { true: answering = [], false: others = [] } = Object.groupBy(targets, ({ id }) =>
       this.#nodes.get(id)?.failure === null ? 'true' : 'false',
@@ -219,6 +232,8 @@ export class Scraper implements MetricsSource {
         this.#cutNodes.delete(id);
       }
       this.#nodes.set(id, { target, history, failure: null });
+      const archive = getOrMake(this.#archives, id, () => new ScrapeArchive(intervalMs, keepMs));
+      archive.add(this.#now(), text, Math.min(MAX_NODE_BYTES, MAX_BYTES / this.#targets.size));
       this.#modules.onScrape?.(target, this.#now(), text);
     } catch (error) {
       if (this.#stop.signal.aborted) {

@@ -10,6 +10,7 @@ import { InlineError } from '../shared/parts/inlineError.tsx';
 import { loadedLater } from '../shared/parts/loadedLater.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { chosenWindow, isChosen, type RangeChoice } from '../shared/range/pageRange.ts';
+import { AnyMetric } from './anyMetric.tsx';
 import { useNodeMetrics } from './nodeQueries.ts';
 import { nodesTexts } from './texts.ts';
 
@@ -55,6 +56,7 @@ export function NodeMetrics({ id, range, monitoring }: Props) {
       ) : (
         <Charts metrics={metrics.data} monitoring={monitoring} />
       )}
+      {hasSource && metrics.isSuccess && <AnyMetric id={id} range={chosen} />}
     </section>
   );
 }

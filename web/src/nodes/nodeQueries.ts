@@ -2,7 +2,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { ApiError, ask } from '../shared/api/client.ts';
 import { isoRange, nodeParams } from '../shared/api/inputs.ts';
 import { ONCE } from '../shared/api/monitoring.ts';
-import type { NodeHealth } from '../shared/api/types.ts';
+import type { Input, NodeHealth } from '../shared/api/types.ts';
 import { useApi, useApiMutation } from '../shared/api/useApi.ts';
 import { metaOf } from '../shared/live/liveUpdates.tsx';
 import type { TimeWindow } from '../shared/model/range.ts';
@@ -31,6 +31,23 @@ export function useNodeMetrics(id: string, key: string, makeWindow: () => TimeWi
     ...ONCE,
     meta: metaOf(makeWindow),
   });
+}
+
+/** Not reloaded with each scrape, because a node rarely gains a metric. */
+export function useExposedMetrics(id: string) {
+  return useApi(['exposedMetrics', id], 'listExposedMetrics', nodeParams(id), { ...ONCE, refetchInterval: 60_000 });
+}
+
+type MetricChoice = Pick<Input<'getExposedMetric'>, 'metric' | 'by' | 'statistic'>;
+
+/** Like `useNodeMetrics`. @param choice null while no metric is chosen */
+export function useExposedMetric(id: string, choice: MetricChoice | null, key: string, makeWindow: () => TimeWindow) {
+  return useApi(
+    ['metrics', id, key, JSON.stringify(choice)],
+    'getExposedMetric',
+    () => ({ ...nodeParams(id), ...choice!, ...isoRange(makeWindow()) }),
+    { ...ONCE, meta: metaOf(makeWindow), enabled: choice !== null },
+  );
 }
 
 /** How fast the peers endorse and commit. Medians of many blocks change slowly. */

@@ -119,6 +119,8 @@ export const ROUTES = {
   getMonitoring: { path: '/api/v1/monitoring' },
   getNodeHealth: { path: '/api/v1/nodes/{msp}/{name}/health' },
   getNodeMetrics: { path: '/api/v1/nodes/{msp}/{name}/metrics' },
+  listExposedMetrics: { path: '/api/v1/nodes/{msp}/{name}/exposed-metrics' },
+  getExposedMetric: { path: '/api/v1/nodes/{msp}/{name}/exposed-metrics/{metric}' },
   getLogSpec: { path: '/api/v1/nodes/{msp}/{name}/logspec' },
   putLogSpec: { path: '/api/v1/nodes/{msp}/{name}/logspec', method: 'PUT' },
   deleteLogSpec: { path: '/api/v1/nodes/{msp}/{name}/logspec', method: 'DELETE' },
