@@ -30,6 +30,9 @@ const isEffectOf = (fault: Group, one: Observation): boolean =>
   isWithin(one.from, fault, APART_MS, NOTICE_MS) &&
   (one.from - fault.from <= (concerns(fault, one) ? RECREATION_MS : STARTUP_MS) || one.from >= endOf(fault));
 
+/** A warning says more than a counter, so it leads. */
+const rankOf = ({ type }: Observation) => Number(type === 'counter');
+
 /**
  * Adds the novelties to the groups. One that ends with a fault is left out if it began with it, and joins it if it came first. The others
  * are notices, one for all that are at the same node or have the same words.
@@ -37,8 +40,6 @@ const isEffectOf = (fault: Group, one: Observation): boolean =>
 export function withNovelties(faults: readonly Group[], novelties: readonly Observation[]): Group[] {
   const groups = [...faults];
   const notices: Group[] = [];
-  // A warning says more than a counter, so it leads.
-  const rankOf = ({ type }: Observation) => Number(type === 'counter');
   for (const one of novelties.toSorted((a, b) => rankOf(a) - rankOf(b) || a.from - b.from)) {
     const lastAt = lastOccurrenceOf(one);
     // A restart may bring the setting that a node then warns about, so a brief fault accounts only for a brief aftermath.

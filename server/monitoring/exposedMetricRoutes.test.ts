@@ -14,6 +14,10 @@ const PATH = '/api/v1/nodes/Org1MSP/b/exposed-metrics';
 const metricsOf = (size: number) =>
   `# TYPE frob_size gauge\nfrob_size{channel="open"} ${size}\nfrob_size{channel="secret"} 100\nfrob_db{database="secret_cc"} 1\nfrob_age 3\n`;
 
+/** The range ends in the future, so that a step follows the first scrapes. */
+const range = () =>
+  `?from=${new Date(Date.now() - 5000).toISOString()}&to=${new Date(Date.now() + 5000).toISOString()}`;
+
 interface Chart {
   readonly nodes?: readonly { node: string; lines: { name: string; points: [number, number | null][] }[] }[];
 }
@@ -31,9 +35,6 @@ test('charts a metric that FTL does not know, beside the other nodes of its kind
       lines.map(({ name, points }) => `${node} ${name} ${points.findLast(([, value]) => value !== null)![1]}`),
     );
   };
-  // The range ends in the future, so that a step follows the first scrapes.
-  const range = () =>
-    `?from=${new Date(Date.now() - 5000).toISOString()}&to=${new Date(Date.now() + 5000).toISOString()}`;
   const lines = await until(
     () => latest(range()),
     ({ length }) => length === 4,

@@ -11,11 +11,13 @@ import { english } from '#trace/texts/render.ts';
 
 const RECORDING = 'fabric-3.1.6-upgrade';
 const timeOf = (clock: string) => Date.parse(`2027-01-08T${clock}Z`);
-const read = <T>(name: string) => JSON.parse(readFileSync(vectorPath(RECORDING, name), 'utf8')) as T;
+const read = (name: string): unknown => JSON.parse(readFileSync(vectorPath(RECORDING, name), 'utf8'));
+
+const prefixes = (ids: readonly string[]) => ids.map((id) => id.slice(0, 8)).toSorted();
 
 type KnownError = { readonly id: string; readonly text: string; readonly mustContain: readonly string[] };
 
-test.for(read<KnownError[]>('errors.json').filter(({ id }) => /^(?:[abd]|start)-/.test(id)))(
+test.for((read('errors.json') as KnownError[]).filter(({ id }) => /^(?:[abd]|start)-/.test(id)))(
   'explains the error $id',
   ({ text, mustContain }) => {
     const { title, cause, remedy } = findCause(text)!;
@@ -33,8 +35,7 @@ test('gives the refused submissions their own incidents, with exactly their tran
   expect(english(denied[0]!.cause)).toMatch(/gateway\/Submit.*3\.1\.6.*Writers.*User1@org2/);
   expect(limited).toMatchObject([{ transactions: { rejected: 65 }, responsibility: { side: 'ordering_service' } }]);
   expect(english(limited[0]!.title)).toContain('BroadcastPreAuth');
-  const steps = read<{ id: string; victims: string[] }[]>('incidents.json');
-  const prefixes = (ids: readonly string[]) => ids.map((id) => id.slice(0, 8)).toSorted();
+  const steps = read('incidents.json') as { id: string; victims: string[] }[];
   for (const [step, [incident]] of [
     ['b', denied],
     ['d', limited],

@@ -19,6 +19,9 @@ function isOfNode({ kind, failure, says, message, release }: Report): boolean {
   return cause === null || (!cause.isRoutine && !isVague(cause));
 }
 
+/** The error of a call is about the node that was called. */
+const nodeOf = ({ report }: LoggedLine) => (report.starter === undefined ? null : report.other) ?? report.node;
+
 /** Finds a warning or an error that a node has begun to repeat, whatever its words. It needs no harmed call. */
 export const newWarnings: Observer = (signals) => {
   const { timeline, transactions } = signals;
@@ -26,8 +29,6 @@ export const newWarnings: Observer = (signals) => {
   const ofCalls = transactions.flatMap(({ summary, errors }) => (summary.state === 'valid' ? errors : []));
   const records = new Set([...timeline.reports, ...ofCalls].map(({ record }) => record));
   const lines = loggedLines(signals).filter(({ report }) => records.has(report.record) && isOfNode(report));
-  // The error of a call is about the node that was called.
-  const nodeOf = ({ report }: LoggedLine) => (report.starter === undefined ? null : report.other) ?? report.node;
   return [...Map.groupBy(lines, (line) => `${nodeOf(line)} ${line.template}`)].flatMap(([subject, all]) => {
     const node = nodeOf(all[0]!);
     // A gateway repeats the error of its own endorser.

@@ -161,10 +161,11 @@ function counted(state: FabricState, call: RefusedSubmit): TraceRecord | [] {
   return (call.isCounted ? undefined : reportRefusal(lineOf(call), state, call.error, 'call_failed')) ?? [];
 }
 
+const withoutDuration = ({ error }: RefusedSubmit) => error.replace(/ after \d+ ms/, '');
+
 /** It is unknown which of the calls belongs to which transaction, so the records have only what all calls share. */
 function matched(state: FabricState, calls: readonly RefusedSubmit[], candidates: readonly OpenProposal[]) {
   const last = calls.at(-1)!;
-  const withoutDuration = ({ error }: RefusedSubmit) => error.replace(/ after \d+ ms/, '');
   const [error, { certificate }] = [withoutDuration(last), last];
   const shared = {
     ...(calls.every((one) => withoutDuration(one) === error) && { error }),
