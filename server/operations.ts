@@ -32,6 +32,7 @@ import { listUnusual } from './behaviour/unusualRoutes.ts';
 import { listWorthALook } from './worthALook/routes.ts';
 import { getBlock, listBlocks } from './blocks/routes.ts';
 import { listChanges } from './changes/routes.ts';
+import { getSettings, listSettingChanges } from './settings/routes.ts';
 import { getChannel, listConfigUpdates } from './topology/channelRoutes.ts';
 import { contractOperations } from './contract/routes.ts';
 import { searchErrorMessages } from './traces/errorMessageRoutes.ts';
@@ -193,6 +194,8 @@ export const TYPED_OPERATIONS = [
   getChannel,
   listConfigUpdates,
   listChanges,
+  getSettings,
+  listSettingChanges,
   preflight,
   listLeaders,
   listNodeStates,

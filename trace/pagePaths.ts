@@ -60,6 +60,10 @@ export const casePath = (value: string): string => withParameters('/case', { val
 export const dashboardPath = ({ from, to }: { readonly from: string; readonly to: string }): string =>
   withParameters('/dashboard', { from, to });
 
+/** The releases and settings of the nodes. `node` comes first, `name` is a part of a setting's name, and `at` is a time in ISO 8601. */
+export const settingsPath = (choice: Readonly<Partial<Record<'node' | 'name' | 'at', string | undefined>>>): string =>
+  withParameters('/settings', choice);
+
 /** The list of the tables of a chaincode. */
 export const tablesPath = (chaincode: string): string => withParameters('/tables', { find: chaincode });
 

@@ -8,6 +8,7 @@ import type { View } from './search/view.ts';
 import type { SpanList } from './spans/span.ts';
 import type { Activity, LoggedPeriod, LoggedQuery, StateCounts, Statistics, StatisticsQuery } from './statistics.ts';
 import type { Certificate } from './topology/certificates.ts';
+import type { NodeHistories } from './settings/nodeHistories.ts';
 import type { Network } from './topology/network.ts';
 import type { ChannelHistory, ChannelSummary, LeaderTerm, NodeSummary } from './topology/summaries.ts';
 import type { Trace, TraceSummary } from './trace.ts';
@@ -204,6 +205,8 @@ export interface LimitedReader extends TraceReader {
   /** Returns the same as `readRetentionMark`. */
   retentionMark(): Promise<number>;
   probes(): Promise<ProbeState[]>;
+  /** The releases and settings of the nodes of the account's organisations. */
+  nodeHistories(): Promise<NodeHistories>;
   hasMasks(): Promise<boolean>;
   /** How far FTL is behind, without numbers of transactions and bytes; null while FTL keeps up. */
   lag(): Promise<Lag | null>;

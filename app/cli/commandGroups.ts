@@ -22,6 +22,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Loader>>>> = {
     inbox: aboutService(async () => (await import('./commands/inbox.ts')).inboxCommand()),
     incidents: aboutService(async () => (await import('./commands/incidents.ts')).incidentsCommand()),
     explain: async () => (await import('./commands/explain.ts')).explainCommand(),
+    settings: aboutService(async () => (await import('./commands/settings.ts')).settingsCommand()),
     silence: async () => (await import('./commands/silence.ts')).silenceCommand(),
     'test-alert': async () => (await import('./commands/testAlert.ts')).testAlertCommand(),
   },

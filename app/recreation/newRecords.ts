@@ -1,4 +1,5 @@
 import type { StoredRecord, TraceRecord } from '#trace/record/record.ts';
+import { inTimeOrder } from '#trace/record/recordLists.ts';
 import { timeOf } from './chains.ts';
 
 /** Separates the records of a recreated network from its predecessor's records. Expects the export order of an SQLite store. */
@@ -36,13 +37,17 @@ export class NewRecords {
 
   /** Returns the old facts that the new network needs too, because an identity from blocks or from a log is stored only once. */
   sharedFacts(): StoredRecord[] {
+    // A node's settings are stored only when they change, so the last ones still hold.
+    const dumps = this.#earlierFacts.filter(({ record }) => record.ftl.settings !== undefined);
+    const lastDumps = new Map(inTimeOrder(dumps).map(({ record }) => [subjectOf(record), record]));
     return this.#earlierFacts.filter(({ record }) => {
       const { source, sender = {}, certificate } = record.ftl;
       if (source === 'block') {
         return this.#mentioned.has(certificate?.fingerprint ?? sender.fingerprint ?? sender.address ?? '');
       }
       const isInUse = this.#mentioned.has(sender.pki_id ?? sender.name ?? '');
-      return source === 'log' && isInUse && !this.#restated.has(subjectOf(record));
+      const isOutdated = record.ftl.settings !== undefined && lastDumps.get(subjectOf(record)) !== record;
+      return source === 'log' && isInUse && !isOutdated && !this.#restated.has(subjectOf(record));
     });
   }
 
@@ -58,5 +63,5 @@ export class NewRecords {
   }
 }
 
-const subjectOf = ({ 'service.node.name': writer, ftl: { sender } }: TraceRecord): string =>
-  JSON.stringify([writer, sender?.pki_id ?? sender?.name]);
+const subjectOf = ({ 'service.node.name': writer, ftl: { sender, settings } }: TraceRecord): string =>
+  JSON.stringify([writer, sender?.pki_id ?? sender?.name, settings !== undefined]);

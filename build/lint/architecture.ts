@@ -128,6 +128,7 @@ export const SERVER_FEATURES: readonly string[] = [
   'topology',
   'sources',
   'changes',
+  'settings',
   'preflight',
   'statistics',
   'demonstration',

@@ -124,15 +124,16 @@ export const changeList: List = (report, isWhole) => {
   const { say, time, columns } = wordingOf(report);
   const changes = report.changes.filter((one) => isWhole || !isAnEntry(report, one));
   const count = report.changes.length - changes.length;
-  const { rows, rest } = shortened(report, 'changes', changes, isWhole);
+  const { rows, rest } = shortened(report, 'changes', [...changes, ...report.nodeChanges], isWhole);
   const cells = rows.map((one) => {
-    const { at, channel, block, message, undoes, incident, author, signers } = one;
+    const harm = one.incident !== undefined && lines(1, [say('ledTo'), linkTo(one.incident)]);
+    if ('nodes' in one) {
+      return [time(one.at), [isWhole ? tag('div', one.message) : lines(2, one.message), harm], ''];
+    }
+    const { at, channel, block, message, undoes, author, signers } = one;
     const who = { block, author: author ?? say('unknown'), signers: signers.join(', ') || say('unknown') };
     const undo = undoes !== undefined && tag('b', say('undoes', { block: `${undoes}` }));
-    const change = [
-      lines(2, [undo, isNewWeakening(one) ? tag('span.bad', message) : message]),
-      incident !== undefined && lines(1, [say('ledTo'), linkTo(incident)]),
-    ];
+    const change = [lines(2, [undo, isNewWeakening(one) ? tag('span.bad', message) : message]), harm];
     const when = [time(at), tag('div.note', `${say('block')} ${block}`)];
     return [when, [change, isWhole && tag('div.note', say('signed', who))], lines(2, channel)];
   });

@@ -169,6 +169,13 @@ export const PeriodReport = z.object({
     signers: Names,
   }).describe('Weakened policies first, then causes of incidents and undos, settings last'),
   omittedUpdates: z.int().describe('Earlier configuration updates and definitions that `changes` lacks'),
+  nodeChanges: list({
+    at: z.string().describe('When the first node started with the change'),
+    kind: z.enum(['release', 'settings']),
+    nodes: Names,
+    message: z.string(),
+    incident: z.object({ id: z.string(), title: z.string() }).describe('The incident of its restarts').optional(),
+  }).describe('Upgrades of nodes and edits of their settings. Those with an incident first, then upgrades'),
   ledgers: list({
     channel: z.string(),
     state: z.enum(LEDGER_STATES),

@@ -1,11 +1,12 @@
 import { z } from 'zod';
 import { foreignCursor } from '#store/core/cursor.ts';
-import { incidentPath } from '#trace/pagePaths.ts';
+import { incidentPath, settingsPath } from '#trace/pagePaths.ts';
 import { listLedgers } from '../blocks/ledgerRoutes.ts';
 import { listChanges } from '../changes/routes.ts';
 import type { IncidentSummaryJson } from '../incidents/describeIncident.ts';
 import { getIncident, listIncidents } from '../incidents/routes.ts';
 import { getStatus } from '../incidents/statusRoute.ts';
+import { getSettings, listSettingChanges } from '../settings/routes.ts';
 import { listCertificates } from '../topology/certificateRoutes.ts';
 import { listLeaders, listNodes } from '../topology/routes.ts';
 import { CHANNEL, omit, paging, TIME_RANGE, tool } from './tool.ts';
@@ -71,9 +72,33 @@ export const NETWORK_TOOLS = {
     },
   ),
   list_changes: tool(
-    'What changed, and who signed it? Configuration updates and chaincode definitions, the latest first: policies, members, revocations, versions and settings. get_network has the restarts of nodes.',
+    'What changed, and who signed it? Configuration updates and chaincode definitions, the latest first: policies, members, revocations, versions and settings. get_settings has the changes of nodes.',
     { ...TIME_RANGE, ...CHANNEL, ...paging(10) },
     async (input, ask) => ({ ...(await ask(listChanges, input)), link: '/changes' }),
+  ),
+  get_settings: tool(
+    'Which release and settings does each node run? `table`: where twins differ, or the settings that match `name`. `changes`: upgrades and edits, the latest first. The origin `default` is assumed.',
+    {
+      part: z.enum(['table', 'changes']).default('table'),
+      node: z.string().optional(),
+      name: z.string().optional(),
+      at: z.string().optional(),
+      ...paging(15),
+    },
+    async ({ part, node, name, at, limit, cursor }, ask) => {
+      const link = settingsPath({ node, name, at });
+      if (part === 'changes') {
+        return { ...(await ask(listSettingChanges, { node, name, to: at, limit, cursor })), link };
+      }
+      const table = await ask(getSettings, { node, name, at });
+      const groups = table.groups.map(({ role, columns, rows, counts }) => ({
+        role,
+        columns: columns.map((one) => ({ ...one, warnings: one.warnings.map(({ message }) => message) })),
+        rows: pageOf(rows, limit, cursor),
+        counts,
+      }));
+      return { ...table, groups, link };
+    },
   ),
   get_network: tool(
     'What does the network consist of? `nodes`: peers and orderers with their starts and heights. `ledgers`: the peers of each channel, and whether they agree or lag. `leaders`: who led when. `certificates`: the first to expire come first.',

@@ -47,6 +47,7 @@ export const REPORT_EXAMPLE: PeriodReport = {
     },
   ],
   changes: [],
+  nodeChanges: [],
   omittedUpdates: 0,
   ledgers: [{ channel: 'mychannel', state: 'unknown', block: null, height: 1204, peers: [] }],
   channelsWithoutBlocks: [],

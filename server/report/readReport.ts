@@ -15,6 +15,7 @@ import { type Basis, readBasis, readPeriod, trafficOf } from './readPeriod.ts';
 import type { AssetsQuestion, ReportedAssets } from './reportedAssets.ts';
 import { reportedChanges } from './reportedChanges.ts';
 import { incidentsIn } from './reportedIncidents.ts';
+import { reportedRollouts } from './reportedRollouts.ts';
 import { type ReportQuery, type ReportRequest, resolveQuery } from './reportQuery.ts';
 import { isDuring } from './selection.ts';
 
@@ -62,6 +63,7 @@ export async function readReport(sources: ReportSources, query: ReportQuery, now
     organizations: await organizationsOf(store, basis, statistics, request),
     incidents,
     ...(await reportedChanges(store, basis.diagnosis.incidents, request)),
+    nodeChanges: await reportedRollouts(store, basis.diagnosis.incidents, request),
     ledgers: ledgers.map(ledgerOf).toSorted((a, b) => WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state)),
     ...lackingOf(basis, request),
     dashboard: await sources.readDashboard(request),

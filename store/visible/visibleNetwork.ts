@@ -1,5 +1,6 @@
 import { identityId } from '#trace/record/identity.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
+import { historiesOfNodes, type NodeHistories } from '#trace/settings/nodeHistories.ts';
 import { type Certificate, withRevocation } from '#trace/topology/certificates.ts';
 import { revocationsOf } from '#trace/topology/revocations.ts';
 import { HIDDEN_OF_NODES, type Visibility } from '#trace/visibility.ts';
@@ -49,6 +50,11 @@ export class VisibleNetwork {
       }
       return isOwn(this.#visibility, node.msp) ? [own] : [{ ...publicPart(node), channels: seen }];
     });
+  }
+
+  async nodeHistories(): Promise<NodeHistories> {
+    const own = new Set((await this.nodes()).flatMap(({ id, hidden }) => (hidden ? [] : id)));
+    return new Map([...historiesOfNodes(await this.#store.network())].filter(([id]) => own.has(id)));
   }
 
   /** Adds the organisation of nodes that no facts describe, if they took part in a transaction. Lists have only their names. */

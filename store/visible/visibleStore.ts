@@ -17,6 +17,7 @@ import type { KeyInChannel, KeySet } from '#trace/keys/keySet.ts';
 import type { Direction, Provenance } from '#trace/keys/provenance.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
+import type { NodeHistories } from '#trace/settings/nodeHistories.ts';
 import { NO_SPANS, type SpanList } from '#trace/spans/span.ts';
 import type { Trace, TraceSummary } from '#trace/trace.ts';
 import type { Visibility } from '#trace/visibility.ts';
@@ -285,6 +286,10 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
 
   nodes(): Promise<readonly NodeSummary[]> {
     return this.#network.nodes();
+  }
+
+  nodeHistories(): Promise<NodeHistories> {
+    return this.#network.nodeHistories();
   }
 
   leaders(channel?: string, isOrderingNow?: boolean): Promise<readonly LeaderTerm[]> {

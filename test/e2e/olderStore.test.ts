@@ -41,6 +41,7 @@ const READERS: Readonly<Record<string, readonly [args: readonly string[], answer
   'assets patterns': [['basic'], '--contents basic'],
   'assets reconcile': [['basic'], '--contents basic'],
   purges: [[], 'No purges'],
+  settings: [[], 'release'],
   explain: [[`transaction ${FULL_ID} failed with MVCC_READ_CONFLICT`], 'older format 8'],
   mcp: [[], 'older format 8'],
   preflight: [

@@ -13,6 +13,8 @@ import { setTimeout } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { runFtl } from '#test/kit/processes/ftlProcess.ts';
 import { spawnServing } from '#test/kit/processes/servingFtl.ts';
+import { startFtl } from '#test/kit/processes/startFtl.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { openChromium } from '../browser/chromium.ts';
 import { codeBlocks, commandsOf } from '../unit/docs/codeBlocks.ts';
 import { PAGES, readPage } from '../unit/docs/pages.ts';
@@ -64,6 +66,13 @@ const OF_DATA: readonly Picture[] = [
   { name: 'conflicts', path: '/networks/samples/conflicts', ready: '.analysis-table', frame: 520 },
   { name: 'networks', path: '/networks?range=all', ready: 'main table', frame: 420 },
 ];
+
+const OF_UPGRADE: Picture = {
+  name: 'settings',
+  path: '/settings?at=2027-01-08T14:03:00Z',
+  ready: '.setting-changes',
+  frame: 780,
+};
 
 /** Of the demonstration: before its orderer is killed, and while it is down. */
 const whileHealthy = (txId: string): Picture[] => [
@@ -131,6 +140,15 @@ async function takeOfData(): Promise<void> {
   }
 }
 
+async function takeOfUpgrade(): Promise<void> {
+  const ftl = await startFtl({ imports: [vectorPath('fabric-3.1.6-upgrade', 'logs')], command: 'serve' });
+  try {
+    await take(new URL(ftl.url).origin, [OF_UPGRADE]);
+  } finally {
+    await ftl.stop();
+  }
+}
+
 async function writeLiveOutputs(url: string, folder: string): Promise<void> {
   for (const path of PAGES) {
     const examples = liveExamples(readPage(path));
@@ -194,6 +212,9 @@ async function takeOfDemonstration(): Promise<void> {
 
 if (OF_DATA.some(isWanted)) {
   await takeOfData();
+}
+if (isWanted(OF_UPGRADE)) {
+  await takeOfUpgrade();
 }
 if ([...whileHealthy(''), ...whileDown('')].some(isWanted)) {
   await takeOfDemonstration();

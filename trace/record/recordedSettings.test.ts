@@ -54,12 +54,13 @@ test.each([
   expect(isKeptByFirstRules(name, value)).toBe(isKept);
 });
 
+const exampleOf = (name: string, kind: string) =>
+  /format$/i.test(name) ? '%{message}' : /^(?:text|path)$/.test(kind) && !name.startsWith('Consensus') ? 'word' : '1';
+
 test('keeps every setting of every Go release, except for its secrets', () => {
   const known = NEWEST_PATCHES.flatMap((release) =>
-    (['peer', 'orderer'] as const).flatMap((role) => [...goSettingsOf(role, release).values()]),
+    (['peer', 'orderer'] as const).flatMap((role) => goSettingsOf(role, release).values().toArray()),
   );
-  const exampleOf = (name: string, kind: string) =>
-    /format$/i.test(name) ? '%{message}' : /^(?:text|path)$/.test(kind) && !name.startsWith('Consensus') ? 'word' : '1';
   const lost = known.filter(({ name, kind, sample = exampleOf(name, kind) }) =>
     recordedSettings([[name, sample]]).every((line) => line.endsWith('=(removed)')),
   );

@@ -65,6 +65,7 @@ const PeriodReportPage = page(async () => (await import('./reports/reportPage.ts
 const DashboardPage = page(async () => (await import('./dashboard/dashboardPage.tsx')).DashboardPage);
 const NodesPage = page(async () => (await import('./nodes/nodesPage.tsx')).NodesPage);
 const SourcesPage = page(async () => (await import('./sources/sourcesPage.tsx')).SourcesPage);
+const SettingsPage = page(async () => (await import('./settings/settingsPage.tsx')).SettingsPage);
 const NodePage = page(async () => (await import('./nodes/nodePage.tsx')).NodePage);
 const OrganizationsPage = page(async () => (await import('./organizations/organizationsPage.tsx')).OrganizationsPage);
 const OrganizationPage = page(async () => (await import('./organizations/organizationPage.tsx')).OrganizationPage);
@@ -75,6 +76,7 @@ const IncidentPage = page(async () => (await import('./incidents/incidentPage.ts
 const IncidentReportPage = page(async () => (await import('./incidents/incidentReportPage.tsx')).IncidentReportPage);
 const RulesPage = page(async () => (await import('./rules/rulesPage.tsx')).RulesPage);
 const ChangesPage = page(async () => (await import('./changes/changesPage.tsx')).ChangesPage);
+const NodeChanges = page(async () => (await import('./changes/nodeChanges.tsx')).NodeChanges);
 const AuditPage = page(async () => (await import('./audit/auditPage.tsx')).AuditPage);
 const AllBlocksPage = page(async () => (await import('./blocks/blocksPage.tsx')).AllBlocksPage);
 const BlocksPage = page(async () => (await import('./blocks/blocksPage.tsx')).BlocksPage);
@@ -105,6 +107,9 @@ const performancePage = (
   >
     <ChannelChoice />
   </MergedPage>
+);
+const changesPage = (
+  <MergedPage name="changes" parts={{ ruleChanges: <ChangesPage />, nodeChanges: <NodeChanges /> }} />
 );
 const channelsPage = (at?: string) => (
   <MergedPage name="channels" at={at} parts={{ blocks: <BlocksPage />, configuration: <ChannelPage /> }}>
@@ -284,9 +289,10 @@ function NetworkPages() {
               <Route path="/organizations/:msp" element={<OrganizationPage />} />
               <Route path="/identities/:msp/:name" element={<IdentityPage />} />
               <Route path="/unusual" element={<FormerUnusual />} />
+              <Route path="/settings" element={<SettingsPage />} />
               <Route path="/sources" element={<SourcesPage />} />
               <Route path="/certificates" element={membersPage('certificates')} />
-              <Route path="/changes" element={<MergedPage name="changes" parts={{ ruleChanges: <ChangesPage /> }} />} />
+              <Route path="/changes" element={changesPage} />
               <Route path="/audit" element={membersPage('register')} />
               <Route path="/channels" element={<AllBlocksPage />} />
               <Route path="/channels/:channel" element={channelsPage('configuration')} />

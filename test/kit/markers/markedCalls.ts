@@ -73,6 +73,7 @@ export async function markedCalls(server: MarkedServer): Promise<Call[]> {
     view: ['findings', 'follow-up'],
     direction: ['sources'],
     range: ['all'],
+    all: ['true'],
     from: ['2026-01-01T00:00:00Z'],
     // Ask for a name close to the markers, because notices suggest the nearest known names.
     ...Object.fromEntries(['channel', 'chaincode', 'function', 'participant'].map((name) => [name, ['marked']])),

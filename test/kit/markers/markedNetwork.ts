@@ -127,8 +127,11 @@ function marked(records: readonly StoredRecord[], n: number, channel = `${MARKER
     if (ftl.point === 'channel.config' && n === 0) {
       ftl.encoded = WHOLE_CONFIG.encoded;
     }
+    const isOfOrg2 = record['service.node.name']?.includes('.org2.') === true;
+    if (ftl.point === 'node.start' && isOfOrg2) {
+      ftl.settings = [`peer.networkid=${MARKERS.nodeLog}`];
+    }
     if (ftl.point === 'node.event' || ftl.point === 'consensus.misbehaviour') {
-      const isOfOrg2 = record['service.node.name']?.includes('.org2.') === true;
       const marks = [isOfOrg2 && MARKERS.nodeLog, !isOpen && ftl.channel !== undefined && MARKERS.channelLog];
       ftl.error = [ftl.error, ...marks, WITH_SECRETS].filter(Boolean).join(' ');
     }

@@ -1,16 +1,15 @@
 import { Segmented } from 'antd';
 import { useState } from 'react';
-import { Link, useLocation, useSearchParams } from 'react-router';
+import { Link, useLocation } from 'react-router';
 import { FormerUnusual } from '../shared/behaviour/formerUnusual.tsx';
 import { type RuleUpdate, useRuleChanges } from '../shared/api/ruleChanges.ts';
 import { formatDay, isoOf } from '../shared/model/time.ts';
 import { PendingPage } from '../shared/parts/states.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
-import { chosenWindow } from '../shared/range/pageRange.ts';
-import { readChoice } from '../shared/range/rangeAddress.ts';
 import { ChangesSummary, RuleUpdates } from '../shared/changes/ruleUpdates.tsx';
 import { changesTexts } from '../shared/changes/texts.ts';
 import { PreflightForm } from './preflightForm.tsx';
+import { useChosenRange } from './useChosenRange.ts';
 
 const FILTERS = [
   'all',
@@ -40,15 +39,10 @@ function monthSearch(now: number, monthsLater: number): string {
 /** `/changes?range=7d`: the changes to the rules on all channels. */
 export function ChangesPage() {
   const text = changesTexts.useText();
-  const [params] = useSearchParams();
   const [chosen, setChosen] = useState<Filter>('all');
-  const choice = readChoice(params);
   const now = useNow(60_000);
-  const window = chosenWindow(choice, now);
-  const changes = useRuleChanges({
-    ...(window !== null && { from: isoOf(window.from) }),
-    ...(choice.own !== null && { to: isoOf(choice.own.to) }),
-  });
+  const range = useChosenRange();
+  const changes = useRuleChanges(range);
   if (useLocation().hash === '#unusual') {
     return <FormerUnusual />;
   }
@@ -64,7 +58,7 @@ export function ChangesPage() {
         <Link to={monthSearch(now, 0)}>{text('thisMonth')}</Link>
         <Link to={monthSearch(now, -1)}>{text('lastMonth')}</Link>
       </div>
-      <ChangesSummary list={changes.data} hasRange={window !== null} />
+      <ChangesSummary list={changes.data} hasRange={range.from !== undefined} />
       <PreflightForm />
       {items.length > 1 && (
         <Segmented

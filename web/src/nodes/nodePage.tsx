@@ -29,6 +29,7 @@ import { LogSpecControl } from './logSpecControl.tsx';
 import { heightMeasure, heightNotes } from './model/heights.ts';
 import { NodeIdentity } from './nodeIdentity.tsx';
 import { NodeMetrics } from './nodeMetrics.tsx';
+import { NodeRelease } from './nodeRelease.tsx';
 import { useNodeHealth } from './nodeQueries.ts';
 import { SpeedTable } from './speedTable.tsx';
 import { StreamBreaks } from './streamBreaks.tsx';
@@ -138,6 +139,7 @@ function Head({ id, kind, health, isHidden }: HeadProps) {
           <Link to={searchPath(withToken('', 'peer', id))}>{text('transactions')}</Link>
         </span>
       </div>
+      {!isHidden && <NodeRelease id={id} hasVersion={Boolean(health?.version)} />}
       {health === null && (
         <p className="hint">
           {isHidden ? healthLook('hidden').plain : nodesTexts.rich('listOperations', { code: <code /> })}

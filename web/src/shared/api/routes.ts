@@ -79,6 +79,8 @@ export const ROUTES = {
   getChannel: { path: '/api/v1/channels/{channel}' },
   listConfigUpdates: { path: '/api/v1/channels/{channel}/config-updates' },
   listChanges: { path: '/api/v1/changes' },
+  getSettings: { path: '/api/v1/settings' },
+  listSettingChanges: { path: '/api/v1/settings/changes' },
   preflight: { path: '/api/v1/preflight', method: 'POST' },
   listLeaders: { path: '/api/v1/leaders' },
   listNodeStates: { path: '/api/v1/node-states' },

@@ -51,6 +51,7 @@ export const SECTIONS: readonly Section[] = [
     pages: [
       { name: 'graph', path: '/network' },
       { name: 'members', path: '/organizations', also: ['/identities', '/nodes', '/certificates', '/audit'] },
+      { name: 'nodeSettings', path: '/settings' },
       { name: 'sources', path: '/sources' },
     ],
   },

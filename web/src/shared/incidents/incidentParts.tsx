@@ -34,7 +34,11 @@ export function IncidentFacts({ incident, openAt }: Props) {
 }
 
 /** Shows how an incident affected transactions. Each count links to those transactions. */
-export function IncidentCost({ incident }: Pick<Props, 'incident'>) {
+export function IncidentCost({
+  incident,
+}: {
+  readonly incident: Pick<IncidentSummary, 'id' | 'transactions' | 'isCountPartial'>;
+}) {
   const text = incidentTexts.useText();
   const effects = effectsOf(incident);
   if (effects.length === 0) {
