@@ -40,7 +40,7 @@ describe.each(cases)(
         }),
       );
       orderers = stack.use(new BftOrderers(network, HOSTS));
-      await orderers.stopLoad();
+      orderers.pauseLoad();
       const genesis = readFileSync(network.folder.genesisBlock(CHANNEL));
       // Join the leader last, because a Go leader does not resend a proposal that a follower has missed.
       await Promise.all(HOSTS.slice(1).map((host) => orderers.join(host, genesis)));

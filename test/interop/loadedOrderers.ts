@@ -68,6 +68,11 @@ export abstract class LoadedOrderers implements AsyncDisposable {
     await Promise.all(this.#senders);
   }
 
+  /** Unlike after `stopLoad`, the test can still submit its own transactions. */
+  pauseLoad(): void {
+    this.#isPaused = true;
+  }
+
   /** On a busy machine, an orderer that starts or onboards under load falls further behind than it catches up. */
   async withoutLoad(during: () => Promise<void>): Promise<void> {
     const wasPaused = this.#isPaused;
