@@ -68,6 +68,8 @@ describe.each(cases)(
         await network.startNode(host);
         await until(`${host} has the block`, async () => (await orderers.ordered(host)).includes(txId));
         expect(await orderers.view(host)).toBe(0);
+        // The next case needs this follower's vote. Go's leader does not resend a proposal, so it must have connected again.
+        await heartbeats(3);
       },
     );
 
