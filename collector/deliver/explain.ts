@@ -124,7 +124,10 @@ function answered(error: DeliverError, target: DeliverTarget, channel: string): 
         `${address} rejected the request. The clocks of this machine and the node may differ too much (default limit: 15 minutes, peer.authentication.timewindow), or the node requires a TLS client certificate (\`clientCertificate\`)`,
       ];
     case 'SERVICE_UNAVAILABLE':
-      return ['unavailable', `${address} cannot serve channel ${channel} at the moment`];
+      return [
+        'unavailable',
+        `${address} cannot serve channel ${channel} at the moment${target.service === 'orderer' ? '. The orderer may have no leader, or have reached a limit of General.Limits.Concurrency, such as DeliverService' : ''}`,
+      ];
     default:
       return ['no_answer', reasonOf(error, target)];
   }
