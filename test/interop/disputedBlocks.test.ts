@@ -71,22 +71,23 @@ describe.each(cases)('blocks that releases of Fabric disagree about (%s)', (_, t
 
   it.each(Object.entries({ ...LAST_BLOCK_CASES, 'a configuration of 100,001 elements': TOO_MANY_ELEMENTS }))(
     'treats a block with %s as 3.1.6 does',
-    async (__, { build, since, isCommitted, refusal }) => {
+    async (__, { build, since, isCommitted, isValidInFabric2, refusal }) => {
       const chain = new CraftedChain(parts);
       await build(chain);
-      const lastOn = async (maker: Maker): Promise<readonly string[] | null> => {
+      /** The code of the last block's first transaction; null if the peer refuses the block. */
+      const lastOn = async (maker: Maker): Promise<string | null> => {
         await using peer = await validatingPeer(network, CHANNEL, chain.blocks[0]!, maker);
         await commitAll(peer, chain.blocks.slice(1, -1));
         const last = await peer.attempt(chain.blocks.at(-1)!, refusal);
-        return last && titledCodes([last]);
+        return last && last.validationCodeName(0);
       };
       const [theirs, ours] = [await lastOn('go'), await lastOn('ours')];
-      expect(ours).toEqual(isCommitted ? chain.expected.current.slice(-1) : null);
-      // Earlier releases commit what 3.1.6 refuses, and stop at what it commits.
-      const isSame = theirs?.join() === ours?.join();
-      const isOpposite = (theirs === null) !== (ours === null);
-      expect([isSame, isOpposite]).toEqual([tools.hasFixOf(...since), !tools.hasFixOf(...since)]);
+      const current = isCommitted ? 'ENDORSEMENT_POLICY_FAILURE' : null;
+      const older = !isCommitted || (isValidInFabric2 === true && !tools.isAtLeast('3.0.0')) ? 'VALID' : null;
+      expect({ ours, theirs }).toEqual({ ours: current, theirs: tools.hasFixOf(...since) ? current : older });
     },
+    // The large configuration takes long to build and to validate.
+    360_000,
   );
 
   it.each(isCurrent ? [] : ['verifies and takes over'])('%s a ledger with the older verdicts', async () => {

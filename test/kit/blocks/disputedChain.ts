@@ -162,8 +162,6 @@ export function extremeChain(parts: ChainParts): CraftedChain {
     ['10,001 parts', outOf(1, withParts(10_001)), DISPUTED],
     ['1,100 lists', nestedLists(1_100), VALID],
     ['4,998 lists', nestedLists(4_998), VALID],
-    // Go decodes this policy, but not with the one level that its evaluator adds.
-    ['4,999 lists', nestedLists(4_999), FAILED],
     ['a long name, repeated', repeatedName(), FAILED],
   ]);
   return chain;
@@ -183,6 +181,8 @@ export interface LastBlockCase {
   /** The releases that changed it, and whether they commit the block. The earlier ones do the opposite. */
   readonly since: readonly string[];
   readonly isCommitted: boolean;
+  /** Fabric 2.5 decodes a policy of any depth. */
+  readonly isValidInFabric2?: boolean;
   /** What a peer of FTL or Go logs when it does not commit the block. */
   readonly refusal: RegExp;
 }
@@ -231,8 +231,16 @@ export const LAST_BLOCK_CASES: Readonly<Record<string, LastBlockCase>> = {
     ...UNREADABLE,
     build: (chain) => addKeys(chain, [['0xff', Uint8Array.of(0xff), FAILED]]),
   },
+  // Fabric 3 decodes this policy, but not with the one level that its evaluator adds.
+  "4,999 lists as a key's policy": {
+    ...UNREADABLE,
+    since: ['3.0.0'],
+    isValidInFabric2: true,
+    build: (chain) => addKeys(chain, [['4,999 lists', nestedLists(4_999), FAILED]]),
+  },
   "5,000 lists as a key's policy": {
     ...UNREADABLE,
+    isValidInFabric2: true,
     build: (chain) => addKeys(chain, [['5,000 lists', nestedLists(5_000), FAILED]]),
   },
 };
