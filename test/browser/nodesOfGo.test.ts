@@ -329,8 +329,8 @@ describe(`Go nodes that a real Prometheus scrapes`, () => {
   });
 
   test('charts any histogram from Prometheus, split by a label of the node', async () => {
-    await page.goto(at(ftl, `/nodes/${PEER}?metric=grpc_server_unary_request_duration&by=method&statistic=rate`));
-    await page.getByRole('img', { name: /^method="ProcessProposal".*peer0\.org1/ }).waitFor();
+    await page.goto(at(ftl, `/nodes/${PEER}?metric=endorser_proposal_duration&by=success&statistic=rate`));
+    await page.getByRole('img', { name: /^success="true".*peer0\.org1/ }).waitFor();
     await page.getByText('observations per second').waitFor();
     expect(opened.complaints).toEqual([]);
   });

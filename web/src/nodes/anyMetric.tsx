@@ -4,6 +4,7 @@ import type { Answer } from '../shared/api/types.ts';
 import { ChartSkeleton } from '../shared/metrics/chartSkeleton.tsx';
 import { hasValues } from '../shared/metrics/panel.ts';
 import { displayNames } from '../shared/model/names.ts';
+import { knownPart } from '../shared/model/range.ts';
 import { userText } from '../shared/model/userText.ts';
 import { QueryError } from '../shared/parts/inlineError.tsx';
 import { loadedLater } from '../shared/parts/loadedLater.tsx';
@@ -24,10 +25,12 @@ const SUM = '-';
 interface Props {
   readonly id: string;
   readonly range: RangeChoice;
+  /** The time of the oldest sample, in milliseconds; null if it is unknown. */
+  readonly since: number | null;
 }
 
 /** `?metric=NAME&by=LABEL&statistic=rate`: any metric that the node exposes, beside the other nodes of its kind. */
-export function AnyMetric({ id, range }: Props) {
+export function AnyMetric({ id, range, since }: Props) {
   const text = anyMetricTexts.useText();
   const [params] = useSearchParams();
   const put = usePutAddress();
@@ -76,7 +79,7 @@ export function AnyMetric({ id, range }: Props) {
       {name !== null && (
         <>
           <QueryError query={chart} />
-          {chart.data === undefined ? chart.isPending && <ChartSkeleton /> : <Chart chart={chart.data} />}
+          {chart.data === undefined ? chart.isPending && <ChartSkeleton /> : <Chart chart={chart.data} since={since} />}
         </>
       )}
       {name === null && <QueryError query={exposed} />}
@@ -84,9 +87,10 @@ export function AnyMetric({ id, range }: Props) {
   );
 }
 
-function Chart({ chart }: { readonly chart: Answer<'getExposedMetric'> }) {
+function Chart({ chart, since }: Pick<Props, 'since'> & { readonly chart: Answer<'getExposedMetric'> }) {
   const text = anyMetricTexts.useText();
   const { metric, how, nodes, moreNodes } = chart;
+  const window = { from: Date.parse(chart.from), to: Date.parse(chart.to) };
   const names = displayNames(nodes.map(({ node }) => node));
   const nameOf = (node: string) => names.get(node) ?? node;
   const { panels, hasMore } = twinPanels(chart, nameOf);
@@ -99,11 +103,7 @@ function Chart({ chart }: { readonly chart: Answer<'getExposedMetric'> }) {
   return (
     <>
       {panels.length > 0 && (
-        <MetricPanels
-          panels={panels}
-          window={{ from: Date.parse(chart.from), to: Date.parse(chart.to) }}
-          stepMs={chart.stepMs}
-        >
+        <MetricPanels panels={panels} window={knownPart(window, since, window.to)} stepMs={chart.stepMs}>
           <span className="muted">
             {userText(metric.help)} {text(how)}
           </span>

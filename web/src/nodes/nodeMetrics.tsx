@@ -56,7 +56,7 @@ export function NodeMetrics({ id, range, monitoring }: Props) {
       ) : (
         <Charts metrics={metrics.data} monitoring={monitoring} />
       )}
-      {hasSource && metrics.isSuccess && <AnyMetric id={id} range={chosen} />}
+      {hasSource && metrics.isSuccess && <AnyMetric id={id} range={chosen} since={sinceOf(metrics.data)} />}
     </section>
   );
 }

@@ -86,15 +86,16 @@ test.for<[string, Line[], string, number]>([
   expect(resultOf(lines)).toEqual([tied, counted]);
 });
 
+const denied = (at: number, name: string, serial: number): Line => [
+  at,
+  'policy',
+  'Failed evaluating policy on signed data',
+  { identities: `(mspid=A subject=CN=${name},OU=client issuer=CN=ca serialnumber=${serial})` },
+];
+const clientOf = (...lines: Line[]) =>
+  decode([...endorsed('a', 0), ...lines, refused(20)]).find(({ stage }) => stage === 'refused')!.refused_certificate;
+
 test('names the refused client only if no other one was denied during the call', () => {
-  const denied = (at: number, name: string, serial: number): Line => [
-    at,
-    'policy',
-    'Failed evaluating policy on signed data',
-    { identities: `(mspid=A subject=CN=${name},OU=client issuer=CN=ca serialnumber=${serial})` },
-  ];
-  const clientOf = (...lines: Line[]) =>
-    decode([...endorsed('a', 0), ...lines, refused(20)]).find(({ stage }) => stage === 'refused')!.refused_certificate;
   expect(clientOf(denied(12, 'Bo', 2), denied(29, 'Ann', 1))).toEqual({ msp: 'A', name: 'Ann', serial: '01' });
   expect(clientOf(denied(28, 'Bo', 2), denied(29, 'Ann', 1))).toBeUndefined();
 });
