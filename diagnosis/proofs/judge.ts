@@ -27,6 +27,8 @@ const OF_SETTINGS: ReadonlySet<IncidentKind> = new Set([
   'misconfiguration',
   'limit_reached',
   'repeated_error',
+  'repeated_warning',
+  'refusals_rising',
   'endorsements_differ',
   'chaincode_unavailable',
   'state_database_unavailable',
