@@ -1,6 +1,7 @@
 import { nearest } from '#base/nearest.ts';
 import { shortened } from '#base/terminalText.ts';
 import { type GoKind, keysOfRelease } from '#trace/releases/goKeys.ts';
+import { isBefore, isExact, isMaintained, NEWEST_RELEASE, newestPatchOf } from '#trace/releases/release.ts';
 import { scalarText } from '../files/readFile.ts';
 import { entryAt } from '../files/scanFolders.ts';
 import { errorIf, type Findings } from '../findings.ts';
@@ -57,7 +58,7 @@ export function checkNames(node: NodeSetup, findings: Findings, all: readonly No
     if (objection.type === 'value') {
       reportValue(check, objection, isUnanimous);
     } else if (!hasAllKeys && objection.type !== 'unread') {
-      findings.skip(file, 'FTL knows all keys only of Fabric 1.4 to 3.1, so it did not judge the other names.');
+      findings.skip(file, "FTL does not know all keys of this node's release, so it did not judge the other names.");
     } else if (isUnanimous && !OF_OTHER_PROGRAMS.test(name)) {
       reportName(check, objection);
     }
@@ -95,12 +96,12 @@ function reportName(check: Check, objection: Exclude<Objection, Of<'value'>>): v
   const effect = `so the ${node.kind} ${stops ? 'does not start' : 'ignores it'}`;
   const [problem, fix] =
     objection.type === 'other release'
-      ? [`is a setting of Fabric ${releaseRangeText(objection.span)}, ${effect}`, 'Remove it.']
+      ? [`is a setting of Fabric ${releaseRangeText(objection.span)}, ${effect}`, otherReleaseFix(node, objection)]
       : objection.type === 'unread'
         ? unreadText(node, objection)
         : [
             `is not a known setting, ${effect}`,
-            near === undefined || near === name ? 'Remove it, or correct its name.' : `Write ${near}.`,
+            near === undefined || near === name ? unknownFix(check) : `Write ${near}.`,
           ];
   const isOfFabric2 = stops && objection.type === 'other release' && objection.span.last === '2.5';
   findings.add(errorIf(isFatal), {
@@ -113,6 +114,17 @@ function reportName(check: Check, objection: Exclude<Objection, Of<'value'>>): v
     node.assume(key, key === node.keys.tls ? MEANT_AS_TRUE.test(value) : value);
   }
 }
+
+const otherReleaseFix = ({ readings }: NodeSetup, { span: { first, last } }: Of<'other release'>): string =>
+  first !== undefined && last === undefined && isBefore(readings.at(-1)!.release, first)
+    ? `Upgrade the node to ${first} or later, or remove the setting until then.`
+    : 'Remove it.';
+
+/** An open tag may name a release that has the setting, and that FTL does not know. */
+const unknownFix = ({ node: { source }, stops }: Check): string =>
+  stops && source.isKnownImage && !isExact(source.release) && (source.release === null || isMaintained(source.release))
+    ? `Remove it, or correct its name. If it is a setting of a release after ${newestPatchOf(source.release) ?? NEWEST_RELEASE}, name that release in the image's tag.`
+    : 'Remove it, or correct its name.';
 
 function unreadText({ source }: NodeSetup, { needs }: Of<'unread'>): [problem: string, fix: string] {
   const file = source.configFile === null ? "the image's orderer.yaml" : 'orderer.yaml';

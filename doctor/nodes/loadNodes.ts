@@ -1,5 +1,7 @@
+import { isNewerThanKnown, nearestKnown } from '#trace/releases/release.ts';
 import { Findings, type Flaw, type Severity } from '../findings.ts';
 import { checkNames } from './checkNames.ts';
+import { checkRelease } from './checkRelease.ts';
 import { checkSettings } from './checkSettings.ts';
 import { NodeSetup } from './nodeSetup.ts';
 import type { NodeSource } from './nodeSource.ts';
@@ -14,15 +16,22 @@ export const isSampleMspId = (node: NodeSetup): boolean =>
 /** Passes findings on, but errors only as warnings. */
 class WarningsOnly extends Findings {
   readonly #findings: Findings;
+  readonly #doubt: string;
 
-  constructor(findings: Findings) {
+  /** @param doubt a sentence to add to each error, with a leading space */
+  constructor(findings: Findings, doubt = '') {
     super();
     this.#findings = findings;
+    this.#doubt = doubt;
   }
 
   override add(severity: Severity, flaw: Flaw): void {
     super.add(severity, flaw);
-    this.#findings.add(severity === 'error' ? 'warning' : severity, flaw);
+    if (severity === 'error') {
+      this.#findings.add('warning', { ...flaw, problem: flaw.problem + this.#doubt });
+    } else {
+      this.#findings.add(severity, flaw);
+    }
   }
 
   override skip(file: string, reason: string): void {
@@ -34,18 +43,25 @@ class WarningsOnly extends Findings {
 export const findingsFor = ({ certainty }: NodeSource, findings: Findings): Findings =>
   certainty === 'proven' ? findings : new WarningsOnly(findings);
 
+/** Where the findings about a node's settings go. A release that FTL does not know may read any setting differently. */
+const findingsForSettings = (source: NodeSource, findings: Findings): Findings =>
+  isNewerThanKnown(source.release)
+    ? new WarningsOnly(findings, ` This holds for Fabric ${nearestKnown(source.release!)}, and may have changed since.`)
+    : findingsFor(source, findings);
+
 /** Reads the nodes, and checks each one's settings. @returns the nodes that are more than a fragment */
 export function loadNodes(sources: readonly NodeSource[], findings: Findings): NodeSetup[] {
-  const nodes = sources.flatMap((source) => NodeSetup.load(source, findingsFor(source, findings)) ?? []);
+  const nodes = sources.flatMap((source) => NodeSetup.load(source, findingsForSettings(source, findings)) ?? []);
   const whole = nodes.filter(({ source }) => source.certainty !== 'fragment');
   for (const node of nodes) {
-    const own = findingsFor(node.source, findings);
+    const own = findingsForSettings(node.source, findings);
     if (node.source.doubt !== undefined) {
       findings.skip(node.source.file, node.source.doubt);
     }
     checkNames(node, own, whole);
     if (whole.includes(node)) {
       checkSettings(node, own);
+      checkRelease(node, findings);
     }
   }
   return whole;

@@ -1,4 +1,5 @@
 import { adminAuthConflict, clusterListenerConflict } from '#node/settings/conflicts.ts';
+import { GO_KEYS } from '#trace/releases/goKeys.ts';
 import { errorIf } from '../findings.ts';
 import type { NodeSetup } from '../nodes/nodeSetup.ts';
 import { conflict, type Report } from './report.ts';
@@ -6,6 +7,7 @@ import { conflict, type Report } from './report.ts';
 const CLUSTER_LISTENER = ['ListenAddress', 'ListenPort', 'ServerCertificate', 'ServerPrivateKey'].map(
   (key) => `General.Cluster.${key}`,
 );
+const POOLS = GO_KEYS.orderer.map(({ name }) => name).filter((name) => name.startsWith('General.Limits.Concurrency.'));
 const ADMIN_PAIR = ['Admin.TLS.Certificate', 'Admin.TLS.PrivateKey'];
 
 /** If TLS is on all the same, one finding lists everything that the admin service still needs. */
@@ -22,6 +24,7 @@ export function checkOrderer(node: NodeSetup, report: Report): void {
   checkAdmin(node, report, hasNoSystemChannel);
   checkParticipation(node, report, hasNoSystemChannel);
   checkMethod(node, report);
+  checkPools(node, report);
   const mayLackSystemChannel = method === 'none' || (method === null && node.given(methodKey) === null);
   if (node.isOn('General.TLS.Enabled') === false && cluster.length === 0 && !node.isFtl && mayLackSystemChannel) {
     report(
@@ -65,6 +68,14 @@ function checkParticipation(node: NodeSetup, report: Report, hasNoSystemChannel:
   if (hasNoSystemChannel && node.runs({ first: '2.3', last: '2.5' }) && node.isOn(participation) === false) {
     const problem = `The orderer has no system channel, and ${participation} is false, so osnadmin cannot join a channel.`;
     report('warning', 'conflict', [participation], problem, `Set ${node.origin(participation).name} to true.`);
+  }
+}
+
+function checkPools(node: NodeSetup, report: Report): void {
+  for (const key of POOLS.filter((one) => Number(node.text(one)) < -1)) {
+    const problem = `${node.origin(key).name} is below -1. From Fabric 3.1.6 on, the orderer does not start with that.`;
+    const stops = node.isFtl || node.runs({ first: '3.1.6' });
+    report(errorIf(stops), 'bad_value', [key], problem, 'Write a positive number, or -1 for no limit.');
   }
 }
 

@@ -39,6 +39,13 @@ function isCount(text: string, limit: number): boolean {
   return count !== null && count < limit && (count >= 0 || limit === Infinity);
 }
 
+/** The peer reads its limit of streams with a parser of its own, which takes a text only in decimal digits. */
+export function isStreamLimit(value: unknown): boolean {
+  const count =
+    typeof value === 'number' || (typeof value === 'string' && /^[-+]?\d+$/.test(value)) ? Number(value) : NaN;
+  return count > -1 && count < 2 ** 32;
+}
+
 function isSize(text: string): boolean {
   const [, count, unit] = SIZE.exec(text) ?? [];
   return unit === undefined

@@ -3,7 +3,7 @@ import { covers, GO_KEYS, type GoKey, keysOfRelease, variableOf } from '#trace/r
 import { isAtLeast, isBefore } from '#trace/releases/release.ts';
 import type { NodeKind } from '../nodes/nodeSource.ts';
 import { isUnresolved, type Variables } from '../nodes/variables.ts';
-import { goValue, isMap } from './goValues.ts';
+import { goValue, isMap, isStreamLimit } from './goValues.ts';
 import type { Content, GoYaml } from './goYaml.ts';
 import type { Objection, Reading, Setting } from './reading.ts';
 
@@ -18,6 +18,9 @@ export interface GoInput {
 
 /** The orderer does not know the keys of these sections in advance, so it looks for variables only where its file has the key. */
 const OPEN_SECTION = /^(?:General\.BCCSP|Consensus)\./;
+
+/** The only key whose value the peer checks, instead of taking a bad one as zero. */
+const STREAMS_KEY = 'peer.maxConcurrentStreams';
 
 /** The first release whose parser refuses a repeated key, and reads `yes` as a text. */
 export const NEWER_YAML: Record<NodeKind, string> = { peer: '3.0', orderer: '3.1' };
@@ -150,9 +153,11 @@ class GoReading implements Reading {
     // The shell may still replace the value, and the orderer reads `File: PATH` as that file's content.
     const isOpen = isVariable && typeof written === 'string' && isUnresolved(written);
     const isFromFile = this.#kind === 'orderer' && isMap(written) && ('File' in written || 'file' in written);
-    const value = isOpen ? written : isFromFile ? null : this.#convert(key, written);
+    const isStrict = key.name === STREAMS_KEY;
+    const converted = isStrict && !isStreamLimit(written) ? undefined : this.#convert(key, written);
+    const value = isOpen ? written : isFromFile ? null : converted;
     if (value === undefined) {
-      const stops = this.#kind === 'orderer' && !OPEN_SECTION.test(key.name);
+      const stops = isStrict || (this.#kind === 'orderer' && !OPEN_SECTION.test(key.name));
       this.objections.push({ type: 'value', name, isVariable, written, stops, key: key.name, kind: key.kind });
     }
     if (value === '' || (key.kind === 'port' && value === '0')) {

@@ -3,9 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { Findings } from '../findings.ts';
-import { checkNames } from '../nodes/checkNames.ts';
-import { checkSettings } from '../nodes/checkSettings.ts';
-import { NodeSetup } from '../nodes/nodeSetup.ts';
+import { loadNodes } from '../nodes/loadNodes.ts';
 import type { NodeKind, NodeSource } from '../nodes/nodeSource.ts';
 import { releaseOf } from '../nodes/release.ts';
 import { parseGoYaml } from './goYaml.ts';
@@ -18,6 +16,7 @@ function read(kind: NodeKind, tag: string, environment: Record<string, string>, 
   const image = tag === 'ftl' ? 'ftl:1' : `hyperledger/fabric-${kind}:${tag}`;
   const source = {
     kind,
+    certainty: 'proven',
     file,
     variables: new Map(Object.entries(environment).map(([name, value]) => [name, { value, file }])),
     configFile: yaml === undefined ? null : configFile,
@@ -27,12 +26,10 @@ function read(kind: NodeKind, tag: string, environment: Record<string, string>, 
     locate: (_path: string) => 'absent',
   } as unknown as NodeSource;
   const findings = new Findings();
-  const node = NodeSetup.load(source, findings)!;
-  checkNames(node, findings);
-  checkSettings(node, findings);
+  const node = loadNodes([source], findings)[0]!;
   const about = (word: string) =>
     findings.all.filter(({ problem }) => problem.includes(word)).map(({ severity }) => severity);
-  return { node, about };
+  return { node, about, findings };
 }
 
 describe('defaults', () => {
@@ -119,4 +116,51 @@ it("accepts a list in brackets for FTL's peer only", () => {
   const own = read('peer', 'ftl', environment);
   expect([own.node.list('peer.tls.clientRootCAs.files'), own.about('ROOTCAS')]).toEqual([['/a.crt', '/b.crt'], []]);
   expect(read('peer', '2.5', environment).about('ROOTCAS')).toEqual(['warning']);
+});
+
+describe('releases', () => {
+  const LIMITS = 'General: { MaxConcurrentStreams: 2500, Limits: { Concurrency: { ClusterReplication: -1 } } }';
+
+  it.each([
+    ['3.1.6', []],
+    ['3.1.5', ['error']],
+    ['2.5', ['error']],
+    ['3.1', ['warning']],
+    ['latest', ['warning']],
+    ['3.1.99', []],
+  ])("judges the orderer's keys of 3.1.6 for the tag %s", (tag, severities) => {
+    expect(read('orderer', tag, {}, LIMITS).about('MaxConcurrentStreams')).toEqual(severities);
+  });
+
+  it('advises an upgrade for a key of a later release, and says that an older peer ignores it', () => {
+    const { findings } = read('peer', '3.1.5', { CORE_LEDGER_STATE_MAXRWSETSIZE: '65536' });
+    expect(findings.all.filter(({ code }) => code === 'unknown_variable')).toMatchObject([
+      {
+        severity: 'warning',
+        problem: expect.stringContaining('from 3.1.6 on'),
+        fix: expect.stringMatching(/^Upgrade/),
+      },
+    ]);
+  });
+
+  it.each(['3.1.99', '2.5.99', '3.9', '4.0.0'])(
+    'says that %s is newer than it knows, and calls no setting fatal',
+    (tag) => {
+      const yaml = 'General: { Future: 1, ListenPort: port, BootstrapMethod: future }';
+      const { findings, about } = read('orderer', tag, { FABRIC_LOGGING_SPEC: 'trace' }, yaml);
+      expect(about('newer than FTL knows')).toEqual(['note']);
+      expect(about('may have changed since')).toContain('warning');
+      expect([about('Future'), findings.all.filter(({ severity }) => severity === 'error')]).toEqual([[], []]);
+    },
+  );
+
+  it.each([
+    ['3.1.5', ['note']],
+    ['2.5', ['note']],
+    ['3.1.6', []],
+    ['3.1', []],
+    ['ftl', []],
+  ])('notes known security faults for the tag %s only if each release of it has them', (tag, severities) => {
+    expect(read('peer', tag, {}).about('known security faults')).toEqual(severities);
+  });
 });

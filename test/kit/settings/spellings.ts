@@ -62,6 +62,7 @@ const SWITCHES = [
 ];
 const DURATIONS = ['20s', '1m30s', '1.5h', '20', '"20"', '0', '20 s', '20S', '1d', '20sec', '.5m', '""', '[20s]'];
 const COUNTS = ['100', '"100"', '0x64', '0144', '1_000', '1e3', '1.5', '+100', '100 MB', '089', 'many', 'true'];
+const LIMITS = ['100', '0', '-1', '-2', '"-2"', '"100"', '0x64', '1.5', '1k', '""', '5000000000', 'many', 'true'];
 const SIZES = ['1 MB', '1mb', '2k', '1048576', '1 MiB', '1.5 MB', '100B', '3 GB', '5 GB'];
 const [CA, COPY, SPACED] = ['@/crypto/tls/ca.crt', '@/crypto/tls/copy.crt', '@/crypto/my tls/ca.crt'];
 const LISTS = [
@@ -99,6 +100,9 @@ const CATALOGUES: Record<Kind, Catalogue> = {
       'peer.discovery.enabled': SWITCHES,
       'peer.keepalive.minInterval': DURATIONS,
       'peer.limits.concurrency.endorserService': COUNTS,
+      'peer.maxConcurrentStreams': LIMITS,
+      'ledger.state.maxRWSetSize': ['-1', '1 MB'],
+      'peer.gossip.maxRecvBytesTotal': ['-1', 'many'],
       'peer.tls.clientRootCAs.files': [...LISTS, '[]'],
       'peer.tls.cert.file': CERTIFICATES,
       'peer.tls.clientCert.file': ['@/crypto/tls/server.crt'],
@@ -132,6 +136,9 @@ const CATALOGUES: Record<Kind, Catalogue> = {
       'General.Cluster.SendBufferSize': COUNTS,
       'General.MaxRecvMsgSize': COUNTS,
       'ChannelParticipation.MaxRequestBodySize': SIZES,
+      'General.MaxConcurrentStreams': LIMITS,
+      'General.Limits.Concurrency.DeliverService': LIMITS,
+      'General.Limits.DeliverSeekTimeout': ['10s', '-1s', '-1', '10'],
       'General.TLS.RootCAs': [...LISTS, '[]'],
       'General.TLS.ClientRootCAs': LISTS,
       'General.TLS.Certificate': CERTIFICATES,
@@ -163,6 +170,8 @@ const CATALOGUES: Record<Kind, Catalogue> = {
       ['General.Profile', 'false'],
       ['General.Keepalive', '20s'],
       ['FileLedger.Prefix', 'ledger'],
+      ['FileLedger.StateDatabase', 'goleveldb'],
+      ['General.Limits.Concurrency.Unknown', '1'],
       ['Kafka.Verbose', 'true'],
       ['Kafka.Retry.ShortInterval', '5'],
       ['Kafka.Unknown', '1'],
