@@ -108,7 +108,7 @@ import { exportTracesAsCsv, exportTracesAsNdjson } from './traces/exportRoutes.t
 import { getTrace, listRecords, listSpans, searchTraces } from './traces/routes.ts';
 import { listSavedQuestions, removeSavedQuestion, saveQuestion } from './savedQuestions/routes.ts';
 import { exportTables, exportQuery, listColumns, listTables, queryTables, suggestJoins } from './questions/routes.ts';
-import { preflight } from './preflight/routes.ts';
+import { preflight, preflightRelease } from './preflight/routes.ts';
 
 /**
  * The operations that the page can ask, each with its own types.
@@ -197,6 +197,7 @@ export const TYPED_OPERATIONS = [
   getSettings,
   listSettingChanges,
   preflight,
+  preflightRelease,
   listLeaders,
   listNodeStates,
   getReachability,

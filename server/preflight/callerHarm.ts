@@ -1,10 +1,11 @@
+import { parseGoDuration } from '#base/goDuration.ts';
 import { median, quantile } from '#base/quantile.ts';
 import { recovering, tryOr } from '#base/tryOr.ts';
 import { CHANNEL_DEFAULTS } from '#fabric/channel/aclResources.ts';
-import { parseGoDuration } from '#base/goDuration.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
 import { POLICY_PATHS } from '#fabric/policy/policyManager.ts';
 import { enumerate } from '#trace/findings/wording.ts';
+import { isBefore } from '#trace/releases/release.ts';
 import type { Call, Rules } from './evidence.ts';
 import { breaks, type Change, finding, harmIf, notJudged, type PreflightFinding, shareOf } from './finding.ts';
 import { allows } from './members.ts';
@@ -17,7 +18,7 @@ const HARMFUL_DELAY_US = 3_000_000;
 const CLIENT_DEADLINE_NS = 30e9;
 
 /** The resources whose ACLs a call has passed. A client that submits is assumed to wait at a gateway, as Fabric's SDKs do. */
-function resourcesOf(call: Call): string[] {
+function resourcesOf(call: Call, isSubmitChecked: boolean): string[] {
   const { chaincode, keys, block } = call;
   const callsOther =
     keys && [...keys.reads, ...keys.writes].some(({ namespace }) => ![chaincode, 'lscc'].includes(namespace));
@@ -25,6 +26,7 @@ function resourcesOf(call: Call): string[] {
     ? [`${chaincode}/${call.function}`]
     : [
         'peer/Propose',
+        ...(block && isSubmitChecked ? ['gateway/Submit'] : []),
         ...(block ? ['gateway/CommitStatus'] : []),
         ...(callsOther ? ['peer/ChaincodeToChaincode'] : []),
       ];
@@ -32,6 +34,8 @@ function resourcesOf(call: Call): string[] {
 
 /** Judges each recent caller by the MSPs, the policy Writers and every ACL. */
 export function* callerHarm(change: Change): Generator<PreflightFinding> {
+  // Only Go's peers before 3.1.6 pass any submission on.
+  const isSubmitChecked = !change.peers.every(({ id }) => isBefore(change.releaseOf(id), '3.1.6'));
   for (const [caller, calls] of Map.groupBy(change.calls, ({ creator }) => change.members.get(creator))) {
     if (caller === undefined) {
       yield notJudged(TEXTS.noCallers(shareOf(change, calls)));
@@ -41,7 +45,9 @@ export function* callerHarm(change: Change): Generator<PreflightFinding> {
     const lost = Object.keys(CHANNEL_DEFAULTS).filter((resource) =>
       breaks(change, ({ bundle }) => allows(bundle, bundle.application?.acls.policyFor(resource) ?? '', caller)),
     );
-    const needed = [...new Set(calls.flatMap(resourcesOf)).intersection(new Set(lost))];
+    const needed = [
+      ...new Set(calls.flatMap((call) => resourcesOf(call, isSubmitChecked))).intersection(new Set(lost)),
+    ];
     if (
       calls.some(({ block }) => block) &&
       breaks(change, ({ bundle }) => allows(bundle, POLICY_PATHS.channelWriters, caller))

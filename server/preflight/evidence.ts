@@ -15,6 +15,10 @@ import { sampleTraces } from '#store/sampleTraces.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { type KeySet, MAX_KEY_SETS } from '#trace/keys/keySet.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
+import { isLimited } from '#trace/reader.ts';
+import type { FtlFields } from '#trace/record/record.ts';
+import { nodeStatesOf } from '#trace/settings/nodeStates.ts';
+import type { Certificate } from '#trace/topology/certificates.ts';
 import type { ChannelHistory } from '#trace/topology/summaries.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { ApiProblem } from '../http/problems.ts';
@@ -23,7 +27,7 @@ import type { Member } from './members.ts';
 import { TEXTS } from './texts.ts';
 import { readGuardedKeys, readWrittenKeys, type WrittenKey } from './writtenKeys.ts';
 
-const MAX_CALLS = 10_000;
+export const MAX_CALLS = 10_000;
 
 /** The rules of a channel, before or after a change. */
 export interface Rules {
@@ -59,6 +63,28 @@ function loadBundle(channel: string, config: Config): ChannelBundle {
   );
 }
 
+/** Null if the facts lack the whole configuration with this sequence. */
+export function storedConfig(facts: readonly FtlFields[], sequence: number): Config | null {
+  const fact = facts.findLast(({ config }) => config?.sequence === sequence);
+  return fact ? decodeConfig(encodedBytes(fact.encoded)) : null;
+}
+
+/** The identities by their IDs. Only the latest certificate of an identity counts, because revoking one that was replaced hurts nobody. */
+export function membersOf(
+  certificates: readonly Certificate[],
+  facts: readonly FtlFields[],
+): Map<string | null, Member> {
+  const pems = new Map(facts.map(({ certificate, encoded }) => [certificate?.fingerprint, encoded]));
+  const members = new Map<string | null, Member>();
+  const oldestFirst = certificates.toSorted((a, b) => a.seenAt.localeCompare(b.seenAt));
+  for (const { identity: id, msp, role, fingerprint } of oldestFirst) {
+    if (id !== null && pems.has(fingerprint)) {
+      members.set(id, { id, msp, role, certificate: IdentityView.of(msp, encodedBytes(pems.get(fingerprint))) });
+    }
+  }
+  return members;
+}
+
 /** Reads the rules of a channel and their users. @throws ApiProblem `channel_not_found`, `invalid_request` */
 export async function readEvidence(
   store: UserStore,
@@ -69,10 +95,7 @@ export async function readEvidence(
   const isEarlier = ({ block }: { block: number }) => block < until;
   const history = { ...all, configs: all.configs.filter(isEarlier), definitions: all.definitions.filter(isEarlier) };
   const facts = (await store.encodedFacts(channel)).map(({ record }) => record.ftl);
-  const storedAt = (sequence = -1) => {
-    const fact = facts.findLast(({ config }) => config?.sequence === sequence);
-    return fact ? decodeConfig(encodedBytes(fact.encoded)) : null;
-  };
+  const storedAt = (sequence = -1) => storedConfig(facts, sequence);
   /** Null if FTL lacks the whole configuration with this sequence, or cannot load it. */
   const bundleAt = (sequence: number) => {
     const config = storedAt(sequence) ?? (original?.sequence === sequence ? original : null);
@@ -101,15 +124,7 @@ export async function readEvidence(
     }
   }
   const [nodes, certificates] = await Promise.all([store.nodes(), store.certificates()]);
-  const pems = new Map(facts.map(({ certificate, encoded }) => [certificate?.fingerprint, encoded]));
-  // Only the latest certificate of an identity counts, because revoking one that was replaced hurts nobody.
-  const members = new Map<string | null, Member>();
-  const oldestFirst = certificates.toSorted((a, b) => a.seenAt.localeCompare(b.seenAt));
-  for (const { identity: id, msp, role, fingerprint } of oldestFirst) {
-    if (id !== null && pems.has(fingerprint)) {
-      members.set(id, { id, msp, role, certificate: IdentityView.of(msp, encodedBytes(pems.get(fingerprint))) });
-    }
-  }
+  const members = membersOf(certificates, facts);
   const calls = await readCalls(store, channel, all.configs.find((one) => !isEarlier(one))?.at);
   const guarded = await readGuardedKeys(store, channel, calls, until);
   const endorsers = new Set(calls.flatMap((call) => call.endorsers));
@@ -124,6 +139,7 @@ export async function readEvidence(
     });
   const peers = nodesOf('peer', bundle.application?.organizations);
   const orderers = nodesOf('orderer', bundle.orderer?.organizations);
+  const states = isLimited(store) ? null : nodeStatesOf(await store.network());
   const before: Rules = { bundle, definitions, history };
   return {
     store,
@@ -138,22 +154,28 @@ export async function readEvidence(
     guarded,
     peers,
     orderers,
+    /** The release that a node runs now, if FTL knows it. */
+    releaseOf: (id = '') => states?.get(id)?.at(-1)?.release,
   };
 }
 
 /** The successful calls of chaincodes in the channel's last week with traffic, oldest first. A busy week is sampled. */
-async function readCalls(store: UserStore, channel: string, to?: string): Promise<Call[]> {
-  const query = { channel, state: ['valid', 'query', 'unknown'] as const, ...(to && { to }) };
+export async function sampleCalls(store: UserStore, within: { channel: string; to?: string }, most: number) {
+  const query = { ...within, state: ['valid', 'query', 'unknown'] as const };
   const [last] = (await store.traces({ ...query, from: new Date(0).toISOString(), limit: 1 })).items;
   const from = new Date((last ? Date.parse(last.startedAt!) : Date.now()) - 7 * DAY_MS).toISOString();
-  const traces = (await sampleTraces(store, { ...query, from }, MAX_CALLS)).traces.filter(({ chaincode }) => chaincode);
+  const traces = (await sampleTraces(store, { ...query, from }, most)).traces.filter(({ chaincode }) => chaincode);
   const keys = new Map<string, KeySet>();
   for await (const some of inBatches(traces, MAX_KEY_SETS)) {
     (await store.keySets(some)).forEach((set) => keys.set(set.txId, set));
   }
-  const calls = traces
+  return traces
     .map((one) => Object.assign({ keys: keys.get(one.txId) }, one))
     .toSorted((a, b) => a.startedAt!.localeCompare(b.startedAt!));
+}
+
+async function readCalls(store: UserStore, channel: string, to?: string): Promise<Call[]> {
+  const calls = await sampleCalls(store, { channel, ...(to && { to }) }, MAX_CALLS);
   const written = await readWrittenKeys(
     store,
     calls.filter((call) => !isSystemCall(call)),

@@ -1,17 +1,16 @@
-import { viewOf } from '#fabric/channel/viewOf.ts';
-import { isValidFor } from '#fabric/crypto/hostNames.ts';
-import { quorumOf } from '#base/quorums.ts';
 import { hostOf } from '#base/address.ts';
+import { quorumOf } from '#base/quorums.ts';
 import { recovering } from '#base/tryOr.ts';
 import { ordererEndpointsOf } from '#diagnosis/configuration/ordererEndpoints.ts';
 import { withoutNotices } from '#diagnosis/incidents/notices.ts';
 import { shownIncidents } from '#diagnosis/incidents/readIncidents.ts';
+import { viewOf } from '#fabric/channel/viewOf.ts';
+import { isValidFor } from '#fabric/crypto/hostNames.ts';
 import { BFT, validateBftUpdate } from '#fabric/ordering/bftConfig.ts';
 import type { ConsenterView } from '#fabric/protos/configView.ts';
 import { nameOf } from '#trace/findings/wording.ts';
-import { isLimited } from '#trace/reader.ts';
 import type { ProbeAnswer } from '#trace/record/probe.ts';
-import { releasesOf } from '#trace/topology/releases.ts';
+import { isAtLeast, parseRelease } from '#trace/releases/release.ts';
 import type { Rules } from './evidence.ts';
 import { breaks, type Change, finding, notJudged, type PreflightFinding } from './finding.ts';
 import { TEXTS } from './texts.ts';
@@ -101,23 +100,16 @@ function obstacleOf({ bundle }: Rules): string | void {
   return recovering(Error, check, ({ message }) => message);
 }
 
-/** Orders releases, and the capabilities that are named after them. NaN for other names. */
-function ordinalOf(name = ''): number {
-  const [, major, minor, patch = 0] = /^v?(\d+)[._](\d+)(?:[._](\d+))?/i.exec(name) ?? [];
-  return Number(major) * 1e6 + Number(minor) * 1e3 + Number(patch);
-}
+/** The release that a capability is named after: `V1_4_2` gives `1.4.2`. Undefined for other names. */
+export const releaseOfCapability = (name: string): string | undefined =>
+  /^V(\d+(?:_\d+){1,2})/i.exec(name)?.[1]!.replaceAll('_', '.');
 
 /** Judges new capabilities by the releases that the nodes logged. */
-export async function* capabilityHarm(change: Change): AsyncGenerator<PreflightFinding> {
-  const { store, before, after, peers, orderers } = change;
+export function* capabilityHarm(change: Change): Generator<PreflightFinding> {
+  const { before, after, peers, orderers, releaseOf } = change;
   if (breaks(change, (rules) => !obstacleOf(rules))) {
     yield finding('error', 'cannot_run', TEXTS.cannotRun({ reason: obstacleOf(after)! }));
   }
-  const network = isLimited(store) ? null : await store.network();
-  const releaseAt = releasesOf(
-    network?.facts ?? [],
-    ({ ftl, 'service.node.name': name }) => network!.resolve(ftl.sender ?? { name }).id,
-  );
   for (const [section, nodes] of Object.entries({ application: peers, orderer: orderers })) {
     const [old, names] = [before, after].map(({ bundle }) =>
       bundle.capabilities.names.union(bundle[section as 'orderer']?.capabilities.names ?? new Set<string>()),
@@ -126,10 +118,10 @@ export async function* capabilityHarm(change: Change): AsyncGenerator<PreflightF
       const releases = nodes.map(({ id = '' }) => ({
         name,
         who: { node: id },
-        release: releaseAt(id, Infinity) ?? '',
+        release: releaseOf(id) ?? '',
       }));
-      const known = releases.filter(({ release }) => ordinalOf(release) > 0);
-      const lacking = known.filter(({ release }) => ordinalOf(release) < (ordinalOf(name) || Infinity));
+      const known = releases.filter(({ release }) => parseRelease(release) !== null);
+      const lacking = known.filter(({ release }) => !isAtLeast(release, releaseOfCapability(name) ?? ''));
       const severity = nodes === orderers && lacking.length === nodes.length ? 'critical' : 'error';
       yield* lacking.map((values) => finding(severity, 'capability', TEXTS.oldRelease(values)));
       yield* known.length < nodes.length ? [notJudged(TEXTS.noRelease({ name }))] : [];

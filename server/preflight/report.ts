@@ -71,4 +71,6 @@ export function report(
   return { channel, acceptance, isHarmful, summary, changes: changes.map(inWords), findings, notJudged };
 }
 
-const once = <T extends { message: string }>(all: T[]) => [...new Map(all.map((one) => [one.message, one])).values()];
+export const once = <T extends { message: string }>(all: T[]) => [
+  ...new Map(all.map((one) => [one.message, one])).values(),
+];

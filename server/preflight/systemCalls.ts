@@ -1,5 +1,7 @@
 import type { TraceSummary } from '#trace/trace.ts';
 
-export const isSystemChaincode = (name: string) => /^(?:_lifecycle|[clq]scc)$/.test(name);
+export const SYSTEM_CHAINCODES: readonly string[] = ['_lifecycle', 'cscc', 'lscc', 'qscc'];
+
+export const isSystemChaincode = (name: string) => SYSTEM_CHAINCODES.includes(name);
 
 export const isSystemCall = ({ chaincode }: TraceSummary) => isSystemChaincode(chaincode!);

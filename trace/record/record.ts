@@ -227,7 +227,7 @@ export const FtlFields = z.looseObject({
   settings_rules: z.int().min(1).optional(),
   /** For a `node.identity` with `container`: the settings that the variables of one run gave the node, as `name=value`, without secrets. */
   environment: z.array(z.string()).optional(),
-  /** For `node.identity`: what a Go node logged about a certificate or channel. For `logging`, `of` holds the previous log levels. For `operations`, it holds the scheme of the listen address. */
+  /** For `node.identity`: what a Go node logged about a certificate or channel. For `logging`, `of` holds the previous log levels. For `operations`, it holds the scheme of the listen address. For `streams`, the value is the number of a service's streams that were open at once. */
   trait: z.object({ name: z.string(), of: z.string(), value: z.string() }).optional(),
   commit_hash: z.string().optional(),
   endorsers: z.array(PartialIdentity).optional(),

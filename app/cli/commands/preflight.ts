@@ -17,17 +17,24 @@ Examples:
   ftl preflight modified_config.json config.json --channel mychannel
   ftl preflight modified_config.json --channel mychannel --docker --probe
   ftl preflight -C mychannel -n basic -v 2.0 --sequence 2 --collections-config collections.json
+  ftl preflight --release 3.1.6
 
-Nothing is sent to be ordered. Exit status: 1 if the change would be refused or do harm, 2 if an input cannot be read, otherwise 0.`;
+Nothing is sent to be ordered. Exit status: 1 if the change would be refused or do harm, 2 if an input cannot be read or a release cannot be judged, otherwise 0.`;
 
 export function preflightCommand(): Command {
   const command: Command = new Command('preflight')
-    .description('Show what a configuration update or a chaincode definition would do, before it is made')
+    .description('Show what a configuration update, a chaincode definition or an upgrade of Fabric would do')
     .argument(
       '[files...]',
       'the update or modified configuration, then any signatures of it, and the original configuration, blocks or logs to read instead of the store',
     )
     .option('--channel <name>', 'the channel, if the file names none')
+    .addOption(
+      new Option(
+        '--release <release>',
+        'test a change of all nodes to this release of Fabric instead of an update',
+      ).conflicts(['channel', 'channelID', 'name', 'version', 'sequence', 'probe']),
+    )
     .option('--probe', 'try to connect to new endpoints')
     .option('--json', 'print the findings as JSON')
     .option('-C, --channelID <name>', 'same as --channel')

@@ -12,11 +12,13 @@ import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPac
 import { collectionConfig, CollectionInput, policyMessage } from '#fabric/definitions/collectionInput.ts';
 import { judgeDefinition } from '#server/preflight/definition.ts';
 import type { Probe } from '#server/preflight/orderingHarm.ts';
-import type { Preflight } from '#server/preflight/schemas.ts';
+import { judgeRelease } from '#server/preflight/release/judgeRelease.ts';
+import type { Preflight, ReleasePreflight } from '#server/preflight/schemas.ts';
 import { judgeUpdate } from '#server/preflight/update.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { optionsOf } from '../arguments/commandOptions.ts';
 import { reportUnread } from '../imports/importFiles.ts';
+import { drawChange, drawRelease } from './drawPreflight.ts';
 import { reading, sortFiles } from './preflightFiles.ts';
 import { askStore } from '../store/refreshedStore.ts';
 import { chosenSources } from '../sources/chosenSources.ts';
@@ -34,8 +36,9 @@ const seemsModified = (file: string) => /modif|updated|new/i.test(basename(file)
 export async function runPreflight(command: Command, keys: readonly OptionKey[], files: string[]): Promise<void> {
   const flags = command.opts<Partial<Record<string, string>>>();
   const channel = flags.channel ?? flags.channelID;
-  const isUpdate = files.length > 0 && (flags.name ?? flags.sequence ?? flags.version) === undefined;
-  const request = isUpdate ? null : await definitionOf(flags, channel);
+  const { release } = flags;
+  const isUpdate = files.length > 0 && (release ?? flags.name ?? flags.sequence ?? flags.version) === undefined;
+  const request = isUpdate || release !== undefined ? null : await definitionOf(flags, channel);
   const { options } = optionsOf(command, keys);
   const isTyped = (key: string) => command.getOptionValueSource(key) === 'cli';
   const { proposal, original, others, taken } = await sortFiles(
@@ -43,6 +46,11 @@ export async function runPreflight(command: Command, keys: readonly OptionKey[],
     isTyped('blocks') ? options.blocks : [],
     isUpdate,
   );
+  if (release !== undefined && original !== undefined) {
+    throw new ConfigError(
+      `${original.file} is a configuration without its block. With --release, give blocks and logs.`,
+    );
+  }
   if (proposal && 'config' in proposal && original && seemsModified(original.file) && !seemsModified(files[0]!)) {
     const note = `FTL takes ${files[0]} as the modified configuration, and ${original.file} as the original. If that is wrong, swap them.`;
     process.stderr.write(`• ${terminalText(note)}\n`);
@@ -56,10 +64,13 @@ export async function runPreflight(command: Command, keys: readonly OptionKey[],
   );
   const [paths, { isLive }] = [sources.paths.filter((path) => !taken.has(path)), sources];
   let hasFailed = false;
-  const judge = async (store: TraceStore) => {
+  const judge = async (store: TraceStore): Promise<Preflight | ReleasePreflight> => {
     if (isLive) {
       const survey = await surveyNetwork({ ...options, probe: 'off', canary: [], canarySubmit: [] }, store);
       hasFailed = reportLacks(survey) || hasFailed;
+    }
+    if (release !== undefined) {
+      return judgeRelease(store, release);
     }
     return request
       ? judgeDefinition(store, request, original?.config)
@@ -76,15 +87,19 @@ export async function runPreflight(command: Command, keys: readonly OptionKey[],
     : isLive || replacesStore
       ? withMemoryStore(judge)
       : askStore(options, judge));
-  process.stdout.write(`${flags.json ? terminalJson(result) : fitLines(draw(result))}\n`);
-  process.exitCode = result.isHarmful || result.acceptance === 'refused' ? 1 : hasFailed ? 2 : 0;
+  const [drawn, isRefused, isUnknown] =
+    'outcome' in result
+      ? [drawRelease(result), false, result.outcome === 'unknown']
+      : [drawChange(result), result.acceptance === 'refused', false];
+  process.stdout.write(`${flags.json ? terminalJson(result) : fitLines(drawn)}\n`);
+  process.exitCode = result.isHarmful || isRefused ? 1 : hasFailed || isUnknown ? 2 : 0;
 }
 
 async function definitionOf(flags: Partial<Record<string, string>>, channelId?: string): Promise<DefinitionRequest> {
   const { name, version, sequence, endorsementPlugin = '', validationPlugin = '' } = flags;
   if (!channelId || !name || !version || sequence === undefined) {
     throw new ConfigError(
-      'Give the file of an update before the options, or --channelID, --name, --version and --sequence of a definition.',
+      'Give the file of an update before the options, or --channelID, --name, --version and --sequence of a definition, or --release.',
     );
   }
   const file = flags.collectionsConfig;
@@ -118,25 +133,3 @@ const withKnownCase = (_: string, value: object | null) =>
   value?.constructor === Object
     ? Object.fromEntries(Object.entries(value).map(([key, one]) => [fieldOf(key), one]))
     : value;
-
-const sectionOf = ({ code, severity }: Preflight['findings'][number]) =>
-  code === 'own_policies_apply' ? code : severity;
-
-function draw({ summary, changes, findings, notJudged }: Preflight): string {
-  const having = (...wanted: string[]) =>
-    findings.flatMap((one) => (wanted.includes(sectionOf(one)) ? one.message : []));
-  const sections = {
-    'What changes': changes.flatMap(({ message, before, after }) =>
-      [message, before ? `  Before: ${before}` : [], after ? `  After:  ${after}` : []].flat(),
-    ),
-    Acceptance: having('refusal', 'info'),
-    Harm: having('harm'),
-    Warnings: having('warning'),
-    'Under other policies': having('own_policies_apply'),
-    'Not judged': notJudged.map(({ message }) => message),
-  };
-  const lines = Object.entries(sections).flatMap(([title, own]) =>
-    own.length === 0 ? [] : ['', title].concat(own.map((line) => `  ${line}`)),
-  );
-  return [summary.message, ...lines].map(terminalText).join('\n');
-}

@@ -86,6 +86,8 @@ export class FabricState extends Restored {
   forwarded = this.saved.forwarded;
   slowCalls = this.saved.slowCalls ?? [];
   slowRuns = this.saved.slowRuns ?? [];
+  /** Times at which an orderer's Deliver streams ended, each with the number that were open then. */
+  openStreams = this.saved.openStreams ?? [];
   /** Whether the peer has begun its start and not completed it. */
   isStarting = this.saved.isStarting ?? false;
   /** Time of the entry with which this run of the process failed. */
@@ -156,6 +158,7 @@ export class FabricState extends Restored {
       ...(this.unmet === undefined ? {} : { unmet: this.unmet }),
       ...(this.forwarded === undefined ? {} : { forwarded: this.forwarded }),
       ...(this.slowRuns.length === 0 ? {} : { slowCalls: [...this.slowCalls], slowRuns: [...this.slowRuns] }),
+      ...(this.openStreams.length === 0 ? {} : { openStreams: [...this.openStreams] }),
       ...(this.isStarting && { isStarting: true }),
       ...(this.settings === undefined ? {} : { settings: this.settings }),
       ...(this.failedAt === undefined ? {} : { failedAt: this.failedAt }),

@@ -208,6 +208,7 @@ export const Snapshot = z.object({
   ambiguous: z.array(z.string()).optional(),
   slowCalls: z.array(SlowCall).optional(),
   slowRuns: z.array(SlowRun).optional(),
+  openStreams: z.array(z.tuple([z.number(), z.number()])).optional(),
   forwarded: Forwarded.optional(),
   submits: z.array(OpenSubmit).optional(),
   endedSubmits: z.array(EndedSubmit).optional(),

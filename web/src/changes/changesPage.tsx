@@ -9,6 +9,7 @@ import { useNow } from '../shared/parts/useNow.ts';
 import { ChangesSummary, RuleUpdates } from '../shared/changes/ruleUpdates.tsx';
 import { changesTexts } from '../shared/changes/texts.ts';
 import { PreflightForm } from './preflightForm.tsx';
+import { ReleaseForm } from './releaseForm.tsx';
 import { useChosenRange } from './useChosenRange.ts';
 
 const FILTERS = [
@@ -60,6 +61,7 @@ export function ChangesPage() {
       </div>
       <ChangesSummary list={changes.data} hasRange={range.from !== undefined} />
       <PreflightForm />
+      <ReleaseForm />
       {items.length > 1 && (
         <Segmented
           aria-label={text('show')}

@@ -5,8 +5,8 @@ import type { Preflight } from '../shared/api/types.ts';
 import { useAction } from '../shared/api/useAction.ts';
 import { Change } from '../shared/changes/ruleUpdates.tsx';
 import { changesTexts } from '../shared/changes/texts.ts';
-import { serverText } from '../shared/model/serverText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
+import { Findings, NotJudged, words } from './preflightParts.tsx';
 
 type Upload = Partial<{ file: File | undefined; channel: string }>;
 
@@ -18,8 +18,6 @@ async function send({ file, channel }: Upload): Promise<Preflight> {
   const encoded = btoa(Array.from(bytes, (byte) => String.fromCodePoint(byte)).join(''));
   return ask('preflight', { body: { file: encoded, ...(channel && { channel }) } });
 }
-
-const words = ({ message, translations }: Preflight['summary']) => serverText(message, translations).text;
 
 export function PreflightForm() {
   const text = changesTexts.useText();
@@ -49,18 +47,12 @@ export function PreflightForm() {
       {data && (
         <div aria-live="polite">
           <b className={data.isHarmful || data.acceptance === 'refused' ? 'bad-text' : ''}>{words(data.summary)}</b>
-          {data.findings.map((one) => (
-            <p key={one.message}>
-              {(one.severity === 'harm' || one.severity === 'warning') && <b>{text(one.severity)}: </b>}
-              {words(one)}
-            </p>
-          ))}
+          <Findings findings={data.findings} />
           {data.changes.length > 0 && <h2>{text('whatChanges')}</h2>}
           {data.changes.map((change) => (
             <Change key={change.message} change={change} />
           ))}
-          <h2>{text('notJudged')}</h2>
-          <p className="muted">{data.notJudged.map(words).join(' ')}</p>
+          <NotJudged gaps={data.notJudged} />
         </div>
       )}
     </details>

@@ -5,6 +5,7 @@ import type { FabricState } from '../state.ts';
 import type { LoggerRules, Outcome } from '../rule.ts';
 import { callerRecord } from './caller.ts';
 import { settleMismatches } from './mismatch.ts';
+import { deliverStreamEnded, isOrdererDeliver } from './openStreams.ts';
 import { proposalCallEnded } from './proposalCalls.ts';
 import { isRefusedCall, NOT_A_CONSENTER, refusedCall, refusedStep } from './refusedCall.ts';
 import { callerDenied, isOverLimit, submitRefused } from './refusedSubmits.ts';
@@ -24,6 +25,7 @@ export const accessRules: Readonly<Record<string, LoggerRules>> = {
       { starts: 'unary call completed', wanted: settles, apply: settle },
       { starts: 'streaming call completed', has: NOT_A_CONSENTER, apply: refusedOrderer },
       { starts: 'streaming call completed', wanted: (line) => FAILED_EVENTS.test(line), apply: untracedCall },
+      { starts: 'streaming call completed', wanted: isOrdererDeliver, apply: deliverEnded },
     ],
     note: noteSubject,
   },
@@ -67,6 +69,11 @@ function refused(entry: Entry, state: FabricState): Outcome {
 function refusedOrderer(entry: Entry, state: FabricState): Outcome {
   noteCaller(state, entry.field(ADDRESS), entry.field(SUBJECT));
   return refusedStep(entry, state);
+}
+
+function deliverEnded(entry: Entry, state: FabricState): Outcome {
+  noteCaller(state, entry.field(ADDRESS), entry.field(SUBJECT));
+  return deliverStreamEnded(entry, state);
 }
 
 function settle(entry: Entry, state: FabricState): TraceRecord[] {

@@ -82,6 +82,7 @@ export const ROUTES = {
   getSettings: { path: '/api/v1/settings' },
   listSettingChanges: { path: '/api/v1/settings/changes' },
   preflight: { path: '/api/v1/preflight', method: 'POST' },
+  preflightRelease: { path: '/api/v1/preflight/release' },
   listLeaders: { path: '/api/v1/leaders' },
   listNodeStates: { path: '/api/v1/node-states' },
   getReachability: { path: '/api/v1/reachability' },

@@ -64,6 +64,7 @@ export type BlockDetails = Answer<'getBlock'>;
 export type ChannelList = Answer<'listChannels'>;
 export type ChannelDetails = Answer<'getChannel'>;
 export type Preflight = Answer<'preflight'>;
+export type ReleasePreflight = Answer<'preflightRelease'>;
 export type ChangeList = Answer<'listChanges'>;
 export type ConfigUpdateList = Answer<'listConfigUpdates'>;
 export type NodeList = Answer<'listNodes'>;
