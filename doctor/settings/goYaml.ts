@@ -12,6 +12,8 @@ export interface SyntaxFlaw {
   readonly fix: string;
   /** False if Go's parser may accept what FTL's parser refuses. */
   readonly isProven: boolean;
+  /** A blank line or a comment starts with a tab. The standard allows that, and so does the newest of Go's parsers. */
+  readonly isStrayTab?: true;
 }
 
 export interface GoYaml {
@@ -55,7 +57,9 @@ export function parseGoYaml(bytes: Buffer): GoYaml {
   const tab = tabs.find(({ isAfterComment }) => !isAfterComment)?.offset;
   const flaw =
     encodingFlaw(bytes, text, lineAt) ??
-    (tab === undefined ? null : proven(`line ${lineAt(tab)} starts with a tab`, SYNTAX_FIX));
+    (tab === undefined
+      ? null
+      : { ...proven(`line ${lineAt(tab)} starts with a tab`, SYNTAX_FIX), isStrayTab: true as const });
   const [repeatedKey] = duplicateKeys(document).map(lineAt);
   return { content, flaw, repeatedKey, tabAfterComment: tabs[0] && lineAt(tabs[0].offset) };
 }

@@ -1,5 +1,5 @@
 import { codeDefaults, OLD_NAMES, sampleValues } from '#trace/releases/goDefaults.ts';
-import { covers, GO_KEYS, type GoKey, keysOfRelease, variableOf } from '#trace/releases/goKeys.ts';
+import { covers, GO_KEYS, type GoKey, keysOfRelease, NEWER_YAML, variableOf } from '#trace/releases/goKeys.ts';
 import { isAtLeast, isBefore } from '#trace/releases/release.ts';
 import type { NodeKind } from '../nodes/nodeSource.ts';
 import { isUnresolved, type Variables } from '../nodes/variables.ts';
@@ -22,8 +22,8 @@ const OPEN_SECTION = /^(?:General\.BCCSP|Consensus)\./;
 /** The only key whose value the peer checks, instead of taking a bad one as zero. */
 const STREAMS_KEY = 'peer.maxConcurrentStreams';
 
-/** The first release whose parser refuses a repeated key, and reads `yes` as a text. */
-export const NEWER_YAML: Record<NodeKind, string> = { peer: '3.0', orderer: '3.1' };
+/** The orderer has a field for this variable, so it reads the variable, and then refuses it as an unknown key. */
+const HIDDEN_VARIABLE = 'ORDERER_FILELEDGER_STATEDATABASE';
 
 /** The sections around a key, outermost first. */
 function sectionsOf(key: string): string[] {
@@ -126,6 +126,8 @@ class GoReading implements Reading {
         }
       } else if (section !== undefined) {
         this.#refuseAsSection(section, name, value, true);
+      } else if (name === HIDDEN_VARIABLE && isAtLeast(this.release, '3.1.6') && this.#inFile.has('FileLedger')) {
+        this.objections.push({ ...about, type: 'unknown', stops: true });
       } else if (name.toUpperCase().startsWith(prefix) && !this.#isBelowKey(name)) {
         this.#objectToName(name, value, true);
       }

@@ -1,14 +1,14 @@
 import { basename, extname } from 'node:path';
 import { FabricConfigError } from '#node/settings/fabricConfigError.ts';
 import { fieldsOf } from '#node/settings/values.ts';
-import { distinctReleases, variableOf } from '#trace/releases/goKeys.ts';
+import { distinctReleases, NEWER_YAML, variableOf } from '#trace/releases/goKeys.ts';
 import { isAtLeast } from '#trace/releases/release.ts';
 import { readBytes } from '../files/readFile.ts';
 import { errorIf, type Findings } from '../findings.ts';
 import type { NodeSource } from '../nodes/nodeSource.ts';
 import { type GoYaml, parseGoYaml, SYNTAX_FIX, type SyntaxFlaw } from './goYaml.ts';
 import { readAsFtl } from './readAsFtl.ts';
-import { readAsGo, NEWER_YAML } from './readAsGo.ts';
+import { readAsGo } from './readAsGo.ts';
 import type { Reading } from './reading.ts';
 
 export interface Readings {
@@ -18,6 +18,8 @@ export interface Readings {
   readonly areDefaultsProven: boolean;
 }
 
+/** The first release whose orderer accepts a tab at the start of any blank line or comment. */
+const ACCEPTS_TABS = '3.1.6';
 const NO_FILE: GoYaml = { content: null, flaw: null };
 /** Fabric's largest sample file has less than 50 KiB. */
 const MAX_BYTES = 256 * 1024;
@@ -45,14 +47,16 @@ export function readSettings(source: NodeSource, findings: Findings): Readings |
     findings.skip(configFile!, reason);
     return null;
   }
-  if (yaml.flaw !== null) {
+  const releases = distinctReleases(source.release);
+  const mayAcceptTab = kind === 'orderer' && isAtLeast(releases.at(-1), ACCEPTS_TABS);
+  if (yaml.flaw !== null && !(yaml.flaw.isStrayTab && mayAcceptTab)) {
     return unreadable(configFile!, yaml.flaw, findings);
   }
   // Outside Compose, nothing tells whose program reads a short file.
   const [section, inner] = OF_GO[kind];
   const addsSample = service === null && !fieldsOf(top.get(section)).has(inner);
   const input = { kind, content: yaml.content, variables, addsSample };
-  const all = bestFitting(distinctReleases(source.release).map((release) => readAsGo(input, release)));
+  const all = bestFitting(releases.map((release) => readAsGo(input, release)));
   checkSyntax(source, yaml, all, findings);
   const hasImageFile = source.isKnownImage && source.locate(`${kind === 'peer' ? 'core' : kind}.yaml`) === 'absent';
   return { all, areDefaultsProven: configFile === null ? hasImageFile : !addsSample };
@@ -80,7 +84,7 @@ function bestFitting(readings: readonly Reading[]): Reading[] {
   return readings.filter((one) => refused(one).join() === refused(best).join());
 }
 
-/** Reports syntax that only one of Go's two parsers refuses. */
+/** Reports syntax that only some of Go's parsers refuse. */
 function checkSyntax(
   { kind, configFile }: NodeSource,
   yaml: GoYaml,
@@ -95,7 +99,11 @@ function checkSyntax(
     const problem = `Line ${yaml.repeatedKey} repeats a key. From Fabric ${first} on, the ${kind} does not start with that. Earlier releases read only the last value.`;
     report(!areNewer.has(false), problem, 'Keep only one of the two.');
   }
-  if (yaml.tabAfterComment !== undefined && areNewer.has(false)) {
+  const acceptTab = new Set(all.map(({ release }) => isAtLeast(release, ACCEPTS_TABS)));
+  if (yaml.flaw !== null && acceptTab.has(false)) {
+    const problem = `In ${basename(configFile!)}, ${yaml.flaw.reason}. Before Fabric ${ACCEPTS_TABS}, the orderer does not start with that.`;
+    report(!acceptTab.has(true), problem, SYNTAX_FIX);
+  } else if (yaml.tabAfterComment !== undefined && areNewer.has(false)) {
     const problem = `Line ${yaml.tabAfterComment} starts with a tab. Before Fabric ${first}, the ${kind} does not start with that.`;
     report(!areNewer.has(true), problem, SYNTAX_FIX);
   }

@@ -10,11 +10,11 @@ import { goNodes, goRefusal } from './goVerdicts.ts';
 const SEED = Number(process.env['SETTINGS_SEED'] ?? 1);
 const COUNT = Number(process.env['SETTINGS_COUNT'] ?? 200);
 
-/** Every spelling of the keys that came with a patch release, because a random choice has only a few of them. */
+/** Every spelling of what a patch release has changed, because a random choice has only a few of them. */
 const OF_PATCH_RELEASES = (['peer', 'orderer'] as const).flatMap((kind) =>
   changesOf(kind)
     .filter(([change]) =>
-      /maxConcurrentStreams|General.Limits|maxRWSetSize|maxRecvBytes|StateDatabase/i.test(change![1]),
+      /^tab |^repeated|maxConcurrentStreams|General.Limits|maxRWSetSize|maxRecvBytes|StateDatabase/i.test(change![1]),
     )
     .map((changes) => ({ kind, changes })),
 );

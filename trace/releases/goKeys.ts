@@ -2,7 +2,14 @@
 
 import { getOrMake } from '#base/getOrMake.ts';
 import { NODE_KEYS } from './nodeKeys.ts';
-import { isWithin, newestPatchOf, plausibleReleases, type ReleaseLike, type ReleaseRange } from './release.ts';
+import {
+  isAtLeast,
+  isWithin,
+  newestPatchOf,
+  plausibleReleases,
+  type ReleaseLike,
+  type ReleaseRange,
+} from './release.ts';
 
 export type GoRole = keyof typeof NODE_KEYS;
 
@@ -127,16 +134,21 @@ const keysBySpans = new Map<string, readonly GoKey[]>();
 export const keysOfRelease = (kind: GoRole, release: string): readonly GoKey[] =>
   getOrMake(keysBySpans, `${kind} ${spansOf(release)}`, () => GO_KEYS[kind].filter((key) => isWithin(release, key)));
 
+/** The first release whose parser refuses a repeated key, and reads `yes` as a text. */
+export const NEWER_YAML: Record<GoRole, string> = { peer: '2.5.17', orderer: '3.1' };
+
 const distinctByEnds = new Map<string, readonly string[]>();
 
 /**
- * Of the releases that a name can mean, one for each way to read settings, oldest first. It is the last of those with the same line and the
- * same keys.
+ * Of the releases that a name can mean, one for each way to read settings, oldest first. It is the last of those with the same line, keys
+ * and parser.
  */
 export function distinctReleases(release: ReleaseLike): readonly string[] {
   const plausible = plausibleReleases(release);
   return getOrMake(distinctByEnds, `${plausible[0]} ${plausible.at(-1)}`, () => [
-    ...new Map(plausible.map((one) => [`${newestPatchOf(one)} ${spansOf(one)}`, one])).values(),
+    ...new Map(
+      plausible.map((one) => [[newestPatchOf(one), spansOf(one), isAtLeast(one, NEWER_YAML.peer)].join(), one]),
+    ).values(),
   ]);
 }
 
