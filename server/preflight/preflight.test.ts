@@ -10,6 +10,7 @@ import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPac
 import { collectionConfig, policyMessage } from '#fabric/definitions/collectionInput.ts';
 import { policyReference } from '#fabric/policy/applicationPolicy.ts';
 import { parsePolicy } from '#fabric/policy/policyDsl.ts';
+import { record as exampleRecord } from '#store/conformance/exampleRecords.ts';
 import { unpackBlocks } from '#test/kit/blocks/packedBlocks.ts';
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
@@ -20,7 +21,6 @@ import type { Probe } from './orderingHarm.ts';
 import { readProposal } from './proposal.ts';
 import { MAX_FILE_BYTES, Preflight } from './schemas.ts';
 import { judgeUpdate } from './update.ts';
-import { record as exampleRecord } from '#store/conformance/exampleRecords.ts';
 
 const read = (name: string) => readFileSync(vectorPath('fabric-production-faults', name));
 const blocksOf = (channel: string) => unpackBlocks(gunzipSync(read(`${channel}.blocks.gz`)));
@@ -154,6 +154,7 @@ describe('an update', () => {
     [ENDPOINTS, ['elsewhere:7050'], 'no_endpoint'],
     [ENDPOINTS, (all: string[]) => [...all, 'elsewhere:1'], ''],
     ['Application.values.ACLs', acl('peer/Propose'), 'acl_denied'],
+    ['Application.values.ACLs', acl('gateway/Submit'), 'acl_denied'],
     ['Application.values.ACLs', acl('qscc/GetChainInfo'), ''],
     ['Application.values.Capabilities.value.capabilities.V9_9', {}, 'cannot_run'],
     [`${BANK}.policies.Writers.policy`, signedBy("OR('BankMSP.member')"), ''],
@@ -236,7 +237,7 @@ it('names a peer whose logged release lacks a new capability', async () => {
   const name = 'peer0.bank.example.com';
   await server.add([exampleRecord({ ms: 0, node: name, point: 'node.start', source: 'log', node_version: 'v1.4.1' })]);
   const { findings } = await judge(edited('Application.values.Capabilities.value.capabilities.V1_4_2', {}), 'trade');
-  expect(findings.map(({ message }) => message)).toContain(`${name} runs v1.4.1, which lacks capability V1_4_2.`);
+  expect(findings.map(({ message }) => message)).toContain(`${name} runs 1.4.1, which lacks capability V1_4_2.`);
 });
 
 const post = (body: string) =>

@@ -250,6 +250,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
     needs: 'reader',
     others: [404],
   },
+  preflightRelease: get(`${API}/preflight/release?release=3.1.6`, `${API}/preflight/release?release=2.2.0`),
   live: get(`${API}/live?after=0`),
   listNetworks: get(`${API}/networks`, `${API}/networks?range=all`),
   searchNetworks: get(

@@ -66,9 +66,24 @@ test('shows what an uploaded update would change, and who must sign it', async (
     write_set: { groups: { Orderer: { values: { BatchTimeout } } } },
   };
   const buffer = Buffer.from(JSON.stringify({ channel_id: 'mychannel', ...sets }));
-  await page.locator('.preflight input').setInputFiles({ name: 'update.json', mimeType: 'application/json', buffer });
+  await page
+    .locator('.preflight input[type=file]')
+    .setInputFiles({ name: 'update.json', mimeType: 'application/json', buffer });
   expect(await page.locator('.preflight > div:has(h2)').textContent()).toMatch(
     /Not yet signed: OrdererMSP.admin.*77ms/,
   );
+  expect(complaints).toEqual([]);
+});
+
+test('shows what another release of Fabric would break, at an address of its own', async () => {
+  await using opened = await openPage(browser, ftl.url);
+  const { page, complaints } = opened;
+  await page.goto(new URL('/changes', ftl.url).href);
+  await page.getByText('Test an upgrade of Fabric').click();
+  await page.getByLabel('Release').fill('2.2');
+  await page.getByRole('button', { name: 'Test' }).click();
+  await page.getByText('A change to Fabric 2.2.15 would do harm.').waitFor();
+  await page.reload();
+  expect(await page.locator('.preflight > div:has(h2)').textContent()).toMatch(/→ 2\.2\.15.*Harm: Channel mychannel/);
   expect(complaints).toEqual([]);
 });

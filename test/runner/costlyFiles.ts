@@ -48,7 +48,7 @@ export const HEAVY: readonly string[] = [
   'server/behaviour/profiles.test.ts',
   'server/live/traceFilter.test.ts',
   'server/monitoring/push/outboxSimulation.test.ts',
-  'server/preflight/{policiesInForce,preflight}.test.ts',
+  'server/preflight/{policiesInForce,preflight,release/judgeRelease}.test.ts',
   'store/ledgerIndex/{ledgerIndexes,expiry/expiry,files/indexFiles,lineage/cost}.test.ts',
   'store/core/assembleAt.test.ts',
   'store/sqlite/{sameAnswers,search/searchTraces}.test.ts',

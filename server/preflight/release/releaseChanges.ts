@@ -1,4 +1,4 @@
-import type { GoRole } from '#trace/releases/goKeys.ts';
+import { type GoRole, NEWER_YAML } from '#trace/releases/goKeys.ts';
 import { isAtLeast } from '#trace/releases/release.ts';
 import { finding, notJudged } from '../finding.ts';
 import { idemixWithV3, legacyLifecycle, mixedVerdicts, oldConsensus, refusedConfigs } from './channelChecks.ts';
@@ -24,6 +24,10 @@ const systemChannel: Check = (upgrade, nodes) => {
   return having.length > 0 ? [finding('error', 'system_channel', TEXTS.systemChannel({ nodes: named(having) }))] : [];
 };
 
+const stricterYaml =
+  (file: string): Check =>
+  () => [notJudged(TEXTS.stricterYaml({ file }))];
+
 /** The oldest release whose changes the table has. */
 export const OLDEST_JUDGED = '2.2.0';
 
@@ -40,6 +44,8 @@ const RELEASE_CHANGES: readonly ReleaseChange[] = [
     onUpgrade: systemChannel,
     onDowngrade: () => [finding('warning', 'system_channel', TEXTS.bootstrapDefault())],
   },
+  { since: NEWER_YAML.peer, role: 'peer', onUpgrade: stricterYaml('core.yaml') },
+  { since: NEWER_YAML.orderer, role: 'orderer', onUpgrade: stricterYaml('orderer.yaml') },
   { since: '3.0.0', role: 'orderer', onUpgrade: oldConsensus },
   { since: '3.0.0', role: 'peer', onUpgrade: legacyLifecycle },
   { since: '3.0.0', role: 'peer', onUpgrade: () => [finding('info', 'time_window', TEXTS.timeWindow())] },

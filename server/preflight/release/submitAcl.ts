@@ -31,7 +31,9 @@ export async function* submitAcl({ store, channels, members }: Upgrade): AsyncGe
     const [last] = (await store.traces({ ...submitted(name), limit: 1 })).items;
     const found: PreflightFinding[] = [];
     let unexamined = 0;
-    for (const member of members.filter(({ msp, role }) => role !== 'ca' && bundle.mspManager.has(msp))) {
+    for (const member of members.filter(
+      ({ msp, role }) => role !== 'ca' && role !== 'orderer' && bundle.mspManager.has(msp),
+    )) {
       await giveWayIfDue();
       // The orderers already refuse an identity that is not a writer of the channel, such as a revoked one.
       if (allows(bundle, policy, member) || !allows(bundle, '/Channel/Writers', member)) {

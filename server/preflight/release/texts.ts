@@ -151,6 +151,10 @@ export const TEXTS = defineTexts('preflight.release', {
     'Before Fabric 3, an orderer without a system channel needs General.BootstrapMethod none and ChannelParticipation.Enabled true. Set both explicitly, because the defaults differ.',
     '在 Fabric 3 之前，没有系统通道的排序节点需要将 General.BootstrapMethod 设为 none，并将 ChannelParticipation.Enabled 设为 true。由于默认值不同，请显式设置这两项。',
   ],
+  stricterYaml: [
+    'The nodes would refuse a repeated key in {file}, and would no longer read yes and on as true. ftl doctor checks the files, if their Compose file names the new release.',
+    '{file} 中有重复的键时节点将无法启动，yes 和 on 也不再表示 true。若 Compose 文件写明了新版本，ftl doctor 可以检查这些文件。',
+  ],
   noGateway: [
     'Peers before Fabric 2.4 have no gateway, so applications that use the Fabric Gateway client API would stop working.',
     'Fabric 2.4 之前的节点没有网关，使用 Fabric Gateway 客户端 API 的应用将无法工作。',

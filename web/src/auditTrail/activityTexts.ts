@@ -43,6 +43,7 @@ export const ACTIVITIES = {
   getAssetsHolders: ['The holders of assets', '资产持有者'],
   getAssetsStatement: ['The statement of an account', '账户对账单'],
   getAssetsFlows: ['The flows of an account', '账户的资产流向'],
+  getPreflightRelease: ['Checking an upgrade of Fabric', '检查 Fabric 升级'],
   getStatistics: ['Statistics', '统计'],
   getLatencyMap: ['The latency map', '延迟热图'],
   getDifferences: ['Differences between transactions', '交易之间的差异'],

@@ -5,6 +5,7 @@ import type { ReleasePreflight } from '../shared/api/types.ts';
 import { useApi } from '../shared/api/useApi.ts';
 import { changesTexts } from '../shared/changes/texts.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
+import { PlainForm } from '../shared/parts/plainForm.tsx';
 import { Findings, NotJudged, words } from './preflightParts.tsx';
 
 /** `/changes?release=3.1.6`: what a change of Fabric's release would break. */
@@ -18,8 +19,7 @@ export function ReleaseForm() {
     { release },
     { enabled: release !== '', staleTime: Infinity },
   );
-  const submit = (form: FormData) => {
-    const typed = (form.get('release') as string).trim();
+  const submit = (typed: string) => {
     if (typed === release) {
       void refetch();
     } else {
@@ -29,7 +29,7 @@ export function ReleaseForm() {
   return (
     <details className="preflight" aria-busy={isFetching} open={release !== ''}>
       <summary>{text('testRelease')}</summary>
-      <form action={submit}>
+      <PlainForm onSubmit={(field) => submit(field('release'))}>
         <label>
           {text('release')}
           <input name="release" list="releases" required maxLength={20} defaultValue={release || NEWEST_RELEASE} />
@@ -42,7 +42,7 @@ export function ReleaseForm() {
         <Button htmlType="submit" loading={isFetching}>
           {text('test')}
         </Button>
-      </form>
+      </PlainForm>
       {error && <InlineError error={error} />}
       {data && (
         <div aria-live="polite">
