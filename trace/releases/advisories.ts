@@ -57,14 +57,17 @@ const WORDS = defineTexts(
 );
 
 /** The faults that a node has whichever patch it runs. None for a release that FTL does not know. */
-export function faultsOf(release: ReleaseLike, role: GoRole): (KnownFault & { readonly text: Text })[] {
+export function faultsOf(
+  release: ReleaseLike,
+  role: GoRole,
+): (KnownFault & { readonly id: string; readonly text: Text })[] {
   if (parseRelease(release) === null || isNewerThanKnown(release)) {
     return [];
   }
   const plausible = plausibleReleases(release);
   return Object.entries(KNOWN_FAULTS)
     .filter(([, one]) => (one.role ?? role) === role && plausible.every((patch) => isAffected(one, patch)))
-    .map(([id, one]) => Object.assign({ text: WORDS[id]!() }, one));
+    .map(([id, one]) => Object.assign({ id, text: WORDS[id]!() }, one));
 }
 
 /** Null if nothing is known against the release, or if the release is unknown. */

@@ -17,7 +17,7 @@ const hasIdemix = ({ bundle }: Channel) => bundle.mspManager.idemixMspIds.length
 export function* capabilities({ channels, target: release }: Upgrade): Findings {
   for (const { name: channel, bundle } of channels) {
     const sections = [bundle, bundle.orderer, bundle.application];
-    const names = new Set(sections.flatMap((section) => [...(section?.capabilities.names ?? [])]));
+    const names = new Set(sections.flatMap((section) => Array.from(section?.capabilities.names ?? [])));
     for (const name of names.values().filter((one) => isBefore(release, releaseOfCapability(one) ?? '0'))) {
       yield finding('error', 'capability', TEXTS.capability({ channel, name, release }));
     }

@@ -182,13 +182,13 @@ describe("a channel's configuration", () => {
   });
 });
 
-describe("the orderers' pools", () => {
-  const channelsOf = (count: number, peers: number) =>
-    Array<Channel>(count).fill({
-      ...upgrade.channels[0]!,
-      peers: Array.from({ length: peers }, (_, n) => `Org1MSP/peer${n}`),
-    });
+const channelsOf = (count: number, peers: number): Channel[] =>
+  Array.from({ length: count }, () => ({
+    ...upgrade.channels[0]!,
+    peers: Array.from({ length: peers }, (_, n) => `Org1MSP/peer${n}`),
+  }));
 
+describe("the orderers' pools", () => {
   it.each([
     [10, 15, []],
     [10, 25, [/^warning: .* about 84 .* and 125 after another orderer has failed\. An orderer would refuse/]],

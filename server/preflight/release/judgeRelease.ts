@@ -111,15 +111,16 @@ function faultsOnlyIn(nodes: readonly GoNode[], releasesOf: (node: GoNode) => (s
     .filter(({ release }) => release !== undefined && isJudged(release))
     .flatMap((node) => {
       const [first, second] = releasesOf(node).map((release) => faultsOf(release, node.role));
-      return first!.filter(({ text }) => !second!.some((other) => other.text.id === text.id));
+      return first!.filter(({ id }) => !second!.some((other) => other.id === id));
     });
-  const distinct = [...new Map(faults.map((fault) => [fault.text.id, fault])).values()];
+  const distinct = [...new Map(faults.map((fault) => [fault.id, fault])).values()];
   return distinct.toSorted((a, b) => Number(b.kind === 'security') - Number(a.kind === 'security'));
 }
 
+const about = (some: readonly GoNode[], text: (values: { nodes: ReturnType<typeof named> }) => Text) =>
+  some.length > 0 ? text({ nodes: named(some) }) : null;
+
 function gapsOf({ store, nodes, ownNodes, unread }: Upgrade, release: string): PreflightFinding[] {
-  const about = (some: readonly GoNode[], text: (values: { nodes: ReturnType<typeof named> }) => Text) =>
-    some.length > 0 ? text({ nodes: named(some) }) : null;
   const [unknown, known] = [nodes.filter((node) => !node.release), nodes.filter((node) => node.release)];
   return [
     store.visibility ? TEXTS.limited() : about(unknown, TEXTS.unknownRelease),
