@@ -42,7 +42,7 @@ export async function markedCalls(server: MarkedServer): Promise<Call[]> {
   const traces = await tracesOf(server);
   const { incidents } = await readIncidents(server.store);
   const { txId } = tracesWith(traces, 'mvcc_conflict', HIDDEN_CHANNEL)[0]!;
-  const node = { msp: 'Org1MSP', name: WATCHED_PEER };
+  const node = { msp: 'Org1MSP', name: WATCHED_PEER, metric: 'fabric_version' };
   const subjects = [
     {
       channel: HIDDEN_CHANNEL,
