@@ -22,7 +22,7 @@ const configMap = (data: object = {}) => resource('ConfigMap', { data: { ...VARI
 
 function deployment(changes: object = {}) {
   const container = {
-    image: 'hyperledger/fabric-orderer:3.1.5',
+    image: 'hyperledger/fabric-orderer:3.1.6',
     envFrom: [{ configMapRef: { name: 'order' } }],
     volumeMounts: [{ name: 'node', mountPath: '/node' }],
     ...changes,

@@ -216,8 +216,8 @@ export const TEXTS = defineTexts('preflight.release', {
   ],
 
   unknownRelease: [
-    'FTL does not know the release and the settings of {nodes}. Give it logs that include a start.',
-    'FTL 不知道 {nodes} 的版本和设置。请提供包含启动过程的日志。',
+    'FTL does not know the release of {nodes}. It needs a log with a start, and a development build names no release.',
+    'FTL 不知道 {nodes} 的版本。这需要包含启动过程的日志，且开发构建不会标明版本。',
   ],
   foreignRelease: ['FTL does not know what the release of {nodes} changes.', 'FTL 不了解 {nodes} 所运行版本的变化。'],
   unknownSettings: [
