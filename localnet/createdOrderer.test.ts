@@ -8,7 +8,7 @@ import { joinOrderer, ordererChannels } from '#fabric/client/participation.ts';
 import { createProposal } from '#fabric/client/proposal.ts';
 import { assembleTransaction } from '#fabric/client/transaction.ts';
 import { DeliverService } from '#node/deliver/deliverService.ts';
-import { ordererDeliver } from '#node/deliver/ordererDeliver.ts';
+import { unlimitedDeliver } from '#test/kit/orderer/unlimitedDeliver.ts';
 import { connect } from '#fabric/grpc/grpcClient.ts';
 import { GrpcServer } from '#fabric/grpc/grpcServer.ts';
 import { readSigner } from '#fabric/msp/mspFolder.ts';
@@ -51,7 +51,7 @@ beforeAll(async () => {
     },
     { signer: readSigner(material.msp, ordering.mspId) },
   );
-  const deliver = ordererDeliver(new DeliverService({}, { chains: orderer.registrar, tracer: NO_TRACER }));
+  const deliver = unlimitedDeliver(new DeliverService({}, { chains: orderer.registrar, tracer: NO_TRACER }));
   server = await GrpcServer.listen({ address: `${HOST}:${layout.port}`, tls }, [
     { name: 'orderer.AtomicBroadcast', methods: { Broadcast: orderer.broadcast, Deliver: deliver } },
   ]);

@@ -131,7 +131,10 @@ export const PEER_DOWN: Alternative = {
     '`discover peers --channel CHANNEL` lacks that peer, and `peer channel getinfo` at its address fails.',
     '`discover peers --channel CHANNEL` 的结果中没有该节点，且对其地址执行 `peer channel getinfo` 失败。',
   ],
-  remedy: ['Start the peer, or restore the connection to it.', '请启动该节点，或恢复与它的连接。'],
+  remedy: [
+    'Start the peer, or restore the connection to it. If it runs, look for warnings of gossip in the gateway’s log.',
+    '请启动该节点，或恢复与它的连接。若它在运行，请查看网关日志中 gossip 的警告。',
+  ],
 };
 
 export const CHAINCODE_MISSING: Alternative = {

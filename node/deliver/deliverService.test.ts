@@ -13,7 +13,7 @@ import { until } from '#test/kit/until.ts';
 import { DeliverMetrics } from './deliverMetrics.ts';
 import { blockResponse, filteredResponse, readResponse, statusName } from '#fabric/client/deliverResponse.ts';
 import { type Delivery, type DeliverOptions, DeliverService } from './deliverService.ts';
-import { ordererDeliver } from './ordererDeliver.ts';
+import { unlimitedDeliver } from '#test/kit/orderer/unlimitedDeliver.ts';
 import { seekEnvelope, type SeekRequest } from '#fabric/client/seekEnvelope.ts';
 import { answered, callContext, CANCELLED, outcome, requestsOf, MemoryChain } from '#test/kit/orderer/memoryChain.ts';
 
@@ -195,7 +195,7 @@ describe('a bad request', () => {
 
 /** From an orderer. */
 function orderer(service: DeliverService, request: Uint8Array) {
-  const method = ordererDeliver(service);
+  const method = unlimitedDeliver(service);
   return method.kind === 'stream' ? outcome(method.handle(requestsOf(request), callContext())) : [];
 }
 

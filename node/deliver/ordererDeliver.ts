@@ -1,20 +1,14 @@
 import { POLICY_PATHS } from '#fabric/policy/policyManager.ts';
-import type { Method } from '#fabric/grpc/service.ts';
 import type { SignedData } from '#fabric/policy/policy.ts';
 import type { Chain } from './chain.ts';
 import { blockResponse } from '#fabric/client/deliverResponse.ts';
-import type { DeliverService, Delivery } from './deliverService.ts';
+import type { Delivery } from './deliverService.ts';
 
 /**
  * `orderer.AtomicBroadcast/Deliver`. It requires the channel's Readers policy, and in maintenance mode the orderers' Readers policy, which
  * excludes peers (Fabric, orderer/common/server).
  */
 export const ORDERER_DELIVERY: Delivery = { dataType: 'block', authorize: mayRead, respond: blockResponse };
-
-/** Deliver without the limits of a node, which are in `node/orderer/limits/`. */
-export function ordererDeliver(service: DeliverService): Method {
-  return { kind: 'stream', handle: (requests, context) => service.handle(ORDERER_DELIVERY, requests, context) };
-}
 
 async function mayRead({ bundle }: Chain, signed: SignedData): Promise<string | null> {
   const path = bundle.orderer?.maintenance === true ? POLICY_PATHS.ordererReaders : POLICY_PATHS.channelReaders;

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { PrometheusClient } from '#server/monitoring/prometheus/prometheusClient.ts';
 import { prometheusSamples } from '#server/monitoring/prometheus/prometheusSamples.ts';
 import { PrometheusSource } from '#server/monitoring/prometheus/prometheusSource.ts';
+import { StoredSeries } from '#server/monitoring/storedSeries.ts';
 import { RunningPrometheus } from '#test/kit/monitoring/prometheus.ts';
 import { PROMETHEUS_RELEASES } from '#test/kit/monitoring/prometheusReleases.ts';
 import { MonitoredServers } from '#test/kit/server/monitoredServers.ts';
 import { targetAt } from '#test/kit/server/nodeTargets.ts';
-import { ChunkBuilder } from '#trace/metrics/metricChunk.ts';
 import { seriesIn } from '#trace/metrics/metricSeries.ts';
 
 const NODE = targetAt(new URL('http://10.0.0.1:9443'));
@@ -43,9 +43,9 @@ for (const release of PROMETHEUS_RELEASES) {
         ),
       );
       await using running = await RunningPrometheus.start({ release, jobs: {}, past: `${past.join('')}# EOF\n` });
-      const builder = new ChunkBuilder();
-      await prometheusSamples(new PrometheusClient({ url: running.url, timeoutMs: 20_000 }), [NODE], 600_000, builder);
-      expect([...seriesIn([...builder.chunks.values()])]).toMatchObject([
+      const series = new StoredSeries();
+      await prometheusSamples(new PrometheusClient({ url: running.url, timeoutMs: 20_000 }), [NODE], 600_000, series);
+      expect([...seriesIn([...series.finish().chunks.values()])]).toMatchObject([
         { target: { node: NODE.id }, name: 'endorser_proposals_received', points: [{ value: 2 }, { value: 2 }] },
       ]);
     });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { causeIdOf } from '#diagnosis/basics/subject.ts';
-import { findCause } from '#diagnosis/causes/findCause.ts';
+import { explainText } from '#diagnosis/causes/explanation.ts';
 import { readVerdict } from '#diagnosis/verdict/readVerdict.ts';
 import { importedRecording } from '#test/kit/collector/importedRecording.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
@@ -17,14 +17,11 @@ const prefixes = (ids: readonly string[]) => ids.map((id) => id.slice(0, 8)).toS
 
 type KnownError = { readonly id: string; readonly text: string; readonly mustContain: readonly string[] };
 
-test.for((read('errors.json') as KnownError[]).filter(({ id }) => /^(?:[abd]|start)-/.test(id)))(
-  'explains the error $id',
-  ({ text, mustContain }) => {
-    const { title, cause, remedy } = findCause(text)!;
-    const words = [title, cause, remedy].map((one) => english(one)).join(' ');
-    expect(mustContain.filter((word) => !words.includes(word))).toEqual([]);
-  },
-);
+test.for(read('errors.json') as KnownError[])('explains the error $id', ({ text, mustContain }) => {
+  const { causes, settings } = explainText(text);
+  const said = causes.map(({ title, cause, remedy, alternatives }) => [title, cause, remedy, alternatives]);
+  expect(mustContain.filter((word) => !JSON.stringify([said, settings]).includes(word))).toEqual([]);
+});
 
 test('gives the refused submissions their own incidents, with exactly their transactions', async () => {
   const { report } = await readAndClose(await importedRecording(RECORDING));

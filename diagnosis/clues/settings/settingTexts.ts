@@ -37,8 +37,8 @@ export const SETTING_TEXTS = defineTexts('clue.setting', {
     '请检查 {nodes} 上的 {name} 是否适合此网络。`ftl settings` 会将它与其他节点并列显示。',
   ],
   remedy: [
-    'Correct {name} and restart {nodes}, or adapt the calls to it.',
-    '请更正 {name} 并重启 {nodes}，或相应调整调用。',
+    'Correct {name} in the configuration file and restart {nodes}, or adapt the calls to it.',
+    '请在配置文件中更正 {name} 并重启 {nodes}，或相应调整调用。',
   ],
 });
 

@@ -4,7 +4,7 @@ import { Registry } from 'prom-client';
 import { subjectAltNameExtension } from '#fabric/crypto/certificateBuilder.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import { DeliverService } from '#node/deliver/deliverService.ts';
-import { ordererDeliver } from '#node/deliver/ordererDeliver.ts';
+import { unlimitedDeliver } from './unlimitedDeliver.ts';
 import { GrpcServer } from '#fabric/grpc/grpcServer.ts';
 import type { Cluster } from '#node/orderer/cluster/cluster.ts';
 import { GrpcCluster } from '#node/orderer/cluster/grpcCluster.ts';
@@ -128,7 +128,7 @@ export class ClusterNode {
       { mutualTls: true, failurePollMs: 20 },
       { chains: orderer.registrar, tracer: NO_TRACER },
     );
-    const methods = { Broadcast: orderer.broadcast, Deliver: ordererDeliver(deliver) };
+    const methods = { Broadcast: orderer.broadcast, Deliver: unlimitedDeliver(deliver) };
     const tls = { ...clientCertificate, clientRoots: [this.#network.tlsAuthority.pem], requireClientCertificate: true };
     const services = [{ name: 'orderer.AtomicBroadcast', methods }, ...cluster.services];
     const server = await GrpcServer.listen({ address: '127.0.0.1:0', tls }, services);
