@@ -239,6 +239,8 @@ function isFtlField(key: string, value: unknown): boolean {
     case 'key_limit':
     case 'seq':
       return isCount(value);
+    case 'settings_rules':
+      return isCount(value) && value !== 0;
     case 'status':
       return Number.isSafeInteger(value);
     case 'duration_us':
@@ -269,7 +271,6 @@ function isFtlField(key: string, value: unknown): boolean {
     case 'write_details':
     case 'contents':
     case 'mask_rules':
-    case 'settings_rules':
     case 'config':
     case 'definition':
     case 'refused_certificate':

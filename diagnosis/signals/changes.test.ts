@@ -18,7 +18,7 @@ test('compares the settings of a peer across a change of its MSP ID', () => {
   const timeline = timelineOf();
   const network = buildNetwork(dumps);
   Object.assign(timeline.evidence, { network, ledgerChanges: [] });
-  expect(changesOf(timeline).at(-1)).toMatchObject({ node: P01.id, names: ['peer.localmspid'] });
+  expect(changesOf(timeline).at(-1)).toMatchObject({ node: P01.id, names: ['peer.localMspId'] });
 });
 
 function effectOf(chaincode: string, undoneAt: number) {

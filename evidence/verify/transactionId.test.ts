@@ -34,7 +34,9 @@ const asConfiguration = transaction({ creator: org2.client, txId, type: common.H
 /** Block 1 has the genuine transaction and block 2 has this envelope. The exporter shows only one of them. */
 async function verified(envelope: Uint8Array, { shown = 2, withoutOthers = false } = {}) {
   const maker = new BlockMaker(orderers.node);
-  const chain = [[genesis], [genuine], [envelope, transaction()]].map((data) => BlockView.fromBytes(maker.next(data)));
+  // A verifier refuses a whole block in which a configuration is not alone.
+  const others = envelope === asConfiguration && !withoutOthers ? [] : [transaction()];
+  const chain = [[genesis], [genuine], [envelope, ...others]].map((data) => BlockView.fromBytes(maker.next(data)));
   const blocks = chain.filter(({ number }) => number === 0 || number === shown);
   await using recorded = await evidenceOfBlocks({ channel, blocks }, mkdtempSync(join(folder.path, 'export')));
   const subject = { kind: 'transaction', channel, txId } as const;

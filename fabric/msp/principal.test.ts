@@ -66,6 +66,8 @@ const table = (one: X509Msp) =>
     ]),
   );
 
+const wide = (parts: number) => combined(...Array.from({ length: parts }, () => role('peer')));
+
 describe('roles', () => {
   it.each(['1.4.3', '3.0'] as const)(
     'takes roles from NodeOUs in MSP version %s, and the admin role also from the admin list',
@@ -161,11 +163,10 @@ describe('principals other than roles', () => {
     expect(reasonOf(one, 'peer', combined())).toContain('combined principal is empty');
   });
 
+  const reasons = (...all: msp.MSPPrincipal[]) => all.map((each) => reasonOf(one, 'peer', each));
   const nested = (levels: number): msp.MSPPrincipal => (levels === 0 ? role('peer') : combined(nested(levels - 1)));
-  const wide = (parts: number) => combined(...Array.from({ length: parts }, () => role('peer')));
 
   it('denies a combined principal with more than 8 levels, or with more than 1,024 parts on all levels', () => {
-    const reasons = (...all: msp.MSPPrincipal[]) => all.map((each) => reasonOf(one, 'peer', each));
     expect(reasons(nested(8), wide(1_024), combined(wide(1_000), wide(24)))).toEqual([null, null, null]);
     expect(reasons(nested(9), nested(500))).toEqual(Array(2).fill(expect.stringContaining('more than 8 levels')));
     expect(reasons(wide(1_025), combined(wide(1_000), wide(25)), wide(10_001))).toEqual(

@@ -118,13 +118,13 @@ const combined = (parts: readonly msp.MSPPrincipal[]): msp.MSPPrincipal => {
 const asked = (principal: msp.MSPPrincipal) => () =>
   setup([root]).deserializeIdentity(serialized(client)).satisfies(principal);
 
-it('combined principals are limited to 10,000 parts and 256 levels', () => {
+it('combined principals are limited to 1,024 parts and 8 levels', () => {
   const member = rolePrincipal('OrgMSP', 'client');
   const wide = (count: number) => combined(Array.from({ length: count }, () => member));
   const deep = (levels: number): msp.MSPPrincipal => (levels === 0 ? member : combined([deep(levels - 1)]));
-  expect([asked(wide(10_000))(), asked(deep(256))()]).toEqual([null, null]);
+  expect([asked(wide(1_024))(), asked(deep(8))()]).toEqual([null, null]);
   expect(asked(combined([member, rolePrincipal('OrgMSP', 'peer')]))()).toContain('is not a [PEER]');
-  for (const beyond of [wide(10_001), deep(257)]) {
-    expect(asked(beyond)).toThrow(expect.objectContaining({ code: 'too_large' }));
+  for (const beyond of [wide(1_025), deep(9), wide(10_001), deep(257)]) {
+    expect(asked(beyond)()).toContain('the combined principal has more than');
   }
 });

@@ -182,7 +182,8 @@ it('bases the ID of a rejected broadcast on its line, as in existing stores', as
   const line = entry(7, 'WARN', 'orderer.common.broadcast', message);
   const { store } = await shipped([line, other(8)]);
   const name = [...store.records.values()][0]?.record['service.node.name'];
-  expect([...store.records.keys()]).toEqual([hash('sha256', [name, line, 0].join('\0')).slice(0, 16)]);
+  const refusals = [...store.records.values()].filter(({ record }) => record.ftl.event === 'request_refused');
+  expect(refusals.map(({ id }) => id)).toEqual([hash('sha256', [name, line, 0].join('\0')).slice(0, 16)]);
 });
 
 const commit = (number: number) =>

@@ -5,6 +5,7 @@ import { consoleHead, locateConsole } from '#collector/decoders/fabricLog/consol
 import { locateJson } from '#collector/decoders/fabricLog/jsonLine.ts';
 import { isIgnored } from '#collector/decoders/fabricLog/rules/ignoredLines.ts';
 import { findCause } from '#diagnosis/causes/findCause.ts';
+import { settingsOfError } from '#diagnosis/causes/settingsOfError.ts';
 import { wordsWithoutNumbers } from '#base/wordsWithoutNumbers.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 
@@ -14,7 +15,7 @@ function warningsIn(file: string): string[] {
   return lines.filter((line) => / (?:WARN|ERRO)\b|"level":"(?:warn|error)"/.test(line.slice(0, 120)));
 }
 
-test('the catalogue explains every warning and error in the recordings that is not ignored on purpose', () => {
+test('the catalogue or a setting explains every warning and error in the recordings that is not ignored on purpose', () => {
   const files = globSync(vectorPath('{fabric-*,field-*,broken-networks}/**/*.{log,log.gz}'));
   const messages = files.flatMap(warningsIn).flatMap((line) => {
     const head = consoleHead(line);
@@ -25,5 +26,7 @@ test('the catalogue explains every warning and error in the recordings that is n
   });
   const distinct = [...new Map(messages.map((message) => [wordsWithoutNumbers(message), message])).values()];
   expect(distinct.length).toBeGreaterThan(100);
-  expect(distinct.filter((message) => findCause(message) === null)).toEqual([]);
+  expect(distinct.filter((message) => findCause(message) === null && settingsOfError(message).length === 0)).toEqual(
+    [],
+  );
 });

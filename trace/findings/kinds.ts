@@ -92,14 +92,6 @@ export const FINDINGS: Readonly<Record<FindingCode, FindingKind>> = {
       '排序节点拒绝了交易或无法访问，或者网关节点已放弃。如果另一个排序节点接受了交易，或者网关下一次尝试的结果未知，FTL 不报告此项。如果客户端收到了错误，但交易已被排序或仍可能被排序，则这只是警告。',
     ],
   },
-  rejected_by_gateway: {
-    severity: 'error',
-    title: ['The gateway refused to submit the transaction', '网关拒绝提交交易'],
-    explanation: [
-      'The gateway peer returned an error to the client’s Submit call before it called an orderer, for example because the client does not satisfy the ACL `gateway/Submit`. A Go peer’s log does not name the transaction of such a call. FTL infers it from the endorsements on the same connection, and says so. If several transactions would fit, it only counts the call.',
-      '网关节点在调用排序节点之前就对客户端的 Submit 调用返回了错误，例如客户端不满足 ACL `gateway/Submit`。Go 节点的日志不会指明此类调用属于哪笔交易。FTL 根据同一连接上的背书来推断，并会加以说明。如果有多笔交易都符合，则只统计该调用。',
-    ],
-  },
   not_committed_by: {
     severity: 'warning',
     title: ['The block is missing on a peer', '有节点缺少该区块'],
@@ -234,6 +226,14 @@ export const FINDINGS: Readonly<Record<FindingCode, FindingKind>> = {
     explanation: [
       'An application reports that its gateway did not respond, and no collected log shows the call. Check the connection from the application to the gateway, and whether the gateway is running.',
       '应用程序报告其网关没有响应，已收集的日志中也没有这次调用。请检查应用程序到网关的连接，以及网关是否在运行。',
+    ],
+  },
+  rejected_by_gateway: {
+    severity: 'error',
+    title: ['The gateway refused to submit the transaction', '网关拒绝提交交易'],
+    explanation: [
+      'The gateway peer returned an error to the client’s Submit call before it called an orderer, for example because the client does not satisfy the ACL `gateway/Submit`. A Go peer’s log does not name the transaction of such a call. FTL infers it from the endorsements on the same connection, and says so. If several transactions would fit, it only counts the call.',
+      '网关节点在调用排序节点之前就对客户端的 Submit 调用返回了错误，例如客户端不满足 ACL `gateway/Submit`。Go 节点的日志不会指明此类调用属于哪笔交易。FTL 根据同一连接上的背书来推断，并会加以说明。如果有多笔交易都符合，则只统计该调用。',
     ],
   },
 };

@@ -29,8 +29,9 @@ test.for([
   expect(levelOf(error, name, value)).toBe(level);
 });
 
+const strengthOf = (name: string) => pointerTo(readErrorWords(PREAUTH), `${LIMITS}.${name}`, '2')!.strength;
+
 test('prefers the setting with more of the words among those with the same value', () => {
-  const strengthOf = (name: string) => pointerTo(readErrorWords(PREAUTH), `${LIMITS}.${name}`, '2')!.strength;
   expect(strengthOf('BroadcastPreAuth')).toBeGreaterThan(strengthOf('BroadcastService'));
   expect(strengthOf('BroadcastPreAuth')).toBeGreaterThan(strengthOf('DeliverPreAuth'));
 });

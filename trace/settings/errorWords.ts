@@ -83,7 +83,7 @@ export function pointerTo(error: ErrorWords, name: string, value?: string): Poin
   const isVerbatim = error.text.includes(parts.slice(-2).join('.').toLowerCase());
   const isLocator = value !== undefined && /[\w.-]:\d+$|\/.+\//.test(value) && error.text.includes(value.toLowerCase());
   const hasValue = isLocator || (value !== undefined && error.quantities.has(value));
-  const isDistinctive = isLocator || (hasValue && /\d{4}|[a-zµ]/.test(value!));
+  const isDistinctive = isLocator || (hasValue && /\d{4}|[a-zµ]/.test(value));
   const strength = share + ofSections / 4 + words / 20 + Number(hasValue) + 2 * Number(isVerbatim);
   if (isVerbatim || (hasValue && words >= (isDistinctive && !isLocator ? 1 : 2) && (share >= 0.3 || ofSections >= 2))) {
     return { level: 'named', strength, words, hasValue };

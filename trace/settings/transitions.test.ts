@@ -6,10 +6,11 @@ import { rolloutsOf, transitionsOf } from './transitions.ts';
 
 type Given = Parameters<typeof nodeState>[0];
 
+const names = (changes: readonly { readonly name: string }[] = []) =>
+  changes.map(({ name }) => name.split('.').at(-1)!);
+
 function between(before: Given, after: Given) {
   const [transition] = transitionsOf([nodeState(before), nodeState(after)]);
-  const names = (changes: readonly { readonly name: string }[] = []) =>
-    changes.map(({ name }) => name.split('.').at(-1));
   return { edits: names(transition?.edits), newDefaults: names(transition?.newDefaults) };
 }
 
@@ -62,10 +63,11 @@ test('marks the rows in which twins differ, apart from their own addresses and f
   ]);
 });
 
+const editsAt = (node: string, ...minutes: number[]) =>
+  transitionsOf([-1, ...minutes].map((at, n) => nodeState({ node, from: at * MINUTE_MS, stated: `peer.a=${n}` })));
+
 test('makes one rollout of the same change on several nodes, until it pauses for long or returns to a node', () => {
-  const changes = (node: string, ...minutes: number[]) =>
-    transitionsOf([-1, ...minutes].map((at, n) => nodeState({ node, from: at * MINUTE_MS, stated: `peer.a=${n}` })));
-  const rollouts = rolloutsOf([...changes('A/a', 0, 5), ...changes('A/b', 2, 6), ...changes('A/c', 60)]);
+  const rollouts = rolloutsOf([...editsAt('A/a', 0, 5), ...editsAt('A/b', 2, 6), ...editsAt('A/c', 60)]);
   expect(rollouts.map(({ transitions }) => transitions.map(({ at }) => at / MINUTE_MS))).toEqual([
     [0, 2],
     [5, 6],

@@ -259,7 +259,7 @@ export const CONNECTIONS: Subject = {
       /connection reset by peer|connection was forcibly closed|write tcp \S+ write: broken pipe/,
       /hung up without sending status|(?<!DeadlineExceeded desc = stream terminated by )RST_STREAM/,
       // Fabric
-      /(?:deliver stream|failed due to|isn't responsive|could not send(?: to orderer node)?):? EOF/,
+      /(?:deliver stream|failed due to|isn't responsive|could not send(?: to orderer node)?):? EOF|isn't responsive: connection closed/,
       /^EOF$|participation\/v1\/channels\S* EOF/,
     ],
     rank: 'connection',

@@ -42,6 +42,8 @@ interface Finding extends Message {
   readonly score: number;
 }
 
+const isOfCall = ({ starter }: Report) => starter !== undefined;
+
 /** One example of each message at each pair of ends. */
 function messagesOf(signals: Signals, scene: Scene): Message[] {
   const until = Math.min(endOf(scene) + NOTICE_MS, scene.from + READ_MS);
@@ -51,7 +53,6 @@ function messagesOf(signals: Signals, scene: Scene): Message[] {
     ({ report: { channel } }) => channel === null || channel === (scene.channel ?? channel),
   );
   const early = lines.filter(({ at }) => at <= Math.min(endOf(scene), scene.from + MINUTE_MS));
-  const isOfCall = ({ starter }: Report) => starter !== undefined;
   // The other end of a failing connection often logs the reason that it does not tell its caller.
   const called = early.flatMap(({ report }) =>
     scene.involved.has(report.node) && !isOfCall(report) ? [report.other] : [],
@@ -121,7 +122,7 @@ function findingOf(timeline: Timeline, scene: Scene, message: Message): Finding[
       const isInPlay = takesPart(scene, state!.role, key) !== false || (message.isOwn && pointer.level === 'named');
       const standing = standingOf(state!, key, twinsOf(timeline, state!, at));
       const score = isInPlay ? scoreOf(standing, pointer, message) : 0;
-      return score > 0 ? { ...message, standing, pointer, score } : [];
+      return score > 0 ? { report: message.report, isOwn: message.isOwn, standing, pointer, score } : [];
     });
   });
   // A node that passes an error on has the same limit as the node that refused.
@@ -132,7 +133,7 @@ function findingOf(timeline: Timeline, scene: Scene, message: Message): Finding[
 function answerOf(timeline: Timeline, alike: readonly Finding[]): Answer {
   const best = maxBy(alike, ({ score }) => score);
   const { standing, report, score } = best;
-  const isOfCalls = alike.some((one) => one.report.starter !== undefined);
+  const isOfCalls = alike.some((one) => isOfCall(one.report));
   const { node, record } = standing.state;
   const [holders, writers] = [alike.map((one) => one.standing.state.node), alike.map((one) => one.report.node)];
   const values = {
@@ -157,11 +158,11 @@ function answerOf(timeline: Timeline, alike: readonly Finding[]): Answer {
   return { type: 'setting', at: report.at, node, text, records: [record], score, suspicion };
 }
 
+const subjectOf = ({ standing: { key, setting, state } }: Finding) => `${key} ${setting.value} ${mspIdOf(state.node)}`;
+
 /** To which settings of the two ends do the words and numbers of the errors point? */
 export function namedSettings(signals: Signals, scene: Scene): Answer[] {
   const { timeline } = signals;
   const findings = messagesOf(signals, scene).flatMap((message) => findingOf(timeline, scene, message));
-  const subjectOf = ({ standing: { key, setting, state } }: Finding) =>
-    `${key} ${setting.value} ${mspIdOf(state.node)}`;
   return groupedBy(findings, subjectOf).map((alike) => answerOf(timeline, alike));
 }

@@ -20,11 +20,12 @@ const OF_PEER: Readonly<Record<Activity, RegExp>> = {
 /** No call depends on these. */
 const OF_MONITORING = /^(?:operations|metrics|debug|admin|channelparticipation)\.|\.(?:profile|logging)\.|networkid/;
 
+const wasNeverSent = (call: Scene['transactions'][number]) => hasFailed(call) && call.submittedAfter === null;
+
 function activityOf({ disagreeing, place, transactions }: Scene): Activity | null {
   if (disagreeing !== undefined) {
     return 'results';
   }
-  const wasNeverSent = (call: Scene['transactions'][number]) => hasFailed(call) && call.submittedAfter === null;
   return place.stage ?? (shareOf(transactions, wasNeverSent) >= NEARLY_ALL ? 'endorse' : null);
 }
 

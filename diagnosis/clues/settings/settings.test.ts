@@ -41,7 +41,7 @@ const REFUSAL =
 const PREAUTH = 'General.Limits.Concurrency.BroadcastPreAuth';
 
 test('names the setting of the called node to which an error points, with its edit of a month ago', async () => {
-  const starts = ORDERERS.flatMap((one) => [...start(one, 90, `${PREAUTH}=64`), ...start(one, 30, `${PREAUTH}=2`)]);
+  const starts = ORDERERS.flatMap((one) => start(one, 90, `${PREAUTH}=64`).concat(start(one, 30, `${PREAUTH}=2`)));
   const { settingClues, cause } = await only(
     { fault: () => ({ response: { status: 503, error: REFUSAL }, order: Infinity }) },
     starts,

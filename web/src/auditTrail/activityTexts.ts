@@ -52,6 +52,8 @@ export const ACTIVITIES = {
   getOpenFindings: ['Open findings', '未处理的问题'],
   getBlocks: ['Blocks', '区块'],
   getNodes: ['Nodes', '节点'],
+  getSettings: ['The releases and settings of nodes', '节点的版本和设置'],
+  getSettingsChanges: ['Upgrades and edits of nodes', '节点的升级和设置修改'],
   getSources: ['Data sources', '数据来源'],
   getLogs: ['Raw logs', '原始日志'],
   getChannels: ['Channels', '通道'],
