@@ -158,6 +158,7 @@ function callsFor(user: User, { incident, refusals, ruleFindings }: Found): Call
     identity: 'Org2MSP/User1@org2.example.com',
     msp: 'Org1MSP',
     name: P1,
+    metric: 'fabric_version',
     id: incident,
   };
   const searches = [word, ...conditions.slice(IS_LONG ? 0 : 1)];
