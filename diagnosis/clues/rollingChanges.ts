@@ -14,7 +14,7 @@ export const isRestart = ({ main, severity }: Group): boolean =>
   main.ifHarmless != null &&
   severity !== 'critical';
 
-/** One node that starts with an edited setting is no rolling change. */
+/** One node that starts with an edited setting is not a rolling change. */
 function rolloutOf(timeline: Timeline, group: Group): Rollout | undefined {
   const outage = isRestart(group) ? outageOf(group.main) : undefined;
   return rolloutsIn(timeline).find(

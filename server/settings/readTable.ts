@@ -90,7 +90,7 @@ function kindOf({ key, cells, differs }: SettingRow, twins: readonly NodeState[]
   if (isOfOneNode(key) && values.size > Number(values.has(null)) + 1) {
     return 'own';
   }
-  // Between two releases or programs, a setting that only one of them has is no difference that somebody made.
+  // Between two releases or programs, a setting that only one of them has is not a difference that somebody made.
   const lacksIt = ({ release }: NodeState) => twins.some((twin, n) => cells[n] === null && twin.release === release);
   const isSetOnSome = twins.some((twin, n) => cells[n]?.origin !== 'default' && valueOf(cells[n]) && lacksIt(twin));
   return differs || isSetOnSome ? 'different' : values.size > 1 || values.has(null) ? 'partial' : 'equal';

@@ -94,7 +94,7 @@ async function submitChanged(
   return 'accepted';
 }
 
-/** The calls whose results Fabric 3.1.6 has changed. The orderers' administrator may write to the channel, but is no application. */
+/** The calls whose results Fabric 3.1.6 has changed. The orderers' administrator may write to the channel, but is not an application. */
 const CHANGED_CALLS: Readonly<
   Record<string, (contract: Contract, gateway: Gateway, outsider: Signer) => Promise<unknown>>
 > = {

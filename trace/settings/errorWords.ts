@@ -26,7 +26,7 @@ const FILLERS = new Set(['service', 'in', 'is', 'of', 'on', 'per', 'use']);
 const WEAK = new Set(['max', 'min', 'size', 'total', 'time', 'num', 'count']);
 /** Some names are in lower case even in the sample files. */
 const COMPOUND_ENDS = /(?<=[a-z]{3})(?=timeout$|window$|interval$)/;
-/** A number or a duration that is no part of an address, a time or an ID. */
+/** A number or a duration that is not part of an address, a time or an ID. */
 const QUANTITIES = /(?<![\w.:/-])-?\d[\d.]*(?:(?:[nµm]?s|m|h)[\d.]*)*(?<!\.)(?![\w/]|[:-]\d)/g;
 const MAX_LENGTH = 2000;
 

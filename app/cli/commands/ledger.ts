@@ -166,7 +166,7 @@ A Go peer may be running, because its ledger is only read. Stop an FTL peer firs
 hash chain, the orderers' signatures, each validation code and the commit hashes, which it computes again. For an FTL ledger, it
 also compares each key of the state. Blocks in object storage are read with the core.yaml in FABRIC_CFG_PATH.
 
-A verdict that only older releases give is printed with these releases and the reason, and is no discrepancy.
+A verdict that only older releases give is printed with these releases and the reason, and is not a discrepancy.
 
 Exit status: 0 if the ledger is valid, also with such verdicts, 1 if there are discrepancies, 2 if it is hashed with SM3 and its
 hash chain, the only part that FTL checks then, is intact.`,

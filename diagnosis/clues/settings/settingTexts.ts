@@ -1,6 +1,7 @@
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
+import { uniqueIds } from '../../basics/distinct.ts';
 import { rolloutsIn } from '../../signals/nodeSettings.ts';
 import { nodeList } from '../../signals/seen.ts';
 import { groupedBy, timeValue } from '../../signals/time.ts';
@@ -88,7 +89,7 @@ export function originText(timeline: Timeline, { state, key }: Standing): Text |
 
 /** @param standings of one setting on the suspected nodes, or of several settings on one node */
 export function suspicionOf(standings: readonly Standing[], reason: Text): Candidate & { readonly id: string } {
-  const suspects = [...new Set(standings.map(({ state }) => state.node))].toSorted();
+  const suspects = uniqueIds(standings.map(({ state }) => state.node));
   const names = [...new Set(standings.map(({ setting }) => setting.name))];
   const values = { name: { list: names.map((name) => quoteOf(suspects[0]!, name)) }, nodes: nodeList(suspects) };
   return {

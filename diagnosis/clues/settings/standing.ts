@@ -5,7 +5,7 @@ import { type NodeState, type Setting, stateAt } from '#trace/settings/nodeState
 import { nodeStatesIn } from '../../signals/nodeSettings.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 
-/** A number that is this many times larger or smaller than another one is no fine-tuning. */
+/** A number that is this many times larger or smaller than another one is not fine-tuning. */
 const FAR = 10;
 
 /** How one setting of a node compares with its default and with the node's twins. */
@@ -55,7 +55,7 @@ export function standingOf(state: NodeState, key: string, twins: readonly NodeSt
 const numberIn = (value: string | null | undefined): number | null =>
   value == null ? null : /^-?\d+(?:\.\d+)?$/.test(value) ? Number(value) : goDurationMs(value);
 
-/** The node's number divided by each of the twins' numbers, or else by the default. Empty if the setting is no number. */
+/** The node's number divided by each of the twins' numbers, or else by the default. Empty if the setting is not a number. */
 function ratiosOf({ setting, others, usual }: Standing): number[] {
   // Zero and negative numbers often mean "no limit" or "not set".
   const positive = (value: string | null | undefined) => [numberIn(value) ?? 0].filter((one) => one > 0);
