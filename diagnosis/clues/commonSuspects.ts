@@ -104,6 +104,11 @@ export const isAlike = ({ main }: Group, other: Group): boolean =>
   other.nodes.length > 0 &&
   (other.nodes.join() !== main.nodes.join() || other.element?.chaincode !== main.element?.chaincode);
 
+export const tiesOfAll = (set: readonly Examined[]): Examined['ties'] => ({
+  harmed: set.flatMap(({ ties }) => ties.harmed).toSorted(byTime),
+  related: set.flatMap(({ ties }) => ties.related),
+});
+
 function joined(main: Examined, set: readonly Examined[]): Examined {
   const others = set.filter((one) => one !== main);
   const relationTo = (one: Examined) =>
@@ -120,9 +125,6 @@ function joined(main: Examined, set: readonly Examined[]): Examined {
       alike.length === 0 ? group : { ...group, nodes: uniqueIds([main, ...alike].flatMap((one) => one.group.nodes)) },
     // The further clues were scored for another place, so they must not change what the incident states.
     clues: [...main.clues, ...further.values().map(({ suspicion: _suspicion, ...clue }) => clue)],
-    ties: {
-      harmed: set.flatMap(({ ties }) => ties.harmed).toSorted(byTime),
-      related: set.flatMap(({ ties }) => ties.related),
-    },
+    ties: tiesOfAll(set),
   };
 }

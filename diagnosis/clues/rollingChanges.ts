@@ -4,9 +4,9 @@ import { type Group, spanning } from '../observations/group.ts';
 import { outageOf } from '../observations/observation.ts';
 import { APART_MS } from '../signals/durations.ts';
 import { rolloutsIn } from '../signals/nodeSettings.ts';
-import { byTime, isWithin, maxBy } from '../signals/time.ts';
+import { isWithin, maxBy } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import type { Examined } from './commonSuspects.ts';
+import { type Examined, tiesOfAll } from './commonSuspects.ts';
 
 /** Whether a node was told to stop, and has not been away for longer than a restart takes. A channel that stands still is never planned. */
 export const isRestart = ({ main, severity }: Group): boolean =>
@@ -40,9 +40,6 @@ function joined(rollout: Rollout, steps: readonly Examined[]): Examined {
     group: { ...group, nodes, rollout },
     // The change is what the incident is about, and no suspect.
     clues: main.clues.filter(({ type }) => type !== 'change'),
-    ties: {
-      harmed: steps.flatMap(({ ties }) => ties.harmed).toSorted(byTime),
-      related: steps.flatMap(({ ties }) => ties.related),
-    },
+    ties: tiesOfAll(steps),
   };
 }

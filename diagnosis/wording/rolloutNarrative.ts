@@ -11,7 +11,9 @@ const TEXTS = defineTexts('incident.rollout', {
   down: ['Downgrade of {node}', '{node} 降级'],
   rollingUp: ['Rolling upgrade', '滚动升级'],
   rollingDown: ['Rolling downgrade', '滚动降级'],
-  edit: ['Rolling restart to change {names}', '为变更 {names} 而进行的滚动重启'],
+  other: ['Switch of {node}', '{node} 切换'],
+  rollingOther: ['Rolling switch', '滚动切换'],
+  edit: ['Rolling restart with a change of {names}', '伴随 {names} 变更的滚动重启'],
   settings: ['settings', '设置'],
   newDefaults: [
     'The release brought {count} new defaults.',
@@ -20,8 +22,8 @@ const TEXTS = defineTexts('incident.rollout', {
   ],
   unedited: ['FTL saw no edited setting.', 'FTL 未发现被修改的设置。'],
   withLeader: [
-    'Raft loses the transactions that are on their way to a leader when it stops. Restart the leader last, at a quiet time, and let applications submit again.',
-    'Raft 的领导者停止时，正发往它的交易会丢失。请在业务空闲时最后重启领导者，并让应用程序重新提交。',
+    'The transactions that are on their way to a leader can be lost when it stops. Restart the leader last, at a quiet time, and let applications submit again.',
+    '领导者停止时，正发往它的交易可能会丢失。请在业务空闲时最后重启领导者，并让应用程序重新提交。',
   ],
   otherwise: [
     'If this was planned, nothing is left to do. `ftl settings` shows what each node runs now.',
@@ -30,16 +32,24 @@ const TEXTS = defineTexts('incident.rollout', {
 });
 
 const MAX_NAMES = 2;
+const ROLLING = { up: 'rollingUp', down: 'rollingDown', other: 'rollingOther' } as const;
+
+/** NaN unless both are releases of one program. */
+function orderOf(first = '', second = ''): number {
+  const areOfFtl = first.startsWith('ftl-') && second.startsWith('ftl-');
+  return areOfFtl ? compareReleases(first.slice(4), second.slice(4)) : compareReleases(first, second);
+}
 
 function titleOf({ isOfRelease, transitions }: Rollout, node: string): Text {
-  const { before, after, edits } = transitions.find((one) => one.node === node)!;
+  const { after, edits } = transitions.find((one) => one.node === node)!;
   if (!isOfRelease) {
     const list = edits.map(({ name }) => ({ quote: name, by: node }));
     return TEXTS.edit({ names: list.length > MAX_NAMES ? TEXTS.settings() : { list } });
   }
-  const isDown = compareReleases(after.release, before.release) < 0;
-  const single = TEXTS[isDown ? 'down' : 'up']({ node: { node } });
-  const how = transitions.length === 1 ? single : TEXTS[isDown ? 'rollingDown' : 'rollingUp']();
+  // The other program and a development build are neither earlier nor later, and nodes may come from both sides.
+  const orders = transitions.map((one) => orderOf(one.after.release, one.before.release));
+  const way = orders.every((one) => one > 0) ? 'up' : orders.every((one) => one < 0) ? 'down' : 'other';
+  const how = transitions.length === 1 ? TEXTS[way]({ node: { node } }) : TEXTS[ROLLING[way]]();
   return TEXTS.upgrade({ how, release: { quote: after.release!, by: node } });
 }
 

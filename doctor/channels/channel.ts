@@ -41,6 +41,8 @@ export interface Channel {
   readonly use: ChannelUse;
   /** Whether the files show that an update adds anchor peers. */
   readonly setsAnchorPeersLater: boolean;
+  /** Why Fabric 3.1.6 refuses a configuration that older releases accept. */
+  readonly refusal?: string | undefined;
   /** The input of the rules in `diagnosis/configuration/`. */
   readonly config: ChannelConfig;
   /** With the members of a system channel's consortiums. */

@@ -34,6 +34,7 @@ export function channelOfBundle(file: string, bundle: ChannelBundle, isNamed: bo
     consensusType: orderer?.consensusType ?? null,
     use: 'unproven',
     setsAnchorPeersLater: false,
+    refusal: bundle.refusal?.message,
     config: channelConfigOf(viewOf(bundle)),
     organizations: [
       ...(application?.organizations ?? []).map((one) => organizationOf('peer', one, one.anchorPeers)),

@@ -56,6 +56,18 @@ describe('blocks', () => {
     expect(checkSetup([setup.path])).toMatchObject({ ok: true, checked: { channels: 1 } });
   });
 
+  it.for([
+    ['3.1.5', 'warning'],
+    ['3.1', 'warning'],
+    ['3.1.6', 'error'],
+  ])('reports a negative threshold, which only older releases accept, with the tag %s: %s', ([tag, severity]) => {
+    using setup = setupFolder();
+    setup.write('.env', `TAG=${tag}\n`);
+    setup.write('config.json', jsonOf(setup).replace('"n":1', '"n":-1'));
+    setup.delete('trade.block');
+    expect(found(setup, '.', 'config.json')).toEqual([`${severity} channel_invalid config.json`]);
+  });
+
   it('only warns of left-over blocks beside the one that fits', () => {
     using setup = setupFolder();
     addEarlierBlock(setup);

@@ -6,6 +6,7 @@ import { isNeeded } from './channelUse.ts';
 import { checkConsenters } from './checkConsenters.ts';
 import { checkEndpoints } from './checkEndpoints.ts';
 import { checkMember, checkRole } from './checkMembers.ts';
+import { checkNewRules } from './checkNewRules.ts';
 import { ruleFlaws } from './checkRules.ts';
 import { isIssuedIn, serversOf } from './networkOf.ts';
 import type { Profile } from './readConfigtx.ts';
@@ -29,6 +30,7 @@ function checkChannel(
     }
     reported.add(one.id);
   }
+  checkNewRules(channel, servers, severity, inspection.findings);
   checkConsenters(inspection, channel, servers, severity);
   checkEndpoints(channel, servers, severity, inspection.findings);
 }

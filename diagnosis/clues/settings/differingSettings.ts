@@ -11,7 +11,7 @@ import { nodeList } from '../../signals/seen.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Answer } from '../clue.ts';
 import { takesPart } from './reach.ts';
-import { originText, othersText, quoteOf, SETTING_TEXTS, suspicionOf } from './settingTexts.ts';
+import { originText, othersText, quoteOf, SETTING_TEXTS, suspicionOf, valueText } from './settingTexts.ts';
 import { isFar, type Standing, standingOf, twinsOf } from './standing.ts';
 
 const MAX_SHOWN = 3;
@@ -76,10 +76,10 @@ function hasNeverWorked({ evidence: { traffic } }: Timeline, { from, transaction
     .some((call) => call.summary.participants.includes(state.node) && traffic.isUnharmed(call));
 }
 
-const differenceText = ({ state: { node }, setting, others }: Standing): Text =>
+const differenceText = ({ state: { node }, setting, isAssumed, others }: Standing): Text =>
   SETTING_TEXTS.differs({
     name: quoteOf(node, setting.name),
-    value: quoteOf(node, setting.value),
+    value: valueText(node, setting.value, isAssumed),
     nodes: nodeList([node]),
     others: othersText(node, others),
   });

@@ -92,10 +92,6 @@ const pointersOf = memoised((state: NodeState) => {
     });
 });
 
-/** Without its variables, FTL only assumes that a Go peer has the default. */
-const isAssumed = ({ setting, state }: Standing): boolean =>
-  setting.origin === 'default' && state.role === 'peer' && !state.hasEnvironment;
-
 function scoreOf(standing: Standing, { level, words, hasValue }: Pointer, { report, isOwn }: Message): number {
   const isOdd = isRestrictive(standing);
   // A timeout with an ordinary value only ends the wait for something else that is broken.
@@ -104,7 +100,7 @@ function scoreOf(standing: Standing, { level, words, hasValue }: Pointer, { repo
   if (level === 'named' && (isOdd || isLimit || (standing.others.length > 0 && !standing.isDefault))) {
     return isOwn ? (standing.isDefault ? 0.91 : 0.97) : 0.85;
   }
-  if (level !== 'hinted' && isAssumed(standing) && words >= 3 && isOverrun) {
+  if (level !== 'hinted' && standing.isAssumed && words >= 3 && isOverrun) {
     return isOwn ? 0.82 : 0.76;
   }
   if (level === 'worded' && isOdd) {
@@ -118,9 +114,13 @@ function findingOf(timeline: Timeline, scene: Scene, message: Message): Finding[
   const { at, node, other, message: text } = message.report;
   const all = uniqueIds([other, node]).flatMap((end) => {
     const state = stateAt(nodeStatesIn(timeline).get(end), at);
-    return (state === undefined ? [] : pointersOf(state)(text)).flatMap(([key, pointer]): Finding | [] => {
-      const isInPlay = takesPart(scene, state!.role, key) !== false || (message.isOwn && pointer.level === 'named');
-      const standing = standingOf(state!, key, twinsOf(timeline, state!, at));
+    if (state === undefined) {
+      return [];
+    }
+    const twins = twinsOf(timeline, state, at);
+    return pointersOf(state)(text).flatMap(([key, pointer]): Finding | [] => {
+      const isInPlay = takesPart(scene, state.role, key) !== false || (message.isOwn && pointer.level === 'named');
+      const standing = standingOf(state, key, twins);
       const score = isInPlay ? scoreOf(standing, pointer, message) : 0;
       return score > 0 ? { report: message.report, isOwn: message.isOwn, standing, pointer, score } : [];
     });
@@ -143,7 +143,7 @@ function answerOf(timeline: Timeline, alike: readonly Finding[]): Answer {
     writers: nodeList(uniqueIds(writers)),
   };
   const others = standing.others.filter((one) => !holders.includes(one.node));
-  const isUnstated = isAssumed(standing) && !best.pointer.hasValue;
+  const isUnstated = standing.isAssumed && !best.pointer.hasValue;
   const text = isUnstated
     ? SETTING_TEXTS.unstated(values)
     : paragraph(

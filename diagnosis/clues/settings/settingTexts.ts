@@ -7,7 +7,7 @@ import { nodeList } from '../../signals/seen.ts';
 import { groupedBy, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Candidate } from '../../checks/candidate.ts';
-import type { Standing } from './standing.ts';
+import type { OtherValue, Standing } from './standing.ts';
 
 export const SETTING_TEXTS = defineTexts('clue.setting', {
   ofError: [
@@ -25,6 +25,7 @@ export const SETTING_TEXTS = defineTexts('clue.setting', {
   differs: ['{name} is {value} on {nodes}, but {others}.', '{name} 在 {nodes} 上为 {value}，而{others}。'],
   twins: ['It is {others}.', '它{others}。'],
   other: ['{value} on {nodes}', '在 {nodes} 上为 {value}'],
+  presumed: ['presumably {value}', '推定的 {value}'],
   unset: ['not set on {nodes}', '在 {nodes} 上未设置'],
   usual: ['The default is {value}.', '默认值为 {value}。'],
   isUsual: ['That is the default.', '这是默认值。'],
@@ -38,27 +39,30 @@ export const SETTING_TEXTS = defineTexts('clue.setting', {
     '请检查 {nodes} 上的 {name} 是否适合此网络。`ftl settings` 会将它与其他节点并列显示。',
   ],
   remedy: [
-    'Correct {name} in the configuration file and restart {nodes}, or adapt the calls to it.',
-    '请在配置文件中更正 {name} 并重启 {nodes}，或相应调整调用。',
+    'Correct {name} where it is set, in a variable or in the configuration file, and restart {nodes}. Or adapt the calls to it.',
+    '请在设置 {name} 的位置（环境变量或配置文件）更正它并重启 {nodes}，或相应调整调用。',
   ],
 });
 
 /** Only the organisation of a node may see its settings, so each value is a quote of that node. */
 export const quoteOf = (node: string, quote: string) => ({ quote, by: node });
 
+export const valueText = (node: string, value: string, isAssumed: boolean) =>
+  isAssumed ? SETTING_TEXTS.presumed({ value: quoteOf(node, value) }) : quoteOf(node, value);
+
 const MAX_CLAUSES = 3;
 
 /** Organisations share no clause, because they must not see each other's values. The node's own organisation comes first. */
-export function othersText(node: string, others: Standing['others']) {
+export function othersText(node: string, others: readonly OtherValue[]) {
   const isOwn = (one: string) => Number(mspIdOf(one) === mspIdOf(node));
   const clauses = groupedBy(
     others.toSorted((a, b) => isOwn(b.node) - isOwn(a.node)),
-    (one) => `${mspIdOf(one.node)} ${one.value}`,
+    (one) => `${mspIdOf(one.node)} ${one.isAssumed} ${one.value}`,
   ).map((alike) => {
-    const [{ node: first, value }, nodes] = [alike[0]!, nodeList(alike.map((one) => one.node))];
+    const [{ node: first, value, isAssumed }, nodes] = [alike[0]!, nodeList(alike.map((one) => one.node))];
     return value === null
       ? SETTING_TEXTS.unset({ nodes })
-      : SETTING_TEXTS.other({ nodes, value: quoteOf(first, value) });
+      : SETTING_TEXTS.other({ nodes, value: valueText(first, value, isAssumed === true) });
   });
   return { list: clauses.slice(0, MAX_CLAUSES) };
 }

@@ -76,6 +76,12 @@ test('only mentions an old difference that is small, and leaves out one that no 
   expect(unrelated.settingClues).toEqual([]);
 });
 
+test('marks the default that it only assumes on the twins', async () => {
+  const starts = PEERS.flatMap((peer) => start(peer, 90, peer === P01 ? 'peer.gossip.sendbuffsize=1' : 'peer.a=1'));
+  const { settingClues } = await only({ fault: () => ({ simulate: on(P01, 4) }) }, starts);
+  expect(settingClues.map(english)).toEqual([expect.stringMatching(/is 1 on .*, but presumably 20 on/)]);
+});
+
 test.for([
   ['30s', '30s', false],
   ['300s', '300s', false],

@@ -8,6 +8,13 @@ import type { Timeline } from '../../signals/timeline.ts';
 /** A number that is this many times larger or smaller than another one is not fine-tuning. */
 const FAR = 10;
 
+export interface OtherValue {
+  readonly node: string;
+  /** Null if the node does not set it. */
+  readonly value: string | null;
+  readonly isAssumed?: boolean;
+}
+
 /** How one setting of a node compares with its default and with the node's twins. */
 export interface Standing {
   readonly state: NodeState;
@@ -16,9 +23,14 @@ export interface Standing {
   /** Undefined if FTL does not know it. */
   readonly usual: string | undefined;
   readonly isDefault: boolean;
-  /** The twins and their values, if none of them has the node's value. A value is null if the twin does not set it. */
-  readonly others: readonly { readonly node: string; readonly value: string | null }[];
+  readonly isAssumed: boolean;
+  /** The twins and their values, if none of them has the node's value. */
+  readonly others: readonly OtherValue[];
 }
+
+/** Without its variables, FTL only assumes that a Go peer has the default. */
+const isAssumedOn = ({ role, hasEnvironment }: NodeState, setting: Setting | null): boolean =>
+  setting?.origin === 'default' && role === 'peer' && !hasEnvironment;
 
 /** The other nodes of the same role and program whose settings are known. */
 export const twinsOf = (timeline: Timeline, own: NodeState, at: number): NodeState[] =>
@@ -36,7 +48,9 @@ export function standingOf(state: NodeState, key: string, twins: readonly NodeSt
     const own = comparable(twin, key, setting);
     // A release that lacks the setting has no other value of it.
     const exists = goSettingsOf(twin.role, twin.release).has(key);
-    return own === undefined || (own === null && !exists) ? [] : { node: twin.node, value: own?.value ?? null };
+    return own === undefined || (own === null && !exists)
+      ? []
+      : { node: twin.node, value: own?.value ?? null, isAssumed: isAssumedOn(twin, own) };
   });
   const isUsual = (value: string | null) => value === null || value === sample || value === fallback;
   const isDefault = isUsual(setting.value);
@@ -48,6 +62,7 @@ export function standingOf(state: NodeState, key: string, twins: readonly NodeSt
     setting,
     usual: sample ?? fallback,
     isDefault,
+    isAssumed: isAssumedOn(state, setting),
     others: isShared || isOfOneNode(key) ? [] : known,
   };
 }
