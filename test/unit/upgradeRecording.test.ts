@@ -36,6 +36,7 @@ test.for([
   ['a', 'General.Limits.Concurrency.DeliverService'],
   ['c', 'ledger.state.maxRWSetSize'],
   ['d', 'General.Limits.Concurrency.BroadcastPreAuth'],
+  ['e', 'peer.gossip.maxRecvBytesInFlight'],
   ['f', 'ledger.state.totalQueryLimit'],
 ] as const)('the incident of the fault %s names %s, and blames only nodes at fault', ([id, setting]) => {
   const step = stepOf(id);

@@ -60,7 +60,7 @@ export function drawSettings(
   const notes = [
     groups.length === 0 &&
       'No release or settings are known. FTL reads them from the lines that a node logs at its start.',
-    groups.length > 0 && matching.length === 0 && 'No known setting has such a name.',
+    groups.length > 0 && matching.length === 0 && 'No setting with a known value has such a name.',
     origins.has('default') && 'An assumed value is the default of the release. The node did not log this setting.',
     unknownNodes.length > 0 && `No start of these nodes was collected: ${namesOf(unknownNodes)}.`,
   ].flatMap((note) => (note ? `${note}\n` : []));

@@ -20,7 +20,7 @@ import type { Timeline } from '../../signals/timeline.ts';
 import type { Answer } from '../clue.ts';
 import { takesPart } from './reach.ts';
 import { defaultText, originText, othersText, quoteOf, SETTING_TEXTS, suspicionOf } from './settingTexts.ts';
-import { isRestrictive, type Standing, standingOf, twinsOf } from './standing.ts';
+import { isRestrictive, possibleSettings, type Standing, standingOf, twinsOf } from './standing.ts';
 
 /** The error of fewer of the harmed calls does not speak for them. */
 const MIN_SHARE = 0.25;
@@ -85,7 +85,7 @@ const pointersOf = memoised((state: NodeState) => {
   return (message: string) =>
     getOrMake(known, message, () => {
       const words = readErrorWords(message);
-      return [...(state.settings ?? [])].flatMap(([key, { name, value }]) => {
+      return [...possibleSettings(state)].flatMap(([key, { name, value }]) => {
         const pointer = value === REMOVED ? null : pointerTo(words, name, value);
         return pointer === null ? [] : [[key, pointer] as const];
       });

@@ -1,4 +1,5 @@
 import { goDurationMs } from '#base/goDuration.ts';
+import { memoised } from '#base/memoised.ts';
 import { goSettingsOf } from '#trace/releases/goSettings.ts';
 import { comparable, isOfOneNode } from '#trace/settings/compareSettings.ts';
 import { type NodeState, type Setting, stateAt } from '#trace/settings/nodeStates.ts';
@@ -41,8 +42,18 @@ export const twinsOf = (timeline: Timeline, own: NodeState, at: number): NodeSta
         node !== own.node && role === own.role && program === own.program && settings !== null,
     );
 
+/** A node's settings, and with an empty value those that a variable may have set although FTL knows no default for them. */
+export const possibleSettings = memoised((state: NodeState): ReadonlyMap<string, Setting> => {
+  const { settings, role, release, program } = state;
+  const unstated = Array.from(
+    settings !== null && program === 'go' ? goSettingsOf(role, release) : [],
+    ([key, { name }]) => [key, { name, value: '', origin: 'default' }] as const,
+  );
+  return new Map([...unstated.filter(([, setting]) => isAssumedOn(state, setting)), ...(settings ?? [])]);
+});
+
 export function standingOf(state: NodeState, key: string, twins: readonly NodeState[]): Standing {
-  const setting = state.settings!.get(key)!;
+  const setting = possibleSettings(state).get(key)!;
   const { sample, fallback } = goSettingsOf(state.role, state.release).get(key) ?? {};
   const known = twins.flatMap((twin) => {
     const own = comparable(twin, key, setting);
@@ -53,7 +64,7 @@ export function standingOf(state: NodeState, key: string, twins: readonly NodeSt
       : { node: twin.node, value: own?.value ?? null, isAssumed: isAssumedOn(twin, own) };
   });
   const isUsual = (value: string | null) => value === null || value === sample || value === fallback;
-  const isDefault = isUsual(setting.value);
+  const isDefault = setting.origin === 'default' || isUsual(setting.value);
   // One node may have the sample file, and its twin a short file that leaves the setting to the code.
   const isShared = known.some(({ value }) => value === setting.value || (isDefault && isUsual(value)));
   return {

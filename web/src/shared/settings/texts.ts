@@ -34,7 +34,7 @@ export const settingsTexts = definePageTexts('nodeSettings', {
   default: ['assumed', '推定'],
   environment: ['variable', '环境变量'],
   odd: ['differs from most twins', '与多数同类节点不同'],
-  noMatch: ['No known setting has such a name.', '没有名称与之匹配的已知设置。'],
+  noMatch: ['No setting with a known value has such a name.', '已知其值的设置中没有名称与之匹配的。'],
   none: [
     'No release or settings are known. FTL reads them from the lines that a node logs at its start.',
     '没有已知的版本或设置。FTL 从节点启动时写入的日志中读取它们。',
