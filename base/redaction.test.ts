@@ -19,6 +19,7 @@ it.each([
   `got &{User:ann Secret:«${HASH}» TTL:5}`,
   String.raw`{"url":"https:\/\/ann:«pw»@repo.example.com\/cc"}`,
   'building with HTTPS_PROXY=ann:«pw»@proxy:3128 failed',
+  'couchdbaddress: adm:«pw»@127.0.0.1:5984\n',
   'dial redis://:«pw»@cache:6379 failed',
   'cloning https://«ghp_16C7e42F292c6912E7710c838347Ae178B4a»@github.com/acme/cc failed',
   'fetching https://build:«SEC»',

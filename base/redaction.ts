@@ -9,7 +9,7 @@ export const REMOVED = '(removed)';
 
 /** A prefilter that matches a part of every rule. Few texts match it, so most texts are scanned only once. */
 const HINT =
-  /pass|pwd|secret|token|pin\b|auth[os]|_auth|(?:api|private).?key|bearer|basic |:\\?\/\\?\/|%3A%2F%2F|sig(?:nature)?=|proxy=|eyJ| -[bu] |--boot|--user|@tcp|LS0tLS1|ftl_/i;
+  /pass|pwd|secret|token|pin\b|auth[os]|_auth|(?:api|private).?key|bearer|basic |:\\?\/\\?\/|%3A%2F%2F|sig(?:nature)?=|proxy=|couchdbaddress|eyJ| -[bu] |--boot|--user|@tcp|LS0tLS1|ftl_/i;
 
 /** The end of a name whose value is a secret. `_auth` holds npm's credentials, but `client_auth` is a setting. */
 const NAME = String.raw`pass(?:word|wd|phrase)?|pwd|pin|secret(?:[_-]?(?:access[_-]?)?key)?|token|(?<![a-z\d])_auth|authsession|authorization|api[ _-]?key|private[_-]?key(?:_?pem)?`;
@@ -67,8 +67,8 @@ const FORM_RULES: readonly RegExp[] = [
   /(%3A%2F%2F(?:(?!%2F|%3A)[\w%.~+-]){0,200}%3A)(?:(?!%2F)[\w%.~+!*-]){1,200}(?=%40)/gi,
   // The signature of a URL that gives access to a file in Azure, S3 or Google's storage.
   /((?:[?&]|\\u0026)(?:sig|(?:X-Amz-|X-Goog-)?Signature)=)[\w%+/=-]{8,}/gi,
-  // A proxy may be named without a scheme.
-  /(proxy="?[^\s:/"]{1,200}:)(?!\/\/)[^\s"]{1,200}(?=@)/gi,
+  // A proxy, and the address of a peer's CouchDB, are given without a scheme.
+  /((?:proxy=|couchdbaddress\\?"?[:=] ?)\\?["']?[^\s:/"]{1,200}:)(?!\/\/)[^\s"]{1,200}(?=@)/gi,
   // An access token in place of the user, as Git hosts accept it.
   /(:\/\/)[\w%.~-]{20,500}(?=(?::\(removed\))?@)/g,
   // The MySQL database of a Fabric CA.
