@@ -61,7 +61,7 @@ export const SettingsTable = z.object({
           kind: z
             .enum(ROW_KINDS)
             .describe(
-              '`own`: a name, address or file in which twins differ anyway. `partial`: known for only some nodes',
+              '`own`: a name, address or file in which twins differ anyway. `partial`: not known for all nodes',
             ),
           cells: z.array(Cell).describe('One for each column'),
         }),

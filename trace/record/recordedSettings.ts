@@ -35,6 +35,9 @@ const LOG_FORMAT = /^(?!.*\w{32})(?=.*%\{\w+)[ -~]{1,300}$/;
 /** Several times the number of Fabric's keys. */
 const MAX_SETTINGS = 1000;
 
+/** No record shows whether such a setting is set. */
+export const isSecretName = (name: string): boolean => SECRET_NAME.test(name) && !HARMLESS_NAME.test(name);
+
 function isHarmless(name: string, value: string): boolean {
   if (/\.log(?:ging\.)?format$/i.test(name)) {
     return value === 'json' || value === '' || LOG_FORMAT.test(value);
@@ -48,7 +51,7 @@ function isHarmless(name: string, value: string): boolean {
  */
 export function recordedSettings(entries: Iterable<readonly [name: string, value: string]>): string[] {
   return Iterator.from(entries)
-    .filter(([name]) => NAME.test(name) && SECTIONS.test(name) && (!SECRET_NAME.test(name) || HARMLESS_NAME.test(name)))
+    .filter(([name]) => NAME.test(name) && SECTIONS.test(name) && !isSecretName(name))
     .map(([name, value]) => `${name}=${isHarmless(name, value) ? value : REMOVED}`)
     .take(MAX_SETTINGS)
     .toArray();

@@ -4,7 +4,7 @@ import { recordedSettings } from '../record/recordedSettings.ts';
 import { goSettingsOf } from '../releases/goSettings.ts';
 import { NEWEST_RELEASE } from '../releases/release.ts';
 import { buildNetwork } from '../topology/buildNetwork.ts';
-import { nodeStatesOf } from './nodeStates.ts';
+import { effectiveSettings, nodeStatesOf } from './nodeStates.ts';
 
 const release = (version: string): Fields => ({ point: 'node.start', node_version: version });
 const dump = (...settings: string[]): Fields => ({ point: 'node.identity', settings, settings_rules: 2 });
@@ -51,3 +51,9 @@ test.for(['peer', 'orderer'] as const)(
     expect(harmless.filter(({ name }) => recordedSettings([[name, '1']]).length === 0)).toEqual([]);
   },
 );
+
+test('assumes no default for a setting whose value FTL withholds', () => {
+  const settings = effectiveSettings('orderer', '3.1.6', ['General.TLS.Enabled=true'], []);
+  expect(settings.get('general.tls.clientauthrequired')).toMatchObject({ origin: 'default' });
+  expect(settings.has('general.tls.privatekey')).toBe(false);
+});

@@ -4,6 +4,7 @@ import { appendTo } from '#base/getOrMake.ts';
 import { MINUTE_MS } from '#base/timeUnits.ts';
 import type { PartialIdentity } from '../record/identity.ts';
 import type { StoredRecord, TraceRecord } from '../record/record.ts';
+import { isSecretName } from '../record/recordedSettings.ts';
 import type { GoRole as Role } from '../releases/goKeys.ts';
 import { canonicalValue, goSettingsOf } from '../releases/goSettings.ts';
 import type { Network } from '../topology/network.ts';
@@ -171,7 +172,7 @@ export function effectiveSettings(
     }
   };
   for (const { name, fallback } of typeof release === 'string' ? known.values() : []) {
-    if (fallback !== undefined) {
+    if (fallback !== undefined && !isSecretName(name)) {
       set(name, fallback, 'default');
     }
   }

@@ -11,7 +11,7 @@ const WITHOUT_VALUE: Partial<Record<Cell['origin'], string>> = {
   varies: 'varies',
 };
 const MARKS: Partial<Record<Cell['origin'], string>> = { default: ' (assumed)', environment: ' (variable)' };
-const FOLDED = { own: 'names, addresses or files', partial: 'known for only some nodes', equal: 'equal' } as const;
+const FOLDED = { own: 'names, addresses or files', partial: 'not known for all nodes', equal: 'equal' } as const;
 
 const namesOf = (ids: readonly string[]): string => ids.map(nameOf).join(', ');
 const headingOf = ({ nodes: [first = '', ...rest] }: Group['columns'][number]): string =>
@@ -20,10 +20,7 @@ const cellText = ({ value, origin, isOdd }: Cell): string =>
   `${WITHOUT_VALUE[origin] ?? (value || 'empty')}${MARKS[origin] ?? ''}${isOdd ? ' ◀' : ''}`;
 
 const warningText = ({ message, details }: Group['columns'][number]['warnings'][number], withFixes: boolean): string =>
-  [
-    `! ${message}`,
-    ...(withFixes ? details : []).map((one) => `  ${one.kind}, fixed in ${one.fixedIn}: ${one.message}`),
-  ].join('\n');
+  [`! ${message}`, ...(withFixes ? details : []).map((one) => `  ${one.kind}: ${one.message}`)].join('\n');
 
 function drawGroup({ role, columns, rows, counts }: Group, withFixes: boolean): string {
   const releases = columns.map(({ release, warnings }) => `${release ?? 'unknown'}${warnings.length > 0 ? ' !' : ''}`);
@@ -62,7 +59,7 @@ export function drawSettings(
       'No release or settings are known. FTL reads them from the lines that a node logs at its start.',
     groups.length > 0 && matching.length === 0 && 'No setting with a known value has such a name.',
     origins.has('default') && 'An assumed value is the default of the release. The node did not log this setting.',
-    unknownNodes.length > 0 && `No start of these nodes was collected: ${namesOf(unknownNodes)}.`,
+    unknownNodes.length > 0 && `No start of these nodes up to that time was collected: ${namesOf(unknownNodes)}.`,
   ].flatMap((note) => (note ? `${note}\n` : []));
   return [...matching.map((group) => drawGroup(group, withFixes)), ...(notes.length > 0 ? [notes.join('')] : [])].join(
     '\n',

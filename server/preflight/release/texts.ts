@@ -103,12 +103,12 @@ export const TEXTS = defineTexts('preflight.release', {
   ],
 
   tooLarge: [
-    'Peers would refuse to endorse {call} of {name} on {channel}, as in transaction {txId}. Its read-write set exceeds {limit} bytes ({setting}).',
-    '节点将拒绝为 {channel} 上 {name} 的 {call} 背书，例如交易 {txId}。其读写集超过 {limit} 字节（{setting}）。',
+    'The peers with the lowest limit would refuse to endorse {call} of {name} on {channel}, as in transaction {txId}. Its read-write set exceeds {limit} bytes ({setting}).',
+    '上限最低的 Peer 节点将拒绝为 {channel} 上 {name} 的 {call} 背书，例如交易 {txId}。其读写集超过 {limit} 字节（{setting}）。',
   ],
   mayBeTooLarge: [
-    'The read-write set of {call} of {name} on {channel} may exceed {limit} bytes ({setting}), as in transaction {txId}. Peers would then refuse to endorse it.',
-    '{channel} 上 {name} 的 {call} 的读写集可能超过 {limit} 字节（{setting}），例如交易 {txId}。届时节点将拒绝为其背书。',
+    'The read-write set of {call} of {name} on {channel} may exceed {limit} bytes ({setting}), as in transaction {txId}. The peers with this limit would then refuse to endorse it.',
+    '{channel} 上 {name} 的 {call} 的读写集可能超过 {limit} 字节（{setting}），例如交易 {txId}。届时使用该上限的 Peer 节点将拒绝为其背书。',
   ],
   simulations: [
     'FTL compared {count} read-write sets from each channel’s last active week with {setting}. Rarer calls, queries, private values and the results of range queries are not judged.',

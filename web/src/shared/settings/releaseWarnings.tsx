@@ -19,7 +19,7 @@ export function ReleaseWarnings({ warnings }: { readonly warnings: readonly Warn
         <ul>
           {warning.details.map((one) => (
             <li key={one.message}>
-              {said(one)} <span className="muted">{text(one.kind, { release: one.fixedIn })}</span>
+              {said(one)} <span className="muted">{text(one.kind)}</span>
             </li>
           ))}
         </ul>
