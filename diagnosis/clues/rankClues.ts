@@ -5,6 +5,8 @@ const MIN_SCORE = 0.25;
 const TELLING_SCORE = 0.6;
 /** With this score, the errors also name it, or the harm ended with it. */
 const PROVING_SCORE = 0.9;
+/** A message has the value of an unusual setting, or the words of a setting that is far from usual. */
+const STRIKING_SCORE = 0.85;
 /** The words of an error point to a setting with this score. */
 const WORDED_SCORE = 0.8;
 /** A setting with this score may be the cause of a fault that has a kind of its own. */
@@ -34,6 +36,9 @@ const settingAbove = (clues: readonly Answer[], least: number): Answer | undefin
 
 /** The setting that the errors of the fault name. */
 export const namedSetting = (clues: readonly Answer[]) => settingAbove(clues, PROVING_SCORE);
+
+/** The setting that fits a fault so well that it is more likely than any guess about a connection. */
+export const strikingSetting = (clues: readonly Answer[]) => settingAbove(clues, STRIKING_SCORE);
 
 /** The setting that an error hints at, or in which the node at fault differs strikingly from its twins. */
 export const suspectedSetting = (clues: readonly Answer[]) => settingAbove(clues, SUSPECT_SCORE);

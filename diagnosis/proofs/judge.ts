@@ -3,7 +3,7 @@ import type { Candidate } from '../checks/candidate.ts';
 import { assuming } from '../checks/rankCandidates.ts';
 import type { Answer } from '../clues/clue.ts';
 import type { Examined } from '../clues/commonSuspects.ts';
-import { leadOf, namedSetting, provedChange, suspectedSetting } from '../clues/rankClues.ts';
+import { leadOf, namedSetting, provedChange, strikingSetting, suspectedSetting } from '../clues/rankClues.ts';
 import { isSymptom, type Observation } from '../observations/observation.ts';
 import type { Signals } from '../observations/signals.ts';
 import { type Proof, proofOf } from './proofOf.ts';
@@ -16,6 +16,8 @@ export interface Judgement {
   readonly checked: Candidate | undefined;
   /** The clue that is more likely still. With a proof, it is a change or a setting that only adds to the cause. */
   readonly lead: Answer | undefined;
+  /** A setting that fits a kind of fault whose usual advice does not think of settings. */
+  readonly oddSetting?: Answer | undefined;
   /** All possible causes, the most likely first. */
   readonly candidates: readonly Candidate[];
   /** The group as it is if the cause that a check found is true. */
@@ -35,6 +37,22 @@ const OF_SETTINGS: ReadonlySet<IncidentKind> = new Set([
   'clock_skew',
 ]);
 
+/** A setting can produce these too, but most have other causes, beside which nodes log all sorts of timeouts and limits. */
+const RARELY_OF_SETTINGS: ReadonlySet<IncidentKind> = new Set([
+  'node_cut_off',
+  'no_leader',
+  'node_not_starting',
+  'node_crashing',
+  'channel_stopped',
+]);
+
+function settingOf(kind: IncidentKind, isProved: boolean, clues: readonly Answer[]): Answer | undefined {
+  if (OF_SETTINGS.has(kind)) {
+    return (isProved ? namedSetting : suspectedSetting)(clues);
+  }
+  return RARELY_OF_SETTINGS.has(kind) ? strikingSetting(clues) : undefined;
+}
+
 const onlyNames = ({ kind, suspects, against }: Candidate): boolean => (kind ?? suspects ?? against) === undefined;
 
 /** Looks for a proof of the observation itself, or else of the best candidate. Without one, the clues offer further candidates. */
@@ -45,11 +63,12 @@ export function judge(signals: Signals, { group, clues }: Examined, offered: rea
   const assumed = checked === undefined ? group : assuming({ candidate: checked, observed: group });
   const { kind } = assumed;
   const proof = ownProof ?? (checked === undefined ? null : proofOf(signals, assumed));
-  const setting = OF_SETTINGS.has(kind) ? (proof === null ? suspectedSetting : namedSetting)(clues) : undefined;
+  const setting = settingOf(kind, proof !== null, clues);
   // A kind of fault gives way only to a change or a setting, because a new log message may belong to another fault.
   const best = proof === null && isSymptom(assumed) ? leadOf(clues) : (provedChange(clues) ?? setting);
   // A standstill is explained only by a definite suspect, because every outage of ordering makes nodes log ambiguous errors.
   const lead = kind === 'no_leader' && best?.suspicion!.name === null ? undefined : best;
   const candidates = proof === null ? [...(lead ? [lead.suspicion!] : []), ...offered] : [];
-  return { kind, proof, checked, lead, candidates, assumed };
+  const oddSetting = RARELY_OF_SETTINGS.has(kind) ? setting : undefined;
+  return { kind, proof, checked, lead, oddSetting, candidates, assumed };
 }

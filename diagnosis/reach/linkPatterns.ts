@@ -1,7 +1,7 @@
 import { SECOND_MS } from '#base/timeUnits.ts';
 import { theOnly } from '../basics/distinct.ts';
 import { shareOf } from '../basics/statistics.ts';
-import { STALL_MS } from '../signals/durations.ts';
+import { APART_MS, BACKOFF_MS, NOTICE_MS, STALL_MS } from '../signals/durations.ts';
 import { endOfAll, firstAfter } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { cutsOf } from './cuts.ts';
@@ -46,6 +46,18 @@ function unresolvedName(timeline: Timeline, links: readonly Link[]): LinkPattern
     : null;
 }
 
+const isOfTls = ({ says, failure }: Report): boolean => says.has('tls_failed') && !failure;
+
+/** A starting peer calls others before it has read the channel's CAs. Unlike a wrong certificate, that error does not come again. */
+function isOfStartup(timeline: Timeline, links: readonly Link[], { at, node }: Report): boolean {
+  const peers = nodesOf(links).filter((id) => timeline.isPeer(id));
+  return (
+    peers.some((id) => timeline.hasStarted(id, at - APART_MS, at)) &&
+    timeline.at > at + NOTICE_MS &&
+    !timeline.reportsBy(node, at + APART_MS, at + BACKOFF_MS).some(isOfTls)
+  );
+}
+
 /** Callers often log only a timeout. The called node logs the failed handshake, but does not name the caller. */
 function failedHandshakes(timeline: Timeline, links: readonly Link[]): LinkPattern | null {
   // A handshake error names the called node by its IP address, so prefer the other links.
@@ -57,7 +69,7 @@ function failedHandshakes(timeline: Timeline, links: readonly Link[]): LinkPatte
     .filter(({ reports }) => reports[0]!.failure === 'silent' || reports[0]!.failure === 'closed')
     .flatMap(({ from, ends }) => timeline.reportsBy(ends[1], from - STALL_MS, from + STALL_MS))
     .filter(({ says }) => says.has('caller_address'));
-  const report = [...reportsIn(links), ...atServers].find(({ says, failure }) => says.has('tls_failed') && !failure);
+  const report = [...reportsIn(links), ...atServers].find((one) => isOfTls(one) && !isOfStartup(timeline, links, one));
   // A refused connection ends before any handshake.
   if (report === undefined || shareOf(shown, ({ reports }) => reports.at(-1)!.failure === 'refused') > 0.5) {
     return null;

@@ -73,7 +73,13 @@ export function explains(timeline: Timeline, root: Observation, symptom: Observa
   const isMeasured = root.area === 'peers' && isStarved(symptom) && isOnlyProbed(outageOf(symptom)!.signals);
   // Nodes may need minutes to connect again, but calls that keep failing so long after a fault have another cause.
   const hasCalls = symptom.type === 'harm' || factOf(symptom, 'errors')?.errors.at(-1)!.transaction != null;
-  const aftermathMs = isSymptom(symptom) && !hasCalls ? BACKOFF_MS : NOTICE_MS;
+  // An orderer that still lacks the blocks which the others write again has a fault of its own.
+  const isLeftBehind =
+    (root.type === 'quorum' || root.type === 'leaderless') &&
+    symptom.to === null &&
+    symptom.kind === 'peer_behind' &&
+    timeline.isOrderer(symptom.nodes[0]!);
+  const aftermathMs = isSymptom(symptom) && !hasCalls && !isLeftBehind ? BACKOFF_MS : NOTICE_MS;
   const outlasts = Math.min(endOf(symptom), timeline.at) > endOf(root) + (isMeasured ? STALL_MS : aftermathMs);
   // An outage ends with proof that the node works. A later outage is a new fault, and a brief restart must not hide a longer fault.
   const hasRecovered =

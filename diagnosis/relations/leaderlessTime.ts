@@ -36,7 +36,7 @@ function pastStandstill(timeline: Timeline, cause: Observation, period: Leaderle
 }
 
 /** Adds the time without a leader to the group that caused it. The group lasts until the channel works again. */
-export function withLeaderlessTime(timeline: Timeline, cause: Group, period: Leaderless): Group {
+export function withLeaderlessTime(timeline: Timeline, cause: Group, period: Leaderless & Group): Group {
   const { to, waitingSince, ifHarmless, fact } = period;
   const from = Math.min(cause.from, period.from);
   if (fact.isLed || (cause.kind === 'orderer_removed' && ifHarmless === 'drop')) {
@@ -51,7 +51,8 @@ export function withLeaderlessTime(timeline: Timeline, cause: Group, period: Lea
   const group = {
     ...cause,
     from,
-    to: laterEnd(cause.to, to),
+    // A node that is still catching up keeps the period's group open, although the quorum is back.
+    to: laterEnd(cause.to, cause.kind === 'quorum_lost' && to === null && !period.relapses ? period.main.to : to),
     ...(cause.kind === 'no_leader' && cause.channel !== channel && { channel: null }),
     ...(waitingSince !== undefined &&
       cause.kind !== 'quorum_lost' && { waitingSince: Math.min(waitingSince, cause.waitingSince ?? Infinity) }),

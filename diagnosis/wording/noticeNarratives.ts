@@ -1,5 +1,6 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import { declareFigures } from '../basics/runningFigures.ts';
+import { uniqueIds } from '../basics/distinct.ts';
 import { causeOf } from '../causes/findCause.ts';
 import { countOf } from '../observations/ofErrors/novelty.ts';
 import { nodeList } from '../signals/seen.ts';
@@ -42,7 +43,11 @@ export const NOTICE_NARRATIVES: Narratives<'warnings' | 'counter'> = {
     return {
       title: (to === null ? TEXTS.warns : TEXTS.warned)(values),
       statements: [
-        TEXTS.lines({ node: { node }, count: countOf(lines), quote: { quote: message, by: node } }),
+        TEXTS.lines({
+          node: nodeList(uniqueIds(lines.map(({ report }) => report.node))),
+          count: countOf(lines),
+          quote: { quote: message, by: node },
+        }),
         hasBecomeUsual ? TEXTS.usual() : null,
       ],
       nextStep: cause?.remedy ?? TEXTS.readLog(values),

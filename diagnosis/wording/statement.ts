@@ -123,10 +123,13 @@ function selected(texts: readonly (Text | null)[], stressed: readonly (Text | nu
 }
 
 /** The step that decides comes first, because a short message has room for little else. What to do about an unproved cause is only a condition. */
-function remedyOf({ nextStep }: Narrative, { proof, checked, lead, assumed, candidates }: Judgement): Text[] {
+function remedyOf(
+  { nextStep }: Narrative,
+  { proof, checked, lead, oddSetting, assumed, candidates }: Judgement,
+): Text[] {
   const { against, test, remedy, name = null } = checked ?? {};
   if (proof !== null) {
-    return [remedy ?? test ?? nextStep];
+    return [oddSetting?.suspicion!.test, remedy ?? test ?? nextStep].filter((text) => text != null);
   }
   // The catalogue's remedy for an error with alternatives sums them up, so it must not read like the remedy of one known cause.
   const isOneOfSeveral =

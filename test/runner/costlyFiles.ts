@@ -59,7 +59,7 @@ export const HEAVY: readonly string[] = [
   'test/unit/{derivationWithoutClock,expiryWarning,incidentChecker,incidentClaims,incidentErrors,pagesOfCommonFaults,sidesOfRecordings}.test.ts',
   'test/unit/{incidentRetention,incidentsOfRecordings,operationsFaults,ownCluster,productionFaults,reportedFaults,upgradeRecording}.test.ts',
   'test/unit/{habitsReference,ledgerReference,policiesOfGo,recallReference,sharedNames,states,storedIncidents}.test.ts',
-  'test/unit/{contraryEvidence,keptIncidents}.test.ts',
+  'test/unit/{badSettings,contraryEvidence,keptIncidents}.test.ts',
   'test/unit/refusalsOfUpgrade.test.ts',
   'test/unit/overlappingFaults.test.ts',
   'test/unit/docs/commands.test.ts',

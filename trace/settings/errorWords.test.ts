@@ -22,6 +22,9 @@ test.for([
     '10.0.0.1:5984',
     'hinted',
   ],
+  ["Method DefaultAut isn't a method", 'peer.handlers.authFilters.name', '[DefaultAut ExpirationCheck]', 'hinted'],
+  ["Method DefaultAuth isn't a method", 'peer.handlers.authFilters.name', '[DefaultAut]', null],
+  ['the default was used', 'peer.handlers.authFilters.name', 'default', null],
   // Parts of addresses, times and IDs are no values.
   ['dial tcp 10.0.0.2:2 at 14:2:2 failed for tx 2f', 'peer.gossip.pullPeerNum', '2', null],
   ['block [5] is missing', 'ledger.state.totalQueryLimit', '5', null],

@@ -28,6 +28,8 @@ const WEAK = new Set(['max', 'min', 'size', 'total', 'time', 'num', 'count']);
 const COMPOUND_ENDS = /(?<=[a-z]{3})(?=timeout$|window$|interval$)/;
 /** A number or a duration that is not part of an address, a time or an ID. */
 const QUANTITIES = /(?<![\w.:/-])-?\d[\d.]*(?:(?:[nµm]?s|m|h)[\d.]*)*(?<!\.)(?![\w/]|[:-]\d)/g;
+/** Names with an inner capital, a digit or an underscore. An ordinary word may be in an error by chance. */
+const KEYWORDS = /(?<![\w./-])(?=\w{6})[A-Za-z]+[a-z][A-Z\d_]\w*(?![\w/-]|\.\w)/g;
 const MAX_LENGTH = 2000;
 
 const stemOf = (word: string): string => word.replace(/(?<=.{4})(?:ements?|ions?|ing|ers?|ed|es|e|s)$/, '');
@@ -39,6 +41,7 @@ export interface ErrorWords {
   readonly text: string;
   readonly stems: ReadonlySet<string>;
   readonly quantities: ReadonlySet<string>;
+  readonly keywords: ReadonlySet<string>;
 }
 
 export function readErrorWords(message: string): ErrorWords {
@@ -46,7 +49,12 @@ export function readErrorWords(message: string): ErrorWords {
   // The status that gRPC puts before an error is not in the node's own words.
   const own = text.replaceAll(/rpc error: code = \w+ desc =|^[A-Z]{4} \[[\w.]+\]/g, '');
   const stems = new Set([...wordsIn(own), ...wordsIn(atCapitals(own))].map(stemOf));
-  return { text: text.toLowerCase(), stems, quantities: new Set(own.match(QUANTITIES)) };
+  return {
+    text: text.toLowerCase(),
+    stems,
+    quantities: new Set(own.match(QUANTITIES)),
+    keywords: new Set(own.match(KEYWORDS)),
+  };
 }
 
 const wordsOfName = (part: string): string[] => wordsIn(atCapitals(part)).flatMap((word) => word.split(COMPOUND_ENDS));
@@ -63,6 +71,8 @@ export interface Pointer {
   /** How many words of the name and of its sections the error has. */
   readonly words: number;
   readonly hasValue: boolean;
+  /** The value, or an item of its list, is a name such as `DefaultAuth`, and the error has it as a whole word. */
+  readonly hasKeyword: boolean;
 }
 
 /** @param value undefined if it is unknown */
@@ -83,15 +93,15 @@ export function pointerTo(error: ErrorWords, name: string, value?: string): Poin
   const isVerbatim = error.text.includes(parts.slice(-2).join('.').toLowerCase());
   const isLocator = value !== undefined && /[\w.-]:\d+$|\/.+\//.test(value) && error.text.includes(value.toLowerCase());
   const hasValue = isLocator || (value !== undefined && error.quantities.has(value));
-  const isDistinctive = isLocator || (hasValue && /\d{4}|[a-zµ]/.test(value));
-  const strength = share + ofSections / 4 + words / 20 + Number(hasValue) + 2 * Number(isVerbatim);
+  const hasKeyword = error.keywords.size > 0 && (value?.match(KEYWORDS) ?? []).some((one) => error.keywords.has(one));
+  const isDistinctive = isLocator || hasKeyword || (hasValue && /\d{4}|[a-zµ]/.test(value));
+  const strength = share + ofSections / 4 + words / 20 + Number(hasValue || hasKeyword) + 2 * Number(isVerbatim);
+  const match = { strength, words, hasValue, hasKeyword };
   if (isVerbatim || (hasValue && words >= (isDistinctive && !isLocator ? 1 : 2) && (share >= 0.3 || ofSections >= 2))) {
-    return { level: 'named', strength, words, hasValue };
+    return { level: 'named', ...match };
   }
   if (share >= 0.75 && words >= 2) {
-    return { level: 'worded', strength, words, hasValue };
+    return { level: 'worded', ...match };
   }
-  return (share >= 0.5 && weightOf(found) >= 1) || isDistinctive
-    ? { level: 'hinted', strength, words, hasValue }
-    : null;
+  return (share >= 0.5 && weightOf(found) >= 1) || isDistinctive ? { level: 'hinted', ...match } : null;
 }

@@ -408,14 +408,14 @@ export const ORDERING: Subject = {
     context: /\bSubmit(?:Error|Exception)?\b|Permission_?Denied[^:]*:? [^:]*\/Writers\]/,
     example:
       "SubmitError: 7 PERMISSION_DENIED: Failed evaluating policy on signed data during check policy on channel [mychannel] with policy [/Channel/Application/Writers]: [implicit policy evaluation failed - 0 sub-policies were satisfied, but this policy requires 1 of the 'Writers' sub-policies to be satisfied]",
-    title: ['The client may not submit through the gateway', '客户端无权通过网关提交交易'],
+    title: ['The gateway denied the client’s submission', '网关拒绝了客户端的提交'],
     cause: [
-      'The client does not satisfy {policy}, which the ACL `gateway/Submit` requires. Gateways check this ACL since Fabric 3.1.6, so the same call may have worked before an upgrade. Its default is the application’s `Writers`.',
-      '客户端不满足 ACL `gateway/Submit` 所要求的 {policy}。网关从 Fabric 3.1.6 起检查该 ACL，因此同一调用在升级前可能是成功的。其默认值是应用的 `Writers`。',
+      'The client’s identity or signature does not satisfy {policy}, which the ACL `gateway/Submit` requires. The error is the same for both. Gateways check this ACL since Fabric 3.1.6, so the same call may have worked before an upgrade. Its default is the application’s `Writers`.',
+      '客户端的身份或签名不满足 ACL `gateway/Submit` 所要求的 {policy}，两种情况的错误相同。网关从 Fabric 3.1.6 起检查该 ACL，因此同一调用在升级前可能是成功的。其默认值是应用的 `Writers`。',
     ],
     remedy: [
-      'Use an identity that satisfies the policy. Or update the channel: admit the client’s role in its organisation’s `Writers`, or point `gateway/Submit` to another policy.',
-      '请使用满足该策略的身份。或者更新通道配置：在其组织的 `Writers` 中允许该客户端的角色，或将 `gateway/Submit` 指向其他策略。',
+      'Check that the client signs the transaction with the key of its certificate. If it does, use an identity that satisfies the policy. Or update the channel: admit the client’s role in its organisation’s `Writers`, or point `gateway/Submit` to another policy.',
+      '请检查客户端是否用其证书对应的密钥为交易签名。若是，请使用满足该策略的身份。或者更新通道配置：在其组织的 `Writers` 中允许该客户端的角色，或将 `gateway/Submit` 指向其他策略。',
     ],
   },
   shared_cluster_listener: {

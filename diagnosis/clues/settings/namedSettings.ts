@@ -20,7 +20,7 @@ import type { Timeline } from '../../signals/timeline.ts';
 import type { Answer } from '../clue.ts';
 import { takesPart } from './reach.ts';
 import { defaultText, originText, othersText, quoteOf, SETTING_TEXTS, suspicionOf } from './settingTexts.ts';
-import { isRestrictive, possibleSettings, type Standing, standingOf, twinsOf } from './standing.ts';
+import { isFar, isRestrictive, possibleSettings, type Standing, standingOf, twinsOf } from './standing.ts';
 
 /** The error of fewer of the harmed calls does not speak for them. */
 const MIN_SHARE = 0.25;
@@ -57,7 +57,12 @@ function messagesOf(signals: Signals, scene: Scene): Message[] {
   const called = early.flatMap(({ report }) =>
     scene.involved.has(report.node) && !isOfCall(report) ? [report.other] : [],
   );
-  const ends = scene.involved.union(new Set(called));
+  // While ordering stands still, it is open which orderer the calls are waiting for.
+  const isAnyOrderer = scene.place.stage === 'order' && scene.place.nodes.length === 0;
+  const orderers = isAnyOrderer
+    ? signals.timeline.nodes.map(({ id }) => id).filter((id) => signals.timeline.isOrderer(id))
+    : [];
+  const ends = scene.involved.union(new Set([...called, ...orderers]));
   const isEarly = new Set(early);
   return groupedBy(lines, ({ template }) => template).flatMap((alike) => {
     const harmed = new Set(alike.flatMap(({ report }) => callOf.get(report.record) ?? []));
@@ -92,19 +97,24 @@ const pointersOf = memoised((state: NodeState) => {
     });
 });
 
-function scoreOf(standing: Standing, { level, words, hasValue }: Pointer, { report, isOwn }: Message): number {
+function scoreOf(
+  standing: Standing,
+  { level, words, hasValue, hasKeyword }: Pointer,
+  { report, isOwn }: Message,
+): number {
   const isOdd = isRestrictive(standing);
   // A timeout with an ordinary value only ends the wait for something else that is broken.
   const isOverrun = OVERRUN.test(report.message);
   const isLimit = isOverrun && hasValue && /^\d+$/.test(standing.setting.value);
-  if (level === 'named' && (isOdd || isLimit || (standing.others.length > 0 && !standing.isDefault))) {
+  const isAlone = standing.others.length > 0 && !standing.isDefault;
+  if (level === 'named' ? isOdd || isLimit || isAlone : hasKeyword && isAlone) {
     return isOwn ? (standing.isDefault ? 0.91 : 0.97) : 0.85;
   }
   if (level !== 'hinted' && standing.isAssumed && words >= 3 && isOverrun) {
     return isOwn ? 0.82 : 0.76;
   }
   if (level === 'worded' && isOdd) {
-    return isOwn ? 0.89 : 0.7;
+    return isOwn ? (isFar(standing) ? 0.89 : 0.84) : 0.7;
   }
   return level === 'hinted' && isOwn && isOdd && standing.others.length > 0 ? 0.8 : 0;
 }

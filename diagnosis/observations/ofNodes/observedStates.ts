@@ -4,11 +4,19 @@ import { unansweredSubmissions } from '../../outages/submissions.ts';
 import { isRequestTimeout } from '../../outages/eventKinds.ts';
 import { consentersOf } from '../../signals/consenters.ts';
 import { exitAt } from '../../signals/containers.ts';
-import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, SETTLING_MS, STALL_MS } from '../../signals/durations.ts';
+import {
+  APART_MS,
+  BRIEF_MS,
+  IN_FLIGHT_MS,
+  NOTICE_MS,
+  REPORT_HOLDS_MS,
+  SETTLING_MS,
+  STALL_MS,
+} from '../../signals/durations.ts';
 import { type Lag, lagsOf } from '../../signals/lags.ts';
 import { between, byTime, endOf, firstAfter } from '../../signals/time.ts';
 import { STARTING_MS } from '../../signals/timeline.ts';
-import { type Case, isOnlyHeardOf, type OutageState, reasonOf } from './outageCase.ts';
+import { type Case, isOnlyHeardOf, isRefusedBlocks, type OutageState, reasonOf } from './outageCase.ts';
 import type { Report } from '../../signals/reports.ts';
 
 /** The states that the node's process, its blocks and the reports of other nodes show. The last state always applies. */
@@ -113,7 +121,11 @@ function stuck({ timeline, outage, runningSince, next }: Case): OutageState | nu
   const stated = own.find((one) => reasonOf(one) !== null) ?? own.find(({ kind }) => kind !== 'stopped');
   const reports = timeline.reportsBy(outage.node, runningSince ?? outage.from - APART_MS, endOf(outage));
   // A retry after a refusal of blocks is not a failed call, because the orderer was reached. The retry's line names no orderer.
-  const refusals = reports.filter(({ says }) => says.has('blocks_denied') || says.has('service_unavailable'));
+  const refusals = reports.filter(isRefusedBlocks);
+  // A repeated refusal is recorded only now and then, so its record may be older than those of its retries.
+  const repeated = timeline
+    .reportsBy(outage.node, outage.from - REPORT_HOLDS_MS, endOf(outage))
+    .filter(isRefusedBlocks);
   const isEarlier = ({ first, until }: Lag) => first.at < outage.from - APART_MS && outage.from < (until ?? Infinity);
   const calls = reports.filter(
     (one) =>
@@ -121,7 +133,7 @@ function stuck({ timeline, outage, runningSince, next }: Case): OutageState | nu
       // A slow leader also lets requests time out, and an orderer that fell behind earlier had no blocks to give.
       !isRequestTimeout(one) &&
       !(one.other !== null && lagsOf(timeline, timeline.node(one.other)).some(isEarlier)) &&
-      (one.failure !== null || !refusals.some(({ other }) => (one.other ?? other) === other)),
+      (one.failure !== null || !repeated.some(({ other }) => (one.other ?? other) === other)),
   );
   // Unanswered submissions reveal a link that drops packets. Several orderers must be silent, because a single one may have failed.
   const resumedAt = lag?.first.times.get(outage.node) ?? endOf(outage);

@@ -62,6 +62,8 @@ export function caseOf(timeline: Timeline, outage: Outage) {
   };
 }
 
+export const isRefusedBlocks = ({ says }: Report) => says.has('blocks_denied') || says.has('service_unavailable');
+
 const isExit = (one: OutageSignal) => one.type === 'own' && EXITS.has(one.report.kind);
 
 /**
@@ -73,7 +75,9 @@ function faultyStart(timeline: Timeline, { node, from, to, starts, signals, lags
   return starts.find((start, index) => {
     const next = starts[index + 1] ?? Infinity;
     const end = Math.min(between(signals, start, next).find(isExit)?.at ?? next - BRIEF_MS, to ?? Infinity);
-    const settled = start + SETTLING_MS;
+    // A peer that the orderers have answered with a refusal is past its start.
+    const refused = timeline.reportsBy(node, start, start + SETTLING_MS).find(isRefusedBlocks);
+    const settled = to === null && refused !== undefined ? refused.at : start + SETTLING_MS;
     const seenAt = Math.max(...[life, contacts].map((signs) => between(signs, settled, end).at(-1)?.at ?? 0));
     const hasFailed =
       lags.some(({ isProved, until }) => isProved && (until ?? Infinity) > settled) ||
