@@ -410,8 +410,8 @@ export const ORDERING: Subject = {
       "SubmitError: 7 PERMISSION_DENIED: Failed evaluating policy on signed data during check policy on channel [mychannel] with policy [/Channel/Application/Writers]: [implicit policy evaluation failed - 0 sub-policies were satisfied, but this policy requires 1 of the 'Writers' sub-policies to be satisfied]",
     title: ['The gateway denied the client’s submission', '网关拒绝了客户端的提交'],
     cause: [
-      'The client’s identity or signature does not satisfy {policy}, which the ACL `gateway/Submit` requires. The error is the same for both. Gateways check this ACL since Fabric 3.1.6, so the same call may have worked before an upgrade. Its default is the application’s `Writers`.',
-      '客户端的身份或签名不满足 ACL `gateway/Submit` 所要求的 {policy}，两种情况的错误相同。网关从 Fabric 3.1.6 起检查该 ACL，因此同一调用在升级前可能是成功的。其默认值是应用的 `Writers`。',
+      'The client’s identity or signature does not satisfy {policy}, which the ACL `gateway/Submit` requires. Gateways check this ACL since Fabric 3.1.6, so the same call may have worked before an upgrade. Its default is the application’s `Writers`.',
+      '客户端的身份或签名不满足 ACL `gateway/Submit` 所要求的 {policy}。网关从 Fabric 3.1.6 起检查该 ACL，因此同一调用在升级前可能是成功的。其默认值是应用的 `Writers`。',
     ],
     remedy: [
       'Check that the client signs the transaction with the key of its certificate. If it does, use an identity that satisfies the policy. Or update the channel: admit the client’s role in its organisation’s `Writers`, or point `gateway/Submit` to another policy.',
