@@ -7,13 +7,13 @@ import { NetworkFolder } from '#localnet/networkFolder.ts';
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
+import { bftReleases } from './bftReleases.ts';
 import { remakeGenesis, writeConfigtx } from './goMaterial.ts';
-import { GoTools } from './goTools.ts';
 
 const parent = temporaryFolder();
 afterAll(() => parent.remove());
 
-const releases = (await GoTools.all()).filter(({ release }) => !release.startsWith('2.'));
+const bft = await bftReleases();
 const BATCH = { timeout: '200ms', maxMessageCount: 10 };
 const hex = (bytes?: Uint8Array): string => Buffer.from(bytes ?? []).toString('hex');
 
@@ -32,8 +32,9 @@ function orderingOf(folder: NetworkFolder): unknown {
   }));
 }
 
-it.each(releases.flatMap((tools) => [4, 7].map((orderers) => [tools.release, orderers, tools] as const)))(
+it.each(bft.cases.flatMap(([release, tools]) => [4, 7].map((orderers) => [release, orderers, tools] as const)))(
   'writes the same BFT configuration as configtxgen %s with its default options and %i orderers',
+  bft.options,
   async (release, orderers, tools) => {
     const folder = new NetworkFolder(join(parent.path, `${release}-${orderers}`));
     const channels = [{ name: 'c', consensus: 'bft', batch: BATCH }];

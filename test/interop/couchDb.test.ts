@@ -26,6 +26,7 @@ import { InteropNetwork } from './interopNetwork.ts';
 import { serveChaincode } from './serviceChaincode.ts';
 import { until } from './until.ts';
 import { simulationRuns } from '#test/kit/setup/testRuns.ts';
+import { onlyFrom } from './releasesFrom.ts';
 
 const FOLDER = fileURLToPath(new URL('../chaincode/bytes', import.meta.url));
 const NAME = 'Bytes';
@@ -149,7 +150,7 @@ describe.each(await GoTools.all())('a peer beside a Go peer, both on CouchDB ($r
     expect((await propose(['query', query, '40'])).status).toBe(status);
   });
 
-  it.runIf(tools.isAtLeast('3.1.6'))('both peers return nested fields in the order of the request', async () => {
+  it('both peers return nested fields in the order of the request', onlyFrom('3.1.6', tools), async () => {
     expect((await propose(['query', '{"selector":{"a.z":1},"fields":["a.z","a.9","a.b"]}', '40'])).result).toContain(
       hex(Buffer.from('{"a":{"z":1,"9":2,"b":3}}')),
     );

@@ -27,6 +27,7 @@ import { makeUpdate } from './configUpdate.ts';
 import { GoTools } from './goTools.ts';
 import { CHANNEL } from './interopLayout.ts';
 import { type IdemixNetwork, PEERS, startIdemixNetwork } from './idemixNetwork.ts';
+import { onlyFrom } from './releasesFrom.ts';
 
 const cases = (await GoTools.all()).map((tools) => [tools.release, tools] as const);
 
@@ -155,7 +156,7 @@ describe.each(cases)("Idemix clients of FTL's and Go's nodes (%s)", (_, tools) =
     }
   });
 
-  it.runIf(isCurrent)('keeps the Idemix organisation with the channel capability V3_0', async () => {
+  it('keeps the Idemix organisation with the channel capability V3_0', onlyFrom('3.1.6', tools), async () => {
     const { network } = mixed;
     await mixed.update(upgrade, mixed.anonymous('admin'), network.peerOf(PEERS[0]), network.ordererAdmin);
     expect((await commit('plain', credentialSigner(), [mixed.endorser])).codes).toEqual(['VALID', 'VALID']);

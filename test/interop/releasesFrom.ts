@@ -1,6 +1,10 @@
 import type { TestOptions } from 'vitest';
 import { GoTools } from './goTools.ts';
 
+/** Returns the options of a test that only releases from `first` on can pass. */
+export const onlyFrom = (first: string, tools: GoTools): TestOptions =>
+  tools.isAtLeast(first) ? {} : { skip: true, meta: { skipReason: `this release is older than ${first}` } };
+
 /** Returns `describe.each` cases for the releases from `first` on, and options that report a named skip if FABRIC_BIN has none. */
 export async function releasesFrom(
   first: string,
