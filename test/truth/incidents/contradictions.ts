@@ -39,14 +39,19 @@ export function incidentContradictions(whole: RecordedIncidents, part: RecordedI
   return part.incidents.flatMap((incident) => {
     const { kind, nodes, from, to } = incident;
     const said = `${from} to ${to}: ${kind} of [${nodes.join(', ')}]: ${render(incident.cause).en}`;
+    // A notice blames nobody. Its lines belong to a fault that only the whole recording shows, or are a notice there too.
+    const isNotice = incident.isNotice === true;
     const same = whole.incidents.filter(
       (one) =>
-        (one.kind === kind || ALSO[kind]?.includes(one.kind) === true) &&
+        (one.kind === kind || isNotice || ALSO[kind]?.includes(one.kind) === true) &&
         Date.parse(from) >= Date.parse(one.from) - TOLERANCE_MS &&
         Date.parse(from) <= endOf(one) + TOLERANCE_MS,
     );
     if (same.length === 0) {
       return `It did not happen: ${said}`;
+    }
+    if (isNotice) {
+      return [];
     }
     const guilty = new Set(same.flatMap((one) => one.nodes));
     if (kind.startsWith('transactions_') && !isTrueHarm(whole, part, incident)) {
