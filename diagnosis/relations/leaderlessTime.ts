@@ -1,5 +1,5 @@
 import type { Standstill } from '../basics/standstill.ts';
-import { type Group, withStandstill } from '../observations/group.ts';
+import { type Group, groupOf, withStandstill } from '../observations/group.ts';
 import type { Observation } from '../observations/observation.ts';
 import { CONSENTER_CUT, didLeaderKeepQuorum } from '../reach/stalls.ts';
 import { IN_FLIGHT_MS, STALL_MS } from '../signals/durations.ts';
@@ -36,7 +36,7 @@ function pastStandstill(timeline: Timeline, cause: Observation, period: Leaderle
 }
 
 /** Adds the time without a leader to the group that caused it. The group lasts until the channel works again. */
-export function withLeaderlessTime(timeline: Timeline, cause: Group, period: Leaderless & Group): Group {
+export function withLeaderlessTime(timeline: Timeline, cause: Group, period: Leaderless): Group {
   const { to, waitingSince, ifHarmless, fact } = period;
   const from = Math.min(cause.from, period.from);
   if (fact.isLed || (cause.kind === 'orderer_removed' && ifHarmless === 'drop')) {
@@ -52,7 +52,10 @@ export function withLeaderlessTime(timeline: Timeline, cause: Group, period: Lea
     ...cause,
     from,
     // A node that is still catching up keeps the period's group open, although the quorum is back.
-    to: laterEnd(cause.to, cause.kind === 'quorum_lost' && to === null && !period.relapses ? period.main.to : to),
+    to: laterEnd(
+      cause.to,
+      cause.kind === 'quorum_lost' && to === null && !groupOf(period).relapses ? groupOf(period).main.to : to,
+    ),
     ...(cause.kind === 'no_leader' && cause.channel !== channel && { channel: null }),
     ...(waitingSince !== undefined &&
       cause.kind !== 'quorum_lost' && { waitingSince: Math.min(waitingSince, cause.waitingSince ?? Infinity) }),
