@@ -14,9 +14,7 @@ test.for([
   [['3.1.4', '3.1.6'], '3.1.5', /^Rolling switch/],
 ] as const)('titles a change from %j to %s', ([olds, release, title]) => {
   const transitions = olds.flatMap((old, index) =>
-    transitionsOf(
-      [old, release].map((one) => ({ ...nodeState({ release: one, stated: 'peer.a=1' }), node: `peer${index}` })),
-    ),
+    transitionsOf([old, release].map((one) => nodeState({ release: one, stated: 'peer.a=1', node: `peer${index}` }))),
   );
   const step = { statements: [] } as unknown as Narrative;
   expect(english(rolloutNarrative(rolloutsOf(transitions)[0]!, 'peer0', step, false).title)).toMatch(title);
