@@ -179,9 +179,10 @@ describe.each(cases)(
         `✖ ${stopped}`,
         `✖ ordering ${stopped}`,
         `✖ peers ${stopped}`,
-        expect.stringMatching(/^✔ ledgers agree up to block/),
+        // No running node confirms what was true before the stop.
+        expect.stringMatching(/^\? ledgers agree up to block/),
         '? chaincode no peer is running to call the chaincode',
-        CERTIFICATES,
+        expect.stringMatching(/^\? certificates valid until \d{4}-\d\d-\d\d or longer$/),
       ]);
       expect((await incidents()).filter(({ to }) => to === null)).toMatchObject([{ kind: 'network_stopped' }]);
     });
