@@ -344,7 +344,8 @@ export async function sweptServers(storeOfTrade = () => openStore('sqlite::memor
       const monitoring = {
         targets: () => targets,
         scraper: { intervalMs: 3_600_000 },
-        probes: { timeoutMs: 3_600_000 },
+        // A later round records the peer's release. Each server would do that at another moment, and their answers would differ.
+        probes: { intervalMs: 3_600_000, timeoutMs: 3_600_000 },
       };
       const { kind, location } = await store.info();
       const storeFile = kind === 'sqlite' && location !== ':memory:' ? location : undefined;
