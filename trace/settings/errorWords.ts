@@ -28,14 +28,19 @@ const WEAK = new Set(['max', 'min', 'size', 'total', 'time', 'num', 'count']);
 const COMPOUND_ENDS = /(?<=[a-z]{3})(?=timeout$|window$|interval$)/;
 /** A number or a duration that is not part of an address, a time or an ID. */
 const QUANTITIES = /(?<![\w.:/-])-?\d[\d.]*(?:(?:[nµm]?s|m|h)[\d.]*)*(?<!\.)(?![\w/]|[:-]\d)/g;
-/** Names with an inner capital, a digit or an underscore. An ordinary word may be in an error by chance. */
-const KEYWORDS = /(?<![\w./-])(?=\w{6})[A-Za-z]+[a-z][A-Z\d_]\w*(?![\w/-]|\.\w)/g;
+/**
+ * Names with an inner capital, a digit or an underscore. An ordinary word may be in an error by chance, and so may CouchDB, which every error
+ * of that server names.
+ */
+const KEYWORDS = /(?<![\w./-])(?=\w{6})(?!CouchDB\b)[A-Za-z]+[a-z][A-Z\d_]\w*(?![\w/-]|\.\w)/g;
 const MAX_LENGTH = 2000;
 
 const stemOf = (word: string): string => word.replace(/(?<=.{4})(?:ements?|ions?|ing|ers?|ed|es|e|s)$/, '');
 const abbreviated = (text: string): string => SYNONYMS.reduce((all, [long, short]) => all.replace(long, short), text);
 const atCapitals = (text: string): string => text.replaceAll(/(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})/g, ' ');
 const wordsIn = (text: string): string[] => abbreviated(text.toLowerCase()).match(/[a-z]+/g) ?? [];
+
+export const keywordsIn = (text: string | null | undefined): string[] => text?.match(KEYWORDS) ?? [];
 
 export interface ErrorWords {
   readonly text: string;
@@ -53,7 +58,7 @@ export function readErrorWords(message: string): ErrorWords {
     text: text.toLowerCase(),
     stems,
     quantities: new Set(own.match(QUANTITIES)),
-    keywords: new Set(own.match(KEYWORDS)),
+    keywords: new Set(keywordsIn(own)),
   };
 }
 
@@ -71,8 +76,8 @@ export interface Pointer {
   /** How many words of the name and of its sections the error has. */
   readonly words: number;
   readonly hasValue: boolean;
-  /** The value, or an item of its list, is a name such as `DefaultAuth`, and the error has it as a whole word. */
-  readonly hasKeyword: boolean;
+  /** The names such as `DefaultAuth` that are the value or items of its list, and that the error has as whole words. */
+  readonly keywords: readonly string[];
 }
 
 /** @param value undefined if it is unknown */
@@ -93,10 +98,11 @@ export function pointerTo(error: ErrorWords, name: string, value?: string): Poin
   const isVerbatim = error.text.includes(parts.slice(-2).join('.').toLowerCase());
   const isLocator = value !== undefined && /[\w.-]:\d+$|\/.+\//.test(value) && error.text.includes(value.toLowerCase());
   const hasValue = isLocator || (value !== undefined && error.quantities.has(value));
-  const hasKeyword = error.keywords.size > 0 && (value?.match(KEYWORDS) ?? []).some((one) => error.keywords.has(one));
+  const keywords = error.keywords.size > 0 ? keywordsIn(value).filter((one) => error.keywords.has(one)) : [];
+  const hasKeyword = keywords.length > 0;
   const isDistinctive = isLocator || hasKeyword || (hasValue && /\d{4}|[a-zµ]/.test(value));
   const strength = share + ofSections / 4 + words / 20 + Number(hasValue || hasKeyword) + 2 * Number(isVerbatim);
-  const match = { strength, words, hasValue, hasKeyword };
+  const match = { strength, words, hasValue, keywords };
   if (isVerbatim || (hasValue && words >= (isDistinctive && !isLocator ? 1 : 2) && (share >= 0.3 || ofSections >= 2))) {
     return { level: 'named', ...match };
   }

@@ -337,8 +337,8 @@ export const CONNECTIONS: Subject = {
       '请求、结果或区块超过了 gRPC 的上限。客户端默认接受 4 MiB，节点默认接受 100 MiB。',
     ],
     remedy: [
-      'Use pagination or smaller values, or raise the limit: `grpc.max_receive_message_length` in the client, `peer.maxRecvMsgSize` or `General.MaxRecvMsgSize` in nodes. If the error says “trying to send”, it is the sender’s `peer.maxSendMsgSize` or `General.MaxSendMsgSize`.',
-      '请使用分页或更小的值，或提高上限：客户端的 `grpc.max_receive_message_length`，节点的 `peer.maxRecvMsgSize` 或 `General.MaxRecvMsgSize`。若错误中含有“trying to send”，则是发送方的 `peer.maxSendMsgSize` 或 `General.MaxSendMsgSize`。',
+      'Use pagination or smaller values, or raise the limit: `grpc.max_receive_message_length` in the client, `peer.maxRecvMsgSize` or `General.MaxRecvMsgSize` in nodes. If the error says “trying to send”, raise the sender’s limit: `grpc.max_send_message_length` in a client or chaincode, `peer.maxSendMsgSize` or `General.MaxSendMsgSize` in nodes.',
+      '请使用分页或更小的值，或提高上限：客户端的 `grpc.max_receive_message_length`，节点的 `peer.maxRecvMsgSize` 或 `General.MaxRecvMsgSize`。若错误中含有“trying to send”，请提高发送方的上限：客户端或链码的 `grpc.max_send_message_length`，节点的 `peer.maxSendMsgSize` 或 `General.MaxSendMsgSize`。',
     ],
   },
   host_unknown: {

@@ -3,7 +3,7 @@ import { memoised } from '#base/memoised.ts';
 import { REMOVED } from '#base/redaction.ts';
 import { MINUTE_MS } from '#base/timeUnits.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
-import { type Pointer, pointerTo, readErrorWords } from '#trace/settings/errorWords.ts';
+import { keywordsIn, type Pointer, pointerTo, readErrorWords } from '#trace/settings/errorWords.ts';
 import { type NodeState, stateAt } from '#trace/settings/nodeStates.ts';
 import { paragraph } from '#trace/texts/templates.ts';
 import { uniqueIds } from '../../basics/distinct.ts';
@@ -99,7 +99,7 @@ const pointersOf = memoised((state: NodeState) => {
 
 function scoreOf(
   standing: Standing,
-  { level, words, hasValue, hasKeyword }: Pointer,
+  { level, words, hasValue, keywords }: Pointer,
   { report, isOwn }: Message,
 ): number {
   const isOdd = isRestrictive(standing);
@@ -107,7 +107,10 @@ function scoreOf(
   const isOverrun = OVERRUN.test(report.message);
   const isLimit = isOverrun && hasValue && /^\d+$/.test(standing.setting.value);
   const isAlone = standing.others.length > 0 && !standing.isDefault;
-  if (level === 'named' ? isOdd || isLimit || isAlone : hasKeyword && isAlone) {
+  // An item of a list that the default or a twin also has is not what sets the node apart.
+  const isOwnItem = (keyword: string) =>
+    ![standing.usual, ...standing.others.map(({ value }) => value)].flatMap(keywordsIn).includes(keyword);
+  if (level === 'named' ? isOdd || isLimit || isAlone : isAlone && keywords.some(isOwnItem)) {
     return isOwn ? (standing.isDefault ? 0.91 : 0.97) : 0.85;
   }
   if (level !== 'hinted' && standing.isAssumed && words >= 3 && isOverrun) {
@@ -124,11 +127,12 @@ function findingOf(timeline: Timeline, scene: Scene, message: Message): Finding[
   const { at, node, other, message: text } = message.report;
   const all = uniqueIds([other, node]).flatMap((end) => {
     const state = stateAt(nodeStatesIn(timeline).get(end), at);
-    if (state === undefined) {
+    const pointers = state === undefined ? [] : pointersOf(state)(text);
+    if (state === undefined || pointers.length === 0) {
       return [];
     }
     const twins = twinsOf(timeline, state, at);
-    return pointersOf(state)(text).flatMap(([key, pointer]): Finding | [] => {
+    return pointers.flatMap(([key, pointer]): Finding | [] => {
       const isInPlay = takesPart(scene, state.role, key) !== false || (message.isOwn && pointer.level === 'named');
       const standing = standingOf(state, key, twins);
       const score = isInPlay ? scoreOf(standing, pointer, message) : 0;

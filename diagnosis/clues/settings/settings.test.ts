@@ -99,3 +99,14 @@ test('lets no chaincode point to a setting', async () => {
   const { settingClues } = await only(failingAtP01(error), peersWith('ledger.state.maxrwsetsize=65536'));
   expect(settingClues).toEqual([]);
 });
+
+const FILTERS = 'peer.handlers.authfilters.name';
+
+test.for([
+  [`${FILTERS}=[DefaultAuth]`, `${FILTERS}=[DefaultAuth NoSuchFilter]`, 'NoSuchFilter has failed', true],
+  [`${FILTERS}=[DefaultAuth]`, `${FILTERS}=[DefaultAuth NoSuchFilter]`, 'DefaultAuth has failed', false],
+  ['ledger.state.statedatabase=goleveldb', 'ledger.state.statedatabase=CouchDB', 'CouchDB has failed', false],
+] as const)('with %s on the twins and %s on the node, “%s” points to it: %s', async ([usual, own, error, isBlamed]) => {
+  const { settingClues } = await only(failingAtP01(error), peersWith(usual, own));
+  expect(settingClues.map(english).join().includes('points to')).toBe(isBlamed);
+});

@@ -30,8 +30,9 @@ export interface Standing {
 }
 
 /** Without its variables, FTL only assumes that a Go peer has the default. */
-const isAssumedOn = ({ role, hasEnvironment }: NodeState, setting: Setting | null): boolean =>
-  setting?.origin === 'default' && role === 'peer' && !hasEnvironment;
+const hasUnseenVariables = ({ role, hasEnvironment }: NodeState): boolean => role === 'peer' && !hasEnvironment;
+const isAssumedOn = (state: NodeState, setting: Setting | null): boolean =>
+  setting?.origin === 'default' && hasUnseenVariables(state);
 
 /** The other nodes of the same role and program whose settings are known. */
 export const twinsOf = (timeline: Timeline, own: NodeState, at: number): NodeState[] =>
@@ -46,10 +47,10 @@ export const twinsOf = (timeline: Timeline, own: NodeState, at: number): NodeSta
 export const possibleSettings = memoised((state: NodeState): ReadonlyMap<string, Setting> => {
   const { settings, role, release, program } = state;
   const unstated = Array.from(
-    settings !== null && program === 'go' ? goSettingsOf(role, release) : [],
+    settings !== null && program === 'go' && hasUnseenVariables(state) ? goSettingsOf(role, release) : [],
     ([key, { name }]) => [key, { name, value: '', origin: 'default' }] as const,
   );
-  return new Map([...unstated.filter(([, setting]) => isAssumedOn(state, setting)), ...(settings ?? [])]);
+  return new Map([...unstated, ...(settings ?? [])]);
 });
 
 export function standingOf(state: NodeState, key: string, twins: readonly NodeState[]): Standing {
