@@ -252,7 +252,10 @@ export function whatFailed(timeline: Timeline, faults: readonly OutageFact[]): T
       state.name === 'unreachable' || (state.name === 'exited' && (state.stop ?? state.exit) === undefined);
     const after = isUndated ? lastLifeBefore(timeline, outage) : -Infinity;
     const last = after === -Infinity || after >= outage.from ? '' : CAUSES.last({ time: timeValue(after) });
-    return CAUSES.since({ what: outageNarrative(timeline, one).title, last, time: timeValue(outage.from) });
+    // An outage may begin with a stop, and only the next process calls in vain.
+    const hasRestarted = state.name === 'calling_in_vain' && outage.starts.some((at) => at <= state.at);
+    const time = timeValue(hasRestarted ? state.at : outage.from);
+    return CAUSES.since({ what: outageNarrative(timeline, one).title, last, time });
   });
   return parts.length === 0 ? null : CAUSES.failed({ faults: { parts, separator: CAUSES.separator() } });
 }

@@ -32,3 +32,10 @@ test('blames the limit of the orderers, 12 seconds after a peer that they refuse
     ['limit_reached', 'ordering_service'],
   ]);
 });
+
+test('does not date the failed calls of a restarted orderer by its stop', async () => {
+  const { report } = await readAndClose(await importedVectors([vectorPath('bad-settings', 'backoff')]));
+  const { cause } = report.incidents.find(({ kind }) => kind === 'quorum_lost')!;
+  // orderer1 was stopped at 16:25:05.614, and its next process lost its stream to orderer3.
+  expect(english(cause)).toContain('could not reach orderer3.example.com (first seen at 16:25:37.612)');
+});

@@ -143,7 +143,9 @@ function stuck({ timeline, outage, runningSince, next }: Case): OutageState | nu
   const missed = uniqueIds(unanswered.flatMap(({ orderers }) => orderers));
   if ((calls.length > 0 || missed.length > 1) && (stated === undefined || stated.kind === 'behind')) {
     const called = uniqueIds([...calls.map(({ other }) => other), ...missed]).filter((id) => id !== outage.node);
-    return { name: 'calling_in_vain', kind: 'node_cut_off', basis: 'blocks', called, said: calls[0] ?? unanswered[0]! };
+    const said = calls[0] ?? unanswered[0]!;
+    const { at } = calls.find(({ other }) => other !== null && called.includes(other)) ?? said;
+    return { name: 'calling_in_vain', kind: 'node_cut_off', basis: 'blocks', called, said, at };
   }
   const denial = refusals.find(({ says }) => says.has('blocks_denied'));
   const reason = stated ?? denial ?? refusals[0];

@@ -31,7 +31,7 @@ export type OutageState = {
   | { readonly name: 'exited'; readonly stop: Report | undefined; readonly exit: Exit | undefined }
   | { readonly name: 'refusing'; readonly at: number }
   | { readonly name: 'resumed'; readonly until: number }
-  | { readonly name: 'calling_in_vain'; readonly called: readonly string[]; readonly said: Said }
+  | { readonly name: 'calling_in_vain'; readonly called: readonly string[]; readonly said: Said; readonly at: number }
   | { readonly name: 'behind'; readonly cause: Cause | null; readonly said: Said | undefined }
   | { readonly name: 'timing_out' | 'probed_behind' | 'unreachable' }
 );
