@@ -52,6 +52,16 @@ it('runs all touched files even if they are more than a third', async () => {
   expect(filesIn((await planOf(['third', '1'], () => touched)) as Plan)).toEqual(expect.arrayContaining(touched));
 });
 
+it('lets a deadline end only the files of the third that are neither essential nor touched', async () => {
+  const touched = ['test/browser/tables.test.ts', 'test/e2e/bftChaos.test.ts'];
+  const plan = (await planOf(['third', '--seconds', '-5'], () => touched)) as Plan;
+  expect(plan.stages).toEqual(expect.arrayContaining([...CHECKS]));
+  expect(filesIn(plan)).toEqual([...essential, ...touched].toSorted());
+  expect(plan.spare!.deadline).toBeLessThan(Date.now());
+  const whole = (await planOf(['third'], () => touched)) as Plan;
+  expect([...filesIn(plan), ...filesIn(plan.spare!)].toSorted()).toEqual(filesIn(whole));
+});
+
 it('counts every sweep and every test of released stores as essential', () => {
   expect(everyFile.filter((file) => /Sweep|releasedStores/.test(file)).filter(isOther)).toEqual([]);
 });
@@ -112,6 +122,7 @@ it('fails instead of skipping a suite whose need the run requires', async () => 
 it.each([
   ['third 4', '4 is not a third'],
   ['third 1 e2e', '1 e2e is not a third'],
+  ['third --seconds many', '--seconds many is not a third'],
   ['all e3e', 'e3e is not a suite'],
   ['half', 'must be quick, third or all'],
 ])('refuses the arguments `%s`', async (args, error) => {

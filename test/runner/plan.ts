@@ -1,14 +1,16 @@
 import { changedFiles } from './changedFiles.ts';
+import { rotated, type SpareStages } from './deadline.ts';
 import { ROOT } from './launch.ts';
 import { CHECKS, type Stage, stagesOfFiles, suiteStage } from './stages.ts';
 import { OTHER_SUITES, QUICK_SUITES, SUITES } from './suites.ts';
 import { filesOf } from './testFiles.ts';
-import { thirdOfCheckout } from './thirdOfCheckout.ts';
-import { leftOutReport, selectThird, THIRDS } from './thirds.ts';
+import { thirdOfCheckout, turnOfCheckout } from './thirdOfCheckout.ts';
+import { leftOutReport, type Selection, selectThird, THIRDS } from './thirds.ts';
 import { touchedTests } from './touchedTests.ts';
 
 export interface Plan {
   readonly stages: readonly Stage[];
+  readonly spare?: SpareStages;
   readonly vitestArguments?: readonly string[];
   /** The text to print before the stages. */
   readonly heading?: string;
@@ -22,16 +24,33 @@ export interface UsageError {
 
 async function planThird(args: readonly string[], changed: readonly string[]): Promise<Plan | UsageError> {
   const wanted = args.join(' ');
-  const third = args.length === 0 ? thirdOfCheckout(ROOT) : THIRDS.find((one) => String(one) === wanted);
+  const seconds = /^--seconds (-?\d+)$/.exec(wanted)?.[1];
+  const third =
+    args.length === 0 || seconds !== undefined ? thirdOfCheckout(ROOT) : THIRDS.find((one) => String(one) === wanted);
   if (third === undefined) {
     return { error: `${wanted} is not a third. Choose from: ${THIRDS.join(', ')}` };
   }
   const touched = touchedTests(ROOT, OTHER_SUITES.flatMap(filesOf), changed);
   const selections = await Promise.all(OTHER_SUITES.map((suite) => selectThird(suite, third, touched)));
-  return {
-    stages: [...CHECKS, ...selections.flatMap(({ suite, files }) => stagesOfFiles(suite, files))],
+  const stagesOf = (pick: (selection: Selection) => readonly string[]) =>
+    selections.flatMap((one) => stagesOfFiles(one.suite, pick(one)));
+  const plan = {
     heading: `Running the checks, the essential files, the ${touched.size} files that the change touches, and others of third ${third}.\n`,
     leftOut: leftOutReport(selections, third),
+  };
+  if (seconds === undefined) {
+    return { ...plan, stages: [...CHECKS, ...stagesOf(({ required, spare }) => required.concat(spare))] };
+  }
+  return {
+    ...plan,
+    stages: [...CHECKS, ...stagesOf(({ required }) => required)],
+    spare: {
+      stages: rotated(
+        stagesOf(({ spare }) => spare),
+        turnOfCheckout(ROOT),
+      ),
+      deadline: Date.now() + Number(seconds) * 1000,
+    },
   };
 }
 

@@ -11,8 +11,10 @@ function hashOfSources(root: string): string {
   return hash('sha1', Buffer.concat(files.map((file) => readFileSync(join(root, file)))));
 }
 
-/** Chooses a third from the commit's hash. Without Git, it uses the hash of the sources, so that the third still changes with the code. */
-export function thirdOfCheckout(root: string): Third {
-  const digest = BigInt(`0x${git(root, 'rev-parse', 'HEAD') ?? hashOfSources(root)}`);
-  return THIRDS[Number(digest % BigInt(THIRDS.length))]!;
-}
+/** The commit's hash. Without Git, it is the hash of the sources, so that it still changes with the code. */
+const digestOf = (root: string): bigint => BigInt(`0x${git(root, 'rev-parse', 'HEAD') ?? hashOfSources(root)}`);
+
+export const thirdOfCheckout = (root: string): Third => THIRDS[Number(digestOf(root) % BigInt(THIRDS.length))]!;
+
+/** Another number for each commit, which does not depend on its third. */
+export const turnOfCheckout = (root: string): bigint => digestOf(root) / BigInt(THIRDS.length);

@@ -11,7 +11,10 @@ export type Third = (typeof THIRDS)[number];
 /** The files of a suite that a run includes, and those that it leaves out. */
 export interface Selection {
   readonly suite: Suite;
-  readonly files: readonly string[];
+  /** The essential and the touched files. */
+  readonly required: readonly string[];
+  /** The files that fill up the third. */
+  readonly spare: readonly string[];
   readonly leftOut: readonly string[];
 }
 
@@ -35,19 +38,24 @@ export async function selectThird(suite: Suite, third: Third, touched: ReadonlyS
   const others = all.difference(new Set(filesOf({ include: ESSENTIAL })));
   const [ofChange, ofThird] = [others.intersection(touched), await shard([...others], third)];
   const chosen = [...new Set([...ofChange, ...ofThird])].slice(0, Math.max(ofChange.size, ofThird.length));
-  const leftOut = others.difference(new Set(chosen));
-  return { suite, files: [...all.difference(leftOut)], leftOut: [...leftOut] };
+  const untouched = others.difference(touched);
+  return {
+    suite,
+    required: [...all.difference(untouched)],
+    spare: chosen.filter((file) => untouched.has(file)),
+    leftOut: [...untouched.difference(new Set(chosen))],
+  };
 }
 
 /** Names each file that a third leaves out, and the commands that repeat and complete the run. */
 export function leftOutReport(selections: readonly Selection[], third: Third): string {
   const lines = selections.flatMap(({ suite, leftOut }) => leftOut.map((file) => `left out: ${suite.name}: ${file}`));
-  const total = lines.length + selections.flatMap(({ files }) => files).length;
+  const total = lines.length + selections.flatMap(({ required, spare }) => required.concat(spare)).length;
   return [
     '',
     ...lines,
     `Third ${third} left out ${lines.length} of the ${total} files outside \`npm test\`.`,
-    `\`.ci/run --third ${third}\` repeats this run, and \`.ci/run --all\` runs everything.`,
+    `\`.ci/run --third ${third}\` runs this whole third, and \`.ci/run --all\` runs everything.`,
     '',
   ].join('\n');
 }

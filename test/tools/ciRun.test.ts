@@ -33,9 +33,10 @@ function ciRun(args: readonly string[], failing = '') {
 }
 
 const FIRST = ['npm ci', 'npm run test:start', 'npm test'];
+const UNTIL_DEADLINE = expect.stringMatching(/^npm run test:third -- --seconds (?:14\d\d|1500)$/);
 
 it.each([
-  [[], [...FIRST, 'npm run test:third']],
+  [[], [...FIRST, UNTIL_DEADLINE]],
   [
     ['--third', '2'],
     [...FIRST, 'npm run test:third -- 2'],
@@ -50,7 +51,7 @@ it.each([
 });
 
 it('runs the remaining tests after `npm test` has failed, and then fails', () => {
-  expect(ciRun([], 'test')).toMatchObject({ status: 1, commands: [...FIRST, 'npm run test:third'] });
+  expect(ciRun([], 'test')).toMatchObject({ status: 1, commands: [...FIRST, UNTIL_DEADLINE] });
 });
 
 it.each(['--al', 'e2e', '--third', '--third 4', '--all --third 1'])('refuses `%s` before it installs', (args) => {
