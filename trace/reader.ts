@@ -10,7 +10,7 @@ import type { Activity, LoggedPeriod, LoggedQuery, StateCounts, Statistics, Stat
 import type { Certificate } from './topology/certificates.ts';
 import type { NodeHistories } from './settings/nodeHistories.ts';
 import type { Network } from './topology/network.ts';
-import type { ChannelHistory, ChannelSummary, LeaderTerm, NodeSummary } from './topology/summaries.ts';
+import type { ChannelHistory, ChannelSummary, KnownChannel, LeaderTerm, NodeSummary } from './topology/summaries.ts';
 import type { Trace, TraceSummary } from './trace.ts';
 import type { Visibility } from './visibility.ts';
 import type { Completeness } from './history/completeness.ts';
@@ -151,7 +151,9 @@ export interface NetworkReader {
   nodes(): Promise<readonly NodeSummary[]>;
   /** @param isOrderingNow returns only the current consensus terms, which is cheaper after many restarts */
   leaders(channel?: string, isOrderingNow?: boolean): Promise<readonly LeaderTerm[]>;
-  channels(): Promise<readonly ChannelSummary[]>;
+  channels(): Promise<readonly KnownChannel[]>;
+  /** Also counts each channel's traces, which for a limited account takes a query for each channel. */
+  channelSummaries(): Promise<readonly ChannelSummary[]>;
   /** Null if no configuration, chaincode definition or approval of the channel was collected. */
   channelHistory(channel: string): Promise<ChannelHistory | null>;
   /** The certificates found in blocks, sorted by expiry, earliest first. */

@@ -6,7 +6,7 @@ import { shownLag } from '#trace/lag.ts';
 import { blocksPath } from '#trace/pagePaths.ts';
 import { isLimited } from '#trace/reader.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import type { ChannelSummary } from '#trace/topology/summaries.ts';
+import type { KnownChannel } from '#trace/topology/summaries.ts';
 import { type Basis, fact, findingFacts } from './facts.ts';
 import { counted, scopeOf } from './periodFigures.ts';
 import type { Fact } from './schemas.ts';
@@ -80,7 +80,7 @@ export async function coverageFacts(basis: Basis): Promise<Fact[]> {
 }
 
 /** A missing block has no time, so the period is cleared only if a transaction after the newest gap is older than the period. */
-async function gapFacts({ store, period }: Basis, { channel, height }: ChannelSummary): Promise<Fact[]> {
+async function gapFacts({ store, period }: Basis, { channel, height }: KnownChannel): Promise<Fact[]> {
   const { lastBlock, gaps } = await store.blockGaps(channel);
   // Logs report the newest block a moment before it is collected.
   const block = lastBlock < height - (lastBlock === 0 ? 1 : 2) ? lastBlock + 1 : gaps.at(-1)?.lastBlock;

@@ -5,7 +5,7 @@ import type { UserStore } from '#store/traceStore.ts';
 import type { BlockDetails } from '#trace/block.ts';
 import { isLimited } from '#trace/reader.ts';
 import type { Network } from '#trace/topology/network.ts';
-import type { ChannelSummary, NodeSummary } from '#trace/topology/summaries.ts';
+import type { KnownChannel, NodeSummary } from '#trace/topology/summaries.ts';
 import { given } from '../http/given.ts';
 import { filterIncidents } from '../incidents/findIncidents.ts';
 import { answersIn, probedOn } from './probedLinks.ts';
@@ -18,7 +18,7 @@ const writtenAt = (block: BlockDetails | null, id: string): string | undefined =
   block?.ordering.find(({ orderer, stage }) => orderer === id && stage === 'written')?.at;
 
 /** Finds each node's last block until a time by bisection. The nodes share most of the blocks that are read. */
-async function heightsOn(store: UserStore, summary: ChannelSummary, nodes: readonly NodeSummary[], at: number) {
+async function heightsOn(store: UserStore, summary: KnownChannel, nodes: readonly NodeSummary[], at: number) {
   const { channel } = summary;
   const blocks = new Map<number, Promise<BlockDetails | null>>();
   const read = (number: number) => getOrMake(blocks, number, () => store.block(channel, number));

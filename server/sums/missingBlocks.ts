@@ -5,7 +5,7 @@ import { BlockTimes } from '#ledger/time/blockTimes.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { uncollectedTail } from '#trace/history/uncollectedTail.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
-import type { ChannelSummary } from '#trace/topology/summaries.ts';
+import type { KnownChannel } from '#trace/topology/summaries.ts';
 import { rangeOf } from './searchByBlocks.ts';
 
 /** Dating a gap costs two searches, so only the first gaps of a channel are compared with the time range. */
@@ -17,7 +17,7 @@ const NEIGHBOURS = 50;
 export async function missingBlocks(
   store: UserStore,
   query: TraceQuery,
-  channels: readonly ChannelSummary[],
+  channels: readonly KnownChannel[],
 ): Promise<Omission[]> {
   const { from } = rangeOf(query);
   const missing: Omission[] = [];

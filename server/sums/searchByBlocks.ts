@@ -5,7 +5,7 @@ import type { TimeRange } from '#ledger/time/period.ts';
 import { valuesOf } from '#store/core/searchQuery.ts';
 import { combined, conjunctsOf, type Expression, mapTerms } from '#trace/search/expression.ts';
 import { type SearchTerm, searchTerms, type TraceQuery } from '#trace/search/traceQuery.ts';
-import type { ChannelSummary } from '#trace/topology/summaries.ts';
+import type { KnownChannel } from '#trace/topology/summaries.ts';
 import { requiredTerms } from '#trace/search/requiredTerms.ts';
 import type { SumSource } from './sumSource.ts';
 
@@ -16,7 +16,7 @@ export interface BlockSearch {
   readonly withoutPeriod: TraceQuery | null;
   readonly periods: ChannelPeriod[];
   /** The channels without contents. They add nothing but omissions, which is not worth an index, so their own times select them. */
-  readonly unindexed: readonly ChannelSummary[];
+  readonly unindexed: readonly KnownChannel[];
   /** The missing blocks of `periods`, and the doubts about their edges. */
   readonly omissions: Omission[];
 }
@@ -55,7 +55,7 @@ export function searchedChaincode(query: TraceQuery): string | null {
 export async function searchByBlocks(
   source: SumSource,
   query: TraceQuery,
-  channels: readonly ChannelSummary[],
+  channels: readonly KnownChannel[],
 ): Promise<BlockSearch | null> {
   const hasContents = await Array.fromAsync(channels, ({ channel }) =>
     source.store.hasContents({ organizations: null, channels: [channel] }),

@@ -2,15 +2,15 @@ import { valuesOf } from '#store/core/searchQuery.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
 import type { SearchTerm, TraceQuery } from '#trace/search/traceQuery.ts';
-import type { ChannelSummary } from '#trace/topology/summaries.ts';
+import type { KnownChannel } from '#trace/topology/summaries.ts';
 import { requiredTerms } from '#trace/search/requiredTerms.ts';
 
 /** The channels in which a search can find blocks. */
 export interface SearchedChannels {
   /** All of them, unless FTL has seen the searched chaincode in only some. */
-  readonly own: readonly ChannelSummary[];
+  readonly own: readonly KnownChannel[];
   /** Nothing shows the chaincode in these channels, but their missing blocks could hold both its definition and its calls. */
-  readonly others: readonly ChannelSummary[];
+  readonly others: readonly KnownChannel[];
 }
 
 const isExcludedBy = (name: string, { channel, not }: SearchTerm): boolean =>

@@ -30,7 +30,7 @@ export const listChannels = jsonOperation({
     },
   },
   async handle(_input, { store }) {
-    return { body: { items: await store.channels() } };
+    return { body: { items: await store.channelSummaries() } };
   },
 });
 

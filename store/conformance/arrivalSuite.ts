@@ -50,7 +50,7 @@ export function arrivalSuite(newStore: NewStore): void {
       const store = await unrefreshedStore(newStore, [
         record({ channel, node: P1, point: 'leader.gossip', stage: 'elected', sender: peer(P1) }),
       ]);
-      expect(await store.channels()).toEqual([{ channel, height: 0, peers: [], traces: 0 }]);
+      expect(await store.channelSummaries()).toEqual([{ channel, height: 0, peers: [], traces: 0 }]);
     });
 
     it('keeps the summary of a full ID that is also the shortened ID of a later transaction', async () => {

@@ -117,7 +117,7 @@ export function listingSuite(newStore: NewStore): void {
         ],
       });
       expect(nodes.find(({ id }) => id === peer(P2).id)).toMatchObject({ address: 'peer0.org2:7051', observed: true });
-      const channels = await store.channels();
+      const channels = await store.channelSummaries();
       expect(channels.map((one) => [one.channel, one.height, one.traces])).toEqual([
         [channel, 6, 11],
         ['other', 2, 1],

@@ -61,7 +61,7 @@ export async function readEverything(store: TraceStore): Promise<unknown> {
     blocks: await allPages((cursor) => store.blocks({ limit: 2, ...(cursor !== undefined && { cursor }) })),
     nodes: await store.nodes(),
     leaders: await store.leaders(),
-    channels: await store.channels(),
+    channels: await store.channelSummaries(),
     statistics: await store.statistics({}),
     changed: changes.traces.map(({ channel, txId }) => `${txId} ${channel}`).toSorted(),
     changedBlocks: changes.blocks.map(({ channel, number }) => `${channel} ${number}`).toSorted(),

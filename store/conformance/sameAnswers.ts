@@ -174,7 +174,7 @@ async function answersOf(store: TraceStore, asked: Questions): Promise<Map<strin
     ask('encodedFacts', channel);
     add(`blockRecords ${channel}`, recordIdsOfBlocks(store, channel));
   }
-  for (const name of ['nodes', 'leaders', 'channels', 'certificates'] as const) {
+  for (const name of ['nodes', 'leaders', 'channels', 'channelSummaries', 'certificates'] as const) {
     ask(name);
   }
   add('changes', changed(store));

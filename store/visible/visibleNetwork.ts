@@ -5,7 +5,13 @@ import { type Certificate, withRevocation } from '#trace/topology/certificates.t
 import { revocationsOf } from '#trace/topology/revocations.ts';
 import { HIDDEN_OF_NODES, type Visibility } from '#trace/visibility.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
-import type { ChannelHistory, ChannelSummary, LeaderTerm, NodeSummary } from '#trace/topology/summaries.ts';
+import type {
+  ChannelHistory,
+  ChannelSummary,
+  KnownChannel,
+  LeaderTerm,
+  NodeSummary,
+} from '#trace/topology/summaries.ts';
 import type { Statistics } from '#trace/statistics.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { isOwn, shownClient, type View } from '#trace/search/view.ts';
@@ -84,9 +90,12 @@ export class VisibleNetwork {
     return terms.filter((term) => this.#isSeen(term.channel));
   }
 
-  async channels(): Promise<readonly ChannelSummary[]> {
-    const [channels, view] = await Promise.all([this.#store.channels(), this.#view()]);
-    const shown = channels.filter(({ channel }) => this.#isSeen(channel));
+  async channels(): Promise<readonly KnownChannel[]> {
+    return (await this.#store.channels()).filter(({ channel }) => this.#isSeen(channel));
+  }
+
+  async channelSummaries(): Promise<readonly ChannelSummary[]> {
+    const [shown, view] = await Promise.all([this.channels(), this.#view()]);
     return Promise.all(
       shown.map(async (one) => {
         const states = await this.#store.countStates({ view: { ...view, channels: [one.channel] } });

@@ -42,7 +42,13 @@ import type {
 import type { BlockDetails, BlockOverview } from '#trace/block.ts';
 import type { LimitedIncidentSource } from '#diagnosis/incidents/readIncidents.ts';
 import type { ChangeOptions, Changes, ContentsChanges, FindOptions, TraceOptions } from '#trace/reader.ts';
-import type { ChannelHistory, ChannelSummary, LeaderTerm, NodeSummary } from '#trace/topology/summaries.ts';
+import type {
+  ChannelHistory,
+  ChannelSummary,
+  KnownChannel,
+  LeaderTerm,
+  NodeSummary,
+} from '#trace/topology/summaries.ts';
 import type { Page, ThinSample, TraceKey, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { JournalStore, TraceStore, UserStore } from '../traceStore.ts';
 import { withoutContents, withoutOthers } from './hideRecords.ts';
@@ -296,8 +302,12 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
     return this.#network.leaders(channel, isOrderingNow);
   }
 
-  channels(): Promise<readonly ChannelSummary[]> {
+  channels(): Promise<readonly KnownChannel[]> {
     return this.#network.channels();
+  }
+
+  channelSummaries(): Promise<readonly ChannelSummary[]> {
+    return this.#network.channelSummaries();
   }
 
   channelHistory(channel: string): Promise<ChannelHistory | null> {

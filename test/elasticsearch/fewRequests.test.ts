@@ -15,7 +15,7 @@ const checkpointsAt = (until: number) =>
   ]);
 
 const answersOf = async (store: TraceStore) => ({
-  channels: await store.channels(),
+  channels: await store.channelSummaries(),
   nodes: await store.nodes(),
   summaries: (await store.traces({ limit: 100 })).items,
   trace: await store.trace({ channel: 'mychannel', txId: generatedTxId(2, 0) }, { withoutPolicyLookups: true }),

@@ -29,7 +29,7 @@ const answersOf = async (store: TraceReader) => ({
   some: await store.statistics({ channel: 'trade', from: at(3 * DAY_MS + 1), bucketUs: 1e15 }),
   states: await store.countStates({ to: at(16 * DAY_MS + 1) }),
   activity: await store.activity(),
-  channels: await store.channels(),
+  channels: await store.channelSummaries(),
   profiles: await new Profiles().read({ store, contents: store.contents.bind(store) }),
 });
 

@@ -45,7 +45,7 @@ try {
     'text, nothing found': async () => store.traces({ text: '0123456789ab' }),
     'sorted by duration': async () => store.traces({ sort: 'durationUs' }),
     statistics: async () => store.statistics({}),
-    channels: async () => store.channels(),
+    channels: async () => store.channelSummaries(),
     blocks: async () => store.blocks({}),
   };
   for (const [name, query] of Object.entries(queries)) {

@@ -118,7 +118,7 @@ async function measureStore(): Promise<void> {
     'text, nothing found': () => store.traces({ text: '0123456789ab' }),
     'sort by duration': () => store.traces({ sort: 'durationUs' }),
     statistics: () => store.statistics({}),
-    channels: () => store.channels(),
+    channels: () => store.channelSummaries(),
     blocks: () => store.blocks({}),
   };
   for (const [name, query] of Object.entries(queries)) {

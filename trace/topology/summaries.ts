@@ -79,6 +79,7 @@ export const ChannelSummary = z.object({
   traces: z.int(),
 });
 export type ChannelSummary = Frozen<z.infer<typeof ChannelSummary>>;
+export type KnownChannel = Omit<ChannelSummary, 'traces'>;
 
 /** The collected configurations and chaincode definitions of a channel, each sorted by block. Some may not have been collected. */
 export interface ChannelHistory {

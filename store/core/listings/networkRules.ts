@@ -8,7 +8,15 @@ import { heightsByPeer, nodeSummaries } from './nodeSummaries.ts';
 
 // The rules that answer questions about the network, for both stores: its nodes, leaders, channels and certificates.
 
-type Questions = 'network' | 'nodes' | 'leaders' | 'channels' | 'channelHistory' | 'certificates' | 'encodedFacts';
+type Questions =
+  | 'network'
+  | 'nodes'
+  | 'leaders'
+  | 'channels'
+  | 'channelSummaries'
+  | 'channelHistory'
+  | 'certificates'
+  | 'encodedFacts';
 
 export const NETWORK_RULES: Rules<Pick<WholeReader, Questions>> = {
   *network(rows) {
@@ -27,14 +35,11 @@ export const NETWORK_RULES: Rules<Pick<WholeReader, Questions>> = {
   },
 
   *channels(rows) {
-    const { network, heights, channels } = yield* topologyOf(rows);
-    const byPeer = [...heightsByPeer(network, heights)];
-    return (yield* load(rows.channelTotals(channels))).map(({ channel, highestBlock, traces }) => ({
-      channel,
-      height: (highestBlock ?? -1) + 1,
-      peers: byPeer.flatMap(([peer, ofPeer]) => (ofPeer.has(channel) ? [peer] : [])).toSorted(),
-      traces,
-    }));
+    return (yield* channelSummaries(rows)).map(({ channel, height, peers }) => ({ channel, height, peers }));
+  },
+
+  *channelSummaries(rows) {
+    return yield* channelSummaries(rows);
   },
 
   *channelHistory(rows, channel) {
@@ -69,4 +74,15 @@ function* topologyOf(rows: Rows) {
     streams: streams.toSorted((a, b) => compareTerms(a.name, b.name)),
     heights,
   };
+}
+
+function* channelSummaries(rows: Rows) {
+  const { network, heights, channels } = yield* topologyOf(rows);
+  const byPeer = [...heightsByPeer(network, heights)];
+  return (yield* load(rows.channelTotals(channels))).map(({ channel, highestBlock, traces }) => ({
+    channel,
+    height: (highestBlock ?? -1) + 1,
+    peers: byPeer.flatMap(([peer, ofPeer]) => (ofPeer.has(channel) ? [peer] : [])).toSorted(),
+    traces,
+  }));
 }

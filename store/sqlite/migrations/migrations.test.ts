@@ -224,7 +224,12 @@ test('a store of version 7 gives the same counts before, while and after refresh
 });
 
 const countsOf = async (store: TraceStore) =>
-  Promise.all([store.statistics({}), store.activity(), store.channels(), store.info().then(({ traces }) => traces)]);
+  Promise.all([
+    store.statistics({}),
+    store.activity(),
+    store.channelSummaries(),
+    store.info().then(({ traces }) => traces),
+  ]);
 
 test('corrects only the summary to which format 7 attached a log line from another month', async () => {
   unpackStore('sqlite-7-shortened', path);

@@ -24,7 +24,7 @@ afterEach(() => db.close());
 const channel = 'mychannel';
 const findKeys = (id: string, options: FindOptions) => runSync(LOOKUP_RULES.find(rowsOf(parts), id, options));
 const recordsOf = (key: TraceKey) => runSync(LOOKUP_RULES.records(rowsOf(parts), key));
-const listChannels = () => runSync(NETWORK_RULES.channels(rowsOf(parts)));
+const listChannels = () => runSync(NETWORK_RULES.channelSummaries(rowsOf(parts)));
 const append = (...given: readonly Given[]) => new Appender(parts).append(given.map(record));
 const seen = (txId: string, more: Partial<Given> = {}): Given => ({ node: P2, point: 'tx.seen', tx_id: txId, ...more });
 const shortened = (prefix: string, more: Partial<Given> = {}): Given => ({
