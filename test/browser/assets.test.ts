@@ -77,7 +77,11 @@ async function download(button: Locator): Promise<string> {
 
 test('shows the supply, holders and filtered transfers of a token, once the ledger is read', async () => {
   const indexing = { items: [], unmapped: [], hasContents: true, isIndexing: true };
-  await page.route('**/api/v1/assets', (route) => route.fulfill({ json: indexing }), { times: 1 });
+  // With `times: 1`, Playwright would stop intercepting while the page loads, which can leave another request waiting for ever.
+  let asked = 0;
+  await page.route('**/api/v1/assets', (route) =>
+    asked++ === 0 ? route.fulfill({ json: indexing }) : route.fallback(),
+  );
   await page.goto('/assets');
   await link('token_erc20').click();
   const holders = region('Holders').locator('tbody tr');
