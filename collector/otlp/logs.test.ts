@@ -281,6 +281,7 @@ test.each([
           ftl: {
             ...record.ftl,
             settings: undefined,
+            settings_rules: undefined,
             ...(record.ftl.trait?.name === 'operations' && { trait: undefined }),
           },
         };
